@@ -6,9 +6,14 @@
 import { ensureDockerEngine } from '#cluster/ensure-docker-engine.ts'
 import { aptInstall, hasProgram } from '#cluster/host-packages.ts'
 import { describeError } from '#kit/contracts/log.ts'
+import type { Tool } from '#testing/tools.ts'
 
-/** Program → Debian package. */
-const PACKAGES: Readonly<Record<string, string>> = {
+/** Docker has an installation of its own, and Debian has no packages of Kubernetes 1.32. */
+type DebianTool = Exclude<Tool, 'docker' | `kube${string}`>
+
+/** Program → Debian package. The type demands a row for each tool that a test may ask for. */
+const PACKAGES: Readonly<Record<DebianTool, string>> = {
+  bwrap: 'bubblewrap',
   containerd: 'containerd',
   etcd: 'etcd-server',
   etcdctl: 'etcd-client',
@@ -17,6 +22,7 @@ const PACKAGES: Readonly<Record<string, string>> = {
   nft: 'nftables',
   chromium: 'chromium',
   faketime: 'faketime',
+  jq: 'jq',
 }
 
 export async function prepareTools(report: (message: string) => void): Promise<void> {
@@ -30,15 +36,15 @@ export async function prepareTools(report: (message: string) => void): Promise<v
 }
 
 async function installMissing(report: (message: string) => void): Promise<void> {
-  const missing: string[] = []
-  for (const program of Object.keys(PACKAGES)) if (!(await hasProgram(program))) missing.push(program)
+  const missing: DebianTool[] = []
+  for (const program of Object.keys(PACKAGES) as DebianTool[]) if (!(await hasProgram(program))) missing.push(program)
   if (missing.length === 0) return
   const canInstall = process.getuid?.() === 0 && (await hasProgram('apt-get'))
   if (!process.env.CI || !canInstall) {
     report(`Not installed: ${missing.join(', ')}. Tests that need them ${process.env.CI ? 'fail' : 'are skipped'}.`)
     return
   }
-  const packages = missing.map((program) => PACKAGES[program]!)
+  const packages = missing.map((program) => PACKAGES[program])
   report(`Installing ${packages.join(', ')} with apt`)
   const failure = await aptInstall(packages)
   if (failure !== undefined) report(`apt-get could not install them:\n${failure}`)
