@@ -31,7 +31,8 @@ export function createApiClient(
     rejectUnauthorized: !connection.insecureSkipTlsVerify,
   }
   const agent = new transport.Agent({ ...agentOptions, maxSockets: maxConnections })
-  const watchAgent = new transport.Agent(agentOptions)
+  // Without a limit, a watch takes the connection of the list before it, which saves a TLS handshake.
+  const watchAgent = Number.isFinite(maxConnections) ? new transport.Agent(agentOptions) : agent
 
   async function send(call: ApiCall, agent: http.Agent, signal?: AbortSignal): Promise<http.IncomingMessage> {
     if (connection.listening) await connection.listening
