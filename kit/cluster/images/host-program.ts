@@ -4,10 +4,10 @@
  * Images are made from what the host has, because classrooms and CI often have no image registry. A program runs in a
  * bare image once the libraries that the dynamic loader would load, as `ldd` lists them, are at the same paths.
  */
+import { execFile } from 'node:child_process'
 import { constants, existsSync } from 'node:fs'
 import { access, readFile, realpath } from 'node:fs/promises'
 import { basename, join, normalize } from 'node:path'
-import { $ } from 'zx/core'
 
 /** Also the folders of system tools (iptables, nft), which the PATH of an ordinary user leaves out on Debian. */
 export function searchPath({ PATH = '' } = process.env): string[] {
@@ -30,11 +30,28 @@ export async function demandProgram(name: string, debianPackage: string, purpose
   throw new Error(`${purpose} needs the program "${name}". On Debian or Ubuntu: sudo apt-get install ${debianPackage}`)
 }
 
+export interface ProgramResult {
+  readonly ok: boolean
+  readonly stdout: string
+  readonly stderr: string
+}
+
+/** Never throws. @param environment is added to that of this process */
+export function runProgram(program: string, args: readonly string[], environment = {}): Promise<ProgramResult> {
+  const env = { ...process.env, PATH: searchPath().join(':'), ...environment }
+  return new Promise((resolve) => {
+    const child = execFile(program, args, { env, maxBuffer: Number.POSITIVE_INFINITY }, (error, stdout, stderr) =>
+      resolve({ ok: !error, stdout, stderr: stderr || (error?.message ?? '') }),
+    )
+    child.stdin?.end()
+  })
+}
+
 /** Absolute paths of the shared libraries (and the loader) that these programs need. None for static programs. */
 export async function librariesOf(programs: readonly string[]): Promise<string[]> {
   if (programs.length === 0) return []
   // Exit code 1 says that one of them is static; the answers for the others are still there.
-  const { stdout } = await $({ nothrow: true, quiet: true, env: { ...process.env, LC_ALL: 'C' } })`ldd ${programs}`
+  const { stdout } = await runProgram('ldd', programs, { LC_ALL: 'C' })
   return parseLdd(stdout)
 }
 

@@ -11,8 +11,7 @@
 import { existsSync, readdirSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
-import { $ } from 'zx/core'
-import { demandProgram, findProgram, librariesOf, partsOfNode, placeOf } from './host-program.ts'
+import { demandProgram, findProgram, librariesOf, partsOfNode, placeOf, runProgram } from './host-program.ts'
 import type { ImageFile, RootFilesystem } from './root-filesystem.ts'
 
 export interface ImageRecipe {
@@ -89,7 +88,7 @@ async function baseFiles(): Promise<Map<string, ImageFile>> {
 }
 
 async function addBusybox(files: Map<string, ImageFile>, busybox: string): Promise<void> {
-  const { stdout } = await $({ quiet: true })`${busybox} --list`
+  const { stdout } = await runProgram(busybox, ['--list'])
   files.set('/bin/busybox', { kind: 'host', source: busybox })
   await addLibraries(files, [busybox])
   for (const applet of stdout.split('\n').filter((name) => name !== '' && name !== 'busybox')) {
