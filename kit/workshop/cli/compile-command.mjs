@@ -5,8 +5,15 @@
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join, relative } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
+import { smallDockerClient } from '#cluster/small-docker-client.mjs'
 
 const KEPT_MS = 24 * 60 * 60 * 1000
+/** Packages that consist of many small files, and use no other file of their own. Node takes a second to load them one by one. */
+const BUNDLED_PACKAGES =
+  /^(@noble|@peculiar|chalk|commander|dockerode|ip-address|js-yaml|listr2|protobufjs|reflect-metadata|tar-stream)(\/|$)/
+/** Bundled CommonJS packages ask for `require`, which ES modules do not have. */
+const REQUIRE =
+  "import { createRequire as __createRequire } from 'node:module'; const require = __createRequire(import.meta.url);"
 
 /**
  * The file to run. Undefined if this folder is not writable, or lacks files that the command needs only for some of its options.
@@ -67,8 +74,8 @@ function isCurrent(file, root) {
 
 /** Changes with the file. @param {string} root @param {string} path */
 function stampOf(root, path) {
-  const { size, mtimeMs } = statSync(join(root, path))
-  return `${size} ${mtimeMs}`
+  const stats = statSync(join(root, path), { throwIfNoEntry: false })
+  return `${stats?.size} ${stats?.mtimeMs}`
 }
 
 /** @param {string} root @param {string} source @param {string} outdir */
@@ -87,18 +94,28 @@ async function compile(root, source, outdir) {
     platform: 'node',
     format: 'esm',
     target: 'node20',
-    packages: 'external',
+    banner: { js: REQUIRE },
     // All components' code, for a cluster in one process. Debuggers want its sources, so it is not compiled.
     external: ['./in-process.ts'],
     minifyWhitespace: true,
     legalComments: 'none',
     logLevel: 'silent',
     define: { 'import.meta.url': 'ownUrl', 'import.meta.dirname': 'ownFolder' },
-    plugins: [{ name: 'own-places', setup: keepPlaces }],
+    plugins: [{ name: 'own-places', setup: keepPlaces }, { name: 'packages', setup: leavePackages }, smallDockerClient],
   })
   const { outputFiles, metafile } = await building.finally(stop)
   const compiler = relative(root, fileURLToPath(import.meta.url))
-  return { outputFiles, sources: [...Object.keys(metafile.inputs), 'package.json', compiler] }
+  const own = Object.keys(metafile.inputs).filter((path) => !path.includes('node_modules/'))
+  // npm writes its record anew whenever it changes a package.
+  return { outputFiles, sources: [...own, 'package.json', 'node_modules/.package-lock.json', compiler] }
+}
+
+/** All other packages stay where they are. @param {import('esbuild').PluginBuild} build */
+function leavePackages({ onResolve }) {
+  onResolve({ filter: /^[@a-z]/ }, ({ path, importer, kind }) => {
+    const isBundled = kind === 'entry-point' || importer.includes('node_modules') || BUNDLED_PACKAGES.test(path)
+    return isBundled ? undefined : { path, external: true }
+  })
 }
 
 /** Modules find files beside them, wherever their compiled code is. @param {import('esbuild').PluginBuild} build */

@@ -24,6 +24,7 @@ export function namesOf(lab: Lab, steps: readonly Step[]): string {
 /** For a cluster that runs a learner's labs: a sentence for each lab that is not finished. */
 export function standIns(mine: string | undefined): string[] {
   const own = parseMine(mine)
+  if (own.length === 0) return []
   return readCatalog().flatMap((lab) => {
     const steps = own.includes(lab.number) ? unwrittenSteps(repositoryRoot, lab) : []
     if (steps.length === 0) return []
