@@ -1,5 +1,5 @@
 /**
- * Boots a cluster: network, certificates, programs, then all components at once; each waits for what it needs by itself.
+ * Boots a cluster: network, certificates, programs, then the components; each waits for what it needs by itself.
  *
  * The composition root of the whole kit. The caller (the command line, a test) passes the options and shows the progress.
  */
@@ -19,7 +19,7 @@ import {
   readJsonFile,
   writeJsonFile,
 } from './cluster-directory.ts'
-import { type Component, LAB_OF_PROGRAM, type Program, planComponents } from './components.ts'
+import { type Component, isOfNode, LAB_OF_PROGRAM, nodeOptionsOf, type Program, planComponents } from './components.ts'
 import { ensureCredentials } from './credentials.ts'
 import type { Diagnosis } from './diagnosis.ts'
 import { clusterCidrV6, type IpFamilies } from './dual-stack.ts'
@@ -81,10 +81,11 @@ export interface BootOptions {
 
 /** The steps of a boot, in order. The caller shows them as progress. */
 export interface BootSteps {
-  /** Images, network and node containers; does nothing with the fake runtime. */
+  /** Images and network; begins to create the node containers. Does nothing with the fake runtime. */
   prepareRuntime(report: (line: string) => void): Promise<void>
   /** Directory, layout, certificates, programs. */
   prepareFiles(): Promise<void>
+  /** The control plane at once, and the components of the nodes when their containers run. */
   startComponents(): Promise<void>
   /** @returns whether all nodes are Ready. */
   waitForNodes(report: (progress: Progress) => void): Promise<boolean>
@@ -92,6 +93,8 @@ export interface BootSteps {
 
 export interface Cluster extends BootSteps {
   readonly directory: ClusterDirectory
+  /** Resolves with their names when they run. None with the fake runtime. */
+  readonly nodeContainers: Promise<readonly string[]>
   /** Limitations of a cluster whose nodes are ready, each with its remedy. */
   limits(): readonly string[]
   /** For a cluster that did not become ready: the cause, as far as the components' logs tell. */
@@ -118,9 +121,8 @@ class BootingCluster implements Cluster {
 
   // Results of steps that later steps need.
   #layout: ClusterLayout | undefined
-  /** None with the fake runtime. */
-  #nodeContainers: readonly string[] = []
-  /** Both are made beside the network and the node containers. `prepareFiles` waits for them and reports their errors. */
+  nodeContainers: Promise<readonly string[]> = Promise.resolve([])
+  /** Both are made beside the network and the images. `prepareFiles` waits for them and reports their errors. */
   #bundling: Promise<void> | undefined
   #credentials: Promise<void> | undefined
   #startedMs = 0
@@ -148,18 +150,16 @@ class BootingCluster implements Cluster {
       report('network')
       const layout = await this.#decideLayout()
       this.#credentials = inBackground(ensureCredentials(this.directory, layout))
-      const { gateway, subnet } = layout.network
-      if (!(await isAddressHere(gateway)) && !(await makesBridgesLate(this.#docker))) throw new Error(ENGINE_ELSEWHERE)
+      const hasBridge = await isAddressHere(layout.network.gateway)
+      if (!hasBridge && !(await makesBridgesLate(this.#docker))) throw new Error(ENGINE_ELSEWHERE)
       this.#steps.checkpoint()
       await ensureImages(this.#docker, ({ reference, step }) => report(`${step} ${reference}`))
       if (!(await findProgram('busybox')) && !(await findProgram('nc'))) this.#limits.push(NO_NC)
       this.#steps.checkpoint()
       report('node containers')
-      this.#nodeContainers = await ensureNodeContainers(this.#docker, layout, this.directory, isDual)
-      if (!(await isAddressHere(gateway))) throw new Error(ENGINE_ELSEWHERE)
-      const [node] = this.#nodeContainers
-      const isReached = !node || (await containerReachesHost(this.#docker, node, gateway))
-      if (!isReached) this.#limits.push(firewallWarning(subnet))
+      this.nodeContainers = inBackground(this.#steps.run(() => this.#createNodes(layout, isDual)))
+      // The control plane listens on the bridge.
+      if (!hasBridge) await this.nodeContainers
     })
   }
 
@@ -181,15 +181,24 @@ class BootingCluster implements Cluster {
       this.#startedMs = Date.now()
       const about = { runtime, ...(mine && { mine }), ...(schedulerConfig && { schedulerConfig }) }
       if (inProcess) {
+        await this.nodeContainers
         this.#running = await startHere(directory, components, { ...about, startedMs: this.#startedMs })
         return
       }
       const commandFor = ({ program }: Component) =>
-        [process.execPath, ...NODE_FLAGS, programFile(directory, program)] as const
-      const environmentFor = trace ? tracingOf(directory, mine) : undefined
-      const supervisor = startSupervisor({ directory, components, commandFor, environmentFor, about })
+        [process.execPath, ...nodeOptionsOf(program).flags, programFile(directory, program)] as const
+      const tracing = trace ? tracingOf(directory, mine) : undefined
+      const environmentFor = (component: Component) => ({
+        ...nodeOptionsOf(component.program).environment,
+        ...tracing?.(component),
+      })
+      const controlPlane = components.filter((component) => !isOfNode(component))
+      const supervisor = startSupervisor({ directory, components: controlPlane, commandFor, environmentFor, about })
       this.#renewal = startRenewal(directory, layout, supervisor.restartOneByOne)
       this.#running = supervisor
+      await this.nodeContainers
+      this.#steps.checkpoint()
+      supervisor.add(components.filter(isOfNode))
     })
   }
 
@@ -217,7 +226,7 @@ class BootingCluster implements Cluster {
     if (without?.includes('kube-proxy') || parseMine(mine).includes(PROXY_LAB)) return true
     this.#journal.progress = 'the rules of Services are not written yet'
     const how = { proxyMode, isDual: ipFamily === 'dual', timeoutMs: READY_TIMEOUT_MS, hopeless }
-    return untilRulesWritten(this.#docker, this.#nodeContainers, how)
+    return untilRulesWritten(this.#docker, await this.nodeContainers, how)
   }
 
   async stop(): Promise<void> {
@@ -236,6 +245,15 @@ class BootingCluster implements Cluster {
 
   limits(): readonly string[] {
     return this.#limits
+  }
+
+  async #createNodes(layout: ClusterLayout, isDual: boolean): Promise<readonly string[]> {
+    const { gateway, subnet } = layout.network
+    const containers = await ensureNodeContainers(this.#docker, layout, this.directory, isDual)
+    if (!(await isAddressHere(gateway))) throw new Error(ENGINE_ELSEWHERE)
+    const [node] = containers
+    if (node && !(await containerReachesHost(this.#docker, node, gateway))) this.#limits.push(firewallWarning(subnet))
+    return containers
   }
 
   /** The first step that needs the layout decides it. */
@@ -310,7 +328,7 @@ async function startHere(
 }
 
 /** The error is thrown when the work is awaited. Until then, it must not end the process. */
-function inBackground(work: Promise<void>): Promise<void> {
+function inBackground<T>(work: Promise<T>): Promise<T> {
   work.catch(() => {})
   return work
 }
@@ -336,6 +354,3 @@ const NO_NC =
 
 /** With simulated pods, all addresses are on loopback. */
 const PRETENDED_NETWORK = { subnet: '10.244.0.0/16', gateway: '127.0.0.1' }
-
-/** DEP0123: the gRPC client puts etcd's address where TLS wants a name; nothing that a reader of the log could do about it. */
-const NODE_FLAGS = ['--enable-source-maps', '--disable-warning=DEP0123']

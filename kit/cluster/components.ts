@@ -85,6 +85,22 @@ export function planComponents(options: ComponentOptions): Component[] {
   ]
 }
 
+export function isOfNode({ program }: Component): boolean {
+  return program === 'kubelet' || program === 'kube-proxy'
+}
+
+/**
+ * How Node.js runs a program. The API server calls webhooks, and the kubelet runs credential helpers, which call registries. The other
+ * programs talk only within the cluster. They do not read the public certificate authorities, which takes longer than the rest of Node's start.
+ */
+export function nodeOptionsOf(program: Program): { readonly flags: string[]; readonly environment: NodeJS.ProcessEnv } {
+  // DEP0123: the gRPC client puts etcd's address where TLS wants a name; nothing that a reader of the log could do about it.
+  const flags = ['--disable-warning=DEP0123']
+  if (program === 'kube-apiserver' || program === 'kubelet') return { flags, environment: {} }
+  const environment = { NODE_EXTRA_CA_CERTS: undefined, SSL_CERT_FILE: '', SSL_CERT_DIR: '' }
+  return { flags: [...flags, '--use-openssl-ca'], environment }
+}
+
 type Member = ClusterLayout['etcdMembers'][number]
 
 function etcdMember({ directory, layout }: ComponentOptions, member: Member): Component {

@@ -65,7 +65,7 @@ export async function startEtcdAlone(options: EtcdAloneOptions) {
   const supervisor = startSupervisor({
     directory: { stateFile: at('state.json'), logFile: (name) => at('logs', `${name}.log`) },
     components: members.map((member) => componentOf(member, members, options)),
-    commandFor: () => [process.execPath, '--enable-source-maps', at('programs', 'etcd.mjs')],
+    commandFor: () => [process.execPath, at('programs', 'etcd.mjs')],
     about: { runtime: 'fake', ...(options.mine !== undefined && { mine: options.mine }) },
     onExit: (name, how) => options.onDeath(members.find((member) => member.name === name)!, how),
   })

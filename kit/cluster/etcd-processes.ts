@@ -126,12 +126,12 @@ async function commandOf(
   directory: string,
 ): Promise<readonly [string, ...string[]]> {
   if (program === 'real') return ['etcd']
-  if (program !== 'ours') return [process.execPath, '--enable-source-maps', program.bundle]
+  if (program !== 'ours') return [process.execPath, program.bundle]
   const folder = join(directory, 'program')
   await mkdir(folder)
   files ??= bundledFiles()
   for (const [name, content] of await files) await writeFile(join(folder, name), content)
-  return [process.execPath, '--enable-source-maps', join(folder, 'etcd.mjs')]
+  return [process.execPath, join(folder, 'etcd.mjs')]
 }
 
 let files: ReturnType<typeof bundledFiles> | undefined

@@ -42,6 +42,7 @@ describeWith(['docker'], 'two folders with a cluster of the same name', () => {
     const [first, second] = folders.map(clusterIn) as [Cluster, Cluster]
     await first.prepareRuntime(() => {})
     await second.prepareRuntime(() => {})
+    await Promise.all([first.nodeContainers, second.nodeContainers])
     const both = await containers()
     expect(both).toEqual([expect.stringMatching(/^bm-two-\d+-[0-9a-f]{4}-node-1$/), `bm-${name}-node-1`])
 
@@ -60,7 +61,8 @@ describeWith(['docker'], 'two folders with a cluster of the same name', () => {
       const cluster = clusterIn(folders[0])
       let stopped: Promise<void> | undefined
       const preparing = cluster.prepareRuntime((line) => {
-        if (line === moment) stopped = cluster.stop()
+        // Just after the work has begun.
+        if (line === moment) stopped = Promise.resolve().then(() => cluster.stop())
       })
       await Promise.allSettled([preparing])
       await stopped

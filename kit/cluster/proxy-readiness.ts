@@ -27,7 +27,9 @@ export async function untilRulesWritten(
   { proxyMode, isDual, timeoutMs, hopeless }: ProxyReadinessOptions,
 ): Promise<boolean> {
   const deadlineMs = Date.now() + timeoutMs
-  const look = ['sh', '-c', SIGNS[proxyMode].slice(0, isDual ? 2 : 1).join(' && ')]
+  const signs = SIGNS[proxyMode].slice(0, isDual ? 2 : 1).join(' && ')
+  // To start a command in a container is expensive, so each one tries for a second.
+  const look = ['sh', '-c', `for try in 1 2 3 4 5 6 7 8 9 10; do ${signs} && exit; sleep 0.1; done; exit 1`]
   const hasRules = async (node: string) =>
     execInContainer(docker, node, look).then(
       ({ exitCode }) => exitCode === 0,

@@ -32,7 +32,8 @@ export interface SupervisorOptions {
   readonly components: readonly Component[]
   /** Command and first arguments that run a component's program. */
   readonly commandFor: (component: Component) => readonly [string, ...string[]]
-  readonly environmentFor?: ((component: Component) => Readonly<Record<string, string>>) | undefined
+  /** Changes to the environment of this process. `undefined` removes a variable. */
+  readonly environmentFor?: ((component: Component) => NodeJS.ProcessEnv) | undefined
   readonly about: Pick<ClusterState, 'mine' | 'runtime' | 'schedulerConfig'>
   /** A component has ended by itself, and is about to be started again. */
   readonly onExit?: (component: string, how: string) => void
@@ -55,8 +56,9 @@ const STOP_PHASES: readonly ((component: Component) => boolean)[] = [
 const LOG_ROTATE_BYTES = 10 * 1024 * 1024
 
 export function startSupervisor(options: SupervisorOptions) {
-  const { directory, components, commandFor, environmentFor, about, onExit } = options
+  const { directory, commandFor, environmentFor, about, onExit } = options
   const startedAt = new Date().toISOString()
+  const components: Component[] = []
   const running = new Map<string, { child?: ChildProcess | undefined; restarts: number }>()
   const pauses = new Set<NodeJS.Timeout>()
   let stopping = false
@@ -99,13 +101,19 @@ export function startSupervisor(options: SupervisorOptions) {
     })
   }
 
-  for (const component of components) {
-    rotateLog(directory.logFile(component.name))
-    start(component, 0, RESTART_FIRST_MS)
+  function add(more: readonly Component[]): void {
+    for (const component of more) {
+      components.push(component)
+      rotateLog(directory.logFile(component.name))
+      start(component, 0, RESTART_FIRST_MS)
+    }
   }
 
+  add(options.components)
   return {
     state,
+    /** Starts more components. */
+    add,
     /** Ends one component after the other, each when the one before has had time to come back. */
     async restartOneByOne(pauseMs = HEALTHY_AFTER_MS): Promise<void> {
       for (const { name } of components) {

@@ -15,10 +15,8 @@ export function createNodeIptables(docker: Dockerode, container: string, program
   }
 
   return {
-    async save() {
-      const tables = await Promise.all(['nat', 'filter'].map((table) => run([`${program}-save`, '-t', table])))
-      return tables.join('')
-    },
+    // One command, because the engine needs much longer to start a command than these programs run.
+    save: () => run(['sh', '-c', `${program}-save -t nat && ${program}-save -t filter`]),
     async restore(text) {
       await run([`${program}-restore`, '--wait', '10', '--noflush'], text)
     },

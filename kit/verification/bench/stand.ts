@@ -193,7 +193,7 @@ function startComponents(context: BenchContext, { directory, programs, component
     directory,
     components: components.map((component) => (real.includes(component.program) ? asReal(component) : component)),
     commandFor: ({ program }) =>
-      real.includes(program) ? [program] : [process.execPath, '--enable-source-maps', programFile(programs, program)],
+      real.includes(program) ? [program] : [process.execPath, programFile(programs, program)],
     about: { runtime: 'fake' },
   })
   context.cleanup(supervisor.stop)
