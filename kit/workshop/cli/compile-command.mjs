@@ -5,7 +5,6 @@
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join, relative } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
-import { smallDockerClient } from '#cluster/small-docker-client.mjs'
 
 const KEPT_MS = 24 * 60 * 60 * 1000
 /** Packages that consist of many small files, and use no other file of their own. Node takes a second to load them one by one. */
@@ -81,6 +80,7 @@ function stampOf(root, path) {
 /** @param {string} root @param {string} source @param {string} outdir */
 async function compile(root, source, outdir) {
   const { build, stop } = await import('esbuild')
+  const { smallDockerClient } = await import('#cluster/small-docker-client.mjs')
   const building = build({
     absWorkingDir: root,
     entryPoints: [source],
