@@ -34,8 +34,7 @@ describe('our kubelet', () => {
 
   // All pods run at the same time, because many of them take some seconds.
   beforeAll(async () => {
-    // No other program uses these addresses.
-    rig = await startRig({ podCidr: '127.44.1.0/24' }, IMAGES)
+    rig = await startRig({}, IMAGES)
     for (const { objects = [] } of compared) await createObjects(rig, objects)
     for (const one of compared) follow(rig, one, statuses).catch((error) => statuses.set(one.name, error))
   })

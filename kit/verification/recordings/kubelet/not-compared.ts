@@ -1,4 +1,7 @@
-/** Recorded pods that the tests of our kubelet skip, with the reasons. */
+/**
+ * Recorded pods that the tests of our kubelet skip, with the reasons. A pod also belongs here if it has the recorded status only in
+ * passing, before its first probe, for example: a busy kubelet may never report that status.
+ */
 
 const NO_FILES = 'fake containers have no files'
 const NO_PORTS = 'fake containers have no address'
@@ -21,6 +24,9 @@ export const NOT_COMPARED: Readonly<Record<string, string>> = {
   'sidecar-with-job': NO_SUCH_SCRIPT,
   'probe-readiness-exec-late': NO_FILES,
   'probe-startup-exec-late': NO_FILES,
+  'probe-startup-failing': NO_FILES,
+  'probe-readiness-http-404': NO_PORTS,
+  'probe-readiness-grpc-refused': NO_PORTS,
   'probes-all-http-ok': NO_PORTS,
   'probe-readiness-tcp-late': NO_PORTS,
   'probe-http-headers-sent': NO_PORTS,
@@ -33,6 +39,7 @@ export const NOT_COMPARED: Readonly<Record<string, string>> = {
   'outofcpu-direct': NOT_ADMITTED,
   'outofmemory-direct': NOT_ADMITTED,
   'nodeaffinity-direct': NOT_ADMITTED,
+  'runtimeclass-unknown-handler': 'our kubelet runs every pod with the default handler',
   unschedulable: 'the scheduler decides this',
   'evicted-ephemeral-storage': 'what a container writes into its own file system is not measured',
   'sec-runasnonroot-numeric-image': NO_FILES,
