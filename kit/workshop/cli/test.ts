@@ -12,22 +12,22 @@
 
 import { join } from 'node:path'
 import { Writable } from 'node:stream'
-import { parseCLI, startVitest, type TestModule, type Vitest } from 'vitest/node'
+import { type InlineConfig, parseCLI, startVitest, type TestModule, type Vitest } from 'vitest/node'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { listFiles } from '../stubs/stub-tree.ts'
 import { prepareTools } from './prepare-tools.ts'
 
 export async function main(args: string[]): Promise<number> {
-  const isQuick = args.includes('--quick')
-  if (!isQuick) await prepareTools((message) => console.error(message))
-  const runs = args.length === 0 ? await runEverything() : [await runChosen(args, isQuick)]
+  const runs = args.length === 0 ? await runEverything() : [await runChosen(args)]
   const counts = count(runs.flatMap((vitest) => vitest.state.getTestModules()))
   const failed = counts.failed + runs.flatMap((vitest) => vitest.state.getUnhandledErrors()).length
   console.log(`${counts.passed} passed, ${failed} failed, ${counts.skipped} skipped`)
   return failed === 0 && counts.passed > 0 ? 0 : 1
 }
 
-function runChosen(args: readonly string[], isQuick: boolean): Promise<Vitest> {
+async function runChosen(args: readonly string[]): Promise<Vitest> {
+  const isQuick = args.includes('--quick')
+  if (!isQuick) await prepareTools(console.error)
   const { filter, options } = parseCLI(['vitest', 'run', ...args.filter((arg) => arg !== '--quick')])
   const files = isQuick && filter.length === 0 ? quickFiles() : filter
   return startVitest('test', files, { ...options, root: repositoryRoot, watch: false })
@@ -42,22 +42,26 @@ function quickFiles(): string[] {
 }
 
 /**
- * Tests with Docker run one at a time and mostly wait for containers, so they have a Vitest of their own beside the others. What it
- * says comes after what the others say.
+ * Three Vitests run side by side. The gate needs no tools, so it begins while they are installed. Tests with Docker run one at a time and
+ * mostly wait for containers. What these two say comes after what the others say.
  */
 async function runEverything(): Promise<Vitest[]> {
   const options = { root: repositoryRoot, watch: false }
-  const output = new LaterOutput()
-  const docker = startVitest(
-    'test',
-    [],
-    { ...options, project: ['docker'], reporters: [['default', { summary: false }]] },
-    undefined,
-    { stdout: output, stderr: output },
-  )
-  const others = await startVitest('test', [], { ...options, project: ['alone', 'shared'] })
-  output.show()
-  return [others, await docker]
+  const startBeside = (project: string) => {
+    const output = new LaterOutput()
+    const reporters: InlineConfig['reporters'] = [['default', { summary: false }]]
+    const streams = { stdout: output, stderr: output }
+    return { output, ended: startVitest('test', [], { ...options, project, reporters }, undefined, streams) }
+  }
+  const gate = startBeside('alone')
+  await prepareTools(console.error)
+  const docker = startBeside('docker')
+  const runs = [await startVitest('test', [], { ...options, project: 'shared' })]
+  for (const { output, ended } of [gate, docker]) {
+    output.show()
+    runs.push(await ended)
+  }
+  return runs
 }
 
 /** Keeps what is written until it may be shown; from then on, shows it at once. */
