@@ -39,13 +39,12 @@ const slow = [
 ]
 const docker = ['{labs,kit,checker}/**/*.docker.test.ts']
 /** These start processes of their own. */
-const LONG = /\.wire\.test\.ts$|\/checker\.test\.ts$|\/kit\/workshop\/(cli|update)\//
+const LONG = /\.wire\.test\.ts$|\/checker\.test\.ts$|\/kit\/workshop\/(cli|update)\/|\/gate\/(source|red-run)/
 
 /** The longest first, so that no processor waits at the end. */
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const place = ({ project, moduleId }: TestSpecification) =>
-      project.name === 'alone' ? 0 : LONG.test(moduleId) ? 1 : 2
+    const place = ({ moduleId }: TestSpecification) => (LONG.test(moduleId) ? 0 : 1)
     const sorted = await super.sort(files)
     return sorted.sort((a, b) => place(a) - place(b))
   }
@@ -57,27 +56,52 @@ const maxWorkers = 2 * availableParallelism()
 /** See kit/testing/patience.ts. */
 const PATIENCE = 20
 
+/** Tests of the solutions need no plugin, so Node imports their modules itself. */
+const byNode = process.env.LAB_MINE
+  ? {}
+  : {
+      experimental: { viteModuleRunner: false, nodeLoader: false },
+      execArgv: ['--import', new URL('./kit/testing/strip-types.mjs', import.meta.url).href],
+    }
+
+/**
+ * Tests make much garbage, and run most functions too briefly for their optimization to pay. Only Node 20 knows the second flag.
+ */
+const execArgv = [
+  '--min-semi-space-size=32',
+  ...(process.versions.node.startsWith('20.') ? ['--interrupt-budget=1000000'] : []),
+]
+
 sayWhatIsJudged()
 
 export default defineConfig({
   plugins: [learnersFiles(process.env.LAB_MINE)],
   test: {
     pool: 'forks',
+    execArgv,
     sequence: { sequencer: LongestFirst },
     // No test depends on how fast the machine is; a busy one must not make it red.
     // A test that hangs ends after four minutes, though.
     testTimeout: 12_000 * PATIENCE,
     hookTimeout: 12_000 * PATIENCE,
     expect: { poll: { timeout: 10_000 * PATIENCE } },
-    env: { TEST_PATIENCE: `${PATIENCE}` },
+    // No test uses the network. To read more certificate authorities would double the start of each process.
+    env: { TEST_PATIENCE: `${PATIENCE}`, NODE_EXTRA_CA_CERTS: '' },
     projects: [
       {
         extends: true,
-        test: { name: 'alone', include: alone, exclude: slow, maxWorkers, sequence: { groupOrder: 0 } },
+        test: {
+          name: 'alone',
+          include: alone,
+          exclude: slow,
+          maxWorkers: availableParallelism(),
+          sequence: { groupOrder: 3 },
+        },
       },
       {
         extends: true,
         test: {
+          ...byNode,
           name: 'shared',
           include: everything,
           exclude: [...alone, ...docker, ...slow],
@@ -93,6 +117,7 @@ export default defineConfig({
       {
         extends: true,
         test: {
+          ...byNode,
           name: 'docker',
           include: docker,
           exclude: slow,
@@ -105,7 +130,7 @@ export default defineConfig({
   },
 })
 
-/** In a line, once: `npm test` loads this file twice. Standard output may belong to a reporter. */
+/** In a line, once: `npm test` loads this file three times. Standard output may belong to a reporter. */
 function sayWhatIsJudged(): void {
   if (process.env.VITEST_JUDGED) return
   process.env.VITEST_JUDGED = 'told'
