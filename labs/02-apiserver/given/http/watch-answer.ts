@@ -15,10 +15,9 @@ import type { ServedKind } from '#kit/contracts/kinds.ts'
 import { jsonText } from '../encoding/json-text.ts'
 import { type Exchange, type ObjectEncoding, setCommonHeaders } from './answer.ts'
 import { type Representation, represent } from './negotiation.ts'
+import { PIECE_LENGTH, TurnWriter } from './turn-writer.ts'
 
 export const STALLED_AFTER_MS = 10_000
-/** The largest amount of data that waits for each client. */
-const PIECE_LENGTH = 64 * 1024
 
 export interface WatchAnswerOptions {
   readonly representation: Representation
@@ -129,36 +128,6 @@ function* linePiecesOf(type: WatchStreamEvent['type'], object: ApiObject): Gener
     start = end
   }
   yield '}\n'
-}
-
-/**
- * Joins the events that a watch sends in one turn of the event loop. To encrypt and to write each one alone would cost
- * more than everything else that is done for it.
- */
-class TurnWriter {
-  readonly #response: ServerResponse
-  #pieces: (string | Uint8Array)[] = []
-  #length = 0
-
-  constructor(response: ServerResponse) {
-    this.#response = response
-  }
-
-  /** False: the client reads too slowly. Wait until it has caught up. */
-  write(piece: string | Uint8Array): boolean {
-    this.#length += piece.length
-    if (this.#pieces.push(piece) === 1) process.nextTick(() => this.flush())
-    if (this.#length >= PIECE_LENGTH) this.flush()
-    return !this.#response.writableNeedDrain
-  }
-
-  flush(): void {
-    const pieces = this.#pieces
-    if (pieces.length === 0 || this.#response.destroyed) return
-    this.#pieces = []
-    this.#length = 0
-    this.#response.write(typeof pieces[0] === 'string' ? pieces.join('') : Buffer.concat(pieces as Uint8Array[]))
-  }
 }
 
 /** Resolves when the client has caught up or has disconnected. A stalled client is disconnected. */
