@@ -95,6 +95,8 @@ async function compile(root, source, outdir) {
     format: 'esm',
     target: 'node20',
     banner: { js: REQUIRE },
+    // labs/tsconfig.json has `paths` for editors, which always show the learner's files. esbuild would follow them.
+    tsconfigRaw: '{}',
     // All components' code, for a cluster in one process. Debuggers want its sources, so it is not compiled.
     external: ['./in-process.ts'],
     minifyWhitespace: true,

@@ -31,6 +31,17 @@ it('A compiled command finds the files beside its sources, and follows every cha
   expect(await run(root)).toBe(`Barbara in ${join(root, 'cli')}`)
 })
 
+it('A compiled command ignores the paths of editors, which lead to the files of the learner', async () => {
+  writeFiles(root, {
+    'package.json': '{"type":"module","imports":{"#lab/*":"./solution/*"}}',
+    'tsconfig.json': '{"compilerOptions":{"paths":{"#lab/*":["./src/*"]}}}',
+    'name.ts': "export { name } from '#lab/name.ts'",
+    'solution/name.ts': "export const name = 'solution'",
+    'src/name.ts': "export const name = 'stub'",
+  })
+  expect(await run(root)).toMatch(/^solution in /)
+})
+
 it('A copy of the folder runs its own code', async () => {
   await run(root)
   const copy = join(parent, 'copy')

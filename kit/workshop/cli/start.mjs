@@ -100,7 +100,9 @@ else {
 
 /** Undefined: the command's TypeScript must be loaded, for the learner's labs, or because stack traces and debuggers shall show it. */
 async function compiledFile() {
-  const wantsSources = learnersLabs() || process.env.DEBUG || args.includes('--in-process')
+  // The components of these two commands are bundled with the learner's labs. Only a scheduler's configuration is checked with them here.
+  const needsLabs = !['up', 'etcd'].includes(command) || args.some((arg) => arg.startsWith('--scheduler-config'))
+  const wantsSources = (learnersLabs() && needsLabs) || process.env.DEBUG || args.includes('--in-process')
   const isCompiled =
     COMPILED.includes(command) || (command === 'cluster' && COMPILED_SUBCOMMANDS.includes(args[0] ?? ''))
   return isCompiled && !isPackage && !wantsSources ? compileCommand(root, fileOf(command)) : undefined
@@ -203,7 +205,7 @@ async function runInOwnProcess() {
   const compiled = await compiledFile()
   // Node would look for a bare name where the user stands.
   const hooks = compiled || runsTypeScript ? [] : [import.meta.resolve('tsx')]
-  if (mine) hooks.push(pathToFileURL(join(here, 'use-labs.mjs')).href)
+  if (mine && !compiled) hooks.push(pathToFileURL(join(here, 'use-labs.mjs')).href)
   if (isPackage) hooks.push(pathToFileURL(join(here, 'name-commands.mjs')).href)
   const child = spawn(
     process.execPath,
