@@ -243,7 +243,7 @@
   mistake: Limits creations but not deletions.
   file: replicaset/reconcile.ts
   find: |-
-    Math.min(-missing, MOST_AT_ONCE)
+    Math.min(-missing, MAX_AT_ONCE)
   replace: |-
     -missing
 - step: "4.4"

@@ -14,7 +14,7 @@ interface Verdict {
 }
 
 const labs = readCatalog()
-const { mutants, problems } = readMutants(root, labs)
+const { mutants } = readMutants(root, labs)
 
 describe('the mutants', () => {
   let run: { results: Verdict[]; stderr: string }
@@ -22,10 +22,6 @@ describe('the mutants', () => {
   beforeAll(async () => {
     run = await runForResults('mutants')
   }, 0)
-
-  it('are well formed', () => {
-    expect(problems).toEqual([])
-  })
 
   it('all have a result', () => {
     expect(run.results.length, run.stderr).toBe(mutants.length)

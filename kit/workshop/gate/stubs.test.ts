@@ -7,6 +7,7 @@ import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { readCatalog } from '../runner/catalog.ts'
 import { runStubs } from '../stubs/command.ts'
 import { generateStubTree, labNames } from '../stubs/stub-tree.ts'
+import { readMutants } from './mutants.ts'
 
 const labs = readCatalog()
 
@@ -21,6 +22,10 @@ describe('the stubs', () => {
   it('belong to labs that all have a lab.yaml', () => {
     expect(labNames(root)).toEqual(labs.map((lab) => lab.name))
   })
+})
+
+it('the mutants are well formed, and each finds its text in the solution', () => {
+  expect(readMutants(root, labs).problems).toEqual([])
 })
 
 describe.each(labs.map((lab) => ({ lab, name: lab.name })))('lab.yaml of $name', ({ lab }) => {
