@@ -4,6 +4,7 @@
  * Needs npm's registry, as the installation of the kit itself does.
  */
 import { execFile } from 'node:child_process'
+import { createHash } from 'node:crypto'
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -80,7 +81,12 @@ describe.each([
   it('takes new tests into the workshop, and leaves the work as it is', async () => {
     const read = (path: string) => readFileSync(join(workshop, 'labs/03-scheduler', path), 'utf8')
     const [test, work] = [read('tests/step-1-queue.test.ts'), read('src/queue.ts')]
-    writeFileSync(join(workshop, 'labs/03-scheduler/tests/step-1-queue.test.ts'), '// An older version\n')
+    // As if an older version had been handed out. A file that differs from this record is the learner's change, and stays.
+    const [path, older] = ['labs/03-scheduler/tests/step-1-queue.test.ts', '// An older version\n']
+    const record = join(workshop, '.handed-out.json')
+    const hash = createHash('sha256').update(older).digest('hex').slice(0, 32)
+    writeFileSync(join(workshop, path), older)
+    writeFileSync(record, JSON.stringify({ ...JSON.parse(readFileSync(record, 'utf8')), [path]: hash }))
     await command('new my-workshop')
     expect(read('tests/step-1-queue.test.ts')).toBe(test)
     expect(read('src/queue.ts')).toBe(work)
