@@ -120,7 +120,8 @@ function requests(random: Random) {
       return show('txn', request, (client) => client.txn(request))
     }
     if (dice < 93) {
-      const request = { revision: Math.max(0, highest - 20 + random.below(25)) }
+      // Otherwise upstream answers first and removes the versions later, and its checksum depends on how far it is.
+      const request = { revision: Math.max(0, highest - 20 + random.below(25)), physical: true }
       return show('compact', request, (client) => client.compact(request))
     }
     const ID = lease()
