@@ -85,7 +85,7 @@ export default defineConfig({
     testTimeout: 12_000 * PATIENCE,
     hookTimeout: 12_000 * PATIENCE,
     expect: { poll: { timeout: 10_000 * PATIENCE } },
-    // No test uses the network. To read more certificate authorities would double the start of each process.
+    // Only slow tests use the network. To read more certificate authorities would double the start of each process.
     env: { TEST_PATIENCE: `${PATIENCE}`, NODE_EXTRA_CA_CERTS: '' },
     projects: [
       {
@@ -112,7 +112,14 @@ export default defineConfig({
       },
       {
         extends: true,
-        test: { name: 'slow', include: slow, maxWorkers: availableParallelism(), sequence: { groupOrder: 2 } },
+        test: {
+          name: 'slow',
+          include: slow,
+          // Some install packages, perhaps through a proxy with an authority of its own.
+          env: { NODE_EXTRA_CA_CERTS: process.env.NODE_EXTRA_CA_CERTS ?? '' },
+          maxWorkers: availableParallelism(),
+          sequence: { groupOrder: 2 },
+        },
       },
       {
         extends: true,
