@@ -138,7 +138,14 @@ export class Recorder implements Journal {
     if (!object) return
     const { namespace, name, uid } = object.metadata
     const write: Write = {
-      ...{ revision, atMs, by, controller, namespace, name, before, after },
+      revision,
+      atMs,
+      by,
+      controller,
+      namespace,
+      name,
+      before,
+      after,
       request: intent?.request && { method: intent.request.method, path: intent.request.path },
       verb: after ? (before ? 'update' : 'create') : 'delete',
       resource: row?.resource.plural ?? place.slice(place.indexOf('/') + 1),

@@ -171,7 +171,10 @@ function bodyOf(answer: Answer): unknown {
   return copy(answer.object)
 }
 
-/** What is left of a value after a way through JSON, made faster. Neither side can change what the other one has. */
+/**
+ * What is left of a value after a way through JSON, made faster. Neither side can change what the other one has, except for the sets in
+ * `managedFields`. They are half of an object, and no component looks into them.
+ */
 export function copy<T>(value: T): T {
   if (typeof value !== 'object' || value === null) return value
   if (Array.isArray(value)) return value.map((item) => copy(item) ?? null) as T
@@ -182,7 +185,7 @@ export function copy<T>(value: T): T {
   for (const key in copied) {
     const field = copied[key]
     if (field === undefined) delete copied[key]
-    else if (typeof field === 'object') copied[key] = copy(field)
+    else if (typeof field === 'object' && key !== 'fieldsV1') copied[key] = copy(field)
   }
   return copied
 }

@@ -8,6 +8,8 @@
  * Source: apimachinery `pkg/api/resource/quantity.go`, `suffix.go`.
  */
 
+import { memoize } from '../memoize.ts'
+
 export type QuantityFormat = 'DecimalSI' | 'BinarySI' | 'DecimalExponent'
 
 export interface Quantity {
@@ -50,7 +52,14 @@ const BINARY_SUFFIXES = ['', 'Ki', 'Mi', 'Gi', 'Ti', 'Pi', 'Ei'] as const
 
 /** Numbers are accepted because YAML and JSON write `cpu: 2` without quotes. Throws QuantityError. */
 export function parseQuantity(text: string | number): Quantity {
-  const match = /^([+-]?)(\d*)(?:\.(\d*))?(|n|u|m|k|M|G|T|P|E|Ki|Mi|Gi|Ti|Pi|Ei|[eE][+-]?\d+)$/.exec(String(text))
+  return { ...parseOnce(String(text)) }
+}
+
+/** A cluster has few different quantities, and reads them at every write of a pod. */
+const parseOnce = memoize(parse)
+
+function parse(text: string): Quantity {
+  const match = /^([+-]?)(\d*)(?:\.(\d*))?(|n|u|m|k|M|G|T|P|E|Ki|Mi|Gi|Ti|Pi|Ei|[eE][+-]?\d+)$/.exec(text)
   const [, sign, whole = '', fraction = '', suffix = ''] = match ?? []
   if (!match || whole + fraction === '') throw new QuantityError()
 

@@ -5,14 +5,15 @@
  * In the first release (7e68a58) `src` held a whole component. Given files have moved to `given/`. The files that learners write are still
  * in `src`.
  */
+
+import { memoize } from '#kit/memoize.ts'
 import { componentOf, type Exports, exportsOf, findHome } from './homes.ts'
-import { memoize } from './memoize.ts'
 import { mentions, mergeParts } from './merge-parts.ts'
 import { type Parts, readParts, saysTheSame } from './parts.ts'
 import { placeImports, type StubImports } from './place-imports.ts'
 
-const partsOfVersion = memoize(readParts)
-const exportsOfVersion = memoize(exportsOf)
+const partsOfVersion = memoize(readParts, Number.POSITIVE_INFINITY)
+const exportsOfVersion = memoize(exportsOf, Number.POSITIVE_INFINITY)
 
 /** Texts by path under `labs/NN/src`. */
 export type Files = ReadonlyMap<string, string>

@@ -2,13 +2,13 @@
 import { posix } from 'node:path'
 import MagicString from 'magic-string'
 import type { StaticImport } from 'oxc-parser'
+import { memoize } from '#kit/memoize.ts'
 import { type Binding, bindingsIn, bindingsOf, printImports } from '../stubs/import-text.ts'
 import { type Export, type Exports, findHome, hasExport } from './homes.ts'
-import { memoize } from './memoize.ts'
 import { type Merged, mentions } from './merge-parts.ts'
 import { parse } from './parts.ts'
 
-const bindingsOfVersion = memoize(bindingsOf)
+const bindingsOfVersion = memoize(bindingsOf, Number.POSITIVE_INFINITY)
 
 export interface Surroundings {
   /** `scheduler` */

@@ -82,7 +82,7 @@ export class MemoryDisk implements Disk {
 
   /** Sets a file's content, and syncs it. */
   put(path: string, bytes: Uint8Array): void {
-    this.#files.set(path, { bytes: Buffer.from(bytes), synced: Buffer.from(bytes) })
+    this.#files.set(path, { bytes: copyOf(bytes), synced: copyOf(bytes) })
     this.#syncedNames.set(dirname(path), this.#namesIn(dirname(path)))
   }
 
@@ -116,7 +116,7 @@ export class MemoryDisk implements Disk {
         this.before('write', path)
         const taken = this.#partThatFits(content, bytes, position)
         const end = position + taken.length
-        if (end > content.bytes.length) content.bytes = Buffer.concat([content.bytes], end)
+        if (end > content.bytes.length) content.bytes = extended(content.bytes, end)
         content.bytes.set(taken, position)
         if (taken.length < bytes.length) throw diskError('ENOSPC', 'write', path)
       },
@@ -129,8 +129,9 @@ export class MemoryDisk implements Disk {
       },
       sync: async () => {
         this.before('sync', path)
-        if (content.synced.length === content.bytes.length) content.synced.set(content.bytes)
-        else content.synced = Buffer.from(content.bytes)
+        const { bytes, synced } = content
+        content.synced = synced.length > bytes.length ? Buffer.alloc(bytes.length) : extended(synced, bytes.length)
+        content.synced.set(bytes)
       },
       close: async () => {},
     }
@@ -147,6 +148,19 @@ export class MemoryDisk implements Disk {
   #usedBytes(): number {
     return [...this.#files.values()].reduce((sum, { bytes }) => sum + usedBytes(bytes), 0)
   }
+}
+
+/** With memory of its own, which `extended` relies on. `Buffer.from` may share it with other buffers. */
+function copyOf(bytes: Uint8Array, room = bytes.length): Buffer {
+  const copy = Buffer.alloc(room)
+  copy.set(bytes)
+  return copy
+}
+
+/** Adds zeros. It reserves as much again, so that a file that grows is not copied at each write. */
+function extended(bytes: Buffer, length: number): Buffer {
+  const { buffer } = length <= bytes.buffer.byteLength ? bytes : copyOf(bytes, 2 * length)
+  return Buffer.from(buffer, 0, length)
 }
 
 /** Zeros at the end of a file are stored as a hole. */

@@ -11,9 +11,10 @@ import { isMap } from '#apiserver/patch/merge-patch.ts'
 import type { ApiObject } from '#kit/api/objects.ts'
 import { formatQuantity, isQuantity, parseQuantity, QuantityError } from '#kit/api/quantity.ts'
 import type { Resource } from '#kit/api/resources.ts'
+import { memoize } from '#kit/memoize.ts'
 import { customKindOf, type DecodedObject } from '../kinds/custom-kind.ts'
 import { alwaysWritten, goFieldsOf, goTypeOf, isEmptyValue, keepsEmpty, namedTypeOf } from '../schemas/go-structs.ts'
-import { type Field, OBJECT_META, type Schema, schemaNamed, schemaNameOf } from '../schemas/schemas.ts'
+import { type Field, OBJECT_META, schemaNamed, schemaNameOf } from '../schemas/schemas.ts'
 import { timeProblem } from './time-problem.ts'
 
 /** @param keepsEmpty for server-side apply, where the sender of an empty value owns it */
@@ -70,14 +71,10 @@ function decodeValue(value: unknown, type: Field['type'], path: string, findings
   if (type.startsWith('[]')) return decodeList(value, type, path, findings)
   if (type.startsWith('map ')) return decodeMap(value, type, path, findings)
   const problemOf = scalars[type]
-  if (problemOf) {
-    const problem = problemOf(value)
-    if (problem) findings.problem ??= problem === MISTYPED ? mismatch(value, type) : problem
-    return type === 'quantity' && !problem ? canonicalQuantity(value as string | number) : value
-  }
-  const schema = schemaNamed(type)
-  if (!schema || schema.type === 'any') return value
-  if (isMap(value)) return decodeStruct(value, type, schema.fields, path, findings)
+  if (problemOf) return decodeScalar(value, type, problemOf, findings)
+  const fields = fieldsOf(type)
+  if (!fields) return value
+  if (isMap(value)) return decodeStruct(value, type, fields, path, findings)
   findings.problem ??= mismatch(value, type)
   return value
 }
@@ -85,28 +82,57 @@ function decodeValue(value: unknown, type: Field['type'], path: string, findings
 function decodeStruct(
   value: Readonly<Record<string, unknown>>,
   type: string,
-  fields: Schema['fields'],
+  fields: ReadonlyMap<string, StructField>,
   path: string,
   findings: Findings,
 ): Record<string, unknown> {
   const decoded: Record<string, unknown> = {}
-  for (const [name, item] of Object.entries(value)) {
-    const field = Object.hasOwn(fields, name) ? fields[name] : undefined
-    const itemPath = path ? `${path}.${name}` : name
-    if (!field) findings.unknownFields.push(itemPath)
+  for (const name of Object.keys(value)) {
+    const item = value[name]
+    const field = fields.get(name)
+    if (!field) findings.unknownFields.push(path ? `${path}.${name}` : name)
     else if (item !== null && item !== undefined) {
       const before = findings.problem
-      const isMicroTime = goFieldsOf(type).get(name)?.type === 'microtime'
-      const made = decodeValue(item, isMicroTime ? 'microtime' : field.type, itemPath, findings)
+      // Only an unknown field needs its path, and a single value has no fields.
+      const made = field.problemOf
+        ? decodeScalar(item, field.type, field.problemOf, findings)
+        : decodeValue(item, field.type, path ? `${path}.${name}` : name, findings)
       if (findings.problem !== before) locate(findings.problem, type, name)
-      findings.problem ??= base64Problem(type, name, item)
-      if (findings.keepsEmpty || !isEmptyValue(made, field.type) || keepsEmpty(type, name)) decoded[name] = made
+      if (field.hasBytes) findings.problem ??= base64Problem(item)
+      if (findings.keepsEmpty || field.keepsEmpty || !isEmptyValue(made, field.type)) decoded[name] = made
     }
   }
   if (!findings.keepsEmpty) {
-    for (const name of alwaysWritten(type)) decoded[name] ??= emptyOf(fields[name]?.type ?? 'any')
+    for (const name of alwaysWritten(type)) decoded[name] ??= emptyOf(fields.get(name)?.type ?? 'any')
   }
   return decoded
+}
+
+interface StructField {
+  readonly type: Field['type']
+  /** Undefined for structs, lists and maps. */
+  readonly problemOf: ScalarCheck | undefined
+  readonly hasBytes: boolean
+  readonly keepsEmpty: boolean
+}
+
+/** What the schema and the Go type say about each field of a struct. Undefined for a type whose values can be anything. */
+const fieldsOf = memoize((struct): ReadonlyMap<string, StructField> | undefined => {
+  const schema = schemaNamed(struct)
+  if (!schema || schema.type === 'any') return undefined
+  const fields = Object.entries(schema.fields).map(([name, field]) => {
+    const goType = goFieldsOf(struct).get(name)?.type ?? ''
+    const type = goType === 'microtime' ? goType : field.type
+    const hasBytes = goType.endsWith('bytes')
+    return [name, { type, problemOf: scalars[type], hasBytes, keepsEmpty: keepsEmpty(struct, name) }] as const
+  })
+  return new Map(fields)
+})
+
+function decodeScalar(value: unknown, type: Field['type'], problemOf: ScalarCheck, findings: Findings): unknown {
+  const problem = problemOf(value)
+  if (problem) findings.problem ??= problem === MISTYPED ? mismatch(value, type) : problem
+  return type === 'quantity' && !problem ? canonicalQuantity(value as string | number) : value
 }
 
 function decodeList(value: unknown, type: string, path: string, findings: Findings): unknown {
@@ -114,7 +140,7 @@ function decodeList(value: unknown, type: string, path: string, findings: Findin
     findings.problem ??= mismatch(value, type)
     return value
   }
-  const itemType = type.slice('[]'.length)
+  const itemType = itemTypeOf(type)
   return value.map((item, index) => decodeItem(item, itemType, `${path}[${index}]`, findings))
 }
 
@@ -123,11 +149,13 @@ function decodeMap(value: unknown, type: string, path: string, findings: Finding
     findings.problem ??= mismatch(value, type)
     return value
   }
-  const itemType = type.slice('map '.length)
+  const itemType = itemTypeOf(type)
   return Object.fromEntries(
     Object.entries(value).map(([key, item]) => [key, decodeItem(item, itemType, `${path}.${key}`, findings)]),
   )
 }
+
+const itemTypeOf = memoize((type) => type.replace(/^(\[\]|map )/, ''))
 
 function decodeItem(item: unknown, type: string, path: string, findings: Findings): unknown {
   const before = findings.problem
@@ -158,8 +186,10 @@ function quantityProblem(text: string): string | undefined {
   return hasForm ? "unable to parse quantity's suffix" : new QuantityError().message
 }
 
-/** Checks of single values: the error, or undefined. */
-const scalars: Readonly<Record<string, (value: unknown) => string | undefined>> = {
+/** The error in a single value, or undefined. */
+type ScalarCheck = (value: unknown) => string | undefined
+
+const scalars: Readonly<Record<string, ScalarCheck>> = {
   string: mistypedUnless((value) => typeof value === 'string'),
   boolean: mistypedUnless((value) => typeof value === 'boolean'),
   integer: mistypedUnless((value) => Number.isInteger(value)),
@@ -219,8 +249,7 @@ const BASE64 = /^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$
  *
  * Source: Go `encoding/base64` (CorruptInputError), whose words upstream's decoder passes on.
  */
-function base64Problem(schemaName: string, field: string, value: unknown): string | undefined {
-  if (!goFieldsOf(schemaName).get(field)?.type.endsWith('bytes')) return undefined
+function base64Problem(value: unknown): string | undefined {
   const texts = typeof value === 'object' && value ? Object.values(value) : [value]
   const wrong = texts.find((text) => typeof text === 'string' && !BASE64.test(text.replace(/[\r\n]/g, '')))
   return wrong === undefined ? undefined : `illegal base64 data at input byte ${illegalByteOf(wrong)}`

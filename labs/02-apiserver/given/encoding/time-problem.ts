@@ -22,8 +22,12 @@ const PARTS: readonly (readonly [RegExp, string])[] = [
 /** Some fields have exactly six digits after the seconds. */
 const MICRO_PARTS = PARTS.map((part) => (part[1] === '' ? ([/^\.\d{6}/, '.000000'] as const) : part))
 
+const whole = (parts: typeof PARTS) => new RegExp(`^${parts.map(([{ source }]) => source.slice(1)).join('')}$`)
+const [TIME, MICRO_TIME] = [whole(PARTS), whole(MICRO_PARTS)]
+
 /** `parsing time "soon" as "2006-01-02T15:04:05Z07:00": cannot parse "soon" as "2006"` */
 export function timeProblem(text: string, isMicro = false): string | undefined {
+  if ((isMicro ? MICRO_TIME : TIME).test(text)) return undefined
   const parsing = `parsing time ${JSON.stringify(text)} as "2006-01-02T15:04:05${isMicro ? '.000000' : ''}Z07:00"`
   let rest = text
   for (const [pattern, element] of isMicro ? MICRO_PARTS : PARTS) {

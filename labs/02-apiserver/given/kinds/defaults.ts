@@ -97,17 +97,20 @@ interface Gap {
   readonly value: unknown
 }
 
-function gapsIn(part: Part, type: string): Gap[] {
+/** Adds them to `gaps`, and returns that list. */
+function gapsIn(part: Part, type: string, gaps: Gap[] = []): Gap[] {
   const shortName = shortNameOf(type)
-  const goFields = goFieldsOf(type)
-  // Only what is a pointer in Go can be empty on purpose.
-  const isMissing = (field: string) =>
-    part[field] === undefined || (!part[field] && goFields.get(field)?.isPointer === false)
-  const own = Object.entries(DEFAULTS[shortName] ?? {}).filter(([field]) => isMissing(field))
-  const inside = partsWithDefaults(type).flatMap(([field, inner]) =>
-    [part[field] ?? []].flat().flatMap((one) => gapsIn(one as Part, inner)),
-  )
-  return [...own.map(([field, value]) => ({ part, field, name: `${shortName}.${field}`, value })), ...inside]
+  for (const [field, value] of Object.entries(DEFAULTS[shortName] ?? {})) {
+    // Only what is a pointer in Go can be empty on purpose.
+    const isMissing = part[field] === undefined || (!part[field] && goFieldsOf(type).get(field)?.isPointer === false)
+    if (isMissing) gaps.push({ part, field, name: `${shortName}.${field}`, value })
+  }
+  for (const [field, inner] of partsWithDefaults(type)) {
+    const value = part[field]
+    if (Array.isArray(value)) for (const item of value) gapsIn(item as Part, inner, gaps)
+    else if (value !== undefined && value !== null) gapsIn(value as Part, inner, gaps)
+  }
+  return gaps
 }
 
 const known = new Map<string, readonly (readonly [field: string, type: string])[]>()

@@ -7,6 +7,7 @@
 import type { ApiObject } from '#kit/api/objects.ts'
 import type { Field, Schema } from '#kit/api/schemas/schema.ts'
 import { schemaTexts } from '#kit/api/schemas/schema-texts.ts'
+import { memoize } from '#kit/memoize.ts'
 
 export type { Field, Schema }
 
@@ -26,9 +27,7 @@ export function schemaNamed(name: string): Schema | undefined {
 }
 
 /** "core.v1.Pod" for "io.k8s.api.core.v1.Pod". Names of other packages stay as they are. */
-export function shortNameOf(schemaName: string): string {
-  return schemaName.replace(/^io\.k8s\.api\./, '')
-}
+export const shortNameOf = memoize((schemaName) => schemaName.replace(/^io\.k8s\.api\./, ''))
 
 /** @param path "spec.template.spec" */
 export function valueAt(object: unknown, path: string): unknown {
@@ -55,8 +54,12 @@ const OWN_GROUP = /^[^.]*(\.authorization|\.apiserver)?(\.k8s\.io)?$/
 
 /** "io.k8s.api.apps.v1.Deployment" for a Deployment of apps/v1, "com.example.v1.Widget" for a custom kind. */
 export function schemaNameOf({ group, version, kind }: { group: string; version: string; kind: string }): string {
+  return `${packageOf(group)}.${version}.${kind}`
+}
+
+const packageOf = memoize((group) => {
   // "rbac.authorization.k8s.io" is in "io.k8s.api.rbac".
   const [short = ''] = group.split('.')
   const own = OWN_GROUP.test(group) ? `io.k8s.api.${short}` : group.split('.').reverse().join('.')
-  return `${packageOfGroup[group] ?? own}.${version}.${kind}`
-}
+  return packageOfGroup[group] ?? own
+})

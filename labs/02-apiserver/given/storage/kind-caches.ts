@@ -9,17 +9,18 @@ import { KindCache, type KindCacheOptions } from './kind-cache.ts'
 
 export class KindCaches {
   readonly #options: Omit<KindCacheOptions, 'prefix'>
+  /** By `storagePrefix`. */
   readonly #byPrefix = new Map<string, KindCache>()
   readonly #custom = new Set<string>()
 
   constructor(rows: readonly KindRow[], options: Omit<KindCacheOptions, 'prefix'>) {
     this.#options = options
-    for (const row of rows) if (!row.virtual) this.#start(kindPrefix(row))
+    for (const row of rows) if (!row.virtual) this.#start(row.storagePrefix)
   }
 
   /** Replaces the custom kinds. The watches of kinds that are gone end. */
   setCustom(rows: readonly KindRow[]): void {
-    const wanted = new Set(rows.map(kindPrefix))
+    const wanted = new Set(rows.map(({ storagePrefix }) => storagePrefix))
     for (const prefix of this.#custom) {
       if (wanted.has(prefix)) continue
       this.#byPrefix.get(prefix)?.stop()
@@ -30,14 +31,14 @@ export class KindCaches {
   }
 
   /** False if there is one already. */
-  #start(prefix: string): boolean {
-    if (this.#byPrefix.has(prefix)) return false
-    this.#byPrefix.set(prefix, new KindCache({ ...this.#options, prefix }))
+  #start(storagePrefix: string): boolean {
+    if (this.#byPrefix.has(storagePrefix)) return false
+    this.#byPrefix.set(storagePrefix, new KindCache({ ...this.#options, prefix: kindPrefix({ storagePrefix }) }))
     return true
   }
 
   of(row: Pick<StoredKind, 'storagePrefix'>): KindCache {
-    const cache = this.#byPrefix.get(kindPrefix(row))
+    const cache = this.#byPrefix.get(row.storagePrefix)
     // A custom kind may go while a request for it runs.
     if (!cache) throw unknownResource()
     return cache

@@ -4,6 +4,7 @@
  * Source: apimachinery `pkg/util/validation/validation.go`.
  */
 import type { NameFormat } from '#kit/contracts/kinds.ts'
+import { memoize } from '#kit/memoize.ts'
 
 const LABEL = '[a-z0-9]([-a-z0-9]*[a-z0-9])?'
 const SUBDOMAIN = `${LABEL}(\\.${LABEL})*`
@@ -73,8 +74,10 @@ export function labelValueProblem(value: string): string | undefined {
     : `a valid label must be an empty string or consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character (e.g. 'MyValue',  or 'my_value',  or '12345', regex used for validation is '${LABEL_VALUE}')`
 }
 
+const wholePattern = memoize((pattern) => new RegExp(`^${pattern}$`))
+
 function matchesWhole(pattern: string, text: string): boolean {
-  return new RegExp(`^${pattern}$`).test(text)
+  return wholePattern(pattern).test(text)
 }
 
 /** Keys of ConfigMaps and Secrets become names of files. */

@@ -1,0 +1,18 @@
+const MAX_RESULTS = 2_000
+
+/**
+ * Remembers the results of a pure function of a text. All callers get the same result, and must not change it.
+ *
+ * Users can send any number of texts of any length, so it keeps only so many, and none above `maxLength`.
+ */
+export function memoize<T>(compute: (text: string) => T, maxLength = 200): (text: string) => T {
+  const results = new Map<string, T>()
+  return (text) => {
+    const known = results.get(text)
+    if (known !== undefined) return known
+    const result = compute(text)
+    if (results.size >= MAX_RESULTS) results.clear()
+    if (text.length <= maxLength) results.set(text, result)
+    return result
+  }
+}
