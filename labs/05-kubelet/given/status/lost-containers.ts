@@ -30,3 +30,10 @@ export function withLostContainer(status: ContainerStatus, pod: Pod): ContainerS
     lastState: known.containerID ? lastState : (known.lastState ?? {}),
   }
 }
+
+/** For a pod that has been stopped. A finalizer can keep its object after the kubelet has removed its containers. */
+export function withLastKnown(status: ContainerStatus, pod: Pod): ContainerStatus {
+  const known = statusOf(pod, status.name)
+  if (status.containerID || !known) return status
+  return known.state?.running ? { ...status, restartCount: known.restartCount } : known
+}

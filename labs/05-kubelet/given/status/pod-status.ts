@@ -7,6 +7,7 @@
 import type { ContainerStatus, Pod, PodCondition, PodStatus } from '#kit/api/objects.ts'
 import { condition, podConditions } from '#kubelet/status/conditions.ts'
 import { byName, type ContainerStatusInput, containerStatuses } from '#kubelet/status/container-statuses.ts'
+import { isTerminalPhase, type PodPhase } from '#kubelet/status/phase.ts'
 import { qosClass } from '#kubelet/status/qos.ts'
 import { settleStatuses } from '#kubelet/status/settle.ts'
 import { ephemeralContainerStatuses } from '../containers/ephemeral-containers.ts'
@@ -16,7 +17,7 @@ import { longRunningContainers } from '../sync/pod-containers.ts'
 import type { PodEnd } from '../sync/pod-end.ts'
 import { actualResources, resizeStatus } from '../sync/resize-containers.ts'
 import type { ResizeVerdict } from '../sync/resize-verdict.ts'
-import { withLostContainer } from './lost-containers.ts'
+import { withLastKnown, withLostContainer } from './lost-containers.ts'
 import { phaseWithSidecars, statusesForConditions, withSidecarStatuses } from './sidecar-statuses.ts'
 import { formatTime } from './times.ts'
 
@@ -41,13 +42,15 @@ export function generatePodStatus(input: PodStatusInput): PodStatus {
   }
   const statuses = withSidecarStatuses(containerStatuses(input), input)
   if (isTerminal) {
-    statuses.containers = settleStatuses(statuses.containers)
-    statuses.initContainers = settleStatuses(statuses.initContainers)
+    statuses.containers = settleStatuses(statuses.containers.map((status) => withLastKnown(status, pod)))
+    statuses.initContainers = settleStatuses(statuses.initContainers.map((status) => withLastKnown(status, pod)))
   } else {
     statuses.containers = statuses.containers.map((status) => withLostContainer(status, pod))
     statuses.initContainers = statuses.initContainers.map((status) => withLostContainer(status, pod))
   }
-  const phase = end ? 'Failed' : phaseWithSidecars(pod, statuses, isTerminal)
+  // A Job may have counted the pod already, so its end never changes.
+  const finalPhase = isTerminalPhase(pod.status?.phase) ? (pod.status?.phase as PodPhase) : undefined
+  const phase = finalPhase ?? (end ? 'Failed' : phaseWithSidecars(pod, statuses, isTerminal))
 
   const [sandbox] = runtime.sandboxes
   const podIp = pod.spec?.hostNetwork ? hostIp : (sandbox?.ip ?? pod.status?.podIP)
