@@ -1,31 +1,37 @@
 /** All rules. If several are broken at once, the first one in its list is reported, so causes come before their effects. */
 import { replicasFollowLoad } from './autoscalers.ts'
-import { connections } from './connections.ts'
+import { concurrencyPolicy, oneJobPerTime, scheduleIsKept } from './cron-jobs.ts'
 import { daemonSetsAreComplete, daemonsStayAvailable } from './daemon-sets.ts'
 import { maxSurge, maxUnavailable, replicaCount, replicaSetsAreComplete, rolloutsEnd } from './deployments.ts'
 import { disruptionBudget, nodesRecover, silentNodes, taintEviction, taintsOfUsers } from './disruptions.ts'
-import { concurrencyPolicy, countedBeforeReleased, jobsEnd, oneJobPerTime, parallelism, podsCountOnce } from './jobs.ts'
-import { adoption, collectsOnlyGarbage, deletesOnlyOwn, nothingIsLeft } from './ownership.ts'
-import { containersStopFirst, podLifecycle, podsRun, uniqueAddresses } from './pods.ts'
+import { countedBeforeReleased, jobsEnd, parallelism, podsCountOnce } from './jobs.ts'
+import { names } from './names.ts'
+import { networkPolicies } from './network-policies.ts'
+import { adoption, collectsOnlyGarbage, deletesOnlyOwn, dependentsFirst, nothingIsLeft } from './ownership.ts'
+import { containersStopFirst, gracefulTermination, podLifecycle, podsRun, uniqueAddresses } from './pods.ts'
+import { onlyServiceRules, servicesLeadToPods } from './routes.ts'
 import type { EndRule, WriteRule } from './rule.ts'
 import { nodeCapacity, nodeMatches, podAffinity, podsAreScheduled, preemption } from './scheduling.ts'
-import { endpointsAreReadyPods, onlyServiceRules, servicesLeadToPods, uniqueServiceAddresses } from './services.ts'
+import { endpointsAreReadyPods, loadBalancers, uniqueServiceAddresses } from './services.ts'
 import { orderedPods, ordinalRunsOnce, ownClaims, statefulSetsAreComplete, updateStrategy } from './stateful-sets.ts'
-import { oneClaimPerVolume, quota, volumesAreReclaimed, writesStay, writesStop } from './storage.ts'
+import { oneLeader, quota, writesStay, writesStop } from './storage.ts'
+import { claimsAreBound, dataStays, oneClaimPerVolume, volumesAreReclaimed } from './volumes.ts'
 
 export const WRITE_RULES: readonly WriteRule[] = [
   ...[nodeCapacity, nodeMatches, podAffinity, preemption],
-  ...[deletesOnlyOwn, adoption, collectsOnlyGarbage],
+  ...[deletesOnlyOwn, adoption, collectsOnlyGarbage, dependentsFirst],
   ...[replicaCount, maxSurge, maxUnavailable],
   ...[ordinalRunsOnce, orderedPods, updateStrategy, ownClaims, daemonsStayAvailable],
   ...[podsCountOnce, countedBeforeReleased, parallelism, concurrencyPolicy, oneJobPerTime],
   ...[disruptionBudget, silentNodes, taintEviction, taintsOfUsers],
-  ...[podLifecycle, containersStopFirst, uniqueAddresses],
-  ...[uniqueServiceAddresses, quota, oneClaimPerVolume],
+  ...[podLifecycle, containersStopFirst, gracefulTermination, uniqueAddresses],
+  ...[uniqueServiceAddresses, quota, oneLeader, oneClaimPerVolume, dataStays],
 ]
 
 export const END_RULES: readonly EndRule[] = [
   ...[writesStay, nodesRecover, nothingIsLeft, podsAreScheduled, podsRun],
-  ...[replicaSetsAreComplete, rolloutsEnd, statefulSetsAreComplete, daemonSetsAreComplete, jobsEnd, replicasFollowLoad],
-  ...[endpointsAreReadyPods, servicesLeadToPods, onlyServiceRules, connections, volumesAreReclaimed, writesStop],
+  ...[replicaSetsAreComplete, rolloutsEnd, statefulSetsAreComplete, daemonSetsAreComplete, replicasFollowLoad],
+  ...[jobsEnd, scheduleIsKept],
+  ...[endpointsAreReadyPods, loadBalancers, servicesLeadToPods, onlyServiceRules, names, networkPolicies],
+  ...[claimsAreBound, volumesAreReclaimed, writesStop],
 ]

@@ -21,7 +21,7 @@ const sum = (numbers: readonly number[]) => numbers.reduce((total, one) => total
 
 export const replicaCount: WriteRule<Pod> = {
   name: 'replica-count',
-  statement: 'A ReplicaSet creates no pod above its replicas, and deletes none below',
+  statement: 'A ReplicaSet creates no pod above its replicas, deletes none below, and keeps ready pods before others',
   exception: 'A request that is repeated, or whose answer is lost, can create a pod too many.',
   keptBy: [
     '04-controllers/replicaset/reconcile.ts#reconcileReplicaSet',
@@ -32,17 +32,26 @@ export const replicaCount: WriteRule<Pod> = {
     if (write.controller !== 'replicaset' || (write.before && !beginsDeletion(write))) return undefined
     const set = history.controllerOf<ReplicaSet>(objectOf(write), 'ReplicaSet')
     if (!set || faults.isUnreliable(write.by)) return undefined
-    const count = history.controlledBy<Pod>(set, 'Pod').filter(isActive).length
-    if (write.before ? count >= sizeOf(set) : count <= sizeOf(set)) return undefined
+    const pods = history.controlledBy<Pod>(set, 'Pod').filter(isActive)
+    const count = pods.length
     if (history.hasMissed(write, set, sizeOf)) return undefined
+    const isNear = (pod: Stored<Pod> | undefined) => pod && (controllerOf(pod) ?? set.metadata).uid === set.metadata.uid
     const isNews = (other: WriteOf<Pod>) =>
       other.resource === 'pods' &&
       other.before &&
-      objectOf(other).metadata.generateName === objectOf(write).metadata.generateName &&
+      (isNear(other.before) || isNear(other.after)) &&
       (other.controller === write.controller
         ? changes<Pod>(other, controllerOf)
         : changes<Pod>(other, (pod) => [isActive(pod), pod.metadata.labels, controllerOf(pod)]))
-    if ((history.unseenBy(write) as WriteOf<Pod>[]).some(isNews)) return undefined
+    const unseen = history.unseenBy(write) as WriteOf<Pod>[]
+    if (unseen.some(isNews)) return undefined
+    if (write.before ? count >= sizeOf(set) : count <= sizeOf(set)) {
+      // Deletions run side by side, so only the last one shows which pods stay.
+      const isLast = write.before && count === sizeOf(set) && isReady(write.before)
+      const worse = isLast && pods.find((pod) => !isReady(pod))
+      const isKnown = !unseen.some((other) => other.resource === 'pods' && changes<Pod>(other, isReady))
+      return worse && isKnown ? `${nameOf(set)} deleted a ready pod, and kept ${worse.metadata.name}` : undefined
+    }
     return `${nameOf(set)} wants ${sizeOf(set)} pods, and has ${count} after it ${write.before ? 'deleted' : 'created'} one`
   },
 }
@@ -111,12 +120,19 @@ export const replicaSetsAreComplete: EndRule = {
     '04-controllers/informer-store.ts#InformerStore',
     '04-controllers/workqueue.ts#Workqueue',
   ],
+  part: {
+    resources: ['pods', 'replicasets', 'replicationcontrollers'],
+    components: ['kube-controller-manager'],
+    quietMs: 8_000,
+  },
   *check({ cluster, history }) {
     for (const resource of [resources.replicaSets, resources.replicationControllers]) {
-      for (const set of cluster.list<ReplicaSet>(resource)) {
+      for (const set of cluster.list<ReplicaSet>(resource).filter(({ metadata }) => !metadata.deletionTimestamp)) {
         const pods = history.controlledBy<Pod>(set, 'Pod').filter(isActive)
         const { replicas = 0, readyReplicas = 0, availableReplicas = 0, conditions } = set.status ?? {}
-        const isRefused = conditions?.some(({ message }) => message?.includes('forbidden'))
+        // The condition keeps the message of the first failure, also if a quota is the reason now.
+        const hasQuota = cluster.list(resources.resourceQuotas, set.metadata.namespace).length > 0
+        const isRefused = conditions?.some(({ message }) => hasQuota || message?.includes('forbidden'))
         const ready = pods.filter(isReady).length
         const isSelected = ({ metadata }: Stored<Pod>) =>
           resource !== resources.replicaSets || matchesLabelSelector(set.spec?.selector, metadata.labels)

@@ -61,6 +61,11 @@ export class FaultLog {
     return this.#recent(component).some(({ hitsRequests }) => hitsRequests)
   }
 
+  /** A component may wait for minutes before it repeats what has failed, so a fault delays its work for long. */
+  wasEverHit(component: string): boolean {
+    return this.#faults.some(({ hits }) => hits(component))
+  }
+
   #recent(component: string): Fault[] {
     return this.#faults.filter(
       ({ hits, untilMs }) => hits(component) && untilMs + RECOVERY_MS >= this.#cluster.elapsedMs,

@@ -1,7 +1,7 @@
 /** Whether a pod fits on a node: a second opinion, which shares no code with the scheduler's filters. */
 
 import { matchesNode } from '#controllers/given/daemon-set/pods.ts'
-import type { Node, Pod, PodAffinityTerm, Stored, Taint, Toleration } from '#kit/api/objects.ts'
+import type { ContainerPort, Node, Pod, PodAffinityTerm, Stored, Taint, Toleration } from '#kit/api/objects.ts'
 import { matchesLabelSelector, matchesLabels } from '#kit/api/selectors.ts'
 import { addAmounts, namesAbove } from '#kit/counting/amounts.ts'
 import { podAmounts } from '#kit/counting/pod-amounts.ts'
@@ -24,8 +24,8 @@ export function lackOfRoom(placement: Placement): string | undefined {
   const promised = [pod, ...here].map(requests).reduce<Record<string, string>>(addAmounts, {})
   const scarce = namesAbove(promised, allocatable).find((name) => name in requests(pod))
   if (scarce) return `its pods request ${promised[scarce]} of ${scarce}, and it has ${allocatable[scarce]}`
-  const port = hostPorts(pod).find((one) => here.flatMap(hostPorts).includes(one))
-  return port && `another pod has the host port ${port}`
+  const port = hostPorts(pod).find((one) => here.flatMap(hostPorts).some((other) => collide(one, other)))
+  return port && `another pod has the host port ${port.hostPort}`
 }
 
 export function mismatch({ pod: { spec }, node }: Pick<Placement, 'pod' | 'node'>): string | undefined {
@@ -65,9 +65,12 @@ export function wrongNeighbours(placement: Placement): string | undefined {
     if (whenUnsatisfiable !== 'DoNotSchedule') continue
     const own = node.metadata.labels?.[key]
     if (own === undefined) return `it has no label ${key}`
-    const counted = others.filter((other) => !other.metadata.deletionTimestamp && selects(constraint, pod, other))
+    const allowed = nodes.filter((one) => matchesNode(pod.spec, one))
+    const counted = others
+      .filter((other) => !other.metadata.deletionTimestamp && selects(constraint, pod, other))
+      .filter(({ spec }) => allowed.some(({ metadata }) => metadata.name === spec?.nodeName))
     const countIn = (domain: string) => counted.filter((other) => domainOf(other, key) === domain).length
-    const domains = nodes.filter((one) => matchesNode(pod.spec, one)).flatMap((one) => one.metadata.labels?.[key] ?? [])
+    const domains = allowed.flatMap((one) => one.metadata.labels?.[key] ?? [])
     const skew = countIn(own) + (selects(constraint, pod, pod) ? 1 : 0) - Math.min(...domains.map(countIn))
     if (skew > maxSkew) return `the skew over ${key} is ${skew}, and maxSkew is ${maxSkew}`
   }
@@ -88,7 +91,12 @@ function selects({ labelSelector, namespaces }: PodAffinityTerm, owner: Pod, { m
   return isInScope && matchesLabelSelector(labelSelector, metadata?.labels)
 }
 
-function hostPorts({ spec }: Pod): string[] {
-  const ports = spec?.containers.flatMap((container) => container.ports ?? []) ?? []
-  return ports.flatMap(({ hostPort, protocol = 'TCP' }) => (hostPort ? `${hostPort}/${protocol}` : []))
+function hostPorts({ spec }: Pod): ContainerPort[] {
+  return spec?.containers.flatMap(({ ports }) => ports ?? []).filter(({ hostPort }) => hostPort) ?? []
+}
+
+function collide(one: ContainerPort, other: ContainerPort): boolean {
+  const addresses = [one.hostIP ?? '0.0.0.0', other.hostIP ?? '0.0.0.0']
+  const sharesAddress = addresses.includes('0.0.0.0') || one.hostIP === other.hostIP
+  return one.hostPort === other.hostPort && one.protocol === other.protocol && sharesAddress
 }

@@ -2,7 +2,7 @@
 import { type ApiObject, controllerOf, type Stored } from '#kit/api/objects.ts'
 import type { Write } from '../journal.ts'
 import type { FaultLog } from './fault-log.ts'
-import { changes, objectOf } from './rule.ts'
+import { changes, objectOf, type WriteOf } from './rule.ts'
 
 export class History {
   readonly #faults: FaultLog
@@ -57,6 +57,11 @@ export class History {
   /** The last versions of all objects that the owner has ever controlled. */
   everControlledBy<T>({ metadata: { uid } }: Stored<ApiObject>): Stored<T>[] {
     return [...(this.#controlled.get(uid) ?? [])].map((dependent) => objectOf<T>(this.#last.get(dependent)!))
+  }
+
+  /** The writes of one object, the oldest first. */
+  writesOf<T>({ metadata: { uid } }: Stored<T>): WriteOf<T>[] {
+    return this.#writes.filter((write) => objectOf(write).metadata.uid === uid) as WriteOf<T>[]
   }
 
   /** The writes from this time on, without heartbeats and Events. */

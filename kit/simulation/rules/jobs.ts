@@ -1,12 +1,12 @@
-/** Rules for Jobs and CronJobs: each pod is counted once, each Job ends, and each time gets at most one Job. */
-import type { CronJob, Job, Pod, Stored } from '#kit/api/objects.ts'
+/** Rules for Jobs: each pod is counted once, and each Job ends when its counts say so. */
+import type { CronJob, Job, Pod } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { isActive, isFinished, namesOf } from './pod-state.ts'
 import { type EndRule, nameOf, problem, type WriteRule } from './rule.ts'
 
 const has = (job: Job, condition: string) =>
   job.status?.conditions?.some(({ type, status }) => type === condition && status === 'True') ?? false
-const isOver = (job: Job) => has(job, 'Complete') || has(job, 'Failed')
+export const isOver = (job: Job) => has(job, 'Complete') || has(job, 'Failed')
 const isTracked = ({ metadata }: Pod) => metadata?.finalizers?.includes('batch.kubernetes.io/job-tracking') ?? false
 const hasSucceeded = ({ status }: Pod) => status?.phase === 'Succeeded'
 
@@ -15,7 +15,8 @@ export const podsCountOnce: WriteRule<Job> = {
   statement: 'A Job counts each pod once, and ends only when its counts say so',
   keptBy: ['04-controllers/workloads/job.ts#countFinished', '04-controllers/workloads/job.ts#jobVerdict'],
   resource: 'jobs',
-  check({ after: job }, { history }) {
+  check(write, { cluster, history, faults }) {
+    const { before, after: job } = write
     if (!job?.status) return undefined
     const { succeeded = 0, failed = 0, uncountedTerminatedPods: uncounted } = job.status
     const pods = history.everControlledBy<Pod>(job)
@@ -28,13 +29,24 @@ export const podsCountOnce: WriteRule<Job> = {
     if (has(job, 'Complete') && !successPolicy && succeeded < completions) {
       return `${nameOf(job)} is complete with ${succeeded} of ${completions} pods`
     }
-    const isOutOfRetries = job.status.conditions?.some(
-      ({ type, reason }) => type === 'Failed' && reason === 'BackoffLimitExceeded',
-    )
-    if (isOutOfRetries && template.spec?.restartPolicy === 'Never' && failed <= backoffLimit) {
+    const failsFor = (type: string, reason: string) =>
+      has(job, type) && !(before && has(before, type)) && job.status?.conditions?.some((one) => one.reason === reason)
+    if (
+      failsFor('Failed', 'BackoffLimitExceeded') &&
+      template.spec?.restartPolicy === 'Never' &&
+      failed <= backoffLimit
+    ) {
       return `${nameOf(job)} gave up after ${failed} failures, with a backoffLimit of ${backoffLimit}`
     }
-    return undefined
+    // The stored time has no fractions of a second, so it is early rather than late.
+    const deadlineMs = Date.parse(job.status.startTime ?? '') + (job.spec?.activeDeadlineSeconds ?? 0) * 1000
+    if (failsFor('FailureTarget', 'DeadlineExceeded') && (job.spec?.suspend || cluster.clock.now() < deadlineMs))
+      return `${nameOf(job)} gave up before its deadline`
+    if (!before || has(before, 'SuccessCriteriaMet') || !has(job, 'SuccessCriteriaMet') || successPolicy)
+      return undefined
+    const working = history.controlledBy<Pod>(job, 'Pod').filter(isActive)
+    if (working.length === 0 || faults.wasEverHit(write.by)) return undefined
+    return `${nameOf(job)} has succeeded while ${namesOf(working)} still worked`
   },
 }
 
@@ -68,45 +80,13 @@ export const parallelism: WriteRule<Pod> = {
     if (write.before || write.controller !== 'job' || faults.isUnreliable(write.by)) return undefined
     const job = history.controllerOf<Job>(write.after!, 'Job')
     if (!job || history.hasMissed(write, job, ({ spec }) => spec)) return undefined
-    const { parallelism = 1, completions = Number.POSITIVE_INFINITY, suspend } = job.spec!
-    const limit = suspend ? 0 : Math.min(parallelism, completions - (job.status?.succeeded ?? 0))
+    const { parallelism = 1, completions, suspend } = job.spec!
+    const { succeeded = 0 } = job.status ?? {}
+    // Without completions, the first success says that the queue of work is empty.
+    const left = completions === undefined ? (succeeded > 0 ? 0 : parallelism) : completions - succeeded
+    const limit = suspend ? 0 : Math.min(parallelism, left)
     const active = history.controlledBy<Pod>(job, 'Pod').filter(isActive)
     return active.length > limit ? `${nameOf(job)} may run ${limit} pods, and runs ${namesOf(active)}` : undefined
-  },
-}
-
-export const concurrencyPolicy: WriteRule<Job> = {
-  name: 'concurrency-policy',
-  statement: 'A CronJob starts no Job while it is suspended, and with Forbid none beside a running one',
-  exception: 'A controller that fails between the creation of a Job and its own status can lose sight of that Job.',
-  keptBy: ['04-controllers/workloads/cron-job.ts#cronStep'],
-  resource: 'jobs',
-  check(write, { history, faults }) {
-    if (write.before || write.controller !== 'cronjob') return undefined
-    const cronJob = history.controllerOf<CronJob>(write.after!, 'CronJob')
-    if (!cronJob || faults.isBehind(write.by) || history.hasMissed(write, cronJob, ({ spec }) => spec)) return undefined
-    if (cronJob.spec?.suspend) return `${nameOf(cronJob)} is suspended, and started ${write.name}`
-    const isRunning = (job: Stored<Job>) =>
-      job.metadata.name !== write.name &&
-      !isOver(job) &&
-      cronJob.status?.active?.some(({ uid }) => uid === job.metadata.uid)
-    const running = history.controlledBy<Job>(cronJob, 'Job').find(isRunning)
-    if (!running || cronJob.spec?.concurrencyPolicy !== 'Forbid') return undefined
-    return `${nameOf(cronJob)} started ${write.name} while ${running.metadata.name} runs`
-  },
-}
-
-export const oneJobPerTime: WriteRule<Job> = {
-  name: 'one-job-per-time',
-  statement: 'A CronJob names a Job after its scheduled minute, so that no minute gets two, and starts none early',
-  keptBy: ['04-controllers/workloads/cron-job.ts#cronStep'],
-  resource: 'jobs',
-  check({ before, after: job, controller, name }, { cluster }) {
-    if (before || !job || controller !== 'cronjob') return undefined
-    const time = job.metadata.annotations?.['batch.kubernetes.io/cronjob-scheduled-timestamp']
-    const scheduledMs = Date.parse(time ?? '')
-    if (scheduledMs > cluster.clock.now()) return `${nameOf(job)} was started before its time, ${time}`
-    return name.endsWith(`-${scheduledMs / 60_000}`) ? undefined : `${nameOf(job)} is not named after its time, ${time}`
   },
 }
 
@@ -122,8 +102,9 @@ export const jobsEnd: EndRule = {
   *check({ cluster, history }) {
     for (const job of cluster.list<Job>(resources.jobs)) {
       const active = history.controlledBy<Pod>(job, 'Pod').filter(isActive)
-      if (isOver(job) || job.spec?.suspend) {
-        if (active.length > 0) yield problem(job, `has stopped, and still runs ${namesOf(active)}`)
+      if (isOver(job) || job.spec?.suspend || job.spec?.parallelism === 0) {
+        if (active.length > 0 && (isOver(job) || job.spec?.suspend || job.spec?.completions !== undefined))
+          yield problem(job, `has stopped, and still runs ${namesOf(active)}`)
       } else if (active.length === 0 || active.some(({ spec }) => spec?.nodeName)) {
         yield problem(job, `does not end: ${job.status?.succeeded ?? 0} pods have succeeded, and ${active.length} run`)
       }

@@ -3,12 +3,14 @@ import {
   type ApiObject,
   type CustomResourceDefinition,
   controllerOf,
+  type LabelSelector,
   type Namespace,
   type OwnerReference,
   type Stored,
 } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
-import { beginsDeletion, type EndRule, nameOf, objectOf, problem, type WriteRule } from './rule.ts'
+import { type Labels, matchesLabelSelector, matchesLabels } from '#kit/api/selectors.ts'
+import { beginsDeletion, changes, type EndRule, nameOf, objectOf, problem, type WriteRule } from './rule.ts'
 
 /** A controller → the kind whose dependents it may delete. */
 const OWNER_KINDS: Readonly<Record<string, string>> = {
@@ -37,13 +39,20 @@ export const deletesOnlyOwn: WriteRule = {
 
 export const adoption: WriteRule = {
   name: 'adoption',
-  statement: 'An owner that is deleted, or being deleted, adopts nothing',
+  statement: 'An owner adopts only what its selector matches and nobody controls, and nothing once it is being deleted',
   exception: 'The owner is read once more before an adoption, and can be deleted between the two requests.',
   keptBy: ['04-controllers/claims.ts#claim'],
   check(write, { history, faults }) {
-    const owner = write.before && write.after && !controllerOf(write.before) && controllerOf(write.after)
-    if (!owner || !OWNER_KINDS[write.controller ?? ''] || write.resource === 'persistentvolumeclaims') return undefined
-    const current = history.get(owner.uid)
+    const [former, owner] = [write.before, write.after].map((object) => object && controllerOf(object))
+    if (!write.before || !owner || owner.uid === former?.uid || !OWNER_KINDS[write.controller ?? '']) return undefined
+    if (write.resource === 'persistentvolumeclaims') return undefined
+    if (former) return `${nameOf(write.before)} was taken from the ${former.kind} ${former.name}`
+    const current = history.get<{ spec?: { selector?: LabelSelector & Labels } }>(owner.uid)
+    const selector = current?.spec?.selector
+    const matches = owner.kind === 'ReplicationController' ? matchesLabels : matchesLabelSelector
+    const isStranger = selector && !matches(selector, write.before.metadata.labels)
+    if (isStranger && !history.hasMissed(write, write.before, ({ metadata }) => metadata.labels))
+      return `${nameOf(write.before)} was adopted by the ${owner.kind} ${owner.name}, which does not select it`
     if ((current && !current.metadata.deletionTimestamp) || faults.isUnreliable(write.by)) return undefined
     const justNow = history.since(write.atMs - 1_000)
     if (justNow.some((other) => objectOf(other).metadata.uid === owner.uid && beginsDeletion(other))) return undefined
@@ -69,6 +78,28 @@ export const collectsOnlyGarbage: WriteRule = {
     const owner = ownerReferences.flatMap(({ uid }) => history.get(uid) ?? []).find((one) => !waits(one))
     if (!owner || history.hasMissed(write, owner, waits)) return undefined
     return `The garbage collector deleted ${nameOf(object)}, although its owner ${nameOf(owner)} exists`
+  },
+}
+
+export const dependentsFirst: WriteRule = {
+  name: 'dependents-first',
+  statement:
+    'An owner goes only when its orphans are released, or, in the foreground, when its blocking dependents are gone',
+  exception: 'The garbage collector does not wait for a dependent that it has not seen yet.',
+  keptBy: ['04-controllers/garbage/collect.ts#reconcileGarbage'],
+  check(write, { history, faults }) {
+    if (write.controller !== 'garbagecollector' || !write.before || faults.isBehind(write.by)) return undefined
+    const { uid, finalizers = [] } = write.before.metadata
+    const ends = (name: string) => finalizers.includes(name) && !write.after?.metadata.finalizers?.includes(name)
+    if (!ends('orphan') && !ends('foregroundDeletion')) return undefined
+    const holdsUp = ({ metadata }: Stored<ApiObject>) =>
+      metadata.ownerReferences?.some((owner) => owner.uid === uid && (ends('orphan') || owner.blockOwnerDeletion))
+    const isNew = (object: Stored<ApiObject>) =>
+      history
+        .unseenBy(write)
+        .some((other) => objectOf(other).metadata.uid === object.metadata.uid && changes(other, holdsUp))
+    const dependent = history.all().find((object) => holdsUp(object) && !isNew(object))
+    return dependent && `${nameOf(write.before)} was let go before its dependent ${nameOf(dependent)}`
   },
 }
 

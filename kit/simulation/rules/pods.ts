@@ -23,17 +23,17 @@ export const podLifecycle: WriteRule<Pod> = {
     '05-kubelet/probes.ts#observeAnswer',
   ],
   resource: 'pods',
-  check({ before, after: pod, by }) {
+  check({ before, after: pod, by }, { cluster }) {
     if (!before || !pod || !by.startsWith('kubelet')) return undefined
-    const wrong = wrongStep(before, pod)
+    const wrong = wrongStep(before, pod) ?? wrongStart(before, pod, cluster.clock.now())
     return wrong && `${nameOf(pod)} ${wrong}`
   },
 }
 
 function wrongStep(before: Pod, pod: Stored<Pod>): string | undefined {
-  const { containers, initContainers = [], restartPolicy } = pod.spec!
+  const { containers, restartPolicy } = pod.spec!
   const { phase, reason } = pod.status ?? {}
-  if (isFinished(before) && !isFinished(pod)) return `went from ${before.status?.phase} to ${phase}`
+  if (isFinished(before) && phase !== before.status?.phase) return `went from ${before.status?.phase} to ${phase}`
   const isEndedByOthers = pod.metadata.deletionTimestamp || reason || isFinished(before)
   if (isFinished(pod) && restartPolicy === 'Always' && !isEndedByOthers)
     return `is ${phase}, with the restart policy Always`
@@ -41,22 +41,39 @@ function wrongStep(before: Pod, pod: Stored<Pod>): string | undefined {
   if (phase === 'Succeeded' && failure) return `has succeeded, although its container ${failure.name} has not`
   const unready = containers.find((one) => !statusOf(pod, one)?.ready || alwaysFails(one))
   if (isReady(pod) && unready) return `is ready, although its container ${unready.name} is not`
-  const starts = (one: Container) => statusOf(pod, one)?.state?.running && !statusOf(before, one)?.state?.running
-  const unfinished = initContainers.find(
-    (one) => !isSidecar(one) && statusOf(pod, one)?.state?.terminated?.exitCode !== 0,
-  )
-  if (unfinished && containers.some(starts)) return `runs before its init container ${unfinished.name} has succeeded`
-  const absent = initContainers.filter(isSidecar).find((one) => {
-    const { state, lastState } = statusOf(pod, one) ?? {}
-    return state?.waiting && !lastState?.terminated
-  })
-  if (absent && containers.some(starts)) return `runs before its sidecar ${absent.name} has started`
+  const working = containers.find((one) => statusOf(pod, one)?.state?.running)
+  if (isFinished(pod) && working && !isEndedByOthers) return `is ${phase}, although its container ${working.name} runs`
   for (const container of containers) {
     const { restartCount = 0, lastState } = statusOf(pod, container) ?? {}
     if (restartCount < (statusOf(before, container)?.restartCount ?? 0)) return `forgot restarts of ${container.name}`
     const mayRestart =
       restartPolicy === 'Always' || (restartPolicy === 'OnFailure' && lastState?.terminated?.exitCode !== 0)
     if (restartCount > 0 && !mayRestart) return `restarted ${container.name}, with the restart policy ${restartPolicy}`
+  }
+  return undefined
+}
+
+/** Containers start in the order of the spec. Each waits for the init containers before it, and counts as started only after its probe. */
+function wrongStart(before: Pod, pod: Stored<Pod>, nowMs: number): string | undefined {
+  const { containers, initContainers = [] } = pod.spec!
+  for (const [place, container] of [...initContainers, ...containers].entries()) {
+    const { state, ready, restartCount } = statusOf(pod, container) ?? {}
+    if (!state?.running) continue
+    const probes = [container.startupProbe, container.readinessProbe]
+    const delayMs = 1000 * Math.max(...probes.map((probe) => probe?.initialDelaySeconds ?? 0))
+    if (ready && nowMs < Date.parse(state.running.startedAt ?? '') + delayMs)
+      return `calls ${container.name} ready before its probes have run`
+    if (statusOf(before, container)?.state?.running) continue
+    for (const earlier of initContainers.slice(0, place)) {
+      const status = statusOf(pod, earlier)
+      if (!isSidecar(earlier) && status?.state?.terminated?.exitCode !== 0)
+        return `runs ${container.name} before its init container ${earlier.name} has succeeded`
+      const dueMs =
+        Date.parse(status?.state?.running?.startedAt ?? '') + 1000 * (earlier.startupProbe?.initialDelaySeconds ?? 0)
+      const isFirst = restartCount === 0 && status?.restartCount === 0 && !status.lastState?.terminated
+      if (isSidecar(earlier) && isFirst && (status.state?.waiting || nowMs < dueMs))
+        return `runs ${container.name} before its sidecar ${earlier.name} has started`
+    }
   }
   return undefined
 }
@@ -93,6 +110,39 @@ export const containersStopFirst: WriteRule<Pod> = {
       )
       return runs ? `${nameOf(pod)} was removed, and still runs on ${node.name}` : undefined
     })
+  },
+}
+
+/** Times in objects have no fractions of a second, and a container has two seconds after its preStop hook in any case. */
+const GRACE_SLACK_MS = 3_500
+
+export const gracefulTermination: WriteRule<Pod> = {
+  name: 'graceful-termination',
+  statement: 'A container that ignores SIGTERM is killed at the end of its grace period, and sidecars stop after it',
+  keptBy: [
+    '05-kubelet/termination.ts#gracePeriodSeconds',
+    '05-kubelet/termination.ts#graceAfterHook',
+    '05-kubelet/sidecars.ts#stopOrder',
+  ],
+  resource: 'pods',
+  check(write, { cluster, history, faults }) {
+    const { before, after: pod, by } = write
+    if (!before || !pod?.metadata.deletionTimestamp || isFinished(before) || !isFinished(pod)) return undefined
+    const hasExited = cluster.moves.some((move) => move.type === 'exit-container' && move.pod === write.name)
+    const [deletion, hurry] = history
+      .writesOf(pod)
+      .filter((other) => other.before && changes<Pod>(other, ({ metadata }) => metadata.deletionGracePeriodSeconds))
+    // A container of a pod that was not ready may have been stopped for a failed probe.
+    if (!by.startsWith('kubelet') || faults.wasEverHit(by) || hasExited || hurry) return undefined
+    if (!deletion || !isReady(deletion.before!)) return undefined
+    const endOf = (one: Container) => Date.parse(statusOf(pod, one)?.state?.terminated?.finishedAt ?? '')
+    const killed = pod.spec!.containers.find((one) => statusOf(pod, one)?.state?.terminated?.exitCode === 137)
+    if (!killed) return undefined
+    const lateMs = endOf(killed) - Date.parse(pod.metadata.deletionTimestamp)
+    if (Math.abs(lateMs) > GRACE_SLACK_MS)
+      return `${nameOf(pod)} was killed ${Math.abs(lateMs) / 1000} s ${lateMs < 0 ? 'before' : 'after'} the end of its grace period`
+    const early = pod.spec!.initContainers?.find((one) => isSidecar(one) && endOf(one) < endOf(killed))
+    return early && `${nameOf(pod)} lost its sidecar ${early.name} while ${killed.name} still ran`
   },
 }
 

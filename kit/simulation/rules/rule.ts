@@ -41,7 +41,17 @@ export interface Problem {
 }
 
 export interface EndRule extends Rule {
+  /** A rule about one part of the cluster need not wait for the end. It holds whenever that part has settled. */
+  readonly part?: Part
   check(evidence: Evidence): Iterable<Problem> | AsyncIterable<Problem>
+}
+
+/** It has settled if its resources have not changed for `quietMs`, and no fault has ever hit its components. */
+export interface Part {
+  readonly resources: readonly string[]
+  /** The beginnings of their names. */
+  readonly components: readonly string[]
+  readonly quietMs: number
 }
 
 export interface Violation {

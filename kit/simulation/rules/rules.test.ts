@@ -5,7 +5,9 @@ import { describe, expect, it } from 'vitest'
 import type { ApiObject, Stored } from '#kit/api/objects.ts'
 import { criLabels } from '#kit/contracts/cri.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
+import type { Move } from '../moves.ts'
 import { END_RULES, WRITE_RULES } from './all-rules.ts'
+import { servicesLeadToPods } from './routes.ts'
 import { ScriptedCluster, type Writer } from './scripted-cluster.ts'
 import { watchRules } from './watch-rules.ts'
 
@@ -76,6 +78,11 @@ const MISTAKES: Record<string, (cluster: Script) => unknown> = {
       request: { method: 'DELETE', path: '/pods/web' },
     }),
   ),
+  'dependents-first'(cluster) {
+    const owner = cluster.create('ReplicaSet', 'web', { metadata: { finalizers: ['orphan'] } })
+    cluster.runningPod('web', ownedBy(owner))
+    cluster.delete(owner, manager('garbagecollector'))
+  },
   'replica-count': withOwner('ReplicaSet', { replicas: 0 }, (cluster, metadata) =>
     cluster.runningPod('web', metadata, manager('replicaset')),
   ),
@@ -133,6 +140,18 @@ const MISTAKES: Record<string, (cluster: Script) => unknown> = {
     cluster.sandboxes.push({ state: 'SANDBOX_READY', metadata: pod.metadata })
     cluster.delete(pod, KUBELET)
   },
+  'graceful-termination'(cluster) {
+    const pod = cluster.runningPod('web')
+    const deletion = { deletionTimestamp: '2026-01-01T00:00:30Z', deletionGracePeriodSeconds: 30 }
+    const deleted = cluster.update(pod, { metadata: { ...pod.metadata, ...deletion } })
+    const state = { terminated: { exitCode: 137, finishedAt: '2026-01-01T00:00:01Z' } }
+    cluster.update(deleted, { status: { phase: 'Failed', containerStatuses: [{ name: 'main', state }] } }, KUBELET)
+  },
+  'one-leader'(cluster) {
+    const spec = { holderIdentity: 'a', renewTime: new Date(0).toISOString(), leaseDurationSeconds: 15 }
+    cluster.update(cluster.create('Lease', 'leader', { spec }), { spec: { holderIdentity: 'b' } })
+  },
+  'data-stays': (cluster) => cluster.delete(cluster.create('PersistentVolume', 'disk'), manager('binder')),
   'unique-addresses'(cluster) {
     for (const name of ['a', 'b'])
       cluster.sandboxes.push({ state: 'SANDBOX_READY', ip: READY.podIP, metadata: { name } })
@@ -176,7 +195,22 @@ const MISTAKES: Record<string, (cluster: Script) => unknown> = {
     cluster.node(),
     cluster.nodes[0]!.iptables.restore('*nat\n:KUBE-SVC-GONE - [0:0]\nCOMMIT\n'),
   ],
-  connections: serviceWithPod,
+  'load-balancers': (cluster) => [cluster.node(), cluster.create('Service', 'web', { spec: { type: 'LoadBalancer' } })],
+  names: serviceWithPod,
+  'network-policies'(cluster) {
+    cluster.create('NetworkPolicy', 'closed', { spec: { podSelector: {}, policyTypes: ['Ingress'] } })
+    for (const name of ['a', 'b']) cluster.runningPod(name)
+  },
+  'schedule-is-kept'(cluster) {
+    const metadata = { creationTimestamp: new Date(0).toISOString() }
+    cluster.create('CronJob', 'report', { metadata, spec: { schedule: '* * * * *' } })
+    cluster.elapsedMs += 70_000
+  },
+  'claims-are-bound'(cluster) {
+    const spec = { accessModes: [], storageClassName: '' }
+    cluster.create('PersistentVolume', 'disk', { spec })
+    cluster.create('PersistentVolumeClaim', 'data', { spec, status: { phase: 'Pending' } })
+  },
   'volumes-are-reclaimed': (cluster) =>
     cluster.create('PersistentVolume', 'disk', { spec: { claimRef: { uid: 'gone' } } }),
   'writes-stop': (cluster) => cluster.create('ConfigMap', 'busy'),
@@ -222,6 +256,21 @@ it('a StatefulSet that shrinks must wait for each pod to go', async () => {
     cluster.delete(cluster.runningPod('web-0', metadata), manager('statefulset'))
   })
   expect(await rulesBrokenBy(shrink, [])).toEqual(['ordered-pods'])
+})
+
+it('a part of the cluster is checked before the end, once it has settled and unless a fault has hit it', async () => {
+  async function brokenAfter(waitMs: number, ...faults: Move[]): Promise<string[]> {
+    const cluster = new Script()
+    const rules = watchRules(cluster.asCluster(), { endRules: [servicesLeadToPods] })
+    cluster.moves.push(...faults)
+    cluster.service()
+    cluster.elapsedMs += waitMs
+    await rules.checkSettledParts()
+    return rules.violations().map(({ rule }) => rule.name)
+  }
+  expect(await brokenAfter(0)).toEqual([])
+  expect(await brokenAfter(5_000)).toEqual(['services-lead-to-pods'])
+  expect(await brokenAfter(5_000, { type: 'crash', component: 'kube-proxy-node-1' })).toEqual([])
 })
 
 it('a TypeError in a component breaks a rule', async () => {

@@ -15,7 +15,10 @@ import {
   type WriteRule,
 } from './rule.ts'
 
-const LOST_BINDING = 'A scheduler that was paused, or got no answer to a binding, does not know where all pods are.'
+const LOST_BINDING =
+  'A scheduler that was paused, or got no answer to a binding, does not know where all pods are. And a node can change while a binding waits for volumes.'
+
+const priorityOf = ({ spec }: Pod) => spec?.priority ?? 0
 
 export const nodeCapacity: WriteRule<Pod> = {
   name: 'node-capacity',
@@ -69,17 +72,23 @@ export const podAffinity: WriteRule<Pod> = {
 
 export const preemption: WriteRule<Pod> = {
   name: 'preemption',
-  statement: 'The scheduler deletes a pod only for a waiting pod with a higher priority',
+  statement: 'The scheduler deletes a pod only for a waiting pod with a higher priority, which can then run there',
   keptBy: ['03-scheduler/preemption.ts#selectVictims'],
   resource: 'pods',
-  check(write, { cluster, history }) {
+  check(write, { cluster, history, faults }) {
     if (write.by !== 'kube-scheduler' || !beginsDeletion(write)) return undefined
     const victim = objectOf<Pod>(write)
-    const earlier = history.unseenBy(write).flatMap((other) => (other.resource === 'pods' && other.before) || [])
-    const pods = [...cluster.list<Pod>(resources.pods), ...(earlier as Pod[])]
-    if (pods.some(({ spec }) => !spec?.nodeName && (spec?.priority ?? 0) > (victim.spec?.priority ?? 0)))
-      return undefined
-    return `${nameOf(victim)} was preempted, but no waiting pod has a higher priority`
+    const unseen = history.unseenBy(write)
+    const earlier = unseen.flatMap((other) => (other.resource === 'pods' && other.before) || []) as Stored<Pod>[]
+    const all = cluster.list<Pod>(resources.pods)
+    const waiting = [...all, ...earlier].filter((pod) => !pod.spec?.nodeName && priorityOf(pod) > priorityOf(victim))
+    if (waiting.length === 0) return `${nameOf(victim)} was preempted, but no waiting pod has a higher priority`
+    const node = cluster.get<Node>(resources.nodes, victim.spec?.nodeName ?? '')
+    if (!node || faults.isBehind(write.by)) return undefined
+    const known = all.filter(({ metadata }) => !earlier.some((other) => other.metadata.uid === metadata.uid))
+    const gainsRoom = (pod: Stored<Pod>) =>
+      !lackOfRoom({ pod, node, nodes: [], pods: known.filter((other) => priorityOf(other) >= priorityOf(pod)) })
+    return waiting.some(gainsRoom) ? undefined : `${nameOf(victim)} was preempted in vain: no waiting pod fits there`
   },
 }
 
@@ -91,9 +100,18 @@ export const podsAreScheduled: EndRule = {
     '03-scheduler/scheduling-cycle.ts#findFeasibleNodes',
     '03-scheduler/preemption.ts#selectVictims',
   ],
+  // The longest back-off of a pod is ten seconds.
+  part: {
+    resources: ['pods', 'nodes', 'persistentvolumeclaims', 'persistentvolumes'],
+    components: ['kube-scheduler', 'kube-controller-manager'],
+    quietMs: 12_000,
+  },
   *check({ cluster }) {
     const nodes = cluster.list<Node>(resources.nodes)
     const all = cluster.list<Pod>(resources.pods)
+    // A nominated pod waits for its victims to go, and others must leave the room to it.
+    const isPreempting = all.some(({ spec, status }) => !spec?.nodeName && status?.nominatedNodeName)
+    if (isPreempting && all.some(({ metadata }) => metadata.deletionTimestamp)) return
     for (const pod of all.filter((one) => isActive(one) && !one.spec?.nodeName)) {
       const { schedulingGates, schedulerName, priority = 0, preemptionPolicy, volumes = [] } = pod.spec!
       if (schedulingGates?.length || schedulerName !== 'default-scheduler') continue
@@ -140,7 +158,8 @@ function checkBinding(
     changes<Node>(other, ({ metadata, spec, status }) => [metadata.labels, spec, status?.allocatable])
   const isBoundByOthers = (other: WriteOf<Pod>) =>
     other.resource === 'pods' && !other.before && other.after?.spec?.nodeName
-  const unseen = history.unseenBy(write)
+  const hasClaims = pod.spec.volumes?.some(({ persistentVolumeClaim }) => persistentVolumeClaim)
+  const unseen = [...history.unseenBy(write), ...(hasClaims ? history.since(history.writesOf(pod)[0]!.atMs) : [])]
   if (unseen.some((other) => isNodeNews(other as WriteOf<Node>) || isBoundByOthers(other as WriteOf<Pod>)))
     return undefined
   return `${nameOf(pod)} was bound to ${node.metadata.name}, but ${reason}`

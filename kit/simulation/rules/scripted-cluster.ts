@@ -15,6 +15,7 @@ const BETWEEN_WRITES_MS = 5_000
 export class ScriptedCluster {
   elapsedMs = 0
   readonly moves: Move[] = []
+  readonly components = [{ name: 'kube-proxy-node-1' }]
   readonly errors: object[] = []
   /** What the runtime of node-1 lists. */
   readonly containers: object[] = []

@@ -44,7 +44,7 @@ export const orderedPods: WriteRule<Pod> = {
     const pod = objectOf<Pod>(write)
     const set = history.controllerOf<StatefulSet>(pod, 'StatefulSet')
     if (!set || set.spec?.podManagementPolicy === 'Parallel') return undefined
-    const stopsHealthy = beginsDeletion(write) && isReady(write.before!)
+    const stopsHealthy = beginsDeletion(write) && isActive(write.before!) && isReady(write.before!)
     if (write.before && !stopsHealthy) return undefined
     const others = history.controlledBy<Pod>(set, 'Pod').filter(({ metadata }) => metadata.name !== write.name)
     const isUp = (ordinal: number) => others.some((one) => ordinalOf(one) === ordinal && isActive(one) && isReady(one))
@@ -68,7 +68,8 @@ export const orderedPods: WriteRule<Pod> = {
 
 export const updateStrategy: WriteRule<Pod> = {
   name: 'update-strategy',
-  statement: 'A StatefulSet replaces no running pod below its partition, and none with the strategy OnDelete',
+  statement:
+    'A StatefulSet replaces its pods one by one from the highest, none below its partition, and none with OnDelete',
   keptBy: ['04-controllers/workloads/updates.ts#nextToReplace'],
   resource: 'pods',
   check(write, { history, faults }) {
@@ -78,7 +79,14 @@ export const updateStrategy: WriteRule<Pod> = {
     if (!set || !isActive(pod) || history.hasMissed(write, set, ({ spec }) => spec)) return undefined
     const { type, rollingUpdate } = set.spec?.updateStrategy ?? {}
     const kept = ordinalsOf(set).slice(0, type === 'OnDelete' ? undefined : (rollingUpdate?.partition ?? 0))
-    return kept.includes(ordinalOf(pod)) ? `${nameOf(pod)} was replaced against the update strategy` : undefined
+    if (kept.includes(ordinalOf(pod))) return `${nameOf(pod)} was replaced against the update strategy`
+    if (!ordinalsOf(set).includes(ordinalOf(pod))) return undefined
+    const isHigher = (one: Stored<Pod>) => ordinalOf(one) > ordinalOf(pod) && ordinalsOf(set).includes(ordinalOf(one))
+    const isDone = (one: Stored<Pod>) => isActive(one) && isReady(one) && hasTemplate(one, set.spec?.template)
+    const first = history
+      .controlledBy<Pod>(set, 'Pod')
+      .find((one) => isHigher(one) && !isDone(one) && !history.hasMissed(write, one, isDone))
+    return first && `${nameOf(pod)} was replaced before ${first.metadata.name} was updated and ready`
   },
 }
 
@@ -106,11 +114,12 @@ export const statefulSetsAreComplete: EndRule = {
       const { updateStrategy: strategy, template } = set.spec!
       const ready = pods.filter(isReady).length
       if ((set.status?.readyReplicas ?? 0) !== ready) yield problem(set, `does not count its ${ready} ready pods`)
-      if (pods.some((pod) => isActive(pod) && !isReady(pod))) continue
+      const isWaiting = pods.some((pod) => isActive(pod) && !isReady(pod))
+      if (isWaiting && set.spec?.podManagementPolicy !== 'Parallel') continue
       const old = pods.slice(strategy?.rollingUpdate?.partition).filter((pod) => !hasTemplate(pod, template))
       if (pods.filter(isActive).map(ordinalOf).join() !== ordinalsOf(set).join()) {
         yield problem(set, `wants ${set.spec?.replicas} pods, and has ${namesOf(pods)}`)
-      } else if (strategy?.type !== 'OnDelete' && old.length > 0) {
+      } else if (!isWaiting && strategy?.type !== 'OnDelete' && old.length > 0) {
         yield problem(set, `has not updated ${namesOf(old)}`)
       }
     }

@@ -1,5 +1,5 @@
-/** Rules for what is stored: no write is lost or made for ever, a quota holds, and a volume has one claim. */
-import type { PersistentVolume, PersistentVolumeClaim, Pod, ResourceQuota } from '#kit/api/objects.ts'
+/** Rules for what is stored: no write is lost or made for ever, a quota holds, and a Lease has one holder. */
+import type { Lease, Pod, ResourceQuota } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { isActive } from './pod-state.ts'
 import { type EndRule, nameOf, objectOf, problem, type WriteRule } from './rule.ts'
@@ -27,32 +27,19 @@ export const quota: WriteRule<Pod> = {
   },
 }
 
-export const oneClaimPerVolume: WriteRule<PersistentVolumeClaim> = {
-  name: 'one-claim-per-volume',
-  statement: 'A volume is bound to one claim',
-  keptBy: ['04-controllers/volumes/binding.ts#bestVolume', '04-controllers/volumes/binding.ts#bindingStep'],
-  resource: 'persistentvolumeclaims',
-  check({ after: claim }, { cluster }) {
-    if (claim?.status?.phase !== 'Bound') return undefined
-    const claims = cluster.list<PersistentVolumeClaim>(resources.persistentVolumeClaims)
-    const bound = claims.filter(
-      ({ spec, status }) => status?.phase === 'Bound' && spec?.volumeName === claim.spec?.volumeName,
-    )
-    return bound.length > 1 ? `${bound.map(nameOf).join(' and ')} are bound to ${claim.spec?.volumeName}` : undefined
-  },
-}
-
-export const volumesAreReclaimed: EndRule = {
-  name: 'volumes-are-reclaimed',
-  statement: 'A volume whose claim is gone is released, and deleted if its policy says so',
-  keptBy: ['04-controllers/volumes/binding.ts#afterRelease'],
-  *check({ cluster, history }) {
-    for (const volume of cluster.list<PersistentVolume>(resources.persistentVolumes)) {
-      const { claimRef, persistentVolumeReclaimPolicy } = volume.spec ?? {}
-      if (!claimRef?.uid || history.get(claimRef.uid)) continue
-      if (persistentVolumeReclaimPolicy === 'Retain' && volume.status?.phase === 'Released') continue
-      yield problem(volume, `is ${volume.status?.phase}, although its claim ${claimRef.name} is gone`)
-    }
+export const oneLeader: WriteRule<Lease> = {
+  name: 'one-leader',
+  statement: 'A candidate takes the Lease of another one only when it has expired',
+  keptBy: ['04-controllers/leader-election/election.ts#electionStep'],
+  resource: 'leases',
+  check({ before, after: lease, by }, { cluster }) {
+    // An API server has a Lease of its own, which it takes again after a restart.
+    if (by === 'kube-apiserver') return undefined
+    const { holderIdentity, renewTime = '', leaseDurationSeconds = 0 } = before?.spec ?? {}
+    if (!holderIdentity || !lease?.spec?.holderIdentity || lease.spec.holderIdentity === holderIdentity)
+      return undefined
+    const leftMs = Date.parse(renewTime) + leaseDurationSeconds * 1000 - cluster.clock.now()
+    return leftMs > 0 ? `${nameOf(lease)} was taken ${Math.ceil(leftMs / 1000)} s before it expired` : undefined
   },
 }
 

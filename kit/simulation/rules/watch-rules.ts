@@ -8,6 +8,7 @@ import {
   type EndRule,
   type Evidence,
   objectOf,
+  type Part,
   type Rule,
   type Violation,
   type WriteOf,
@@ -26,6 +27,8 @@ export interface RuleWatcher {
   violations(): readonly Violation[]
   /** The rules of the end that do not hold now. They hold only when faults and CronJobs have stopped, and some time has passed. */
   checkEnd(): Promise<Violation[]>
+  /** Checks the rules of the end whose part of the cluster has settled already. Adds what it finds to the `violations`. */
+  checkSettledParts(): Promise<void>
   /** Waits until the rules of the end hold, and returns nothing. Otherwise, it returns the violations after `timeoutMs`. */
   settle(timeoutMs?: number): Promise<readonly Violation[]>
   readonly history: History
@@ -75,9 +78,23 @@ export function watchRules(cluster: SimulatedCluster, selection: RuleSelection =
     return [...broken, ...thrown].sort((a, b) => a.atMs - b.atMs)
   }
 
-  async function checkEnd(): Promise<Violation[]> {
+  async function checkSettledParts(): Promise<void> {
+    faults.update()
+    const settled = endRules.filter(({ part }) => part && hasSettled(part))
+    broken.push(...(await violationsOf(settled)))
+  }
+
+  function hasSettled({ resources, components, quietMs }: Part): boolean {
+    const names = cluster.components.map(({ name }) => name)
+    if (names.some((name) => components.some((one) => name.startsWith(one)) && faults.wasEverHit(name))) return false
+    return !history.since(cluster.elapsedMs - quietMs).some(({ resource }) => resources.includes(resource))
+  }
+
+  const checkEnd = () => violationsOf(endRules)
+
+  async function violationsOf(rules: readonly EndRule[]): Promise<Violation[]> {
     const found: Violation[] = []
-    for (const rule of endRules) {
+    for (const rule of rules) {
       for await (const problem of rule.check(evidence)) found.push({ rule, ...problem, atMs: cluster.elapsedMs })
     }
     return found
@@ -100,5 +117,5 @@ export function watchRules(cluster: SimulatedCluster, selection: RuleSelection =
   }
 
   for (const write of cluster.journal.writes) history.add(write)
-  return { violations, checkEnd, settle, history, stop: cluster.journal.onWrite(check) }
+  return { violations, checkEnd, checkSettledParts, settle, history, stop: cluster.journal.onWrite(check) }
 }

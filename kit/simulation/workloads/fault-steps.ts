@@ -41,8 +41,9 @@ export const FAULT_STEPS: Readonly<Record<string, Step>> = {
     const exitCode = context.random.pick([0, 1, 137])
     if (!pod) return undefined
     const { name, namespace = '' } = pod.metadata
-    const move: Move = { type: 'exit-container', namespace, pod: name, container: 'main', exitCode }
-    return fault(`the container of ${name} exits with code ${exitCode}`, move)
+    const container = context.random.pick([...pod.spec!.containers, ...(pod.spec!.initContainers ?? [])]).name
+    const move: Move = { type: 'exit-container', namespace, pod: name, container, exitCode }
+    return fault(`the container ${container} of ${name} exits with code ${exitCode}`, move)
   },
 
   'lose etcd member'({ cluster, random }) {

@@ -4,21 +4,24 @@
  * Each seed leaves most kinds of steps out, so that the others come often and meet each other (swarm testing).
  */
 import type { CronJob, Node } from '#kit/api/objects.ts'
-import { cpuMillicores } from '#kit/api/quantity.ts'
+import { memoryBytes } from '#kit/api/quantity.ts'
 import { resources } from '#kit/api/resources.ts'
 import { createRandom, type Random } from '#testing/simulators/random.ts'
 import { createCluster, type SimulatedCluster } from '../cluster.ts'
 import type { ClusterOptions } from '../parts.ts'
 import type { Violation } from '../rules/rule.ts'
 import { type RuleWatcher, watchRules } from '../rules/watch-rules.ts'
-import { APPS, type Manifest } from './apps.ts'
+import { APPS } from './apps/all-apps.ts'
+import type { Manifest } from './apps/manifest.ts'
+import { BRIEF_TOLERATION, GENERATION, ZONE } from './apps/pod-templates.ts'
+import { MOODY_IMAGES } from './apps/servers.ts'
 import { FAULT_STEPS } from './fault-steps.ts'
-import { BRIEF_TOLERATION, TAINT } from './pod-templates.ts'
 import { type Command, create, patch, type Step, wait } from './step.ts'
-import { removeTaint, setZone, USER_STEPS } from './user-steps.ts'
+import { labelNode, removeTaint, USER_STEPS } from './user-steps.ts'
 
 const RANDOM_STEPS = 25
 const WAITS_MS = [5, 30, 200, 1_000, 1_000, 3_000, 10_000, 30_000]
+const NODE_LABELS = [{ [ZONE]: 'a', [GENERATION]: '9' }, { [ZONE]: 'b', [GENERATION]: '10' }, { [ZONE]: 'b' }]
 
 export interface PlayedCommand extends Command {
   readonly atMs: number
@@ -44,7 +47,13 @@ export async function playScenario(seed: number, only?: readonly number[]): Prom
   const random = createRandom(seed)
   // Raft and leader election take most of a run's processor time, so few seeds have them.
   const etcd = random.chance(0.05) ? 'raft' : 'quick'
-  const options: ClusterOptions = { seed, nodes: 3, etcd, leaderElection: seed % 5 === 0 }
+  const options: ClusterOptions = {
+    seed,
+    nodes: NODE_LABELS.length,
+    etcd,
+    leaderElection: seed % 5 === 0,
+    images: MOODY_IMAGES,
+  }
   const cluster = await createCluster(options)
   const rules = watchRules(cluster)
   const stopRecording = cluster.recordUnhandledRejections()
@@ -66,6 +75,7 @@ export async function playScenario(seed: number, only?: readonly number[]): Prom
       if (only && !only.includes(number)) continue
       steps.push(number)
       for (const command of [step(context) ?? []].flat()) await play(command)
+      await rules.checkSettledParts()
       if (rules.violations().length > 0) break
     }
     violation = rules.violations()[0] ?? (await finish(cluster, rules, manifests, play))
@@ -80,16 +90,16 @@ export async function playScenario(seed: number, only?: readonly number[]): Prom
 
 function planScenario(random: Random, cluster: SimulatedCluster): { manifests: Manifest[]; plan: Step[] } {
   const [node] = cluster.list<Node>(resources.nodes)
-  const apps = some(random, Object.values(APPS), 0.25)
-  const manifests = apps.flatMap((app) => app(random, cpuMillicores(node?.status?.allocatable?.cpu ?? 1)))
+  const apps = some(random, APPS, 0.2)
+  const manifests = apps.flatMap((app) => app(random, memoryBytes(node?.status?.allocatable?.memory ?? 1)))
   const userSteps = some(random, Object.values(USER_STEPS), 0.4)
   const faults = random.chance(0.2) ? [] : some(random, Object.values(FAULT_STEPS), 0.25)
   const pause: Step = (context) => wait(context.random.pick(WAITS_MS))
   const nextStep = () => random.pick(faults.length > 0 && random.chance(0.3) ? faults : userSteps)
   const plan: Step[] = [
-    () => cluster.nodes.map(({ name }, index) => setZone(name, index === 0 ? 'a' : 'b')),
+    () => cluster.nodes.map(({ name }, index) => labelNode(name, NODE_LABELS[index]!)),
     ...manifests.map((manifest) => () => [create(manifest), wait(100)]),
-    pause,
+    (context) => wait(context.random.pick([5, 200, 3_000, 20_000, 20_000])),
     ...Array.from({ length: RANDOM_STEPS }, () => [nextStep(), pause]).flat(),
     // Pods leave a failed node only after five minutes.
     (context) => wait(context.random.pick([0, 0, 0, 0, 0, 0, 70_000, 70_000, 70_000, 370_000])),
@@ -117,8 +127,10 @@ async function finish(
   // Pods that tolerate a taint for some seconds are placed on its node and evicted for ever, as in Kubernetes.
   const hasGuests = JSON.stringify(manifests).includes(JSON.stringify(BRIEF_TOLERATION))
   for (const node of cluster.list<Node>(resources.nodes)) {
-    const isTainted = node.spec?.taints?.some(({ key, effect }) => key === TAINT && effect === 'NoExecute')
-    if (isTainted && hasGuests) await play(removeTaint(node))
+    const isTainted = node.spec?.taints?.some(
+      ({ key, effect }) => key === BRIEF_TOLERATION.key && effect === 'NoExecute',
+    )
+    if (isTainted && hasGuests) await play(removeTaint(node, BRIEF_TOLERATION.key))
   }
   return (await rules.settle())[0]
 }

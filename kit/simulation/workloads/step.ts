@@ -4,7 +4,7 @@ import { type Resource, resourcePath, resources } from '#kit/api/resources.ts'
 import type { Random } from '#testing/simulators/random.ts'
 import type { SimulatedCluster } from '../cluster.ts'
 import type { Move } from '../moves.ts'
-import type { Manifest } from './apps.ts'
+import type { Manifest } from './apps/manifest.ts'
 
 export interface StepContext {
   readonly cluster: SimulatedCluster

@@ -2,8 +2,9 @@
 import { controllerOf, type Node, type Pod, type Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { Move } from '../moves.ts'
-import { type Manifest, WIDGETS } from './apps.ts'
-import { probe, TAINT, ZONE } from './pod-templates.ts'
+import type { Manifest } from './apps/manifest.ts'
+import { WIDGETS } from './apps/owners.ts'
+import { DEDICATED, GENERATION, MAINTENANCE, probe, ZONE } from './apps/pod-templates.ts'
 import {
   argumentOf,
   type Command,
@@ -44,9 +45,20 @@ export const USER_STEPS: Readonly<Record<string, Step>> = {
     patch(target, { spec: { [target.resource.kind === 'Deployment' ? 'paused' : 'suspend']: random.chance(0.5) } }),
   ),
 
+  parallelism: onKinds(['Job'], (target, { random }) => patch(target, { spec: { parallelism: random.below(4) } })),
+
+  'change service': onKinds(['Service'], (target, { random }) => {
+    const changes = [
+      { type: random.pick(['ClusterIP', 'LoadBalancer']) },
+      { internalTrafficPolicy: random.pick(['Cluster', 'Local']) },
+      { sessionAffinity: random.pick(['None', 'ClientIP']) },
+    ]
+    return patch(target, { spec: random.pick(changes) })
+  }),
+
   delete: (context) => deleteWithCascade(context.random.pick(context.manifests), context),
 
-  recreate: onKinds([...SCALABLE, 'DaemonSet', 'Job', 'Pod', 'Service'], (target, context) => [
+  recreate: onKinds([...SCALABLE, 'DaemonSet', 'Job', 'Pod', 'Service', 'PersistentVolumeClaim'], (target, context) => [
     deleteWithCascade(target, context),
     wait(context.random.pick([20, 500, 5_000])),
     create(target),
@@ -55,6 +67,7 @@ export const USER_STEPS: Readonly<Record<string, Step>> = {
   'delete pod'(context) {
     const pod = pickPod(context)
     if (context.random.chance(0.2)) return pod && remove(pod, { gracePeriodSeconds: 0 }, '--force')
+    if (context.random.chance(0.2)) return pod && remove(pod, { gracePeriodSeconds: 12 }, '--grace-period=12')
     return pod && remove(pod, {})
   },
 
@@ -74,18 +87,13 @@ export const USER_STEPS: Readonly<Record<string, Step>> = {
     return object && remove({ resource: resources.persistentVolumeClaims, object }, {})
   },
 
-  /** A custom resource gets a dependent. */
-  own({ cluster, manifests }) {
-    const widget = manifests.some(({ resource }) => resource === WIDGETS) && cluster.get(WIDGETS, 'gadget', 'default')
-    if (!widget) return undefined
-    const owner = {
-      apiVersion: 'example.com/v1',
-      kind: 'Widget',
-      name: 'gadget',
-      uid: widget.metadata.uid,
-      blockOwnerDeletion: true,
-    }
-    const metadata = { name: `part-${owner.uid.slice(0, 5)}`, namespace: 'default', ownerReferences: [owner] }
+  /** The custom resources get a dependent, which they share. */
+  own({ cluster, random }) {
+    const ownerReferences = cluster.list(WIDGETS).map(({ metadata: { name, uid } }) => {
+      return { apiVersion: 'example.com/v1', kind: 'Widget', name, uid, blockOwnerDeletion: random.chance(0.5) }
+    })
+    if (ownerReferences.length === 0) return undefined
+    const metadata = { name: `part-${random.below(3)}`, namespace: 'default', ownerReferences }
     const object = { apiVersion: 'v1', kind: 'ConfigMap', metadata }
     return {
       ...create({ resource: resources.configMaps, object }),
@@ -107,10 +115,12 @@ export const USER_STEPS: Readonly<Record<string, Step>> = {
 
   taint: onNode((node, { random }) => {
     const { spec, metadata } = node.object
-    if (spec?.taints?.some(({ key }) => key === TAINT)) return removeTaint(node.object)
+    const taint = random.pick<{ key: string; value?: string }>([MAINTENANCE, DEDICATED])
+    if (spec?.taints?.some(({ key }) => key === taint.key)) return removeTaint(node.object, taint.key)
     const effect = random.pick(['NoSchedule', 'NoExecute', 'NoExecute', 'PreferNoSchedule'])
-    const taints = [...(spec?.taints ?? []), { key: TAINT, effect }]
-    return patch(node, { spec: { taints } }, `kubectl taint node ${metadata.name} ${TAINT}:${effect}`)
+    const taints = [...(spec?.taints ?? []), { ...taint, effect }]
+    const text = `${taint.key}${taint.value ? `=${taint.value}` : ''}:${effect}`
+    return patch(node, { spec: { taints } }, `kubectl taint node ${metadata.name} ${text}`)
   }),
 
   /** A kubelet that runs registers its node again. The pods of a node that stays away are deleted. */
@@ -123,24 +133,23 @@ export const USER_STEPS: Readonly<Record<string, Step>> = {
     return [...(random.chance(0.5) ? [powerOff] : []), remove(node, {})]
   }),
 
-  'label node': onNode((node, { random }) => setZone(node.object.metadata.name, random.pick(['a', 'b']))),
+  'label node': onNode(({ object }, { random }) =>
+    labelNode(object.metadata.name, random.pick([{ [ZONE]: 'a' }, { [ZONE]: 'b' }, { [GENERATION]: '10' }])),
+  ),
 }
 
-export function setZone(name: string, zone: string): Command {
+export function labelNode(name: string, labels: Readonly<Record<string, string | undefined>>): Command {
   const node = { resource: resources.nodes, object: { metadata: { name } } }
-  return patch(
-    node,
-    { metadata: { labels: { [ZONE]: zone } } },
-    `kubectl label node ${name} ${ZONE}=${zone} --overwrite`,
-  )
+  const text = Object.entries(labels).map(([key, value]) => `${key}=${value}`)
+  return patch(node, { metadata: { labels } }, `kubectl label node ${name} ${text.join(' ')} --overwrite`)
 }
 
-export function removeTaint(object: Stored<Node>): Command {
-  const taints = object.spec?.taints?.filter(({ key }) => key !== TAINT)
+export function removeTaint(object: Stored<Node>, key: string): Command {
+  const taints = object.spec?.taints?.filter((taint) => taint.key !== key)
   return patch(
     { resource: resources.nodes, object },
     { spec: { taints } },
-    `kubectl taint node ${object.metadata.name} ${TAINT}-`,
+    `kubectl taint node ${object.metadata.name} ${key}-`,
   )
 }
 

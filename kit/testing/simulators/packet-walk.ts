@@ -230,7 +230,7 @@ function parsed(text: string): ParsedRule {
   return rule
 }
 
-function isIn(address: string, cidr: string): boolean {
+export function isIn(address: string, cidr: string): boolean {
   const [network = '', length = '32'] = cidr.split('/')
   const shift = 2 ** (32 - Number(length))
   return Math.floor(toNumber(address) / shift) === Math.floor(toNumber(network) / shift)

@@ -1,0 +1,86 @@
+/** Rules for volumes: each has one claim, and its data stays for as long as it should. */
+import type { PersistentVolume, PersistentVolumeClaim } from '#kit/api/objects.ts'
+import { memoryBytes } from '#kit/api/quantity.ts'
+import { resources } from '#kit/api/resources.ts'
+import { beginsDeletion, type EndRule, nameOf, problem, type WriteRule } from './rule.ts'
+
+export const oneClaimPerVolume: WriteRule<PersistentVolumeClaim> = {
+  name: 'one-claim-per-volume',
+  statement: 'A volume is bound to one claim, and is as large as the claim asks',
+  keptBy: ['04-controllers/volumes/binding.ts#bestVolume', '04-controllers/volumes/binding.ts#bindingStep'],
+  resource: 'persistentvolumeclaims',
+  check({ before, after: claim }, { cluster }) {
+    if (claim?.status?.phase !== 'Bound') return undefined
+    const claims = cluster.list<PersistentVolumeClaim>(resources.persistentVolumeClaims)
+    const bound = claims.filter(
+      ({ spec, status }) => status?.phase === 'Bound' && spec?.volumeName === claim.spec?.volumeName,
+    )
+    if (bound.length > 1) return `${bound.map(nameOf).join(' and ')} are bound to ${claim.spec?.volumeName}`
+    const volume = cluster.get<PersistentVolume>(resources.persistentVolumes, claim.spec?.volumeName ?? '')
+    if (!volume || before?.status?.phase === 'Bound' || isLargeEnough(volume, claim)) return undefined
+    return `${nameOf(claim)} is bound to ${volume.metadata.name}, which is too small`
+  },
+}
+
+export const dataStays: WriteRule<PersistentVolume> = {
+  name: 'data-stays',
+  statement:
+    'The data of a volume goes to no other claim, and is deleted only after its claim, and only if its policy says so',
+  keptBy: ['04-controllers/volumes/binding.ts#isReservedFor', '04-controllers/volumes/binding.ts#afterRelease'],
+  resource: 'persistentvolumes',
+  check(write, { history }) {
+    const { before, after, by } = write
+    if (!before || by !== 'kube-controller-manager') return undefined
+    const [former, next] = [before.spec?.claimRef?.uid, after?.spec?.claimRef?.uid]
+    if (former && next && former !== next) return `${nameOf(before)} was given to another claim, with its data`
+    if (!beginsDeletion(write)) return undefined
+    if (before.spec?.persistentVolumeReclaimPolicy !== 'Delete')
+      return `${nameOf(before)} was deleted against its policy`
+    const claim = history.get<PersistentVolumeClaim>(former)
+    return claim?.spec?.volumeName === write.name ? `${nameOf(before)} was deleted before ${nameOf(claim)}` : undefined
+  },
+}
+
+export const claimsAreBound: EndRule = {
+  name: 'claims-are-bound',
+  statement: 'A claim waits only if no volume is free or reserved for it, and it holds no volume that it does not use',
+  keptBy: ['04-controllers/volumes/binding.ts#bestVolume', '04-controllers/volumes/binding.ts#bindingStep'],
+  *check({ cluster }) {
+    const volumes = cluster.list<PersistentVolume>(resources.persistentVolumes)
+    for (const claim of cluster.list<PersistentVolumeClaim>(resources.persistentVolumeClaims)) {
+      const { metadata, spec = {}, status } = claim
+      const unused = volumes.find(
+        (one) => one.spec?.claimRef?.uid === metadata.uid && one.metadata.name !== spec.volumeName,
+      )
+      if (unused) yield problem(claim, `holds ${unused.metadata.name}, which it does not use`)
+      // Other classes may wait for a pod.
+      const isStatic = !cluster.get(resources.storageClasses, spec.storageClassName ?? '')
+      if (status?.phase !== 'Pending' || !isStatic || spec.volumeName || spec.selector) continue
+      const suits = ({ spec: offered }: PersistentVolume) =>
+        (offered?.storageClassName ?? '') === spec.storageClassName &&
+        offered?.volumeMode === spec.volumeMode &&
+        spec.accessModes?.every((mode) => offered?.accessModes?.includes(mode)) &&
+        (!offered?.claimRef || (!offered.claimRef.uid && offered.claimRef.name === metadata.name))
+      const free = volumes.find((one) => suits(one) && isLargeEnough(one, claim))
+      if (free) yield problem(claim, `waits, although ${free.metadata.name} is free`)
+    }
+  },
+}
+
+function isLargeEnough({ spec }: PersistentVolume, claim: PersistentVolumeClaim): boolean {
+  return memoryBytes(spec?.capacity?.storage ?? 0) >= memoryBytes(claim.spec?.resources?.requests?.storage ?? 0)
+}
+
+export const volumesAreReclaimed: EndRule = {
+  name: 'volumes-are-reclaimed',
+  statement: 'A volume whose claim is gone is released, and deleted if its policy says so',
+  keptBy: ['04-controllers/volumes/binding.ts#afterRelease'],
+  *check({ cluster, history }) {
+    for (const volume of cluster.list<PersistentVolume>(resources.persistentVolumes)) {
+      const { claimRef, persistentVolumeReclaimPolicy } = volume.spec ?? {}
+      if (!claimRef?.uid || history.get(claimRef.uid)) continue
+      if (persistentVolumeReclaimPolicy === 'Retain' && volume.status?.phase === 'Released') continue
+      yield problem(volume, `is ${volume.status?.phase}, although its claim ${claimRef.name} is gone`)
+    }
+  },
+}

@@ -1,0 +1,45 @@
+/** Applications that end: a Job and a CronJob. */
+import { resources } from '#kit/api/resources.ts'
+import type { Random } from '#testing/simulators/random.ts'
+import { type App, manifest } from './manifest.ts'
+import { IMAGE, podTemplate, shell } from './pod-templates.ts'
+
+export const batch: App = (random) => {
+  const completions = 1 + random.below(4)
+  // Without completions, the pods share a queue of work.
+  const amount = random.pick([{ completions }, { completions }, { completions, completionMode: 'Indexed' }, {}])
+  return [manifest(resources.jobs, 'batch', { spec: { ...jobSpec(random, 'batch'), ...amount } })]
+}
+
+/** A simulation begins at midnight UTC on the 1st of January, a Thursday. */
+export const report: App = (random) => {
+  const schedule = random.pick([
+    { schedule: '* * * * *' },
+    { schedule: '* * * * *' },
+    { schedule: '1-59/2 * * * *' },
+    { schedule: '* * 13 * 4' },
+    { schedule: '* * 13 * *' },
+    { schedule: '* 9 * * *', timeZone: 'Asia/Tokyo' },
+  ])
+  const spec = {
+    ...schedule,
+    concurrencyPolicy: random.pick(['Allow', 'Forbid', 'Replace']),
+    successfulJobsHistoryLimit: 1,
+    jobTemplate: { spec: { ...jobSpec(random, 'report'), completions: 1 } },
+  }
+  return [manifest(resources.cronJobs, 'report', { spec })]
+}
+
+function jobSpec(random: Random, app: string): object {
+  const work = () => shell(`sleep ${random.pick([1, 5, 20, 70])}; exit ${random.pick([0, 0, 0, 1])}`)
+  const restartPolicy = random.pick(['Never', 'Never', 'OnFailure'])
+  const containers = random.chance(0.3) ? [{ name: 'upload', image: IMAGE, command: work() }] : []
+  return {
+    parallelism: 1 + random.below(3),
+    backoffLimit: random.pick([0, 2, 4]),
+    ...(random.chance(0.2) && { activeDeadlineSeconds: 60 }),
+    ...(random.chance(0.2) && { ttlSecondsAfterFinished: 30 }),
+    ...(random.chance(0.2) && { podReplacementPolicy: 'Failed' }),
+    template: podTemplate(random, app, { restartPolicy, containers }, { command: work() }),
+  }
+}

@@ -1,0 +1,23 @@
+/** An application is a list of manifests, which vary with the seed. */
+import type { ApiObject } from '#kit/api/objects.ts'
+import { apiVersionOf, type Resource } from '#kit/api/resources.ts'
+import type { Random } from '#testing/simulators/random.ts'
+
+export interface Manifest {
+  readonly resource: Resource
+  readonly object: ApiObject & { readonly metadata: { readonly name: string; readonly namespace?: string } }
+}
+
+/** @param nodeBytes the memory that one node has for pods */
+export type App = (random: Random, nodeBytes: number) => Manifest[]
+
+/** @param fields its `metadata` is added to the name */
+export function manifest(
+  resource: Resource,
+  name: string,
+  fields: { readonly metadata?: object; readonly [field: string]: unknown },
+  namespace = 'default',
+): Manifest {
+  const metadata = { name, ...(resource.namespaced && { namespace }), ...fields.metadata }
+  return { resource, object: { apiVersion: apiVersionOf(resource), kind: resource.kind, ...fields, metadata } }
+}
