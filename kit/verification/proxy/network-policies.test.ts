@@ -71,6 +71,22 @@ describe('a node', () => {
     expect(await connect('192.0.2.1', '10.244.1.5')).toBe('forwarded')
     expect(chains()).toEqual([])
   })
+
+  it.each([
+    ['all pods', [{ podSelector: {} }]],
+    ['a range', [{ ipBlock: { cidr: '10.244.2.0/24' } }]],
+    ['everybody', []],
+  ])('opens a named port in egress to %s only where the port has this name', async (_, to) => {
+    const unnamed = pod('admin', '10.244.2.9', 'node-2')
+    await addPod({ ...unnamed, spec: { ...unnamed.spec, containers: [{ name: 'main', image: 'img' }] } })
+    await cluster.client.create<NetworkPolicy>(resources.networkPolicies, {
+      metadata: { namespace: 'default', name: 'only-http' },
+      spec: { podSelector: {}, policyTypes: ['Egress'], egress: [{ to, ports: [{ port: 'http' }] }] },
+    })
+    expect(await connect('10.244.1.5', '10.244.2.7')).toBe('forwarded')
+    expect(await connect('10.244.1.5', '10.244.2.9')).toBe('rejected')
+    expect(await connect('10.244.1.5', '192.0.2.1')).toBe('rejected')
+  })
 })
 
 it('cuts exceptions out of a range', () => {

@@ -1,5 +1,5 @@
 /** Ranges of addresses without some of their parts. A rule can match one range, but no exceptions. */
-import { formatIp, type IpRange, parseCidr } from '#kit/api/ip-address.ts'
+import { formatIp, type IpRange, parseCidr, parseIp } from '#kit/api/ip-address.ts'
 import { markRange } from '../families/ipv6-spelling.ts'
 
 /**
@@ -13,6 +13,19 @@ export function withoutRanges(cidr: string, exceptions: readonly string[] = []):
     range,
     exceptions.flatMap((each) => parseCidr(each) ?? []),
   )
+}
+
+/** Returns a test for an address. As in rules, "/32" is one address in both families. */
+export function addressesIn(cidrs: readonly string[]): (ip: string) => boolean {
+  const all = new Set(cidrs)
+  const ranges = cidrs.flatMap((cidr) => (cidr.endsWith('/32') ? [] : (parseCidr(cidr) ?? [])))
+  return (ip) => {
+    const { family, number = -1n } = parseIp(ip) ?? {}
+    return (
+      all.has(`${ip}/32`) ||
+      ranges.some((range) => range.family === family && range.first <= number && number <= range.last)
+    )
+  }
 }
 
 function cut(range: IpRange, exceptions: readonly IpRange[]): string[] {
