@@ -3,6 +3,7 @@ import { expect, it } from 'vitest'
 import type { EndpointSlice, Pod } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { createCluster } from '#simulation/cluster.ts'
+import { createPartialCluster } from '../partial-cluster.ts'
 
 const metadata = { name: 'web', namespace: 'default' }
 const spec = { containers: [{ name: 'main', image: 'demo:1' }] }
@@ -37,4 +38,15 @@ it('a Service that is created again deletes the EndpointSlices of its predecesso
     .list<EndpointSlice>(resources.endpointSlices)
     .filter((slice) => slice.metadata.name.startsWith('web-'))
   expect(slices.map((slice) => slice.metadata.ownerReferences?.length)).toEqual([1])
+})
+
+it('of two controllers that adopt the same orphan, the second one is refused', async () => {
+  const { client } = await createPartialCluster({})
+  await client.create(resources.configMaps, { metadata })
+  const adopt = (name: string) =>
+    client.patch(resources.configMaps, metadata, 'application/strategic-merge-patch+json', {
+      metadata: { ownerReferences: [{ apiVersion: 'apps/v1', kind: 'ReplicaSet', name, uid: name, controller: true }] },
+    })
+  await adopt('a')
+  await expect(adopt('b')).rejects.toThrow('Only one reference can have Controller set to true')
 })

@@ -7,7 +7,7 @@
  */
 
 import { isDeepStrictEqual } from 'node:util'
-import type { ApiObject } from '#kit/api/objects.ts'
+import type { ApiObject, OwnerReference } from '#kit/api/objects.ts'
 import type { FieldError } from '#kit/contracts/apiserver.ts'
 import { wordsOf } from '../schemas/go-structs.ts'
 import { schemaNamed, schemaNameOfObject, shortNameOf, valueAt } from '../schemas/schemas.ts'
@@ -71,8 +71,16 @@ export function checkFields(object: ApiObject): FieldError[] {
   const schemaName = schemaNameOfObject(object)
   const isBuiltIn = schemaName.startsWith('io.k8s.api.')
   const errors = isBuiltIn ? finalizerErrors(object.metadata?.finalizers ?? []) : []
+  errors.push(...controllerErrors(object.metadata?.ownerReferences ?? []))
   checkPart(rest, schemaName, '', errors)
   return errors
+}
+
+/** An adoption adds an owner without looking at the others. If two controllers adopt the same object, this refuses the second. */
+function controllerErrors(owners: readonly OwnerReference[]): FieldError[] {
+  const [first, second] = owners.filter(({ controller }) => controller).map(({ kind, name }) => `${kind}/${name}`)
+  const problem = `Only one reference can have Controller set to true. Found "true" in references for ${first} and ${second}`
+  return second ? [invalidValue('metadata.ownerReferences', goValue([first, second]), problem)] : []
 }
 
 /** The name of a finalizer must show its owner. Custom resources may have others. */
