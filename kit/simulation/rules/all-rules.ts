@@ -1,7 +1,7 @@
 /** All rules. If several are broken at once, the first one in its list is reported, so causes come before their effects. */
 import { replicasFollowLoad } from './autoscalers.ts'
 import { concurrencyPolicy, oneJobPerTime, scheduleIsKept } from './cron-jobs.ts'
-import { daemonSetsAreComplete, daemonsStayAvailable } from './daemon-sets.ts'
+import { daemonSetsAreComplete, daemonsStayAvailable, oneDaemonPerNode } from './daemon-sets.ts'
 import { maxSurge, maxUnavailable, replicaCount, replicaSetsAreComplete, rolloutsEnd } from './deployments.ts'
 import { disruptionBudget, nodesRecover, silentNodes, taintEviction, taintsOfUsers } from './disruptions.ts'
 import { countedBeforeReleased, jobsEnd, parallelism, podsCountOnce } from './jobs.ts'
@@ -21,7 +21,7 @@ export const WRITE_RULES: readonly WriteRule[] = [
   ...[nodeCapacity, nodeMatches, podAffinity, preemption],
   ...[deletesOnlyOwn, adoption, collectsOnlyGarbage, dependentsFirst],
   ...[replicaCount, maxSurge, maxUnavailable],
-  ...[ordinalRunsOnce, orderedPods, updateStrategy, ownClaims, daemonsStayAvailable],
+  ...[ordinalRunsOnce, orderedPods, updateStrategy, ownClaims, daemonsStayAvailable, oneDaemonPerNode],
   ...[podsCountOnce, countedBeforeReleased, parallelism, concurrencyPolicy, oneJobPerTime],
   ...[disruptionBudget, silentNodes, taintEviction, taintsOfUsers],
   ...[podLifecycle, containersStopFirst, gracefulTermination, uniqueAddresses],

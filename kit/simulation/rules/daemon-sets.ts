@@ -3,7 +3,7 @@ import { daemonTolerations, matchesNode, nodeOfPod } from '#controllers/given/da
 import type { DaemonSet, Node, Pod, Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { tolerates } from './fit.ts'
-import { hasTemplate, isActive, isReady, namesOf, podsOf } from './pod-state.ts'
+import { hasTemplate, isActive, isFinished, isReady, namesOf, podsOf } from './pod-state.ts'
 import { beginsDeletion, type EndRule, nameOf, problem, type WriteOf, type WriteRule } from './rule.ts'
 
 /** @param effects of the taints that keep the pods away */
@@ -44,6 +44,22 @@ export const daemonsStayAvailable: WriteRule<Pod> = {
         (controller === write.controller ? !isReady(before) : isReady(before) || !after))
     if ((history.unseenBy(write) as WriteOf<Pod>[]).some(isNews)) return undefined
     return `${nameOf(set)} deleted ${write.name}; ${bare.length} nodes have no ready pod, and ${limit} may`
+  },
+}
+
+export const oneDaemonPerNode: WriteRule<Pod> = {
+  name: 'one-daemon-per-node',
+  statement: 'Without maxSurge, a DaemonSet creates a pod for a node only when the last one there has ended',
+  exception: 'A request that is repeated, or whose answer is lost, can create a pod too many.',
+  keptBy: ['04-controllers/workloads/daemon-set.ts#daemonPlan'],
+  resource: 'pods',
+  check({ before, after: pod, controller, by }, { history, faults }) {
+    if (before || !pod || controller !== 'daemonset' || faults.isBehind(by)) return undefined
+    const set = history.controllerOf<DaemonSet>(pod, 'DaemonSet')
+    if (!set || set.spec?.updateStrategy?.rollingUpdate?.maxSurge) return undefined
+    const isTwin = (other: Stored<Pod>) => other !== pod && nodeOfPod(other) === nodeOfPod(pod) && !isFinished(other)
+    const twin = history.controlledBy<Pod>(set, 'Pod').find(isTwin)
+    return twin && `${nameOf(pod)} was created beside ${twin.metadata.name}`
   },
 }
 

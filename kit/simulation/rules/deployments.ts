@@ -9,6 +9,7 @@ import {
   changes,
   type EndRule,
   type Evidence,
+  isLeaving,
   nameOf,
   objectOf,
   problem,
@@ -127,7 +128,8 @@ export const replicaSetsAreComplete: EndRule = {
   },
   *check({ cluster, history }) {
     for (const resource of [resources.replicaSets, resources.replicationControllers]) {
-      for (const set of cluster.list<ReplicaSet>(resource).filter(({ metadata }) => !metadata.deletionTimestamp)) {
+      for (const set of cluster.list<ReplicaSet>(resource)) {
+        if (isLeaving(set, cluster)) continue
         const pods = history.controlledBy<Pod>(set, 'Pod').filter(isActive)
         const { replicas = 0, readyReplicas = 0, availableReplicas = 0, conditions } = set.status ?? {}
         // The condition keeps the message of the first failure, also if a quota is the reason now.

@@ -19,13 +19,21 @@ export interface Placement {
 export function lackOfRoom(placement: Placement): string | undefined {
   const { pod, node } = placement
   const here = placed(placement).filter(({ spec }) => spec?.nodeName === node.metadata.name)
-  const { allocatable = {} } = node.status ?? {}
-  const requests = (one: Pod) => ({ ...podAmounts(one.spec!, 'requests'), pods: '1' })
-  const promised = [pod, ...here].map(requests).reduce<Record<string, string>>(addAmounts, {})
-  const scarce = namesAbove(promised, allocatable).find((name) => name in requests(pod))
-  if (scarce) return `its pods request ${promised[scarce]} of ${scarce}, and it has ${allocatable[scarce]}`
+  const scarce = scarceFor(pod, here, node)
+  if (scarce)
+    return `its pods request ${sumOf([pod, ...here])[scarce]} of ${scarce}, and it has ${node.status?.allocatable?.[scarce]}`
   const port = hostPorts(pod).find((one) => here.flatMap(hostPorts).some((other) => collide(one, other)))
   return port && `another pod has the host port ${port.hostPort}`
+}
+
+/** A resource that the pod requests, and of which the node has too little for it and the others together. */
+export function scarceFor(pod: Pod, others: readonly Pod[], node: Node): string | undefined {
+  return namesAbove(sumOf([pod, ...others]), node.status?.allocatable ?? {}).find((name) => name in sumOf([pod]))
+}
+
+function sumOf(pods: readonly Pod[]): Record<string, string> {
+  const requests = pods.map(({ spec }) => ({ ...podAmounts(spec!, 'requests'), pods: '1' }))
+  return requests.reduce<Record<string, string>>(addAmounts, {})
 }
 
 export function mismatch({ pod: { spec }, node }: Pick<Placement, 'pod' | 'node'>): string | undefined {
@@ -53,19 +61,25 @@ export function wrongNeighbours(placement: Placement): string | undefined {
   const enemy = others.find((other) => repels(pod, other, other) || repels(other, pod, other))
   if (enemy) return `anti-affinity keeps it away from ${enemy.metadata.name}`
 
-  for (const term of pod.spec?.affinity?.podAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? []) {
-    const friends = others.filter((other) => selects(term, pod, other))
-    const isFirst = friends.length === 0 && selects(term, pod, pod)
+  const wishes = pod.spec?.affinity?.podAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? []
+  const isFriend = (other: Pod) => wishes.every((term) => selects(term, pod, other))
+  const friends = others.filter((other) => isFriend(other) && wishes.some((term) => domainOf(other, term.topologyKey)))
+  const isFirst = friends.length === 0 && isFriend(pod)
+  for (const term of wishes) {
+    if (node.metadata.labels?.[term.topologyKey] === undefined) return `it has no label ${term.topologyKey}`
     if (!isFirst && !friends.some((other) => isNear(other, term.topologyKey)))
       return 'no pod there satisfies its affinity'
   }
 
-  for (const constraint of pod.spec?.topologySpreadConstraints ?? []) {
-    const { topologyKey: key, maxSkew, whenUnsatisfiable } = constraint
-    if (whenUnsatisfiable !== 'DoNotSchedule') continue
+  const constraints =
+    pod.spec?.topologySpreadConstraints?.filter((one) => one.whenUnsatisfiable === 'DoNotSchedule') ?? []
+  const hasAllKeys = ({ metadata }: Stored<Node>) =>
+    constraints.every((one) => metadata.labels?.[one.topologyKey] !== undefined)
+  for (const constraint of constraints) {
+    const { topologyKey: key, maxSkew } = constraint
     const own = node.metadata.labels?.[key]
     if (own === undefined) return `it has no label ${key}`
-    const allowed = nodes.filter((one) => matchesNode(pod.spec, one))
+    const allowed = nodes.filter((one) => matchesNode(pod.spec, one) && hasAllKeys(one))
     const counted = others
       .filter((other) => !other.metadata.deletionTimestamp && selects(constraint, pod, other))
       .filter(({ spec }) => allowed.some(({ metadata }) => metadata.name === spec?.nodeName))

@@ -5,6 +5,7 @@
  * Rules import no code that learners write, so a mistake in a lab cannot hide itself.
  */
 import type { ApiObject, Stored } from '#kit/api/objects.ts'
+import { resources } from '#kit/api/resources.ts'
 import type { SimulatedCluster } from '../cluster.ts'
 import type { Write } from '../journal.ts'
 import type { FaultLog } from './fault-log.ts'
@@ -70,6 +71,12 @@ export function problem(about: Stored<ApiObject>, predicate: string): Problem {
 
 export function nameOf({ kind, metadata: { namespace, name } }: Stored<ApiObject>): string {
   return `${kind} ${namespace ? `${namespace}/` : ''}${name}`
+}
+
+/** Whether the object, or its namespace, is being deleted. Nobody looks after it any more. */
+export function isLeaving({ metadata }: Stored<ApiObject>, cluster: SimulatedCluster): boolean {
+  const namespace = cluster.get(resources.namespaces, metadata.namespace ?? '')
+  return Boolean(metadata.deletionTimestamp ?? namespace?.metadata.deletionTimestamp)
 }
 
 /** Whether this write begins the deletion of the object. Later writes of a graceful deletion do not count. */

@@ -109,6 +109,9 @@ const MISTAKES: Record<string, (cluster: Script) => unknown> = {
     cluster.node()
     cluster.delete(cluster.runningPod('web', metadata), manager('daemonset'))
   }),
+  'one-daemon-per-node': withOwner('DaemonSet', {}, (cluster, metadata) =>
+    ['a', 'b'].map((name) => cluster.runningPod(name, metadata, manager('daemonset'))),
+  ),
   'pods-count-once': (cluster) => cluster.create('Job', 'batch', { spec: {}, status: { succeeded: 1 } }),
   'counted-before-released': withOwner('Job', {}, (cluster, owner) => {
     const metadata = { ...owner, finalizers: ['batch.kubernetes.io/job-tracking'] }

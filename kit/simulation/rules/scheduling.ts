@@ -1,7 +1,7 @@
 /** Rules for the scheduler: a pod gets a node that fits, and waits only if there is none. */
 import type { Node, PersistentVolume, PersistentVolumeClaim, Pod, Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
-import { lackOfRoom, mismatch, type Placement, wrongNeighbours } from './fit.ts'
+import { lackOfRoom, mismatch, type Placement, scarceFor, wrongNeighbours } from './fit.ts'
 import { isActive } from './pod-state.ts'
 import {
   beginsDeletion,
@@ -72,7 +72,7 @@ export const podAffinity: WriteRule<Pod> = {
 
 export const preemption: WriteRule<Pod> = {
   name: 'preemption',
-  statement: 'The scheduler deletes a pod only for a waiting pod with a higher priority, which can then run there',
+  statement: 'The scheduler deletes a pod only for a waiting pod with a higher priority, which it keeps from running',
   keptBy: ['03-scheduler/preemption.ts#selectVictims'],
   resource: 'pods',
   check(write, { cluster, history, faults }) {
@@ -88,7 +88,13 @@ export const preemption: WriteRule<Pod> = {
     const known = all.filter(({ metadata }) => !earlier.some((other) => other.metadata.uid === metadata.uid))
     const gainsRoom = (pod: Stored<Pod>) =>
       !lackOfRoom({ pod, node, nodes: [], pods: known.filter((other) => priorityOf(other) >= priorityOf(pod)) })
-    return waiting.some(gainsRoom) ? undefined : `${nameOf(victim)} was preempted in vain: no waiting pod fits there`
+    if (!waiting.some(gainsRoom)) return `${nameOf(victim)} was preempted in vain: no waiting pod fits there`
+    const isPicky = ({ spec }: Pod) =>
+      /affinity|hostPort|topologySpread|persistentVolumeClaim/i.test(JSON.stringify(spec))
+    const rivals = [...all, ...earlier].filter(({ spec }) => !spec?.nodeName || spec.nodeName === node.metadata.name)
+    const isInTheWay =
+      scarceFor(victim, rivals, node) || waiting.some(isPicky) || victim.spec?.affinity?.podAntiAffinity
+    return isInTheWay ? undefined : `${nameOf(victim)} was preempted, although it holds nothing that is scarce`
   },
 }
 

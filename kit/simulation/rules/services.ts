@@ -3,7 +3,7 @@ import type { EndpointSlice, Endpoints, Node, Pod, Service, ServicePort, Stored 
 import { resources } from '#kit/api/resources.ts'
 import { matchesLabels } from '#kit/api/selectors.ts'
 import { isFinished, isReady } from './pod-state.ts'
-import { type EndRule, type Evidence, nameOf, problem, type WriteRule } from './rule.ts'
+import { type EndRule, type Evidence, isLeaving, nameOf, problem, type WriteRule } from './rule.ts'
 
 export const listed = (texts: readonly string[]) => [...new Set(texts)].sort().join(', ') || 'nothing'
 
@@ -41,10 +41,9 @@ export const endpointsAreReadyPods: EndRule = {
   },
   *check({ cluster }) {
     for (const service of cluster.list<Service>(resources.services)) {
-      const { name, namespace, deletionTimestamp } = service.metadata
+      const { name, namespace } = service.metadata
       const { selector, ports = [], publishNotReadyAddresses } = service.spec ?? {}
-      if (!selector || deletionTimestamp || cluster.get(resources.namespaces, namespace!)?.metadata.deletionTimestamp)
-        continue
+      if (!selector || isLeaving(service, cluster)) continue
       const wanted = cluster
         .list<Pod>(resources.pods, namespace)
         .filter((pod) => pod.status?.podIP && !isFinished(pod) && matchesLabels(selector, pod.metadata.labels))

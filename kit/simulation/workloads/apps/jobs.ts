@@ -5,7 +5,7 @@ import { type App, manifest } from './manifest.ts'
 import { IMAGE, podTemplate, shell } from './pod-templates.ts'
 
 export const batch: App = (random) => {
-  const completions = 1 + random.below(4)
+  const completions = random.pick([0, 1, 2, 2, 3, 3, 4, 4])
   // Without completions, the pods share a queue of work.
   const amount = random.pick([{ completions }, { completions }, { completions, completionMode: 'Indexed' }, {}])
   return [manifest(resources.jobs, 'batch', { spec: { ...jobSpec(random, 'batch'), ...amount } })]

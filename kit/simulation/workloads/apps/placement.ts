@@ -46,10 +46,12 @@ export const api: App = (random) => {
   const placement = random.pick<Partial<PodSpec>>([
     { topologySpreadConstraints: [spread] },
     { topologySpreadConstraints: [spread], nodeSelector },
+    { topologySpreadConstraints: [ZONE, GENERATION].map((topologyKey) => ({ ...spread, topologyKey })) },
     { affinity: { nodeAffinity } },
     { affinity: { nodeAffinity } },
     { affinity: { nodeAffinity }, nodeSelector },
     { affinity: { podAffinity: required([near(random.pick(['api', 'api', 'web', 'db']))]) } },
+    { affinity: { podAffinity: required([near('api', ZONE), near(random.pick(['api', 'web']))]) } },
     { affinity: { podAntiAffinity: required([near(random.pick(['web', 'agent', 'twin']))]) } },
   ])
   return [manifest(resources.deployments, 'api', { spec: replicated(random, 'api', placement) })]
