@@ -1,14 +1,16 @@
-/** A finalizer can keep a pod after the kubelet has removed its containers. A Job counts such a pod by its final status. */
+/** A Job counts its pods by their final status. So each pod that ends must get one, and keep it. */
 import { expect, it } from 'vitest'
 import type { Pod } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { createPartialCluster, MERGE, waitFor } from '../partial-cluster.ts'
 
+const SPEC = { nodeName: 'node-1', automountServiceAccountToken: false, containers: [{ name: 'web', image: 'web' }] }
+
 it('the final status of a deleted pod stays when its containers are gone', async () => {
   const cluster = await createPartialCluster({}, { nodes: 1 })
   const { metadata } = await cluster.client.create<Pod>(resources.pods, {
     metadata: { name: 'web', finalizers: ['example.com/keep'] },
-    spec: { nodeName: 'node-1', automountServiceAccountToken: false, containers: [{ name: 'web', image: 'web' }] },
+    spec: SPEC,
   })
   const status = () => cluster.get<Pod>(resources.pods, 'web')?.status
   await waitFor(cluster, () => status()?.phase === 'Running', 10_000)
@@ -22,4 +24,21 @@ it('the final status of a deleted pod stays when its containers are gone', async
   await cluster.run(1_000)
   expect(await cluster.nodes[0]!.runtime.listContainers()).toEqual([])
   expect(status()).toEqual(final)
+})
+
+it('a pod with the restart policy Never fails if its node restarts between two of its containers', async () => {
+  const cluster = await createPartialCluster({}, { nodes: 1 })
+  const initContainers = [{ name: 'setup', image: 'web', command: ['sh', '-c', 'sleep 2'] }]
+  await cluster.client.create<Pod>(resources.pods, {
+    metadata: { name: 'batch' },
+    spec: { ...SPEC, restartPolicy: 'Never', initContainers },
+  })
+  const status = () => cluster.get<Pod>(resources.pods, 'batch')?.status
+  await waitFor(cluster, () => status()?.initContainerStatuses?.[0]?.state?.running, 10_000)
+  await cluster.play({ type: 'stop', component: 'kubelet-node-1' })
+  await cluster.run(3_000)
+  await cluster.play({ type: 'power-off', node: 'node-1', ms: 1_000 })
+  await cluster.run(10_000)
+  expect(status()?.initContainerStatuses?.[0]?.state?.terminated?.exitCode).toBe(0)
+  expect(status()?.phase).toBe('Failed')
 })

@@ -64,14 +64,21 @@ export async function syncPod(parts: SyncParts, pod: Stored<Pod>, memory: PodMem
     [actions.containersToKill, actions.containersToStart, resizes.due].every((one) => one.length === 0)
   const after = isAsBefore ? before : await readPod(parts, pod)
   followProbes(parts, pod, after)
-  report(parts, uid, after, memory)
+  const isOver = actions.killPod && !actions.createSandbox
+  report(parts, uid, after, memory, isOver && isCutShort(parts, pod, after))
   const volumesAfterMs = isRunning(after)
     ? await refreshVolumes(parts, pod, memory, after.sandboxes[0]?.ip ?? parts.hostIp)
     : undefined
   // A pod that has ended keeps its object, for its logs and its status, but it loses its address.
-  if (actions.killPod && !actions.createSandbox) parts.addresses.release(uid)
+  if (isOver) parts.addresses.release(uid)
   await removeOldAttempts(parts, pod, after)
   return soonest(askAfterMs, resizeAfterMs, retryAfterMs, volumesAfterMs)
+}
+
+/** With the restart policy Never, a pod ends with its sandbox. If a container has not had its turn, the pod would wait for it for ever. */
+function isCutShort(parts: SyncParts, pod: Stored<Pod>, runtime: RuntimePodStatus): boolean {
+  const input = { ...parts, pod, runtime, waiting: {}, probes: {}, nowMs: parts.clock.now(), isTerminal: false }
+  return pod.spec?.restartPolicy === 'Never' && !isTerminalPhase(generatePodStatus(input).phase)
 }
 
 /** Ends the pod for good. Its status says why. */
