@@ -115,9 +115,7 @@ export const nothingIsLeft: EndRule = {
   *check({ cluster, history }) {
     for (const object of history.all()) {
       const { deletionTimestamp, finalizers = [], ownerReferences = [], namespace } = object.metadata
-      // A claim is protected for as long as a pod uses it, and a volume for as long as it has a claim.
-      const isProtected = finalizers.some((name) => name.endsWith('-protection')) && isInUse(object)
-      if (deletionTimestamp && !isProtected) {
+      if (deletionTimestamp && !isHeld(object)) {
         yield problem(object, `stays Terminating${finalizers.length > 0 ? `, with the finalizers ${finalizers}` : ''}`)
       } else if (!deletionTimestamp && ownerReferences.length > 0 && ownerReferences.every(isGone)) {
         yield problem(object, `stays, although its owner ${ownerReferences[0]!.name} is gone`)
@@ -131,6 +129,16 @@ export const nothingIsLeft: EndRule = {
       const definitions = cluster.list<CustomResourceDefinition>(resources.customResourceDefinitions)
       const kinds = [...Object.values(resources), ...definitions.map(({ spec }) => spec.names)]
       return kinds.some((served) => served.kind === kind)
+    }
+
+    /** A claim is protected for as long as a pod uses it, and a volume for as long as it has a claim. Their owners may wait for them. */
+    function isHeld(object: Stored<ApiObject>): boolean {
+      const { finalizers = [], uid } = object.metadata
+      if (finalizers.some((name) => name.endsWith('-protection'))) return isInUse(object)
+      const isWaitedFor = ({ metadata }: Stored<ApiObject>) =>
+        metadata.finalizers?.some((name) => name.endsWith('-protection')) &&
+        metadata.ownerReferences?.some((owner) => owner.uid === uid && owner.blockOwnerDeletion)
+      return finalizers.includes('foregroundDeletion') && history.all().filter(isWaitedFor).some(isInUse)
     }
 
     function isInUse({ kind, metadata }: Stored<ApiObject>): boolean {

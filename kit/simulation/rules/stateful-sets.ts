@@ -4,7 +4,7 @@ import { controllerOf } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { criLabels } from '#kit/contracts/cri.ts'
 import { hasTemplate, isActive, isReady, namesOf } from './pod-state.ts'
-import { beginsDeletion, changes, type EndRule, nameOf, objectOf, problem, type WriteRule } from './rule.ts'
+import { beginsDeletion, changes, type EndRule, isLeaving, nameOf, objectOf, problem, type WriteRule } from './rule.ts'
 
 const ordinalOf = ({ metadata }: Stored<Pod>) => Number(metadata.name.split('-').at(-1))
 
@@ -110,6 +110,7 @@ export const statefulSetsAreComplete: EndRule = {
   keptBy: ['04-controllers/workloads/stateful-set.ts#orderedStep', '04-controllers/workloads/updates.ts#nextToReplace'],
   *check({ cluster, history }) {
     for (const set of cluster.list<StatefulSet>(resources.statefulSets)) {
+      if (isLeaving(set, cluster)) continue
       const pods = history.controlledBy<Pod>(set, 'Pod').sort((a, b) => ordinalOf(a) - ordinalOf(b))
       const { updateStrategy: strategy, template } = set.spec!
       const ready = pods.filter(isReady).length
