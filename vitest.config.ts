@@ -73,6 +73,8 @@ class LongestFirst extends BaseSequencer {
 
 /** Most of these tests wait for sockets and for other processes: with a worker per processor, half the machine would sleep. */
 const maxWorkers = 2 * availableParallelism()
+/** Some slow tests wait for minutes of real time. Others keep all processors busy. */
+const slowWorkers = availableParallelism() + 1
 
 /** See kit/testing/timeout-factor.ts. */
 const TIMEOUT_FACTOR = 20
@@ -130,7 +132,7 @@ export default defineConfig({
           include: slow,
           // Some install packages, perhaps through a proxy with an authority of its own.
           env: { NODE_EXTRA_CA_CERTS: process.env.NODE_EXTRA_CA_CERTS ?? '' },
-          maxWorkers: availableParallelism(),
+          maxWorkers: slowWorkers,
           sequence: { groupOrder: 2 },
         },
       },
@@ -141,7 +143,7 @@ export default defineConfig({
           name: 'slow-simulations',
           include: slowSimulations,
           isolate: false,
-          maxWorkers: availableParallelism(),
+          maxWorkers: slowWorkers,
           sequence: { groupOrder: 2 },
         },
       },
