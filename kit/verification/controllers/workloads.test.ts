@@ -79,6 +79,37 @@ describe('a Job', () => {
     expect(list('pods')).toHaveLength(1)
   })
 
+  it('has its whole deadline again when it is resumed', async () => {
+    const spec = { activeDeadlineSeconds: 20, template: template('i:1', 'Never') }
+    const reasons = () => get<Job>('jobs', 'j').status?.conditions?.map(({ reason }) => reason)
+    await create('jobs', { metadata: { name: 'j' }, spec })
+    await pass(2)
+    await patch('jobs', 'j', { spec: { suspend: true } })
+    await pass(30)
+    await patch('jobs', 'j', { spec: { suspend: false } })
+    await pass(15)
+    expect(reasons()).toEqual(['JobResumed'])
+    await pass(10)
+    expect(reasons()).toContain('DeadlineExceeded')
+  })
+
+  it('does not count an index as completed whose pod it has counted as failed', async () => {
+    const kept = { ...template('i:1', 'Never'), metadata: { finalizers: ['example.com/keep'] } }
+    await create('jobs', {
+      metadata: { name: 'j' },
+      spec: { completions: 1, completionMode: 'Indexed', template: kept },
+    })
+    await pass(2)
+    const name = list<Pod>('pods')[0]!.metadata.name
+    await cluster.play({ type: 'stop', component: 'nodes' })
+    await remove('pods', name)
+    await pass(3)
+    await finish(name, 'Succeeded')
+    await pass(3)
+    const { failed, succeeded } = get<Job>('jobs', 'j').status!
+    expect({ failed, succeeded }).toEqual({ failed: 1, succeeded: undefined })
+  })
+
   it('removes its finalizer from all pods, so that they can be deleted', async () => {
     await create('jobs', { metadata: { name: 'j' }, spec: { template: template('i:1', 'Never') } })
     await pass(2)

@@ -5,7 +5,7 @@
  * Source: kubernetes `pkg/controller/job/indexed_job_utils.go`, `success_policy.go`.
  */
 import type { Job, Pod } from '#kit/api/objects.ts'
-import { COMPLETION_INDEX, hasSucceeded } from './pods.ts'
+import { COMPLETION_INDEX, hasSucceeded, isTracked } from './pods.ts'
 
 export const isIndexed = (job: Job) => job.spec?.completionMode === 'Indexed'
 
@@ -34,10 +34,10 @@ export function formatIndexes(indexes: readonly number[]): string {
   return rows.map((row) => (row.length > 2 ? `${row[0]}-${row.at(-1)}` : row.join(','))).join(',')
 }
 
-/** Those in the status, and those of pods that have succeeded since. */
+/** Those in the status, and those of pods that have succeeded since. A pod without its finalizer was counted already, perhaps as failed. */
 export function completedIndexes(job: Job, pods: readonly Pod[]): number[] {
   const { completions = 0 } = job.spec ?? {}
-  const fresh = pods.filter(hasSucceeded).map(indexOf)
+  const fresh = pods.filter(isTracked).filter(hasSucceeded).map(indexOf)
   const all = new Set([...parseIndexes(job.status?.completedIndexes), ...fresh])
   return [...all].filter((index) => index >= 0 && index < completions).sort((a, b) => a - b)
 }

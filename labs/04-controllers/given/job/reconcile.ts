@@ -19,7 +19,7 @@ import { matchFailurePolicy } from './failure-policy.ts'
 import { failedIndexes, failureCounts, hasLimitPerIndex, podsToReplace, waitOfIndexMs } from './index-failures.ts'
 import { completedIndexes, indexOf, isIndexed, matchSuccessPolicy, nextIndexes, surplusPods } from './indexes.ts'
 import { isLost, isTracked, jobPod, releasePod } from './pods.ts'
-import { suspension, updateJobStatus } from './status.ts'
+import { startTimeOf, suspension, updateJobStatus } from './status.ts'
 
 /** Upstream: MaxPodCreateDeletePerSync. */
 const MAX_AT_ONCE = 500
@@ -46,7 +46,9 @@ export function reconcileJob({ job, pods, backoffMs, nowMs }: JobWorld): Decisio
   const wanted = podsWanted(job, active.length, succeeded)
   const counts = { active: Math.min(active.length, wanted), succeeded, failed }
   const failedOnes = failedIndexes(job, claims.claimed)
-  const end = endOf(job) ?? decideEnd(job, claims.claimed, counts, { completed: done, failed: failedOnes }, nowMs)
+  // The deadline of a Job that is resumed counts from now.
+  const started = { ...job, status: { ...job.status, startTime: startTimeOf(job, nowMs) } }
+  const end = endOf(job) ?? decideEnd(started, claims.claimed, counts, { completed: done, failed: failedOnes }, nowMs)
 
   const stopping = claims.claimed.filter((pod) => pod.metadata.deletionTimestamp && !isFinished(pod))
   const stillThere = job.spec?.podReplacementPolicy === 'Failed' ? stopping : []
@@ -74,7 +76,7 @@ export function reconcileJob({ job, pods, backoffMs, nowMs }: JobWorld): Decisio
     terminating: stopping.length + excess.length,
   }
   const counted = tracked.filter((pod) => end || ((isFinished(pod) || isLost(job, pod)) && isReplaced(pod)))
-  const requeueAfterMs = end ? undefined : nextLookMs(job, next.waitMs, nowMs)
+  const requeueAfterMs = end ? undefined : nextLookMs(started, next.waitMs, nowMs)
   return {
     actions: [
       ...adoption,

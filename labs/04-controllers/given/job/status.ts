@@ -71,7 +71,7 @@ function statusOf(job: Job, progress: JobProgress, nowMs: number): JobStatus {
 const wordsOf = ({ status, reason, message }: JobCondition) => ({ status, reason, message })
 
 /** A Job starts when it may run for the first time, and again when it is resumed. */
-function startTimeOf(job: Job, nowMs: number): string | undefined {
+export function startTimeOf(job: Job, nowMs: number): string | undefined {
   const startTime = job.status?.startTime
   if (job.spec?.suspend) return startTime
   return startTime && jobCondition(job, 'Suspended')?.status !== 'True' ? startTime : toTime(nowMs)
