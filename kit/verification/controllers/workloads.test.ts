@@ -281,6 +281,26 @@ describe('a StatefulSet', () => {
     expect(deleted(spec, readiness)).toEqual(names)
   })
 
+  it('leaves a claim alone that its predecessor controls, and goes on', async () => {
+    const predecessor = { apiVersion: 'apps/v1', kind: 'StatefulSet', name: 'db', uid: 'gone', controller: true }
+    const claim = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } }
+    await create('persistentVolumeClaims', {
+      metadata: { name: 'data-db-0', ownerReferences: [predecessor] },
+      spec: claim,
+    })
+    const spec = {
+      ...{ replicas: 2, selector, template: template(), serviceName: 'db' },
+      volumeClaimTemplates: [{ metadata: { name: 'data' }, spec: claim }],
+      persistentVolumeClaimRetentionPolicy: { whenDeleted: 'Delete' },
+    }
+    await create('statefulSets', { metadata: { name: 'db' }, spec })
+    await pass(10)
+    expect(Object.keys(images())).toEqual(['db-0', 'db-1'])
+    expect(get<PersistentVolumeClaim>('persistentVolumeClaims', 'data-db-0').metadata.ownerReferences).toEqual([
+      predecessor,
+    ])
+  })
+
   it('makes deleted pods the owners of their claims, so that the claims are deleted, too', async () => {
     const volumeClaimTemplates = [
       {

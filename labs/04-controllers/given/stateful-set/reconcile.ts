@@ -170,6 +170,8 @@ function updateOwners(
     .flatMap((claim): UpdateAction[] => {
       const { ownerReferences: before = [], ...metadata } = claim.metadata
       const others = before.filter(({ uid }) => !ours.has(uid))
+      // A claim has only one controller. That of a deleted StatefulSet or pod with the same name stays, and the claim is collected.
+      if (others.some(({ controller }) => controller)) return []
       const wanted: OwnerReference[] = owner ? [...others, referenceTo(owner)] : others
       if (isDeepStrictEqual(wanted, before)) return []
       const object = { ...claim, metadata: { ...metadata, ...(wanted.length > 0 && { ownerReferences: wanted }) } }
