@@ -1,4 +1,4 @@
-/** Objects that are deleted with `--cascade=orphan`, and created again. */
+/** Objects that are deleted with `--cascade=orphan` and created again, or with `--cascade=foreground`. */
 import { expect, it } from 'vitest'
 import type { EndpointSlice, Pod } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
@@ -49,4 +49,16 @@ it('of two controllers that adopt the same orphan, the second one is refused', a
     })
   await adopt('a')
   await expect(adopt('b')).rejects.toThrow('Only one reference can have Controller set to true')
+})
+
+it('a pod that owns its claim can be deleted in the foreground', async () => {
+  const cluster = await createCluster({ nodes: 1, leaderElection: false })
+  const claim = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } }
+  const volumes = [{ name: 'data', ephemeral: { volumeClaimTemplate: { spec: claim } } }]
+  await cluster.client.create(resources.pods, { metadata, spec: { ...spec, volumes } })
+  await cluster.run(15_000)
+  expect(cluster.get<Pod>(resources.pods, 'web')?.status?.phase).toBe('Running')
+  await cluster.client.delete(resources.pods, metadata, { propagationPolicy: 'Foreground' })
+  await cluster.run(5_000)
+  expect([...cluster.list(resources.pods), ...cluster.list(resources.persistentVolumeClaims)]).toEqual([])
 })

@@ -4,7 +4,7 @@
  *
  * Source: kubernetes `pkg/controller/volume/pvcprotection`, `pkg/controller/volume/pvprotection`.
  */
-import { type ObjectMeta, objectKey, type Pod } from '#kit/api/objects.ts'
+import { type ObjectMeta, objectKey, type Pod, type Stored } from '#kit/api/objects.ts'
 import type { Action, AnyObject } from '#kit/contracts/controllers.ts'
 import { type Controller, type ControllerContext, createController } from '../framework/controller.ts'
 import { claimNames } from './ephemeral.ts'
@@ -20,7 +20,7 @@ export function startClaimProtection(context: ControllerContext): Controller {
     const { namespace = '', name } = claim.metadata
     const isInUse = pods
       .byIndex('byNamespace', namespace)
-      .some((pod) => pod.spec?.nodeName && claimNames(pod).includes(name))
+      .some((pod) => pod.spec?.nodeName && claimNames(pod).includes(name) && !waitsFor(pod, claim))
     return protect('persistentVolumeClaims', claim, CLAIM_FINALIZER, isInUse)
   })
   const enqueueClaimsOf = (pod: Pod) => {
@@ -28,9 +28,17 @@ export function startClaimProtection(context: ControllerContext): Controller {
   }
   claims.subscribe(({ object }) => controller.loop.enqueue(objectKey(object)))
   pods.subscribe(({ type, object }) => {
-    if (type === 'deleted') enqueueClaimsOf(object)
+    if (type === 'deleted' || isShutDown(object)) enqueueClaimsOf(object)
   })
   return controller
+}
+
+/** The kubelet has stopped its containers, and only a finalizer keeps the object. */
+const isShutDown = ({ metadata }: Pod) => metadata?.deletionGracePeriodSeconds === 0
+
+/** A pod that is deleted in the foreground waits for the claims that it owns. If they waited for the pod, neither would ever go. */
+function waitsFor(pod: Stored<Pod>, { metadata }: AnyObject): boolean {
+  return isShutDown(pod) && (metadata?.ownerReferences ?? []).some(({ uid }) => uid === pod.metadata.uid)
 }
 
 export function startVolumeProtection(context: ControllerContext): Controller {
