@@ -178,3 +178,15 @@ it('a pod goes where its volume is, and waits if there is none', async () => {
   await pass(20)
   expect(nodes()).toEqual(['n2', 'n2'])
 })
+
+it('a pod gets no node if its claim is deleted while the scheduler waits for a volume', async () => {
+  const slow = { provisioner: 'example.com/slow', volumeBindingMode: 'WaitForFirstConsumer' }
+  await create('storageClasses', { metadata: { name: 'slow' }, ...slow })
+  await create('persistentVolumeClaims', { metadata: { name: 'data' }, spec: { ...spec, storageClassName: 'slow' } })
+  await create('pods', podWith('web', 'data'))
+  await pass(5)
+  await remove('persistentVolumeClaims', 'data')
+  await pass(20)
+  expect(get<Pod>('pods', 'web').spec?.nodeName).toBeUndefined()
+  expect(get<Pod>('pods', 'web').status?.conditions?.[0]?.message).toContain('"data" not found')
+})

@@ -94,7 +94,12 @@ export function watchVolumes({ client, clock, log, changed }: VolumesOptions) {
 
     /** Resolves when all claims of the pod are bound, and throws if that does not happen. */
     async bind(pod: Pod, node: string, stopping: AbortSignal, timeoutMs = 600_000): Promise<void> {
-      const current = () => claimNames(pod).flatMap((name) => claimOf(pod, name) ?? [])
+      const current = () =>
+        claimNames(pod).map((name) => {
+          const claim = claimOf(pod, name)
+          if (!claim) throw new Error(`the claim ${name} was deleted`)
+          return claim
+        })
       if (current().every(isBound)) return
       const selected = await Promise.all(current().map((claim) => selectNode(claim, node)))
       const deadlineMs = clock.now() + timeoutMs
