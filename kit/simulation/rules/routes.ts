@@ -9,7 +9,11 @@ import { endpointsOf, listed } from './services.ts'
 /** Addresses outside the cluster (RFC 5737). No packet is really sent. */
 const OUTSIDE = '203.0.113.7'
 const STRANGER = '198.51.100.7'
-const PROXIES: Part = { resources: ['services', 'endpointslices'], components: ['kube-proxy'], quietMs: 2_500 }
+const PROXIES: Part = {
+  resources: ['services', 'endpointslices', 'networkpolicies'],
+  components: ['kube-proxy'],
+  quietMs: 2_500,
+}
 
 const somePodIn = (podCidr: string) => podCidr.replace(/\d+\/\d+$/, '250')
 
@@ -68,7 +72,7 @@ export const onlyServiceRules: EndRule = {
   name: 'only-service-rules',
   statement: 'The packet rules of a node leave other traffic alone, and have no chain of a Service that is gone',
   keptBy: ['06-kube-proxy/minimal-update.ts#changesBetween', '06-kube-proxy/external.ts#externalCaptureRules'],
-  part: { ...PROXIES, resources: [...PROXIES.resources, 'networkpolicies'] },
+  part: PROXIES,
   *check({ cluster }) {
     const services = cluster.list<Service>(resources.services)
     const ports = services.flatMap(({ spec }) => spec?.ports ?? []).map(({ port, nodePort }) => nodePort ?? port)
