@@ -3,7 +3,7 @@
  *
  * Each seed leaves most kinds of steps out, so that the others come often and meet each other (swarm testing).
  */
-import type { CronJob, Node } from '#kit/api/objects.ts'
+import { type CronJob, controllerOf, type Node, type Pod } from '#kit/api/objects.ts'
 import { memoryBytes } from '#kit/api/quantity.ts'
 import { resources } from '#kit/api/resources.ts'
 import { createRandom, type Random } from '#testing/simulators/random.ts'
@@ -16,7 +16,7 @@ import type { Manifest } from './apps/manifest.ts'
 import { BRIEF_TOLERATION, GENERATION, ZONE } from './apps/pod-templates.ts'
 import { MOODY_IMAGES } from './apps/servers.ts'
 import { FAULT_STEPS } from './fault-steps.ts'
-import { type Command, create, patch, type Step, wait } from './step.ts'
+import { type Command, create, patch, remove, type Step, wait } from './step.ts'
 import { labelNode, removeTaint, USER_STEPS } from './user-steps.ts'
 
 const RANDOM_STEPS = 25
@@ -123,6 +123,12 @@ async function finish(
   await play({ text: '# all faults end', moves: [{ type: 'heal' }, { type: 'wait', ms: 20_000 }] })
   for (const object of cluster.list<CronJob>(resources.cronJobs)) {
     await play(patch({ resource: resources.cronJobs, object }, { spec: { suspend: true } }))
+  }
+  // Without its Job, nobody limits the restarts of a pod that fails.
+  for (const object of cluster.list<Pod>(resources.pods)) {
+    const isOrphan = object.metadata.labels?.['job-name'] && !controllerOf(object)
+    if (isOrphan && object.spec?.restartPolicy === 'OnFailure')
+      await play(remove({ resource: resources.pods, object }, {}))
   }
   // Pods that tolerate a taint for some seconds are placed on its node and evicted for ever, as in Kubernetes.
   const hasGuests = JSON.stringify(manifests).includes(JSON.stringify(BRIEF_TOLERATION))
