@@ -7,7 +7,7 @@ it('computes a result once, but keeps neither long texts nor any number of them'
   expect(['a', 'a', 'too long', 'too long'].map(lengthOf)).toEqual([1, 1, 8, 8])
   expect(compute).toHaveBeenCalledTimes(3)
 
-  for (let number = 0; number < 10_000; number++) lengthOf(`${number}`)
+  for (let number = 0; number < 20_000; number++) lengthOf(`${number}`)
   compute.mockClear()
   lengthOf('a')
   expect(compute).toHaveBeenCalledOnce()

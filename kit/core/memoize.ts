@@ -1,4 +1,4 @@
-const MAX_RESULTS = 2_000
+const MAX_RESULTS = 10_000
 
 /**
  * Remembers the results of a pure function of a text. All callers get the same result, and must not change it.
@@ -12,7 +12,8 @@ export function memoize<T>(compute: (text: string) => T, maxLength = 200): (text
     if (known !== undefined) return known
     const result = compute(text)
     if (results.size >= MAX_RESULTS) results.clear()
-    if (text.length <= maxLength) results.set(text, result)
+    // A short text that was cut out of a long one keeps the long one in memory. A copy does not.
+    if (text.length <= maxLength) results.set(JSON.parse(JSON.stringify(text)), result)
     return result
   }
 }

@@ -5,6 +5,7 @@
  */
 import { isIP, isIPv4, isIPv6 } from 'node:net'
 import { RE2JS } from 're2js'
+import { memoize } from '#kit/memoize.ts'
 
 const UUID = /^[0-9a-f]{8}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{12}$/i
 
@@ -56,26 +57,11 @@ function isCidr(text: string): boolean {
   return rest.length === 0 && !address.includes('%') && /^\d{1,3}$/.test(length) && Number(length) <= bits
 }
 
-/** Returns a function that keeps its results. */
-function remembering<T>(make: (pattern: string) => T): (pattern: string) => T {
-  const made = new Map<string, T>()
-  return (pattern) => {
-    const known = made.get(pattern)
-    if (known !== undefined) return known
-    const result = make(pattern)
-    if (made.size >= MAX_PATTERNS) made.clear()
-    made.set(pattern, result)
-    return result
-  }
-}
-
-const MAX_PATTERNS = 10_000
-
 /**
  * A regular expression of a schema or a rule. They are Go's. The time to match one grows with the text only, while a pattern such as
  * `(a+)+b` can keep JavaScript's own expressions busy for hours. Throws if it is none.
  */
-export const compiledPattern = remembering((pattern) => RE2JS.compile(pattern))
+export const compiledPattern = memoize((pattern) => RE2JS.compile(pattern), Number.POSITIVE_INFINITY)
 
 /** The parts of a text that match, from its beginning. */
 export function* matchingParts(text: string, pattern: string): Generator<string> {
