@@ -32,7 +32,8 @@ const count = (connection: Socket) => {
   connections++
   connection.destroy()
 }
-const [listener, socket] = [createServer(count), createServer(count)]
+const listener = createServer(count)
+const socket = createServer(count)
 
 beforeAll(async () => {
   process.env.TMPDIR = temporary

@@ -37,7 +37,8 @@ const TELL_TIME_EVERY_MS = 1_000
  * Each call of the code costs more here than at home, so random tests try fewer seeds: others in each run. They still find each mutant, as
  * `SEED_SHARE=0.1 npm run mutants -- 1` and `SEED_SHARE=0.2 npm run mutants` show.
  */
-const [SEED_SHARE, SEED_SHARE_OF_SIMULATIONS] = [0.2, 0.1]
+const SEED_SHARE = 0.2
+const SEED_SHARE_OF_SIMULATIONS = 0.1
 
 const [number, answerWithin, isolation, ...stepIds] = process.argv.slice(2)
 const known = readCatalog().find((each) => each.number === Number(number))

@@ -21,7 +21,8 @@ import { gradeAll } from './run.ts'
 
 const RIGHT = 'export const add = (a: number, b: number) => a + b // größer\n'
 const WRONG = 'export const add = () => 0\n'
-const [SCHEDULER, PROXY] = ['labs/03-scheduler/src/add.ts', 'labs/06-kube-proxy/src/rules/write.ts']
+const SCHEDULER = 'labs/03-scheduler/src/add.ts'
+const PROXY = 'labs/06-kube-proxy/src/rules/write.ts'
 const LINK = 0o120777
 
 let small: SmallRepository

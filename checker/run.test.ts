@@ -233,7 +233,8 @@ describe('a time-out', () => {
     const failed = (message: string) => {
       return { title: '', state: 'failed' as const, output: [], failure: { name: 'Error', message } }
     }
-    const [waited, wrong] = [failed('Test timed out in 10000ms.'), failed('expected 1 to be 2')]
+    const waited = failed('Test timed out in 10000ms.')
+    const wrong = failed('expected 1 to be 2')
     expect(ranOutOfTime({ status: 'wrong', tests: [waited, waited] })).toBe(true)
     expect(ranOutOfTime({ status: 'wrong', tests: [waited, wrong] })).toBe(false)
     // A hook before the tests, which then are skipped.

@@ -12,7 +12,8 @@ export function warnAboutStars(labs: readonly Lab[], { bonus = [], weights = {} 
   const steps = labs
     .flatMap((lab) => lab.steps.map((step) => ({ ...step, weight: weights[step.id] ?? weights[lab.number] ?? 1 })))
     .filter(({ id, weight }) => weight > 0 && !bonus.includes(id))
-  const [stars, required] = [steps.filter(({ star }) => star), steps.filter(({ star }) => !star)]
+  const stars = steps.filter(({ star }) => star)
+  const required = steps.filter(({ star }) => !star)
   if (stars.length === 0 || required.length === 0) return []
   const total = (some: typeof steps) => some.reduce((sum, { points, weight }) => sum + points * weight, 0)
   const percent = Math.round((100 * total(required)) / total(steps))

@@ -63,7 +63,8 @@ describe('data', () => {
   })
 
   it('is the same object when what was sent comes back', () => {
-    const [pod, sent] = [{ name: 'web' }, [] as Met]
+    const pod = { name: 'web' }
+    const sent = [] as Met
     encode({ pod }, nothing, sent)
     expect(decode(['r', 1], nothing, [], sent)).toBe(pod)
   })
@@ -97,7 +98,8 @@ describe('an argument that the code has changed', () => {
   })
 
   it('is marked instead of taken over, except for the order of a list and the content of an empty one', () => {
-    const [a, b] = [{ name: 'a' }, { name: 'b' }]
+    const a = { name: 'a' }
+    const b = { name: 'b' }
     const list = [a, b]
     settle(list, [{ name: 'b' }, { name: 'a' }])
     expect(list).toEqual([b, a])
@@ -156,7 +158,8 @@ describe('a text', () => {
 
 describe('a promise', () => {
   it('settles on the other side when it has settled on its own', async () => {
-    const [own, other] = [new Promises(), new Promises()]
+    const own = new Promises()
+    const other = new Promises()
     const tell = () =>
       other.hear(
         own.report((value) => value as Wire),

@@ -28,8 +28,14 @@ async function grade(arrange: Partial<SimulatedCluster>, choice: Partial<Cluster
   }
   const run = async () => {
     const opened = await openCluster({
-      ...{ name: 'job', image: 'checker:1', version: 'same', submissions: STUDENTS.length, workers: 2 },
-      ...{ clock, startWorker, signal: new AbortController().signal },
+      name: 'job',
+      image: 'checker:1',
+      version: 'same',
+      submissions: STUDENTS.length,
+      workers: 2,
+      clock,
+      startWorker,
+      signal: new AbortController().signal,
       connect: (retries) => createRestClient(withRetries(transport, { ...retries, random: random.next })),
       progress(message) {
         printed.push(message)

@@ -28,7 +28,8 @@ const POLICY_WITHIN_MS = 30_000
 const CONNECTS_WITHIN_MS = 2_000
 const TELL_ACTIVITY_EVERY_MS = 500
 const NODE_BYTES = 64 * 1024 * 1024
-const [FIRST_USER, LAST_USER] = [2 ** 24, 2 ** 31 - 1]
+const FIRST_USER = 2 ** 24
+const LAST_USER = 2 ** 31 - 1
 /** Shells differ in the letter for the number of processes. */
 const WITH_LIMITS =
   '{ ulimit -p "$1" 2>/dev/null || ulimit -u "$1"; } && ulimit -d "$2" && ulimit -f 0 && ulimit -c 0 && ulimit -n 256 && shift 2 && exec "$@"'

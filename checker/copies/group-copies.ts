@@ -17,7 +17,8 @@ export function groupCopies(pairs: readonly CopiedPair[]): CopyGroup[] {
     const { lab } = pair
     const groupOf = (name: string): CopyGroup =>
       groups.get(`${lab.number} ${name}`) ?? { lab, names: [name], pairs: [] }
-    const [first, second] = [groupOf(pair.names[0]), groupOf(pair.names[1])]
+    const first = groupOf(pair.names[0])
+    const second = groupOf(pair.names[1])
     if (first === second) continue
     const links = [...first.pairs, ...second.pairs, pair].sort(bySimilarity)
     const joined = { lab, names: [...first.names, ...second.names], pairs: links }

@@ -26,18 +26,20 @@ export interface Columns {
 
 /** Names in exports of Canvas, Classroom 50, GitHub Classroom and Gradescope, and in handwritten lists, the most specific first. */
 const IDS = [
-  ...[
-    'ID',
-    'canvas_user_id',
-    'Identifier',
-    'SIS User ID',
-    'SIS Login ID',
-    'SID',
-    'ID number',
-    'Student ID',
-    'Username',
-  ],
-  ...['Email address', 'Email', 'github_username', 'user_id', 'login_id'],
+  'ID',
+  'canvas_user_id',
+  'Identifier',
+  'SIS User ID',
+  'SIS Login ID',
+  'SID',
+  'ID number',
+  'Student ID',
+  'Username',
+  'Email address',
+  'Email',
+  'github_username',
+  'user_id',
+  'login_id',
 ]
 const GROUPS = ['Group', 'Groups', 'group_name', 'Team']
 const NAMES = ['Student', 'Full name', 'Name']

@@ -289,11 +289,9 @@ describe('a roster', () => {
 
   it('knows who it is by student.txt, but lets nobody take another’s row', async () => {
     const roster = put('roster.csv', 'identifier,name\nann,Ann Lee\nbob,Bob Ray\n')
-    const [ann, bob, thief] = [
-      clone('ann'),
-      clone('x17', { 'student.txt': 'bob\n' }),
-      clone('zed', { 'student.txt': 'ann' }),
-    ]
+    const ann = clone('ann')
+    const bob = clone('x17', { 'student.txt': 'bob\n' })
+    const thief = clone('zed', { 'student.txt': 'ann' })
     const deliveries = await receiveAll([ann, bob, thief], roster)
     expect(deliveries.map(({ student, source }) => [student.id, source])).toEqual([
       ['ann', ann],

@@ -44,8 +44,10 @@ export function groupByWork(deliveries: readonly Delivery[]): [Delivery, ...Deli
 
 function putTogether(uploads: readonly Upload[], labs: readonly Lab[]): Delivery {
   const rank = (upload: Upload) => [
-    ...[upload.work ? 1 : 0, upload.student.claimed ? 0 : 1],
-    ...[...timesOf(upload), copyNumber(upload.source)],
+    upload.work ? 1 : 0,
+    upload.student.claimed ? 0 : 1,
+    ...timesOf(upload),
+    copyNumber(upload.source),
   ]
   const sorted = [...uploads].reverse().sort((a, b) => compare(rank(b), rank(a)))
   const [first] = sorted as [Upload, ...Upload[]]
@@ -69,7 +71,10 @@ function putTogether(uploads: readonly Upload[], labs: readonly Lab[]): Delivery
   const student: Student = Object.assign({}, ...theirs.map((upload) => upload.student).reverse())
   const { source, problem } = first
   return {
-    ...{ student, source, work: first.work && work, replaced: replaced.reverse() },
+    student,
+    source,
+    work: first.work && work,
+    replaced: replaced.reverse(),
     ...(problem !== undefined && { problem }),
     ...(ambiguous.length > 0 && { ambiguous }),
   }

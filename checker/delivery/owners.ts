@@ -64,7 +64,8 @@ export function ownerOf(folder: string, entry: string): Owned | undefined {
 
 /** The first line of the attempt's text ends with the user's name: `Name: Jürg Maier (jmaier)`. */
 function ownerOfAttempt(folder: string, { attempt = '', time = '' }: Record<string, string>): Owner {
-  const [date, hours] = [time.slice(0, 10), time.slice(11).replaceAll('-', ':')]
+  const date = time.slice(0, 10)
+  const hours = time.slice(11).replaceAll('-', ':')
   const text = join(folder, `${attempt}.txt`)
   const [first = ''] = readNote(text)?.split(/\r?\n/) ?? []
   const told = /^[^:：]*[:：]\s*(?<name>.*?)\s*\((?<id>[^()]+)\)\s*$/.exec(first)?.groups

@@ -32,8 +32,15 @@ async function handIn(files: Files) {
 
 describe('a second download', () => {
   it.each([
-    ...['queue (1).ts', 'queue(2).ts', 'queue-1.ts', 'queue 2.ts', 'queue copy.ts', 'queue - Copy (2).ts'],
-    ...['queue (1) (1).ts', 'queue (1).ts.txt', 'queue.ts (1).txt'],
+    'queue (1).ts',
+    'queue(2).ts',
+    'queue-1.ts',
+    'queue 2.ts',
+    'queue copy.ts',
+    'queue - Copy (2).ts',
+    'queue (1) (1).ts',
+    'queue (1).ts.txt',
+    'queue.ts (1).txt',
   ])('%s is found alone, and beside its stub', async (name) => {
     for (const files of [
       { [name]: 'work' },

@@ -63,7 +63,9 @@ export async function main(args: string[]): Promise<number> {
     line.show('replaying …')
     const bounds = { timeoutMs, stuckAfterMs: 20_000, outputBytes: 16 * 2 ** 20, signal: interrupt.signal }
     const grades = await gradeIncidents(found, {
-      ...{ incidents, roster, ownSeeds: values['own-seeds'] },
+      incidents,
+      roster,
+      ownSeeds: values['own-seeds'],
       judge: await createGrader(root, isolation, bounds),
       onGraded: ({ student }) => line.show(`replaying … ${plainLine(student.id)} is done`),
     }).finally(() => line.clear())

@@ -38,7 +38,10 @@ function grade(paths: readonly string[], ownSeeds: boolean) {
       { roster },
     ),
     {
-      ...{ incidents: [incident], roster, ownSeeds, onGraded() {} },
+      incidents: [incident],
+      roster,
+      ownSeeds,
+      onGraded() {},
       judge: async (_, { moves }) => ({ status: moves.length > 0 ? 'solved' : 'not solved', reasons: [] }),
     },
   )

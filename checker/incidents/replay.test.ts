@@ -11,7 +11,8 @@ import { createGrader } from './grade-hand-in.ts'
 import { prepareReplays } from './replay.ts'
 
 const isolation = whyNoNamespaces() ? processIsolation : namespaceIsolation
-const [pending, component] = [INCIDENTS[0]!, INCIDENTS[12]!]
+const pending = INCIDENTS[0]!
+const component = INCIDENTS[12]!
 const bug = readBug(root, '3.4/advice-forbids')
 const withCode = (text: string) => ({
   incident: component.id,

@@ -46,7 +46,8 @@ it('takes only a change that makes a test fail', async () => {
 it('keeps answers off the sheet, and shows code as text', async () => {
   const questions = drawQuestions(2, ['6.1'], ['6.1'], createRandom(1))
   const exams = [{ id: '1', name: '<b>Ann', change: await find(() => 'wrong'), questions }]
-  const [sheet, key] = [sheetsPage(exams), keyPage(exams, () => 'guide')]
+  const sheet = sheetsPage(exams)
+  const key = keyPage(exams, () => 'guide')
   for (const secret of ['the report', ...questions.map(({ answer }) => answer)]) {
     expect(key).toContain(secret)
     expect(sheet).not.toContain(secret)

@@ -28,7 +28,8 @@ export const QUESTIONS: readonly (readonly [step: string, make: MakeQuestion])[]
   [
     '1.1',
     (draw) => {
-      const [small, large] = [draw(2, 4), draw(4, 5)]
+      const small = draw(2, 4)
+      const large = draw(4, 5)
       const members = small + large
       const hasMajority = quorumIndex(several(members, (index) => (index < large ? 1 : 0))) === 1
       return [
@@ -50,7 +51,9 @@ export const QUESTIONS: readonly (readonly [step: string, make: MakeQuestion])[]
   [
     '1.3',
     (draw) => {
-      const [own, leader, confirmed] = [draw(10, 20), draw(18, 40), draw(15, 35)]
+      const own = draw(10, 20)
+      const leader = draw(18, 40)
+      const confirmed = draw(15, 35)
       return [
         `A follower has 45 entries and the commit index ${own}. The leader's message confirms its log up to ${confirmed}, and has the commit index ${leader}. What is the follower's commit index now?`,
         `${followerCommitIndex(own, leader, confirmed)}: the smaller of the two numbers in the message, but it never decreases.`,
@@ -104,7 +107,10 @@ export const QUESTIONS: readonly (readonly [step: string, make: MakeQuestion])[]
   [
     '3.3',
     (draw) => {
-      const [cpus, requested, used, wanted] = [draw(2, 4), draw(8, 15) * 100, draw(1, 7) * 100, draw(3, 7) * 100]
+      const cpus = draw(2, 4)
+      const requested = draw(8, 15) * 100
+      const used = draw(1, 7) * 100
+      const wanted = draw(3, 7) * 100
       return [
         `A node has ${cpus} allocatable CPUs. Its pods request ${requested}m, and use ${used}m. How many more pods fit that request ${wanted}m each?`,
         `${Math.floor((cpus * 1000 - requested) / wanted)}: only requests count, not usage.`,
@@ -134,7 +140,9 @@ export const QUESTIONS: readonly (readonly [step: string, make: MakeQuestion])[]
   [
     '4.5',
     (draw) => {
-      const [replicas, surge, unavailable] = [draw(6, 19), `${draw(1, 4) * 10}%`, `${draw(1, 4) * 10}%`]
+      const replicas = draw(6, 19)
+      const surge = `${draw(1, 4) * 10}%`
+      const unavailable = `${draw(1, 4) * 10}%`
       const { maxSurge, maxUnavailable } = resolveFenceposts(surge, unavailable, replicas)
       return [
         `A Deployment has ${replicas} replicas, maxSurge ${surge} and maxUnavailable ${unavailable}. During a rollout, how many pods may exist, and how many must be available?`,
@@ -145,7 +153,8 @@ export const QUESTIONS: readonly (readonly [step: string, make: MakeQuestion])[]
   [
     '5.4',
     (draw) => {
-      const [restarts, waitedSeconds] = [draw(2, 7), draw(1, 9)]
+      const restarts = draw(2, 7)
+      const waitedSeconds = draw(1, 9)
       const backoff = new Backoff()
       for (let restart = 0; restart < restarts; restart++) backoff.next('main', 0, 0)
       return [
@@ -157,7 +166,9 @@ export const QUESTIONS: readonly (readonly [step: string, make: MakeQuestion])[]
   [
     '5.7',
     (draw) => {
-      const [inSpec, inDeletion, hookSeconds] = [draw(3, 9) * 10, draw(15, 29), draw(3, 9)]
+      const inSpec = draw(3, 9) * 10
+      const inDeletion = draw(15, 29)
+      const hookSeconds = draw(3, 9)
       const metadata = { deletionTimestamp: 'now', deletionGracePeriodSeconds: inDeletion }
       const seconds = gracePeriodSeconds({ metadata, spec: { containers: [], terminationGracePeriodSeconds: inSpec } })
       return [
@@ -169,10 +180,16 @@ export const QUESTIONS: readonly (readonly [step: string, make: MakeQuestion])[]
   [
     '6.1',
     (draw) => {
-      const [ready, serving, stopped] = [draw(0, 1) * draw(2, 4), draw(5, 7), draw(2, 4)]
+      const ready = draw(0, 1) * draw(2, 4)
+      const serving = draw(5, 7)
+      const stopped = draw(2, 4)
       const endpoints = several(ready + serving + stopped, (index) => ({
-        ...{ ip: `10.244.0.${index}`, port: 80, isLocal: false },
-        ...{ ready: index < ready, serving: index < ready + serving, terminating: index >= ready },
+        ip: `10.244.0.${index}`,
+        port: 80,
+        isLocal: false,
+        ready: index < ready,
+        serving: index < ready + serving,
+        terminating: index >= ready,
       }))
       return [
         `A Service has ${ready} ready endpoints, ${serving} that are terminating and serving, and ${stopped} that are terminating and not serving. How many get new connections?`,

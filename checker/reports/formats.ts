@@ -24,8 +24,17 @@ interface Printed {
 /** PrairieLearn takes no more than 1 MB in all. */
 const MAX_OUTPUT = 10_000
 const NBGRADER_COLUMNS = [
-  ...['assignment', 'duedate', 'timestamp', 'student_id', 'last_name', 'first_name', 'email'],
-  ...['raw_score', 'late_submission_penalty', 'score', 'max_score'],
+  'assignment',
+  'duedate',
+  'timestamp',
+  'student_id',
+  'last_name',
+  'first_name',
+  'email',
+  'raw_score',
+  'late_submission_penalty',
+  'score',
+  'max_score',
 ]
 
 /** Undefined when there is nothing to print. */

@@ -73,7 +73,9 @@ export function fillGradebook(
     if (isNew && isPointsPossible(cells)) return String(Math.max(0, ...rows.map(({ final }) => final.maxPoints)))
     const match = matches[at]
     if (!match) return undefined
-    const [name, row, old] = [nameOf(match.person), byId.get(match.id), (cells[index] ?? '').trim()]
+    const name = nameOf(match.person)
+    const row = byId.get(match.id)
+    const old = (cells[index] ?? '').trim()
     const isExcused = EXCUSED.test(old) || row?.final.isExcused
     if (isExcused || !row || !hasGrade(row)) {
       const list = isExcused ? excused : withoutPoints

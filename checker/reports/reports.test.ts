@@ -89,7 +89,8 @@ describe('reports', () => {
       const mia = gradeOf('106', 'Mia', [step('3.1', 'passed')])
       const grade = { ...mia, labs: mia.labs.map((lab) => ({ ...lab, sandbox })) }
       const row = { grade, final: finalGrade(grade) }
-      const [platforms, table] = [[gradescopeOf(row), prairieLearnOf(row)], tableOf([grade], createPaint(false))]
+      const platforms = [gradescopeOf(row), prairieLearnOf(row)]
+      const table = tableOf([grade], createPaint(false))
       return [studentPage(grade, row.final), classPage([row], 0), junitOf([grade]), table, JSON.stringify(platforms)]
     }
     for (const text of texts('docker')) expect(text).toContain('Sandbox: docker')
@@ -203,7 +204,7 @@ describe('the gradebook of a platform', () => {
 
 describe('an export comes back with the points, and otherwise unchanged, byte for byte', () => {
   const worksheet = (maximum: string, rows: readonly string[]) => [
-    ...[`Identifier,Full name,Status,Grade,Maximum grade,Grade can be changed,Last modified (submission),Feedback`],
+    `Identifier,Full name,Status,Grade,Maximum grade,Grade can be changed,Last modified (submission),Feedback`,
     ...rows.map((row) => row.replace('MAX', maximum)),
   ]
   const moodle = [

@@ -17,7 +17,8 @@ const OWNER_LABEL = 'brain-and-muscle.judge'
 const NOBODY = '65534:65534'
 const SCRATCH_BYTES = 16 * 1024 * 1024
 /** The engine's answers about a container that is removed, or is being removed. */
-const [GONE, GOING] = [404, 409]
+const GONE = 404
+const GOING = 409
 
 export function startContainer(place: SandboxPlace): Sandbox {
   let container: Dockerode.Container | undefined
@@ -66,10 +67,7 @@ function optionsOf({ program, pipes, packages, owner }: SandboxPlace): Dockerode
       ReadonlyRootfs: true,
       CapDrop: ['ALL'],
       SecurityOpt: ['no-new-privileges'],
-      Binds: [
-        ...[`${program}:/program:ro`, `${pipes}:/pipes:ro`],
-        ...(packages ? [`${packages}:/node_modules:ro`] : []),
-      ],
+      Binds: [`${program}:/program:ro`, `${pipes}:/pipes:ro`, ...(packages ? [`${packages}:/node_modules:ro`] : [])],
       Tmpfs: { '/tmp': `rw,noexec,nosuid,nodev,size=${SCRATCH_BYTES},mode=1777` },
       Memory: LIMITS.memoryBytes,
       MemorySwap: LIMITS.memoryBytes,

@@ -47,7 +47,8 @@ describe('the layout of a cluster', () => {
   })
 
   it('does not use the ports of another cluster, even if that one is stopped', async () => {
-    const [a, b] = [await decide('a'), await decide('b')]
+    const a = await decide('a')
+    const b = await decide('b')
     expect(allPorts(a).filter((port) => allPorts(b).includes(port))).toEqual([])
   })
 

@@ -86,7 +86,8 @@ describeWith(['docker', 'kubectl'], 'a public application', () => {
     const inside = (...args: string[]) => kubectl('-n', app, ...args)
     await inside('apply', '-f', file)
     for (const { name } of parts) await inside('rollout', 'status', `deployment/${name}`, '--timeout=300s')
-    const [front, store] = [parts[0]!.name, parts.at(-1)!.name]
+    const front = parts[0]!.name
+    const store = parts.at(-1)!.name
     const nodeIp = await kubectl('get', 'node', 'node-1', '-o', 'jsonpath={.status.addresses[0].address}')
     const nodePort = await inside('get', 'service', front, '-o', 'jsonpath={.spec.ports[0].nodePort}')
     const ask = async (method: string, path: string) =>

@@ -27,14 +27,27 @@ describe.skipIf(missing.length > 0)('real components', () => {
   const name = `real-${process.pid}`
   const leftOut = 'kube-scheduler,kube-controller-manager,cloud-controller-manager,cluster-dns,kube-proxy'
   const cluster = createTestCluster(name, () => [
-    ...['--runtime', 'fake', '--nodes', '1', '--etcd-members', '1', '--without', leftOut],
+    '--runtime',
+    'fake',
+    '--nodes',
+    '1',
+    '--etcd-members',
+    '1',
+    '--without',
+    leftOut,
   ])
   const { pki } = cluster.directory
   const ofPki = (file: string) => join(pki, file)
   const signing = [
-    ...['--root-ca-file', ofPki('ca.crt'), '--use-service-account-credentials=true'],
-    ...['--cluster-signing-cert-file', ofPki('ca.crt'), '--cluster-signing-key-file', ofPki('ca.key')],
-    ...['--service-account-private-key-file', ofPki('service-account.key')],
+    '--root-ca-file',
+    ofPki('ca.crt'),
+    '--use-service-account-credentials=true',
+    '--cluster-signing-cert-file',
+    ofPki('ca.crt'),
+    '--cluster-signing-key-file',
+    ofPki('ca.key'),
+    '--service-account-private-key-file',
+    ofPki('service-account.key'),
   ]
   const running: ChildProcess[] = []
   const start = (program: string, ...args: string[]) => {

@@ -7,7 +7,12 @@ import { createTestCluster, eventually } from '#verification/testing/test-cluste
 describeWith(['kubectl', 'etcd'], 'a cluster on a real etcd', () => {
   let etcd: RealEtcd | undefined
   const { up, down, kubectl, state, npmScript, forget } = createTestCluster(`real-etcd-${process.pid}`, () => [
-    ...['--runtime', 'fake', '--nodes', '1', '--etcd-endpoints', etcd?.endpoint ?? ''],
+    '--runtime',
+    'fake',
+    '--nodes',
+    '1',
+    '--etcd-endpoints',
+    etcd?.endpoint ?? '',
   ])
   const rollout = () => kubectl('rollout', 'status', 'deployment/hello', '--timeout=200s')
   const uid = () => kubectl('get', 'deployment', 'hello', '-o', 'jsonpath={.metadata.uid}')

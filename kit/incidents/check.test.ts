@@ -10,9 +10,18 @@ import { deployment, service } from './parts/manifests.ts'
 import { scenarioOf, start } from './start.ts'
 
 const tiny: Incident = {
-  ...{ id: 'tiny', title: 'Nothing answers', kind: 'workload', minutes: 1, lab: 6, causes: ['selector'] },
+  id: 'tiny',
+  title: 'Nothing answers',
+  kind: 'workload',
+  minutes: 1,
+  lab: 6,
+  causes: ['selector'],
   plan: () => ({
-    ...{ report: 'Nothing answers.', hints: ['a', 'b', 'c'], namespace: 'shop', repairs: {}, wrongRepairs: {} },
+    report: 'Nothing answers.',
+    hints: ['a', 'b', 'c'],
+    namespace: 'shop',
+    repairs: {},
+    wrongRepairs: {},
     cluster: { nodes: 1, images: { 'web:1': app() } },
     routes: [{ name: 'orders', url: 'http://web.shop/', expect: 'web 1' }],
     async setUp(stage) {

@@ -20,7 +20,22 @@ import { incident as stuckRollout } from './workloads/stuck-rollout/incident.ts'
 import { incident as terminatingNamespace } from './workloads/terminating-namespace/incident.ts'
 
 export const INCIDENTS: readonly Incident[] = [
-  ...[pendingPods, crashLoop, lostRequests, stuckRollout, endlessDrain, terminatingNamespace, restartsUnderLoad],
-  ...[noNewPods, nightlyOutage, oneMachine, frozenCluster, silentNode],
-  ...[roomToSpare, needlessRestarts, releaseOutage, closedDoor, worksInStaging, oneMemberDown],
+  pendingPods,
+  crashLoop,
+  lostRequests,
+  stuckRollout,
+  endlessDrain,
+  terminatingNamespace,
+  restartsUnderLoad,
+  noNewPods,
+  nightlyOutage,
+  oneMachine,
+  frozenCluster,
+  silentNode,
+  roomToSpare,
+  needlessRestarts,
+  releaseOutage,
+  closedDoor,
+  worksInStaging,
+  oneMemberDown,
 ]

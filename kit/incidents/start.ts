@@ -92,7 +92,9 @@ export class Run implements Stage {
   createTerminal(options: Omit<TerminalOptions, 'cluster'> = {}): Terminal {
     const { cluster, namespace, scenario } = this
     return createTerminal({
-      ...{ namespace, ...options, cluster },
+      namespace,
+      ...options,
+      cluster,
       files: { ...scenario.files, ...options.files },
       commands: { traffic: trafficCommand(this.traffic), ...scenario.commands, ...options.commands },
     })

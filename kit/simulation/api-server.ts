@@ -103,7 +103,8 @@ export async function startApiServer(options: ApiServerOptions): Promise<ApiServ
   })
   startCompactor(store, clock, log)
   await startPostStartHooks({
-    ...{ context, log },
+    context,
+    log,
     cluster: { advertiseAddress: GATEWAY, serviceClusterIpRange: SERVICE_CIDR, port: PORT },
     seed: { hostname: 'simulation', serverUid: entropy.uuid() },
   }).firstRound

@@ -50,7 +50,9 @@ export function createConnect(parts: Parts, purpose = 'connections'): Connect {
 
   const walk = (machine: Machine, packet: Packet) =>
     walkPacket(machine.iptables.rules, packet, {
-      ...{ nodeAddresses: [machine.nodeIp], recent: recent.get(machine)!, nowSeconds: parts.loop.now() / 1000 },
+      nodeAddresses: [machine.nodeIp],
+      recent: recent.get(machine)!,
+      nowSeconds: parts.loop.now() / 1000,
       choose: random.chance,
     })
 

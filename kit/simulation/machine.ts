@@ -167,8 +167,14 @@ export class Machine implements SimulatedNode {
 function hostWithoutDisk(size: MachineSize): Host {
   return {
     machine: (given) => ({
-      ...{ ...given, ...size, diskBytes: 40e9, machineId: given.name, bootId: given.name },
-      ...{ kernelVersion: 'simulated', osImage: 'simulated', architecture: 'amd64' },
+      ...given,
+      ...size,
+      diskBytes: 40e9,
+      machineId: given.name,
+      bootId: given.name,
+      kernelVersion: 'simulated',
+      osImage: 'simulated',
+      architecture: 'amd64',
     }),
     async prepareVolumes(pod, sources) {
       const paths: Record<string, string> = {}

@@ -155,7 +155,10 @@ export class Parts {
       if (program === 'kube-apiserver') return this.#startApiServer(process, entropy)
       const machine = this.machines.find((each) => each.name === node)
       const context: ComponentContext = {
-        ...{ name, entropy, clock: process.clock, log: process.log },
+        name,
+        entropy,
+        clock: process.clock,
+        log: process.log,
         leaderElect: this.#options.leaderElection ?? true,
         client: link.clientFor(process),
         clientOf: (controller) => link.clientFor(process, controller),

@@ -22,7 +22,13 @@ export function containerConfig(
     metadata: { name, attempt: 0 },
     image: 'brain-and-muscle/demo:1',
     labels: { ...labels, [criLabels.containerName]: name },
-    ...{ envs: [], mounts: [], annotations: {}, resources: {}, stdin: false, stdinOnce: false, tty: false },
+    envs: [],
+    mounts: [],
+    annotations: {},
+    resources: {},
+    stdin: false,
+    stdinOnce: false,
+    tty: false,
     ...different,
   }
 }

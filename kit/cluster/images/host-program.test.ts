@@ -24,7 +24,11 @@ it('puts libraries beside a program that looks for them there', () => {
 
 it('looks for programs also where the PATH of an ordinary user does not lead', () => {
   expect(searchPath({ PATH: '/home/ada/bin:/usr/bin' })).toEqual([
-    ...['/home/ada/bin', '/usr/bin', '/usr/sbin', '/sbin', '/bin'],
+    '/home/ada/bin',
+    '/usr/bin',
+    '/usr/sbin',
+    '/sbin',
+    '/bin',
   ])
 })
 

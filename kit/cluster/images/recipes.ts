@@ -107,14 +107,42 @@ async function addHostShell(files: Map<string, ImageFile>): Promise<void> {
 /** Without busybox: the tools that the scripts need, and the ones that people type into `kubectl exec`. */
 const NEEDED_TOOLS = ['sh', 'sleep', 'ip', 'touch', 'rm', 'chown', 'ln']
 const WELCOME_TOOLS = [
-  ...['cat', 'date', 'echo', 'env', 'false', 'grep', 'head', 'hostname', 'id', 'kill', 'ls', 'mkdir', 'mount', 'mv'],
-  ...['nc', 'ps', 'pwd', 'sed', 'seq', 'stat', 'tail', 'tar', 'test', 'true', 'wc', 'wget', 'whoami'],
+  'cat',
+  'date',
+  'echo',
+  'env',
+  'false',
+  'grep',
+  'head',
+  'hostname',
+  'id',
+  'kill',
+  'ls',
+  'mkdir',
+  'mount',
+  'mv',
+  'nc',
+  'ps',
+  'pwd',
+  'sed',
+  'seq',
+  'stat',
+  'tail',
+  'tar',
+  'test',
+  'true',
+  'wc',
+  'wget',
+  'whoami',
 ]
 
 /** All that the recipes look for. */
 export const PROGRAMS: readonly string[] = [
-  ...['busybox', ...IPTABLES, ...MORE_NODE_PROGRAMS],
-  ...[...NEEDED_TOOLS, ...WELCOME_TOOLS],
+  'busybox',
+  ...IPTABLES,
+  ...MORE_NODE_PROGRAMS,
+  ...NEEDED_TOOLS,
+  ...WELCOME_TOOLS,
 ]
 
 async function addHostTools(files: Map<string, ImageFile>): Promise<void> {

@@ -97,7 +97,8 @@ describeWith(['docker'], 'the network of a cluster', () => {
 
   it('leads cluster IPs that belong to no Service nowhere', async () => {
     // Outside of the cluster, a server has such an address and another one, and the node knows the way to both.
-    const [unknown, other] = ['10.96.77.7', '198.51.100.7']
+    const unknown = '10.96.77.7'
+    const other = '198.51.100.7'
     const outside = await docker.createContainer({
       Image: DEMO_IMAGE,
       Hostname: 'outside',

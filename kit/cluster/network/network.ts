@@ -149,7 +149,8 @@ function addressesOf(subnet: string): ClusterNetwork {
 }
 
 function overlaps(cidr: string, other: string): boolean {
-  const [one, two] = [parseCidr(cidr), parseCidr(other)]
+  const one = parseCidr(cidr)
+  const two = parseCidr(other)
   if (!one || !two || one.family !== two.family) return false
   return one.first <= two.last && two.first <= one.last
 }

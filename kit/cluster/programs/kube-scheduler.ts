@@ -30,7 +30,10 @@ export const start: StartProgram = async (argv) => {
   const isElected = String(flags.leaderElect ?? configuration?.leaderElect) === 'true'
   const scheduler = isElected
     ? runAsLeader({
-        ...{ component: 'kube-scheduler', client: leaseClient, clock: systemClock, log },
+        component: 'kube-scheduler',
+        client: leaseClient,
+        clock: systemClock,
+        log,
         lead: () => startScheduler(options),
       })
     : await startScheduler(options)

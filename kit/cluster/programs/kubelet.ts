@@ -64,7 +64,8 @@ export const start: StartProgram = async (argv) => {
 
 /** The addresses of the node and its pods: one of each, or one of each in both families. */
 function networksOf({ nodeIp, podCidr }: Flags): [NodeNetwork, NodeNetwork | undefined] {
-  const [nodeIps, podCidrs] = [nodeIp.split(','), podCidr.split(',')]
+  const nodeIps = nodeIp.split(',')
+  const podCidrs = podCidr.split(',')
   const [first, second, ...more] = nodeIps.map((ip, i) => ({ nodeIp: ip, podCidr: podCidrs[i] ?? '' }))
   const isOneFamily = second && familyOf(second.nodeIp) === familyOf(first?.nodeIp ?? '')
   if (!first || more.length > 0 || isOneFamily || podCidrs.length !== nodeIps.length) {

@@ -39,7 +39,10 @@ export const start: StartProgram = async (argv) => {
   await untilAnswering(store, clock, log)
   const handle = createSmallHandler(startApiServer(serverOf(store, clock, systemEntropy)), clock, log)
   const server = await startHttpServer({
-    ...{ kinds, log, handle: forCertificateHolders(handle), extensions: [protobuf] },
+    kinds,
+    log,
+    handle: forCertificateHolders(handle),
+    extensions: [protobuf],
     bindAddresses: flags.bindAddress.split(','),
     port: Number(flags.securePort),
     tls: {

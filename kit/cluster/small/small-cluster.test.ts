@@ -33,7 +33,8 @@ describe('--small', () => {
   ])('refuses %s', (flag) => expect(() => readUpFlags(['--small', flag])).toThrow('cannot be used with --small'))
 
   it("never opens a big cluster's data, nor the other way round", () => {
-    const [big, small] = [clusterDirectory('big', base), clusterDirectory('demo', base)]
+    const big = clusterDirectory('big', base)
+    const small = clusterDirectory('demo', base)
     createDirectories(big)
     writeFileSync(big.layoutFile, '{}')
     expect(() => claimDirectory(big, true)).toThrow('is a big one')

@@ -42,7 +42,8 @@ export function startCommand(directory: ClusterDirectory): string {
 
 /** For a command without `--name`: the default cluster, unless only the small one runs. */
 export function usualCluster(): string {
-  const [usual, small] = [clusterDirectory('default'), clusterDirectory(SMALL_CLUSTER)]
+  const usual = clusterDirectory('default')
+  const small = clusterDirectory(SMALL_CLUSTER)
   const hasProcesses = (directory: ClusterDirectory) => existsSync(directory.stateFile)
   return !hasProcesses(usual) && hasProcesses(small) && hasSmallData(small) ? SMALL_CLUSTER : 'default'
 }

@@ -2,7 +2,8 @@
 export function isSameJson(a: unknown, b: unknown): boolean {
   if (!isComposite(a) || !isComposite(b)) return a === b
   if (Array.isArray(a) !== Array.isArray(b)) return false
-  const [left, right] = [new Map(Object.entries(a)), new Map(Object.entries(b))]
+  const left = new Map(Object.entries(a))
+  const right = new Map(Object.entries(b))
   return [...new Set([...left.keys(), ...right.keys()])].every((key) => isSameJson(left.get(key), right.get(key)))
 }
 

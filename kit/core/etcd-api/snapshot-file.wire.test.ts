@@ -13,7 +13,12 @@ import { snapshotCommand, startRealEtcd } from './real-etcd.ts'
 import { readSnapshotFile, type SnapshotContents, writeSnapshotFile } from './snapshot-file.ts'
 
 const kv = (key: string, revision: number, different: Partial<KeyValue<string>> = {}): KeyValue<string> => ({
-  ...{ key, createRevision: revision, modRevision: revision, version: 1, value: `${key}@${revision}`, lease: '0' },
+  key,
+  createRevision: revision,
+  modRevision: revision,
+  version: 1,
+  value: `${key}@${revision}`,
+  lease: '0',
   ...different,
 })
 
@@ -32,8 +37,11 @@ const CONTENTS: SnapshotContents = {
   alarms: [{ memberID: '17005678901234567890', alarm: 'NOSPACE' }],
   members: [
     {
-      ...{ ID: '17005678901234567890', name: 'a', isLearner: false },
-      ...{ peerURLs: ['http://127.0.0.1:1'], clientURLs: ['http://127.0.0.1:2'] },
+      ID: '17005678901234567890',
+      name: 'a',
+      isLearner: false,
+      peerURLs: ['http://127.0.0.1:1'],
+      clientURLs: ['http://127.0.0.1:2'],
     },
   ],
   removedMembers: ['1234567890123456789'],

@@ -62,7 +62,8 @@ export function hasExport(exports: readonly Export[] | undefined, name: string):
  * @param name left out where the module as a whole is meant
  */
 export function findHome(exports: Exports, former: string, name?: string): string | undefined {
-  const [component, path] = [former.slice(0, former.indexOf('/')), former.slice(former.indexOf('/') + 1)]
+  const component = former.slice(0, former.indexOf('/'))
+  const path = former.slice(former.indexOf('/') + 1)
   const given = `${component}/given/${path}`
   if (name === undefined) return exports.has(given) ? given : undefined
   const file = path.slice(path.lastIndexOf('/'))

@@ -85,7 +85,8 @@ class Merge {
     const old = byKey(released ?? [])
     const now = byKey(stub)
     for (const part of mine) {
-      const [was, is] = [old.get(part.key), now.get(part.key)]
+      const was = old.get(part.key)
+      const is = now.get(part.key)
       if (is) this.#mergePart(part, was, is, owner)
       else if (was?.meaning === part.meaning)
         this.#gone.push({ part, hasOwnComments: was.comments.meaning !== part.comments.meaning })
@@ -109,7 +110,9 @@ class Merge {
   }
 
   #mergeComments(mine: Part, released: Part, stub: Part): void {
-    const [own, old, now] = [mine.comments, released.comments, stub.comments]
+    const own = mine.comments
+    const old = released.comments
+    const now = stub.comments
     if (own.meaning !== old.meaning || own.meaning === now.meaning) return
     const text = this.#request.stub.source.slice(now.start, now.end)
     if (own.start === own.end) this.#output.appendLeft(mine.start, text && `${text}\n${this.#indentOf(mine)}`)
@@ -188,7 +191,9 @@ class Merge {
     const files = this.#request
     const isTask = isStub(files.stub, stub)
     const say = (file: Parts, part: Part) => (isTask ? headOf(file, part) : part.meaning)
-    const [own, old, now] = [say(files.mine, mine), say(files.released!, released), say(files.stub, stub)]
+    const own = say(files.mine, mine)
+    const old = say(files.released!, released)
+    const now = say(files.stub, stub)
     if (now === old || now === own) return
     if (isTask && own === old && mine.parameters === stub.parameters && mine.body && stub.body) {
       this.#replace(mine, { start: mine.start, end: mine.body.start }, { start: stub.start, end: stub.body.start })

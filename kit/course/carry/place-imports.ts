@@ -43,7 +43,8 @@ export function placeImports(text: string, around: Surroundings, from?: StubImpo
 
   /** An import that the learner took over from the stub follows the new stub; others follow what they name. */
   const place = (binding: Binding): Binding => {
-    const [old, current] = [before.get(binding.local), now.get(binding.local)]
+    const old = before.get(binding.local)
+    const current = now.get(binding.local)
     if (current && old?.specifier === binding.specifier && old.name === binding.name)
       return { ...current, isType: binding.isType }
     const specifier = specifierOf(binding.specifier, binding.name, around)

@@ -73,7 +73,8 @@ export function createCollector(root: string, order: ReadonlyMap<string, { lab: 
       const changedSteps = new Set<{ lab: Lab; step: Step }>()
       for (const error of errors as (VitestError & { VITEST_TEST_PATH?: string })[]) {
         const path = error.VITEST_TEST_PATH ?? [...order.keys()][0]!
-        const [file, item] = [ended.get(path), order.get(path)]
+        const file = ended.get(path)
+        const item = order.get(path)
         if (!file || !item || file.problem) continue
         const failure = describeError(root, item.lab, error)
         if (readNotImplemented(failure)) continue

@@ -22,7 +22,8 @@ const IDENTIFIES = /^\s*(metadata|name|key|id|kind|type|index): /
 
 /** @param width of a line, without its label */
 export function showDifference(actual: string, expected: string, paint: Paint, width: number): Row[] {
-  const [yours, right] = [compactValue(actual, width), compactValue(expected, width)]
+  const yours = compactValue(actual, width)
+  const right = compactValue(expected, width)
   const isOneLineEach = yours.length === 1 && right.length === 1
   if (isOneLineEach && canBeCut(right[0]!, yours[0]!, width)) return oneLineEach(yours[0]!, right[0]!, paint, width)
   if (yours.length === 1 || right.length === 1) {

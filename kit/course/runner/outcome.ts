@@ -113,7 +113,8 @@ export function passedParts({
 }: Pick<StepOutcome, 'status' | 'tests' | 'parts'>): readonly Part[] {
   if (status === 'passed') return parts
   const calledBy = (some: readonly TestOutcome[]) => new Set(some.flatMap(({ called }) => called ?? []))
-  const [good, suspect] = [calledBy(tests.filter(({ state }) => state === 'passed')), calledBy(mistakesOf(tests))]
+  const good = calledBy(tests.filter(({ state }) => state === 'passed'))
+  const suspect = calledBy(mistakesOf(tests))
   return parts.filter(({ symbol, written }) => written && good.has(symbol) && !suspect.has(symbol))
 }
 

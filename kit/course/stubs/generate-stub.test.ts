@@ -75,8 +75,14 @@ export const plugin: Plugin = {
 }
 `)
     expect(stub.tasks.map((task) => task.symbol)).toEqual([
-      ...['Raft.constructor', 'Raft.#send', 'Raft.term', 'Raft.all', 'Raft.tick'],
-      ...['twice', 'plugin.filter', 'plugin.score'],
+      'Raft.constructor',
+      'Raft.#send',
+      'Raft.term',
+      'Raft.all',
+      'Raft.tick',
+      'twice',
+      'plugin.filter',
+      'plugin.score',
     ])
     expect(stub.text).toContain(`  get term(): number {
     ${thrown('1.1', 'Raft.term', 'c')}

@@ -17,7 +17,8 @@ export function readBug(root: string, mutant: string): Bug {
   const entry = entries.find(({ step, name }) => `${step}/${name}` === mutant)
   if (!entry) throw new Error(`There is no mutant ${mutant} in checker/mutants.`)
   const path = `${folder}/${entry.file}`
-  const [right, wrong] = [entry.find.replace(/\n$/, ''), entry.replace.replace(/\n$/, '')]
+  const right = entry.find.replace(/\n$/, '')
+  const wrong = entry.replace.replace(/\n$/, '')
   const parts = readSolution(root, path).split(right)
   if (parts.length !== 2)
     throw new Error(`The mutant ${mutant} does not fit solutions/${path}. Has the file been changed?`)

@@ -27,10 +27,13 @@ const NAMES = [
 
 export function drawCompany(random: Random): Company {
   const names = random.pick(NAMES)
-  const [major, minor] = [1 + random.below(4), random.below(20)]
+  const major = 1 + random.below(4)
+  const minor = random.below(20)
   const oldTag = `${major}.${minor}.0`
   return {
-    ...{ ...names, oldTag, newTag: `${major}.${minor + 1}.0` },
+    ...names,
+    oldTag,
+    newTag: `${major}.${minor + 1}.0`,
     image: (name, tag = oldTag) => `registry.example/${names.namespace}/${name}:${tag}`,
     route: (expect) => ({ name: names.requests, url: `http://${names.front}.${names.namespace}/`, expect }),
   }

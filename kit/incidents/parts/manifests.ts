@@ -16,14 +16,18 @@ export interface WorkloadOptions {
 export function deployment(name: string, image: string, options: WorkloadOptions = {}): object {
   const { replicas = 2, namespace, spec } = options
   return {
-    ...{ apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name, namespace, labels: { app: name } } },
+    apiVersion: 'apps/v1',
+    kind: 'Deployment',
+    metadata: { name, namespace, labels: { app: name } },
     spec: { replicas, selector: { matchLabels: { app: name } }, template: podTemplate(name, image, options), ...spec },
   }
 }
 
 export function podTemplate(name: string, image: string, { env, container, pod }: WorkloadOptions = {}) {
   const defaults: Container = {
-    ...{ name, image, ports: [{ name: 'http', containerPort: PORT }] },
+    name,
+    image,
+    ports: [{ name: 'http', containerPort: PORT }],
     ...(env && { env: Object.entries(env).map(([key, value]) => ({ name: key, value })) }),
     readinessProbe: httpProbe({ initialDelaySeconds: 2, periodSeconds: 5 }),
     resources: { requests: { cpu: '100m', memory: '64Mi' } },
@@ -37,7 +41,9 @@ export function httpProbe(probe: Probe = {}, path = '/healthz', port = PORT): Pr
 
 export function service(name: string, spec: ServiceSpec = {}, namespace?: string): object {
   return {
-    ...{ apiVersion: 'v1', kind: 'Service', metadata: { name, namespace } },
+    apiVersion: 'v1',
+    kind: 'Service',
+    metadata: { name, namespace },
     spec: { selector: { app: name }, ports: [{ port: 80, targetPort: PORT }], ...spec },
   }
 }

@@ -71,7 +71,9 @@ function objectDetails(id: string, { nodes }: Scene, { cluster, chronicle, isSec
   if (!object) return { what: 'This object does not exist.' }
   const hasVerdicts = resource === resources.pods && !isSecret && !cluster.isSmall
   return {
-    ...{ title: `${resource.kind} ${name}`, what: kindStories[resource.kind] ?? '', sources },
+    title: `${resource.kind} ${name}`,
+    what: kindStories[resource.kind] ?? '',
+    sources,
     verdicts: hasVerdicts
       ? verdictsOf(object as Stored<Pod>, chronicle.placements.get(id) ?? present(cluster))
       : undefined,

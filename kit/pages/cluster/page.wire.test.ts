@@ -124,8 +124,14 @@ describeWith(['chromium'], 'a page', () => {
     await page.waitForSelector('.chain')
     const links = await page.$$eval('.chain a', (all) => all.map((link) => link.getAttribute('href')!))
     expect(links.map((link) => link.replace(/\.\d+\.html(#open=labs\/.*\.ts)?/, ''))).toEqual([
-      ...['lab-4', 'lab-4:newReplicaSetSize', 'lab-4', 'lab-4:reconcileReplicaSet'],
-      ...['lab-3', 'lab-3:schedulePod', 'lab-5', 'lab-5:computePodActions'],
+      'lab-4',
+      'lab-4:newReplicaSetSize',
+      'lab-4',
+      'lab-4:reconcileReplicaSet',
+      'lab-3',
+      'lab-3:schedulePod',
+      'lab-5',
+      'lab-5:computePodActions',
     ])
     await page.goto('about:blank')
     await site.open(links[5]!)

@@ -109,7 +109,10 @@ export class Player {
     const scene = describeScene(cluster, isSecret)
     const sceneText = JSON.stringify(scene)
     this.#send({
-      ...{ isFirst: this.#sent.isFirst, nowMs: cluster.elapsedMs, speed: this.speed, showMs },
+      isFirst: this.#sent.isFirst,
+      nowMs: cluster.elapsedMs,
+      speed: this.speed,
+      showMs,
       scene: sceneText === this.#sent.scene ? undefined : scene,
       marks: marks.slice(-MARKS_PER_FRAME).filter(({ number }) => number >= this.#sent.marks),
       outages: isSecret ? [] : chronicle.outages,

@@ -21,7 +21,8 @@ export function requestService(cluster: SimulatedCluster, request: ServiceReques
   const from = { node: node.name, outside: request.from === 'outside' }
   const { outcome, pod, walks } = cluster.connect(from, target.destination, target.port, target.protocol)
   // The pod's own node matters only if it stops the request.
-  const [first, last] = [walks[0]!, walks.at(-1)!]
+  const first = walks[0]!
+  const last = walks.at(-1)!
   const shown = last !== first && last.outcome !== 'forwarded' ? [first, last] : [first]
   return {
     text: endOf(shown.at(-1)!, target, pod, outcome),

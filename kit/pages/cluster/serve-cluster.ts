@@ -60,7 +60,9 @@ export async function serveCluster(
       }
     }
     terminal = createTerminal({
-      ...{ cluster, files: { ...manifests, ...scenario.files }, commands: scenario.commands?.(cluster) },
+      cluster,
+      files: { ...manifests, ...scenario.files },
+      commands: scenario.commands?.(cluster),
       ...(scenario.namespace && { namespace: scenario.namespace }),
       async sleep(ms) {
         const [untilMs, { signal }] = [cluster.elapsedMs + ms, command]

@@ -41,7 +41,11 @@ function markOf(event: Stored<CoreEvent>, number: number, earlier: readonly Mark
   const message = (event.message ?? '').slice(0, MAX_MESSAGE).replace(/\.$/, '')
   const atMs = secondOf(event) * 1000
   return {
-    ...{ number, by, about, cause: cause?.number, label: event.reason ?? '' },
+    number,
+    by,
+    about,
+    cause: cause?.number,
+    label: event.reason ?? '',
     kind: event.type === 'Warning' ? 'warning' : 'event',
     sentence: `${kind} ${kind === 'Pod' ? shortPodName(name) : name}: ${message} (${componentTitle(by)})`,
     // A timeline only goes forward, whatever the clocks of the components say.

@@ -20,8 +20,14 @@ const HOSTILE = '<img src=x onerror=document.title=1>'
 
 const pod: ScenePod = { id: 'pods/default/web-1', kind: 'Pod', name: 'web-1', status: 'Pending', health: 'waiting' }
 const scheduler: ComponentView = {
-  ...{ name: 'kube-scheduler', program: 'kube-scheduler', restarts: 0, canBeKilled: true },
-  ...{ health: 'healthy', state: 'running', says: 'leader', isLeader: true },
+  name: 'kube-scheduler',
+  program: 'kube-scheduler',
+  restarts: 0,
+  canBeKilled: true,
+  health: 'healthy',
+  state: 'running',
+  says: 'leader',
+  isLeader: true,
 }
 const first: ClusterView = {
   name: 'test',

@@ -70,7 +70,11 @@ export function watchCluster(client: ApiClient, name: string, processes?: Proces
   function view(): ClusterView {
     const nowMs = systemClock.now()
     const components = describeComponents({
-      ...{ members, problem, nowMs, leases: leases.list(), nodes: list<Node>(resources.nodes) },
+      members,
+      problem,
+      nowMs,
+      leases: leases.list(),
+      nodes: list<Node>(resources.nodes),
       processes: processes?.components(),
       small: processes?.small?.(),
       isAlive: (pid) => processes?.isAlive(pid) ?? false,

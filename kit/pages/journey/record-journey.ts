@@ -27,7 +27,13 @@ export function recordJourney(pod: string, story: Story): Recording {
   }
   const marks = story.steps.map(
     ({ by, kind, label, title, startNs }, number): Mark => ({
-      ...{ number, by, kind, label, sentence: title, about: id, cause: number > 0 ? number - 1 : undefined },
+      number,
+      by,
+      kind,
+      label,
+      sentence: title,
+      about: id,
+      cause: number > 0 ? number - 1 : undefined,
       atMs: Number(startNs - story.startNs) / 1e6,
       time: duration(startNs - story.startNs),
     }),

@@ -91,7 +91,10 @@ function describeWorkloads(list: List, resource: Resource): SceneObject[] {
     const wanted = spec?.replicas ?? status?.desiredNumberScheduled ?? spec?.completions
     const present = status?.readyReplicas ?? status?.numberReady ?? status?.succeeded ?? 0
     return {
-      ...{ id: objectId(resource.plural, namespace, name), kind: resource.kind, name, replicas: spec?.replicas },
+      id: objectId(resource.plural, namespace, name),
+      kind: resource.kind,
+      name,
+      replicas: spec?.replicas,
       status:
         spec?.schedule ??
         `${present}${wanted === undefined ? '' : ` of ${wanted}`} ${resource === jobs ? 'done' : 'ready'}`,

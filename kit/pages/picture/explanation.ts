@@ -93,7 +93,9 @@ export function chainTo(number: number | undefined, marks: readonly Mark[]): Mar
 function explainCluster({ pods, objects, components }: Scene): Explanation<never> {
   const out = components.filter(({ state }) => state !== 'running').map(({ name, says }) => `${name}: ${says}`)
   return {
-    ...{ title: 'The cluster', chain: [], actions: [] },
+    title: 'The cluster',
+    chain: [],
+    actions: [],
     what: 'Choose a component, a node or a pod to see what it does, and why.',
     now: `It has ${counted(pods.length, 'pod')}.`,
     facts: [...out, ...objects.map(({ kind, name, status }) => `${kind} ${name}: ${status}`)],
@@ -108,7 +110,9 @@ function explainComponent(name: string, { components }: Scene, marks: readonly M
   const story = componentStories[component?.program ?? name]
   const title = componentTitle(own).replace(/^(?!etcd|kube)./, (letter) => letter.toUpperCase())
   return {
-    ...{ ...known, title, lab: story?.lab },
+    ...known,
+    title,
+    lab: story?.lab,
     what: story?.does ?? 'A client of the API server, with a job of its own.',
     now: own === USER || !component?.state ? undefined : `It is ${component.state}.`,
     facts: story ? [`It talks to: ${story.talksTo}`, ...(own === USER ? [] : [`While it is down: ${story.lost}`])] : [],

@@ -137,7 +137,8 @@ export const timeOf = ({ time, atMs }: Mark): string => time ?? clockTime(atMs)
 /** "7:05", "1:07:05" */
 export function clockTime(ms: number): string {
   const seconds = Math.floor(ms / 1000)
-  const [hours, minutes] = [Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60]
+  const hours = Math.floor(seconds / 3600)
+  const minutes = Math.floor(seconds / 60) % 60
   const twoDigits = (value: number) => String(value).padStart(2, '0')
   return `${hours > 0 ? `${hours}:${twoDigits(minutes)}` : minutes}:${twoDigits(seconds % 60)}`
 }

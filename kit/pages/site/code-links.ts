@@ -20,8 +20,10 @@ export function createLinkFinder(
   const home = `labs/${lab.name}/`
   const texts = new Map([...sources, ...Object.entries(stubs)])
   const under = (...folders: string[]) => [...texts.keys()].filter((path) => folders.some((f) => path.startsWith(f)))
-  const [ofLab, ofKit] = [under(`${home}src/`, `${home}given/`), under('kit/core/')]
-  const [ofTests, ofApi] = [under(`${home}tests/`, 'kit/'), under('node_modules/kubernetes-types/').filter(isStableApi)]
+  const ofLab = under(`${home}src/`, `${home}given/`)
+  const ofKit = under('kit/core/')
+  const ofTests = under(`${home}tests/`, 'kit/')
+  const ofApi = under('node_modules/kubernetes-types/').filter(isStableApi)
   const exportsOf = (paths: readonly string[]) => indexOf(paths, texts, false)
   const exported = [exportsOf(ofLab), exportsOf(ofKit), exportsOf(ofApi)]
 

@@ -66,7 +66,11 @@ export class ImageProcess implements ContainerProcess {
     const cpuLimitMillicores = cpuQuotaUs ? (1000 * cpuQuotaUs) / cpuPeriodUs : Number.POSITIVE_INFINITY
     const { namespace } = pod.metadata
     return {
-      ...{ pod, files, cpuLimitMillicores, image: config.image, clock: process.clock },
+      pod,
+      files,
+      cpuLimitMillicores,
+      image: config.image,
+      clock: process.clock,
       env: Object.fromEntries(config.envs.map(({ key, value }) => [key, value])),
       client: () =>
         clientAs({

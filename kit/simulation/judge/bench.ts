@@ -61,7 +61,10 @@ export class Bench implements World {
     this.#store = new SimStore(this.clock, seededEntropy(referee.seed, 'names'))
     this.server = new BenchServer(process, this.#store, referee)
     this.#link = new Link({
-      ...{ loop: this.#loop, name: 'you', identity: IDENTITIES.admin, random: seededRandom(referee.seed, 'network') },
+      loop: this.#loop,
+      name: 'you',
+      identity: IDENTITIES.admin,
+      random: seededRandom(referee.seed, 'network'),
       server: () => (this.#isReachable ? this.server : undefined),
     })
     this.#store.subscribe((entry) => this.#record(entry))

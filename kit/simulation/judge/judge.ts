@@ -39,7 +39,9 @@ export function judge(stages: Stages): void {
 export function scenesIn<World>(createWorld: (referee: Referee) => World) {
   type Script = Omit<Scene, 'title' | 'source' | 'play'> & { play(world: World, referee: Referee): Promise<void> }
   return (title: string, source: string, script: Script): Scene => ({
-    ...{ ...script, title, source },
+    ...script,
+    title,
+    source,
     play: (referee) => script.play(createWorld(referee), referee),
   })
 }

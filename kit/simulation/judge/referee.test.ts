@@ -9,7 +9,8 @@ import { Referee } from './referee.ts'
 const { signal } = new AbortController()
 
 async function failureOf(play: (referee: Referee, clock: Clock) => Promise<void>): Promise<Error | undefined> {
-  const [referee, loop] = [new Referee(1), new EventLoop()]
+  const referee = new Referee(1)
+  const loop = new EventLoop()
   referee.follow({
     get elapsedMs() {
       return loop.elapsedMs

@@ -86,7 +86,8 @@ function isScheduled({ spec }: CronJob, minuteMs: number): boolean | undefined {
   if (!('fields' in schedule)) return undefined
   const { fields } = schedule
   const { minute, hour, dayOfMonth, month, dayOfWeek } = localTime(minuteMs, fields.timeZone)
-  const [isDate, isWeekday] = [fields.daysOfMonth.has(dayOfMonth), fields.daysOfWeek.has(dayOfWeek)]
+  const isDate = fields.daysOfMonth.has(dayOfMonth)
+  const isWeekday = fields.daysOfWeek.has(dayOfWeek)
   const isDay = fields.anyDayOfMonth || fields.anyDayOfWeek ? isDate && isWeekday : isDate || isWeekday
   return isDay && fields.months.has(month) && fields.hours.has(hour) && fields.minutes.has(minute)
 }

@@ -79,7 +79,8 @@ export const daemonSetsAreComplete: EndRule = {
         set.spec?.updateStrategy?.type === 'OnDelete' || pods.some((pod) => isUpdated(pod) && !isReady(pod))
       for (const node of cluster.list<Node>(resources.nodes)) {
         const here = pods.filter((pod) => nodeOfPod(pod) === node.metadata.name)
-        const [least, most] = [mayStart(set, node) ? 1 : 0, mayStay(set, node) ? (isStuck ? 2 : 1) : 0]
+        const least = mayStart(set, node) ? 1 : 0
+        const most = mayStay(set, node) ? (isStuck ? 2 : 1) : 0
         if (here.length < least || here.length > most || !here.every(isActive)) {
           yield problem(set, `has the wrong pods on ${node.metadata.name}: ${namesOf(here)}`)
         } else if (!isStuck && least > 0 && !here.every(isUpdated)) {

@@ -32,7 +32,8 @@ export const networkPolicies: EndRule = {
     const pods = someOfEachKind(cluster.list<Pod>(resources.pods))
     for (const client of pods) {
       for (const server of pods) {
-        const [source, destination] = [client.status!.podIP!, server.status!.podIP!]
+        const source = client.status!.podIP!
+        const destination = server.status!.podIP!
         for (const { protocol, port } of PORTS) {
           const packet = { source, destination, protocol, port }
           const isAllowed =

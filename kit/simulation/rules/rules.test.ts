@@ -68,7 +68,8 @@ const MISTAKES: Record<string, (cluster: Script) => unknown> = {
   preemption: (cluster) => cluster.delete(cluster.runningPod('web'), SCHEDULER),
   'deletes-only-own': (cluster) => cluster.delete(cluster.runningPod('web'), manager('replicaset')),
   adoption(cluster) {
-    const [owner, pod] = [cluster.create('ReplicaSet', 'web'), cluster.runningPod('web')]
+    const owner = cluster.create('ReplicaSet', 'web')
+    const pod = cluster.runningPod('web')
     cluster.delete(owner)
     cluster.update(pod, { metadata: { ...pod.metadata, ...ownedBy(owner) } }, manager('replicaset'))
   },

@@ -25,7 +25,10 @@ export class ScriptedCluster {
   readonly connect = () => ({ outcome: 'unknown-host', walks: [] })
   readonly nodes = [
     {
-      ...{ name: 'node-1', nodeIp: '10.244.0.11', podCidr: '10.244.1.0/24', iptables: new MemoryIptables(() => {}) },
+      name: 'node-1',
+      nodeIp: '10.244.0.11',
+      podCidr: '10.244.1.0/24',
+      iptables: new MemoryIptables(() => {}),
       runtime: { listContainers: async () => this.containers, listPodSandbox: async () => this.sandboxes },
     },
   ]

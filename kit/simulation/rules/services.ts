@@ -48,7 +48,8 @@ export const endpointsAreReadyPods: EndRule = {
         .list<Pod>(resources.pods, namespace)
         .filter((pod) => pod.status?.podIP && !isFinished(pod) && matchesLabels(selector, pod.metadata.labels))
         .map((pod) => {
-          const [serving, terminating] = [isReady(pod), !!pod.metadata.deletionTimestamp]
+          const serving = isReady(pod)
+          const terminating = !!pod.metadata.deletionTimestamp
           const ready = !!publishNotReadyAddresses || (serving && !terminating)
           return {
             ip: pod.status!.podIP!,
@@ -59,7 +60,8 @@ export const endpointsAreReadyPods: EndRule = {
           }
         })
       const found = endpointsOf(service, cluster).map((one) => ({ ...one, ports: one.ports.map(({ port }) => port!) }))
-      const [actual, expected] = [listed(found.map(describe)), listed(wanted.map(describe))]
+      const actual = listed(found.map(describe))
+      const expected = listed(wanted.map(describe))
       if (actual !== expected) yield problem(service, `lists ${actual}, and its pods are ${expected}`)
       const { subsets = [] } = cluster.get<Endpoints>(resources.endpoints, name, namespace) ?? {}
       const addresses = subsets.flatMap(({ addresses = [] }) => addresses.map(({ ip }) => ip))

@@ -31,7 +31,8 @@ export const dataStays: WriteRule<PersistentVolume> = {
   check(write, { history }) {
     const { before, after, by } = write
     if (!before || by !== 'kube-controller-manager') return undefined
-    const [former, next] = [before.spec?.claimRef?.uid, after?.spec?.claimRef?.uid]
+    const former = before.spec?.claimRef?.uid
+    const next = after?.spec?.claimRef?.uid
     if (former && next && former !== next) return `${nameOf(before)} was given to another claim, with its data`
     if (!beginsDeletion(write)) return undefined
     if (before.spec?.persistentVolumeReclaimPolicy !== 'Delete')

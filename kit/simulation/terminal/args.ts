@@ -35,7 +35,8 @@ export class Args {
       else if (!/^-./.test(word)) this.words.push(word)
       else {
         for (let at = 1; at < word.length; at++) {
-          const [spelling, tail] = [`-${word[at]}`, word.slice(at + 1)]
+          const spelling = `-${word[at]}`
+          const tail = word.slice(at + 1)
           const isValue =
             tail.startsWith('=') || flags.some((flag) => flag.takesValue && flag.spellings.includes(spelling))
           take(spelling, isValue && tail ? tail.replace(/^=/, '') : undefined)

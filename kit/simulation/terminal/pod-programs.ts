@@ -46,7 +46,11 @@ export function podPrograms(pod: Pod): Programs {
   }
   const programs: Programs = new Map(
     Object.entries<Program>({
-      ...{ ...TOOLS, sh, bash: sh, printenv, env: printenv },
+      ...TOOLS,
+      sh,
+      bash: sh,
+      printenv,
+      env: printenv,
       hostname: {
         flags: 'i',
         run: (args, io) => io.out(`${args.has('i') ? pod.status?.podIP : io.variables.get('HOSTNAME')}\n`),

@@ -55,7 +55,12 @@ export function createTerminal(options: TerminalOptions): Terminal {
   return {
     run: (script, { write, signal = new AbortController().signal }) =>
       shell.run(script, {
-        ...{ cluster, edit, files, variables, signal, stdin: [] },
+        cluster,
+        edit,
+        files,
+        variables,
+        signal,
+        stdin: [],
         out: (text) => void (text && write(text, 'stdout')),
         err: (text) => void write(text, 'stderr'),
         async sleep(ms) {

@@ -4,17 +4,20 @@ import { type Command, pickAny, pickPod, type Step, type StepContext } from './s
 
 export const FAULT_STEPS: Readonly<Record<string, Step>> = {
   crash(context) {
-    const [component, downMs] = [pickComponent(context), context.random.pick([1_000, 10_000, 70_000])]
+    const component = pickComponent(context)
+    const downMs = context.random.pick([1_000, 10_000, 70_000])
     return fault(`${component} crashes, and is down for ${seconds(downMs)}`, { type: 'crash', component, downMs })
   },
 
   'crash after a write'(context) {
-    const [component, afterWrites] = [pickComponent(context), 1 + context.random.below(8)]
+    const component = pickComponent(context)
+    const afterWrites = 1 + context.random.below(8)
     return fault(`${component} will crash after ${afterWrites} more writes`, { type: 'crash', component, afterWrites })
   },
 
   'pause process'(context) {
-    const [component, ms] = [pickComponent(context), context.random.pick([2_000, 20_000, 70_000])]
+    const component = pickComponent(context)
+    const ms = context.random.pick([2_000, 20_000, 70_000])
     return fault(`${component} is paused for ${seconds(ms)}`, { type: 'pause', component, ms })
   },
 
@@ -25,7 +28,8 @@ export const FAULT_STEPS: Readonly<Record<string, Step>> = {
   'lagging watches': network('the watches of % lag by up to 5 s', { watchLagMs: 5_000 }),
 
   'broken watches'(context) {
-    const [component, expired] = [pickComponent(context, true), context.random.chance(0.5)]
+    const component = pickComponent(context, true)
+    const expired = context.random.chance(0.5)
     return fault(`the watches of ${component} ${expired ? 'expire' : 'break'}`, {
       type: 'break-watches',
       component,
@@ -82,14 +86,16 @@ function pickComponent({ cluster, random }: StepContext, isClient = false): stri
 /** @param sentence with % for the component */
 function network(sentence: string, faults: Extract<Move, { type: 'network' }>['faults']): Step {
   return (context) => {
-    const [component, ms] = [pickComponent(context, true), context.random.pick([5_000, 30_000, 60_000])]
+    const component = pickComponent(context, true)
+    const ms = context.random.pick([5_000, 30_000, 60_000])
     return fault(`for ${seconds(ms)}, ${sentence.replace('%', component)}`, { type: 'network', component, ms, faults })
   }
 }
 
 function nodeFault(type: 'cut-off' | 'power-off', predicate: string): Step {
   return ({ cluster, random }) => {
-    const [node, ms] = [random.pick(cluster.nodes).name, random.pick([20_000, 90_000, 400_000])]
+    const node = random.pick(cluster.nodes).name
+    const ms = random.pick([20_000, 90_000, 400_000])
     return fault(`${node} ${predicate} for ${seconds(ms)}`, { type, node, ms })
   }
 }

@@ -62,9 +62,16 @@ export function createEtcdMembers({
   async function startMember(self: (typeof FOUNDERS)[number], own: MemberSurroundings = {}): Promise<RunningComponent> {
     const { id, name } = self
     const { clock = sharedClock, entropy, log = logOf(name) } = own
-    const [disk, server] = [disks.get(name)!, servers.get(name)!]
+    const disk = disks.get(name)!
+    const server = servers.get(name)!
     const engine = await Engine.start({
-      ...{ ...TIMING, ...SIZES, preVote: true, disk, clock, entropy, log },
+      ...TIMING,
+      ...SIZES,
+      preVote: true,
+      disk,
+      clock,
+      entropy,
+      log,
       cluster: { clusterId: '1', self, founders: FOUNDERS, contacts: FOUNDERS },
       dataDirectory: '/data',
       listenPeerUrls: self.peerURLs,

@@ -106,7 +106,8 @@ export function objectStoreSuite(storeOf: () => KeyValueStore): void {
     async () => {
       const store = storeOf()
       const objects = new ObjectStore(store)
-      const [goes, stays] = ['/registry/leased/goes', '/registry/leased/stays']
+      const goes = '/registry/leased/goes'
+      const stays = '/registry/leased/stays'
       const lease = await store.grantLease(1)
       const first = await objects.create(goes, object('goes'), lease)
       await objects.create(stays, object('stays'), lease)

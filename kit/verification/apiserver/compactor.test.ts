@@ -29,7 +29,8 @@ describe('compaction', () => {
 
   it('is done by the server that updates the marker first, in one transaction', async () => {
     const etcd = createSimEtcdStore()
-    const [one, other] = [await compactOnce(etcd, nothingSeen), await compactOnce(etcd, nothingSeen)]
+    const one = await compactOnce(etcd, nothingSeen)
+    const other = await compactOnce(etcd, nothingSeen)
     expect(other).toEqual(one)
     etcd.put('/registry/x', '1')
     await compactOnce(etcd, one)

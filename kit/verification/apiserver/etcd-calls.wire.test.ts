@@ -43,7 +43,8 @@ describe('calls to etcd', () => {
 
   beforeAll(async () => {
     directory = await mkdtemp(join(tmpdir(), 'etcd-calls-'))
-    const [clientUrl, peerUrl] = [`http://127.0.0.1:${await freePort()}`, `http://127.0.0.1:${await freePort()}`]
+    const clientUrl = `http://127.0.0.1:${await freePort()}`
+    const peerUrl = `http://127.0.0.1:${await freePort()}`
     const member = await startMember({
       name: 'own',
       dataDirectory: directory,

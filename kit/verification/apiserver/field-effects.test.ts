@@ -68,9 +68,15 @@ const RESPONSIBLE: readonly (readonly [types: RegExp, paths: readonly string[]])
 
 /** For people and for other programs. Kubernetes does not act on them either. */
 const DESCRIPTIVE = [
-  ...['core.v1.Event', 'core.v1.ObjectReference', 'core.v1.PodTemplate', 'core.v1.PodSchedulingGate.name'],
-  ...['core.v1.NodeSpec.externalID', 'core.v1.NodeSpec.providerID', 'core.v1.ServiceAccount.secrets'],
-  ...['discovery.v1.Endpoint.deprecatedTopology', 'scheduling.v1.PriorityClass.description'],
+  'core.v1.Event',
+  'core.v1.ObjectReference',
+  'core.v1.PodTemplate',
+  'core.v1.PodSchedulingGate.name',
+  'core.v1.NodeSpec.externalID',
+  'core.v1.NodeSpec.providerID',
+  'core.v1.ServiceAccount.secrets',
+  'discovery.v1.Endpoint.deprecatedTopology',
+  'scheduling.v1.PriorityClass.description',
   'core.v1.VolumeResourceRequirements.limits',
 ]
 

@@ -20,10 +20,17 @@ const clock: Clock = {
 
 it('an etcd that is full of old revisions accepts writes again without an operator', async () => {
   const dataDirectory = await mkdtemp(join(tmpdir(), 'full-history-'))
-  const [clientUrl, peerUrl] = [`http://127.0.0.1:${await freePort()}`, `http://127.0.0.1:${await freePort()}`]
+  const clientUrl = `http://127.0.0.1:${await freePort()}`
+  const peerUrl = `http://127.0.0.1:${await freePort()}`
   const member = await startMember({
-    ...{ name: 'own', dataDirectory, listenClientUrls: [clientUrl], listenPeerUrls: [peerUrl] },
-    ...{ initialCluster: `own=${peerUrl}`, heartbeatIntervalMs: 20, electionTimeoutMs: 100, log: silentLog },
+    name: 'own',
+    dataDirectory,
+    listenClientUrls: [clientUrl],
+    listenPeerUrls: [peerUrl],
+    initialCluster: `own=${peerUrl}`,
+    heartbeatIntervalMs: 20,
+    electionTimeoutMs: 100,
+    log: silentLog,
     quotaBackendBytes: 100_000,
     clock,
   })

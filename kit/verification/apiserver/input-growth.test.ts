@@ -38,7 +38,8 @@ const SOURCES = ['labs/02-apiserver/given', 'solutions/02-apiserver', 'kit/core'
 const NOT_OF_CLIENTS = /\/(generate-[\w-]+|read-declarations|messages|types)\.ts$|test/
 
 /** The search compares the times of these lengths. It may suspect linear code: that costs time, but is no error. */
-const [SHORT, LONGER] = [256, 2048]
+const SHORT = 256
+const LONGER = 2048
 const SUSPICIOUS_GROWTH = 12
 const SUSPICIOUS_MS = 0.05
 
@@ -98,7 +99,8 @@ function timeOf(run: (text: string) => void, text: string): number {
 
 /** Code is too slow if each of three measurements says so: the compiler and the garbage collector run in the same process. */
 function provenGrowth(run: (text: string) => void, pattern: Pattern): string | undefined {
-  const [long, part] = [expandPattern(pattern, LONG), expandPattern(pattern, LONG / PARTS)]
+  const long = expandPattern(pattern, LONG)
+  const part = expandPattern(pattern, LONG / PARTS)
   let proof: string | undefined
   for (let measurement = 0; measurement < 3; measurement++) {
     const longMs = processorTimeOf(run, long, 1)

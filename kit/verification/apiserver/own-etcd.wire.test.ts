@@ -17,7 +17,8 @@ describe('our own etcd', () => {
 
   storeSuite(async () => {
     dataDirectory = await mkdtemp(join(tmpdir(), 'own-etcd-'))
-    const [clientUrl, peerUrl] = [`http://127.0.0.1:${await freePort()}`, `http://127.0.0.1:${await freePort()}`]
+    const clientUrl = `http://127.0.0.1:${await freePort()}`
+    const peerUrl = `http://127.0.0.1:${await freePort()}`
     member = await startMember({
       name: 'own',
       dataDirectory,

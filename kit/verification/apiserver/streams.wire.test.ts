@@ -277,7 +277,8 @@ describe('the protocol to the kubelet', () => {
   it('is SPDY otherwise, and the kubelet is asked only once', async () => {
     const kubelet = await addNode('upstream', 'asked-once')
     for (let times = 0; times < 3; times++) await said(open('asked-once', ['v5.channel.k8s.io'], echo))
-    const [websocket, spdy] = ['!websocket v5.channel.k8s.io', 'spdy v4.channel.k8s.io']
+    const websocket = '!websocket v5.channel.k8s.io'
+    const spdy = 'spdy v4.channel.k8s.io'
     expect(kubelet.upgrades).toEqual([websocket, spdy, spdy, spdy])
     await kubelet.stop()
   })

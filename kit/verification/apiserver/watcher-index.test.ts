@@ -159,7 +159,8 @@ function eventFor(matched: boolean | undefined, matches: boolean | undefined): s
 
 /** Straight in the store, as another API server would. */
 function changeOnePod(etcd: SimEtcdStore, random: Random) {
-  const [namespace, name] = [random.pick(NAMESPACES), random.pick(NAMES)]
+  const namespace = random.pick(NAMESPACES)
+  const name = random.pick(NAMES)
   const where = `${namespace}/${name}`
   const key = `/registry/pods/${where}`
   const stored = etcd.contents().get(key)

@@ -90,7 +90,8 @@ async function measureServer(context: BenchContext, plane: ControlPlane, server:
   let read = 0
   const getPod: Operate = (client) => pool.send(client, 'GET', `${PODS}/pod-${read++ % created}`)
   await rate({ what: 'get pod', clients: 32, operate: getPod })
-  const [selected, all] = [created / 100, created.toLocaleString('en')]
+  const selected = created / 100
+  const all = created.toLocaleString('en')
   const selector = `${PODS}?labelSelector=rare%3Dyes`
   await measureList(context, server, pool, `list ${selected} of ${all} pods by a label`, selector, selected)
   measureMemory(`with ${all} pods`)

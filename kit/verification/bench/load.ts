@@ -52,7 +52,8 @@ export async function measureRate(context: BenchContext, server: Server, load: L
 
 /** @param run returns the number of operations */
 async function rateOf({ cpuSeconds }: Server, run: () => Promise<number>): Promise<Measured> {
-  const [startMs, startCpu] = [performance.now(), cpuSeconds()]
+  const startMs = performance.now()
+  const startCpu = cpuSeconds()
   const operations = await run()
   const value = operations / ((performance.now() - startMs) / 1000)
   return { value, cpuMicros: ((cpuSeconds() - startCpu) / operations) * 1e6 }

@@ -92,7 +92,8 @@ async function measure(context: BenchContext, mode: Mode, size: number, title: s
     states.serviceHandlers.added?.(serviceNumber(number))
     states.sliceHandlers.added?.(sliceNumber(number, ENDPOINTS_EACH))
   }
-  const [run, runBare] = [createNamespace(context), createNamespace(context)]
+  const run = createNamespace(context)
+  const runBare = createNamespace(context)
   let texts: string[] = []
   const sync = mode.create(run, async (text) => {
     texts.push(text)
@@ -157,7 +158,11 @@ function sliceNumber(number: number, endpoints: number): Stored<EndpointSlice> {
 }
 
 const metadataOf = (name: string) => ({
-  ...{ name, namespace: 'default', uid: name, resourceVersion: '1', creationTimestamp: '' },
+  name,
+  namespace: 'default',
+  uid: name,
+  resourceVersion: '1',
+  creationTimestamp: '',
 })
 
 function addressOf(number: number): string {

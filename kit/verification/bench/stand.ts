@@ -48,8 +48,12 @@ const REAL_FLAGS = {
   etcd: {
     unknown: ['--current-cluster'],
     more: (args: readonly string[]) => [
-      ...['--advertise-client-urls', flagValue(args, '--listen-client-urls')],
-      ...['--initial-advertise-peer-urls', flagValue(args, '--listen-peer-urls'), '--log-level', 'error'],
+      '--advertise-client-urls',
+      flagValue(args, '--listen-client-urls'),
+      '--initial-advertise-peer-urls',
+      flagValue(args, '--listen-peer-urls'),
+      '--log-level',
+      'error',
     ],
   },
   'kube-apiserver': {
@@ -100,12 +104,20 @@ export async function startEtcd(
   const directory = benchDirectory(context)
   const ports = await Promise.all(Array.from({ length: members * 2 }, () => freePort()))
   const urls = ports.map((port) => `http://127.0.0.1:${port}`)
-  const [clientUrls, peerUrls] = [urls.slice(0, members), urls.slice(members)]
+  const clientUrls = urls.slice(0, members)
+  const peerUrls = urls.slice(members)
   const components = clientUrls.map((clientUrl, at): Component => {
     const args = [
-      ...['--name', `etcd-${at}`, '--data-dir', join(directory.data, `etcd-${at}`)],
-      ...['--listen-client-urls', clientUrl, '--listen-peer-urls', peerUrls[at]!],
-      ...['--initial-cluster', peerUrls.map((url, peer) => `etcd-${peer}=${url}`).join(',')],
+      '--name',
+      `etcd-${at}`,
+      '--data-dir',
+      join(directory.data, `etcd-${at}`),
+      '--listen-client-urls',
+      clientUrl,
+      '--listen-peer-urls',
+      peerUrls[at]!,
+      '--initial-cluster',
+      peerUrls.map((url, peer) => `etcd-${peer}=${url}`).join(','),
     ]
     return { name: `etcd-${at}`, program: 'etcd', args }
   })
@@ -134,7 +146,10 @@ export async function startControlPlane(
 ): Promise<ControlPlane> {
   const directory = benchDirectory(context)
   const [apiServerPort, dnsPort, clientPort, peerPort] = await Promise.all([
-    ...[freePort(), freePort(), freePort(), freePort()],
+    freePort(),
+    freePort(),
+    freePort(),
+    freePort(),
   ] as const)
   const layout = {
     network: { subnet: '10.244.0.0/16', gateway: '127.0.0.1' },

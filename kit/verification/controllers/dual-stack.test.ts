@@ -10,7 +10,12 @@ import type { EndpointSlice, Endpoints, Pod, Service, Stored } from '#kit/api/ob
 import type { Action } from '#kit/contracts/controllers.ts'
 
 const meta = (name: string, labels = {}) => ({
-  ...{ name, namespace: 'default', uid: name, resourceVersion: '1', creationTimestamp: '', labels },
+  name,
+  namespace: 'default',
+  uid: name,
+  resourceVersion: '1',
+  creationTimestamp: '',
+  labels,
 })
 const podWith = (name: string, ...ips: string[]): Stored<Pod> => ({
   metadata: meta(name, { app: 'web' }),

@@ -5,7 +5,8 @@ import type { Action } from '#kit/contracts/controllers.ts'
 import { VirtualClock } from '#testing/simulators/virtual-clock.ts'
 
 it('writes that were never sent, because an earlier one failed, are not expected', async () => {
-  const [expectations, clock] = [new Expectations(), new VirtualClock()]
+  const expectations = new Expectations()
+  const clock = new VirtualClock()
   const executor = { perform: () => Promise.reject(new Error('Conflict')) }
   const creation = { do: 'create', resource: 'pods', object: {} } as const
   const actions: Action[] = [

@@ -115,7 +115,8 @@ it('a claim stays while a pod uses it, and then its volume goes with the data', 
 })
 
 it('a claim grows if its storage class allows it, and never shrinks', async () => {
-  const [name, provisioner] = ['elastic', 'brain-and-muscle/local-folder']
+  const name = 'elastic'
+  const provisioner = 'brain-and-muscle/local-folder'
   await create('storageClasses', { metadata: { name }, provisioner, allowVolumeExpansion: true })
   for (const storageClassName of ['standard', name]) {
     await create('persistentVolumeClaims', {

@@ -126,8 +126,12 @@ describe('a Job with a back-off limit per index', () => {
   const job = (spec: object) => ({
     metadata: { name: 'j' },
     spec: {
-      ...{ completions: 3, parallelism: 3, completionMode: 'Indexed', backoffLimitPerIndex: 1 },
-      ...{ template: template('i:1', 'Never'), ...spec },
+      completions: 3,
+      parallelism: 3,
+      completionMode: 'Indexed',
+      backoffLimitPerIndex: 1,
+      template: template('i:1', 'Never'),
+      ...spec,
     },
   })
   /** Ends the running pod of an index. */
@@ -289,7 +293,10 @@ describe('a StatefulSet', () => {
       spec: claim,
     })
     const spec = {
-      ...{ replicas: 2, selector, template: template(), serviceName: 'db' },
+      replicas: 2,
+      selector,
+      template: template(),
+      serviceName: 'db',
       volumeClaimTemplates: [{ metadata: { name: 'data' }, spec: claim }],
       persistentVolumeClaimRetentionPolicy: { whenDeleted: 'Delete' },
     }

@@ -40,7 +40,8 @@ function requests(random: Random) {
   const rangeEnd = () => random.pick(['', '', 'c', 'b\0', '\0'])
   const revision = (highest: number) => (random.chance(0.5) ? 0 : random.below(highest + 3))
   const put = () => {
-    const [ignoreValue, ignoreLease] = [random.chance(0.1), random.chance(0.1)]
+    const ignoreValue = random.chance(0.1)
+    const ignoreLease = random.chance(0.1)
     const value = ignoreValue && random.chance(0.7) ? '' : String(random.below(50))
     const lease = ignoreLease && random.chance(0.7) ? '0' : random.pick(LEASES)
     return { key: key(), value, lease, prevKv: random.chance(0.5), ignoreValue, ignoreLease }

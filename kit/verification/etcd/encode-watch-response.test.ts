@@ -15,7 +15,13 @@ const version = (value: string): KeyValue => ({
 })
 const header = { clusterId: '1', memberId: '18446744073709551615', revision: 3, raftTerm: 2 }
 const response = (watchId: number, events: readonly KeyEvent[]): WatchResponse => ({
-  ...{ header, watchId, created: false, canceled: false, compactRevision: 0, cancelReason: '', fragment: false },
+  header,
+  watchId,
+  created: false,
+  canceled: false,
+  compactRevision: 0,
+  cancelReason: '',
+  fragment: false,
   events: [...events],
 })
 

@@ -144,10 +144,19 @@ describeWith(['etcdctl'], 'etcdctl for operators, with certificates', () => {
       members: 1,
       scheme: 'https',
       flags: [
-        ...['--cert-file', path('etcd.crt'), '--key-file', path('etcd.key'), '--trusted-ca-file', path('ca.crt')],
+        '--cert-file',
+        path('etcd.crt'),
+        '--key-file',
+        path('etcd.key'),
+        '--trusted-ca-file',
+        path('ca.crt'),
         '--client-cert-auth',
-        ...['--peer-cert-file', path('etcd.crt'), '--peer-key-file', path('etcd.key')],
-        ...['--peer-trusted-ca-file', path('ca.crt')],
+        '--peer-cert-file',
+        path('etcd.crt'),
+        '--peer-key-file',
+        path('etcd.key'),
+        '--peer-trusted-ca-file',
+        path('ca.crt'),
       ],
     })
   })

@@ -129,9 +129,18 @@ describeWith(['etcdctl'], 'new members, with certificates', () => {
       members: 1,
       scheme: 'https',
       flags: [
-        ...['--cert-file', path('etcd.crt'), '--key-file', path('etcd.key'), '--trusted-ca-file', path('ca.crt')],
-        ...['--peer-cert-file', path('etcd.crt'), '--peer-key-file', path('etcd.key')],
-        ...['--peer-trusted-ca-file', path('ca.crt')],
+        '--cert-file',
+        path('etcd.crt'),
+        '--key-file',
+        path('etcd.key'),
+        '--trusted-ca-file',
+        path('ca.crt'),
+        '--peer-cert-file',
+        path('etcd.crt'),
+        '--peer-key-file',
+        path('etcd.key'),
+        '--peer-trusted-ca-file',
+        path('ca.crt'),
       ],
     })
     await eventually(() => expect(etcdctl('put', 'ready', '')).toBe('OK'))
@@ -151,7 +160,8 @@ describeWith(['etcdctl'], 'new members, with certificates', () => {
       timeoutMs: 60_000,
     },
     async () => {
-      const [b, c] = [await members.reserve(), await members.reserve()]
+      const b = await members.reserve()
+      const c = await members.reserve()
       const at = (name: string) => `${name}=${members.peerUrl(name)}`
       const startAndFail = async (name: string, joining: string) => {
         members.start(name, joining)
@@ -243,11 +253,9 @@ describeWith(['etcdctl'], 'changes of the members', () => {
       await eventually(() =>
         expect(list('a').find(({ called }) => called === 'b')).toMatchObject({ status: 'started', isLearner: 'true' }),
       )
-      const [stale, fresh, write] = [
-        ['get', 'ready', '--consistency=s'],
-        ['get', 'ready'],
-        ['put', 'x', 'y'],
-      ]
+      const stale = ['get', 'ready', '--consistency=s']
+      const fresh = ['get', 'ready']
+      const write = ['put', 'x', 'y']
       await eventually(() => expect(etcdctl('b', ...stale!)).toBe('ready'))
       for (const args of [fresh!, write!]) {
         expect(etcdctl('b', '--command-timeout=1s', ...args), args.join(' ')).toMatch(

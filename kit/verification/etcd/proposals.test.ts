@@ -112,10 +112,12 @@ describe('proposals', () => {
       source: 'Raft §2, "replicated state machines"',
     },
     async () => {
-      const [one, other] = [member(), member()]
+      const one = member()
+      const other = member()
       const answer = answerTo(one.proposals.propose(put('a')))
       void answerTo(other.proposals.propose(put('a')))
-      const [ours, theirs] = [one.handedOver[0]!, other.handedOver[0]!]
+      const ours = one.handedOver[0]!
+      const theirs = other.handedOver[0]!
       expect(one.proposals.commandOf(ours)).toEqual(decodeCommand(ours))
       expect(one.proposals.commandOf(theirs), "the other member's").toBeUndefined()
       const outcome = { result: { ok: true, response: {} }, revision: 2 } as const

@@ -115,8 +115,16 @@ describe('a log file that is too long', () => {
 
 it('a container gets its user, capabilities, filter and processes', () => {
   const config: ContainerConfig = {
-    ...{ metadata: { name: 'main', attempt: 2 }, image: 'demo:1', envs: [], mounts: [], labels: {}, annotations: {} },
-    ...{ resources: { memoryLimitBytes: 5 }, stdin: false, stdinOnce: false, tty: false },
+    metadata: { name: 'main', attempt: 2 },
+    image: 'demo:1',
+    envs: [],
+    mounts: [],
+    labels: {},
+    annotations: {},
+    resources: { memoryLimitBytes: 5 },
+    stdin: false,
+    stdinOnce: false,
+    tty: false,
     user: '1000:2000',
     capabilities: { add: ['NET_ADMIN'], drop: ['ALL'] },
     seccomp: { profile: '{}', path: '/profiles/strict.json' },

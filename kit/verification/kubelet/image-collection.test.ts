@@ -34,7 +34,10 @@ it('deletes unused images that it has pulled itself, the oldest first, until the
   /** Each one is a kubelet that has just started. */
   const collection = () =>
     createImageCollection({
-      ...{ images, rootDir, log: silentLog, clock: { ...systemClock, now: () => nowMs++ } },
+      images,
+      rootDir,
+      log: silentLog,
+      clock: { ...systemClock, now: () => nowMs++ },
       thresholds: { high: 85, low: 80 },
       pods: () => pods,
       disk: async () => ({ availableBytes: 100 - usedBytes, capacityBytes: 100 }),

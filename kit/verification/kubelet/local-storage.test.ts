@@ -10,7 +10,8 @@ const limited = (limits: Record<string, string | undefined>) =>
     metadata: { name: 'web', uid: 'u' },
     spec: {
       containers: Object.entries(limits).map(([name, limit]) => ({
-        ...{ name, resources: limit === undefined ? {} : { limits: { 'ephemeral-storage': limit } } },
+        name,
+        resources: limit === undefined ? {} : { limits: { 'ephemeral-storage': limit } },
       })),
     },
   }) as unknown as Stored<Pod>
@@ -18,7 +19,11 @@ const limited = (limits: Record<string, string | undefined>) =>
 /** @param written in MiB, by the container's name */
 function verdict(limits: Record<string, string | undefined>, written: Record<string, number>) {
   const containers = Object.entries(written).map(([name, size]) => ({
-    ...{ id: name, startedAtMs: 0, atMs: 0, cpuNanoseconds: 0, workingSetBytes: 0 },
+    id: name,
+    startedAtMs: 0,
+    atMs: 0,
+    cpuNanoseconds: 0,
+    workingSetBytes: 0,
     labels: { [criLabels.podUid]: 'u', [criLabels.containerName]: name },
     writtenBytes: async () => size * MI,
   }))

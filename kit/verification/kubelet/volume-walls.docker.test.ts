@@ -32,7 +32,8 @@ describeWith(['docker', 'kubectl'], 'the wall between a pod and the host', () =>
     const place = { clusterName, nodeName: 'node-2', network: networkName(clusterName), nodeIp: '' }
     const runtime = createDockerRuntime(connectDocker(docker), {
       ...place,
-      ...{ nodeContainer: undefined, sandboxImage: PAUSE_IMAGE },
+      nodeContainer: undefined,
+      sandboxImage: PAUSE_IMAGE,
     })
     cluster = await startKubeletClusterWith(runtime, { podCidr: podCidrOf(addresses, 1) })
     const { client } = cluster

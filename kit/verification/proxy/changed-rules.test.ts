@@ -21,7 +21,9 @@ const service = (name: string, spec: Service['spec'] = {}) =>
 const slice = (name: string, ...ips: string[]) =>
   ({
     metadata: { namespace: 'default', name: `${name}-1`, labels: { 'kubernetes.io/service-name': name } },
-    ...{ addressType: 'IPv4', ports: [{ port: 8080 }], endpoints: ips.map((ip) => ({ addresses: [ip] })) },
+    addressType: 'IPv4',
+    ports: [{ port: 8080 }],
+    endpoints: ips.map((ip) => ({ addresses: [ip] })),
   }) as unknown as Stored<EndpointSlice>
 
 const rulesOf = ({ ports, endpoints, near }: ServiceState): Fragment => {
@@ -33,11 +35,9 @@ const rulesOf = ({ ports, endpoints, near }: ServiceState): Fragment => {
 const tableOf = ({ ports, endpoints, near }: ServiceState) => nodeTable(ports, endpoints, config, near)
 
 function setUp(count: number) {
-  const [states, rules, tables] = [
-    new ServiceStates('node-1', () => {}),
-    new Fragments<Fragment>(),
-    new Fragments<NodeTable>(),
-  ]
+  const states = new ServiceStates('node-1', () => {})
+  const rules = new Fragments<Fragment>()
+  const tables = new Fragments<NodeTable>()
   const update = () => {
     const changed = states.update(undefined)
     for (const [key, state] of changed) {

@@ -92,7 +92,10 @@ describe('over the wire', () => {
     const { id, questions = [] } = packets.decode(message)
     const [name = ''] = questions.map((question) => question.name)
     const answers = Array.from({ length: name === 'long.example' ? 50 : 1 }, (_, at) => ({
-      ...{ type: 'A' as const, name, ttl: 60, data: `192.0.2.${9 + at}` },
+      type: 'A' as const,
+      name,
+      ttl: 60,
+      data: `192.0.2.${9 + at}`,
     }))
     const flags = answers.length > most ? packets.TRUNCATED_RESPONSE : 0
     return packets.encode({ type: 'response', id, flags, questions, answers: answers.slice(0, most) })

@@ -85,10 +85,8 @@ it('the rules of a Service are those of ip6tables for its second address', () =>
 it('the table of nftables has the same chains and elements', () => {
   const { maps, chains } = nodeTable(...seenBy('IPv6'))
   const service = 'service-SUSTUHLJ-default/web/tcp/http'
-  const [one, two] = [
-    'endpoint-HE2HNQNF-default/web/tcp/http__fd00.10.244.1..5/8080',
-    'endpoint-5NFNPKWN-default/web/tcp/http__fd00.10.244.2..6/8080',
-  ]
+  const one = 'endpoint-HE2HNQNF-default/web/tcp/http__fd00.10.244.1..5/8080'
+  const two = 'endpoint-5NFNPKWN-default/web/tcp/http__fd00.10.244.2..6/8080'
   const translated = Object.entries(chains).map(([chain, rules]) => [chain, rules.map(toIp6Table)])
   expect(Object.fromEntries(translated)).toEqual({
     [one]: ['ip6 saddr fd00:10:244:1::5 jump mark-for-masquerade', 'meta l4proto tcp dnat to [fd00:10:244:1::5]:8080'],

@@ -10,12 +10,26 @@ const LINES = [
   '',
 ]
 const service = {
-  ...{ name: 'kube-system/dns', clusterIP: '10.96.0.10', port: 53, protocol: 'UDP', nodePort: 0 },
-  ...{ externalIPs: [], loadBalancerIPs: [], sourceRanges: [], healthCheckNodePort: 0, affinitySeconds: 0 },
-  ...{ externalPolicyLocal: false, internalPolicyLocal: false },
+  name: 'kube-system/dns',
+  clusterIP: '10.96.0.10',
+  port: 53,
+  protocol: 'UDP',
+  nodePort: 0,
+  externalIPs: [],
+  loadBalancerIPs: [],
+  sourceRanges: [],
+  healthCheckNodePort: 0,
+  affinitySeconds: 0,
+  externalPolicyLocal: false,
+  internalPolicyLocal: false,
 } as const satisfies ServicePortInfo
 const endpoint = (ip: string): EndpointInfo => ({
-  ...{ ip, port: 5353, ready: true, serving: true, terminating: false, isLocal: true },
+  ip,
+  port: 5353,
+  ready: true,
+  serving: true,
+  terminating: false,
+  isLocal: true,
 })
 
 function cleaner(list: () => Promise<string>) {

@@ -41,7 +41,10 @@ it('answers 200 where the Service has ready endpoints, else 503', async () => {
   await client.create<Service>(resources.services, {
     metadata,
     spec: {
-      ...{ type: 'LoadBalancer', externalTrafficPolicy: 'Local', clusterIP: '10.96.5.1', healthCheckNodePort: 32_000 },
+      type: 'LoadBalancer',
+      externalTrafficPolicy: 'Local',
+      clusterIP: '10.96.5.1',
+      healthCheckNodePort: 32_000,
       ports: [{ name: 'http', port: 80 }],
     },
   })

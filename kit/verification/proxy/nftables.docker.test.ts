@@ -17,7 +17,12 @@ import { describeWith } from '#testing/tools.ts'
 
 const config = { clusterCidr: '10.244.0.0/16', nodeIp: '10.244.0.11' }
 const endpoint = (ip: string): EndpointInfo => ({
-  ...{ ip, port: 8080, ready: true, serving: true, terminating: false, isLocal: ip.startsWith('10.244.1.') },
+  ip,
+  port: 8080,
+  ready: true,
+  serving: true,
+  terminating: false,
+  isLocal: ip.startsWith('10.244.1.'),
 })
 const kinds: Partial<ServicePortInfo>[] = [
   {},
@@ -29,9 +34,19 @@ const kinds: Partial<ServicePortInfo>[] = [
 ]
 const services = kinds.map(
   (kind, i): ServicePortInfo => ({
-    ...{ name: `default/s${i}:p`, clusterIP: `10.96.9.${i + 1}`, port: 80, protocol: 'TCP', nodePort: 0 },
-    ...{ externalIPs: [], loadBalancerIPs: [], sourceRanges: [], healthCheckNodePort: 0, affinitySeconds: 0 },
-    ...{ externalPolicyLocal: false, internalPolicyLocal: false, ...kind },
+    name: `default/s${i}:p`,
+    clusterIP: `10.96.9.${i + 1}`,
+    port: 80,
+    protocol: 'TCP',
+    nodePort: 0,
+    externalIPs: [],
+    loadBalancerIPs: [],
+    sourceRanges: [],
+    healthCheckNodePort: 0,
+    affinitySeconds: 0,
+    externalPolicyLocal: false,
+    internalPolicyLocal: false,
+    ...kind,
   }),
 )
 /** The last Service has no endpoints. */
@@ -72,7 +87,10 @@ describeWith(['docker', 'nft'], 'nftables mode', () => {
 
     const isReady = () =>
       untilRulesWritten(docker, [container.id], {
-        ...{ proxyMode: 'nftables', isDual: false, timeoutMs: 0, hopeless: () => false },
+        proxyMode: 'nftables',
+        isDual: false,
+        timeoutMs: 0,
+        hopeless: () => false,
       })
     expect(await isReady()).toBe(false)
     await apply(wanted)

@@ -66,7 +66,9 @@ it('takes PreferSameZone for PreferClose', () => {
 })
 
 it('with PreferSameNode, chooses the ready endpoints of the node, then those of its zone, then all', () => {
-  const [here, far, inZone] = [pod('10.244.1.5', 'node-1'), pod('10.244.2.7', 'node-2'), pod('10.244.4.2', 'node-4')]
+  const here = pod('10.244.1.5', 'node-1')
+  const far = pod('10.244.2.7', 'node-2')
+  const inZone = pod('10.244.4.2', 'node-4')
   const unready = pod('10.244.1.5', 'node-1', false)
   expect(endpointsIn('a', [here, far, inZone], 'PreferSameNode')).toEqual(['10.244.1.5'])
   expect(endpointsIn(undefined, [here, far], 'PreferSameNode'), 'a node without a zone').toEqual(['10.244.1.5'])

@@ -40,7 +40,9 @@ describeWith(['chromium', 'firefox-esr'], 'a run', () => {
     ['firefox-esr', 'firefox'],
   ] as const)('gives the same writes in %s', async (program, kind) => {
     const browser = await puppeteer.launch({
-      ...{ browser: kind, timeout: 0, protocolTimeout: 0 },
+      browser: kind,
+      timeout: 0,
+      protocolTimeout: 0,
       executablePath: execFileSync('which', [program], { encoding: 'utf8' }).trim(),
       args: kind === 'chrome' && process.getuid?.() === 0 ? ['--no-sandbox'] : [],
     })

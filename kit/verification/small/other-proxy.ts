@@ -32,7 +32,8 @@ export async function runProxy({ client, clock, log, signal }: Context, iptables
             )
             return number ? ready.map(({ addresses }) => `${addresses[0]}:${number}`) : []
           })
-        const [chain, kind] = [`PORT-${chains.length}`, `-p ${protocol!.toLowerCase()}`]
+        const chain = `PORT-${chains.length}`
+        const kind = `-p ${protocol!.toLowerCase()}`
         const match = `-d ${spec!.clusterIP}/32 ${kind} --dport ${port}`
         chains.push(chain)
         nat.push(`-A ENTRY ${match} -j ${chain}`)
@@ -49,13 +50,18 @@ export async function runProxy({ client, clock, log, signal }: Context, iptables
     const jumps = (...pairs: string[]) =>
       pairs.filter((pair) => !saved.includes(`-A ${pair}`)).map((pair) => `-A ${pair}`)
     const lines = [
-      ...['*nat', ...['ENTRY', 'MASK', ...chains, ...stale].map((chain) => `:${chain} - [0:0]`), ...nat],
-      ...[
-        ...jumps('PREROUTING -j ENTRY', 'OUTPUT -j ENTRY', 'POSTROUTING -j MASK'),
-        ...stale.map((chain) => `-X ${chain}`),
-        'COMMIT',
-      ],
-      ...['*filter', ':REST - [0:0]', ...filter, ...jumps('FORWARD -j REST', 'OUTPUT -j REST'), 'COMMIT', ''],
+      '*nat',
+      ...['ENTRY', 'MASK', ...chains, ...stale].map((chain) => `:${chain} - [0:0]`),
+      ...nat,
+      ...jumps('PREROUTING -j ENTRY', 'OUTPUT -j ENTRY', 'POSTROUTING -j MASK'),
+      ...stale.map((chain) => `-X ${chain}`),
+      'COMMIT',
+      '*filter',
+      ':REST - [0:0]',
+      ...filter,
+      ...jumps('FORWARD -j REST', 'OUTPUT -j REST'),
+      'COMMIT',
+      '',
     ]
     await iptables.restore(lines.join('\n'))
   }

@@ -115,7 +115,8 @@ export class Churn {
 
   /** Keeps an object with a wrong value, for the report. @returns false if the deletion must be tried again. */
   async #delete(resource: Resource, name: string): Promise<boolean> {
-    const [ref, key] = [{ namespace: 'default', name }, keyOf(resource, name)]
+    const ref = { namespace: 'default', name }
+    const key = keyOf(resource, name)
     try {
       const found = await this.#client.get(resource, ref)
       if (!this.ledger.allows(key, writtenValue(found))) return true

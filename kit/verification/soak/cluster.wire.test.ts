@@ -14,8 +14,14 @@ const done = async () => {}
 const refused = () => Promise.reject(new Error('no answer'))
 
 const good: ClusterReport = {
-  ...{ minutes: 1, acknowledged: 3, failed: 0, longestGap: { ms: 0, during: '' }, faults: [], samples: [] },
-  ...{ lost: [], left: [] },
+  minutes: 1,
+  acknowledged: 3,
+  failed: 0,
+  longestGap: { ms: 0, during: '' },
+  faults: [],
+  samples: [],
+  lost: [],
+  left: [],
 }
 
 describe('the check of a cluster', () => {

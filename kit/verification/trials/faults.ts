@@ -126,7 +126,8 @@ export const faults: Record<string, Fault> = {
     name: 'connections are closed again and again',
     async run(cluster) {
       for (let times = 0; times < 10; times++) {
-        const [one, other] = [cluster.random.pick(cluster.names), cluster.random.pick(cluster.names)]
+        const one = cluster.random.pick(cluster.names)
+        const other = cluster.random.pick(cluster.names)
         cluster.network.tear(one, other)
         await cluster.tried(4)
       }

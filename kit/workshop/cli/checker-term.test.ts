@@ -262,7 +262,8 @@ it('Blackboard', async () => {
       ...own,
     )
   }
-  const [right, wrong] = [work(RIGHT, '3.4'), work(WRONG, '3.4')]
+  const right = work(RIGHT, '3.4')
+  const wrong = work(WRONG, '3.4')
   const first = { 'ann 01-10': wrong, 'ann 01-11': right, 'bob 02-10': right, 'ida 01-10': right }
   expect(await week(1, '3.4', first, 'due: 2026-12-01T23:59+01:00')).toEqual(['50', '45', '50'])
 
@@ -290,7 +291,8 @@ it('Gradescope, with optional steps', async () => {
   }
   const required = courseSteps(labs[2]!).filter(({ star }) => !star)
   const total = (steps: typeof required) => steps.reduce((sum, { points }) => sum + points, 0)
-  const [ids, points] = [required.map(({ id }) => id), total(required)]
+  const ids = required.map(({ id }) => id)
+  const points = total(required)
   expect(await week(ids, '2026-12-01 10:00:00', '--lab', '3')).toEqual([`${points}`, `${points}`, ''])
   expect(printed).toContain(`all required steps give ${Math.round((100 * points) / total(courseSteps(labs[2]!)))} %`)
   await week(ids, '2026-12-01 10:00:00', '--lab', '3', '--star-bonus')

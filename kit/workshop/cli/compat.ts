@@ -113,7 +113,8 @@ function numbersOf(text: string): Set<number> {
   const numbers = text.split(',').flatMap((part) => {
     const [, from, to] = /^(\d+)(?:-(\d+))?$/.exec(part.trim()) ?? []
     if (from === undefined) throw new UsageError(`--only takes line numbers such as 19 or 35-37, not "${part}"`)
-    const [first, last] = [Number(from), Number(to ?? from)]
+    const first = Number(from)
+    const last = Number(to ?? from)
     return Array.from({ length: Math.max(0, last - first + 1) }, (_, index) => first + index)
   })
   return new Set(numbers)

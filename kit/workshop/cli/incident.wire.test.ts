@@ -46,7 +46,8 @@ describeWith(['kubectl'], 'npm run incident', () => {
 
   async function open(id: string, cause?: string) {
     const incident = INCIDENTS.find((each) => each.id === id)!
-    const [number, seed] = [INCIDENTS.indexOf(incident) + 1, seedFor(incident, cause ?? incident.causes[0]!)]
+    const number = INCIDENTS.indexOf(incident) + 1
+    const seed = seedFor(incident, cause ?? incident.causes[0]!)
     const output = await succeed(`incident ${number} --seed ${seed}`)
     const { scenario } = scenarioOf(incident, seed)
     return { number, output, scenario, repair: Object.values(scenario.repairs)[0]! }

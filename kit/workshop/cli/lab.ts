@@ -34,7 +34,8 @@ export async function main(args: string[]): Promise<number> {
   if (!word || word === SMALL) {
     if (watch) throw new UsageError('Which lab or step? For instance: npm run lab 3 -- --watch')
     const outcomes = await judgeAll(root, labs)
-    const [course, whole] = [outcomes.filter(({ step }) => !step.whole), outcomes.filter(({ step }) => step.whole)]
+    const course = outcomes.filter(({ step }) => !step.whole)
+    const whole = outcomes.filter(({ step }) => step.whole)
     if (json) printJson(word ? jsonReport(whole) : { ...jsonReport(course), small: jsonReport(whole) })
     else if (word) printShortPath(labs, whole)
     else printOverview(labs, outcomes)

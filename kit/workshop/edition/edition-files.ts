@@ -17,10 +17,23 @@ import { ATTRIBUTES, IGNORED, packageFor, readmeFor, template, typesFor } from '
 export type EditionFiles = Map<string, string | Buffer>
 
 const ROOT_FILES = [
-  ...['package.json', 'package-lock.json', 'tsconfig.json', 'tsconfig.browser.json'],
-  ...['.npmrc', '.editorconfig', 'LICENSE', 'AGENTS.md', '.devcontainer/devcontainer.json'],
-  ...['docs/browser.md', 'docs/incidents.md', 'docs/finding-faults.md'],
-  ...['docs/cluster.md', 'docs/dashboard.md', 'docs/compatibility.md', 'docs/architecture.md', 'docs/glossary.md'],
+  'package.json',
+  'package-lock.json',
+  'tsconfig.json',
+  'tsconfig.browser.json',
+  '.npmrc',
+  '.editorconfig',
+  'LICENSE',
+  'AGENTS.md',
+  '.devcontainer/devcontainer.json',
+  'docs/browser.md',
+  'docs/incidents.md',
+  'docs/finding-faults.md',
+  'docs/cluster.md',
+  'docs/dashboard.md',
+  'docs/compatibility.md',
+  'docs/architecture.md',
+  'docs/glossary.md',
 ]
 const KIT_FOLDERS = [
   'core',

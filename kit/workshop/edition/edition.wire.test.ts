@@ -98,11 +98,9 @@ describe('a kit for a class with lab 3', () => {
 
   it('takes a new version from a zip, with the work in it', async () => {
     const queue = 'labs/03-scheduler/src/queue.ts'
-    const [own, changed, page] = [
-      'labs/03-scheduler/tests/own.test.ts',
-      'labs/03-scheduler/lab.yaml',
-      'docs/cluster.md',
-    ]
+    const own = 'labs/03-scheduler/tests/own.test.ts'
+    const changed = 'labs/03-scheduler/lab.yaml'
+    const page = 'docs/cluster.md'
     const read = (path: string) => readFileSync(join(folder, path), 'utf8')
     const write = (path: string, text: string) => writeFileSync(join(folder, path), text)
     write(queue, `${read(queue)}\nexport const mine = 1\n`)

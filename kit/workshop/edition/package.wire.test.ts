@@ -107,9 +107,11 @@ describe.each([
 
   it('takes new tests into the workshop, and leaves the work as it is', async () => {
     const read = (path: string) => readFileSync(join(workshop, 'labs/03-scheduler', path), 'utf8')
-    const [test, work] = [read('tests/step-1-queue.test.ts'), read('src/queue.ts')]
+    const test = read('tests/step-1-queue.test.ts')
+    const work = read('src/queue.ts')
     // As if an older version had been handed out. A file that differs from this record is the learner's change, and stays.
-    const [path, older] = ['labs/03-scheduler/tests/step-1-queue.test.ts', '// An older version\n']
+    const path = 'labs/03-scheduler/tests/step-1-queue.test.ts'
+    const older = '// An older version\n'
     const record = join(workshop, '.handed-out.json')
     const hash = createHash('sha256').update(older).digest('hex').slice(0, 32)
     writeFileSync(join(workshop, path), older)

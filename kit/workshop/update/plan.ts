@@ -49,7 +49,8 @@ function complete(repository: Repository, plan: Plan): void {
 }
 
 function pathsToChange(repository: Repository, plan: Plan): string[] {
-  const [from, to] = [repository.treeOf(plan.from), repository.treeOf(plan.to)]
+  const from = repository.treeOf(plan.from)
+  const to = repository.treeOf(plan.to)
   return [...new Set([...from.keys(), ...to.keys()])].filter((path) => from.get(path)?.id !== to.get(path)?.id)
 }
 

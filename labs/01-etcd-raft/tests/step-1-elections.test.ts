@@ -18,10 +18,8 @@ const UP_TO_DATE = {
 
 describe('isUpToDate', () => {
   lesson('prefers the higher last term, even if that log is shorter', UP_TO_DATE, () => {
-    const [short, long] = [
-      { lastLogTerm: 3, lastLogIndex: 1 },
-      { lastLogTerm: 2, lastLogIndex: 9 },
-    ]
+    const short = { lastLogTerm: 3, lastLogIndex: 1 }
+    const long = { lastLogTerm: 2, lastLogIndex: 9 }
     expect({
       'a later last term, a shorter log': isUpToDate(short, long),
       'an older last term, a longer log': isUpToDate(long, short),

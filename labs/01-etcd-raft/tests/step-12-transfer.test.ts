@@ -189,7 +189,8 @@ describe('during a transfer', () => {
     },
     () => {
       const told = () => leaderState({ ...led(), transferee: 'b', hasSentTimeoutNow: true })
-      const [ended, replaced] = [told(), told()]
+      const ended = told()
+      const replaced = told()
       for (let tick = 0; tick < 10; tick++) tickTransfer(ended)
       transferLeadership(replaced, 'c')
       expect(ended, 'after the transfer has ended').toMatchObject({ transferee: null, hasSentTimeoutNow: true })

@@ -113,8 +113,11 @@ describe('sets of fields', () => {
       // Small sets first: what goes wrong with these is easier to see.
       for (let round = 0; round < 500; round++) {
         const depth = Math.floor(round / 125)
-        const [a, b] = [randomSet(depth), randomSet(depth)]
-        const [onlyA, onlyB, both] = [difference(a, b), difference(b, a), intersection(a, b)]
+        const a = randomSet(depth)
+        const b = randomSet(depth)
+        const onlyA = difference(a, b)
+        const onlyB = difference(b, a)
+        const both = intersection(a, b)
         const sets = `for a = ${JSON.stringify(a)} and b = ${JSON.stringify(b)}`
         expect(union(onlyA, both), `a − b and what they share, ${sets}`).toEqual(a)
         expect(intersection(onlyA, b), `what a − b and b share, ${sets}`).toEqual({})

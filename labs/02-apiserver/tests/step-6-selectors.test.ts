@@ -331,7 +331,8 @@ describe('a field selector', () => {
         const holds = (fields: Record<string, string>) => matchesFields(parseFieldSelector(text), fields)
         return { text, running: holds(running), waiting: holds(waiting), bare: holds({}) }
       }
-      const [yes, no] = [true, false]
+      const yes = true
+      const no = false
       for (const expected of [
         { text: 'spec.nodeName=node-1', running: yes, waiting: no, bare: no },
         { text: 'spec.nodeName=', running: no, waiting: yes, bare: yes },

@@ -273,11 +273,9 @@ describe('a strategic patch of a map', () => {
 })
 
 describe('a strategic patch of a list', () => {
-  const [a, b, c] = [
-    { name: 'a', v: 1 },
-    { name: 'b', v: 1 },
-    { name: 'c', v: 1 },
-  ]
+  const a = { name: 'a', v: 1 }
+  const b = { name: 'b', v: 1 }
+  const c = { name: 'c', v: 1 }
 
   lesson(
     'changes, adds and deletes items by key',

@@ -30,6 +30,7 @@ export class Rejections {
 /** A pod that was resized to less frees resources, like one that leaves. The hints know only the latter. */
 function frees(change: ClusterChange): change is ClusterChange & { readonly kind: 'Pod' } {
   if (change.kind !== 'Pod' || !change.before || !change.after) return false
-  const [before, after] = [podRequests(change.before), podRequests(change.after)]
+  const before = podRequests(change.before)
+  const after = podRequests(change.after)
   return Object.entries(before).some(([name, amount]) => (after[name] ?? 0) < amount)
 }

@@ -41,7 +41,8 @@ export class World extends Bench {
   /** @param requests of each container */
   addPod(key: string, requests: readonly Amounts[] = [{}], spec: Partial<PodSpec> = {}): void {
     const containers = requests.map((amounts, at) => ({
-      ...{ name: `container-${at + 1}`, image: 'demo' },
+      name: `container-${at + 1}`,
+      image: 'demo',
       resources: Object.keys(amounts).length > 0 ? { requests: amounts } : {},
     }))
     this.create<Pod>(resources.pods, key, { spec: { schedulerName: 'default-scheduler', containers, ...spec } })

@@ -360,7 +360,8 @@ describe('the choice among the candidates', () => {
       source: PREEMPTION,
     },
     () => {
-      const [a, b] = [candidate('a', 0, running('x', 1)), candidate('b', 0, running('x', 1))]
+      const a = candidate('a', 0, running('x', 1))
+      const b = candidate('b', 0, running('x', 1))
       expect([pickCandidate([a, b]).nodeName, pickCandidate([b, a]).nodeName]).toEqual(['a', 'b'])
     },
   )

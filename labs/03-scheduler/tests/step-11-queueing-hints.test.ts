@@ -45,7 +45,8 @@ describe('filters that look at nothing but the node', () => {
       source: NODES,
     },
     () => {
-      const [ssd, hdd] = [node('n', { labels: { disk: 'ssd' } }), node('n', { labels: { disk: 'hdd' } })]
+      const ssd = node('n', { labels: { disk: 'ssd' } })
+      const hdd = node('n', { labels: { disk: 'hdd' } })
       const accepts = (one: Node) => one.metadata?.labels?.disk === 'ssd'
       const changes: Record<string, ClusterChange> = {
         'ssd added': ofNode(undefined, ssd),
@@ -81,7 +82,8 @@ describe('resources', () => {
       source: 'kube-scheduler plugins/noderesources/fit.go (isSchedulableAfterPodEvent)',
     },
     () => {
-      const [other, relabelled] = [podOn('n', 'other'), pod('other', { nodeName: 'n' }, { a: 'b' })]
+      const other = podOn('n', 'other')
+      const relabelled = pod('other', { nodeName: 'n' }, { a: 'b' })
       const helps = (change: ClusterChange) => helpsWithResources(wanting({ cpu: '1' }), change)
       expect([helps(ofPod(other)), helps(ofPod(undefined, other)), helps(ofPod(other, relabelled))]).toEqual([
         true,
@@ -100,7 +102,8 @@ describe('resources', () => {
     },
     () => {
       const helps = (change: ClusterChange) => helpsWithResources(wanting({ cpu: '3' }), change)
-      const [small, large] = [node('n', { cpu: '2' }), node('n', { cpu: '4' })]
+      const small = node('n', { cpu: '2' })
+      const large = node('n', { cpu: '4' })
       expect([helps(ofNode(undefined, small)), helps(ofNode(undefined, large)), helps(ofNode(large))]).toEqual([
         false,
         true,

@@ -98,7 +98,10 @@ export async function startKubelet(options: KubeletOptions): Promise<RunningKube
   // 2. The workers, one for each pod: all that is done to pods is done by them.
   const services = startListWatch<Service>({ client, resource: resources.services, clock, log })
   const imageCollection = createImageCollection({
-    ...{ images: runtime, rootDir, clock, log },
+    images: runtime,
+    rootDir,
+    clock,
+    log,
     thresholds: options.imageThresholds ?? { high: 100, low: 100 },
     pods: () => parts.statuses.pods(),
     disk: async () => (await readSignals(rootDir))['nodefs.available'],
@@ -157,7 +160,11 @@ export async function startKubelet(options: KubeletOptions): Promise<RunningKube
   const staticPods = await startStaticPods({
     directory: options.podManifestPath,
     checkPod: options.checkStaticPod,
-    ...{ nodeName, client, workers, clock, log },
+    nodeName,
+    client,
+    workers,
+    clock,
+    log,
     isKnownToRuntime: (podUid) => inventory.mayHave(podUid),
     podsInApi: () => podsInApi(),
   })
@@ -192,7 +199,11 @@ export async function startKubelet(options: KubeletOptions): Promise<RunningKube
 
   // 5. Less work for a node that has too much.
   const eviction = startEviction({
-    ...{ runtime, rootDir, clock, log, signals: options.evictionSignals },
+    runtime,
+    rootDir,
+    clock,
+    log,
+    signals: options.evictionSignals,
     thresholds: options.evictionHard ?? {},
     pods: () => parts.statuses.pods(),
     report: (pressure) => reporter.setPressure(pressure),

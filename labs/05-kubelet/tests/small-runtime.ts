@@ -108,7 +108,8 @@ export class SceneRuntime {
         ),
       runSandbox: ({ metadata: { name: podName, uid: podUid } }) =>
         call(200, () => {
-          const [id, ip] = [`sandbox-${++this.#ids}`, `10.244.1.${this.#ids + 1}`]
+          const id = `sandbox-${++this.#ids}`
+          const ip = `10.244.1.${this.#ids + 1}`
           const sandbox = { id, podUid, podName, ip, isRunning: true, containers: [] }
           this.#listener.runsSandbox(sandbox)
           this.sandboxes.push(sandbox)

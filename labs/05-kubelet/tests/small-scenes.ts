@@ -198,7 +198,8 @@ export function stagesOf(kubelet: Kubelet): Stages {
           'Your kubelet is down. One pod is removed by force, the container of another one exits, and the Node is marked as Unknown.',
         rule: 'No event tells you about a pod that is gone: look for sandboxes without a pod. A Node that exists is made Ready again.',
         async play(world) {
-          const [old, pod] = [world.addPod('old'), world.addPod('web')]
+          const old = world.addPod('old')
+          const pod = world.addPod('web')
           world.start()
           await world.running([old, pod])
           await world.registered()
@@ -230,7 +231,8 @@ export function stagesOf(kubelet: Kubelet): Stages {
         scenario: 'The machine restarts. One pod was running, and one had Succeeded.',
         rule: 'A sandbox that has stopped takes no containers. The pod gets a new one, and reports its new address. Do not remove the old one too early: its containers hold the restart counts and exit codes. A pod that has ended stays so.',
         async play(world, referee) {
-          const [job, pod] = [world.addPod('job', ['demo'], { restartPolicy: 'Never' }), world.addPod('web')]
+          const job = world.addPod('job', ['demo'], { restartPolicy: 'Never' })
+          const pod = world.addPod('web')
           world.start()
           await world.running([job, pod])
           world.exit(job, 0)
@@ -273,7 +275,8 @@ export function stagesOf(kubelet: Kubelet): Stages {
         seeds: 4,
         async play(world, referee) {
           const { random, runtime } = world
-          const [pods, deleted] = [[world.addPod('first')], [] as ReturnType<World['addPod']>[]]
+          const pods = [world.addPod('first')]
+          const deleted = [] as ReturnType<World['addPod']>[]
           runtime.failures = 0.1
           runtime.onChange = () => random.chance(0.1) && world.crash()
           world.disturb({ delayMs: 100, watchLagMs: 2_000, lostRequests: 0.05, lostAnswers: 0.1 })

@@ -228,7 +228,8 @@ describe('A pod', () => {
         const found = made.find(({ metadata }) => metadata.name === name && metadata.attempt === 1)
         return rig.runtime.containerStatus(found!.id)
       }
-      const [init, main] = [await second('i1'), await second('main')]
+      const init = await second('i1')
+      const main = await second('main')
       expect(init?.finishedAtMs, 'when the init container ended').toBeGreaterThan(0)
       expect(main?.startedAtMs, 'when main started').toBeGreaterThanOrEqual(init!.finishedAtMs)
     },

@@ -19,7 +19,8 @@ export const CHAINS_AT_ONCE = 5_000
  */
 export function whatCanDiffer(fragments: Fragments<Fragment>): { present: Rules; wanted: Rules } {
   const { before, after } = fragments.changed
-  const [present, wanted] = [mergeRules(...before), mergeRules(...after)]
+  const present = mergeRules(...before)
+  const wanted = mergeRules(...after)
   const areSharedEqual = isDeepStrictEqual(only(present, isShared), only(wanted, isShared))
   if (areSharedEqual) return { present: only(present, isServiceChain), wanted: only(wanted, isServiceChain) }
   const withShared = (changed: Rules, all: readonly Fragment[]) =>

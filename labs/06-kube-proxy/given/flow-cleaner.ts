@@ -59,7 +59,8 @@ export function parseFlows(text: string): Flow[] {
     const [source, replySource] = values('src')
     const [destination] = values('dst')
     if (!source || !replySource || !destination) return []
-    const [sourcePort, port] = [Number(values('sport')[0]), Number(values('dport')[0])]
+    const sourcePort = Number(values('sport')[0])
+    const port = Number(values('dport')[0])
     return [{ protocol: protocol.toUpperCase() as Protocol, source, sourcePort, destination, port, replySource }]
   })
 }

@@ -72,8 +72,13 @@ function isTcp(match: Match): boolean {
 type ParseMatch = (words: RuleWords, not: boolean) => Match[]
 
 const LONG_OPTIONS: Readonly<Record<string, string>> = {
-  ...{ '--match': '-m', '--source': '-s', '--destination': '-d', '--protocol': '-p', '--jump': '-j' },
-  ...{ '--destination-port': '--dport', '--source-port': '--sport' },
+  '--match': '-m',
+  '--source': '-s',
+  '--destination': '-d',
+  '--protocol': '-p',
+  '--jump': '-j',
+  '--destination-port': '--dport',
+  '--source-port': '--sport',
 }
 
 const MATCHES: Readonly<Record<string, ParseMatch>> = {

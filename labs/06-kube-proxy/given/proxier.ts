@@ -52,7 +52,8 @@ export interface KubeProxyOptions {
 }
 
 /** Keys that come before and after those of all Services. The order of rules matters. */
-const [FIRST, LAST] = ['', '~']
+const FIRST = ''
+const LAST = '~'
 const NAME_SERVER = 'kube-system/kube-dns'
 
 /** Services without a cluster IP, and those that another proxy looks after, need no rules. */
@@ -71,14 +72,22 @@ export async function startKubeProxy(options: KubeProxyOptions): Promise<Running
   const states = new ServiceStates(nodeName, changed)
   const watching = { client, clock, log, labelSelector: NOT_OURS }
   const services = startListWatch<Service>({
-    ...{ ...watching, resource: resources.services, handlers: states.serviceHandlers },
+    ...watching,
+    resource: resources.services,
+    handlers: states.serviceHandlers,
   })
   const slices = startListWatch<EndpointSlice>({
-    ...{ ...watching, resource: resources.endpointSlices, handlers: states.sliceHandlers },
+    ...watching,
+    resource: resources.endpointSlices,
+    handlers: states.sliceHandlers,
   })
 
   const node = startListWatch<Node>({
-    ...{ client, clock, log, resource: resources.nodes, fieldSelector: `metadata.name=${nodeName}` },
+    client,
+    clock,
+    log,
+    resource: resources.nodes,
+    fieldSelector: `metadata.name=${nodeName}`,
     handlers: { added: changed, updated: (now, before) => zoneOf(now) !== zoneOf(before) && changed() },
   })
   const policies = new PolicySource({ client, nodeName, clock, log, changed })

@@ -8,7 +8,9 @@ const SLICES = 'Kubernetes documentation "EndpointSlices"'
 const PROXIER = 'kube-proxy iptables/proxier.go (syncProxyRules)'
 
 const WEB = { destination: '10.96.0.10' }
-const [A, B, C] = ['10.244.1.2', '10.244.2.2', '10.244.3.2']
+const A = '10.244.1.2'
+const B = '10.244.2.2'
+const C = '10.244.3.2'
 const at = (...addresses: string[]) => addresses.map((address) => `${address}:8080`)
 
 export function stagesOf(proxy: KubeProxy): Stages {

@@ -11,7 +11,10 @@ const { isolationOf, peerAddresses } = withFrozenInputs(isolationModule)
 const source = 'staging/src/k8s.io/api/networking/v1/types.go (NetworkPolicySpec, NetworkPolicyPeer)'
 const app = (name: string) => ({ matchLabels: { app: name } })
 const team = (name: string) => ({ matchLabels: { team: name } })
-const [WEB, DB, STRANGER, ANYWHERE] = ['10.244.1.5/32', '10.244.1.6/32', '10.244.2.7/32', '0.0.0.0/0']
+const WEB = '10.244.1.5/32'
+const DB = '10.244.1.6/32'
+const STRANGER = '10.244.2.7/32'
+const ANYWHERE = '0.0.0.0/0'
 
 describe('the addresses of a peer', () => {
   const addresses = (peer: Parameters<typeof peerAddresses>[0]) => peerAddresses(peer, 'shop', PODS, NAMESPACES)

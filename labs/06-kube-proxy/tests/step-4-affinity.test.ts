@@ -10,7 +10,8 @@ const { affinityRules, rememberClient } = withFrozenInputs(affinityModule)
 
 const source = 'pkg/proxy/iptables/proxier.go (writeServiceToEndpointRules)'
 const sticky = servicePort({ affinitySeconds: 600 })
-const [first, second] = [SEP['10.244.1.5']!, SEP['10.244.2.7']!]
+const first = SEP['10.244.1.5']!
+const second = SEP['10.244.2.7']!
 
 describe('remembering a client', () => {
   lesson(

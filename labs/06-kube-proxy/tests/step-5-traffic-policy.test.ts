@@ -24,7 +24,8 @@ import {
 
 const source = 'pkg/proxy/iptables/proxier.go'
 const topology = 'pkg/proxy/topology.go (CategorizeEndpoints)'
-const [here, there] = [endpoint('10.244.1.5'), endpoint('10.244.2.7')]
+const here = endpoint('10.244.1.5')
+const there = endpoint('10.244.2.7')
 const external = servicePort({ nodePort: 30080, externalPolicyLocal: true })
 const internal = servicePort({ internalPolicyLocal: true })
 const fromOutside = packet({ source: OUTSIDER, destination: NODE, port: 30080 })

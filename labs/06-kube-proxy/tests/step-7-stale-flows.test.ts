@@ -7,7 +7,8 @@ import { lesson } from '#testing/lesson.ts'
 import { CLIENT_POD, config, endpoint, NODE, servicePort } from './fixtures.ts'
 
 const source = 'pkg/proxy/conntrack/cleanup.go (CleanStaleEntries)'
-const [HERE, GONE] = ['10.244.1.5', '10.244.1.6']
+const HERE = '10.244.1.5'
+const GONE = '10.244.1.6'
 const dns = servicePort({ name: 'kube-system/dns:dns', clusterIP: '10.96.0.10', port: 53, protocol: 'UDP' })
 
 /** A pod asks the Service `dns`, and the endpoint 10.244.1.5 replies, unless said otherwise. */

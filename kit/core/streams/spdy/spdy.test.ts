@@ -298,11 +298,10 @@ describe('a session', () => {
   })
 
   it('works over any stream of bytes, not only over sockets', async () => {
-    const [there, back] = [new PassThrough(), new PassThrough()]
-    const [near, far] = [
-      Duplex.from({ writable: there, readable: back }),
-      Duplex.from({ writable: back, readable: there }),
-    ]
+    const there = new PassThrough()
+    const back = new PassThrough()
+    const near = Duplex.from({ writable: there, readable: back })
+    const far = Duplex.from({ writable: back, readable: there })
     const client = new SpdySession(near, { isServer: false })
     const server = new SpdySession(far, { isServer: true, onStream: (stream) => stream.pipe(stream) })
     const stream = client.openStream({})

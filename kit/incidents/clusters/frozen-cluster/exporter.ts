@@ -8,7 +8,9 @@ export const SNAPSHOT_BYTES = 60_000
 export function snapshot(namespace: string, atMs: number): object {
   const name = `snapshot-${new Date(atMs).toISOString().replace(/\D/g, '').slice(0, 14)}`
   return {
-    ...{ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name, namespace, labels: { kind: 'snapshot' } } },
+    apiVersion: 'v1',
+    kind: 'ConfigMap',
+    metadata: { name, namespace, labels: { kind: 'snapshot' } },
     binaryData: { 'prices.gz': 'H4sI'.repeat(SNAPSHOT_BYTES / 4) },
   }
 }
@@ -16,7 +18,8 @@ export function snapshot(namespace: string, atMs: number): object {
 export const exporter: PretendImage = app({
   serve(container, ordinary) {
     const { env, clock, pod, log } = container
-    const [seconds, keep] = [Math.max(1, Number(env.INTERVAL_SECONDS) || 60), Number(env.KEEP) || 0]
+    const seconds = Math.max(1, Number(env.INTERVAL_SECONDS) || 60)
+    const keep = Number(env.KEEP) || 0
     const namespace = pod.metadata.namespace!
     const client = container.client()
     log(

@@ -72,7 +72,8 @@ Get the fix out, and see to it that the cluster stays writable. The other teams 
       ],
       cluster: {
         images: { [image(front)]: app(), [image(front, newTag)]: app(), [image(tool)]: exporter },
-        ...{ wrapStore: (store) => space.wrap(store), actions: maintenanceActions(space) },
+        wrapStore: (store) => space.wrap(store),
+        actions: maintenanceActions(space),
       },
       commands: maintenanceCommands(space),
       allows: (move) =>
@@ -114,7 +115,8 @@ kubectl create rolebinding ${tool} -n ${team} --role=${tool} --serviceaccount=${
         // Some time later, the history is compacted, and more snapshots have come.
         await space.compact(space.revision)
         await pileUp(stage, 0.6 * QUOTA_BYTES)
-        const [writtenBefore, before] = [space.writtenBytes, snapshots()]
+        const writtenBefore = space.writtenBytes
+        const before = snapshots()
         await waitUntil(stage, () => space.hasAlarm, WATCHED_MS)
         demand(!space.hasAlarm, 'Within about two minutes, the cluster refuses changes again.')
         const history = ((space.writtenBytes - writtenBefore) * HISTORY_MS) / WATCHED_MS

@@ -42,8 +42,12 @@ export const incident: Incident<'no-class' | 'wrong-value' | 'default-class' | '
     const production = random.pick([10_000, 100_000])
     const cronJob = `cronjob ${job} -n ${team}`
     const priorityClass = (name: string, value: number, description: string, globalDefault = false) => ({
-      ...{ apiVersion: 'scheduling.k8s.io/v1', kind: 'PriorityClass', metadata: { name } },
-      ...{ value, description, globalDefault },
+      apiVersion: 'scheduling.k8s.io/v1',
+      kind: 'PriorityClass',
+      metadata: { name },
+      value,
+      description,
+      globalDefault,
     })
     const setClassOfJob = (name: string) => patchCommand(cronJob, `/spec/jobTemplate${POD}/priorityClassName`, name)
     const story = {
@@ -69,15 +73,21 @@ export const incident: Incident<'no-class' | 'wrong-value' | 'default-class' | '
       },
     }[cause]
     const batch = {
-      ...{ apiVersion: 'batch/v1', kind: 'CronJob', metadata: { name: job, namespace: team } },
+      apiVersion: 'batch/v1',
+      kind: 'CronJob',
+      metadata: { name: job, namespace: team },
       spec: {
-        ...{ schedule: '1-59/3 * * * *', concurrencyPolicy: 'Forbid', successfulJobsHistoryLimit: 1 },
+        schedule: '1-59/3 * * * *',
+        concurrencyPolicy: 'Forbid',
+        successfulJobsHistoryLimit: 1,
         jobTemplate: {
           spec: {
-            ...{ completions: PARTS, parallelism: PARTS },
+            completions: PARTS,
+            parallelism: PARTS,
             template: {
               spec: {
-                ...{ restartPolicy: 'Never', priorityClassName: story.ofJob },
+                restartPolicy: 'Never',
+                priorityClassName: story.ofJob,
                 containers: [{ name: job, image: image(job), resources: { requests: { cpu: '900m' } } }],
               },
             },

@@ -29,10 +29,14 @@ export const imagePolicy: PretendImage = app({
 
 export function webhookConfiguration(name: string, namespace: string, namespaceSelector: LabelSelector): object {
   const webhook = {
-    ...{ name: `${name}.example.com`, admissionReviewVersions: ['v1'], sideEffects: 'None', failurePolicy: 'Fail' },
+    name: `${name}.example.com`,
+    admissionReviewVersions: ['v1'],
+    sideEffects: 'None',
+    failurePolicy: 'Fail',
     clientConfig: { service: { name, namespace, port: 80, path: '/validate' } },
     rules: [{ apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['pods'] }],
-    ...{ namespaceSelector, timeoutSeconds: 3 },
+    namespaceSelector,
+    timeoutSeconds: 3,
   }
   return {
     apiVersion: 'admissionregistration.k8s.io/v1',

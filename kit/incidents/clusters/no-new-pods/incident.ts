@@ -20,7 +20,8 @@ export const incident: Incident<'no-exemption' | 'missing-label' | 'dependency'>
     const { namespace, front, requests, image, route } = drawCompany(random)
     const webhook = random.pick(['image-policy', 'gatehouse'])
     const home = random.pick(['security', 'compliance'])
-    const [store, storeHome] = ['rulebook', random.pick(['shared', 'tools'])]
+    const store = 'rulebook'
+    const storeHome = random.pick(['shared', 'tools'])
     const configuration = `validatingwebhookconfiguration ${webhook}`
     const except = (...values: string[]) => ({ matchExpressions: [{ key: NAME_LABEL, operator: 'NotIn', values }] })
     const exempt = (...names: string[]) =>
@@ -133,7 +134,8 @@ Bring it back, so that it also survives the next upgrade by itself. The security
         dependency: {
           'ignore its failures for a while': [
             patchCommand(configuration, '/webhooks/0/failurePolicy', 'Ignore'),
-            ...[restart(store, storeHome), restart(front, namespace)],
+            restart(store, storeHome),
+            restart(front, namespace),
             patchCommand(configuration, '/webhooks/0/failurePolicy', 'Fail'),
           ].join('\n'),
         },

@@ -13,8 +13,11 @@ const DETECTION_MS = 60_000
 /** Each version's pods go to different nodes, as far as that is possible. */
 const spreadOf = (name: string) => [
   {
-    ...{ maxSkew: 1, topologyKey: HOST, whenUnsatisfiable: 'ScheduleAnyway' },
-    ...{ labelSelector: { matchLabels: { app: name } }, matchLabelKeys: ['pod-template-hash'] },
+    maxSkew: 1,
+    topologyKey: HOST,
+    whenUnsatisfiable: 'ScheduleAnyway',
+    labelSelector: { matchLabels: { app: name } },
+    matchLabelKeys: ['pod-template-hash'],
   },
 ]
 

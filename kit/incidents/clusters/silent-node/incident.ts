@@ -55,7 +55,9 @@ export const incident: Incident<'cut-off' | 'kubelet-down' | 'no-power'> = {
       tolerationSeconds: 10,
     }))
     const volume = (volumeName: string, at: string, spec = {}) => ({
-      ...{ apiVersion: 'v1', kind: 'PersistentVolume', metadata: { name: volumeName } },
+      apiVersion: 'v1',
+      kind: 'PersistentVolume',
+      metadata: { name: volumeName },
       spec: {
         ...storage,
         capacity: { storage: '10Gi' },
@@ -65,9 +67,13 @@ export const incident: Incident<'cut-off' | 'kubelet-down' | 'no-power'> = {
       },
     })
     const statefulSet = {
-      ...{ apiVersion: 'apps/v1', kind: 'StatefulSet', metadata: { name } },
+      apiVersion: 'apps/v1',
+      kind: 'StatefulSet',
+      metadata: { name },
       spec: {
-        ...{ serviceName: name, replicas: 1, selector: { matchLabels: { app: name } } },
+        serviceName: name,
+        replicas: 1,
+        selector: { matchLabels: { app: name } },
         template: podTemplate(name, image(name), {
           pod: { tolerations },
           container: { volumeMounts: [{ name: 'data', mountPath: DATA }] },

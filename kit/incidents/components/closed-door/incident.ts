@@ -18,7 +18,9 @@ export const incident: Incident<'second-policy' | 'other-namespace' | 'port-rang
     const team = random.pick(['payroll', 'research', 'legal'])
     const range = { port: PORT - 1 - random.below(80), endPort: PORT + 1 + random.below(20) }
     const policy = (name: string, spec: object, within = namespace) => ({
-      ...{ apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name, namespace: within } },
+      apiVersion: 'networking.k8s.io/v1',
+      kind: 'NetworkPolicy',
+      metadata: { name, namespace: within },
       spec: { policyTypes: ['Ingress'], ...spec },
     })
     const allow = (name: string, client: string, ports: object = { port: PORT }) =>
@@ -55,14 +57,12 @@ export const incident: Incident<'second-policy' | 'other-namespace' | 'port-rang
     }[cause]
 
     return withBug({
-      ...{
-        namespace,
-        component: 'kube-proxy',
-        mutant: bug.mutant,
-        place: bug.place,
-        mistake: bug.mistake,
-        effect: bug.effect,
-      },
+      namespace,
+      component: 'kube-proxy',
+      mutant: bug.mutant,
+      place: bug.place,
+      mistake: bug.mistake,
+      effect: bug.effect,
       report: `All ${requests} fail since noon. We have released nothing, and all pods are ready. The security team was at work in the cluster, but says that nothing it did can affect ${front} or ${back}. Only ${front} and the monitor may talk to ${back}, and that must stay so.`,
       hints: [
         'Follow a request: name, Service, endpoints, pod. Find the first hop that fails, with `kubectl logs` and `kubectl exec … -- wget`. If all objects are right, who turns them into packet rules?',

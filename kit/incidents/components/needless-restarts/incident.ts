@@ -28,24 +28,24 @@ export const incident: Incident<'one-failure' | 'scattered-failures' | 'slow-sta
     const observe = { place: ['observeAnswer', 'probes.ts'] as const, shows: '503' }
     const bug = {
       'one-failure': {
-        ...{ ...observe, mutant: '5.9/one-failure-is-enough' },
+        ...observe,
+        mutant: '5.9/one-failure-is-enough',
         mistake: 'It lets the first failure of a probe decide, whatever `failureThreshold` says.',
         effect: `${front} fails one liveness probe in ${every}, which a threshold of 3 should forgive.`,
         meaning: 'The container is killed after a single failure.',
       },
       'scattered-failures': {
-        ...{ ...observe, mutant: '5.9/failures-never-forgotten' },
+        ...observe,
+        mutant: '5.9/failures-never-forgotten',
         mistake:
           'It does not remember a success as the last answer, so failures count as in a row although there were successes between them.',
         effect: `${front} fails one liveness probe in ${every}, and never two in a row.`,
         meaning: 'The container is killed after two failures with successes between them.',
       },
       'slow-start': {
-        ...{
-          mutant: '5.9/liveness-during-start',
-          place: ['isProbeDue', 'probes.ts'] as const,
-          shows: 'Liveness probe failed',
-        },
+        mutant: '5.9/liveness-during-start',
+        place: ['isProbeDue', 'probes.ts'] as const,
+        shows: 'Liveness probe failed',
         mistake: 'It runs the liveness probe before the startup probe has succeeded.',
         effect: `${front} needs ${startSeconds} seconds to start, and was killed before that each time.`,
         meaning: 'The liveness probe fails while the startup probe has not succeeded yet. It should not even run.',
@@ -55,14 +55,12 @@ export const incident: Incident<'one-failure' | 'scattered-failures' | 'slow-sta
       podsOf(stage, name).reduce((sum, { status }) => sum + (status?.containerStatuses?.[0]?.restartCount ?? 0), 0)
 
     return withBug({
-      ...{
-        namespace,
-        component: 'kubelet',
-        mutant: bug.mutant,
-        place: bug.place,
-        mistake: bug.mistake,
-        effect: bug.effect,
-      },
+      namespace,
+      component: 'kubelet',
+      mutant: bug.mutant,
+      place: bug.place,
+      mistake: bug.mistake,
+      effect: bug.effect,
       report: `We moved ${front} to this cluster today, and ${requests} keep failing. Its container is restarted again and again. On the old cluster, the same manifest ran for months without a restart.`,
       hints: [
         'The pod has a node, and its container has started. Who ends a running container, and where does it say why?',

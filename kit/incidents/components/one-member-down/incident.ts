@@ -51,14 +51,12 @@ export const incident: Incident<'steps-down' | 'never-catches-up'> = {
         .sort()
 
     return withBug({
-      ...{
-        namespace,
-        component: 'etcd',
-        mutant: bug.mutant,
-        place: bug.place,
-        mistake: bug.mistake,
-        effect: bug.effect,
-      },
+      namespace,
+      component: 'etcd',
+      mutant: bug.mutant,
+      place: bug.place,
+      mistake: bug.mistake,
+      effect: bug.effect,
       report: `We are replacing the disks of the control plane, one machine after the other, and one machine is switched off now. The cluster is built to survive that. But ${requests} fail, and kubectl is slow or gives up. The machine cannot come back today.`,
       hints: [
         `${front} needs to write to the API server. Look at \`npm run cluster -- status\`, and at the logs of the components that a write passes.`,
@@ -74,7 +72,8 @@ export const incident: Incident<'steps-down' | 'never-catches-up'> = {
         await stage.apply(configMap('lock', {}), deployment(front, image(front), { replicas: 1 }), service(front))
         await openForCustomers(stage)
         const names = followers(stage)
-        const [earlier, later] = [names[first]!, names[1 - first]!]
+        const earlier = names[first]!
+        const later = names[1 - first]!
         if (cause === 'never-catches-up') {
           stage.note(`${earlier} is switched off.`)
           await cluster.play({ type: 'stop', component: earlier })

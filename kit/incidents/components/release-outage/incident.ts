@@ -40,14 +40,12 @@ export const incident: Incident<'rounding' | 'not-available'> = {
     const restart = (stage: Stage, name: string) => stage.run(`kubectl rollout restart deployment ${name}`)
 
     return withBug({
-      ...{
-        namespace,
-        component: 'kube-controller-manager',
-        mutant: bug.mutant,
-        place: bug.place,
-        mistake: bug.mistake,
-        effect: bug.effect,
-      },
+      namespace,
+      component: 'kube-controller-manager',
+      mutant: bug.mutant,
+      place: bug.place,
+      mistake: bug.mistake,
+      effect: bug.effect,
       report: `Whenever we release ${front}, all ${requests} fail for a quarter of a minute. It has just happened again, with ${newTag}. Afterwards, everything looks fine. We use a rolling update with a readiness probe, so this should be impossible. You may restart ${front} to see it happen.`,
       hints: [
         `Make it happen while you watch: \`kubectl rollout restart deployment ${front}\`, and then \`kubectl get pods -w\`. Is there a moment without a ready pod?`,

@@ -81,14 +81,12 @@ export const incident: Incident<'soft-taint' | 'init-container' | 'node-generati
     }[cause]
 
     return withBug({
-      ...{
-        namespace,
-        component: 'kube-scheduler',
-        mutant: bug.mutant,
-        place: bug.place,
-        mistake: bug.mistake,
-        effect: bug.effect,
-      },
+      namespace,
+      component: 'kube-scheduler',
+      mutant: bug.mutant,
+      place: bug.place,
+      mistake: bug.mistake,
+      effect: bug.effect,
       report: `No ${requests} get through since we released ${front} ${newTag}. Its pods stay Pending, although the machines are idle. The same manifest runs in staging, on machines like these.`,
       hints: [
         'Follow the way of a pod. These pods exist, and have no node. Whose turn is it, and what does that component say?',

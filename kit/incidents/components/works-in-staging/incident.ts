@@ -21,7 +21,8 @@ export const incident: Incident<'lost-variable' | 'probe-timeout'> = {
     const timeoutSeconds = 3 + random.below(2)
     const release = (tag: string, env: Record<string, string>, timeout?: number) =>
       deployment(front, image(front, tag), {
-        ...{ env, spec: { strategy: { type: 'Recreate' } } },
+        env,
+        spec: { strategy: { type: 'Recreate' } },
         container: { readinessProbe: httpProbe({ periodSeconds: 5, ...(timeout && { timeoutSeconds: timeout }) }) },
       }) as Deployment
     const env = { [variable]: 'tcp://10.0.0.7', LOG_LEVEL: 'info' }
@@ -62,14 +63,12 @@ export const incident: Incident<'lost-variable' | 'probe-timeout'> = {
     })
 
     return withBug({
-      ...{
-        namespace,
-        component: 'kube-apiserver',
-        mutant: bug.mutant,
-        place: bug.place,
-        mistake: bug.mistake,
-        effect: bug.effect,
-      },
+      namespace,
+      component: 'kube-apiserver',
+      mutant: bug.mutant,
+      place: bug.place,
+      mistake: bug.mistake,
+      effect: bug.effect,
       report: `No ${requests} get through since we released ${front} ${newTag} with \`kubectl apply -f release.yaml\`. The new pods do not come up. The very same file works in staging, where we applied it over the same old version.`,
       hints: [
         'Find out why the pods are not ready. Does that reason agree with release.yaml?',
@@ -93,10 +92,8 @@ export const incident: Incident<'lost-variable' | 'probe-timeout'> = {
         for (const timeout of [7, undefined]) {
           const manifest = JSON.stringify(release(newTag, { [variable]: 'tcp://10.0.0.8' }, timeout))
           await demandCommand(stage, `echo '${manifest}' | kubectl apply -f -`, 'The next release is refused')
-          const [stored, wanted] = [
-            summary(containerOf(stage, front)),
-            `the variables ${variable} and a timeout of ${timeout ?? 1} seconds`,
-          ]
+          const stored = summary(containerOf(stage, front))
+          const wanted = `the variables ${variable} and a timeout of ${timeout ?? 1} seconds`
           demand(stored === wanted, `The next release should have ${wanted}. The stored Deployment has ${stored}.`)
         }
       },

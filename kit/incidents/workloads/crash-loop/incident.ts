@@ -24,7 +24,8 @@ export const incident: Incident<'variable' | 'file' | 'memory' | 'slow-start'> =
     const describe = `kubectl describe pods -l app=${back}`
     const release = (tag: string) =>
       deployment(back, image(back, tag), {
-        ...{ env: { DB_URL: database }, spec: { strategy: { type: 'Recreate' } } },
+        env: { DB_URL: database },
+        spec: { strategy: { type: 'Recreate' } },
         pod: { volumes: [{ name: 'settings', configMap: { name: back } }] },
         container: {
           volumeMounts: [{ name: 'settings', mountPath: '/config' }],

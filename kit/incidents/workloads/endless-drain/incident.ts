@@ -21,7 +21,9 @@ export const incident: Incident<'tight-budget' | 'one-replica' | 'two-budgets' |
     const second = random.pick(['high-availability', 'chart-default'])
     const drain = (name: string, seconds = 60) => `kubectl drain ${name} --ignore-daemonsets --timeout=${seconds}s`
     const budget = (name: string, selected: string, minAvailable: number | string) => ({
-      ...{ apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', metadata: { name } },
+      apiVersion: 'policy/v1',
+      kind: 'PodDisruptionBudget',
+      metadata: { name },
       spec: { minAvailable, selector: { matchLabels: { app: selected } } },
     })
     const story = {

@@ -24,7 +24,9 @@ export const incident: Incident<'requests' | 'label' | 'taint'> = {
     const taint = random.pick(['maintenance', 'kernel-update'])
     const release = (tag: string, cpu = `${millicores}m`) =>
       deployment(front, image(front, tag), {
-        ...{ replicas, spec: { strategy: { type: 'Recreate' } }, pod: { nodeSelector: { [label]: 'ssd' } } },
+        replicas,
+        spec: { strategy: { type: 'Recreate' } },
+        pod: { nodeSelector: { [label]: 'ssd' } },
         container: { resources: { requests: { cpu, memory: '128Mi' } } },
       })
     const story = {
@@ -98,7 +100,9 @@ Get all ${replicas} replicas running. Keep off ${reserved}: it belongs to the ac
         demand(!isIntruding, `A pod of ${front} runs on ${reserved}, which belongs to the accounting team.`)
       },
       debrief: {
-        ...{ cause: story.cause, prevention: story.prevention, step: story.step },
+        cause: story.cause,
+        prevention: story.prevention,
+        step: story.step,
         path: [
           {
             command: 'kubectl get pods -o wide',

@@ -22,7 +22,9 @@ export const incident: Incident<'scaled-down' | 'rights' | 'password' | 'not-wat
     const server: DatabaseServer = { password: `key-${random.below(1e6)}`, databases: new Set(), archived: new Set() }
     const target = `deployment ${name} -n ${platform}`
     const secret = (secretName: string, password: string) => ({
-      ...{ apiVersion: 'v1', kind: 'Secret', metadata: { name: secretName, namespace: platform } },
+      apiVersion: 'v1',
+      kind: 'Secret',
+      metadata: { name: secretName, namespace: platform },
       stringData: { password },
     })
     const passwordFrom = (secretName: string) => ({

@@ -69,7 +69,9 @@ export class Connection {
       this.#watchdog = window.setInterval(() => this.#countSilence(), 1_000)
     const labs = Object.keys(input.files).map((path) => path.split('/')[1])
     return startProgram<void, ClusterSign>({
-      ...{ chunks, program: 'kit/pages/cluster/run-cluster.ts', input },
+      chunks,
+      program: 'kit/pages/cluster/run-cluster.ts',
+      input,
       moved: Object.fromEntries(labs.map((lab) => [`solutions/${lab}`, `labs/${lab}/src`])),
       onSign: (sign) => {
         this.#silentSeconds = 0

@@ -17,8 +17,14 @@ export class TerminalView {
   readonly #root: HTMLElement
   readonly #output = html('div', { class: 'output', role: 'log', 'aria-label': 'Output' })
   readonly #input = html('textarea', {
-    ...{ rows: 1, 'aria-label': 'Command', placeholder: 'kubectl get pods', spellcheck: 'false' },
-    ...{ autocapitalize: 'off', autocomplete: 'off', autocorrect: 'off', enterkeyhint: 'send' },
+    rows: 1,
+    'aria-label': 'Command',
+    placeholder: 'kubectl get pods',
+    spellcheck: 'false',
+    autocapitalize: 'off',
+    autocomplete: 'off',
+    autocorrect: 'off',
+    enterkeyhint: 'send',
   }) as HTMLTextAreaElement
   readonly #history: string[] = []
   /** The place in the history. Its length is the line that is being typed. */

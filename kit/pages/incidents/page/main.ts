@@ -80,7 +80,9 @@ function startCluster(): void {
   const moves = movesToCheck({ kind }, saved())
   const files = Object.entries(codeToRun()).map(([path, text]) => [`labs/${path.replace('/', '/src/')}`, text])
   screen.start({
-    ...{ seed, files: Object.fromEntries(files), moment: moves.length > 0 ? { seed, moves } : undefined },
+    seed,
+    files: Object.fromEntries(files),
+    moment: moves.length > 0 ? { seed, moves } : undefined,
     scenario: { chunk: 'incidents', module: SCENARIO, input: { incident, seed } },
   })
   // After a replay, the screen would stay paused.

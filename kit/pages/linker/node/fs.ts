@@ -77,7 +77,8 @@ export function rmSync(path: string, { force = false }: Options = {}): void {
 }
 
 export function renameSync(from: string, to: string): void {
-  const [old, place] = [placeOf(from), placeOf(to)]
+  const old = placeOf(from)
+  const place = placeOf(to)
   if (!entries.has(old)) throw failure('ENOENT', from)
   rmSync(to, { force: true })
   for (const [each, entry] of [...entries]) {
@@ -112,7 +113,12 @@ export const statfsSync = () => ({ blocks: 1e7, bavail: 5e6, bsize: 4096, type: 
 
 function statusOf({ kind, mode, content }: Entry) {
   return {
-    ...{ mode, uid: 0, gid: 0, dev: 1, size: content.length, blocks: Math.ceil(content.length / 512) },
+    mode,
+    uid: 0,
+    gid: 0,
+    dev: 1,
+    size: content.length,
+    blocks: Math.ceil(content.length / 512),
     isFile: () => kind === 'file',
     isDirectory: () => kind === 'directory',
     isSymbolicLink: () => kind === 'link',

@@ -6,7 +6,8 @@ export function isDeepStrictEqual(one: unknown, other: unknown): boolean {
   if (one instanceof Date) return one.getTime() === (other as Date).getTime()
   if (one instanceof Map) return sameEntries(one, other as Map<unknown, unknown>)
   if (one instanceof Set) return sameEntries(new Map(one.entries()), new Map((other as Set<unknown>).entries()))
-  const [mine, yours] = [one as Record<string, unknown>, other as Record<string, unknown>]
+  const mine = one as Record<string, unknown>
+  const yours = other as Record<string, unknown>
   const fields = Object.keys(mine)
   return (
     (!Array.isArray(one) || one.length === (other as unknown[]).length) &&

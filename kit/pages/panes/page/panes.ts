@@ -71,12 +71,17 @@ function divider(split: HTMLElement, before: HTMLElement, after: HTMLElement): H
   const percent = () => Math.round((100 * shareOf(before)) / (shareOf(before) + shareOf(after)))
   const name = (before.querySelector('.pane') ?? before).getAttribute('aria-label')
   const element = html('div', {
-    ...{ class: 'divider', role: 'separator', tabindex: 0, 'aria-label': `Size of ${name}` },
-    ...{ 'aria-orientation': isDown ? 'horizontal' : 'vertical', 'aria-valuenow': percent() },
+    class: 'divider',
+    role: 'separator',
+    tabindex: 0,
+    'aria-label': `Size of ${name}`,
+    'aria-orientation': isDown ? 'horizontal' : 'vertical',
+    'aria-valuenow': percent(),
   })
 
   function resize(pixels: number): void {
-    const [room, shares] = [sizeOf(before) + sizeOf(after), shareOf(before) + shareOf(after)]
+    const room = sizeOf(before) + sizeOf(after)
+    const shares = shareOf(before) + shareOf(after)
     const share = (shares * Math.max(MIN_PIXELS, Math.min(room - MIN_PIXELS, pixels))) / room
     before.style.setProperty('--share', String(share))
     after.style.setProperty('--share', String(shares - share))

@@ -123,7 +123,8 @@ export class Timeline {
       })
     })
     const causes = marks.flatMap(({ number, cause }) => {
-      const [from, to] = [byNumber.get(cause ?? -1), byNumber.get(number)!]
+      const from = byNumber.get(cause ?? -1)
+      const to = byNumber.get(number)!
       return from ? svg('line', { class: `cause${lit(number)}`, x1: from.x, y1: from.y, x2: to.x, y2: to.y }) : []
     })
     const labelEnds = new Map<string, number>()

@@ -69,7 +69,9 @@ function difference(
   for (const key of Object.keys(before)) if (!Object.hasOwn(wanted, key)) patch.set(key, null)
   for (const [key, value] of Object.entries(wanted)) {
     const rule = schema?.fields[key]
-    const [old, now, rules] = [before[key], live[key], schema && (rule?.of ?? NO_RULES)]
+    const old = before[key]
+    const now = live[key]
+    const rules = schema && (rule?.of ?? NO_RULES)
     if (isMap(value) && isMap(now) && !rule?.isReplaced) {
       const inner = difference(isMap(old) ? old : {}, value, now, rules, UNIONS.includes(key))
       if (Object.keys(inner).length > 0) patch.set(key, inner)
@@ -94,7 +96,9 @@ function listDifference(
   const idOf = (item: Fields) => (mergeKey ? item[mergeKey] : item)
   const stubOf = (item: Fields) => (mergeKey ? { [mergeKey]: idOf(item) } : item)
   const byId = (items: Fields[]) => new Map(items.map((item) => [idOf(item), item]))
-  const [beforeById, wantedById, liveById] = [byId(before), byId(wanted), byId(live)]
+  const beforeById = byId(before)
+  const wantedById = byId(wanted)
+  const liveById = byId(live)
   const removed = before.filter((item) => !wantedById.has(idOf(item)))
   const changed = wanted.flatMap((item) => {
     const now = liveById.get(idOf(item))

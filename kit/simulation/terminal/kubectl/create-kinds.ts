@@ -67,11 +67,10 @@ export const CREATE_KINDS: Record<string, Program> = {
     resources.priorityClasses,
     'value= global-default description= preemption-policy=',
     ({ args }) => ({
-      ...{ value: args.integer('value') ?? 0, globalDefault: args.has('global-default') || undefined },
-      ...{
-        description: args.get('description'),
-        preemptionPolicy: args.get('preemption-policy') ?? 'PreemptLowerPriority',
-      },
+      value: args.integer('value') ?? 0,
+      globalDefault: args.has('global-default') || undefined,
+      description: args.get('description'),
+      preemptionPolicy: args.get('preemption-policy') ?? 'PreemptLowerPriority',
     }),
   ),
   role: kind(resources.roles, RULE_FLAGS, rules),

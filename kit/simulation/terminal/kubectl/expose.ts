@@ -23,11 +23,10 @@ export const expose = command({
       const wanted = args.has('port') ? [{ port: args.integer('port'), protocol: undefined }] : declared
       if (wanted.length === 0) fail("couldn't find port via --port flag or introspection")
       const ports = wanted.map(({ port, protocol }, at) => ({
-        ...{ port, name: wanted.length > 1 ? `port-${at + 1}` : undefined },
-        ...{
-          protocol: args.get('protocol') ?? protocol ?? 'TCP',
-          targetPort: numberOrText(args.get('target-port')) ?? port,
-        },
+        port,
+        name: wanted.length > 1 ? `port-${at + 1}` : undefined,
+        protocol: args.get('protocol') ?? protocol ?? 'TCP',
+        targetPort: numberOrText(args.get('target-port')) ?? port,
       }))
       const labels = args.has('labels') ? pairsOf(args.list('labels')) : metadata?.labels
       const spec = { selector, ports, type: args.get('type'), clusterIP: args.get('cluster-ip') }

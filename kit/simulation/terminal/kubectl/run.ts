@@ -23,7 +23,8 @@ export const run = command({
     const [name = fail('NAME is required for run'), ...words] = [...args.words, ...args.rest]
     const isAttached = args.has('stdin') && !kubectl.dryRun
     const container = {
-      ...{ name, image: args.required('image') },
+      name,
+      image: args.required('image'),
       ...(words.length > 0 && !isAttached && { [args.has('command') ? 'command' : 'args']: words }),
       ...(args.has('env') && {
         env: Object.entries(pairsOf(args.all('env'))).map(([name, value]) => ({ name, value })),
@@ -31,7 +32,8 @@ export const run = command({
       ...(args.has('port') && { ports: [{ containerPort: args.integer('port') }] }),
     }
     let pod: ApiObject = {
-      ...{ apiVersion: 'v1', kind: 'Pod' },
+      apiVersion: 'v1',
+      kind: 'Pod',
       metadata: { name, labels: args.has('labels') ? pairsOf(args.list('labels')) : { run: name } },
       spec: { containers: [container], dnsPolicy: 'ClusterFirst', restartPolicy: args.get('restart') ?? 'Always' },
     }

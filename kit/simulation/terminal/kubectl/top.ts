@@ -30,7 +30,8 @@ export const TOP: Record<string, Program> = {
       const rows = nodes.map(({ metadata, status }) => {
         const usage = measured.find((each) => each.metadata?.name === metadata?.name)?.usage
         if (!usage) return { cpu: 0, memory: 0, cells: [metadata?.name, ...Array(4).fill('<unknown>')] }
-        const [used, whole] = [sum([usage]), sum([status?.allocatable as Usage])]
+        const used = sum([usage])
+        const whole = sum([status?.allocatable as Usage])
         const [cpu, memory] = amounts(used)
         const share = (of: 'cpu' | 'memory') => `${Math.floor((100 * used[of]) / whole[of])}%`
         return { ...used, cells: [metadata?.name, cpu, share('cpu'), memory, share('memory')] }

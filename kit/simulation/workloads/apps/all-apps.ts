@@ -8,10 +8,21 @@ import { agent, elastic, moody, solo, web } from './servers.ts'
 import { archive, db } from './storage.ts'
 
 export const APPS: readonly App[] = [
-  ...[web, agent, elastic, solo, moody],
-  ...[cache, api, crowd],
-  ...[db, archive],
-  ...[batch, report],
-  ...[team, twins, widgets],
-  ...[firewall, legacy],
+  web,
+  agent,
+  elastic,
+  solo,
+  moody,
+  cache,
+  api,
+  crowd,
+  db,
+  archive,
+  batch,
+  report,
+  team,
+  twins,
+  widgets,
+  firewall,
+  legacy,
 ]

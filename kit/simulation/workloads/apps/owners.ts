@@ -6,7 +6,11 @@ import { replicated } from './pod-templates.ts'
 
 export const WIDGETS: Resource = {
   ...resources.configMaps,
-  ...{ group: 'example.com', kind: 'Widget', plural: 'widgets', singular: 'widget', shortNames: [] },
+  group: 'example.com',
+  kind: 'Widget',
+  plural: 'widgets',
+  singular: 'widget',
+  shortNames: [],
 }
 
 /** Its pods have the labels of "web", and its Service has that name, in another namespace. */

@@ -13,7 +13,9 @@ export const HOST = 'kubernetes.io/hostname'
 export const GENERATION = 'generation'
 
 const TOLERATIONS: readonly (readonly Toleration[])[] = [
-  ...[[], [], []],
+  [],
+  [],
+  [],
   [{ ...MAINTENANCE, operator: 'Exists' }],
   [{ ...MAINTENANCE, operator: 'Exists', effect: 'NoSchedule' }],
   [MAINTENANCE, DEDICATED],
@@ -81,7 +83,13 @@ export function podTemplate(
   const sidecar = { ...usual, name: 'sidecar', restartPolicy: 'Always' }
   const slowSidecar = { ...sidecar, startupProbe: probe('true', 3) }
   const initContainers = random.pick<Container[]>([
-    ...[[], [], [], [], [], [], []],
+    [],
+    [],
+    [],
+    [],
+    [],
+    [],
+    [],
     [setup],
     [setup, migrate],
     [sidecar],

@@ -8,7 +8,8 @@ const claimFor = (storage: string) => ({ accessModes, resources: { requests: { s
 
 /** From 8 on, the order of the pods' names is not that of their ordinals. */
 export const db: App = (random) => {
-  const [whenDeleted, whenScaled] = [random.pick(['Retain', 'Delete']), random.pick(['Retain', 'Delete'])]
+  const whenDeleted = random.pick(['Retain', 'Delete'])
+  const whenScaled = random.pick(['Retain', 'Delete'])
   const spec = {
     ...replicated(random, 'db', {}, { volumeMounts: [{ name: 'data', mountPath: '/data' }] }),
     serviceName: 'db',

@@ -177,6 +177,7 @@ function hasSameMembers(one: Members, other: Members): boolean {
 /** Raft §5.4.1, for the logs on disk. */
 function isUpToDate(candidate: SimulatedDisk | undefined, voter: SimulatedDisk | undefined): boolean {
   if (!candidate || !voter) return false
-  const [own, others] = [candidate.termAt(candidate.lastIndex)!, voter.termAt(voter.lastIndex)!]
+  const own = candidate.termAt(candidate.lastIndex)!
+  const others = voter.termAt(voter.lastIndex)!
   return own === others ? candidate.lastIndex >= voter.lastIndex : own > others
 }

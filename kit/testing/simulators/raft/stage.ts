@@ -44,7 +44,8 @@ export class Stage {
 
   /** Fails unless both have the same JSON. */
   same(actual: unknown, expected: unknown, what: string): void {
-    const [did, should] = [JSON.stringify(actual), JSON.stringify(expected)]
+    const did = JSON.stringify(actual)
+    const should = JSON.stringify(expected)
     this.check(did === should, `${what}: expected ${should}, got ${did}`)
   }
 

@@ -53,7 +53,8 @@ const refusal = (name: string, verb: string, signer: string) =>
   `certificatesigningrequests.certificates.k8s.io "${name}" is forbidden: user not permitted to ${verb} requests with signerName "${signer}"`
 
 it('a request is approved only by users with the verb "approve" on its signer', async () => {
-  const [one, two] = [await create('a1', 'example.org/one'), await create('a2', 'example.org/two')]
+  const one = await create('a1', 'example.org/one')
+  const two = await create('a2', 'example.org/two')
   const approved = { conditions: [{ type: 'Approved', status: 'True', reason: 'Test' }] }
   expect(await update('clerk', 'approval', one, approved)).toBe(refusal('a1', 'approve', 'example.org/one'))
   expect(await update('signer', 'approval', one, approved)).toBe(refusal('a1', 'approve', 'example.org/one'))
@@ -62,7 +63,8 @@ it('a request is approved only by users with the verb "approve" on its signer', 
 })
 
 it('a certificate is written only by users with the verb "sign" on its signer, or on all of its domain', async () => {
-  const [own, other] = [await create('s1', 'example.org/one'), await create('s2', 'example.com/one')]
+  const own = await create('s1', 'example.org/one')
+  const other = await create('s2', 'example.com/one')
   const signed = { certificate: Buffer.from('a certificate').toString('base64') }
   expect(await update('approver', 'status', own, signed)).toBe(refusal('s1', 'sign', 'example.org/one'))
   expect(await update('signer', 'status', other, signed)).toBe(refusal('s2', 'sign', 'example.com/one'))

@@ -206,7 +206,8 @@ it('checks the types of custom kinds, too, and again when the spec changes', asy
     const { typeChecking } = object.status as { typeChecking: { expressionWarnings?: { warning: string }[] } }
     return typeChecking.expressionWarnings?.map(({ warning }) => warning.split('\n')[0])
   }
-  const [size, labels] = ['object.spec.size > 0', 'object.metadata.labels.a == "b"']
+  const size = 'object.spec.size > 0'
+  const labels = 'object.metadata.labels.a == "b"'
   const wrong = ['object.spec.nope == 1', 'object.spec.names.all(n, n == 1)', 'object.kind == 1']
   const overload = "found no matching overload for '_==_' applied to '(string, int)'"
   expect(await warningsAbout('POST', POLICIES, size, labels, ...wrong)).toEqual([

@@ -41,7 +41,9 @@ beforeAll(async () => {
   }
   const beta = {
     ...specOf('count').spec.versions[0]!,
-    ...{ name: 'v1beta1', storage: false, subresources: { status: {} } },
+    name: 'v1beta1',
+    storage: false,
+    subresources: { status: {} },
     selectableFields: [{ jsonPath: '.spec.count' }],
   }
   const { clientConfig } = webhook

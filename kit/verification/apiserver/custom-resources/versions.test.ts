@@ -22,7 +22,8 @@ it.each(['None', 'Webhook'])('has an OpenAPI document for each version, whose ha
     const changed = { ...definition, spec: { ...spec, versions, conversion: { strategy, webhook } } }
     return openApiIndex(rowsOfDefinition(changed)).paths
   }
-  const [before, after] = [pathsWith('string'), pathsWith('integer')]
+  const before = pathsWith('string')
+  const after = pathsWith('integer')
   expect(Object.keys(before).sort()).toEqual(['apis/example.com/v1', 'apis/example.com/v2'])
   expect(pathsWith('string')).toEqual(before)
   expect(after['apis/example.com/v2']).not.toEqual(before['apis/example.com/v2'])

@@ -285,14 +285,12 @@ describe('other kinds', () => {
     const core = {
       involvedObject: { kind: 'Pod', name: 'web', fieldPath: 'spec.containers{main}' },
       source: { component: 'kubelet', host: 'node-1' },
-      ...{
-        type: 'Normal',
-        reason: 'Pulled',
-        message: 'ok\n',
-        firstTimestamp: ago(60),
-        lastTimestamp: ago(30),
-        count: 2,
-      },
+      type: 'Normal',
+      reason: 'Pulled',
+      message: 'ok\n',
+      firstTimestamp: ago(60),
+      lastTimestamp: ago(30),
+      count: 2,
     }
     const expected = [
       '30s',
@@ -309,8 +307,13 @@ describe('other kinds', () => {
     expect(cells('v1', 'Event', core)).toEqual(expected)
     const event = {
       regarding: core.involvedObject,
-      ...{ type: 'Normal', reason: 'Pulled', note: 'ok', reportingController: 'kubelet', reportingInstance: 'node-1' },
-      ...{ eventTime: ago(60), series: { count: 2, lastObservedTime: ago(30) } },
+      type: 'Normal',
+      reason: 'Pulled',
+      note: 'ok',
+      reportingController: 'kubelet',
+      reportingInstance: 'node-1',
+      eventTime: ago(60),
+      series: { count: 2, lastObservedTime: ago(30) },
     }
     expect(cells('events.k8s.io/v1', 'Event', event)).toEqual(expected)
   })

@@ -143,9 +143,19 @@ async function createObjects(client: ApiClient, manifests: string): Promise<void
 
 function testNode(kubeletPort: number): Node {
   const machine: Machine = {
-    ...{ name: 'node-1', ip: '127.0.0.1', podCidr: '10.244.1.0/24', kubeletPort, machineId: '', bootId: '' },
-    ...{ cpus: 2, memoryBytes: 4 * 2 ** 30, diskBytes: 0, architecture: 'amd64', kernelVersion: '6.1' },
-    ...{ osImage: 'Linux', containerRuntimeVersion: 'containerd://1' },
+    name: 'node-1',
+    ip: '127.0.0.1',
+    podCidr: '10.244.1.0/24',
+    kubeletPort,
+    machineId: '',
+    bootId: '',
+    cpus: 2,
+    memoryBytes: 4 * 2 ** 30,
+    diskBytes: 0,
+    architecture: 'amd64',
+    kernelVersion: '6.1',
+    osImage: 'Linux',
+    containerRuntimeVersion: 'containerd://1',
   }
   return newNode(machine, nodeConditions([], [], Date.now()))
 }

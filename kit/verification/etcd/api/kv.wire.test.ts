@@ -47,11 +47,16 @@ describeApi('KV', (target) => {
     async () => {
       const { range, before } = await given('a=1 a=2')
       expect((await range()).kvs[0]).toMatchObject({
-        ...{ createRevision: before + 1, modRevision: before + 2, version: 2, lease: '0' },
+        createRevision: before + 1,
+        modRevision: before + 2,
+        version: 2,
+        lease: '0',
       })
       const again = await given('a=1 a a=2')
       expect((await again.range()).kvs[0]).toMatchObject({
-        ...{ createRevision: again.before + 3, modRevision: again.before + 3, version: 1 },
+        createRevision: again.before + 3,
+        modRevision: again.before + 3,
+        version: 1,
       })
     },
   )

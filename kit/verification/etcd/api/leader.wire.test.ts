@@ -66,7 +66,8 @@ for (const program of ['ours', 'real'] as const) {
         timeoutMs: 60_000,
       },
       async () => {
-        const [demanding, patient] = [await watch(true), await watch(false)]
+        const demanding = await watch(true)
+        const patient = await watch(false)
         const keepAlive = stream('Lease', 'LeaseKeepAlive', true)
         await Promise.all([members.kill('b'), members.kill('c')])
         const noLeader = { code: 14, details: 'etcdserver: no leader' }

@@ -45,7 +45,8 @@ describeApi('Maintenance', (target) => {
     async () => {
       const { client } = target
       const { prefix } = freshPrefix('snapshot')
-      const [a, b] = [`${prefix}a`, `${prefix}b`]
+      const a = `${prefix}a`
+      const b = `${prefix}b`
       const { ID } = await client.leaseGrant({ TTL: 600 })
       await client.put({ key: a, value: '1' })
       const compacted = (await client.put({ key: a, value: '2' })).header!.revision
@@ -129,7 +130,8 @@ describeApi('Maintenance', (target) => {
     async () => {
       const { client } = target
       const { prefix, all } = freshPrefix('space')
-      const [a, b] = [`${prefix}a`, `${prefix}b`]
+      const a = `${prefix}a`
+      const b = `${prefix}b`
       const memberID = (await client.memberList()).members[0]!.ID
       const revision = (await client.put({ key: a })).header!.revision
       const alarm = (action: AlarmRequest['action']) => client.alarm({ action, memberID, alarm: 'NOSPACE' })

@@ -112,7 +112,8 @@ describeApi('Txn', (target) => {
     story('A put of k, and nested in the same transaction a comparison of k.', 'etcd server/etcdserver/txn'),
     async () => {
       const { prefix } = freshPrefix('nested')
-      const [k, branch] = [`${prefix}k`, `${prefix}branch`]
+      const k = `${prefix}k`
+      const branch = `${prefix}branch`
       const isNew: Sparse<Compare> = { key: k, target: 'MOD', result: 'EQUAL', modRevision: 0 }
       const nested = { compare: [isNew], success: [put(branch, 'new')], failure: [put(branch, 'old')] }
       const first = await target.client.txn({ success: [put(k), { requestTxn: nested }, get(branch)] })
@@ -130,7 +131,8 @@ describeApi('Txn', (target) => {
     story('Transactions that are wrong in one way each; nothing of them is done.', 'etcd rpctypes/error.go'),
     async () => {
       const { prefix, all } = freshPrefix('refused')
-      const [a, b] = [`${prefix}a`, `${prefix}b`]
+      const a = `${prefix}a`
+      const b = `${prefix}b`
       const refused = (success: Sparse<RequestOp>[], compare: Sparse<Compare>[] = []) =>
         refusalOf(target.client.txn({ compare, success }))
       const many = (count: number) => Array.from({ length: count }, (_, place) => get(`${prefix}${place}`))

@@ -99,7 +99,8 @@ describe('watches on several streams', () => {
     },
     async () => {
       const { store, write, stream } = member(3500)
-      const [slow, quick] = [stream(3), stream()]
+      const slow = stream(3)
+      const quick = stream()
       for (const reader of [slow, quick]) reader.watch({ startRevision: 2 })
       for (let round = 0; round < 20; round++) await oneTurn()
       expect(slow.heard.length).toBe(3)

@@ -176,7 +176,12 @@ describeApi(
         create(stream, { ...all, startRevision: last - 1 })
         expect(await stream.hear()).toMatchObject({ created: true, canceled: false })
         expect(await stream.hear()).toMatchObject({
-          ...{ watchId: 0, created: false, canceled: true, compactRevision: last, cancelReason: '', events: [] },
+          watchId: 0,
+          created: false,
+          canceled: true,
+          compactRevision: last,
+          cancelReason: '',
+          events: [],
         })
         create(stream, { ...all, startRevision: last, prevKv: true })
         await stream.hear()

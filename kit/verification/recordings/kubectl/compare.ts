@@ -37,7 +37,8 @@ function compareExits({ exit }: Transcript, theirs: Transcript): Difference[] {
 }
 
 function compareTexts(where: 'stdout' | 'stderr', ours: Transcript, theirs: Transcript): Difference[] {
-  const [left, right] = [linesOf(ours[where], ours.command), linesOf(theirs[where], theirs.command)]
+  const left = linesOf(ours[where], ours.command)
+  const right = linesOf(theirs[where], theirs.command)
   const differences = [
     ...without(left, right).map((line) => `+ ${line}`),
     ...without(right, left).map((line) => `- ${line}`),

@@ -129,8 +129,16 @@ function tagged(image: string): string {
 
 function nodeObject(name: string, ordinal: number): Node {
   const machine: Machine = {
-    ...{ name, ip: NODE_ADDRESS, podCidr: `10.244.${ordinal - 1}.0/24`, kubeletPort: FIRST_KUBELET_PORT + ordinal - 1 },
-    ...{ cpus: 1, memoryBytes: 3840 * 2 ** 20, diskBytes: 0, machineId: '', bootId: '', architecture: 'amd64' },
+    name,
+    ip: NODE_ADDRESS,
+    podCidr: `10.244.${ordinal - 1}.0/24`,
+    kubeletPort: FIRST_KUBELET_PORT + ordinal - 1,
+    cpus: 1,
+    memoryBytes: 3840 * 2 ** 20,
+    diskBytes: 0,
+    machineId: '',
+    bootId: '',
+    architecture: 'amd64',
     kernelVersion: '3.16.0-0.bpo.4-amd64',
     osImage: 'Debian GNU/Linux 7 (wheezy)',
     containerRuntimeVersion: 'fakeRuntime://0.1.0',

@@ -20,7 +20,10 @@ async function answer(cluster: SimulatedCluster, request: IncomingMessage, respo
   const bytes = await buffer(request)
   const isProtobuf = type.includes('protobuf')
   const { code, object } = (await cluster.play({
-    ...{ type: 'request', method: request.method!, path, query: Object.fromEntries(searchParams) },
+    type: 'request',
+    method: request.method!,
+    path,
+    query: Object.fromEntries(searchParams),
     // kubectl then asks for each group, as it does with an old server.
     accept: accept?.includes('as=Table') ? accept : undefined,
     body: bytes.length === 0 ? undefined : isProtobuf ? decodeProtobuf(bytes) : JSON.parse(bytes.toString()),

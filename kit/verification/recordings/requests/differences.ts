@@ -2,7 +2,8 @@ import type { MaskedAnswer } from './masked-answer.ts'
 
 /** The differences between two answers, a line each: `spec.replicas: 1, there 2`. For errors, only reason and message are compared. */
 export function differencesBetween(ours: MaskedAnswer, theirs: MaskedAnswer): string[] {
-  const [here, there] = [outcomeOf(ours), outcomeOf(theirs)]
+  const here = outcomeOf(ours)
+  const there = outcomeOf(theirs)
   if (here !== there) return [`${here}\n  there ${there}`]
   return ours.code < 400 ? differencesBelow('', ours.object, theirs.object) : []
 }

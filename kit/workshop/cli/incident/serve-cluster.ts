@@ -60,7 +60,10 @@ export function serveCluster({ cluster, credentials, onRequest }: ServeOptions):
   async function moveOf({ method, path, query, readBody, credentials }: ApiRequest): Promise<Request> {
     const { body, contentType } = method === 'GET' || !readBody ? ({} as Partial<ApiRequest>) : await readBody()
     return {
-      ...{ type: 'request', method, path, impersonate: credentials.impersonate },
+      type: 'request',
+      method,
+      path,
+      impersonate: credentials.impersonate,
       query: Object.fromEntries(Object.entries(query).map(([name, [value]]) => [name, value])),
       body: time.toCluster(body),
       ...(contentType && { contentType: contentType.includes('protobuf') ? 'application/json' : contentType }),
@@ -101,7 +104,8 @@ export function serveCluster({ cluster, credentials, onRequest }: ServeOptions):
       ? Date.parse(time.toCluster(sinceTime))
       : cluster.clock.now() - 1000 * Number(sinceSeconds ?? Number.POSITIVE_INFINITY)
     const shown = (line: string) => {
-      const [at, text] = [line.slice(0, line.indexOf(' ')), line.slice(line.indexOf(' ') + 1)]
+      const at = line.slice(0, line.indexOf(' '))
+      const text = line.slice(line.indexOf(' ') + 1)
       if (Date.parse(at) < sinceMs) return ''
       return timestamps === 'true' ? `${time.fromCluster(at)} ${text}` : text
     }

@@ -92,9 +92,23 @@ function snapshotCall(engine: Engine) {
 }
 
 const METHODS = [
-  ...['AuthEnable', 'AuthDisable', 'AuthStatus', 'Authenticate'],
-  ...['UserAdd', 'UserGet', 'UserList', 'UserDelete', 'UserChangePassword', 'UserGrantRole', 'UserRevokeRole'],
-  ...['RoleAdd', 'RoleGet', 'RoleList', 'RoleDelete', 'RoleGrantPermission', 'RoleRevokePermission'],
+  'AuthEnable',
+  'AuthDisable',
+  'AuthStatus',
+  'Authenticate',
+  'UserAdd',
+  'UserGet',
+  'UserList',
+  'UserDelete',
+  'UserChangePassword',
+  'UserGrantRole',
+  'UserRevokeRole',
+  'RoleAdd',
+  'RoleGet',
+  'RoleList',
+  'RoleDelete',
+  'RoleGrantPermission',
+  'RoleRevokePermission',
 ]
 
 const refusal: GrpcMethod = {

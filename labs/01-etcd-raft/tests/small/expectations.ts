@@ -8,7 +8,8 @@ export function item(key: string, value: string, modRevision: number): KeyValue 
 
 export function expectItems(world: World, request: Request<Listing>, expected: readonly KeyValue[]): void {
   const { items, revision } = request.answer!
-  const [got, wanted] = [describeItems(items), describeItems(expected)]
+  const got = describeItems(items)
+  const wanted = describeItems(expected)
   if (got !== wanted)
     world.referee.fail(`${request.text} has answered ${got}. The confirmed writes have left ${wanted}.`)
   if (items.some(({ modRevision }) => modRevision > revision))

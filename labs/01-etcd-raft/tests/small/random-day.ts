@@ -19,12 +19,16 @@ interface Read {
 }
 
 const KEYS = ['/a', '/b', '/c']
-const [ROUNDS, ROUND_MS, ROUNDS_PER_FAULT] = [60, 200, 10]
+const ROUNDS = 60
+const ROUND_MS = 200
+const ROUNDS_PER_FAULT = 10
 
 export async function playRandomDay(world: World): Promise<void> {
   const { referee, members } = world
   const random = createRandom(referee.seed, 0)
-  const [writes, reads, watches] = [[] as Write[], [] as Read[], [] as Watch[]]
+  const writes = [] as Write[]
+  const reads = [] as Read[]
+  const watches = [] as Watch[]
   const calm = members.delayOf
   members.delayOf = (message) => (calm(message) && !random.chance(0.03) ? 1 + random.below(40) : undefined)
   members.diskMsOf = () => 1 + random.below(30)
@@ -117,7 +121,8 @@ function problemOfReads(history: readonly Change[], reads: readonly Read[]): str
   for (const { request, knownRevision } of reads) {
     if (!request.answer) continue
     const { revision, items } = request.answer
-    const [got, wanted] = [describeItems(items), describeItems(stateAt(history, revision))]
+    const got = describeItems(items)
+    const wanted = describeItems(stateAt(history, revision))
     if (revision < knownRevision)
       return `${request.text} has answered with revision ${revision}. Before it began, revision ${knownRevision} was confirmed.`
     if (got !== wanted)

@@ -167,7 +167,9 @@ type Find = (
 /** @returns undefined if the token is not valid any more */
 async function userOfSecretToken(token: string, claims: SecretTokenClaims, find: Find): Promise<UserInfo | undefined> {
   const claim = (name: string) => claims[`${CLAIM}${name}`] ?? ''
-  const [namespace, name, uid] = [claim('namespace'), claim('service-account.name'), claim('service-account.uid')]
+  const namespace = claim('namespace')
+  const name = claim('service-account.name')
+  const uid = claim('service-account.uid')
   if (!uid || claims.sub !== `system:serviceaccount:${namespace}:${name}`) return undefined
   const [secret, account] = await Promise.all([
     find('secret', namespace, claim('secret.name')) as Promise<Stored<Secret> | undefined>,

@@ -135,7 +135,8 @@ export async function repairAddresses(context: ApiContext): Promise<void> {
 function kubernetesService({ serviceClusterIpRange, advertiseAddress, port }: BootstrapOptions) {
   const [range] = parseIpRanges(serviceClusterIpRange)
   const labels = { component: 'apiserver', provider: 'kubernetes' }
-  const [name, namespace] = ['kubernetes', 'default']
+  const name = 'kubernetes'
+  const namespace = 'default'
   const service: ApiObject = {
     metadata: { name, namespace, labels },
     spec: {

@@ -23,7 +23,8 @@ const PARTS: readonly (readonly [RegExp, string])[] = [
 const MICRO_PARTS = PARTS.map((part) => (part[1] === '' ? ([/^\.\d{6}/, '.000000'] as const) : part))
 
 const whole = (parts: typeof PARTS) => new RegExp(`^${parts.map(([{ source }]) => source.slice(1)).join('')}$`)
-const [TIME, MICRO_TIME] = [whole(PARTS), whole(MICRO_PARTS)]
+const TIME = whole(PARTS)
+const MICRO_TIME = whole(MICRO_PARTS)
 
 /** `parsing time "soon" as "2006-01-02T15:04:05Z07:00": cannot parse "soon" as "2006"` */
 export function timeProblem(text: string, isMicro = false): string | undefined {

@@ -94,11 +94,13 @@ export function applyClaimDefaults(claim: Draft<PersistentVolumeClaim>): void {
  * cannot shrink.
  */
 function validateClaimUpdate(claim: PersistentVolumeClaim, old: Stored<PersistentVolumeClaim>): readonly FieldError[] {
-  const [now, before] = [immutableFields(claim), immutableFields(old)]
+  const now = immutableFields(claim)
+  const before = immutableFields(old)
   // A claim may get a volume later, and also a class, if it does not say "" (none).
   if (!before.volumeName) for (const spec of [now, before]) delete spec.volumeName
   if (before.storageClassName === undefined) delete now.storageClassName
-  const [size, sizeBefore] = [requestOf(claim), requestOf(old)]
+  const size = requestOf(claim)
+  const sizeBefore = requestOf(old)
   const capacity = quantityValue(old.status?.capacity?.storage ?? 0)
   return [
     ...(isDeepStrictEqual(now, before) ? [] : [forbiddenField('spec', IMMUTABLE)]),

@@ -79,10 +79,12 @@ function fieldPairs(type: StructType, before: JsonMap, after: JsonMap): Pair[] {
 }
 
 function itemPairs(type: FieldType, before: unknown, after: unknown): Pair[] {
-  const [old, now] = [childrenOf(type, before), childrenOf(type, after)]
+  const old = childrenOf(type, before)
+  const now = childrenOf(type, after)
   return [...new Set([...now.keys(), ...old.keys()])]
     .map((element) => {
-      const [was, is] = [old.get(element), now.get(element)]
+      const was = old.get(element)
+      const is = now.get(element)
       return { element, type: (is ?? was)!.type, before: was?.value, after: is?.value }
     })
     .filter((pair) => pair.before !== pair.after)

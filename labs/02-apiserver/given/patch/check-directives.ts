@@ -59,7 +59,8 @@ function checkOrder(directive: string, patch: JsonMap, schema: PatchSchema): voi
   let found = 0
   for (const item of order) if (identityOf(item, rule) === kept[found]) found++
   if (order.length > 0 && found < kept.length) {
-    const [inPatch, wanted] = [JSON.stringify(items), JSON.stringify(order)]
+    const inPatch = JSON.stringify(items)
+    const wanted = JSON.stringify(order)
     throw badRequest(`The order in patch list:\n${inPatch}\n doesn't match ${ORDER} list:\n${wanted}\n`)
   }
 }

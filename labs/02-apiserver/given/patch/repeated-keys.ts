@@ -61,7 +61,8 @@ function isForStep8({ before = [], changes = [], order }: Lists, rule: FieldPatc
 }
 
 function mergeLists({ changes = [], order, unwanted = [], ...old }: Lists, rule: FieldPatchRule): readonly Json[] {
-  const [directives, additions] = [changes.filter(isDirective), changes.filter((item) => !isDirective(item))]
+  const directives = changes.filter(isDirective)
+  const additions = changes.filter((item) => !isDirective(item))
   const before = directives.some(({ $patch }) => $patch === 'replace') ? undefined : old.before
   if (!before && !order) return additions
   const identity = (item: Json) => identityOf(item, rule)

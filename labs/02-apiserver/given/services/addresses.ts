@@ -69,7 +69,8 @@ export class ServiceAddresses {
 
   /** Releases the addresses of `old` that `kept` does not have. Without `kept`: all of them. */
   async release(old: ApiObject, kept?: ApiObject): Promise<void> {
-    const [had, has] = [numbersOf(old), kept ? numbersOf(kept) : { ips: [], ports: [] }]
+    const had = numbersOf(old)
+    const has = kept ? numbersOf(kept) : { ips: [], ports: [] }
     for (const ip of had.ips) if (!has.ips.includes(ip)) await this.ips.release(ip)
     for (const offset of had.ports) if (!has.ports.includes(offset)) await this.#ports.release(offset)
   }

@@ -2,11 +2,27 @@
 import type { ApiObject, Node, Pod, ReplicaSet, Service } from '#kit/api/objects.ts'
 
 const OF_POD = [
-  ...['volumes', 'initContainers', 'affinity', 'topologySpreadConstraints', 'priorityClassName', 'schedulingGates'],
-  ...['securityContext', 'hostNetwork', 'hostAliases', 'activeDeadlineSeconds', 'readinessGates', 'imagePullSecrets'],
+  'volumes',
+  'initContainers',
+  'affinity',
+  'topologySpreadConstraints',
+  'priorityClassName',
+  'schedulingGates',
+  'securityContext',
+  'hostNetwork',
+  'hostAliases',
+  'activeDeadlineSeconds',
+  'readinessGates',
+  'imagePullSecrets',
 ]
 const OF_CONTAINER = [
-  ...['livenessProbe', 'readinessProbe', 'startupProbe', 'lifecycle', 'volumeMounts', 'envFrom', 'securityContext'],
+  'livenessProbe',
+  'readinessProbe',
+  'startupProbe',
+  'lifecycle',
+  'volumeMounts',
+  'envFrom',
+  'securityContext',
 ]
 
 export function fieldsWithoutEffect(object: ApiObject): string[] {

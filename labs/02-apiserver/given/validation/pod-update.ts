@@ -12,7 +12,8 @@ import type { FieldError } from '#kit/contracts/apiserver.ts'
 import { duplicate, forbiddenField, goValue, invalidValue, notFoundValue } from './field-errors.ts'
 
 export function validatePodChanges(object: ApiObject, old: Stored<ApiObject>): readonly FieldError[] {
-  const [spec, before] = [(object as Pod).spec, (old as Stored<Pod>).spec]
+  const spec = (object as Pod).spec
+  const before = (old as Stored<Pod>).spec
   if (!spec || !before) return []
   const lists = (['initContainers', 'containers'] as const).filter(
     (list) => (spec[list] ?? []).length !== (before[list] ?? []).length,

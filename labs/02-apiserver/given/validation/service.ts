@@ -79,7 +79,8 @@ function healthCheckPort(spec: ServiceSpec): readonly FieldError[] {
  * Service needs one.
  */
 export function validateServiceUpdate(object: ApiObject, old: Stored<ApiObject>): readonly FieldError[] {
-  const [spec, before] = [(object as Service).spec, (old as Stored<Service>).spec]
+  const spec = (object as Service).spec
+  const before = (old as Stored<Service>).spec
   if (!spec || !before?.clusterIP) return []
   if (spec.type === 'ExternalName' || before.type === 'ExternalName') return []
   const keepsPort = !before.healthCheckNodePort || spec.healthCheckNodePort === before.healthCheckNodePort
@@ -142,7 +143,8 @@ function validateNoAddresses(spec: ServiceSpec): readonly FieldError[] {
 
 /** A Service keeps the addresses that it has. It may get a second one, and give it up. */
 function validateKeptAddresses(spec: ServiceSpec, before: ServiceSpec): readonly FieldError[] {
-  const [now, old] = [spec.clusterIPs ?? [], before.clusterIPs ?? []]
+  const now = spec.clusterIPs ?? []
+  const old = before.clusterIPs ?? []
   const changed = [...old.entries()].filter(([i, ip]) => i < now.length && ip !== now[i])
   return changed.map(([i]) => invalidValue(`spec.clusterIPs[${i}]`, goValue(now), 'may not change once set'))
 }

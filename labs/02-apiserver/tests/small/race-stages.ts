@@ -160,7 +160,9 @@ async function playRandomDay(world: World): Promise<void> {
     const server = random.pick(['A', 'B'] as const)
     const watcher = await startWatcher(world, watch('pods', resourceVersion, selectors), server)
     for (let round = 0; round < 6; round++) {
-      const [key, name, app] = [`label-${life}-${round}`, random.pick(['a', 'b']), random.pick(['web', 'web', 'db'])]
+      const key = `label-${life}-${round}`
+      const name = random.pick(['a', 'b'])
+      const app = random.pick(['web', 'web', 'db'])
       const other = random.pick([
         create('pods', pod(name, { labels: { app } })),
         label(`pods/${name}`, { app }),

@@ -24,7 +24,8 @@ export function startMirroringController(context: ControllerContext): Controller
   const [services, endpoints, slices] = context.informers.all('services', 'endpoints', 'endpointSlices')
   const needs = [services, endpoints, slices]
   const controller = createController(context, 'endpointslicemirroring-controller', needs, async (key) => {
-    const [service, source] = [services.get(key), endpoints.get(key)]
+    const service = services.get(key)
+    const source = endpoints.get(key)
     const isMirrored = service && source && !service.spec?.selector && !isSkipped(source)
     const namespace = key.slice(0, key.indexOf('/'))
     const present = slices.byIndex('byNamespace', namespace).filter((slice) => isOurs(slice) && keyOf(slice) === key)

@@ -160,7 +160,10 @@ async function missEvents(
   gap: Record<'begin' | 'end', (world: World) => Promise<void>>,
 ): Promise<void> {
   const world = await startWorld(referee, start)
-  const [changed, damaged, deleted, added] = ['default/changed', 'default/damaged', 'default/deleted', 'default/added']
+  const changed = 'default/changed'
+  const damaged = 'default/damaged'
+  const deleted = 'default/deleted'
+  const added = 'default/added'
   for (const key of [changed, damaged, deleted]) await world.create(key, 'open', 0)
   await world.expect(isComplete, changed, damaged, deleted)
   await gap.begin(world)

@@ -202,7 +202,8 @@ export function featureStages(start: StartOperator): Record<string, Scene[]> {
           await world.expect(isComplete, SHOP)
           await referee.run(15_000)
           referee.note('everything is right')
-          const [requests, writes] = [world.requests.length, world.writes.length]
+          const requests = world.requests.length
+          const writes = world.writes.length
           await world.cluster.runUntil(() => world.requests.length > requests, 300_000)
           const request = world.requests[requests]
           if (request) referee.fail(`Everything is right, and the operator still sends a request: ${request}.`)
@@ -264,7 +265,9 @@ const OLD_DEFINITION: CustomResourceDefinition = {
     names: { kind: WEBSITES.kind, plural: WEBSITES.plural },
     versions: [
       {
-        ...{ name: WEBSITES.version, served: true, storage: true },
+        name: WEBSITES.version,
+        served: true,
+        storage: true,
         schema: {
           openAPIV3Schema: {
             type: 'object',

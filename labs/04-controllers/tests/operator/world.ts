@@ -67,7 +67,9 @@ export class World {
       nodes,
       leaderElection: false,
       components: {
-        ...{ 'kube-proxy': 'down', 'cluster-dns': 'down', 'cloud-controller-manager': 'down' },
+        'kube-proxy': 'down',
+        'cluster-dns': 'down',
+        'cloud-controller-manager': 'down',
         ...(nodes === 0 && { 'kube-scheduler': 'down', 'kube-controller-manager': startFewControllers }),
         operator: ({ client, clock }) =>
           world.cluster &&

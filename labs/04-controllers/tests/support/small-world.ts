@@ -103,7 +103,8 @@ export class World extends Bench {
   rightPods(withinMs = 10_000, except?: string): Promise<void> {
     return this.referee.eventually(() => {
       for (const set of this.list<ReplicaSet>(resources.replicaSets).filter((each) => objectKey(each) !== except)) {
-        const [pods, wanted] = [this.podsOf(set), set.spec!.replicas]
+        const pods = this.podsOf(set)
+        const wanted = set.spec!.replicas
         if (pods.length !== wanted)
           return `The ReplicaSet ${objectKey(set)} wants ${wanted} active pods, and has ${pods.length}.`
         if (pods.some(({ spec }) => !spec?.nodeName)) return `The pods of ${objectKey(set)} are too new to run.`
@@ -163,7 +164,9 @@ export class World extends Bench {
   }
 
   #whyNotCreate(pod: Stored<Pod>): string | undefined {
-    const [created, owner, set] = [`You have created the pod ${objectKey(pod)}`, controllerOf(pod), this.#ownerOf(pod)]
+    const created = `You have created the pod ${objectKey(pod)}`
+    const owner = controllerOf(pod)
+    const set = this.#ownerOf(pod)
     if (!owner?.uid) return `${created} without an owner reference that has a uid and controller: true.`
     // The cache may still have had the ReplicaSet.
     if (!set) return undefined
@@ -172,18 +175,22 @@ export class World extends Bench {
     if (pod.metadata.namespace !== set.metadata.namespace)
       return `${created} for the ReplicaSet ${objectKey(set)}, in another namespace.`
     if (!hasFields(pod, set.spec!.template)) return `${created}, but it lacks the labels or the spec of the template.`
-    const [count, wanted] = [this.podsOf(set).length, set.spec!.replicas!]
+    const count = this.podsOf(set).length
+    const wanted = set.spec!.replicas!
     return count > wanted
       ? `${created}. Now ${objectKey(set)} has ${count} active pods, and wants ${wanted}.`
       : undefined
   }
 
   #whyKeep(pod: Stored<Pod>): string | undefined {
-    const [deleted, node, set] = [`You have deleted the pod ${objectKey(pod)}`, pod.spec?.nodeName, this.#ownerOf(pod)]
+    const deleted = `You have deleted the pod ${objectKey(pod)}`
+    const node = pod.spec?.nodeName
+    const set = this.#ownerOf(pod)
     if (!isActive(pod) || (node && this.#mayBeDead(node)) || (controllerOf(pod) && !set)) return undefined
     const alive = node ? ` Its node is ${node}, and ${this.#lastBeatOf(node)}.` : ''
     if (!set) return `${deleted}, which belongs to no ReplicaSet.${alive}`
-    const [count, wanted] = [this.podsOf(set).length, set.spec!.replicas!]
+    const count = this.podsOf(set).length
+    const wanted = set.spec!.replicas!
     return count < wanted
       ? `${deleted}. Its owner ${objectKey(set)} exists, wants ${wanted} active pods, and now has ${count}.${alive}`
       : undefined

@@ -71,7 +71,8 @@ function withoutScheme(address: string): string {
 }
 
 function isHost(host: string, pattern: string): boolean {
-  const [parts, wanted] = [host.split('.'), pattern.split('.')]
+  const parts = host.split('.')
+  const wanted = pattern.split('.')
   return parts.length === wanted.length && wanted.every((part, at) => part === '*' || part === parts[at])
 }
 

@@ -15,7 +15,8 @@ import { mergeTables, type NodeTable } from './table.ts'
  */
 export function whatCanDiffer(tables: Fragments<NodeTable>): { present: NodeTable; wanted: NodeTable } {
   const { before, after } = tables.changed
-  const [present, wanted] = [mergeTables(before), mergeTables(after)]
+  const present = mergeTables(before)
+  const wanted = mergeTables(after)
   if (isDeepStrictEqual(present.maps, wanted.maps)) return { present, wanted }
   const { maps } = mergeTables([present, wanted])
   return {

@@ -61,7 +61,8 @@ const serviceAddress = ({ clusterIP }: ServicePortInfo): Part => ({ maps: { 'clu
 function partsOf(service: ServicePortInfo, chosen: ChosenEndpoints, config: ProxyConfig): Part[] {
   if (!chosen.anywhere) return [refusal(service, 'goto reject-chain', true, true)]
   const { internalPolicyLocal, externalPolicyLocal } = service
-  const [everywhere, here] = [nftServiceChain('service', service), nftServiceChain('local', service)]
+  const everywhere = nftServiceChain('service', service)
+  const here = nftServiceChain('local', service)
   const internal = internalPolicyLocal ? chosen.local : chosen.cluster
   const lacksLocal = chosen.local.length === 0
   const isOpen = isExternallyReachable(service)

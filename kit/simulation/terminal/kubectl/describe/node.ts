@@ -56,18 +56,16 @@ export async function describeNode({ metadata = {}, spec = {}, status = {} }: No
     section(
       'System Info',
       fields({
-        ...{
-          'Machine ID': info?.machineID,
-          'System UUID': info?.systemUUID,
-          'Boot ID': info?.bootID,
-          'Kernel Version': info?.kernelVersion,
-        },
-        ...{ 'OS Image': info?.osImage, 'Operating System': info?.operatingSystem, Architecture: info?.architecture },
-        ...{
-          'Container Runtime Version': info?.containerRuntimeVersion,
-          'Kubelet Version': info?.kubeletVersion,
-          'Kube-Proxy Version': info?.kubeProxyVersion,
-        },
+        'Machine ID': info?.machineID,
+        'System UUID': info?.systemUUID,
+        'Boot ID': info?.bootID,
+        'Kernel Version': info?.kernelVersion,
+        'OS Image': info?.osImage,
+        'Operating System': info?.operatingSystem,
+        Architecture: info?.architecture,
+        'Container Runtime Version': info?.containerRuntimeVersion,
+        'Kubelet Version': info?.kubeletVersion,
+        'Kube-Proxy Version': info?.kubeProxyVersion,
       }),
     ),
     fields({ PodCIDR: spec.podCIDR, PodCIDRs: spec.podCIDRs?.join(','), ProviderID: spec.providerID }),

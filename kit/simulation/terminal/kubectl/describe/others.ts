@@ -42,18 +42,16 @@ export async function describeService({ metadata, spec = {}, status }: Service, 
   return [
     [names(metadata), labels(metadata)],
     fields({
-      ...{ Selector: pairs(spec.selector).join(',') || NONE, Type: spec.type, 'IP Family Policy': spec.ipFamilyPolicy },
-      ...{
-        'IP Families': spec.ipFamilies?.join(',') ?? NONE,
-        IP: spec.clusterIP ?? '',
-        IPs: spec.clusterIPs?.join(',') ?? NONE,
-      },
-      ...{
-        'External Name': spec.externalName,
-        'LoadBalancer Ingress': status?.loadBalancer?.ingress
-          ?.map(({ ip, ipMode }) => (ipMode ? `${ip} (${ipMode})` : ip))
-          .join(', '),
-      },
+      Selector: pairs(spec.selector).join(',') || NONE,
+      Type: spec.type,
+      'IP Family Policy': spec.ipFamilyPolicy,
+      'IP Families': spec.ipFamilies?.join(',') ?? NONE,
+      IP: spec.clusterIP ?? '',
+      IPs: spec.clusterIPs?.join(',') ?? NONE,
+      'External Name': spec.externalName,
+      'LoadBalancer Ingress': status?.loadBalancer?.ingress
+        ?.map(({ ip, ipMode }) => (ipMode ? `${ip} (${ipMode})` : ip))
+        .join(', '),
     }),
     spec.ports?.map(({ name, port, targetPort, nodePort, protocol }) =>
       fields({

@@ -104,17 +104,13 @@ export function describeJob({ metadata, spec, status = {} }: Job): Lines {
   return [
     [names(metadata), fields({ Selector: selectorText(spec?.selector) }), labels(metadata), controlledBy(metadata)],
     fields({
-      ...{
-        Parallelism: spec?.parallelism,
-        Completions: spec?.completions ?? '<unset>',
-        'Completion Mode': spec?.completionMode,
-      },
-      ...{
-        Suspend: spec?.suspend,
-        'Backoff Limit': spec?.backoffLimit,
-        'Start Time': time(startTime),
-        'Completed At': time(completionTime),
-      },
+      Parallelism: spec?.parallelism,
+      Completions: spec?.completions ?? '<unset>',
+      'Completion Mode': spec?.completionMode,
+      Suspend: spec?.suspend,
+      'Backoff Limit': spec?.backoffLimit,
+      'Start Time': time(startTime),
+      'Completed At': time(completionTime),
       Duration: startTime && completionTime && humanDuration(Date.parse(completionTime) - Date.parse(startTime)),
       'Active Deadline Seconds': spec?.activeDeadlineSeconds && `${spec.activeDeadlineSeconds}s`,
       'Pods Statuses': `${active} Active (${ready} Ready) / ${succeeded} Succeeded / ${failed} Failed`,

@@ -125,7 +125,8 @@ function problems(limit: Limit, asked: Asked): string[] {
 
 function tooLittle(type: string, name: string, bound: string, { requests, limits = {} }: Asked): string | undefined {
   const rule = `minimum ${name} usage per ${type} is ${shown(bound)}`
-  const [request, limit] = [requests[name], limits[name]]
+  const request = requests[name]
+  const limit = limits[name]
   if (request === undefined) return `${rule}.  No request is specified`
   if (isLess(request, bound)) return `${rule}, but request is ${shown(request)}`
   if (limit !== undefined && isLess(limit, bound)) return `${rule}, but limit is ${shown(limit)}`
@@ -134,7 +135,8 @@ function tooLittle(type: string, name: string, bound: string, { requests, limits
 
 function tooMuch(type: string, name: string, bound: string, { requests, limits }: Asked): string | undefined {
   const rule = `maximum ${name} usage per ${type} is ${shown(bound)}`
-  const [request, limit] = [requests[name], limits?.[name]]
+  const request = requests[name]
+  const limit = limits?.[name]
   if (limits && limit === undefined) return `${rule}.  No limit is specified`
   if (!limits && request === undefined) return `${rule}.  No request is specified`
   if (limit !== undefined && isLess(bound, limit)) return `${rule}, but limit is ${shown(limit)}`

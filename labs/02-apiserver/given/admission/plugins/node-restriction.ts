@@ -100,7 +100,8 @@ function checkNewNode(node: string, { draft }: AdmissionReview): string | undefi
 }
 
 function checkNode(node: string, { draft, old }: AdmissionReview): string | undefined {
-  const [now, before] = [draft as Node, old as Stored<Node> | undefined]
+  const now = draft as Node
+  const before = old as Stored<Node> | undefined
   if (!isDeepStrictEqual(now.spec?.taints ?? [], before?.spec?.taints ?? [])) {
     return `node "${node}" is not allowed to modify taints`
   }

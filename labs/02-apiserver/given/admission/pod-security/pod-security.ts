@@ -101,7 +101,8 @@ function checkNamespace(
   if (errors.length > 0 && !isDeepStrictEqual(errors, labelErrors(before))) {
     throw invalid(row.resource, name, errors)
   }
-  const [standard, previous] = [standardFor('enforce', labels), standardFor('enforce', before)]
+  const standard = standardFor('enforce', labels)
+  const previous = standardFor('enforce', before)
   const isRelaxed = standard.version === previous.version && compareLevels(standard.level, previous.level) <= 0
   if (!old || subresource || standard.level === 'privileged' || isRelaxed) return
   for (const warning of warningsAbout(name, standard, cluster)) warn?.(warning)
@@ -167,7 +168,8 @@ function isVersion(text: string): boolean {
 
 function labelErrors(labels: Labels): FieldError[] {
   return (['enforce', 'audit', 'warn'] as const).flatMap((mode) => {
-    const [levelLabel, versionLabel] = [`${PREFIX}${mode}`, `${PREFIX}${mode}-version`]
+    const levelLabel = `${PREFIX}${mode}`
+    const versionLabel = `${PREFIX}${mode}-version`
     const { [levelLabel]: level, [versionLabel]: version } = labels
     const wrong = (label: string, value: string, why: string) =>
       invalidValue(`metadata.labels[${label}]`, JSON.stringify(value), why)

@@ -149,7 +149,8 @@ const STAGES: readonly (string | undefined)[] = ['alpha', 'beta', undefined]
  * Source: apimachinery `pkg/version/helpers.go` (CompareKubeAwareVersionStrings).
  */
 export function compareVersions(a: string, b: string): number {
-  const [x, y] = [parse(a), parse(b)]
+  const x = parse(a)
+  const y = parse(b)
   if (!x || !y) return x ? -1 : y ? 1 : a < b ? -1 : a > b ? 1 : 0
   return y.stage - x.stage || y.major - x.major || y.minor - x.minor
 }

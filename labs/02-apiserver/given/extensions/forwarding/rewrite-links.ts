@@ -74,7 +74,8 @@ function rewrittenTag(
     const at = (place as (Place & { readonly attrs?: Record<string, Place> }) | undefined)?.attrs?.[name]
     const address = addresses.includes(name) ? rewrite(value) : value
     if (!place || !at || address === value) continue
-    const [start, end] = [at.startOffset - place.startOffset, at.endOffset - place.startOffset]
+    const start = at.startOffset - place.startOffset
+    const end = at.endOffset - place.startOffset
     tag = `${tag.slice(0, start)}${name}="${escaped(address)}"${tag.slice(end)}`
   }
   return tag

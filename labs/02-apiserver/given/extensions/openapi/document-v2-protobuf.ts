@@ -106,7 +106,11 @@ function pathItem(item: PathItemV2): object {
 function operationMessage(operation: OperationV2): object {
   const { tags, operationId, produces, consumes, schemes, parameters = [], responses } = operation
   return {
-    ...{ tags, operationId, produces, consumes, schemes },
+    tags,
+    operationId,
+    produces,
+    consumes,
+    schemes,
     parameters: parameters.map(parameterMessage),
     responses: {
       pairs: pairs(responses, ({ description, schema }) => ({

@@ -119,7 +119,8 @@ const blockAlone: Check = (_value, path, { ipBlock, podSelector, namespaceSelect
     : []
 
 const insideBlock: Check = (value, path, { cidr }) => {
-  const [block, part] = [parseCidr(String(cidr)), parseCidr(String(value))]
+  const block = parseCidr(String(cidr))
+  const part = parseCidr(String(value))
   if (!block || !part) return []
   const isInside = part.family === block.family && block.first <= part.first && part.last <= block.last
   return isInside && part.length > block.length

@@ -68,8 +68,18 @@ const unpadded = textThat((text) => (text === text.trim() ? undefined : 'must no
 
 /** In the security context of a pod or a container. */
 const LINUX_ONLY = [
-  ...['allowPrivilegeEscalation', 'appArmorProfile', 'capabilities', 'fsGroup', 'fsGroupChangePolicy', 'privileged'],
-  ...['readOnlyRootFilesystem', 'runAsGroup', 'runAsUser', 'seLinuxOptions', 'seccompProfile', 'supplementalGroups'],
+  'allowPrivilegeEscalation',
+  'appArmorProfile',
+  'capabilities',
+  'fsGroup',
+  'fsGroupChangePolicy',
+  'privileged',
+  'readOnlyRootFilesystem',
+  'runAsGroup',
+  'runAsUser',
+  'seLinuxOptions',
+  'seccompProfile',
+  'supplementalGroups',
   'sysctls',
 ]
 
