@@ -31,7 +31,7 @@ export async function startComponents(
     components.filter((component) => !isOfNode(component)),
   )
   await nodeContainers
-  boot.steps.checkpoint()
+  boot.steps.throwIfStopped()
   supervisor.add(components.filter(isOfNode))
 }
 

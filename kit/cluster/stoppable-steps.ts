@@ -18,7 +18,7 @@ export class StoppableSteps {
   }
 
   /** Between the parts of a long step: ends it when somebody wants to stop. */
-  readonly checkpoint = (): void => {
+  readonly throwIfStopped = (): void => {
     if (this.stopped) throw new Interrupted()
   }
 

@@ -8,7 +8,7 @@
 const EXPORTED = /^export (?:async )?(function|class)[ *]+(\w+)/gm
 const NOTED = 'const noted$ = (part, name) => new Proxy(part, { get apply() { globalThis.calledParts?.add(name) } })'
 
-/** The parts add their symbols to `globalThis.calledParts`, which each lesson sets. */
+/** The parts add their symbols to `globalThis.calledParts`, which each test sets. */
 export function withCallRecords(text: string): string {
   // A declaration may stand in a comment.
   const records = [...text.matchAll(EXPORTED)].map(

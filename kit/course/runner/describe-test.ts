@@ -24,14 +24,14 @@ export interface FinishedTest {
 }
 
 export function outcomeOf({ title, state, errors, meta, output }: FinishedTest, root: string, lab: Lab): TestOutcome {
-  const { lesson, seed, trace, finished, called } = meta
+  const { texts, seed, trace, finished, called } = meta
   // Vitest fails a test that only computes when it ends late. It has passed: the machine was busy.
   const isLate = finished === true && timeLimitOf(errors?.[0]) !== undefined
   const error = isLate ? undefined : errors?.[0]
   return {
     title,
     state: isLate ? 'passed' : state === 'passed' || state === 'failed' ? state : 'skipped',
-    lesson,
+    texts,
     seed,
     trace,
     called,

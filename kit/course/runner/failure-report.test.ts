@@ -19,7 +19,7 @@ const file = 'labs/03-scheduler/src/filters/resources.ts'
 const part = (symbol: string, written: boolean): Part => {
   return { symbol, task: `Write ${symbol}`, file, written, line: written ? undefined : 40 }
 }
-const lesson = {
+const texts = {
   scenario: 'A node has 1000m of CPU. A pod that asks for 700m is assumed on it, and another that asks for 400m comes.',
   rule: 'An assumed pod counts as if it were bound.',
   source: 'kube-scheduler: backend/cache',
@@ -30,7 +30,7 @@ function failing(failure: Partial<TestFailure>, more: Partial<TestOutcome> = {})
   return {
     title: 'counts an assumed pod (kube-scheduler: backend/cache)',
     state: 'failed',
-    lesson,
+    texts,
     output: [],
     failure: {
       name: 'AssertionError',
@@ -103,7 +103,7 @@ describe('the report for a learner', () => {
 
   it('about a mistake in one part, while others are not written', () => {
     const missing = failing({ message: `not implemented yet: ${file}, \`freePorts\` (step 3.3: x)` })
-    const wrong = failing({ expected: '1', actual: '2' }, { lesson: undefined })
+    const wrong = failing({ expected: '1', actual: '2' }, { texts: undefined })
     expect(printed([passed, wrong, missing], [part('fitsResources', true), part('freePorts', false)])).toBe(`
   ✖ 3.3  Room, ports and names                                    1 test fails
 
@@ -197,7 +197,7 @@ describe('the report for a learner', () => {
   })
 
   it('in watch mode: no commands that run automatically', () => {
-    const test = failing({ expected: '1', actual: '2' }, { lesson: undefined })
+    const test = failing({ expected: '1', actual: '2' }, { texts: undefined })
     expect(printed([test], undefined, undefined, { watching: true })).toBe(`
   ✖ 3.3  Room, ports and names                               0 of 1 tests pass
 
@@ -248,7 +248,7 @@ describe('the report for a learner', () => {
   })
 
   it('about a mistake that earlier versions may not have noticed', () => {
-    const test = failing({ expected: 'false', actual: 'true' }, { lesson: { ...lesson, isStricter: true } })
+    const test = failing({ expected: 'false', actual: 'true' }, { texts: { ...texts, isStricter: true } })
     expect(printed([test])).toContain(`
       Source      kube-scheduler: backend/cache
       Note        Earlier versions of the kit tested less here. A step that
@@ -270,10 +270,7 @@ describe('the report for a learner', () => {
   })
 
   it('about code that waits forever', () => {
-    const givenUp = failing(
-      { name: 'Error', message: 'Test timed out in 5000ms.\nIf this is …' },
-      { lesson: undefined },
-    )
+    const givenUp = failing({ name: 'Error', message: 'Test timed out in 5000ms.\nIf this is …' }, { texts: undefined })
     expect(printed([passed, givenUp])).toBe(`
   ○ 3.3  Room, ports and names                  out of time: 1 of 2 tests pass
 

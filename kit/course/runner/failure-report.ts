@@ -62,12 +62,12 @@ export function printed(output: readonly string[], paint: Paint): string[] {
 }
 
 function explain(test: TestOutcome, paint: Paint, width: number): Row[] {
-  const { lesson, seed, failure } = test
+  const { texts, seed, failure } = test
   const list: Row[] = []
-  if (lesson) list.push(['Scenario', lesson.scenario])
+  if (texts) list.push(['Scenario', texts.scenario])
   if (failure) list.push(...mistakeRows(failure, paint, width))
-  if (lesson) list.push(['Rule', lesson.rule], ['Source', lesson.source])
-  if (lesson?.isStricter) list.push(['Note', STRICTER])
+  if (texts) list.push(['Rule', texts.rule], ['Source', texts.source])
+  if (texts?.isStricter) list.push(['Note', STRICTER])
   if (failure) list.push(...where(failure, paint))
   if (seed !== undefined) list.push(['Seed', String(seed)])
   return list
@@ -174,9 +174,9 @@ function where({ code, test }: TestFailure, paint: Paint): Row[] {
   return [...(code ? [['Where', at(code)] as const] : []), ...(test ? [['Test', at(test)] as const] : [])]
 }
 
-/** A lesson's title ends with its source for other reporters; here the source has a line of its own. */
+/** A test's title ends with its source for other reporters; here the source has a line of its own. */
 function titleOf(test: TestOutcome): string {
-  const suffix = ` (${test.lesson?.source})`
+  const suffix = ` (${test.texts?.source})`
   return test.title.endsWith(suffix) ? test.title.slice(0, -suffix.length) : test.title
 }
 

@@ -31,7 +31,7 @@ afterEach(() => {
 post()
 setInterval(post, HEARTBEAT_MS).unref()
 
-/** What the test is about and what it says, without the source at the end of a lesson's title. */
+/** What the test is about and what it says, without the source at the end of a test's title. */
 function titleOf(task: RunnerTask): string {
   const name = task.name.replace(/ \([^()]*\)$/, '')
   return task.suite ? `${titleOf(task.suite)}: ${name}` : name

@@ -38,7 +38,7 @@ function jsonStep(outcome: StepOutcome): unknown {
     ...(shown && {
       failure: {
         test: shown.title,
-        ...shown.lesson,
+        ...shown.texts,
         seed: shown.seed,
         trace: shown.trace,
         ...shown.failure,

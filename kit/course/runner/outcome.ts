@@ -4,7 +4,7 @@
  * A step that was not begun is not a wrong one: its failures only say "not implemented yet", and there is nothing to
  * explain but what to write.
  */
-import type { Lesson } from '#testing/lesson.ts'
+import type { TestTexts } from '#testing/lab-test.ts'
 import type { Lab, Step } from './catalog.ts'
 
 export interface SourceLine {
@@ -32,7 +32,7 @@ export interface TestFailure {
 export interface TestOutcome {
   readonly title: string
   readonly state: 'passed' | 'failed' | 'skipped'
-  readonly lesson?: Lesson | undefined
+  readonly texts?: TestTexts | undefined
   readonly seed?: number | undefined
   /** A page that shows what happened, from the root. */
   readonly trace?: string | undefined

@@ -1,7 +1,7 @@
 /** What the reader can do to each part of the picture. Together, these are all faults of the simulation. */
 import type { ApiObject, Service, Stored } from '#kit/api/objects.ts'
 import type { Move } from '#simulation/moves.ts'
-import type { SceneComponent, SceneNode } from '../picture/scene.ts'
+import type { OverviewComponent, OverviewNode } from '../picture/overview.ts'
 import type { Action } from './messages.ts'
 
 const FAULT_MS = 60_000
@@ -16,7 +16,7 @@ export function clusterActions(): Action[] {
   ]
 }
 
-export function componentActions({ name: component, program, state }: SceneComponent): Action[] {
+export function componentActions({ name: component, program, state }: OverviewComponent): Action[] {
   if (state !== 'running') return [play('Start it', { type: 'start', component })]
   return [
     play('Stop it', { type: 'stop', component }),
@@ -39,7 +39,7 @@ function networkActions(component: string): Action[] {
   ]
 }
 
-export function nodeActions({ name: node, machine, status }: SceneNode): Action[] {
+export function nodeActions({ name: node, machine, status }: OverviewNode): Action[] {
   if (machine !== 'on') return [play('Restore it', { type: 'restore-node', node })]
   const verb = status.endsWith('cordoned') ? 'Uncordon' : 'Cordon'
   return [
@@ -49,7 +49,7 @@ export function nodeActions({ name: node, machine, status }: SceneNode): Action[
   ]
 }
 
-export function objectActions(object: Stored<ApiObject>, nodes: readonly SceneNode[]): Action[] {
+export function objectActions(object: Stored<ApiObject>, nodes: readonly OverviewNode[]): Action[] {
   const { namespace = '', name } = object.metadata
   // Some kinds allow any character in a name. Those must not reach the shell.
   if (!/^[\w.:-]+$/.test(name)) return []
@@ -69,7 +69,7 @@ export function objectActions(object: Stored<ApiObject>, nodes: readonly SceneNo
   ]
 }
 
-function requestActions({ metadata, spec }: Stored<Service>, nodes: readonly SceneNode[]): Action[] {
+function requestActions({ metadata, spec }: Stored<Service>, nodes: readonly OverviewNode[]): Action[] {
   const ports = spec?.ports ?? []
   return ports.flatMap(({ port, nodePort }) =>
     nodes.flatMap(({ name: node }): Action[] => {

@@ -6,7 +6,7 @@ import { controllerOf, type Node, type Pod, type Stored } from '#kit/api/objects
 import { resources } from '#kit/api/resources.ts'
 import type { SimulatedCluster } from '#simulation/cluster.ts'
 import type { Write } from '#simulation/journal.ts'
-import { type Mark, type Outage, objectId, USER, withOutage } from '../picture/scene.ts'
+import { type Mark, type Outage, objectId, USER, withOutage } from '../picture/overview.ts'
 import { type Description, describeFault, describeWrite, smallSymbolOf } from './describe-write.ts'
 
 /** The cluster as it was when a pod got its node. */

@@ -12,7 +12,7 @@ import {
   objectId,
   shortPodName,
   USER,
-} from '../picture/scene.ts'
+} from '../picture/overview.ts'
 
 export type Description = Pick<Mark, 'kind' | 'label' | 'sentence' | 'about' | 'symbol'>
 

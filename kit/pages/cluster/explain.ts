@@ -6,12 +6,12 @@ import { yamlText } from '#kit/yaml.ts'
 import { createNodeInfo } from '#scheduler/given/node-info.ts'
 import { findFeasibleNodes, scoreNodes } from '#scheduler/scheduling-cycle.ts'
 import type { SimulatedCluster } from '#simulation/cluster.ts'
-import { type Explanation, explainScene, type Verdict } from '../picture/explanation.ts'
-import { CLUSTER, nodeId, type Scene } from '../picture/scene.ts'
+import { type Explanation, explainOverview, type Verdict } from '../picture/explanation.ts'
+import { CLUSTER, nodeId, type Overview } from '../picture/overview.ts'
 import { kindStories } from '../picture/stories.ts'
 import { clusterActions, componentActions, nodeActions, objectActions } from './actions.ts'
 import type { Placement } from './chronicle.ts'
-import { describeScene } from './describe-scene.ts'
+import { describeOverview } from './describe-overview.ts'
 import type { Action } from './messages.ts'
 import type { Session } from './session.ts'
 
@@ -32,22 +32,22 @@ const FILTER_SYMBOLS: Readonly<Record<string, string>> = {
 
 export function explain(id: string, session: Session): Explanation<Action> {
   const { cluster, marks, isSecret } = session
-  const scene = describeScene(cluster, isSecret)
-  const known = explainScene(id, scene, marks)
+  const overview = describeOverview(cluster, isSecret)
+  const known = explainOverview(id, overview, marks)
   const [type, name = ''] = id.split('/')
   const mark = type === 'mark' ? known.chain.at(-1) : undefined
   if (mark)
     return { ...known, actions: [{ label: 'Go back to this moment', request: { do: 'rewind', toMs: mark.atMs } }] }
   const isObject = id !== CLUSTER && type !== 'component'
-  const details = isObject ? objectDetails(id, scene, session) : {}
+  const details = isObject ? objectDetails(id, overview, session) : {}
   // What is left, kubectl would show, too.
   if (isSecret) return { ...known, ...details, actions: details.actions?.filter((action) => 'command' in action) ?? [] }
   if (id === CLUSTER)
     return { ...known, what: `${known.what} The buttons below act on all components.`, actions: clusterActions() }
-  return { ...known, ...(isObject ? details : componentDetails(name, scene, cluster)) }
+  return { ...known, ...(isObject ? details : componentDetails(name, overview, cluster)) }
 }
 
-function componentDetails(name: string, { components }: Scene, cluster: SimulatedCluster): Details {
+function componentDetails(name: string, { components }: Overview, cluster: SimulatedCluster): Details {
   const component = components.find((each) => each.name === name || each.program === name)
   if (!component) return {}
   const raft = component.state === 'running' ? cluster.raftStatus().get(component.name) : undefined
@@ -60,7 +60,7 @@ function componentDetails(name: string, { components }: Scene, cluster: Simulate
   }
 }
 
-function objectDetails(id: string, { nodes }: Scene, { cluster, chronicle, isSecret }: Session): Details {
+function objectDetails(id: string, { nodes }: Overview, { cluster, chronicle, isSecret }: Session): Details {
   const [plural, namespace, name = ''] = id.split('/')
   const resource = Object.values(resources).find((each) => each.plural === plural)
   const object = resource && cluster.get(resource, name, namespace)

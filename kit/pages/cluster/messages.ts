@@ -1,7 +1,7 @@
 /** What a page and the Worker with its cluster tell each other. All of it is plain data. */
 import type { Move } from '#simulation/moves.ts'
 import type { Problem } from '../picture/explanation.ts'
-import type { Mark, Outage, Scene } from '../picture/scene.ts'
+import type { Mark, Outage, Overview } from '../picture/overview.ts'
 
 /** The same seed and the same moves give the same cluster. */
 export interface Moment {
@@ -84,7 +84,7 @@ export interface Frame {
   /** How long the page may take to show the new marks. */
   readonly showMs: number
   /** Absent if it is as before. */
-  readonly scene?: Scene | undefined
+  readonly overview?: Overview | undefined
   readonly marks: readonly Mark[]
   readonly outages: readonly Outage[]
   /** The components that have renewed a Lease. */

@@ -12,26 +12,26 @@ const MAX_MOVES = 2_000
 const MAX_HOURS = 3
 const MAX_MS = MAX_HOURS * 3_600_000
 
-type Check = (value: unknown) => boolean
-type Fields = Readonly<Record<string, Check>>
+type ValueCheck = (value: unknown) => boolean
+type Fields = Readonly<Record<string, ValueCheck>>
 
 const isRecord = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
-const text: Check = (value) => typeof value === 'string' && value.length <= 2_000
-const whole: Check = (value) => Number.isInteger(value) && (value as number) >= 0 && (value as number) <= MAX_MS
-const boolean: Check = (value) => typeof value === 'boolean'
-const share: Check = (value) => typeof value === 'number' && value >= 0 && value <= 1
+const text: ValueCheck = (value) => typeof value === 'string' && value.length <= 2_000
+const whole: ValueCheck = (value) => Number.isInteger(value) && (value as number) >= 0 && (value as number) <= MAX_MS
+const boolean: ValueCheck = (value) => typeof value === 'boolean'
+const share: ValueCheck = (value) => typeof value === 'number' && value >= 0 && value <= 1
 const optional =
-  (check: Check): Check =>
+  (check: ValueCheck): ValueCheck =>
   (value) =>
     value === undefined || check(value)
-const texts: Check = (value) => Array.isArray(value) && value.every(text)
+const texts: ValueCheck = (value) => Array.isArray(value) && value.every(text)
 const recordOf =
-  (check: Check): Check =>
+  (check: ValueCheck): ValueCheck =>
   (value) =>
     isRecord(value) && Object.values(value).every(check)
 const has =
-  (fields: Fields): Check =>
+  (fields: Fields): ValueCheck =>
   (value) =>
     isRecord(value) &&
     Object.keys(value).every((name) => Object.hasOwn(fields, name)) &&

@@ -6,7 +6,7 @@
  */
 import { describeError } from '#kit/contracts/log.ts'
 import type { Problem } from '../picture/explanation.ts'
-import { describeScene } from './describe-scene.ts'
+import { describeOverview } from './describe-overview.ts'
 import type { Frame } from './messages.ts'
 import type { Session } from './session.ts'
 
@@ -31,7 +31,7 @@ export class Player {
   readonly session: Session
   readonly #send: (frame: Frame) => void
   readonly #isWatched: boolean
-  readonly #sent = { marks: 0, scene: '', isFirst: true, isSecret: false }
+  readonly #sent = { marks: 0, overview: '', isFirst: true, isSecret: false }
   #burst = { writes: 0, lastMs: 0 }
   #seekUntilMs = 0
   #isStopped = false
@@ -106,20 +106,20 @@ export class Player {
   #sendFrame(showMs: number): void {
     const { cluster, chronicle, problems, isSecret, marks } = this.session
     if (isSecret !== this.#sent.isSecret) Object.assign(this.#sent, { marks: 0, isFirst: true })
-    const scene = describeScene(cluster, isSecret)
-    const sceneText = JSON.stringify(scene)
+    const overview = describeOverview(cluster, isSecret)
+    const overviewText = JSON.stringify(overview)
     this.#send({
       isFirst: this.#sent.isFirst,
       nowMs: cluster.elapsedMs,
       speed: this.speed,
       showMs,
-      scene: sceneText === this.#sent.scene ? undefined : scene,
+      overview: overviewText === this.#sent.overview ? undefined : overview,
       marks: marks.slice(-MARKS_PER_FRAME).filter(({ number }) => number >= this.#sent.marks),
       outages: isSecret ? [] : chronicle.outages,
       heartbeats: isSecret ? [] : [...chronicle.heartbeats],
       problems: [...(this.notice ? [this.notice] : []), ...(isSecret ? [] : problems())],
     })
     chronicle.heartbeats.clear()
-    Object.assign(this.#sent, { marks: chronicle.count, scene: sceneText, isFirst: false, isSecret })
+    Object.assign(this.#sent, { marks: chronicle.count, overview: overviewText, isFirst: false, isSecret })
   }
 }

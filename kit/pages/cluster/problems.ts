@@ -7,7 +7,7 @@ import type { Violation } from '#simulation/rules/rule.ts'
 import { watchRules } from '#simulation/rules/watch-rules.ts'
 import { readableStack } from '../linker/evaluate.ts'
 import type { Problem } from '../picture/explanation.ts'
-import { clockTime, componentId, componentTitle, objectId } from '../picture/scene.ts'
+import { clockTime, componentId, componentTitle, objectId } from '../picture/overview.ts'
 
 /** More than several elections take. */
 const STUCK_MS = 8_000

@@ -3,11 +3,11 @@ import type { SimulatedCluster } from '#simulation/cluster.ts'
 import type { Move } from '#simulation/moves.ts'
 import type { Violation } from '#simulation/rules/rule.ts'
 import { escapeHtml } from '../escape-html.ts'
+import type { Overview } from '../picture/overview.ts'
 import { type Recording, withoutRepeats } from '../picture/recording.ts'
 import { renderRecording } from '../picture/render-page.ts'
-import type { Scene } from '../picture/scene.ts'
 import { Chronicle } from './chronicle.ts'
-import { describeScene } from './describe-scene.ts'
+import { describeOverview } from './describe-overview.ts'
 import { problemOf } from './problems.ts'
 
 export interface Failure {
@@ -38,13 +38,13 @@ export async function failurePage(cluster: SimulatedCluster, failure: Failure): 
 
 async function recordFailure(cluster: SimulatedCluster, { moves, violation }: Failure): Promise<Recording> {
   const chronicle = new Chronicle(cluster)
-  const scenes: Scene[] = []
+  const overviews: Overview[] = []
   let count = 0
   let isOver = false
   function note(): void {
     if (isOver || count === chronicle.count) return
-    for (const scene = describeScene(cluster); count < chronicle.count; count++) scenes.push(scene)
-    scenes.splice(0, scenes.length - KEPT_MARKS)
+    for (const overview = describeOverview(cluster); count < chronicle.count; count++) overviews.push(overview)
+    overviews.splice(0, overviews.length - KEPT_MARKS)
   }
   cluster.journal.onWrite(({ revision, atMs }) => {
     isOver ||= atMs > violation.atMs
@@ -63,5 +63,5 @@ async function recordFailure(cluster: SimulatedCluster, { moves, violation }: Fa
     .filter(({ number }) => number < count)
     .slice(-KEPT_MARKS)
     .map((mark) => ({ ...mark, time: inSeconds(mark.atMs) }))
-  return { marks, scenes: withoutRepeats(scenes), outages: chronicle.outages, problem: problemOf(violation) }
+  return { marks, overviews: withoutRepeats(overviews), outages: chronicle.outages, problem: problemOf(violation) }
 }

@@ -8,7 +8,7 @@ import type { SimulatedCluster } from '#simulation/cluster.ts'
 import type { Connection } from '#simulation/connect.ts'
 import type { SimulatedNode } from '#simulation/machine.ts'
 import type { MetRule, Packet, Walk } from '#testing/simulators/packet-walk.ts'
-import { objectId } from '../picture/scene.ts'
+import { objectId } from '../picture/overview.ts'
 import type { ServiceAnswer, ServiceRequest } from './messages.ts'
 
 type Target = Pick<Packet, 'destination' | 'port' | 'protocol'>

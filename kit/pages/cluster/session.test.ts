@@ -8,7 +8,7 @@ import { resources } from '#kit/api/resources.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { applyManifest } from '#simulation/apply-manifest.ts'
 import { createCluster } from '#simulation/cluster.ts'
-import { describeScene } from './describe-scene.ts'
+import { describeOverview } from './describe-overview.ts'
 import { explain } from './explain.ts'
 import type { Scenario } from './scenario.ts'
 import { Session } from './session.ts'
@@ -39,7 +39,7 @@ it('keeps the setup out of the moment, and its cause out of sight until the secr
   expect(again.moment).toEqual(session.moment)
 
   expect(session.marks.map(({ sentence }) => sentence)).toEqual(['You created pod new'])
-  expect(JSON.stringify(describeScene(cluster, true))).not.toContain('down')
+  expect(JSON.stringify(describeOverview(cluster, true))).not.toContain('down')
   expect(explain('component/kube-scheduler', session)).toMatchObject({ now: undefined, chain: [], actions: [] })
   expect(explain('pods/default/old', session)).toMatchObject({ chain: [], verdicts: undefined })
 

@@ -2,9 +2,9 @@
  * The dashboard's view of a cluster, as plain data: the server makes it, the page draws it.
  */
 import type { Program } from '#cluster/components.ts'
-import type { Mark, Outage, Scene, SceneComponent } from '../picture/scene.ts'
+import type { Mark, Outage, Overview, OverviewComponent } from '../picture/overview.ts'
 
-export interface ClusterView extends Scene {
+export interface ClusterView extends Overview {
   readonly name: string
   /** Why the API server does not answer. Nodes and pods are then as they were last seen. */
   readonly problem?: string | undefined
@@ -17,7 +17,7 @@ export interface ClusterView extends Scene {
 /** `unknown`: another machine runs it, so only its Lease can be seen. */
 export type Health = 'healthy' | 'unhealthy' | 'unknown'
 
-export interface ComponentView extends SceneComponent {
+export interface ComponentView extends OverviewComponent {
   readonly program: Program
   readonly health: Health
   readonly isLeader: boolean

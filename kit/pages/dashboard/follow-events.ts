@@ -5,7 +5,7 @@
  */
 import type { CoreEvent, Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
-import { componentTitle, type Mark, objectId, shortPodName } from '../picture/scene.ts'
+import { componentTitle, type Mark, objectId, shortPodName } from '../picture/overview.ts'
 
 const KEPT_MARKS = 300
 const MAX_MESSAGE = 500

@@ -9,7 +9,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import { openBrowser } from '#testing/open-browser.ts'
 import { describeWith } from '#testing/tools.ts'
 import { renderJourney } from '../journey/render-journey.ts'
-import type { ScenePod } from '../picture/scene.ts'
+import type { OverviewPod } from '../picture/overview.ts'
 import type { ClusterView, ComponentView } from './cluster-view.ts'
 import type { Details, PageRequest } from './page-requests.ts'
 import { renderDashboard } from './render-page.ts'
@@ -18,7 +18,7 @@ import { type DashboardServer, startDashboardServer } from './server.ts'
 const AXE = createRequire(import.meta.url).resolve('axe-core/axe.min.js')
 const HOSTILE = '<img src=x onerror=document.title=1>'
 
-const pod: ScenePod = { id: 'pods/default/web-1', kind: 'Pod', name: 'web-1', status: 'Pending', health: 'waiting' }
+const pod: OverviewPod = { id: 'pods/default/web-1', kind: 'Pod', name: 'web-1', status: 'Pending', health: 'waiting' }
 const scheduler: ComponentView = {
   name: 'kube-scheduler',
   program: 'kube-scheduler',

@@ -40,7 +40,7 @@ export function judgeTest(outcome: StepOutcome, test: NamedTest, width: number):
   const report = failureBlocks({ ...outcome, status: 'wrong', shown, tests: [shown], parts: [] }, paint, width)
   if (missing) report.splice(1, 0, { rows: [['Waits for', `${missing.symbol} in ${missing.file}`]] })
   if (test.output.length > 0) report.push({ rows: [['Printed', [...test.output]]] })
-  const names = allNames.map((name) => name.replace(` (${test.lesson?.source})`, ''))
+  const names = allNames.map((name) => name.replace(` (${test.texts?.source})`, ''))
   return {
     file: test.file,
     names,

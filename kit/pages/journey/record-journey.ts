@@ -1,7 +1,7 @@
 /** A journey for the picture and the timeline: a mark for each step, and the pod as it was after it. */
 import { PROGRAMS } from '#cluster/component-list.ts'
+import { type Mark, type Overview, type OverviewComponent, type OverviewPod, objectId } from '../picture/overview.ts'
 import { type Recording, withoutRepeats } from '../picture/recording.ts'
-import { type Mark, objectId, type Scene, type SceneComponent, type ScenePod } from '../picture/scene.ts'
 import { componentStories } from '../picture/stories.ts'
 import type { Step, Story } from './story.ts'
 import { duration } from './words.ts'
@@ -12,11 +12,11 @@ export function recordJourney(pod: string, story: Story): Recording {
   const id = objectId('pods', namespace, name)
   const components = story.components.map(describeComponent).sort((a, b) => placeOf(a) - placeOf(b))
   const nodes = [...new Set(components.flatMap(({ node }) => node ?? []))].sort()
-  const sceneAfter = (steps: readonly Step[]): Scene => {
+  const overviewAfter = (steps: readonly Step[]): Overview => {
     const has = (label: string) => steps.some((step) => step.label === label)
     const node = has('bind') ? story.node : undefined
     const status = has('ready') ? 'Running' : node ? 'ContainerCreating' : 'Pending'
-    const shown: ScenePod = { id, kind: 'Pod', name, node, status, health: has('ready') ? 'ready' : 'waiting' }
+    const shown: OverviewPod = { id, kind: 'Pod', name, node, status, health: has('ready') ? 'ready' : 'waiting' }
     return {
       components,
       // The traces do not have the status of nodes.
@@ -38,12 +38,12 @@ export function recordJourney(pod: string, story: Story): Recording {
       time: duration(startNs - story.startNs),
     }),
   )
-  return { marks, scenes: withoutRepeats(marks.map((_, at) => sceneAfter(story.steps.slice(0, at + 1)))) }
+  return { marks, overviews: withoutRepeats(marks.map((_, at) => overviewAfter(story.steps.slice(0, at + 1)))) }
 }
 
-const placeOf = ({ program }: SceneComponent) => (PROGRAMS as readonly string[]).indexOf(program)
+const placeOf = ({ program }: OverviewComponent) => (PROGRAMS as readonly string[]).indexOf(program)
 
-function describeComponent(name: string): SceneComponent {
+function describeComponent(name: string): OverviewComponent {
   const [, program = name, place] = /^(etcd|kubelet|kube-proxy)-(.+)$/.exec(name) ?? []
   return { name, program, node: program === 'etcd' ? undefined : place, says: componentStories[program]?.role ?? '' }
 }

@@ -1,7 +1,7 @@
 /** The journey of a pod as one page that needs nothing else: it can be kept, sent, and opened without a network. */
 import { escapeHtml } from '../escape-html.ts'
+import { markId } from '../picture/overview.ts'
 import { renderRecording } from '../picture/render-page.ts'
-import { markId } from '../picture/scene.ts'
 import { recordJourney } from './record-journey.ts'
 import { type Step, type Story, TOTAL } from './story.ts'
 import { duration } from './words.ts'

@@ -121,10 +121,10 @@ describe('the journey of a pod', () => {
   })
 
   it('shows the pod without a node, and then on its node', () => {
-    const { scenes } = recordJourney('default/web-1', story)
-    const changes = scenes.flatMap((scene) => scene?.pods.map(({ status, node }) => `${status} ${node}`) ?? [])
+    const { overviews } = recordJourney('default/web-1', story)
+    const changes = overviews.flatMap((overview) => overview?.pods.map(({ status, node }) => `${status} ${node}`) ?? [])
     expect(changes).toEqual(['Pending undefined', 'ContainerCreating node-2'])
-    expect(scenes[0]?.nodes.map(({ name }) => name)).toEqual(['node-1', 'node-2'])
+    expect(overviews[0]?.nodes.map(({ name }) => name)).toEqual(['node-1', 'node-2'])
   })
 
   it('is a page that needs no network, and in which names stay text', () => {

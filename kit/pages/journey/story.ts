@@ -4,7 +4,7 @@
  * Every step stands for spans that were recorded. What was not measured is left out.
  */
 import type { SchedulingDecision } from '#kit/contracts/scheduling.ts'
-import { type Mark, USER } from '../picture/scene.ts'
+import { type Mark, USER } from '../picture/overview.ts'
 import type { Recording, TraceSpan } from './read-spans.ts'
 import { duration, listOf, objectAt } from './words.ts'
 

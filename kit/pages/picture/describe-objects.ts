@@ -1,9 +1,16 @@
-/** The objects of any cluster as a scene. The words are those of kubectl's columns. */
+/** The objects of any cluster as an overview. The words are those of kubectl's columns. */
 import { summarizePod } from '#apiserver/given/tables/pods.ts'
 import type { Node, Pod, Service, Stored } from '#kit/api/objects.ts'
 import { cpuMillicores } from '#kit/api/quantity.ts'
 import { type Resource, resources } from '#kit/api/resources.ts'
-import { type Health, objectId, type Scene, type SceneNode, type SceneObject, type ScenePod } from './scene.ts'
+import {
+  type Health,
+  type Overview,
+  type OverviewNode,
+  type OverviewObject,
+  type OverviewPod,
+  objectId,
+} from './overview.ts'
 
 /** All objects of a kind. */
 export type List = <T>(resource: Resource) => readonly Stored<T>[]
@@ -21,7 +28,7 @@ const WORKLOADS: readonly Resource[] = [deployments, statefulSets, daemonSets, r
 const BUILT_IN = ['services/default/kubernetes', 'services/kube-system/kube-dns']
 export const SHOWN_RESOURCES: readonly Resource[] = [resources.nodes, resources.pods, resources.services, ...WORKLOADS]
 
-export function describeObjects(list: List): Omit<Scene, 'components'> {
+export function describeObjects(list: List): Omit<Overview, 'components'> {
   const pods = list<Pod>(resources.pods)
   const services = list<Service>(resources.services).map(describeService)
   return {
@@ -34,7 +41,7 @@ export function describeObjects(list: List): Omit<Scene, 'components'> {
   }
 }
 
-function describeNodes(nodes: readonly Stored<Node>[], pods: readonly Pod[]): SceneNode[] {
+function describeNodes(nodes: readonly Stored<Node>[], pods: readonly Pod[]): OverviewNode[] {
   const requested = new Map<string | undefined, number>()
   for (const { spec, status } of pods) {
     if (status?.phase === 'Succeeded' || status?.phase === 'Failed') continue
@@ -43,7 +50,7 @@ function describeNodes(nodes: readonly Stored<Node>[], pods: readonly Pod[]): Sc
       requested.set(spec?.nodeName, (requested.get(spec?.nodeName) ?? 0) + millicores)
     }
   }
-  const described = nodes.map((node): SceneNode => {
+  const described = nodes.map((node): OverviewNode => {
     const { name } = node.metadata
     const status = `${conditionOf(node, 'Ready') === 'True' ? 'Ready' : 'NotReady'}${node.spec?.unschedulable ? ', cordoned' : ''}`
     const cpu = cpuMillicores(node.status?.allocatable?.cpu ?? 0)
@@ -54,9 +61,9 @@ function describeNodes(nodes: readonly Stored<Node>[], pods: readonly Pod[]): Sc
 }
 
 /** Stored objects never change, and most pods are the same from frame to frame. */
-const described = new WeakMap<Pod, ScenePod>()
+const described = new WeakMap<Pod, OverviewPod>()
 
-function describePod(pod: Stored<Pod>): ScenePod {
+function describePod(pod: Stored<Pod>): OverviewPod {
   const known = described.get(pod)
   if (known) return known
   const { namespace, name } = pod.metadata
@@ -85,7 +92,7 @@ function healthOf({ metadata }: Stored<Pod>, status: string): Health {
 }
 
 /** Without those that another workload owns. */
-function describeWorkloads(list: List, resource: Resource): SceneObject[] {
+function describeWorkloads(list: List, resource: Resource): OverviewObject[] {
   const own = list<Workload>(resource).filter(({ metadata }) => !metadata.ownerReferences?.length)
   return own.map(({ metadata: { namespace, name }, spec, status }) => {
     const wanted = spec?.replicas ?? status?.desiredNumberScheduled ?? spec?.completions
@@ -104,7 +111,7 @@ function describeWorkloads(list: List, resource: Resource): SceneObject[] {
   })
 }
 
-function describeService({ metadata: { namespace, name }, spec }: Stored<Service>): SceneObject {
+function describeService({ metadata: { namespace, name }, spec }: Stored<Service>): OverviewObject {
   return {
     id: objectId('services', namespace, name),
     kind: 'Service',

@@ -1,5 +1,5 @@
 /** The answer to a click, as far as the picture and the timeline know it: what something is, what it does now, and why. */
-import { CLUSTER, componentId, componentTitle, type Mark, nodeId, type Scene, timeOf, USER } from './scene.ts'
+import { CLUSTER, componentId, componentTitle, type Mark, nodeId, type Overview, timeOf, USER } from './overview.ts'
 import { componentStories, kindStories } from './stories.ts'
 
 export interface Explanation<Action extends Labelled = Labelled> {
@@ -56,21 +56,21 @@ const MARK_TITLES: Readonly<Record<Mark['kind'], string>> = {
 }
 
 /** @param marks oldest first */
-export function explainScene(id: string, scene: Scene, marks: readonly Mark[]): Explanation<never> {
+export function explainOverview(id: string, overview: Overview, marks: readonly Mark[]): Explanation<never> {
   const [type, name = ''] = id.split('/')
-  if (id === CLUSTER) return explainCluster(scene)
-  if (type === 'component') return explainComponent(name, scene, marks)
+  if (id === CLUSTER) return explainCluster(overview)
+  if (type === 'component') return explainComponent(name, overview, marks)
   if (type === 'mark') return explainMark(Number(name), marks)
   const known = { chain: lastChain(marks, ({ about }) => about === id), actions: [] }
-  const node = scene.nodes.find((each) => nodeId(each.name) === id)
+  const node = overview.nodes.find((each) => nodeId(each.name) === id)
   if (node) {
     const machine = node.machine === 'on' ? '' : `Its machine is ${node.machine.replace('-', ' ')}. `
-    const pods = counted(scene.pods.filter((pod) => pod.node === node.name).length, 'pod')
+    const pods = counted(overview.pods.filter((pod) => pod.node === node.name).length, 'pod')
     const now = node.status && `${machine}Its status is ${node.status}, and it has ${pods}.`
     return { ...known, title: node.name, what: kindStories.Node!, now }
   }
-  const pod = scene.pods.find((each) => each.id === id)
-  const object = pod ?? scene.objects.find((each) => each.id === id)
+  const pod = overview.pods.find((each) => each.id === id)
+  const object = pod ?? overview.objects.find((each) => each.id === id)
   if (!object) return { ...known, title: id.split('/').at(-1)!, what: 'It is not in the picture at this moment.' }
   const { kind, status } = object
   const now = pod
@@ -90,7 +90,7 @@ export function chainTo(number: number | undefined, marks: readonly Mark[]): Mar
   return chain.reverse()
 }
 
-function explainCluster({ pods, objects, components }: Scene): Explanation<never> {
+function explainCluster({ pods, objects, components }: Overview): Explanation<never> {
   const out = components.filter(({ state }) => state !== 'running').map(({ name, says }) => `${name}: ${says}`)
   return {
     title: 'The cluster',
@@ -102,7 +102,7 @@ function explainCluster({ pods, objects, components }: Scene): Explanation<never
   }
 }
 
-function explainComponent(name: string, { components }: Scene, marks: readonly Mark[]): Explanation<never> {
+function explainComponent(name: string, { components }: Overview, marks: readonly Mark[]): Explanation<never> {
   // The address of a program, such as "#kubelet", means its first component.
   const component = components.find((each) => each.name === name || each.program === name)
   const own = component?.name ?? name

@@ -18,7 +18,7 @@ import {
   packedScript,
 } from '../linker/collect-modules.ts'
 import { computedModules } from '../linker/computed-modules.ts'
-import type { StepsOfFunctions } from '../picture/scene.ts'
+import type { StepsOfFunctions } from '../picture/overview.ts'
 import type { Sources } from './source-files.ts'
 
 export type LabContent = Omit<LabData, 'importable' | 'importableInWhole'>

@@ -1,47 +1,182 @@
 /**
- * Judges a whole component from outside. A scene starts it in a simulated world, causes one kind of fault, and looks only at what the
- * component does to that world. So any design passes that keeps the rules.
+ * Watches one run of a scene: lets simulated time pass, checks what must hold, and tells a failure with its timeline.
  *
- * Scenes come in stages: first the component works at all, then it survives one fault after the other.
+ * A check is a function that says what is wrong, or returns undefined.
  */
-import { type Lesson, lesson } from '#testing/lesson.ts'
-import { createRandom, seeds } from '#testing/simulators/random.ts'
-import { Referee } from './referee.ts'
+import { describeError, type Log } from '#kit/contracts/log.ts'
+import { isNotImplemented } from '#kit/contracts/not-implemented.ts'
+import type { Write } from '../journal.ts'
+import { describeWrite } from '../rules/explain.ts'
+import { seconds, Timeline } from './timeline.ts'
+import { withUnhandledRejections } from './unhandled-rejections.ts'
 
-export interface Scene extends Lesson {
-  readonly title: string
-  /** How often it is played, each time with other delays and names. Default: once. */
-  readonly seeds?: number
-  play(referee: Referee): Promise<void>
+export type Check = () => string | undefined
+
+/** A simulated cluster is one. */
+export interface SimulatedTime {
+  readonly elapsedMs: number
+  /** Calls `isDone` whenever something has happened. Returns false after the timeout. */
+  runUntil(isDone: () => boolean, timeoutMs: number): Promise<boolean>
+  readonly journal?: { onWrite(listener: (write: Write) => void): unknown }
 }
 
-/** The scenes of each stage, by its name, in order. */
-export type Stages = Readonly<Record<string, readonly Scene[]>>
+/** Code that makes so many calls while the time stands still never waits. */
+const MAX_CALLS_AT_ONCE = 20_000
+const NEVER_WAITS =
+  `Your code has made ${MAX_CALLS_AT_ONCE} calls while no time has passed. Is there a loop that never waits? ` +
+  'Time passes only while your code waits for an answer, an event, or a timer of the clock that it is handed.'
+const SILENT =
+  'In this time, your code has made no call. Does it wait for something that never comes? ' +
+  'Time is simulated here, so a timer of setTimeout is such a thing.'
+/** Errors of JavaScript itself. The others are refusals and lost connections, which every component meets. */
+const BUG = /^(Type|Range|Reference|Syntax)Error$/
 
-/** Defines a test for each scene. */
-export function judge(stages: Stages): void {
-  const all = Object.entries(stages)
-  for (const [at, [stage, scenes]] of all.entries()) {
-    for (const { title, seeds: count = 1, play, ...words } of scenes) {
-      lesson(`Stage ${at + 1} of ${all.length}, ${stage}: ${title}`, words, async (context) => {
-        for (const seed of seeds(count)) {
-          context.seed(seed)
-          // In a graded run, a seed stands for other numbers.
-          const referee = new Referee(createRandom(seed).below(2 ** 31))
-          await referee.oversee(() => play(referee))
-        }
-      })
+export class Judge {
+  readonly seed: number
+  /** For the learner's code. It writes into the timeline. */
+  readonly log: Log
+  readonly #timeline = new Timeline()
+  readonly #checks = new Set<Check>()
+  #world: SimulatedTime | undefined
+  /** The first one counts. */
+  #problem: { readonly message: string; readonly atMs: number } | undefined
+  /** The error that has ended the learner's code, or else the first bug that it has logged. */
+  #thrown: unknown
+  #calls = { atMs: 0, count: 0 }
+
+  constructor(seed: number) {
+    this.seed = seed
+    const write = (message: string, cause?: unknown) => {
+      if (cause instanceof Error && BUG.test(cause.name)) this.#thrown ??= cause
+      this.record(`your log: ${message}${cause === undefined ? '' : `: ${describeError(cause)}`}`)
+    }
+    this.log = { info: write, warn: write, error: write }
+  }
+
+  /** From now on, time is this world's, and its writes go into the timeline. */
+  follow(world: SimulatedTime): void {
+    this.#world = world
+    world.journal?.onWrite((write) => this.record(describeWrite(write)))
+  }
+
+  /** Tells the timeline what the scene does: "your scheduler crashes". */
+  note(text: string): void {
+    this.#timeline.add(this.#nowMs, `▶ ${text}`, true)
+  }
+
+  /** Tells the timeline what has happened in the world. */
+  record(text: string): void {
+    this.#timeline.add(this.#nowMs, text)
+  }
+
+  /** Calls the learner's function. The scene fails if it throws, if its promise rejects, or if it calls the seams without ever waiting. */
+  start<Seams extends unknown[], Result>(component: (...seams: Seams) => Result, ...seams: Seams): Result {
+    const end = (error: unknown) => {
+      if (this.#problem) return
+      this.#thrown = error
+      this.report('An error has ended your component. A component must keep running, whatever fails.')
+    }
+    this.#calls = { atMs: this.#nowMs, count: 1 }
+    try {
+      const result = component(...(seams.map((seam) => this.#counted(seam)) as Seams))
+      if (result instanceof Promise) result.catch(end)
+      return result
+    } catch (error) {
+      end(error)
+      throw error
     }
   }
-}
 
-/** For scenes that all begin with a new world of one kind. */
-export function scenesIn<World>(createWorld: (referee: Referee) => World) {
-  type Script = Omit<Scene, 'title' | 'source' | 'play'> & { play(world: World, referee: Referee): Promise<void> }
-  return (title: string, source: string, script: Script): Scene => ({
-    ...script,
-    title,
-    source,
-    play: (referee) => script.play(createWorld(referee), referee),
-  })
+  /** From now on, this is checked whenever something has happened. Returns a function that ends it. */
+  always(check: Check): () => void {
+    this.#checks.add(check)
+    return () => this.#checks.delete(check)
+  }
+
+  /** Waits until the check finds nothing wrong. */
+  async eventually(check: Check, withinMs: number): Promise<void> {
+    if (await this.#runUntil(() => check() === undefined, withinMs)) return
+    const isSilent = this.#calls.count > 0 && this.#nowMs - this.#calls.atMs >= withinMs
+    this.fail(`After ${withinMs / 1000} seconds: ${check()}${isSilent ? `\n\n${SILENT}` : ''}`)
+  }
+
+  async run(ms: number): Promise<void> {
+    await this.#runUntil(() => false, ms)
+  }
+
+  /** Fails the scene, and ends the present wait. For listeners, which must not throw. */
+  report(message: string): void {
+    this.#problem ??= { message, atMs: this.#nowMs }
+  }
+
+  fail(message: string): never {
+    this.report(message)
+    throw this.#failure()
+  }
+
+  /** Plays a scene. A problem that was reported comes before the errors that follow from it. */
+  async oversee(play: () => Promise<void>): Promise<void> {
+    try {
+      await withUnhandledRejections(play, (error) => {
+        if (this.#problem?.message !== NEVER_WAITS) this.#thrown ??= error
+        this.report('An async function of yours has failed, and nothing has caught its error.')
+      })
+    } catch (error) {
+      if (!this.#problem) throw error
+    }
+    if (this.#problem) throw this.#failure()
+  }
+
+  get #nowMs(): number {
+    return this.#world?.elapsedMs ?? 0
+  }
+
+  async #runUntil(isDone: () => boolean, timeoutMs: number): Promise<boolean> {
+    if (!this.#world) throw new Error('The scene waits before it has called judge.follow.')
+    const isOver = await this.#world.runUntil(() => {
+      for (const check of this.#checks) {
+        const message = check()
+        if (message !== undefined) this.report(message)
+      }
+      return this.#problem !== undefined || isDone()
+    }, timeoutMs)
+    if (this.#problem) throw this.#failure()
+    return isOver
+  }
+
+  /** A copy of a plain object whose functions count their calls. */
+  #counted(seam: unknown): unknown {
+    if (typeof seam === 'function') {
+      return (...args: unknown[]) => {
+        if (this.#calls.atMs !== this.#nowMs) this.#calls = { atMs: this.#nowMs, count: 0 }
+        if (++this.#calls.count <= MAX_CALLS_AT_ONCE) return seam(...args)
+        this.report(NEVER_WAITS)
+        // An error ends most loops. One that catches it has to wait for the answer to its next call.
+        if (this.#calls.count % 2 === 1) throw new Error('The scene is over.')
+        return new Promise(() => {})
+      }
+    }
+    if (typeof seam !== 'object' || seam === null || Object.getPrototypeOf(seam) !== Object.prototype) return seam
+    return Object.fromEntries(Object.entries(seam).map(([name, member]) => [name, this.#counted(member)]))
+  }
+
+  #failure(): Error {
+    const thrown = this.#thrown
+    if (isNotImplemented(thrown)) return thrown
+    const { message, atMs } = this.#problem!
+    const threw = thrown instanceof Error ? `${thrown.name}: ${thrown.message}` : String(thrown)
+    const timeline = this.#timeline.lines()
+    const parts = [
+      message,
+      ...(thrown === undefined ? [] : [`Your code threw ${threw}`]),
+      ...(timeline.length === 0 ? [] : [[`Timeline, until ${seconds(atMs)}:`, ...timeline].join('\n')]),
+    ]
+    const failure = new Error(parts.join('\n\n'))
+    failure.name = 'AssertionError'
+    // The report finds the learner's line in the stack. Each browser begins a frame in its own way.
+    const frames =
+      thrown instanceof Error ? (thrown.stack ?? '').split('\n').filter((line) => /:\d+:\d+\)?$/.test(line)) : []
+    if (frames.length > 0) failure.stack = [`AssertionError: ${failure.message}`, ...frames].join('\n')
+    return failure
+  }
 }

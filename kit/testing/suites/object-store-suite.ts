@@ -10,7 +10,7 @@ import type { ApiObject } from '#kit/api/objects.ts'
 import { StatusError } from '#kit/api/status-error.ts'
 import { type KeyValueEvent, type KeyValueStore, prefixRange } from '#kit/contracts/key-value-store.ts'
 import { eventually } from '../eventually.ts'
-import { lesson } from '../lesson.ts'
+import { labTest } from '../lab-test.ts'
 import type { SimEtcdStore } from '../simulators/etcd-store.ts'
 
 const SOURCE = 'apiserver pkg/storage/testing/store_tests.go'
@@ -24,7 +24,7 @@ export const object = (name: string, more: object = {}): ApiObject => ({
 
 /** @param storeOf the store, from the first test on */
 export function objectStoreSuite(storeOf: () => KeyValueStore): void {
-  lesson(
+  labTest(
     'loses no update, however many writers there are',
     {
       scenario: '20 writers add to one counter at the same time, all of them from the same old copy.',
@@ -47,7 +47,7 @@ export function objectStoreSuite(storeOf: () => KeyValueStore): void {
     },
   )
 
-  lesson(
+  labTest(
     'writes nothing if nothing changes, even for an update of an old copy',
     {
       scenario: 'An update sets the value that the object has already. It was made from an older version.',
@@ -66,7 +66,7 @@ export function objectStoreSuite(storeOf: () => KeyValueStore): void {
     },
   )
 
-  lesson(
+  labTest(
     'deletes only the object with the right uid',
     {
       scenario:
@@ -95,7 +95,7 @@ export function objectStoreSuite(storeOf: () => KeyValueStore): void {
     },
   )
 
-  lesson(
+  labTest(
     'deletes an object with its lease, unless it was written again without one',
     {
       scenario: 'Two objects are attached to a lease of one second. One of them is written again without it.',
@@ -123,7 +123,7 @@ export function objectStoreSuite(storeOf: () => KeyValueStore): void {
     },
   )
 
-  lesson(
+  labTest(
     'continues a watch without a missing or repeated event',
     {
       scenario: 'A watch is closed after two of five changes, and another one starts at the next revision.',
@@ -151,7 +151,7 @@ export function objectStoreSuite(storeOf: () => KeyValueStore): void {
     },
   )
 
-  lesson(
+  labTest(
     'lists pages of one revision until it is compacted, and of the newest one after that',
     {
       scenario: 'Between two pages an object is added, and then the revision of the first page is compacted.',
@@ -184,7 +184,7 @@ export function objectStoreSuite(storeOf: () => KeyValueStore): void {
     },
   )
 
-  lesson(
+  labTest(
     'keeps namespaces apart if one name is the beginning of another',
     {
       scenario:

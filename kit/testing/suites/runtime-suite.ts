@@ -12,7 +12,7 @@ import type {
   ProcessStreams,
   RuntimeService,
 } from '#kit/contracts/cri.ts'
-import { lesson } from '../lesson.ts'
+import { labTest } from '../lab-test.ts'
 import { containerConfig, sandboxConfig } from '../pod-configs.ts'
 import { timeoutFactor } from '../timeout-factor.ts'
 
@@ -50,7 +50,7 @@ export function runtimeSuite(
     return (await runtime.containerStatus(id))!
   }
 
-  lesson(
+  labTest(
     'runs and removes a pod',
     {
       scenario: 'A sandbox is created, and a container in it ends with exit code 3. Then both are removed.',
@@ -87,7 +87,7 @@ export function runtimeSuite(
     },
   )
 
-  lesson(
+  labTest(
     'accepts repeated calls, and creates nothing twice',
     {
       scenario: 'Every call is repeated, as by a kubelet that was killed before it got the answer.',
@@ -111,7 +111,7 @@ export function runtimeSuite(
     },
   )
 
-  lesson(
+  labTest(
     'sends SIGTERM before SIGKILL',
     {
       scenario: 'A process ignores SIGTERM. The timeout is one second.',
@@ -132,7 +132,7 @@ export function runtimeSuite(
     },
   )
 
-  lesson(
+  labTest(
     'reports why a command could not start',
     {
       scenario: 'The command is a path that does not exist.',
@@ -156,7 +156,7 @@ export function runtimeSuite(
     },
   )
 
-  lesson(
+  labTest(
     'keeps the logs of running and exited containers, and follows them',
     {
       scenario: 'A container writes to both streams, waits, writes once more, and ends.',
@@ -183,7 +183,7 @@ export function runtimeSuite(
     },
   )
 
-  lesson(
+  labTest(
     'runs commands in a container (exec)',
     {
       scenario: 'exec of a command that fails, of one that reads input, and of one that does not exist.',
@@ -207,7 +207,7 @@ export function runtimeSuite(
     },
   )
 
-  lesson(
+  labTest(
     'ends a command after its timeout',
     {
       scenario: 'An exec probe with a timeout of one second runs "sleep 1000".',
@@ -224,7 +224,7 @@ export function runtimeSuite(
   )
 
   if (!reportsEvents) return
-  lesson(
+  labTest(
     'reports at once that a container has exited',
     {
       scenario: 'A client listens to events while a container exits.',

@@ -5,7 +5,7 @@
 import { afterAll, beforeAll, expect } from 'vitest'
 import { ObjectStore } from '#apiserver/storage/object-store.ts'
 import { type KeyValueBatch, type KeyValueStore, prefixRange, singleKey } from '#kit/contracts/key-value-store.ts'
-import { lesson } from '../lesson.ts'
+import { labTest } from '../lab-test.ts'
 import { object, objectStoreSuite } from './object-store-suite.ts'
 
 const SOURCE = 'etcd Documentation: API guarantees'
@@ -20,7 +20,7 @@ export function storeSuite(open: () => Promise<KeyValueStore>): void {
 
   objectStoreSuite(() => store)
 
-  lesson(
+  labTest(
     'watches every change from a given revision',
     {
       scenario: 'Put, put and delete, and then a watch from the first of them.',
@@ -54,7 +54,7 @@ export function storeSuite(open: () => Promise<KeyValueStore>): void {
     },
   )
 
-  lesson(
+  labTest(
     'reports whether a range has changed, and the version of a key, without sending values',
     {
       scenario:
@@ -93,7 +93,7 @@ export function storeSuite(open: () => Promise<KeyValueStore>): void {
     },
   )
 
-  lesson(
+  labTest(
     'returns an error for compacted revisions',
     {
       scenario: 'After a compaction, a client asks for an older revision, in a range and in a watch.',

@@ -5,11 +5,11 @@ import { SortedEntries } from '#apiserver/given/storage/sorted-entries.ts'
 import type { CacheChange } from '#apiserver/storage/watch-cache.ts'
 import type { ApiObject, Stored } from '#kit/api/objects.ts'
 import { prefixRange } from '#kit/contracts/key-value-store.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { createRandom, type Random } from '#testing/simulators/random.ts'
 
 describe('the indexes of a cache', () => {
-  lesson(
+  labTest(
     'are the same as indexes that are built anew after each change',
     {
       scenario:

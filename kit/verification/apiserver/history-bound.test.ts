@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect } from 'vitest'
 import { KindCache } from '#apiserver/given/storage/kind-cache.ts'
 import { systemClock } from '#kit/contracts/clock.ts'
 import { silentLog } from '#kit/contracts/log.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { createSimEtcdStore, type SimEtcdStore } from '#testing/simulators/etcd-store.ts'
 import { timeoutFactor } from '#testing/timeout-factor.ts'
 
@@ -31,7 +31,7 @@ describe('the history of a cache', () => {
   }
   const remembered = (position: number) => kind.cache.changesAfter(position)
 
-  lesson(
+  labTest(
     'keeps many small changes, but fewer large ones',
     {
       scenario:

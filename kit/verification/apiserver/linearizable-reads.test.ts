@@ -9,7 +9,7 @@ import { KeyVersions } from '#apiserver/given/storage/key-versions.ts'
 import type { ApiObject } from '#kit/api/objects.ts'
 import type { ApiResponse, ListObject } from '#kit/contracts/apiserver.ts'
 import { silentLog } from '#kit/contracts/log.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { createSimEtcdStore } from '#testing/simulators/etcd-store.ts'
 import { createRandom, type Random } from '#testing/simulators/random.ts'
 import { createSlowStore } from '#testing/simulators/slow-store.ts'
@@ -23,7 +23,7 @@ const STEPS = 25
 
 describe('reads are linearizable', () => {
   for (const progressIsReliable of [true, false]) {
-    lesson(
+    labTest(
       `never return data that is older than an acknowledged write, ${progressIsReliable ? 'with' : 'without'} reliable progress notifications`,
       {
         scenario:
@@ -41,7 +41,7 @@ describe('reads are linearizable', () => {
     )
   }
 
-  lesson(
+  labTest(
     'ask etcd again for requests that came during a call',
     {
       scenario:

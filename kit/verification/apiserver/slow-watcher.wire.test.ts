@@ -3,7 +3,7 @@
  */
 import { connect, type Socket } from 'node:net'
 import { afterAll, beforeAll, describe, expect, onTestFinished } from 'vitest'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { collectGarbage } from '../testing/collect-garbage.ts'
 import { type PlainServer, startPlainServer } from './testing/plain-server.ts'
 
@@ -25,7 +25,7 @@ describe('a watcher that does not read', () => {
     await server?.stop()
   })
 
-  lesson(
+  labTest(
     'does not delay others, and needs no memory',
     {
       scenario: 'Two clients watch the same ConfigMap. One of them never reads, while 20 MB of changes happen.',
@@ -62,7 +62,7 @@ describe('a watcher that does not read', () => {
     },
   )
 
-  lesson(
+  labTest(
     'waits with a piece of a large object, and not with a copy for each',
     {
       scenario: 'An object has a megabyte. Forty clients watch it, and none of them reads.',

@@ -8,7 +8,7 @@ import { watchObjects } from '#apiserver/given/verbs/watch.ts'
 import type { CacheChange } from '#apiserver/storage/watch-cache.ts'
 import type { ApiObject, Pod, Stored } from '#kit/api/objects.ts'
 import { silentLog } from '#kit/contracts/log.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { createSimEtcdStore, type SimEtcdStore } from '#testing/simulators/etcd-store.ts'
 import { createRandom, type Random } from '#testing/simulators/random.ts'
 import { VirtualClock } from '#testing/simulators/virtual-clock.ts'
@@ -20,7 +20,7 @@ const NAMESPACES = ['default', 'shop'] as const
 const NAMES = ['a', 'b', 'c'] as const
 
 describe('only the watches that need an event are woken', () => {
-  lesson(
+  labTest(
     'each watch gets the same events as if it looked at all of them',
     {
       scenario:
@@ -37,7 +37,7 @@ describe('only the watches that need an event are woken', () => {
     },
   )
 
-  lesson(
+  labTest(
     'only one of a thousand watches is woken for a pod that only one of them selects',
     {
       scenario: "A thousand kubelets watch their node's pods; a pod moves from one node to another.",

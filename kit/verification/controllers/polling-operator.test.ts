@@ -1,7 +1,7 @@
 /** The tests of the operator's step accept another design. */
-import { judge } from '#simulation/judge/judge.ts'
+import { testScenes } from '#simulation/judge/scenes.ts'
 import { faultStages } from '../../../labs/04-controllers/tests/operator/faults.ts'
 import { featureStages } from '../../../labs/04-controllers/tests/operator/features.ts'
 import { startPollingOperator } from './polling-operator.ts'
 
-judge({ ...featureStages(startPollingOperator), ...faultStages(startPollingOperator) })
+testScenes({ ...featureStages(startPollingOperator), ...faultStages(startPollingOperator) })

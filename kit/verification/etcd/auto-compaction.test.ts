@@ -1,7 +1,7 @@
 import { describe, expect } from 'vitest'
 import { type AutoCompaction, AutoCompactor, parseAutoCompaction } from '#etcd/given/server/auto-compaction.ts'
 import { silentLog } from '#kit/contracts/log.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { refusal } from '#testing/refusal.ts'
 import { VirtualClock } from '#testing/simulators/virtual-clock.ts'
 
@@ -35,7 +35,7 @@ describe('auto-compaction by time', () => {
     source: 'etcd server/etcdserver/api/v3compactor/periodic.go',
   }
 
-  lesson('compacts revisions that are older than the retention', story, async () => {
+  labTest('compacts revisions that are older than the retention', story, async () => {
     const { member, pass } = watched({ mode: 'periodic', retentionMs: 10 * MINUTE })
     await pass(9)
     expect(member.compacted, 'after nine minutes nothing is old enough').toEqual([])
@@ -43,13 +43,13 @@ describe('auto-compaction by time', () => {
     expect(member.compacted).toEqual(['1 at minute 10', '11 at minute 20', '21 at minute 30'])
   })
 
-  lesson('with a long retention, runs every hour', story, async () => {
+  labTest('with a long retention, runs every hour', story, async () => {
     const { member, pass } = watched({ mode: 'periodic', retentionMs: 180 * MINUTE })
     await pass(320)
     expect(member.compacted).toEqual(['1 at minute 180', '61 at minute 240', '121 at minute 300'])
   })
 
-  lesson(
+  labTest(
     'runs only on the leader, and a new leader knows the revisions of the last hours',
     { ...story, scenario: 'The member is a follower for 25 minutes, and then the leader.' },
     async () => {
@@ -63,7 +63,7 @@ describe('auto-compaction by time', () => {
     },
   )
 
-  lesson(
+  labTest(
     'tries again after a failure, but not if the revision is compacted already',
     { ...story, scenario: 'The compaction times out. Later it is refused, because the revision is compacted already.' },
     async () => {
@@ -82,7 +82,7 @@ describe('auto-compaction by time', () => {
 })
 
 describe('auto-compaction by revisions', () => {
-  lesson(
+  labTest(
     'keeps the given number of revisions',
     {
       scenario: 'The store gets one revision a minute, and seven must be kept.',
@@ -98,7 +98,7 @@ describe('auto-compaction by revisions', () => {
 })
 
 describe('the flags', () => {
-  lesson(
+  labTest(
     "are the same as upstream's",
     {
       scenario: 'The flags of etcd for mode and retention.',

@@ -8,7 +8,7 @@ import { type EtcdProcesses, startEtcdProcesses } from '#cluster/etcd-processes.
 import { createEtcdClient, type EtcdClient } from '#kit/etcd-api/client.ts'
 import type { KeyEvent } from '#kit/etcd-api/messages.ts'
 import { eventually } from '#testing/eventually.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { timeoutFactor } from '#testing/timeout-factor.ts'
 
 describe('three members', () => {
@@ -52,7 +52,7 @@ describe('three members', () => {
       return distinct
     })
 
-  lesson(
+  labTest(
     'every member can answer every request',
     {
       scenario: 'A key is written through one member, and read at once through the others.',
@@ -71,7 +71,7 @@ describe('three members', () => {
     },
   )
 
-  lesson(
+  labTest(
     'after the leader is killed, there is a new one, and no acknowledged write is lost',
     {
       scenario:
@@ -106,7 +106,7 @@ describe('three members', () => {
     },
   )
 
-  lesson(
+  labTest(
     'without a majority, writes and reads are refused in bounded time, and work again afterwards',
     {
       scenario:
@@ -142,7 +142,7 @@ describe('three members', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a leader that was paused does not answer with old data',
     {
       scenario:
@@ -188,7 +188,7 @@ describe('one member and its disk', () => {
     await members?.stop()
   })
 
-  lesson(
+  labTest(
     'removes an incomplete record at the end of the log, and keeps everything before it',
     {
       scenario: 'The member is killed. Then half a record is added to its log, as after a crash during a write.',
@@ -212,7 +212,7 @@ describe('one member and its disk', () => {
     },
   )
 
-  lesson(
+  labTest(
     'refuses to start with a damaged log, and names the place',
     {
       scenario: 'The member is killed, and one byte in the middle of its log is changed.',

@@ -5,12 +5,12 @@ import { expect } from 'vitest'
 import { MvccStore } from '#etcd/given/mvcc/store.ts'
 import { compactVersions, type Version } from '#etcd/mvcc/versions.ts'
 import { deleteRequest, putRequest } from '#testing/etcd-requests.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { createRandom, seeds } from '#testing/simulators/random.ts'
 
 const KEYS = ['a', 'b', 'c', 'd', 'e', 'f']
 
-lesson(
+labTest(
   'a compaction removes exactly the old versions of each key',
   {
     scenario:

@@ -5,7 +5,7 @@ import { expect } from 'vitest'
 import { createRaftState } from '#etcd/given/raft/create-state.ts'
 import type { Ready } from '#etcd/given/raft/messages.ts'
 import { Raft } from '#etcd/given/raft/raft.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 
 /** A member alone in its cluster, which leads and has its no-op on disk and applied. */
 function leaderAlone(): Raft {
@@ -21,7 +21,7 @@ function shown({ entries, committedEntries, reads }: Ready): string {
   return `persist ${list(entries)}, apply ${list(committedEntries)}, serve ${read}`
 }
 
-lesson(
+labTest(
   'a leader applies committed entries before it writes the next ones to disk',
   {
     scenario: 'The cluster has one member. While its disk writes the command x, the command y and a read arrive.',
@@ -47,7 +47,7 @@ lesson(
   },
 )
 
-lesson(
+labTest(
   'a follower applies no entry that is not on its own disk',
   {
     scenario: 'A follower gets two entries at once, and the leader reports that both are committed.',

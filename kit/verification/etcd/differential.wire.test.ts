@@ -7,7 +7,7 @@ import { createEtcdClient, type EtcdClient } from '#kit/etcd-api/client.ts'
 import { EtcdError } from '#kit/etcd-api/errors.ts'
 import type { Compare, KeyEvent, RequestOp, Sparse } from '#kit/etcd-api/messages.ts'
 import { type RealEtcd, startRealEtcd } from '#kit/etcd-api/real-etcd.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { createRandom, type Random } from '#testing/simulators/random.ts'
 import { describeWith } from '#testing/tools.ts'
 
@@ -170,7 +170,7 @@ describeWith(['etcd'], 'our member and a real etcd', () => {
     expect(own, `history after request ${count}`).toMatchObject({ hash, compactRevision })
   }
 
-  lesson(
+  labTest(
     'give the same answers and events for 1,500 random requests, and have the same history in the end',
     {
       scenario:

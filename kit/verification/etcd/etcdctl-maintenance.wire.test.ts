@@ -12,7 +12,7 @@ import { type EtcdProcesses, startEtcdProcesses } from '#cluster/etcd-processes.
 import { createAuthority } from '#cluster/pki.ts'
 import { createEtcdClient, type EtcdClient } from '#kit/etcd-api/client.ts'
 import { snapshotCommand, startRealEtcd } from '#kit/etcd-api/real-etcd.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { describeWith } from '#testing/tools.ts'
 import { serving } from './api/targets.ts'
 import { type Etcdctl, etcdctl, etcdctlStory as story } from './etcdctl.ts'
@@ -43,7 +43,7 @@ describeWith(['etcdctl'], 'etcdctl for operators, in plain text', () => {
     await members?.stop()
   })
 
-  lesson('endpoint health, status, hashkv', story('endpoint health, endpoint status, endpoint hashkv'), () => {
+  labTest('endpoint health, status, hashkv', story('endpoint health, endpoint status, endpoint hashkv'), () => {
     for (const endpoint of [url, members.endpoint('a')]) {
       const one = etcdctl([endpoint])
       const health = one.run(['endpoint', 'health'])
@@ -57,18 +57,18 @@ describeWith(['etcdctl'], 'etcdctl for operators, in plain text', () => {
     }
   })
 
-  lesson('member list', story('member list'), () => {
+  labTest('member list', story('member list'), () => {
     expect(say('member', 'list')).toMatch(
       /^[0-9a-f]+, started, a, http:\/\/127\.0\.0\.1:\d+, http:\/\/127\.0\.0\.1:\d+, false$/,
     )
     expect(JSON.parse(say('member', 'list', '-w', 'json')).members).toHaveLength(1)
   })
 
-  lesson('defrag', story('defrag'), () => {
+  labTest('defrag', story('defrag'), () => {
     expect(say('defrag')).toBe(`Finished defragmenting etcd member[${url}]`)
   })
 
-  lesson('alarm list, alarm disarm', story('alarm list and alarm disarm, after the disk was full'), async () => {
+  labTest('alarm list, alarm disarm', story('alarm list and alarm disarm, after the disk was full'), async () => {
     expect(say('alarm', 'list')).toBe('')
     const { header } = await client.status()
     await client.alarm({ action: 'ACTIVATE', memberID: header!.memberId, alarm: 'NOSPACE' })
@@ -82,7 +82,7 @@ describeWith(['etcdctl'], 'etcdctl for operators, in plain text', () => {
     expect(say('put', 'k', 'v')).toBe('OK')
   })
 
-  lesson('auth, user and role are refused as unsupported', story('auth enable, user add, role list'), () => {
+  labTest('auth, user and role are refused as unsupported', story('auth enable, user add, role list'), () => {
     for (const command of [
       ['auth', 'enable'],
       ['user', 'add', 'root:secret'],
@@ -95,7 +95,7 @@ describeWith(['etcdctl'], 'etcdctl for operators, in plain text', () => {
     }
   })
 
-  lesson('snapshot save, then status', story('snapshot save FILE and snapshot status FILE'), () => {
+  labTest('snapshot save, then status', story('snapshot save FILE and snapshot status FILE'), () => {
     say('put', 'saved', '1')
     const { revision } = JSON.parse(say('get', 'saved', '-w', 'json')).header
     expect(say('snapshot', 'save', path('ours.db'))).toBe(`Snapshot saved at ${path('ours.db')}`)
@@ -103,7 +103,7 @@ describeWith(['etcdctl'], 'etcdctl for operators, in plain text', () => {
     expect(status).toMatchObject({ revision, totalKey: expect.any(Number) })
   })
 
-  lesson(
+  labTest(
     'a real etcd continues from our snapshot, with exactly the same history',
     { ...story('snapshot save, snapshot restore, and starts the real etcd with what that made'), timeoutMs: 60_000 },
     async () => {
@@ -162,7 +162,7 @@ describeWith(['etcdctl'], 'etcdctl for operators, with certificates', () => {
   })
   afterAll(() => members?.stop())
 
-  lesson('the same commands with https://', story('its commands with --cacert, --cert and --key'), async () => {
+  labTest('the same commands with https://', story('its commands with --cacert, --cert and --key'), async () => {
     const url = `https://${members.endpoint('a')}`
     const flags = ['--cacert', path('ca.crt'), '--cert', path('etcd.crt'), '--key', path('etcd.key')]
     const { run, say } = etcdctl([url], flags)

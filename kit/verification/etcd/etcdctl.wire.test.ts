@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect } from 'vitest'
 import { type EtcdProcesses, startEtcdProcesses } from '#cluster/etcd-processes.ts'
 import { createEtcdClient } from '#kit/etcd-api/client.ts'
 import { eventually } from '#testing/eventually.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { describeWith } from '#testing/tools.ts'
 import { serving } from './api/targets.ts'
 import { type Etcdctl, etcdctl, etcdctlStory as story } from './etcdctl.ts'
@@ -27,7 +27,7 @@ describeWith(['etcdctl'], 'etcdctl against our member', () => {
 
   const revisionOf = (key: string): number => JSON.parse(say('get', key, '-w', 'json')).kvs[0].mod_revision
 
-  lesson('put, get in its forms, del', story('put, get, del'), () => {
+  labTest('put, get in its forms, del', story('put, get, del'), () => {
     expect(say('put', 'fruit/apple', 'red')).toBe('OK')
     say('put', 'fruit/banana', 'yellow')
     say('put', 'fruit/cherry', 'dark')
@@ -51,7 +51,7 @@ describeWith(['etcdctl'], 'etcdctl against our member', () => {
     expect(run(['put', 'nothing', '--ignore-value']).stderr).toContain('etcdserver: key not found')
   })
 
-  lesson('txn', story('txn'), () => {
+  labTest('txn', story('txn'), () => {
     const create = 'mod("t") = "0"\n\nput t created\n\nget t\n\n'
     expect(run(['txn'], create).stdout).toBe('SUCCESS\n\nOK')
     expect(run(['txn'], create).stdout).toBe('FAILURE\n\nt\ncreated')
@@ -61,7 +61,7 @@ describeWith(['etcdctl'], 'etcdctl against our member', () => {
     expect(twice.stderr).toContain('etcdserver: duplicate key given in txn request')
   })
 
-  lesson('watch from a revision, with prev-kv, and as it happens', story('watch'), async () => {
+  labTest('watch from a revision, with prev-kv, and as it happens', story('watch'), async () => {
     say('put', 'w', '1')
     const revision = revisionOf('w')
     say('put', 'w', '2')
@@ -76,7 +76,7 @@ describeWith(['etcdctl'], 'etcdctl against our member', () => {
     await prefix.stop()
   })
 
-  lesson('compaction', story('compaction'), () => {
+  labTest('compaction', story('compaction'), () => {
     say('put', 'c', '1')
     say('put', 'c', '2')
     const revision = revisionOf('c')
@@ -90,7 +90,7 @@ describeWith(['etcdctl'], 'etcdctl against our member', () => {
     expect(say('compaction', '--physical', String(revisionOf('c')))).toContain('compacted revision')
   })
 
-  lesson('leases: granted, listed, kept alive, revoked, and their keys with them', story('lease'), () => {
+  labTest('leases: granted, listed, kept alive, revoked, and their keys with them', story('lease'), () => {
     const id = say('lease', 'grant', '60').match(/^lease ([0-9a-f]+) granted with TTL\(60s\)$/)![1]!
     say('put', 'leased', 'x', '--lease', id)
     expect(say('lease', 'list')).toBe(`found 1 leases\n${id}`)
@@ -106,7 +106,7 @@ describeWith(['etcdctl'], 'etcdctl against our member', () => {
     expect(run(['lease', 'keep-alive', id]).stdout).toContain(`lease ${id} expired or revoked.`)
   })
 
-  lesson('a lease without renewals expires, and its key is deleted', story('lease grant 1'), async () => {
+  labTest('a lease without renewals expires, and its key is deleted', story('lease grant 1'), async () => {
     // Again if the lease has expired before its key was written.
     const put: number = await eventually(() => {
       const id = say('lease', 'grant', '1').match(/^lease ([0-9a-f]+) /)![1]!
@@ -118,7 +118,7 @@ describeWith(['etcdctl'], 'etcdctl against our member', () => {
     expect(say('get', 'short')).toBe('')
   })
 
-  lesson('a lease that is kept alive stays', story('lease keep-alive'), async () => {
+  labTest('a lease that is kept alive stays', story('lease keep-alive'), async () => {
     const id = say('lease', 'grant', '6').match(/^lease ([0-9a-f]+) /)![1]!
     const keepAlive = start('lease', 'keep-alive', id)
     const renewals = await keepAlive.until(`TTL(6)\nlease ${id} keepalived with TTL(6)`)
@@ -127,7 +127,7 @@ describeWith(['etcdctl'], 'etcdctl against our member', () => {
     expect(say('lease', 'timetolive', id)).toContain('granted with TTL(6s)')
   })
 
-  lesson('lock: one holds it, the next waits', story('lock'), async () => {
+  labTest('lock: one holds it, the next waits', story('lock'), async () => {
     expect(run(['lock', 'mutex', 'echo', 'held']).stdout).toContain('held')
     const holder = start('lock', 'mutex')
     const [, key] = /^(mutex\/[0-9a-f]+)\n/.exec(await holder.until('\n'))!
@@ -138,7 +138,7 @@ describeWith(['etcdctl'], 'etcdctl against our member', () => {
     await waiting.stop()
   })
 
-  lesson('elect: one leads, the others are told', story('elect'), async () => {
+  labTest('elect: one leads, the others are told', story('elect'), async () => {
     const leader = start('elect', 'crown', 'me')
     expect(await leader.until('me\n')).toMatch(/^crown\/[0-9a-f]+\nme\n/)
     const listener = start('elect', '-l', 'crown')

@@ -12,7 +12,7 @@ import { silentLog } from '#kit/contracts/log.ts'
 import { freePort } from '#kit/etcd-api/real-etcd.ts'
 import { putRequest, rangeRequest } from '#testing/etcd-requests.ts'
 import { until } from '#testing/eventually.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { MemoryDisk } from '#testing/simulators/memory-disk.ts'
 import { createRandom } from '#testing/simulators/random.ts'
 
@@ -92,7 +92,7 @@ describe('a full disk', () => {
     source: 'etcd, "Space quota"; server/etcdserver/api/v3alarm',
   }
 
-  lesson(
+  labTest(
     'raises the alarm, loses nothing, and accepts writes again when there is space',
     {
       scenario:
@@ -127,7 +127,7 @@ describe('a full disk', () => {
     },
   )
 
-  lesson(
+  labTest(
     'makes all members of the cluster refuse writes',
     {
       scenario: 'The disk of one follower is full. Then values are put through another member.',
@@ -149,7 +149,7 @@ describe('a full disk', () => {
     },
   )
 
-  lesson(
+  labTest(
     'stops a leader that cannot write at all, and the others elect a new one',
     {
       scenario:
@@ -189,7 +189,7 @@ describe('a full disk', () => {
 })
 
 describe('a store that reaches its quota', () => {
-  lesson(
+  labTest(
     'refuses puts until there is space again',
     {
       scenario:
@@ -214,7 +214,7 @@ describe('a store that reaches its quota', () => {
     },
   )
 
-  lesson(
+  labTest(
     'keeps an alarm that an operator has raised',
     {
       scenario: 'An operator raises the alarm on a member with enough space. The member checks its space regularly.',

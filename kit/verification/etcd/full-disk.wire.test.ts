@@ -9,7 +9,7 @@ import { afterAll, beforeAll, describe, expect } from 'vitest'
 import { type EtcdProcesses, startEtcdProcesses } from '#cluster/etcd-processes.ts'
 import { createEtcdClient, type EtcdClient } from '#kit/etcd-api/client.ts'
 import { eventually } from '#testing/eventually.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 
 const mayMount = process.platform === 'linux' && process.getuid?.() === 0 && canMount()
 if (!mayMount) console.warn('SKIPPED: "a file system of 12 MiB" mounts one, for which one must be root on Linux.')
@@ -40,7 +40,7 @@ describe.skipIf(!mayMount)('a file system of 12 MiB', () => {
     await rm(directory, { recursive: true, force: true })
   })
 
-  lesson(
+  labTest(
     'is filled by one member, which then refuses writes, loses nothing, and accepts writes again when there is space',
     {
       scenario:

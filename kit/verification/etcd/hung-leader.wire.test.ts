@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect } from 'vitest'
 import { type EtcdProcesses, startEtcdProcesses } from '#cluster/etcd-processes.ts'
 import { createEtcdClient, type EtcdClient } from '#kit/etcd-api/client.ts'
 import { eventually } from '#testing/eventually.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { timeoutFactor } from '#testing/timeout-factor.ts'
 
 /** About three seconds on an idle machine. It once took 15 to find out that a member hangs, and 7 more before that. */
@@ -31,7 +31,7 @@ describe('a leader that hangs', () => {
     return client
   }
 
-  lesson(
+  labTest(
     'stops writes only for seconds, and not for the whole timeout of a request',
     {
       scenario:

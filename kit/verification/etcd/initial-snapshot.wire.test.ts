@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, expect } from 'vitest'
 import { type EtcdProcesses, startEtcdProcesses } from '#cluster/etcd-processes.ts'
 import { createEtcdClient, type EtcdClient } from '#kit/etcd-api/client.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { describeWith } from '#testing/tools.ts'
 import { refusalOf, serving } from './api/targets.ts'
 import { etcdctl } from './etcdctl.ts'
@@ -33,7 +33,7 @@ describeWith(['etcd', 'etcdctl'], 'three members that start with a snapshot', ()
     return client
   }
 
-  lesson(
+  labTest(
     'have the data of a real etcd, with its history and its leases, also after a restart',
     {
       scenario:
@@ -86,7 +86,7 @@ describeWith(['etcd', 'etcdctl'], 'three members that start with a snapshot', ()
     },
   )
 
-  lesson(
+  labTest(
     'do not start with a damaged file, and say why',
     {
       scenario: 'A member is started with a file that is not a snapshot.',

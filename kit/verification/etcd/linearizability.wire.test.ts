@@ -4,7 +4,7 @@
  * This test has a few faults. `npm run soak -- etcd-processes` has as many as you want.
  */
 import { beforeAll, describe, expect } from 'vitest'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { describeWith } from '#testing/tools.ts'
 import { bundleMutant } from '#verification/trials/etcd-mutant.ts'
 import { runTrial, SNAPSHOTS_OFTEN, type TrialRecord } from '#verification/trials/etcd-trial.ts'
@@ -28,7 +28,7 @@ describe.each(clusters)('$members members under faults', ({ members, sequence })
     record = await runTrial({ seed, members, flags: SNAPSHOTS_OFTEN, faults: sequence })
   }, LIMIT_MS)
 
-  lesson(
+  labTest(
     'the answers of all requests fit into one order',
     {
       scenario: `Clients put, read, swap and delete a few keys through every member. Meanwhile: ${sequence.map(({ name }) => name).join('; ')}.`,
@@ -42,7 +42,7 @@ describe.each(clusters)('$members members under faults', ({ members, sequence })
     },
   )
 
-  lesson(
+  labTest(
     'no acknowledged write is lost, and no event is invented',
     {
       scenario:
@@ -58,7 +58,7 @@ describe.each(clusters)('$members members under faults', ({ members, sequence })
     },
   )
 
-  lesson(
+  labTest(
     'all members have the same data, before and after all of them were killed',
     {
       scenario:
@@ -74,7 +74,7 @@ describe.each(clusters)('$members members under faults', ({ members, sequence })
 })
 
 describe('the trial itself', () => {
-  lesson(
+  labTest(
     'finds reads from a leader that was replaced while it was paused',
     {
       scenario: 'A program that answers reads without checking its leadership is tested in the same way.',
@@ -106,7 +106,7 @@ describe('the trial itself', () => {
 })
 
 describeWith(['etcd'], 'the real etcd in the same trial', () => {
-  lesson(
+  labTest(
     'passes',
     {
       scenario: "Three members of the distribution's etcd, behind the same proxies, under the same faults.",

@@ -7,7 +7,7 @@ import { MemberChanges, type MemberChangesOptions } from '#etcd/given/server/mem
 import { Membership } from '#etcd/given/server/membership.ts'
 import { decodePeerFrame, encodePeerFrame } from '#etcd/given/transport/wire.ts'
 import { silentLog } from '#kit/contracts/log.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { VirtualClock } from '#testing/simulators/virtual-clock.ts'
 
 const TIMEOUT_MS = 5000
@@ -60,7 +60,7 @@ class Pair {
 }
 
 describe('a change of the members', () => {
-  lesson(
+  labTest(
     'is checked and proposed by the leader, whichever member gets the request',
     {
       scenario: 'b, a follower, gets the request to add a learner, twice.',
@@ -76,7 +76,7 @@ describe('a change of the members', () => {
     },
   )
 
-  lesson(
+  labTest(
     'waits for a leader and for the change before it, and is then checked again',
     {
       scenario:
@@ -101,7 +101,7 @@ describe('a change of the members', () => {
     },
   )
 
-  lesson(
+  labTest(
     'ends in bounded time',
     {
       scenario: 'There is no leader; or a is the leader and may not start the change; or the answer of a is lost.',

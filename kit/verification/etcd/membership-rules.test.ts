@@ -7,14 +7,14 @@ import { createInitialCluster, memberId } from '#etcd/given/server/cluster.ts'
 import type { MemberChange } from '#etcd/given/server/command.ts'
 import { Membership } from '#etcd/given/server/membership.ts'
 import { checkChange } from '#etcd/given/server/membership-rules.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { refusal } from '#testing/refusal.ts'
 
 const alone = { name: 'default', initialCluster: 'default=http://localhost:2380', initialClusterToken: 'etcd-cluster' }
 const hex = (id: string) => BigInt(id).toString(16)
 
 describe('ids', () => {
-  lesson(
+  labTest(
     'are the same as those of the real etcd',
     {
       scenario: 'A cluster of one member starts with the default flags of etcd.',
@@ -30,7 +30,7 @@ describe('ids', () => {
     },
   )
 
-  lesson(
+  labTest(
     'differ for a new member with old URLs, and do not depend on the order of the URLs',
     {
       scenario: 'A member is added, removed, and a second later another one is added with the same two URLs.',
@@ -87,7 +87,7 @@ describe('the leader refuses', () => {
   const NOT_STARTED = 're-configuration failed due to not enough started members'
   const NOT_READY = 'can only promote a learner member which is in sync with leader'
 
-  lesson(
+  labTest(
     'additions that conflict with existing members, or would endanger the majority',
     {
       scenario: 'Clusters of one to five members get another one, while some members are down or not started.',
@@ -124,7 +124,7 @@ describe('the leader refuses', () => {
     },
   )
 
-  lesson(
+  labTest(
     'removals after which there would be no majority',
     {
       scenario: 'One member is removed from clusters of one to three members.',
@@ -160,7 +160,7 @@ describe('the leader refuses', () => {
     },
   )
 
-  lesson(
+  labTest(
     'promotions that are too early, and URLs that another member has',
     {
       scenario:
@@ -194,7 +194,7 @@ describe('the leader refuses', () => {
 })
 
 describe('the committed members', () => {
-  lesson(
+  labTest(
     'change with each entry, and are the same after a snapshot',
     {
       scenario:
@@ -220,7 +220,7 @@ describe('the committed members', () => {
 })
 
 describe('starting a member', () => {
-  lesson(
+  labTest(
     'the flags count only for the first start, and a removed member never starts again',
     {
       scenario: 'A member starts, starts again with other flags, and is removed.',

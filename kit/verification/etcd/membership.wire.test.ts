@@ -10,7 +10,7 @@ import { type EtcdProcesses, startEtcdProcesses } from '#cluster/etcd-processes.
 import { createAuthority } from '#cluster/pki.ts'
 import { createEtcdClient, type EtcdClient } from '#kit/etcd-api/client.ts'
 import { eventually } from '#testing/eventually.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { describeWith } from '#testing/tools.ts'
 
 /** So that newcomers need a snapshot, and restarted members read from one who the members are. */
@@ -46,7 +46,7 @@ for (const program of ['ours', 'real'] as const) {
       })
       afterAll(() => members?.stop())
 
-      lesson(
+      labTest(
         'are right for adding a learner, and for eight mistakes',
         {
           scenario:
@@ -150,7 +150,7 @@ describeWith(['etcdctl'], 'new members, with certificates', () => {
     await rm(directory, { recursive: true, force: true })
   })
 
-  lesson(
+  labTest(
     'cannot join before they are added, and get the reason',
     {
       scenario:
@@ -238,7 +238,7 @@ describeWith(['etcdctl'], 'changes of the members', () => {
       if (distinct.size > 1) throw new Error(`members differ: ${JSON.stringify(all)}`)
     })
 
-  lesson(
+  labTest(
     'a cluster of one member gets a learner, which answers only serializable reads',
     {
       scenario: 'The operator adds b as a learner and starts it.',
@@ -268,7 +268,7 @@ describeWith(['etcdctl'], 'changes of the members', () => {
     },
   )
 
-  lesson(
+  labTest(
     'the learner is promoted, a third member is added, and all three have the same data',
     {
       scenario: 'b is promoted through a. c is added through b, a follower. Clients write all the time.',
@@ -294,7 +294,7 @@ describeWith(['etcdctl'], 'changes of the members', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a cluster with a failed member refuses another one, and a member can get a new URL',
     {
       scenario:
@@ -325,7 +325,7 @@ describeWith(['etcdctl'], 'changes of the members', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a leader that is removed stops, and never starts again with its data',
     {
       scenario: 'The leader is removed through another member. Then its process is started again.',
@@ -349,7 +349,7 @@ describeWith(['etcdctl'], 'changes of the members', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a member that was removed while it was down learns it from the others',
     {
       scenario: 'Two members are left. The follower is killed, removed, and started again.',
@@ -384,7 +384,7 @@ describeWith(['etcdctl'], 'changes of the members', () => {
     },
   )
 
-  lesson(
+  labTest(
     'the last member starts again alone, and no acknowledged write is lost',
     {
       scenario: 'All members but one are removed. The last one is killed, and started with its first flags.',

@@ -3,7 +3,7 @@
  */
 import { describe, expect } from 'vitest'
 import { handOverBeforeStop, type Leadership, moveLeader } from '#etcd/given/server/move-leader.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { VirtualClock } from '#testing/simulators/virtual-clock.ts'
 
 /** A member a that leads, unless the test says otherwise. */
@@ -28,7 +28,7 @@ describe('moveLeader', () => {
     source: 'etcd server/etcdserver/server.go, MoveLeader',
   }
 
-  lesson('refuses invalid requests', story, async () => {
+  labTest('refuses invalid requests', story, async () => {
     expect(await outcome(moveLeader(leadership({ leader: () => 'c' }).leadership, 'b'))).toBe(
       'FAILED_PRECONDITION: etcdserver: not leader',
     )
@@ -40,7 +40,7 @@ describe('moveLeader', () => {
     expect(itself.asked, 'handed over to').toEqual([])
   })
 
-  lesson('ends when the other member leads, or when Raft has cancelled the transfer', story, async () => {
+  labTest('ends when the other member leads, or when Raft has cancelled the transfer', story, async () => {
     let leader: string | null = 'a'
     const moving = leadership({ leader: () => leader })
     const moved = outcome(moveLeader(moving.leadership, 'b'))
@@ -59,7 +59,7 @@ describe('moveLeader', () => {
 })
 
 describe('handOverBeforeStop', () => {
-  lesson(
+  labTest(
     'waits for a new leader, but only for a short time',
     {
       scenario:

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect } from 'vitest'
 import { startEtcdProcesses } from '#cluster/etcd-processes.ts'
 import { createEtcdClient } from '#kit/etcd-api/client.ts'
 import { eventually } from '#testing/eventually.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { describeWith } from '#testing/tools.ts'
 
 const execute = promisify(execFile)
@@ -60,7 +60,7 @@ describeWith(['etcdctl'], 'etcdctl move-leader', () => {
     )
   }
 
-  lesson(
+  labTest(
     'moves leadership to the given member',
     {
       scenario: 'An operator moves leadership between two of three members, while a client writes.',
@@ -87,7 +87,7 @@ describeWith(['etcdctl'], 'etcdctl move-leader', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is refused by a follower, and for an unknown member',
     {
       scenario:
@@ -119,7 +119,7 @@ describe('a leader that gets SIGTERM', () => {
   })
   afterAll(() => cluster?.stop())
 
-  lesson(
+  labTest(
     'transfers its leadership first',
     {
       scenario: 'The election timeout is ten seconds. The leader gets SIGTERM.',

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect } from 'vitest'
 import { type EtcdProcesses, startEtcdProcesses } from '#cluster/etcd-processes.ts'
 import { createEtcdClient, type EtcdClient } from '#kit/etcd-api/client.ts'
 import { eventually } from '#testing/eventually.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 
 describe('three members of which some restart', () => {
   let members: EtcdProcesses
@@ -36,7 +36,7 @@ describe('three members of which some restart', () => {
       throw new Error('no leader')
     })
 
-  lesson(
+  labTest(
     'a follower that restarts changes nothing',
     {
       scenario:
@@ -55,7 +55,7 @@ describe('three members of which some restart', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a leader without a majority steps down',
     {
       scenario:

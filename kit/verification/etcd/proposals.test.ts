@@ -5,7 +5,7 @@ import { describe, expect } from 'vitest'
 import { decodeCommand, encodeCommand, type Request } from '#etcd/given/server/command.ts'
 import { Proposals } from '#etcd/given/server/proposals.ts'
 import { deleteRequest, putRequest, rangeRequest, txnRequest } from '#testing/etcd-requests.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 
 const put = (key: string): Request => ({ put: putRequest(key, '') })
 
@@ -26,7 +26,7 @@ const answerTo = (proposal: Promise<unknown>) =>
   )
 
 describe('proposals', () => {
-  lesson(
+  labTest(
     'a client gets an error at the timeout, and not earlier',
     {
       scenario:
@@ -57,7 +57,7 @@ describe('proposals', () => {
     },
   )
 
-  lesson(
+  labTest(
     'waiting commands are sent to a new leader once, and again only if they were never sent',
     {
       scenario: 'A write arrives while there is no leader. Then there is one, but the connection to it is lost.',
@@ -81,7 +81,7 @@ describe('proposals', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a client gets an error soon after the leader that had its write was replaced',
     {
       scenario:
@@ -104,7 +104,7 @@ describe('proposals', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a member finds its own command in the log, with the same content as all others',
     {
       scenario: 'Two members propose the same put. Both members get both committed commands.',
@@ -128,7 +128,7 @@ describe('proposals', () => {
     },
   )
 
-  lesson(
+  labTest(
     'every request is the same after it was written to the log and read again',
     {
       scenario: 'Each kind of request is encoded as a command, and decoded.',

@@ -1,7 +1,7 @@
 import { describe } from 'vitest'
-import { scenarioLesson } from '#pages/raft-trace/scenario-lesson.ts'
+import { scenarioTest } from '#pages/raft-trace/scenario-test.ts'
 import { leadershipScenarios } from '#testing/simulators/raft/scenarios/leadership.ts'
 
 describe('leadership scenarios', () => {
-  for (const story of leadershipScenarios) scenarioLesson(story)
+  for (const story of leadershipScenarios) scenarioTest(story)
 })

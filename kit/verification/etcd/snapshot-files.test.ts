@@ -11,7 +11,7 @@ import { SnapshotDirectory } from '#etcd/given/snapshot/snapshot-directory.ts'
 import { silentLog } from '#kit/contracts/log.ts'
 import { hashVersions } from '#kit/etcd-api/key-bucket.ts'
 import { deleteRequest, putRequest, txnRequest } from '#testing/etcd-requests.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { diskError, MemoryDisk } from '#testing/simulators/memory-disk.ts'
 import { createRandom, type Random, seeds } from '#testing/simulators/random.ts'
 import { VirtualClock } from '#testing/simulators/virtual-clock.ts'
@@ -127,7 +127,7 @@ async function copied(disk: MemoryDisk, change: (path: string, bytes: Buffer) =>
 }
 
 describe('a start', () => {
-  lesson(
+  labTest(
     'restores everything from snapshot and log',
     {
       scenario:
@@ -154,7 +154,7 @@ describe('a start', () => {
     },
   )
 
-  lesson(
+  labTest(
     'after a crash at any step of a snapshot loses nothing',
     {
       scenario:
@@ -197,7 +197,7 @@ describe('a start', () => {
     },
   )
 
-  lesson(
+  labTest(
     'uses the snapshot before a damaged one, whichever byte is damaged',
     {
       scenario: 'Each byte of the newest snapshot file is changed in turn. Then the file is cut off at each byte.',
@@ -227,7 +227,7 @@ describe('a start', () => {
     },
   )
 
-  lesson(
+  labTest(
     'without a valid snapshot is refused, if the log does not begin early enough',
     {
       scenario: 'Both snapshot files are damaged.',
@@ -248,7 +248,7 @@ describe('a start', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is refused when the first file of the log is gone',
     {
       scenario: 'The log has several files, and there is no snapshot. The first file was deleted.',
@@ -271,7 +271,7 @@ describe('a start', () => {
 })
 
 describe('a snapshot from a leader', () => {
-  lesson(
+  labTest(
     'is used only if it is complete',
     {
       scenario: 'The content of a snapshot arrives in pieces, and ends at each of its bytes in turn.',

@@ -5,7 +5,7 @@ import { expect } from 'vitest'
 import { Snapshotter } from '#etcd/given/server/snapshotter.ts'
 import { StateMachine } from '#etcd/given/server/state-machine.ts'
 import { silentLog } from '#kit/contracts/log.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { VirtualClock } from '#testing/simulators/virtual-clock.ts'
 
 /** The entries at which snapshots were taken. */
@@ -32,7 +32,7 @@ async function snapshotsOf(entries: number, versionsAt: (index: number) => numbe
   return taken
 }
 
-lesson(
+labTest(
   'snapshots of more data are less frequent',
   {
     scenario:

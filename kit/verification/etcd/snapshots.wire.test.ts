@@ -8,7 +8,7 @@ import { type EtcdProcesses, startEtcdProcesses } from '#cluster/etcd-processes.
 import { createEtcdClient, type EtcdClient } from '#kit/etcd-api/client.ts'
 import type { KeyEvent } from '#kit/etcd-api/messages.ts'
 import { eventually } from '#testing/eventually.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 
 /** Puts `count` values into a hundred keys, 64 at a time. */
 async function putMany(client: EtcdClient, count: number): Promise<void> {
@@ -52,7 +52,7 @@ describe('three members that take a snapshot every 500 entries', () => {
   const files = async (name: string, kind: 'wal' | 'snap') =>
     (await readdir(join(members.dataDirectory(name), kind))).filter((file) => file.endsWith(`.${kind}`))
 
-  lesson(
+  labTest(
     'a member that was down for long gets a snapshot, and then serves watches from earlier revisions',
     {
       scenario:
@@ -88,7 +88,7 @@ describe('three members that take a snapshot every 500 entries', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a member keeps two snapshots and a short log',
     {
       scenario: 'The data directories are checked after some thousand entries.',
@@ -102,7 +102,7 @@ describe('three members that take a snapshot every 500 entries', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a member has the same data after a restart, whenever it is killed',
     {
       scenario:
@@ -135,7 +135,7 @@ describe('three members that take a snapshot every 500 entries', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a member whose data directory was deleted does not start',
     {
       scenario: 'A member is killed, its data directory is deleted, and it is started with the same flags.',

@@ -3,8 +3,8 @@ import { describe, expect } from 'vitest'
 import { readMutants } from '#course/mutants.ts'
 import { readCatalog } from '#course/runner/catalog.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
-import { createCore } from '#pages/raft-trace/scenario-lesson.ts'
-import { lesson } from '#testing/lesson.ts'
+import { createCore } from '#pages/raft-trace/scenario-test.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { loadCore } from '#testing/simulators/raft/load-core.ts'
 import { LAST_FEW } from '#testing/simulators/raft/recorder.ts'
 import { type CreateCore, playScenario } from '#testing/simulators/raft/scenario.ts'
@@ -44,19 +44,19 @@ describe('a soak', () => {
 
   for (const [name, limit] of Object.entries(FOUND_WITHIN)) {
     const mutant = mutants.find((each) => each.name === name)
-    lesson(`finds the mutant ${name}`, { ...words, scenario: mutant?.mistake ?? 'It is gone.' }, async () => {
+    labTest(`finds the mutant ${name}`, { ...words, scenario: mutant?.mistake ?? 'It is gone.' }, async () => {
       expect(mutant, `a mutant of the name ${name}`).toBeDefined()
       expectFound(await loadCore({ replaced: { path: join(root, mutant!.file), source: mutant!.source } }), limit)
     })
   }
 
-  lesson(
+  labTest(
     'finds a disk that forgets the vote',
     { ...words, scenario: 'After a crash, a member votes a second time in the same term.' },
     () => expectFound(forgetsItsVote(createCore), 60),
   )
 
-  lesson(
+  labTest(
     'finds messages that are sent before the state is on disk',
     { ...words, scenario: 'A member sends its messages, and writes its state to disk only with the next step.' },
     () => expectFound(sendsBeforeItsDisk(createCore), 60),

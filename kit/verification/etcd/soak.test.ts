@@ -1,8 +1,8 @@
 import { describe, expect } from 'vitest'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { playOrThrow } from '#pages/raft-trace/play-or-throw.ts'
-import { createCore } from '#pages/raft-trace/scenario-lesson.ts'
-import { lesson } from '#testing/lesson.ts'
+import { createCore } from '#pages/raft-trace/scenario-test.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { playScenario } from '#testing/simulators/raft/scenario.ts'
 import { soakScenario } from '#testing/simulators/raft/scenarios/soak.ts'
 import { seeds } from '#testing/simulators/random.ts'
@@ -15,7 +15,7 @@ describe('all faults together', () => {
   const { title, scenario, rule, source } = soakScenario
   for (const from of seeds(PARTS).map((part) => 1 + (part - 1) * PART)) {
     const about = `${title}: seeds ${from} to ${from + PART - 1}`
-    lesson(about, { scenario, rule, source, timeoutMs: 120_000 }, ({ seed, trace }) => {
+    labTest(about, { scenario, rule, source, timeoutMs: 120_000 }, ({ seed, trace }) => {
       for (const number of seeds(PART, from)) {
         seed(number)
         playOrThrow(soakScenario, number, createCore, repositoryRoot, ({ path }) => trace(path))
@@ -23,7 +23,7 @@ describe('all faults together', () => {
     })
   }
 
-  lesson(
+  labTest(
     'the same seed is the same run, to the last event',
     {
       scenario: 'Ten seeds are played twice each.',

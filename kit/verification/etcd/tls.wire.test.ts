@@ -11,7 +11,7 @@ import { start } from '#cluster/programs/etcd.ts'
 import type { RunningComponent } from '#kit/contracts/running-component.ts'
 import { createEtcdClient } from '#kit/etcd-api/client.ts'
 import { freePort } from '#kit/etcd-api/real-etcd.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 
 describe('three members with certificates', () => {
   let members: readonly RunningComponent[] = []
@@ -81,7 +81,7 @@ describe('three members with certificates', () => {
     timeoutMs: 60_000,
   }
 
-  lesson('agree with each other, and serve a client of the same authority', story, async () => {
+  labTest('agree with each other, and serve a client of the same authority', story, async () => {
     const client = createEtcdClient({ endpoints, tls })
     for (;;) {
       const done = await client.put({ key: 'secret', value: 'x' }).catch(() => undefined)
@@ -95,7 +95,7 @@ describe('three members with certificates', () => {
     client.close()
   })
 
-  lesson('refuse clients without a certificate of that authority', story, async () => {
+  labTest('refuse clients without a certificate of that authority', story, async () => {
     for (const own of [{}, stranger]) {
       const options = { tls: { ca: tls.ca, ...own }, timeoutMs: 1500 }
       const client = createEtcdClient({ endpoints: endpoints.slice(0, 1), ...options })
@@ -104,7 +104,7 @@ describe('three members with certificates', () => {
     }
   })
 
-  lesson('refuse peers without one', story, async () => {
+  labTest('refuse peers without one', story, async () => {
     const peer = connect({ host: '127.0.0.1', port: peerPorts[0]!, ca: tls.ca, ...stranger })
     const ended = await new Promise((resolve) => {
       peer.on('error', () => resolve('refused'))

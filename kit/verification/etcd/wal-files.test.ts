@@ -8,7 +8,7 @@ import { WalDamage } from '#etcd/given/wal/segment.ts'
 import { openWal, type WalOptions } from '#etcd/given/wal/wal-file.ts'
 import { type Restored, replay, type WalRecord } from '#etcd/wal/replay.ts'
 import { obsoleteSegments } from '#etcd/wal/replay-after.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { diskError, MemoryDisk } from '#testing/simulators/memory-disk.ts'
 import { logText } from '#testing/simulators/raft/describe-log.ts'
 import { createRandom, seeds } from '#testing/simulators/random.ts'
@@ -64,7 +64,7 @@ async function copied(
 }
 
 describe('segments', () => {
-  lesson(
+  labTest(
     'are followed by a new one when they are full, and are read as one log',
     {
       scenario: 'Twelve entries are written to a log with about two in each file. Then it is opened again, twice.',
@@ -83,7 +83,7 @@ describe('segments', () => {
     },
   )
 
-  lesson(
+  labTest(
     'can contain replaced entries in several files',
     {
       scenario: 'Ten entries are written. Then a leader of term 2 replaces all from the fourth on.',
@@ -102,7 +102,7 @@ describe('segments', () => {
     },
   )
 
-  lesson(
+  labTest(
     'are refused if one is missing, or two are exchanged',
     {
       scenario: 'Each file of the log is removed in turn. Then the contents of each pair of neighbours are exchanged.',
@@ -129,7 +129,7 @@ describe('segments', () => {
     },
   )
 
-  lesson(
+  labTest(
     'that are damaged give an error with the file, the place and what to do',
     {
       scenario: 'A bit flips in the middle of the second file.',
@@ -153,7 +153,7 @@ describe('segments', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a log in an old format is refused, and not read as empty',
     {
       scenario: 'The directory has one file in the format without segments.',
@@ -174,7 +174,7 @@ describe('every byte', () => {
     source: 'etcd server/storage/wal/decoder.go',
   }
 
-  lesson(
+  labTest(
     'may be the last one of a file',
     { scenario: 'Each file of a log is cut off at each byte.', ...story },
     async () => {
@@ -194,7 +194,7 @@ describe('every byte', () => {
     },
   )
 
-  lesson(
+  labTest(
     'may have a bit flipped',
     { scenario: 'In each file of a log, each bit of each byte is flipped.', ...story },
     async () => {
@@ -220,7 +220,7 @@ describe('every byte', () => {
 })
 
 describe('a crash', () => {
-  lesson(
+  labTest(
     'during any disk operation loses no acknowledged entry',
     {
       scenario:
@@ -263,7 +263,7 @@ describe('a crash', () => {
 })
 
 describe('a disk that fails', () => {
-  lesson(
+  labTest(
     'is not trusted after a failed sync',
     {
       scenario: 'One sync fails with an input/output error. The next one would succeed.',
@@ -289,7 +289,7 @@ describe('a full disk', () => {
     source: 'etcd server/storage/wal',
   }
 
-  lesson(
+  labTest(
     'leaves no part of a record behind',
     {
       scenario:
@@ -312,7 +312,7 @@ describe('a full disk', () => {
     },
   )
 
-  lesson(
+  labTest(
     'uses its reserved file first, and reports it',
     {
       scenario:
@@ -342,7 +342,7 @@ function highest(records: readonly WalRecord[]): number {
 }
 
 describe('release', () => {
-  lesson(
+  labTest(
     'deletes only files before the snapshot',
     {
       scenario: 'Twelve entries are in several files, and a snapshot covers nine of them.',

@@ -2,7 +2,7 @@
  * Etcd's guarantees for watches, while members are killed, paused and partitioned.
  */
 import { beforeAll, describe, expect } from 'vitest'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { bundleMutant } from '#verification/trials/etcd-mutant.ts'
 import { runTrial, SNAPSHOTS_OFTEN, type TrialRecord } from '#verification/trials/etcd-trial.ts'
 import { faults } from '#verification/trials/faults.ts'
@@ -22,7 +22,7 @@ describe('watches under faults', () => {
     record = await runTrial({ seed, members: 3, flags: SNAPSHOTS_OFTEN, faults: sequence })
   }, LIMIT_MS)
 
-  lesson(
+  labTest(
     'every watch gets exactly the history of the store',
     {
       scenario: `Watchers move from member to member, and continue from their last revision. Meanwhile: ${sequence.map((fault) => fault.name).join('; ')}.`,
@@ -37,7 +37,7 @@ describe('watches under faults', () => {
     },
   )
 
-  lesson(
+  labTest(
     'there were enough events',
     {
       scenario: 'The events of the same watchers are counted.',
@@ -60,7 +60,7 @@ describe('watches under faults', () => {
 })
 
 describe('the trial itself', () => {
-  lesson(
+  labTest(
     'finds a watch that skips a revision when it continues',
     {
       scenario: 'A program with this mistake is tested in the same way, but shorter.',

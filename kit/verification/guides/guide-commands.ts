@@ -1,5 +1,5 @@
 /**
- * Types the commands that a guide gives under "Predict" and "Checkpoint", in order, and holds what they print against the guide.
+ * Types the commands that a guide gives under "Predict" and "Check your work", in order, and holds what they print against the guide.
  *
  * Each block runs on the cluster that its step names: the last `npm start` or `npm run etcd` above it, or that of "Before you begin".
  * What a guide says about commands is obeyed: one that watches ends when it has shown what it should, and one "in a terminal of its own"
@@ -172,7 +172,7 @@ function commandBlocks(lab: number): Block[] {
     [...step.matchAll(/^( *)```(\w*)\n([\s\S]*?)^ *```$/gm)].flatMap(([, indent, language, text], at, all) => {
       const above = step.slice(0, all[at]!.index)
       const part = above.slice(above.lastIndexOf('\n### ') + 5).split('\n')[0]
-      if ((part !== 'Predict' && part !== 'Checkpoint') || !['', 'sh'].includes(language!)) return []
+      if ((part !== 'Predict' && part !== 'Check your work') || !['', 'sh'].includes(language!)) return []
       const commands = splitCommands(text!.replaceAll(`\n${indent}`, '\n').trim(), language === 'sh')
       const cluster = lastStart(above) ?? lastStart(beginning)
       const needsCluster =

@@ -5,10 +5,10 @@ testGuideCommands(3, ['docker', 'kubectl'], {
   '3.3 Predict': { 'kubectl get pods': /Pending/ },
   '3.4 Predict': { 'kubectl get pods': /first +1\/1 .*second +0\/1 +Pending.*third +0\/1 +Pending/s },
   '3.5 Predict': { 'kubectl get nodes': /node-1.*node-2/s },
-  '3.5 Checkpoint': { 'npm run cluster': /NodeAffinity/, 'kubectl get pod fast': /node-2/ },
+  '3.5 Check your work': { 'npm run cluster': /NodeAffinity/, 'kubectl get pod fast': /node-2/ },
   '3.6 Predict': { 'npm run cluster': /NodeResourcesFit/ },
   '3.7 Predict': { 'npx tsx': /12 node\(s\).*2 Insufficient cpu/ },
   '3.8 Predict': { 'kubectl get pods': /(near-.*Running.*\n){10}/ },
-  '3.10 Checkpoint': { 'kubectl get events': /Preempted by pod/ },
-  '3.12 Checkpoint': { 'npm run cluster': /OwnPlugin/ },
+  '3.10 Check your work': { 'kubectl get events': /Preempted by pod/ },
+  '3.12 Check your work': { 'npm run cluster': /OwnPlugin/ },
 })

@@ -15,10 +15,10 @@ const INTENDED: Readonly<Record<string, RegExp>> = {
   '2.5 Predict': /does not match template/,
   '2.8 Predict': /may not be specified when strategy/,
   '2.11 Predict': /attempting to grant RBAC permissions/,
-  '2.16 Checkpoint': /would violate the pod's disruption budget/,
-  '2.18 Checkpoint': /failed calling webhook/,
+  '2.16 Check your work': /would violate the pod's disruption budget/,
+  '2.18 Check your work': /failed calling webhook/,
   '4.13 Predict': /cannot delete DaemonSet-managed Pods/,
-  '6.11 Checkpoint': /Connection refused/,
+  '6.11 Check your work': /Connection refused/,
 }
 const REMARK = /^(Warning: |No resources found|Found \d+ pods|Defaulted container|command terminated)/
 /** Then the reader presses Ctrl-C. */

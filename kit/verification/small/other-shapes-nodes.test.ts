@@ -1,6 +1,6 @@
 /** The scenes of labs 3 to 6 ask for no design: solutions of another shape pass them. */
 import { describe } from 'vitest'
-import { judge } from '#simulation/judge/judge.ts'
+import { testScenes } from '#simulation/judge/scenes.ts'
 import { stagesOf as schedulerStages } from '../../../labs/03-scheduler/tests/small-scenes.ts'
 import { stagesOf as controllerStages } from '../../../labs/04-controllers/tests/support/small-scenes.ts'
 import { stagesOf as kubeletStages } from '../../../labs/05-kubelet/tests/small-scenes.ts'
@@ -10,7 +10,7 @@ import { runKubelet } from './other-kubelet.ts'
 import { runProxy } from './other-proxy.ts'
 import { runScheduler } from './other-scheduler.ts'
 
-describe('another scheduler', () => judge(schedulerStages(runScheduler)))
-describe('other controllers', () => judge(controllerStages(runControllers)))
-describe('another kubelet', () => judge(kubeletStages(runKubelet)))
-describe('another proxy', () => judge(proxyStages(runProxy)))
+describe('another scheduler', () => testScenes(schedulerStages(runScheduler)))
+describe('other controllers', () => testScenes(controllerStages(runControllers)))
+describe('another kubelet', () => testScenes(kubeletStages(runKubelet)))
+describe('another proxy', () => testScenes(proxyStages(runProxy)))

@@ -70,10 +70,10 @@ export function writeFiles(folder: string, files: Readonly<Record<string, string
 
 function testOf(symbol: string): string {
   return `import { expect } from 'vitest'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { ${symbol} } from '#scheduler/${symbol}.ts'
 
-lesson('adds', { scenario: 'You add 1 and 2.', rule: 'Sums are sums.', source: 'Peano' }, ({ seed }) => {
+labTest('adds', { scenario: 'You add 1 and 2.', rule: 'Sums are sums.', source: 'Peano' }, ({ seed }) => {
   seed(7)
   expect(${symbol}(1, 2)).toBe(3)
 })

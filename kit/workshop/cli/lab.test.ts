@@ -202,7 +202,7 @@ describe('a server', () => {
   beforeAll(() => {
     throw new Error('nobody is at home')
   })
-  lesson('answers', { scenario: 'You ask.', rule: 'Who asks is answered.', source: 'Alice' }, () => {})
+  labTest('answers', { scenario: 'You ask.', rule: 'Who asks is answered.', source: 'Alice' }, () => {})
 })
 `
     writeFiles(small.root, { [file]: failing })

@@ -12,7 +12,7 @@ export const RHYTHM = [
   'Invariants',
   'Predict',
   'Task',
-  'Checkpoint',
+  'Check your work',
   'What production does differently',
 ]
 

@@ -131,7 +131,7 @@ describe('the check of guides', () => {
 
 > **Task 3.1** — file \`kit/testing/simulators/random.ts\` and \`./src/queue.ts\`, symbols \`Queue.pop\`
 
-### Checkpoint
+### Check your work
 \`npm run lab 3.1\`, \`npm start -- --mine 3\`
 ### What production does differently
 

@@ -19,10 +19,10 @@ import { Raft } from '#etcd/given/raft/raft.ts'
 import type { RaftState } from '#etcd/given/raft/state.ts'
 import { type RaftLog, termAt } from '#etcd/raft/log.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
-import { createCore } from '#pages/raft-trace/scenario-lesson.ts'
+import { createCore } from '#pages/raft-trace/scenario-test.ts'
 import { writeTracePage } from '#pages/raft-trace/trace-page.ts'
 import { deepFreeze } from '#testing/deep-freeze.ts'
-import { leaveWhenFailing } from '#testing/lesson.ts'
+import { leaveWhenFailing } from '#testing/lab-test.ts'
 import type { SimulatorOptions } from '#testing/simulators/raft/options.ts'
 import { RaftSimulator } from '#testing/simulators/raft/simulator.ts'
 
@@ -125,7 +125,7 @@ export function onlyMessage<Type extends Message['type']>(messages: readonly Mes
   return found[0] as Extract<Message, { type: Type }>
 }
 
-/** A simulated cluster that runs the code under test. A lesson that fails leaves a page of its last one behind. */
+/** A simulated cluster that runs the code under test. A test that fails leaves a page of its last one behind. */
 export function simulate(options: Omit<SimulatorOptions, 'create'>): RaftSimulator {
   const cluster = new RaftSimulator({ ...options, create: createCore })
   leaveWhenFailing(({ title, testFile, rule, message }) => {
@@ -133,7 +133,7 @@ export function simulate(options: Omit<SimulatorOptions, 'create'>): RaftSimulat
     const name = title.toLowerCase().replaceAll(/[^a-z0-9]+/g, '-')
     const path = `.lab/traces/lab-1-${step}-${name}-seed-${options.seed}.html`
     const trace = cluster.trace(title, `npm run lab ${step}`)
-    // Where the judge saw nothing wrong, a check of the lesson's failed, which looked at what the last event left.
+    // Where the judge saw nothing wrong, a check of the test failed, which looked at what the last event left.
     const check = message.replace(' // Object.is equality', '')
     const failure = trace.failure ?? { event: trace.events.length - 1, rule, message: check }
     writeTracePage({ ...trace, failure }, join(repositoryRoot, path))

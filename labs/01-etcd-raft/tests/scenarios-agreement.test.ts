@@ -1,7 +1,7 @@
 import { describe } from 'vitest'
-import { scenarioLesson } from '#pages/raft-trace/scenario-lesson.ts'
+import { scenarioTest } from '#pages/raft-trace/scenario-test.ts'
 import { agreementScenarios } from '#testing/simulators/raft/scenarios/agreement.ts'
 
 describe('agreement in a whole cluster', () => {
-  for (const story of agreementScenarios) scenarioLesson(story)
+  for (const story of agreementScenarios) scenarioTest(story)
 })

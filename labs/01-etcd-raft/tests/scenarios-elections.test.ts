@@ -1,7 +1,7 @@
 import { describe } from 'vitest'
-import { scenarioLesson } from '#pages/raft-trace/scenario-lesson.ts'
+import { scenarioTest } from '#pages/raft-trace/scenario-test.ts'
 import { electionScenarios } from '#testing/simulators/raft/scenarios/elections.ts'
 
 describe('elections in a whole cluster', () => {
-  for (const story of electionScenarios) scenarioLesson(story)
+  for (const story of electionScenarios) scenarioTest(story)
 })

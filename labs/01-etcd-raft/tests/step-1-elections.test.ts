@@ -3,7 +3,7 @@ import type { Message, Role } from '#etcd/given/raft/messages.ts'
 import type { Raft } from '#etcd/given/raft/raft.ts'
 import * as electionModule from '#etcd/raft/election.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import type { RaftSimulator } from '#testing/simulators/raft/simulator.ts'
 import { seeds } from '#testing/simulators/random.ts'
 import { appendResponse, member, onlyMessage, progressOf, simulate, voteRequest } from './fixtures.ts'
@@ -17,7 +17,7 @@ const UP_TO_DATE = {
 }
 
 describe('isUpToDate', () => {
-  lesson('prefers the higher last term, even if that log is shorter', UP_TO_DATE, () => {
+  labTest('prefers the higher last term, even if that log is shorter', UP_TO_DATE, () => {
     const short = { lastLogTerm: 3, lastLogIndex: 1 }
     const long = { lastLogTerm: 2, lastLogIndex: 9 }
     expect({
@@ -26,7 +26,7 @@ describe('isUpToDate', () => {
     }).toEqual({ 'a later last term, a shorter log': true, 'an older last term, a longer log': false })
   })
 
-  lesson('prefers the longer log if the last terms are equal, and accepts an equal log', UP_TO_DATE, () => {
+  labTest('prefers the longer log if the last terms are equal, and accepts an equal log', UP_TO_DATE, () => {
     const voter = { lastLogTerm: 2, lastLogIndex: 4 }
     const withIndex = (lastLogIndex: number) => isUpToDate({ lastLogTerm: 2, lastLogIndex }, voter)
     const verdicts = { 'one entry more': withIndex(5), 'as many entries': withIndex(4), 'one entry less': withIndex(3) }
@@ -37,7 +37,7 @@ describe('isUpToDate', () => {
 describe('decideVote', () => {
   const voter = { term: 4, votedFor: null, lastLogIndex: 0, lastLogTerm: 0 }
 
-  lesson(
+  labTest(
     'grants one vote per term, and repeats it if the same candidate asks again',
     {
       scenario: 'Two candidates of term 4 ask the same member. The first one asks twice, because the answer got lost.',
@@ -54,7 +54,7 @@ describe('decideVote', () => {
     },
   )
 
-  lesson(
+  labTest(
     'can vote again in a newer term, and never votes in an older one',
     {
       scenario: 'A member of term 4 has voted for b. Requests of terms 3 and 5 arrive.',
@@ -71,7 +71,7 @@ describe('decideVote', () => {
     },
   )
 
-  lesson(
+  labTest(
     'refuses a candidate whose log is less up to date, even in a newer term',
     {
       scenario: 'The voter has an entry of term 4 that the candidate does not have. This entry may be committed.',
@@ -89,7 +89,7 @@ describe('decideVote', () => {
 })
 
 describe('tallyVotes', () => {
-  lesson(
+  labTest(
     'needs a majority of all voters, not only of those that have answered',
     {
       scenario:
@@ -114,7 +114,7 @@ describe('tallyVotes', () => {
 })
 
 describe('changes of role', () => {
-  lesson(
+  labTest(
     'becoming a follower clears the vote in a newer term, and keeps it in the same term',
     {
       scenario: 'Candidate a of term 1 has voted for itself. It becomes a follower, first in term 1, then in term 2.',
@@ -136,7 +136,7 @@ describe('changes of role', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a leader that becomes a follower forgets everything that only leaders need',
     {
       scenario:
@@ -159,7 +159,7 @@ describe('changes of role', () => {
     },
   )
 
-  lesson(
+  labTest(
     'becoming a candidate means a new term, and a vote for itself',
     {
       scenario: 'Follower a of term 1 knew leader b. Now it becomes a candidate.',
@@ -175,7 +175,7 @@ describe('changes of role', () => {
     },
   )
 
-  lesson(
+  labTest(
     'draws a new election timeout each time',
     {
       scenario:
@@ -202,7 +202,7 @@ describe('changes of role', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a new leader starts with fresh progress for every member',
     {
       scenario:
@@ -234,7 +234,7 @@ describe('changes of role', () => {
 })
 
 describe('a member of a cluster', () => {
-  lesson(
+  labTest(
     'starts an election after its election timeout, and not earlier',
     {
       scenario: 'A follower with an election timeout of 12 ticks receives no messages.',
@@ -255,7 +255,7 @@ describe('a member of a cluster', () => {
     },
   )
 
-  lesson(
+  labTest(
     'answers a vote request, and stores its vote',
     {
       scenario: 'b asks follower a for its vote, then c does. All are in term 1.',
@@ -275,7 +275,7 @@ describe('a member of a cluster', () => {
     },
   )
 
-  lesson(
+  labTest(
     'knows no leader after it has voted',
     {
       scenario: 'A follower that knows no leader grants its vote to candidate b.',
@@ -290,7 +290,7 @@ describe('a member of a cluster', () => {
     },
   )
 
-  lesson(
+  labTest(
     'does not restart its election timeout when it refuses a vote',
     {
       scenario:
@@ -306,7 +306,7 @@ describe('a member of a cluster', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a candidate becomes the leader with two of three votes',
     {
       scenario: 'Candidate a of term 2 has its own vote and receives one from b.',
@@ -322,7 +322,7 @@ describe('a member of a cluster', () => {
 })
 
 describe('terms', () => {
-  lesson(
+  labTest(
     'a message of a newer term turns every member into a follower',
     {
       scenario:
@@ -353,7 +353,7 @@ describe('terms', () => {
     },
   )
 
-  lesson(
+  labTest(
     'messages of an older term are refused or ignored',
     {
       scenario: 'Member a of term 3 receives a vote request and a vote of term 2. Both arrive late.',
@@ -369,7 +369,7 @@ describe('terms', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a leader that receives a vote request of a newer term may grant it',
     {
       scenario: 'Leader a of term 2 was cut off. b is a candidate in term 3, and its log is longer.',
@@ -387,7 +387,7 @@ describe('terms', () => {
 })
 
 describe('a candidate', () => {
-  lesson(
+  labTest(
     'starts another election when the votes were split',
     {
       scenario: 'Candidate a of term 2 receives no messages for its election timeout of 12 ticks.',
@@ -405,7 +405,7 @@ describe('a candidate', () => {
     },
   )
 
-  lesson(
+  labTest(
     'becomes a follower when a majority refuses, and counts each voter once',
     {
       scenario:
@@ -428,7 +428,7 @@ describe('a candidate', () => {
     },
   )
 
-  lesson(
+  labTest(
     'becomes a follower when another candidate has won the term',
     {
       scenario: 'Candidate a of term 2 receives an AppendRequest of term 2 from c. So c is the leader of this term.',
@@ -450,7 +450,7 @@ describe('a candidate', () => {
 })
 
 describe('elections under faults', () => {
-  lesson(
+  labTest(
     'never elects two leaders in one term',
     {
       scenario:

@@ -1,7 +1,7 @@
 import { describe, expect } from 'vitest'
 import type { Change, KeyEvent } from '#etcd/given/mvcc/types.ts'
 import { Lessor } from '#etcd/lease/lessor.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { refusal } from '#testing/refusal.ts'
 
 const SECOND = 1000
@@ -21,10 +21,10 @@ describe('without any lease', () => {
   }
   const notFound = 'etcdserver: requested lease not found'
 
-  lesson('nothing can be revoked', story, () => expect(refusal(() => new Lessor().revoke('7'))).toBe(notFound))
-  lesson('nothing can be renewed', story, () => expect(refusal(() => new Lessor().renew('7', 0))).toBe(notFound))
-  lesson('nothing has expired', story, () => expect(new Lessor().expired(0)).toEqual([]))
-  lesson('keys without a lease, or with an unknown one, are attached to nothing', story, () => {
+  labTest('nothing can be revoked', story, () => expect(refusal(() => new Lessor().revoke('7'))).toBe(notFound))
+  labTest('nothing can be renewed', story, () => expect(refusal(() => new Lessor().renew('7', 0))).toBe(notFound))
+  labTest('nothing has expired', story, () => expect(new Lessor().expired(0)).toEqual([]))
+  labTest('keys without a lease, or with an unknown one, are attached to nothing', story, () => {
     const lessor = new Lessor()
     lessor.follow(change(put('k', '0'), put('l', '7'), remove('k')))
     expect(lessor.ids()).toEqual([])
@@ -32,7 +32,7 @@ describe('without any lease', () => {
 })
 
 describe('granting and revoking', () => {
-  lesson(
+  labTest(
     'grants an ID once, and refuses a TTL that is too long',
     {
       scenario: 'Lease 7 is granted twice, and lease 8 for more than 285 years.',
@@ -53,7 +53,7 @@ describe('granting and revoking', () => {
     },
   )
 
-  lesson(
+  labTest(
     'revoke returns the keys to delete, and deletes the lease',
     {
       scenario: 'Two keys are attached to lease 7. It is revoked twice.',
@@ -72,7 +72,7 @@ describe('granting and revoking', () => {
 })
 
 describe('attached keys', () => {
-  lesson(
+  labTest(
     'belong to the lease of the last put',
     {
       scenario: 'A key is put with lease 7, with lease 8, without a lease, and deleted.',
@@ -98,7 +98,7 @@ describe('attached keys', () => {
 })
 
 describe('time', () => {
-  lesson(
+  labTest(
     'renew starts the full TTL again',
     {
       scenario: 'The leader renews a lease of 10 seconds after 8 seconds.',
@@ -116,7 +116,7 @@ describe('time', () => {
     },
   )
 
-  lesson(
+  labTest(
     'renew refuses an expired lease',
     {
       scenario:
@@ -133,7 +133,7 @@ describe('time', () => {
     },
   )
 
-  lesson(
+  labTest(
     'only the leader finds leases expired',
     {
       scenario: 'By a follower’s clock, a lease expired long ago. But the leader has renewed it.',
@@ -148,7 +148,7 @@ describe('time', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a new leader gives every lease its full TTL, once',
     {
       scenario:

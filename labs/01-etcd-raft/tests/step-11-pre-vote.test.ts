@@ -9,7 +9,7 @@ import * as preVoteModule from '#etcd/raft/pre-vote.ts'
 import { becomePreCandidate, concludePreVote } from '#etcd/raft/pre-vote.ts'
 import { isNotImplemented } from '#kit/contracts/not-implemented.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { TICK_MS } from '#testing/simulators/raft/options.ts'
 import type { RaftSimulator } from '#testing/simulators/raft/simulator.ts'
 import { seeds } from '#testing/simulators/random.ts'
@@ -55,7 +55,7 @@ describe('asking before standing', () => {
     source: "Ongaro's thesis §9.6",
   }
 
-  lesson('becoming a pre-candidate changes neither term nor vote', story, () => {
+  labTest('becoming a pre-candidate changes neither term nor vote', story, () => {
     const raft = memberState({ votedFor: 'c', leader: 'c', electionElapsed: 12 })
     becomePreCandidate(raft)
     const unchanged = { term: 1, votedFor: 'c' }
@@ -63,7 +63,7 @@ describe('asking before standing', () => {
     expect(raft.electionElapsed, 'ticks of the fresh timeout').toBe(0)
   })
 
-  lesson('asks all voters, in its current term', story, () => {
+  labTest('asks all voters, in its current term', story, () => {
     const raft = member({ votedFor: 'c', leader: 'c', electionTimeout: 12, features: BOTH, log: '1:x' })
     for (let tick = 0; tick < 12; tick++) raft.tick()
     expect(raft.status()).toMatchObject({ role: 'pre-candidate', term: 1 })
@@ -75,7 +75,7 @@ describe('asking before standing', () => {
     expect(hardState, 'what is to be persisted').toBe(undefined)
   })
 
-  lesson(
+  labTest(
     'starts the election when a majority would vote for it',
     {
       scenario: 'There are five voters. Pre-candidate a of term 1 receives one yes, then a second one.',
@@ -101,7 +101,7 @@ describe('asking before standing', () => {
     },
   )
 
-  lesson(
+  labTest(
     'becomes a follower in the same term when a majority says no',
     {
       scenario: 'There are three voters. Both others refuse pre-candidate a of term 1. Then a yes arrives too late.',
@@ -120,7 +120,7 @@ describe('asking before standing', () => {
     },
   )
 
-  lesson(
+  labTest(
     'becomes the leader immediately in a cluster of one',
     {
       scenario: 'The only member of a cluster starts an election.',
@@ -136,7 +136,7 @@ describe('asking before standing', () => {
 })
 
 describe('answering a pre-vote request', () => {
-  lesson(
+  labTest(
     'says yes only to a log that is up to date, and only if it hears from no leader',
     {
       scenario: 'The log of a member ends at index 4 of term 2. Other members ask whether it would vote for them.',
@@ -160,7 +160,7 @@ describe('answering a pre-vote request', () => {
     },
   )
 
-  lesson(
+  labTest(
     'the answer is no vote',
     {
       scenario: 'Member a has voted for c in term 1, and hears from no leader. b asks it.',
@@ -176,7 +176,7 @@ describe('answering a pre-vote request', () => {
     },
   )
 
-  lesson(
+  labTest(
     'answers a request of an older term with the newer term',
     {
       scenario:
@@ -193,7 +193,7 @@ describe('answering a pre-vote request', () => {
 })
 
 describe('hearing from a leader', () => {
-  lesson(
+  labTest(
     'begins with the first message of the leader',
     {
       scenario: 'A member has just started. It receives a message from a leader, of its own term or a newer one.',
@@ -218,7 +218,7 @@ describe('hearing from a leader', () => {
     },
   )
 
-  lesson(
+  labTest(
     'ends electionTicks after the last message of the leader',
     {
       scenario: 'electionTicks is 10, and the random election timeout of the member is 17 ticks.',
@@ -242,7 +242,7 @@ describe('hearing from a leader', () => {
     },
   )
 
-  lesson(
+  labTest(
     'makes a member ignore requests that would replace the leader, depending on the features',
     {
       scenario: 'Follower a of term 1 hears from its leader c. b sends requests of terms 1 and 9.',
@@ -278,7 +278,7 @@ describe('hearing from a leader', () => {
     },
   )
 
-  lesson(
+  labTest(
     'an ignored request changes nothing',
     {
       scenario:
@@ -303,7 +303,7 @@ describe('a leader without answers', () => {
     source: "Ongaro's thesis §6.2",
   }
 
-  lesson('counts a majority of the voters, itself included', story, () => {
+  labTest('counts a majority of the voters, itself included', story, () => {
     const all = ['a', 'b', 'c', 'd', 'e']
     const hasLost = (heardAt: Record<string, number>, voters = all, leaderTicks = 30) => {
       const learners = all.filter((id) => voters.length > 1 && !voters.includes(id))
@@ -330,7 +330,7 @@ describe('a leader without answers', () => {
     })
   })
 
-  lesson('becomes a follower in the same term, and knows no leader', story, () => {
+  labTest('becomes a follower in the same term, and knows no leader', story, () => {
     const raft = new Raft(leaderState({ features: BOTH }))
     for (let tick = 0; tick < 9; tick++) raft.tick()
     raft.step(appendResponse())
@@ -352,7 +352,7 @@ describe('in a cluster', () => {
     return cluster
   }
 
-  lesson(
+  labTest(
     'a member that was cut off returns, and the leader stays',
     {
       scenario:
@@ -384,7 +384,7 @@ describe('in a cluster', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a leader with only a minority steps down within an election timeout',
     {
       scenario: 'The leader and one follower are separated from the other three.',
@@ -412,7 +412,7 @@ describe('in a cluster', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a leader that receives no answers steps down',
     {
       scenario:
@@ -437,7 +437,7 @@ describe('in a cluster', () => {
     },
   )
 
-  lesson(
+  labTest(
     'one broken connection does not replace the leader',
     {
       scenario:
@@ -460,7 +460,7 @@ describe('in a cluster', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a member with a newer term can join again',
     {
       scenario: 'A member returns with term 50 on its disk. The others have a much older term and ignore its requests.',
@@ -485,7 +485,7 @@ describe('in a cluster', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a cluster with a majority always elects a leader',
     {
       scenario:
@@ -543,7 +543,7 @@ describe('lease reads', () => {
       ]),
     )
 
-  lesson(
+  labTest(
     'a lease begins when the heartbeat was sent that a majority has answered',
     {
       scenario:
@@ -579,7 +579,7 @@ describe('lease reads', () => {
     },
   )
 
-  lesson(
+  labTest(
     'during a lease, reads are answered immediately',
     {
       scenario: 'Leader a holds a lease. It receives a read from its own client and one from b.',
@@ -596,7 +596,7 @@ describe('lease reads', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a slow clock makes lease reads wrong',
     {
       scenario:
@@ -636,7 +636,7 @@ describe('lease reads', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a restarted member takes part in no election for a while',
     {
       scenario:
@@ -660,7 +660,7 @@ describe('lease reads', () => {
     },
   )
 
-  lesson(
+  labTest(
     'with equal clocks, every read sees all earlier writes',
     {
       scenario:

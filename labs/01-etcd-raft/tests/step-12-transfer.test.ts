@@ -2,7 +2,7 @@ import { describe, expect } from 'vitest'
 import { Raft } from '#etcd/given/raft/raft.ts'
 import type { RaftFeatures } from '#etcd/given/raft/state.ts'
 import { continueTransfer, handleTimeoutNow, tickTransfer, transferLeadership } from '#etcd/raft/transfer.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { seeds } from '#testing/simulators/random.ts'
 import {
   appendRequest,
@@ -22,7 +22,7 @@ const led = () => ({ log: '1:x 2:y', progress: progressOf({ a: [2, 3], b: [2, 3]
 const timeoutNow = { type: 'TimeoutNow', from: 'b', to: 'a', term: 1 } as const
 
 describe('beginning a transfer', () => {
-  lesson(
+  labTest(
     'sends TimeoutNow immediately if the transferee has the whole log',
     {
       scenario: 'Leader a transfers its leadership to b, which has the whole log.',
@@ -37,7 +37,7 @@ describe('beginning a transfer', () => {
     },
   )
 
-  lesson(
+  labTest(
     'first brings the transferee up to date',
     {
       scenario:
@@ -66,7 +66,7 @@ describe('beginning a transfer', () => {
     },
   )
 
-  lesson(
+  labTest(
     'only a leader can, and only to another voter',
     {
       scenario:
@@ -96,7 +96,7 @@ describe('beginning a transfer', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a second transfer replaces the first; the same one again changes nothing',
     {
       scenario: 'A transfer to c began 6 ticks ago. The same transfer is requested again, then one to b.',
@@ -113,7 +113,7 @@ describe('beginning a transfer', () => {
     },
   )
 
-  lesson(
+  labTest(
     'sends TimeoutNow again, because it may have got lost',
     {
       scenario:
@@ -129,7 +129,7 @@ describe('beginning a transfer', () => {
     },
   )
 
-  lesson(
+  labTest(
     'sends no TimeoutNow without a transfer',
     {
       scenario: 'All members have the whole log. There is no transfer.',
@@ -145,7 +145,7 @@ describe('beginning a transfer', () => {
 })
 
 describe('during a transfer', () => {
-  lesson(
+  labTest(
     'the leader refuses commands of its own clients',
     {
       scenario: 'During a transfer to c, a client sends a command. Later the transfer ends without success.',
@@ -162,7 +162,7 @@ describe('during a transfer', () => {
     },
   )
 
-  lesson(
+  labTest(
     'ends after an election timeout',
     {
       scenario: 'The transferee does not take over. electionTicks is 10.',
@@ -178,7 +178,7 @@ describe('during a transfer', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a transferee that was told to take over may still do so later',
     {
       scenario:
@@ -198,7 +198,7 @@ describe('during a transfer', () => {
     },
   )
 
-  lesson(
+  labTest(
     'commands from followers wait, and go to the next leader',
     {
       scenario: 'During a transfer, b forwards a command. Once the transfer fails, and once c becomes the leader.',
@@ -233,7 +233,7 @@ describe('during a transfer', () => {
 })
 
 describe('receiving TimeoutNow', () => {
-  lesson(
+  labTest(
     'starts an election immediately, without a pre-vote',
     {
       scenario: 'Follower a has pre-vote and check-quorum, and hears from its leader b. Then b sends TimeoutNow.',
@@ -253,7 +253,7 @@ describe('receiving TimeoutNow', () => {
     },
   )
 
-  lesson(
+  labTest(
     'does nothing on a leader, or on a member that is no voter',
     {
       scenario: 'A learner, a leader and a removed member receive TimeoutNow.',
@@ -280,7 +280,7 @@ describe('receiving TimeoutNow', () => {
     },
   )
 
-  lesson(
+  labTest(
     'does nothing if the message is of an older term',
     {
       scenario: 'A TimeoutNow of term 1 arrives in term 4.',
@@ -296,7 +296,7 @@ describe('receiving TimeoutNow', () => {
 })
 
 describe('in a cluster', () => {
-  lesson(
+  labTest(
     'a transfer needs no election timeout',
     {
       scenario:
@@ -319,7 +319,7 @@ describe('in a cluster', () => {
     },
   )
 
-  lesson(
+  labTest(
     'if the transferee is down, the leader continues',
     {
       scenario: 'The leader of three transfers its leadership to a member that has just crashed.',
@@ -348,7 +348,7 @@ describe('in a cluster', () => {
     },
   )
 
-  lesson(
+  labTest(
     'many transfers lose nothing, also with other failures',
     {
       scenario:
@@ -385,7 +385,7 @@ describe('in a cluster', () => {
     },
   )
 
-  lesson(
+  labTest(
     'without other failures, transfers lose no command',
     {
       scenario:

@@ -3,9 +3,9 @@ import type { MembershipChange } from '#etcd/given/raft/messages.ts'
 import { Raft } from '#etcd/given/raft/raft.ts'
 import * as membershipModule from '#etcd/raft/membership.ts'
 import { applyChange, expectUnfinishedChange, type Members, proposeChange } from '#etcd/raft/membership.ts'
-import { scenarioLesson } from '#pages/raft-trace/scenario-lesson.ts'
+import { scenarioTest } from '#pages/raft-trace/scenario-test.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { logText } from '#testing/simulators/raft/describe-log.ts'
 import { membershipScenarios } from '#testing/simulators/raft/scenarios/membership.ts'
 import {
@@ -54,7 +54,7 @@ function settle(raft: Raft): void {
 describe('membersAfter', () => {
   const before = { voters: ['a', 'b', 'c'], learners: ['d'] }
 
-  lesson(
+  labTest(
     'adds, promotes or removes one member, and does not change the others',
     {
       scenario: 'The voters are a, b and c, and the learner is d. There is one change of each kind.',
@@ -79,7 +79,7 @@ describe('membersAfter', () => {
     },
   )
 
-  lesson(
+  labTest(
     'changes nothing when a member is added again',
     {
       scenario: 'Voter b is added as a voter and as a learner. Learner d is added as a learner.',
@@ -101,7 +101,7 @@ describe('membersAfter', () => {
 })
 
 describe('mayChangeMembers', () => {
-  lesson(
+  labTest(
     'is true for a leader that has committed an entry of its term and has no open change',
     {
       scenario: 'One leader may change the members. Six other members may not.',
@@ -139,7 +139,7 @@ describe('mayChangeMembers', () => {
 })
 
 describe('proposeChange', () => {
-  lesson(
+  labTest(
     'appends one change, and no second one until the first is applied',
     {
       scenario: 'A leader receives a request to add d, and immediately afterwards one to add e.',
@@ -157,7 +157,7 @@ describe('proposeChange', () => {
     },
   )
 
-  lesson(
+  labTest(
     'does nothing on a follower',
     {
       scenario: 'A follower receives a request to add d.',
@@ -174,7 +174,7 @@ describe('proposeChange', () => {
 })
 
 describe('expectUnfinishedChange', () => {
-  lesson(
+  labTest(
     'assumes that the last entry is a change',
     {
       scenario:
@@ -189,7 +189,7 @@ describe('expectUnfinishedChange', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a new leader begins no change while an older one is open',
     {
       scenario:
@@ -220,7 +220,7 @@ describe('expectUnfinishedChange', () => {
 })
 
 describe('applyChange', () => {
-  lesson(
+  labTest(
     'creates the progress of a new member, and sends it the log',
     {
       scenario: 'Leader a applies the change that makes d a learner.',
@@ -237,7 +237,7 @@ describe('applyChange', () => {
     },
   )
 
-  lesson(
+  labTest(
     'keeps the progress of a learner that is promoted',
     {
       scenario: 'Learner d has the whole log of leader a, and becomes a voter.',
@@ -253,7 +253,7 @@ describe('applyChange', () => {
     },
   )
 
-  lesson(
+  labTest(
     'does not count learners for commits or elections',
     {
       scenario:
@@ -277,7 +277,7 @@ describe('applyChange', () => {
     },
   )
 
-  lesson(
+  labTest(
     'computes the commit index again when a voter is removed',
     {
       scenario: 'Two of four voters have index 3, which is no majority. Then d, which is down, is removed.',
@@ -295,7 +295,7 @@ describe('applyChange', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a removed leader steps down after it has told the others',
     {
       scenario: 'Leader a receives a request to remove itself. b and c confirm the entry, so it is committed.',
@@ -320,7 +320,7 @@ describe('applyChange', () => {
     },
   )
 
-  lesson(
+  labTest(
     'takes effect on a follower when it applies the entry, not when it receives it',
     {
       scenario: 'Follower a receives the entry that adds d. Then it learns that the entry is committed.',
@@ -340,7 +340,7 @@ describe('applyChange', () => {
 })
 
 describe('mayCampaign', () => {
-  lesson(
+  labTest(
     'is true for voters without an unapplied change',
     {
       scenario: 'One member may start an election, and the others may not.',
@@ -373,7 +373,7 @@ describe('mayCampaign', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a learner starts no election, but votes if it is asked',
     {
       scenario:
@@ -393,7 +393,7 @@ describe('mayCampaign', () => {
 })
 
 describe('hasCaughtUp', () => {
-  lesson(
+  labTest(
     'is true for a member with nine tenths of the leader’s log',
     {
       scenario: 'The leader has 100 entries on its disk. The members have 100, 90, 89 or none of them.',
@@ -411,5 +411,5 @@ describe('hasCaughtUp', () => {
 
 describe('a cluster whose members change', () => {
   beforeEach(needOptionalParts)
-  for (const story of membershipScenarios) scenarioLesson(story)
+  for (const story of membershipScenarios) scenarioTest(story)
 })

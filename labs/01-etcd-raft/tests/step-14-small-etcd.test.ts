@@ -1,5 +1,5 @@
 import { startMember } from '#etcd/small-etcd.ts'
-import { judge } from '#simulation/judge/judge.ts'
+import { testScenes } from '#simulation/judge/scenes.ts'
 import { stagesOf } from './small/stages.ts'
 
-judge(stagesOf(startMember))
+testScenes(stagesOf(startMember))

@@ -3,7 +3,7 @@ import type { AppendResponse, Message } from '#etcd/given/raft/messages.ts'
 import { MAX_MESSAGES_IN_FLIGHT } from '#etcd/given/raft/progress.ts'
 import { Raft } from '#etcd/given/raft/raft.ts'
 import { replicate } from '#etcd/raft/replication.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { logText } from '#testing/simulators/raft/describe-log.ts'
 import { createRandom, seeds } from '#testing/simulators/random.ts'
 import { appendResponse, leaderState, memberState, progressAt, progressOf } from './fixtures.ts'
@@ -56,7 +56,7 @@ describe('probing', () => {
     source: 'etcd-io/raft tracker/progress.go, StateProbe',
   }
 
-  lesson('sends one request and waits for the answer', probe, () => {
+  labTest('sends one request and waits for the answer', probe, () => {
     const leader = leaderOf({ mode: 'probe', nextIndex: 3 })
     expect(
       [leader.sentAfterCommand(), leader.sentAfterCommand(), leader.sentAfterCommand()],
@@ -64,7 +64,7 @@ describe('probing', () => {
     ).toEqual([['2:3,4'], [], []])
   })
 
-  lesson('sends without waiting after the first acceptance', probe, () => {
+  labTest('sends without waiting after the first acceptance', probe, () => {
     const leader = leaderOf({ mode: 'probe', nextIndex: 3 })
     leader.sentAfterCommand()
     leader.sentAfterCommand()
@@ -75,13 +75,13 @@ describe('probing', () => {
     ])
   })
 
-  lesson('tries an earlier index after a refusal', probe, () => {
+  labTest('tries an earlier index after a refusal', probe, () => {
     const leader = leaderOf({ mode: 'probe', nextIndex: 3 })
     leader.sentAfterCommand()
     expect(leader.sentAfter(refused(2, 0)), 'requests after the refusal').toEqual(['0:1,2,3,4'])
   })
 
-  lesson(
+  labTest(
     'notices a lost request by the answers to heartbeats',
     {
       scenario: 'The only request to b is lost. Then the leader sends heartbeats, and b answers them.',
@@ -98,7 +98,7 @@ describe('probing', () => {
 })
 
 describe('pipelining', () => {
-  lesson(
+  labTest(
     'after a lost request, the leader sends everything again only once',
     {
       scenario:
@@ -117,7 +117,7 @@ describe('pipelining', () => {
     },
   )
 
-  lesson(
+  labTest(
     'limits the number of unanswered requests, but still sends heartbeats',
     {
       scenario: `b answers nothing while more than ${MAX_MESSAGES_IN_FLIGHT} commands arrive. Then it answers the first two requests.`,
@@ -136,7 +136,7 @@ describe('pipelining', () => {
     },
   )
 
-  lesson(
+  labTest(
     'sends entries again if there is no answer for an election timeout',
     {
       scenario: 'b crashes before it has answered three requests. There is no answer for ten ticks.',
@@ -157,7 +157,7 @@ describe('pipelining', () => {
 })
 
 describe('a leader’s progress', () => {
-  lesson(
+  labTest(
     'keeps its rules with any answers',
     {
       scenario:
@@ -192,7 +192,7 @@ describe('a leader’s progress', () => {
 })
 
 describe('a leader and a follower on a bad network', () => {
-  lesson(
+  labTest(
     'end with the same log although messages are lost, repeated and reordered',
     {
       scenario:

@@ -3,7 +3,7 @@ import { Raft } from '#etcd/given/raft/raft.ts'
 import * as logModule from '#etcd/raft/log.ts'
 import { appendAsLeader } from '#etcd/raft/replication.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { logText } from '#testing/simulators/raft/describe-log.ts'
 import { createRandom, seeds } from '#testing/simulators/random.ts'
 import {
@@ -21,7 +21,7 @@ import {
 const { describeConflict, findConflict, holdsEntry, nextIndexAfterConflict } = withFrozenInputs(logModule)
 
 describe('comparing logs', () => {
-  lesson(
+  labTest(
     'holdsEntry is true only if index and term are equal',
     {
       scenario: 'The log has three entries, of terms 1, 1 and 2.',
@@ -37,7 +37,7 @@ describe('comparing logs', () => {
     },
   )
 
-  lesson(
+  labTest(
     'findConflict returns the first entry that is missing or different, or 0',
     {
       scenario: 'A follower with entries of terms 1, 1 and 2 receives entries from index 2 on.',
@@ -54,7 +54,7 @@ describe('comparing logs', () => {
     },
   )
 
-  lesson(
+  labTest(
     'describeConflict returns the conflicting term and its first index',
     {
       scenario:
@@ -70,7 +70,7 @@ describe('comparing logs', () => {
     },
   )
 
-  lesson(
+  labTest(
     'nextIndexAfterConflict skips a whole term',
     {
       scenario:
@@ -124,7 +124,7 @@ describe('the follower', () => {
     source,
   }
 
-  lesson('appends new entries, and answers up to which index the logs match', append, () => {
+  labTest('appends new entries, and answers up to which index the logs match', append, () => {
     const raft = member({ leader: 'b', log: '1:x', electionElapsed: 7 })
     raft.step(appendRequest({ prevLogIndex: 1, prevLogTerm: 1, entries: entries('1:y 1:z', 2), readRound: 3 }))
     const state = raft.inspect()
@@ -138,7 +138,7 @@ describe('the follower', () => {
     ).toEqual([2, 3])
   })
 
-  lesson('refuses entries if the entry before them is missing, and describes the conflict', refuse, () => {
+  labTest('refuses entries if the entry before them is missing, and describes the conflict', refuse, () => {
     const raft = member({ leader: 'b', log: '1:x', electionElapsed: 7 })
     raft.step(appendRequest({ prevLogIndex: 4, prevLogTerm: 1, entries: entries('1:v', 5) }))
     const { log: held, outbox, electionElapsed } = raft.inspect()
@@ -148,7 +148,7 @@ describe('the follower', () => {
     expect(onlyMessage(outbox, 'AppendResponse')).toMatchObject(response)
   })
 
-  lesson('replaces entries of an older leader, and lowers stableIndex', replace, () => {
+  labTest('replaces entries of an older leader, and lowers stableIndex', replace, () => {
     const raft = member({ term: 3, leader: 'b', log: '1:x 2:old 2:older', stableIndex: 3 })
     raft.step(appendRequest({ term: 3, prevLogIndex: 1, prevLogTerm: 1, entries: entries('3:new', 2) }))
     expect(logText(raft.inspect().log.entries), 'log of the follower').toBe('1:x 3:new')
@@ -156,7 +156,7 @@ describe('the follower', () => {
     expect(logText(raft.ready().entries), 'to be persisted').toBe('3:new')
   })
 
-  lesson('writes all replaced entries to disk, also after two requests', twice, () => {
+  labTest('writes all replaced entries to disk, also after two requests', twice, () => {
     const raft = member({ term: 3, leader: 'b', log: '1:x 2:old 2:older', stableIndex: 3 })
     raft.step(appendRequest({ term: 3, prevLogIndex: 1, prevLogTerm: 1, entries: entries('3:new', 2) }))
     raft.step(appendRequest({ term: 3, prevLogIndex: 2, prevLogTerm: 3, entries: entries('3:newer', 3) }))
@@ -164,13 +164,13 @@ describe('the follower', () => {
     expect(logText(raft.ready().entries), 'entries to write to disk').toBe('3:new 3:newer')
   })
 
-  lesson('does not commit what the request does not confirm', unconfirmed, () => {
+  labTest('does not commit what the request does not confirm', unconfirmed, () => {
     const raft = member({ term: 2, leader: 'b', log: '1:x 1:old 1:older' })
     raft.step(appendRequest({ term: 2, entries: entries('1:x'), commitIndex: 3 }))
     expect(raft.inspect().commitIndex, 'commitIndex of the follower').toBeLessThanOrEqual(1)
   })
 
-  lesson('keeps the entries after matching ones: a late message must not shorten the log', late, () => {
+  labTest('keeps the entries after matching ones: a late message must not shorten the log', late, () => {
     const raft = member({ leader: 'b', log: '1:x 1:y 1:z' })
     raft.step(appendRequest({ entries: entries('1:x') }))
     expect(logText(raft.inspect().log.entries), 'log of the follower').toBe('1:x 1:y 1:z')
@@ -180,7 +180,7 @@ describe('the follower', () => {
 })
 
 describe('the leader', () => {
-  lesson(
+  labTest(
     'appends commands to its own log, in its own term',
     {
       scenario: 'Leader a of term 2 has one entry and receives two commands.',
@@ -200,7 +200,7 @@ describe('the leader', () => {
     },
   )
 
-  lesson(
+  labTest(
     'sends each follower the entries that it lacks, once',
     {
       scenario:
@@ -237,7 +237,7 @@ describe('the leader', () => {
     },
   )
 
-  lesson(
+  labTest(
     'raises matchIndex, and never lowers it',
     {
       scenario: 'Follower b accepts entries up to 3. Then an older answer, with matchIndex 2, arrives late.',
@@ -254,7 +254,7 @@ describe('the leader', () => {
     },
   )
 
-  lesson(
+  labTest(
     'lowers nextIndex after a refusal, and sends again',
     {
       scenario:
@@ -272,7 +272,7 @@ describe('the leader', () => {
     },
   )
 
-  lesson(
+  labTest(
     'ignores an old refusal',
     {
       scenario: 'The matchIndex of follower b is 3. A refusal for index 2 arrives, which b sent long before.',
@@ -288,7 +288,7 @@ describe('the leader', () => {
     },
   )
 
-  lesson(
+  labTest(
     'never lowers nextIndex to matchIndex or below',
     {
       scenario:
@@ -320,7 +320,7 @@ describe('figure 7 of the paper', () => {
     'f, which led terms 2 and 3 alone': '1:a 1:b 1:c 2:p 2:q 2:r 3:s 3:t 3:u 3:v 3:w',
   }
   for (const [which, followerLog] of Object.entries(followers)) {
-    lesson(
+    labTest(
       `the leader of term 8 brings follower ${which}, to its own log`,
       {
         scenario: 'The leader of term 8 begins with an empty entry. The follower has one of the six logs of figure 7.',
@@ -348,7 +348,7 @@ describe('figure 7 of the paper', () => {
 })
 
 describe('a leader and a follower with any two logs', () => {
-  lesson(
+  labTest(
     'end with the same log, after at most one refusal for each differing term',
     {
       scenario:

@@ -2,7 +2,7 @@ import { describe, expect } from 'vitest'
 import { Raft } from '#etcd/given/raft/raft.ts'
 import * as commitModule from '#etcd/raft/commit.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { logText } from '#testing/simulators/raft/describe-log.ts'
 import { seeds } from '#testing/simulators/random.ts'
 import { appendRequest, appendResponse, entries, leaderState, log, member, progressOf, simulate } from './fixtures.ts'
@@ -10,7 +10,7 @@ import { appendRequest, appendResponse, entries, leaderState, log, member, progr
 const { entriesToApply, followerCommitIndex, leaderCommitIndex, quorumIndex } = withFrozenInputs(commitModule)
 
 describe('quorumIndex', () => {
-  lesson(
+  labTest(
     'is the highest number that a majority has reached',
     {
       scenario: 'There is one number for each voter, in any order.',
@@ -27,7 +27,7 @@ describe('quorumIndex', () => {
     },
   )
 
-  lesson(
+  labTest(
     'does not change its argument',
     {
       scenario: 'The caller uses the list again afterwards.',
@@ -45,7 +45,7 @@ describe('quorumIndex', () => {
 describe('leaderCommitIndex', () => {
   const leader = { log: log('1:a 2:b 2:c 4:d'), term: 4, commitIndex: 1 }
 
-  lesson(
+  labTest(
     'never commits an entry of an older term by counting',
     {
       scenario:
@@ -59,7 +59,7 @@ describe('leaderCommitIndex', () => {
     },
   )
 
-  lesson(
+  labTest(
     'never decreases',
     {
       scenario: 'A new leader has a high commitIndex, but does not know yet how much its followers have.',
@@ -75,7 +75,7 @@ describe('leaderCommitIndex', () => {
 })
 
 describe('followerCommitIndex', () => {
-  lesson(
+  labTest(
     'follows the leader, but only up to lastConfirmed',
     {
       scenario:
@@ -100,7 +100,7 @@ describe('followerCommitIndex', () => {
 })
 
 describe('entriesToApply', () => {
-  lesson(
+  labTest(
     'returns the committed entries that are not applied yet, in order',
     {
       scenario: 'There are four entries. The first three are committed, and the first one is applied.',
@@ -117,7 +117,7 @@ describe('entriesToApply', () => {
 })
 
 describe('a running member', () => {
-  lesson(
+  labTest(
     'commits a command when a majority has it on disk, and tells its followers',
     {
       scenario: 'Leader a of three receives a command and writes it to its disk. Then follower b confirms it.',
@@ -141,7 +141,7 @@ describe('a running member', () => {
     },
   )
 
-  lesson(
+  labTest(
     'commits older entries together with the first entry of its own term',
     {
       scenario:
@@ -160,7 +160,7 @@ describe('a running member', () => {
     },
   )
 
-  lesson(
+  labTest(
     'applies each committed entry once, as a follower',
     {
       scenario: 'Follower a receives two entries. Then the leader tells it twice that both are committed.',
@@ -180,7 +180,7 @@ describe('a running member', () => {
     },
   )
 
-  lesson(
+  labTest(
     'commits alone in a cluster of one, when the entry is on its disk',
     {
       scenario: 'The cluster has one member.',
@@ -208,7 +208,7 @@ describe('a cluster under faults', () => {
     source: 'Raft figure 3',
   }
 
-  lesson('keeps Raft’s rules, and applies the same commands in the end', story, ({ seed }) => {
+  labTest('keeps Raft’s rules, and applies the same commands in the end', story, ({ seed }) => {
     for (const number of seeds(60)) {
       seed(number)
       const faults = { loss: 0.1, duplication: 0.1, maxDelayMs: 40, crash: 0.003 }
@@ -238,7 +238,7 @@ describe('a cluster under faults', () => {
     }
   })
 
-  lesson(
+  labTest(
     'overwrites the old entry of figure 8, and no member has applied it',
     {
       scenario:
@@ -271,7 +271,7 @@ describe('a cluster under faults', () => {
     },
   )
 
-  lesson(
+  labTest(
     'sends few messages if nothing fails',
     {
       scenario: 'Nothing fails in a cluster of three. Fifty commands arrive one after the other.',

@@ -7,7 +7,7 @@ import { encodeRecord, HEADER_BYTES, readRecords } from '#etcd/wal/record.ts'
 import * as replayModule from '#etcd/wal/replay.ts'
 import { isNotImplemented } from '#kit/contracts/not-implemented.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { refusal } from '#testing/refusal.ts'
 import { logText } from '#testing/simulators/raft/describe-log.ts'
 import { createRandom, seeds } from '#testing/simulators/random.ts'
@@ -28,7 +28,7 @@ function reading(file: Uint8Array): string {
 }
 
 describe('encodeRecord', () => {
-  lesson(
+  labTest(
     'returns a record with the length, two checksums and the payload',
     {
       scenario: 'The payload is "hello". Its CRC-32 is 0x3610a686.',
@@ -42,7 +42,7 @@ describe('encodeRecord', () => {
 })
 
 describe('readRecords', () => {
-  lesson(
+  labTest(
     'finds nothing in a new file',
     {
       scenario: 'The member starts for the first time.',
@@ -52,7 +52,7 @@ describe('readRecords', () => {
     () => expect(reading(Buffer.alloc(0))).toBe(' | next at 0 of 0'),
   )
 
-  lesson(
+  labTest(
     'reads back what was written',
     {
       scenario: 'A log of three records, one of them empty, was closed properly.',
@@ -64,7 +64,7 @@ describe('readRecords', () => {
     },
   )
 
-  lesson(
+  labTest(
     'ignores an incomplete record at the end',
     {
       scenario: 'The machine lost power while the third record was written: the file ends somewhere inside it.',
@@ -81,7 +81,7 @@ describe('readRecords', () => {
     },
   )
 
-  lesson(
+  labTest(
     'ignores an end that the file system has filled with zeros',
     {
       scenario: 'After a crash, the file has its full length, but the part that was not synced contains zeros.',
@@ -96,7 +96,7 @@ describe('readRecords', () => {
     },
   )
 
-  lesson(
+  labTest(
     'reports damage in the middle, and does not ignore the records after it',
     {
       scenario:
@@ -118,7 +118,7 @@ describe('readRecords', () => {
 })
 
 describe('replay', () => {
-  lesson(
+  labTest(
     'takes the last hard state, and lets later entries replace earlier ones',
     {
       scenario:
@@ -140,7 +140,7 @@ describe('replay', () => {
     },
   )
 
-  lesson(
+  labTest(
     'refuses a log with a missing entry',
     {
       scenario: 'The log begins with entry 2. Entry 1 is missing.',
@@ -195,7 +195,7 @@ describe('handleReady', () => {
     isStricter: true,
   }
 
-  lesson('writes to the disk first, then sends, applies and answers reads', story, async () => {
+  labTest('writes to the disk first, then sends, applies and answers reads', story, async () => {
     const order = await orderOf({
       hardState: { term: 1, votedFor: 'b', commitIndex: 0 },
       entries: entries('1:x 1:y'),
@@ -213,13 +213,13 @@ describe('handleReady', () => {
     ])
   })
 
-  lesson('writes a vote without entries, and writes nothing if nothing has changed', withoutEntries, async () => {
+  labTest('writes a vote without entries, and writes nothing if nothing has changed', withoutEntries, async () => {
     const vote = { hardState: { term: 1, votedFor: 'b', commitIndex: 0 }, messages: [appendResponse()] }
     expect(await orderOf(vote)).toEqual(['write hard state, 0 entries', 'on disk', 'send AppendResponse'])
     expect(await orderOf({ messages: [appendResponse()] })).toEqual(['send AppendResponse'])
   })
 
-  lesson('sends nothing if the disk fails', full, async () => {
+  labTest('sends nothing if the disk fails', full, async () => {
     const vote = {
       hardState: { term: 1, votedFor: 'b', commitIndex: 1 },
       messages: [appendResponse()],
@@ -234,7 +234,7 @@ describe('handleReady', () => {
 })
 
 describe('a cluster on crashing disks', () => {
-  lesson(
+  labTest(
     'a member that voted and restarted does not vote again',
     {
       scenario:
@@ -258,7 +258,7 @@ describe('a cluster on crashing disks', () => {
     },
   )
 
-  lesson(
+  labTest(
     'restores everything that was synced, wherever the file ends',
     {
       scenario:
@@ -281,7 +281,7 @@ describe('a cluster on crashing disks', () => {
     },
   )
 
-  lesson(
+  labTest(
     'keeps Raft’s rules when members crash all the time',
     {
       scenario:

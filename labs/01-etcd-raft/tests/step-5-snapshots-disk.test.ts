@@ -2,7 +2,7 @@ import { describe, expect } from 'vitest'
 import type { WalRecord } from '#etcd/wal/replay.ts'
 import * as replayAfterModule from '#etcd/wal/replay-after.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { refusal } from '#testing/refusal.ts'
 import { logText } from '#testing/simulators/raft/describe-log.ts'
 import { createRandom, seeds } from '#testing/simulators/random.ts'
@@ -37,7 +37,7 @@ describe('usableSnapshots', () => {
     { index: 30, term: 2 },
   ]
 
-  lesson('are those with a record in the log, the newest first', story, () => {
+  labTest('are those with a record in the log, the newest first', story, () => {
     const records = [mark(10, 1), mark(20, 1), mark(30, 2)]
     expect(usableSnapshots(found, records)).toEqual([
       { index: 30, term: 2 },
@@ -46,13 +46,13 @@ describe('usableSnapshots', () => {
     expect(usableSnapshots(found, []), 'without any mark').toEqual([])
   })
 
-  lesson('need a record with their own term', story, () => {
+  labTest('need a record with their own term', story, () => {
     expect(usableSnapshots(found, [mark(40, 2), mark(10, 1)])).toEqual([{ index: 10, term: 1 }])
   })
 })
 
 describe('replayAfter', () => {
-  lesson(
+  labTest(
     'returns the entries after the snapshot',
     {
       scenario:
@@ -68,7 +68,7 @@ describe('replayAfter', () => {
     },
   )
 
-  lesson(
+  labTest(
     'takes the last hard state and lets later entries replace earlier ones',
     {
       scenario:
@@ -91,7 +91,7 @@ describe('replayAfter', () => {
     },
   )
 
-  lesson(
+  labTest(
     'never forgets a vote',
     {
       scenario:
@@ -119,7 +119,7 @@ describe('replayAfter', () => {
     },
   )
 
-  lesson(
+  labTest(
     'reads a log whose beginning is deleted',
     {
       scenario: 'The files with entries 1 to 6 are deleted, because there is a snapshot up to 7.',
@@ -145,7 +145,7 @@ describe('replayAfter', () => {
     },
   )
 
-  lesson(
+  labTest(
     'begins again after a snapshot that a leader has sent',
     {
       scenario:
@@ -160,7 +160,7 @@ describe('replayAfter', () => {
     },
   )
 
-  lesson(
+  labTest(
     'throws if the file of a snapshot from a leader is missing',
     {
       scenario:
@@ -195,7 +195,7 @@ describe('obsoleteSegments', () => {
   const obsolete = (snapshotIndex: number) =>
     obsoleteSegments(segments, snapshotIndex).map(({ firstIndex }) => firstIndex)
 
-  lesson('are those that end before the snapshot does', story, () => {
+  labTest('are those that end before the snapshot does', story, () => {
     expect(obsolete(250), 'entry 250 is in the third file').toEqual([1, 100])
     expect(obsolete(200), 'entry 200 is the first of the third file').toEqual([1, 100])
     expect(obsolete(199), 'entry 199 is the last of the second file').toEqual([1])
@@ -203,7 +203,7 @@ describe('obsoleteSegments', () => {
     expect(obsolete(0), 'no snapshot yet').toEqual([])
   })
 
-  lesson(
+  labTest(
     'are also found if a later segment begins with an earlier entry',
     {
       ...story,
@@ -227,12 +227,12 @@ describe('dueSnapshot', () => {
   }
   const policy = { snapshotCount: 10_000, catchUpEntries: 5_000 }
 
-  lesson('is not due too early', story, () => {
+  labTest('is not due too early', story, () => {
     expect(dueSnapshot(9_999, 0, policy)).toBeUndefined()
     expect(dueSnapshot(29_999, 20_000, policy)).toBeUndefined()
   })
 
-  lesson('keeps entries for followers that are a little behind', story, () => {
+  labTest('keeps entries for followers that are a little behind', story, () => {
     expect(dueSnapshot(10_000, 0, policy)).toEqual({ compactIndex: 5_000 })
     expect(dueSnapshot(31_234, 20_000, policy)).toEqual({ compactIndex: 26_234 })
     expect(dueSnapshot(10, 0, { snapshotCount: 10, catchUpEntries: 5_000 }), 'never below 0').toEqual({
@@ -242,7 +242,7 @@ describe('dueSnapshot', () => {
 })
 
 describe('any log', () => {
-  lesson(
+  labTest(
     'gives the same result with any of its snapshots',
     {
       scenario: 'Entries are written, replaced and committed at random. Sometimes the member takes a snapshot.',

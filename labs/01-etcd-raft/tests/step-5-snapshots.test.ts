@@ -6,7 +6,7 @@ import { lastIndex, lastTerm, type RaftLog } from '#etcd/raft/log.ts'
 import * as snapshotModule from '#etcd/raft/snapshot.ts'
 import { replaceLog } from '#etcd/raft/snapshot.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { logText } from '#testing/simulators/raft/describe-log.ts'
 import { seeds } from '#testing/simulators/random.ts'
 import {
@@ -42,7 +42,7 @@ describe('compacting the log', () => {
     source: 'Raft §7, "last included index" and "last included term"',
   }
 
-  lesson('keeps the index and term of the last deleted entry, and all entries after it', forget, () => {
+  labTest('keeps the index and term of the last deleted entry, and all entries after it', forget, () => {
     const whole = log('1:a 1:b 2:c 2:d 3:e')
     expect(shownLog(forgetUpTo(whole, 3)), 'forgotten up to 3').toBe('forgotten up to 3 of term 2, holds 2:d 3:e')
     expect(forgetUpTo(whole, 3).entries[0]?.index, 'index of the first entry left').toBe(4)
@@ -50,13 +50,13 @@ describe('compacting the log', () => {
     expect(logText(whole.entries), 'the log that was given').toBe('1:a 1:b 2:c 2:d 3:e')
   })
 
-  lesson('can delete more entries later, and never brings one back', forget, () => {
+  labTest('can delete more entries later, and never brings one back', forget, () => {
     const short = forgetUpTo(log('1:a 1:b 2:c 2:d 3:e'), 3)
     expect(shownLog(forgetUpTo(short, 4)), 'first 3, then 4').toBe('forgotten up to 4 of term 2, holds 3:e')
     expect(shownLog(forgetUpTo(short, 2)), 'first 3, then 2').toBe('forgotten up to 3 of term 2, holds 2:d 3:e')
   })
 
-  lesson(
+  labTest(
     'deletes only entries that are applied and in a snapshot',
     {
       scenario:
@@ -74,7 +74,7 @@ describe('compacting the log', () => {
     },
   )
 
-  lesson(
+  labTest(
     'can keep some entries for slow followers, and stores the newest snapshot',
     {
       scenario:
@@ -92,7 +92,7 @@ describe('compacting the log', () => {
     },
   )
 
-  lesson(
+  labTest(
     'makes no difference for other members',
     {
       scenario:
@@ -116,7 +116,7 @@ describe('compacting the log', () => {
 })
 
 describe('a member that has only a snapshot', () => {
-  lesson(
+  labTest(
     'becomes a candidate with the last index and term of its snapshot',
     {
       scenario:
@@ -134,7 +134,7 @@ describe('a member that has only a snapshot', () => {
     },
   )
 
-  lesson(
+  labTest(
     'applies only the entries after it, when it starts',
     {
       scenario: 'The disk has a snapshot up to 4, entries 5 to 7, and the commit index 6, or, after a crash, 2.',
@@ -186,7 +186,7 @@ describe('the leader', () => {
     source: 'Raft §7',
   }
 
-  lesson('sends its snapshot to a follower that needs a deleted entry', send, () => {
+  labTest('sends its snapshot to a follower that needs a deleted entry', send, () => {
     const raft = leader(progressAt({ matchIndex: 0, nextIndex: 7 }))
     raft.step(refused(6, 2))
     const messages = sentTo('b', raft.ready().messages)
@@ -194,7 +194,7 @@ describe('the leader', () => {
     expect(raft.hasReady(), 'more to do, while the snapshot is on its way').toBe(false)
   })
 
-  lesson('sends entries as long as it has them', send, () => {
+  labTest('sends entries as long as it has them', send, () => {
     const raft = leader(progressAt({ matchIndex: 0, nextIndex: 7 }))
     raft.step(refused(6, 4))
     const [append] = sentTo('b', raft.ready().messages)
@@ -206,7 +206,7 @@ describe('the leader', () => {
     })
   })
 
-  lesson(
+  labTest(
     'sends the newest snapshot, also if its log begins earlier',
     {
       scenario: 'Leader a has snapshots up to 4 and up to 6, and has kept entry 6 for slow followers. b needs entry 5.',
@@ -229,7 +229,7 @@ describe('the leader', () => {
     source: "Ongaro's thesis §5.1; etcd-io/raft tracker/progress.go, StateSnapshot",
   }
 
-  lesson('sends only heartbeats while a snapshot is on its way', wait, () => {
+  labTest('sends only heartbeats while a snapshot is on its way', wait, () => {
     const raft = leader(progressAt({ matchIndex: 0, nextIndex: 4 }))
     onlyMessage(raft.ready().messages, 'InstallSnapshot')
     raft.propose('y')
@@ -243,7 +243,7 @@ describe('the leader', () => {
     expect(sentTo('b', raft.ready().messages), 'messages after b refused the heartbeat').toEqual([])
   })
 
-  lesson('sends the entries after the snapshot when it is installed', wait, () => {
+  labTest('sends the entries after the snapshot when it is installed', wait, () => {
     const raft = leader(progressAt({ matchIndex: 0, nextIndex: 4 }))
     onlyMessage(raft.ready().messages, 'InstallSnapshot')
     raft.step(appendResponse({ matchIndex: 4 }))
@@ -251,7 +251,7 @@ describe('the leader', () => {
     expect(append).toMatchObject({ to: 'b', prevLogIndex: 4, prevLogTerm: 1, entries: entries('2: 2:x', 5) })
   })
 
-  lesson(
+  labTest(
     'sends the snapshot again if there is no answer for an election timeout',
     {
       scenario: 'A snapshot for b is lost. Ten ticks pass, which is the election timeout.',
@@ -280,7 +280,7 @@ describe('the follower', () => {
   }
 
   for (const [whose, text] of Object.entries({ short: '1:a 1:b', different: '1:a 1:b 1:c 1:d 1:e 1:f' })) {
-    lesson(
+    labTest(
       `puts the snapshot in the place of a log that is too ${whose === 'short' ? 'short' : 'different'}`,
       replace,
       () => {
@@ -297,7 +297,7 @@ describe('the follower', () => {
     )
   }
 
-  lesson('deletes its old log, and begins with the index of the snapshot', replace, () => {
+  labTest('deletes its old log, and begins with the index of the snapshot', replace, () => {
     const state = memberState({ term: 2, leader: 'b', log: '1:a 1:b 1:c 1:d 1:e 1:f', commitIndex: 1 })
     replaceLog(state, snapshotOf(5, 2))
     expect(shownLog(state.log)).toBe('forgotten up to 5 of term 2, holds nothing')
@@ -310,7 +310,7 @@ describe('the follower', () => {
     expect(appliedIndex, 'appliedIndex, before the snapshot is installed').toBe(1)
   })
 
-  lesson('answers in the same Ready that stores the snapshot', replace, () => {
+  labTest('answers in the same Ready that stores the snapshot', replace, () => {
     const raft = member({ term: 2, leader: 'b', log: '1:a 1:b' })
     raft.step(installSnapshot(snapshotOf(5, 2), { term: 2 }))
     expect(raft.hasReady(), 'hasReady').toBe(true)
@@ -324,7 +324,7 @@ describe('the follower', () => {
     expect(raft.hasReady(), 'hasReady, when it is done').toBe(false)
   })
 
-  lesson(
+  labTest(
     'gets the members from the snapshot when it is installed, not before',
     {
       scenario: 'A member of the cluster a, b, c receives a snapshot in which d is a voter, too.',
@@ -342,7 +342,7 @@ describe('the follower', () => {
     },
   )
 
-  lesson(
+  labTest(
     'keeps its log if it matches the snapshot',
     {
       scenario:
@@ -362,7 +362,7 @@ describe('the follower', () => {
     },
   )
 
-  lesson(
+  labTest(
     'ignores a snapshot that is older than its log',
     {
       scenario: 'Follower a has committed four entries. An old snapshot up to 3 arrives late.',
@@ -379,7 +379,7 @@ describe('the follower', () => {
     },
   )
 
-  lesson(
+  labTest(
     'accepts entries that its snapshot contains',
     {
       scenario:
@@ -405,7 +405,7 @@ describe('the follower', () => {
     },
   )
 
-  lesson(
+  labTest(
     'handles a snapshot that arrives while it writes to its disk',
     {
       scenario:
@@ -428,7 +428,7 @@ describe('the follower', () => {
     },
   )
 
-  lesson(
+  labTest(
     'refuses a snapshot of an older term',
     {
       scenario: 'A snapshot of term 1 arrives at a member of term 3.',
@@ -445,7 +445,7 @@ describe('the follower', () => {
 })
 
 describe('a cluster with snapshots', () => {
-  lesson(
+  labTest(
     'a member that was away for a long time receives a snapshot',
     {
       scenario:
@@ -473,7 +473,7 @@ describe('a cluster with snapshots', () => {
     },
   )
 
-  lesson(
+  labTest(
     'keeps Raft’s rules, and all members have the same data in the end',
     {
       scenario:

@@ -6,7 +6,7 @@ import * as selectionModule from '#etcd/mvcc/selection.ts'
 import * as versionsModule from '#etcd/mvcc/versions.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
 import { deleteRequest, putRequest, rangeRequest } from '#testing/etcd-requests.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { refusal } from '#testing/refusal.ts'
 import { createRandom, seeds } from '#testing/simulators/random.ts'
 
@@ -25,7 +25,7 @@ const kv = (key: string, modRevision: number, different: object = {}) => ({
 })
 
 describe('isInRange', () => {
-  lesson(
+  labTest(
     'reads key and rangeEnd as etcd does',
     {
       scenario: 'Keys are compared with a single key, a range, "from this key on", and all keys.',
@@ -56,7 +56,7 @@ describe('versions of a key', () => {
     source: 'etcd server/storage/mvcc/key_index.go',
   }
 
-  lesson('are found by revision', story, () => {
+  labTest('are found by revision', story, () => {
     const versions = [
       { revision: 3, kv: kv('k', 3) },
       { revision: 5, kv: kv('k', 5) },
@@ -78,7 +78,7 @@ describe('versions of a key', () => {
     ])
   })
 
-  lesson('begin with 1 when the key is created', story, () => {
+  labTest('begin with 1 when the key is created', story, () => {
     const put = { key: 'k', value: 'v', lease: '7' }
     const created = nextKeyValue(undefined, put, 3)
     expect(created).toEqual({ key: 'k', value: 'v', lease: '7', createRevision: 3, modRevision: 3, version: 1 })
@@ -109,14 +109,14 @@ describe('selectKvs', () => {
     source: 'etcd rpc.proto, RangeRequest and RangeResponse',
   }
 
-  lesson('limits after sorting, and says whether there are more', story, () => {
+  labTest('limits after sorting, and says whether there are more', story, () => {
     expect(select({}), 'no limit').toBe('a b c of 3')
     expect(select({ limit: 2 }), 'limit 2').toBe('a b … of 3')
     expect(select({ limit: 3 }), 'limit 3').toBe('a b c of 3')
     expect(select({ sortTarget: 'MOD', sortOrder: 'DESCEND', limit: 1 }), 'the newest').toBe('a … of 3')
   })
 
-  lesson('sorts by any field, in either order', story, () => {
+  labTest('sorts by any field, in either order', story, () => {
     expect(select({ sortOrder: 'DESCEND' }), 'by key, descending').toBe('c b a of 3')
     expect(select({ sortTarget: 'MOD', sortOrder: 'ASCEND' }), 'by modRevision, 3 5 17').toBe('b c a of 3')
     expect(select({ sortTarget: 'VALUE' }), 'by value in byte order, no order given').toBe('a c b of 3')
@@ -125,14 +125,14 @@ describe('selectKvs', () => {
     expect(found.map(({ key }) => key).join(''), 'what was given').toBe('abc')
   })
 
-  lesson('filters by revisions, and includes the bounds', story, () => {
+  labTest('filters by revisions, and includes the bounds', story, () => {
     expect(select({ minModRevision: 5 }), 'changed at 5 or later').toBe('a c of 3')
     expect(select({ maxModRevision: 5 }), 'changed at 5 or before').toBe('b c of 3')
     expect(select({ minCreateRevision: 3, maxCreateRevision: 3 }), 'created at 3').toBe('b of 3')
     expect(select({ minModRevision: 4, limit: 1 }), 'one of those changed at 4 or later').toBe('a … of 3')
   })
 
-  lesson('leaves out the values, or returns only the count', story, () => {
+  labTest('leaves out the values, or returns only the count', story, () => {
     expect(select({ countOnly: true, limit: 1 }), 'countOnly').toBe(' of 3')
     const { kvs } = selectKvs(found, rangeRequest({ key: 'a', keysOnly: true }))
     expect(kvs[0], 'keysOnly').toEqual({ ...kv('a', 17, { createRevision: 2, version: 4 }), value: '' })
@@ -145,7 +145,7 @@ describe('selectKvs', () => {
 })
 
 describe('the revision asked for', () => {
-  lesson(
+  labTest(
     'is the newest one if it is 0 or less, and must not be compacted or in the future',
     {
       scenario: 'A store is at revision 9 and was compacted at 5. Reads ask for revisions -1 to 10.',
@@ -180,7 +180,7 @@ describe('the revision asked for', () => {
 })
 
 describe('the store', () => {
-  lesson(
+  labTest(
     'is empty at revision 1',
     {
       scenario: 'Nothing was ever written.',
@@ -194,7 +194,7 @@ describe('the store', () => {
     },
   )
 
-  lesson(
+  labTest(
     'does not count a delete that finds nothing',
     {
       scenario: 'Everything in an empty store is deleted.',
@@ -208,7 +208,7 @@ describe('the store', () => {
     },
   )
 
-  lesson(
+  labTest(
     'gives every change the next revision, starting with 2',
     {
       scenario: 'An empty store is at revision 1. Two keys are put, one of them twice.',
@@ -228,7 +228,7 @@ describe('the store', () => {
     },
   )
 
-  lesson(
+  labTest(
     'can keep the value or the lease of an existing key',
     {
       scenario:
@@ -251,7 +251,7 @@ describe('the store', () => {
     },
   )
 
-  lesson(
+  labTest(
     'reads every revision of the past, and none of the future',
     {
       scenario: 'A key is put at 2, put at 3, deleted at 4.',
@@ -275,7 +275,7 @@ describe('the store', () => {
     },
   )
 
-  lesson(
+  labTest(
     'deletes a range at one revision, and takes none for deleting nothing',
     {
       scenario: 'Keys a/1, a/2 and b exist. The prefix a/ is deleted, twice.',
@@ -300,7 +300,7 @@ describe('the store', () => {
     },
   )
 
-  lesson(
+  labTest(
     'answers as a plain list of snapshots would',
     {
       scenario:

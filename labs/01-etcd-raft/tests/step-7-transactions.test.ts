@@ -5,7 +5,7 @@ import * as txnModule from '#etcd/mvcc/txn.ts'
 import * as versionsModule from '#etcd/mvcc/versions.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
 import { deleteRequest, putRequest, rangeRequest, txnRequest } from '#testing/etcd-requests.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { refusal } from '#testing/refusal.ts'
 
 const { checkCompaction, checkTxn, checkWritesOnce, compareHolds } = withFrozenInputs(txnModule)
@@ -33,7 +33,7 @@ function expectVerdict(holds: boolean, one: Compare, kv: KeyValue | undefined): 
 describe('compareHolds', () => {
   const held = { key: 'k', createRevision: 3, modRevision: 7, version: 2, value: 'm', lease: '9007199254740993' }
 
-  lesson(
+  labTest(
     'compares a field of the key with the given value',
     {
       scenario: 'A key of version 2, created at 3, changed at 7, with value "m" and a lease.',
@@ -51,7 +51,7 @@ describe('compareHolds', () => {
     },
   )
 
-  lesson(
+  labTest(
     'compares lease IDs that are too large for a JavaScript number',
     {
       scenario: 'Two lease IDs differ only in their last bit. Two others have different numbers of digits.',
@@ -66,7 +66,7 @@ describe('compareHolds', () => {
     },
   )
 
-  lesson(
+  labTest(
     'uses 0 for a key that does not exist, except for its value',
     {
       scenario: 'The key does not exist. This is how a client asks "create it only if it is not there".',
@@ -87,7 +87,7 @@ describe('compareHolds', () => {
 })
 
 describe('applyTxn', () => {
-  lesson(
+  labTest(
     'runs `success` if there are no comparisons',
     {
       scenario: 'A transaction without comparisons reads one key of an empty store.',
@@ -101,7 +101,7 @@ describe('applyTxn', () => {
     },
   )
 
-  lesson(
+  labTest(
     'runs `success` or `failure`: this is how Kubernetes updates an object',
     {
       scenario: 'Two clients have read the key at revision 2 and both want to change it.',
@@ -123,7 +123,7 @@ describe('applyTxn', () => {
     },
   )
 
-  lesson(
+  labTest(
     'gives all its changes the same revision, and later operations see earlier ones',
     {
       scenario: 'One transaction puts two keys, deletes a third, and reads.',
@@ -146,7 +146,7 @@ describe('applyTxn', () => {
     },
   )
 
-  lesson(
+  labTest(
     'needs every comparison, and compares all keys of a range',
     {
       scenario:
@@ -175,7 +175,7 @@ describe('applyTxn', () => {
     },
   )
 
-  lesson(
+  labTest(
     'changes nothing when an operation fails',
     {
       scenario: 'The second operation of a transaction asks for a future revision.',
@@ -201,7 +201,7 @@ describe('checkWritesOnce', () => {
   }
   const refused = 'etcdserver: duplicate key given in txn request'
 
-  lesson('refuses two puts of a key, and a put of a key that is also deleted', story, () => {
+  labTest('refuses two puts of a key, and a put of a key that is also deleted', story, () => {
     expect(refusal(() => checkWritesOnce([put('a'), put('b'), put('a')]))).toContain(refused)
     expect(refusal(() => checkWritesOnce([put('b'), remove('a', 'c')]))).toContain(refused)
     expect(refusal(() => checkWritesOnce([remove('a', 'c'), put('b')]))).toContain(refused)
@@ -209,7 +209,7 @@ describe('checkWritesOnce', () => {
     expect(refusal(() => checkWritesOnce([nested([remove('a', '\0')]), put('z')]))).toContain(refused)
   })
 
-  lesson('looks into nested transactions, at every depth', { ...story, isStricter: true }, () => {
+  labTest('looks into nested transactions, at every depth', { ...story, isStricter: true }, () => {
     const cases = {
       'two puts in one branch': nested([put('a'), put('a')]),
       'a put and a deletion in the other branch': nested([], [put('a'), remove('a', 'c')]),
@@ -228,20 +228,20 @@ describe('checkWritesOnce', () => {
     })
   })
 
-  lesson('allows operations that do not conflict', story, () => {
+  labTest('allows operations that do not conflict', story, () => {
     expect(refusal(() => checkWritesOnce([put('a'), put('b'), remove('c', 'd'), get('a')]))).toBe('')
     expect(refusal(() => checkWritesOnce([remove('a', 'c'), remove('b', 'd')]))).toBe('')
     expect(refusal(() => checkWritesOnce([nested([put('a')], [put('a')])]))).toBe('')
   })
 
-  lesson('checks both branches', story, () => {
+  labTest('checks both branches', story, () => {
     expect(refusal(() => checkTxn(txnRequest({ success: [put('a')], failure: [put('a')] })))).toBe('')
     expect(refusal(() => checkTxn(txnRequest({ failure: [put('a'), put('a')] })))).toContain(refused)
   })
 })
 
 describe('compaction', () => {
-  lesson(
+  labTest(
     'keeps the versions of a key that can still be read',
     {
       scenario:
@@ -271,7 +271,7 @@ describe('compaction', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is refused for a revision that is already compacted, and for a future one',
     {
       scenario: 'The store is at revision 9 and compacted at 4.',
@@ -287,7 +287,7 @@ describe('compaction', () => {
     },
   )
 
-  lesson(
+  labTest(
     'makes older revisions unreadable',
     {
       scenario: 'A key is put three times; the store is compacted at the second put.',

@@ -5,7 +5,7 @@ import type { Watcher } from '#etcd/watch/watcher.ts'
 import * as watcherModule from '#etcd/watch/watcher.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
 import { deleteRequest, putRequest, watchRequest } from '#testing/etcd-requests.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { createRandom, seeds } from '#testing/simulators/random.ts'
 
 const { openWatcher, seenEvent, stepWatcher } = withFrozenInputs(watcherModule)
@@ -34,7 +34,7 @@ function told(watcher: Watcher, history: Parameters<typeof stepWatcher>[1]): str
 }
 
 describe('openWatcher', () => {
-  lesson(
+  labTest(
     'begins at the given revision, or with the next change',
     {
       scenario: 'The store is at revision 7. Clients watch without a revision, from an old one, and from a future one.',
@@ -60,7 +60,7 @@ describe('seenEvent', () => {
   const seen = (request: Partial<WatchCreateRequest>, one = event, compactRevision = -1) =>
     seenEvent(watchRequest({ key: 'k', ...request }), one, compactRevision)
 
-  lesson(
+  labTest(
     'returns events in the range that no filter excludes',
     {
       scenario: 'Key "k" is put and deleted. Watchers watch other keys, prefixes, or use filters.',
@@ -77,7 +77,7 @@ describe('seenEvent', () => {
     },
   )
 
-  lesson(
+  labTest(
     'adds prevKv only if the client asks for it, and if it is not compacted',
     {
       scenario: 'Key "k" was put at 4 and at 9. The store is then compacted at 8, at 9.',
@@ -95,7 +95,7 @@ describe('seenEvent', () => {
 })
 
 describe('stepWatcher', () => {
-  lesson(
+  labTest(
     'returns the next events in order, and moves its position',
     {
       scenario: 'A watcher of all keys has the next revision 4. It receives revisions 4 to 6 of a store that is at 9.',
@@ -109,7 +109,7 @@ describe('stepWatcher', () => {
     },
   )
 
-  lesson(
+  labTest(
     'moves its position also without events',
     {
       scenario: 'A watcher of key "z" receives revisions 4 to 6. Then there are no more changes up to 9.',
@@ -124,7 +124,7 @@ describe('stepWatcher', () => {
     },
   )
 
-  lesson(
+  labTest(
     'reports no event twice, and none before its start',
     {
       scenario:
@@ -140,7 +140,7 @@ describe('stepWatcher', () => {
     },
   )
 
-  lesson(
+  labTest(
     'ends if events that it needs are compacted',
     {
       scenario: 'The store is compacted at 8. Watchers have 7, 8 and 9 as their next revision.',
@@ -158,7 +158,7 @@ describe('stepWatcher', () => {
 })
 
 describe('a watch on a busy store', () => {
-  lesson(
+  labTest(
     'delivers every event, also if it is served rarely',
     {
       scenario:

@@ -1,6 +1,6 @@
 import { describe, expect } from 'vitest'
 import { Raft } from '#etcd/given/raft/raft.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { seeds } from '#testing/simulators/random.ts'
 import { appendResponse, leaderState, onlyMessage, progressAt, progressOf, simulate } from './fixtures.ts'
 
@@ -13,7 +13,7 @@ describe('beginRead', () => {
     source: "Ongaro's thesis §6.4",
   }
 
-  lesson('stores the commit index and starts a round', story, () => {
+  labTest('stores the commit index and starts a round', story, () => {
     const raft = new Raft(leaderState(committed))
     raft.readIndex('r1')
     const { pendingReads, progress } = raft.inspect()
@@ -25,7 +25,7 @@ describe('beginRead', () => {
     expect(rounds, 'the round that each has answered').toEqual({ a: 1, b: 0, c: 0 })
   })
 
-  lesson(
+  labTest(
     'does not wait for entries that are not committed',
     {
       scenario: 'Leader a of term 2 has four entries, and two of them are committed. It receives a read.',
@@ -39,7 +39,7 @@ describe('beginRead', () => {
     },
   )
 
-  lesson('gives each read its own round', story, () => {
+  labTest('gives each read its own round', story, () => {
     const raft = new Raft(leaderState(committed))
     raft.readIndex('r1')
     raft.readIndex('r2')
@@ -47,7 +47,7 @@ describe('beginRead', () => {
     expect(raft.inspect().readRound, 'readRound').toBe(2)
   })
 
-  lesson(
+  labTest(
     'waits until the leader has committed an entry of its own term',
     {
       scenario:
@@ -76,7 +76,7 @@ describe('beginRead', () => {
 })
 
 describe('noteReadRound and releaseReads', () => {
-  lesson(
+  labTest(
     'count answers to this round or a later one',
     {
       scenario:
@@ -95,7 +95,7 @@ describe('noteReadRound and releaseReads', () => {
     },
   )
 
-  lesson(
+  labTest(
     'release the reads that a majority has confirmed, in order',
     {
       scenario:
@@ -125,7 +125,7 @@ describe('noteReadRound and releaseReads', () => {
     },
   )
 
-  lesson(
+  labTest(
     'ignore the answers of learners',
     {
       scenario: 'The voters are a, b and c, and the learners are d and e. Both learners answer the round, then b does.',
@@ -144,7 +144,7 @@ describe('noteReadRound and releaseReads', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a leader alone reads at once',
     {
       scenario: 'The cluster has one member.',
@@ -160,7 +160,7 @@ describe('noteReadRound and releaseReads', () => {
 })
 
 describe('reads in a cluster', () => {
-  lesson(
+  labTest(
     'a leader that was replaced, and does not know it, answers no read',
     {
       scenario:
@@ -186,7 +186,7 @@ describe('reads in a cluster', () => {
     },
   )
 
-  lesson(
+  labTest(
     'every read sees all earlier writes, on every member',
     {
       scenario:

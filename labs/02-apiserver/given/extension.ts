@@ -11,7 +11,7 @@ import type { KeyValueStore } from '#kit/contracts/key-value-store.ts'
 import type { KindRow } from '#kit/contracts/kinds.ts'
 import type { Log } from '#kit/contracts/log.ts'
 import type { AdmissionExtension } from './admission/plugin.ts'
-import type { Check } from './documents/health.ts'
+import type { HealthCheck } from './documents/health.ts'
 import type { Forwarder, ObjectEncoding } from './http/answer.ts'
 import type { RequestObserver } from './http/request-observer.ts'
 import type { RequestTarget } from './http/request-query.ts'
@@ -34,7 +34,7 @@ export interface Extension {
   /** Follows a request until its answer has ended. */
   observe?(request: IncomingMessage, target: RequestTarget): RequestObserver
   /** For `/readyz` and `/healthz`. */
-  readonly check?: Check | undefined
+  readonly check?: HealthCheck | undefined
 
   /** Called once, when the core exists and before the first request. */
   start?(context: ApiContext, log: Log): void

@@ -4,14 +4,14 @@ import type { ApiObject, Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { StatusError } from '#kit/api/status-error.ts'
 import type { RequestInfo } from '#kit/contracts/apiserver.ts'
-import type { LessonContext } from '#testing/lesson.ts'
+import type { LabTestContext } from '#testing/lab-test.ts'
 import { createRandom, type Random } from '#testing/simulators/random.ts'
 
 export const NOW = '2026-01-01T00:00:00Z'
 export const NOW_MS = Date.parse(NOW)
 
 /** Random numbers for a test: the same ones in every run, or those of another seed with `SEED=…`. */
-export function randomFor(context: LessonContext): Random {
+export function randomFor(context: LabTestContext): Random {
   const seed = Number(process.env.SEED ?? 7)
   context.seed(seed)
   return createRandom(seed)

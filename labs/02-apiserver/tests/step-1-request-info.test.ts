@@ -3,7 +3,7 @@ import { describe, expect } from 'vitest'
 import * as requestInfoModule from '#apiserver/request-info.ts'
 import { resourcePath, resources } from '#kit/api/resources.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { randomFor } from './fixtures.ts'
 
 const { parseRequestInfo, resourceVerb } = withFrozenInputs(requestInfoModule)
@@ -15,7 +15,7 @@ const parse = (method: string, path: string, query: Record<string, string[]> = {
   parseRequestInfo({ method, path, query })
 
 describe('the verb', () => {
-  lesson(
+  labTest(
     'is derived from the HTTP method',
     {
       scenario: 'POST, PUT, PATCH, DELETE, GET and HEAD of one pod.',
@@ -35,7 +35,7 @@ describe('the verb', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is about many objects if the path has no name',
     {
       scenario: 'GET, HEAD and DELETE of all pods of a namespace, and GET with ?watch=true, ?watch=1, ?watch=false.',
@@ -62,7 +62,7 @@ describe('the verb', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is get for one object, even with ?watch=true',
     {
       scenario: 'GET of one pod with ?watch=true, which only lists understand.',
@@ -77,7 +77,7 @@ describe('the verb', () => {
 })
 
 describe('the path', () => {
-  lesson(
+  labTest(
     'names group, version, namespace, resource, name and subresource',
     {
       scenario: 'PUT /apis/apps/v1/namespaces/shop/deployments/web/status',
@@ -100,7 +100,7 @@ describe('the path', () => {
     },
   )
 
-  lesson(
+  labTest(
     'may continue after the subresource',
     {
       scenario: 'GET /api/v1/namespaces/shop/pods/web/proxy/css/site.css: the rest is for the program in the pod.',
@@ -115,7 +115,7 @@ describe('the path', () => {
       }),
   )
 
-  lesson(
+  labTest(
     'of the core group has no group in it',
     {
       scenario: 'GET /api/v1/nodes/node-1, and a list of all pods of the cluster.',
@@ -136,7 +136,7 @@ describe('the path', () => {
     },
   )
 
-  lesson(
+  labTest(
     'of a namespace is about the namespace itself',
     {
       scenario: 'GET /api/v1/namespaces/shop, PUT …/shop/status, PUT …/shop/finalize, and GET /api/v1/namespaces.',
@@ -165,7 +165,7 @@ describe('the path', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is no resource if it ends too early, or begins with another word',
     {
       scenario:
@@ -195,7 +195,7 @@ describe('the path', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is decoded part by part',
     {
       scenario: 'A name with a percent-encoded slash in it: /api/v1/namespaces/shop/pods/a%2Fb.',
@@ -205,7 +205,7 @@ describe('the path', () => {
     () => expect(parse('GET', '/api/v1/namespaces/shop/pods/a%2Fb')).toMatchObject({ name: 'a/b', subresource: '' }),
   )
 
-  lesson(
+  labTest(
     'takes the name from a field selector',
     {
       scenario:
@@ -224,7 +224,7 @@ describe('the path', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is parsed back into the parts from which it was built',
     {
       scenario: 'Two hundred random paths, built by the client that all components use.',

@@ -4,7 +4,7 @@ import * as bindingModule from '#apiserver/subresources/binding.ts'
 import * as scaleModule from '#apiserver/subresources/scale.ts'
 import * as statusModule from '#apiserver/subresources/status.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { NOW, refusalOf, stored } from './fixtures.ts'
 
 const { bindPod } = withFrozenInputs(bindingModule)
@@ -12,7 +12,7 @@ const { scaleOf, withScale } = withFrozenInputs(scaleModule)
 const { onlyStatus } = withFrozenInputs(statusModule)
 
 describe('/status', () => {
-  lesson(
+  labTest(
     'changes the status, and not the spec',
     {
       scenario: 'A controller puts a whole object back: with a new status, and with an old spec in it.',
@@ -27,7 +27,7 @@ describe('/status', () => {
     },
   )
 
-  lesson(
+  labTest(
     'takes the metadata that was sent',
     {
       scenario: 'A controller sends a status, and has added an annotation.',
@@ -40,7 +40,7 @@ describe('/status', () => {
     },
   )
 
-  lesson(
+  labTest(
     'keeps the stored metadata if none was sent',
     {
       scenario: 'A client sends only a status.',
@@ -54,7 +54,7 @@ describe('/status', () => {
     },
   )
 
-  lesson(
+  labTest(
     'can remove the status',
     {
       scenario: 'The new object has no status.',
@@ -85,7 +85,7 @@ describe('/scale', () => {
     },
   )
 
-  lesson(
+  labTest(
     'shows the wanted and the current number of replicas',
     {
       scenario: 'A Deployment that wants 3 replicas and has 2.',
@@ -109,7 +109,7 @@ describe('/scale', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is the same for a ReplicationController, whose selector is only a map',
     {
       scenario: 'A ReplicationController that has no status yet.',
@@ -126,7 +126,7 @@ describe('/scale', () => {
     },
   )
 
-  lesson(
+  labTest(
     'changes the number of replicas and nothing else',
     {
       scenario: 'kubectl scale --replicas=0.',
@@ -141,7 +141,7 @@ describe('/scale', () => {
     },
   )
 
-  lesson(
+  labTest(
     'takes over the resourceVersion of the Scale',
     {
       scenario: 'kubectl scale --current-replicas sends the Scale with the resourceVersion that it has read.',
@@ -159,7 +159,7 @@ describe('/scale', () => {
 describe('/binding', () => {
   const binding = { target: { kind: 'Node', name: 'node-1' } }
 
-  lesson(
+  labTest(
     'assigns the pod to a node, and records the time',
     {
       scenario: 'A pending pod. The scheduler has reported before that no node fits.',
@@ -200,7 +200,7 @@ describe('/binding', () => {
     },
   )
 
-  lesson(
+  labTest(
     'without annotations does not change the metadata',
     {
       scenario: 'Neither the pod nor the binding has annotations.',
@@ -213,7 +213,7 @@ describe('/binding', () => {
     },
   )
 
-  lesson(
+  labTest(
     'copies annotations to the pod',
     {
       scenario: 'The binding has annotations in which the scheduler says why it chose the node.',
@@ -229,7 +229,7 @@ describe('/binding', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is possible only once',
     {
       scenario: 'Two schedulers have chosen a node for the same pod.',
@@ -249,7 +249,7 @@ describe('/binding', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is refused for a pod that is being deleted',
     {
       scenario: 'The pod was deleted while the scheduler was choosing a node.',

@@ -7,7 +7,7 @@ import type { BindingObject, RoleObject } from '#apiserver/auth/role-objects.ts'
 import * as roleObjectsModule from '#apiserver/auth/role-objects.ts'
 import type { Pod } from '#kit/api/objects.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { refusalOf, requestInfo } from './fixtures.ts'
 
 const { authenticate } = withFrozenInputs(authenticateModule)
@@ -21,7 +21,7 @@ const NODE = 'kubernetes plugin/pkg/auth/authorizer/node/node_authorizer.go'
 describe('who is asking', () => {
   const tokens = new Map([['secret', { name: 'ann', uid: 'u1', groups: ['developers'] }]])
 
-  lesson(
+  labTest(
     'is identified by a certificate',
     {
       scenario:
@@ -40,7 +40,7 @@ describe('who is asking', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is identified by a token',
     {
       scenario:
@@ -63,7 +63,7 @@ describe('who is asking', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is anonymous without credentials',
     {
       scenario: 'No certificate and no token; a certificate with an empty name.',
@@ -78,7 +78,7 @@ describe('who is asking', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is refused with a wrong token',
     {
       scenario: 'A token that is not in the table; and an empty one.',
@@ -101,7 +101,7 @@ describe('a rule', () => {
   const readPods = { verbs: ['get', 'list'], apiGroups: [''], resources: ['pods'] }
   const getPod = requestInfo({ verb: 'get', resource: 'pods', namespace: 'shop', name: 'web' })
 
-  lesson(
+  labTest(
     'allows a request if all of its lists match',
     {
       scenario:
@@ -128,7 +128,7 @@ describe('a rule', () => {
     },
   )
 
-  lesson(
+  labTest(
     'compares whole words',
     {
       scenario: 'A rule about pods is asked about podtemplates and pod; a rule for get* about get.',
@@ -144,7 +144,7 @@ describe('a rule', () => {
     },
   )
 
-  lesson(
+  labTest(
     'for a resource does not include its subresources',
     {
       scenario: 'pods/exec, asked of rules for pods, pods/exec, */exec, *, pods/log, */log and pods/*.',
@@ -161,7 +161,7 @@ describe('a rule', () => {
     },
   )
 
-  lesson(
+  labTest(
     'with resourceNames allows only these names',
     {
       scenario: 'A rule for the Lease kube-scheduler: asked for it, for another, for a list, for a creation.',
@@ -185,7 +185,7 @@ describe('a rule', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is about resources or about paths',
     {
       scenario:
@@ -222,7 +222,7 @@ describe('bindings', () => {
   const ann = { name: 'ann', groups: ['developers', 'system:authenticated'] }
   const getPod = requestInfo({ resource: 'pods', namespace: 'shop', name: 'web' })
 
-  lesson(
+  labTest(
     'give roles to users and groups',
     {
       scenario: 'Bindings for ann, for developers, for bob, for a user who is called like ann’s group.',
@@ -250,7 +250,7 @@ describe('bindings', () => {
     },
   )
 
-  lesson(
+  labTest(
     'of a namespace apply only in this namespace',
     {
       scenario: 'A binding in shop: asked for a pod in shop, in office, in all namespaces, and for a path.',
@@ -270,7 +270,7 @@ describe('bindings', () => {
     },
   )
 
-  lesson(
+  labTest(
     'are not needed for system:masters',
     {
       scenario: 'An administrator, in a cluster without any binding.',
@@ -302,7 +302,7 @@ describe('the binding of a stored object', () => {
     ...rest,
   })
 
-  lesson(
+  labTest(
     'has the rules of the role that it names',
     {
       scenario:
@@ -319,7 +319,7 @@ describe('the binding of a stored object', () => {
     },
   )
 
-  lesson(
+  labTest(
     'applies in all namespaces if it has none',
     {
       scenario: 'A ClusterRoleBinding to viewer; one to a role without rules.',
@@ -335,7 +335,7 @@ describe('the binding of a stored object', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is for users, groups and service accounts',
     {
       scenario:
@@ -361,7 +361,7 @@ describe('the binding of a stored object', () => {
     },
   )
 
-  lesson(
+  labTest(
     'has no rules if its role does not exist',
     {
       scenario:
@@ -421,7 +421,7 @@ describe('a kubelet', () => {
   ]
   const may = (info: Parameters<typeof requestInfo>[0]) => nodeMay('node-1', requestInfo(info), pods)
 
-  lesson(
+  labTest(
     'is a user with the right name and the right group',
     {
       scenario: 'system:node:node-1 with and without the group system:nodes; somebody else in the group; no node name.',
@@ -446,7 +446,7 @@ describe('a kubelet', () => {
     },
   )
 
-  lesson(
+  labTest(
     'may change only its own node',
     {
       scenario: 'The kubelet of node-1 registers, reads its node, updates its status, and tries node-2’s.',
@@ -495,7 +495,7 @@ describe('a kubelet', () => {
     },
   )
 
-  lesson(
+  labTest(
     'may update only pods on its node',
     {
       scenario: 'web of shop and cache of office are bound to node-1; web of office and db of shop are not.',
@@ -566,7 +566,7 @@ describe('a kubelet', () => {
     },
   )
 
-  lesson(
+  labTest(
     'may read only secrets that its pods use',
     {
       scenario:
@@ -609,7 +609,7 @@ describe('a kubelet', () => {
     },
   )
 
-  lesson(
+  labTest(
     'gets only tokens for the accounts of its pods',
     {
       scenario:
@@ -651,7 +651,7 @@ describe('a kubelet', () => {
     },
   )
 
-  lesson(
+  labTest(
     'sends its heartbeat, writes events, and reads Services',
     {
       scenario: 'Leases of both nodes; events; services; deployments.',

@@ -6,7 +6,7 @@ import * as nodeTaintsModule from '#apiserver/admission/node-taints.ts'
 import * as serviceAccountModule from '#apiserver/admission/service-account.ts'
 import * as freeOffsetModule from '#apiserver/services/free-offset.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { kinds, NOW, randomFor, refusalOf, stored } from './fixtures.ts'
 
 const { withDefaultTolerations } = withFrozenInputs(defaultTolerationsModule)
@@ -23,7 +23,7 @@ describe('namespaces', () => {
   const creation = { operation: 'CREATE', row: kinds.pod, namespace: 'shop', name: 'web' } as const
   const active = stored({ name: 'shop' }, { status: { phase: 'Active' } })
 
-  lesson(
+  labTest(
     'must exist before objects are created in them',
     {
       scenario: 'A pod is created in shop, which exists, and which does not.',
@@ -41,7 +41,7 @@ describe('namespaces', () => {
     },
   )
 
-  lesson(
+  labTest(
     'accept no new objects while they are being deleted',
     {
       scenario:
@@ -73,7 +73,7 @@ describe('namespaces', () => {
     },
   )
 
-  lesson(
+  labTest(
     'can be emptied while they are being deleted',
     {
       scenario: 'Updates and deletions in a namespace that is Terminating; a node is created.',
@@ -87,7 +87,7 @@ describe('namespaces', () => {
     },
   )
 
-  lesson(
+  labTest(
     'of the cluster itself cannot be deleted',
     {
       scenario:
@@ -115,7 +115,7 @@ describe('namespaces', () => {
 })
 
 describe('pods', () => {
-  lesson(
+  labTest(
     'have a service account',
     {
       scenario:
@@ -144,7 +144,7 @@ describe('pods', () => {
     tolerationSeconds: 300,
   }))
 
-  lesson(
+  labTest(
     'tolerate a lost node for five minutes',
     {
       scenario: 'A pod with no tolerations, and one that tolerates something else.',
@@ -160,7 +160,7 @@ describe('pods', () => {
     },
   )
 
-  lesson(
+  labTest(
     'may have their own tolerations for that',
     {
       scenario:
@@ -195,7 +195,7 @@ describe('pods', () => {
 describe('a new node', () => {
   const notReady = { key: 'node.kubernetes.io/not-ready', effect: 'NoSchedule' }
 
-  lesson(
+  labTest(
     'is not ready for pods',
     {
       scenario: 'A node registers: without taints, with one of its own, with the not-ready taint of another effect.',
@@ -218,7 +218,7 @@ describe('a new node', () => {
 describe('a range of numbers', () => {
   const none = new Uint8Array(32)
 
-  lesson(
+  labTest(
     'remembers each number as one bit',
     {
       scenario: 'Numbers 0, 8, 9 and 255 are taken, 9 is given back.',
@@ -249,7 +249,7 @@ describe('a range of numbers', () => {
     },
   )
 
-  lesson(
+  labTest(
     'allocates numbers from its upper part first',
     {
       scenario: 'A range of 256, whose first 16 are for users who ask for a number by name. Fractions 0, 0.5, 0.999.',
@@ -263,7 +263,7 @@ describe('a range of numbers', () => {
     },
   )
 
-  lesson(
+  labTest(
     'continues the search at the beginning',
     {
       scenario: 'Numbers 254 and 255 are taken, and the search begins at 254. Then the whole upper part is.',
@@ -280,7 +280,7 @@ describe('a range of numbers', () => {
     },
   )
 
-  lesson(
+  labTest(
     'allocates every number once, those of the static band last, and then none',
     {
       scenario: 'A range of 100 is emptied at random.',

@@ -12,7 +12,7 @@ import type { ApiClient, WatchEvent } from '#kit/contracts/api-client.ts'
 import { silentLog } from '#kit/contracts/log.ts'
 import { isNotImplemented } from '#kit/contracts/not-implemented.ts'
 import { type RealEtcd, startRealEtcd } from '#kit/etcd-api/real-etcd.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { createSimEtcdStore } from '#testing/simulators/etcd-store.ts'
 import { timeoutFactor } from '#testing/timeout-factor.ts'
 import { describeWith } from '#testing/tools.ts'
@@ -85,7 +85,7 @@ function serverSuite(
     await stopEtcd()
   })
 
-  lesson(
+  labTest(
     'has its namespaces and the Service kubernetes from the start',
     {
       scenario: 'A new cluster.',
@@ -105,7 +105,7 @@ function serverSuite(
     },
   )
 
-  lesson(
+  labTest(
     'creates, defaults, updates, patches and deletes',
     {
       scenario: 'The life of a Deployment.',
@@ -144,7 +144,7 @@ function serverSuite(
     },
   )
 
-  lesson(
+  labTest(
     'reports all errors in one answer',
     {
       scenario: 'A pod with a bad name and no containers.',
@@ -165,7 +165,7 @@ function serverSuite(
     },
   )
 
-  lesson(
+  labTest(
     'lets a watch see every change after a list, exactly once',
     {
       scenario:
@@ -194,7 +194,7 @@ function serverSuite(
     },
   )
 
-  lesson(
+  labTest(
     'lists in pages of one revision',
     {
       scenario: 'Seven config maps, listed three at a time, while an eighth is created.',
@@ -225,7 +225,7 @@ function serverSuite(
     },
   )
 
-  lesson(
+  labTest(
     'gives each Service an address of its own, and takes it back',
     {
       scenario: 'Ten Services at once; one asks for an address that is taken; it is deleted, and another asks again.',
@@ -248,7 +248,7 @@ function serverSuite(
     },
   )
 
-  lesson(
+  labTest(
     'deletes a pod in two steps',
     {
       scenario: 'A pod is bound to node-1 and deleted; its kubelet confirms.',
@@ -271,7 +271,7 @@ function serverSuite(
     },
   )
 
-  lesson(
+  labTest(
     'shows one Event in two groups',
     {
       scenario: 'An event is written to events.k8s.io and read from the core group, by field.',
@@ -302,7 +302,7 @@ function serverSuite(
     },
   )
 
-  lesson(
+  labTest(
     'authenticates and authorizes requests',
     {
       scenario: 'Anonymous, a known user without roles, and the scheduler ask for namespaces, version and secrets.',

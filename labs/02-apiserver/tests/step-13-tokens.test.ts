@@ -6,7 +6,7 @@ import type { TokenBinding, TokenClaims } from '#apiserver/auth/token-claims.ts'
 import * as tokenClaimsModule from '#apiserver/auth/token-claims.ts'
 import type { Container, PodSpec } from '#kit/api/objects.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 
 const { tokenVolume, withTokenVolume } = withFrozenInputs(serviceAccountModule)
 const { acceptedAudiences, bindingHolds, claimsFor, userOfClaims } = withFrozenInputs(tokenClaimsModule)
@@ -32,7 +32,7 @@ const claims: TokenClaims = {
 }
 
 describe('a token', () => {
-  lesson(
+  labTest(
     'contains its subject, issuer, audiences and lifetime',
     {
       scenario: 'A token for the account robot of shop and its pod web, for ten minutes, for the audience vault.',
@@ -45,7 +45,7 @@ describe('a token', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is valid during its lifetime, with a tolerance of one minute',
     {
       scenario: 'A token that is good from 0 to 3600 s, looked at from two minutes before to two minutes after.',
@@ -63,7 +63,7 @@ describe('a token', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is valid only for its audiences',
     {
       scenario: 'A token for the API and vault, shown to vault, to the API and bank, and to bank alone.',
@@ -83,7 +83,7 @@ describe('a token', () => {
     },
   )
 
-  lesson(
+  labTest(
     'of another issuer is not valid',
     {
       scenario: 'The same claims, by https://elsewhere.example.',
@@ -100,7 +100,7 @@ describe('a token', () => {
 describe('what a token is bound to', () => {
   const there = { serviceaccount: { uid: 'account-1' }, pod: { uid: 'pod-1' } }
 
-  lesson(
+  labTest(
     'must still exist, with the same uid',
     {
       scenario: 'Account and pod are there; the pod is gone; the account is gone; either was deleted and made again.',
@@ -124,7 +124,7 @@ describe('what a token is bound to', () => {
     },
   )
 
-  lesson(
+  labTest(
     'counts until one minute after its deletionTimestamp',
     {
       scenario: 'A pod, then its account, with a deletionTimestamp 30 s ahead, 30 s ago, 60 s ago, 61 s ago.',
@@ -143,7 +143,7 @@ describe('what a token is bound to', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is the account alone, or a secret, or a node',
     {
       scenario: 'Tokens bound to the account only, to a secret, to a node; and the node of a pod, which is gone.',
@@ -188,7 +188,7 @@ describe('what a token is bound to', () => {
 })
 
 describe('the holder of a token', () => {
-  lesson(
+  labTest(
     'is the account, as a user',
     {
       scenario: 'The token of the pod web on node-1; and one bound to a secret, of which nothing is told.',
@@ -223,7 +223,7 @@ describe('a pod’s token', () => {
   const withToken = (spec: Partial<PodSpec>, account = {}) =>
     withTokenVolume({ containers: [{ name: 'main' }], ...spec }, account, 'kube-api-access-1')
 
-  lesson(
+  labTest(
     'is mounted into each of its containers',
     {
       scenario: 'A pod with two containers, of which one mounts a disk, and an init container.',
@@ -251,7 +251,7 @@ describe('a pod’s token', () => {
     },
   )
 
-  lesson(
+  labTest(
     'changes nothing else in a container',
     {
       scenario: 'A container has a command, a variable and a security context.',
@@ -272,7 +272,7 @@ describe('a pod’s token', () => {
     },
   )
 
-  lesson(
+  labTest(
     'does not replace a user’s own mount',
     {
       scenario: 'Containers that mount their own volume at the path; a volume kube-api-access-… that is there already.',
@@ -296,7 +296,7 @@ describe('a pod’s token', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is not mounted if that is disabled',
     {
       scenario: 'automountServiceAccountToken at the pod and at its account: yes, no, nothing.',

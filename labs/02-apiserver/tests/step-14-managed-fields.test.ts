@@ -8,7 +8,7 @@ import type { FieldSet } from '#apiserver/managed-fields/field-set.ts'
 import * as fieldSetModule from '#apiserver/managed-fields/field-set.ts'
 import * as updateModule from '#apiserver/managed-fields/update.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { NOW, randomFor, texts } from './fixtures.ts'
 
 const { compareFields } = withFrozenInputs(compareModule)
@@ -26,7 +26,7 @@ const labels: FieldSet = { 'f:metadata': { 'f:labels': { '.': {}, 'f:app': {}, '
 const replicas: FieldSet = { 'f:spec': { 'f:replicas': {} } }
 
 describe('sets of fields', () => {
-  lesson(
+  labTest(
     'have a union, an intersection and a difference',
     {
       scenario: 'Two managers, who share one label.',
@@ -45,7 +45,7 @@ describe('sets of fields', () => {
     },
   )
 
-  lesson(
+  labTest(
     'distinguish a field from the fields in it',
     {
       scenario: 'One manager owns the map of labels, and another one owns a label in it.',
@@ -65,7 +65,7 @@ describe('sets of fields', () => {
     },
   )
 
-  lesson(
+  labTest(
     'are returned unchanged if nothing differs',
     {
       scenario:
@@ -90,7 +90,7 @@ describe('sets of fields', () => {
     },
   )
 
-  lesson(
+  labTest(
     'obey the laws of sets',
     {
       scenario: 'Random sets of fields, up to four levels deep.',
@@ -132,7 +132,7 @@ describe('a comparison', () => {
   const compare = (before: object | undefined, after: object, { type, empty } = deployment) =>
     compareFields(type, before ?? empty, after)
 
-  lesson(
+  labTest(
     'finds written and removed fields',
     {
       scenario: 'A Deployment gets another number of replicas and another label, and loses its annotations.',
@@ -158,7 +158,7 @@ describe('a comparison', () => {
     },
   )
 
-  lesson(
+  labTest(
     'identifies the items of a list by their keys',
     {
       scenario:
@@ -203,7 +203,7 @@ describe('a comparison', () => {
     },
   )
 
-  lesson(
+  labTest(
     'takes some lists and structs as a whole, and sets value by value',
     {
       scenario: 'Arguments, a selector and finalizers change.',
@@ -224,7 +224,7 @@ describe('a comparison', () => {
     },
   )
 
-  lesson(
+  labTest(
     'distinguishes false, 0 and empty values from missing ones',
     {
       scenario: 'Replicas become 0, paused becomes false, a label becomes empty.',
@@ -240,7 +240,7 @@ describe('a comparison', () => {
     },
   )
 
-  lesson(
+  labTest(
     'ignores the order of the keys in a map',
     {
       scenario: 'A selector, which is one field, is sent back with its labels in another order.',
@@ -256,7 +256,7 @@ describe('a comparison', () => {
     },
   )
 
-  lesson(
+  labTest(
     'makes the creator the owner of the sent fields only',
     {
       scenario: 'A new Deployment, compared with what every Deployment has.',
@@ -288,7 +288,7 @@ describe('a comparison', () => {
     },
   )
 
-  lesson(
+  labTest(
     'works with fields whose names exist in every JavaScript object',
     {
       scenario: 'Labels "constructor" and "toString" are added.',
@@ -321,7 +321,7 @@ describe('an update', () => {
     (written: FieldSet, removed: FieldSet = {}) =>
     () => ({ written, removed })
 
-  lesson(
+  labTest(
     'makes the writer the owner, and nobody else',
     {
       scenario: 'Bob has set replicas and labels. Ann sets other replicas.',
@@ -338,7 +338,7 @@ describe('an update', () => {
     },
   )
 
-  lesson(
+  labTest(
     'adds to what the writer owns already',
     {
       scenario: 'Ann, who owns labels, writes the replicas; then she writes a label again.',
@@ -365,7 +365,7 @@ describe('an update', () => {
     },
   )
 
-  lesson(
+  labTest(
     'removes fields that the writer has deleted in the same write',
     {
       scenario: 'Ann, who owns labels and replicas, removes the labels and writes other replicas.',
@@ -380,7 +380,7 @@ describe('an update', () => {
     },
   )
 
-  lesson(
+  labTest(
     'changes no entry if nothing has changed, and no time if fields were only removed',
     {
       scenario: 'Ann writes the values that are there already. Then she removes all labels, her own and those of Bob.',
@@ -404,7 +404,7 @@ describe('an update', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is seen by each entry in its own version',
     {
       scenario: 'An object of two versions, in which a field has two names; and an entry of a version that is gone.',
@@ -427,7 +427,7 @@ describe('an update', () => {
     },
   )
 
-  lesson(
+  labTest(
     'limits the number of entries',
     {
       scenario: 'Ten managers with different names have written, one a minute. Then Ann writes.',
@@ -445,7 +445,7 @@ describe('an update', () => {
     },
   )
 
-  lesson(
+  labTest(
     'has the name of its manager',
     {
       scenario: 'Requests with and without ?fieldManager=, with the User-Agent of kubectl, and without any.',

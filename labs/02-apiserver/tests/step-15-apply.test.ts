@@ -11,7 +11,7 @@ import * as fieldSetModule from '#apiserver/managed-fields/field-set.ts'
 import * as fieldsOfModule from '#apiserver/managed-fields/fields-of.ts'
 import * as mergeModule from '#apiserver/managed-fields/merge.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { NOW } from './fixtures.ts'
 
 const { appliedObject, conflictsOf, entriesAfterApply } = withFrozenInputs(applyModule)
@@ -29,7 +29,7 @@ const container = (name: string, more: object = {}) => ({ name, image: `${name}:
 const pod = (...containers: object[]) => ({ spec: { containers } })
 
 describe('a configuration', () => {
-  lesson(
+  labTest(
     'owns its simple values, list items and map entries',
     {
       scenario: 'A pod with a label, a container with a port, and a volume.',
@@ -69,7 +69,7 @@ describe('a configuration', () => {
 describe('an empty value', () => {
   const sent = { metadata: { finalizers: [] }, spec: { containers: [container('web', { env: [], args: [] })] } }
 
-  lesson(
+  labTest(
     'of a list with keys owns nothing; of an atomic list, it owns the list',
     {
       scenario: 'Finalizers, variables and arguments are sent as empty lists.',
@@ -82,7 +82,7 @@ describe('an empty value', () => {
     },
   )
 
-  lesson(
+  labTest(
     'removes nothing from others',
     {
       scenario:
@@ -104,7 +104,7 @@ describe('an empty value', () => {
 })
 
 describe('a merge', () => {
-  lesson(
+  labTest(
     'adds and changes fields, and removes none',
     {
       scenario: 'A configuration names one label and one field of one container.',
@@ -137,7 +137,7 @@ describe('a merge', () => {
     },
   )
 
-  lesson(
+  labTest(
     'also sets false, 0 and empty values',
     {
       scenario: 'A configuration says false, 0 and the empty text.',
@@ -151,7 +151,7 @@ describe('a merge', () => {
     },
   )
 
-  lesson(
+  labTest(
     'merges items, and does not change its arguments',
     {
       scenario:
@@ -171,7 +171,7 @@ describe('a merge', () => {
     },
   )
 
-  lesson(
+  labTest(
     'puts the items into the right order',
     {
       scenario: 'The stored list and the applied list have some items in common.',
@@ -194,7 +194,7 @@ describe('a field that was applied before and is missing now', () => {
   const applied = (live: object, config: object, before: object, others: FieldSet = {}) =>
     appliedObject(type, live, config, fieldsOf(type, before), union(others, fieldsOf(type, config)))
 
-  lesson(
+  labTest(
     'is removed if it has no other owner',
     {
       scenario: 'A label, a container and a variable are no longer in the configuration, and an image has changed.',
@@ -215,7 +215,7 @@ describe('a field that was applied before and is missing now', () => {
     },
   )
 
-  lesson(
+  labTest(
     'stays if somebody else owns it, or a field in it',
     {
       scenario:
@@ -243,7 +243,7 @@ describe('a field that was applied before and is missing now', () => {
     },
   )
 
-  lesson(
+  labTest(
     'does not remove fields that the manager has never owned',
     {
       scenario:
@@ -259,7 +259,7 @@ describe('a field that was applied before and is missing now', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is removed as a struct if no field in it has an owner',
     {
       scenario:
@@ -281,7 +281,7 @@ describe('a field that was applied before and is missing now', () => {
     },
   )
 
-  lesson(
+  labTest(
     'does not exist at the first apply',
     {
       scenario: 'Somebody applies one label to a pod that others have made.',
@@ -314,7 +314,7 @@ describe('after an apply', () => {
   const app: FieldSet = { 'f:metadata': { 'f:labels': { 'f:app': {} } } }
   const changed = (written: FieldSet) => () => ({ written, removed: {} })
 
-  lesson(
+  labTest(
     'equal values have several owners, and a changed value has one',
     {
       scenario: 'Bob owns a label and the image. Ann applies the same label, and, by force, another image.',
@@ -328,7 +328,7 @@ describe('after an apply', () => {
     },
   )
 
-  lesson(
+  labTest(
     'the applier owns what it sent this time, not what it sent before',
     {
       scenario: 'Ann applied a label and an image, in an older version; now only the image, then nothing.',
@@ -342,7 +342,7 @@ describe('after an apply', () => {
     },
   )
 
-  lesson(
+  labTest(
     'entries with the same name, but another operation or subresource, are separate',
     {
       scenario:
@@ -372,7 +372,7 @@ describe('after an apply', () => {
     },
   )
 
-  lesson(
+  labTest(
     'the time is that of the last change',
     {
       scenario: 'Ann applies the current values: once after an earlier apply, and once for the first time.',
@@ -386,7 +386,7 @@ describe('after an apply', () => {
     },
   )
 
-  lesson(
+  labTest(
     'conflicts name the manager and the fields',
     {
       scenario: 'Ann would change the image that Bob applied, and a label that a controller set by update.',
@@ -420,7 +420,7 @@ describe('after an apply', () => {
     },
   )
 
-  lesson(
+  labTest(
     'kubectl has no conflict with its own client-side apply',
     {
       scenario: 'An image, set by `kubectl apply`, is changed by `kubectl apply --server-side`.',

@@ -5,7 +5,7 @@ import type { QuotaStore } from '#apiserver/counting/quotas.ts'
 import * as quotasModule from '#apiserver/counting/quotas.ts'
 import type { Pod, PodDisruptionBudget, ResourceQuota, Stored } from '#kit/api/objects.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { type Random, seeds } from '#testing/simulators/random.ts'
 import { NOW, randomFor, refusalOf, stored } from './fixtures.ts'
 
@@ -66,7 +66,7 @@ function racetrack<T>(objects: Map<string, T>, random: Random) {
 }
 
 describe('a quota', () => {
-  lesson(
+  labTest(
     'is charged with what a write adds',
     {
       scenario:
@@ -93,7 +93,7 @@ describe('a quota', () => {
     },
   )
 
-  lesson(
+  labTest(
     'allows usage up to exactly the limit',
     {
       scenario:
@@ -117,7 +117,7 @@ describe('a quota', () => {
     },
   )
 
-  lesson(
+  labTest(
     'refuses more than the limit, and names the exceeded limits',
     {
       scenario: 'Three of three pods and 100m of 1 CPU are used. A new pod requests 200m of CPU.',
@@ -138,7 +138,7 @@ describe('a quota', () => {
     },
   )
 
-  lesson(
+  labTest(
     'that is already exceeded refuses only the resources that it limits',
     {
       scenario: 'Five pods are used when the limit is lowered to three. A ConfigMap is created, then a pod.',
@@ -155,7 +155,7 @@ describe('a quota', () => {
     },
   )
 
-  lesson(
+  labTest(
     'applies the limits in its status, not those in its spec',
     {
       scenario:
@@ -178,7 +178,7 @@ describe('a quota', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is not charged if another quota is full',
     {
       scenario: 'Two quotas count pods. The first has room, the second is full.',
@@ -206,7 +206,7 @@ describe('a quota', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is decided again if it has changed',
     {
       scenario:
@@ -245,7 +245,7 @@ describe('a quota', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is never exceeded, even by many simultaneous requests',
     {
       scenario:
@@ -273,7 +273,7 @@ describe('a quota', () => {
 })
 
 describe('an eviction', () => {
-  lesson(
+  labTest(
     'of a pod without clients needs no budget',
     {
       scenario:
@@ -302,7 +302,7 @@ describe('an eviction', () => {
     },
   )
 
-  lesson(
+  labTest(
     'of a pod that is not ready is free if enough other pods are healthy',
     {
       scenario:
@@ -341,7 +341,7 @@ describe('an eviction', () => {
     },
   )
 
-  lesson(
+  labTest(
     'decreases the budget by one, and records the name of the pod',
     {
       scenario: 'Two disruptions are allowed; web-1 is evicted, then web-2.',
@@ -364,7 +364,7 @@ describe('an eviction', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is refused if the budget is used up',
     {
       scenario: 'No disruption is allowed: the budget demands two healthy pods, and there are two.',
@@ -386,7 +386,7 @@ describe('an eviction', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is refused for now if the budget has just changed',
     {
       scenario:
@@ -414,7 +414,7 @@ describe('an eviction', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is forbidden if the controller does not seem to work',
     {
       scenario:
@@ -447,7 +447,7 @@ describe('an eviction', () => {
     },
   )
 
-  lesson(
+  labTest(
     'never exceeds the budget, even with many simultaneous requests',
     {
       scenario:

@@ -3,7 +3,7 @@ import { describe, expect } from 'vitest'
 import * as schemaModule from '#apiserver/custom-resources/defaults-and-pruning.ts'
 import type { Schema } from '#apiserver/given/extensions/custom-resources/schema.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 
 const { withDefaults } = withFrozenInputs(schemaModule)
 const { pruned } = schemaModule
@@ -28,7 +28,7 @@ const backup: Schema = {
 }
 
 describe('Fill in the defaults of a schema', () => {
-  lesson(
+  labTest(
     'fills in missing fields, and keeps those that are set',
     {
       scenario: 'A schema has the defaults keep=7 and comment="none". A user sends keep=0.',
@@ -42,7 +42,7 @@ describe('Fill in the defaults of a schema', () => {
     },
   )
 
-  lesson(
+  labTest(
     'also fills in false, 0 and an empty text',
     {
       scenario: 'A schema has the defaults paused=false, weight=0 and prefix="". A user sends none of these fields.',
@@ -56,7 +56,7 @@ describe('Fill in the defaults of a schema', () => {
     },
   )
 
-  lesson(
+  labTest(
     'goes into lists, maps, and defaults',
     {
       scenario:
@@ -79,7 +79,7 @@ describe('Fill in the defaults of a schema', () => {
     },
   )
 
-  lesson(
+  labTest(
     'creates no object for the defaults inside of it',
     {
       scenario: 'The field `spec` has no default, but `spec.keep` has one. A user sends no spec.',
@@ -93,7 +93,7 @@ describe('Fill in the defaults of a schema', () => {
     },
   )
 
-  lesson(
+  labTest(
     'treats a null as missing, unless the schema allows it',
     {
       scenario:
@@ -117,7 +117,7 @@ describe('Remove unknown fields', () => {
     return { result, removed }
   }
 
-  lesson(
+  labTest(
     'removes unknown fields, and names them',
     {
       scenario:
@@ -134,7 +134,7 @@ describe('Remove unknown fields', () => {
     },
   )
 
-  lesson(
+  labTest(
     'keeps unknown fields if the schema says so',
     {
       scenario: 'The schema has `x-kubernetes-preserve-unknown-fields`, and knows only the field `port`.',
@@ -150,7 +150,7 @@ describe('Remove unknown fields', () => {
     },
   )
 
-  lesson(
+  labTest(
     'keeps the fields of every object in an embedded object',
     {
       scenario: 'A field contains a whole object, and its schema names only `spec`.',

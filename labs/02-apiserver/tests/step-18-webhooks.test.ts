@@ -3,7 +3,7 @@ import { describe, expect } from 'vitest'
 import type { Webhook, WebhookRule, WriteFacts } from '#apiserver/admission/webhooks.ts'
 import * as webhooksModule from '#apiserver/admission/webhooks.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 
 const { ruleCovers, webhookConcerns, refusalOf } = withFrozenInputs(webhooksModule)
 
@@ -27,7 +27,7 @@ const everything: WebhookRule = { operations: ['*'], apiGroups: ['*'], apiVersio
 const webhook = (fields: Partial<Webhook> = {}): Webhook => ({ name: 'check.example.com', rules: [pods], ...fields })
 
 describe('Match a rule', () => {
-  lesson(
+  labTest(
     'needs a match in every list',
     {
       scenario:
@@ -50,7 +50,7 @@ describe('Match a rule', () => {
     },
   )
 
-  lesson(
+  labTest(
     'matches everything with a *',
     {
       scenario: 'A rule has a * in each of its lists.',
@@ -63,7 +63,7 @@ describe('Match a rule', () => {
     },
   )
 
-  lesson(
+  labTest(
     'tells an object from its subresources',
     {
       scenario: 'Somebody updates pods/status. The rules have different resources.',
@@ -84,7 +84,7 @@ describe('Match a rule', () => {
     },
   )
 
-  lesson(
+  labTest(
     'respects the scope',
     {
       scenario: 'Rules for all resources have the scopes Namespaced, Cluster and *. One has none.',
@@ -102,7 +102,7 @@ describe('Match a rule', () => {
 })
 
 describe('Choose the webhooks', () => {
-  lesson(
+  labTest(
     'asks a webhook if one of its rules covers the write',
     {
       scenario: 'A webhook has a rule for Services and one for pods. Another webhook has no rules.',
@@ -117,7 +117,7 @@ describe('Choose the webhooks', () => {
     },
   )
 
-  lesson(
+  labTest(
     'selects objects by the labels of their namespace',
     {
       scenario: 'A webhook wants only namespaces with the label team=a. A node is in no namespace.',
@@ -133,7 +133,7 @@ describe('Choose the webhooks', () => {
     },
   )
 
-  lesson(
+  labTest(
     'selects objects by their new or their old labels',
     {
       scenario: 'A webhook wants only objects with the label checked=yes. An update removes this label.',
@@ -150,7 +150,7 @@ describe('Choose the webhooks', () => {
 })
 
 describe('Read the answer', () => {
-  lesson(
+  labTest(
     'refuses what the webhook does not allow, and says why',
     {
       scenario: 'A webhook answers with allowed: false, and a status with a message, only a reason, or nothing.',
@@ -172,7 +172,7 @@ describe('Read the answer', () => {
     },
   )
 
-  lesson(
+  labTest(
     'lets the failure policy decide if there is no answer',
     {
       scenario: 'A webhook cannot be reached. Its failure policy is Fail, Ignore, or missing.',

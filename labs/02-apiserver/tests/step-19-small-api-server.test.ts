@@ -1,5 +1,5 @@
 import { startApiServer } from '#apiserver/small-api-server.ts'
-import { judge } from '#simulation/judge/judge.ts'
+import { testScenes } from '#simulation/judge/scenes.ts'
 import { stagesOf } from './small/stages.ts'
 
-judge(stagesOf(startApiServer))
+testScenes(stagesOf(startApiServer))

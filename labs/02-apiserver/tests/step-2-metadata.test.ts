@@ -2,7 +2,7 @@
 import { describe, expect } from 'vitest'
 import * as metadataModule from '#apiserver/metadata.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { kinds, NOW, refusalOf, stored } from './fixtures.ts'
 
 const { countsAsChange, generatedName, newMetadata, updatedMetadata } = withFrozenInputs(metadataModule)
@@ -12,7 +12,7 @@ const UPDATE = 'apiserver pkg/registry/rest/update.go'
 const facts = { now: NOW, uid: 'uid-new', suffix: 'x7k2p' }
 
 describe('a new object', () => {
-  lesson(
+  labTest(
     'gets a uid, a creation time and the namespace of the path',
     {
       scenario: 'A pod with nothing but a name and a label is created in the namespace shop.',
@@ -30,7 +30,7 @@ describe('a new object', () => {
     },
   )
 
-  lesson(
+  labTest(
     'cannot set the server’s fields',
     {
       scenario: 'A copy of another object is created, with its uid, times, generation and managed fields still in it.',
@@ -59,7 +59,7 @@ describe('a new object', () => {
     },
   )
 
-  lesson(
+  labTest(
     'of a cluster-scoped kind has no namespace',
     {
       scenario: 'A node is created; and one whose creator gave it a namespace.',
@@ -75,7 +75,7 @@ describe('a new object', () => {
     },
   )
 
-  lesson(
+  labTest(
     'must have the namespace of the path, or none',
     {
       scenario: 'A pod that says namespace: office is sent to …/namespaces/shop/pods; another says shop.',
@@ -93,7 +93,7 @@ describe('a new object', () => {
     },
   )
 
-  lesson(
+  labTest(
     'must not have a resourceVersion',
     {
       scenario: 'An exported object is created, with its old resourceVersion still in it.',
@@ -113,7 +113,7 @@ describe('a new object', () => {
     },
   )
 
-  lesson(
+  labTest(
     'may have a generated name',
     {
       scenario: 'A ReplicaSet creates a pod with generateName: web-, once without and once with a name of its own.',
@@ -129,7 +129,7 @@ describe('a new object', () => {
     },
   )
 
-  lesson(
+  labTest(
     'never gets a generated name that is too long',
     {
       scenario: 'A prefix of 70 characters.',
@@ -144,7 +144,7 @@ describe('a new object', () => {
 })
 
 describe('an update', () => {
-  lesson(
+  labTest(
     'changes labels, and keeps the server’s fields',
     {
       scenario:
@@ -176,7 +176,7 @@ describe('an update', () => {
     },
   )
 
-  lesson(
+  labTest(
     'removes the last label if none is sent',
     {
       scenario: 'The stored pod has one label, one annotation and one finalizer. An update sends none of them.',
@@ -190,7 +190,7 @@ describe('an update', () => {
     },
   )
 
-  lesson(
+  labTest(
     'cannot start a deletion or change the creation time',
     {
       scenario:
@@ -209,7 +209,7 @@ describe('an update', () => {
     },
   )
 
-  lesson(
+  labTest(
     'with another resourceVersion is refused',
     {
       scenario:
@@ -233,7 +233,7 @@ describe('an update', () => {
     },
   )
 
-  lesson(
+  labTest(
     'of some kinds must have a resourceVersion',
     {
       scenario: 'Two candidates want to be the leader. One of them overwrites the Lease without a resourceVersion.',
@@ -249,7 +249,7 @@ describe('an update', () => {
     },
   )
 
-  lesson(
+  labTest(
     'of another object with the same name is refused',
     {
       scenario: 'A pod was deleted and created again; somebody updates the one that is gone, by its uid.',
@@ -265,7 +265,7 @@ describe('an update', () => {
     },
   )
 
-  lesson(
+  labTest(
     'cannot rename or move',
     {
       scenario: 'PUT …/default/pods/web with an object called db; and with one of the namespace shop.',
@@ -286,7 +286,7 @@ describe('an update', () => {
 })
 
 describe('the generation', () => {
-  lesson(
+  labTest(
     'counts changes of the spec, not of the status',
     {
       scenario:
@@ -307,7 +307,7 @@ describe('the generation', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is a number even if the stored object has none',
     {
       scenario: 'A Deployment was stored without a generation, by an older version of the server. Its spec changes.',
@@ -322,7 +322,7 @@ describe('the generation', () => {
     },
   )
 
-  lesson(
+  labTest(
     'compares by value',
     {
       scenario: 'The same spec, sent again with its fields in another order; then one with a list in another order.',

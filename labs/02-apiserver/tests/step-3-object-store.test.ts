@@ -3,7 +3,7 @@ import { describe, expect } from 'vitest'
 import * as objectStoreModule from '#apiserver/storage/object-store.ts'
 import { ObjectStore } from '#apiserver/storage/object-store.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { createSimEtcdStore } from '#testing/simulators/etcd-store.ts'
 import { randomFor, stored } from './fixtures.ts'
 
@@ -13,7 +13,7 @@ const SOURCE = 'apiserver pkg/storage/etcd3/store.go'
 const KEY = '/registry/pods/default/web'
 
 describe('the stored form', () => {
-  lesson(
+  labTest(
     'does not contain the resourceVersion',
     {
       scenario: 'A pod at version 7 is turned into text, while others read the pod.',
@@ -28,7 +28,7 @@ describe('the stored form', () => {
     },
   )
 
-  lesson(
+  labTest(
     'contains everything else',
     {
       scenario: 'A ConfigMap has a key called resourceVersion in its data, and an annotation with this name.',
@@ -44,7 +44,7 @@ describe('the stored form', () => {
     },
   )
 
-  lesson(
+  labTest(
     'gets its resourceVersion from etcd',
     {
       scenario: 'The stored text of a pod, last changed at revision 9.',
@@ -60,7 +60,7 @@ describe('the stored form', () => {
 })
 
 describe('the transactions', () => {
-  lesson(
+  labTest(
     'create an object only if it does not exist',
     {
       scenario: 'A pod is created, and an event that is deleted when a lease ends.',
@@ -77,7 +77,7 @@ describe('the transactions', () => {
     },
   )
 
-  lesson(
+  labTest(
     'change an object only if it is unchanged',
     {
       scenario:
@@ -104,7 +104,7 @@ describe('the transactions', () => {
     },
   )
 
-  lesson(
+  labTest(
     'do not write an unchanged object',
     {
       scenario: 'kubectl apply of a manifest that has not changed: the update puts exactly what is stored.',
@@ -118,7 +118,7 @@ describe('the transactions', () => {
     },
   )
 
-  lesson(
+  labTest(
     'return the object with its new version, or the newer object',
     {
       scenario:
@@ -146,7 +146,7 @@ describe('the transactions', () => {
 })
 
 describe('many writers', () => {
-  lesson(
+  labTest(
     'never lose an update',
     {
       scenario: 'Twenty writers add one to the same counter at the same time, in an order that the seed chooses.',
@@ -172,7 +172,7 @@ describe('many writers', () => {
     },
   )
 
-  lesson(
+  labTest(
     'can create a name only once',
     {
       scenario: 'Ten clients create the same name at the same time.',
@@ -190,7 +190,7 @@ describe('many writers', () => {
     },
   )
 
-  lesson(
+  labTest(
     'may start from an old copy',
     {
       scenario: 'An update starts from a cached copy of version 2, while the store is at version 3.',
@@ -216,7 +216,7 @@ describe('many writers', () => {
     },
   )
 
-  lesson(
+  labTest(
     'notice that the object was deleted in the meantime',
     {
       scenario: 'Between the read and the write of an update, another client deletes the object.',

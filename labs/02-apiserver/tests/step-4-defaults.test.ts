@@ -5,7 +5,7 @@ import * as podDefaultsModule from '#apiserver/kinds/pod-defaults.ts'
 import * as serviceDefaultsModule from '#apiserver/kinds/service-defaults.ts'
 import type { Container, DeploymentSpec, PodSpec, Probe, ServiceSpec } from '#kit/api/objects.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 
 const { deploymentSpecWithDefaults } = withFrozenInputs(deploymentModule)
 const { containerWithDefaults, defaultPullPolicy, podSpecWithDefaults, probeWithDefaults } =
@@ -16,7 +16,7 @@ const SOURCE = 'kubernetes pkg/apis/core/v1/defaults.go'
 const main = { name: 'main', image: 'web:1' }
 
 describe('when to pull an image', () => {
-  lesson(
+  labTest(
     'depends on the tag of the image',
     {
       scenario:
@@ -57,7 +57,7 @@ describe('when to pull an image', () => {
 })
 
 describe('a probe', () => {
-  lesson(
+  labTest(
     'runs every ten seconds, and fails after three errors',
     {
       scenario: 'One probe has only a command, one has its own period, and one uses HTTP.',
@@ -83,7 +83,7 @@ describe('a probe', () => {
 })
 
 describe('a container', () => {
-  lesson(
+  labTest(
     'gets defaults for termination messages, image pulls and resources',
     {
       scenario: 'A container with a name and an image.',
@@ -103,7 +103,7 @@ describe('a container', () => {
     },
   )
 
-  lesson(
+  labTest(
     'defaults its ports, env vars and probes one by one',
     {
       scenario: 'A port without a protocol, a UDP port, a variable from a field, and three probes.',
@@ -135,7 +135,7 @@ describe('a container', () => {
     },
   )
 
-  lesson(
+  labTest(
     'writes quantities in their canonical form',
     {
       scenario: 'cpu 1000m and 0.5, memory 1024Mi; and a text that is no quantity.',
@@ -153,7 +153,7 @@ describe('a container', () => {
 })
 
 describe('a pod’s spec', () => {
-  lesson(
+  labTest(
     'is complete after defaulting',
     {
       scenario: 'A pod with one container and an empty volume.',
@@ -176,7 +176,7 @@ describe('a pod’s spec', () => {
     },
   )
 
-  lesson(
+  labTest(
     'keeps the user’s values, even 0 and false',
     {
       scenario: 'A pod that must end at once (0 s), never restarts, and has its own scheduler.',
@@ -198,7 +198,7 @@ describe('a pod’s spec', () => {
     },
   )
 
-  lesson(
+  labTest(
     'defaults init and ephemeral containers as well',
     {
       scenario: 'A pod has an app container, an init container and an ephemeral container.',
@@ -216,7 +216,7 @@ describe('a pod’s spec', () => {
     },
   )
 
-  lesson(
+  labTest(
     'on the host’s network uses the host’s ports',
     {
       scenario:
@@ -238,7 +238,7 @@ describe('a pod’s spec', () => {
     },
   )
 
-  lesson(
+  labTest(
     'has both fields for its service account',
     {
       scenario: 'A pod with serviceAccountName robot; one with the older serviceAccount.',
@@ -252,7 +252,7 @@ describe('a pod’s spec', () => {
     },
   )
 
-  lesson(
+  labTest(
     'prefers the new name of its service account',
     {
       scenario: 'A pod has the serviceAccountName "new" and the serviceAccount "old".',
@@ -266,7 +266,7 @@ describe('a pod’s spec', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is not changed by defaulting it again, nor is what was sent',
     {
       scenario: 'Defaulting is applied twice to a spec with many fields.',
@@ -292,7 +292,7 @@ describe('a Deployment’s spec', () => {
   const template = { metadata: { labels: { app: 'web' } }, spec: { containers: [main] } }
   const selector = { matchLabels: { app: 'web' } }
 
-  lesson(
+  labTest(
     'gets a rolling update with 25 %, and keeps ten revisions',
     {
       scenario: 'A Deployment with a selector and a template.',
@@ -310,7 +310,7 @@ describe('a Deployment’s spec', () => {
     },
   )
 
-  lesson(
+  labTest(
     'completes the numbers of a rolling update only',
     {
       scenario:
@@ -333,7 +333,7 @@ describe('a Deployment’s spec', () => {
 })
 
 describe('a Service’s spec', () => {
-  lesson(
+  labTest(
     'is a cluster IP for TCP, to the same port',
     {
       scenario: 'A Service with one port 80, and one with a named target port and UDP.',
@@ -354,7 +354,7 @@ describe('a Service’s spec', () => {
     },
   )
 
-  lesson(
+  labTest(
     'has an external policy if it can be reached from outside',
     {
       scenario: 'A NodePort, a LoadBalancer, and a NodePort whose traffic stays local.',
@@ -375,7 +375,7 @@ describe('a Service’s spec', () => {
     },
   )
 
-  lesson(
+  labTest(
     'keeps what the user has chosen, even false',
     {
       scenario: 'A LoadBalancer for IPv6 that needs no node ports, and whose traffic stays on its node.',
@@ -396,7 +396,7 @@ describe('a Service’s spec', () => {
     },
   )
 
-  lesson(
+  labTest(
     'of an external name is only a name',
     {
       scenario: 'type: ExternalName, externalName: example.com.',
@@ -412,7 +412,7 @@ describe('a Service’s spec', () => {
     },
   )
 
-  lesson(
+  labTest(
     'with session affinity keeps it for three hours',
     {
       scenario: 'sessionAffinity: ClientIP without and with a time-out; and no affinity.',
@@ -473,7 +473,7 @@ describe('what the user has set', () => {
     volumes: [{ name: 'data', secret: { secretName: 'db', defaultMode: 0o400 } }],
   }
 
-  lesson(
+  labTest(
     'stays in a probe',
     {
       scenario: 'Every field of a probe that has a default is set to another value.',
@@ -486,7 +486,7 @@ describe('what the user has set', () => {
     },
   )
 
-  lesson(
+  labTest(
     'stays in a container',
     {
       scenario:
@@ -500,7 +500,7 @@ describe('what the user has set', () => {
     },
   )
 
-  lesson(
+  labTest(
     'stays in a pod’s spec',
     {
       scenario:
@@ -514,7 +514,7 @@ describe('what the user has set', () => {
     },
   )
 
-  lesson(
+  labTest(
     'stays in a Deployment’s spec',
     {
       scenario: 'Every field of a Deployment that has a default is set to another value, and it is paused.',
@@ -537,7 +537,7 @@ describe('what the user has set', () => {
     },
   )
 
-  lesson(
+  labTest(
     'stays in a Service’s spec',
     {
       scenario:

@@ -4,7 +4,7 @@ import * as metadataModule from '#apiserver/validation/metadata.ts'
 import * as podModule from '#apiserver/validation/pod.ts'
 import * as templateModule from '#apiserver/validation/template.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { stored, texts } from './fixtures.ts'
 
 const { validateMetadata, validateMetadataUpdate } = withFrozenInputs(metadataModule)
@@ -16,7 +16,7 @@ const POD = 'kubernetes pkg/apis/core/validation/validation.go'
 const main = { name: 'main', image: 'web:1' }
 
 describe('metadata', () => {
-  lesson(
+  labTest(
     'is fine when names, labels and annotations are well formed',
     {
       scenario: 'A pod with a label with a prefix, an empty label value, an annotation key in capitals, and an owner.',
@@ -34,7 +34,7 @@ describe('metadata', () => {
     },
   )
 
-  lesson(
+  labTest(
     'needs a name',
     {
       scenario: 'An object without a name, and without generateName.',
@@ -52,7 +52,7 @@ describe('metadata', () => {
     },
   )
 
-  lesson(
+  labTest(
     'must have a valid name for its kind',
     {
       scenario: 'BAD_NAME for a pod; web.shop for a namespace, which must be one DNS label; 1web for a Service.',
@@ -70,7 +70,7 @@ describe('metadata', () => {
     },
   )
 
-  lesson(
+  labTest(
     'reports every bad label and annotation, not only the first',
     {
       scenario:
@@ -89,7 +89,7 @@ describe('metadata', () => {
     },
   )
 
-  lesson(
+  labTest(
     'limits the total size of annotations',
     {
       scenario:
@@ -112,7 +112,7 @@ describe('metadata', () => {
     },
   )
 
-  lesson(
+  labTest(
     'needs complete owner references',
     {
       scenario: 'The second owner of an object has neither uid nor kind.',
@@ -131,7 +131,7 @@ describe('metadata', () => {
     },
   )
 
-  lesson(
+  labTest(
     'takes no new finalizers after the deletion',
     {
       scenario: 'A pod that is being deleted with the finalizer x: an update adds y and z; another one removes x.',
@@ -157,7 +157,7 @@ describe('metadata', () => {
 })
 
 describe('a pod’s spec', () => {
-  lesson(
+  labTest(
     'needs at least one container',
     {
       scenario: 'An empty list of containers, in a pod and in a template.',
@@ -172,7 +172,7 @@ describe('a pod’s spec', () => {
     },
   )
 
-  lesson(
+  labTest(
     'reports the errors of all containers',
     {
       scenario: 'An init container without an image, and two app containers: the first has port 0, the second no name.',
@@ -195,7 +195,7 @@ describe('a pod’s spec', () => {
     },
   )
 
-  lesson(
+  labTest(
     'needs unique names for containers and volumes',
     {
       scenario: 'Two volumes called data; an app container called like an init container.',
@@ -215,7 +215,7 @@ describe('a pod’s spec', () => {
     },
   )
 
-  lesson(
+  labTest(
     'allows containers to mount only existing volumes',
     {
       scenario: 'A container mounts data and logs; the pod has only data.',
@@ -234,7 +234,7 @@ describe('a pod’s spec', () => {
     },
   )
 
-  lesson(
+  labTest(
     'accepts only known policies',
     {
       scenario: 'restartPolicy: Sometimes, dnsPolicy: Whatever.',
@@ -252,7 +252,7 @@ describe('a pod’s spec', () => {
 })
 
 describe('resources', () => {
-  lesson(
+  labTest(
     'request no more than their limit',
     {
       scenario: 'cpu: request 2, limit 1; memory: request 1Gi, limit 1024Mi; and a request without any limit.',
@@ -275,7 +275,7 @@ describe('resources', () => {
     },
   )
 
-  lesson(
+  labTest(
     'are compared with their units',
     {
       scenario: 'Requests and limits have different units. One limit is 0.',
@@ -296,7 +296,7 @@ describe('resources', () => {
     },
   )
 
-  lesson(
+  labTest(
     'are quantities, and not negative',
     {
       scenario: 'A limit of "lots", a request of -1.',
@@ -315,7 +315,7 @@ describe('resources', () => {
 describe('a selector and its template', () => {
   const template = { metadata: { labels: { app: 'web' } }, spec: { containers: [main] } }
 
-  lesson(
+  labTest(
     'must match',
     {
       scenario:
@@ -338,7 +338,7 @@ describe('a selector and its template', () => {
     },
   )
 
-  lesson(
+  labTest(
     'are both required, and the selector must select',
     {
       scenario: 'Neither is there; the selector is empty.',
@@ -356,7 +356,7 @@ describe('a selector and its template', () => {
     },
   )
 
-  lesson(
+  labTest(
     'make valid pods that restart as the controller expects',
     {
       scenario: 'A ReplicaSet whose template never restarts its container, which has no image.',

@@ -3,7 +3,7 @@ import { describe, expect } from 'vitest'
 import * as fieldSelectorModule from '#apiserver/selectors/field-selector.ts'
 import * as labelSelectorModule from '#apiserver/selectors/label-selector.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { randomFor, refusalOf } from './fixtures.ts'
 
 const { matchesFields, parseFieldSelector } = withFrozenInputs(fieldSelectorModule)
@@ -15,7 +15,7 @@ const matches = (selector: string, labels: Record<string, string> | undefined) =
   matchesRequirements(parseLabelSelector(selector), labels)
 
 describe('a requirement', () => {
-  lesson(
+  labTest(
     'is taken from the front of the tokens',
     {
       scenario: 'The tokens of "a in (x,y),b" and of "!a,b".',
@@ -34,7 +34,7 @@ describe('a requirement', () => {
     },
   )
 
-  lesson(
+  labTest(
     'knows every operator',
     {
       scenario: 'a, !a, a=x, a==x, a!=x, a=, a in (x), a notin (x, y), a>5, a<-5.',
@@ -58,7 +58,7 @@ describe('a requirement', () => {
     },
   )
 
-  lesson(
+  labTest(
     'that cannot be understood is refused with the token that was unexpected',
     {
       scenario: 'Selectors with something missing or too much.',
@@ -90,7 +90,7 @@ describe('a requirement', () => {
 })
 
 describe('requirements', () => {
-  lesson(
+  labTest(
     'must all hold',
     {
       scenario: 'Two requirements, about app and about tier.',
@@ -118,7 +118,7 @@ describe('requirements', () => {
     },
   )
 
-  lesson(
+  labTest(
     'about fields must all hold as well',
     {
       scenario: 'spec.nodeName is node-1, and status.phase is not Failed.',
@@ -142,7 +142,7 @@ describe('requirements', () => {
 })
 
 describe('a label selector', () => {
-  lesson(
+  labTest(
     'matches when all its requirements do',
     {
       scenario: 'app in (web,api),tier!=db,!canary on objects with various labels.',
@@ -167,7 +167,7 @@ describe('a label selector', () => {
     },
   )
 
-  lesson(
+  labTest(
     'that is empty matches everything',
     {
       scenario: 'An empty text, and one of blanks, on an object with labels and one without any.',
@@ -180,7 +180,7 @@ describe('a label selector', () => {
     },
   )
 
-  lesson(
+  labTest(
     'treats a missing label as "not this value"',
     {
       scenario:
@@ -197,7 +197,7 @@ describe('a label selector', () => {
     },
   )
 
-  lesson(
+  labTest(
     'compares whole values',
     {
       scenario: 'app=web on an object labelled app=web-canary; a key that all JavaScript objects have.',
@@ -213,7 +213,7 @@ describe('a label selector', () => {
     },
   )
 
-  lesson(
+  labTest(
     'compares numbers as numbers',
     {
       scenario: 'size>9 and size<9 on sizes 10, 9, 8, and on sizes that are no integers: large, 8.5, 9.5, 7x and none.',
@@ -230,7 +230,7 @@ describe('a label selector', () => {
     },
   )
 
-  lesson(
+  labTest(
     'works for random selectors',
     {
       scenario: 'A thousand random selectors on random labels, each compared with the meaning of its parts.',
@@ -269,7 +269,7 @@ describe('a label selector', () => {
 })
 
 describe('a field selector', () => {
-  lesson(
+  labTest(
     'has equality and its opposite',
     {
       scenario: 'spec.nodeName=node-1,status.phase!=Failed,metadata.name==web, with an empty term at the end.',
@@ -287,7 +287,7 @@ describe('a field selector', () => {
     },
   )
 
-  lesson(
+  labTest(
     'can contain any value, with backslashes',
     {
       scenario: String.raw`involvedObject.fieldPath=a\,b\=c\\d,reason=Pulled`,
@@ -302,7 +302,7 @@ describe('a field selector', () => {
     },
   )
 
-  lesson(
+  labTest(
     'without an operator is refused',
     {
       scenario: 'metadata.name=web,spec.nodeName',
@@ -317,7 +317,7 @@ describe('a field selector', () => {
     },
   )
 
-  lesson(
+  labTest(
     'compares fields exactly',
     {
       scenario: 'A pod on node-1 that is Running, one on no node, and an object of which no field is known.',

@@ -3,7 +3,7 @@ import { describe, expect } from 'vitest'
 import * as watchCacheModule from '#apiserver/storage/watch-cache.ts'
 import { type CacheChange, WatchCache } from '#apiserver/storage/watch-cache.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { randomFor, stored } from './fixtures.ts'
 
 const { selectChange } = withFrozenInputs(watchCacheModule)
@@ -28,7 +28,7 @@ const revisionsAfter = (cache: WatchCache, revision: number) => {
 }
 
 describe('the objects', () => {
-  lesson(
+  labTest(
     'begin with a list and follow the changes',
     {
       scenario: 'A list at revision 10 holds web. Then db is added, web modified, db deleted.',
@@ -50,7 +50,7 @@ describe('the objects', () => {
     },
   )
 
-  lesson(
+  labTest(
     'have the revision of the last progress notification',
     {
       scenario: 'etcd says that it is at revision 40, and that nothing of this kind has changed.',
@@ -66,7 +66,7 @@ describe('the objects', () => {
     },
   )
 
-  lesson(
+  labTest(
     'are those of the newest list',
     {
       scenario: 'The connection was lost for long: a new list, at revision 50, no longer holds web.',
@@ -84,7 +84,7 @@ describe('the objects', () => {
 })
 
 describe('the changes for a watcher', () => {
-  lesson(
+  labTest(
     'stay as they are while the cache continues',
     {
       scenario: 'A watcher gets the changes after revision 10, and is still sending them when the next change arrives.',
@@ -101,7 +101,7 @@ describe('the changes for a watcher', () => {
 })
 
 describe('a cache that knows nothing yet', () => {
-  lesson(
+  labTest(
     'can follow an etcd from its first change',
     {
       scenario: 'No list was made; the first change of all arrives.',
@@ -115,7 +115,7 @@ describe('a cache that knows nothing yet', () => {
     },
   )
 
-  lesson(
+  labTest(
     'returns no changes',
     {
       scenario: 'A watcher asks an empty cache for everything after 0.',
@@ -127,7 +127,7 @@ describe('a cache that knows nothing yet', () => {
 })
 
 describe('the history', () => {
-  lesson(
+  labTest(
     'returns all changes after a position, in order',
     {
       scenario: 'Changes at 11, 12, 15 and 16; watchers at 10, 12, 13 and 16.',
@@ -148,7 +148,7 @@ describe('the history', () => {
     },
   )
 
-  lesson(
+  labTest(
     'returns nothing for a position that is not reached yet',
     {
       scenario: 'A client has got revision 99 from another API server. This one is at 11.',
@@ -158,7 +158,7 @@ describe('the history', () => {
     () => expect(revisionsAfter(cacheWith(100, [change('ADDED', 'web', 11)]), 99)).toEqual([]),
   )
 
-  lesson(
+  labTest(
     'begins with the list',
     {
       scenario: 'The cache began with a list at 10. Watchers ask from 9 and from 10.',
@@ -171,7 +171,7 @@ describe('the history', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is empty after a new list',
     {
       scenario: 'Changes at 11 and 12, then a new list at 50.',
@@ -190,7 +190,7 @@ describe('the history', () => {
     },
   )
 
-  lesson(
+  labTest(
     'never goes back behind a new list',
     {
       scenario: 'A history for three changes is full, with 11, 12 and 13. After a new list at 50 comes a change at 51.',
@@ -214,7 +214,7 @@ describe('the history', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is bounded',
     {
       scenario: 'A history for three changes gets five: 11 to 15.',
@@ -234,7 +234,7 @@ describe('the history', () => {
     },
   )
 
-  lesson(
+  labTest(
     'never divides a revision',
     {
       scenario:
@@ -254,7 +254,7 @@ describe('the history', () => {
     },
   )
 
-  lesson(
+  labTest(
     'returns each change exactly once',
     {
       scenario: 'Ten watchers, some slow and some fast, follow five hundred random changes. The history has fifty.',
@@ -298,7 +298,7 @@ describe('a change, seen through a selector', () => {
   const after = stored({ resourceVersion: '8', labels: { app: 'new' } })
   const modified: CacheChange = { type: 'MODIFIED', revision: 8, key: 'k', object: after, previous: before }
 
-  lesson(
+  labTest(
     'is ADDED if the object matches now and did not before',
     {
       scenario: 'A pod gets the label that a watcher selects; another pod is created with it.',
@@ -312,7 +312,7 @@ describe('a change, seen through a selector', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is DELETED if the object does not match any more',
     {
       scenario: 'A pod loses the label that a watcher selects.',
@@ -328,7 +328,7 @@ describe('a change, seen through a selector', () => {
     },
   )
 
-  lesson(
+  labTest(
     'keeps its type if the object matches before and after, and is left out if it never does',
     {
       scenario: 'A selected pod changes; it is deleted; a pod that was never selected changes, and is deleted.',

@@ -4,7 +4,7 @@ import { patchSchemaOf } from '#apiserver/given/patch/patch-schema.ts'
 import * as mergePatchModule from '#apiserver/patch/merge-patch.ts'
 import * as strategicMergeModule from '#apiserver/patch/strategic-merge.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 
 const { applyMergePatch } = withFrozenInputs(mergePatchModule)
 const { mergeList, strategicMerge } = withFrozenInputs(strategicMergeModule)
@@ -14,7 +14,7 @@ const pod = patchSchemaOf('Pod')
 const byName = { mergeKey: 'name' }
 
 describe('a merge patch', () => {
-  lesson(
+  labTest(
     'works as in the examples of its RFC',
     {
       scenario: 'The fifteen examples of RFC 7386, appendix A.',
@@ -49,7 +49,7 @@ describe('a merge patch', () => {
     },
   )
 
-  lesson(
+  labTest(
     'does not change its arguments',
     {
       scenario: 'A patch deep inside an object that others are reading.',
@@ -66,7 +66,7 @@ describe('a merge patch', () => {
 })
 
 describe('a strategic patch of a map', () => {
-  lesson(
+  labTest(
     'merges maps and deletes fields like a merge patch',
     {
       scenario:
@@ -85,7 +85,7 @@ describe('a strategic patch of a map', () => {
     },
   )
 
-  lesson(
+  labTest(
     'merges containers by name',
     {
       scenario: 'kubectl set image: the patch names one of two containers and its new image.',
@@ -122,7 +122,7 @@ describe('a strategic patch of a map', () => {
     },
   )
 
-  lesson(
+  labTest(
     'follows the rules of nested fields',
     {
       scenario: 'Deployments have a pod template; taints of a node share keys, so upstream gives them no merge key.',
@@ -144,7 +144,7 @@ describe('a strategic patch of a map', () => {
     },
   )
 
-  lesson(
+  labTest(
     'follows $patch, and removes all directives',
     {
       scenario: 'A security context is replaced, another one emptied, a new map comes with directives and nulls in it.',
@@ -162,7 +162,7 @@ describe('a strategic patch of a map', () => {
     },
   )
 
-  lesson(
+  labTest(
     'removes directives and nulls at every depth',
     {
       scenario:
@@ -186,7 +186,7 @@ describe('a strategic patch of a map', () => {
     },
   )
 
-  lesson(
+  labTest(
     'can delete a whole list, and replace a text by a map',
     {
       scenario: 'The volumes become null, although they have a merge key; the text "none" becomes a map.',
@@ -200,7 +200,7 @@ describe('a strategic patch of a map', () => {
     },
   )
 
-  lesson(
+  labTest(
     'does not change its arguments, including items of lists',
     {
       scenario: 'A container of a pod that others are reading gets another image and loses a variable.',
@@ -220,7 +220,7 @@ describe('a strategic patch of a map', () => {
     },
   )
 
-  lesson(
+  labTest(
     'keeps only what $retainKeys names',
     {
       scenario:
@@ -241,7 +241,7 @@ describe('a strategic patch of a map', () => {
     },
   )
 
-  lesson(
+  labTest(
     'adds and removes simple values in lists',
     {
       scenario: 'A controller adds its finalizer while another one’s is there; then it takes its own away.',
@@ -257,7 +257,7 @@ describe('a strategic patch of a map', () => {
     },
   )
 
-  lesson(
+  labTest(
     'can change only the order',
     {
       scenario: 'The manifest lists the same containers the other way round: the patch has only $setElementOrder.',
@@ -277,7 +277,7 @@ describe('a strategic patch of a list', () => {
   const b = { name: 'b', v: 1 }
   const c = { name: 'c', v: 1 }
 
-  lesson(
+  labTest(
     'changes, adds and deletes items by key',
     {
       scenario: 'Of a, b and c: b is changed, c deleted, d is new.',
@@ -297,7 +297,7 @@ describe('a strategic patch of a list', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is replaced by the directive $patch: replace',
     {
       scenario: '[{"$patch": "replace"}, d] on a and b; and [{"$patch": "replace"}] alone.',
@@ -311,7 +311,7 @@ describe('a strategic patch of a list', () => {
     },
   )
 
-  lesson(
+  labTest(
     'puts new items first, and keeps the order of existing ones',
     {
       scenario: 'A new item; then one that exists, behind one that the patch does not name.',
@@ -325,7 +325,7 @@ describe('a strategic patch of a list', () => {
     },
   )
 
-  lesson(
+  labTest(
     'follows $setElementOrder',
     {
       scenario: 'a, b, c. The patch adds d, and wants the order d, c, a. It does not mention b.',
@@ -339,7 +339,7 @@ describe('a strategic patch of a list', () => {
     },
   )
 
-  lesson(
+  labTest(
     'uses the key of its own field',
     {
       scenario: 'Container ports are told apart by containerPort, conditions by type, plain values by themselves.',

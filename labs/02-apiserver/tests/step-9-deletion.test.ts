@@ -2,7 +2,7 @@
 import { describe, expect } from 'vitest'
 import * as deletionModule from '#apiserver/deletion.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { NOW_MS, stored } from './fixtures.ts'
 
 const { decideDeletion, finalizersFor, gracePeriodSeconds, isReadyToBeRemoved } = withFrozenInputs(deletionModule)
@@ -22,7 +22,7 @@ const markedAt = (grace: number, over: string, more: object = {}) =>
   )
 
 describe('the grace period', () => {
-  lesson(
+  labTest(
     'comes from the request, or from the pod, or is thirty seconds',
     {
       scenario:
@@ -56,7 +56,7 @@ describe('the grace period', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is 0 for a pod that does not run',
     {
       scenario: 'A pod on no node yet; one that has succeeded; one that has failed.',
@@ -74,7 +74,7 @@ describe('the grace period', () => {
     },
   )
 
-  lesson(
+  labTest(
     'applies only to pods',
     {
       scenario: 'A ConfigMap is deleted with gracePeriodSeconds: 30, as kubectl may send it.',
@@ -86,7 +86,7 @@ describe('the grace period', () => {
 })
 
 describe('the propagation policy', () => {
-  lesson(
+  labTest(
     'becomes a finalizer',
     {
       scenario: 'An owner with a finalizer of its own is deleted with the policies Foreground, Orphan and Background.',
@@ -101,7 +101,7 @@ describe('the propagation policy', () => {
     },
   )
 
-  lesson(
+  labTest(
     'can be changed by a later request',
     {
       scenario:
@@ -117,7 +117,7 @@ describe('the propagation policy', () => {
     },
   )
 
-  lesson(
+  labTest(
     'has a default that depends on the kind',
     {
       scenario: 'A ReplicationController and a ReplicaSet are deleted without a policy.',
@@ -131,7 +131,7 @@ describe('the propagation policy', () => {
     },
   )
 
-  lesson(
+  labTest(
     'has no effect for kinds that own nothing',
     {
       scenario: 'An Event, and another one with a finalizer, are deleted with the policies Foreground and Orphan.',
@@ -147,7 +147,7 @@ describe('the propagation policy', () => {
 })
 
 describe('a DELETE', () => {
-  lesson(
+  labTest(
     'removes an object immediately if nothing delays it',
     {
       scenario: 'A ConfigMap; a pod on no node.',
@@ -160,7 +160,7 @@ describe('a DELETE', () => {
     },
   )
 
-  lesson(
+  labTest(
     'of a running pod sets its deletionTimestamp',
     {
       scenario: 'A running pod with 20 s of grace is deleted at midnight.',
@@ -176,7 +176,7 @@ describe('a DELETE', () => {
     },
   )
 
-  lesson(
+  labTest(
     'of an object with a finalizer sets its deletionTimestamp',
     {
       scenario: 'A Deployment at generation 4 is deleted in the foreground.',
@@ -200,7 +200,7 @@ describe('a DELETE', () => {
     },
   )
 
-  lesson(
+  labTest(
     'of a namespace waits for the finalizers in its spec',
     {
       scenario: 'A namespace with "kubernetes" in spec.finalizers; and one that has been emptied.',
@@ -214,7 +214,7 @@ describe('a DELETE', () => {
     },
   )
 
-  lesson(
+  labTest(
     'with a grace period of 0 removes a stopped pod',
     {
       scenario: 'The pod has been marked with 20 s; its kubelet deletes it with gracePeriodSeconds: 0.',
@@ -232,7 +232,7 @@ describe('a DELETE', () => {
     },
   )
 
-  lesson(
+  labTest(
     'can make a deletion faster, but never slower',
     {
       scenario:
@@ -263,7 +263,7 @@ describe('a DELETE', () => {
     },
   )
 
-  lesson(
+  labTest(
     'again, with another policy, changes only the finalizer',
     {
       scenario:
@@ -283,7 +283,7 @@ describe('a DELETE', () => {
 })
 
 describe('an update of a deleted object', () => {
-  lesson(
+  labTest(
     'that removes the last finalizer removes the object',
     {
       scenario: 'Objects that are deleted or not, with and without finalizers of either sort, with and without grace.',

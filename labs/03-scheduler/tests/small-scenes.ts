@@ -1,9 +1,9 @@
 /** The scenes of step 3.13. In all of them, every binding is checked when it happens: see `small-world.ts`. */
 import type { Pod } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
-import type { SeenRequest } from '#simulation/judge/bench-server.ts'
-import { type Stages, scenesIn } from '#simulation/judge/judge.ts'
-import { type Scheduler, World } from './small-world.ts'
+import type { SeenRequest } from '#simulation/judge/fake-api-server.ts'
+import { type Stages, scenesIn } from '#simulation/judge/scenes.ts'
+import { type Scheduler, SchedulerWorld } from './small-world.ts'
 
 const ONE_CPU = [{ cpu: '1' }]
 const isBinding = ({ subresource }: SeenRequest) => subresource === 'binding'
@@ -12,7 +12,7 @@ const WATCH = 'Kubernetes documentation "API Concepts" (Efficient detection of c
 const ASSUME = 'kube-scheduler backend/cache/interface.go (AssumePod)'
 
 export function stagesOf(scheduler: Scheduler): Stages {
-  const scene = scenesIn((referee) => new World(referee, scheduler))
+  const scene = scenesIn((judge) => new SchedulerWorld(judge, scheduler))
   return {
     'it works': [
       scene('a pod gets a node', SCHEDULER, {
@@ -28,10 +28,10 @@ export function stagesOf(scheduler: Scheduler): Stages {
       scene('pods that come later get a node, in every namespace', SCHEDULER, {
         scenario: 'Your scheduler runs. Two pods with the same name are created, in two namespaces.',
         rule: 'A scheduler never ends. It serves all namespaces.',
-        async play(world, referee) {
+        async play(world, judge) {
           world.addNode('node-1')
           world.start()
-          await referee.run(5_000)
+          await judge.run(5_000)
           world.addPod('web')
           world.addPod('shop/web')
           await world.allBound()
@@ -43,7 +43,7 @@ export function stagesOf(scheduler: Scheduler): Stages {
       scene('a node must be ready, schedulable, and match the nodeSelector', SCHEDULER, {
         scenario: 'Of five nodes, only node-3 can take the pods. One more pod is for another scheduler.',
         rule: 'A node takes a pod if it is Ready, is not unschedulable, and has the labels of the nodeSelector. Only pods of the default-scheduler are yours.',
-        async play(world, referee) {
+        async play(world, judge) {
           const metadata = { labels: { disk: 'ssd' } }
           world.addNode('node-1', {}, { metadata, status: { conditions: [{ type: 'Ready', status: 'Unknown' }] } })
           world.addNode('node-2', {}, { metadata, spec: { unschedulable: true } })
@@ -54,14 +54,14 @@ export function stagesOf(scheduler: Scheduler): Stages {
           world.addPod('foreign', [{}], { schedulerName: 'another-scheduler' })
           world.start()
           await world.allBound()
-          await referee.run(5_000)
+          await judge.run(5_000)
         },
       }),
       scene('the requests of all pods on a node fit into its allocatable', SCHEDULER, {
         scenario:
           'Three nodes are short of cpu, of memory, and of places for pods. Each has a pod already. More pods wait than fit.',
         rule: 'On a node, the cpu and memory requests of all containers of all pods, and the number of pods, stay within status.allocatable. Pods that you have just bound count, too. An exact fit is allowed.',
-        async play(world, referee) {
+        async play(world, judge) {
           const half = { cpu: '500m', memory: '512Mi' }
           const nodes = { 'node-1': { cpu: '3' }, 'node-2': { memory: '2Gi' }, 'node-3': { pods: '2' } }
           for (const [nodeName, allocatable] of Object.entries(nodes)) {
@@ -71,23 +71,23 @@ export function stagesOf(scheduler: Scheduler): Stages {
           for (let n = 1; n <= 6; n++) world.addPod(`new-${n}`, [half, half])
           world.start()
           await world.allBound()
-          await referee.run(5_000)
+          await judge.run(5_000)
         },
       }),
       scene('a pod waits until there is room', SCHEDULER, {
         scenario:
           'The node is full, and three pods wait. One old pod succeeds. Another is deleted, and needs 20 seconds to end. Then a node is added.',
         rule: 'A pod that fits nowhere is tried again. A pod takes its room when you bind it, and frees it when it has Succeeded or Failed, or is gone; not when its deletion begins.',
-        async play(world, referee) {
+        async play(world, judge) {
           world.addNode('node-1', { cpu: '2' })
           for (const name of ['job', 'old']) world.addPod(name, ONE_CPU, { nodeName: 'node-1' })
           for (const name of ['a', 'b', 'c']) world.addPod(name, ONE_CPU)
           world.start()
-          await referee.run(5_000)
+          await judge.run(5_000)
           world.change<Pod>(resources.pods, 'job', (pod) => Object.assign(pod, { status: { phase: 'Succeeded' } }))
           await world.allBound()
           world.delete(resources.pods, 'old', { gracePeriodSeconds: 20 })
-          await referee.run(20_000)
+          await judge.run(20_000)
           world.removePod('old')
           await world.allBound()
           world.addNode('node-2')
@@ -100,16 +100,16 @@ export function stagesOf(scheduler: Scheduler): Stages {
       scene('it watches, and does not poll', WATCH, {
         scenario: 'Nothing happens for two minutes. Then a pod is created.',
         rule: 'List once, and then watch. At rest, a scheduler writes nothing and lists rarely, and yet it binds a new pod within 5 seconds.',
-        async play(world, referee) {
+        async play(world, judge) {
           world.addNode('node-1')
           world.addPod('web')
           world.start()
           await world.allBound()
-          await referee.run(5_000)
+          await judge.run(5_000)
           const before = world.requests.length
           await world.expectRest(120_000)
           const lists = world.requests.slice(before).filter(({ verb }) => verb === 'list').length
-          if (lists > 10) referee.fail(`You have sent ${lists} lists in two quiet minutes. At most 10 are allowed.`)
+          if (lists > 10) judge.fail(`You have sent ${lists} lists in two quiet minutes. At most 10 are allowed.`)
           world.addPod('late')
           await world.allBound(5_000)
         },
@@ -126,7 +126,7 @@ export function stagesOf(scheduler: Scheduler): Stages {
             if (resource === resources.pods && world.get(resources.pods, 'old')) world.removePod('old')
           }
           world.start()
-          await world.referee.run(1_000)
+          await world.judge.run(1_000)
           await world.allBound()
         },
       }),
@@ -134,11 +134,11 @@ export function stagesOf(scheduler: Scheduler): Stages {
         scenario:
           'The API server ends your watches without an error, as it does every few minutes. Then a node and a pod are created.',
         rule: 'Every watch ends sooner or later. The client opens a new one.',
-        async play(world, referee) {
+        async play(world, judge) {
           world.start()
-          await referee.run(5_000)
+          await judge.run(5_000)
           world.endWatches()
-          await referee.run(100)
+          await judge.run(100)
           world.addNode('node-1')
           world.addPod('web')
           await world.allBound()
@@ -148,18 +148,18 @@ export function stagesOf(scheduler: Scheduler): Stages {
         scenario:
           'The API server does not answer when you start, and later again for 20 seconds. Meanwhile, the pod that fills the only node is deleted.',
         rule: 'After an error, pause and try again. After Expired, list again: the new list replaces the cache, because no event tells what was deleted.',
-        async play(world, referee) {
+        async play(world, judge) {
           world.addNode('node-1', { cpu: '1' })
           world.addPod('old', ONE_CPU, { nodeName: 'node-1' })
           world.addPod('web', ONE_CPU)
           let reconnect = world.disconnect()
           world.start()
-          await referee.run(3_000)
+          await judge.run(3_000)
           reconnect()
-          await referee.run(15_000)
+          await judge.run(15_000)
           reconnect = world.disconnect()
           world.removePod('old')
-          await referee.run(20_000)
+          await judge.run(20_000)
           reconnect()
           await world.allBound(60_000)
         },
@@ -171,17 +171,17 @@ export function stagesOf(scheduler: Scheduler): Stages {
         scenario:
           'A node has room for two pods. Four pods are created, one each second. Watch events of pods are 10 seconds late.',
         rule: 'A pod takes its room from the moment of the binding, not from the moment of its event.',
-        async play(world, referee) {
+        async play(world, judge) {
           world.addNode('node-1', { cpu: '2' })
           world.start()
-          await referee.run(2_000)
+          await judge.run(2_000)
           world.lag(resources.pods, 10_000)
           for (const name of ['d', 'c', 'b', 'a']) {
             world.addPod(name, ONE_CPU)
-            await referee.run(1_000)
+            await judge.run(1_000)
           }
           await world.allBound()
-          await referee.run(25_000)
+          await judge.run(25_000)
           for (const { metadata, spec } of world.list<Pod>(resources.pods))
             if (spec?.nodeName) world.removePod(metadata.name)
           await world.allBound(60_000)
@@ -191,13 +191,13 @@ export function stagesOf(scheduler: Scheduler): Stages {
         scenario:
           'A pod for zone a is deleted, and a pod for zone b gets its name. Watch events are late, so you still see the first one.',
         rule: 'A decision is about one pod. The Binding has its metadata.uid, so the API server refuses it for another pod of that name.',
-        async play(world, referee) {
+        async play(world, judge) {
           for (const zone of ['a', 'b']) world.addNode(`node-${zone}`, {}, { metadata: { labels: { zone } } })
           world.start()
-          await referee.run(2_000)
+          await judge.run(2_000)
           world.lag(resources.pods, 10_000)
           world.addPod('web', ONE_CPU, { nodeSelector: { zone: 'a' } })
-          await referee.run(5_000)
+          await judge.run(5_000)
           world.removePod('web')
           world.addPod('web', ONE_CPU, { nodeSelector: { zone: 'b' } })
           await world.allBound(60_000)
@@ -209,14 +209,14 @@ export function stagesOf(scheduler: Scheduler): Stages {
       scene('a pod whose binding is refused does not stop the others', SCHEDULER, {
         scenario: 'The API server refuses every binding of the first pod.',
         rule: 'A failure with one pod never stops the others. That pod is tried again, after a pause.',
-        async play(world, referee) {
+        async play(world, judge) {
           world.addNode('node-1')
           for (const name of ['a', 'b', 'c']) world.addPod(name)
           world.server.refuses = (request) => isBinding(request) && request.name === 'a'
           world.start()
           await world.allBound(30_000, 'a')
-          await referee.run(10_000)
-          referee.note('the API server accepts the binding now')
+          await judge.run(10_000)
+          judge.note('the API server accepts the binding now')
           world.server.refuses = () => false
           await world.allBound(60_000)
         },
@@ -236,14 +236,14 @@ export function stagesOf(scheduler: Scheduler): Stages {
         scenario:
           'A node has room for one of two pods. Your first binding is stored, but you get a ConnectionError. Watch events of pods are 10 seconds late.',
         rule: 'After a ConnectionError, the write may have happened. The room stays taken until you know. A Conflict for a second try does not free it either.',
-        async play(world, referee) {
+        async play(world, judge) {
           world.addNode('node-1', { cpu: '1' })
           for (const name of ['a', 'b']) world.addPod(name, ONE_CPU)
           world.lag(resources.pods, 10_000)
           world.lose('answer', isBinding)
           world.start()
           await world.allBound()
-          await referee.run(30_000)
+          await judge.run(30_000)
         },
       }),
     ],
@@ -254,7 +254,7 @@ export function stagesOf(scheduler: Scheduler): Stages {
           'Pods of random sizes come and go on three nodes. Messages are late or lost, watches end, and your scheduler is killed after some bindings.',
         rule: 'No node is ever overfull. When the faults are over, no pod waits that fits.',
         seeds: 5,
-        async play(world, referee) {
+        async play(world, judge) {
           const { random } = world
           for (const name of ['node-1', 'node-2', 'node-3']) world.addNode(name, { cpu: '2' })
           world.onChange<Pod>(resources.pods, ({ isYours }) => isYours && random.chance(0.2) && world.crash())
@@ -264,7 +264,7 @@ export function stagesOf(scheduler: Scheduler): Stages {
             world.addPod(`pod-${n}`, [{ cpu: random.pick(['250m', '500m', '1']) }])
             if (random.chance(0.3)) world.removePod(random.pick(world.list(resources.pods)).metadata.name)
             if (random.chance(0.1)) world.endWatches()
-            await referee.run(random.below(4_000))
+            await judge.run(random.below(4_000))
           }
           world.disturb({})
           await world.allBound(120_000)

@@ -4,28 +4,28 @@ import { cpuMillicores, memoryBytes } from '#kit/api/quantity.ts'
 import { resources } from '#kit/api/resources.ts'
 import { matchesLabels } from '#kit/api/selectors.ts'
 import type { Context } from '#kit/contracts/component-context.ts'
-import { Bench } from '#simulation/judge/bench.ts'
-import type { Referee } from '#simulation/judge/referee.ts'
+import { FakeCluster } from '#simulation/judge/fake-cluster.ts'
+import type { Judge } from '#simulation/judge/judge.ts'
 
 export type Scheduler = (context: Context) => Promise<void>
 type Amounts = Readonly<Record<string, string>>
 
-export class World extends Bench {
-  constructor(referee: Referee, scheduler: Scheduler) {
-    super(referee, (context) => referee.start(scheduler, context))
+export class SchedulerWorld extends FakeCluster {
+  constructor(judge: Judge, scheduler: Scheduler) {
+    super(judge, (context) => judge.start(scheduler, context))
     this.onChange<Pod>(resources.pods, ({ isYours, before, after }) => {
       if (!isYours) return
       if (!before || !after || after.metadata.deletionTimestamp !== before.metadata.deletionTimestamp) {
-        return referee.report('You have created or deleted a pod. A scheduler only binds pods.')
+        return judge.report('You have created or deleted a pod. A scheduler only binds pods.')
       }
       const node = after.spec?.nodeName
       if (!node || before.spec?.nodeName) return
       const problem = this.#whyNot(after, node)
-      if (problem) referee.report(`You have bound the pod ${after.metadata.name} to ${node}, but ${problem}.`)
+      if (problem) judge.report(`You have bound the pod ${after.metadata.name} to ${node}, but ${problem}.`)
     })
     this.server.onServed = ({ verb, resource, subresource }) => {
       if (verb !== 'update' || resource !== resources.pods || subresource) return
-      referee.report('You have updated a pod. Its spec.nodeName can only be set by creating a Binding.')
+      judge.report('You have updated a pod. Its spec.nodeName can only be set by creating a Binding.')
     }
   }
 
@@ -54,7 +54,7 @@ export class World extends Bench {
 
   /** Waits until no pod waits that fits somewhere. */
   allBound(withinMs = 30_000, except?: string): Promise<void> {
-    return this.referee.eventually(() => {
+    return this.judge.eventually(() => {
       for (const pod of this.list<Pod>(resources.pods)) {
         if (pod.spec?.nodeName || pod.metadata.name === except) continue
         const node = this.list<Node>(resources.nodes).find(({ metadata }) => !this.#whyNot(pod, metadata.name))

@@ -4,7 +4,7 @@ import type { QueuedPod } from '#kit/contracts/scheduling.ts'
 import * as queueModule from '#scheduler/queue.ts'
 import { SchedulingQueue } from '#scheduler/queue.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { createRandom } from '#testing/simulators/random.ts'
 import { answersTo, pod, queued } from './fixtures.ts'
 
@@ -18,7 +18,7 @@ const poppedAt = (queue: SchedulingQueue, ...timesMs: number[]) =>
   Object.fromEntries(timesMs.map((nowMs) => [`popped at ${nowMs} ms`, name(queue.pop(nowMs)) ?? 'nobody']))
 
 describe('back-off', () => {
-  lesson(
+  labTest(
     'the back-off doubles from 1 s up to 10 s',
     {
       scenario: 'A pod cannot be scheduled, again and again: 7 times, then 23, 33 and 2,000 times.',
@@ -34,7 +34,7 @@ describe('back-off', () => {
 })
 
 describe('the active pods', () => {
-  lesson(
+  labTest(
     'pop returns undefined when the queue is empty',
     {
       scenario: 'The queue is empty.',
@@ -46,7 +46,7 @@ describe('the active pods', () => {
     },
   )
 
-  lesson(
+  labTest(
     'pods of the same priority come out in the order in which they were added',
     {
       scenario: 'Three pods of the same priority arrive one after the other.',
@@ -67,7 +67,7 @@ describe('the active pods', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a pod with a higher priority comes out first',
     {
       scenario: 'Pods with priority 0 wait. Then a pod with priority 1000 is added.',
@@ -83,7 +83,7 @@ describe('the active pods', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a pod that is reported again is in the queue once, with its newest content',
     {
       scenario: 'A pod waits in the queue. Its labels change, so the watch reports it again.',
@@ -100,7 +100,7 @@ describe('the active pods', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a popped pod has the number of its attempts, including the one that starts now',
     {
       scenario: 'A pod is tried, fails, and is tried again.',
@@ -120,7 +120,7 @@ describe('the active pods', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a pod has waited since it was added, or since its last failure',
     {
       scenario: 'A pod fails at 5 s, and its back-off ends at 6 s. At 7 s a new pod is added. At 8 s both are active.',
@@ -138,7 +138,7 @@ describe('the active pods', () => {
     },
   )
 
-  lesson(
+  labTest(
     'an active pod that changes keeps its turn',
     {
       scenario: 'Pod first is added at 0 s, pod second at 1 s. At 2 s the labels of first change.',
@@ -156,7 +156,7 @@ describe('the active pods', () => {
 })
 
 describe('a pod whose attempt failed', () => {
-  lesson(
+  labTest(
     'a pod goes to back-off after an error, and becomes active again by itself',
     {
       scenario: 'The API server refuses a binding at 5 s. It was the third attempt, so the back-off is 4 s.',
@@ -171,7 +171,7 @@ describe('a pod whose attempt failed', () => {
     },
   )
 
-  lesson(
+  labTest(
     'an unschedulable pod waits for a change in the cluster',
     {
       scenario: 'A pod fits on no node. Time passes, and nothing changes in the cluster.',
@@ -190,7 +190,7 @@ describe('a pod whose attempt failed', () => {
     },
   )
 
-  lesson(
+  labTest(
     'moveAll makes an unschedulable pod active if its back-off has ended',
     {
       scenario: 'A pod fitted on no node at 0 s. At 20 s a node joins the cluster.',
@@ -206,7 +206,7 @@ describe('a pod whose attempt failed', () => {
     },
   )
 
-  lesson(
+  labTest(
     'moveAll moves an unschedulable pod to back-off if its back-off has not ended',
     {
       scenario: 'A pod failed for the fourth time at 0 s, so its back-off is 8 s. At 3 s a node joins the cluster.',
@@ -222,7 +222,7 @@ describe('a pod whose attempt failed', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a pod that is woken keeps the number of its attempts',
     {
       scenario:
@@ -253,7 +253,7 @@ describe('a pod whose attempt failed', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a failed pod does not miss a change that happened during its attempt',
     {
       scenario: 'A pod is popped. During its attempt a node joins. The attempt did not see that node, and fails.',
@@ -270,7 +270,7 @@ describe('a pod whose attempt failed', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a failed pod is not tried again because of a change before its attempt',
     {
       scenario: 'A node joins. After that, a pod is popped. Its attempt sees the node, but the pod does not fit.',
@@ -286,7 +286,7 @@ describe('a pod whose attempt failed', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a change of its spec wakes an unschedulable pod, a change of its status does not',
     {
       scenario: 'An unschedulable pod gets a condition from the scheduler itself; later its user adds a toleration.',
@@ -306,7 +306,7 @@ describe('a pod whose attempt failed', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a pod that changes while it waits keeps its attempts and its back-off',
     {
       scenario:
@@ -332,7 +332,7 @@ describe('a pod whose attempt failed', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a deleted pod is removed from all three places',
     {
       scenario: 'One pod is active, one is in back-off, one is unschedulable. All three are deleted.',
@@ -352,7 +352,7 @@ describe('a pod whose attempt failed', () => {
 })
 
 describe('any sequence of calls', () => {
-  lesson(
+  labTest(
     'no pod is lost, none is in two places, and none waits forever',
     {
       scenario:

@@ -6,7 +6,7 @@ import { FITS, unschedulable } from '#scheduler/given/filters/filter-result.ts'
 import type { Candidate } from '#scheduler/preemption.ts'
 import * as preemptionModule from '#scheduler/preemption.ts'
 import { deepFreeze, withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { createRandom } from '#testing/simulators/random.ts'
 import { container, nodeInfo, pod } from './fixtures.ts'
 
@@ -57,7 +57,7 @@ function victimsOf(of: Pod, on: NodeInfo, budgets: readonly PodDisruptionBudget[
 }
 
 describe('eligibility', () => {
-  lesson(
+  labTest(
     'a pod with preemptionPolicy Never preempts no other pod',
     {
       scenario: 'One pod has preemptionPolicy Never, one has PreemptLowerPriority, and one has none.',
@@ -74,7 +74,7 @@ describe('eligibility', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a pod waits for its victims, and for no other pod',
     {
       scenario:
@@ -105,7 +105,7 @@ describe('eligibility', () => {
 describe('budgets', () => {
   const [a, b, c] = ['a', 'b', 'c'].map((name) => running(name, 1, { app: 'web' })) as [Pod, Pod, Pod]
 
-  lesson(
+  labTest(
     'a budget allows a number of evictions, not each single one',
     {
       scenario: 'Three web pods are to be evicted. Their budget allows one eviction, then two, then an unknown number.',
@@ -118,7 +118,7 @@ describe('budgets', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a budget counts only the pods that it protects',
     {
       scenario:
@@ -132,7 +132,7 @@ describe('budgets', () => {
     },
   )
 
-  lesson(
+  labTest(
     'budgets of the same name in two namespaces are two budgets',
     {
       scenario:
@@ -149,7 +149,7 @@ describe('budgets', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a pod with two budgets needs room in both, and uses up both',
     {
       scenario: 'Two budgets protect the same three pods. One allows no eviction, the other one two.',
@@ -168,7 +168,7 @@ describe('budgets', () => {
 })
 
 describe('the victims on a node', () => {
-  lesson(
+  labTest(
     'only pods with a lower priority are victims',
     {
       scenario: 'A node with 2 CPUs is full. The new pod has priority 10; the others have 10 and 11, or 10 and 9.',
@@ -184,7 +184,7 @@ describe('the victims on a node', () => {
     },
   )
 
-  lesson(
+  labTest(
     'no pod is evicted if the new pod does not fit even then',
     {
       scenario: 'A node with 2 CPUs has a small pod. The new pod requests 3 CPUs.',
@@ -194,7 +194,7 @@ describe('the victims on a node', () => {
     () => expect(victimsOf(incoming(10, '3'), nodeWith(2, running('small', 1)))).toBeUndefined(),
   )
 
-  lesson(
+  labTest(
     'no more pods are evicted than necessary, and the most important ones stay',
     {
       scenario:
@@ -208,7 +208,7 @@ describe('the victims on a node', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a small pod may come back after a large one could not',
     {
       scenario:
@@ -222,7 +222,7 @@ describe('the victims on a node', () => {
     },
   )
 
-  lesson(
+  labTest(
     'of equally important pods, the one that has run longest stays',
     {
       scenario: 'Three pods have the same priority. They started at 08:00, at 07:00, and not yet.',
@@ -239,7 +239,7 @@ describe('the victims on a node', () => {
     },
   )
 
-  lesson(
+  labTest(
     'pods that a budget protects come back first',
     {
       scenario:
@@ -254,7 +254,7 @@ describe('the victims on a node', () => {
     },
   )
 
-  lesson(
+  labTest(
     'on random nodes, the new pod fits without the victims, and with none of them back',
     {
       scenario: 'Two hundred nodes with random pods, and a new pod that does not fit.',
@@ -297,7 +297,7 @@ describe('the choice among the candidates', () => {
     return there === back ? there : `${there}, but ${back} in the opposite order`
   }
 
-  lesson(
+  labTest(
     'each rule decides only if all rules before it are undecided',
     {
       scenario:
@@ -339,7 +339,7 @@ describe('the choice among the candidates', () => {
     },
   )
 
-  lesson(
+  labTest(
     'more victims are never better because their priorities are negative',
     {
       scenario: 'On one node, one pod with priority −5 has to go; on the other one, two such pods.',
@@ -352,7 +352,7 @@ describe('the choice among the candidates', () => {
       ),
   )
 
-  lesson(
+  labTest(
     'of equal candidates, the first one is chosen',
     {
       scenario: 'Two candidates have equal victims.',

@@ -4,7 +4,7 @@ import type { Node, Pod } from '#kit/api/objects.ts'
 import type { ClusterChange } from '#scheduler/queueing-hints.ts'
 import * as queueingHintsModule from '#scheduler/queueing-hints.ts'
 import { deepFreeze, withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { answersTo, container, node, pod, podOn } from './fixtures.ts'
 
 const { helpsWithPorts, helpsWithResources, isNewlyAccepted, isWorthRequeuing } = withFrozenInputs(queueingHintsModule)
@@ -18,7 +18,7 @@ const ofNode = (before?: Node, after?: Node): ClusterChange => deepFreeze({ kind
 const ofPod = (before?: Pod, after?: Pod): ClusterChange => deepFreeze({ kind: 'Pod', before, after })
 
 describe('which pods are tried again', () => {
-  lesson(
+  labTest(
     'one filter that says yes is enough, and only the filters that rejected the pod are asked',
     {
       scenario:
@@ -36,7 +36,7 @@ describe('which pods are tried again', () => {
 })
 
 describe('filters that look at nothing but the node', () => {
-  lesson(
+  labTest(
     'a node helps if it is accepted now, and was not accepted before',
     {
       scenario:
@@ -74,7 +74,7 @@ describe('filters that look at nothing but the node', () => {
 describe('resources', () => {
   const wanting = (requests: Record<string, string>) => pod('new', { containers: [container(requests)] })
 
-  lesson(
+  labTest(
     'a pod that leaves its node frees resources; a new or changed one does not',
     {
       scenario: 'Another pod is deleted, is bound to a node, or gets a new label there.',
@@ -93,7 +93,7 @@ describe('resources', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a node that is too small even when it is empty does not help',
     {
       scenario: 'The pod requests 3 CPUs. Nodes with 2 and with 4 CPUs are added, and one is deleted.',
@@ -112,7 +112,7 @@ describe('resources', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a node that grows helps, although the pod would have fitted on the empty node before',
     {
       scenario:
@@ -136,7 +136,7 @@ describe('resources', () => {
     },
   )
 
-  lesson(
+  labTest(
     'any growth of a requested resource helps, however small',
     {
       scenario:
@@ -169,7 +169,7 @@ describe('resources', () => {
 })
 
 describe('host ports', () => {
-  lesson(
+  labTest(
     'only a pod that leaves with the wanted port helps, or a new node',
     {
       scenario:
@@ -200,7 +200,7 @@ describe('host ports', () => {
     },
   )
 
-  lesson(
+  labTest(
     'one freed port is enough, at any address that was in the way',
     {
       scenario:

@@ -10,7 +10,7 @@ import { withPlugins } from '#scheduler/given/registry.ts'
 import { ownExample, ownScores } from '#scheduler/own-plugin.ts'
 import { schedulePod } from '#scheduler/scheduling-cycle.ts'
 import { deepFreeze } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { nodeInfo, pod } from './fixtures.ts'
 
 const example = () => deepFreeze(ownExample())
@@ -32,7 +32,7 @@ function expectScores(scores: readonly number[], nodes: readonly NodeInfo[]): vo
 }
 
 describe('the contract of a score plugin', () => {
-  lesson(
+  labTest(
     'the better node of your example gets the higher score',
     {
       scenario: 'Your plugin gets the two nodes of your example, first in one order, then in the other.',
@@ -48,7 +48,7 @@ describe('the contract of a score plugin', () => {
     },
   )
 
-  lesson(
+  labTest(
     'each feasible node gets one whole number from 0 to 100',
     {
       scenario: 'Your plugin gets different groups of nodes. Some have nonsense in their labels.',
@@ -70,7 +70,7 @@ describe('the contract of a score plugin', () => {
     },
   )
 
-  lesson(
+  labTest(
     'nodes that your plugin knows nothing about get a score, too',
     {
       scenario: 'None of the nodes has a label of yours.',
@@ -84,7 +84,7 @@ describe('the contract of a score plugin', () => {
     },
   )
 
-  lesson(
+  labTest(
     'the same nodes get the same scores again',
     {
       scenario: 'Your plugin is asked about three nodes, then about one of them, then about the three again.',
@@ -105,7 +105,7 @@ describe('a profile', () => {
   const off = { disabled: [{ name: '*' }] }
   const needed = ['SchedulingGates', 'PrioritySort', 'DefaultBinder'].map((name) => ({ name }))
 
-  lesson(
+  labTest(
     'turns your plugin on, and the better node wins',
     {
       scenario: 'A profile enables OwnPlugin and no other score.',

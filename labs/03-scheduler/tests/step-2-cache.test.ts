@@ -4,7 +4,7 @@ import type { Container, Pod } from '#kit/api/objects.ts'
 import { NodeCache } from '#scheduler/cache.ts'
 import * as podRequestsModule from '#scheduler/pod-requests.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { createRandom } from '#testing/simulators/random.ts'
 import { container, GIB, MIB, node, pod, podOn } from './fixtures.ts'
 
@@ -17,7 +17,7 @@ const another = (one: Pod, metadata: Pod['metadata']): Pod => ({ ...one, metadat
 const sidecar = (requests: Record<string, string>) => ({ ...container(requests), restartPolicy: 'Always' }) as Container
 
 describe('the requests of a pod', () => {
-  lesson(
+  labTest(
     'a pod requests the sum of its app containers, in millicores and bytes',
     {
       scenario: 'A pod has two containers. One requests half a CPU and 1 GiB, the other 250m and 64 MiB.',
@@ -33,7 +33,7 @@ describe('the requests of a pod', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a pod requests at least what its biggest init container needs',
     {
       scenario: 'Two init containers request 2 CPUs, and 1 CPU with 2 GiB. The app container requests 500m and 1 GiB.',
@@ -49,7 +49,7 @@ describe('the requests of a pod', () => {
     },
   )
 
-  lesson(
+  labTest(
     'sidecar containers are added to the app containers and to later init containers',
     {
       scenario:
@@ -65,7 +65,7 @@ describe('the requests of a pod', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a sidecar is not added to init containers before it',
     {
       scenario:
@@ -80,7 +80,7 @@ describe('the requests of a pod', () => {
     },
   )
 
-  lesson(
+  labTest(
     'the overhead of the pod is always added',
     {
       scenario:
@@ -96,7 +96,7 @@ describe('the requests of a pod', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a default amount replaces a missing request of a container',
     {
       scenario:
@@ -120,7 +120,7 @@ describe('the cache', () => {
       cache.snapshot().map(({ name, pods }) => [`pods on ${name}`, pods.map(({ metadata }) => metadata?.name)]),
     )
 
-  lesson(
+  labTest(
     'the cache counts the pods that were reported, until they are deleted',
     {
       scenario: 'Two pods run on a node; one of them is deleted.',
@@ -139,7 +139,7 @@ describe('the cache', () => {
     },
   )
 
-  lesson(
+  labTest(
     'an assumed pod counts at once',
     {
       scenario: 'The scheduler has chosen a node for a pod. The binding is not answered yet.',
@@ -156,7 +156,7 @@ describe('the cache', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a confirmed pod counts once, not twice',
     {
       scenario: 'A pod is assumed on n1. Then the watch reports it on n1.',
@@ -173,7 +173,7 @@ describe('the cache', () => {
     },
   )
 
-  lesson(
+  labTest(
     'what the API server reports replaces an assumption',
     {
       scenario: 'A pod is assumed on n1, but someone else has bound it to n2, as the watch reports.',
@@ -190,7 +190,7 @@ describe('the cache', () => {
     },
   )
 
-  lesson(
+  labTest(
     'forget removes an assumed pod, but never a confirmed one',
     {
       scenario:
@@ -211,7 +211,7 @@ describe('the cache', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a pod cannot be assumed twice',
     {
       scenario: 'By mistake, the same pod is assumed on n1 and then on n2.',
@@ -228,7 +228,7 @@ describe('the cache', () => {
     },
   )
 
-  lesson(
+  labTest(
     'pods of the same name in two namespaces both count',
     {
       scenario: 'team-a/web runs on n1, and team-b/web is assumed there, with 1 CPU each. Then team-a/web is deleted.',
@@ -247,7 +247,7 @@ describe('the cache', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a new pod with the name of an old one is another pod',
     {
       scenario:
@@ -268,7 +268,7 @@ describe('the cache', () => {
     },
   )
 
-  lesson(
+  labTest(
     'pods count on a node that is reported after them, and on one that changes',
     {
       scenario: 'The pod is reported before its node. Later the node changes: it has less memory.',
@@ -287,7 +287,7 @@ describe('the cache', () => {
     },
   )
 
-  lesson(
+  labTest(
     'the deletion of an unknown pod changes nothing',
     {
       scenario:
@@ -305,7 +305,7 @@ describe('the cache', () => {
     },
   )
 
-  lesson(
+  labTest(
     'the newest report of a pod replaces the one before',
     {
       scenario: 'A pod runs on n1 with 1 CPU. Then it gets the label app=web, and its request is raised to 2 CPUs.',
@@ -323,7 +323,7 @@ describe('the cache', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a pod that is being deleted still needs its resources',
     {
       scenario:
@@ -342,7 +342,7 @@ describe('the cache', () => {
     },
   )
 
-  lesson(
+  labTest(
     'pods that have finished need no resources',
     {
       scenario:
@@ -360,7 +360,7 @@ describe('the cache', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a snapshot does not change after it was taken',
     {
       scenario: 'A scheduling cycle uses a snapshot. Meanwhile the watch reports another pod.',
@@ -376,7 +376,7 @@ describe('the cache', () => {
     },
   )
 
-  lesson(
+  labTest(
     'requested is the right sum after any sequence of calls',
     {
       scenario: 'A thousand random assumptions, confirmations, failures and deletions on three nodes.',

@@ -5,7 +5,7 @@ import * as nodeNameModule from '#scheduler/filters/node-name.ts'
 import * as portsModule from '#scheduler/filters/ports.ts'
 import * as resourcesModule from '#scheduler/filters/resources.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { answersTo, container, GIB, nodeInfo, pod, reasonsOf } from './fixtures.ts'
 
 const { hasRequestedName } = withFrozenInputs(nodeNameModule)
@@ -16,7 +16,7 @@ const FIT = 'kube-scheduler plugins/noderesources/fit.go'
 const PORTS = 'kube-scheduler plugins/nodeports'
 
 describe('the node name', () => {
-  lesson(
+  labTest(
     'a pod that names a node fits on no other',
     {
       scenario: 'One pod names node n2, another names none. The node is n1.',
@@ -38,7 +38,7 @@ describe('the node name', () => {
 describe('resources', () => {
   const smallNode = (given = {}) => nodeInfo('n1', {}, { allocatable: { cpu: 1000, memory: GIB, pods: 3 }, ...given })
 
-  lesson(
+  labTest(
     'resources may be used up to the last millicore',
     {
       scenario: 'A node has 1000m and 1 GiB; 400m and half a GiB are requested. A pod asks for exactly the rest.',
@@ -59,7 +59,7 @@ describe('resources', () => {
     },
   )
 
-  lesson(
+  labTest(
     'every missing resource is named, and eviction may help',
     {
       scenario: 'Neither CPU nor memory suffices, and the node has as many pods as it may have.',
@@ -77,7 +77,7 @@ describe('resources', () => {
     },
   )
 
-  lesson(
+  labTest(
     'the node must be allowed to run one more pod',
     {
       scenario: 'A node may run three pods. It runs two; then it runs three.',
@@ -93,7 +93,7 @@ describe('resources', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a resource that the pod does not request cannot be insufficient',
     {
       scenario:
@@ -111,7 +111,7 @@ describe('resources', () => {
     },
   )
 
-  lesson(
+  labTest(
     'extended resources such as GPUs are compared, too',
     {
       scenario:
@@ -144,7 +144,7 @@ describe('host ports', () => {
     return { hostIP, protocol, hostPort: Number(hostPort) }
   }
 
-  lesson(
+  labTest(
     'two host ports collide if number, protocol and address match',
     {
       scenario: 'One host port is in use on the node, and a pod wants another one. Do they collide?',
@@ -170,7 +170,7 @@ describe('host ports', () => {
     },
   )
 
-  lesson(
+  labTest(
     'every host port of a pod must be free on the node',
     {
       scenario:
@@ -192,7 +192,7 @@ describe('host ports', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a pod with several host ports needs all of them',
     {
       scenario:
@@ -221,7 +221,7 @@ describe('host ports', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a containerPort without hostPort does not use a port of the node',
     {
       scenario: 'A container listens on port 8080 of its own network. Port 8080 of the node is in use.',

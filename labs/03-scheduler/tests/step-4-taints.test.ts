@@ -5,7 +5,7 @@ import * as taintsModule from '#scheduler/filters/taints.ts'
 import * as unschedulableModule from '#scheduler/filters/unschedulable.ts'
 import * as tolerationsModule from '#scheduler/tolerations.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { nodeInfo, pod, reasonsOf } from './fixtures.ts'
 
 const { toleratesTaints } = withFrozenInputs(taintsModule)
@@ -21,7 +21,7 @@ describe('a toleration', () => {
   const covering = (tolerations: Record<string, Toleration>, taint: Taint = forDatabases) =>
     Object.fromEntries(Object.entries(tolerations).map(([name, one]) => [name, tolerationCovers(one, taint)]))
 
-  lesson(
+  labTest(
     'a toleration matches a taint with the same key, value and effect',
     {
       scenario: 'The taint is dedicated=db:NoSchedule. Each toleration differs from it in one field.',
@@ -49,7 +49,7 @@ describe('a toleration', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a toleration with operator Exists matches every value',
     {
       scenario:
@@ -67,7 +67,7 @@ describe('a toleration', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a missing value is the same as an empty one',
     {
       scenario:
@@ -92,7 +92,7 @@ describe('a toleration', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a toleration without an effect matches all effects, and one without a key all keys',
     {
       scenario:
@@ -122,7 +122,7 @@ describe('a toleration', () => {
 })
 
 describe('taints', () => {
-  lesson(
+  labTest(
     'a taint keeps away pods that do not tolerate it',
     {
       scenario: 'A node has the taint dedicated=db:NoSchedule. One pod tolerates it, one does not.',
@@ -141,7 +141,7 @@ describe('taints', () => {
     },
   )
 
-  lesson(
+  labTest(
     'NoExecute keeps pods away too, PreferNoSchedule does not',
     {
       scenario: 'One node has a NoExecute taint, another one a PreferNoSchedule taint. The pod tolerates neither.',
@@ -158,7 +158,7 @@ describe('taints', () => {
     },
   )
 
-  lesson(
+  labTest(
     'all taints must be tolerated; the reason names the first that is not',
     {
       scenario: 'A node has three taints. The pod tolerates only the first.',
@@ -180,7 +180,7 @@ describe('taints', () => {
 })
 
 describe('a cordon', () => {
-  lesson(
+  labTest(
     'a cordon keeps new pods away',
     {
       scenario: 'Someone ran kubectl cordon on a node.',
@@ -197,7 +197,7 @@ describe('a cordon', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a pod that tolerates the cordon may run on the node',
     {
       scenario:

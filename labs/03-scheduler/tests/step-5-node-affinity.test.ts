@@ -3,7 +3,7 @@ import { describe, expect } from 'vitest'
 import type { NodeSelectorRequirement, NodeSelectorTerm } from '#kit/api/objects.ts'
 import * as nodeSelectorModule from '#scheduler/node-selector.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { answersTo, node, pod } from './fixtures.ts'
 
 const { matchesNodeRequirements, requirementHolds, termMatches } = withFrozenInputs(nodeSelectorModule)
@@ -24,7 +24,7 @@ describe('a requirement', () => {
     return requirementHolds(needs('label', operator, ...(list?.split(',') ?? [])), value)
   }
 
-  lesson(
+  labTest(
     'In and NotIn compare the label with a list',
     {
       scenario:
@@ -45,7 +45,7 @@ describe('a requirement', () => {
     },
   )
 
-  lesson(
+  labTest(
     'Exists and DoesNotExist look only at the key of the label',
     {
       scenario: 'A node has the label gpu with an empty value, or no label gpu.',
@@ -63,7 +63,7 @@ describe('a requirement', () => {
     },
   )
 
-  lesson(
+  labTest(
     'Gt and Lt compare whole numbers, not texts',
     {
       scenario: 'The label size is "10". As text, "10" comes before "9"; as a number, it does not.',
@@ -91,7 +91,7 @@ describe('a requirement', () => {
 describe('a term', () => {
   const n1 = node('n1', { labels: { zone: 'z1', disk: 'ssd' } })
 
-  lesson(
+  labTest(
     'a term needs all of its requirements',
     {
       scenario:
@@ -109,7 +109,7 @@ describe('a term', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a term may require the name of the node',
     {
       scenario:
@@ -140,7 +140,7 @@ describe('a term', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a term without requirements matches no node',
     {
       scenario: 'A term has no requirements.',
@@ -159,7 +159,7 @@ describe('a term', () => {
 describe('the requirements of a pod', () => {
   const n1 = node('n1', { labels: { zone: 'z1', disk: 'ssd' } })
 
-  lesson(
+  labTest(
     'a pod requires all labels of its node selector, and nothing without one',
     {
       scenario:
@@ -179,7 +179,7 @@ describe('the requirements of a pod', () => {
     },
   )
 
-  lesson(
+  labTest(
     'one matching term of the node affinity is enough',
     {
       scenario:
@@ -198,7 +198,7 @@ describe('the requirements of a pod', () => {
     },
   )
 
-  lesson(
+  labTest(
     'node selector and required affinity must both match; preferences do not exclude nodes',
     {
       scenario:

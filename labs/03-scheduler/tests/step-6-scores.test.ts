@@ -7,7 +7,7 @@ import * as nodeAffinityModule from '#scheduler/scores/node-affinity.ts'
 import * as normalizeModule from '#scheduler/scores/normalize.ts'
 import * as taintTolerationModule from '#scheduler/scores/taint-toleration.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { createRandom } from '#testing/simulators/random.ts'
 import { GIB, nodeInfo, pod } from './fixtures.ts'
 
@@ -22,7 +22,7 @@ const BALANCED = 'kube-scheduler plugins/noderesources/balanced_allocation.go'
 const NORMALIZE = 'kube-scheduler plugins/helper/normalize_score.go'
 
 describe('normalizeScores', () => {
-  lesson(
+  labTest(
     'the highest count becomes 100, the others in proportion, rounded down',
     {
       scenario: 'Three nodes have the weights 3, 7 and 0.',
@@ -36,7 +36,7 @@ describe('normalizeScores', () => {
     },
   )
 
-  lesson(
+  labTest(
     'with lowestIsBest, the scores are reversed',
     {
       scenario: 'Three nodes have 0, 1 and 3 untolerated PreferNoSchedule taints.',
@@ -48,7 +48,7 @@ describe('normalizeScores', () => {
     },
   )
 
-  lesson(
+  labTest(
     'if all counts are 0, nothing is divided by zero',
     {
       scenario: 'All counts are 0.',
@@ -63,7 +63,7 @@ describe('normalizeScores', () => {
 })
 
 describe('least allocated', () => {
-  lesson(
+  labTest(
     'least allocated is the mean of what is left of cpu and memory, in percent',
     {
       scenario: 'A node has 4 CPUs and 8 GiB, of which 500m and 4 GiB are requested. The pod requests 1 CPU and 1 GiB.',
@@ -78,7 +78,7 @@ describe('least allocated', () => {
     },
   )
 
-  lesson(
+  labTest(
     'least allocated uses the default amounts of pods without requests',
     {
       scenario: 'Pods without requests run on a node: requested is empty, requestedForScoring is not.',
@@ -91,7 +91,7 @@ describe('least allocated', () => {
     },
   )
 
-  lesson(
+  labTest(
     'least allocated counts an exhausted resource as 0, and ignores one that the node does not have',
     {
       scenario:
@@ -117,7 +117,7 @@ describe('least allocated', () => {
 })
 
 describe('balanced allocation', () => {
-  lesson(
+  labTest(
     'balanced allocation is best if cpu and memory are requested evenly',
     {
       scenario: 'With the pod, a node is at 50 % of both; another at 75 % of its CPUs and 25 % of its memory.',
@@ -134,7 +134,7 @@ describe('balanced allocation', () => {
     },
   )
 
-  lesson(
+  labTest(
     'balanced allocation does not use default amounts',
     {
       scenario: 'A node runs pods without requests, and one that requests 1 CPU. The new pod requests nothing.',
@@ -147,7 +147,7 @@ describe('balanced allocation', () => {
     },
   )
 
-  lesson(
+  labTest(
     'balanced allocation counts no fraction as more than 1, and ignores a resource that the node does not have',
     {
       scenario:
@@ -165,7 +165,7 @@ describe('balanced allocation', () => {
     },
   )
 
-  lesson(
+  labTest(
     'both scores are whole numbers from 0 to 100',
     {
       scenario: 'Five hundred random nodes and pods are scored.',
@@ -188,7 +188,7 @@ describe('balanced allocation', () => {
 })
 
 describe('PreferNoSchedule taints', () => {
-  lesson(
+  labTest(
     'only untolerated PreferNoSchedule taints count',
     {
       scenario:
@@ -214,7 +214,7 @@ describe('PreferNoSchedule taints', () => {
 })
 
 describe('preferred node affinity', () => {
-  lesson(
+  labTest(
     'preferred node affinity is the sum of the weights of all matching terms',
     {
       scenario:

@@ -7,7 +7,7 @@ import * as fitErrorModule from '#scheduler/fit-error.ts'
 import { FILTERS } from '#scheduler/given/registry.ts'
 import * as schedulingCycleModule from '#scheduler/scheduling-cycle.ts'
 import { deepFreeze, withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { createRandom } from '#testing/simulators/random.ts'
 import { answersTo, container, GIB, MIB, nodeInfo, pod } from './fixtures.ts'
 
@@ -20,7 +20,7 @@ const FIT_ERROR = 'kube-scheduler framework/types.go (FitError)'
 const keepOut: Taint = { key: 'dedicated', value: 'x', effect: 'NoSchedule' }
 
 describe('the filters', () => {
-  lesson(
+  labTest(
     'the filters divide the nodes into feasible ones and rejected ones',
     {
       scenario: 'There are four nodes. One is cordoned, one is tainted, one is full, and one fits.',
@@ -55,7 +55,7 @@ describe('the filters', () => {
     },
   )
 
-  lesson(
+  labTest(
     'the first filter that rejects a node is the last one to run on it',
     {
       scenario: 'A node is tainted, has the wrong labels, and is full: three filters would reject it.',
@@ -69,7 +69,7 @@ describe('the filters', () => {
     },
   )
 
-  lesson(
+  labTest(
     'each filter plugin is prepared once, with all nodes',
     {
       scenario: 'A pod is scheduled in a cluster of three nodes.',
@@ -89,7 +89,7 @@ describe('the filters', () => {
 })
 
 describe('the scores', () => {
-  lesson(
+  labTest(
     'scores are multiplied by the weights of their plugins and added up',
     {
       scenario: 'One node is empty but has a PreferNoSchedule taint. The other one is half full.',
@@ -116,7 +116,7 @@ describe('the scores', () => {
     },
   )
 
-  lesson(
+  labTest(
     'pickNode chooses one of the nodes with the highest total',
     {
       scenario: 'There are four nodes. Three of them, a, c and d, have the highest total.',
@@ -134,7 +134,7 @@ describe('the scores', () => {
 })
 
 describe('the decision', () => {
-  lesson(
+  labTest(
     'a single feasible node is chosen without scores',
     {
       scenario: 'There are two nodes. One of them is cordoned.',
@@ -147,7 +147,7 @@ describe('the decision', () => {
     },
   )
 
-  lesson(
+  labTest(
     'the decision names the node with the highest total, and contains the scores',
     {
       scenario: 'One node is empty, one is half full.',
@@ -162,7 +162,7 @@ describe('the decision', () => {
     },
   )
 
-  lesson(
+  labTest(
     'score plugins see all nodes, not only the feasible ones',
     {
       scenario: 'Two nodes are feasible, and one of them has the image of the pod (900 MiB). A third node is cordoned.',
@@ -182,7 +182,7 @@ describe('the decision', () => {
     },
   )
 
-  lesson(
+  labTest(
     'the decision explains why no node fits',
     {
       scenario: 'One node has not enough CPU left, one is tainted.',
@@ -206,7 +206,7 @@ describe('the decision', () => {
     },
   )
 
-  lesson(
+  labTest(
     'the same input gives the same decision, and is not changed',
     {
       scenario: 'In a hundred random clusters, each decision is made twice, with frozen input.',
@@ -250,7 +250,7 @@ describe('the message', () => {
     evictionMayHelp,
   })
 
-  lesson(
+  labTest(
     'the message counts the reasons, and sorts the finished parts as text',
     {
       scenario:
@@ -271,7 +271,7 @@ describe('the message', () => {
     },
   )
 
-  lesson(
+  labTest(
     'the message ends with a summary about preemption',
     {
       scenario:
@@ -297,7 +297,7 @@ describe('the message', () => {
     },
   )
 
-  lesson(
+  labTest(
     'the message is different without nodes, and with preemptionPolicy Never',
     {
       scenario: 'One cluster has no nodes yet. In another one, a pod has preemptionPolicy: Never.',
@@ -314,7 +314,7 @@ describe('the message', () => {
 })
 
 describe('what the scheduler writes', () => {
-  lesson(
+  labTest(
     'a binding names the pod, its uid and the node',
     {
       scenario: 'The pod default/web is bound to node-1.',
@@ -331,7 +331,7 @@ describe('what the scheduler writes', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a condition tells programs that a pod was not scheduled',
     {
       scenario: 'A pod fits on no node. An autoscaler watches for this condition, and starts a new machine.',
@@ -348,7 +348,7 @@ describe('what the scheduler writes', () => {
     },
   )
 
-  lesson(
+  labTest(
     'an Event tells people that a pod was bound',
     {
       scenario: 'The pod default/web was bound to node-1.',
@@ -365,7 +365,7 @@ describe('what the scheduler writes', () => {
     },
   )
 
-  lesson(
+  labTest(
     'an Event tells people that a pod was not scheduled',
     {
       scenario: 'No node is feasible, because the only one has too many pods.',

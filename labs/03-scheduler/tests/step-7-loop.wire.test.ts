@@ -8,7 +8,7 @@ import { silentLog } from '#kit/contracts/log.ts'
 import { isNotImplemented } from '#kit/contracts/not-implemented.ts'
 import type { RunningComponent } from '#kit/contracts/running-component.ts'
 import { startScheduler } from '#scheduler/given/scheduler.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { type SimApiServer, startSimApiServer } from '#testing/simulators/api-server.ts'
 import { VirtualClock } from '#testing/simulators/virtual-clock.ts'
 import { container, node, pod } from './fixtures.ts'
@@ -61,7 +61,7 @@ const refused = (name: string) =>
   ])
 
 describe('the scheduler', () => {
-  lesson(
+  labTest(
     'the scheduler binds pending pods and writes Events',
     {
       scenario: 'One pod exists before the scheduler starts, another one is created later. One node has room for both.',
@@ -86,7 +86,7 @@ describe('the scheduler', () => {
     },
   )
 
-  lesson(
+  labTest(
     'the same resources are never given to two pods',
     {
       scenario: 'Ten pods with 1 CPU each are created at once. Two nodes have 3 CPUs each.',
@@ -110,7 +110,7 @@ describe('the scheduler', () => {
     },
   )
 
-  lesson(
+  labTest(
     'the scheduler explains why a pod does not fit, and tries again when a node joins',
     {
       scenario: 'A pod requests 2 CPUs, and the only node has 1. Then a larger node joins.',
@@ -135,7 +135,7 @@ describe('the scheduler', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a change that cannot help does not wake an unschedulable pod',
     {
       scenario:
@@ -166,7 +166,7 @@ describe('the scheduler', () => {
     },
   )
 
-  lesson(
+  labTest(
     'an assumed pod is forgotten if the API server refuses the binding',
     {
       scenario:
@@ -191,7 +191,7 @@ describe('the scheduler', () => {
     },
   )
 
-  lesson(
+  labTest(
     'the scheduler continues after lost connections and after a restart',
     {
       scenario: 'The API server drops all connections; later the scheduler itself is stopped and started again.',
@@ -215,7 +215,7 @@ describe('the scheduler', () => {
     },
   )
 
-  lesson(
+  labTest(
     'the scheduler ignores pods of other schedulers and pods with scheduling gates',
     {
       scenario: 'One pod names another scheduler, one has a scheduling gate, and one is an ordinary pod.',

@@ -7,7 +7,7 @@ import * as podAffinityModule from '#scheduler/filters/pod-affinity.ts'
 import * as podAffinityTermsModule from '#scheduler/pod-affinity-terms.ts'
 import * as scoresPodAffinityModule from '#scheduler/scores/pod-affinity.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { nodeInfo, pod, reasonsOf } from './fixtures.ts'
 
 const { countAffinity, fitsPodAffinity } = withFrozenInputs(podAffinityModule)
@@ -44,7 +44,7 @@ const answers = (one: Pod, nodes: readonly NodeInfo[]) => {
 }
 
 describe('a term', () => {
-  lesson(
+  labTest(
     'a term selects pods in the namespace of its owner, unless it names others',
     {
       scenario:
@@ -73,7 +73,7 @@ describe('a term', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a term without labelSelector selects no pod',
     {
       scenario: 'A pod has the label app=cache. One term selects app=db, one has an empty labelSelector, one has none.',
@@ -92,7 +92,7 @@ describe('a term', () => {
 })
 
 describe('required affinity', () => {
-  lesson(
+  labTest(
     'required affinity is checked by topology domain',
     {
       scenario:
@@ -113,7 +113,7 @@ describe('required affinity', () => {
     },
   )
 
-  lesson(
+  labTest(
     'with several affinity terms, only pods that match all of them count',
     {
       scenario:
@@ -140,7 +140,7 @@ describe('required affinity', () => {
     },
   )
 
-  lesson(
+  labTest(
     'the first pod of a group may run on any node',
     {
       scenario:
@@ -163,7 +163,7 @@ describe('required affinity', () => {
 })
 
 describe('the three rules', () => {
-  lesson(
+  labTest(
     'the three rules are checked in order, each for the domain of the node',
     {
       scenario:
@@ -206,7 +206,7 @@ describe('the three rules', () => {
 })
 
 describe('required anti-affinity', () => {
-  lesson(
+  labTest(
     'required anti-affinity excludes domains that have a matching pod',
     {
       scenario:
@@ -224,7 +224,7 @@ describe('required anti-affinity', () => {
     },
   )
 
-  lesson(
+  labTest(
     'one anti-affinity term that selects a pod is enough',
     {
       scenario:
@@ -247,7 +247,7 @@ describe('required anti-affinity', () => {
     },
   )
 
-  lesson(
+  labTest(
     'the required anti-affinity of existing pods excludes their domains',
     {
       scenario: 'A pod in zone z1 has required anti-affinity to app=batch. A new batch pod has no affinity itself.',
@@ -263,7 +263,7 @@ describe('required anti-affinity', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a term is about the namespace of the pod that has it',
     {
       scenario:
@@ -284,7 +284,7 @@ describe('required anti-affinity', () => {
 })
 
 describe('preferred affinity', () => {
-  lesson(
+  labTest(
     'preferred affinity gives the highest sum 100 and the lowest 0',
     {
       scenario:
@@ -300,7 +300,7 @@ describe('preferred affinity', () => {
     },
   )
 
-  lesson(
+  labTest(
     'preferences of existing pods count, too',
     {
       scenario:
@@ -318,7 +318,7 @@ describe('preferred affinity', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a preference is about the namespace of the pod that has it, too',
     {
       scenario:
@@ -334,7 +334,7 @@ describe('preferred affinity', () => {
     },
   )
 
-  lesson(
+  labTest(
     'preferred affinity counts the pods on all nodes, feasible or not',
     {
       scenario: 'The only cache of zone z1 runs on a full node. Another node of z1 has room.',
@@ -350,7 +350,7 @@ describe('preferred affinity', () => {
     },
   )
 
-  lesson(
+  labTest(
     'preferred affinity has no opinion if no term matches a pod',
     {
       scenario:

@@ -7,7 +7,7 @@ import * as filterModule from '#scheduler/filters/topology-spread.ts'
 import * as scoreModule from '#scheduler/scores/topology-spread.ts'
 import * as constraintsModule from '#scheduler/topology-spread.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { nodeInfo, pod, reasonsOf } from './fixtures.ts'
 
 const { countDomains, fitsSpread } = withFrozenInputs(filterModule)
@@ -39,7 +39,7 @@ const answers = (one: Pod, nodes: readonly NodeInfo[]) => {
 }
 
 describe('which pods count', () => {
-  lesson(
+  labTest(
     'pods of other namespaces and pods that are being deleted do not count',
     {
       scenario:
@@ -63,7 +63,7 @@ describe('which pods count', () => {
 })
 
 describe('DoNotSchedule', () => {
-  lesson(
+  labTest(
     'the pods of each domain are counted, also where there are none',
     {
       scenario:
@@ -83,7 +83,7 @@ describe('DoNotSchedule', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a domain is compared with the domain that has the fewest pods',
     {
       scenario: 'The counts are given: z1 has 2 pods, z2 has 1. Zone z3 was not counted.',
@@ -101,7 +101,7 @@ describe('DoNotSchedule', () => {
     },
   )
 
-  lesson(
+  labTest(
     'no domain may have more than maxSkew pods above the lowest',
     {
       scenario: 'Zones z1, z2 and z3 have 2, 1 and 1 web pods. maxSkew is 1, then 2.',
@@ -115,7 +115,7 @@ describe('DoNotSchedule', () => {
     },
   )
 
-  lesson(
+  labTest(
     'the new pod counts only if the constraint selects it',
     {
       scenario:
@@ -131,7 +131,7 @@ describe('DoNotSchedule', () => {
     },
   )
 
-  lesson(
+  labTest(
     'all constraints must hold, and the node must have all topology labels',
     {
       scenario:
@@ -149,7 +149,7 @@ describe('DoNotSchedule', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a node counts only if it has the labels of all constraints',
     {
       scenario:
@@ -163,7 +163,7 @@ describe('DoNotSchedule', () => {
     },
   )
 
-  lesson(
+  labTest(
     'nodes that the pod cannot use do not count',
     {
       scenario: 'The node selector of the pod requires an SSD. Zone z2 is empty, but its only node has a hard disk.',
@@ -180,7 +180,7 @@ describe('DoNotSchedule', () => {
     },
   )
 
-  lesson(
+  labTest(
     'with fewer domains than minDomains, the lowest number is 0',
     {
       scenario: 'There is only one zone, with 1 web pod. The constraint has minDomains: 2.',
@@ -198,7 +198,7 @@ describe('DoNotSchedule', () => {
 describe('ScheduleAnyway', () => {
   const wish = (topologyKey: string, given = {}) => over(topologyKey, { whenUnsatisfiable: 'ScheduleAnyway', ...given })
 
-  lesson(
+  labTest(
     'nodes in domains with fewer pods get higher scores',
     {
       scenario: 'Zones z1, z2 and z3 have 4, 2 and 0 web pods.',
@@ -211,7 +211,7 @@ describe('ScheduleAnyway', () => {
     },
   )
 
-  lesson(
+  labTest(
     'the score counts the pods on all nodes of a zone, but only those on the host itself',
     {
       scenario:
@@ -228,7 +228,7 @@ describe('ScheduleAnyway', () => {
     },
   )
 
-  lesson(
+  labTest(
     'nodes that the pod cannot use do not count for the score either',
     {
       scenario:
@@ -246,7 +246,7 @@ describe('ScheduleAnyway', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a node without the topology label gets 0',
     {
       scenario: 'One node has no label zone. No web pod runs yet.',
@@ -259,7 +259,7 @@ describe('ScheduleAnyway', () => {
     },
   )
 
-  lesson(
+  labTest(
     'maxSkew adds to the cost',
     {
       scenario: 'maxSkew is 5. Two zones have 2 and 0 web pods.',

@@ -5,7 +5,7 @@ import type { Pod, Stored } from '#kit/api/objects.ts'
 import { objectKey } from '#kit/api/objects.ts'
 import type { WatchEvent } from '#kit/contracts/api-client.ts'
 import { deepFreeze } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { createRandom, seeds } from '#testing/simulators/random.ts'
 import { pod } from './support/objects.ts'
 
@@ -23,7 +23,7 @@ const words = (deltas: readonly Delta<Pod>[]) =>
   deltas.map(({ type, object: { metadata } }) => `${type} ${metadata.name}@${metadata.resourceVersion}`)
 
 describe('the next request', () => {
-  lesson(
+  labTest(
     'is a list first, and then a watch from its resourceVersion',
     {
       scenario: 'An informer is new. Its first list has the resourceVersion 7.',
@@ -38,7 +38,7 @@ describe('the next request', () => {
     },
   )
 
-  lesson(
+  labTest(
     'continues from the last event or bookmark',
     {
       scenario:
@@ -57,7 +57,7 @@ describe('the next request', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is a new list only if the server no longer has the history',
     {
       scenario: 'A watch from 7 ends three times: with an internal error, with Expired, and with Gone.',
@@ -81,7 +81,7 @@ describe('the next request', () => {
 })
 
 describe('a list', () => {
-  lesson(
+  labTest(
     'gives a delta for each difference from the copy',
     {
       scenario: 'The copy has a, b and c. In the new list, a is the same, b has changed, c is missing, and d is new.',
@@ -102,7 +102,7 @@ describe('a list', () => {
     },
   )
 
-  lesson(
+  labTest(
     'notices that another object has taken a name',
     {
       scenario: 'While the connection was down, pod a was deleted and created again.',
@@ -122,7 +122,7 @@ describe('a list', () => {
 })
 
 describe('a watch event', () => {
-  lesson(
+  labTest(
     'gives the matching delta',
     {
       scenario: 'Pod a is created, changed and deleted.',
@@ -140,7 +140,7 @@ describe('a watch event', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is compared with the copy, whatever its type says',
     {
       scenario: 'The first event about pod a is MODIFIED. Then comes ADDED, with a newer version.',
@@ -155,7 +155,7 @@ describe('a watch event', () => {
     },
   )
 
-  lesson(
+  labTest(
     'gives no delta if it changes nothing',
     {
       scenario:
@@ -174,7 +174,7 @@ describe('a watch event', () => {
 })
 
 describe('an index', () => {
-  lesson(
+  labTest(
     'finds objects by a field, also after the field has changed',
     {
       scenario:
@@ -200,7 +200,7 @@ describe('an index', () => {
     },
   )
 
-  lesson(
+  labTest(
     'finds an object by each of several values',
     {
       scenario: 'A pod has two owners. It is looked up by the uid of each. Then one owner reference is removed.',
@@ -224,7 +224,7 @@ describe('an index', () => {
   )
 })
 
-lesson(
+labTest(
   'whatever happens to the connection, the copy and the deltas are right in the end',
   {
     scenario: 'A server changes pods at random. Watches break, continue, repeat events and expire at random.',

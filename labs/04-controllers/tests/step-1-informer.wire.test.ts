@@ -5,10 +5,10 @@ import type { ConfigMap } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { systemClock } from '#kit/contracts/clock.ts'
 import { type Log, silentLog } from '#kit/contracts/log.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { startSimApiServer } from '#testing/simulators/api-server.ts'
 
-lesson(
+labTest(
   'an informer stays right through lost connections and a compaction',
   {
     scenario:

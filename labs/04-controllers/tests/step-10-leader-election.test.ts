@@ -4,7 +4,7 @@ import type { Observation } from '#controllers/leader-election/election.ts'
 import * as electionModule from '#controllers/leader-election/election.ts'
 import type { Lease, Stored } from '#kit/api/objects.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { createRandom } from '#testing/simulators/random.ts'
 import { NOW_MS, stored } from './support/objects.ts'
 
@@ -22,7 +22,7 @@ const held = (holderIdentity: string, resourceVersion?: string) =>
 const step = (of: Stored<Lease> | undefined, sinceMs = NOW_MS) => electionStep(me, { lease: of, sinceMs }, NOW_MS)
 
 describe('observing the Lease', () => {
-  lesson(
+  labTest(
     'keeps the time while the Lease does not change',
     {
       scenario: 'The Lease is read at 0, 5 and 9 s. At 9 s it has another resourceVersion.',
@@ -40,7 +40,7 @@ describe('observing the Lease', () => {
 })
 
 describe('what a candidate does', () => {
-  lesson(
+  labTest(
     'without a Lease: creates it',
     {
       scenario: 'There is no Lease yet.',
@@ -63,7 +63,7 @@ describe('what a candidate does', () => {
       }),
   )
 
-  lesson(
+  labTest(
     'with its own Lease: renews it',
     {
       scenario: 'The holder of the Lease is this candidate.',
@@ -82,7 +82,7 @@ describe('what a candidate does', () => {
     },
   )
 
-  lesson(
+  labTest(
     'with the Lease of another candidate: waits until it has ended, by its own clock',
     {
       scenario:
@@ -111,7 +111,7 @@ describe('what a candidate does', () => {
     },
   )
 
-  lesson(
+  labTest(
     'waits as long as the Lease says',
     {
       scenario: 'The leaseDurationSeconds of the Lease is 60. It has not changed for 59 s, and then for 60 s.',
@@ -127,7 +127,7 @@ describe('what a candidate does', () => {
     },
   )
 
-  lesson(
+  labTest(
     'with a Lease without holder: takes it',
     {
       scenario: 'The former leader has just released the Lease.',
@@ -142,7 +142,7 @@ describe('what a candidate does', () => {
     },
   )
 
-  lesson(
+  labTest(
     'when it stops: releases the Lease',
     {
       scenario: 'The leader stops by itself.',
@@ -163,7 +163,7 @@ describe('what a candidate does', () => {
   )
 })
 
-lesson(
+labTest(
   'there are never two leaders, even if candidates hang and have wrong clocks',
   {
     scenario:

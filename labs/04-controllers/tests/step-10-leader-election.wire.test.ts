@@ -4,13 +4,13 @@ import { runAsLeader } from '#controllers/given/leader-election/elector.ts'
 import type { Lease } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { silentLog } from '#kit/contracts/log.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { startSimApiServer } from '#testing/simulators/api-server.ts'
 import { VirtualClock } from '#testing/simulators/virtual-clock.ts'
 
 const lease = 'kube-system/kube-controller-manager'
 
-lesson(
+labTest(
   'only one process works, and another one replaces it',
   {
     scenario: 'The holder of the Lease has died. Two candidates start. Later the leader is stopped.',

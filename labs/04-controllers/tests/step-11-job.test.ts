@@ -6,7 +6,7 @@ import * as jobModule from '#controllers/workloads/job.ts'
 import type { Job, JobSpec, JobStatus, Pod, Stored } from '#kit/api/objects.ts'
 import type { Action } from '#kit/contracts/controllers.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { createRandom } from '#testing/simulators/random.ts'
 import { ago, controlledBy, NOW_MS, pod, stored, template } from './support/objects.ts'
 
@@ -32,7 +32,7 @@ function podOf(uid: string, phase: string, traits: { tracked?: boolean; deleted?
 const nothing = { succeeded: [], failed: [] }
 
 describe('counting finished pods', () => {
-  lesson(
+  labTest(
     'first only writes down the uids of finished pods',
     {
       scenario: 'Two pods have succeeded, one has failed, one still runs. The status is empty.',
@@ -49,7 +49,7 @@ describe('counting finished pods', () => {
     },
   )
 
-  lesson(
+  labTest(
     'counts a pod when its finalizer is gone, and also when the pod itself is gone',
     {
       scenario:
@@ -68,7 +68,7 @@ describe('counting finished pods', () => {
     },
   )
 
-  lesson(
+  labTest(
     'ignores finished pods that are in the numbers already',
     {
       scenario: 'One success is counted. Its pod is still there, without the finalizer.',
@@ -81,7 +81,7 @@ describe('counting finished pods', () => {
     },
   )
 
-  lesson(
+  labTest(
     'leaves a pod in the list in which it was written down',
     {
       scenario:
@@ -100,7 +100,7 @@ describe('counting finished pods', () => {
     },
   )
 
-  lesson(
+  labTest(
     'never loses or repeats a pod, wherever the controller stops',
     {
       scenario:
@@ -135,7 +135,7 @@ describe('counting finished pods', () => {
 })
 
 describe('how many pods to run', () => {
-  lesson(
+  labTest(
     'never more than completions are left',
     {
       scenario: 'A Job wants 5 completions, 3 at a time. 0, 3, 4 and 5 pods have succeeded so far.',
@@ -148,7 +148,7 @@ describe('how many pods to run', () => {
     },
   )
 
-  lesson(
+  labTest(
     'without completions: starts nothing after the first success',
     {
       scenario: 'Four pods share a queue of work. One of them ends with success, the other three still run.',
@@ -162,7 +162,7 @@ describe('how many pods to run', () => {
     },
   )
 
-  lesson(
+  labTest(
     'none if the Job asks for none',
     {
       scenario:
@@ -181,7 +181,7 @@ describe('how many pods to run', () => {
     },
   )
 
-  lesson(
+  labTest(
     'none while the Job is suspended',
     {
       scenario: 'A Job with two active pods is suspended.',
@@ -198,7 +198,7 @@ describe('how many pods to run', () => {
 describe('the end of a Job', () => {
   const running = { active: 1, succeeded: 0, failed: 0 }
 
-  lesson(
+  labTest(
     'fails when more pods have failed than backoffLimit allows',
     {
       scenario: 'A Job has the backoffLimit 2. Two of its pods have failed, then a third.',
@@ -214,7 +214,7 @@ describe('the end of a Job', () => {
     },
   )
 
-  lesson(
+  labTest(
     'fails when its time is over, measured from its start',
     {
       scenario:
@@ -232,7 +232,7 @@ describe('the end of a Job', () => {
     },
   )
 
-  lesson(
+  labTest(
     'has a deadline even if it is 0 seconds',
     {
       scenario: 'A Job has activeDeadlineSeconds: 0. It started a second ago.',
@@ -246,7 +246,7 @@ describe('the end of a Job', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is complete when enough pods have succeeded and none is active',
     {
       scenario: 'A Job wants 3 completions. Another one has no completions, and its pods share a queue.',
@@ -267,7 +267,7 @@ describe('the end of a Job', () => {
     },
   )
 
-  lesson(
+  labTest(
     'has failed if it failed before it was complete',
     {
       scenario:
@@ -304,7 +304,7 @@ describe('one look at a Job', () => {
   const look = (owner: Stored<Job>, pods: readonly Stored<Pod>[]) =>
     words(reconcileJob({ job: owner, pods, backoffMs: 0, nowMs: NOW_MS }).actions)
 
-  lesson(
+  labTest(
     'writes the status before it removes a finalizer',
     {
       scenario: 'One of two pods has succeeded. The Job wants 3 completions, 2 at a time.',
@@ -318,7 +318,7 @@ describe('one look at a Job', () => {
     },
   )
 
-  lesson(
+  labTest(
     'stops the other pods when the Job has failed',
     {
       scenario: 'A Job without retries has one failed and one running pod.',

@@ -4,7 +4,7 @@ import * as cronJobModule from '#controllers/workloads/cron-job.ts'
 import type { CronJob, CronJobSpec, Job, Stored } from '#kit/api/objects.ts'
 import { type CronFields, parseSchedule } from '#kit/cron/schedule.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { stored } from './support/objects.ts'
 
 const { cronStep, latestDue, nextTime } = withFrozenInputs(cronJobModule)
@@ -27,7 +27,7 @@ function several(count: number, schedule: string, after: string, timeZone?: stri
 }
 
 describe('the next time', () => {
-  lesson(
+  labTest(
     'is a full minute, and always later than the one before',
     {
       scenario: 'A schedule for each minute, asked at 12:00:30 and at 12:01:00.',
@@ -40,7 +40,7 @@ describe('the next time', () => {
     },
   )
 
-  lesson(
+  labTest(
     'fits the minute, the hour and the month',
     {
       scenario: 'Half past six and half past eighteen, in March only. It is New Year.',
@@ -55,7 +55,7 @@ describe('the next time', () => {
     },
   )
 
-  lesson(
+  labTest(
     'with both kinds of days: one of them is enough',
     {
       scenario: '"0 0 13 * 5" in February 2026, whose 13th is a Friday; "0 0 13 * *" and "0 0 * * 5" for comparison.',
@@ -72,7 +72,7 @@ describe('the next time', () => {
     },
   )
 
-  lesson(
+  labTest(
     'follows the clocks of the time zone',
     {
       scenario:
@@ -91,7 +91,7 @@ describe('the next time', () => {
   )
 })
 
-lesson(
+labTest(
   'a day begins at midnight of the time zone, and may have 23 or 25 hours',
   {
     scenario:
@@ -117,7 +117,7 @@ describe('the time that was due last', () => {
   const due = (since: string, now: string, deadline?: number) =>
     text(latestDue(fields('0 * * * *'), ms(since), ms(now), deadline))
 
-  lesson(
+  labTest(
     'is the last of all missed times',
     {
       scenario: 'An hourly Job ran at 2:00. The controller was away, and comes back at 6:20.',
@@ -127,7 +127,7 @@ describe('the time that was due last', () => {
     () => expect(due('2026-01-01T02:00:00', '2026-01-01T06:20:00')).toBe('2026-01-01T06:00'),
   )
 
-  lesson(
+  labTest(
     'is not the time that ran already, but can be right now',
     {
       scenario: 'The Job of 6:00 exists. It is 6:00:05, then 6:59:59, then 7:00:00.',
@@ -141,7 +141,7 @@ describe('the time that was due last', () => {
     },
   )
 
-  lesson(
+  labTest(
     'does not count after the deadline',
     {
       scenario:
@@ -157,7 +157,7 @@ describe('the time that was due last', () => {
     },
   )
 
-  lesson(
+  labTest(
     'has a deadline even if it is 0 seconds',
     {
       scenario: 'The Job of 6:00 could not start. It is 6:20, and the deadline is 0 seconds.',
@@ -170,7 +170,7 @@ describe('the time that was due last', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is found after a long pause, too',
     {
       scenario: 'A schedule for each minute, and one for each first of March, were off for three years.',
@@ -200,7 +200,7 @@ describe('what a CronJob does when a time is due', () => {
   const dueMs = ms('2026-01-01T06:00:00')
   const name = 'backup-29454120'
 
-  lesson(
+  labTest(
     'creates a Job that is named after the time',
     {
       scenario: 'The Job of 6:00 is due.',
@@ -210,7 +210,7 @@ describe('what a CronJob does when a time is due', () => {
     () => expect(cronStep(cronJob(), running, dueMs)).toEqual({ create: name, replace: [] }),
   )
 
-  lesson(
+  labTest(
     'does nothing if nothing is due, or if it is suspended',
     {
       scenario: 'No time is due. Then one is due, but the CronJob is suspended.',
@@ -225,7 +225,7 @@ describe('what a CronJob does when a time is due', () => {
     },
   )
 
-  lesson(
+  labTest(
     'Forbid waits for the active Job, Replace deletes it',
     {
       scenario: 'A time is due, and two older Jobs are still active; then none is.',

@@ -4,7 +4,7 @@ import { daemonPod } from '#controllers/given/daemon-set/pods.ts'
 import * as daemonSetModule from '#controllers/workloads/daemon-set.ts'
 import type { DaemonSet, Node, Pod, PodSpec, Stored, Taint } from '#kit/api/objects.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { ago, node, pod, stored, template } from './support/objects.ts'
 
 const { daemonPlan, fitsNode } = withFrozenInputs(daemonSetModule)
@@ -33,7 +33,7 @@ describe('whether a node fits', () => {
     return `${mayStart ? 'start' : '-'} ${mayStay ? 'stay' : '-'}`
   }
 
-  lesson(
+  labTest(
     'follows the node selector',
     {
       scenario: 'The pods want nodes with the label disk=ssd. One node has it, the other one does not.',
@@ -47,7 +47,7 @@ describe('whether a node fits', () => {
     },
   )
 
-  lesson(
+  labTest(
     'NoSchedule keeps new pods away, NoExecute removes running ones, too',
     {
       scenario: 'Nodes with one taint each. The pods tolerate nothing of their own.',
@@ -65,7 +65,7 @@ describe('whether a node fits', () => {
     },
   )
 
-  lesson(
+  labTest(
     'does not care whether a node is cordoned, or not ready',
     {
       scenario: '`kubectl cordon` has marked a node as unschedulable. Another node is not ready.',
@@ -88,7 +88,7 @@ describe('whether a node fits', () => {
 describe('nodes and pods', () => {
   const nodes = ['n1', 'n2', 'n3'].map((name) => nodeWith(name))
 
-  lesson(
+  labTest(
     'each node gets one pod',
     {
       scenario: 'Three nodes. One has a pod that runs, one has a pod that is not bound yet, one has nothing.',
@@ -105,7 +105,7 @@ describe('nodes and pods', () => {
     },
   )
 
-  lesson(
+  labTest(
     'replaces pods that have ended',
     {
       scenario: 'On n1 a pod has failed, on n2 one has succeeded, and on n3 one is being deleted.',
@@ -123,7 +123,7 @@ describe('nodes and pods', () => {
     },
   )
 
-  lesson(
+  labTest(
     'removes pods where they may not stay, and leaves them where they may',
     {
       scenario:
@@ -143,7 +143,7 @@ describe('nodes and pods', () => {
     },
   )
 
-  lesson(
+  labTest(
     'keeps the oldest of several pods',
     {
       scenario: 'n1 has three pods: one that has failed, one from an hour ago, and one from a minute ago.',
@@ -163,7 +163,7 @@ describe('nodes and pods', () => {
     },
   )
 
-  lesson(
+  labTest(
     'does not delete the only pod that stays',
     {
       scenario: 'n1 has two pods. The older one is being deleted.',
@@ -180,7 +180,7 @@ describe('nodes and pods', () => {
     },
   )
 
-  lesson(
+  labTest(
     'deletes pods that wait for a node which is gone',
     {
       scenario:

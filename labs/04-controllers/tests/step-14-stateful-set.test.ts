@@ -5,7 +5,7 @@ import { statefulPod } from '#controllers/given/stateful-set/pods.ts'
 import * as statefulSetModule from '#controllers/workloads/stateful-set.ts'
 import type { StatefulSetSpec } from '#kit/api/objects.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { type MemberTraits, member, statefulSet } from './support/stateful-set.ts'
 
 const { claimsFor, orderedStep, ordinalOf } = withFrozenInputs(statefulSetModule)
@@ -18,7 +18,7 @@ const nothing = { create: [], delete: [] }
 const all = (count: number, traits: MemberTraits = {}) => Array.from({ length: count }, (_, i) => member(i, traits))
 
 describe('the ordinal of a pod', () => {
-  lesson(
+  labTest(
     'is the number after the name of the StatefulSet',
     {
       scenario: 'There are two StatefulSets, `web` and `web-api`, and some pods that a user has named.',
@@ -34,7 +34,7 @@ describe('the ordinal of a pod', () => {
 })
 
 describe('one step at a time (OrderedReady)', () => {
-  lesson(
+  labTest(
     'creates the next pod when the one before it is available',
     {
       scenario:
@@ -50,7 +50,7 @@ describe('one step at a time (OrderedReady)', () => {
     },
   )
 
-  lesson(
+  labTest(
     'fills a gap before anything else',
     {
       scenario: 'Twelve pods are wanted, and web-2 and web-10 are missing.',
@@ -63,7 +63,7 @@ describe('one step at a time (OrderedReady)', () => {
     },
   )
 
-  lesson(
+  labTest(
     'scales down to no pods at all',
     {
       scenario: 'A StatefulSet has replicas: 0. At first web-0 is still there, then it is gone.',
@@ -77,7 +77,7 @@ describe('one step at a time (OrderedReady)', () => {
     },
   )
 
-  lesson(
+  labTest(
     'does not use a name again while the old pod is still there',
     {
       scenario: 'web-1 is being deleted. In another StatefulSet, web-1 has failed.',
@@ -94,7 +94,7 @@ describe('one step at a time (OrderedReady)', () => {
     },
   )
 
-  lesson(
+  labTest(
     'removes the highest pod first, one after the other',
     {
       scenario: 'A StatefulSet is scaled from 12 pods to 1. Then web-11 is being deleted.',
@@ -108,7 +108,7 @@ describe('one step at a time (OrderedReady)', () => {
     },
   )
 
-  lesson(
+  labTest(
     'removes the highest pod, in whatever order the pods are listed',
     {
       scenario:
@@ -123,7 +123,7 @@ describe('one step at a time (OrderedReady)', () => {
     },
   )
 
-  lesson(
+  labTest(
     'can begin with another number',
     {
       scenario: 'Two pods are wanted, from ordinal 5 on. There are web-4 and web-5.',
@@ -139,7 +139,7 @@ describe('one step at a time (OrderedReady)', () => {
 })
 
 describe('everything at once (Parallel)', () => {
-  lesson(
+  labTest(
     'creates and deletes without waiting',
     {
       scenario:
@@ -161,7 +161,7 @@ describe('everything at once (Parallel)', () => {
 })
 
 describe('the claims of a pod', () => {
-  lesson(
+  labTest(
     'have names by which the next pod finds them',
     {
       scenario: 'The StatefulSet has two claim templates, `data` and `log`. web-2 is created.',

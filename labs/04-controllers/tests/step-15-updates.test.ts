@@ -4,7 +4,7 @@ import type { Member } from '#controllers/given/pod-versions.ts'
 import * as updatesModule from '#controllers/workloads/updates.ts'
 import type { StatefulSetSpec } from '#kit/api/objects.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { member, statefulSet } from './support/stateful-set.ts'
 
 const { daemonPodsToReplace, nextToReplace } = withFrozenInputs(updatesModule)
@@ -17,7 +17,7 @@ describe('a DaemonSet', () => {
   const replaced = (maxUnavailable: number, ...members: Member[]) =>
     daemonPodsToReplace(members, maxUnavailable).map(({ metadata }) => metadata.name)
 
-  lesson(
+  labTest(
     'replaces as many pods at once as may be missing',
     {
       scenario: 'Four old pods are available. One may be missing, then two.',
@@ -32,7 +32,7 @@ describe('a DaemonSet', () => {
     },
   )
 
-  lesson(
+  labTest(
     'waits for the successors',
     {
       scenario:
@@ -56,7 +56,7 @@ describe('a DaemonSet', () => {
     },
   )
 
-  lesson(
+  labTest(
     'replaces broken old pods first, all of them',
     {
       scenario: 'A bad version broke the pods of two nodes. Two other pods still work. One may be missing.',
@@ -75,7 +75,7 @@ describe('a StatefulSet', () => {
   const next = (spec: Partial<StatefulSetSpec>, ...members: Member[]) =>
     nextToReplace(statefulSet({ replicas: members.length, ...spec }), members)?.metadata.name
 
-  lesson(
+  labTest(
     'replaces the highest old pod, one after the other',
     {
       scenario: 'web-0 to web-2 are old. Then web-2 is being deleted, then its successor starts, then it is available.',
@@ -92,7 +92,7 @@ describe('a StatefulSet', () => {
     },
   )
 
-  lesson(
+  labTest(
     'waits for each pod that is being deleted, whatever its version',
     {
       scenario: 'web-2 has the new version and is available. Then somebody deletes it. web-0 and web-1 are old.',
@@ -103,7 +103,7 @@ describe('a StatefulSet', () => {
     () => expect(next({}, member(0, old), member(1, old), member(2, leaving))).toBeUndefined(),
   )
 
-  lesson(
+  labTest(
     'finds the highest ordinal, in whatever order the pods are listed',
     {
       scenario: 'The API server lists pods by name: web-0, web-1, web-10, web-11, web-2, … All of them are old.',
@@ -114,7 +114,7 @@ describe('a StatefulSet', () => {
     () => expect(next({}, ...[0, 1, 10, 11, 2, 3, 4, 5, 6, 7, 8, 9].map((one) => member(one, old)))).toBe('web-11'),
   )
 
-  lesson(
+  labTest(
     'leaves the pods below the partition alone',
     {
       scenario: 'Three old pods, and the partition 2. Then web-2 is updated. Another StatefulSet begins at 5.',
@@ -131,7 +131,7 @@ describe('a StatefulSet', () => {
     },
   )
 
-  lesson(
+  labTest(
     'does nothing with the strategy OnDelete',
     {
       scenario: 'Two old pods, and the update strategy is OnDelete.',

@@ -4,7 +4,7 @@ import { measure } from '#controllers/given/autoscaler/measure.ts'
 import type { PodUsage } from '#controllers/workloads/autoscaler.ts'
 import * as autoscalerModule from '#controllers/workloads/autoscaler.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { NOW_MS, pod } from './support/objects.ts'
 
 const { proposedReplicas, stabilized, withinLimits } = withFrozenInputs(autoscalerModule)
@@ -16,7 +16,7 @@ const proposal = (target: number, ...usages: (number | null)[]) =>
   proposedReplicas(usages.length, pods(...usages), target)
 
 describe('the proposed number', () => {
-  lesson(
+  labTest(
     'is the ratio of usage and target, rounded up',
     {
       scenario: 'The target is 50 %. Two pods use 90 % of their requests, then 110 %. Four pods use 10 %.',
@@ -33,7 +33,7 @@ describe('the proposed number', () => {
     },
   )
 
-  lesson(
+  labTest(
     'compares with the requests, whatever they are',
     {
       scenario: 'One pod asks for 100 m and uses 100 m, another one asks for 300 m and uses 100 m. The target is 50 %.',
@@ -50,7 +50,7 @@ describe('the proposed number', () => {
     },
   )
 
-  lesson(
+  labTest(
     'stays if the difference is small',
     {
       scenario: 'Ten pods, the target is 50 %. They use 54 %, then 46 %, then 56 %, then 44 %.',
@@ -68,7 +68,7 @@ describe('the proposed number', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is careful with pods that were not measured',
     {
       scenario: 'The target is 50 %. Some of the pods have just started, so nobody knows their usage.',
@@ -92,7 +92,7 @@ describe('the proposed number', () => {
     },
   )
 
-  lesson(
+  labTest(
     'takes a usage of 0 as a measurement',
     {
       scenario: 'The target is 50 %. Some pods are idle: they were measured, and use nothing.',
@@ -108,7 +108,7 @@ describe('the proposed number', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is about the pods that exist',
     {
       scenario:
@@ -134,7 +134,7 @@ describe('the proposed number', () => {
 describe('stabilization', () => {
   const ago = (seconds: number, replicas: number) => ({ atMs: NOW_MS - seconds * 1000, replicas })
 
-  lesson(
+  labTest(
     'grows at once, and shrinks to the highest proposal of the last minutes',
     {
       scenario: 'There are 5 pods. In the last five minutes, 4 and 2 were proposed; six minutes ago it was 5.',
@@ -150,7 +150,7 @@ describe('stabilization', () => {
     },
   )
 
-  lesson(
+  labTest(
     'never grows because of the past',
     {
       scenario: 'There are 3 pods. A minute ago, 8 were proposed, but the maximum was 3. Now 2 are proposed.',
@@ -164,7 +164,7 @@ describe('stabilization', () => {
   )
 })
 
-lesson(
+labTest(
   'limits: the policies slow it down, but minimum and maximum hold at once',
   {
     scenario: 'Between 2 and 10 pods are allowed. The policies allow 3 to 6 now.',

@@ -4,7 +4,7 @@ import { BIND_COMPLETED } from '#controllers/given/volumes/claims.ts'
 import * as bindingModule from '#controllers/volumes/binding.ts'
 import type { PersistentVolume, PersistentVolumeClaim, Stored } from '#kit/api/objects.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { ago, stored } from './support/objects.ts'
 
 const { afterRelease, bestVolume, bindingStep, isReservedFor } = withFrozenInputs(bindingModule)
@@ -35,7 +35,7 @@ const forData = (uid?: string) => ({ claimRef: { namespace: 'default', name: 'da
 const source = 'kubernetes pkg/controller/volume/persistentvolume/pv_controller.go'
 const nameOf = (found: Stored<PersistentVolume> | undefined) => found?.metadata.name
 
-lesson(
+labTest(
   'a volume is reserved for one claim, not for one name',
   {
     scenario:
@@ -55,7 +55,7 @@ lesson(
 )
 
 describe('the best volume', () => {
-  lesson(
+  labTest(
     'is the smallest one that is large enough',
     {
       scenario: 'A claim asks for 1Gi. There are volumes of 20Gi, 900Mi, 3Gi and 1024Mi, in this order.',
@@ -75,7 +75,7 @@ describe('the best volume', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is free',
     {
       scenario: 'One volume is being deleted, one is reserved for another claim, one is new, and one was released.',
@@ -91,7 +91,7 @@ describe('the best volume', () => {
     },
   )
 
-  lesson(
+  labTest(
     'has the storage class of the claim, and what else it asks for',
     {
       scenario: 'Two volumes have the class "fast" and no class. Claims ask for "fast", for "", and for no class.',
@@ -108,7 +108,7 @@ describe('the best volume', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is the one that is reserved for the claim',
     {
       scenario: 'A volume of 5Gi is reserved for the claim. A smaller one is free.',
@@ -129,7 +129,7 @@ describe('the best volume', () => {
 })
 
 describe('binding', () => {
-  lesson(
+  labTest(
     'writes the volume first, then the claim, and can go on after either',
     {
       scenario: 'A claim and a free volume. Look at them before the first write, after it, and after the second.',
@@ -145,7 +145,7 @@ describe('binding', () => {
     },
   )
 
-  lesson(
+  labTest(
     'adds the uid to a reservation',
     {
       scenario: 'An administrator has reserved a volume for `default/data`, without a uid.',
@@ -158,7 +158,7 @@ describe('binding', () => {
     },
   )
 
-  lesson(
+  labTest(
     'takes the volume that the claim names, or none',
     {
       scenario:
@@ -178,7 +178,7 @@ describe('binding', () => {
     },
   )
 
-  lesson(
+  labTest(
     'never replaces the volume of a claim that was bound',
     {
       scenario: 'The volume of a bound claim has disappeared, or belongs to another claim now. Another volume is free.',
@@ -194,7 +194,7 @@ describe('binding', () => {
   )
 })
 
-lesson(
+labTest(
   'after its claim, a volume follows its reclaim policy',
   {
     scenario: 'The claim of a volume is there, then it is gone, then there is a new claim with the same name.',

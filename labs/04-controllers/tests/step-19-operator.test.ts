@@ -1,6 +1,6 @@
 import { startOperator } from '#controllers/operator.ts'
-import { judge } from '#simulation/judge/judge.ts'
+import { testScenes } from '#simulation/judge/scenes.ts'
 import { faultStages } from './operator/faults.ts'
 import { featureStages } from './operator/features.ts'
 
-judge({ ...featureStages(startOperator), ...faultStages(startOperator) })
+testScenes({ ...featureStages(startOperator), ...faultStages(startOperator) })

@@ -2,7 +2,7 @@
 import { describe, expect } from 'vitest'
 import { RateLimiter, TokenBucket } from '#controllers/rate-limiter.ts'
 import { Workqueue } from '#controllers/workqueue.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { createRandom, seeds } from '#testing/simulators/random.ts'
 
 const drain = (queue: Workqueue, nowMs = 0): string[] => {
@@ -12,7 +12,7 @@ const drain = (queue: Workqueue, nowMs = 0): string[] => {
 }
 
 describe('the queue', () => {
-  lesson(
+  labTest(
     'gives out the keys in order, each once',
     {
       scenario: 'The keys a, b, a, c and b are added. Then they are taken.',
@@ -29,7 +29,7 @@ describe('the queue', () => {
     },
   )
 
-  lesson(
+  labTest(
     'returns undefined if it is empty',
     {
       scenario: 'A worker takes a key from a new queue.',
@@ -39,7 +39,7 @@ describe('the queue', () => {
     () => expect(new Workqueue().take(0)).toBeUndefined(),
   )
 
-  lesson(
+  labTest(
     'never gives out a key that is being processed',
     {
       scenario: 'A worker has taken a. Then a is added twice, and another worker asks for a key.',
@@ -60,7 +60,7 @@ describe('the queue', () => {
     },
   )
 
-  lesson(
+  labTest(
     'does not repeat a key that was not added again',
     {
       scenario: 'The key a is taken, and done is called for it. done is also called for a key that nobody has taken.',
@@ -79,7 +79,7 @@ describe('the queue', () => {
 })
 
 describe('addAfter', () => {
-  lesson(
+  labTest(
     'adds the key after the delay',
     {
       scenario: 'At 1000 ms, b is added with a delay of 300 ms, and a with a delay of 200 ms.',
@@ -104,7 +104,7 @@ describe('addAfter', () => {
     },
   )
 
-  lesson(
+  labTest(
     'adds the key on time, even if the queue is never empty',
     {
       scenario: 'The key late is due at 100 ms. The key busy is added again each time that it was processed.',
@@ -125,7 +125,7 @@ describe('addAfter', () => {
     },
   )
 
-  lesson(
+  labTest(
     'keeps the earliest time of a key',
     {
       scenario: 'The key a is added with delays of 500 ms, 100 ms and 900 ms, and b with a delay of 0 ms.',
@@ -144,7 +144,7 @@ describe('addAfter', () => {
   )
 })
 
-lesson(
+labTest(
   'add does not remove the time that addAfter has set',
   {
     scenario: 'The key a is added with a delay of 500 ms, and then without a delay. It is taken and done at 100 ms.',
@@ -165,7 +165,7 @@ lesson(
 )
 
 describe('the rate limiter', () => {
-  lesson(
+  labTest(
     'doubles the delay of a key with each failure, up to 1,000 s',
     {
       scenario: 'One key fails once an hour, twenty times. Then it succeeds, and fails once more.',
@@ -191,7 +191,7 @@ describe('the rate limiter', () => {
     },
   )
 
-  lesson(
+  labTest(
     'allows 100 retries at once, and then 10 per second',
     {
       scenario: '103 tokens are taken at once, then one after 2 seconds, and 102 after an hour.',
@@ -217,7 +217,7 @@ describe('the rate limiter', () => {
     },
   )
 
-  lesson(
+  labTest(
     'fills the bucket continuously, not only once per token',
     {
       scenario: 'The bucket is empty. Then a token is taken every 90 ms, ten times.',
@@ -232,7 +232,7 @@ describe('the rate limiter', () => {
     },
   )
 
-  lesson(
+  labTest(
     'uses the longer of the two delays',
     {
       scenario: '150 different keys fail for the first time, all at the same moment.',
@@ -252,7 +252,7 @@ describe('the rate limiter', () => {
   )
 })
 
-lesson(
+labTest(
   'whatever the workers do, no key is lost, and none is processed twice at the same time',
   {
     scenario:

@@ -9,7 +9,7 @@ import * as slowStartModule from '#controllers/replicaset/slow-start.ts'
 import type { Pod, Stored } from '#kit/api/objects.ts'
 import type { Action } from '#kit/contracts/controllers.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { createRandom, seeds } from '#testing/simulators/random.ts'
 import { ago, controlledBy, NOW_MS, pod, replicaSet, stored } from './support/objects.ts'
 
@@ -44,7 +44,7 @@ const words = (actions: readonly Action[]) =>
   })
 
 describe('claiming pods', () => {
-  lesson(
+  labTest(
     'keeps its own pods, adopts matching orphans, and releases pods that no longer match',
     {
       scenario:
@@ -67,7 +67,7 @@ describe('claiming pods', () => {
     },
   )
 
-  lesson(
+  labTest(
     'looks only at the controller reference, not at other owner references',
     {
       scenario:
@@ -86,7 +86,7 @@ describe('claiming pods', () => {
     },
   )
 
-  lesson(
+  labTest(
     'does not adopt pods that are being deleted, nor for an owner that is being deleted',
     {
       scenario:
@@ -112,7 +112,7 @@ describe('claiming pods', () => {
     },
   )
 
-  lesson(
+  labTest(
     'claims no orphan without a selector',
     {
       scenario: 'An owner has no selector. There is a pod without a controller.',
@@ -124,7 +124,7 @@ describe('claiming pods', () => {
 })
 
 describe('slow start', () => {
-  lesson(
+  labTest(
     'doubles the size of each batch',
     {
       scenario: '0, 1, 2, 10 and 500 pods must be created.',
@@ -163,7 +163,7 @@ describe('which pods are deleted first', () => {
     ],
   ]
   for (const [which, good, bad] of cases) {
-    lesson(
+    labTest(
       `those ${which}`,
       {
         scenario: `Of the pods "good" and "bad", one must be deleted. They differ in one way: pods ${which} are deleted first, and "bad" is such a pod.`,
@@ -179,7 +179,7 @@ describe('which pods are deleted first', () => {
     )
   }
 
-  lesson(
+  labTest(
     'those on the node that has more of them',
     {
       scenario: 'Two pods run on n1, one on n2. There is no other difference.',
@@ -192,7 +192,7 @@ describe('which pods are deleted first', () => {
       ).toMatch(/crowded/),
   )
 
-  lesson(
+  labTest(
     'the first rule in which two pods differ decides',
     {
       scenario:
@@ -230,7 +230,7 @@ describe('which pods are deleted first', () => {
 describe('expectations', () => {
   const deletions = ['default/a', 'default/b']
 
-  lesson(
+  labTest(
     'are met if nothing is expected',
     {
       scenario: 'A key was never reconciled before.',
@@ -240,7 +240,7 @@ describe('expectations', () => {
     () => expect({ met: new Expectations().met('default/web', 0) }).toEqual({ met: true }),
   )
 
-  lesson(
+  labTest(
     'are met when all creations and deletions have been seen',
     {
       scenario:
@@ -275,7 +275,7 @@ describe('expectations', () => {
     },
   )
 
-  lesson(
+  labTest(
     'replace older ones of the same owner, and only those',
     {
       scenario:
@@ -293,7 +293,7 @@ describe('expectations', () => {
     },
   )
 
-  lesson(
+  labTest(
     'never go below zero',
     {
       scenario: 'A pod is created that nobody expected. After that, one creation is expected.',
@@ -315,7 +315,7 @@ describe('expectations', () => {
     },
   )
 
-  lesson(
+  labTest(
     'ignore a deletion that nobody expected',
     {
       scenario: 'A pod of an unknown owner is deleted.',
@@ -329,7 +329,7 @@ describe('expectations', () => {
     },
   )
 
-  lesson(
+  labTest(
     'end after five minutes',
     {
       scenario: 'A creation is expected, but never seen.',
@@ -348,7 +348,7 @@ describe('expectations', () => {
 })
 
 describe('a ReplicaSet', () => {
-  lesson(
+  labTest(
     'creates the missing pods from its template',
     {
       scenario: '3 replicas are wanted, and there is one.',
@@ -384,7 +384,7 @@ describe('a ReplicaSet', () => {
     },
   )
 
-  lesson(
+  labTest(
     'deletes the pods that are too many, all at the same time',
     {
       scenario: '3 replicas are wanted, and there are 5. Two of them are not ready.',
@@ -398,7 +398,7 @@ describe('a ReplicaSet', () => {
     },
   )
 
-  lesson(
+  labTest(
     'deletes only pods that it has claimed',
     {
       scenario:
@@ -424,7 +424,7 @@ describe('a ReplicaSet', () => {
     },
   )
 
-  lesson(
+  labTest(
     'does not count pods that are finished or being deleted',
     {
       scenario: '3 replicas are wanted. One pod runs, one has failed, one has succeeded, and one is being deleted.',
@@ -446,7 +446,7 @@ describe('a ReplicaSet', () => {
     },
   )
 
-  lesson(
+  labTest(
     'adopts and releases pods before it counts',
     {
       scenario:
@@ -467,7 +467,7 @@ describe('a ReplicaSet', () => {
     },
   )
 
-  lesson(
+  labTest(
     'creates and deletes nothing while expectations are open',
     {
       scenario:
@@ -482,7 +482,7 @@ describe('a ReplicaSet', () => {
     },
   )
 
-  lesson(
+  labTest(
     'adopts and releases pods even while expectations are open',
     {
       scenario:
@@ -497,7 +497,7 @@ describe('a ReplicaSet', () => {
     },
   )
 
-  lesson(
+  labTest(
     'without replicas wants one pod',
     {
       scenario: 'A ReplicaSet has no `replicas` in its spec, and no pods. Another one has `replicas: 0`.',
@@ -513,7 +513,7 @@ describe('a ReplicaSet', () => {
     },
   )
 
-  lesson(
+  labTest(
     'that is being deleted creates and deletes nothing',
     {
       scenario: 'A ReplicaSet with 3 replicas has a deletionTimestamp. It has no pods; in the second case it has five.',
@@ -532,7 +532,7 @@ describe('a ReplicaSet', () => {
     },
   )
 
-  lesson(
+  labTest(
     'creates or deletes at most 500 pods at once',
     {
       scenario:
@@ -551,7 +551,7 @@ describe('a ReplicaSet', () => {
     },
   )
 
-  lesson(
+  labTest(
     'counts only its own pods in its status',
     {
       scenario:
@@ -569,7 +569,7 @@ describe('a ReplicaSet', () => {
     },
   )
 
-  lesson(
+  labTest(
     'does not count pods that are finished or being deleted in its status either',
     {
       scenario: 'A ReplicaSet wants one pod and has it. Two other pods of it have failed, or are being deleted.',
@@ -584,7 +584,7 @@ describe('a ReplicaSet', () => {
     },
   )
 
-  lesson(
+  labTest(
     'decides nothing if nothing has to change',
     {
       scenario: 'There are three ready pods, and the status says so.',
@@ -604,7 +604,7 @@ describe('a ReplicaSet', () => {
     },
   )
 
-  lesson(
+  labTest(
     'reconciles again when a pod has been ready for long enough',
     {
       scenario: 'minReadySeconds is 30. A pod has been ready for 20 s.',
@@ -622,7 +622,7 @@ describe('a ReplicaSet', () => {
     },
   )
 
-  lesson(
+  labTest(
     'and a ReplicationController differ only in their selectors',
     {
       scenario:
@@ -645,7 +645,7 @@ describe('a ReplicaSet', () => {
   )
 })
 
-lesson(
+labTest(
   'from any state of the cluster, a ReplicaSet gets the number of pods that it wants',
   {
     scenario:

@@ -7,7 +7,7 @@ import * as templateHashModule from '#controllers/deployment/template-hash.ts'
 import { reconcileDeployment } from '#controllers/given/deployment/reconcile.ts'
 import type { ReplicaSet, Stored } from '#kit/api/objects.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { ago, controlledBy, deployment, NOW_MS, pod, replicaSet, template } from './support/objects.ts'
 
 const { recreateStep } = withFrozenInputs(recreateModule)
@@ -39,7 +39,7 @@ const podOf = (owner: Stored<ReplicaSet>, name: string, traits: Parameters<typeo
   pod(name, { readyFor: 60, ...traits, metadata: { ...controlledBy(owner), ...traits.metadata } })
 
 describe('the hash of a template', () => {
-  lesson(
+  labTest(
     'is the same for equal templates, in whatever order their fields are',
     {
       scenario: 'Two templates differ only in the order of their fields.',
@@ -59,7 +59,7 @@ describe('the hash of a template', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is different for different templates, and for different collision counts',
     {
       scenario: 'A hundred templates have different images. One template is used with the collision counts 0 to 4.',
@@ -75,7 +75,7 @@ describe('the hash of a template', () => {
     },
   )
 
-  lesson(
+  labTest(
     'can be a label and part of a name',
     {
       scenario: 'The hashes of a hundred templates.',
@@ -91,7 +91,7 @@ describe('the hash of a template', () => {
 })
 
 describe('finding the new ReplicaSet', () => {
-  lesson(
+  labTest(
     'ignores the label pod-template-hash',
     {
       scenario: 'There are ReplicaSets with the images web:1 and web:2. The Deployment has web:2, and then web:3.',
@@ -105,7 +105,7 @@ describe('finding the new ReplicaSet', () => {
     },
   )
 
-  lesson(
+  labTest(
     'ignores the order of fields',
     {
       scenario: 'The template of a ReplicaSet has the same fields as that of the Deployment, but in another order.',
@@ -120,7 +120,7 @@ describe('finding the new ReplicaSet', () => {
     },
   )
 
-  lesson(
+  labTest(
     'notices every other difference',
     {
       scenario:
@@ -140,7 +140,7 @@ describe('finding the new ReplicaSet', () => {
     },
   )
 
-  lesson(
+  labTest(
     'chooses the oldest of several ReplicaSets',
     {
       scenario: 'Two ReplicaSets have the template of the Deployment. The older one is last in the list.',
@@ -157,7 +157,7 @@ describe('finding the new ReplicaSet', () => {
 })
 
 describe('revisions', () => {
-  lesson(
+  labTest(
     'count up',
     {
       scenario:
@@ -172,7 +172,7 @@ describe('revisions', () => {
     },
   )
 
-  lesson(
+  labTest(
     'stay the same while the ReplicaSet is the newest',
     {
       scenario: 'The new ReplicaSet has the revision 3, the old one has 2.',
@@ -186,7 +186,7 @@ describe('revisions', () => {
     },
   )
 
-  lesson(
+  labTest(
     'keep a history if an old template is used again',
     {
       scenario:
@@ -206,7 +206,7 @@ describe('revisions', () => {
     },
   )
 
-  lesson(
+  labTest(
     'come with the annotations of the Deployment',
     {
       scenario:
@@ -238,7 +238,7 @@ describe('Recreate', () => {
   const old = made('web-a', 'web:1', 3)
   const gone = made('web-a', 'web:1', 0)
 
-  lesson(
+  labTest(
     'first scales the old ReplicaSets to 0',
     {
       scenario: 'An old ReplicaSet has 3 replicas. The new one does not exist yet.',
@@ -251,7 +251,7 @@ describe('Recreate', () => {
     },
   )
 
-  lesson(
+  labTest(
     'then waits until the last old pod has stopped',
     {
       scenario:
@@ -270,7 +270,7 @@ describe('Recreate', () => {
     },
   )
 
-  lesson(
+  labTest(
     'then creates or scales the new ReplicaSet',
     {
       scenario:
@@ -296,7 +296,7 @@ describe('Recreate', () => {
   )
 })
 
-lesson(
+labTest(
   'if the name of the new ReplicaSet is taken, the Deployment chooses another one',
   {
     scenario: 'A ReplicaSet of another owner has the name that the new one would get.',

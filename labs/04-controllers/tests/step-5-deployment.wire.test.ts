@@ -4,7 +4,7 @@ import type { Deployment, Pod, ReplicaSet } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { StatusError } from '#kit/api/status-error.ts'
 import type { ApiClient } from '#kit/contracts/api-client.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { onStage } from './support/stage.ts'
 
 const web = { namespace: 'default', name: 'web' }
@@ -27,7 +27,7 @@ const isComplete = (replicas: number, image: string) => (found: Deployment) =>
   found.status?.availableReplicas === replicas
 
 describe('a Deployment over the wire', () => {
-  lesson(
+  labTest(
     'creates a ReplicaSet, which creates the pods',
     {
       scenario: 'A Deployment with 3 replicas is created while the controllers run.',
@@ -50,7 +50,7 @@ describe('a Deployment over the wire', () => {
       }),
   )
 
-  lesson(
+  labTest(
     'reports its progress in Events and conditions',
     {
       scenario: 'A Deployment with 2 replicas is created and its pods become ready.',
@@ -82,7 +82,7 @@ describe('a Deployment over the wire', () => {
       }),
   )
 
-  lesson(
+  labTest(
     'always has enough available pods during an update',
     {
       scenario: 'A Deployment with 4 replicas (maxSurge and maxUnavailable are 25 %) gets a new image.',
@@ -123,7 +123,7 @@ describe('a Deployment over the wire', () => {
       }),
   )
 
-  lesson(
+  labTest(
     'uses its old ReplicaSet again after an undo',
     {
       scenario:
@@ -157,7 +157,7 @@ describe('a Deployment over the wire', () => {
       }),
   )
 
-  lesson(
+  labTest(
     'is complete also after a Conflict and lost connections',
     {
       scenario:

@@ -9,7 +9,7 @@ import { reconcileDeployment } from '#controllers/given/deployment/reconcile.ts'
 import type { Deployment, DeploymentStatus, ReplicaSet, Stored } from '#kit/api/objects.ts'
 import type { Action } from '#kit/contracts/controllers.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { createRandom, seeds } from '#testing/simulators/random.ts'
 import { ago, controlledBy, deployment, NOW_MS, replicaSet, template } from './support/objects.ts'
 
@@ -50,7 +50,7 @@ const rollout = (of: Stored<Deployment>, now: string | undefined, ...old: string
 })
 
 describe('maxSurge and maxUnavailable', () => {
-  lesson(
+  labTest(
     'are rounded up and down',
     {
       scenario: 'Both are 25 % of 1, 4 and 10 replicas; then plain numbers; then both are 0.',
@@ -69,7 +69,7 @@ describe('maxSurge and maxUnavailable', () => {
 })
 
 describe('the new ReplicaSet', () => {
-  lesson(
+  labTest(
     'is created with as many replicas as maxSurge allows',
     {
       scenario:
@@ -86,7 +86,7 @@ describe('the new ReplicaSet', () => {
     },
   )
 
-  lesson(
+  labTest(
     'grows when the old ones shrink, but not above the wanted size',
     {
       scenario: '4 replicas are wanted, and maxSurge is 1. The new ReplicaSet and the old one have different sizes.',
@@ -112,7 +112,7 @@ describe('the new ReplicaSet', () => {
 })
 
 describe('the old ReplicaSets', () => {
-  lesson(
+  labTest(
     'shrink as far as maxUnavailable allows',
     {
       scenario:
@@ -127,7 +127,7 @@ describe('the old ReplicaSets', () => {
     },
   )
 
-  lesson(
+  labTest(
     'keep all pods if none may be unavailable and the new pod is not available',
     {
       scenario:
@@ -141,7 +141,7 @@ describe('the old ReplicaSets', () => {
     },
   )
 
-  lesson(
+  labTest(
     'lose the pods that are not available first',
     {
       scenario:
@@ -155,7 +155,7 @@ describe('the old ReplicaSets', () => {
     },
   )
 
-  lesson(
+  labTest(
     'do not shrink for new pods that do not exist yet',
     {
       scenario:
@@ -170,7 +170,7 @@ describe('the old ReplicaSets', () => {
     },
   )
 
-  lesson(
+  labTest(
     'keep the minimum if the new pods never become available',
     {
       scenario:
@@ -182,7 +182,7 @@ describe('the old ReplicaSets', () => {
   )
 })
 
-lesson(
+labTest(
   'a rolling update ends, and keeps its limits all the time',
   {
     scenario:
@@ -235,7 +235,7 @@ lesson(
 describe('scaling during a rollout', () => {
   const share = (max: number) => ({ annotations: { 'deployment.kubernetes.io/max-replicas': String(max) } })
 
-  lesson(
+  labTest(
     'gives each ReplicaSet its share of the change',
     {
       scenario:
@@ -252,7 +252,7 @@ describe('scaling during a rollout', () => {
     },
   )
 
-  lesson(
+  labTest(
     'gives what is left over by rounding to the first ReplicaSet',
     {
       scenario: 'Two ReplicaSets have 5 replicas each, and maxSurge is 0. The user scales from 10 to 11, or to 9.',
@@ -266,7 +266,7 @@ describe('scaling during a rollout', () => {
     },
   )
 
-  lesson(
+  labTest(
     'uses the former total, not the present one',
     {
       scenario:
@@ -280,7 +280,7 @@ describe('scaling during a rollout', () => {
     },
   )
 
-  lesson(
+  labTest(
     'to 0 removes all replicas',
     {
       scenario: 'There are 8 old pods and 5 new ones. The user scales to 0.',
@@ -294,7 +294,7 @@ describe('scaling during a rollout', () => {
       }),
   )
 
-  lesson(
+  labTest(
     'always gives the right total',
     {
       scenario: 'Sizes and numbers of replicas are random.',
@@ -320,7 +320,7 @@ describe('scaling during a rollout', () => {
 describe('old revisions', () => {
   const revision = (number: number) => ({ annotations: { 'deployment.kubernetes.io/revision': String(number) } })
 
-  lesson(
+  labTest(
     'are deleted above the limit, the lowest first',
     {
       scenario:
@@ -344,7 +344,7 @@ describe('old revisions', () => {
     },
   )
 
-  lesson(
+  labTest(
     'are kept while they have or want pods',
     {
       scenario:
@@ -362,7 +362,7 @@ describe('old revisions', () => {
     },
   )
 
-  lesson(
+  labTest(
     'are all deleted if the limit is 0',
     {
       scenario: 'revisionHistoryLimit is 0. There is one old ReplicaSet, without pods.',
@@ -392,7 +392,7 @@ describe('the condition Progressing', () => {
   }
   const all = { replicas: 3, updatedReplicas: 3, readyReplicas: 3, availableReplicas: 3 }
 
-  lesson(
+  labTest(
     'reports the end when all pods are updated and available',
     {
       scenario: '3 replicas are wanted, and 3 are updated and available. In the second case there is also one old pod.',
@@ -409,7 +409,7 @@ describe('the condition Progressing', () => {
     },
   )
 
-  lesson(
+  labTest(
     'reports progress when any number got better',
     {
       scenario:
@@ -445,7 +445,7 @@ describe('the condition Progressing', () => {
     },
   )
 
-  lesson(
+  labTest(
     'reports a timeout when nothing got better for too long',
     {
       scenario: 'progressDeadlineSeconds is 60. The last progress was 59 s ago, and then 61 s ago.',
@@ -463,7 +463,7 @@ describe('the condition Progressing', () => {
     },
   )
 
-  lesson(
+  labTest(
     'does not change when a pod dies after the rollout',
     {
       scenario: 'The rollout ended an hour ago. Now one of the pods is not available.',
@@ -476,7 +476,7 @@ describe('the condition Progressing', () => {
     },
   )
 
-  lesson(
+  labTest(
     'gives the next rollout its full deadline',
     {
       scenario:
@@ -494,7 +494,7 @@ describe('the condition Progressing', () => {
     },
   )
 
-  lesson(
+  labTest(
     'times out after ten minutes by default',
     {
       scenario: 'The spec has no progressDeadlineSeconds. The last progress was 599 s ago, and then 601 s ago.',
@@ -519,7 +519,7 @@ describe('one reconcile of a Deployment', () => {
   const words = (actions: readonly Action[]) =>
     actions.map((action) => `${action.do} ${'resource' in action ? action.resource : ''}`)
 
-  lesson(
+  labTest(
     'creates the new ReplicaSet and reports it',
     {
       scenario: 'A Deployment with 4 replicas is new.',
@@ -564,7 +564,7 @@ describe('one reconcile of a Deployment', () => {
     },
   )
 
-  lesson(
+  labTest(
     'scales a paused Deployment, but does not update its pods',
     {
       scenario: 'A paused Deployment has a new template. The user scales it from 2 to 4.',

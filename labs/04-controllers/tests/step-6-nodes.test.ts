@@ -6,7 +6,7 @@ import * as heartbeatModule from '#controllers/nodes/heartbeat.ts'
 import * as taintsModule from '#controllers/nodes/taints.ts'
 import type { Lease, Node, Taint } from '#kit/api/objects.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { ago, NOW, NOW_MS, node, pod, stored } from './support/objects.ts'
 
 const { evictionTimeMs, tolerates } = withFrozenInputs(evictionModule)
@@ -19,7 +19,7 @@ const lease = (renewTime: string) => stored('Lease', 'n1', { spec: { renewTime }
 const GRACE_MS = 40_000
 
 describe('a heartbeat', () => {
-  lesson(
+  labTest(
     'is a change of renewTime or lastHeartbeatTime',
     {
       scenario:
@@ -48,7 +48,7 @@ describe('a heartbeat', () => {
     },
   )
 
-  lesson(
+  labTest(
     'does not depend on the clock of the node',
     {
       scenario: 'The clock of the node is two hours slow. It renews its Lease regularly, with times of two hours ago.',
@@ -66,7 +66,7 @@ describe('a heartbeat', () => {
 describe('a node without heartbeats', () => {
   const heard = { seen: 't1', sinceMs: NOW_MS - 40_001 }
 
-  lesson(
+  labTest(
     'keeps its conditions within the grace period',
     {
       scenario: 'The last heartbeat was exactly 40 s ago, and the grace period is 40 s.',
@@ -79,7 +79,7 @@ describe('a node without heartbeats', () => {
       ).toBeUndefined(),
   )
 
-  lesson(
+  labTest(
     'gets the status Unknown for the conditions of its kubelet',
     {
       scenario:
@@ -117,7 +117,7 @@ describe('a node without heartbeats', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is updated only once',
     {
       scenario: 'All four conditions are Unknown already.',
@@ -132,7 +132,7 @@ describe('a node without heartbeats', () => {
     },
   )
 
-  lesson(
+  labTest(
     'gets all four conditions if it never reported any',
     {
       scenario: 'A Node object has no conditions.',
@@ -155,7 +155,7 @@ describe('a node without heartbeats', () => {
 describe('taints', () => {
   const added = { timeAdded: NOW }
 
-  lesson(
+  labTest(
     'follow the conditions: first NoSchedule, at the next look NoExecute',
     {
       scenario: 'The condition Ready of a node is Unknown. The node is checked three times.',
@@ -173,7 +173,7 @@ describe('taints', () => {
     },
   )
 
-  lesson(
+  labTest(
     'show each problem of the node',
     {
       scenario: 'Ready is False, DiskPressure is True, and the node is cordoned.',
@@ -194,7 +194,7 @@ describe('taints', () => {
     },
   )
 
-  lesson(
+  labTest(
     'for memory pressure have the effect NoSchedule only',
     {
       scenario: 'A ready node has the condition MemoryPressure, and the NoSchedule taint for it.',
@@ -213,7 +213,7 @@ describe('taints', () => {
     },
   )
 
-  lesson(
+  labTest(
     'are removed with the condition, but only ours',
     {
       scenario:
@@ -234,7 +234,7 @@ describe('taints', () => {
     },
   )
 
-  lesson(
+  labTest(
     'change when an unreachable node reports that it is not ready',
     {
       scenario: 'The condition Ready changes from Unknown to False.',
@@ -248,7 +248,7 @@ describe('taints', () => {
     },
   )
 
-  lesson(
+  labTest(
     'never have the effect NoExecute if no node is ready',
     {
       scenario: 'No node of the cluster sends heartbeats. This one already has a NoExecute taint.',
@@ -266,7 +266,7 @@ describe('taints', () => {
 
 describe('a toleration', () => {
   const taint: Taint = { key: 'k', value: 'v', effect: 'NoExecute' }
-  lesson(
+  labTest(
     'matches if its key, value and effect match, as far as it has them',
     {
       scenario: 'The taint is k=v:NoExecute. There are nine different tolerations.',
@@ -311,7 +311,7 @@ describe('eviction', () => {
     tolerationSeconds,
   })
 
-  lesson(
+  labTest(
     'happens at once if the pod does not tolerate a taint',
     {
       scenario: 'One pod has no tolerations. Another one tolerates only one of two taints.',
@@ -325,7 +325,7 @@ describe('eviction', () => {
     },
   )
 
-  lesson(
+  labTest(
     'happens tolerationSeconds after the taint was added',
     {
       scenario:
@@ -343,7 +343,7 @@ describe('eviction', () => {
     },
   )
 
-  lesson(
+  labTest(
     'never happens without tolerationSeconds, nor for other effects',
     {
       scenario:
@@ -368,7 +368,7 @@ describe('eviction', () => {
     },
   )
 
-  lesson(
+  labTest(
     'happens at once with a toleration of 0 seconds',
     {
       scenario: 'The taint is 10 s old. The toleration of the pod has tolerationSeconds: 0.',
@@ -381,7 +381,7 @@ describe('eviction', () => {
     },
   )
 
-  lesson(
+  labTest(
     'happens when the first toleration ends',
     {
       scenario: 'A node has two taints of the same age. The pod tolerates one for 300 s and the other for 60 s.',
@@ -395,7 +395,7 @@ describe('eviction', () => {
     },
   )
 
-  lesson(
+  labTest(
     'marks the pod, and then deletes it',
     {
       scenario: 'The toleration of one pod has ended, that of another pod has not.',
@@ -421,7 +421,7 @@ describe('eviction', () => {
   )
 })
 
-lesson(
+labTest(
   'a dead node is handled step by step',
   {
     scenario:

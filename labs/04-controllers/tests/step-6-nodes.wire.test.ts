@@ -2,7 +2,7 @@
 import { expect } from 'vitest'
 import type { Node, Pod, ReplicaSet } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { onStage } from './support/stage.ts'
 
 const quick = { nodeMonitorGracePeriodMs: 2_000, nodeMonitorPeriodMs: 50 }
@@ -28,7 +28,7 @@ const isUnknown = (node: Node) =>
   node.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'Unknown')
 const taints = (node: Node) => (node.spec?.taints ?? []).map(({ key, effect }) => `${key} ${effect}`)
 
-lesson(
+labTest(
   'the pods of a dead node are replaced on another node',
   {
     scenario:
@@ -69,7 +69,7 @@ lesson(
     }),
 )
 
-lesson(
+labTest(
   'if no node sends heartbeats, no pod is evicted',
   {
     scenario: 'Both nodes stop sending heartbeats at the same time.',

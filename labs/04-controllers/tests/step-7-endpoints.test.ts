@@ -7,7 +7,7 @@ import * as subsetsModule from '#controllers/endpoints/subsets.ts'
 import { reconcileEndpointSlices, reconcileEndpoints } from '#controllers/given/endpoints/reconcile.ts'
 import type { Endpoint, EndpointPort, EndpointSlice, Endpoints, Service, Stored } from '#kit/api/objects.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { createRandom, seeds } from '#testing/simulators/random.ts'
 import { ago, pod, service, stored } from './support/objects.ts'
 
@@ -43,7 +43,7 @@ const words = (plan: SlicePlan) => [
 ]
 
 describe('targetPort', () => {
-  lesson(
+  labTest(
     'is a number, or the name of a port of the pod',
     {
       scenario:
@@ -69,7 +69,7 @@ describe('targetPort', () => {
     },
   )
 
-  lesson(
+  labTest(
     'must have the same protocol',
     {
       scenario: 'A pod has the port name dns for TCP only. The Service has UDP, and then TCP.',
@@ -89,7 +89,7 @@ describe('targetPort', () => {
 describe('a pod as an endpoint', () => {
   const conditions = (of: typeof web, ...traits: Parameters<typeof pod>) => podEndpoint(of, pod(...traits)).conditions
 
-  lesson(
+  labTest(
     'has an address, a node and a reference to the pod',
     {
       scenario: 'A ready pod runs on node n1, with the IP 10.244.1.7.',
@@ -105,7 +105,7 @@ describe('a pod as an endpoint', () => {
       }),
   )
 
-  lesson(
+  labTest(
     'that is terminating may still be serving, but is not ready',
     {
       scenario: 'One pod is not ready; one is ready and terminating; one is not ready and terminating.',
@@ -123,7 +123,7 @@ describe('a pod as an endpoint', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is always ready for a Service with publishNotReadyAddresses',
     {
       scenario: 'A Service has publishNotReadyAddresses. One pod is not ready, one is terminating.',
@@ -139,7 +139,7 @@ describe('a pod as an endpoint', () => {
 })
 
 describe('packSlices', () => {
-  lesson(
+  labTest(
     'creates slices of at most 100 endpoints',
     {
       scenario: 'There are 250 endpoints and no slice yet.',
@@ -153,7 +153,7 @@ describe('packSlices', () => {
     },
   )
 
-  lesson(
+  labTest(
     'changes only the slices that must change',
     {
       scenario:
@@ -172,7 +172,7 @@ describe('packSlices', () => {
     },
   )
 
-  lesson(
+  labTest(
     'removes endpoints that are gone, and deletes empty slices',
     {
       scenario: 'There are two slices. One endpoint of the first and all endpoints of the second are gone.',
@@ -188,7 +188,7 @@ describe('packSlices', () => {
     },
   )
 
-  lesson(
+  labTest(
     'puts endpoints with different ports into different slices',
     {
       scenario:
@@ -208,7 +208,7 @@ describe('packSlices', () => {
     },
   )
 
-  lesson(
+  labTest(
     'leaves no endpoint in two slices',
     {
       scenario: 'The controller was killed between two writes. Now the endpoints 3 and 4 are in two slices.',
@@ -228,7 +228,7 @@ describe('packSlices', () => {
     },
   )
 
-  lesson(
+  labTest(
     'keeps one empty slice if there are no endpoints',
     {
       scenario: 'There are no endpoints. First there is no slice, then one empty slice, then two.',
@@ -243,7 +243,7 @@ describe('packSlices', () => {
     },
   )
 
-  lesson(
+  labTest(
     'gives the right slices from any beginning, and then an empty plan',
     {
       scenario: 'Endpoints, groups and slices are random. The plan is carried out, and then a second plan is made.',
@@ -298,7 +298,7 @@ describe('packSlices', () => {
 })
 
 describe('an Endpoints object', () => {
-  lesson(
+  labTest(
     'separates ready addresses from others, and leaves out terminating pods',
     {
       scenario: 'Two pods are ready, one is not ready, and one is terminating.',
@@ -325,7 +325,7 @@ describe('an Endpoints object', () => {
     },
   )
 
-  lesson(
+  labTest(
     'has a subset for each set of ports',
     {
       scenario:
@@ -347,7 +347,7 @@ describe('an Endpoints object', () => {
     },
   )
 
-  lesson(
+  labTest(
     'has addresses without ports for a Service without ports',
     {
       scenario: 'A headless Service (clusterIP: None) has a selector, but no ports. It has one ready pod.',
@@ -362,7 +362,7 @@ describe('an Endpoints object', () => {
     },
   )
 
-  lesson(
+  labTest(
     'has all pods in addresses for a Service with publishNotReadyAddresses',
     {
       scenario: 'One pod is not ready, and one is terminating.',
@@ -389,7 +389,7 @@ describe('one reconcile of a Service', () => {
     pod('other', { ip: '10.0.0.3', readyFor: 60, metadata: { labels: { app: 'api' } } }),
   ]
 
-  lesson(
+  labTest(
     'creates a slice that belongs to the Service',
     {
       scenario: 'Of four pods, one can get traffic, one is finished, one has no address, and one has another label.',
@@ -418,7 +418,7 @@ describe('one reconcile of a Service', () => {
     },
   )
 
-  lesson(
+  labTest(
     'does nothing for a Service without selector',
     {
       scenario: 'One Service has no selector, one has an empty selector, and one has the type ExternalName.',
@@ -439,7 +439,7 @@ describe('one reconcile of a Service', () => {
     },
   )
 
-  lesson(
+  labTest(
     'writes nothing if nothing has to change',
     {
       scenario: 'The slice and the Endpoints object already have the right content.',

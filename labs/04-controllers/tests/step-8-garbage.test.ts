@@ -5,7 +5,7 @@ import * as collectModule from '#controllers/garbage/collect.ts'
 import * as reconcileModule from '#controllers/namespaces/reconcile.ts'
 import type { Namespace, Stored } from '#kit/api/objects.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { ago, NOW_MS, stored } from './support/objects.ts'
 
 const { awaitDependents, collect, orphanDependents, reconcileGarbage } = withFrozenInputs(collectModule)
@@ -28,7 +28,7 @@ const world = (more: Partial<GarbageWorld>): GarbageWorld => ({ item: item('x'),
 const waiting = { deletionTimestamp: ago(1), finalizers: ['foregroundDeletion'] }
 
 describe('an object that is not being deleted', () => {
-  lesson(
+  labTest(
     'stays if it has no owners, or if all of them exist',
     {
       scenario: 'An object has no owner references. Another one has two owners, and both exist.',
@@ -41,7 +41,7 @@ describe('an object that is not being deleted', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is deleted if all its owners are gone',
     {
       scenario: 'The only owner of an object is absent. The object has a dependent itself.',
@@ -60,7 +60,7 @@ describe('an object that is not being deleted', () => {
       ]),
   )
 
-  lesson(
+  labTest(
     'stays if one of its owners exists, and loses the references to the others',
     {
       scenario: 'Owner a is absent, b is waiting for its dependents, and c is present.',
@@ -85,7 +85,7 @@ describe('an object that is not being deleted', () => {
       ]),
   )
 
-  lesson(
+  labTest(
     'is deleted in the Foreground if an owner is waiting and it has dependents itself',
     {
       scenario:
@@ -108,7 +108,7 @@ describe('an object that is not being deleted', () => {
 })
 
 describe('an owner that is deleted in the Foreground', () => {
-  lesson(
+  labTest(
     'waits for the dependents that block its deletion',
     {
       scenario:
@@ -131,7 +131,7 @@ describe('an owner that is deleted in the Foreground', () => {
 })
 
 describe('an owner whose dependents must stay', () => {
-  lesson(
+  labTest(
     'is deleted after their references to it are removed',
     {
       scenario: 'An owner has two dependents. One of them has another owner, too.',
@@ -161,7 +161,7 @@ describe('an owner whose dependents must stay', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is recognised by its finalizer',
     {
       scenario:
@@ -196,7 +196,7 @@ describe('a namespace', () => {
   const look = (of: Stored<Namespace>, ...contents: GarbageItem[]) =>
     reconcileNamespace({ namespace: of, contents, nowMs: NOW_MS })
 
-  lesson(
+  labTest(
     'that is not being deleted is left alone',
     {
       scenario: 'A namespace has a pod and no deletionTimestamp.',
@@ -206,7 +206,7 @@ describe('a namespace', () => {
     () => expect(look(namespace({}), item('p', {}, 'pods'))).toEqual({ actions: [] }),
   )
 
-  lesson(
+  labTest(
     'is emptied: each object is deleted once',
     {
       scenario:
@@ -232,7 +232,7 @@ describe('a namespace', () => {
     },
   )
 
-  lesson(
+  labTest(
     'that only waits writes nothing',
     {
       scenario: 'The only object left is being deleted, and the status says so already.',
@@ -249,7 +249,7 @@ describe('a namespace', () => {
     },
   )
 
-  lesson(
+  labTest(
     'that is empty loses its finalizer',
     {
       scenario:

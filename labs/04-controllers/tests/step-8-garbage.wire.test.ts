@@ -3,7 +3,7 @@ import { expect } from 'vitest'
 import type { Deployment, EndpointSlice, Namespace, Pod, ReplicaSet } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { ApiClient } from '#kit/contracts/api-client.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { onStage } from './support/stage.ts'
 
 const web = { namespace: 'shop', name: 'web' }
@@ -18,7 +18,7 @@ const create = (client: ApiClient) =>
   })
 const running = (count: number) => (pods: readonly Pod[]) => pods.filter(({ status }) => status?.podIP).length === count
 
-lesson(
+labTest(
   'if a Deployment is deleted, its ReplicaSet and pods are deleted, too',
   {
     scenario: 'A Deployment with 2 running pods is deleted in the background.',
@@ -38,7 +38,7 @@ lesson(
     }),
 )
 
-lesson(
+labTest(
   'in the foreground, the Deployment is deleted last',
   {
     scenario: 'A Deployment with 2 running pods is deleted with propagationPolicy Foreground.',
@@ -59,7 +59,7 @@ lesson(
     }),
 )
 
-lesson(
+labTest(
   'with Orphan, the ReplicaSet and its pods stay',
   {
     scenario: 'A Deployment with 2 running pods is deleted with propagationPolicy Orphan.',
@@ -82,7 +82,7 @@ lesson(
     }),
 )
 
-lesson(
+labTest(
   'a deleted namespace is emptied first',
   {
     scenario:
@@ -124,7 +124,7 @@ lesson(
     }),
 )
 
-lesson(
+labTest(
   'in a stable cluster, controllers write nothing, not even after a restart',
   {
     scenario: 'A Deployment, a Service and their pods are stable. The controllers are stopped and started again.',

@@ -3,7 +3,7 @@ import { describe, expect } from 'vitest'
 import * as loadBalancerModule from '#controllers/cloud/load-balancer.ts'
 import type { Service, Stored } from '#kit/api/objects.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { ago, node, service } from './support/objects.ts'
 
 const { ingressAddresses, reconcileLoadBalancer } = withFrozenInputs(loadBalancerModule)
@@ -23,7 +23,7 @@ const notes = (of: Stored<Service>, on = nodes) =>
   )
 
 describe('the nodes that get traffic', () => {
-  lesson(
+  labTest(
     'are ready and not excluded',
     {
       scenario:
@@ -48,7 +48,7 @@ describe('the nodes that get traffic', () => {
 })
 
 describe('a Service', () => {
-  lesson(
+  labTest(
     'of type LoadBalancer gets the addresses of the nodes',
     {
       scenario:
@@ -66,7 +66,7 @@ describe('a Service', () => {
     },
   )
 
-  lesson(
+  labTest(
     'keeps the other fields of its status',
     {
       scenario: 'The status of a Service has a condition from another controller. Now the Service gets its addresses.',
@@ -83,7 +83,7 @@ describe('a Service', () => {
     },
   )
 
-  lesson(
+  labTest(
     'with the right addresses is left alone',
     {
       scenario: 'One Service has the right addresses. Another one has none, and there are no nodes.',
@@ -96,7 +96,7 @@ describe('a Service', () => {
     },
   )
 
-  lesson(
+  labTest(
     'of another type loses its addresses',
     {
       scenario: 'The type of a Service changes from LoadBalancer to ClusterIP. Another Service never had addresses.',
@@ -114,7 +114,7 @@ describe('a Service', () => {
     },
   )
 
-  lesson(
+  labTest(
     'of another controller is left alone',
     {
       scenario: 'Two Services have a loadBalancerClass, one of them with an address. A third Service is being deleted.',

@@ -2,13 +2,13 @@
 import { expect } from 'vitest'
 import type { Service } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { onStage } from './support/stage.ts'
 
 const web = { namespace: 'default', name: 'web' }
 const ips = ({ status }: Service) => (status?.loadBalancer?.ingress ?? []).map(({ ip }) => ip)
 
-lesson(
+labTest(
   'a Service has the addresses of the nodes while its type is LoadBalancer',
   {
     scenario: 'There are two nodes and a Service of type LoadBalancer. Then its type changes to ClusterIP.',

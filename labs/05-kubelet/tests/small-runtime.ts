@@ -4,7 +4,7 @@
  * All others run until they are stopped, and need 3 seconds after SIGTERM.
  */
 import type { Runtime, RuntimeContainer, Sandbox } from '#kubelet/given/small/machine.ts'
-import type { Bench } from '#simulation/judge/bench.ts'
+import type { FakeCluster } from '#simulation/judge/fake-cluster.ts'
 import type { Process } from '#simulation/process.ts'
 
 type Mutable<T> = { -readonly [Field in keyof T]: T[Field] }
@@ -31,11 +31,11 @@ export class SceneRuntime {
   failures = 0
   /** Is called after each call that has changed something. */
   onChange: () => void = () => {}
-  readonly #bench: Bench
+  readonly #bench: FakeCluster
   readonly #listener: Listener
   #ids = 0
 
-  constructor(bench: Bench, listener: Listener) {
+  constructor(bench: FakeCluster, listener: Listener) {
     this.#bench = bench
     this.#listener = listener
   }
@@ -49,11 +49,11 @@ export class SceneRuntime {
   exit(container: SceneContainer, exitCode: number): void {
     if (container.state === 'exited') return
     Object.assign(container, { state: 'exited', exitCode, finishedAtMs: this.#bench.clock.now() })
-    this.#bench.referee.record(`${container.id} exits with the code ${exitCode}`)
+    this.#bench.judge.record(`${container.id} exits with the code ${exitCode}`)
   }
 
   reboot(): void {
-    this.#bench.referee.note('the machine restarts: all sandboxes and containers have stopped')
+    this.#bench.judge.note('the machine restarts: all sandboxes and containers have stopped')
     for (const sandbox of this.sandboxes) {
       sandbox.isRunning = false
       for (const container of sandbox.containers) this.exit(container, KILLED)
@@ -62,7 +62,7 @@ export class SceneRuntime {
 
   /** As one life of the kubelet sees it. A call that has begun is finished, also if the kubelet crashes. */
   seenBy(process: Process): Runtime {
-    const { referee, random, clock } = this.#bench
+    const { judge, random, clock } = this.#bench
     const sleep = (ms: number) => new Promise<void>((resolve) => clock.setTimer(ms, resolve))
     const call = async <T>(ms: number, work: () => T | Promise<T>): Promise<T> => {
       this.#bench.countCall()
@@ -79,7 +79,7 @@ export class SceneRuntime {
       return process.receive(perform())
     }
     const did = (what: string) => {
-      referee.record(`you ${what}`)
+      judge.record(`you ${what}`)
       this.onChange()
     }
     const find = (id: string) => {
@@ -150,7 +150,7 @@ export class SceneRuntime {
           const { sandbox, container } = find(id) ?? {}
           if (!sandbox || container?.state !== 'running') return
           this.#listener.stops(sandbox, container, graceSeconds)
-          referee.record(`you sent SIGTERM to ${id}, with ${graceSeconds} seconds of grace`)
+          judge.record(`you sent SIGTERM to ${id}, with ${graceSeconds} seconds of grace`)
           const endsInTime = container.image !== 'stubborn' && SHUTDOWN_MS <= graceSeconds * 1000
           await sleep(endsInTime ? SHUTDOWN_MS : graceSeconds * 1000)
           this.exit(container, endsInTime ? 0 : KILLED)

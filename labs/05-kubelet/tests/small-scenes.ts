@@ -1,8 +1,8 @@
 /** The scenes of step 5.15. In all of them, every call of the runtime is checked when it happens: see `small-world.ts`. */
 import type { Node } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
-import { type Stages, scenesIn } from '#simulation/judge/judge.ts'
-import { type Kubelet, MACHINE, World } from './small-world.ts'
+import { type Stages, scenesIn } from '#simulation/judge/scenes.ts'
+import { type Kubelet, KubeletWorld, MACHINE } from './small-world.ts'
 
 const NODES = 'Kubernetes documentation "Nodes" (Self-registration, Node heartbeats)'
 const LIFECYCLE = 'Kubernetes documentation "Pod Lifecycle"'
@@ -12,7 +12,7 @@ const SYNC = 'kubelet kuberuntime/kuberuntime_manager.go (SyncPod)'
 const CLEANUP = 'kubelet kubelet_pods.go (HandlePodCleanups)'
 
 export function stagesOf(kubelet: Kubelet): Stages {
-  const scene = scenesIn((referee) => new World(referee, kubelet))
+  const scene = scenesIn((judge) => new KubeletWorld(judge, kubelet))
   return {
     'the node': [
       scene('it registers its Node', NODES, {
@@ -26,10 +26,10 @@ export function stagesOf(kubelet: Kubelet): Stages {
       scene('it sends heartbeats', NODES, {
         scenario: 'Your kubelet runs for a minute.',
         rule: 'A kubelet renews the Lease with its node’s name in the namespace kube-node-lease, about every 10 seconds.',
-        async play(world, referee) {
+        async play(world, judge) {
           world.start()
           world.expectHeartbeats()
-          await referee.run(60_000)
+          await judge.run(60_000)
         },
       }),
     ],
@@ -39,24 +39,24 @@ export function stagesOf(kubelet: Kubelet): Stages {
         scenario:
           'A pod with two containers is bound to your node. Another pod is bound to node-2, and one has no node.',
         rule: 'Each pod of the node gets one sandbox, and its containers run in it, each once. The status has the phase, the podIP, the condition Ready, and an entry for each container.',
-        async play(world, referee) {
+        async play(world, judge) {
           world.addPod('foreign', ['demo'], { nodeName: 'node-2' })
           world.addPod('waiting', ['demo'], { nodeName: undefined })
           const first = world.addPod('web', ['demo', 'demo'])
           world.start()
           await world.running([first])
           await world.running([first, world.addPod('later')])
-          await referee.run(5_000)
+          await judge.run(5_000)
         },
       }),
       scene('at rest, no pod is written', LIFECYCLE, {
         scenario: 'A pod runs, and nothing changes for a minute.',
         rule: 'Compare before you write. Each write of a status wakes every watcher of pods, also your own.',
-        async play(world, referee) {
+        async play(world, judge) {
           const pod = world.addPod('web')
           world.start()
           await world.running([pod])
-          await referee.run(5_000)
+          await judge.run(5_000)
           await world.expectRest(60_000, [resources.leases, resources.nodes])
         },
       }),
@@ -81,7 +81,7 @@ export function stagesOf(kubelet: Kubelet): Stages {
         scenario:
           'With the policy Never, one container exits with 0, and one with 1. With OnFailure, a container exits with 1, and then with 0.',
         rule: 'Never restarts nothing, and OnFailure only after a code other than 0. When all containers have ended for good, the phase is Succeeded if all codes are 0, and otherwise Failed.',
-        async play(world, referee) {
+        async play(world, judge) {
           const good = world.addPod('good', ['demo'], { restartPolicy: 'Never' })
           const bad = world.addPod('bad', ['demo'], { restartPolicy: 'Never' })
           const retried = world.addPod('retried', ['demo'], { restartPolicy: 'OnFailure' })
@@ -95,19 +95,19 @@ export function stagesOf(kubelet: Kubelet): Stages {
           await world.running([retried], 60_000)
           world.exit(retried, 0)
           await world.unready(retried, 'Succeeded')
-          await referee.run(30_000)
+          await judge.run(30_000)
         },
       }),
       scene('a container that keeps crashing backs off', LIFECYCLE, {
         scenario: 'A container exits a second after each start, for three minutes.',
         rule: 'The pause before a restart grows: 3 to 10 starts in three minutes. Meanwhile, the pod is Running, but not Ready.',
-        async play(world, referee) {
+        async play(world, judge) {
           const pod = world.addPod('web', ['crashing'])
           const starts = () => world.runsOf(pod.metadata.uid).length
           world.start()
-          referee.always(() => (starts() > 10 ? `You have started the container ${starts()} times.` : undefined))
-          await referee.run(180_000)
-          if (starts() < 3) referee.fail(`You have started the container only ${starts()} times.`)
+          judge.always(() => (starts() > 10 ? `You have started the container ${starts()} times.` : undefined))
+          await judge.run(180_000)
+          if (starts() < 3) judge.fail(`You have started the container only ${starts()} times.`)
           await world.unready(pod, 'Running')
         },
       }),
@@ -130,17 +130,17 @@ export function stagesOf(kubelet: Kubelet): Stages {
         scenario:
           'A pod is being deleted. Before its container has ended, a user removes the object by force, and creates a new pod with the same name.',
         rule: 'A pod is identified by its uid: in the runtime, and as the precondition of your deletion.',
-        async play(world, referee) {
+        async play(world, judge) {
           const old = world.addPod('web', ['stubborn'])
           world.start()
           await world.running([old])
           world.delete(resources.pods, 'web', { gracePeriodSeconds: 10 })
-          await referee.run(5_000)
+          await judge.run(5_000)
           world.delete(resources.pods, 'web', { gracePeriodSeconds: 0 })
           const pod = world.addPod('web')
           await world.gone(old, 45_000)
           await world.running([pod])
-          await referee.run(5_000)
+          await judge.run(5_000)
         },
       }),
     ],
@@ -149,12 +149,12 @@ export function stagesOf(kubelet: Kubelet): Stages {
       scene('an image that is missing does not stop the others', WORKERS, {
         scenario: 'The image of the first pod cannot be pulled: createContainer fails each time.',
         rule: 'A failure with one pod never stops the others. That pod stays Pending.',
-        async play(world, referee) {
+        async play(world, judge) {
           const broken = world.addPod('broken', ['missing'])
           const pod = world.addPod('web')
           world.start()
           await world.running([pod])
-          await referee.run(10_000)
+          await judge.run(10_000)
           await world.unready(broken, 'Pending')
           world.delete(resources.pods, 'broken', { gracePeriodSeconds: 30 })
           await world.gone(broken)
@@ -164,14 +164,14 @@ export function stagesOf(kubelet: Kubelet): Stages {
         scenario:
           'One pod needs a minute to pull its image, and one needs a minute to end. Meanwhile, a third pod is created.',
         rule: 'Each pod has a worker of its own, and only one at a time. Heartbeats wait for no pod.',
-        async play(world, referee) {
+        async play(world, judge) {
           const old = world.addPod('old', ['stubborn'])
           world.start()
           world.expectHeartbeats()
           await world.running([old])
           world.delete(resources.pods, 'old', { gracePeriodSeconds: 60 })
           const large = world.addPod('large', ['large'])
-          await referee.run(5_000)
+          await judge.run(5_000)
           await world.running([world.addPod('web')])
           await world.running([large], 70_000)
           await world.gone(old)
@@ -183,13 +183,13 @@ export function stagesOf(kubelet: Kubelet): Stages {
       scene('containers do not notice a restart of the kubelet', CLEANUP, {
         scenario: 'A pod runs. Your kubelet is killed, and starts again. Its first list of pods takes 5 seconds.',
         rule: 'The runtime knows what runs: start nothing twice. Stop nothing before the first list has come: an empty cache does not mean that there are no pods.',
-        async play(world, referee) {
+        async play(world, judge) {
           const pod = world.addPod('web')
           world.start()
           await world.running([pod])
           world.server.listDelayMs.set(resources.pods, 5_000)
           world.crash()
-          await referee.run(20_000)
+          await judge.run(20_000)
           await world.running([pod])
         },
       }),
@@ -230,7 +230,7 @@ export function stagesOf(kubelet: Kubelet): Stages {
       scene('pods come back after a restart of the machine', SYNC, {
         scenario: 'The machine restarts. One pod was running, and one had Succeeded.',
         rule: 'A sandbox that has stopped takes no containers. The pod gets a new one, and reports its new address. Do not remove the old one too early: its containers hold the restart counts and exit codes. A pod that has ended stays so.',
-        async play(world, referee) {
+        async play(world, judge) {
           const job = world.addPod('job', ['demo'], { restartPolicy: 'Never' })
           const pod = world.addPod('web')
           world.start()
@@ -238,10 +238,10 @@ export function stagesOf(kubelet: Kubelet): Stages {
           world.exit(job, 0)
           await world.unready(job, 'Succeeded')
           world.crash()
-          await referee.run(500)
+          await judge.run(500)
           world.runtime.reboot()
           await world.running([pod], 60_000)
-          await referee.run(10_000)
+          await judge.run(10_000)
           await world.unready(job, 'Succeeded')
         },
       }),
@@ -252,15 +252,15 @@ export function stagesOf(kubelet: Kubelet): Stages {
         scenario:
           'Your kubelet cannot reach the API server for a minute. A container exits, and the Node is marked as Unknown.',
         rule: 'A kubelet keeps its pods running from its cache. Afterwards, it reports the pods and the Node again.',
-        async play(world, referee) {
+        async play(world, judge) {
           const pod = world.addPod('web')
           world.start()
           await world.running([pod])
           await world.registered()
           const reconnect = world.disconnect()
           world.exit(pod, 1)
-          await referee.run(60_000)
-          if (world.runsOf(pod.metadata.uid).length < 2) referee.fail('The container has not been started again.')
+          await judge.run(60_000)
+          if (world.runsOf(pod.metadata.uid).length < 2) judge.fail('The container has not been started again.')
           const conditions = [{ type: 'Ready', status: 'Unknown' }]
           world.change<Node>(resources.nodes, MACHINE.name, ({ status }) => Object.assign(status!, { conditions }))
           reconnect()
@@ -273,17 +273,17 @@ export function stagesOf(kubelet: Kubelet): Stages {
           'Pods come and go, and containers exit. Messages are late or lost, calls of the runtime fail before or after their work, and your kubelet is killed at times.',
         rule: 'No container ever runs twice, or is stopped without a reason. When the faults are over, runtime and status match the pods.',
         seeds: 4,
-        async play(world, referee) {
+        async play(world, judge) {
           const { random, runtime } = world
           const pods = [world.addPod('first')]
-          const deleted = [] as ReturnType<World['addPod']>[]
+          const deleted = [] as ReturnType<KubeletWorld['addPod']>[]
           runtime.failures = 0.1
           runtime.onChange = () => random.chance(0.1) && world.crash()
           world.disturb({ delayMs: 100, watchLagMs: 2_000, lostRequests: 0.05, lostAnswers: 0.1 })
           world.start()
           for (let n = 1; n <= 6; n++) {
             pods.push(world.addPod(`pod-${n}`, random.pick([['demo'], ['demo', 'demo']])))
-            await referee.run(random.below(10_000))
+            await judge.run(random.below(10_000))
             if (random.chance(0.5)) world.exit(random.pick(pods), 1)
             if (random.chance(0.5)) continue
             deleted.push(...pods.splice(random.below(pods.length), 1))

@@ -3,24 +3,24 @@ import type { Lease, Node, Pod, PodSpec, Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { Context } from '#kit/contracts/component-context.ts'
 import type { Machine } from '#kubelet/given/small/machine.ts'
-import { Bench } from '#simulation/judge/bench.ts'
-import type { Referee } from '#simulation/judge/referee.ts'
+import { FakeCluster } from '#simulation/judge/fake-cluster.ts'
+import type { Judge } from '#simulation/judge/judge.ts'
 import { type SceneContainer, SceneRuntime, type SceneSandbox } from './small-runtime.ts'
 
 export type Kubelet = (context: Context, machine: Machine) => Promise<void>
 
 export const MACHINE = { name: 'node-1', ip: '10.244.0.11', allocatable: { cpu: '4', memory: '8Gi', pods: '110' } }
 
-export class World extends Bench {
+export class KubeletWorld extends FakeCluster {
   readonly runtime: SceneRuntime
   /** Each container that was ever started, by "uid/name", oldest first. */
   readonly #runs = new Map<string, SceneContainer[]>()
 
-  constructor(referee: Referee, kubelet: Kubelet) {
-    super(referee, (context, process) =>
-      referee.start(kubelet, context, { ...MACHINE, runtime: this.runtime.seenBy(process) }),
+  constructor(judge: Judge, kubelet: Kubelet) {
+    super(judge, (context, process) =>
+      judge.start(kubelet, context, { ...MACHINE, runtime: this.runtime.seenBy(process) }),
     )
-    const check = (problem: string | undefined) => problem && referee.report(problem)
+    const check = (problem: string | undefined) => problem && judge.report(problem)
     this.runtime = new SceneRuntime(this, {
       runsSandbox: (sandbox) => check(this.#whyNoSandbox(sandbox)),
       starts: (sandbox, container) => {
@@ -58,18 +58,18 @@ export class World extends Bench {
   exit({ metadata }: Stored<Pod>, exitCode: number): void {
     const container = this.runsOf(metadata.uid).at(-1)
     if (container?.state !== 'running') return
-    this.referee.note(`the container "main" of the pod ${metadata.name} ends by itself`)
+    this.judge.note(`the container "main" of the pod ${metadata.name} ends by itself`)
     this.runtime.exit(container, exitCode)
   }
 
   /** Waits until all containers of these pods run, and their status says so. */
   running(pods: readonly Stored<Pod>[], withinMs = 15_000): Promise<void> {
-    return this.referee.eventually(() => pods.map((pod) => this.#whyNotRunning(pod)).find(Boolean), withinMs)
+    return this.judge.eventually(() => pods.map((pod) => this.#whyNotRunning(pod)).find(Boolean), withinMs)
   }
 
   /** Waits until the pod's status has this phase, and is not ready. */
   unready({ metadata: { name } }: Stored<Pod>, wanted: string, withinMs = 15_000): Promise<void> {
-    return this.referee.eventually(() => {
+    return this.judge.eventually(() => {
       const pod = this.get<Pod>(resources.pods, name)
       if (pod?.status?.phase !== wanted)
         return `The pod ${name} has the phase ${pod?.status?.phase}. It should be ${wanted}.`
@@ -79,7 +79,7 @@ export class World extends Bench {
 
   /** Waits until neither the API server nor the runtime has anything of the pod. */
   gone({ metadata: { name, uid } }: Stored<Pod>, withinMs = 20_000): Promise<void> {
-    return this.referee.eventually(() => {
+    return this.judge.eventually(() => {
       const sandbox = this.runtime.sandboxes.find(({ podUid }) => podUid === uid)
       if (sandbox) return `The pod ${name} was deleted, but the runtime still has its ${sandbox.id}.`
       return (
@@ -90,7 +90,7 @@ export class World extends Bench {
 
   /** Waits until the Node is as it should be. */
   registered(withinMs = 15_000): Promise<void> {
-    return this.referee.eventually(() => {
+    return this.judge.eventually(() => {
       const node = this.get<Node>(resources.nodes, MACHINE.name)
       if (!node) return `There is no Node ${MACHINE.name}.`
       if (readyOf(node) !== 'True') return `The Node's condition Ready is ${readyOf(node)}.`
@@ -116,10 +116,10 @@ export class World extends Bench {
       const wanted = isRecent
         ? `It needs six digits after the point: ${new Date(renewTime).toISOString().replace('Z', '000Z')}`
         : 'It should be the time of clock.now()'
-      this.referee.report(`The Lease has the renewTime ${renewTime}. ${wanted}.`)
+      this.judge.report(`The Lease has the renewTime ${renewTime}. ${wanted}.`)
     })
     const silence = `For 20 seconds, the Lease kube-node-lease/${MACHINE.name} has not got a new spec.renewTime.`
-    this.referee.always(() => (this.elapsedMs - lastMs > 20_000 ? silence : undefined))
+    this.judge.always(() => (this.elapsedMs - lastMs > 20_000 ? silence : undefined))
   }
 
   #podOf(uid: string): Stored<Pod> | undefined {

@@ -2,7 +2,7 @@
 import { describe, expect } from 'vitest'
 import { type Machine, newNode, nodeConditions, renewedLease } from '#kubelet/node-status.ts'
 import { deepFreeze } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { MINUTE, NOW } from './fixtures.ts'
 
 const KUBELET = 'kubernetes pkg/kubelet/nodestatus/setters.go'
@@ -25,7 +25,7 @@ const machine: Machine = deepFreeze({
 })
 
 describe('The Node object', () => {
-  lesson(
+  labTest(
     'has the addresses of the node and the port of its kubelet',
     {
       scenario: 'A kubelet starts, and the API server has no Node of its name yet.',
@@ -43,7 +43,7 @@ describe('The Node object', () => {
     },
   )
 
-  lesson(
+  labTest(
     'has the labels for node selectors',
     {
       scenario: 'A pod has the node selector kubernetes.io/hostname=node-1.',
@@ -62,7 +62,7 @@ describe('The Node object', () => {
     },
   )
 
-  lesson(
+  labTest(
     'says who attaches its volumes',
     {
       scenario: 'A kubelet registers its node.',
@@ -76,7 +76,7 @@ describe('The Node object', () => {
     },
   )
 
-  lesson(
+  labTest(
     'keeps a reserve of memory',
     {
       scenario: 'The machine has 24,684,084 KiB of memory.',
@@ -92,7 +92,7 @@ describe('The Node object', () => {
     },
   )
 
-  lesson(
+  labTest(
     'has the versions of its software, and the given conditions',
     {
       scenario: 'kubectl get nodes -o wide shows version, system, kernel and runtime.',
@@ -120,7 +120,7 @@ describe('The Node object', () => {
 })
 
 describe('Node conditions', () => {
-  lesson(
+  labTest(
     'are the three pressure conditions, then Ready',
     {
       scenario: 'The node is healthy, and has no conditions yet.',
@@ -144,7 +144,7 @@ describe('Node conditions', () => {
     },
   )
 
-  lesson(
+  labTest(
     'keep the time at which their status last changed',
     {
       scenario: 'The node has been Ready since midnight. A minute later the kubelet reports again.',
@@ -160,7 +160,7 @@ describe('Node conditions', () => {
     },
   )
 
-  lesson(
+  labTest(
     'correct the status that the node controller wrote',
     {
       scenario: 'The kubelet was down; the node controller has set Ready to Unknown. Now the kubelet is back.',
@@ -175,7 +175,7 @@ describe('Node conditions', () => {
     },
   )
 
-  lesson(
+  labTest(
     'say why the node is not ready, and conditions of other components stay',
     {
       scenario: 'The container runtime does not answer. Another component maintains the condition NetworkUnavailable.',
@@ -194,7 +194,7 @@ describe('Node conditions', () => {
     },
   )
 
-  lesson(
+  labTest(
     'do not change their time for a new reason or message',
     {
       scenario:
@@ -226,7 +226,7 @@ describe('The Lease', () => {
     metadata: { name: 'node-1', uid: 'node-uid', resourceVersion: '1', creationTimestamp: '2026-01-01T00:00:00Z' },
   }
 
-  lesson(
+  labTest(
     'is created for a new node, and deleted with it',
     {
       scenario: 'The first heartbeat of a node.',
@@ -248,7 +248,7 @@ describe('The Lease', () => {
     },
   )
 
-  lesson(
+  labTest(
     'keeps its metadata when it is renewed',
     {
       scenario: 'The tenth heartbeat of a node.',
@@ -266,7 +266,7 @@ describe('The Lease', () => {
     },
   )
 
-  lesson(
+  labTest(
     'gets a new renewTime, and keeps the other fields of its spec',
     {
       scenario: 'A Lease has leaseTransitions: 3. It is renewed a minute after its last renewal.',

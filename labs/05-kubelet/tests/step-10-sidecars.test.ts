@@ -2,7 +2,7 @@
 import { describe, expect } from 'vitest'
 import * as sidecarsModule from '#kubelet/sidecars.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { attempt, container, ended, pod, runtime, sandbox } from './fixtures.ts'
 
 const { asInitContainer, sidecarsToRestart, stopOrder } = withFrozenInputs(sidecarsModule)
@@ -20,7 +20,7 @@ const shop = pod({
 })
 
 describe('A sidecar among init containers', () => {
-  lesson(
+  labTest(
     'lets the next one start as soon as it has started',
     {
       scenario: 'A sidecar runs. First its startup probe has not succeeded yet, and then it has.',
@@ -40,7 +40,7 @@ describe('A sidecar among init containers', () => {
     },
   )
 
-  lesson(
+  labTest(
     'must start again when it has ended',
     {
       scenario: 'A sidecar has ended, with exit code 0 or 1, or was created and never started.',
@@ -57,7 +57,7 @@ describe('A sidecar among init containers', () => {
     },
   )
 
-  lesson(
+  labTest(
     'keeps its identity',
     {
       scenario: 'A sidecar is the second attempt in its sandbox.',
@@ -72,7 +72,7 @@ describe('A sidecar among init containers', () => {
 })
 
 describe('A sidecar that ended', () => {
-  lesson(
+  labTest(
     'starts again, whatever the restart policy of the pod',
     {
       scenario:
@@ -86,7 +86,7 @@ describe('A sidecar that ended', () => {
     },
   )
 
-  lesson(
+  labTest(
     'starts again while a later init container runs',
     {
       scenario: '"proxy" has ended, while "migrate" runs. "logs" has never started.',
@@ -98,7 +98,7 @@ describe('A sidecar that ended', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is left alone while it runs, or before its turn',
     {
       scenario: 'All containers run; or only the first sidecar does; or nothing has started.',
@@ -113,7 +113,7 @@ describe('A sidecar that ended', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is found by its newest attempt',
     {
       scenario: 'The first attempt of "proxy" failed, and the second one runs.',
@@ -126,7 +126,7 @@ describe('A sidecar that ended', () => {
     },
   )
 
-  lesson(
+  labTest(
     'does not count if it ended in an older sandbox',
     {
       scenario: 'The pod got a new sandbox, in which only "proxy" runs. All other containers ended in the old one.',
@@ -143,7 +143,7 @@ describe('A sidecar that ended', () => {
 })
 
 describe('The end of a pod with sidecars', () => {
-  lesson(
+  labTest(
     'stops the sidecars last, in the reverse order of their start',
     {
       scenario: 'All containers of the pod run.',
@@ -155,7 +155,7 @@ describe('The end of a pod with sidecars', () => {
     },
   )
 
-  lesson(
+  labTest(
     'does not depend on the order in which the runtime lists the containers',
     {
       scenario:
@@ -170,7 +170,7 @@ describe('The end of a pod with sidecars', () => {
     },
   )
 
-  lesson(
+  labTest(
     'skips what does not run',
     {
       scenario: 'The app containers have ended. Or the pod is deleted while "migrate" runs, or "main" alone is left.',

@@ -2,7 +2,7 @@
 import { describe, expect } from 'vitest'
 import * as evictionModule from '#kubelet/eviction.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { NOW } from './fixtures.ts'
 
 const { evictionOrder, hasPressure, isBelowThreshold } = withFrozenInputs(evictionModule)
@@ -11,7 +11,7 @@ const MEBIBYTE = 1024 * 1024
 const HELPERS = 'kubernetes pkg/kubelet/eviction/helpers.go'
 
 describe('A threshold', () => {
-  lesson(
+  labTest(
     'is a quantity, or a part of the capacity',
     {
       scenario: 'A node has 1000 MiB. The thresholds are 100Mi, 10% and 12.5%, and more and more is used.',
@@ -41,7 +41,7 @@ describe('A threshold', () => {
 })
 
 describe('The condition of the node', () => {
-  lesson(
+  labTest(
     'stays for five minutes after the last shortage',
     {
       scenario: 'The memory was below its threshold now, 299 seconds ago, 300 seconds ago, and never.',
@@ -64,7 +64,7 @@ describe('The first pod to go', () => {
   const order = (...candidates: ReturnType<typeof candidate>[]) => evictionOrder(candidates).map(({ uid }) => uid)
   const source = 'kubernetes pkg/kubelet/eviction/helpers.go, rankMemoryPressure'
 
-  lesson(
+  labTest(
     'uses more than it has requested, whatever its priority',
     {
       scenario:
@@ -80,7 +80,7 @@ describe('The first pod to go', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is the least important one of those',
     {
       scenario:
@@ -94,7 +94,7 @@ describe('The first pod to go', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is the one that uses most beyond its request',
     {
       scenario: 'One pod uses 500 MiB and has requested 450. Another one uses 100, and has requested nothing.',
@@ -104,7 +104,7 @@ describe('The first pod to go', () => {
     () => expect(order(candidate('large', 450, 500), candidate('small', 0, 100))).toEqual(['small', 'large']),
   )
 
-  lesson(
+  labTest(
     'is never a critical pod',
     {
       scenario: 'The greediest pod is critical for the node. There is one other pod, and then none.',

@@ -2,7 +2,7 @@
 import { describe, expect } from 'vitest'
 import * as imagePullModule from '#kubelet/image-pull.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { NOW, SECOND } from './fixtures.ts'
 
 const { decideImage, pullFailure } = withFrozenInputs(imagePullModule)
@@ -11,7 +11,7 @@ const source = 'kubernetes pkg/kubelet/images/image_manager.go, EnsureImageExist
 const POLICIES = ['Always', 'IfNotPresent', 'Never'] as const
 
 describe('An image', () => {
-  lesson(
+  labTest(
     'is used or pulled as the policy says',
     {
       scenario: 'The image web:1 is on the node, and then it is not. No pull has failed.',
@@ -28,7 +28,7 @@ describe('An image', () => {
     },
   )
 
-  lesson(
+  labTest(
     'that is missing and must not be pulled is looked for again',
     {
       scenario: 'The image web:1 is not on the node, and the policy is Never.',
@@ -48,7 +48,7 @@ describe('An image', () => {
 describe('After a failed pull', () => {
   const failure = { atMs: NOW, pauseMs: 40 * SECOND, message: 'not found' }
 
-  lesson(
+  labTest(
     'the kubelet waits for the rest of the pause',
     {
       scenario:
@@ -74,7 +74,7 @@ describe('After a failed pull', () => {
     },
   )
 
-  lesson(
+  labTest(
     'only an image that needs the registry waits',
     {
       scenario: 'A pull has failed a second ago. Now the image is on the node: somebody has copied it there.',
@@ -89,7 +89,7 @@ describe('After a failed pull', () => {
     },
   )
 
-  lesson(
+  labTest(
     'the pause doubles, up to five minutes',
     {
       scenario: 'The registry does not answer, and then it says "not found" seven times, a minute apart.',

@@ -2,7 +2,7 @@
 import { describe, expect } from 'vitest'
 import * as podWorkerModule from '#kubelet/pod-worker.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { pod } from './fixtures.ts'
 
 const { mergeUpdate, nextStep } = withFrozenInputs(podWorkerModule)
@@ -13,7 +13,7 @@ describe('A pod worker', () => {
   const idle = { isSyncing: false, hasNews: false, failures: 0, resyncAfterMs: undefined }
   const sleep = (wakeAfterMs?: number) => ({ action: 'sleep', wakeAfterMs })
 
-  lesson(
+  labTest(
     'syncs its pod when something has changed, but never twice at the same time',
     {
       scenario: 'The pod changes while nothing runs, then during a sync that wants the next one after a second.',
@@ -38,7 +38,7 @@ describe('A pod worker', () => {
     },
   )
 
-  lesson(
+  labTest(
     'syncs again when the last sync has asked for it',
     {
       scenario: 'A container must wait 20 seconds for its restart, and nothing else changes.',
@@ -48,7 +48,7 @@ describe('A pod worker', () => {
     () => expect(nextStep({ ...idle, resyncAfterMs: 20_000 })).toEqual(sleep(20_000)),
   )
 
-  lesson(
+  labTest(
     'tries again after a failure, and waits longer each time',
     {
       scenario: 'The container runtime does not answer. An earlier sync had asked for the next one after a minute.',
@@ -61,7 +61,7 @@ describe('A pod worker', () => {
     },
   )
 
-  lesson(
+  labTest(
     'still waits after many failures',
     {
       scenario: 'The container runtime does not answer for a whole day.',
@@ -78,7 +78,7 @@ describe('A pod worker', () => {
     },
   )
 
-  lesson(
+  labTest(
     'does not wait for the retry when something changes',
     {
       scenario: 'Five syncs have failed because of a wrong volume. Now somebody deletes the pod.',
@@ -101,7 +101,7 @@ describe('An update of a pod', () => {
   const DELETED = '2026-01-01T00:01:00Z'
   const EARLIER = '2026-01-01T00:00:35Z'
 
-  lesson(
+  labTest(
     'replaces what was known',
     {
       scenario: 'A pod that runs gets a label. Then it is deleted.',
@@ -114,7 +114,7 @@ describe('An update of a pod', () => {
     },
   )
 
-  lesson(
+  labTest(
     'does not take a termination back',
     {
       scenario: 'A pod is being deleted. Then an update arrives that does not say so.',
@@ -124,7 +124,7 @@ describe('An update of a pod', () => {
     () => expect(mergeUpdate(version('2', DELETED, 30), version('3'))).toEqual(version('3', DELETED, 30)),
   )
 
-  lesson(
+  labTest(
     'can only make the grace period shorter',
     {
       scenario: 'A pod is being deleted with 30 seconds. Updates say 5 seconds, 60 seconds, and nothing about it.',

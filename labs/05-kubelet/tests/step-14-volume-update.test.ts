@@ -2,7 +2,7 @@
 import { describe, expect } from 'vitest'
 import * as volumeUpdateModule from '#kubelet/volume-update.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 
 const { updatePlan } = withFrozenInputs(volumeUpdateModule)
 
@@ -78,7 +78,7 @@ function threeVersions(): { volume: VolumeInMemory; views: View[] } {
 }
 
 describe('An update of a volume', () => {
-  lesson(
+  labTest(
     'fills a new volume',
     {
       scenario: 'A volume is empty, and gets the files key and certificate.',
@@ -93,7 +93,7 @@ describe('An update of a volume', () => {
     },
   )
 
-  lesson(
+  labTest(
     'never shows files of two versions',
     {
       scenario:
@@ -107,7 +107,7 @@ describe('An update of a volume', () => {
     },
   )
 
-  lesson(
+  labTest(
     'never hides a file that both versions have',
     {
       scenario:
@@ -121,7 +121,7 @@ describe('An update of a volume', () => {
     },
   )
 
-  lesson(
+  labTest(
     'leaves nothing of the old version',
     {
       scenario: 'The second version of a Secret has the file authority, and the third one does not.',
@@ -135,7 +135,7 @@ describe('An update of a volume', () => {
     },
   )
 
-  lesson(
+  labTest(
     'finishes what a crash has interrupted',
     {
       scenario:

@@ -1,6 +1,6 @@
 /** Step 5.15: a whole kubelet, judged from outside. */
 import { runKubelet } from '#kubelet/small-kubelet.ts'
-import { judge } from '#simulation/judge/judge.ts'
+import { testScenes } from '#simulation/judge/scenes.ts'
 import { stagesOf } from './small-scenes.ts'
 
-judge(stagesOf(runKubelet))
+testScenes(stagesOf(runKubelet))

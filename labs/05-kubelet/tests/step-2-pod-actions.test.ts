@@ -5,7 +5,7 @@ import { nothingRunning } from '#kubelet/given/runtime/runtime-pod-status.ts'
 import { computePodActions, initProgress, sandboxToCreate } from '#kubelet/pod-actions.ts'
 import { containerHash, shouldRestart } from '#kubelet/restart-policy.ts'
 import { deepFreeze } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { createRandom, seeds } from '#testing/simulators/random.ts'
 import { attempt, container, ended, NOW, pod, runtime, sandbox } from './fixtures.ts'
 
@@ -15,7 +15,7 @@ const RESTART = 'kubernetes pkg/kubelet/container/helpers.go, ShouldContainerBeR
 const INIT = 'kubernetes kuberuntime_container.go, computeInitContainerActions'
 
 describe('The restart policy', () => {
-  lesson(
+  labTest(
     'decides whether a container starts again',
     {
       scenario: 'A container has ended with exit code 0 or 3, under each of the three policies.',
@@ -41,7 +41,7 @@ describe('The restart policy', () => {
     },
   )
 
-  lesson(
+  labTest(
     'does not forbid the first start',
     {
       scenario:
@@ -59,7 +59,7 @@ describe('The restart policy', () => {
     },
   )
 
-  lesson(
+  labTest(
     'looks only at the newest attempt, and starts nothing in a pod that is being deleted',
     {
       scenario: 'Attempt 0 failed, attempt 1 succeeded, policy OnFailure. Later the pod is deleted.',
@@ -78,7 +78,7 @@ describe('The restart policy', () => {
 })
 
 describe('A new sandbox', () => {
-  lesson(
+  labTest(
     'is not needed while the newest one is ready',
     {
       scenario: 'The sandbox of the pod is ready.',
@@ -92,7 +92,7 @@ describe('A new sandbox', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is needed when there is none, when the newest has stopped, and when two are ready',
     {
       scenario:
@@ -115,7 +115,7 @@ describe('A new sandbox', () => {
 describe('Init containers', () => {
   const twoSteps = (changes = {}) => pod({ initContainers: [container('i1'), container('i2')], ...changes })
 
-  lesson(
+  labTest(
     'run one after the other',
     {
       scenario: 'A pod has the init containers i1 and i2. The kubelet syncs it several times while they run.',
@@ -132,7 +132,7 @@ describe('Init containers', () => {
     },
   )
 
-  lesson(
+  labTest(
     'run again after a failure, unless the policy is Never',
     {
       scenario: 'i1 exits with code 5.',
@@ -147,7 +147,7 @@ describe('Init containers', () => {
     },
   )
 
-  lesson(
+  labTest(
     'do not run again after an app container was created',
     {
       scenario:
@@ -161,7 +161,7 @@ describe('Init containers', () => {
     },
   )
 
-  lesson(
+  labTest(
     'before the last one that ran are done, too',
     {
       scenario: 'i1 succeeded and was removed from the runtime. i2 has just succeeded. There is no app container yet.',
@@ -173,7 +173,7 @@ describe('Init containers', () => {
     },
   )
 
-  lesson(
+  labTest(
     'begin again in a new sandbox',
     {
       scenario: 'The sandbox was killed while the app container ran. In the new sandbox, i1 runs again and succeeds.',
@@ -195,7 +195,7 @@ describe('Init containers', () => {
 })
 
 describe('The actions', () => {
-  lesson(
+  labTest(
     'for a new pod are a sandbox and its containers',
     {
       scenario: 'A pod with containers a and b was just assigned to this node.',
@@ -213,7 +213,7 @@ describe('The actions', () => {
     },
   )
 
-  lesson(
+  labTest(
     'for a new pod with init containers are a sandbox and the first of them',
     {
       scenario: 'A pod with init containers i1 and i2 is new.',
@@ -228,7 +228,7 @@ describe('The actions', () => {
     },
   )
 
-  lesson(
+  labTest(
     'for a pod that runs are none',
     {
       scenario: 'Everything is as it should be, and the kubelet syncs the pod again.',
@@ -247,7 +247,7 @@ describe('The actions', () => {
     },
   )
 
-  lesson(
+  labTest(
     'for one crashed container start only that one',
     {
       scenario: 'Of containers a and b, b has crashed.',
@@ -261,7 +261,7 @@ describe('The actions', () => {
     },
   )
 
-  lesson(
+  labTest(
     'for a stopped sandbox start everything again',
     {
       scenario: 'Somebody killed the sandbox, and its containers have ended, too.',
@@ -279,7 +279,7 @@ describe('The actions', () => {
     },
   )
 
-  lesson(
+  labTest(
     'for a stopped sandbox under Never start nothing again',
     {
       scenario: 'A pod has the policy Never. Its container was started, and then its sandbox was killed.',
@@ -293,7 +293,7 @@ describe('The actions', () => {
     },
   )
 
-  lesson(
+  labTest(
     'for a stopped sandbox under Never start nothing, even if a container never had its turn',
     {
       scenario:
@@ -313,7 +313,7 @@ describe('The actions', () => {
     },
   )
 
-  lesson(
+  labTest(
     'for a stopped sandbox under Never are a new one, if it was still empty',
     {
       scenario: 'A pod has the policy Never. Its sandbox was killed before any container was created.',
@@ -327,7 +327,7 @@ describe('The actions', () => {
     },
   )
 
-  lesson(
+  labTest(
     'for a stopped sandbox under OnFailure start only what has not succeeded',
     {
       scenario:
@@ -345,7 +345,7 @@ describe('The actions', () => {
     },
   )
 
-  lesson(
+  labTest(
     'for a pod that has ended stop its sandbox',
     {
       scenario: 'The only container of a pod with policy Never has ended.',
@@ -363,7 +363,7 @@ describe('The actions', () => {
     },
   )
 
-  lesson(
+  labTest(
     'for a new image replace the container',
     {
       scenario: 'kubectl set image has changed the image of a running container. The pod has the policy Never.',
@@ -381,7 +381,7 @@ describe('The actions', () => {
     },
   )
 
-  lesson(
+  labTest(
     'for a failed probe follow the restart policy',
     {
       scenario: 'A container runs, but its liveness probe or its startup probe has reached the failure threshold.',
@@ -408,7 +408,7 @@ describe('The actions', () => {
     },
   )
 
-  lesson(
+  labTest(
     'lead to a pod that needs none, and start nothing twice',
     {
       scenario:

@@ -7,7 +7,7 @@ import { containerStatus } from '#kubelet/docker-status.ts'
 import { type ContainerCreateBody, type DockerEngine, DockerError } from '#kubelet/given/docker/docker-engine.ts'
 import { nextPodIp } from '#kubelet/pod-ips.ts'
 import { deepFreeze } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { createRandom } from '#testing/simulators/random.ts'
 
 const DOCKERSHIM = 'dockershim docker_container.go'
@@ -50,7 +50,7 @@ const options = (changes: Partial<ContainerConfig> = {}) =>
   containerOptions(config(changes), sandbox, 'sandbox-id', place)
 
 describe('The pod sandbox', () => {
-  lesson(
+  labTest(
     'has the address of the pod, and uses its node as gateway',
     {
       scenario: 'Pod web gets the address 10.244.1.5 on the network bm-demo; its node is 10.244.0.11.',
@@ -69,7 +69,7 @@ describe('The pod sandbox', () => {
     },
   )
 
-  lesson(
+  labTest(
     'has labels with everything that a kubelet needs after a restart',
     {
       scenario: 'The kubelet is killed. The next one knows only what is on the containers.',
@@ -90,7 +90,7 @@ describe('The pod sandbox', () => {
     },
   )
 
-  lesson(
+  labTest(
     'of a pod with hostNetwork uses the network of its node, and does not change it',
     {
       scenario: 'A pod has hostNetwork: true, so the kubelet gives it no address.',
@@ -114,7 +114,7 @@ describe('The pod sandbox', () => {
 })
 
 describe('A container', () => {
-  lesson(
+  labTest(
     'joins the sandbox, and is not restarted by Docker',
     {
       scenario: 'A container of pod web.',
@@ -130,7 +130,7 @@ describe('A container', () => {
     },
   )
 
-  lesson(
+  labTest(
     'runs the command and args of the pod',
     {
       scenario: 'The four combinations of command and args.',
@@ -150,7 +150,7 @@ describe('A container', () => {
     },
   )
 
-  lesson(
+  labTest(
     'has its environment, directory, user and terminal',
     {
       scenario: 'A container with env A=1 and B=x=y, workingDir /app, user 1000, stdin and tty.',
@@ -175,7 +175,7 @@ describe('A container', () => {
     },
   )
 
-  lesson(
+  labTest(
     'has limits for CPU and memory, and no swap',
     {
       scenario: 'A container requests half a core. Its limits are one and a half cores and 64 MiB of memory.',
@@ -198,7 +198,7 @@ describe('A container', () => {
     },
   )
 
-  lesson(
+  labTest(
     'mounts its volumes',
     {
       scenario: 'One volume is writable, and one is read-only.',
@@ -214,7 +214,7 @@ describe('A container', () => {
     },
   )
 
-  lesson(
+  labTest(
     'has labels with its name, its sandbox and its attempt',
     {
       scenario: 'The container main is restarted for the third time.',
@@ -254,7 +254,7 @@ describe('Creating a container', () => {
     return { docker: docker as unknown as DockerEngine, made }
   }
 
-  lesson(
+  labTest(
     'twice makes only one',
     {
       scenario:
@@ -270,7 +270,7 @@ describe('Creating a container', () => {
     },
   )
 
-  lesson(
+  labTest(
     'throws every other error',
     {
       scenario: 'Docker refuses, because the image does not exist.',
@@ -311,7 +311,7 @@ describe('The status of a container', () => {
     },
   })
 
-  lesson(
+  labTest(
     'that runs has its name and its times',
     {
       scenario: 'docker inspect of a container that runs.',
@@ -335,7 +335,7 @@ describe('The status of a container', () => {
     },
   )
 
-  lesson(
+  labTest(
     'that has exited has a reason',
     {
       scenario:
@@ -357,7 +357,7 @@ describe('The status of a container', () => {
     },
   )
 
-  lesson(
+  labTest(
     'that could not start is exited',
     {
       scenario: 'The command does not exist. In Docker, the container stays "created", with an error.',
@@ -388,7 +388,7 @@ describe('The status of a container', () => {
 })
 
 describe('The address of a pod', () => {
-  lesson(
+  labTest(
     'is the next free one after the last',
     {
       scenario: 'A node has the range 10.244.1.0/29. Pods are created and deleted.',
@@ -403,7 +403,7 @@ describe('The address of a pod', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is never one of the three reserved addresses, and never one that is taken',
     {
       scenario: 'A node uses up all addresses of its range. The ranges are random.',

@@ -8,7 +8,7 @@ import { criLabels, type PodSandboxConfig } from '#kit/contracts/cri.ts'
 import { createDockerRuntime } from '#kubelet/docker-runtime.ts'
 import { connectDocker } from '#kubelet/given/docker/docker-engine.ts'
 import { nextPodIp } from '#kubelet/pod-ips.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { runtimeSuite } from '#testing/suites/runtime-suite.ts'
 import { timeoutFactor } from '#testing/timeout-factor.ts'
 import { describeWith } from '#testing/tools.ts'
@@ -39,7 +39,7 @@ describeWith(['docker'], 'the Docker runtime', () => {
 
   runtimeSuite(() => runtime, ips)
 
-  lesson(
+  labTest(
     'gives a real container its environment, limits, volume and network',
     {
       scenario:
@@ -83,7 +83,7 @@ describeWith(['docker'], 'the Docker runtime', () => {
     },
   )
 
-  lesson(
+  labTest(
     'knows whether its node is running',
     {
       scenario: 'The container that is the node runs, is paused, continues, and is removed.',

@@ -2,7 +2,7 @@
 import { describe, expect } from 'vitest'
 import { Backoff, decideStart } from '#kubelet/backoff.ts'
 import { deepFreeze } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { MINUTE, NOW, SECOND } from './fixtures.ts'
 
 const BACKOFF = 'client-go util/flowcontrol/backoff.go'
@@ -17,7 +17,7 @@ const main = deepFreeze({
 })
 
 describe('The delay', () => {
-  lesson(
+  labTest(
     'doubles from ten seconds to five minutes',
     {
       scenario: 'A container fails eight times, each time as soon as it has started again.',
@@ -37,7 +37,7 @@ describe('The delay', () => {
     },
   )
 
-  lesson(
+  labTest(
     'counts from the failure',
     {
       scenario: 'The delay is 10 seconds. 4 seconds have passed since the container failed.',
@@ -52,7 +52,7 @@ describe('The delay', () => {
     },
   )
 
-  lesson(
+  labTest(
     'does not exist for a key that never failed',
     {
       scenario: 'Another container has failed. This one has not.',
@@ -67,7 +67,7 @@ describe('The delay', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is reset after a run of more than ten minutes',
     {
       scenario: 'The delay is 40 seconds. The container starts, runs for eleven minutes, and fails.',
@@ -85,7 +85,7 @@ describe('The delay', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is not reset after nine minutes, nor after exactly ten',
     {
       scenario: 'The delay is 10 seconds. The container starts, runs for nine or for exactly ten minutes, and fails.',
@@ -118,7 +118,7 @@ describe('The ten minutes', () => {
     return { backoff, failedMs: NOW + 9.5 * MINUTE }
   }
 
-  lesson(
+  labTest(
     'end with the failure',
     {
       scenario:
@@ -135,7 +135,7 @@ describe('The ten minutes', () => {
     },
   )
 
-  lesson(
+  labTest(
     'end with the failure for the next delay, too',
     {
       scenario: 'The same container has waited 80 seconds, and starts again.',
@@ -151,7 +151,7 @@ describe('The ten minutes', () => {
 })
 
 describe('A start', () => {
-  lesson(
+  labTest(
     'does not wait, and neither does the first restart',
     {
       scenario: 'A container starts, crashes at once, and starts again.',
@@ -170,7 +170,7 @@ describe('A start', () => {
     },
   )
 
-  lesson(
+  labTest(
     'that has to wait says why, and for how long',
     {
       scenario: 'A container has crashed for the second time. Three seconds later, the kubelet wants to start it.',
@@ -189,7 +189,7 @@ describe('A start', () => {
     },
   )
 
-  lesson(
+  labTest(
     'makes the delay longer only when it happens',
     {
       scenario: 'While the container waits, the kubelet syncs the pod every second.',
@@ -207,7 +207,7 @@ describe('A start', () => {
     },
   )
 
-  lesson(
+  labTest(
     'of a changed container does not wait',
     {
       scenario: 'A container crashes because of a wrong image. The image is changed.',

@@ -2,14 +2,14 @@
 import { describe, expect } from 'vitest'
 import { diffRelist, lifecycleEvents, type PlegRecord, type PlegState, podsToSync } from '#kubelet/pleg.ts'
 import { deepFreeze } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { createRandom } from '#testing/simulators/random.ts'
 
 const PLEG = 'kubernetes pkg/kubelet/pleg/generic.go'
 const record = (id: string, state: PlegRecord['state'], podUid = 'p1'): PlegRecord => deepFreeze({ podUid, id, state })
 
 describe('One container', () => {
-  lesson(
+  labTest(
     'has an event for its new state',
     {
       scenario: 'A container is created, starts, exits, and is removed.',
@@ -26,7 +26,7 @@ describe('One container', () => {
     },
   )
 
-  lesson(
+  labTest(
     'that disappears before it was seen as exited has died first',
     {
       scenario:
@@ -46,7 +46,7 @@ describe('One container', () => {
     },
   )
 
-  lesson(
+  labTest(
     'without a change has no event',
     {
       scenario: 'A container has the same state in both lists.',
@@ -62,7 +62,7 @@ describe('One container', () => {
 })
 
 describe('Two lists', () => {
-  lesson(
+  labTest(
     'give events for all containers in either of them',
     {
       scenario: 'Container a keeps running, b has exited, c was removed, and d is new.',
@@ -80,7 +80,7 @@ describe('Two lists', () => {
     },
   )
 
-  lesson(
+  labTest(
     'give events that lead from the old list to the new one',
     {
       scenario: 'There are two random lists. The test takes the old one, and applies the events to it.',
@@ -110,7 +110,7 @@ describe('Two lists', () => {
 })
 
 describe('The pods to sync', () => {
-  lesson(
+  labTest(
     'are those with events, each one once, but not for a removal alone',
     {
       scenario: 'Two containers of p1 died, one of p2 was removed, one of p3 started.',

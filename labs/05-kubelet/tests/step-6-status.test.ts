@@ -7,7 +7,7 @@ import { apiState, containerStatus, initContainerStatus } from '#kubelet/status/
 import { podPhase } from '#kubelet/status/phase.ts'
 import { qosClass } from '#kubelet/status/qos.ts'
 import { deepFreeze } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { attempt, container, ended, MINUTE, NOW, pod, runtime } from './fixtures.ts'
 
 const STATUSES = 'kubernetes kubelet_pods.go, convertToAPIContainerStatuses'
@@ -16,7 +16,7 @@ const CONDITIONS = 'kubernetes pkg/kubelet/status/generate.go'
 const QOS = 'kubernetes pkg/apis/core/v1/helper/qos'
 
 describe('A container state', () => {
-  lesson(
+  labTest(
     'is running, terminated or waiting',
     {
       scenario: 'Four containers: one runs, one has failed, one was created but not started, and one does not exist.',
@@ -42,7 +42,7 @@ describe('A container state', () => {
     },
   )
 
-  lesson(
+  labTest(
     'has the message of the runtime',
     {
       scenario: 'A container whose command does not exist.',
@@ -63,7 +63,7 @@ describe('A container status', () => {
   const status = (changes: Partial<Parameters<typeof containerStatus>[1]>) =>
     containerStatus(container('main'), input(changes))
 
-  lesson(
+  labTest(
     'is waiting before the first start',
     {
       scenario: 'Two pods are new, and their containers do not exist yet. The second pod has init containers.',
@@ -86,7 +86,7 @@ describe('A container status', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is ready and started when the container runs',
     {
       scenario: 'The container runs, and has no probes.',
@@ -104,7 +104,7 @@ describe('A container status', () => {
     },
   )
 
-  lesson(
+  labTest(
     'follows the probes',
     {
       scenario:
@@ -125,7 +125,7 @@ describe('A container status', () => {
     },
   )
 
-  lesson(
+  labTest(
     'says how the attempt before ended',
     {
       scenario: 'A container has crashed once, and runs again.',
@@ -138,7 +138,7 @@ describe('A container status', () => {
     },
   )
 
-  lesson(
+  labTest(
     'shows CrashLoopBackOff while the container waits for its restart',
     {
       scenario:
@@ -156,7 +156,7 @@ describe('A container status', () => {
     },
   )
 
-  lesson(
+  labTest(
     'shows why an image cannot be pulled',
     {
       scenario: 'The image cannot be pulled, so the container has never run.',
@@ -172,7 +172,7 @@ describe('A container status', () => {
     },
   )
 
-  lesson(
+  labTest(
     'ignores an old reason for waiting',
     {
       scenario:
@@ -189,7 +189,7 @@ describe('A container status', () => {
     },
   )
 
-  lesson(
+  labTest(
     'of an init container is ready when the container has succeeded',
     {
       scenario: 'An init container runs, has failed, or has succeeded.',
@@ -234,7 +234,7 @@ describe('The pod phase', () => {
       [],
     )
 
-  lesson(
+  labTest(
     'is Pending until every container has run',
     {
       scenario: 'One container runs. The other one still waits for its image.',
@@ -249,7 +249,7 @@ describe('The pod phase', () => {
     },
   )
 
-  lesson(
+  labTest(
     'stays Running in a crash loop',
     {
       scenario: 'A pod has the policy Always. Its only container has ended with 0 or 3, or waits for its restart.',
@@ -272,7 +272,7 @@ describe('The pod phase', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is Succeeded or Failed when no container will run again',
     {
       scenario: 'The two containers of a pod end, under the policies Never and OnFailure.',
@@ -296,7 +296,7 @@ describe('The pod phase', () => {
     },
   )
 
-  lesson(
+  labTest(
     'follows the exit codes when the pod is deleted',
     {
       scenario: 'A pod with the policy Always was deleted, and its containers have ended.',
@@ -314,7 +314,7 @@ describe('The pod phase', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is Pending until the init containers have succeeded',
     {
       scenario: 'An init container runs, has failed, or has succeeded.',
@@ -344,7 +344,7 @@ describe('The pod phase', () => {
 })
 
 describe('The pod conditions', () => {
-  lesson(
+  labTest(
     'say which containers are not ready',
     {
       scenario: 'Of containers a, b and c, only b is ready.',
@@ -366,7 +366,7 @@ describe('The pod conditions', () => {
     },
   )
 
-  lesson(
+  labTest(
     'say how a pod has ended',
     {
       scenario: 'A pod has Succeeded, another has Failed.',
@@ -380,7 +380,7 @@ describe('The pod conditions', () => {
     },
   )
 
-  lesson(
+  labTest(
     'say which init containers have not succeeded yet',
     {
       scenario: 'The init container i1 has succeeded. i2 has not.',
@@ -399,7 +399,7 @@ describe('The pod conditions', () => {
     },
   )
 
-  lesson(
+  labTest(
     'keep the time at which their status last changed',
     {
       scenario:
@@ -428,7 +428,7 @@ describe('The QoS class', () => {
   const qos = (...resources: object[]) =>
     qosClass(pod({ containers: resources.map((one, position) => container(`c${position}`, { resources: one })) }))
 
-  lesson(
+  labTest(
     'is Guaranteed when the requests of all containers equal their limits',
     {
       scenario:
@@ -455,7 +455,7 @@ describe('The QoS class', () => {
     },
   )
 
-  lesson(
+  labTest(
     'compares requests and limits with their units',
     {
       scenario: 'A container requests 1Mi of memory, and its limit is 1Gi.',
@@ -468,7 +468,7 @@ describe('The QoS class', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is BestEffort without any request or limit',
     {
       scenario:

@@ -7,7 +7,7 @@ import { claimNetwork, networkName, podCidrOf } from '#cluster/network/network.t
 import { removeCluster } from '#cluster/network/remove-cluster.ts'
 import { createDockerRuntime } from '#kubelet/docker-runtime.ts'
 import { connectDocker } from '#kubelet/given/docker/docker-engine.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { timeoutFactor } from '#testing/timeout-factor.ts'
 import { describeWith } from '#testing/tools.ts'
 import { isRunning, mainState, type Rig, startRig } from './kubelet-rig.ts'
@@ -50,7 +50,7 @@ describeWith(['docker'], 'a kubelet with Docker', () => {
     return (await text(events)) !== ''
   }
 
-  lesson(
+  labTest(
     'runs a pod, finds it again after a restart, and removes it',
     {
       scenario: 'A pod runs. The kubelet is stopped and started. Then the pod is deleted.',
@@ -76,7 +76,7 @@ describeWith(['docker'], 'a kubelet with Docker', () => {
     },
   )
 
-  lesson(
+  labTest(
     'restarts a container that crashed, and reports how it ended',
     {
       scenario: 'One container exits with 3. A process of another one uses more memory than its limit.',

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, describe, expect } from 'vitest'
 import type { CoreEvent, Lease, Node, Pod } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { StatusError } from '#kit/api/status-error.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { timeoutFactor } from '#testing/timeout-factor.ts'
 import { container } from './fixtures.ts'
 import { isRunning, mainState, type Rig, startRig } from './kubelet-rig.ts'
@@ -18,7 +18,7 @@ beforeEach(async () => {
 afterEach(() => rig.stop())
 
 describe('A node', () => {
-  lesson(
+  labTest(
     'registers itself and renews its Lease',
     {
       scenario: 'A kubelet starts in an empty cluster.',
@@ -36,7 +36,7 @@ describe('A node', () => {
 })
 
 describe('A pod', () => {
-  lesson(
+  labTest(
     'runs, and is removed after it was deleted',
     {
       scenario: 'kubectl creates a pod, and later deletes it.',
@@ -57,7 +57,7 @@ describe('A pod', () => {
     },
   )
 
-  lesson(
+  labTest(
     'has events that say what happened to it',
     {
       scenario: 'A pod has run and was deleted. kubectl describe shows its events.',
@@ -83,7 +83,7 @@ describe('A pod', () => {
     },
   )
 
-  lesson(
+  labTest(
     'whose container crashes is in CrashLoopBackOff',
     {
       scenario: 'A container exits with 3 as soon as it starts.',
@@ -100,7 +100,7 @@ describe('A pod', () => {
     },
   )
 
-  lesson(
+  labTest(
     'gets its environment variables',
     {
       scenario: 'A container has variables from a ConfigMap, from a field of the pod, and from another variable.',
@@ -139,7 +139,7 @@ describe('A pod', () => {
     },
   )
 
-  lesson(
+  labTest(
     'runs its init containers first',
     {
       scenario: 'A pod has two init containers and one app container.',
@@ -156,7 +156,7 @@ describe('A pod', () => {
     },
   )
 
-  lesson(
+  labTest(
     'whose new image cannot be pulled says so',
     {
       scenario: 'A pod runs. Then kubectl sets an image that does not exist.',
@@ -181,7 +181,7 @@ describe('A pod', () => {
     },
   )
 
-  lesson(
+  labTest(
     'with the policy Never is not restarted',
     {
       scenario: 'The container of one pod exits with 0, and that of another pod with 4.',
@@ -201,7 +201,7 @@ describe('A pod', () => {
     },
   )
 
-  lesson(
+  labTest(
     'whose sandbox was killed gets a new one with the same address',
     {
       scenario: 'A pod has an init container. Somebody kills its sandbox.',
@@ -235,7 +235,7 @@ describe('A pod', () => {
     },
   )
 
-  lesson(
+  labTest(
     'that was deleted with --force is still stopped',
     {
       scenario: 'A pod is deleted with --force --grace-period=0, so its object is gone at once.',
@@ -254,7 +254,7 @@ describe('A pod', () => {
 })
 
 describe('A kubelet after a restart', () => {
-  lesson(
+  labTest(
     'finds the running containers, and starts nothing twice',
     {
       scenario: 'Two pods run. The kubelet is killed, one pod is deleted, and the kubelet starts again.',
@@ -280,7 +280,7 @@ describe('A kubelet after a restart', () => {
     },
   )
 
-  lesson(
+  labTest(
     'keeps working while the API server is down',
     {
       scenario: 'The API server refuses the status for a while. In that time, a container crashes.',
@@ -300,7 +300,7 @@ describe('A kubelet after a restart', () => {
     },
   )
 
-  lesson(
+  labTest(
     'does nothing while its node is switched off',
     {
       scenario:

@@ -4,7 +4,7 @@ import type { ContainerStatus } from '#kit/api/objects.ts'
 import { settleStatuses } from '#kubelet/status/settle.ts'
 import { graceAfterHook, gracePeriodSeconds, mayBeDeleted, planTermination } from '#kubelet/termination.ts'
 import { deepFreeze } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { attempt, ended, pod, runtime, sandbox } from './fixtures.ts'
 
 const KILL = 'kubernetes kuberuntime_container.go, killContainer'
@@ -20,7 +20,7 @@ const dying = (deletionGracePeriodSeconds?: number, spec = {}) =>
   })
 
 describe('The grace period', () => {
-  lesson(
+  labTest(
     'comes from the deletion, else from the spec, else it is thirty seconds',
     {
       scenario:
@@ -37,7 +37,7 @@ describe('The grace period', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is never zero',
     {
       scenario: 'A pod is deleted with --force --grace-period=0. Another one has a grace period of 0 in its spec.',
@@ -52,7 +52,7 @@ describe('The grace period', () => {
     },
   )
 
-  lesson(
+  labTest(
     'includes the preStop hook',
     {
       scenario: 'The grace period is 30 seconds. The preStop hook runs for 10.4, for 29.5, or for 31 seconds.',
@@ -70,7 +70,7 @@ describe('The grace period', () => {
 })
 
 describe('Stopping a pod', () => {
-  lesson(
+  labTest(
     'stops the running containers and the ready sandboxes',
     {
       scenario:
@@ -93,7 +93,7 @@ describe('Stopping a pod', () => {
     },
   )
 
-  lesson(
+  labTest(
     'comes before its object is removed',
     {
       scenario:
@@ -147,7 +147,7 @@ describe('The last status', () => {
       ...changes,
     })
 
-  lesson(
+  labTest(
     'has no waiting container',
     {
       scenario: 'A pod is deleted while its image still cannot be pulled.',
@@ -171,7 +171,7 @@ describe('The last status', () => {
     },
   )
 
-  lesson(
+  labTest(
     'says how the last attempt ended',
     {
       scenario: 'A pod is deleted while its container waits in CrashLoopBackOff. Another container has ended before.',
@@ -186,7 +186,7 @@ describe('The last status', () => {
     },
   )
 
-  lesson(
+  labTest(
     'leaves an init container that has succeeded ready',
     {
       scenario: 'A pod is deleted while its app container waits for its image. Its init container has succeeded.',

@@ -3,7 +3,7 @@ import { describe, expect } from 'vitest'
 import * as logsModule from '#kubelet/container-logs.ts'
 import { decodeFrame, encodeFrame, exitStatus } from '#kubelet/remote-command.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { attempt, ended, NOW, SECOND } from './fixtures.ts'
 
 const { attemptForLogs, cutToLimit, formatLogEntry, parseLogOptions } = withFrozenInputs(logsModule)
@@ -15,7 +15,7 @@ const bytes = (...numbers: number[]) => Uint8Array.from(numbers)
 const text = (value: string) => Buffer.from(value)
 
 describe('The log options', () => {
-  lesson(
+  labTest(
     'come from the query parameters',
     {
       scenario: 'kubectl logs -f --timestamps --tail=10 --since=60s --limit-bytes=1000',
@@ -46,7 +46,7 @@ describe('The log options', () => {
     },
   )
 
-  lesson(
+  labTest(
     'are refused if they are invalid',
     {
       scenario:
@@ -78,7 +78,7 @@ describe('The attempt whose logs are sent', () => {
   }
   const second = attempt('main', { attempt: 1 })
 
-  lesson(
+  labTest(
     'is the newest one that has started',
     {
       scenario: 'The second attempt runs. Later, a third one is created, but has not started yet.',
@@ -92,7 +92,7 @@ describe('The attempt whose logs are sent', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is the one before with --previous',
     {
       scenario:
@@ -108,7 +108,7 @@ describe('The attempt whose logs are sent', () => {
     },
   )
 
-  lesson(
+  labTest(
     'may not exist',
     {
       scenario: 'The image cannot be pulled, so no attempt has started. In another pod, the first attempt runs.',
@@ -126,7 +126,7 @@ describe('The attempt whose logs are sent', () => {
 describe('The output', () => {
   const entry = { stream: 'stdout' as const, time: '2026-01-01T00:00:00.000000001Z', text: 'hello\n' }
 
-  lesson(
+  labTest(
     'is the text of the entries, with --timestamps after their time',
     {
       scenario: 'One entry ends with a newline, and another one does not.',
@@ -140,7 +140,7 @@ describe('The output', () => {
     },
   )
 
-  lesson(
+  labTest(
     'ends at the byte limit',
     {
       scenario: '--limit-bytes=3 of "aéb", where é is two bytes long.',
@@ -157,7 +157,7 @@ describe('The output', () => {
 })
 
 describe('A frame', () => {
-  lesson(
+  labTest(
     'is the number of a channel and its content',
     {
       scenario: 'A process writes "hi" to stdout. Then a frame without content is sent on stderr.',
@@ -170,7 +170,7 @@ describe('A frame', () => {
     },
   )
 
-  lesson(
+  labTest(
     'from the client is input, a window size, or the end of input',
     {
       scenario: 'A user types "ls", resizes the window, and presses Ctrl-D.',
@@ -185,7 +185,7 @@ describe('A frame', () => {
     },
   )
 
-  lesson(
+  labTest(
     'that is invalid does no harm',
     {
       scenario:
@@ -204,7 +204,7 @@ describe('A frame', () => {
 })
 
 describe('The exit code', () => {
-  lesson(
+  labTest(
     'reaches kubectl in a Status object',
     {
       scenario: 'kubectl exec web -- sh -c "exit 7"; echo $? prints 7.',

@@ -6,7 +6,7 @@ import { type Authority, createAuthority } from '#cluster/pki.ts'
 import { textOf } from '#kit/streams/remote-command.ts'
 import { SpdySession } from '#kit/streams/spdy/session.ts'
 import { kubeletServer } from '#kubelet/given/server/kubelet-server.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { isRunning, type Rig, startRig } from './kubelet-rig.ts'
 
 const SERVER = 'kubernetes pkg/kubelet/server/server.go'
@@ -88,7 +88,7 @@ function upgradeToSpdy(path: string, protocol: string): Promise<SpdySession> {
 }
 
 describe('Authentication', () => {
-  lesson(
+  labTest(
     'accepts only clients with a certificate of the right group',
     {
       scenario:
@@ -116,7 +116,7 @@ describe('Authentication', () => {
 })
 
 describe('Container logs', () => {
-  lesson(
+  labTest(
     'are sent as a whole, in part, or with their times',
     {
       scenario:
@@ -135,7 +135,7 @@ describe('Container logs', () => {
     },
   )
 
-  lesson(
+  labTest(
     'that do not exist are refused with a reason',
     {
       scenario:
@@ -155,7 +155,7 @@ describe('Container logs', () => {
 })
 
 describe('Exec', () => {
-  lesson(
+  labTest(
     'sends both outputs and the exit code',
     {
       scenario: 'kubectl exec web -- sh -c "echo out; echo err >&2; exit 7"',
@@ -172,7 +172,7 @@ describe('Exec', () => {
     },
   )
 
-  lesson(
+  labTest(
     'sends input to the process until the client ends it',
     {
       scenario: 'echo hello | kubectl exec -i web -- cat',
@@ -191,7 +191,7 @@ describe('Exec', () => {
     },
   )
 
-  lesson(
+  labTest(
     'reports a command that cannot be run',
     {
       scenario: 'kubectl exec web -- nosuch',
@@ -211,7 +211,7 @@ describe('Exec', () => {
 })
 
 describe('SPDY', () => {
-  lesson(
+  labTest(
     'has one stream for each channel of exec',
     {
       scenario: 'Upstream’s API server runs "cat; exit 7". It opens streams for errors, stdin and stdout.',

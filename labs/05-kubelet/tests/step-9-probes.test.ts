@@ -2,7 +2,7 @@
 import { describe, expect } from 'vitest'
 import { initialProbeState, isProbeDue, observeAnswer, type ProbeKind } from '#kubelet/probes.ts'
 import { deepFreeze } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { NOW, SECOND } from './fixtures.ts'
 
 const WORKER = 'kubernetes pkg/kubelet/prober/worker.go'
@@ -17,7 +17,7 @@ function verdicts(kind: ProbeKind, answers: string, probe = {}): string[] {
 }
 
 describe('Before the first answer', () => {
-  lesson(
+  labTest(
     'a container counts as alive and as not ready',
     {
       scenario: 'The container has just started, and no probe has run.',
@@ -33,7 +33,7 @@ describe('Before the first answer', () => {
 })
 
 describe('The result of a probe', () => {
-  lesson(
+  labTest(
     'changes after several equal answers in a row',
     {
       scenario:
@@ -54,7 +54,7 @@ describe('The result of a probe', () => {
     },
   )
 
-  lesson(
+  labTest(
     'depends on the thresholds of the probe',
     {
       scenario: 'A readiness probe has successThreshold 2 and failureThreshold 1.',
@@ -75,7 +75,7 @@ describe('The result of a probe', () => {
     },
   )
 
-  lesson(
+  labTest(
     'may be different from the last answer',
     {
       scenario: 'A probe has failed once. Now it fails again, and the threshold is three.',
@@ -89,7 +89,7 @@ describe('The result of a probe', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is unknown at first for a startup probe',
     {
       scenario: 'One startup probe fails twice and then succeeds. Another one fails three times.',
@@ -104,7 +104,7 @@ describe('The result of a probe', () => {
 })
 
 describe('A probe', () => {
-  lesson(
+  labTest(
     'does not run before its initial delay has passed',
     {
       scenario: 'initialDelaySeconds is 5. The container started 4 or 5 seconds ago.',
@@ -121,7 +121,7 @@ describe('A probe', () => {
     },
   )
 
-  lesson(
+  labTest(
     'waits for the startup probe',
     {
       scenario: 'A container has all three probes, and starts slowly.',

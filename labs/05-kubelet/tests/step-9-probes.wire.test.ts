@@ -1,6 +1,6 @@
 /** Step 5.9 ★: a whole kubelet runs the probes, and acts on their results. */
 import { afterEach, beforeEach, describe, expect } from 'vitest'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { container } from './fixtures.ts'
 import { mainState, type Rig, startRig } from './kubelet-rig.ts'
 
@@ -13,7 +13,7 @@ beforeEach(async () => {
 afterEach(() => rig.stop())
 
 describe('A pod', () => {
-  lesson(
+  labTest(
     'with a failed liveness probe waits for its restart, too',
     {
       scenario: 'The liveness probe of a container always fails.',

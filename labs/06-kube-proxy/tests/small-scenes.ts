@@ -1,7 +1,7 @@
 /** The scenes of step 6.14. */
 import { resources } from '#kit/api/resources.ts'
-import { type Stages, scenesIn } from '#simulation/judge/judge.ts'
-import { type KubeProxy, World } from './small-world.ts'
+import { type Stages, scenesIn } from '#simulation/judge/scenes.ts'
+import { type KubeProxy, ProxyWorld } from './small-world.ts'
 
 const VIRTUAL_IPS = 'Kubernetes documentation "Virtual IPs and Service Proxies"'
 const SLICES = 'Kubernetes documentation "EndpointSlices"'
@@ -14,10 +14,10 @@ const C = '10.244.3.2'
 const at = (...addresses: string[]) => addresses.map((address) => `${address}:8080`)
 
 export function stagesOf(proxy: KubeProxy): Stages {
-  const scene = scenesIn((referee) => new World(referee, proxy))
+  const scene = scenesIn((judge) => new ProxyWorld(judge, proxy))
 
   /** Starts the proxy with the Service "web", and waits for its rules. */
-  async function serve(world: World, addresses: string[]): Promise<void> {
+  async function serve(world: ProxyWorld, addresses: string[]): Promise<void> {
     world.addService('web', WEB.destination)
     world.setSlice('web-1', addresses)
     world.start()
@@ -123,14 +123,14 @@ export function stagesOf(proxy: KubeProxy): Stages {
         scenario:
           'Your proxy is killed and starts again, twice. The first time, the list of slices takes 5 seconds. The second time, that of Services does.',
         rule: 'The kernel keeps the rules while the proxy is down. Write nothing before both lists have come: an empty cache does not mean that there are no pods.',
-        async play(world, referee) {
+        async play(world, judge) {
           await serve(world, [A, B])
-          referee.always(world.leadsTo(WEB, at(A, B)))
+          judge.always(world.leadsTo(WEB, at(A, B)))
           for (const slow of [resources.endpointSlices, resources.services]) {
             world.server.listDelayMs.clear()
             world.server.listDelayMs.set(slow, 5_000)
             world.crash()
-            await referee.run(15_000)
+            await judge.run(15_000)
           }
         },
       }),
@@ -138,9 +138,9 @@ export function stagesOf(proxy: KubeProxy): Stages {
         scenario:
           'While your proxy is down, one Service is deleted. Then a pod comes and goes, and the proxy restarts again.',
         rule: 'The kernel has what earlier writes and earlier lives have left. The same Services give the same number of rules: a jump is added only if it is missing.',
-        async play(world, referee) {
+        async play(world, judge) {
           await serve(world, [A])
-          await referee.run(5_000)
+          await judge.run(5_000)
           const count = world.ruleCount
           world.addService('old', '10.96.0.20')
           world.setSlice('old-1', [C])
@@ -153,7 +153,7 @@ export function stagesOf(proxy: KubeProxy): Stages {
             await world.expect([world.leadsTo(WEB, at(...addresses))])
           }
           world.crash()
-          await referee.run(5_000)
+          await judge.run(5_000)
           const more = () => `The kernel has ${world.ruleCount} rules. For the same Service, it had ${count}.`
           await world.expect([() => (world.ruleCount > count ? more() : undefined)])
         },
@@ -175,9 +175,9 @@ export function stagesOf(proxy: KubeProxy): Stages {
         scenario:
           'The node’s firewall is reloaded, and all your chains and jumps are gone. No object changes, and no event comes.',
         rule: 'Do not trust your memory of the kernel. Within a minute, the rules are back.',
-        async play(world, referee) {
+        async play(world, judge) {
           await serve(world, [A, B])
-          await referee.run(5_000)
+          await judge.run(5_000)
           world.loseRules()
           await world.expect([world.leadsTo(WEB, at(A, B))], 60_000)
         },
@@ -211,11 +211,11 @@ export function stagesOf(proxy: KubeProxy): Stages {
       scene('an address cannot add words to a rule', PROXIER, {
         scenario: 'The address of an endpoint has a space and more options behind it.',
         rule: 'What users write becomes part of a text that runs as root. Check that the whole of it is an address.',
-        async play(world, referee) {
+        async play(world, judge) {
           await serve(world, [A])
           world.addService('odd', '10.96.0.20')
           world.setSlice('odd-1', [`${C} --no-such-option ${C}`])
-          await referee.run(2_000)
+          await judge.run(2_000)
           world.setSlice('web-1', [B])
           await world.expect([world.leadsTo(WEB, at(B))])
         },

@@ -9,8 +9,8 @@ import { restoreInto } from '#proxy/given/iptables-restore.ts'
 import { parseRule } from '#proxy/given/iptables-rule.ts'
 import { MemoryIptables } from '#proxy/given/memory-iptables.ts'
 import type { Iptables } from '#proxy/given/small/iptables.ts'
-import { Bench } from '#simulation/judge/bench.ts'
-import type { Check, Referee } from '#simulation/judge/referee.ts'
+import { FakeCluster } from '#simulation/judge/fake-cluster.ts'
+import type { Check, Judge } from '#simulation/judge/judge.ts'
 import type { Process } from '#simulation/process.ts'
 import { allWalks, type Packet, type WalkWithProbability } from '#testing/simulators/packet-walk.ts'
 
@@ -26,13 +26,13 @@ const FIRST_RULES = restoreInto(
   `*nat\n:NODE - [0:0]\n-A PREROUTING -j NODE\n-A NODE ${FOREIGN_RULE}\nCOMMIT\n`,
 )
 
-export class World extends Bench {
+export class ProxyWorld extends FakeCluster {
   /** So many of the next calls of `restore` fail. */
   failures = 0
   readonly #kernel = new MemoryIptables()
 
-  constructor(referee: Referee, proxy: KubeProxy) {
-    super(referee, (context, process) => referee.start(proxy, context, this.#iptablesOf(process)))
+  constructor(judge: Judge, proxy: KubeProxy) {
+    super(judge, (context, process) => judge.start(proxy, context, this.#iptablesOf(process)))
     this.#kernel.rules = FIRST_RULES
   }
 
@@ -71,7 +71,7 @@ export class World extends Bench {
   }
 
   loseRules(): void {
-    this.referee.note('the node loses all your rules')
+    this.judge.note('the node loses all your rules')
     this.#kernel.rules = FIRST_RULES
   }
 
@@ -96,7 +96,7 @@ export class World extends Bench {
 
   /** Waits until all checks hold. */
   expect(checks: readonly Check[], withinMs = 10_000): Promise<void> {
-    return this.referee.eventually(() => checks.map((check) => check()).find(Boolean), withinMs)
+    return this.judge.eventually(() => checks.map((check) => check()).find(Boolean), withinMs)
   }
 
   walks(connection: Connection): WalkWithProbability[] {
@@ -104,7 +104,7 @@ export class World extends Bench {
       const source = connection.from === 'node' ? '10.244.0.11' : CLIENT
       return allWalks(this.#kernel.rules, { source, protocol: 'tcp', port: 80, ...connection })
     } catch (error) {
-      return this.referee.fail(describeError(error))
+      return this.judge.fail(describeError(error))
     }
   }
 
@@ -123,12 +123,12 @@ export class World extends Bench {
       refuseAsKernel(text)
       await this.#kernel.restore(text)
     } catch (error) {
-      this.referee.record(`iptables-restore has refused your text: ${describeError(error)}`)
+      this.judge.record(`iptables-restore has refused your text: ${describeError(error)}`)
       throw error
     }
-    this.referee.record(`you wrote rules: the kernel now has ${this.ruleCount}`)
+    this.judge.record(`you wrote rules: the kernel now has ${this.ruleCount}`)
     if (this.#kernel.rules.nat.NODE?.[0] !== FOREIGN_RULE)
-      this.referee.report('You have removed a rule of another program, in the chain NODE.')
+      this.judge.report('You have removed a rule of another program, in the chain NODE.')
   }
 }
 

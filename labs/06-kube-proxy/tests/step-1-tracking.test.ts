@@ -2,14 +2,14 @@ import { describe, expect } from 'vitest'
 import { endpointsByServicePort, usableEndpoints } from '#proxy/endpoints.ts'
 import { servicePortsOf } from '#proxy/service-ports.ts'
 import { deepFreeze } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { createRandom } from '#testing/simulators/random.ts'
 import { endpoint, serviceObject, servicePort, sliceObject } from './fixtures.ts'
 
 const fromServiceport = 'pkg/proxy/serviceport.go'
 
 describe('Services', () => {
-  lesson(
+  labTest(
     'a Service becomes one record for each port',
     {
       scenario: 'A Service of type ClusterIP has the ports http (80) and dns (53, UDP).',
@@ -28,7 +28,7 @@ describe('Services', () => {
     },
   )
 
-  lesson(
+  labTest(
     'the only port of a Service may have no name',
     {
       scenario: 'A Service has a single port and no name for it.',
@@ -40,7 +40,7 @@ describe('Services', () => {
     },
   )
 
-  lesson(
+  labTest(
     'the name of a Service port contains the namespace',
     {
       scenario: 'Each of two namespaces has a Service "web".',
@@ -57,7 +57,7 @@ describe('Services', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a Service without a cluster IP needs no rules',
     {
       scenario: 'Three Services: a headless one, one of type ExternalName, and one that has no address yet.',
@@ -74,7 +74,7 @@ describe('Services', () => {
     },
   )
 
-  lesson(
+  labTest(
     'the record has all addresses at which clients outside reach the Service',
     {
       scenario:
@@ -108,7 +108,7 @@ describe('Services', () => {
     },
   )
 
-  lesson(
+  labTest(
     'load balancer fields count only for type LoadBalancer',
     {
       scenario:
@@ -125,7 +125,7 @@ describe('Services', () => {
     },
   )
 
-  lesson(
+  labTest(
     'session affinity lasts three hours if the Service does not say how long',
     {
       scenario: 'Three Services: without affinity, with affinity by client IP, and the same with 600 seconds.',
@@ -143,7 +143,7 @@ describe('Services', () => {
     },
   )
 
-  lesson(
+  labTest(
     'the external traffic policy counts only if clients outside can reach the Service',
     {
       scenario: 'Services with Local policies. One of them has no external address.',
@@ -174,7 +174,7 @@ describe('Services', () => {
 })
 
 describe('EndpointSlices', () => {
-  lesson(
+  labTest(
     'the result is a plain object',
     {
       scenario: 'given/rules.ts looks up the endpoints of "default/a:http", with brackets.',
@@ -191,7 +191,7 @@ describe('EndpointSlices', () => {
     },
   )
 
-  lesson(
+  labTest(
     'the endpoints of all slices of a Service port are in one list',
     {
       scenario: 'Service "a" has two slices; one endpoint is on this node, one is not ready.',
@@ -211,7 +211,7 @@ describe('EndpointSlices', () => {
     },
   )
 
-  lesson(
+  labTest(
     'Services of two namespaces are different Services',
     {
       scenario: 'team-a/web has an endpoint, and team-b/web has another one. Their slices have the same label.',
@@ -233,7 +233,7 @@ describe('EndpointSlices', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a slice with two ports gives endpoints for both',
     {
       scenario: 'A slice has the ports http (8080) and admin (9090), one port without a number, and one endpoint.',
@@ -250,7 +250,7 @@ describe('EndpointSlices', () => {
     },
   )
 
-  lesson(
+  labTest(
     'the conditions of an endpoint may be missing',
     {
       scenario: 'One endpoint has no conditions. Another one has ready and terminating, but not serving.',
@@ -269,7 +269,7 @@ describe('EndpointSlices', () => {
     },
   )
 
-  lesson(
+  labTest(
     'slices with IPv6 addresses, or without a Service, are ignored',
     {
       scenario: 'One slice has IPv6 addresses, one belongs to no Service.',
@@ -285,7 +285,7 @@ describe('EndpointSlices', () => {
     },
   )
 
-  lesson(
+  labTest(
     'the order of the slices makes no difference',
     {
       scenario: 'Twelve endpoints are spread over two slices at random. One of them is in both.',
@@ -318,7 +318,7 @@ describe('endpoints that may get traffic', () => {
   const draining = endpoint('10.244.2.7', { ready: false, terminating: true })
   const gone = endpoint('10.244.2.8', { ready: false, serving: false, terminating: true })
 
-  lesson(
+  labTest(
     'new connections go to ready endpoints',
     {
       scenario: 'One endpoint is ready, one is not, and one is terminating but still serves.',
@@ -328,7 +328,7 @@ describe('endpoints that may get traffic', () => {
     () => expect(usableEndpoints(deepFreeze([ready, unready, draining]))).toEqual([ready]),
   )
 
-  lesson(
+  labTest(
     'a ready endpoint gets traffic even while it is terminating',
     {
       scenario: 'A Service has publishNotReadyAddresses: true, and one of its two pods is being deleted.',
@@ -341,7 +341,7 @@ describe('endpoints that may get traffic', () => {
     },
   )
 
-  lesson(
+  labTest(
     'terminating endpoints get traffic when there is no ready one',
     {
       scenario:

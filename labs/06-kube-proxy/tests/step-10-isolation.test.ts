@@ -3,7 +3,7 @@ import { describe, expect } from 'vitest'
 import type { NetworkPolicy } from '#kit/api/objects.ts'
 import * as isolationModule from '#proxy/policies/isolation.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { db, NAMESPACES, PODS, pod, policy, stranger, web } from './policy-fixtures.ts'
 
 const { isolationOf, peerAddresses } = withFrozenInputs(isolationModule)
@@ -19,7 +19,7 @@ const ANYWHERE = '0.0.0.0/0'
 describe('the addresses of a peer', () => {
   const addresses = (peer: Parameters<typeof peerAddresses>[0]) => peerAddresses(peer, 'shop', PODS, NAMESPACES)
 
-  lesson(
+  labTest(
     'are those of pods in the same namespace, if there is only a podSelector',
     {
       scenario: 'A policy in "shop" allows `app: web`. There is such a pod in "shop", and one in "blog".',
@@ -31,7 +31,7 @@ describe('the addresses of a peer', () => {
     },
   )
 
-  lesson(
+  labTest(
     'are those of all pods in the namespaces that match',
     {
       scenario: 'A policy allows the namespaces with `team: b`, and another one all namespaces.',
@@ -44,7 +44,7 @@ describe('the addresses of a peer', () => {
     },
   )
 
-  lesson(
+  labTest(
     'need both selectors of one entry',
     {
       scenario: 'One entry has `team: a` for namespaces and `app: web` for pods.',
@@ -57,7 +57,7 @@ describe('the addresses of a peer', () => {
     },
   )
 
-  lesson(
+  labTest(
     'are all pods of the namespace for an empty podSelector',
     {
       scenario: 'A policy in "shop" has the peer `podSelector: {}`.',
@@ -69,7 +69,7 @@ describe('the addresses of a peer', () => {
     },
   )
 
-  lesson(
+  labTest(
     'may be a range with exceptions',
     {
       scenario: 'A policy allows 192.0.2.0/24 except 192.0.2.128/25.',
@@ -86,7 +86,7 @@ describe('the addresses of a peer', () => {
 describe('what a pod may do', () => {
   const isolation = (policies: readonly NetworkPolicy[], of = db) => isolationOf(of, policies, PODS, NAMESPACES)
 
-  lesson(
+  labTest(
     'is everything, as long as no policy selects it',
     {
       scenario: 'There is no policy at all. Then there is one that selects another pod, and one in another namespace.',
@@ -99,7 +99,7 @@ describe('what a pod may do', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is nothing in a direction that a policy names without rules',
     {
       scenario: 'The policies have no rules. One is for Ingress, one for Egress, and one selects all pods with `{}`.',
@@ -116,7 +116,7 @@ describe('what a pod may do', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is what any of the policies allows',
     {
       scenario: 'One policy allows connections from web, and another one from the namespaces of team b.',
@@ -133,7 +133,7 @@ describe('what a pod may do', () => {
     },
   )
 
-  lesson(
+  labTest(
     'has several peers in one rule',
     {
       scenario: 'One rule allows web, and the range 192.0.2.0/24.',
@@ -146,7 +146,7 @@ describe('what a pod may do', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is open to everybody for a rule without peers',
     {
       scenario: 'A policy has the rule `{}`, and another one has `from: []`.',
@@ -161,7 +161,7 @@ describe('what a pod may do', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is limited to ports',
     {
       scenario:
@@ -185,7 +185,7 @@ describe('what a pod may do', () => {
     },
   )
 
-  lesson(
+  labTest(
     'ignores rules of a direction that is not in policyTypes',
     {
       scenario: 'A policy for Ingress also has a list of egress rules.',

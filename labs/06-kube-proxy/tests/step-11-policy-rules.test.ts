@@ -3,7 +3,7 @@ import { describe, expect } from 'vitest'
 import type { AllowedTraffic, Isolation } from '#kit/contracts/network-policy.ts'
 import { policyRules } from '#proxy/policies/policy-rules.ts'
 import { deepFreeze } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { type WalkOptions, walkPacket } from '#testing/simulators/packet-walk.ts'
 import { frame, leadsTo, OUTSIDER, packet } from './fixtures.ts'
 import { db, web } from './policy-fixtures.ts'
@@ -35,7 +35,7 @@ function outcome(
 }
 
 describe('the rules of an isolated pod', () => {
-  lesson(
+  labTest(
     'reject connections that are not allowed',
     {
       scenario: 'Only web may connect to db. Then web, a client outside, and db itself try.',
@@ -53,7 +53,7 @@ describe('the rules of an isolated pod', () => {
     },
   )
 
-  lesson(
+  labTest(
     'also exist if nothing is allowed, and do not exist in an open direction',
     {
       scenario: 'Nobody may connect to db, but db may connect to everybody. For web it is the other way round.',
@@ -68,7 +68,7 @@ describe('the rules of an isolated pod', () => {
     },
   )
 
-  lesson(
+  labTest(
     'close both directions of one pod',
     {
       scenario: 'Only web may connect to db, and db may connect to nobody.',
@@ -92,7 +92,7 @@ describe('the rules of an isolated pod', () => {
     },
   )
 
-  lesson(
+  labTest(
     'let replies pass',
     {
       scenario: 'db is closed in both directions. Packets of a connection that exists come and go.',
@@ -108,7 +108,7 @@ describe('the rules of an isolated pod', () => {
     },
   )
 
-  lesson(
+  labTest(
     'ask the policies of both pods',
     {
       scenario: 'Everybody may connect to db. But web may connect to nobody, and it is on the same node.',
@@ -123,7 +123,7 @@ describe('the rules of an isolated pod', () => {
     },
   )
 
-  lesson(
+  labTest(
     'compare the port of the pod',
     {
       scenario: 'Connections to port 8080 of db are allowed. The Service has port 80, and leads to port 8080.',
@@ -140,7 +140,7 @@ describe('the rules of an isolated pod', () => {
     },
   )
 
-  lesson(
+  labTest(
     'know ranges of ports, protocols, and rules without any port',
     {
       scenario:
@@ -158,7 +158,7 @@ describe('the rules of an isolated pod', () => {
     },
   )
 
-  lesson(
+  labTest(
     'check where a connection goes to',
     {
       scenario: 'web may connect only to db, and only to port 8080.',

@@ -6,7 +6,7 @@ import { nftEndpointChain } from '#proxy/given/nftables/chain-names.ts'
 import { applyNft } from '#proxy/given/nftables/nft-commands.ts'
 import { nftChanges, numberedChoice, serviceTable } from '#proxy/nftables.ts'
 import { deepFreeze } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { CLUSTER_IP, config, endpoint, servicePort, THREE } from './fixtures.ts'
 
 const source = 'pkg/proxy/nftables/proxier.go (writeServiceToEndpointRules)'
@@ -22,7 +22,7 @@ describe('choosing an endpoint', () => {
     return Array.from({ length: Number(modulus) }, (_, number) => byNumber.get(String(number)))
   }
 
-  lesson(
+  labTest(
     'each number leads to an endpoint, and each endpoint has one number',
     {
       scenario: 'A Service has three endpoints. In another case, it has one.',
@@ -38,7 +38,7 @@ describe('choosing an endpoint', () => {
 })
 
 describe('the map of the Services', () => {
-  lesson(
+  labTest(
     'has an element for the address, the protocol and the port',
     {
       scenario: 'A TCP Service, and a UDP Service with the same cluster IP and port.',
@@ -56,7 +56,7 @@ describe('the map of the Services', () => {
     },
   )
 
-  lesson(
+  labTest(
     'leads to a chain that masquerades and then chooses',
     {
       scenario: 'The chain has the name A. Another Service uses UDP.',
@@ -101,7 +101,7 @@ describe('the changes', () => {
     chains,
   })
 
-  lesson(
+  labTest(
     'turn any table into any other one',
     {
       scenario: 'Services come, and go again.',
@@ -118,7 +118,7 @@ describe('the changes', () => {
     },
   )
 
-  lesson(
+  labTest(
     'delete chains that lead to each other',
     {
       scenario: 'A Service with a node port is deleted. The chain for its node port leads to the chain of the Service.',
@@ -140,7 +140,7 @@ describe('the changes', () => {
     },
   )
 
-  lesson(
+  labTest(
     'name only what is different',
     {
       scenario: 'There is one Service, and a second one is created. Then nothing changes.',
@@ -155,7 +155,7 @@ describe('the changes', () => {
     },
   )
 
-  lesson(
+  labTest(
     'replace the rules of a chain that has changed',
     {
       scenario: 'The chain of an endpoint stays, but its rule has another address now.',
@@ -169,7 +169,7 @@ describe('the changes', () => {
     },
   )
 
-  lesson(
+  labTest(
     'may give a key another verdict, and a chain other rules',
     {
       scenario:

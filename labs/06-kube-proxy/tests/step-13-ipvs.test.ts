@@ -3,7 +3,7 @@ import { describe, expect } from 'vitest'
 import { restoreIpvs, type VirtualServer } from '#proxy/given/ipvs/virtual-server.ts'
 import { ipvsChanges, virtualServers } from '#proxy/ipvs.ts'
 import { deepFreeze } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { CLUSTER_IP, endpoint, NODE, servicePort, TWO } from './fixtures.ts'
 
 const source = 'pkg/proxy/ipvs/proxier.go (syncProxyRules)'
@@ -11,7 +11,7 @@ const graceful = 'pkg/proxy/ipvs/graceful_termination.go'
 const realServers = TWO.map(({ ip }) => ({ address: `${ip}:8080`, weight: 1 }))
 
 describe('the virtual servers', () => {
-  lesson(
+  labTest(
     'are all addresses of a Service port',
     {
       scenario: 'A Service has a cluster IP, an external IP, the address of a load balancer, and the node port 30080.',
@@ -27,7 +27,7 @@ describe('the virtual servers', () => {
     },
   )
 
-  lesson(
+  labTest(
     'have the endpoints that may get traffic',
     {
       scenario:
@@ -48,7 +48,7 @@ describe('the virtual servers', () => {
 })
 
 describe('the virtual servers of a Service that is replaced', () => {
-  lesson(
+  labTest(
     'have the endpoints that still serve, if none is ready',
     {
       scenario: 'The old pod is terminating and still answers. The new pod is starting.',
@@ -73,7 +73,7 @@ describe('the changes', () => {
   const restored = (present: readonly VirtualServer[], wanted: readonly VirtualServer[]) =>
     restoreIpvs(present, ipvsChanges(present, wanted))
 
-  lesson(
+  labTest(
     'turn any table into any other one',
     {
       scenario: 'Services come and go. Two of them differ only in their protocol, and one gets session affinity.',
@@ -93,7 +93,7 @@ describe('the changes', () => {
     },
   )
 
-  lesson(
+  labTest(
     'mention session affinity only where there is some',
     {
       scenario: 'One Service has no session affinity, and another one keeps clients for 600 seconds.',
@@ -107,7 +107,7 @@ describe('the changes', () => {
     },
   )
 
-  lesson(
+  labTest(
     'name only what is different',
     {
       scenario: 'Nothing has changed. Then a Service gets a second endpoint.',
@@ -124,7 +124,7 @@ describe('the changes', () => {
     },
   )
 
-  lesson(
+  labTest(
     'do not cut open connections',
     {
       scenario: 'An endpoint with three open connections is gone. Later, the connections have ended.',
@@ -142,7 +142,7 @@ describe('the changes', () => {
     },
   )
 
-  lesson(
+  labTest(
     'give an endpoint its weight back',
     {
       scenario: 'An endpoint was gone, and still has connections. Now it is ready again.',

@@ -4,7 +4,7 @@ import * as clusterIpModule from '#proxy/cluster-ip.ts'
 import { endpointChain } from '#proxy/given/chain-names.ts'
 import { buildRules } from '#proxy/given/rules.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { allWalks, type Packet, walkPacket } from '#testing/simulators/packet-walk.ts'
 import { createRandom } from '#testing/simulators/random.ts'
 import {
@@ -33,7 +33,7 @@ const source = 'pkg/proxy/iptables/proxier.go'
 describe('capturing the cluster IP', () => {
   const captured = () => frame(masquerading, clusterIPRules(servicePort(), SVC, config), leadsTo(SVC, '10.244.1.5'))
 
-  lesson(
+  labTest(
     'traffic for the cluster IP enters the chain of the Service port',
     {
       scenario: 'A pod connects to 10.96.5.1:80. No machine has this address.',
@@ -43,7 +43,7 @@ describe('capturing the cluster IP', () => {
     () => expect(destinations(captured(), packet())).toEqual({ '10.244.1.5:8080': 1000 }),
   )
 
-  lesson(
+  labTest(
     'no rule applies to other traffic',
     {
       scenario: 'Pods connect to another port, over another protocol, and to another address.',
@@ -57,7 +57,7 @@ describe('capturing the cluster IP', () => {
     },
   )
 
-  lesson(
+  labTest(
     'the rules match the protocol of the Service port',
     {
       scenario: 'A Service uses UDP, as DNS does. A pod sends packets to it over UDP and over TCP.',
@@ -76,7 +76,7 @@ describe('capturing the cluster IP', () => {
     },
   )
 
-  lesson(
+  labTest(
     'an endpoint sees the address of a pod, and no address from outside the cluster',
     {
       scenario: 'A pod, a process on the node, and a machine outside the cluster connect to the cluster IP.',
@@ -95,7 +95,7 @@ describe('capturing the cluster IP', () => {
 })
 
 describe('balancing connections', () => {
-  lesson(
+  labTest(
     'each endpoint gets the same share of the connections',
     {
       scenario: 'A Service has 1, 2, 3, … 16 endpoints.',
@@ -119,7 +119,7 @@ describe('balancing connections', () => {
     },
   )
 
-  lesson(
+  labTest(
     'there is one rule for each endpoint, in the order given',
     {
       scenario: 'A Service has three endpoints.',
@@ -139,7 +139,7 @@ describe('the chain of an endpoint', () => {
     return frame(masquerading, { nat: { 'KUBE-SERVICES': [`-j ${SEP['10.244.1.5']}`] } }, chain)
   }
 
-  lesson(
+  labTest(
     'DNAT replaces the destination by the address and port of the endpoint',
     {
       scenario: 'A connection to port 80 of the Service enters the chain of the endpoint 10.244.1.5:8080.',
@@ -152,7 +152,7 @@ describe('the chain of an endpoint', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a pod that is sent to itself is masqueraded',
     {
       scenario: 'The pod 10.244.1.5 connects to its own Service, and is chosen as the endpoint.',
@@ -165,7 +165,7 @@ describe('the chain of an endpoint', () => {
     },
   )
 
-  lesson(
+  labTest(
     'the chain of an endpoint changes only packets of its protocol',
     {
       scenario: 'A UDP packet enters the endpoint chain of a TCP Service.',
@@ -175,7 +175,7 @@ describe('the chain of an endpoint', () => {
     () => expect(destinations(rules(), packet({ protocol: 'udp' }))).toEqual({ [`${CLUSTER_IP}:80`]: 1000 }),
   )
 
-  lesson(
+  labTest(
     'extraMatch becomes part of the DNAT rule',
     {
       scenario: 'extraMatch is "-m mark --mark 0x7".',
@@ -200,7 +200,7 @@ describe('the chain of an endpoint', () => {
 describe('masquerading', () => {
   const marked = () => frame({ nat: { 'KUBE-SERVICES': ['-s 198.51.100.0/24 -j KUBE-MARK-MASQ'] } }, masqueradeRules())
 
-  lesson(
+  labTest(
     'marked packets are masqueraded, and no others',
     {
       scenario: 'One packet went through KUBE-MARK-MASQ, and another one did not.',
@@ -213,7 +213,7 @@ describe('masquerading', () => {
     },
   )
 
-  lesson(
+  labTest(
     'masquerading changes only one bit of the mark, and clears it afterwards',
     {
       scenario: 'Packets arrive with the mark 0x1. Another program has set it.',
@@ -226,7 +226,7 @@ describe('masquerading', () => {
     },
   )
 
-  lesson(
+  labTest(
     'unmarked packets reach the rules of other programs',
     {
       scenario: 'Behind the jump to KUBE-POSTROUTING, another program has a masquerading rule of its own.',
@@ -241,7 +241,7 @@ describe('masquerading', () => {
 })
 
 describe('all rules of a node', () => {
-  lesson(
+  labTest(
     'each Service port reaches all of its endpoints, and no others',
     {
       scenario:
@@ -296,7 +296,7 @@ describe('all rules of a node', () => {
     },
   )
 
-  lesson(
+  labTest(
     'two Services with the same endpoint have different chains for it',
     {
       scenario: 'Two Services have the same endpoint.',

@@ -3,7 +3,7 @@ import * as externalModule from '#proxy/external.ts'
 import { serviceChain } from '#proxy/given/chain-names.ts'
 import { buildRules } from '#proxy/given/rules.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { type Packet, walkPacket } from '#testing/simulators/packet-walk.ts'
 import {
   CLUSTER_IP,
@@ -34,7 +34,7 @@ const fromOutside = (destination: string, port: number) => packet({ source: OUTS
 describe('capturing traffic from outside', () => {
   const rules = () => frame(masquerading, externalCaptureRules(everyWayIn), leadsTo(EXT, '10.244.1.5'))
 
-  lesson(
+  labTest(
     'node port, external IP and load balancer address lead to the same chain',
     {
       scenario:
@@ -52,7 +52,7 @@ describe('capturing traffic from outside', () => {
     },
   )
 
-  lesson(
+  labTest(
     'no rule applies to other traffic from outside',
     {
       scenario: 'Packets to the node port at the address of another machine, to port 80 of the node, and over UDP.',
@@ -68,7 +68,7 @@ describe('capturing traffic from outside', () => {
     },
   )
 
-  lesson(
+  labTest(
     'traffic from outside is captured with the protocol of the Service port',
     {
       scenario: 'A Service uses UDP. Clients use its node port and its external IP, over UDP.',
@@ -87,7 +87,7 @@ describe('capturing traffic from outside', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a Service without a node port has no rule for one',
     {
       scenario: 'A Service has an external IP and no node port.',
@@ -106,7 +106,7 @@ describe('capturing traffic from outside', () => {
 })
 
 describe('external traffic with the policy Cluster', () => {
-  lesson(
+  labTest(
     'traffic from outside is masqueraded, then goes to any endpoint',
     {
       scenario: 'The connection of a client outside enters the chain KUBE-EXT. The chosen endpoint is on another node.',
@@ -135,7 +135,7 @@ describe('source ranges', () => {
     frame(masquerading, externalCaptureRules(service), firewallRules(service, config), leadsTo(EXT, '10.244.1.5'))
   const from = (source: string) => packet({ source, destination: LOAD_BALANCER })
 
-  lesson(
+  labTest(
     'only clients in the source ranges reach the load balancer address',
     {
       scenario:
@@ -155,7 +155,7 @@ describe('source ranges', () => {
     },
   )
 
-  lesson(
+  labTest(
     'source ranges apply only to load balancer addresses',
     {
       scenario: 'A client outside of all ranges uses the node port, and another port of the load balancer address.',
@@ -170,7 +170,7 @@ describe('source ranges', () => {
     },
   )
 
-  lesson(
+  labTest(
     'source ranges do not restrict external IPs',
     {
       scenario:
@@ -186,7 +186,7 @@ describe('source ranges', () => {
     },
   )
 
-  lesson(
+  labTest(
     'the node itself needs an address in one of the source ranges, too',
     {
       scenario:
@@ -220,7 +220,7 @@ describe('source ranges', () => {
 describe('a Service without endpoints', () => {
   const rules = (service = everyWayIn) => frame(masquerading, rejectRules(service))
 
-  lesson(
+  labTest(
     'a Service without endpoints rejects connections to all of its addresses',
     {
       scenario:
@@ -246,7 +246,7 @@ describe('a Service without endpoints', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a Service without endpoints rejects nothing else',
     {
       scenario: 'The node forwards packets to port 30080 of another machine, and to another port of the cluster IP.',
@@ -259,7 +259,7 @@ describe('a Service without endpoints', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a UDP Service without endpoints rejects its packets, too',
     {
       scenario: 'A UDP Service has no endpoint on any node. A pod sends it a packet.',
@@ -275,7 +275,7 @@ describe('a Service without endpoints', () => {
 })
 
 describe('all rules of a node', () => {
-  lesson(
+  labTest(
     'traffic from outside is balanced like traffic from pods',
     {
       scenario:

@@ -2,7 +2,7 @@ import { describe, expect } from 'vitest'
 import * as affinityModule from '#proxy/affinity.ts'
 import { buildRules } from '#proxy/given/rules.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { type RecentClients, walkPacket } from '#testing/simulators/packet-walk.ts'
 import { config, frame, leadsTo, packet, SEP, SVC, SVL, servicePort, TWO } from './fixtures.ts'
 
@@ -14,7 +14,7 @@ const first = SEP['10.244.1.5']!
 const second = SEP['10.244.2.7']!
 
 describe('remembering a client', () => {
-  lesson(
+  labTest(
     "the match writes the client into the endpoint's list",
     {
       scenario: 'A client is sent to an endpoint for the first time. The DNAT rule of the endpoint contains the match.',
@@ -47,7 +47,7 @@ describe('sending a known client back', () => {
   const endOf = (recent: RecentClients, nowSeconds: number) =>
     walkPacket(rules(), packet(), { recent, nowSeconds }).destination
 
-  lesson(
+  labTest(
     'a client goes to the endpoint that has it in its list',
     {
       scenario:
@@ -63,7 +63,7 @@ describe('sending a known client back', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a client that is in no list is a new client',
     {
       scenario:
@@ -79,7 +79,7 @@ describe('sending a known client back', () => {
     },
   )
 
-  lesson(
+  labTest(
     'the rules are in the chain that the caller names',
     {
       scenario:
@@ -93,7 +93,7 @@ describe('sending a known client back', () => {
     },
   )
 
-  lesson(
+  labTest(
     'affinity ends after affinitySeconds without a connection',
     {
       scenario:
@@ -109,7 +109,7 @@ describe('sending a known client back', () => {
     },
   )
 
-  lesson(
+  labTest(
     'the affinity rules write nothing into the lists',
     {
       scenario: 'A new client passes all affinity rules.',
@@ -125,7 +125,7 @@ describe('sending a known client back', () => {
 })
 
 describe('all rules of a node', () => {
-  lesson(
+  labTest(
     'a client comes back to the endpoint that was first chosen for it',
     {
       scenario: 'Two clients connect to a Service with affinity, and each gets another endpoint. Both connect again.',
@@ -151,7 +151,7 @@ describe('all rules of a node', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a Service without affinity has no lists',
     {
       scenario: 'A Service without affinity.',

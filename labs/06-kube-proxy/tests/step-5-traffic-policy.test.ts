@@ -2,7 +2,7 @@ import { describe, expect } from 'vitest'
 import { buildRules } from '#proxy/given/rules.ts'
 import { chooseEndpoints, dropRules, localPolicyRules } from '#proxy/traffic-policy.ts'
 import { deepFreeze } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { walkPacket } from '#testing/simulators/packet-walk.ts'
 import {
   CLUSTER_IP,
@@ -31,7 +31,7 @@ const internal = servicePort({ internalPolicyLocal: true })
 const fromOutside = packet({ source: OUTSIDER, destination: NODE, port: 30080 })
 
 describe('choosing endpoints', () => {
-  lesson(
+  labTest(
     'with an external policy Local, a node needs all endpoints, and a list of its own ones',
     {
       scenario: 'externalTrafficPolicy is Local. One endpoint is on this node, and one is on another node.',
@@ -43,7 +43,7 @@ describe('choosing endpoints', () => {
     },
   )
 
-  lesson(
+  labTest(
     'with an internal policy Local, a node needs only its own endpoints',
     {
       scenario: 'internalTrafficPolicy is Local, and clients outside cannot reach the Service.',
@@ -55,7 +55,7 @@ describe('choosing endpoints', () => {
     },
   )
 
-  lesson(
+  labTest(
     'without a Local policy, all endpoints are treated alike',
     {
       scenario: 'Both policies are Cluster.',
@@ -72,7 +72,7 @@ describe('choosing endpoints', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a node without a ready endpoint uses its terminating one',
     {
       scenario: 'The only endpoint on this node is terminating and still serves. Another node has a ready endpoint.',
@@ -90,7 +90,7 @@ describe('choosing endpoints', () => {
     },
   )
 
-  lesson(
+  labTest(
     'anywhere says whether any node has an endpoint',
     {
       scenario: 'First, only another node has an endpoint. Then no node has one.',
@@ -106,7 +106,7 @@ describe('choosing endpoints', () => {
 })
 
 describe('endpoints of this node that are not ready', () => {
-  lesson(
+  labTest(
     'an endpoint of this node that is not ready gets no traffic',
     {
       scenario: 'externalTrafficPolicy is Local. One endpoint on this node is ready, and one is still starting.',
@@ -141,7 +141,7 @@ describe('external traffic with the policy Local', () => {
       leadsTo(SVL, '10.244.1.5'),
     )
 
-  lesson(
+  labTest(
     'traffic from outside goes to an endpoint of this node, which sees the client',
     {
       scenario: 'A client outside connects to the node port.',
@@ -157,7 +157,7 @@ describe('external traffic with the policy Local', () => {
     },
   )
 
-  lesson(
+  labTest(
     'the external policy does not apply to pods',
     {
       scenario: 'A pod connects to the node port.',
@@ -170,7 +170,7 @@ describe('external traffic with the policy Local', () => {
     },
   )
 
-  lesson(
+  labTest(
     'the external policy does not apply to the node itself',
     {
       scenario: 'A process on the node connects to the node port.',
@@ -184,7 +184,7 @@ describe('external traffic with the policy Local', () => {
     },
   )
 
-  lesson(
+  labTest(
     'without an endpoint on this node, traffic from outside keeps its destination',
     {
       scenario: 'There is no endpoint on this node, so the chain KUBE-SVL does not exist.',
@@ -203,7 +203,7 @@ describe('external traffic with the policy Local', () => {
 })
 
 describe('a node without endpoints of its own', () => {
-  lesson(
+  labTest(
     'a node without an endpoint drops traffic that must stay on it',
     {
       scenario: 'Services with a Local policy have endpoints, but none on this node.',
@@ -221,7 +221,7 @@ describe('a node without endpoints of its own', () => {
     },
   )
 
-  lesson(
+  labTest(
     'each policy drops only its own traffic',
     {
       scenario: 'One Service has only the external policy Local. Another Service has only the internal policy Local.',
@@ -240,7 +240,7 @@ describe('all rules of a node', () => {
   const rulesFor = (service: typeof external, endpoints = TWO) =>
     buildRules([service], { [service.name]: endpoints }, config)
 
-  lesson(
+  labTest(
     'with an external policy Local, only traffic from outside stays on its node',
     {
       scenario: 'externalTrafficPolicy is Local. One endpoint is on this node, and one is on another node.',
@@ -262,7 +262,7 @@ describe('all rules of a node', () => {
     },
   )
 
-  lesson(
+  labTest(
     'with an internal policy Local, traffic from pods stays on its node',
     {
       scenario: 'internalTrafficPolicy is Local, as for a log collector that runs on every node.',

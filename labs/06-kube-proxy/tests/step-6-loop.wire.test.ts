@@ -11,7 +11,7 @@ import type { Rules } from '#kit/contracts/proxy-rules.ts'
 import type { RunningComponent } from '#kit/contracts/running-component.ts'
 import { MemoryIptables } from '#proxy/given/memory-iptables.ts'
 import { startKubeProxy } from '#proxy/given/proxier.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { type SimApiServer, startSimApiServer } from '#testing/simulators/api-server.ts'
 import { CLUSTER_IP, config, destinations, packet, serviceObject, sliceObject } from './fixtures.ts'
 
@@ -54,7 +54,7 @@ describe('kube-proxy', () => {
     await server.client().update(resources.endpointSlices, { ...slice, endpoints })
   }
 
-  lesson(
+  labTest(
     'the rules change with Services and endpoints',
     {
       scenario:
@@ -79,7 +79,7 @@ describe('kube-proxy', () => {
     },
   )
 
-  lesson(
+  labTest(
     'kube-proxy writes nothing before it has both lists',
     {
       scenario: 'kube-proxy has the list of Services, and still waits for the list of EndpointSlices.',
@@ -113,7 +113,7 @@ describe('kube-proxy', () => {
     },
   )
 
-  lesson(
+  labTest(
     'the rules keep working while kube-proxy restarts',
     {
       scenario: 'kube-proxy stops and starts again. In between, one of two endpoints is removed.',
@@ -135,7 +135,7 @@ describe('kube-proxy', () => {
     },
   )
 
-  lesson(
+  labTest(
     'kube-proxy writes all rules again when the network stack was replaced',
     {
       scenario: 'The node restarts: its network stack is empty.',
@@ -154,7 +154,7 @@ describe('kube-proxy', () => {
     },
   )
 
-  lesson(
+  labTest(
     'kube-proxy ignores headless Services and those of another proxy',
     {
       scenario: 'Three Services exist: ours, a headless one, and one with the label of another proxy.',

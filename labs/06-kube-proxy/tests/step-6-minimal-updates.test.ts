@@ -6,7 +6,7 @@ import { inSpellingOf } from '#proxy/given/rule-spelling.ts'
 import { buildRules } from '#proxy/given/rules.ts'
 import { changesBetween } from '#proxy/minimal-update.ts'
 import { deepFreeze } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { createRandom, type Random } from '#testing/simulators/random.ts'
 import { config, endpoint, SEP, SVC, servicePort } from './fixtures.ts'
 
@@ -30,7 +30,7 @@ const A = 'KUBE-SVC-AAAAAAAAAAAAAAAA'
 const B = 'KUBE-SVC-BBBBBBBBBBBBBBBB'
 
 describe('from nothing', () => {
-  lesson(
+  labTest(
     'into an empty network stack, all rules are written, table by table',
     {
       scenario: 'The network stack has no rules. The wanted rules are in two tables.',
@@ -45,7 +45,7 @@ describe('from nothing', () => {
     },
   )
 
-  lesson(
+  labTest(
     'chains without rules are created, too',
     {
       scenario: 'KUBE-NODEPORTS has no rules, but another chain jumps to it.',
@@ -60,7 +60,7 @@ describe('from nothing', () => {
 })
 
 describe('when nothing changed', () => {
-  lesson(
+  labTest(
     'when nothing changed, nothing is written',
     {
       scenario: 'The kernel already has the wanted rules.',
@@ -77,7 +77,7 @@ describe('when nothing changed', () => {
 describe('when one Service changed', () => {
   const before = rules({ [A]: ['-j KUBE-MARK-MASQ'], [B]: ['-j KUBE-MARK-MASQ'] })
 
-  lesson(
+  labTest(
     'when one Service changed, only its chains are written',
     {
       scenario: 'There are two Services. The chain of one of them gets another rule.',
@@ -98,7 +98,7 @@ describe('when one Service changed', () => {
     },
   )
 
-  lesson(
+  labTest(
     'rules in another order are a change',
     {
       scenario: 'A chain has the same two rules as before, in the opposite order.',
@@ -114,7 +114,7 @@ describe('when one Service changed', () => {
 })
 
 describe('when a Service is gone', () => {
-  lesson(
+  labTest(
     'the chains of a deleted Service are deleted, after the last jump to them',
     {
       scenario:
@@ -137,7 +137,7 @@ describe('when a Service is gone', () => {
 })
 
 describe('rules of other programs', () => {
-  lesson(
+  labTest(
     'the rules of other programs stay as they are',
     {
       scenario:
@@ -160,7 +160,7 @@ describe('rules of other programs', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a jump that exists is not added again',
     {
       scenario: 'kube-proxy starts again. Its jump is already in PREROUTING, beside the rule of another program.',
@@ -174,7 +174,7 @@ describe('rules of other programs', () => {
     },
   )
 
-  lesson(
+  labTest(
     'a rule in another spelling is not written again',
     {
       scenario:
@@ -193,7 +193,7 @@ describe('rules of other programs', () => {
 })
 
 describe('any sequence of changes', () => {
-  lesson(
+  labTest(
     'any sequence of changes leads to the wanted rules',
     {
       scenario:
@@ -219,7 +219,7 @@ describe('any sequence of changes', () => {
     },
   )
 
-  lesson(
+  labTest(
     'the length of the text depends on what changed, not on the number of Services',
     {
       scenario: 'There are 300 Services with 4 endpoints each. One endpoint is not ready any more.',

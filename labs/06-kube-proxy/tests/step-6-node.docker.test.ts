@@ -24,7 +24,7 @@ import { startKubeProxy } from '#proxy/given/proxier.ts'
 import { inSpellingOf } from '#proxy/given/rule-spelling.ts'
 import { buildRules } from '#proxy/given/rules.ts'
 import { changesBetween } from '#proxy/minimal-update.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { type SimApiServer, startSimApiServer } from '#testing/simulators/api-server.ts'
 import { timeoutFactor } from '#testing/timeout-factor.ts'
 import { describeWith } from '#testing/tools.ts'
@@ -58,7 +58,7 @@ describeWith(['docker'], 'kube-proxy on a node', () => {
     await server.stop()
   })
 
-  lesson(
+  labTest(
     'a real kernel accepts the rules, and prints the same rules',
     {
       scenario: 'The rules of Services of every kind are written into the network stack of a node, and read again.',
@@ -95,7 +95,7 @@ describeWith(['docker'], 'kube-proxy on a node', () => {
     },
   )
 
-  lesson(
+  labTest(
     'connections are balanced over real pods, also after a restart of the node',
     {
       scenario:
@@ -116,7 +116,7 @@ describeWith(['docker'], 'kube-proxy on a node', () => {
     },
   )
 
-  lesson(
+  labTest(
     'no request fails while kube-proxy restarts',
     {
       scenario: 'A pod sends requests to the Service without a break, while kube-proxy restarts three times.',

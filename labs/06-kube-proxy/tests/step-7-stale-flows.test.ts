@@ -3,7 +3,7 @@ import { describe, expect } from 'vitest'
 import type { EndpointInfo, Flow } from '#kit/contracts/proxy.ts'
 import { staleFlows } from '#proxy/stale-flows.ts'
 import { deepFreeze } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { CLIENT_POD, config, endpoint, NODE, servicePort } from './fixtures.ts'
 
 const source = 'pkg/proxy/conntrack/cleanup.go (CleanStaleEntries)'
@@ -30,7 +30,7 @@ function staleReplies(flows: readonly Flow[], endpoints: readonly EndpointInfo[]
 }
 
 describe('a UDP flow to a Service', () => {
-  lesson(
+  labTest(
     'is stale if its endpoint is gone',
     {
       scenario: 'One client was sent to 10.244.1.5, and another one to 10.244.1.6. Then 10.244.1.6 is deleted.',
@@ -42,7 +42,7 @@ describe('a UDP flow to a Service', () => {
     },
   )
 
-  lesson(
+  labTest(
     'stays with an endpoint that still answers',
     {
       scenario:
@@ -62,7 +62,7 @@ describe('a UDP flow to a Service', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is stale if the Service has no endpoints',
     {
       scenario: 'The last endpoint of the Service is deleted. In another case, the Service never had any.',
@@ -75,7 +75,7 @@ describe('a UDP flow to a Service', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is stale if it began before there were rules',
     {
       scenario:
@@ -88,7 +88,7 @@ describe('a UDP flow to a Service', () => {
     },
   )
 
-  lesson(
+  labTest(
     'may use any address of the Service',
     {
       scenario: 'Clients use the external IP, the address of the load balancer, and the node port 30053.',
@@ -107,7 +107,7 @@ describe('a UDP flow to a Service', () => {
     },
   )
 
-  lesson(
+  labTest(
     'belongs to the Service with its port',
     {
       scenario: 'Two Services share an external IP. One has port 53 and no endpoints, and the other one port 5060.',
@@ -123,7 +123,7 @@ describe('a UDP flow to a Service', () => {
     },
   )
 
-  lesson(
+  labTest(
     'has nothing to do with the TCP port of the same number',
     {
       scenario: 'The name server answers at port 53 over UDP and over TCP. Only the endpoint for TCP is gone.',
@@ -137,7 +137,7 @@ describe('a UDP flow to a Service', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is stale if the Service is deleted',
     {
       scenario: 'A client sends to a cluster IP that no Service has any more. A pod still gets its packets.',
@@ -152,7 +152,7 @@ describe('a UDP flow to a Service', () => {
 })
 
 describe('a flow that is not stale', () => {
-  lesson(
+  labTest(
     'uses TCP: its connections end by themselves',
     {
       scenario:
@@ -167,7 +167,7 @@ describe('a flow that is not stale', () => {
     },
   )
 
-  lesson(
+  labTest(
     'belongs to other programs',
     {
       scenario:
@@ -182,7 +182,7 @@ describe('a flow that is not stale', () => {
     },
   )
 
-  lesson(
+  labTest(
     'uses the number of a node port at another machine',
     {
       scenario:

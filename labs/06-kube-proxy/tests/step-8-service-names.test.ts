@@ -4,7 +4,7 @@ import type { Service } from '#kit/api/objects.ts'
 import { answer, recordsOf } from '#proxy/dns/services.ts'
 import type { DnsRecord, DnsRecords } from '#proxy/given/dns/records.ts'
 import { deepFreeze } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 
 const source = 'kubernetes/dns docs/specification.md'
 const DOMAIN = 'cluster.local'
@@ -12,7 +12,7 @@ const service = (spec: Service['spec'], namespace = 'shop'): Service =>
   deepFreeze({ metadata: { namespace, name: 'web' }, spec })
 
 describe('the records of a Service', () => {
-  lesson(
+  labTest(
     'lead from its name to its cluster IP, and back',
     {
       scenario:
@@ -34,7 +34,7 @@ describe('the records of a Service', () => {
     },
   )
 
-  lesson(
+  labTest(
     'say another name for an ExternalName',
     {
       scenario: 'The Service web has the type ExternalName, and stands for www.example.com.',
@@ -47,7 +47,7 @@ describe('the records of a Service', () => {
     },
   )
 
-  lesson(
+  labTest(
     'are missing without a cluster IP',
     {
       scenario: 'One Service is headless. Another one was created a moment ago, and has no cluster IP yet.',
@@ -73,7 +73,7 @@ describe('a question', () => {
   ])
   const ask = (asked: string, type = 'A') => answer({ name: asked, type }, records, DOMAIN)
 
-  lesson(
+  labTest(
     'is answered with the records of its type',
     {
       scenario: 'A client asks for the address (A) of a Service, and another one for the name of an address (PTR).',
@@ -86,7 +86,7 @@ describe('a question', () => {
     },
   )
 
-  lesson(
+  labTest(
     'may use capital letters, and a dot at the end',
     {
       scenario: 'A client asks for "Web.SHOP.svc.cluster.local.".',
@@ -98,7 +98,7 @@ describe('a question', () => {
     },
   )
 
-  lesson(
+  labTest(
     'for a missing type gets an empty answer',
     {
       scenario:
@@ -112,7 +112,7 @@ describe('a question', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is answered with another name, whatever its type',
     {
       scenario: 'A client asks for the addresses of an ExternalName: A and AAAA.',
@@ -124,7 +124,7 @@ describe('a question', () => {
     },
   )
 
-  lesson(
+  labTest(
     'about an unknown name of the cluster is not passed on',
     {
       scenario: 'A client asks for a Service that does not exist, and for the domain itself.',
@@ -137,7 +137,7 @@ describe('a question', () => {
     },
   )
 
-  lesson(
+  labTest(
     'about a name outside the cluster is passed on',
     {
       scenario: 'Clients ask for www.example.com, and for web.xcluster.local.',

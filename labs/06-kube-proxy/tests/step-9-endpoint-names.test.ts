@@ -4,7 +4,7 @@ import type { Endpoints, Service } from '#kit/api/objects.ts'
 import { headlessRecords, portRecords } from '#proxy/dns/endpoints.ts'
 import type { DnsRecord } from '#proxy/given/dns/records.ts'
 import { deepFreeze } from '#testing/deep-freeze.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 
 const source = 'kubernetes/dns docs/specification.md'
 const DOMAIN = 'cluster.local'
@@ -26,7 +26,7 @@ function byName(records: readonly DnsRecord[], type: DnsRecord['type']): Record<
 }
 
 describe('a headless Service', () => {
-  lesson(
+  labTest(
     'has the addresses of all ready pods, and each pod has a name',
     {
       scenario: 'Two pods are ready. One has the hostname db-0, and the other one has none. A third pod is starting.',
@@ -42,7 +42,7 @@ describe('a headless Service', () => {
     },
   )
 
-  lesson(
+  labTest(
     'has names for the addresses of its pods',
     {
       scenario: 'A pod wants to know who 10.244.1.2 is.',
@@ -57,7 +57,7 @@ describe('a headless Service', () => {
     },
   )
 
-  lesson(
+  labTest(
     'names each address once',
     {
       scenario: 'The pods differ in their ports. So the Endpoints have two subsets, and 10.244.1.2 is in both.',
@@ -72,7 +72,7 @@ describe('a headless Service', () => {
     },
   )
 
-  lesson(
+  labTest(
     'has the pods of all subsets',
     {
       scenario: 'During an update, the old pod listens at 5432 and the new one at 5433. So they are in two subsets.',
@@ -93,7 +93,7 @@ describe('a headless Service', () => {
     },
   )
 
-  lesson(
+  labTest(
     'may have no pods, and other Services have no such records',
     {
       scenario: 'A headless Service was just created, and has no Endpoints yet. Another Service has a cluster IP.',
@@ -109,7 +109,7 @@ describe('a headless Service', () => {
 })
 
 describe('a named port', () => {
-  lesson(
+  labTest(
     'of a cluster IP leads to the Service',
     {
       scenario:
@@ -130,7 +130,7 @@ describe('a named port', () => {
     },
   )
 
-  lesson(
+  labTest(
     'of a headless Service leads to each ready pod',
     {
       scenario: 'The headless Service has the port 80, but its pods listen at 5432. Two of the three pods are ready.',
@@ -147,7 +147,7 @@ describe('a named port', () => {
     },
   )
 
-  lesson(
+  labTest(
     'needs pods or a cluster IP',
     {
       scenario: 'A headless Service without Endpoints, and an ExternalName with a port.',

@@ -14,8 +14,8 @@ import { writtenTexts } from '../../editor/page/saved-work.ts'
 import { asksForCluster, clusterTextsInLink, UNREADABLE_LINK } from '../../editor/page/share.ts'
 import { updateWork } from '../../editor/page/update-work.ts'
 import { html } from '../../elements.ts'
+import { CLUSTER, componentId } from '../../picture/overview.ts'
 import { part } from '../../picture/page/view.ts'
-import { CLUSTER, componentId } from '../../picture/scene.ts'
 import { componentStories } from '../../picture/stories.ts'
 import type { ClusterToRun, Moment } from '../messages.ts'
 import { hashOf, MOMENT, momentIn } from '../moment-link.ts'
@@ -42,7 +42,7 @@ const tour: Tour = new Tour(part('side'), {
     if (!isReadyForTour || screen.isTouched) start({})
   },
 })
-const screen = new Screen({ side: tour, onFrame: ({ scene }) => scene && tour.showScene(scene) })
+const screen = new Screen({ side: tour, onFrame: ({ overview }) => overview && tour.showOverview(overview) })
 
 /** The cluster has the size that the page shows. Of the files, it gets those that belong to this size. */
 function start(written: Texts, how?: Pick<ClusterToRun, 'moment'>, whose = 'Your code'): void {

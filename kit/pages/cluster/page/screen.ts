@@ -1,8 +1,8 @@
 /** The screen of a simulated cluster: the view, the buttons for its time, and a terminal. The markup is in `../screen-markup.ts`. */
 import { html } from '../../elements.ts'
 import type { Explanation } from '../../picture/explanation.ts'
+import { clockTime, componentId, type Mark } from '../../picture/overview.ts'
 import { drawError, part, View, type ViewOptions } from '../../picture/page/view.ts'
-import { clockTime, componentId, type Mark } from '../../picture/scene.ts'
 import type { Action, ClusterRequest, ClusterSign, ClusterToRun, Frame, ServiceAnswer } from '../messages.ts'
 import { Connection } from './connection.ts'
 import { TerminalView } from './terminal.ts'
@@ -96,13 +96,13 @@ export class Screen {
   }
 
   #showFrame(frame: Frame): void {
-    const { isFirst, scene, marks, outages, heartbeats, speed } = frame
+    const { isFirst, overview, marks, outages, heartbeats, speed } = frame
     const view = this.#view
     this.#toolbar.show(frame)
     view.showProblems(frame.problems)
-    if (scene) {
-      this.#components = scene.components.map(({ name }) => name)
-      view.picture.show(scene)
+    if (overview) {
+      this.#components = overview.components.map(({ name }) => name)
+      view.picture.show(overview)
     }
     if (isFirst) view.picture.forgetMarks()
     if (isFirst || marks.length > 0 || JSON.stringify(outages) !== this.#outages) {
@@ -112,7 +112,7 @@ export class Screen {
       view.picture.showMarks(isFirst ? marks.filter(({ kind }) => kind !== 'minor').slice(-1) : marks, frame.showMs)
     }
     if (speed === 1 && !isFirst) for (const component of heartbeats) view.picture.showHeartbeat(component)
-    if (speed > 0 || marks.length > 0 || scene || !view.isExplaining) view.refresh()
+    if (speed > 0 || marks.length > 0 || overview || !view.isExplaining) view.refresh()
     this.#options.onFrame?.(frame)
   }
 }

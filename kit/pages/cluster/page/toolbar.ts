@@ -1,6 +1,7 @@
 /** The buttons for the cluster's time. */
+
+import { clockTime } from '../../picture/overview.ts'
 import { part } from '../../picture/page/view.ts'
-import { clockTime } from '../../picture/scene.ts'
 import type { ClusterRequest, Frame } from '../messages.ts'
 
 interface Cluster {

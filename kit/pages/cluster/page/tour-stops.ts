@@ -1,5 +1,5 @@
-/** What the tour says and does. Each stop acts on the real cluster, and takes names from its scene. */
-import type { Scene, ScenePod } from '../../picture/scene.ts'
+/** What the tour says and does. Each stop acts on the real cluster, and takes names from its overview. */
+import type { Overview, OverviewPod } from '../../picture/overview.ts'
 import type { Action } from '../messages.ts'
 
 export interface Stop {
@@ -8,16 +8,16 @@ export interface Stop {
   /** The button of the stop. */
   readonly task?: {
     readonly label: string
-    actions(scene: Scene): Action[]
+    actions(overview: Overview): Action[]
     /** How fast time runs until it is done. */
     readonly speed?: number
-    isDone(scene: Scene, before: Scene): boolean
+    isDone(overview: Overview, before: Overview): boolean
     /** Shown while it is not done. */
     readonly meanwhile?: string
     readonly result: string
   }
   /** The id of something whose chain of causes or scheduler's reasons is shown, once the task is done. */
-  about?(scene: Scene): string | undefined
+  about?(overview: Overview): string | undefined
   readonly shows?: 'chain' | 'verdicts'
   /** Done when the reader leaves the stop after its task has begun. */
   readonly cleanUp?: readonly Action[]
@@ -30,16 +30,16 @@ const member = (type: 'stop' | 'start', component: string): Action => ({
 })
 /** A controller that still works on the last stop would answer both changes at once, and the chain of causes would name the older one. */
 const COME_TO_REST: Action = { label: '', request: { do: 'play', move: { type: 'wait', ms: 2_000 } } }
-const podsOf = ({ pods }: Scene): ScenePod[] => pods.filter(({ name }) => name.startsWith('hello-'))
-const readyPods = (scene: Scene) => podsOf(scene).filter(({ health }) => health === 'ready')
-const newestPod = (scene: Scene) => podsOf(scene).at(-1)?.id
-const isSettled = ({ objects }: Scene) => objects.every(({ health }) => health === 'ready')
-const hasNewPod = (scene: Scene, before: Scene) =>
-  readyPods(scene).some(({ id }) => !before.pods.some((pod) => pod.id === id))
+const podsOf = ({ pods }: Overview): OverviewPod[] => pods.filter(({ name }) => name.startsWith('hello-'))
+const readyPods = (overview: Overview) => podsOf(overview).filter(({ health }) => health === 'ready')
+const newestPod = (overview: Overview) => podsOf(overview).at(-1)?.id
+const isSettled = ({ objects }: Overview) => objects.every(({ health }) => health === 'ready')
+const hasNewPod = (overview: Overview, before: Overview) =>
+  readyPods(overview).some(({ id }) => !before.pods.some((pod) => pod.id === id))
 /** One with a pod of the Deployment, and if possible without the client. */
-function nodeToFail(scene: Scene): string {
-  const client = scene.pods.find(({ name }) => name === 'client')?.node
-  return readyPods(scene).findLast(({ node }) => node !== client)?.node ?? 'node-3'
+function nodeToFail(overview: Overview): string {
+  const client = overview.pods.find(({ name }) => name === 'client')?.node
+  return readyPods(overview).findLast(({ node }) => node !== client)?.node ?? 'node-3'
 }
 
 export const STOPS: readonly Stop[] = [
@@ -49,7 +49,7 @@ export const STOPS: readonly Stop[] = [
     task: {
       label: 'Ask for five pods',
       actions: () => [command('kubectl scale deployment hello --replicas=5')],
-      isDone: (scene) => readyPods(scene).length === 5,
+      isDone: (overview) => readyPods(overview).length === 5,
       meanwhile: 'Each dot is a write. It goes through the API server into etcd.',
       result: 'Five pods run. You made one write, and the components made all the others.',
     },
@@ -65,9 +65,9 @@ export const STOPS: readonly Stop[] = [
     text: 'A controller compares what you asked for with what exists, again and again. It does not care why they differ.',
     task: {
       label: 'Delete a pod',
-      actions: (scene) => [
+      actions: (overview) => [
         COME_TO_REST,
-        command(`kubectl delete pod ${readyPods(scene)[0]?.name ?? '-l app=hello'} --wait=false`),
+        command(`kubectl delete pod ${readyPods(overview)[0]?.name ?? '-l app=hello'} --wait=false`),
       ],
       isDone: hasNewPod,
       result: 'The pod did not come back. The ReplicaSet controller counted one too few, and created a new one.',
@@ -80,12 +80,12 @@ export const STOPS: readonly Stop[] = [
     text: 'A machine without power tells nobody. The cluster can only notice that its heartbeats have stopped. Time runs faster for this.',
     task: {
       label: 'Switch a node off',
-      actions: (scene) => [
+      actions: (overview) => [
         COME_TO_REST,
-        { label: '', request: { do: 'play', move: { type: 'power-off', node: nodeToFail(scene) } } },
+        { label: '', request: { do: 'play', move: { type: 'power-off', node: nodeToFail(overview) } } },
       ],
       speed: 60,
-      isDone: (scene, before) => hasNewPod(scene, before) && isSettled(scene),
+      isDone: (overview, before) => hasNewPod(overview, before) && isSettled(overview),
       meanwhile:
         'After 50 seconds, the node is NotReady. Its pods get five more minutes, because it may only be restarting.',
       result:

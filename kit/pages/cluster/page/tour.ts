@@ -1,9 +1,9 @@
 /** The tour of the front page: one stop at a time, with a button that acts on the cluster. */
 import { html } from '../../elements.ts'
 import type { Explanation } from '../../picture/explanation.ts'
+import type { Overview } from '../../picture/overview.ts'
 import { drawChain, drawVerdicts } from '../../picture/page/draw-explanation.ts'
 import { morph } from '../../picture/page/morph.ts'
-import type { Scene } from '../../picture/scene.ts'
 import type { Action } from '../messages.ts'
 import { STOPS } from './tour-stops.ts'
 
@@ -20,9 +20,9 @@ export class Tour {
   readonly #view = html('div', { class: 'stop', hidden: '' })
   /** -1 is the welcome. */
   #at = -1
-  #scene: Scene | undefined
+  #overview: Overview | undefined
   /** The task of this stop, once it has begun. */
-  #task: { readonly before: Scene; state: 'acting' | 'waiting' | 'done'; answer: Node[] } | undefined
+  #task: { readonly before: Overview; state: 'acting' | 'waiting' | 'done'; answer: Node[] } | undefined
   #explanation: Explanation | undefined
 
   constructor(root: HTMLElement, stage: TourStage) {
@@ -39,13 +39,13 @@ export class Tour {
   /** The id of what the present stop wants explained. */
   get subject(): string | undefined {
     const stop = STOPS[this.#at]
-    return this.#scene && (!stop?.task || this.#task?.state === 'done') ? stop?.about?.(this.#scene) : undefined
+    return this.#overview && (!stop?.task || this.#task?.state === 'done') ? stop?.about?.(this.#overview) : undefined
   }
 
-  showScene(scene: Scene): void {
-    this.#scene = scene
+  showOverview(overview: Overview): void {
+    this.#overview = overview
     const task = STOPS[this.#at]?.task
-    if (this.#task?.state === 'waiting' && task?.isDone(scene, this.#task.before)) {
+    if (this.#task?.state === 'waiting' && task?.isDone(overview, this.#task.before)) {
       this.#task.state = 'done'
       if (task.speed) void this.#pace(1)
     }
@@ -82,8 +82,8 @@ export class Tour {
 
   async #beginTask(): Promise<void> {
     const { task } = STOPS[this.#at]!
-    if (!task || !this.#scene || (this.#task && this.#task.state !== 'done')) return
-    const begun = { before: this.#scene, state: 'acting' as 'acting' | 'waiting' | 'done', answer: [] as Node[] }
+    if (!task || !this.#overview || (this.#task && this.#task.state !== 'done')) return
+    const begun = { before: this.#overview, state: 'acting' as 'acting' | 'waiting' | 'done', answer: [] as Node[] }
     this.#task = begun
     this.#explanation = undefined
     this.#draw()
@@ -91,7 +91,7 @@ export class Tour {
     for (const action of task.actions(begun.before))
       if (this.#task === begun) begun.answer = await this.#stage.act(action)
     begun.state = 'waiting'
-    this.showScene(this.#scene)
+    this.showOverview(this.#overview)
   }
 
   #pace(speed: number): Promise<unknown> {

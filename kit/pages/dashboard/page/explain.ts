@@ -1,6 +1,6 @@
 /** What a real cluster adds to the answer to a click: buttons, and an object's Events and YAML. */
-import { type Explanation, explainScene, type Labelled } from '../../picture/explanation.ts'
-import { componentId } from '../../picture/scene.ts'
+import { type Explanation, explainOverview, type Labelled } from '../../picture/explanation.ts'
+import { componentId } from '../../picture/overview.ts'
 import type { ClusterView, ComponentView } from '../cluster-view.ts'
 import { addressOfId, type Details, type ObjectAddress, type PageRequest, SCALABLE } from '../page-requests.ts'
 import { addressOf, ask } from './ask.ts'
@@ -10,7 +10,7 @@ export interface Action extends Labelled {
 }
 
 export async function explain(id: string, cluster: ClusterView): Promise<Explanation<Action>> {
-  const known = explainScene(id, cluster, cluster.marks)
+  const known = explainOverview(id, cluster, cluster.marks)
   const component = cluster.components.find(({ name }) => componentId(name) === id)
   if (component) return { ...known, now: stateOf(component), actions: componentActions(component) }
   const address = addressOfId(id)

@@ -1,8 +1,8 @@
 /** The dashboard's page: shows each `ClusterView` that the server sends, and turns clicks into requests. */
 import { html } from '../../elements.ts'
+import { type Mark, markId, timeOf } from '../../picture/overview.ts'
 import { morph } from '../../picture/page/morph.ts'
 import { part, View } from '../../picture/page/view.ts'
-import { type Mark, markId, timeOf } from '../../picture/scene.ts'
 import type { ClusterView } from '../cluster-view.ts'
 import { ask, followChanges } from './ask.ts'
 import { type Action, explain } from './explain.ts'

@@ -1,6 +1,6 @@
 /** Links from the picture to the labs. They open in a new tab, because a page that is left loses its cluster. */
 import { html } from '../../elements.ts'
-import type { StepsOfFunctions } from '../scene.ts'
+import type { StepsOfFunctions } from '../overview.ts'
 
 /** The build of the site defines it. Other pages have no labs beside them, and show only names. */
 declare const STEPS: StepsOfFunctions | undefined

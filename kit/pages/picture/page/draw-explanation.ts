@@ -1,7 +1,7 @@
 /** Explanations and problems as elements. A button says in `data-choose` or `data-action` what it does. */
 import { html } from '../../elements.ts'
 import type { Explanation, Labelled, Problem, Verdict } from '../explanation.ts'
-import { type Mark, markId, timeOf } from '../scene.ts'
+import { type Mark, markId, timeOf } from '../overview.ts'
 import { functionLinks, labLink, link, placeLink } from './code-links.ts'
 
 /** A longer chain shows its beginning and its end. */

@@ -1,7 +1,7 @@
-/** The picture of a cluster. It shows a scene, says what was clicked, and lets each write travel from its writer through the API server to etcd. */
+/** The picture of a cluster. It shows an overview, says what was clicked, and lets each write travel from its writer through the API server to etcd. */
 import { html } from '../../elements.ts'
-import { componentId, type Mark, type Scene, USER } from '../scene.ts'
-import { drawScene } from './draw-scene.ts'
+import { componentId, type Mark, type Overview, USER } from '../overview.ts'
+import { drawOverview } from './draw-overview.ts'
 import { morph } from './morph.ts'
 
 interface Point {
@@ -19,7 +19,7 @@ export class Picture {
   readonly #stage = html('div', { class: 'stage' })
   readonly #travellers = html('div', { class: 'travellers', 'aria-hidden': 'true' })
   readonly #reducedMotion = matchMedia('(prefers-reduced-motion: reduce)')
-  #scene: Scene | undefined
+  #overview: Overview | undefined
   #caption = FIRST_CAPTION
   #chosen: string | undefined
 
@@ -34,11 +34,11 @@ export class Picture {
     })
   }
 
-  show(scene: Scene): void {
-    const nodeOf = new Map(this.#scene?.pods.map(({ id, node }) => [id, node]))
-    const bound = scene.pods.filter(({ id, node }) => nodeOf.has(id) && nodeOf.get(id) !== node)
+  show(overview: Overview): void {
+    const nodeOf = new Map(this.#overview?.pods.map(({ id, node }) => [id, node]))
+    const bound = overview.pods.filter(({ id, node }) => nodeOf.has(id) && nodeOf.get(id) !== node)
     const moving = bound.slice(0, MAX_TRAVELLERS).map(({ id }) => ({ id, from: this.#centre(this.#find(id)) }))
-    this.#scene = scene
+    this.#overview = overview
     this.#draw()
     for (const { id, from } of moving) {
       const to = this.#centre(this.#find(id))
@@ -89,8 +89,8 @@ export class Picture {
   }
 
   #draw(): void {
-    if (!this.#scene) return
-    morph(this.#stage, drawScene(this.#scene, this.#caption))
+    if (!this.#overview) return
+    morph(this.#stage, drawOverview(this.#overview, this.#caption))
     if (this.#chosen) this.#find(this.#chosen)?.setAttribute('aria-current', 'true')
   }
 

@@ -1,21 +1,21 @@
 /** The script of a page with a recording: the picture shows the cluster as it was after the chosen mark. */
-import { chainTo, explainScene } from '../explanation.ts'
+import { chainTo, explainOverview } from '../explanation.ts'
+import { markId, type Overview, timeOf } from '../overview.ts'
 import type { Recording } from '../recording.ts'
-import { markId, type Scene, timeOf } from '../scene.ts'
 import { part, View } from './view.ts'
 
 const STEP_MS = 1_300
 
-const { marks, scenes, outages = [], problem } = JSON.parse(part('data').textContent!) as Recording
+const { marks, overviews, outages = [], problem } = JSON.parse(part('data').textContent!) as Recording
 /** The place of the mark that is shown. */
 let place = 0
 let timer: number | undefined
 
-const sceneAt = (at: number): Scene => scenes.slice(0, at + 1).findLast((scene) => scene !== null)!
+const overviewAt = (at: number): Overview => overviews.slice(0, at + 1).findLast((overview) => overview !== null)!
 const stepOf = (at: number) => document.querySelector(`[data-step="${marks[at]!.number}"]`)
 
 const view: View<never> = new View({
-  explain: (id) => explainScene(id, sceneAt(place), marks.slice(0, place + 1)),
+  explain: (id) => explainOverview(id, overviewAt(place), marks.slice(0, place + 1)),
   onChoose(id) {
     const at = marks.findIndex(({ number }) => markId(number) === id)
     if (at < 0) return false
@@ -36,7 +36,7 @@ function show(at: number, scrolls = true): void {
   const mark = marks[at]
   if (!mark) return
   place = at
-  view.picture.show(sceneAt(at))
+  view.picture.show(overviewAt(at))
   view.picture.showMarks([mark], STEP_MS)
   view.timeline.highlight(chainTo(mark.number, marks))
   view.timeline.reveal(mark.number)
@@ -72,7 +72,7 @@ part('replay').addEventListener('click', () => {
   part('replay').textContent = 'Stop'
   play(place < marks.length - 1 ? place : 0)
 })
-view.timeline.show({ marks, outages, components: sceneAt(0).components.map(({ name }) => name) })
+view.timeline.show({ marks, outages, components: overviewAt(0).components.map(({ name }) => name) })
 view.showProblems(problem ? [problem] : [])
 show(problem ? marks.length - 1 : 0, false)
 if (problem?.about) view.choose(problem.about)

@@ -5,7 +5,7 @@
  * own, and a pause gets more, by its logarithm.
  */
 import { html, svg } from '../../elements.ts'
-import { componentTitle, type Mark, markId, type Outage, timeOf, USER } from '../scene.ts'
+import { componentTitle, type Mark, markId, type Outage, timeOf, USER } from '../overview.ts'
 import { morph } from './morph.ts'
 
 export interface History {

@@ -7,7 +7,7 @@
 import { html } from '../../elements.ts'
 import { arrangePanes, createTabs, type Panes, type Tabs } from '../../panes/page/panes.ts'
 import type { Explanation, Labelled, Problem } from '../explanation.ts'
-import { CLUSTER } from '../scene.ts'
+import { CLUSTER } from '../overview.ts'
 import { drawExplanation, drawProblem } from './draw-explanation.ts'
 import { morph } from './morph.ts'
 import { Picture } from './picture.ts'

@@ -2,7 +2,7 @@
 import { status } from '@grpc/grpc-js'
 import { expect } from 'vitest'
 import type { MemberAddResponse, MemberListResponse } from '#kit/etcd-api/messages.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { describeApi, story } from './targets.ts'
 
 const NOT_FOUND = 5
@@ -30,7 +30,7 @@ describeApi('the Cluster service', (target) => {
       ({ code, details }) => `${code}: ${details}`,
     )
 
-  lesson(
+  labTest(
     'lists the members, in an answer without a revision',
     story('A cluster of one is asked who its members are, with and without `linearizable`.'),
     async () => {
@@ -51,7 +51,7 @@ describeApi('the Cluster service', (target) => {
     },
   )
 
-  lesson(
+  labTest(
     'answers with all members, and after an addition also with the new one',
     story(
       'A learner is added and removed again, without ever having been started; the only voter gets another address.',
@@ -73,7 +73,7 @@ describeApi('the Cluster service', (target) => {
     },
   )
 
-  lesson(
+  labTest(
     'refuses with these codes and texts',
     story('Changes that contradict what is, or are none.', 'etcd api/v3rpc/rpctypes/error.go'),
     async () => {

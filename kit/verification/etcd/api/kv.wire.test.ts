@@ -1,7 +1,7 @@
 /** Range, Put and DeleteRange in all their forms. */
 import { expect } from 'vitest'
 import type { KeyValue, RangeRequest, RangeResponse, Sparse } from '#kit/etcd-api/messages.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { describeApi, freshPrefix, refusalOf, story } from './targets.ts'
 
 describeApi('KV', (target) => {
@@ -24,7 +24,7 @@ describeApi('KV', (target) => {
   }
   const written = ({ key, value }: KeyValue, prefix: string) => `${String(key).slice(prefix.length)}=${value}`
 
-  lesson(
+  labTest(
     'a range is one key, an interval, a prefix, or everything from a key on',
     story('Keys a, aa, b and c are asked for in each of these ways.'),
     async () => {
@@ -41,7 +41,7 @@ describeApi('KV', (target) => {
     },
   )
 
-  lesson(
+  labTest(
     'a key-value has its create revision, its mod revision and its version',
     story('A key is put twice, deleted, and put again.'),
     async () => {
@@ -61,7 +61,7 @@ describeApi('KV', (target) => {
     },
   )
 
-  lesson(
+  labTest(
     'sorts by each of the five targets, in either order',
     story('Four keys whose values, versions and revisions are in different orders.'),
     async () => {
@@ -98,7 +98,7 @@ describeApi('KV', (target) => {
     },
   )
 
-  lesson(
+  labTest(
     'the limit applies after sorting; `more` and `count` are about all keys',
     story('Three keys; limits of 0, 1, 2, 3 and 4.'),
     async () => {
@@ -115,7 +115,7 @@ describeApi('KV', (target) => {
     },
   )
 
-  lesson('returns only keys, or only a count', story('Three keys, one of them deleted.'), async () => {
+  labTest('returns only keys, or only a count', story('Three keys, one of them deleted.'), async () => {
     const { range, shown } = await given('a=1 b=2 c=3 b')
     const keysOnly = await range({ keysOnly: true })
     expect(shown(keysOnly)).toBe('a= c=')
@@ -123,7 +123,7 @@ describeApi('KV', (target) => {
     expect(await range({ countOnly: true })).toMatchObject({ kvs: [], more: false, count: 2 })
   })
 
-  lesson(
+  labTest(
     'filters by create revision and mod revision, bounds included',
     story('Keys a, b, c are created one after the other; then a is changed.'),
     async () => {
@@ -136,7 +136,7 @@ describeApi('KV', (target) => {
     },
   )
 
-  lesson(
+  labTest(
     'reads old revisions, but neither future nor compacted ones',
     story('A key has three values and is deleted. The store is compacted at the second.', 'etcd rpctypes/error.go'),
     async () => {
@@ -161,7 +161,7 @@ describeApi('KV', (target) => {
     },
   )
 
-  lesson(
+  labTest(
     'a put can return the previous value, and keep the value or the lease',
     story('A key is put with prev_kv, ignore_value and ignore_lease.'),
     async () => {
@@ -179,7 +179,7 @@ describeApi('KV', (target) => {
     },
   )
 
-  lesson(
+  labTest(
     'deletes a range at one revision; deleting nothing creates no revision',
     story('Three keys; a range of two is deleted, with and without prev_kv; then again.'),
     async () => {
@@ -196,7 +196,7 @@ describeApi('KV', (target) => {
     },
   )
 
-  lesson(
+  labTest(
     'refuses invalid requests, each with its code and text',
     story(
       'Requests without a key, with contradictions, with a lease that is not there, too large.',
@@ -229,7 +229,7 @@ describeApi('KV', (target) => {
     },
   )
 
-  lesson(
+  labTest(
     'every answer has the ids of cluster and member, the term and the revision',
     story('A put, a linearizable and a serializable range, and the member list.'),
     async () => {

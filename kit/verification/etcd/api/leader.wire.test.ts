@@ -5,7 +5,7 @@ import { type EtcdProcesses, startEtcdProcesses } from '#cluster/etcd-processes.
 import { createEtcdClient } from '#kit/etcd-api/client.ts'
 import { serviceDefinition } from '#kit/etcd-api/services.ts'
 import { eventually } from '#testing/eventually.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { describeWith } from '#testing/tools.ts'
 import { serving } from './targets.ts'
 
@@ -57,7 +57,7 @@ for (const program of ['ours', 'real'] as const) {
       })
     }
 
-    lesson(
+    labTest(
       'refuses requests that need a leader, and serves all others',
       {
         scenario: 'Watches and a keep-alive stream with and without `hasleader`; two of three members are killed.',

@@ -2,13 +2,13 @@
 import { expect } from 'vitest'
 import type { KeyEvent, LeaseKeepAliveRequest, LeaseKeepAliveResponse } from '#kit/etcd-api/messages.ts'
 import { eventually } from '#testing/eventually.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { describeApi, freshPrefix, refusalOf, story } from './targets.ts'
 
 describeApi('Lease', (target) => {
   const source = 'etcd server/lease/lessor.go, rpctypes/error.go'
 
-  lesson(
+  labTest(
     'a lease gets the requested id, or one that the member chooses',
     story('Leases with and without an id; the same id again; times that are too short and too long.', source),
     async () => {
@@ -34,7 +34,7 @@ describeApi('Lease', (target) => {
     },
   )
 
-  lesson(
+  labTest(
     'when a lease is revoked, its keys are deleted at one revision',
     story('Two keys hang on a lease, a third did until it was put again.', source),
     async () => {
@@ -60,7 +60,7 @@ describeApi('Lease', (target) => {
     },
   )
 
-  lesson(
+  labTest(
     'a lease that does not exist has a TTL of -1, and cannot be renewed',
     story('An unknown lease is asked for, and renewed on the same stream as a known one.', source),
     async () => {
@@ -86,7 +86,7 @@ describeApi('Lease', (target) => {
     },
   )
 
-  lesson(
+  labTest(
     'a lease without renewals expires, and its key is deleted',
     story('A lease of the shortest time, with a key that is watched.', source),
     async () => {

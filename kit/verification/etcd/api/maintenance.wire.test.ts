@@ -5,7 +5,7 @@ import { expect } from 'vitest'
 import { hashVersions } from '#kit/etcd-api/key-bucket.ts'
 import type { AlarmRequest, SnapshotResponse, Sparse, StatusResponse } from '#kit/etcd-api/messages.ts'
 import { readSnapshotFile } from '#kit/etcd-api/snapshot-file.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { describeApi, freshPrefix, refusalOf, story } from './targets.ts'
 
 const SOURCE = 'etcd server/etcdserver/api/v3rpc/maintenance.go'
@@ -16,7 +16,7 @@ describeApi('Maintenance', (target) => {
     return { pieces, file: Buffer.concat(pieces.map(({ blob }) => blob)) }
   }
 
-  lesson(
+  labTest(
     'the status of a member has the leader, the Raft index and the size',
     story('The status of the only member, before and after a put.', SOURCE),
     async () => {
@@ -39,7 +39,7 @@ describeApi('Maintenance', (target) => {
     },
   )
 
-  lesson(
+  labTest(
     'a snapshot is the database with its SHA-256 at the end, and contains all revisions that are not compacted',
     story('Keys are put, deleted, leased; the store is compacted; a snapshot is taken.', SOURCE),
     async () => {
@@ -70,7 +70,7 @@ describeApi('Maintenance', (target) => {
     },
   )
 
-  lesson(
+  labTest(
     'HashKV is the same on all members with the same history',
     story(
       'A history with deletions, transactions and a compaction; its checksum is made of a snapshot, too.',
@@ -108,7 +108,7 @@ describeApi('Maintenance', (target) => {
     },
   )
 
-  lesson(
+  labTest(
     'defragmentation changes nothing for clients',
     story('A member is defragmented between two reads.', SOURCE),
     async () => {
@@ -121,7 +121,7 @@ describeApi('Maintenance', (target) => {
     },
   )
 
-  lesson(
+  labTest(
     'with the alarm NOSPACE, puts are refused and deletions are accepted, until it is disarmed',
     story(
       'The alarm is raised by hand, everything is tried, and it is disarmed.',
@@ -173,7 +173,7 @@ describeApi('Maintenance', (target) => {
     },
   )
 
-  lesson(
+  labTest(
     'with the alarm CORRUPT, every write is refused',
     story(
       'The alarm is raised by hand; writes and a read are tried; it is disarmed.',
@@ -195,7 +195,7 @@ describeApi('Maintenance', (target) => {
     },
   )
 
-  lesson(
+  labTest(
     'the member list has the names and URLs',
     story('The only member is asked, linearizably and not.', 'etcd server/etcdserver/api/v3rpc/member.go'),
     async () => {
@@ -214,7 +214,7 @@ describeApi('Maintenance', (target) => {
     },
   )
 
-  lesson(
+  labTest(
     '/health and /version answer over HTTP on the same port',
     story(
       'A probe asks /health and /version, before and while an alarm is raised.',
@@ -243,7 +243,7 @@ describeApi('Maintenance', (target) => {
     },
   )
 
-  lesson(
+  labTest(
     'the gRPC health check answers SERVING',
     story(
       'A load balancer checks the server as a whole, and a service that is not there.',
@@ -265,7 +265,7 @@ describeApi('Maintenance', (target) => {
   )
 
   if (!target.isOurs) return
-  lesson(
+  labTest(
     'calls that our member does not support are refused with a reason',
     story('A downgrade of the cluster is asked for.', SOURCE),
     async () => {

@@ -205,7 +205,7 @@ export function freshPrefix(name: string): {
   return { prefix, all: { key: prefix, rangeEnd: `${prefix.slice(0, -1)}0` } }
 }
 
-/** The texts of a lesson that runs against both kinds of member. */
+/** The texts of a test that runs against both kinds of member. */
 export function story(scenario: string, source = 'etcd api/etcdserverpb/rpc.proto') {
   const rule = 'The same request has the same answer, from our member and from etcd.'
   return { scenario, rule, source, timeoutMs: 30_000 }

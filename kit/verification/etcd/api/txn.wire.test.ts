@@ -1,7 +1,7 @@
 /** Transactions: all comparisons, nested transactions, and errors. */
 import { expect } from 'vitest'
 import type { Compare, RequestOp, Sparse, TxnResponse } from '#kit/etcd-api/messages.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { describeApi, freshPrefix, refusalOf, story } from './targets.ts'
 
 describeApi('Txn', (target) => {
@@ -12,7 +12,7 @@ describeApi('Txn', (target) => {
   const read = ({ responses }: TxnResponse, place: number) =>
     responses[place]?.responseRange?.kvs.map(({ value }) => `${value}`)
 
-  lesson(
+  labTest(
     'compares version, revisions, value and lease with =, !=, < and >',
     story('A key of version 2 with value "m" and a lease is compared with what is less, equal and greater.'),
     async () => {
@@ -41,7 +41,7 @@ describeApi('Txn', (target) => {
     },
   )
 
-  lesson(
+  labTest(
     'a missing key has version, revisions and lease 0, and no value',
     story('A key that was never put is compared with zeros and with values.'),
     async () => {
@@ -55,7 +55,7 @@ describeApi('Txn', (target) => {
     },
   )
 
-  lesson(
+  labTest(
     'a comparison of a range holds if it holds for each key in it',
     story('Keys a and b have versions 1 and 2; ranges of both, of one and of none are compared.'),
     async () => {
@@ -72,7 +72,7 @@ describeApi('Txn', (target) => {
     },
   )
 
-  lesson(
+  labTest(
     'if all comparisons hold, the success operations run, otherwise the failure operations',
     story('Two comparisons, one of which is wrong in the second transaction.'),
     async () => {
@@ -87,7 +87,7 @@ describeApi('Txn', (target) => {
     },
   )
 
-  lesson(
+  labTest(
     'operations see the results of earlier ones, and all have the same revision',
     story('One transaction: get, put, get, delete, get, put of two other keys.'),
     async () => {
@@ -107,7 +107,7 @@ describeApi('Txn', (target) => {
     },
   )
 
-  lesson(
+  labTest(
     'nested transactions choose their branches before any operation runs',
     story('A put of k, and nested in the same transaction a comparison of k.', 'etcd server/etcdserver/txn'),
     async () => {
@@ -126,7 +126,7 @@ describeApi('Txn', (target) => {
     },
   )
 
-  lesson(
+  labTest(
     'refuses duplicate keys, too many operations, empty keys, and invalid revisions',
     story('Transactions that are wrong in one way each; nothing of them is done.', 'etcd rpctypes/error.go'),
     async () => {

@@ -8,7 +8,7 @@ import { Turns } from '#etcd/given/server/turns.ts'
 import { fragmentsOf, takeBatch } from '#etcd/given/server/watch-batch.ts'
 import { WatchStream } from '#etcd/given/server/watch-stream.ts'
 import { putRequest, watchRequest } from '#testing/etcd-requests.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { VirtualClock } from '#testing/simulators/virtual-clock.ts'
 
 const HEADER = { clusterId: '1', memberId: '1', revision: 0, raftTerm: 1 }
@@ -44,7 +44,7 @@ const oneTurn = () => new Promise((resolve) => setImmediate(resolve))
 const source = 'etcd server/storage/mvcc/watchable_store.go (synced and unsynced watchers)'
 
 describe('watches on several streams', () => {
-  lesson(
+  labTest(
     'that are up to date get new events at once, even while others read old ones',
     {
       scenario: 'Fifty watches on five streams start 20,000 revisions ago. Another one starts now. Then a key is put.',
@@ -66,7 +66,7 @@ describe('watches on several streams', () => {
     },
   )
 
-  lesson(
+  labTest(
     'all get every event, once and in order',
     {
       scenario: 'Three streams have watches that start at different revisions. Meanwhile, more keys are put.',
@@ -90,7 +90,7 @@ describe('watches on several streams', () => {
     },
   )
 
-  lesson(
+  labTest(
     'wait for each other only if they have the same client, and it does not read',
     {
       scenario: 'One client reads three answers and stops. Another one reads everything. Then the first one continues.',
@@ -120,7 +120,7 @@ describe('watches on several streams', () => {
 })
 
 describe('progress', () => {
-  lesson(
+  labTest(
     'is reported only after all earlier events',
     {
       scenario: 'A watch starts 5,000 revisions ago. Its client asks for progress before it has all events.',
@@ -141,7 +141,7 @@ describe('progress', () => {
     },
   )
 
-  lesson(
+  labTest(
     'is sent to idle watches with progress_notify at every interval',
     {
       scenario: 'Two watches, one with progress_notify. An interval passes with a put, then two without.',
@@ -174,7 +174,7 @@ describe('large answers', () => {
     kv: { key: 'k', createRevision: 1, modRevision: revision, version: 1, value: 'x'.repeat(bytes), lease: '0' },
   })
 
-  lesson(
+  labTest(
     'end between two revisions if possible',
     {
       scenario: 'Changes of about 500 bytes each, and one of 5000; at most 1000 bytes go into an answer.',
@@ -193,7 +193,7 @@ describe('large answers', () => {
     },
   )
 
-  lesson(
+  labTest(
     'are divided into fragments if the client accepts them; all but the last one are marked',
     {
       scenario: 'An answer of four events is divided at 1,000 bytes. One event is larger than that.',

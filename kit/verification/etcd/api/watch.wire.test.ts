@@ -1,7 +1,7 @@
 /** Watches: start revisions, several watches in a stream, filters, fragments, progress notifications, cancellation. */
 import { expect } from 'vitest'
 import type { KeyEvent, Sparse, WatchCreateRequest, WatchRequest, WatchResponse } from '#kit/etcd-api/messages.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import { type Conversation, describeApi, freshPrefix, story } from './targets.ts'
 
 type Stream = Conversation<Sparse<WatchRequest>, WatchResponse>
@@ -30,7 +30,7 @@ describeApi(
       return revision
     }
 
-    lesson(
+    labTest(
       'starts at the requested revision, or now',
       story('A key has three values. Watches begin at the second, at none, and in the future.'),
       async () => {
@@ -57,7 +57,7 @@ describeApi(
       },
     )
 
-    lesson(
+    labTest(
       'returns the previous value if requested',
       story('Puts and a deletion are watched with prev_kv and without.'),
       async () => {
@@ -78,7 +78,7 @@ describeApi(
       },
     )
 
-    lesson(
+    labTest(
       'leaves out filtered events, and events outside its range',
       story('The same puts and deletions are watched with NOPUT, with NODELETE, for one key and from a key on.'),
       async () => {
@@ -99,7 +99,7 @@ describeApi(
       },
     )
 
-    lesson(
+    labTest(
       'returns all events of a transaction in one answer, in order',
       story('A transaction puts two keys and deletes a range of two.'),
       async () => {
@@ -117,7 +117,7 @@ describeApi(
       },
     )
 
-    lesson(
+    labTest(
       'chooses a free id, and refuses used ids, empty ranges and invalid revisions',
       story('Watches with ids 0, 1, 1 again; a range that ends before it begins; a negative revision.', SOURCE),
       async () => {
@@ -142,7 +142,7 @@ describeApi(
       },
     )
 
-    lesson(
+    labTest(
       'ends when it is cancelled, and other watches on its stream continue',
       story('Two watches of one key; one is cancelled; so is one that never was.', SOURCE),
       async () => {
@@ -162,7 +162,7 @@ describeApi(
       },
     )
 
-    lesson(
+    labTest(
       'ends if its start revision is compacted',
       story(
         'A key has three values; the store is compacted at the third; watches begin at the second and third.',
@@ -190,7 +190,7 @@ describeApi(
       },
     )
 
-    lesson(
+    labTest(
       'reports its progress on request, after all events up to that revision',
       story('Two watches of one stream, one of them far behind; the client asks for progress.', SOURCE),
       async () => {
@@ -208,7 +208,7 @@ describeApi(
       },
     )
 
-    lesson(
+    labTest(
       'reports progress to idle watches with progress_notify',
       story('Of two watches of a key that nobody writes, one asked for progress_notify.', SOURCE),
       async () => {
@@ -226,7 +226,7 @@ describeApi(
       },
     )
 
-    lesson(
+    labTest(
       'divides large answers into fragments, if the client accepts them',
       story(
         'Six keys of half a MiB each are deleted at once and watched with prev_kv, with and without fragment.',
@@ -258,7 +258,7 @@ describeApi(
       },
     )
 
-    lesson(
+    labTest(
       'has a hundred watches on one stream, each with its own range and start revision',
       story('A hundred keys are written three times; watch n is for key n and begins n revisions on.', SOURCE),
       async () => {

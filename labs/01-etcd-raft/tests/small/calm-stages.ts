@@ -10,13 +10,13 @@ export const CALM_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
       scenario: 'Three members start. No client asks anything yet.',
       rule: 'Raft does nothing by itself. It needs its ticks and its messages, and each Ready must be done and then advanced.',
       source: 'etcd raft/doc.go',
-      async play({ referee, members, witness }, { leader }) {
-        referee.always(() =>
+      async play({ judge, members, monitor }, { leader }) {
+        judge.always(() =>
           [...members.raftStatus().values()].every((status) => status.leader === leader)
             ? undefined
-            : `${leader} has lost a follower, although nothing has failed. Its heartbeats must keep arriving. ${witness.summary()}`,
+            : `${leader} has lost a follower, although nothing has failed. Its heartbeats must keep arriving. ${monitor.summary()}`,
         )
-        await referee.run(3_000)
+        await judge.run(3_000)
       },
     },
   ],
@@ -33,7 +33,7 @@ export const CALM_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
         const node = await world.write(leader, '/nodes/pods/1', 0, 'ready')
         const db = await world.write(leader, '/pods/db', 0, '')
         if (!(web < node && node < db))
-          world.referee.fail(`Three writes in a row have the revisions ${web}, ${node} and ${db}.`)
+          world.judge.fail(`Three writes in a row have the revisions ${web}, ${node} and ${db}.`)
         await expectList(world, leader, '/pods/', [item('/pods/web', 'nginx', web), item('/pods/db', '', db)])
       },
     },
@@ -45,7 +45,7 @@ export const CALM_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
       async play(world, { follower, other }) {
         const a = await world.write(follower, '/a', 0, 'one')
         const b = await world.write(other, '/b', 0, 'two')
-        await world.referee.run(500)
+        await world.judge.run(500)
         for (const name of MEMBERS) await expectList(world, name, '/', [item('/a', 'one', a), item('/b', 'two', b)])
       },
     },
@@ -91,7 +91,7 @@ export const CALM_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
           { revision: deleted, key, previous: 'two' },
         ]
         await expectChanges(world, watch, changes)
-        world.referee.note('the client stops its watch')
+        world.judge.note('the client stops its watch')
         watch.stop()
         await world.write(leader, key, 0, 'three')
         await expectChanges(world, watch, changes)
@@ -136,7 +136,7 @@ export const CALM_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
             if (outcome.succeeded) winners.push(item(key, `client ${at + 1}`, outcome.revision))
           }
           if (winners.length !== 1)
-            world.referee.fail(`${winners.length} of the four writes of ${key} have succeeded. Exactly one must.`)
+            world.judge.fail(`${winners.length} of the four writes of ${key} have succeeded. Exactly one must.`)
           await expectList(world, leader, key, winners)
         }
       },
@@ -151,13 +151,13 @@ export const CALM_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
         const requests = []
         for (let at = 0; at < 6; at++) {
           requests.push(world.sendWrite(MEMBERS[at % 3]!, `/${at}`, 0, 'new'))
-          await world.referee.run(40)
+          await world.judge.run(40)
         }
         const items = []
         for (const [at, request] of requests.entries()) {
           const outcome = await world.answerTo(request)
           if (!outcome.succeeded)
-            return world.referee.fail(`${request.text} has not succeeded, although nobody else writes this key.`)
+            return world.judge.fail(`${request.text} has not succeeded, although nobody else writes this key.`)
           items.push(item(`/${at}`, 'new', outcome.revision))
         }
         await expectList(world, leader, '/', items)

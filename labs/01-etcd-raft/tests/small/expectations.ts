@@ -1,24 +1,23 @@
 /** What clients expect of lists, watches and writes that lose. */
 import type { Change, KeyValue, Listing } from '#kit/contracts/small-store.ts'
-import { describeChange, describeItems, type Request, type Watch, type World } from './world.ts'
+import { describeChange, describeItems, type EtcdWorld, type Request, type Watch } from './world.ts'
 
 export function item(key: string, value: string, modRevision: number): KeyValue {
   return { key, value, modRevision }
 }
 
-export function expectItems(world: World, request: Request<Listing>, expected: readonly KeyValue[]): void {
+export function expectItems(world: EtcdWorld, request: Request<Listing>, expected: readonly KeyValue[]): void {
   const { items, revision } = request.answer!
   const got = describeItems(items)
   const wanted = describeItems(expected)
-  if (got !== wanted)
-    world.referee.fail(`${request.text} has answered ${got}. The confirmed writes have left ${wanted}.`)
+  if (got !== wanted) world.judge.fail(`${request.text} has answered ${got}. The confirmed writes have left ${wanted}.`)
   if (items.some(({ modRevision }) => modRevision > revision))
-    world.referee.fail(`${request.text} has the revision ${revision}, but contains a later change.`)
+    world.judge.fail(`${request.text} has the revision ${revision}, but contains a later change.`)
 }
 
 /** Returns the revision of the list. */
 export async function expectList(
-  world: World,
+  world: EtcdWorld,
   name: string,
   prefix: string,
   expected: readonly KeyValue[],
@@ -31,25 +30,25 @@ export async function expectList(
 
 /** @param why is the reason that the write must not succeed */
 export async function expectRefusal(
-  world: World,
+  world: EtcdWorld,
   why: string,
-  ...write: Parameters<World['sendWrite']>
+  ...write: Parameters<EtcdWorld['sendWrite']>
 ): Promise<void> {
   const request = world.sendWrite(...write)
-  if ((await world.answerTo(request)).succeeded) world.referee.fail(`${request.text} has succeeded, although ${why}.`)
+  if ((await world.answerTo(request)).succeeded) world.judge.fail(`${request.text} has succeeded, although ${why}.`)
 }
 
 /** Waits for these changes, and a little longer for one too many. */
-export async function expectChanges({ referee }: World, watch: Watch, expected: readonly Change[]): Promise<void> {
+export async function expectChanges({ judge }: EtcdWorld, watch: Watch, expected: readonly Change[]): Promise<void> {
   const wanted = expected.map(describeChange)
-  const end = referee.always(() => {
+  const end = judge.always(() => {
     const at = watch.changes.findIndex((change, at) => describeChange(change) !== wanted[at])
     if (at < 0) return undefined
     const instead = wanted[at] ? `It should report ${wanted[at]} instead.` : 'It should report nothing more.'
     return `${watch.text} has reported ${describeChange(watch.changes[at])}. ${instead}`
   })
   const missing = () => wanted[watch.changes.length]
-  await referee.eventually(() => missing() && `${watch.text} has not reported ${missing()}.`, 3_000)
-  await referee.run(300)
+  await judge.eventually(() => missing() && `${watch.text} has not reported ${missing()}.`, 3_000)
+  await judge.run(300)
   end()
 }

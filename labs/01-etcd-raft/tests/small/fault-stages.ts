@@ -3,7 +3,7 @@ import { MEMBERS } from '#simulation/small/members.ts'
 import { expectChanges, expectItems, expectList, item } from './expectations.ts'
 import type { MemberScene } from './member-scene.ts'
 import { playRandomDay } from './random-day.ts'
-import type { World } from './world.ts'
+import type { EtcdWorld } from './world.ts'
 
 export const FAULT_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
   'A follower that is behind': [
@@ -17,7 +17,7 @@ export const FAULT_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
         const release = holdEntriesFor(world, follower)
         const revision = await world.write(leader, '/a', 0, 'new')
         const request = world.sendList(follower, '/')
-        await world.referee.run(600)
+        await world.judge.run(600)
         release()
         await world.answerTo(request)
         expectItems(world, request, [item('/a', 'new', revision)])
@@ -50,8 +50,8 @@ export const FAULT_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
         const first = await world.write(leader, '/a', 0, 'one')
         const second = await world.write(follower, '/a', first, 'two')
         const third = await world.write(follower, '/b', 0, 'three')
-        await world.referee.run(500)
-        world.referee.note('all members crash, and start again')
+        await world.judge.run(500)
+        world.judge.note('all members crash, and start again')
         world.crash(...MEMBERS)
         world.start(...MEMBERS)
         await world.elect()
@@ -69,15 +69,15 @@ export const FAULT_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
       rule: 'A confirmed write is on the disks of a majority. A follower may say that it has an entry only when its disk has it.',
       source: 'Raft figure 2: "Updated on stable storage before responding to RPCs"',
       async play(world, { leader, follower, other }) {
-        await world.referee.run(500)
+        await world.judge.run(500)
         world.members.diskMsOf = (name) => (name === leader ? 1 : 700)
         const revision = await world.write(leader, '/a', 0, 'confirmed')
-        world.referee.note(`all members crash, and only ${follower} and ${other} start again`)
+        world.judge.note(`all members crash, and only ${follower} and ${other} start again`)
         world.crash(...MEMBERS)
         world.members.diskMsOf = () => 1
         world.start(follower, other)
         await world.elect()
-        await world.referee.run(1_000)
+        await world.judge.run(1_000)
         await expectList(world, follower, '/', [item('/a', 'confirmed', revision)])
       },
     },
@@ -87,12 +87,12 @@ export const FAULT_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
       rule: 'Term, vote and entries of a Ready are on the disk before its messages are sent, and before it is advanced.',
       source: 'Raft figure 2, Persistent state',
       prepare(world) {
-        world.witness.checksDisks = true
+        world.monitor.checksDisks = true
         world.members.diskMsOf = () => 20
       },
       async play(world, { leader, follower }) {
         const revision = await world.write(follower, '/a', 0, 'one')
-        world.referee.note(`${leader} crashes`)
+        world.judge.note(`${leader} crashes`)
         world.crash(leader)
         await world.elect()
         await world.write(follower, '/a', revision, 'two')
@@ -111,7 +111,7 @@ export const FAULT_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
         const request = world.sendWrite(leader, '/a', 0, 'alone')
         await world.end(request)
         if (request.answer)
-          world.referee.fail(
+          world.judge.fail(
             `${request.text} has an outcome, but no majority has decided it. It must fail with an error.`,
           )
       },
@@ -138,18 +138,18 @@ export const FAULT_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
       rule: 'An entry that is not committed may be replaced. A member recognizes its own entry by what is in it, not by its index.',
       source: 'Raft §5.3',
       async play(world, { leader }) {
-        await world.referee.run(500)
+        await world.judge.run(500)
         cutOff(world, leader)
         const next = (await world.elect()).leader
         const lost = ['/a', '/b'].map((key) => world.sendWrite(leader, key, 0, 'lost'))
         const items = []
         for (const key of ['/a', '/b']) items.push(item(key, 'won', await world.write(next, key, 0, 'won')))
-        world.referee.note('the network heals')
+        world.judge.note('the network heals')
         world.cutOff.clear()
         for (const request of lost) {
           await world.end(request)
           if (request.answer?.succeeded)
-            world.referee.fail(`${request.text} was confirmed, but another client has created this key.`)
+            world.judge.fail(`${request.text} was confirmed, but another client has created this key.`)
         }
         await world.elect()
         await expectList(world, leader, '/', items)
@@ -166,28 +166,28 @@ export const FAULT_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
       source: 'Herlihy and Wing, Linearizability',
       seeds: 4,
       prepare(world) {
-        world.witness.checksDisks = true
+        world.monitor.checksDisks = true
       },
       play: playRandomDay,
     },
   ],
 }
 
-function cutOff(world: World, name: string): void {
-  world.referee.note(`${name} is cut off`)
+function cutOff(world: EtcdWorld, name: string): void {
+  world.judge.note(`${name} is cut off`)
   world.cutOff.add(name)
 }
 
 /** Other messages still arrive. Returns a function that ends it. */
-function holdEntriesFor({ members, referee }: World, follower: string): () => void {
+function holdEntriesFor({ members, judge }: EtcdWorld, follower: string): () => void {
   const { delayOf } = members
-  referee.note(`no new entry reaches ${follower}`)
+  judge.note(`no new entry reaches ${follower}`)
   members.delayOf = (message) =>
     message.to === follower && message.type === 'AppendRequest' && message.entries.length > 0
       ? undefined
       : delayOf(message)
   return () => {
-    referee.note(`entries reach ${follower} again`)
+    judge.note(`entries reach ${follower} again`)
     members.delayOf = delayOf
   }
 }

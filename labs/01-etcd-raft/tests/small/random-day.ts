@@ -3,7 +3,7 @@ import type { Change, KeyValue, Listing, Outcome } from '#kit/contracts/small-st
 import { MEMBERS } from '#simulation/small/members.ts'
 import { createRandom } from '#testing/simulators/random.ts'
 import { expectChanges } from './expectations.ts'
-import { describeChange, describeItems, type Request, type Watch, type World } from './world.ts'
+import { describeChange, describeItems, type EtcdWorld, type Request, type Watch } from './world.ts'
 
 interface Write {
   readonly request: Request<Outcome>
@@ -23,9 +23,9 @@ const ROUNDS = 60
 const ROUND_MS = 200
 const ROUNDS_PER_FAULT = 10
 
-export async function playRandomDay(world: World): Promise<void> {
-  const { referee, members } = world
-  const random = createRandom(referee.seed, 0)
+export async function playRandomDay(world: EtcdWorld): Promise<void> {
+  const { judge, members } = world
+  const random = createRandom(judge.seed, 0)
   const writes = [] as Write[]
   const reads = [] as Read[]
   const watches = [] as Watch[]
@@ -45,7 +45,7 @@ export async function playRandomDay(world: World): Promise<void> {
       const leader = [...members.raftStatus().values()].find(({ role }) => role === 'leader')?.id
       const victim = (random.chance(0.6) && leader) || random.pick(MEMBERS)
       const isCrash = random.chance(0.5)
-      referee.note(`${victim} ${isCrash ? 'crashes' : 'is cut off'}, and the others are well`)
+      judge.note(`${victim} ${isCrash ? 'crashes' : 'is cut off'}, and the others are well`)
       if (isCrash) world.crash(victim)
       else world.cutOff.add(victim)
       if (round === 0) watches.push(...world.running.map((name) => world.watch(name, '/', 0)))
@@ -64,10 +64,10 @@ export async function playRandomDay(world: World): Promise<void> {
       value,
       request: world.sendWrite(random.pick(world.running), key, modRevision, value),
     })
-    await referee.run(ROUND_MS)
+    await judge.run(ROUND_MS)
   }
 
-  referee.note('all faults end')
+  judge.note('all faults end')
   heal()
   members.delayOf = calm
   for (const { request } of [...writes, ...reads]) await world.end(request)
@@ -75,13 +75,13 @@ export async function playRandomDay(world: World): Promise<void> {
   // After this write, nothing older can still be committed.
   const last = await world.write(leader, '/end', 0, 'end')
   const whole = world.watch(leader, '/', 0)
-  await referee.eventually(
+  await judge.eventually(
     () => (whole.changes.at(-1)?.revision === last ? undefined : `${whole.text} has not reported revision ${last}.`),
     3_000,
   )
   const history = whole.changes
   const problem = problemOfWrites(history.slice(0, -1), writes) ?? problemOfReads(history, reads)
-  if (problem) referee.fail(problem)
+  if (problem) judge.fail(problem)
   for (const name of followers) await expectChanges(world, world.watch(name, '/', 0), history)
   for (const watch of watches) await expectChanges(world, watch, history.slice(0, watch.changes.length))
 }

@@ -1,16 +1,16 @@
 /** The scenes of step 1.14. Each begins with three new members that have elected a leader. */
-import type { Scene, Stages } from '#simulation/judge/judge.ts'
+import type { Scene, Stages } from '#simulation/judge/scenes.ts'
 import { MEMBERS } from '#simulation/small/members.ts'
 import { CALM_STAGES } from './calm-stages.ts'
 import { FAULT_STAGES } from './fault-stages.ts'
 import type { MemberScene } from './member-scene.ts'
-import { type StartMember, World } from './world.ts'
+import { EtcdWorld, type StartMember } from './world.ts'
 
 export function stagesOf(startMember: StartMember): Stages {
   const withWorld = ({ play, prepare, ...words }: MemberScene): Scene => ({
     ...words,
-    async play(referee) {
-      const world = new World(referee, startMember)
+    async play(judge) {
+      const world = new EtcdWorld(judge, startMember)
       prepare?.(world)
       world.start(...MEMBERS)
       const { leader, followers } = await world.elect()

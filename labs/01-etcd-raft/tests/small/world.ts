@@ -2,10 +2,10 @@
 import type { Member } from '#etcd/given/small/member.ts'
 import type { Change, Listing, Outcome, Store } from '#kit/contracts/small-store.ts'
 import { EventLoop } from '#simulation/event-loop.ts'
-import type { Referee } from '#simulation/judge/referee.ts'
+import type { Judge } from '#simulation/judge/judge.ts'
 import { Process } from '#simulation/process.ts'
 import { MEMBERS, Members } from '#simulation/small/members.ts'
-import { RaftWitness } from './raft-witness.ts'
+import { RaftMonitor } from './raft-monitor.ts'
 
 export type StartMember = (member: Member) => Store
 
@@ -26,26 +26,26 @@ export interface Watch {
 /** Each request ends within this time. */
 export const DEADLINE_MS = 5_000
 
-export class World {
-  readonly referee: Referee
+export class EtcdWorld {
+  readonly judge: Judge
   readonly loop = new EventLoop()
   readonly members: Members
-  readonly witness: RaftWitness
+  readonly monitor: RaftMonitor
   /** No message reaches or leaves these members. */
   readonly cutOff = new Set<string>()
   readonly #startMember: StartMember
   readonly #running = new Map<string, { readonly process: Process; readonly store: Store }>()
 
-  constructor(referee: Referee, startMember: StartMember) {
+  constructor(judge: Judge, startMember: StartMember) {
     const { loop } = this
-    this.referee = referee
+    this.judge = judge
     this.#startMember = startMember
-    this.members = new Members(loop, referee.seed)
-    this.witness = new RaftWitness(referee, this.members)
+    this.members = new Members(loop, judge.seed)
+    this.monitor = new RaftMonitor(judge, this.members)
     const { delayOf } = this.members
     this.members.delayOf = (message) =>
       this.cutOff.has(message.from) || this.cutOff.has(message.to) ? undefined : delayOf(message)
-    referee.follow({
+    judge.follow({
       get elapsedMs() {
         return loop.elapsedMs
       },
@@ -59,9 +59,9 @@ export class World {
 
   start(...names: readonly string[]): void {
     for (const name of names) {
-      const process = new Process(this.loop, this.referee.log)
-      const member = this.witness.observe(name, this.members.handTo(name, process))
-      this.#running.set(name, { process, store: this.referee.start(this.#startMember, member) })
+      const process = new Process(this.loop, this.judge.log)
+      const member = this.monitor.observe(name, this.members.handTo(name, process))
+      this.#running.set(name, { process, store: this.judge.start(this.#startMember, member) })
     }
   }
 
@@ -76,8 +76,8 @@ export class World {
   async elect(): Promise<{ readonly leader: string; readonly followers: readonly string[] }> {
     const reached = () => [...this.members.raftStatus().values()].filter(({ id }) => !this.cutOff.has(id))
     const leaderOf = () => reached().find(({ id }) => reached().every(({ leader }) => leader === id))?.id
-    await this.referee.eventually(
-      () => (leaderOf() ? undefined : `there is no leader. ${this.witness.summary()}`),
+    await this.judge.eventually(
+      () => (leaderOf() ? undefined : `there is no leader. ${this.monitor.summary()}`),
       15_000,
     )
     const leader = leaderOf()!
@@ -96,16 +96,16 @@ export class World {
 
   /** Waits until the request has an answer or an error. */
   async end(request: Request<unknown>): Promise<void> {
-    const problem = `${request.text} has neither an answer nor an error. ${this.witness.summary()}`
-    await this.referee.eventually(() => (request.state === 'waiting' ? problem : undefined), DEADLINE_MS)
+    const problem = `${request.text} has neither an answer nor an error. ${this.monitor.summary()}`
+    await this.judge.eventually(() => (request.state === 'waiting' ? problem : undefined), DEADLINE_MS)
   }
 
   /** Nothing keeps the cluster from answering. */
   async answerTo<Answer>(request: Request<Answer>): Promise<Answer> {
     await this.end(request)
     if (request.state === 'answered') return request.answer!
-    return this.referee.fail(
-      `${request.text} has failed with "${request.error}", although the cluster has a leader that this member can reach. ${this.witness.summary()}`,
+    return this.judge.fail(
+      `${request.text} has failed with "${request.error}", although the cluster has a leader that this member can reach. ${this.monitor.summary()}`,
     )
   }
 
@@ -115,18 +115,18 @@ export class World {
     const outcome = await this.answerTo(request)
     if (outcome.succeeded) return outcome.revision
     const truth = modRevision === 0 ? 'the key does not exist' : `its last change has revision ${modRevision}`
-    return this.referee.fail(`${request.text} has not succeeded, although ${truth}.`)
+    return this.judge.fail(`${request.text} has not succeeded, although ${truth}.`)
   }
 
   watch(name: string, prefix: string, revision: number): Watch {
     const text = `${name}: watch(${show(prefix)}, ${revision})`
     const changes: Change[] = []
-    this.referee.record(text)
+    this.judge.record(text)
     const stop = this.#running.get(name)!.store.watch(prefix, revision, (change) => {
       changes.push({ ...change })
-      this.referee.record(`${text} reports ${describeChange(change)}`)
+      this.judge.record(`${text} reports ${describeChange(change)}`)
     })
-    if (typeof stop !== 'function') this.referee.fail(`${text} must return a function that stops it.`)
+    if (typeof stop !== 'function') this.judge.fail(`${text} must return a function that stops it.`)
     return { text, changes, stop }
   }
 
@@ -141,17 +141,17 @@ export class World {
     const settle = (result: Partial<Request<Answer>>, text: string) => {
       if (request.state !== 'waiting') return
       Object.assign(request, result)
-      this.referee.record(`${request.text} → ${text}`)
+      this.judge.record(`${request.text} → ${text}`)
     }
-    this.referee.record(request.text)
+    this.judge.record(request.text)
     process.onEnd(() => settle({ state: 'failed', error: 'crashed' }, 'the member has crashed'))
     const answered = (answer: Answer) => {
       const text = describe(answer)
       if (text) settle({ state: 'answered', answer: structuredClone(answer) }, text)
-      else this.referee.report(`${request.text} has answered ${show(answer)}. The type Store says what it must return.`)
+      else this.judge.report(`${request.text} has answered ${show(answer)}. The type Store says what it must return.`)
     }
     const failed = (error: unknown) => {
-      if (error instanceof TypeError || error instanceof ReferenceError) this.referee.log.error(call, error)
+      if (error instanceof TypeError || error instanceof ReferenceError) this.judge.log.error(call, error)
       settle({ state: 'failed', error: error instanceof Error ? error.message : String(error) }, String(error))
     }
     void (async () => ask(store))().then(answered, failed)

@@ -11,7 +11,7 @@ import type { HttpServerOptions } from '../http/http-server-options.ts'
 import type { RequestTarget } from '../http/request-query.ts'
 import { groupVersions, type UnavailableVersion } from './discovery.ts'
 import { discoveryAt } from './discovery-paths.ts'
-import { type Check, healthAnswer } from './health.ts'
+import { type HealthCheck, healthAnswer } from './health.ts'
 import { serverVersion } from './server-version.ts'
 
 export interface DocumentSources {
@@ -22,7 +22,7 @@ export interface DocumentSources {
   /** Whether the store can be read. */
   storeAnswers(): Promise<boolean>
   /** Of extensions. */
-  readonly checks: readonly Check[]
+  readonly checks: readonly HealthCheck[]
   readonly documentAt?: HttpServerOptions['documentAt']
 }
 
@@ -65,16 +65,16 @@ export function sendIndex(exchange: Exchange, kinds: readonly KindRow[]): Promis
   return sendJson(exchange, { paths: rootPaths(kinds) })
 }
 
-async function sendHealth(exchange: Exchange, path: string, { query }: RequestTarget, checks: readonly Check[]) {
+async function sendHealth(exchange: Exchange, path: string, { query }: RequestTarget, checks: readonly HealthCheck[]) {
   const { code, text } = await healthAnswer(path, query, checks)
   return sendText(exchange, code, text)
 }
 
 /** Under upstream's names. A server that is not ready need not be ended for it; one without etcd can do nothing. */
-function checksOf(endpoint: string, { ready, storeAnswers, checks }: DocumentSources): readonly Check[] {
-  const always = (name: string): Check => ({ name, problem: () => undefined })
-  const whenReady = (name: string): Check => ({ name, problem: () => (ready() ? undefined : 'not finished') })
-  const etcd = (name: string): Check => ({
+function checksOf(endpoint: string, { ready, storeAnswers, checks }: DocumentSources): readonly HealthCheck[] {
+  const always = (name: string): HealthCheck => ({ name, problem: () => undefined })
+  const whenReady = (name: string): HealthCheck => ({ name, problem: () => (ready() ? undefined : 'not finished') })
+  const etcd = (name: string): HealthCheck => ({
     name,
     problem: async () => ((await storeAnswers()) ? undefined : 'etcd does not answer'),
   })

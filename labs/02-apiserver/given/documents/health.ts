@@ -5,7 +5,7 @@
  */
 import type { Query } from '../http/request-query.ts'
 
-export interface Check {
+export interface HealthCheck {
   readonly name: string
   /** Undefined if the check passes. Clients see the text if they request only this check. */
   problem(): string | undefined | Promise<string | undefined>
@@ -17,7 +17,7 @@ export interface HealthAnswer {
 }
 
 /** @param path "/readyz", or "/readyz/ping" for one check alone. */
-export async function healthAnswer(path: string, query: Query, checks: readonly Check[]): Promise<HealthAnswer> {
+export async function healthAnswer(path: string, query: Query, checks: readonly HealthCheck[]): Promise<HealthAnswer> {
   const [, endpoint = '', ...rest] = path.split('/')
   const only = rest.join('/')
   if (only) return answerOfOne(checks.find(({ name }) => name === only))
@@ -31,13 +31,13 @@ export async function healthAnswer(path: string, query: Query, checks: readonly 
   return { code: 200, text: query.verbose ? `${lines}${endpoint} check passed\n` : 'ok' }
 }
 
-async function answerOfOne(check: Check | undefined): Promise<HealthAnswer> {
+async function answerOfOne(check: HealthCheck | undefined): Promise<HealthAnswer> {
   if (!check) return { code: 404, text: '404 page not found\n' }
   const problem = await check.problem()
   return problem ? { code: 500, text: `internal server error: ${problem}\n` } : { code: 200, text: 'ok' }
 }
 
-async function resultOf(check: Check, isExcluded: boolean): Promise<{ passed: boolean; line: string }> {
+async function resultOf(check: HealthCheck, isExcluded: boolean): Promise<{ passed: boolean; line: string }> {
   if (isExcluded) return { passed: true, line: `[+]${check.name} excluded: ok\n` }
   const passed = !(await check.problem())
   return { passed, line: passed ? `[+]${check.name} ok\n` : `[-]${check.name} failed: reason withheld\n` }

@@ -8,16 +8,20 @@ import type { FieldError } from '#kit/contracts/apiserver.ts'
 import { duplicate, forbiddenField, invalidValue, notSupported, required, tooMany } from './field-errors.ts'
 import { dnsLabelProblem, labelValueProblem, qualifiedNameProblem, subdomainProblem } from './names.ts'
 
-export type Check = (value: unknown, path: string, part: Readonly<Record<string, unknown>>) => readonly FieldError[]
+export type FieldCheck = (
+  value: unknown,
+  path: string,
+  part: Readonly<Record<string, unknown>>,
+) => readonly FieldError[]
 
 /** Field → its check; "" for the part as a whole. */
-export type FieldChecks = Readonly<Record<string, Check>>
+export type FieldChecks = Readonly<Record<string, FieldCheck>>
 
 export const MAX_INT32 = 2 ** 31 - 1
 
 /** One check after the other. */
 export const all =
-  (...checks: readonly Check[]): Check =>
+  (...checks: readonly FieldCheck[]): FieldCheck =>
   (value, path, part) =>
     checks.flatMap((check) => check(value, path, part))
 
@@ -25,64 +29,65 @@ export const isMissing = (value: unknown) =>
   value === undefined || value === null || value === '' || (Array.isArray(value) && value.length === 0)
 
 export const needed =
-  (detail?: string): Check =>
+  (detail?: string): FieldCheck =>
   (value, path) =>
     isMissing(value) ? [required(path, detail)] : []
 
 export const forbidden =
-  (detail: string): Check =>
+  (detail: string): FieldCheck =>
   (value, path) =>
     isMissing(value) ? [] : [forbiddenField(path, detail)]
 
 /** An empty word is wrong where the field keeps it. */
 export const wordOf =
-  (words: readonly string[]): Check =>
+  (words: readonly string[]): FieldCheck =>
   (value, path) =>
     typeof value === 'string' && !words.includes(value) ? [notSupported(path, value, words)] : []
 
 /** Errors in a list of words are shown at the list. */
 export const wordsOf =
-  (words: readonly string[]): Check =>
+  (words: readonly string[]): FieldCheck =>
   (value, path) =>
     ((value ?? []) as string[]).filter((word) => !words.includes(word)).map((word) => notSupported(path, word, words))
 
 /** A word that must be there. */
 export const requiredWordOf =
-  (words: readonly string[]): Check =>
+  (words: readonly string[]): FieldCheck =>
   (value, path) =>
     words.includes(value as string) ? [] : [notSupported(path, value as string | undefined, words)]
 
 /** One of these words. A missing one is another error. */
-export const chosen = (words: readonly string[], detail?: string): Check => all(needed(detail), ifGiven(wordOf(words)))
+export const chosen = (words: readonly string[], detail?: string): FieldCheck =>
+  all(needed(detail), ifGiven(wordOf(words)))
 
 /** Zero and empty texts count as missing. */
-export function ifGiven(check: Check): Check {
+export function ifGiven(check: FieldCheck): FieldCheck {
   return (value, path, part) => (value ? check(value, path, part) : [])
 }
 
 /** A missing number is 0. */
-export function orZero(check: Check): Check {
+export function orZero(check: FieldCheck): FieldCheck {
   return (value, path, part) => check(value ?? 0, path, part)
 }
 
 /** The part as a whole has at least one of these fields. */
 export const anyOf =
-  (fields: readonly string[], detail: string): Check =>
+  (fields: readonly string[], detail: string): FieldCheck =>
   (_value, path, part) =>
     fields.some((field) => !isMissing(part[field])) ? [] : [required(path, detail)]
 
 /** The part as a whole has exactly one of two fields. */
 export const eitherOf =
-  (first: string, second: string, detail: string): Check =>
+  (first: string, second: string, detail: string): FieldCheck =>
   (_value, path, part) =>
     isMissing(part[first]) === isMissing(part[second]) ? [required(path, detail)] : []
 
 /** The same check for several fields. */
-export const alike = (fields: string, check: Check): FieldChecks =>
+export const alike = (fields: string, check: FieldCheck): FieldChecks =>
   Object.fromEntries(fields.split(' ').map((field) => [field, check]))
 
 export const numberThat =
-  (holds: (value: number) => boolean, detail: string): Check =>
+  (holds: (value: number) => boolean, detail: string): FieldCheck =>
   (value, path) =>
     typeof value === 'number' && !holds(value) ? [invalidValue(path, String(value), detail)] : []
 
@@ -96,7 +101,7 @@ export const userId = between(0, MAX_INT32)
 
 /** The errors of a text that has a rule of names.ts. */
 export const textThat =
-  (problemOf: (text: string) => string | undefined): Check =>
+  (problemOf: (text: string) => string | undefined): FieldCheck =>
   (value, path) => {
     const problem = typeof value === 'string' && value !== '' ? problemOf(value) : undefined
     return problem ? [invalidValue(path, JSON.stringify(value), problem)] : []
@@ -123,7 +128,7 @@ export const domainPrefixedPath = textThat((text) =>
 
 /** A required string: its rule reports the error for an empty one. */
 export const textNeeded =
-  (problemOf: (text: string) => string | undefined): Check =>
+  (problemOf: (text: string) => string | undefined): FieldCheck =>
   (value, path) => {
     const problem = problemOf(String(value ?? ''))
     return problem ? [invalidValue(path, JSON.stringify(value ?? ''), problem)] : []
@@ -131,19 +136,19 @@ export const textNeeded =
 
 /** Each item of a list. */
 export const each =
-  (check: Check): Check =>
+  (check: FieldCheck): FieldCheck =>
   (value, path, part) =>
     Array.isArray(value) ? value.flatMap((item, index) => check(item, `${path}[${index}]`, part)) : []
 
 /** Some errors are shown at the list, and not at its item. */
 export const atList =
-  (check: Check): Check =>
+  (check: FieldCheck): FieldCheck =>
   (value, path, part) =>
     check(value, path.replace(/\[\d+\]$/, ''), part)
 
 /** Each container and init container in the spec of a pod. */
 export const eachContainer =
-  (errorsOf: (container: Container, path: string, spec: PodSpec) => readonly FieldError[]): Check =>
+  (errorsOf: (container: Container, path: string, spec: PodSpec) => readonly FieldError[]): FieldCheck =>
   (value, path) => {
     const spec = value as PodSpec
     return (['initContainers', 'containers'] as const).flatMap((list) =>
@@ -158,20 +163,20 @@ export function repeatedItems<T>(items: readonly T[], keyOf: (item: T) => unknow
 }
 
 export const atMost =
-  (limit: number): Check =>
+  (limit: number): FieldCheck =>
   (value, path) =>
     Array.isArray(value) && value.length > limit ? [tooMany(path, value.length, limit)] : []
 
 /** No two items of a list may have the same value in a field. */
 export const uniqueBy =
-  (field: string): Check =>
+  (field: string): FieldCheck =>
   (value, path) =>
     repeatedItems(Array.isArray(value) ? value : [], (item) => item?.[field])
       .filter(([, item]) => !isMissing(item?.[field]))
       .map(([index, item]) => duplicate(`${path}[${index}].${field}`, JSON.stringify(item[field])))
 
 /** Keys and values of a map of labels; the errors are those of the whole map. */
-export const labels: Check = (value, path) =>
+export const labels: FieldCheck = (value, path) =>
   Object.entries((value ?? {}) as Record<string, string>).flatMap(([key, text]) =>
     [
       [key, qualifiedNameProblem(key)],
@@ -179,7 +184,7 @@ export const labels: Check = (value, path) =>
     ].flatMap(([shown, problem]) => (problem ? [invalidValue(path, JSON.stringify(shown), problem)] : [])),
   )
 
-export const annotationKeys: Check = (value, path) =>
+export const annotationKeys: FieldCheck = (value, path) =>
   Object.keys(value ?? {}).flatMap((key) => {
     const problem = qualifiedNameProblem(key.toLowerCase())
     return problem ? [invalidValue(path, JSON.stringify(key), problem)] : []
@@ -194,7 +199,7 @@ export function goIntOrString(value: unknown): string {
 }
 
 /** A number of at least 0, or a percentage. */
-export const amountOrPercent: Check = (value, path) => {
+export const amountOrPercent: FieldCheck = (value, path) => {
   if (typeof value === 'number') return notBelowZero(value, path, {})
   if (typeof value !== 'string' || new RegExp(`^${PERCENT}$`).test(value)) return []
   const detail = `a valid percent string must be a numeric string followed by an ending '%' (e.g. '1%',  or '93%', regex used for validation is '${PERCENT}')`
@@ -209,18 +214,18 @@ export const share = all(amountOrPercent, (value, path) =>
 )
 
 const isIpAddress = (text: string) => isIP(text) !== 0
-export const ipAddress: Check = (value, path) =>
+export const ipAddress: FieldCheck = (value, path) =>
   typeof value === 'string' && !isIpAddress(value)
     ? [invalidValue(path, JSON.stringify(value), 'must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)')]
     : []
 
-export const port: Check = (value, path) => {
+export const port: FieldCheck = (value, path) => {
   if (typeof value === 'number') return between(1, 65_535)(value, path, {})
   return typeof value === 'string' ? portName(value, path, {}) : []
 }
 
 /** Source: `IsValidPortName`. */
-export const portName: Check = (value, path) => {
+export const portName: FieldCheck = (value, path) => {
   const text = String(value ?? '')
   const problems = [
     [text.length > 15, 'must be no more than 15 characters long'],

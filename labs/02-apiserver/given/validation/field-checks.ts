@@ -11,7 +11,7 @@ import type { ApiObject, OwnerReference } from '#kit/api/objects.ts'
 import type { FieldError } from '#kit/contracts/apiserver.ts'
 import { wordsOf } from '../schemas/go-structs.ts'
 import { schemaNamed, schemaNameOfObject, shortNameOf, valueAt } from '../schemas/schemas.ts'
-import { type Check, type FieldChecks, wordOf } from './checks.ts'
+import { type FieldCheck, type FieldChecks, wordOf } from './checks.ts'
 import { forbiddenField, goValue, immutable, invalidValue } from './field-errors.ts'
 import { qualifiedNameProblem } from './names.ts'
 import { admissionChecks } from './rules/admission.ts'
@@ -55,7 +55,7 @@ const tables: readonly Readonly<Record<string, FieldChecks>>[] = [
 
 /** The checks for a part of one type. */
 interface Plan {
-  readonly checks: readonly (readonly [field: string, check: Check])[]
+  readonly checks: readonly (readonly [field: string, check: FieldCheck])[]
   /** Fields that hold further parts. */
   readonly parts: readonly (readonly [field: string, schemaName: string, isRequired: boolean])[]
 }

@@ -1,7 +1,7 @@
 /** The first stages: objects are created, read and deleted. */
 import type { Item } from '#apiserver/given/small/api.ts'
 import { type Call, create, get, list, pod, remove, replicaSet } from './requests.ts'
-import type { ServerScene, World } from './world.ts'
+import type { ApiServerWorld, ServerScene } from './world.ts'
 
 export const OBJECT_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
   'Create and get': [
@@ -15,12 +15,12 @@ export const OBJECT_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
         const key = '/registry/replicasets/default/web'
         const stored = world.store.keys.get(key)
         if (!stored)
-          return world.referee.fail(
+          return world.judge.fail(
             `The store has no key ${key}. It has: ${[...world.store.keys.keys()].join(', ') || 'nothing'}.`,
           )
         world.expectSame("the answer's metadata.resourceVersion", metadata?.resourceVersion, String(stored.modRevision))
         world.expectSame("the answer's metadata.creationTimestamp", metadata.creationTimestamp, '2026-01-01T00:00:00Z')
-        if (!metadata.uid) world.referee.fail('The answer has no metadata.uid.')
+        if (!metadata.uid) world.judge.fail('The answer has no metadata.uid.')
         const inStore = JSON.parse(stored.value) as Partial<Item>
         world.expectSame('the stored metadata.uid', inStore.metadata?.uid, metadata.uid)
         world.expectSame('the stored spec', inStore.spec, spec)
@@ -59,7 +59,7 @@ export const OBJECT_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
           const { name, uid } = (await world.ask(create('pods', pod(undefined, { generateName: 'web-' })), server))
             .metadata
           if (!/^web-\w{5}$/.test(name))
-            world.referee.fail(`The generated name is "${name}". It should be "web-" and a random suffix.`)
+            world.judge.fail(`The generated name is "${name}". It should be "web-" and a random suffix.`)
           world.expectSame(`the uid of ${name}`, (await world.ask(get(`pods/${name}`))).metadata.uid, uid)
         }
       },
@@ -95,7 +95,7 @@ export const OBJECT_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
         await world.expectRefusal(remove('pods/web'), 'NotFound', 'it was deleted')
         const second = await world.ask(create('pods', pod('web', { uid })))
         if (second.metadata.uid === uid)
-          world.referee.fail('The second pod has the uid that the client has sent. The server must choose a new one.')
+          world.judge.fail('The second pod has the uid that the client has sent. The server must choose a new one.')
         await world.expectRefusal(
           remove('pods/web', { preconditions: { uid } }),
           'Conflict',
@@ -113,7 +113,7 @@ export const OBJECT_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
   ],
 }
 
-export async function expectList(world: World, call: Call, expected: readonly Item[]): Promise<void> {
+export async function expectList(world: ApiServerWorld, call: Call, expected: readonly Item[]): Promise<void> {
   const names = (items: readonly Item[]) =>
     items.map(({ metadata }) => `${metadata.name} with version ${metadata.resourceVersion}`)
   world.expectSame(`the answer to "${call.text}"`, names((await world.ask(call, 'B')).items as Item[]), names(expected))

@@ -17,7 +17,7 @@ import {
   watch,
 } from './requests.ts'
 import { startWatcher } from './watcher.ts'
-import type { Request, ServerScene, World } from './world.ts'
+import type { ApiServerWorld, Request, ServerScene } from './world.ts'
 import { specOf, withSpec } from './write-stages.ts'
 
 export const RACE_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
@@ -74,7 +74,7 @@ export const RACE_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
         await world.answerTo(deletion)
         const after = await world.end(world.send(get('pods/db')))
         if (after.refusal || !(await world.answerTo(after)).metadata.deletionTimestamp)
-          world.referee.fail('The pod db had a node when it was deleted. It must stay, with a deletionTimestamp.')
+          world.judge.fail('The pod db had a node when it was deleted. It must stay, with a deletionTimestamp.')
       },
     },
     {
@@ -91,7 +91,7 @@ export const RACE_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
           create('services', service('db')),
         )
         const { clusterIP } = specOf(await world.answerTo(late))
-        if (clusterIP === specOf(winner).clusterIP) world.referee.fail(`Both Services have the address ${clusterIP}.`)
+        if (clusterIP === specOf(winner).clusterIP) world.judge.fail(`Both Services have the address ${clusterIP}.`)
       },
     },
   ],
@@ -111,11 +111,11 @@ export const RACE_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
           { op: 'add', path: '/spec/taints/-', value: { key: 'new', effect: 'NoSchedule' } },
         ])
         for (const call of [add, create('pods', pod('web'))]) {
-          world.referee.note('the answer to the next write is lost')
+          world.judge.note('the answer to the next write is lost')
           world.nextWrite.A = 'loses its answer'
           const { text, refusal } = await world.end(world.send(call))
           if (refusal && !['Timeout', 'InternalError'].includes(refusal.reason))
-            world.referee.fail(`"${text}" was refused with ${refusal.reason}, but it has happened.`)
+            world.judge.fail(`"${text}" was refused with ${refusal.reason}, but it has happened.`)
         }
         const taints = specOf(await world.ask(get('nodes/node-1'))).taints as readonly { key: string }[]
         world.expectSame(
@@ -138,17 +138,17 @@ export const RACE_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
 }
 
 /** The first call goes to A, whose write is late. The second one goes to B meanwhile, and must succeed. */
-async function overtake(world: World, first: Call, second: Call): Promise<[late: Request, winner: Item]> {
-  world.referee.note("A's next write takes half a second to reach the store")
+async function overtake(world: ApiServerWorld, first: Call, second: Call): Promise<[late: Request, winner: Item]> {
+  world.judge.note("A's next write takes half a second to reach the store")
   world.nextWrite.A = 'is late'
   const late = world.send(first, 'A')
-  await world.referee.run(100)
+  await world.judge.run(100)
   return [late, await world.ask(second, 'B')]
 }
 
-async function playRandomDay(world: World): Promise<void> {
-  const { referee } = world
-  const random = createRandom(referee.seed, 0)
+async function playRandomDay(world: ApiServerWorld): Promise<void> {
+  const { judge } = world
+  const random = createRandom(judge.seed, 0)
   const selectors = { labelSelector: 'app=web' }
   const copy = new Map<string, string>()
   let { resourceVersion } = (await world.ask(list('pods', selectors))).metadata
@@ -170,21 +170,21 @@ async function playRandomDay(world: World): Promise<void> {
       ])
       labelings.set(key, world.send(label('pods/shared', { [key]: 'set' }), random.pick(['A', 'B'])))
       others.push(world.send(other, random.pick(['A', 'B'])))
-      await referee.run(random.below(15))
+      await judge.run(random.below(15))
     }
     if (life < 3) {
-      referee.note(`server ${server} crashes, and starts again`)
+      judge.note(`server ${server} crashes, and starts again`)
       world.restart(server)
     } else {
       for (const request of [...labelings.values(), ...others]) await world.end(request)
-      await referee.run(1_000)
+      await judge.run(1_000)
     }
     for (const { type, object } of watcher.events) {
       const { name, resourceVersion: version } = object.metadata
       if (Number(version) <= Number(resourceVersion))
-        referee.fail(`"${watcher.text}" has sent version ${version} after version ${resourceVersion}.`)
+        judge.fail(`"${watcher.text}" has sent version ${version} after version ${resourceVersion}.`)
       if ((type === 'ADDED') === copy.has(name))
-        referee.fail(
+        judge.fail(
           `"${watcher.text}" has sent ${type} ${name} with version ${version}, but the client ${copy.has(name) ? 'has it already' : 'does not have it'}.`,
         )
       resourceVersion = version
@@ -197,7 +197,7 @@ async function playRandomDay(world: World): Promise<void> {
   for (const [key, request] of labelings) {
     if (request.refusal?.reason !== 'Timeout') await world.answerTo(request)
     if (!request.refusal && !labels[key])
-      referee.fail(`"${request.text}" was confirmed, but the pod does not have this label.`)
+      judge.fail(`"${request.text}" was confirmed, but the pod does not have this label.`)
   }
   const listed = (await world.ask(list('pods', selectors))).items as Item[]
   const versions = Object.fromEntries(listed.map(({ metadata }) => [metadata.name, metadata.resourceVersion]))

@@ -26,13 +26,13 @@ export const WATCH_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
           event('DELETED', changed, String(world.store.revision)),
         ])
         world.expectSame('the object of the second event', watcher.events[1]!.object, changed)
-        world.referee.note('the client stops its watch, and opens and stops another')
+        world.judge.note('the client stops its watch, and opens and stops another')
         watcher.stop()
         ;(await startWatcher(world, watch('pods', resourceVersion), 'B')).stop()
-        await world.referee.run(100)
+        await world.judge.run(100)
         // A server may keep one watch for all of its clients.
         if (world.store.watchers.size > watchers + 1)
-          world.referee.fail('Each watch that a client has stopped still watches the store.')
+          world.judge.fail('Each watch that a client has stopped still watches the store.')
       },
     },
     {
@@ -48,7 +48,7 @@ export const WATCH_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
         const { resourceVersion } = (await world.ask(list('pods'))).metadata
         const changed = await world.ask(label('pods/web', { app: 'web' }))
         const created = await world.ask(create('pods', pod('db')))
-        world.referee.note('server B restarts')
+        world.judge.note('server B restarts')
         world.restart('B')
         const watcher = await startWatcher(world, watch('pods', resourceVersion), 'B')
         await expectEvents(world, watcher, [event('MODIFIED', changed), event('ADDED', created)])

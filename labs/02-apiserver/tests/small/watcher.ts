@@ -1,7 +1,7 @@
 /** A client that watches. */
 import type { Item, WatchEvent } from '#apiserver/given/small/api.ts'
 import type { Call } from './requests.ts'
-import type { ServerName, World } from './world.ts'
+import type { ApiServerWorld, ServerName } from './world.ts'
 
 export interface Watcher {
   readonly text: string
@@ -9,7 +9,7 @@ export interface Watcher {
   stop(): void
 }
 
-export async function startWatcher(world: World, call: Call, server?: ServerName): Promise<Watcher> {
+export async function startWatcher(world: ApiServerWorld, call: Call, server?: ServerName): Promise<Watcher> {
   const request = world.send(call, server)
   await world.answerTo(request)
   const { text, response } = request
@@ -18,7 +18,7 @@ export async function startWatcher(world: World, call: Call, server?: ServerName
   const listen = async () => {
     for await (const event of response.events) {
       events.push(structuredClone(event) as WatchEvent)
-      world.referee.record(`${text} sends ${describe(event as WatchEvent)}`)
+      world.judge.record(`${text} sends ${describe(event as WatchEvent)}`)
     }
   }
   void listen()
@@ -36,18 +36,18 @@ export function event(
 
 /** Waits for these events, and a little longer for one too many. */
 export async function expectEvents(
-  { referee }: World,
+  { judge }: ApiServerWorld,
   { text, events }: Watcher,
   expected: readonly WatchEvent[],
 ): Promise<void> {
   const wanted = expected.map(describe)
-  const end = referee.always(() => {
+  const end = judge.always(() => {
     const at = events.findIndex((each, at) => describe(each) !== wanted[at])
     if (at < 0) return undefined
     return `"${text}" has sent ${describe(events[at]!)}. ${wanted[at] ? `The next event should be ${wanted[at]}.` : 'It should send nothing more.'}`
   })
-  await referee.eventually(() => wanted[events.length] && `"${text}" has not sent ${wanted[events.length]}.`, 2_000)
-  await referee.run(100)
+  await judge.eventually(() => wanted[events.length] && `"${text}" has not sent ${wanted[events.length]}.`, 2_000)
+  await judge.run(100)
   end()
 }
 

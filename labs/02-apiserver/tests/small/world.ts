@@ -7,8 +7,8 @@ import { StatusError, type StatusReason } from '#kit/api/status-error.ts'
 import type { ApiResponse, RequestHandler } from '#kit/contracts/apiserver.ts'
 import type { Change, Store } from '#kit/contracts/small-store.ts'
 import { EventLoop } from '#simulation/event-loop.ts'
-import type { Scene } from '#simulation/judge/judge.ts'
-import type { Referee } from '#simulation/judge/referee.ts'
+import type { Judge } from '#simulation/judge/judge.ts'
+import type { Scene } from '#simulation/judge/scenes.ts'
 import { Process } from '#simulation/process.ts'
 import { seededEntropy, seededRandom } from '#simulation/seeded-entropy.ts'
 import { requestOf } from '#testing/simulators/memory-client.ts'
@@ -19,7 +19,7 @@ export type StartApiServer = (server: Server) => Api
 export type ServerName = 'A' | 'B'
 
 export interface ServerScene extends Omit<Scene, 'play'> {
-  play(world: World): Promise<void>
+  play(world: ApiServerWorld): Promise<void>
 }
 
 export interface Request {
@@ -29,8 +29,8 @@ export interface Request {
   refusal?: { readonly reason: StatusReason; readonly message: string }
 }
 
-export class World {
-  readonly referee: Referee
+export class ApiServerWorld {
+  readonly judge: Judge
   readonly loop = new EventLoop()
   /** It has been in use for a while. */
   readonly store = new MemoryStore(100)
@@ -42,11 +42,11 @@ export class World {
   readonly #servers = new Map<ServerName, { readonly process: Process; readonly handle: RequestHandler }>()
   #starts = 0
 
-  constructor(referee: Referee, startApiServer: StartApiServer) {
+  constructor(judge: Judge, startApiServer: StartApiServer) {
     const { loop } = this
-    this.referee = referee
+    this.judge = judge
     this.#startApiServer = startApiServer
-    referee.follow({
+    judge.follow({
       get elapsedMs() {
         return loop.elapsedMs
       },
@@ -58,16 +58,16 @@ export class World {
 
   restart(name: ServerName): void {
     this.#servers.get(name)?.process.kill()
-    const { referee } = this
-    const process = new Process(this.loop, referee.log)
+    const { judge } = this
+    const process = new Process(this.loop, judge.log)
     const server = serverOf(
       this.#storeFor(name, process),
       process.clock,
-      seededEntropy(referee.seed, `server ${++this.#starts}`),
+      seededEntropy(judge.seed, `server ${++this.#starts}`),
     )
     const randomClusterIp = () => this.clusterIps.shift() ?? server.randomClusterIp()
-    const api = referee.start(this.#startApiServer, { ...server, randomClusterIp })
-    this.#servers.set(name, { process, handle: createSmallHandler(api, process.clock, referee.log) })
+    const api = judge.start(this.#startApiServer, { ...server, randomClusterIp })
+    this.#servers.set(name, { process, handle: createSmallHandler(api, process.clock, judge.log) })
   }
 
   /** Does not wait for the answer. */
@@ -81,9 +81,9 @@ export class World {
       const { code, object } = response
       if (code >= 400) request.refusal = { reason: object.reason as StatusReason, message: String(object.message) }
       const version = object?.metadata?.resourceVersion
-      this.referee.record(`${request.text} → ${request.refusal?.reason ?? (version ? `version ${version}` : 'done')}`)
+      this.judge.record(`${request.text} → ${request.refusal?.reason ?? (version ? `version ${version}` : 'done')}`)
     }
-    this.referee.record(request.text)
+    this.judge.record(request.text)
     const withdraw = process.onEnd(() =>
       settle({ kind: 'object', code: 504, object: { reason: 'Timeout', message: 'the server has crashed' } }),
     )
@@ -92,7 +92,7 @@ export class World {
   }
 
   async end(request: Request): Promise<Request> {
-    await this.referee.eventually(() => (request.response ? undefined : `"${request.text}" has no answer.`), 5_000)
+    await this.judge.eventually(() => (request.response ? undefined : `"${request.text}" has no answer.`), 5_000)
     return request
   }
 
@@ -100,7 +100,7 @@ export class World {
   async answerTo(request: Request): Promise<Item> {
     const { response, refusal } = await this.end(request)
     if (refusal)
-      this.referee.fail(`"${request.text}" should succeed, but was answered with ${refusal.reason}: ${refusal.message}`)
+      this.judge.fail(`"${request.text}" should succeed, but was answered with ${refusal.reason}: ${refusal.message}`)
     return structuredClone(response?.kind === 'object' ? response.object : {}) as Item
   }
 
@@ -113,21 +113,21 @@ export class World {
     const { text, refusal } = await this.end('method' in sent ? this.send(sent) : sent)
     if (refusal?.reason === reason) return
     const got = refusal ? `was answered with ${refusal.reason} (${refusal.message})` : 'has succeeded'
-    this.referee.fail(`"${text}" ${got}. It must be refused with ${reason}, because ${why}.`)
+    this.judge.fail(`"${text}" ${got}. It must be refused with ${reason}, because ${why}.`)
   }
 
   /** @param what "the pod's uid" */
   expectSame(what: string, actual: unknown, expected: unknown): void {
     if (isSameJson(actual, expected)) return
-    this.referee.fail(
+    this.judge.fail(
       `${what.replace(/^the /, 'The ')} is ${JSON.stringify(actual)}, and should be ${JSON.stringify(expected)}.`,
     )
   }
 
   /** Each call takes a few milliseconds to the store, and a few back. */
   #storeFor(name: ServerName, process: Process): Store {
-    const { store, referee } = this
-    const random = seededRandom(referee.seed, `store ${this.#starts}`)
+    const { store, judge } = this
+    const random = seededRandom(judge.seed, `store ${this.#starts}`)
     const travel = () => process.sleep(1 + random.below(4))
     return {
       async list(prefix) {
@@ -142,7 +142,7 @@ export class World {
         await (fate === 'is late' ? process.sleep(500) : travel())
         const outcome = await store.compareAndPut(key, modRevision, value)
         const result = outcome.succeeded ? `revision ${outcome.revision}` : 'not succeeded'
-        referee.record(
+        judge.record(
           `  store: ${name} ${value === undefined ? 'deletes' : 'puts'} ${key} if it has revision ${modRevision} → ${result}`,
         )
         await travel()

@@ -55,7 +55,7 @@ export const WRITE_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
         world.expectSame('the status after its update', reported.status, { replicas: 1 })
         world.expectSame('spec.replicas after an update of the status', specOf(reported).replicas, 1)
         world.expectSame('metadata.labels after an update of the status', reported.metadata.labels, undefined)
-        await world.referee.run(2_000)
+        await world.judge.run(2_000)
         await world.ask(update('replicasets/web', { ...replicaSet('web', 4), status: { replicas: 7 } }))
         const replaced = await world.ask(get('replicasets/web'))
         world.expectSame('spec.replicas after the update', specOf(replaced).replicas, 4)
@@ -154,8 +154,7 @@ export const WRITE_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
       async play(world) {
         const marksOf = async (name: string) => {
           const request = await world.end(world.send(get(`pods/${name}`)))
-          if (request.refusal)
-            world.referee.fail(`The pod ${name} is gone, but its containers may still run on node-1.`)
+          if (request.refusal) world.judge.fail(`The pod ${name} is gone, but its containers may still run on node-1.`)
           const { deletionTimestamp, deletionGracePeriodSeconds } = (await world.answerTo(request)).metadata
           return { deletionTimestamp, deletionGracePeriodSeconds }
         }
@@ -166,9 +165,9 @@ export const WRITE_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
         await world.ask(remove('pods/web'))
         const marks = await marksOf('web')
         if (!marks.deletionTimestamp)
-          world.referee.fail('The deleted pod has no metadata.deletionTimestamp, so its kubelet will not stop it.')
+          world.judge.fail('The deleted pod has no metadata.deletionTimestamp, so its kubelet will not stop it.')
         world.expectSame("web's deletionGracePeriodSeconds", marks.deletionGracePeriodSeconds, 45)
-        await world.referee.run(2_000)
+        await world.judge.run(2_000)
         await world.ask(remove('pods/web'))
         world.expectSame('the mark after a second deletion', await marksOf('web'), marks)
         await world.ask(patch('pods/web', { metadata: { deletionTimestamp: null, deletionGracePeriodSeconds: null } }))
@@ -188,9 +187,9 @@ export const WRITE_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
         world.clusterIps.push(...addresses)
         const { clusterIP } = specOf(await world.ask(create('services', service('web'))))
         if (!/^10\.96\.\d+\.\d+$/.test(String(clusterIP)))
-          world.referee.fail(`The new Service has the spec.clusterIP ${clusterIP}.`)
+          world.judge.fail(`The new Service has the spec.clusterIP ${clusterIP}.`)
         const second = specOf(await world.ask(create('services', service('db')), 'B')).clusterIP
-        if (second === clusterIP) world.referee.fail(`Both Services have the address ${clusterIP}.`)
+        if (second === clusterIP) world.judge.fail(`Both Services have the address ${clusterIP}.`)
         const replaced = specOf(await world.ask(update('services/web', service('web', 8080))))
         world.expectSame('spec.clusterIP after the update', replaced.clusterIP, clusterIP)
         world.expectSame('the port after the update', Object(replaced.ports)[0]?.port, 8080)

@@ -6,7 +6,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { definedOnly } from '#kit/defined-only.ts'
 
 /** For an invalid value, returns the expected form, such as "a whole number from 0 to 100". */
-export type Check = (value: unknown) => string | undefined
+export type SettingCheck = (value: unknown) => string | undefined
 /** By name: a check for a setting that is acted on, or the only value that is supported. */
 export type Known = Readonly<Record<string, unknown>>
 
@@ -23,7 +23,7 @@ export function checkSettings<Settings extends object>(given: unknown, path: str
     const expected = known[name]
     const complaint =
       typeof expected === 'function'
-        ? (expected as Check)(value)
+        ? (expected as SettingCheck)(value)
         : isDeepStrictEqual(value, expected)
           ? undefined
           : `${JSON.stringify(expected)}; this scheduler supports nothing else`
@@ -33,19 +33,19 @@ export function checkSettings<Settings extends object>(given: unknown, path: str
 }
 
 /** For settings that are checked later, part by part. */
-export const anything: Check = () => undefined
+export const anything: SettingCheck = () => undefined
 
-export const text: Check = (value) => (typeof value === 'string' && value !== '' ? undefined : 'a text')
+export const text: SettingCheck = (value) => (typeof value === 'string' && value !== '' ? undefined : 'a text')
 
-export const trueOrFalse: Check = (value) => (typeof value === 'boolean' ? undefined : 'true or false')
+export const trueOrFalse: SettingCheck = (value) => (typeof value === 'boolean' ? undefined : 'true or false')
 
-export const list: Check = (value) => (Array.isArray(value) ? undefined : 'a list')
+export const list: SettingCheck = (value) => (Array.isArray(value) ? undefined : 'a list')
 
-export function oneOf(...values: readonly string[]): Check {
+export function oneOf(...values: readonly string[]): SettingCheck {
   return (value) => (values.includes(value as string) ? undefined : values.join(' or '))
 }
 
-export function wholeNumber(least: number, most: number): Check {
+export function wholeNumber(least: number, most: number): SettingCheck {
   return (value) =>
     Number.isInteger(value) && (value as number) >= least && (value as number) <= most
       ? undefined

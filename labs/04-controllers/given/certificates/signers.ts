@@ -9,10 +9,10 @@ import type { RequestedCertificate } from './authority.ts'
 
 export const KUBELET_CLIENT = 'kubernetes.io/kube-apiserver-client-kubelet'
 
-type Check = (asked: RequestedCertificate, usages: readonly string[]) => string | undefined
+type SignerCheck = (asked: RequestedCertificate, usages: readonly string[]) => string | undefined
 
 /** `kubernetes.io/legacy-unknown` is omitted: its certificates are not trusted for anything. */
-const SIGNERS: Readonly<Record<string, Check>> = {
+const SIGNERS: Readonly<Record<string, SignerCheck>> = {
   // Members of this group may do everything, and their rights cannot be revoked. Upstream refuses such a request when it is created.
   'kubernetes.io/kube-apiserver-client': ({ organizations }, usages) =>
     organizations.includes('system:masters')

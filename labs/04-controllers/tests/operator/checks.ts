@@ -11,7 +11,7 @@ export interface Observed {
 }
 
 /** @param key "default/shop" */
-export type Check = (observed: Observed, key: string) => string | undefined
+export type WebsiteCheck = (observed: Observed, key: string) => string | undefined
 
 export const CHILDREN: readonly Resource[] = [resources.configMaps, resources.deployments, resources.services]
 
@@ -20,7 +20,7 @@ export function find<T>({ cluster }: Observed, resource: Resource, key: string):
   return cluster.get<T>(resource, name, namespace)
 }
 
-export const hasChildren: Check = (observed, key) => {
+export const hasChildren: WebsiteCheck = (observed, key) => {
   const website = find<Website>(observed, WEBSITES, key)
   if (!website) return `The Website ${key} is gone, and no user has deleted it.`
   const { html, replicas } = website.spec
@@ -60,7 +60,7 @@ function serviceProblem(observed: Observed, key: string): string | undefined {
   return undefined
 }
 
-export const hasStatus: Check = (observed, key) => {
+export const hasStatus: WebsiteCheck = (observed, key) => {
   const { metadata, status } = find<Website>(observed, WEBSITES, key) ?? {}
   if (status?.observedGeneration !== metadata?.generation)
     return `The Website ${key} has generation ${metadata?.generation}, and its status.observedGeneration is ${status?.observedGeneration}.`
@@ -69,7 +69,7 @@ export const hasStatus: Check = (observed, key) => {
   return `The Deployment ${key} has ${ready} ready replicas, and the Website's status.readyReplicas is ${status?.readyReplicas}.`
 }
 
-export const hasRecord: Check = (observed, key) => {
+export const hasRecord: WebsiteCheck = (observed, key) => {
   const host = hostOf({ metadata: splitKey(key) })
   const address = find<Service>(observed, resources.services, key)?.spec?.clusterIP
   const addresses = observed.dns.recordsOf(host).map((record) => record.address)
@@ -78,17 +78,17 @@ export const hasRecord: Check = (observed, key) => {
   return `${host} has ${has}. It needs exactly one, for ${address}, the cluster IP of the Service ${key}.`
 }
 
-export const isComplete: Check = (observed, key) =>
+export const isComplete: WebsiteCheck = (observed, key) =>
   hasChildren(observed, key) ?? hasRecord(observed, key) ?? hasStatus(observed, key)
 
-export const hasNoRecord: Check = ({ dns }, key) => {
+export const hasNoRecord: WebsiteCheck = ({ dns }, key) => {
   const [record] = dns.recordsOf(hostOf({ metadata: splitKey(key) }))
   return (
     record && `The Website ${key} was deleted, and its DNS record ${record.host} → ${record.address} is still there.`
   )
 }
 
-export const isGone: Check = (observed, key) => {
+export const isGone: WebsiteCheck = (observed, key) => {
   const website = find<Website>(observed, WEBSITES, key)
   if (website)
     return `The Website ${key} was deleted, and still waits for the finalizers ${website.metadata.finalizers}.`

@@ -3,11 +3,10 @@ import { WEBSITES, type Website } from '#controllers/given/operator/website.ts'
 import type { ConfigMap, CustomResourceDefinition, Deployment } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { describeError } from '#kit/contracts/log.ts'
-import type { Scene } from '#simulation/judge/judge.ts'
-import type { Referee } from '#simulation/judge/referee.ts'
+import type { Judge } from '#simulation/judge/judge.ts'
+import type { Scene } from '#simulation/judge/scenes.ts'
 import {
   CHILDREN,
-  type Check,
   find,
   hasChildren,
   hasNoRecord,
@@ -15,8 +14,9 @@ import {
   hasStatus,
   isComplete,
   isGone,
+  type WebsiteCheck,
 } from './checks.ts'
-import { DEFINITION, type StartOperator, World } from './world.ts'
+import { DEFINITION, OperatorWorld, type StartOperator } from './world.ts'
 
 const SHOP = 'default/shop'
 const BLOG = 'default/blog'
@@ -24,8 +24,8 @@ const DEFINITIONS = 'Kubernetes documentation, "Extend the Kubernetes API with C
 const CONVENTIONS = 'Kubernetes API conventions'
 const FINALIZERS = 'Kubernetes documentation, "Finalizers"'
 
-export async function startWorld(referee: Referee, start: StartOperator, nodes = 0): Promise<World> {
-  const world = await World.create(referee, start, nodes)
+export async function startWorld(judge: Judge, start: StartOperator, nodes = 0): Promise<OperatorWorld> {
+  const world = await OperatorWorld.create(judge, start, nodes)
   await world.start()
   return world
 }
@@ -38,7 +38,7 @@ export function featureStages(start: StartOperator): Record<string, Scene[]> {
         scenario: 'The operator starts in a new cluster. Then users create Websites, some of them with mistakes.',
         rule: 'The schema requires spec.html, and spec.replicas is at least 0, and 1 by default. The status is a subresource, and the schema names its two fields.',
         source: DEFINITIONS,
-        play: async (referee) => checkDefinition(referee, await startWorld(referee, start)),
+        play: async (judge) => checkDefinition(judge, await startWorld(judge, start)),
       },
       {
         title: 'brings an older definition up to date',
@@ -46,13 +46,13 @@ export function featureStages(start: StartOperator): Record<string, Scene[]> {
           'An earlier version of the operator has defined Websites without replicas and without a status. Now yours starts.',
         rule: 'Only the first start finds an empty cluster. Each later one finds a definition, and corrects it without deleting it.',
         source: DEFINITIONS,
-        async play(referee) {
-          const world = await World.create(referee, start)
+        async play(judge) {
+          const world = await OperatorWorld.create(judge, start)
           const { metadata } = await world.cluster.client.create(resources.customResourceDefinitions, OLD_DEFINITION)
           await world.start()
           if (world.cluster.get(resources.customResourceDefinitions, DEFINITION)?.metadata.uid !== metadata.uid)
-            referee.fail('The operator has deleted the definition. That deletes all Websites, too.')
-          await checkDefinition(referee, world)
+            judge.fail('The operator has deleted the definition. That deletes all Websites, too.')
+          await checkDefinition(judge, world)
         },
       },
     ],
@@ -64,8 +64,8 @@ export function featureStages(start: StartOperator): Record<string, Scene[]> {
           'A user creates three Websites, two of them with the same name in different namespaces. Then one is changed, and deleted.',
         rule: 'A Website has a ConfigMap, a Deployment and a Service with its name. They follow its spec, and name it as their controller, so that the garbage collector deletes them with it.',
         source: 'Kubernetes documentation, "Owners and Dependents"',
-        async play(referee) {
-          const world = await startWorld(referee, start)
+        async play(judge) {
+          const world = await startWorld(judge, start)
           const keys = [SHOP, BLOG, 'kube-public/shop']
           for (const key of keys) await world.create(key, `page of ${key}`)
           await world.expect(hasChildren, ...keys)
@@ -81,8 +81,8 @@ export function featureStages(start: StartOperator): Record<string, Scene[]> {
           'The Website stays as it is. A user deletes each of its children in turn, and then edits each of them.',
         rule: 'What exists can change while the spec does not. The operator makes the children right again in both cases.',
         source: 'Kubernetes documentation, "Controllers"',
-        async play(referee) {
-          const world = await startWorld(referee, start)
+        async play(judge) {
+          const world = await startWorld(judge, start)
           await world.create(SHOP, 'open')
           await world.expect(hasChildren, SHOP)
           for (const resource of CHILDREN) {
@@ -101,12 +101,12 @@ export function featureStages(start: StartOperator): Record<string, Scene[]> {
           'The Website "1st" has a name that no Service may have. For "blog", a ConfigMap with this name exists, and belongs to a user. "shop" is fine.',
         rule: 'A failure with one Website never stops the others. An operator changes only objects that its Website controls.',
         source: 'kubernetes sample-controller, syncHandler',
-        async play(referee) {
-          const world = await startWorld(referee, start)
+        async play(judge) {
+          const world = await startWorld(judge, start)
           const notes = { metadata: { name: 'blog' }, data: { 'index.html': 'private notes' } }
           const { metadata } = await world.cluster.client.create<ConfigMap>(resources.configMaps, notes)
-          referee.note(`a user creates ConfigMap ${BLOG}, without an owner`)
-          const endCheck = referee.always(() =>
+          judge.note(`a user creates ConfigMap ${BLOG}, without an owner`)
+          const endCheck = judge.always(() =>
             find(world, resources.configMaps, BLOG)?.metadata.resourceVersion === metadata.resourceVersion
               ? undefined
               : `The operator has changed the ConfigMap ${BLOG}, which no Website owns.`,
@@ -129,8 +129,8 @@ export function featureStages(start: StartOperator): Record<string, Scene[]> {
           'A Website gets two web servers. Then the user asks for a new page and a third server, which starts only later.',
         rule: 'status.observedGeneration names a generation only when its spec is in the children. status.readyReplicas follows the Deployment.',
         source: CONVENTIONS,
-        async play(referee) {
-          const world = await startWorld(referee, start, 1)
+        async play(judge) {
+          const world = await startWorld(judge, start, 1)
           await world.create(SHOP, 'open', 2)
           await world.expect(hasReady(2), SHOP)
           await world.fault('the scheduler stops, so new pods wait', { type: 'stop', component: 'kube-scheduler' })
@@ -151,8 +151,8 @@ export function featureStages(start: StartOperator): Record<string, Scene[]> {
           'Two Websites are created. The Service of one is deleted, and comes back with another address. Then this Website is deleted.',
         rule: "Each Website has exactly one record, with its Service's cluster IP. The record is gone before the Website is.",
         source: FINALIZERS,
-        async play(referee) {
-          const world = await startWorld(referee, start)
+        async play(judge) {
+          const world = await startWorld(judge, start)
           for (const key of [SHOP, BLOG]) await world.create(key, 'open')
           await world.expect(isComplete, SHOP, BLOG)
           await world.delete(SHOP, resources.services)
@@ -168,17 +168,17 @@ export function featureStages(start: StartOperator): Record<string, Scene[]> {
           'While the DNS provider is down, one Website is deleted and one is created. A third one has a finalizer of another controller, and is deleted later.',
         rule: 'A call that fails is tried again, although no event asks for it. The operator removes only its own finalizer, and only when the record is gone.',
         source: FINALIZERS,
-        async play(referee) {
-          const world = await startWorld(referee, start)
+        async play(judge) {
+          const world = await startWorld(judge, start)
           for (const key of [SHOP, BLOG]) await world.create(key, 'open')
           await world.expect(isComplete, SHOP, BLOG)
           world.dns.isDown = true
-          referee.note('the DNS provider is down')
+          judge.note('the DNS provider is down')
           await world.delete(SHOP)
           await world.create('default/news', 'open')
-          await referee.run(5_000)
+          await judge.run(5_000)
           world.dns.isDown = false
-          referee.note('the DNS provider is back')
+          judge.note('the DNS provider is back')
           await world.expect(isGone, SHOP)
           await world.expect(isComplete, 'default/news')
           await world.setOtherFinalizer(BLOG, true)
@@ -196,28 +196,28 @@ export function featureStages(start: StartOperator): Record<string, Scene[]> {
         scenario: 'A Website is complete, and nothing happens for five minutes. Then the operator is restarted.',
         rule: 'At rest, an operator sends no write, not even one that changes nothing. A restart changes nothing.',
         source: 'Kubernetes documentation, "Controllers"',
-        async play(referee) {
-          const world = await startWorld(referee, start)
+        async play(judge) {
+          const world = await startWorld(judge, start)
           await world.create(SHOP, 'open')
           await world.expect(isComplete, SHOP)
-          await referee.run(15_000)
-          referee.note('everything is right')
+          await judge.run(15_000)
+          judge.note('everything is right')
           const requests = world.requests.length
           const writes = world.writes.length
           await world.cluster.runUntil(() => world.requests.length > requests, 300_000)
           const request = world.requests[requests]
-          if (request) referee.fail(`Everything is right, and the operator still sends a request: ${request}.`)
+          if (request) judge.fail(`Everything is right, and the operator still sends a request: ${request}.`)
           await world.fault('the operator is restarted', { type: 'crash', component: 'operator' })
-          await referee.run(15_000)
+          await judge.run(15_000)
           const write = world.writes[writes]
-          if (write) referee.fail(`Everything was right, and after its restart the operator ${write}.`)
+          if (write) judge.fail(`Everything was right, and after its restart the operator ${write}.`)
         },
       },
     ],
   }
 }
 
-function hasReady(wanted: number): Check {
+function hasReady(wanted: number): WebsiteCheck {
   return (observed, key) => {
     const ready = find<Deployment>(observed, resources.deployments, key)?.status?.readyReplicas ?? 0
     const waiting = ready === wanted ? undefined : `The Deployment ${key} has ${ready} ready replicas, not ${wanted}.`
@@ -226,33 +226,33 @@ function hasReady(wanted: number): Check {
 }
 
 /** Judges the definition by what the API server does with it. */
-async function checkDefinition(referee: Referee, world: World): Promise<void> {
+async function checkDefinition(judge: Judge, world: OperatorWorld): Promise<void> {
   await world.fault('the operator is stopped, so that only its definition acts', {
     type: 'stop',
     component: 'operator',
   })
   const { client } = world.cluster
   const create = (name: string, spec?: object) => client.create(WEBSITES, { metadata: { name }, spec })
-  const refused = (error: unknown) => referee.fail(`The API server refuses a right Website: ${describeError(error)}`)
+  const refused = (error: unknown) => judge.fail(`The API server refuses a right Website: ${describeError(error)}`)
 
   const created = await create('shop', { html: 'open' }).catch(refused)
   const { spec } = created as unknown as Website
   if (spec?.html !== 'open' || spec.replicas !== 1)
-    referee.fail(
+    judge.fail(
       `The spec {"html":"open"} was stored as ${JSON.stringify(spec)}. It must keep html, and get replicas: 1.`,
     )
   for (const wrong of [undefined, { replicas: 1 }, { html: 'open', replicas: -1 }, { html: 'open', replicas: 1.5 }]) {
     const accepted = await create('wrong', wrong).catch(() => undefined)
     if (accepted)
-      referee.fail(`The API server accepts a Website with ${wrong ? `the spec ${JSON.stringify(wrong)}` : 'no spec'}.`)
+      judge.fail(`The API server accepts a Website with ${wrong ? `the spec ${JSON.stringify(wrong)}` : 'no spec'}.`)
   }
   const status = { observedGeneration: 1, readyReplicas: 2 }
   const place = { namespace: 'default', name: 'shop', subresource: 'status' }
   const stored = await client
     .patch<Website>(WEBSITES, place, 'application/merge-patch+json', { status })
-    .catch((error: unknown) => referee.fail(`Websites have no subresource "status": ${describeError(error)}`))
+    .catch((error: unknown) => judge.fail(`Websites have no subresource "status": ${describeError(error)}`))
   if (stored.status?.observedGeneration !== 1 || stored.status.readyReplicas !== 2)
-    referee.fail(
+    judge.fail(
       `The status ${JSON.stringify(status)} was stored as ${JSON.stringify(stored.status)}. The API server drops fields that the schema does not name.`,
     )
 }

@@ -9,10 +9,10 @@ import { hasReason } from '#kit/api/status-error.ts'
 import type { ApiClient } from '#kit/contracts/api-client.ts'
 import { describeError } from '#kit/contracts/log.ts'
 import { createCluster, type SimulatedCluster } from '#simulation/cluster.ts'
-import type { Referee } from '#simulation/judge/referee.ts'
+import type { Judge } from '#simulation/judge/judge.ts'
 import type { Fault } from '#simulation/moves.ts'
 import type { StartComponent } from '#simulation/programs.ts'
-import { CHILDREN, type Check, find } from './checks.ts'
+import { CHILDREN, find, type WebsiteCheck } from './checks.ts'
 import { SimulatedDns } from './dns.ts'
 import { createWriteRules, describeWrite, OTHER_FINALIZER } from './write-rules.ts'
 
@@ -32,7 +32,7 @@ const startFewControllers: StartComponent = (context) =>
     context,
   )
 
-export class World {
+export class OperatorWorld {
   cluster!: SimulatedCluster
   readonly dns: SimulatedDns
   /** The operator's requests to write, also those that are refused or change nothing. */
@@ -41,18 +41,18 @@ export class World {
   readonly writes: string[] = []
   /** The operator crashes directly after the write with this number, before it gets the answer. Then this is undefined again. */
   crashAfterWrite: number | undefined
-  readonly #referee: Referee
+  readonly #judge: Judge
   #writesBeforeAction = 0
   #lagMs = 0
 
-  private constructor(referee: Referee) {
-    this.#referee = referee
+  private constructor(judge: Judge) {
+    this.#judge = judge
     this.dns = new SimulatedDns({
       requested: (description) => void this.requests.push(description),
       changed: (verb, { id, host, address }) => {
         this.#wrote(`${verb} the DNS record ${host} → ${address} (${id})`)
         if (this.dns.recordsOf(host).filter((record) => record.address === address).length > 1)
-          referee.report(
+          judge.report(
             `There are two DNS records ${host} → ${address}. Only the provider knows for sure whether a record exists.`,
           )
       },
@@ -60,10 +60,10 @@ export class World {
   }
 
   /** The operator does not run yet. Without nodes, there are no pods. */
-  static async create(referee: Referee, start: StartOperator, nodes = 0): Promise<World> {
-    const world = new World(referee)
+  static async create(judge: Judge, start: StartOperator, nodes = 0): Promise<OperatorWorld> {
+    const world = new OperatorWorld(judge)
     const cluster = await createCluster({
-      seed: referee.seed,
+      seed: judge.seed,
       nodes,
       leaderElection: false,
       components: {
@@ -73,11 +73,11 @@ export class World {
         ...(nodes === 0 && { 'kube-scheduler': 'down', 'kube-controller-manager': startFewControllers }),
         operator: ({ client, clock }) =>
           world.cluster &&
-          referee.start(start, {
+          judge.start(start, {
             client: world.#observe(client),
             dns: world.dns.providerFor(clock),
             clock,
-            log: referee.log,
+            log: judge.log,
           }),
       },
     })
@@ -89,18 +89,18 @@ export class World {
   /** Returns when the API server serves Websites. */
   async start(): Promise<void> {
     await this.fault('the operator starts', { type: 'start', component: 'operator' })
-    await this.#referee.eventually(() => {
+    await this.#judge.eventually(() => {
       const definition = this.cluster.get<CustomResourceDefinition>(resources.customResourceDefinitions, DEFINITION)
       const isServed = definition?.status?.conditions?.some(
         ({ type, status }) => type === 'Established' && status === 'True',
       )
       return isServed ? undefined : `There is no CustomResourceDefinition ${DEFINITION}.`
     }, TIMEOUT_MS)
-    await this.#referee.run(2_000)
+    await this.#judge.run(2_000)
   }
 
   async fault(description: string, fault: Fault): Promise<void> {
-    this.#referee.note(description)
+    this.#judge.note(description)
     if (fault.type === 'network') this.#lagMs = fault.faults.watchLagMs ?? 0
     await this.cluster.play(fault)
   }
@@ -128,11 +128,11 @@ export class World {
   }
 
   /** Waits until the check holds for all keys, and still holds when the operator has seen its own writes. */
-  async expect(check: Check, ...keys: string[]): Promise<void> {
+  async expect(check: WebsiteCheck, ...keys: string[]): Promise<void> {
     const problem = () => keys.map((key) => check(this, key)).find((found) => found !== undefined)
-    await this.#referee.eventually(problem, TIMEOUT_MS)
-    await this.#referee.run(2 * this.#lagMs + 1_500)
-    await this.#referee.eventually(problem, TIMEOUT_MS)
+    await this.#judge.eventually(problem, TIMEOUT_MS)
+    await this.#judge.run(2 * this.#lagMs + 1_500)
+    await this.#judge.eventually(problem, TIMEOUT_MS)
   }
 
   /** Lets time pass, and crashes the operator when that is due. */
@@ -148,17 +148,17 @@ export class World {
   }
 
   async #asUser(description: string, request: (client: ApiClient) => Promise<unknown>): Promise<void> {
-    this.#referee.note(`a user ${description}`)
+    this.#judge.note(`a user ${description}`)
     this.#writesBeforeAction = this.writes.length
     await request(this.cluster.client).catch((error: unknown) =>
-      this.#referee.fail(`A user ${description}, and the API server refuses: ${describeError(error)}`),
+      this.#judge.fail(`A user ${description}, and the API server refuses: ${describeError(error)}`),
     )
   }
 
   #follow(cluster: SimulatedCluster): void {
     this.cluster = cluster
     // Without the journal: most of its writes are about pods, and would hide those of the operator.
-    this.#referee.follow({
+    this.#judge.follow({
       get elapsedMs() {
         return cluster.elapsedMs
       },
@@ -169,17 +169,17 @@ export class World {
       const isChild = CHILDREN.some(({ plural }) => plural === write.resource)
       if (write.by === 'operator') this.#wrote(describeWrite(write))
       else if (isChild && write.controller === 'garbagecollector')
-        this.#referee.record(`the garbage collector ${describeWrite(write)}`)
+        this.#judge.record(`the garbage collector ${describeWrite(write)}`)
       const problem = problemOf(write)
-      if (problem) this.#referee.report(problem)
+      if (problem) this.#judge.report(problem)
     })
   }
 
   #wrote(description: string): void {
     this.writes.push(description)
-    this.#referee.record(`the operator ${description}`)
+    this.#judge.record(`the operator ${description}`)
     if (this.writes.length - this.#writesBeforeAction > MAX_WRITES)
-      this.#referee.report(
+      this.#judge.report(
         `The operator has made ${MAX_WRITES} writes since a user last did something. Does each write cause the next?`,
       )
   }
@@ -192,7 +192,7 @@ export class World {
         return await answer
       } catch (error) {
         const why = hasReason(error, 'Conflict', 'AlreadyExists', 'NotFound') ? error.reason : describeError(error)
-        this.#referee.record(`the operator fails to ${description}: ${why}`)
+        this.#judge.record(`the operator fails to ${description}: ${why}`)
         throw error
       }
     }

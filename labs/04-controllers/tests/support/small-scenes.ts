@@ -1,9 +1,9 @@
 /** The scenes of step 4.18. In all of them, every pod that is created or deleted is checked at once: see `small-world.ts`. */
 import { type EndpointSlice, type Node, objectKey, type Pod, type ReplicaSet } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
-import type { SeenRequest } from '#simulation/judge/bench-server.ts'
-import { type Stages, scenesIn } from '#simulation/judge/judge.ts'
-import { type Controllers, isActive, isReady, World } from './small-world.ts'
+import type { SeenRequest } from '#simulation/judge/fake-api-server.ts'
+import { type Stages, scenesIn } from '#simulation/judge/scenes.ts'
+import { type Controllers, ControllersWorld, isActive, isReady } from './small-world.ts'
 
 const createsPod = ({ verb, resource }: SeenRequest) => verb === 'create' && resource === resources.pods
 const REPLICA_SET = 'Kubernetes documentation "ReplicaSet"'
@@ -13,7 +13,7 @@ const NODES = 'Kubernetes documentation "Nodes" (Node heartbeats, Node controlle
 const EXPECTATIONS = 'kube-controller-manager controller_utils.go (ControllerExpectations)'
 
 export function stagesOf(controllers: Controllers): Stages {
-  const scene = scenesIn((referee) => new World(referee, controllers))
+  const scene = scenesIn((judge) => new ControllersWorld(judge, controllers))
   return {
     ReplicaSets: [
       scene('a ReplicaSet gets its pods', REPLICA_SET, {
@@ -57,12 +57,12 @@ export function stagesOf(controllers: Controllers): Stages {
       scene('its status counts the pods', REPLICA_SET, {
         scenario: 'A ReplicaSet has three pods. One of them stops being ready.',
         rule: 'status.replicas is the number of active pods, and status.readyReplicas that of the ready ones. Status is written to the subresource "status".',
-        async play(world, referee) {
+        async play(world, judge) {
           const set = world.addReplicaSet('web', 3)
           world.start()
           await world.rightPods()
           world.setStatus(objectKey(world.podsOf(set)[0]!), 'Running', 'False')
-          await referee.eventually(() => {
+          await judge.eventually(() => {
             const { replicas, readyReplicas } = world.get<ReplicaSet>(resources.replicaSets, 'web')!.status ?? {}
             if (replicas === 3 && readyReplicas === 2) return undefined
             return `The status has replicas ${replicas} and readyReplicas ${readyReplicas}. There are 3 pods, and 2 are ready.`
@@ -73,7 +73,7 @@ export function stagesOf(controllers: Controllers): Stages {
         scenario:
           'While your controllers are down, a ReplicaSet is deleted, and a new one gets its name. Another pod has never had an owner.',
         rule: 'A pod is garbage if its owner is gone. The owner is identified by its uid, not by its name. A pod without an owner stays.',
-        async play(world, referee) {
+        async play(world, judge) {
           const old = world.addReplicaSet('web', 2)
           world.addPod('single', 'other')
           world.start()
@@ -83,7 +83,7 @@ export function stagesOf(controllers: Controllers): Stages {
           world.addReplicaSet('web', 1)
           await world.rightPods()
           const left = () => world.podsOf(old).map(objectKey).join(', ')
-          await referee.eventually(
+          await judge.eventually(
             () => (left() ? `The deleted ReplicaSet still has the pods ${left()}.` : undefined),
             10_000,
           )
@@ -96,7 +96,7 @@ export function stagesOf(controllers: Controllers): Stages {
         scenario:
           'A Service has two ports; one targetPort is a number, and one a name. Two pods match its selector. One has other labels, and one is in another namespace.',
         rule: 'The slices of a Service have the addresses of the pods that it selects in its namespace. Each port has the name and protocol of the Service’s port, and the number of the pod’s.',
-        async play(world, referee) {
+        async play(world, judge) {
           const ports = [
             { name: 'web', protocol: 'TCP', port: 80, targetPort: 'http' },
             { name: 'dns', protocol: 'UDP', port: 53, targetPort: 5353 },
@@ -105,7 +105,7 @@ export function stagesOf(controllers: Controllers): Stages {
           for (const key of ['a', 'b', 'shop/c']) world.addPod(key)
           world.addPod('d', 'other')
           world.start()
-          await referee.run(1_000)
+          await judge.run(1_000)
           await world.rightSlices()
         },
       }),
@@ -113,11 +113,11 @@ export function stagesOf(controllers: Controllers): Stages {
         scenario:
           'Of three pods, one stops being ready. One is deleted, and needs 15 seconds to end. Then the first one is ready again.',
         rule: 'An endpoint is ready if its pod is ready and not being deleted. Other pods are left out, or have conditions.ready: false.',
-        async play(world, referee) {
+        async play(world, judge) {
           world.addService('web')
           for (const key of ['a', 'b', 'c']) world.addPod(key)
           world.start()
-          await referee.run(1_000)
+          await judge.run(1_000)
           await world.rightSlices()
           world.setStatus('a', 'Running', 'False')
           await world.rightSlices()
@@ -131,7 +131,7 @@ export function stagesOf(controllers: Controllers): Stages {
         scenario:
           'Somebody deletes a slice, and later its Service. Another Service has no selector, and a slice that its user has written.',
         rule: 'A missing slice is created again, and one whose owner is gone is deleted. A Service without a selector is left alone.',
-        async play(world, referee) {
+        async play(world, judge) {
           const labels = { 'kubernetes.io/service-name': 'manual' }
           const manual = { metadata: { labels }, addressType: 'IPv4', endpoints: [{ addresses: ['192.0.2.1'] }] }
           const { resourceVersion } = world.create<EndpointSlice>(resources.endpointSlices, 'by-hand', manual).metadata
@@ -140,31 +140,31 @@ export function stagesOf(controllers: Controllers): Stages {
           world.addService('web')
           world.addPod('a')
           world.start()
-          await referee.run(1_000)
+          await judge.run(1_000)
           await world.rightSlices()
           for (const slice of yours()) world.delete(resources.endpointSlices, objectKey(slice))
           await world.rightSlices()
           world.delete(resources.services, 'web')
-          await referee.eventually(
+          await judge.eventually(
             () => yours().map((slice) => `The slice ${objectKey(slice)} belongs to no Service with a selector.`)[0],
             10_000,
           )
           if (world.get(resources.endpointSlices, 'by-hand')?.metadata.resourceVersion === resourceVersion) return
-          referee.fail('You have changed or deleted the slice by-hand, which its user has written.')
+          judge.fail('You have changed or deleted the slice by-hand, which its user has written.')
         },
       }),
       scene('at rest, nothing is written', SLICES, {
         scenario:
           'All is as it should be. Your controllers restart, and their lists have the pods in another order than the events had.',
         rule: 'Compare before you write, and sort the endpoints first: the order of a cache is an accident. Each write wakes every watcher, and a slice has one on every node.',
-        async play(world, referee) {
+        async play(world, judge) {
           world.addService('web')
           world.start()
-          await referee.run(1_000)
+          await judge.run(1_000)
           for (const key of ['z', 'y']) world.addPod(key, 'web')
           world.addReplicaSet('other', 2, 'other')
           await world.rightPods()
-          await referee.run(10_000)
+          await judge.run(10_000)
           world.crash()
           await world.expectRest(60_000)
         },
@@ -175,15 +175,15 @@ export function stagesOf(controllers: Controllers): Stages {
       scene('the pods of a dead node are replaced', NODES, {
         scenario: 'Each kubelet renews its Lease every 10 seconds. Then node-2 stops doing so.',
         rule: 'After 30 to 90 seconds without a heartbeat, the node’s condition Ready becomes Unknown, and its pods are deleted in the usual, graceful way.',
-        async play(world, referee) {
+        async play(world, judge) {
           world.addNode('node-2')
           world.addReplicaSet('web', 4)
           world.addService('web')
           world.start()
           await world.rightPods()
-          await referee.run(45_000)
+          await judge.run(45_000)
           world.killNode('node-2')
-          await referee.eventually(() => {
+          await judge.eventually(() => {
             if (isReady(world.get<Node>(resources.nodes, 'node-2'))) return 'node-2 is still Ready.'
             const stranded = world
               .list<Pod>(resources.pods)
@@ -197,11 +197,11 @@ export function stagesOf(controllers: Controllers): Stages {
       scene('a node with a wrong clock is alive', NODES, {
         scenario: 'node-2 renews its Lease every 10 seconds, but its clock is an hour behind.',
         rule: 'A heartbeat is a change of spec.renewTime. Never compare that time with your own clock.',
-        async play(world, referee) {
+        async play(world, judge) {
           world.addNode('node-2', -3_600_000)
           world.addReplicaSet('web', 2)
           world.start()
-          await referee.run(100_000)
+          await judge.run(100_000)
           await world.rightPods()
         },
       }),
@@ -209,16 +209,16 @@ export function stagesOf(controllers: Controllers): Stages {
         scenario:
           'Your controllers cannot reach the API server for two minutes. The kubelets can, and renew their Leases.',
         rule: 'A node is dead only if the API server shows no new heartbeat. An old cache shows nothing.',
-        async play(world, referee) {
+        async play(world, judge) {
           world.addReplicaSet('web', 2)
           world.start()
           await world.rightPods()
-          await referee.run(10_000)
+          await judge.run(10_000)
           const reconnect = world.disconnect()
-          await referee.run(120_000)
+          await judge.run(120_000)
           world.server.listDelayMs.set(resources.leases, 6_000)
           reconnect()
-          await referee.run(30_000)
+          await judge.run(30_000)
         },
       }),
     ],
@@ -227,28 +227,28 @@ export function stagesOf(controllers: Controllers): Stages {
       scene('pods are not created twice', EXPECTATIONS, {
         scenario: 'A ReplicaSet wants 3 pods, later 5, and then 2. Watch events of pods are 10 seconds late.',
         rule: 'A ReplicaSet never gets more pods than it wants, and never loses more. Your own writes count before the cache shows them.',
-        async play(world, referee) {
+        async play(world, judge) {
           world.addReplicaSet('web', 3)
           world.lag(resources.pods, 10_000)
           world.start()
           for (const replicas of [3, 5, 2]) {
             world.scale('web', replicas)
             await world.rightPods(30_000)
-            await referee.run(3_000)
+            await judge.run(3_000)
           }
-          await referee.run(20_000)
+          await judge.run(20_000)
         },
       }),
       scene('an owner that is new is not gone', GARBAGE, {
         scenario:
           'A ReplicaSet and its pod are created together. Watch events of ReplicaSets are 10 seconds late, so you see the pod first.',
         rule: 'Each cache lags by another time. Before you delete a pod because its owner is missing, ask the API server.',
-        async play(world, referee) {
+        async play(world, judge) {
           world.start()
-          await referee.run(2_000)
+          await judge.run(2_000)
           world.lag(resources.replicaSets, 10_000)
           world.addPod('web-1', 'web', world.addReplicaSet('web', 1))
-          await referee.run(20_000)
+          await judge.run(20_000)
         },
       }),
     ],
@@ -257,7 +257,7 @@ export function stagesOf(controllers: Controllers): Stages {
       scene('one ReplicaSet that fails does not stop the others', REPLICA_SET, {
         scenario: 'The API server refuses every pod in the namespace "broke".',
         rule: 'A failure with one object never stops the others. That object is tried again, after a pause.',
-        async play(world, referee) {
+        async play(world, judge) {
           world.server.refuses = (request) => createsPod(request) && request.namespace === 'broke'
           world.addReplicaSet('broke/web', 1)
           world.addReplicaSet('web', 2)
@@ -265,8 +265,8 @@ export function stagesOf(controllers: Controllers): Stages {
           world.start()
           await world.rightPods(10_000, 'broke/web')
           await world.rightSlices()
-          await referee.run(5_000)
-          referee.note('the API server accepts the pods now')
+          await judge.run(5_000)
+          judge.note('the API server accepts the pods now')
           world.server.refuses = () => false
           await world.rightPods(60_000)
         },
@@ -275,14 +275,14 @@ export function stagesOf(controllers: Controllers): Stages {
         scenario:
           'One request for a pod is lost. Another is stored, but its answer is lost. Both give a ConnectionError. Watch events of pods are 10 seconds late.',
         rule: 'After a ConnectionError, find out what is stored before you create another pod.',
-        async play(world, referee) {
+        async play(world, judge) {
           world.addReplicaSet('web', 3)
           world.lag(resources.pods, 10_000)
           world.lose('request', createsPod)
           world.lose('answer', createsPod)
           world.start()
           await world.rightPods(60_000)
-          await referee.run(20_000)
+          await judge.run(20_000)
         },
       }),
     ],
@@ -292,7 +292,7 @@ export function stagesOf(controllers: Controllers): Stages {
         scenario:
           'Your controllers are killed directly after each pod that they create. After each start, the list of pods takes 3 seconds.',
         rule: 'All that matters is in the API server. After a start, act only when the first lists have come: an empty cache does not mean that there are no pods.',
-        async play(world, referee) {
+        async play(world, judge) {
           world.addReplicaSet('web', 3)
           world.addService('web')
           world.server.listDelayMs.set(resources.pods, 3_000)
@@ -300,7 +300,7 @@ export function stagesOf(controllers: Controllers): Stages {
           world.start()
           await world.rightPods(60_000)
           await world.rightSlices(30_000)
-          await referee.run(10_000)
+          await judge.run(10_000)
           world.crash()
           await world.expectRest(10_000)
         },
@@ -310,7 +310,7 @@ export function stagesOf(controllers: Controllers): Stages {
           'Pods of two ReplicaSets are deleted or fail at random. Messages are late or lost, watches end, and your controllers are killed after some writes.',
         rule: 'No ReplicaSet ever gets too many pods. When the faults are over, pods and slices are right.',
         seeds: 4,
-        async play(world, referee) {
+        async play(world, judge) {
           const { random } = world
           const sets = [world.addReplicaSet('web', 3), world.addReplicaSet('shop/web', 2)]
           for (const key of ['web', 'shop/web']) world.addService(key)
@@ -318,7 +318,7 @@ export function stagesOf(controllers: Controllers): Stages {
           world.disturb({ delayMs: 100, watchLagMs: 2_000, lostRequests: 0.05, lostAnswers: 0.1 })
           world.start()
           for (let round = 0; round < 12; round++) {
-            await referee.run(random.below(6_000))
+            await judge.run(random.below(6_000))
             const running = world.podsOf(random.pick(sets)).filter(isReady)
             if (running.length === 0) continue
             const key = objectKey(random.pick(running))

@@ -5,8 +5,8 @@ import { controllerOf, objectKey } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { matchesLabels } from '#kit/api/selectors.ts'
 import type { Context } from '#kit/contracts/component-context.ts'
-import { Bench } from '#simulation/judge/bench.ts'
-import type { Referee } from '#simulation/judge/referee.ts'
+import { FakeCluster } from '#simulation/judge/fake-cluster.ts'
+import type { Judge } from '#simulation/judge/judge.ts'
 
 export type Controllers = (context: Context) => Promise<void>
 
@@ -15,13 +15,13 @@ const HEARTBEAT_MS = 10_000
 const MIN_SILENCE_MS = 30_000
 const SPEC = { containers: [{ name: 'web', image: 'demo', ports: [{ name: 'http', containerPort: 8080 }] }] }
 
-export class World extends Bench {
+export class ControllersWorld extends FakeCluster {
   /** By node: the time of its last heartbeat, and whether more will come. */
   readonly #nodes = new Map<string, { lastBeatMs: number; isAlive: boolean }>()
   #started = 0
 
-  constructor(referee: Referee, controllers: Controllers) {
-    super(referee, (context) => referee.start(controllers, context))
+  constructor(judge: Judge, controllers: Controllers) {
+    super(judge, (context) => judge.start(controllers, context))
     this.addNode('node-1')
     this.onChange<Pod>(resources.pods, ({ isYours, before, after }) => {
       const beginsDeletion =
@@ -32,13 +32,13 @@ export class World extends Bench {
         problem = `You have removed the pod ${objectKey(before)} at once. Its containers may still run: only its kubelet may do that.`
       else if (isYours && beginsDeletion) problem = this.#whyKeep(before)
       else if (isYours && !before) problem = this.#whyNotCreate(after!)
-      if (problem) referee.report(problem)
+      if (problem) judge.report(problem)
       if (after && (!before || beginsDeletion))
         this.clock.setTimer(before ? 15_000 : 300, () => this.#playKubelet(after))
     })
     this.onChange<Node>(resources.nodes, ({ isYours, before, after }) => {
       if (!isYours || !before || isReady(after) || this.#mayBeDead(before.metadata.name)) return
-      referee.report(`You have given up ${before.metadata.name}, but ${this.#lastBeatOf(before.metadata.name)}.`)
+      judge.report(`You have given up ${before.metadata.name}, but ${this.#lastBeatOf(before.metadata.name)}.`)
     })
   }
 
@@ -60,7 +60,7 @@ export class World extends Bench {
   }
 
   killNode(name: string): void {
-    this.referee.note(`${name} dies: its Lease is not renewed any more`)
+    this.judge.note(`${name} dies: its Lease is not renewed any more`)
     this.#nodes.get(name)!.isAlive = false
   }
 
@@ -101,7 +101,7 @@ export class World extends Bench {
 
   /** Waits until each ReplicaSet has its pods, and these run. */
   rightPods(withinMs = 10_000, except?: string): Promise<void> {
-    return this.referee.eventually(() => {
+    return this.judge.eventually(() => {
       for (const set of this.list<ReplicaSet>(resources.replicaSets).filter((each) => objectKey(each) !== except)) {
         const pods = this.podsOf(set)
         const wanted = set.spec!.replicas
@@ -123,7 +123,7 @@ export class World extends Bench {
   /** Waits until the slices of each Service with a selector lead to its ready pods. */
   rightSlices(withinMs = 10_000): Promise<void> {
     const problems = () => this.list<Service>(resources.services).map((service) => this.#wrongSlices(service))
-    return this.referee.eventually(() => problems().find(Boolean), withinMs)
+    return this.judge.eventually(() => problems().find(Boolean), withinMs)
   }
 
   #wrongSlices(service: Stored<Service>): string | undefined {

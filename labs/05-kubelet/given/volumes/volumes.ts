@@ -139,9 +139,9 @@ function insidePath(path: string): string {
   return normal
 }
 
-type Check = readonly [is: (found: Stats) => boolean, what: string]
+type HostPathCheck = readonly [is: (found: Stats) => boolean, what: string]
 
-const CHECKS: Readonly<Record<string, Check>> = {
+const CHECKS: Readonly<Record<string, HostPathCheck>> = {
   Directory: [(found) => found.isDirectory(), 'a directory'],
   File: [(found) => found.isFile(), 'a file'],
   Socket: [(found) => found.isSocket(), 'a socket file'],

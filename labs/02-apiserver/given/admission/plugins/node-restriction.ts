@@ -19,14 +19,14 @@ import { type AdmissionPlugin, type AdmissionReview, type ClusterView, createdOb
 import { MIRROR_ANNOTATION } from './new-pods.ts'
 
 /** Why not, or undefined. */
-type Check = (
+type NodeRestriction = (
   node: string,
   review: AdmissionReview,
   cluster: ClusterView,
 ) => Promise<string | undefined> | string | undefined
 
 /** By operation, resource and subresource. */
-const checks: Readonly<Record<string, Check>> = {
+const checks: Readonly<Record<string, NodeRestriction>> = {
   'CREATE pods': checkMirrorPod,
   'UPDATE pods/status': (node, { draft, old }) =>
     isDeepStrictEqual(draft?.metadata?.labels ?? {}, old?.metadata.labels ?? {})

@@ -8,7 +8,7 @@ import type { ObjectMeta, PodSpec } from '#kit/api/objects.ts'
 
 const APPARMOR_ANNOTATION = 'container.apparmor.security.beta.kubernetes.io/'
 
-const appArmorProfile: Check = (pod) => {
+const appArmorProfile: PodSecurityCheck = (pod) => {
   const isWrong = (type = 'RuntimeDefault') => type !== 'RuntimeDefault' && type !== 'Localhost'
   const setters = settersOf(pod, ({ appArmorProfile }) => isWrong(appArmorProfile?.type))
   const types = contextsOf(pod).flatMap(({ appArmorProfile: profile }) =>
@@ -31,7 +31,7 @@ const DEFAULT_CAPABILITIES =
     ' ',
   )
 
-export const defaultCapabilities: Check = (pod) => {
+export const defaultCapabilities: PodSecurityCheck = (pod) => {
   const wrong = (add: readonly string[] = []) => add.filter((one) => !DEFAULT_CAPABILITIES.includes(one))
   const containers = containersWhere(pod, ({ securityContext }) => wrong(securityContext?.capabilities?.add).length > 0)
   const added = distinct(contextsOf(pod).flatMap(({ capabilities }) => wrong(capabilities?.add)))
@@ -39,18 +39,18 @@ export const defaultCapabilities: Check = (pod) => {
   return finding(containers, 'non-default capabilities', what)
 }
 
-const hostNamespaces: Check = ({ spec }) => {
+const hostNamespaces: PodSecurityCheck = ({ spec }) => {
   const shared = (['hostNetwork', 'hostPID', 'hostIPC'] as const).filter((field) => spec[field])
   const detail = shared.map((field) => `${field}=true`).join(', ')
   return detail ? { reason: 'host namespaces', detail } : undefined
 }
 
-export const hostPathVolumes: Check = ({ spec }) => {
+export const hostPathVolumes: PodSecurityCheck = ({ spec }) => {
   const names = (spec.volumes ?? []).filter(({ hostPath }) => hostPath).map(({ name }) => name)
   return names.length > 0 ? { reason: 'hostPath volumes', detail: named('volume', names) } : undefined
 }
 
-const hostPorts: Check = (pod) => {
+const hostPorts: PodSecurityCheck = (pod) => {
   const ports: string[] = []
   const containers = containersWhere(pod, (container) => {
     const used = (container.ports ?? []).flatMap(({ hostPort }) => (hostPort ? [String(hostPort)] : []))
@@ -62,19 +62,19 @@ const hostPorts: Check = (pod) => {
   return finding(containers, 'hostPort', `${use} ${plural('hostPort', all.length)} ${all.join(', ')}`)
 }
 
-const privileged: Check = (pod) => {
+const privileged: PodSecurityCheck = (pod) => {
   const containers = containersWhere(pod, ({ securityContext }) => securityContext?.privileged === true)
   return finding(containers, 'privileged', 'must not set securityContext.privileged=true')
 }
 
-const procMount: Check = (pod) => {
+const procMount: PodSecurityCheck = (pod) => {
   const isWrong = (value = 'Default') => value !== 'Default'
   const containers = containersWhere(pod, ({ securityContext }) => isWrong(securityContext?.procMount))
   const values = distinct(contextsOf(pod).flatMap(({ procMount: value }) => (value && isWrong(value) ? [value] : [])))
   return finding(containers, 'procMount', `must not set securityContext.procMount to ${quoted(values)}`)
 }
 
-const seLinuxOptions: Check = (pod, minor) => {
+const seLinuxOptions: PodSecurityCheck = (pod, minor) => {
   const allowed = [
     '',
     'container_t',
@@ -97,7 +97,7 @@ const seLinuxOptions: Check = (pod, minor) => {
   return finding(setters, 'seLinuxOptions', `set forbidden securityContext.seLinuxOptions: ${wrong.join('; ')}`)
 }
 
-export const seccompProfile: Check = (pod, minor) => {
+export const seccompProfile: PodSecurityCheck = (pod, minor) => {
   // Before 1.19, there were only annotations.
   if (minor < 19) return undefined
   const isWrong = (type = 'RuntimeDefault') => type !== 'RuntimeDefault' && type !== 'Localhost'
@@ -123,19 +123,19 @@ const SAFE_SYSCTLS: ReadonlyMap<string, number> = new Map([
   ['net.ipv4.tcp_keepalive_probes', 29],
 ])
 
-const sysctls: Check = ({ spec }, minor) => {
+const sysctls: PodSecurityCheck = ({ spec }, minor) => {
   const names = (spec.securityContext?.sysctls ?? []).map(({ name }) => name)
   const isSafe = (since: number | undefined) => since !== undefined && since <= minor
   const forbidden = names.filter((name) => !isSafe(SAFE_SYSCTLS.get(name)))
   return forbidden.length > 0 ? { reason: 'forbidden sysctls', detail: forbidden.join(', ') } : undefined
 }
 
-const windowsHostProcess: Check = (pod) => {
+const windowsHostProcess: PodSecurityCheck = (pod) => {
   const setters = settersOf(pod, ({ windowsOptions }) => windowsOptions?.hostProcess === true)
   return finding(setters, 'hostProcess', 'must not set securityContext.windowsOptions.hostProcess=true')
 }
 
-export const baselineChecks: readonly Check[] = [
+export const baselineChecks: readonly PodSecurityCheck[] = [
   appArmorProfile,
   defaultCapabilities,
   hostNamespaces,
@@ -167,7 +167,7 @@ export interface Finding {
  *
  * @param minor of the version of the standard: 32 for "v1.32", Infinity for "latest"
  */
-export type Check = (pod: CheckedPod, minor: number) => Finding | undefined
+export type PodSecurityCheck = (pod: CheckedPod, minor: number) => Finding | undefined
 
 type Container = PodSpec['containers'][number]
 type SecurityContext = NonNullable<PodSpec['securityContext']> & NonNullable<Container['securityContext']>

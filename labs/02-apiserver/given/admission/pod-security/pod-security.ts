@@ -15,7 +15,7 @@ import { forbidden, invalid } from '../../errors.ts'
 import { invalidValue } from '../../validation/field-errors.ts'
 import { podTemplateIn } from '../../validation/pod-warnings.ts'
 import type { AdmissionPlugin, AdmissionReview, ClusterView } from '../plugin.ts'
-import { baselineChecks, type Check, type CheckedPod, type Finding } from './baseline.ts'
+import { baselineChecks, type CheckedPod, type Finding, type PodSecurityCheck } from './baseline.ts'
 import { restrictedChecks } from './restricted.ts'
 
 export const podSecurity: AdmissionPlugin = {
@@ -138,7 +138,7 @@ export interface Standard {
 
 const LEVELS: readonly Level[] = ['privileged', 'baseline', 'restricted']
 
-const CHECKS: Readonly<Record<Level, readonly Check[]>> = {
+const CHECKS: Readonly<Record<Level, readonly PodSecurityCheck[]>> = {
   privileged: [],
   baseline: baselineChecks,
   restricted: restrictedChecks,

@@ -6,7 +6,6 @@
  */
 import {
   baselineChecks,
-  type Check,
   type CheckedPod,
   containersWhere,
   contextsOf,
@@ -15,6 +14,7 @@ import {
   finding,
   hostPathVolumes,
   named,
+  type PodSecurityCheck,
   plural,
   quoted,
   seccompProfile,
@@ -26,14 +26,14 @@ function isExempt({ spec }: CheckedPod, minor: number): boolean {
   return minor >= 25 && spec.os?.name === 'windows'
 }
 
-const allowPrivilegeEscalation: Check = (pod, minor) => {
+const allowPrivilegeEscalation: PodSecurityCheck = (pod, minor) => {
   if (minor < 8 || isExempt(pod, minor)) return undefined
   const containers = containersWhere(pod, ({ securityContext }) => securityContext?.allowPrivilegeEscalation !== false)
   const what = 'must set securityContext.allowPrivilegeEscalation=false'
   return finding(containers, 'allowPrivilegeEscalation != false', what)
 }
 
-const restrictedCapabilities: Check = (pod, minor) => {
+const restrictedCapabilities: PodSecurityCheck = (pod, minor) => {
   if (isExempt(pod, minor)) return undefined
   const wrong = (add: readonly string[] = []) => add.filter((one) => one !== 'NET_BIND_SERVICE')
   const keeping = containersWhere(pod, ({ securityContext }) => !securityContext?.capabilities?.drop?.includes('ALL'))
@@ -61,7 +61,7 @@ const ALLOWED_VOLUMES = [
   'secret',
 ]
 
-const restrictedVolumes: Check = ({ spec }) => {
+const restrictedVolumes: PodSecurityCheck = ({ spec }) => {
   const types = (spec.volumes ?? []).flatMap(({ name, ...volume }) => {
     const [type] = Object.keys(volume)
     return type === undefined || ALLOWED_VOLUMES.includes(type) ? [] : [{ name, type }]
@@ -78,7 +78,7 @@ const restrictedVolumes: Check = ({ spec }) => {
 }
 
 /** A container without its own value inherits the pod's. */
-const runAsNonRoot: Check = (pod) => {
+const runAsNonRoot: PodSecurityCheck = (pod) => {
   const reason = 'runAsNonRoot != true'
   const setters = settersOf(pod, ({ runAsNonRoot: value }) => value === false)
   if (setters) return finding(setters, reason, 'must not set securityContext.runAsNonRoot=false')
@@ -88,12 +88,12 @@ const runAsNonRoot: Check = (pod) => {
   return containers.length > 0 ? { reason, detail } : undefined
 }
 
-const runAsUser: Check = (pod, minor) => {
+const runAsUser: PodSecurityCheck = (pod, minor) => {
   const setters = minor < 23 ? undefined : settersOf(pod, ({ runAsUser: user }) => user === 0)
   return finding(setters, 'runAsUser=0', 'must not set runAsUser=0')
 }
 
-const requiredSeccompProfile: Check = (pod, minor) => {
+const requiredSeccompProfile: PodSecurityCheck = (pod, minor) => {
   if (minor < 19 || isExempt(pod, minor)) return undefined
   const wrong = seccompProfile(pod, minor)
   if (wrong || pod.spec.securityContext?.seccompProfile) return wrong
@@ -104,7 +104,7 @@ const requiredSeccompProfile: Check = (pod, minor) => {
 
 const replaced = [defaultCapabilities, hostPathVolumes, seccompProfile]
 
-export const restrictedChecks: readonly Check[] = [
+export const restrictedChecks: readonly PodSecurityCheck[] = [
   ...baselineChecks.filter((check) => !replaced.includes(check)),
   allowPrivilegeEscalation,
   (pod, minor) => (minor < 22 ? defaultCapabilities : restrictedCapabilities)(pod, minor),

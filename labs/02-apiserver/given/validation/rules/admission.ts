@@ -6,11 +6,11 @@
 import {
   all,
   atMost,
-  type Check,
   chosen,
   dnsSubdomain,
   each,
   eitherOf,
+  type FieldCheck,
   type FieldChecks,
   isMissing,
   needed,
@@ -25,7 +25,7 @@ import { subdomainProblem } from '../names.ts'
 
 /** A list in which "*" stands for everything. */
 const listOf =
-  (what: string, mayBeEmpty = false): Check =>
+  (what: string, mayBeEmpty = false): FieldCheck =>
   (value, path) => {
     const items = (value ?? []) as readonly string[]
     if (items.length === 0) return [required(path)]
@@ -40,7 +40,7 @@ const listOf =
 const emptyItems = (items: readonly string[], path: string) =>
   items.flatMap((item, index) => (item ? [] : [required(`${path}[${index}]`)]))
 
-const resourceNames: Check = (value, path) => {
+const resourceNames: FieldCheck = (value, path) => {
   const items = (value ?? []) as readonly string[]
   if (items.length === 0) return [required(path)]
   const plain = items.filter((item) => !item.includes('/'))
@@ -65,7 +65,7 @@ const matchConditions = all(atMost(64), uniqueBy('name'))
 
 const VERSIONS = ['v1', 'v1beta1']
 
-const reviewVersions: Check = (value, path) => {
+const reviewVersions: FieldCheck = (value, path) => {
   const versions = (value ?? []) as readonly string[]
   const isKnown = versions.length === 0 || versions.some((version) => VERSIONS.includes(version))
   return isKnown ? [] : [invalidValue(path, goValue(versions), `must include at least one of ${VERSIONS.join(', ')}`)]
@@ -88,7 +88,7 @@ const webhook: FieldChecks = {
 
 const URL_FORM = '; desired format: https://host[/path]'
 
-const url: Check = (value, path) => {
+const url: FieldCheck = (value, path) => {
   if (value === undefined) return []
   if (!URL.canParse(String(value))) return [required(path, `url must be a valid URL${URL_FORM}`)]
   const { protocol, username, password, hash, search } = new URL(String(value))
@@ -101,10 +101,10 @@ const url: Check = (value, path) => {
   ]
 }
 
-const matchConstraints: Check = (value, path) =>
+const matchConstraints: FieldCheck = (value, path) =>
   value ? needed()((value as Record<string, unknown>).resourceRules, `${path}.resourceRules`, {}) : [required(path)]
 
-const somethingToValidate: Check = (_value, path, { validations, auditAnnotations }) =>
+const somethingToValidate: FieldCheck = (_value, path, { validations, auditAnnotations }) =>
   isMissing(validations) && isMissing(auditAnnotations)
     ? ['validations', 'auditAnnotations'].map((field) =>
         required(`${path}.${field}`, 'validations or auditAnnotations must contain at least one item'),
@@ -114,7 +114,7 @@ const somethingToValidate: Check = (_value, path, { validations, auditAnnotation
 const BOTH =
   'must not contain both Deny and Warn (repeating the same validation failure information in the API response and headers serves no purpose)'
 
-const actions: Check = (value, path) => {
+const actions: FieldCheck = (value, path) => {
   const words = (value ?? []) as readonly string[]
   return [
     ...words.flatMap((word, index) =>

@@ -1,7 +1,16 @@
 /** PersistentVolumes and their claims. Source: kubernetes `pkg/apis/core/validation/validation.go`. */
 import type { PersistentVolume, PersistentVolumeClaim } from '#kit/api/objects.ts'
 import { parseQuantity } from '#kit/api/quantity.ts'
-import { all, anyOf, type Check, dnsSubdomain, type FieldChecks, needed, withoutBacksteps, wordsOf } from '../checks.ts'
+import {
+  all,
+  anyOf,
+  dnsSubdomain,
+  type FieldCheck,
+  type FieldChecks,
+  needed,
+  withoutBacksteps,
+  wordsOf,
+} from '../checks.ts'
 import { forbiddenField, invalidValue, notSupported, required } from '../field-errors.ts'
 import { extraTypeErrors } from './volumes.ts'
 
@@ -21,17 +30,17 @@ const VOLUME_TYPES =
     ' ',
   )
 
-const localAffinity: Check = (value, path, { local }) =>
+const localAffinity: FieldCheck = (value, path, { local }) =>
   local && !value ? [required(path, 'Local volume requires node affinity')] : []
 
-const oneType: Check = (_value, path, spec) =>
+const oneType: FieldCheck = (_value, path, spec) =>
   extraTypeErrors(
     VOLUME_TYPES.filter((type) => spec[type]),
     path,
   )
 
 /** Recycling deletes all files of the volume. */
-const recyclesRoot: Check = (value, path) => {
+const recyclesRoot: FieldCheck = (value, path) => {
   const { persistentVolumeReclaimPolicy: policy, hostPath } = value as NonNullable<PersistentVolume['spec']>
   const isRoot = policy === 'Recycle' && hostPath?.path?.split('/').every((part) => part === '' || part === '.')
   const detail = "may not be 'recycle' for a hostPath mount of '/'"
@@ -39,20 +48,20 @@ const recyclesRoot: Check = (value, path) => {
 }
 
 /** An amount of storage that was sent: not zero. */
-const storage: Check = (value, path) => {
+const storage: FieldCheck = (value, path) => {
   const { storage: amount } = (value ?? {}) as { storage?: string }
   return amount !== undefined && parseQuantity(amount).nanos <= 0n
     ? [invalidValue(`${path.replace(/\.requests$/, '')}[storage]`, JSON.stringify(amount), 'must be greater than zero')]
     : []
 }
 
-const onlyStorage: Check = (value, path) =>
+const onlyStorage: FieldCheck = (value, path) =>
   Object.keys(value ?? {}).flatMap((name) => (name === 'storage' ? [] : [notSupported(path, name, ['storage'])]))
 
-const requestedStorage: Check = (value, path) =>
+const requestedStorage: FieldCheck = (value, path) =>
   needed()((value as ClaimSpec['resources'])?.requests?.storage, `${path}[storage]`, {})
 
-const dataSource: Check = (value, path) => {
+const dataSource: FieldCheck = (value, path) => {
   if (!value) return []
   const { apiGroup, kind = '', name } = value as NonNullable<ClaimSpec['dataSource']>
   const detail = "must be 'PersistentVolumeClaim' when referencing the default apiGroup"
@@ -64,7 +73,7 @@ const dataSource: Check = (value, path) => {
   ]
 }
 
-const sameSource: Check = (value, path) => {
+const sameSource: FieldCheck = (value, path) => {
   const { dataSource: source, dataSourceRef: reference } = value as ClaimSpec
   const differs =
     source && reference && (['apiGroup', 'kind', 'name'] as const).some((at) => source[at] !== reference[at])

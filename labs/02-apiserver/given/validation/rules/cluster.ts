@@ -3,12 +3,12 @@ import {
   aboveZero,
   alike,
   all,
-  type Check,
   chosen,
   dnsLabel,
   dnsSubdomain,
   each,
   eitherOf,
+  type FieldCheck,
   type FieldChecks,
   labels,
   labelValue,
@@ -30,7 +30,7 @@ import { range } from './network.ts'
 import { labelKey } from './selectors.ts'
 
 /** Taints are a map of keys and effects. */
-const taints: Check = (value, path) => {
+const taints: FieldCheck = (value, path) => {
   const items = (value ?? []) as { key?: string; value?: string; effect?: string }[]
   // Upstream shows them elsewhere.
   const at = path.replace('spec', 'metadata')
@@ -46,7 +46,7 @@ const taints: Check = (value, path) => {
 const priority = (most: number) =>
   orZero(numberThat((number) => number > 0 && number <= most, `must be positive and less than ${most}`))
 
-const signerName: Check = (value, path) => {
+const signerName: FieldCheck = (value, path) => {
   if (!value) return [required(path)]
   const detail = "must be a fully qualified domain and path of the form 'example.com/signer-name'"
   return /^[a-z0-9-]+(\.[a-z0-9-]+)+\/[^/].*$/.test(String(value))
@@ -63,7 +63,7 @@ export const kindName = textThat((text) => {
   return problem && `may have mixed case, but should otherwise match: ${problem}`
 })
 
-const notLikeKind: Check = (value, path, { kind }) =>
+const notLikeKind: FieldCheck = (value, path, { kind }) =>
   value && value === kind ? [invalidValue(path, JSON.stringify(value), 'kind and listKind may not be the same')] : []
 
 const COLUMN_TYPES = ['boolean', 'date', 'integer', 'number', 'string']

@@ -5,9 +5,9 @@ import {
   alike,
   all,
   atList,
-  type Check,
   each,
   eachContainer,
+  type FieldCheck,
   type FieldChecks,
   forbidden,
   ifGiven,
@@ -23,26 +23,26 @@ import {
 import { duplicate, forbiddenField, invalidValue, required } from '../field-errors.ts'
 
 const HANDLERS = ['exec', 'httpGet', 'tcpSocket', 'grpc', 'sleep']
-const handler: Check = (_value, path, part) => {
+const handler: FieldCheck = (_value, path, part) => {
   const given = HANDLERS.filter((field) => part[field] !== undefined)
   if (given.length === 0) return [required(path, 'must specify a handler type')]
   return given.slice(1).map((field) => forbiddenField(`${path}.${field}`, 'may not specify more than 1 handler type'))
 }
 
 /** A probe that succeeds once is enough where failing has consequences. */
-const succeedsOnce: Check = (value, path) => {
+const succeedsOnce: FieldCheck = (value, path) => {
   const { successThreshold = 1 } = (value ?? {}) as { successThreshold?: number }
   return successThreshold === 1 ? [] : [invalidValue(`${path}.successThreshold`, String(successThreshold), 'must be 1')]
 }
 
 /** A readiness probe never stops its container. */
-const withoutGracePeriod: Check = (value, path) => {
+const withoutGracePeriod: FieldCheck = (value, path) => {
   const seconds = (value as Container['readinessProbe'])?.terminationGracePeriodSeconds
   const at = `${path}.terminationGracePeriodSeconds`
   return seconds === undefined ? [] : [invalidValue(at, String(seconds), 'must not be set for readinessProbes')]
 }
 
-const headerName: Check = (value, path) => {
+const headerName: FieldCheck = (value, path) => {
   const { name = '' } = value as { name?: string }
   const detail =
     "a valid HTTP header must consist of alphanumeric characters or '-' (e.g. 'X-Header-Name', regex used for validation is '[-A-Za-z0-9]+')"
@@ -59,7 +59,7 @@ function hostPortErrors(containers: readonly Container[], pathOf: (index: number
   return repeatedItems(used, ({ key }) => key).map(([, { key, at }]) => duplicate(at, JSON.stringify(key)))
 }
 
-const mainContainers: Check = (value, path, { hostNetwork }) => {
+const mainContainers: FieldCheck = (value, path, { hostNetwork }) => {
   const containers = (value ?? []) as Container[]
   const ownErrors = containers.flatMap(({ restartPolicy, ports = [] }, i) => [
     ...forbidden('may not be set for non-init containers')(restartPolicy, `${path}[${i}].restartPolicy`, {}),
@@ -73,7 +73,7 @@ const mainContainers: Check = (value, path, { hostNetwork }) => {
 }
 
 /** Only a sidecar keeps running, so only a sidecar has probes and hooks. */
-const initContainer: Check = (value, path) => {
+const initContainer: FieldCheck = (value, path) => {
   const container = value as Container
   const fields = (['lifecycle', 'livenessProbe', 'readinessProbe', 'startupProbe'] as const).filter(
     (field) => container[field] && container.restartPolicy !== 'Always',
@@ -97,7 +97,7 @@ function sleepErrors({ lifecycle }: Container, path: string, { terminationGraceP
 }
 
 /** Only in a pod. In a template, some tools write " " for an image that they fill in later. */
-const trimmedImages: Check = (value, path) =>
+const trimmedImages: FieldCheck = (value, path) =>
   eachContainer(({ image = '' }, at) =>
     image === image.trim()
       ? []

@@ -3,8 +3,8 @@ import type { EnvVar } from '#kit/api/objects.ts'
 import {
   all,
   atList,
-  type Check,
   dnsSubdomain,
+  type FieldCheck,
   type FieldChecks,
   isMissing,
   needed,
@@ -22,12 +22,12 @@ const variableName = textThat((text) =>
     : "a valid environment variable name must consist only of printable ASCII characters other than '='",
 )
 
-const valueOrSource: Check = (valueFrom, path, { value }) =>
+const valueOrSource: FieldCheck = (valueFrom, path, { value }) =>
   valueFrom && value ? [invalidValue(path, '""', 'may not be specified when `value` is not empty')] : []
 
 /** Exactly one of some fields. */
 const oneOfFields =
-  (fields: readonly string[], none: string): Check =>
+  (fields: readonly string[], none: string): FieldCheck =>
   (_value, path, part) => {
     const given = fields.filter((field) => part[field] !== undefined).length
     if (given === 1) return []
@@ -46,7 +46,7 @@ const ONE_KEY = /^metadata\.(labels|annotations)\['(.+)'\]$/
 
 /** A `fieldRef` to one label, one annotation, or one of these fields. Files and variables have different lists. */
 export const podField =
-  (allowed: readonly string[]): Check =>
+  (allowed: readonly string[]): FieldCheck =>
   (value, path) => {
     if (!value) return []
     const { apiVersion = 'v1', fieldPath } = value as NonNullable<NonNullable<EnvVar['valueFrom']>['fieldRef']>
@@ -64,14 +64,14 @@ const RESOURCES = ['limits', 'requests'].flatMap((part) =>
   ['cpu', 'ephemeral-storage', 'memory'].map((name) => `${part}.${name}`),
 )
 
-const resourceField: Check = (value, path, part) => {
+const resourceField: FieldCheck = (value, path, part) => {
   if (isMissing(value)) return [required(path)]
   return /^(limits|requests)\.hugepages-/.test(String(value)) ? [] : wordOf(RESOURCES)(value, path, part)
 }
 
 const BYTE_UNITS = ['1', '1k', '1M', '1G', '1T', '1P', '1E', '1Ki', '1Mi', '1Gi', '1Ti', '1Pi', '1Ei']
 
-const divisor: Check = (value = '0', path, { resource }) => {
+const divisor: FieldCheck = (value = '0', path, { resource }) => {
   const [, name] = /\.(cpu|memory|ephemeral-storage|hugepages)/.exec(String(resource)) ?? []
   const units = name === 'cpu' ? ['1m', '1'] : BYTE_UNITS
   if (!name || value === '0' || units.includes(String(value))) return []

@@ -1,7 +1,7 @@
 /** Jobs whose pods have indexes, and the fields that only these Jobs have. Source: kubernetes `pkg/apis/batch/validation/validation.go`. */
 import type { Job } from '#kit/api/objects.ts'
 import type { FieldError } from '#kit/contracts/apiserver.ts'
-import { all, anyOf, type Check, type FieldChecks, needed, notBelowZero } from '../checks.ts'
+import { all, anyOf, type FieldCheck, type FieldChecks, needed, notBelowZero } from '../checks.ts'
 import { invalidValue, required } from '../field-errors.ts'
 import { dnsLabelProblem } from '../names.ts'
 
@@ -10,7 +10,7 @@ type JobSpec = NonNullable<Job['spec']>
 /** The status lists indexes, and must stay small enough to be stored. */
 const MAX_INDEXES = 100_000
 
-const indexes: Check = (value, path) => {
+const indexes: FieldCheck = (value, path) => {
   const spec = value as JobSpec
   const { completionMode, completions, parallelism = 0, backoffLimitPerIndex, maxFailedIndexes } = spec
   const invalid = (field: keyof JobSpec, detail: string) =>
@@ -38,7 +38,7 @@ const indexes: Check = (value, path) => {
   return errors
 }
 
-const successRules: Check = (value, path) => {
+const successRules: FieldCheck = (value, path) => {
   const { successPolicy, completionMode, completions } = value as JobSpec
   if (completionMode !== 'Indexed' || completions === undefined) return []
   return (successPolicy?.rules ?? []).flatMap(({ succeededIndexes, succeededCount = 0 }, i) => {
@@ -85,7 +85,7 @@ function countIndexes(text: string, completions: number): { count: number } | { 
 }
 
 /** The host name of a pod is the name of its Job and its index. */
-const hostNames: Check = (value) => {
+const hostNames: FieldCheck = (value) => {
   const { metadata, spec } = value as Job
   if (spec?.completionMode !== 'Indexed' || !spec.completions) return []
   const longest = `${metadata?.name}-${spec.completions - 1}`

@@ -3,9 +3,9 @@ import type { Job } from '#kit/api/objects.ts'
 import { matchesLabelSelector } from '#kit/api/selectors.ts'
 import {
   alike,
-  type Check,
   chosen,
   domainPrefixedPath,
+  type FieldCheck,
   type FieldChecks,
   isMissing,
   needed,
@@ -23,7 +23,7 @@ const listed = (words: readonly string[]) =>
   chosen(words, `valid values: [${words.map((word) => `"${word}"`).join(' ')}]`)
 
 /** A rule of a `podFailurePolicy`: about exit codes or about conditions. */
-const failureRule: Check = (value, path) => {
+const failureRule: FieldCheck = (value, path) => {
   const { onExitCodes, onPodConditions } = value as Record<string, unknown>
   const hasConditions = !isMissing(onPodConditions)
   const invalid = (detail: string) => [
@@ -33,7 +33,7 @@ const failureRule: Check = (value, path) => {
   return onExitCodes || hasConditions ? [] : invalid('specifying one of OnExitCodes and OnPodConditions is required')
 }
 
-const exitCodes: Check = (value, path, { operator }) => {
+const exitCodes: FieldCheck = (value, path, { operator }) => {
   const codes = (value ?? []) as number[]
   if (codes.length === 0) return [invalidValue(path, '[]int32(nil)', 'at least one value is required')]
   const isOrdered = codes.every((code, i) => code >= (codes[i - 1] ?? code))
@@ -46,7 +46,7 @@ const exitCodes: Check = (value, path, { operator }) => {
 }
 
 /** What a `podFailurePolicy` needs of the rest of the Job. */
-const failurePolicy: Check = (value, path) => {
+const failurePolicy: FieldCheck = (value, path) => {
   const { podFailurePolicy, template, backoffLimitPerIndex } = value as JobSpec
   if (!podFailurePolicy) return []
   const { containers = [], initContainers = [], restartPolicy = '' } = template?.spec ?? {}
@@ -66,13 +66,13 @@ const failurePolicy: Check = (value, path) => {
   return [...errors, invalidValue(`${path}.template.spec.restartPolicy`, JSON.stringify(restartPolicy), detail)]
 }
 
-const replacement: Check = (value, path, { podFailurePolicy }) =>
+const replacement: FieldCheck = (value, path, { podFailurePolicy }) =>
   wordOf(podFailurePolicy ? ['Failed'] : ['Failed', 'TerminatingOrFailed'])(value, path, {})
 
 const AUTOMATIC_LABELS = ['controller-uid', 'job-name'].flatMap((key) => [key, `batch.kubernetes.io/${key}`])
 
 /** A Job must find its pods. Without `manualSelector`, it may select only by the labels that the server has added. */
-const selectsTemplate: Check = (value, path) => {
+const selectsTemplate: FieldCheck = (value, path) => {
   const { selector, manualSelector, template } = (value ?? {}) as Partial<JobSpec>
   const { labels = {} } = template?.metadata ?? {}
   if (!selector) return []
@@ -85,7 +85,7 @@ const selectsTemplate: Check = (value, path) => {
   return [invalidValue(`${path}.selector`, goValue(selector), '`selector` not auto-generated')]
 }
 
-const withoutSelector: Check = (value, path) => {
+const withoutSelector: FieldCheck = (value, path) => {
   const { selector, manualSelector } = (value ?? {}) as Partial<JobSpec>
   if (selector) return [invalidValue(`${path}.selector`, goValue(selector), '`selector` will be auto-generated')]
   const message = 'Unsupported value: true: supported values: "nil", "false"'

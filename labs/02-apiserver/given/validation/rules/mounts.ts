@@ -2,8 +2,8 @@
 import type { Container, PodSpec } from '#kit/api/objects.ts'
 import {
   all,
-  type Check,
   eachContainer,
+  type FieldCheck,
   type FieldChecks,
   needed,
   relativePath,
@@ -14,16 +14,16 @@ import {
 import { forbiddenField, invalidValue, notFoundValue } from '../field-errors.ts'
 
 const unique =
-  (field: string): Check =>
+  (field: string): FieldCheck =>
   (value, path) =>
     repeatedItems((value ?? []) as Record<string, unknown>[], (item) => item[field]).map(([i, item]) =>
       invalidValue(`${path}[${i}].${field}`, JSON.stringify(item[field] ?? ''), 'must be unique'),
     )
 
-const withoutSubPath: Check = (value, path, { subPath }) =>
+const withoutSubPath: FieldCheck = (value, path, { subPath }) =>
   value && subPath ? [invalidValue(path, JSON.stringify(value), 'subPathExpr and subPath are mutually exclusive')] : []
 
-const recursiveReadOnly: Check = (value, path, { readOnly, mountPropagation = 'None' }) => {
+const recursiveReadOnly: FieldCheck = (value, path, { readOnly, mountPropagation = 'None' }) => {
   if (value !== 'Enabled' && value !== 'IfPossible')
     return wordOf(['Disabled', 'Enabled', 'IfPossible'])(value, path, {})
   if (!readOnly) return [forbiddenField(path, 'may only be specified when readOnly is true')]
@@ -31,7 +31,7 @@ const recursiveReadOnly: Check = (value, path, { readOnly, mountPropagation = 'N
   return mountPropagation === 'None' ? [] : [forbiddenField(path, detail)]
 }
 
-const propagation: Check = (value, path) => {
+const propagation: FieldCheck = (value, path) => {
   const { volumeMounts = [], securityContext } = value as Container
   const detail = 'Bidirectional mount propagation is available only to privileged containers'
   return volumeMounts.flatMap(({ mountPropagation }, i) =>
@@ -42,7 +42,7 @@ const propagation: Check = (value, path) => {
 }
 
 /** A device is a claim that the container does not mount as well. */
-const devices: Check = (value, path) => {
+const devices: FieldCheck = (value, path) => {
   const volumes = new Map((value as PodSpec).volumes?.map((volume) => [volume.name, volume]))
   return eachContainer(({ volumeDevices = [], volumeMounts = [] }, container) => {
     const mountedNames = new Set(volumeMounts.map(({ name }) => name))

@@ -5,12 +5,12 @@ import {
   all,
   anyOf,
   between,
-  type Check,
   chosen,
   dnsLabel,
   dnsSubdomain,
   domainPrefixedPath,
   each,
+  type FieldCheck,
   type FieldChecks,
   ifGiven,
   ipAddress,
@@ -30,7 +30,7 @@ import { dns1035LabelProblem, subdomainProblem } from '../names.ts'
 const PROTOCOLS = ['TCP', 'UDP', 'SCTP']
 
 /** An address, and how many of its bits count. */
-export const range: Check = (value, path) => {
+export const range: FieldCheck = (value, path) => {
   const [address = '', bits = '', ...more] = String(value ?? '').split('/')
   const most = isIP(address) === 4 ? 32 : 128
   const isRange = isIP(address) !== 0 && /^\d{1,3}$/.test(bits) && Number(bits) <= most && more.length === 0
@@ -39,7 +39,7 @@ export const range: Check = (value, path) => {
 }
 
 /** The addresses of a slice are all of one type. */
-const endpointAddresses: Check = (value, path, { addressType }) =>
+const endpointAddresses: FieldCheck = (value, path, { addressType }) =>
   ((value ?? []) as { addresses?: string[] }[]).flatMap(({ addresses = [] }, i) =>
     addresses.flatMap((one, j) => {
       const at = `${path}[${i}].addresses[${j}]`
@@ -53,12 +53,12 @@ const endpointAddresses: Check = (value, path, { addressType }) =>
 
 const address: FieldChecks = { ip: ipAddress, hostname: dnsLabel, nodeName: dnsSubdomain }
 
-const namedIfSeveral: Check = (value, path) =>
+const namedIfSeveral: FieldCheck = (value, path) =>
   Array.isArray(value) && value.length > 1
     ? value.flatMap(({ name }, i) => needed()(name, `${path}[${i}].name`, {}))
     : []
 
-const backend: Check = (value, path) => {
+const backend: FieldCheck = (value, path) => {
   const { service, resource } = value as { service?: { port?: { name?: string; number?: number } }; resource?: unknown }
   if (!service) return resource ? [] : [invalidValue(path, '""', 'resource or service backend is required')]
   if (resource) return [invalidValue(path, '""', 'cannot set both resource and service backends')]
@@ -67,20 +67,20 @@ const backend: Check = (value, path) => {
   return name || number ? [] : [required(path, 'port name or number is required')]
 }
 
-const rulesOrBackend: Check = (value, path) => {
+const rulesOrBackend: FieldCheck = (value, path) => {
   const { rules, defaultBackend } = value as Record<string, unknown>
   if (!isMissing(rules) || defaultBackend) return []
   return [invalidValue(path, '[]networking.IngressRule(nil)', 'either `defaultBackend` or `rules` must be specified')]
 }
 
-const absolutePath: Check = (value, path, { pathType }) => {
+const absolutePath: FieldCheck = (value, path, { pathType }) => {
   const isAbsolute = String(value ?? '').startsWith('/') || (pathType === 'ImplementationSpecific' && !value)
   const isKnown = ['Exact', 'ImplementationSpecific', 'Prefix'].includes(pathType as string)
   return isAbsolute || !isKnown ? [] : [invalidValue(path, JSON.stringify(value ?? ''), 'must be an absolute path')]
 }
 
 /** Parameters of an IngressClass are in a namespace, or they are not. */
-const namespaceOfScope: Check = (value, path, { scope }) => {
+const namespaceOfScope: FieldCheck = (value, path, { scope }) => {
   const why = `\`parameters.scope\` is set to '${scope}'`
   if (scope === 'Cluster' && value) return [forbiddenField(path, why)]
   return scope === 'Namespace' && !value ? [required(path, why)] : []
@@ -92,7 +92,7 @@ const host = textThat((text) => {
   return subdomainProblem(text.replace(/^\*\./, ''))
 })
 
-const lastPort: Check = (value, path, { port: first }) => {
+const lastPort: FieldCheck = (value, path, { port: first }) => {
   if (value === undefined) return []
   const invalid = (detail: string) => [invalidValue(path, String(value), detail)]
   if (first === undefined) return invalid('may not be specified when `port` is not specified')
@@ -103,7 +103,7 @@ const lastPort: Check = (value, path, { port: first }) => {
   ]
 }
 
-const policyTypes: Check = (value, path) => {
+const policyTypes: FieldCheck = (value, path) => {
   const types = (value ?? []) as string[]
   if (types.length > 2) {
     const shown = `[]networking.PolicyType{${types.map((type) => JSON.stringify(type)).join(', ')}}`
@@ -113,12 +113,12 @@ const policyTypes: Check = (value, path) => {
 }
 
 /** The usual cause is a forgotten dash in YAML, which makes one peer of two. */
-const blockAlone: Check = (_value, path, { ipBlock, podSelector, namespaceSelector }) =>
+const blockAlone: FieldCheck = (_value, path, { ipBlock, podSelector, namespaceSelector }) =>
   ipBlock && (podSelector || namespaceSelector)
     ? [forbiddenField(path, 'may not specify both ipBlock and another peer')]
     : []
 
-const insideBlock: Check = (value, path, { cidr }) => {
+const insideBlock: FieldCheck = (value, path, { cidr }) => {
   const block = parseCidr(String(cidr))
   const part = parseCidr(String(value))
   if (!block || !part) return []
@@ -128,7 +128,7 @@ const insideBlock: Check = (value, path, { cidr }) => {
     : [invalidValue(path, JSON.stringify(value), 'must be a strict subset of `cidr`')]
 }
 
-const subjectGroup: Check = (value, path, { kind }) => {
+const subjectGroup: FieldCheck = (value, path, { kind }) => {
   const group = kind === 'ServiceAccount' ? '' : 'rbac.authorization.k8s.io'
   return ['ServiceAccount', 'User', 'Group'].includes(kind as string) && (value ?? '') !== group
     ? [notSupported(path, value as string, [group])]

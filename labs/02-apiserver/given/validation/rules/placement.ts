@@ -3,10 +3,10 @@ import type { LabelSelector, PodSpec } from '#kit/api/objects.ts'
 import type { FieldError } from '#kit/contracts/apiserver.ts'
 import {
   all,
-  type Check,
   dnsLabel,
   dnsSubdomain,
   each,
+  type FieldCheck,
   type FieldChecks,
   isMissing,
   labels,
@@ -26,7 +26,7 @@ const positive = numberThat((value) => value > 0, 'must be greater than zero')
 const topologyKey = all(needed('can not be empty'), labelKey)
 
 const EFFECTS = ['NoSchedule', 'PreferNoSchedule', 'NoExecute']
-const effect: Check = (value, path, { tolerationSeconds }) => [
+const effect: FieldCheck = (value, path, { tolerationSeconds }) => [
   ...(tolerationSeconds !== undefined && value !== 'NoExecute'
     ? [invalidValue(path, JSON.stringify(value ?? ''), "effect must be 'NoExecute' when `tolerationSeconds` is set")]
     : []),
@@ -34,7 +34,7 @@ const effect: Check = (value, path, { tolerationSeconds }) => [
 ]
 
 /** Errors about the value are shown at the operator, too. */
-const tolerationOperator: Check = (operator, path, { key, value }) => {
+const tolerationOperator: FieldCheck = (operator, path, { key, value }) => {
   const errors: FieldError[] = []
   if (!key && operator !== 'Exists') {
     const detail = 'operator must be Exists when `key` is empty, which means "match all values and all keys"'
@@ -48,7 +48,7 @@ const tolerationOperator: Check = (operator, path, { key, value }) => {
 }
 
 /** Upstream shows the error at the earlier of two equal constraints. */
-const constraints: Check = (value, path) => {
+const constraints: FieldCheck = (value, path) => {
   const items = (value as PodSpec['topologySpreadConstraints']) ?? []
   const pairs = items.map((item) => `{${item.topologyKey}, ${item.whenUnsatisfiable}}`)
   const last = new Map(pairs.map((pair, i) => [pair, i]))
@@ -57,7 +57,7 @@ const constraints: Check = (value, path) => {
   )
 }
 
-const onlyWithDoNotSchedule: Check = (value, path, { whenUnsatisfiable = '' }) =>
+const onlyWithDoNotSchedule: FieldCheck = (value, path, { whenUnsatisfiable = '' }) =>
   value === undefined || whenUnsatisfiable === 'DoNotSchedule'
     ? []
     : [
@@ -69,7 +69,7 @@ const onlyWithDoNotSchedule: Check = (value, path, { whenUnsatisfiable = '' }) =
       ]
 
 /** Keys of the pod's own labels, which are added to the `labelSelector`. */
-const addedKeys: Check = (value, path, part) =>
+const addedKeys: FieldCheck = (value, path, part) =>
   isMissing(value) || part.labelSelector
     ? each(labelKey)(value, path, part)
     : [forbiddenField(path, 'must not be specified when labelSelector is not set')]
@@ -81,7 +81,7 @@ function keysInBoth(value: unknown, path: string, others: readonly string[], fie
   )(value, path, {})
 }
 
-const notInSelector: Check = (value, path, { labelSelector }) => {
+const notInSelector: FieldCheck = (value, path, { labelSelector }) => {
   const { matchLabels = {}, matchExpressions = [] } = (labelSelector ?? {}) as LabelSelector
   return keysInBoth(
     value,
@@ -91,14 +91,14 @@ const notInSelector: Check = (value, path, { labelSelector }) => {
   )
 }
 
-const notMismatched: Check = (value, path, { mismatchLabelKeys = [] }) =>
+const notMismatched: FieldCheck = (value, path, { mismatchLabelKeys = [] }) =>
   keysInBoth(value, path, mismatchLabelKeys as string[], 'mismatchLabelKeys')
 
 /** Upstream shows the field in the singular. */
-const namespaces: Check = (value, path) =>
+const namespaces: FieldCheck = (value, path) =>
   ((value ?? []) as string[]).flatMap((name) => dnsLabel(name, path.slice(0, -1), {}))
 
-const gates: Check = (value, path) => {
+const gates: FieldCheck = (value, path) => {
   const names = ((value as PodSpec['schedulingGates']) ?? []).map(({ name }) => name)
   return [
     ...each(labelKey)(names, path, {}),

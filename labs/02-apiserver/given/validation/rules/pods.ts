@@ -7,10 +7,10 @@ import {
   annotationKeys,
   anyOf,
   between,
-  type Check,
   dnsLabel,
   dnsSubdomain,
   each,
+  type FieldCheck,
   type FieldChecks,
   forbidden,
   ipAddress,
@@ -23,7 +23,7 @@ import { goValue, invalidValue, required } from '../field-errors.ts'
 import { subdomainProblem } from '../names.ts'
 import { labelKey } from './selectors.ts'
 
-const dnsConfig: Check = (value, path, { dnsPolicy }) => {
+const dnsConfig: FieldCheck = (value, path, { dnsPolicy }) => {
   if (dnsPolicy !== 'None') return []
   if (!value) return [required(path, 'must provide `dnsConfig` when `dnsPolicy` is None')]
   return needed('must provide at least one DNS nameserver when `dnsPolicy` is None')(
@@ -35,7 +35,7 @@ const dnsConfig: Check = (value, path, { dnsPolicy }) => {
 
 /** The limits are those of the resolver in the C library. */
 const atMostEntries =
-  (limit: number, what: string): Check =>
+  (limit: number, what: string): FieldCheck =>
   (value, path) =>
     Array.isArray(value) && value.length > limit
       ? [invalidValue(path, goValue(value), `must not have more than ${limit} ${what}`)]
@@ -71,7 +71,7 @@ function knownAnnotationErrors({ metadata, spec }: PodTemplateSpec, path: string
 }
 
 /** Upstream shows the fields without "metadata". */
-export const templateMetadata: Check = (value, path) => {
+export const templateMetadata: FieldCheck = (value, path) => {
   const template = (value ?? {}) as PodTemplateSpec
   return [
     ...labels(template.metadata?.labels, `${path}.labels`, {}),
@@ -80,7 +80,7 @@ export const templateMetadata: Check = (value, path) => {
   ]
 }
 
-const noEphemeralContainers: Check = (value, path) =>
+const noEphemeralContainers: FieldCheck = (value, path) =>
   forbidden('ephemeral containers not allowed in pod template')(
     (value as PodTemplateSpec['spec'])?.ephemeralContainers,
     `${path}.ephemeralContainers`,

@@ -6,7 +6,7 @@
 import type { Container } from '#kit/api/objects.ts'
 import { isQuantity, parseQuantity } from '#kit/api/quantity.ts'
 import type { FieldError } from '#kit/contracts/apiserver.ts'
-import type { Check, FieldChecks } from '../checks.ts'
+import type { FieldCheck, FieldChecks } from '../checks.ts'
 import { forbiddenField, invalidValue, required } from '../field-errors.ts'
 import { qualifiedNameProblem } from '../names.ts'
 
@@ -60,7 +60,7 @@ function overcommitErrors(limits: Amounts, requests: Amounts, path: string): Fie
   })
 }
 
-const resources: Check = (value, path) => {
+const resources: FieldCheck = (value, path) => {
   const { limits = {}, requests = {} } = (value as Container['resources']) ?? {}
   const names = Object.keys({ ...limits, ...requests })
   const hasOnlyPages = names.some(isHugePages) && !names.includes('cpu') && !names.includes('memory')

@@ -2,10 +2,10 @@
 import type { Container, PodSpec } from '#kit/api/objects.ts'
 import {
   all,
-  type Check,
   chosen,
   each,
   eachContainer,
+  type FieldCheck,
   type FieldChecks,
   isMissing,
   needed,
@@ -27,7 +27,7 @@ const sysctlName = textThat((text) =>
 /** Sysctls belong to a namespace of the kernel. A pod may not set those of the node. */
 const SYSCTLS_OF = { hostNetwork: /^net[./]/, hostIPC: /^(kernel[./](shm|msg|sem$)|fs[./]mqueue[./])/ } as const
 
-const hostNamespaces: Check = (value, path) => {
+const hostNamespaces: FieldCheck = (value, path) => {
   const spec = value as PodSpec
   const at = `${path}.securityContext`
   const sysctlErrors = (spec.securityContext?.sysctls ?? []).flatMap(({ name }, i) =>
@@ -42,7 +42,7 @@ const hostNamespaces: Check = (value, path) => {
   return [...sysctlErrors, invalidValue(`${at}.shareProcessNamespace`, 'true', detail)]
 }
 
-const escalation: Check = (value, path) => {
+const escalation: FieldCheck = (value, path) => {
   const { allowPrivilegeEscalation, privileged, capabilities } = value as NonNullable<Container['securityContext']>
   const conflict = (other: string) => [
     invalidValue(path, JSON.stringify(value), `cannot set \`allowPrivilegeEscalation\` to false and ${other}`),
@@ -53,7 +53,7 @@ const escalation: Check = (value, path) => {
 }
 
 /** Only a profile of the type Localhost has a name on the node. */
-function profile(field: string, title: string, name: Check): FieldChecks {
+function profile(field: string, title: string, name: FieldCheck): FieldChecks {
   return {
     type: chosen(['Localhost', 'RuntimeDefault', 'Unconfined'], `type is required when ${field} is set`),
     localhostProfile(value, path, { type }) {
@@ -84,7 +84,7 @@ const LINUX_ONLY = [
 ]
 
 /** A pod that names its operating system may not use the fields of the other one. */
-const operatingSystem: Check = (value, path) => {
+const operatingSystem: FieldCheck = (value, path) => {
   const spec = value as PodSpec
   if (!spec.os) return []
   const { name } = spec.os

@@ -3,9 +3,9 @@ import type { NodeSelectorRequirement } from '#kit/api/objects.ts'
 import type { FieldError } from '#kit/contracts/apiserver.ts'
 import {
   all,
-  type Check,
   dnsSubdomain,
   each,
+  type FieldCheck,
   type FieldChecks,
   isMissing,
   labels,
@@ -19,13 +19,13 @@ import { qualifiedNameProblem } from '../names.ts'
 const OPERATORS = ['In', 'NotIn', 'Exists', 'DoesNotExist']
 
 const operatorOf =
-  (operators: readonly string[]): Check =>
+  (operators: readonly string[]): FieldCheck =>
   (value, path) =>
     operators.includes(value as string)
       ? []
       : [invalidValue(path, JSON.stringify(value ?? ''), 'not a valid selector operator')]
 
-const valuesOfOperator: Check = (value, path, { operator }): readonly FieldError[] => {
+const valuesOfOperator: FieldCheck = (value, path, { operator }): readonly FieldError[] => {
   const count = Array.isArray(value) ? value.length : 0
   if (operator === 'In' || operator === 'NotIn') {
     return count > 0 ? [] : [required(path, "must be specified when `operator` is 'In' or 'NotIn'")]
@@ -38,13 +38,13 @@ const valuesOfOperator: Check = (value, path, { operator }): readonly FieldError
 }
 
 /** A key that must be there. */
-export const labelKey: Check = (value, path, part) =>
+export const labelKey: FieldCheck = (value, path, part) =>
   isMissing(value)
     ? ['', '!'].map((wrong) => invalidValue(path, '""', qualifiedNameProblem(wrong) ?? ''))
     : qualifiedName(value, path, part)
 
 /** The only field of a node that a pod can select is its name. */
-const nodeField: Check = (value, path) => {
+const nodeField: FieldCheck = (value, path) => {
   const { key = '', operator, values = [] } = value as NodeSelectorRequirement
   if (key !== 'metadata.name')
     return [invalidValue(`${path}.key`, JSON.stringify(key), 'not a valid field selector key')]

@@ -3,8 +3,8 @@ import { parseCidr, parseIp } from '#kit/api/ip-address.ts'
 import type { Service, ServiceSpec } from '#kit/api/objects.ts'
 import {
   all,
-  type Check,
   each,
+  type FieldCheck,
   type FieldChecks,
   ipAddress,
   isMissing,
@@ -22,7 +22,7 @@ import { subdomainProblem } from '../names.ts'
 import { isExternallyAccessible } from '../service.ts'
 import { range } from './network.ts'
 
-const externalName: Check = (value, path, { type }) =>
+const externalName: FieldCheck = (value, path, { type }) =>
   type === 'ExternalName'
     ? all(
         needed(),
@@ -31,7 +31,7 @@ const externalName: Check = (value, path, { type }) =>
     : []
 
 /** Upstream shows the field with a capital letter. */
-const sourceRanges: Check = (value, path, part) =>
+const sourceRanges: FieldCheck = (value, path, part) =>
   each(range)(
     (value as string[] | undefined)?.map((one) => one.trim()),
     path.replace('loadBalancer', 'LoadBalancer'),
@@ -39,7 +39,7 @@ const sourceRanges: Check = (value, path, part) =>
   )
 
 /** Fields that only load balancers have. */
-const balancing: Check = (value, path) => {
+const balancing: FieldCheck = (value, path) => {
   const spec = value as Record<string, unknown>
   if (spec.type === 'LoadBalancer') return []
   const fields = ['loadBalancerSourceRanges', 'allocateLoadBalancerNodePorts', 'loadBalancerClass']
@@ -49,14 +49,14 @@ const balancing: Check = (value, path) => {
     .map((field) => forbiddenField(`${path}.${field.replace('loadBalancerS', 'LoadBalancerS')}`, detail))
 }
 
-const nodePorts: Check = (value, path, { type }) => {
+const nodePorts: FieldCheck = (value, path, { type }) => {
   const detail = "may not be used when `type` is 'ClusterIP'"
   return ((value ?? []) as { nodePort?: number }[]).flatMap(({ nodePort }, i) =>
     nodePort && type === 'ClusterIP' ? [forbiddenField(`${path}[${i}].nodePort`, detail)] : [],
   )
 }
 
-const uniqueNodePorts: Check = (value, path) =>
+const uniqueNodePorts: FieldCheck = (value, path) =>
   repeatedItems((value as ServiceSpec['ports']) ?? [], ({ nodePort, protocol }) => `${nodePort}/${protocol}`).flatMap(
     ([i, { nodePort }]) =>
       nodePort ? [invalidValue(`${path}[${i}].nodePort`, String(nodePort), 'provided port is already allocated')] : [],
@@ -81,7 +81,7 @@ const ordinaryAddress = textThat((text) => {
   return special && `may not be in the ${special[0]} range (${special[1].join(', ')})`
 })
 
-const externalTrafficPolicy: Check = (value, path, spec) =>
+const externalTrafficPolicy: FieldCheck = (value, path, spec) =>
   value && !isExternallyAccessible(spec)
     ? [invalidValue(path, JSON.stringify(value), 'may only be set for externally-accessible services')]
     : wordOf(['Cluster', 'Local'])(value, path, spec)
@@ -90,7 +90,7 @@ const SOURCE_RANGES = 'service.beta.kubernetes.io/load-balancer-source-ranges'
 const TOPOLOGY_MODE = 'service.kubernetes.io/topology-mode'
 const TOPOLOGY_HINTS = 'service.kubernetes.io/topology-aware-hints'
 
-const annotations: Check = (value) => {
+const annotations: FieldCheck = (value) => {
   const { metadata, spec } = value as Service
   const { [SOURCE_RANGES]: ranges, [TOPOLOGY_MODE]: mode, [TOPOLOGY_HINTS]: hints } = metadata?.annotations ?? {}
   const differs = `must match annotations[${TOPOLOGY_HINTS}] when both are specified`

@@ -4,9 +4,9 @@ import type { FieldError } from '#kit/contracts/apiserver.ts'
 import {
   all,
   annotationKeys,
-  type Check,
   dnsLabel,
   dnsSubdomain,
+  type FieldCheck,
   type FieldChecks,
   labels,
   needed,
@@ -47,16 +47,16 @@ export function extraTypeErrors(types: readonly string[], path: string): FieldEr
     .map((type) => forbiddenField(`${path}.${type}`, 'may not specify more than 1 volume type'))
 }
 
-const oneType: Check = (_value, path, { name: _name, ...types }) => extraTypeErrors(Object.keys(types), path)
+const oneType: FieldCheck = (_value, path, { name: _name, ...types }) => extraTypeErrors(Object.keys(types), path)
 
-const oneSource: Check = (_value, path, source) =>
+const oneSource: FieldCheck = (_value, path, source) =>
   Object.keys(source).length > 1 ? [forbiddenField(path, 'may not specify more than 1 volume type per source')] : []
 
-const sizeLimit: Check = (value, path) =>
+const sizeLimit: FieldCheck = (value, path) =>
   String(value).startsWith('-') ? [forbiddenField(path, 'SizeLimit field must be a valid resource quantity')] : []
 
 /** The claim gets its name from the pod and the volume. */
-const claimMetadata: Check = (value, path) => {
+const claimMetadata: FieldCheck = (value, path) => {
   const { labels: own, annotations, creationTimestamp: _created, ...others } = (value ?? {}) as ObjectMeta
   return [
     ...labels(own, `${path}.labels`, {}),
@@ -65,7 +65,7 @@ const claimMetadata: Check = (value, path) => {
   ]
 }
 
-const ephemeralClaims: Check = (value) => {
+const ephemeralClaims: FieldCheck = (value) => {
   const { metadata, spec } = value as Pod
   const { volumes = [] } = spec ?? {}
   const created = new Set(volumes.filter(({ ephemeral }) => ephemeral).map(({ name }) => `${metadata?.name}-${name}`))
@@ -77,7 +77,7 @@ const ephemeralClaims: Check = (value) => {
   )
 }
 
-const downwardFile: Check = (value, path) => {
+const downwardFile: FieldCheck = (value, path) => {
   const { fieldRef, resourceFieldRef } = value as { fieldRef?: object; resourceFieldRef?: { containerName?: string } }
   // A volume belongs to no container.
   if (resourceFieldRef && !resourceFieldRef.containerName) return [required(`${path}.resourceFieldRef.containerName`)]
@@ -88,7 +88,7 @@ const downwardFile: Check = (value, path) => {
 }
 
 /** The files of all sources are in one folder. */
-const projectedPaths: Check = (value, path) => {
+const projectedPaths: FieldCheck = (value, path) => {
   const { sources = [] } = value as { sources?: ProjectedSource[] }
   const files = sources.flatMap(({ secret, configMap, downwardAPI }) => [
     ...(secret?.items ?? []).map((item) => [item.path, secret?.name] as const),

@@ -4,8 +4,8 @@ import {
   aboveZero,
   all,
   amountOrPercent,
-  type Check,
   dnsLabel,
+  type FieldCheck,
   type FieldChecks,
   goIntOrString,
   isMissing,
@@ -25,13 +25,13 @@ const atMost = (most: number) => numberThat((value) => value <= most, `must be l
 
 /** A pod with a deadline would fail, and be replaced, again and again. */
 const withoutDeadline =
-  (kind: string): Check =>
+  (kind: string): FieldCheck =>
   (value, path) =>
     (value as PodTemplateSpec | undefined)?.spec?.activeDeadlineSeconds === undefined
       ? []
       : [forbiddenField(`${path}.spec.activeDeadlineSeconds`, `activeDeadlineSeconds in ${kind} is not Supported`)]
 
-const onlyIfRolling: Check = (value, path, { type }) =>
+const onlyIfRolling: FieldCheck = (value, path, { type }) =>
   value && type === 'OnDelete'
     ? [invalidValue(path, JSON.stringify(value), "only allowed for updateStrategy 'RollingUpdate'")]
     : []
@@ -39,7 +39,7 @@ const onlyIfRolling: Check = (value, path, { type }) =>
 const isNone = (amount: unknown) => amount === undefined || amount === 0 || amount === '0%'
 
 /** Either more pods than nodes, or fewer, during an update of a DaemonSet. */
-const oneOfBoth: Check = (value, path) => {
+const oneOfBoth: FieldCheck = (value, path) => {
   const { maxSurge, maxUnavailable } = value as Record<string, unknown>
   if (isNone(maxSurge) && isNone(maxUnavailable))
     return [required(`${path}.maxUnavailable`, 'cannot be 0 when maxSurge is 0')]
@@ -50,7 +50,7 @@ const oneOfBoth: Check = (value, path) => {
 
 /** The targets that a metric can have, and the field to report if there is none. */
 const target =
-  (fields: readonly string[], shownAt: string, detail: string): Check =>
+  (fields: readonly string[], shownAt: string, detail: string): FieldCheck =>
   (value, path) => {
     const { target: wanted = {} } = value as { target?: Record<string, unknown> }
     return fields.some((field) => wanted[field] !== undefined) ? [] : [required(`${path}.target.${shownAt}`, detail)]
@@ -61,17 +61,17 @@ const resourceTarget = target(
   'must set either a target raw value or a target utilization',
 )
 
-const atLeastMinimum: Check = (value, path, { minReplicas = 1 }) =>
+const atLeastMinimum: FieldCheck = (value, path, { minReplicas = 1 }) =>
   (value as number) < (minReplicas as number)
     ? [invalidValue(path, String(value), 'must be greater than or equal to `minReplicas`')]
     : []
 
-const laterThanReady: Check = (value, path, { minReadySeconds = 0 }) =>
+const laterThanReady: FieldCheck = (value, path, { minReadySeconds = 0 }) =>
   typeof value === 'number' && value <= (minReadySeconds as number)
     ? [invalidValue(path, String(value), 'must be greater than minReadySeconds')]
     : []
 
-const managementPolicy: Check = (value, path) =>
+const managementPolicy: FieldCheck = (value, path) =>
   isMissing(value) || ['OrderedReady', 'Parallel'].includes(value as string)
     ? []
     : [invalidValue(path, JSON.stringify(value), "must be 'OrderedReady' or 'Parallel'")]
@@ -80,7 +80,7 @@ const METRICS = ['ContainerResource', 'External', 'Object', 'Pods', 'Resource']
 const metricType = all(needed('must specify a metric source type'), wordOf(METRICS))
 
 /** "ContainerResource" needs `containerResource`. */
-const metricSource: Check = (value, path) => {
+const metricSource: FieldCheck = (value, path) => {
   const metric = value as Record<string, unknown>
   const type = String(metric.type ?? '')
   const field = type.charAt(0).toLowerCase() + type.slice(1)
@@ -89,7 +89,7 @@ const metricSource: Check = (value, path) => {
     : []
 }
 
-const targetType: Check = (value, path) => [
+const targetType: FieldCheck = (value, path) => [
   ...needed('must specify a metric target type')(value, path, {}),
   ...(['Utilization', 'Value', 'AverageValue'].includes(value as string)
     ? []
@@ -99,7 +99,7 @@ const targetType: Check = (value, path) => [
 const retention = wordOf(['Retain', 'Delete'])
 const reference: FieldChecks = { kind: needed(), name: needed() }
 
-const budget: Check = (value, path) => {
+const budget: FieldCheck = (value, path) => {
   const { minAvailable, maxUnavailable } = value as Record<string, unknown>
   if (minAvailable === undefined || maxUnavailable === undefined) return []
   const both = goValue({ minAvailable: String(minAvailable), maxUnavailable: String(maxUnavailable) })

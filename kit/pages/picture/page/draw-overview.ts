@@ -1,18 +1,18 @@
-/** A scene as elements: the control plane above, the nodes below, and a wire from each component to the API server. */
+/** An overview as elements: the control plane above, the nodes below, and a wire from each component to the API server. */
 import { html } from '../../elements.ts'
 import {
   CLUSTER,
   componentId,
   componentTitle,
   nodeId,
-  type Scene,
-  type SceneComponent,
-  type SceneNode,
-  type SceneObject,
-  type ScenePod,
+  type Overview,
+  type OverviewComponent,
+  type OverviewNode,
+  type OverviewObject,
+  type OverviewPod,
   shortPodName,
   USER,
-} from '../scene.ts'
+} from '../overview.ts'
 
 /** Up to so many pods in one place have names, up to so many are dots, and more are only counted. */
 const NAMED_PODS = 8
@@ -20,10 +20,10 @@ const DOTTED_PODS = 48
 const NAMED_OBJECTS = 6
 
 /** @param caption the newest write */
-export function drawScene(scene: Scene, caption: string): HTMLElement[] {
-  const nodes = scene.nodes.map((node) => drawNode(node, scene))
+export function drawOverview(overview: Overview, caption: string): HTMLElement[] {
+  const nodes = overview.nodes.map((node) => drawNode(node, overview))
   return [
-    html('div', { class: 'upper' }, drawUser(), drawBrain(scene, caption)),
+    html('div', { class: 'upper' }, drawUser(), drawBrain(overview, caption)),
     html('div', { class: 'muscle' }, planeTitle('Muscle', 'nodes'), html('div', { class: 'nodes' }, ...nodes)),
   ]
 }
@@ -33,7 +33,7 @@ function drawUser(): HTMLElement {
   return html('div', { class: 'user' }, user, html('i', { class: 'wire' }))
 }
 
-function drawBrain({ components, nodes, pods, objects }: Scene, caption: string): HTMLElement {
+function drawBrain({ components, nodes, pods, objects }: Overview, caption: string): HTMLElement {
   const server = components.find(({ program }) => program === 'kube-apiserver')
   const members = components.filter(({ program }) => program === 'etcd')
   const clients = components.filter((each) => !each.node && each !== server && !members.includes(each))
@@ -60,12 +60,12 @@ function drawBrain({ components, nodes, pods, objects }: Scene, caption: string)
   )
 }
 
-function drawClient({ name, state = 'running', says }: SceneComponent): HTMLElement {
+function drawClient({ name, state = 'running', says }: OverviewComponent): HTMLElement {
   const box = button(componentId(name), `box ${state}`, html('b', {}, componentTitle(name)), html('small', {}, says))
   return html('div', { class: `client ${name}` }, box, html('i', { class: `wire ${state}` }))
 }
 
-function drawEtcd(members: readonly SceneComponent[]): HTMLElement {
+function drawEtcd(members: readonly OverviewComponent[]): HTMLElement {
   const running = members.filter(({ state = 'running' }) => state === 'running').length
   const leader = members.find(({ isLeader }) => isLeader)
   const state = members.length === 0 || running > members.length / 2 ? 'running' : 'down'
@@ -92,8 +92,8 @@ function drawEtcd(members: readonly SceneComponent[]): HTMLElement {
   return html('div', { class: 'client store' }, box, html('i', { class: `wire ${state}` }))
 }
 
-function drawNode({ name, status, machine, taints, cpuShare }: SceneNode, scene: Scene): HTMLElement {
-  const agents = scene.components
+function drawNode({ name, status, machine, taints, cpuShare }: OverviewNode, overview: Overview): HTMLElement {
+  const agents = overview.components
     .filter(({ node }) => node === name)
     .map((agent) => {
       const box = button(componentId(agent.name), `box ${agent.state ?? ''}`, agent.program)
@@ -101,7 +101,7 @@ function drawNode({ name, status, machine, taints, cpuShare }: SceneNode, scene:
       return html('div', { class: 'agent' }, wire, labelled(box, `${agent.program} of ${name}: ${agent.says}`))
     })
   const says = machine === 'on' ? status : `${machine.replace('-', ' ')} · ${status}`
-  const pods = scene.pods.filter(({ node }) => node === name)
+  const pods = overview.pods.filter(({ node }) => node === name)
   const percent = Math.round(100 * (cpuShare ?? 0))
   const load = html('span', { class: 'load', style: `--percent:${percent}%` }, `cpu ${percent}%`)
   return html(
@@ -115,23 +115,23 @@ function drawNode({ name, status, machine, taints, cpuShare }: SceneNode, scene:
 }
 
 /** @param place what a click on a count chooses */
-function drawPods(pods: readonly ScenePod[], place: string): HTMLElement[] {
+function drawPods(pods: readonly OverviewPod[], place: string): HTMLElement[] {
   if (pods.length <= DOTTED_PODS) return pods.map((pod) => drawPod(pod, pods.length <= NAMED_PODS))
-  const counts = new Map<string, { pod: ScenePod; count: number }>()
+  const counts = new Map<string, { pod: OverviewPod; count: number }>()
   for (const pod of pods) counts.set(pod.status, { pod, count: (counts.get(pod.status)?.count ?? 0) + 1 })
   return [...counts.values()].map(({ pod, count }) =>
     button(place, `chip sum ${pod.health}`, html('b', {}, String(count)), pod.status),
   )
 }
 
-function drawPod({ id, name, status, health }: ScenePod, isNamed: boolean): HTMLElement {
+function drawPod({ id, name, status, health }: OverviewPod, isNamed: boolean): HTMLElement {
   const words = [html('span', {}, shortPodName(name)), html('small', {}, status)]
   const pod = button(id, `pod ${health} ${isNamed ? 'chip' : 'dot'}`, ...(isNamed ? words : []))
   pod.title = `Pod ${name}: ${status}`
   return pod
 }
 
-function drawObject({ id, kind, name, status, health }: SceneObject): HTMLElement {
+function drawObject({ id, kind, name, status, health }: OverviewObject): HTMLElement {
   return button(id, `chip object ${health}`, html('small', {}, kind), html('span', {}, name), html('small', {}, status))
 }
 

@@ -4,22 +4,22 @@ import { type Clock, pause } from '#kit/contracts/clock.ts'
 import { NotImplemented } from '#kit/contracts/not-implemented.ts'
 import { EventLoop } from '../event-loop.ts'
 import { Process } from '../process.ts'
-import { Referee } from './referee.ts'
+import { Judge } from './judge.ts'
 
 const { signal } = new AbortController()
 
-async function failureOf(play: (referee: Referee, clock: Clock) => Promise<void>): Promise<Error | undefined> {
-  const referee = new Referee(1)
+async function failureOf(play: (judge: Judge, clock: Clock) => Promise<void>): Promise<Error | undefined> {
+  const judge = new Judge(1)
   const loop = new EventLoop()
-  referee.follow({
+  judge.follow({
     get elapsedMs() {
       return loop.elapsedMs
     },
     runUntil: (isDone, ms) => loop.run(ms, isDone),
   })
-  const { clock } = new Process(loop, referee.log)
-  return referee
-    .oversee(() => play(referee, clock))
+  const { clock } = new Process(loop, judge.log)
+  return judge
+    .oversee(() => play(judge, clock))
     .then(
       () => undefined,
       (error: Error) => error,
@@ -27,12 +27,12 @@ async function failureOf(play: (referee: Referee, clock: Clock) => Promise<void>
 }
 
 it('tells what is wrong, and the timeline with its notes and without repetitions', async () => {
-  const failure = await failureOf(async (referee) => {
-    referee.note('a pod is created')
-    await referee.run(1_500)
-    for (let count = 0; count < 30; count++) referee.record(`write ${count}`)
-    for (let count = 0; count < 5; count++) referee.log.error('binding', new Error('refused'))
-    await referee.eventually(() => 'The pod has no node.', 2_000)
+  const failure = await failureOf(async (judge) => {
+    judge.note('a pod is created')
+    await judge.run(1_500)
+    for (let count = 0; count < 30; count++) judge.record(`write ${count}`)
+    for (let count = 0; count < 5; count++) judge.log.error('binding', new Error('refused'))
+    await judge.eventually(() => 'The pod has no node.', 2_000)
   })
   const lines = failure!.message.split('\n')
   expect(lines.slice(0, 6)).toEqual([
@@ -47,13 +47,13 @@ it('tells what is wrong, and the timeline with its notes and without repetitions
 })
 
 it('notices a state that is wrong for one millisecond', async () => {
-  const failure = await failureOf(async (referee, clock) => {
+  const failure = await failureOf(async (judge, clock) => {
     let pods = 3
-    referee.note('three pods run')
+    judge.note('three pods run')
     clock.setTimer(10, () => pods++)
     clock.setTimer(11, () => pods--)
-    referee.always(() => (pods > 3 ? 'Too many pods.' : undefined))
-    await referee.run(100)
+    judge.always(() => (pods > 3 ? 'Too many pods.' : undefined))
+    await judge.run(100)
   })
   expect(failure?.message).toBe('Too many pods.\n\nTimeline, until 0.010 s:\n  0.000 s  ▶ three pods run')
 })
@@ -63,9 +63,9 @@ it('shows the error that has ended the component, with its line', async () => {
     await pause(clock, 5, signal)
     throw new TypeError('spec is undefined')
   }
-  const failure = await failureOf(async (referee, clock) => {
-    void referee.start(faulty, clock)
-    await referee.run(100)
+  const failure = await failureOf(async (judge, clock) => {
+    void judge.start(faulty, clock)
+    await judge.run(100)
   })
   expect(failure?.message).toMatch(/^An error has ended .*\n\nYour code threw TypeError: spec is undefined/)
   expect(failure?.stack).toContain('at faulty')
@@ -73,9 +73,9 @@ it('shows the error that has ended the component, with its line', async () => {
 
 it('passes on that a stub is not written', async () => {
   const stub = new NotImplemented('3.13', 'runScheduler', 'A scheduler', 'small-scheduler.ts')
-  const failure = await failureOf(async (referee) => {
-    void referee.start(() => Promise.reject(stub))
-    await referee.run(100)
+  const failure = await failureOf(async (judge) => {
+    void judge.start(() => Promise.reject(stub))
+    await judge.run(100)
   })
   expect(failure).toBe(stub)
 })
@@ -88,17 +88,17 @@ it('ends a loop that never waits, also if it catches every error', async () => {
       } catch {}
     }
   }
-  const failure = await failureOf(async (referee) => {
-    void referee.start(spin, { list: async () => {} })
-    await referee.run(100)
+  const failure = await failureOf(async (judge) => {
+    void judge.start(spin, { list: async () => {} })
+    await judge.run(100)
   })
   expect(failure?.message).toContain('Is there a loop that never waits?')
 })
 
 it('says so if the code has done nothing for a whole wait', async () => {
-  const failure = await failureOf(async (referee) => {
-    void referee.start(() => new Promise(() => {}))
-    await referee.eventually(() => 'The pod has no node.', 2_000)
+  const failure = await failureOf(async (judge) => {
+    void judge.start(() => new Promise(() => {}))
+    await judge.eventually(() => 'The pod has no node.', 2_000)
   })
   expect(failure?.message).toContain('In this time, your code has made no call.')
 })

@@ -1,15 +1,15 @@
-/** A simulated cluster as a scene. */
+/** A simulated cluster as an overview. */
 import type { SimulatedCluster } from '#simulation/cluster.ts'
 import type { ComponentStatus } from '#simulation/component.ts'
 import { describeObjects } from '../picture/describe-objects.ts'
-import type { Scene, SceneComponent, SceneNode } from '../picture/scene.ts'
+import type { Overview, OverviewComponent, OverviewNode } from '../picture/overview.ts'
 import { componentStories } from '../picture/stories.ts'
 
 /** @param isSecret all machines and components look alive, and no taint catches the eye */
-export function describeScene(cluster: SimulatedCluster, isSecret = false): Scene {
+export function describeOverview(cluster: SimulatedCluster, isSecret = false): Overview {
   const { nodes, pods, objects } = describeObjects((resource) => cluster.list(resource))
   const waiting = pods.filter(({ node }) => !node).length
-  const components = cluster.components.map((status): SceneComponent => {
+  const components = cluster.components.map((status): OverviewComponent => {
     const { name, program, node } = status
     if (isSecret) return { name, program, node, says: componentStories[program]?.role ?? '' }
     return describeComponent(status, cluster, waiting)
@@ -18,7 +18,7 @@ export function describeScene(cluster: SimulatedCluster, isSecret = false): Scen
   return { components, nodes: shown, pods, objects }
 }
 
-function describeComponent(status: ComponentStatus, cluster: SimulatedCluster, waitingPods: number): SceneComponent {
+function describeComponent(status: ComponentStatus, cluster: SimulatedCluster, waitingPods: number): OverviewComponent {
   const { name, program, node, state } = status
   const known = { name, program, node, state }
   if (state !== 'running') return { ...known, says: state }
@@ -29,7 +29,7 @@ function describeComponent(status: ComponentStatus, cluster: SimulatedCluster, w
 }
 
 /** Each machine, also before it has registered, and each Node object, also without a machine. */
-function withMachines(nodes: readonly SceneNode[], { nodes: machines }: SimulatedCluster): SceneNode[] {
+function withMachines(nodes: readonly OverviewNode[], { nodes: machines }: SimulatedCluster): OverviewNode[] {
   const names = new Set([...machines, ...nodes].map(({ name }) => name))
   return [...names].map((name) => ({
     ...(nodes.find((node) => node.name === name) ?? { name, status: 'not registered', taints: [] }),

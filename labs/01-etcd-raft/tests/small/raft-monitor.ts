@@ -1,21 +1,21 @@
 /** Stands between your code and what it is handed. It counts the calls, and checks the promises that Raft relies on. */
 import type { Entry, Message, Ready } from '#etcd/given/raft/messages.ts'
 import type { Member } from '#etcd/given/small/member.ts'
-import type { Referee } from '#simulation/judge/referee.ts'
+import type { Judge } from '#simulation/judge/judge.ts'
 import type { Members } from '#simulation/small/members.ts'
 
 const NO_CALLS = { tick: 0, ready: 0, advance: 0, send: 0, step: 0, propose: 0, readIndex: 0 }
 
-export class RaftWitness {
+export class RaftMonitor {
   /** From now on, a member may promise only what is on its disk. */
   checksDisks = false
-  readonly #referee: Referee
+  readonly #judge: Judge
   readonly #members: Members
   readonly #calls = { ...NO_CALLS }
   #announcedTerm = 0
 
-  constructor(referee: Referee, members: Members) {
-    this.#referee = referee
+  constructor(judge: Judge, members: Members) {
+    this.#judge = judge
     this.#members = members
   }
 
@@ -45,7 +45,7 @@ export class RaftWitness {
         status: () => raft.status(),
         ready: counted('ready', () => {
           if (open) {
-            this.#referee.report(
+            this.#judge.report(
               `${name} has called ready() again before advance(). Then Raft hands out the same entries twice. Finish one Ready before you take the next, also while the disk is writing.`,
             )
           }
@@ -56,7 +56,7 @@ export class RaftWitness {
         advance: counted('advance', (ready: Ready) => {
           const last = ready.entries.at(-1)
           if (this.checksDisks && last && !this.#hasEntry(name, last)) {
-            this.#referee.report(
+            this.#judge.report(
               `${name} has called advance(), but entry ${last.index} of that Ready is not on its disk.`,
             )
           }
@@ -68,7 +68,7 @@ export class RaftWitness {
         ...network,
         send: counted('send', (message: Message) => {
           const problem = this.checksDisks && this.#brokenPromise(message)
-          if (problem) this.#referee.report(problem)
+          if (problem) this.#judge.report(problem)
           network.send(message)
         }),
       },
@@ -79,7 +79,7 @@ export class RaftWitness {
     const { role, term } = raft.status()
     if (role !== 'leader' || term <= this.#announcedTerm) return
     this.#announcedTerm = term
-    this.#referee.record(`${name} is the leader of term ${term}`)
+    this.#judge.record(`${name} is the leader of term ${term}`)
   }
 
   /** A leader may send entries while it writes them itself (Ongaro's thesis §10.2.1). Only answers are promises. */

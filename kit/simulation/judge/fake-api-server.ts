@@ -1,5 +1,5 @@
 /**
- * The API server of a bench: the test double of `kit/testing/simulators`, on simulated time. It answers the requests that the small API
+ * The API server of a fake cluster: the test double of `kit/testing/simulators`, on simulated time. It answers the requests that the small API
  * server of lab 2 answers, and fails the scene for any other. Its faults can hit a single kind or request.
  */
 import type { ApiObject, Binding } from '#kit/api/objects.ts'
@@ -14,7 +14,7 @@ import { type SimStore, storeName } from '#testing/simulators/api-server/store.t
 import { follow } from '#testing/simulators/api-server/watch.ts'
 import type { Answer, ApiServer } from '../api-server.ts'
 import type { Process } from '../process.ts'
-import type { Referee } from './referee.ts'
+import type { Judge } from './judge.ts'
 
 /** A request of the learner's code. */
 export interface SeenRequest {
@@ -36,7 +36,7 @@ export function describeCall({ method, path, query }: ApiCall): SeenRequest {
   return { verb, resource: SERVED.find((each) => storeName(each) === resource), namespace, name, subresource }
 }
 
-export class BenchServer implements ApiServer {
+export class FakeApiServer implements ApiServer {
   readonly process: Process
   /** Watch events of these kinds are late by so many milliseconds. */
   readonly watchLagMs = new Map<Resource, number>()
@@ -48,12 +48,12 @@ export class BenchServer implements ApiServer {
   /** True while the store changes for the learner's code. */
   isServing = false
   readonly #store: SimStore
-  readonly #referee: Referee
+  readonly #judge: Judge
 
-  constructor(process: Process, store: SimStore, referee: Referee) {
+  constructor(process: Process, store: SimStore, judge: Judge) {
     this.process = process
     this.#store = store
-    this.#referee = referee
+    this.#judge = judge
   }
 
   async serve(call: ApiCall): Promise<Answer> {
@@ -72,13 +72,13 @@ export class BenchServer implements ApiServer {
         Object.entries(call.query ?? {}).filter((entry): entry is [string, string] => entry[1] !== undefined),
       )
       const answer = verb === 'watch' ? this.#watch(resource, call, query) : this.#answer(call, query)
-      if (verb === 'list' || verb === 'watch') this.#referee.record(`you ${verb}ed ${resource.plural}`)
+      if (verb === 'list' || verb === 'watch') this.#judge.record(`you ${verb}ed ${resource.plural}`)
       this.onServed(request)
       return answer
     } catch (error) {
       const what = `${call.method} ${call.path}`
-      if (error instanceof StatusError) this.#referee.record(`refused, ${error.reason}: ${what}: ${error.message}`)
-      else this.#referee.report(`The small API server cannot answer your request ${what}. ${describeError(error)}`)
+      if (error instanceof StatusError) this.#judge.record(`refused, ${error.reason}: ${what}: ${error.message}`)
+      else this.#judge.report(`The small API server cannot answer your request ${what}. ${describeError(error)}`)
       const status = error instanceof StatusError ? error : new StatusError(400, 'BadRequest', describeError(error))
       return { kind: 'object', code: status.code, object: { ...status.toStatus() } }
     }

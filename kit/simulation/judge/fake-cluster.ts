@@ -1,6 +1,6 @@
 /**
  * A world for one small component: an API server, the simulation's network, and nothing else. The scene plays the user and all other
- * components, by writing directly into the store. So a bench starts in a millisecond, and loads no other component.
+ * components, by writing directly into the store. So a fake cluster starts in a millisecond, and loads no other component.
  */
 import { IDENTITIES } from '#cluster/component-list.ts'
 import { type ApiObject, type Stored, splitKey } from '#kit/api/objects.ts'
@@ -18,8 +18,8 @@ import { copy, Link } from '../network.ts'
 import { Process } from '../process.ts'
 import { describeWrite } from '../rules/explain.ts'
 import { seededEntropy, seededRandom } from '../seeded-entropy.ts'
-import { BenchServer, describeCall, type SeenRequest } from './bench-server.ts'
-import type { Referee, World } from './referee.ts'
+import { describeCall, FakeApiServer, type SeenRequest } from './fake-api-server.ts'
+import type { Judge, SimulatedTime } from './judge.ts'
 
 /** One life of the learner's component. Its other seams must answer through `process`, so that a crash silences them. */
 export type Launch = (context: Context, process: Process) => unknown
@@ -35,9 +35,9 @@ const MAX_CALLS = 1_500
 const DOWN_MS = 1_000
 const LOST_AFTER_MS = 1_000
 
-export class Bench implements World {
-  readonly referee: Referee
-  readonly server: BenchServer
+export class FakeCluster implements SimulatedTime {
+  readonly judge: Judge
+  readonly server: FakeApiServer
   /** For the scene. Its timers outlive the learner's component. */
   readonly clock: Clock
   readonly random: Random
@@ -52,23 +52,23 @@ export class Bench implements World {
   #isReachable = true
   #calls = { sinceMs: 0, count: 0 }
 
-  constructor(referee: Referee, launch: Launch) {
-    const process = new Process(this.#loop, referee.log)
-    this.referee = referee
+  constructor(judge: Judge, launch: Launch) {
+    const process = new Process(this.#loop, judge.log)
+    this.judge = judge
     this.clock = process.clock
-    this.random = seededRandom(referee.seed, 'scene')
+    this.random = seededRandom(judge.seed, 'scene')
     this.#launch = launch
-    this.#store = new SimStore(this.clock, seededEntropy(referee.seed, 'names'))
-    this.server = new BenchServer(process, this.#store, referee)
+    this.#store = new SimStore(this.clock, seededEntropy(judge.seed, 'names'))
+    this.server = new FakeApiServer(process, this.#store, judge)
     this.#link = new Link({
       loop: this.#loop,
       name: 'you',
       identity: IDENTITIES.admin,
-      random: seededRandom(referee.seed, 'network'),
+      random: seededRandom(judge.seed, 'network'),
       server: () => (this.#isReachable ? this.server : undefined),
     })
     this.#store.subscribe((entry) => this.#record(entry))
-    referee.follow(this)
+    judge.follow(this)
   }
 
   get elapsedMs(): number {
@@ -81,17 +81,17 @@ export class Bench implements World {
 
   /** Starts the learner's component. */
   start(): void {
-    const process = new Process(this.#loop, this.referee.log)
+    const process = new Process(this.#loop, this.judge.log)
     const { signal } = new AbortController()
     this.#process = process
-    this.referee.record('your component starts')
-    const context = { client: this.#clientFor(process), clock: process.clock, log: this.referee.log, signal }
+    this.judge.record('your component starts')
+    const context = { client: this.#clientFor(process), clock: process.clock, log: this.judge.log, signal }
     process.plan(0, undefined, () => void this.#launch(context, process))
   }
 
   /** As `kill -9`. */
   kill(): void {
-    this.referee.note('your component is killed')
+    this.judge.note('your component is killed')
     this.#process?.kill()
     this.#process = undefined
   }
@@ -145,7 +145,7 @@ export class Bench implements World {
   }
 
   lag(resource: Resource, ms: number): void {
-    this.referee.note(`from now on, watch events of ${resource.plural} are ${ms / 1000} s late`)
+    this.judge.note(`from now on, watch events of ${resource.plural} are ${ms / 1000} s late`)
     this.server.watchLagMs.set(resource, ms)
   }
 
@@ -156,25 +156,23 @@ export class Bench implements World {
 
   /** Random faults of all requests, until the next call. */
   disturb(faults: NetworkFaults): void {
-    this.referee.note(
-      Object.keys(faults).length > 0 ? 'the network is slow, and loses messages' : 'the network is well',
-    )
+    this.judge.note(Object.keys(faults).length > 0 ? 'the network is slow, and loses messages' : 'the network is well')
     this.#link.faults = faults
   }
 
   /** Ends all watches without an error. */
   endWatches(): void {
-    this.referee.note('the API server ends all watches')
+    this.judge.note('the API server ends all watches')
     this.#link.breakWatches()
   }
 
   /** Every request fails, until the returned function is called. By then, the API server has forgotten its history: old watches are Expired. */
   disconnect(): () => void {
-    this.referee.note('your component cannot reach the API server')
+    this.judge.note('your component cannot reach the API server')
     this.#isReachable = false
     this.#link.breakWatches()
     return () => {
-      this.referee.note('the API server answers again; it has forgotten its old events')
+      this.judge.note('the API server answers again; it has forgotten its old events')
       this.#isReachable = true
       this.#store.compact()
     }
@@ -182,16 +180,16 @@ export class Bench implements World {
 
   /** Lets time pass in which nothing changes. Fails if the learner's code writes, except to these kinds. */
   async expectRest(ms: number, except: readonly Resource[] = []): Promise<void> {
-    this.referee.note('nothing changes any more')
+    this.judge.note('nothing changes any more')
     let checked = this.requests.length
-    const end = this.referee.always(() => {
+    const end = this.judge.always(() => {
       const fresh = this.requests.slice(checked)
       checked = this.requests.length
       const write = fresh.find(({ verb, resource }) => !READS.includes(verb) && !except.includes(resource!))
-      if (write) this.referee.record(`you send a request to ${sentenceOf(write)}`)
+      if (write) this.judge.record(`you send a request to ${sentenceOf(write)}`)
       return write && `Nothing has changed, but you send a request to ${sentenceOf(write)}.`
     })
-    await this.referee.run(ms)
+    await this.judge.run(ms)
     end()
   }
 
@@ -199,7 +197,7 @@ export class Bench implements World {
   countCall(): void {
     if (this.elapsedMs >= this.#calls.sinceMs + 10_000) this.#calls = { sinceMs: this.elapsedMs, count: 0 }
     if (++this.#calls.count <= MAX_CALLS) return
-    this.referee.report(`Your code has made ${MAX_CALLS} calls within 10 seconds. Is there a loop without a pause?`)
+    this.judge.report(`Your code has made ${MAX_CALLS} calls within 10 seconds. Is there a loop without a pause?`)
   }
 
   #clientFor(process: Process): ApiClient {
@@ -215,7 +213,7 @@ export class Bench implements World {
       this.#losses = this.#losses.filter((other) => other !== loss)
       const answer = loss?.part === 'request' ? undefined : await this.#link.send(process, sent)
       if (loss || answer?.kind !== 'object') {
-        this.referee.note(
+        this.judge.note(
           `${loss?.part === 'request' ? 'your' : 'the answer to your'} request to ${sentenceOf(request)} is lost`,
         )
         await process.sleep(LOST_AFTER_MS)
@@ -238,7 +236,7 @@ export class Bench implements World {
     const after = type === 'DELETED' ? undefined : object
     const verb = after ? (before ? 'update' : 'create') : 'delete'
     const { name } = object.metadata
-    this.referee.record(describeWrite({ revision, atMs: this.elapsedMs, by, verb, resource, name, before, after }))
+    this.judge.record(describeWrite({ revision, atMs: this.elapsedMs, by, verb, resource, name, before, after }))
   }
 }
 

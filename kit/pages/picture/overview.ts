@@ -3,15 +3,15 @@
  *
  * Everything that can be chosen has an id: `component/etcd-1`, `nodes//node-1`, `pods/default/web-1`, `mark/12`.
  */
-export interface Scene {
-  readonly components: readonly SceneComponent[]
-  readonly nodes: readonly SceneNode[]
-  readonly pods: readonly ScenePod[]
+export interface Overview {
+  readonly components: readonly OverviewComponent[]
+  readonly nodes: readonly OverviewNode[]
+  readonly pods: readonly OverviewPod[]
   /** Workloads and Services. */
-  readonly objects: readonly SceneObject[]
+  readonly objects: readonly OverviewObject[]
 }
 
-export interface SceneComponent {
+export interface OverviewComponent {
   /** "kubelet-node-2" */
   readonly name: string
   /** "kubelet" */
@@ -25,7 +25,7 @@ export interface SceneComponent {
   readonly isLeader?: boolean | undefined
 }
 
-export interface SceneNode {
+export interface OverviewNode {
   readonly name: string
   /** As `kubectl get nodes` says it. It follows the machine with a delay. */
   readonly status: string
@@ -38,7 +38,7 @@ export interface SceneNode {
 
 export type Health = 'ready' | 'waiting' | 'failing' | 'leaving' | 'done'
 
-export interface SceneObject {
+export interface OverviewObject {
   readonly id: string
   readonly kind: string
   readonly name: string
@@ -49,7 +49,7 @@ export interface SceneObject {
   readonly replicas?: number | undefined
 }
 
-export interface ScenePod extends SceneObject {
+export interface OverviewPod extends OverviewObject {
   /** Absent until the scheduler has picked one. */
   readonly node?: string | undefined
 }

@@ -4,7 +4,7 @@
 import { createRaftState } from '#etcd/given/raft/create-state.ts'
 import { Raft } from '#etcd/given/raft/raft.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
-import { lesson } from '#testing/lesson.ts'
+import { labTest } from '#testing/lab-test.ts'
 import type { SimulatorOptions } from '#testing/simulators/raft/options.ts'
 import type { Scenario } from '#testing/simulators/raft/scenario.ts'
 import { seeds } from '#testing/simulators/random.ts'
@@ -14,9 +14,9 @@ import { playOrThrow } from './play-or-throw.ts'
 export const createCore: SimulatorOptions['create'] = (start) => new Raft(createRaftState(start))
 
 /** A test that runs a scenario with one seed after the other. */
-export function scenarioLesson(story: Scenario): void {
+export function scenarioTest(story: Scenario): void {
   const { title, scenario, rule, source } = story
-  lesson(title, { scenario, rule, source }, ({ seed, trace }) => {
+  labTest(title, { scenario, rule, source }, ({ seed, trace }) => {
     for (const number of seeds(story.seeds ?? 5)) {
       seed(number)
       playOrThrow(story, number, createCore, repositoryRoot, ({ path }) => trace(path))

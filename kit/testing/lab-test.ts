@@ -1,0 +1,97 @@
+/**
+ * A test that teaches when it fails.
+ *
+ * `labTest` is Vitest's `it` with the texts that the lab runner prints on failure: the scenario, the rule that was broken
+ * and its source. The actual and the expected result come from the failed assertion itself.
+ */
+import { it } from 'vitest'
+import { isNotImplemented } from '#kit/contracts/not-implemented.ts'
+import { timeoutFactor } from './timeout-factor.ts'
+
+export interface TestTexts {
+  /** The situation, as a story in one to three sentences. */
+  readonly scenario: string
+  /** The rule that the code must keep. */
+  readonly rule: string
+  /** Where the rule comes from: `Raft §5.2`, `KEP-3866`, an upstream file or symbol. */
+  readonly source: string
+  /** Released versions tested less here. So a step that passed there can fail now, and the report says so. */
+  readonly isStricter?: boolean
+  /** Milliseconds before the test is given up; only tests over real sockets or containers need it. */
+  readonly timeoutMs?: number
+  /** The test watches given code that the learner's calls. The checker runs both in a sandbox, and leaves such a test out. */
+  readonly watchesGivenCode?: boolean
+}
+
+/** Details that a test may add while it runs. */
+export interface LabTestContext {
+  /** Records the seed of a random run, which the runner prints for replay. */
+  seed(value: number): void
+  /** Records the path of a page that shows the run, from the repository's root. */
+  trace(path: string): void
+}
+
+/** Writes a page that shows the run of a failed test, and returns its path from the repository's root. */
+type FailurePageWriter = (about: {
+  readonly title: string
+  readonly testFile: string
+  readonly rule: string
+  /** The message of the failed check, in one line. */
+  readonly message: string
+}) => string
+
+/** Of the test that is running: tests of a file run one after the other. */
+const failurePageWriters: FailurePageWriter[] = []
+
+/** Sets the function that writes a page if the running test fails. It replaces an earlier one. */
+export function leaveWhenFailing(write: FailurePageWriter): void {
+  failurePageWriters.splice(0, 1, write)
+}
+
+declare global {
+  /** The learner's parts that the running test has called. They add themselves: `kit/loading/call-records.ts`. */
+  var calledParts: Set<string> | undefined
+}
+
+declare module 'vitest' {
+  interface TaskMeta {
+    texts?: TestTexts
+    seed?: number
+    trace?: string
+    /** The test has ended, even if after its timeout. */
+    finished?: boolean
+    /** The learner's parts that the test has called. */
+    called?: string[]
+  }
+}
+
+export function labTest(title: string, texts: TestTexts, run: (context: LabTestContext) => void | Promise<void>): void {
+  const skip = texts.watchesGivenCode === true && process.env.JUDGED_APART === '1'
+  it(`${title} (${texts.source})`, {
+    skip,
+    meta: { texts },
+    ...(texts.timeoutMs !== undefined && { timeout: texts.timeoutMs * timeoutFactor }),
+  }, async ({ task }) => {
+    failurePageWriters.length = 0
+    const called = new Set<string>()
+    globalThis.calledParts = called
+    try {
+      await run({
+        seed(value) {
+          task.meta.seed = value
+        },
+        trace(path) {
+          task.meta.trace = path
+        },
+      })
+      task.meta.finished = true
+    } catch (error) {
+      if (isNotImplemented(error)) throw error
+      const message = String(error instanceof Error ? error.message : error).split('\n', 1)[0]!
+      task.meta.trace ??= failurePageWriters[0]?.({ title, testFile: task.file.name, rule: texts.rule, message })
+      throw error
+    } finally {
+      if (called.size > 0) task.meta.called = [...called]
+    }
+  })
+}
