@@ -19,10 +19,10 @@ it('a ReplicaSet that creates a pod too many is told with one command, the rule,
   const { sentence, page: file = '', replay } = (await trySimulation(3))!
   const page = dirname(file)
   const text = readFileSync(join(root, file), 'utf8')
-  const { marks, scenes, problem } = JSON.parse(/id="data">(.*?)<\/script>/.exec(text)![1]!) as Recording
+  const { marks, overviews, problem } = JSON.parse(/id="data">(.*?)<\/script>/.exec(text)![1]!) as Recording
   // The page ends with the wrong write, and its picture has the pod.
   expect(marks.at(-1)).toMatchObject({ label: 'create', about: problem?.about, symbol: 'reconcileReplicaSet' })
-  expect(scenes.at(-1)?.pods.at(-1)?.id).toBe(problem?.about)
+  expect(overviews.at(-1)?.pods.at(-1)?.id).toBe(problem?.about)
   onTestFinished(() => rmSync(join(root, page), { recursive: true }))
   const commands = sentence.match(/kubectl .*/g)
   expect(commands).toEqual([expect.stringMatching(/^kubectl create -f deployment-[\w-]+\.yaml$/)])
