@@ -6,7 +6,7 @@
  */
 import { readFileSync } from 'node:fs'
 import { FAILSAFE_SCHEMA, load } from 'js-yaml'
-import { decodeText } from './delivery/decode-text.ts'
+import { decodeText } from '#kit/decode-text.ts'
 import { offsetMsOf, readTime } from './delivery/platform-time.ts'
 import type { Telling } from './hidden-tests.ts'
 import { problemOfMarks } from './oral/marks.ts'

@@ -5,7 +5,7 @@
  * inert. Links are refused, since they could bring in (or point the grader at) what is not the learner's.
  */
 import { closeSync, constants, fstatSync, lstatSync, openSync, readSync } from 'node:fs'
-import { decodeText } from './delivery/decode-text.ts'
+import { decodeText } from '#kit/decode-text.ts'
 
 interface IntakeLimits {
   readonly filesPerLab: number

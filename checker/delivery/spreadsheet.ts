@@ -7,7 +7,7 @@
  */
 import { readFileSync } from 'node:fs'
 import Papa from 'papaparse'
-import { decodeText } from './decode-text.ts'
+import { decodeText } from '#kit/decode-text.ts'
 
 const MARK = '\ufeff'
 /** Excel's first line, which names the separator. */

@@ -217,6 +217,18 @@ describeWith(['chromium'], 'work in a page', () => {
     await editor.waitForText('.cm-content', /^\/\/ replaced$/)
   })
 
+  it('loses only the damaged entries of the storage, and keeps what is left of them', async () => {
+    const other = 'labs/03-scheduler/src/tolerations.ts'
+    await begin('// mine')
+    await store({ [`kit.file.${other}`]: '{"text":"// cut of', 'kit.version.1.1': 'null' })
+    await page.reload()
+    await editor.waitForText('.cm-content', /^\/\/ mine$/)
+    await editor.waitForText('#message', `${other} was damaged`)
+    await editor.waitForText('#versions', 'A damaged version')
+    await restoreNewest()
+    await expect.poll(() => stored(other)).toMatch(/^\/\/ cut of/m)
+  })
+
   it('is opened from a single file', async () => {
     await site.open('lab-3.5.html')
     const file = join(repositoryRoot, 'solutions/03-scheduler/node-selector.ts')

@@ -59,9 +59,34 @@ function compile(body: string, url: string, path: string) {
   try {
     return evaluate(body, url) as (...scope: unknown[]) => void
   } catch (error) {
-    // Only the browser finds some syntax errors, such as a name that is declared twice, and it names no file.
-    throw error instanceof SyntaxError ? new SyntaxError(`${path}: ${error.message}`) : error
+    if (!(error instanceof SyntaxError)) throw error
+    // Only the browser finds some syntax errors, such as a name that is declared twice, and it names no place.
+    const placed = new SyntaxError(`${path}: ${error.message}`)
+    placed.stack = `SyntaxError: ${placed.message}\n    at ${url}:${lineOfSyntaxError(body, url, error.message)}:1`
+    throw placed
   }
+}
+
+/** The number of lines in the shortest beginning of the body that has the same error. */
+function lineOfSyntaxError(body: string, url: string, message: string): number {
+  const lines = body.split('\n')
+  const hasError = (count: number) => {
+    try {
+      // The last line ends a comment that is cut off. Nothing runs, because the function has no end.
+      evaluate(`${lines.slice(0, count).join('\n')}\n/**/`, url)
+      return false
+    } catch (error) {
+      return (error as Error).message === message
+    }
+  }
+  let first = 1
+  let last = lines.length - 1
+  while (first < last) {
+    const middle = Math.floor((first + last) / 2)
+    if (hasError(middle)) last = middle
+    else first = middle + 1
+  }
+  return first
 }
 
 /** A module of Node's, or a package that needs Node: importing it is no mistake, using it is. */

@@ -2,7 +2,7 @@
 import { button, html } from '../../elements.ts'
 import type { Texts } from '../lab-data.ts'
 import { highlighted } from './code-view.ts'
-import { removeCodeFromAddress, textsInLink, UNREADABLE_LINK } from './share.ts'
+import { removeCodeFromAddress, textsInLink, whyUnreadable } from './share.ts'
 
 /**
  * @param known the paths that the code may replace
@@ -44,8 +44,8 @@ export function createLinkedCode(
       const files = Object.entries(texts)
       if (files.length === 0) show('This link has no code: its files were still the stubs.')
       else show('This link contains code. Your own code, below, is unchanged.', files)
-    } catch {
-      show(UNREADABLE_LINK)
+    } catch (error) {
+      show(whyUnreadable(error))
     }
   }
   addEventListener('hashchange', readAddress)

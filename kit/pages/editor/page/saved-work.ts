@@ -8,19 +8,27 @@ import type { StepStatus } from '#course/runner/outcome.ts'
 import { crc32 } from '../../linker/node/zlib.ts'
 import type { SavedFile, Texts } from '../lab-data.ts'
 import { isQueued, keysWith, read, write } from './storage.ts'
-import { keepVersion } from './versions.ts'
+import { keepVersion, parseFile, remainsOf } from './versions.ts'
 
 const FILE = 'kit.file.'
 const STEP = 'kit.step.'
 /** The checksum of the text of which its owner has a copy on a disk. */
 const COPY = 'kit.copy.'
 
-/** Undefined for a file that is still its stub. Its lines end as in the editor, wherever it came from. */
+/** Undefined for a file that is still its stub, or is damaged. Its lines end as in the editor. */
 export function readFile(path: string): SavedFile | undefined {
-  const saved = read(FILE + path)
-  if (!saved) return undefined
-  const { text, stub } = JSON.parse(saved) as SavedFile
-  return { text: text.replace(/\r\n?/g, '\n'), stub }
+  const saved = parseFile(read(FILE + path) ?? '')
+  return saved && { text: saved.text.replace(/\r\n?/g, '\n'), stub: saved.stub }
+}
+
+/** Moves damaged entries to the earlier versions, and returns a sentence about each. */
+export function setAsideDamagedFiles(): string[] {
+  const damaged = savedPaths().filter((path) => !readFile(path))
+  for (const path of damaged) saveFile(path, { text: '', stub: '' })
+  return damaged.map(
+    (path) =>
+      `${path} was damaged in the browser's storage, and is the stub again. "Earlier versions" has what is left.`,
+  )
 }
 
 /** @param previous the text that was edited. If another tab has stored a different one meanwhile, that is kept as a version. */
@@ -41,15 +49,15 @@ export function replaceFile(path: string, file: SavedFile, replacedBy: string): 
 export function keepEditsOfOtherTabs(): void {
   addEventListener('storage', ({ key, newValue }) => {
     if (key?.startsWith(FILE) && newValue && isQueued(key)) {
-      keepVersion(key.slice(FILE.length), JSON.parse(newValue) as SavedFile, 'another tab')
+      keepVersion(key.slice(FILE.length), parseFile(newValue) ?? remainsOf(newValue), 'another tab')
     }
   })
 }
 
 /** By path from the repository's root. */
 export function allFiles(): Record<string, SavedFile> {
-  const paths = keysWith(FILE).map((key) => key.slice(FILE.length))
-  return Object.fromEntries(paths.sort().map((path) => [path, readFile(path)!]))
+  const files = savedPaths().map((path) => [path, readFile(path)])
+  return Object.fromEntries(files.filter(([, file]) => file !== undefined))
 }
 
 export function writtenTexts(): Texts {
@@ -77,6 +85,14 @@ export function saveStepStatus(step: string, status: StepStatus): void {
   write(STEP + step, status)
 }
 
+function savedPaths(): string[] {
+  return keysWith(FILE)
+    .map((key) => key.slice(FILE.length))
+    .sort()
+}
+
 function saveFile(path: string, { text, stub }: SavedFile): void {
+  const entry = read(FILE + path)
+  if (entry && !parseFile(entry)) keepVersion(path, remainsOf(entry), 'the stub, because it was damaged')
   write(FILE + path, text === stub ? undefined : JSON.stringify({ text, stub }))
 }

@@ -16,6 +16,14 @@ const LAB_FILE = /^labs\/[\w-]+\/src\/([\w-]+\/)*[\w-]+\.ts$/
 
 export const UNREADABLE_LINK = 'The code in the link cannot be read. Was the whole link copied?'
 
+/** @param error from `textsInLink` */
+export function whyUnreadable(error: unknown): string {
+  return error instanceof ForeignLink ? error.message : UNREADABLE_LINK
+}
+
+/** A link that is whole, but that these pages have not made. */
+class ForeignLink extends Error {}
+
 /** The address of the front page that runs a cluster with the written code. It contains the code if pages do not share what they store. */
 export function clusterAddress(): string {
   return `index.html${RUN}${pagesShareStorage ? '' : `=${encodeURIComponent(JSON.stringify(writtenTexts()))}`}`
@@ -40,7 +48,13 @@ export async function linkTo(texts: Texts): Promise<string> {
 /** The files that the address offers for the editor, if there are any. Rejects if the link is damaged. */
 export async function textsInLink(): Promise<Texts | undefined> {
   if (!location.hash.startsWith(CODE)) return undefined
-  return parseTexts(await unpackText(decodeURIComponent(location.hash.slice(CODE.length)), MAX_LINK_BYTES))
+  const packed = decodeURIComponent(location.hash.slice(CODE.length))
+  const json = await unpackText(packed, MAX_LINK_BYTES).catch((error: unknown) => {
+    throw error instanceof RangeError
+      ? new ForeignLink('The link cannot be read: it has more than 2 MB of code.')
+      : error
+  })
+  return parseTexts(json)
 }
 
 export function removeCodeFromAddress(): void {
@@ -51,7 +65,7 @@ function parseTexts(json: string): Texts {
   const texts: unknown = JSON.parse(json)
   const isFile = ([path, text]: [string, unknown]) => LAB_FILE.test(path) && typeof text === 'string'
   if (typeof texts !== 'object' || texts === null || !Object.entries(texts).every(isFile)) {
-    throw new TypeError('The link has no files of a lab.')
+    throw new ForeignLink('The link cannot be read: it has something else than files of a lab.')
   }
   return texts as Texts
 }

@@ -2,7 +2,7 @@
 import { unwrittenParts } from '#loading/stand-ins.ts'
 import type { CarriedWork, WorkToCarry } from '../carry-work.ts'
 import type { Texts } from '../lab-data.ts'
-import { allFiles, readFile, replaceFile } from './saved-work.ts'
+import { allFiles, readFile, replaceFile, setAsideDamagedFiles } from './saved-work.ts'
 import { loadJson, startProgram } from './start-worker.ts'
 
 /** The stubs of all labs. */
@@ -12,10 +12,12 @@ export function loadStubs(): Promise<Texts> {
 
 /** Resolves with sentences for the learner, and never rejects: work that cannot be carried stays as it is. */
 export async function updateWork(): Promise<readonly string[]> {
+  const damaged = setAsideDamagedFiles()
   try {
-    return Object.keys(allFiles()).length === 0 ? [] : await carryInto(await loadStubs())
+    return Object.keys(allFiles()).length === 0 ? damaged : [...damaged, ...(await carryInto(await loadStubs()))]
   } catch (error) {
-    return [`Your files are unchanged, and may lack what is new in the stubs: ${String(error).split('\n', 1)[0]}`]
+    const reason = String(error).split('\n', 1)[0]
+    return [...damaged, `Your files are unchanged, and may lack what is new in the stubs: ${reason}`]
   }
 }
 

@@ -26,7 +26,9 @@ export function createVersionList(onRestored: (path: string) => void): HTMLEleme
 
 function versionItem(version: Version, onRestored: (path: string) => void): HTMLElement {
   const { path, text, replacedBy, replacedAt } = version
-  const title = `${path}, replaced by ${replacedBy}, ${new Date(replacedAt).toLocaleString()}`
+  const title = path
+    ? `${path}, replaced by ${replacedBy}, ${new Date(replacedAt).toLocaleString()}`
+    : 'A damaged version. You can read and copy what is left of it.'
   const preview = html('details', {}, html('summary', {}, title))
   preview.addEventListener('toggle', () => preview.append(highlighted(text)), { once: true })
   const restore = () => {
@@ -38,8 +40,7 @@ function versionItem(version: Version, onRestored: (path: string) => void): HTML
     'li',
     {},
     preview,
-    button('Restore', restore, { class: 'restore' }),
-    ' ',
+    ...(path ? [button('Restore', restore, { class: 'restore' }), ' '] : []),
     button('Delete', remove, { class: 'delete' }),
   )
 }

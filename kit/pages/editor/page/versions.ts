@@ -4,6 +4,7 @@ import { discard, keysWith, read, write } from './storage.ts'
 
 export interface Version extends SavedFile {
   readonly key: string
+  /** Empty if the entry in the storage is damaged. Then the text is what is left of it. */
   readonly path: string
   /** What replaced it: "a link". */
   readonly replacedBy: string
@@ -15,7 +16,7 @@ const VERSION = 'kit.version.'
 
 /** The newest first. */
 export function allVersions(): Version[] {
-  const versions = keysWith(VERSION).map((key) => ({ ...JSON.parse(read(key)!), key }) as Version)
+  const versions = keysWith(VERSION).map((key) => parseVersion(key, read(key)!))
   return versions.sort((a, b) => b.replacedAt - a.replacedAt)
 }
 
@@ -29,4 +30,31 @@ export function keepVersion(path: string, { text, stub }: SavedFile, replacedBy:
 
 export function deleteVersion({ key }: Version): void {
   discard(key)
+}
+
+/** Undefined if the entry is damaged. Without its stub, a file counts as one that began on an unknown stub. */
+export function parseFile(entry: string): SavedFile | undefined {
+  try {
+    const { text, stub } = JSON.parse(entry) as Record<keyof SavedFile, unknown>
+    return typeof text === 'string' ? { text, stub: typeof stub === 'string' ? stub : '' } : undefined
+  } catch {
+    return undefined
+  }
+}
+
+/** The text of an entry that is cut off, or else the entry as it is. */
+export function remainsOf(entry: string): SavedFile {
+  return parseFile(`${entry}"}`) ?? { text: entry, stub: '' }
+}
+
+function parseVersion(key: string, entry: string): Version {
+  const file = parseFile(entry)
+  const { path, replacedBy, replacedAt } = (file ? JSON.parse(entry) : {}) as Record<keyof Version, unknown>
+  return {
+    ...(file ?? remainsOf(entry)),
+    key,
+    path: typeof path === 'string' ? path : '',
+    replacedBy: typeof replacedBy === 'string' ? replacedBy : 'something unknown',
+    replacedAt: typeof replacedAt === 'number' ? replacedAt : 0,
+  }
 }

@@ -1,7 +1,8 @@
 /** The buttons that move work in and out of the page: link, download and files. */
 import { button, html } from '../../elements.ts'
 import type { Texts } from '../lab-data.ts'
-import { chooseFiles, downloadWork, readFiles } from './files.ts'
+import { readFiles } from '../read-files.ts'
+import { chooseFiles, downloadWork } from './files.ts'
 import { markCopied, writtenTexts } from './saved-work.ts'
 import { linkTo } from './share.ts'
 import { importWork, loadStubs } from './update-work.ts'
