@@ -3,7 +3,7 @@
  * server of lab 2 answers, and fails the scene for any other. Its faults can hit a single kind or request.
  */
 import type { ApiObject, Binding } from '#kit/api/objects.ts'
-import { type Resource, resources } from '#kit/api/resources.ts'
+import { apiVersionOf, type Resource, resources } from '#kit/api/resources.ts'
 import { StatusError } from '#kit/api/status-error.ts'
 import type { ApiCall } from '#kit/client/rest-client.ts'
 import type { WatchStreamEvent } from '#kit/contracts/apiserver.ts'
@@ -14,7 +14,7 @@ import { type SimStore, storeName } from '#testing/simulators/api-server/store.t
 import { follow } from '#testing/simulators/api-server/watch.ts'
 import type { Answer, ApiServer } from '../api-server.ts'
 import type { Process } from '../process.ts'
-import type { Judge } from './judge.ts'
+import type { Caller, Judge } from './judge.ts'
 
 /** A request of the learner's code. */
 export interface SeenRequest {
@@ -24,16 +24,34 @@ export interface SeenRequest {
   readonly namespace: string | undefined
   readonly name: string | undefined
   readonly subresource: string
+  readonly caller: Caller
+}
+
+/** A call as the fake connection sends it. */
+export interface JudgedCall extends ApiCall {
+  /** Counts the requests of a scene, from 0. */
+  readonly number: number
+  readonly caller: Caller
+}
+
+/** Hears of the messages that reach and leave the server. */
+export interface ServerObserver {
+  arrives(call: JudgedCall): void
+  sendsEvent(watch: JudgedCall, event: WatchStreamEvent): void
 }
 
 const { nodes, pods, services, replicaSets, endpointSlices, leases, events } = resources
 const SERVED: readonly Resource[] = [nodes, pods, services, replicaSets, endpointSlices, leases, events]
 const VERBS: Readonly<Record<string, SeenRequest['verb']>> = { POST: 'create', DELETE: 'delete', GET: 'get' }
 
-export function describeCall({ method, path, query }: ApiCall): SeenRequest {
+export function describeCall({ method, path, query, caller }: JudgedCall): SeenRequest {
   const { resource, namespace, name, subresource } = parseTarget(path)
   const verb = method === 'GET' && !name ? (query?.watch ? 'watch' : 'list') : (VERBS[method] ?? 'update')
-  return { verb, resource: SERVED.find((each) => storeName(each) === resource), namespace, name, subresource }
+  return { verb, resource: SERVED.find((each) => storeName(each) === resource), namespace, name, subresource, caller }
+}
+
+export function queryOf({ query = {} }: ApiCall): URLSearchParams {
+  return new URLSearchParams(Object.entries(query).filter((entry): entry is [string, string] => entry[1] !== undefined))
 }
 
 export class FakeApiServer implements ApiServer {
@@ -47,6 +65,9 @@ export class FakeApiServer implements ApiServer {
   onServed: (request: SeenRequest) => void = () => {}
   /** True while the store changes for the learner's code. */
   isServing = false
+  observer: ServerObserver | undefined
+  /** For each open watch, how to send it a BOOKMARK. */
+  readonly #bookmarkSenders = new Set<() => void>()
   readonly #store: SimStore
   readonly #judge: Judge
 
@@ -56,7 +77,13 @@ export class FakeApiServer implements ApiServer {
     this.#judge = judge
   }
 
-  async serve(call: ApiCall): Promise<Answer> {
+  sendBookmarks(): void {
+    for (const send of this.#bookmarkSenders) send()
+  }
+
+  async serve(sent: ApiCall): Promise<Answer> {
+    const call = sent as JudgedCall
+    this.observer?.arrives(call)
     try {
       const request = describeCall(call)
       const { verb, resource, name, subresource } = request
@@ -68,17 +95,21 @@ export class FakeApiServer implements ApiServer {
       const delayMs = verb === 'list' && this.listDelayMs.get(resource)
       if (delayMs) await this.process.sleep(delayMs)
       if (subresource === 'binding') this.#checkUid(request, call.body as Binding)
-      const query = new URLSearchParams(
-        Object.entries(call.query ?? {}).filter((entry): entry is [string, string] => entry[1] !== undefined),
-      )
-      const answer = verb === 'watch' ? this.#watch(resource, call, query) : this.#answer(call, query)
-      if (verb === 'list' || verb === 'watch') this.#judge.record(`you ${verb}ed ${resource.plural}`)
-      this.onServed(request)
-      return answer
+      return this.#judge.actFor(call.caller, () => {
+        const query = queryOf(call)
+        const answer = verb === 'watch' ? this.#watch(resource, call, query) : this.#answer(call, query)
+        if (verb === 'list' || verb === 'watch') this.#judge.record(`you ${verb}ed ${resource.plural}`)
+        this.onServed(request)
+        return answer
+      })
     } catch (error) {
       const what = `${call.method} ${call.path}`
       if (error instanceof StatusError) this.#judge.record(`refused, ${error.reason}: ${what}: ${error.message}`)
-      else this.#judge.report(`The small API server cannot answer your request ${what}. ${describeError(error)}`)
+      else
+        this.#judge.report(
+          `The small API server cannot answer your request ${what}. ${describeError(error)}`,
+          call.caller,
+        )
       const status = error instanceof StatusError ? error : new StatusError(400, 'BadRequest', describeError(error))
       return { kind: 'object', code: status.code, object: { ...status.toStatus() } }
     }
@@ -99,15 +130,24 @@ export class FakeApiServer implements ApiServer {
     }
   }
 
-  #watch(resource: Resource, { path }: ApiCall, query: URLSearchParams): Answer {
+  #watch(resource: Resource, call: JudgedCall, query: URLSearchParams): Answer {
     const channel = new Channel<WatchStreamEvent>()
     const underWay: WatchStreamEvent[] = []
-    const unsubscribe = follow(this.#store, parseTarget(path), query, (type, object) => {
+    const send = (type: string, object: unknown) => {
+      const event = { type, object } as WatchStreamEvent
+      this.observer?.sendsEvent(call, event)
       // Each timer takes the oldest event, so the order stays when the lag ends.
-      underWay.push({ type, object } as WatchStreamEvent)
+      underWay.push(event)
       this.process.plan(this.watchLagMs.get(resource) ?? 0, undefined, () => channel.push(underWay.shift()!))
-    })
+    }
+    const sendBookmark = () => {
+      const metadata = { resourceVersion: String(this.#store.revision) }
+      send('BOOKMARK', { apiVersion: apiVersionOf(resource), kind: resource.kind, metadata })
+    }
+    const unsubscribe = follow(this.#store, parseTarget(call.path), query, send)
+    this.#bookmarkSenders.add(sendBookmark)
     const stop = () => {
+      this.#bookmarkSenders.delete(sendBookmark)
       unsubscribe?.()
       channel.end()
     }

@@ -5,9 +5,7 @@
 import { IDENTITIES } from '#cluster/component-list.ts'
 import { type ApiObject, type Stored, splitKey } from '#kit/api/objects.ts'
 import { apiVersionOf, type Resource, resources } from '#kit/api/resources.ts'
-import { type Status, StatusError } from '#kit/api/status-error.ts'
-import { type ApiCall, createRestClient } from '#kit/client/rest-client.ts'
-import { type ApiClient, ConnectionError, type DeleteOptions } from '#kit/contracts/api-client.ts'
+import type { DeleteOptions } from '#kit/contracts/api-client.ts'
 import type { Clock } from '#kit/contracts/clock.ts'
 import type { Context } from '#kit/contracts/component-context.ts'
 import { type HistoryEntry, SimStore, storeName } from '#testing/simulators/api-server/store.ts'
@@ -18,8 +16,10 @@ import { copy, Link } from '../network.ts'
 import { Process } from '../process.ts'
 import { describeWrite } from '../rules/explain.ts'
 import { seededEntropy, seededRandom } from '../seeded-entropy.ts'
-import { describeCall, FakeApiServer, type SeenRequest } from './fake-api-server.ts'
+import { FakeApiServer, type SeenRequest } from './fake-api-server.ts'
+import { FakeConnection, isWrite, sentenceOf } from './fake-connection.ts'
 import type { Judge, SimulatedTime } from './judge.ts'
+import type { ToldObjects } from './told-objects.ts'
 
 /** One life of the learner's component. Its other seams must answer through `process`, so that a crash silences them. */
 export type Launch = (context: Context, process: Process) => unknown
@@ -33,7 +33,6 @@ export interface Change<T> {
 /** More calls than this in 10 seconds come from a loop without a pause. */
 const MAX_CALLS = 1_500
 const DOWN_MS = 1_000
-const LOST_AFTER_MS = 1_000
 
 export class FakeCluster implements SimulatedTime {
   readonly judge: Judge
@@ -41,14 +40,12 @@ export class FakeCluster implements SimulatedTime {
   /** For the scene. Its timers outlive the learner's component. */
   readonly clock: Clock
   readonly random: Random
-  /** All requests of the learner's code so far. */
-  readonly requests: SeenRequest[] = []
+  readonly #connection: FakeConnection
   readonly #loop = new EventLoop()
   readonly #store: SimStore
   readonly #link: Link
   readonly #launch: Launch
   #process: Process | undefined
-  #losses: { readonly part: 'request' | 'answer'; readonly matches: (request: SeenRequest) => boolean }[] = []
   #isReachable = true
   #calls = { sinceMs: 0, count: 0 }
 
@@ -67,12 +64,24 @@ export class FakeCluster implements SimulatedTime {
       random: seededRandom(judge.seed, 'network'),
       server: () => (this.#isReachable ? this.server : undefined),
     })
+    this.#connection = new FakeConnection(judge, this.#link, () => this.countCall())
+    this.server.observer = this.#connection
     this.#store.subscribe((entry) => this.#record(entry))
     judge.follow(this)
   }
 
   get elapsedMs(): number {
     return this.#loop.elapsedMs
+  }
+
+  /** All requests of the learner's code so far. */
+  get requests(): readonly SeenRequest[] {
+    return this.#connection.requests
+  }
+
+  /** What the learner's component has been told by the API server. */
+  get told(): ToldObjects {
+    return this.#connection.told
   }
 
   runUntil(isDone: () => boolean, timeoutMs: number): Promise<boolean> {
@@ -85,7 +94,7 @@ export class FakeCluster implements SimulatedTime {
     const { signal } = new AbortController()
     this.#process = process
     this.judge.record('your component starts')
-    const context = { client: this.#clientFor(process), clock: process.clock, log: this.judge.log, signal }
+    const context = { client: this.#connection.clientFor(process), clock: process.clock, log: this.judge.log, signal }
     process.plan(0, undefined, () => void this.#launch(context, process))
   }
 
@@ -151,13 +160,19 @@ export class FakeCluster implements SimulatedTime {
 
   /** Loses the next request that matches, or only its answer. */
   lose(part: 'request' | 'answer', matches: (request: SeenRequest) => boolean): void {
-    this.#losses.push({ part, matches })
+    this.#connection.losses.add({ part, matches })
   }
 
   /** Random faults of all requests, until the next call. */
   disturb(faults: NetworkFaults): void {
     this.judge.note(Object.keys(faults).length > 0 ? 'the network is slow, and loses messages' : 'the network is well')
     this.#link.faults = faults
+  }
+
+  /** Each watch gets a BOOKMARK: an event without a change, which only says how far the watch has come. */
+  sendBookmarks(): void {
+    this.judge.note('the API server sends a BOOKMARK on each watch')
+    this.server.sendBookmarks()
   }
 
   /** Ends all watches without an error. */
@@ -185,9 +200,11 @@ export class FakeCluster implements SimulatedTime {
     const end = this.judge.always(() => {
       const fresh = this.requests.slice(checked)
       checked = this.requests.length
-      const write = fresh.find(({ verb, resource }) => !READS.includes(verb) && !except.includes(resource!))
-      if (write) this.judge.record(`you send a request to ${sentenceOf(write)}`)
-      return write && `Nothing has changed, but you send a request to ${sentenceOf(write)}.`
+      const write = fresh.find((request) => isWrite(request) && !except.includes(request.resource!))
+      if (!write) return undefined
+      this.judge.record(`you send a request to ${sentenceOf(write)}`)
+      this.judge.report(`Nothing has changed, but you send a request to ${sentenceOf(write)}.`, write.caller)
+      return undefined
     })
     await this.judge.run(ms)
     end()
@@ -198,35 +215,6 @@ export class FakeCluster implements SimulatedTime {
     if (this.elapsedMs >= this.#calls.sinceMs + 10_000) this.#calls = { sinceMs: this.elapsedMs, count: 0 }
     if (++this.#calls.count <= MAX_CALLS) return
     this.judge.report(`Your code has made ${MAX_CALLS} calls within 10 seconds. Is there a loop without a pause?`)
-  }
-
-  #clientFor(process: Process): ApiClient {
-    const see = (call: ApiCall) => {
-      this.countCall()
-      const request = describeCall(call)
-      this.requests.push(request)
-      return request
-    }
-    const call = async <T>(sent: ApiCall): Promise<T> => {
-      const request = see(sent)
-      const loss = this.#losses.find(({ matches }) => matches(request))
-      this.#losses = this.#losses.filter((other) => other !== loss)
-      const answer = loss?.part === 'request' ? undefined : await this.#link.send(process, sent)
-      if (loss || answer?.kind !== 'object') {
-        this.judge.note(
-          `${loss?.part === 'request' ? 'your' : 'the answer to your'} request to ${sentenceOf(request)} is lost`,
-        )
-        await process.sleep(LOST_AFTER_MS)
-        throw new ConnectionError(`${sent.method} ${sent.path}: no answer`)
-      }
-      if (answer.code >= 400) throw StatusError.from(answer.object as unknown as Status)
-      return copy(answer.object) as T
-    }
-    const watch = (sent: ApiCall, signal: AbortSignal) => {
-      see(sent)
-      return this.#link.watch(process, sent, signal)
-    }
-    return createRestClient({ call, watch, close() {} })
   }
 
   #record({ resource, type, object, previous: before, revision }: HistoryEntry): void {
@@ -240,14 +228,7 @@ export class FakeCluster implements SimulatedTime {
   }
 }
 
-const READS: readonly SeenRequest['verb'][] = ['get', 'list', 'watch']
-
 function refOf({ namespaced }: Resource, key: string): { namespace: string | undefined; name: string } {
   const { namespace = namespaced ? 'default' : undefined, name } = splitKey(key)
   return { namespace, name }
-}
-
-/** "create the binding of Pod web-1" */
-function sentenceOf({ verb, resource, name, subresource }: SeenRequest): string {
-  return `${verb} ${subresource ? `the ${subresource} of ` : ''}${name ? `${resource?.kind} ${name}` : `a ${resource?.kind}`}`
 }

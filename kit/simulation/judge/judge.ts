@@ -5,12 +5,25 @@
  */
 import { describeError, type Log } from '#kit/contracts/log.ts'
 import { isNotImplemented } from '#kit/contracts/not-implemented.ts'
+import { createRandom } from '#testing/simulators/random.ts'
 import type { Write } from '../journal.ts'
 import { describeWrite } from '../rules/explain.ts'
+import { type Message, Messages } from './messages.ts'
 import { seconds, Timeline } from './timeline.ts'
 import { withUnhandledRejections } from './unhandled-rejections.ts'
 
 export type Check = () => string | undefined
+
+/** The stack of a call that the learner's code has made. It is taken only while a lesson watches the scene. */
+export type Caller = string | undefined
+
+/** Why a scene has failed. */
+export interface Problem {
+  readonly message: string
+  readonly atMs: number
+  /** The call that was wrong. There is none if something is missing. */
+  readonly caller: Caller
+}
 
 /** A simulated cluster is one. */
 export interface SimulatedTime {
@@ -28,6 +41,9 @@ const NEVER_WAITS =
 const SILENT =
   'In this time, your code has made no call. Does it wait for something that never comes? ' +
   'Time is simulated here, so a timer of setTimeout is such a thing.'
+const RETURNED = 'Your function has returned. A component never ends by itself, so it needs a loop.'
+/** A message that takes longer than this is late, and the timeline says so. */
+const LATE_MS = 900
 /** Errors of JavaScript itself. The others are refusals and lost connections, which every component meets. */
 const BUG = /^(Type|Range|Reference|Syntax)Error$/
 
@@ -35,12 +51,20 @@ export class Judge {
   readonly seed: number
   /** For the learner's code. It writes into the timeline. */
   readonly log: Log
-  readonly #timeline = new Timeline()
+  readonly timeline = new Timeline()
+  readonly messages = new Messages(
+    () => this.nowMs,
+    (message) => this.#recordIfLate(message),
+  )
+  /** A lesson draws its picture here. It is called whenever something has happened. */
+  onMoment: ((world: SimulatedTime) => void) | undefined
   readonly #checks = new Set<Check>()
   #world: SimulatedTime | undefined
   /** The first one counts. */
-  #problem: { readonly message: string; readonly atMs: number } | undefined
-  /** The error that has ended the learner's code, or else the first bug that it has logged. */
+  #problem: Problem | undefined
+  /** The call whose effect is happening right now. */
+  #actingFor: Caller
+  #hasReturned = false
   #thrown: unknown
   #calls = { atMs: 0, count: 0 }
 
@@ -48,9 +72,43 @@ export class Judge {
     this.seed = seed
     const write = (message: string, cause?: unknown) => {
       if (cause instanceof Error && BUG.test(cause.name)) this.#thrown ??= cause
-      this.record(`your log: ${message}${cause === undefined ? '' : `: ${describeError(cause)}`}`)
+      const text = cause === undefined ? message : `${message}: ${describeError(cause)}`
+      this.timeline.add(this.nowMs, `your log: ${text}`, 'log')
     }
     this.log = { info: write, warn: write, error: write }
+  }
+
+  /** In a graded run, the seed of a test stands for other numbers. */
+  static ofSeed(seed: number): Judge {
+    return new Judge(createRandom(seed).below(2 ** 31))
+  }
+
+  get nowMs(): number {
+    return this.#world?.elapsedMs ?? 0
+  }
+
+  get problem(): Problem | undefined {
+    return this.#problem
+  }
+
+  /** The error that has ended the learner's code, or else the first bug that it has logged. */
+  get thrown(): unknown {
+    return this.#thrown
+  }
+
+  /** For a seam, at the moment when the learner's code calls it. */
+  caller(): Caller {
+    return this.onMoment && new Error().stack
+  }
+
+  /** Carries out the effect of a call. A problem that is reported meanwhile belongs to this call. */
+  actFor<Result>(caller: Caller, effect: () => Result): Result {
+    this.#actingFor = caller
+    try {
+      return effect()
+    } finally {
+      this.#actingFor = undefined
+    }
   }
 
   /** From now on, time is this world's, and its writes go into the timeline. */
@@ -61,12 +119,12 @@ export class Judge {
 
   /** Tells the timeline what the scene does: "your scheduler crashes". */
   note(text: string): void {
-    this.#timeline.add(this.#nowMs, `▶ ${text}`, true)
+    this.timeline.add(this.nowMs, `▶ ${text}`, 'note')
   }
 
   /** Tells the timeline what has happened in the world. */
   record(text: string): void {
-    this.#timeline.add(this.#nowMs, text)
+    this.timeline.add(this.nowMs, text)
   }
 
   /** Calls the learner's function. The scene fails if it throws, if its promise rejects, or if it calls the seams without ever waiting. */
@@ -76,10 +134,15 @@ export class Judge {
       this.#thrown = error
       this.report('An error has ended your component. A component must keep running, whatever fails.')
     }
-    this.#calls = { atMs: this.#nowMs, count: 1 }
+    this.#calls = { atMs: this.nowMs, count: 1 }
     try {
       const result = component(...(seams.map((seam) => this.#counted(seam)) as Seams))
-      if (result instanceof Promise) result.catch(end)
+      this.#hasReturned = false
+      if (result instanceof Promise) {
+        result.then(() => {
+          this.#hasReturned = true
+        }, end)
+      }
       return result
     } catch (error) {
       end(error)
@@ -96,8 +159,10 @@ export class Judge {
   /** Waits until the check finds nothing wrong. */
   async eventually(check: Check, withinMs: number): Promise<void> {
     if (await this.#runUntil(() => check() === undefined, withinMs)) return
-    const isSilent = this.#calls.count > 0 && this.#nowMs - this.#calls.atMs >= withinMs
-    this.fail(`After ${withinMs / 1000} seconds: ${check()}${isSilent ? `\n\n${SILENT}` : ''}`)
+    const isSilent = this.#calls.count > 0 && this.nowMs - this.#calls.atMs >= withinMs
+    this.fail(
+      `After ${withinMs / 1000} seconds: ${check()}${isSilent ? `\n\n${this.#hasReturned ? RETURNED : SILENT}` : ''}`,
+    )
   }
 
   async run(ms: number): Promise<void> {
@@ -105,12 +170,12 @@ export class Judge {
   }
 
   /** Fails the scene, and ends the present wait. For listeners, which must not throw. */
-  report(message: string): void {
-    this.#problem ??= { message, atMs: this.#nowMs }
+  report(message: string, caller = this.#actingFor): void {
+    this.#problem ??= { message, atMs: this.nowMs, caller }
   }
 
-  fail(message: string): never {
-    this.report(message)
+  fail(message: string, caller?: Caller): never {
+    this.report(message, caller)
     throw this.#failure()
   }
 
@@ -127,13 +192,18 @@ export class Judge {
     if (this.#problem) throw this.#failure()
   }
 
-  get #nowMs(): number {
-    return this.#world?.elapsedMs ?? 0
+  #recordIfLate({ from, to, text, sentMs, fate }: Message): void {
+    const waySeconds = Math.round((this.nowMs - sentMs) / 1000)
+    if (fate === 'lost') this.record(`lost on its way from ${from} to ${to}: ${text}`)
+    else if (this.nowMs - sentMs > LATE_MS) this.record(`reaches ${to} ${waySeconds} s late: ${text}`)
   }
 
   async #runUntil(isDone: () => boolean, timeoutMs: number): Promise<boolean> {
     if (!this.#world) throw new Error('The scene waits before it has called judge.follow.')
-    const isOver = await this.#world.runUntil(() => {
+    const world = this.#world
+    this.onMoment?.(world)
+    const isOver = await world.runUntil(() => {
+      this.onMoment?.(world)
       for (const check of this.#checks) {
         const message = check()
         if (message !== undefined) this.report(message)
@@ -148,9 +218,9 @@ export class Judge {
   #counted(seam: unknown): unknown {
     if (typeof seam === 'function') {
       return (...args: unknown[]) => {
-        if (this.#calls.atMs !== this.#nowMs) this.#calls = { atMs: this.#nowMs, count: 0 }
+        if (this.#calls.atMs !== this.nowMs) this.#calls = { atMs: this.nowMs, count: 0 }
         if (++this.#calls.count <= MAX_CALLS_AT_ONCE) return seam(...args)
-        this.report(NEVER_WAITS)
+        this.report(NEVER_WAITS, this.caller())
         // An error ends most loops. One that catches it has to wait for the answer to its next call.
         if (this.#calls.count % 2 === 1) throw new Error('The scene is over.')
         return new Promise(() => {})
@@ -165,7 +235,7 @@ export class Judge {
     if (isNotImplemented(thrown)) return thrown
     const { message, atMs } = this.#problem!
     const threw = thrown instanceof Error ? `${thrown.name}: ${thrown.message}` : String(thrown)
-    const timeline = this.#timeline.lines()
+    const timeline = this.timeline.lines()
     const parts = [
       message,
       ...(thrown === undefined ? [] : [`Your code threw ${threw}`]),

@@ -4,9 +4,8 @@
  *
  * Scenes come in stages: first the component works at all, then it survives one fault after the other.
  */
-import { labTest, type TestTexts } from '#testing/lab-test.ts'
-import { createRandom, seeds } from '#testing/simulators/random.ts'
-import { Judge } from './judge.ts'
+import type { TestTexts } from '#testing/lab-test.ts'
+import type { Judge } from './judge.ts'
 
 export interface Scene extends TestTexts {
   readonly title: string
@@ -17,23 +16,6 @@ export interface Scene extends TestTexts {
 
 /** The scenes of each stage, by its name, in order. */
 export type Stages = Readonly<Record<string, readonly Scene[]>>
-
-/** Defines a test for each scene. */
-export function testScenes(stages: Stages): void {
-  const all = Object.entries(stages)
-  for (const [at, [stage, scenes]] of all.entries()) {
-    for (const { title, seeds: count = 1, play, ...texts } of scenes) {
-      labTest(`Stage ${at + 1} of ${all.length}, ${stage}: ${title}`, texts, async (context) => {
-        for (const seed of seeds(count)) {
-          context.seed(seed)
-          // In a graded run, a seed stands for other numbers.
-          const judge = new Judge(createRandom(seed).below(2 ** 31))
-          await judge.oversee(() => play(judge))
-        }
-      })
-    }
-  }
-}
 
 /** For scenes that all begin with a new world of one kind. */
 export function scenesIn<World>(createWorld: (judge: Judge) => World) {

@@ -1,47 +1,51 @@
 /** What happened in a scene, one line for each happening. A failure shows its end. */
 
-interface Entry {
+export interface TimelineEntry {
   readonly atMs: number
   readonly text: string
+  /** A note tells what the scene does, a log line comes from the learner's code, and all else is a happening. */
+  readonly kind: 'note' | 'log' | 'happening'
   /** How often it happened in a row. */
   times: number
 }
 
 const SHOWN = 20
+/** Notes are shown however much has happened since. */
+const SHOWN_NOTES = 5
+/** A component that tries again and again would fill the report with its log. */
+const SHOWN_LOG_LINES = 4
 const MAX_TEXT_LENGTH = 240
 
 export class Timeline {
-  readonly #entries: Entry[] = []
-  /** The notes of the scene itself. They are shown however much has happened since. */
-  readonly #notes = new Set<Entry>()
+  readonly entries: TimelineEntry[] = []
 
-  add(atMs: number, whole: string, isNote = false): void {
+  add(atMs: number, whole: string, kind: TimelineEntry['kind'] = 'happening'): void {
     const text = whole.length > MAX_TEXT_LENGTH ? `${whole.slice(0, MAX_TEXT_LENGTH)}…` : whole
     // A loop that fails repeats a few lines. Two rounds show it.
-    const last = this.#entries.at(-1)
-    const same = last?.text === text ? last : this.#entries.slice(-8).filter((entry) => entry.text === text)[1]
-    if (same) {
-      same.times++
-      return
-    }
-    const entry = { atMs, text, times: 1 }
-    this.#entries.push(entry)
-    if (isNote) this.#notes.add(entry)
+    const last = this.entries.at(-1)
+    const same = last?.text === text ? last : this.entries.slice(-8).filter((entry) => entry.text === text)[1]
+    if (same) same.times++
+    else this.entries.push({ atMs, text, kind, times: 1 })
   }
 
-  /** The last notes, and the last lines. */
   lines(): string[] {
-    const notes = [...this.#notes].slice(-SHOWN / 4)
-    const shown = new Set([
-      ...notes,
-      ...this.#entries.filter((entry) => !notes.includes(entry)).slice(notes.length - SHOWN),
-    ])
-    return this.#entries.flatMap((entry, at) => {
-      if (!shown.has(entry)) return at === 0 || shown.has(this.#entries[at - 1]!) ? ['        …'] : []
-      const times = entry.times > 1 ? ` (${entry.times} times)` : ''
-      return [`${seconds(entry.atMs).padStart(9)}  ${entry.text}${times}`]
-    })
+    return lastLines(this.entries)
   }
+}
+
+/** The last notes, and the last lines. */
+export function lastLines(entries: readonly TimelineEntry[]): string[] {
+  const last = (kind: TimelineEntry['kind'], count: number) =>
+    entries.filter((each) => each.kind === kind).slice(-count)
+  const notes = last('note', SHOWN_NOTES)
+  const logLines = last('log', SHOWN_LOG_LINES)
+  const others = entries.filter((entry) => (entry.kind === 'log' ? logLines.includes(entry) : !notes.includes(entry)))
+  const shown = new Set([...notes, ...others.slice(notes.length - SHOWN)])
+  return entries.flatMap((entry, at) => {
+    if (!shown.has(entry)) return at === 0 || shown.has(entries[at - 1]!) ? ['        …'] : []
+    const times = entry.times > 1 ? ` (${entry.times} times)` : ''
+    return [`${seconds(entry.atMs).padStart(9)}  ${entry.text}${times}`]
+  })
 }
 
 export function seconds(ms: number): string {

@@ -1,6 +1,6 @@
 /** The scenes of labs 3 to 6 ask for no design: solutions of another shape pass them. */
 import { describe } from 'vitest'
-import { testScenes } from '#simulation/judge/scenes.ts'
+import { testScenes } from '#simulation/judge/test-scenes.ts'
 import { stagesOf as schedulerStages } from '../../../labs/03-scheduler/tests/small-scenes.ts'
 import { stagesOf as controllerStages } from '../../../labs/04-controllers/tests/support/small-scenes.ts'
 import { stagesOf as kubeletStages } from '../../../labs/05-kubelet/tests/small-scenes.ts'

@@ -1,6 +1,6 @@
 /** Step 3.13: a whole scheduler, judged from outside. */
 import { runScheduler } from '#scheduler/small-scheduler.ts'
-import { testScenes } from '#simulation/judge/scenes.ts'
+import { testScenes } from '#simulation/judge/test-scenes.ts'
 import { stagesOf } from './small-scenes.ts'
 
 testScenes(stagesOf(runScheduler))

@@ -1,5 +1,5 @@
 import { startOperator } from '#controllers/operator.ts'
-import { testScenes } from '#simulation/judge/scenes.ts'
+import { testScenes } from '#simulation/judge/test-scenes.ts'
 import { faultStages } from './operator/faults.ts'
 import { featureStages } from './operator/features.ts'
 

@@ -1,6 +1,6 @@
 /** Step 6.14: a whole kube-proxy, judged from outside. */
 import { runProxy } from '#proxy/small-proxy.ts'
-import { testScenes } from '#simulation/judge/scenes.ts'
+import { testScenes } from '#simulation/judge/test-scenes.ts'
 import { stagesOf } from './small-scenes.ts'
 
 testScenes(stagesOf(runProxy))

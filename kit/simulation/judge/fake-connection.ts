@@ -1,0 +1,154 @@
+/**
+ * The client that a fake cluster hands to the learner's component. It loses the requests that the scene asks for, and it records what
+ * is on its way and what the component has been told.
+ */
+import type { Binding, Pod, Stored } from '#kit/api/objects.ts'
+import type { Resource } from '#kit/api/resources.ts'
+import { type Status, StatusError } from '#kit/api/status-error.ts'
+import { type ApiCall, createRestClient } from '#kit/client/rest-client.ts'
+import { type ApiClient, ConnectionError } from '#kit/contracts/api-client.ts'
+import type { WatchStreamEvent } from '#kit/contracts/apiserver.ts'
+import { isSelected } from '#testing/simulators/api-server/answer.ts'
+import { copy, type Link } from '../network.ts'
+import type { Process } from '../process.ts'
+import { describeCall, type JudgedCall, queryOf, type SeenRequest } from './fake-api-server.ts'
+import type { Judge } from './judge.ts'
+import { type SentMessage, YOU } from './messages.ts'
+import { ToldObjects } from './told-objects.ts'
+
+export interface Loss {
+  readonly part: 'request' | 'answer'
+  readonly matches: (request: SeenRequest) => boolean
+}
+
+const SERVER = 'API server'
+/** After this time, a client gives up on a request that the scene has lost. */
+const LOST_AFTER_MS = 1_000
+const READS: readonly SeenRequest['verb'][] = ['get', 'list', 'watch']
+
+export class FakeConnection {
+  /** All requests of the learner's code so far. */
+  readonly requests: SeenRequest[] = []
+  readonly told = new ToldObjects()
+  /** Each of them happens once. */
+  readonly losses = new Set<Loss>()
+  readonly #judge: Judge
+  readonly #link: Link
+  readonly #onCall: () => void
+  /** By the number of a request: its messages that are on their way. For a watch, these are its events, the oldest first. */
+  readonly #underWay = new Map<number, SentMessage[]>()
+
+  constructor(judge: Judge, link: Link, onCall: () => void) {
+    this.#judge = judge
+    this.#link = link
+    this.#onCall = onCall
+  }
+
+  clientFor(process: Process): ApiClient {
+    process.onEnd(() => {
+      this.told.clear()
+      for (const number of this.#underWay.keys()) this.#loseMessagesOf(number)
+    })
+    return createRestClient({
+      call: (call) => this.#call(process, this.#see(call)),
+      watch: (call, signal) => this.#watch(process, this.#see(call), signal),
+      close() {},
+    })
+  }
+
+  /** The server tells when a request reaches it. */
+  arrives({ number }: JudgedCall): void {
+    this.#underWay.get(number)?.shift()?.deliver()
+  }
+
+  /** The server tells when it sends a watch event. */
+  sendsEvent({ number }: JudgedCall, { type, object }: WatchStreamEvent): void {
+    if (!isChange(type)) return
+    this.#underWay.get(number)?.push(this.#judge.messages.send(SERVER, YOU, describeEvent(type, object as Stored<Pod>)))
+  }
+
+  #see(sent: ApiCall): JudgedCall {
+    this.#onCall()
+    const call = { ...sent, number: this.requests.length, caller: this.#judge.caller() }
+    this.requests.push(describeCall(call))
+    return call
+  }
+
+  async #call<T>(process: Process, call: JudgedCall): Promise<T> {
+    const request = this.requests[call.number]!
+    const { messages } = this.#judge
+    const loss = [...this.losses].find(({ matches }) => matches(request))
+    if (loss) this.losses.delete(loss)
+    const text = describeRequest(request, call.body)
+    if (isWrite(request)) this.#underWay.set(call.number, [messages.send(YOU, SERVER, text)])
+
+    const sending = loss?.part === 'request' ? Promise.resolve(undefined) : this.#link.send(process, call)
+    const answer = await sending.finally(() => this.#loseMessagesOf(call.number))
+    if (loss || answer?.kind !== 'object') {
+      if (loss?.part === 'answer') messages.send(SERVER, YOU, `answer to "${text}"`).lose()
+      const lost = loss?.part === 'request' ? 'your request' : 'the answer to your request'
+      this.#judge.note(`${lost} to ${sentenceOf(request)} is lost`)
+      await process.sleep(LOST_AFTER_MS)
+      throw new ConnectionError(`${call.method} ${call.path}: no answer`)
+    }
+    if (answer.code >= 400) throw StatusError.from(answer.object as unknown as Status)
+    if (request.verb === 'list') {
+      const { resource, namespace } = request
+      const isCovered = (object: Stored<object>) =>
+        (!namespace || object.metadata.namespace === namespace) && isSelected(object, queryOf(call))
+      this.told.hearList(resource!, answer.object.items as Stored<object>[], isCovered)
+    }
+    return copy(answer.object) as T
+  }
+
+  async *#watch(process: Process, call: JudgedCall, signal: AbortSignal): AsyncIterable<WatchStreamEvent> {
+    const resource = this.requests[call.number]!.resource as Resource
+    const events: SentMessage[] = []
+    this.#underWay.set(call.number, events)
+    try {
+      for await (const event of this.#link.watch(process, call, signal)) {
+        if (isChange(event.type)) {
+          events.shift()?.deliver()
+          this.told.hearEvent(resource, event.type, copy(event.object) as Stored<object>)
+        }
+        yield event
+      }
+    } finally {
+      this.#loseMessagesOf(call.number)
+    }
+  }
+
+  #loseMessagesOf(number: number): void {
+    for (const message of this.#underWay.get(number) ?? []) message.lose()
+    this.#underWay.delete(number)
+  }
+}
+
+export function isWrite({ verb }: SeenRequest): boolean {
+  return !READS.includes(verb)
+}
+
+/** "create the binding of Pod web-1" */
+export function sentenceOf({ verb, resource, name, subresource }: SeenRequest): string {
+  const object = name ? `${resource?.kind} ${name}` : `a ${resource?.kind}`
+  return subresource ? `${verb} the ${subresource} of ${object}` : `${verb} ${object}`
+}
+
+function describeRequest(request: SeenRequest, body: unknown): string {
+  if (request.subresource !== 'binding') return sentenceOf(request)
+  return `bind ${request.name} to ${(body as Binding | undefined)?.target?.name}`
+}
+
+function isChange(type: string): boolean {
+  return type !== 'BOOKMARK' && type !== 'ERROR'
+}
+
+/** "web is on node-1" */
+function describeEvent(type: string, { kind, metadata, spec, status }: Stored<Pod>): string {
+  const name = kind === 'Pod' || kind === 'Node' ? metadata.name : `${kind} ${metadata.name}`
+  if (type === 'DELETED') return `${name} is gone`
+  if (type === 'ADDED') return `${name} is new`
+  if (metadata.deletionTimestamp) return `${name} is being deleted`
+  if (kind !== 'Pod' || !spec?.nodeName) return `${name} has changed`
+  return status?.phase === 'Pending' ? `${name} is on ${spec.nodeName}` : `${name} is ${status?.phase}`
+}
