@@ -1470,6 +1470,7 @@
   replace: "counts.succeeded >= (completions || 1)"
 - step: "4.18"
   name: counts-in-its-cache
+  caughtBy: pods are not created twice
   hint: 2
   mistake: Pods are counted in a cache that lags, so they are created twice.
   file: small-controllers.ts
@@ -1477,6 +1478,7 @@
   replace: "if (own.length < 0) own ="
 - step: "4.18"
   name: creates-again-after-lost-answer
+  caughtBy: a creation without an answer may or may not have happened
   hint: 2
   mistake: A creation without an answer is repeated, although it may have happened.
   file: small-controllers.ts
@@ -1484,6 +1486,7 @@
   replace: "{ metadata, spec: template?.spec }).catch((error) => { if (error.name !== 'ConnectionError') throw error; count-- })"
 - step: "4.18"
   name: collects-by-its-cache
+  caughtBy: an owner that is new is not gone
   hint: 2
   mistake: An owner that the cache does not have yet is taken for one that is gone.
   file: small-controllers.ts
@@ -1503,18 +1506,21 @@
   replace: "return status"
 - step: "4.18"
   name: slice-in-order-of-cache
+  caughtBy: at rest, nothing is written
   mistake: The endpoints are in the order of the cache, so each restart writes all slices again.
   file: small-controllers.ts
   find: ".sort((a, b) => (a.metadata.name < b.metadata.name ? -1 : 1))"
   replace: ""
 - step: "4.18"
   name: selects-in-all-namespaces
+  caughtBy: a Service gets a slice with its pods
   mistake: A Service selects the pods of other namespaces, too.
   file: small-controllers.ts
   find: "metadata.namespace === namespace && matchesLabels"
   replace: "matchesLabels"
 - step: "4.18"
   name: trusts-the-nodes-clock
+  caughtBy: a node with a wrong clock is alive
   hint: 2
   mistake: The time in a Lease is compared with the controller's clock, so a node with a wrong clock is dead.
   file: small-controllers.ts
@@ -1522,6 +1528,7 @@
   replace: "if (clock.now() - Date.parse(renewTime ?? '') > 40_000)"
 - step: "4.18"
   name: reads-heartbeats-in-its-cache
+  caughtBy: controllers that hear nothing do not blame the nodes
   mistake: Heartbeats are read in a cache, so after an outage of the controller all nodes seem dead.
   file: small-controllers.ts
   find: "const leases = await client.list<Lease>(resources.leases, { namespace: 'kube-node-lease' })"
@@ -1537,6 +1544,7 @@
   replace: "{ gracePeriodSeconds: 0, preconditions: { uid, resourceVersion } }"
 - step: "4.18"
   name: one-failure-stops-all
+  caughtBy: one ReplicaSet that fails does not stop the others
   hint: 1
   mistake: A ReplicaSet that fails ends the pass, so the objects behind it are never synced.
   file: small-controllers.ts
@@ -1550,6 +1558,7 @@
   replace: "client.get(definitions, { name })"
 - step: "4.19"
   name: watches-only-websites
+  caughtBy: repairs children that somebody deletes or changes
   mistake: Reconciles when a Website changes, but not when a child does.
   hint: 2
   file: operator.ts
@@ -1557,18 +1566,21 @@
   replace: "copies[0]!.subscribe("
 - step: "4.19"
   name: skips-an-observed-generation
+  caughtBy: repairs children that somebody deletes or changes
   mistake: Does nothing if the status already names this generation.
   file: operator.ts
   find: "  const { page, servers, entrance }"
   replace: "  if (website.status?.observedGeneration === website.metadata.generation) return\n  const { page, servers, entrance }"
 - step: "4.19"
   name: takes-over-by-name
+  caughtBy: goes on with the others when a Website cannot be built
   mistake: Takes each object with the right name for its child.
   file: operator.ts
   find: "controllerOf(child)?.uid !== uid"
   replace: "false"
 - step: "4.19"
   name: status-first
+  caughtBy: creates the children, and keeps them as the spec says
   mistake: Reports a generation before it has applied it.
   hint: 2
   file: operator.ts
@@ -1576,12 +1588,14 @@
   replace: "  if (website.status?.observedGeneration !== website.metadata.generation) await reportStatus(context, website, {})\n  const { page, servers, entrance }"
 - step: "4.19"
   name: gives-up-the-record
+  caughtBy: waits for a provider that is down, and leaves other finalizers alone
   mistake: Removes the finalizer although the provider has failed.
   file: operator.ts
   find: "await setAddress(context, website, undefined)"
   replace: "await setAddress(context, website, undefined).catch(() => {})"
 - step: "4.19"
   name: record-before-finalizer
+  caughtBy: leaves nothing behind if the Website is deleted during the crash
   mistake: Adds the finalizer only after it has created the record.
   hint: 2
   file: operator.ts
@@ -1589,6 +1603,7 @@
   replace: "const hasRecord = (await context.dns.find(hostOf(website))).length > 0\n  if (hasRecord && !finalizers.includes(FINALIZER)) website ="
 - step: "4.19"
   name: status-as-memory
+  caughtBy: creates the children, and keeps them as the spec says
   mistake: Believes that a Website without a status has no record yet.
   hint: 2
   file: operator.ts
@@ -1596,6 +1611,7 @@
   replace: "const records = website.status || !address ? await dns.find(hostOf(website)) : []"
 - step: "4.19"
   name: finalizers-from-a-stale-copy
+  caughtBy: does no harm with a copy that is three seconds old
   mistake: Replaces the list of finalizers without naming the resourceVersion.
   hint: 3
   file: operator.ts
@@ -1603,6 +1619,7 @@
   replace: "{ metadata: { finalizers } }"
 - step: "4.19"
   name: finalizes-only-on-update
+  caughtBy: leaves nothing behind if the Website is deleted during the crash
   mistake: Takes an object that is added to the copy for a new one, which needs no cleaning up.
   file: operator.ts
   find: "copy.subscribe(({ object }) => loop.enqueue(objectKey(object)))"

@@ -684,12 +684,14 @@
   replace: "terminationGracePeriodSeconds || DEFAULT_GRACE_SECONDS"
 - step: "5.15"
   name: acts-before-first-list
+  caughtBy: containers do not notice a restart of the kubelet
   mistake: After a restart, an empty cache is taken for the truth, so all containers are killed.
   file: small-kubelet.ts
   find: "const pods = await loop.cache<Pod>(resources.pods, { fieldSelector: `spec.nodeName=${machine.name}` })"
   replace: "let pods = (): Stored<Pod>[] => []\n  void loop.cache<Pod>(resources.pods, { fieldSelector: `spec.nodeName=${machine.name}` }).then((cached) => { pods = cached })"
 - step: "5.15"
   name: takes-created-for-running
+  caughtBy: it may crash after any call
   hint: 2
   mistake: A container that was created before a crash is never started.
   file: small-kubelet.ts
@@ -697,6 +699,7 @@
   replace: "if (!last) return true\n  if (last.state !== 'exited' ||"
 - step: "5.15"
   name: leaves-orphans
+  caughtBy: it catches up with what happened while it was away
   hint: 2
   mistake: The sandbox of a pod that was removed meanwhile runs for ever.
   file: small-kubelet.ts
@@ -704,6 +707,7 @@
   replace: "if (isWanted && !podUid) work("
 - step: "5.15"
   name: two-workers-for-a-pod
+  caughtBy: the restartPolicy decides
   hint: 2
   mistake: A pod gets a second worker while the first one still pulls its image, so its container runs twice.
   file: small-kubelet.ts
@@ -711,6 +715,7 @@
   replace: ""
 - step: "5.15"
   name: pods-wait-for-each-other
+  caughtBy: pods do not wait for each other
   hint: 2
   mistake: Pods are synced one after the other, so one slow image holds up all.
   file: small-kubelet.ts
@@ -718,42 +723,49 @@
   replace: "await loop.attempt('a pod', () => syncPod(pod))"
 - step: "5.15"
   name: deletes-object-first
+  caughtBy: a deleted pod ends gracefully, and its object goes last
   mistake: The pod's object is removed while its containers still run.
   file: small-kubelet.ts
   find: "await killPod(uid, deletionGracePeriodSeconds)"
   replace: "void killPod(uid, deletionGracePeriodSeconds)"
 - step: "5.15"
   name: kills-without-grace
+  caughtBy: a deleted pod ends gracefully, and its object goes last
   mistake: Containers are killed at once, without their grace period.
   file: small-kubelet.ts
   find: "await Promise.all(containers.map((container) => runtime.stopContainer(container.id, graceSeconds)))"
   replace: ""
 - step: "5.15"
   name: deletes-by-name
+  caughtBy: a new pod with an old name is another pod
   mistake: The final deletion has no uid, so it removes a new pod with the same name.
   file: small-kubelet.ts
   find: "{ gracePeriodSeconds: 0, preconditions: { uid } }"
   replace: "{ gracePeriodSeconds: 0 }"
 - step: "5.15"
   name: no-back-off
+  caughtBy: a container that keeps crashing backs off
   mistake: A container that keeps crashing is restarted at once, each time.
   file: small-kubelet.ts
   find: "return nowMs >= last.finishedAtMs + backOffMs"
   replace: "return true"
 - step: "5.15"
   name: uses-dead-sandbox
+  caughtBy: pods come back after a restart of the machine
   mistake: After a restart of the machine, containers are created in the sandbox that has stopped.
   file: small-kubelet.ts
   find: "sandboxes.find(({ isRunning }) => isRunning)?.id"
   replace: "sandboxes[0]?.id"
 - step: "5.15"
   name: writes-status-in-each-pass
+  caughtBy: at rest, no pod is written
   mistake: The status is written without comparing, so the kubelet is never at rest.
   file: small-kubelet.ts
   find: "if (!hasFields(pod.status, status)) await"
   replace: "await"
 - step: "5.15"
   name: ready-only-once
+  caughtBy: it catches up with what happened while it was away
   mistake: The Node's status is written only when it has none, so a node that was marked as Unknown stays so.
   file: small-kubelet.ts
   find: "if (!hasFields(node.status, status))"

@@ -705,6 +705,7 @@
   replace: "(1 / backends.length).toFixed(10)"
 - step: "6.14"
   name: adds-jumps-again
+  caughtBy: rules do not pile up
   hint: 1
   mistake: The jumps are added with each write, so they pile up in the kernel's chains.
   file: small-proxy.ts
@@ -712,6 +713,7 @@
   replace: "from"
 - step: "6.14"
   name: acts-before-both-lists
+  caughtBy: a restart disturbs no connection
   hint: 2
   mistake: After a restart, rules are written before the slices are listed, so all connections are rejected.
   file: small-proxy.ts
@@ -719,6 +721,7 @@
   replace: "    Promise.race([loop.cache<EndpointSlice>(resources.endpointSlices), new Promise<() => Stored<EndpointSlice>[]>((resolve) => clock.setTimer(1_000, () => resolve(() => [])))]),"
 - step: "6.14"
   name: trusts-its-memory
+  caughtBy: lost rules come back
   hint: 2
   mistake: Rules are written only after a change, so rules that the node has lost never come back.
   file: small-proxy.ts
@@ -726,6 +729,7 @@
   replace: ""
 - step: "6.14"
   name: takes-any-port
+  caughtBy: a bad port or address harms no other Service
   hint: 2
   mistake: A port that the kernel refuses gets into the text, and no Service is updated any more.
   file: small-proxy.ts
@@ -733,24 +737,28 @@
   replace: "port < 1"
 - step: "6.14"
   name: takes-any-address
+  caughtBy: an address cannot add words to a rule
   mistake: An address is not checked, so a user's words become part of a rule.
   file: small-proxy.ts
   find: "if (ip.includes(':') || !parseIp(ip))"
   replace: "if (!/^\\d+\\.\\d+\\.\\d+\\.\\d+/.test(ip))"
 - step: "6.14"
   name: one-failure-stops-all
+  caughtBy: a bad port or address harms no other Service
   mistake: A Service that makes no sense ends the pass, so no rule is written.
   file: small-proxy.ts
   find: "await loop.attempt(`Service ${objectKey(service)}`, async () => rules.push(...rulesOf(service, slices())))"
   replace: "rules.push(...rulesOf(service, slices()))"
 - step: "6.14"
   name: slices-of-all-namespaces
+  caughtBy: all slices of the Service count, and only ready endpoints
   mistake: A Service also gets the slices of its namesake in another namespace.
   file: small-proxy.ts
   find: "own.namespace !== metadata.namespace || "
   replace: ""
 - step: "6.14"
   name: no-hairpin
+  caughtBy: a pod can reach itself through its Service
   mistake: A pod that is sent to itself sees its own address as the sender.
   file: small-proxy.ts
   find: "-d ${ip} -j MASQUERADE"

@@ -18,6 +18,8 @@ export interface Mutant {
   readonly hint?: number
   /** The mistake causes an endless wait, so a test's timeout catches it. */
   readonly hangs: boolean
+  /** A part of the title of a test that catches it. This test runs first, which saves time in steps with slow tests. */
+  readonly caughtBy?: string
   /** From the root: `solutions/03-scheduler/filters/resources.ts`. */
   readonly file: string
   /** The whole text of the file with the mistake. */
@@ -76,5 +78,15 @@ function readMutant(root: string, lab: Lab, entry: Record<string, unknown>): Mut
     throw new Error(`"${name}": step ${id} has no hint ${hint}`)
   }
   const hangs = entry.hangs === true
-  return { lab, step, name: name!, mistake: mistake!, ...(hint !== undefined && { hint }), hangs, file: path, source }
+  return {
+    lab,
+    step,
+    name: name!,
+    mistake: mistake!,
+    ...(hint !== undefined && { hint }),
+    ...(typeof entry.caughtBy === 'string' && { caughtBy: entry.caughtBy }),
+    hangs,
+    file: path,
+    source,
+  }
 }

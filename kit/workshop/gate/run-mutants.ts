@@ -22,28 +22,45 @@ interface MutantTest extends VariantTest {
   readonly mutant: Mutant
 }
 
+type Report = (result: MutantResult) => void
+
+/** The gate `green` shows that right code passes with this share of the seeds. */
+const FEW_SEEDS = 0.1
+
 /** Slow tests are left out: those that need Docker or sockets, and scenarios with whole clusters. */
 export function testsFor(mutant: Mutant): string[] {
   return mutant.step.tests.filter((test) => !/\.(docker|wire)\.test\.ts$|\/scenarios-[^/]*$/.test(test))
 }
 
-/** @param report is called for each mutant as soon as its result is known */
-export async function runMutants(
-  root: string,
-  mutants: readonly Mutant[],
-  report: (result: MutantResult) => void,
-): Promise<void> {
+/**
+ * Few seeds catch nearly all mutants, so only the survivors are tried with all seeds. If SEED_SHARE is set, only that
+ * share is tried.
+ *
+ * @param report is called for each mutant as soon as its result is known
+ */
+export async function runMutants(root: string, mutants: readonly Mutant[], report: Report): Promise<void> {
+  if (process.env.SEED_SHARE) return runWithSeeds(root, mutants, Number(process.env.SEED_SHARE), report)
+  const survivors: Mutant[] = []
+  await runWithSeeds(root, mutants, FEW_SEEDS, (result) => {
+    if (result.verdict === 'survived') survivors.push(result.mutant)
+    else report(result)
+  })
+  if (survivors.length > 0) await runWithSeeds(root, survivors, 1, report)
+}
+
+async function runWithSeeds(root: string, mutants: readonly Mutant[], seedShare: number, report: Report) {
   const setupFile = join(root, 'kit/workshop/gate/stop-at-first-failure.ts')
-  const runner = await createVariantRunner<MutantTest>(root, { setupFile, timeoutFactor: 5 })
+  const runner = await createVariantRunner<MutantTest>(root, { setupFile, timeoutFactor: 5, seedShare })
   try {
-    // The first test file of a step catches nearly all of its mutants. Only the others run with the next one.
-    let left = mutants
-    for (let round = 0; left.length > 0; round++) {
-      const survivors: Mutant[] = []
-      const tests = left.map((mutant) => testOf(root, mutant, testsFor(mutant)[round]!))
-      await runner.run(tests, ({ mutant }, module) => {
+    // The first attempt catches nearly all mutants. Only the others get the next one.
+    let left = new Map(mutants.map((mutant) => [mutant, attemptsOn(root, mutant)]))
+    while (left.size > 0) {
+      const survivors = new Map<Mutant, MutantTest[]>()
+      const attempts = [...left.values()].map(([next]) => next!)
+      await runner.run(attempts, ({ mutant }, module) => {
         const result = { mutant, ...judge(mutant, module) }
-        if (result.verdict === 'survived' && testsFor(mutant).length > round + 1) survivors.push(mutant)
+        const later = left.get(mutant)!.slice(1)
+        if (result.verdict === 'survived' && later.length > 0) survivors.set(mutant, later)
         else report(result)
       })
       left = survivors
@@ -53,12 +70,12 @@ export async function runMutants(
   }
 }
 
-function testOf(root: string, mutant: Mutant, test: string): MutantTest {
-  return {
-    mutant,
-    file: join(root, 'labs', mutant.lab.name, test),
-    changes: new Map([[join(root, mutant.file), mutant.source]]),
-  }
+/** The test that is known to catch the mutant comes first, and then each test file of its step. */
+function attemptsOn(root: string, mutant: Mutant): MutantTest[] {
+  const changes = new Map([[join(root, mutant.file), mutant.source]])
+  const files = testsFor(mutant).map((test) => ({ mutant, changes, file: join(root, 'labs', mutant.lab.name, test) }))
+  const title = mutant.caughtBy
+  return title === undefined ? files : [...files.map((file) => ({ ...file, title })), ...files]
 }
 
 /** @param module undefined when the mutant has blocked its worker */

@@ -1,9 +1,10 @@
 /**
- * Runs test files against hundreds of variants of the source in one Vitest process: solutions with a mistake, or with stubs
- * in place of some steps.
+ * Runs test files against hundreds of variants of the source in one Vitest process: solutions with a mistake, or with
+ * stubs in place of some steps.
  *
- * Files are not isolated from each other: a worker keeps loaded modules. Only the changed files and the files that import them are loaded
- * again. For that, they get separate names, such as `queue.ts?changes=17`. Tests with the same changes share them.
+ * Files are not isolated from each other: a worker keeps loaded modules. Only the changed files and the files that
+ * import them are loaded again. For that, they get separate names, such as `queue.ts?changes=17`. Tests with the same
+ * changes share them.
  *
  * A mistake can cause an endless loop. A worker that is blocked by one is ended, and its other tests run again.
  */
@@ -19,6 +20,8 @@ import { createImportGraph } from '../edition/import-graph.ts'
 export interface VariantTest {
   /** Absolute path of the test file. */
   readonly file: string
+  /** Only the tests with this text in their titles run. Default: all. */
+  readonly title?: string
   /** The changed files' texts by absolute path. */
   readonly changes: ReadonlyMap<string, string>
 }
@@ -92,7 +95,12 @@ export async function createVariantRunner<Test extends VariantTest>(
     const project = vitest.getRootProject()
     try {
       await vitest.runTestSpecifications(
-        tests.map(({ file }, index) => project.createSpecification(`${file}?test=${first + index}`)),
+        tests.map(({ file, title }, index) =>
+          project.createSpecification(
+            `${file}?test=${first + index}`,
+            title ? { testNamePattern: patternOf(title) } : {},
+          ),
+        ),
       )
     } finally {
       clearInterval(looker)
@@ -118,6 +126,10 @@ export async function createVariantRunner<Test extends VariantTest>(
     },
     close: () => vitest.close(),
   }
+}
+
+function patternOf(text: string): RegExp {
+  return new RegExp(text.replace(/[^\w ]/g, '\\$&'))
 }
 
 /** Serves the texts of changed files, and gives separate names to them and to the files that import them. */
