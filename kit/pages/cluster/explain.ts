@@ -3,6 +3,7 @@ import type { Node, Pod, Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { describeError } from '#kit/contracts/log.ts'
 import { yamlText } from '#kit/yaml.ts'
+import { type Workloads, withDefaultSpread } from '#scheduler/given/default-spread.ts'
 import { createNodeInfo } from '#scheduler/given/node-info.ts'
 import { findFeasibleNodes, scoreNodes } from '#scheduler/scheduling-cycle.ts'
 import type { SimulatedCluster } from '#simulation/cluster.ts'
@@ -75,7 +76,9 @@ function objectDetails(id: string, { nodes }: Overview, { cluster, chronicle, is
     what: kindStories[resource.kind] ?? '',
     sources,
     verdicts: hasVerdicts
-      ? verdictsOf(object as Stored<Pod>, chronicle.placements.get(id) ?? present(cluster))
+      ? verdictsOf(object as Stored<Pod>, chronicle.placements.get(id) ?? present(cluster), (kind) =>
+          cluster.list(kind),
+        )
       : undefined,
     actions: objectActions(object, nodes),
   }
@@ -86,11 +89,11 @@ function present(cluster: SimulatedCluster): Placement {
 }
 
 /** The scheduler's filters and scores run once more, on the cluster as it was when the pod got its node. */
-function verdictsOf(pod: Stored<Pod>, { nodes, pods }: Placement): Verdict[] {
+function verdictsOf(pod: Stored<Pod>, { nodes, pods }: Placement, workloads: Workloads): Verdict[] {
   const others = pods.filter(
     ({ metadata, status }) => metadata.uid !== pod.metadata.uid && !/Succeeded|Failed/.test(status?.phase ?? ''),
   )
-  const pending: Pod = { ...pod, spec: { ...pod.spec!, nodeName: undefined } }
+  const pending = withDefaultSpread({ ...pod, spec: { ...pod.spec!, nodeName: undefined } }, nodes, workloads)
   try {
     const infos = nodes
       .map((node) =>

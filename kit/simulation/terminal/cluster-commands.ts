@@ -1,6 +1,7 @@
 /** The kit's own commands, as far as they make sense for a simulated cluster. */
 import type { Node, Pod } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
+import { readWorkloads, withDefaultSpread } from '#scheduler/given/default-spread.ts'
 import type { Args } from './args.ts'
 import { table } from './columns.ts'
 import { describeDecision } from './explain-decision.ts'
@@ -53,7 +54,9 @@ export const CLUSTER_COMMANDS: Record<string, Program> = {
       const scheduler = pod.spec?.schedulerName
       if (scheduler !== 'default-scheduler')
         fail(`Pod ${name} is not for this scheduler: no profile has the name ${scheduler}.`)
-      out(`${describeDecision(pod, nodes.items, pods.items)}\n`)
+      const workloads = await readWorkloads(client, pod.metadata.namespace ?? 'default')
+      const scored = withDefaultSpread(pod, nodes.items, workloads)
+      out(`${describeDecision(scored, nodes.items, pods.items)}\n`)
     },
   },
   nproc: {

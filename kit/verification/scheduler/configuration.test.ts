@@ -73,6 +73,7 @@ describe('profiles', () => {
     expect(profile?.args).toEqual({
       DefaultPreemption: { minCandidateNodesPercentage: 10, minCandidateNodesAbsolute: 5 },
       NodeResourcesFit: { scoringStrategy: { type: 'MostAllocated' } },
+      PodTopologySpread: { defaultingType: 'System' },
       VolumeBinding: { bindTimeoutSeconds: 600 },
     })
   })

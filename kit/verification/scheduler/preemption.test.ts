@@ -76,6 +76,8 @@ it('the free resources are kept for the pod with the higher priority', async () 
 
 it('while a victim terminates, no other pod is evicted', async () => {
   await createNode('n2')
+  // The scheduler must know the new node before the pod, or the pod would preempt.
+  await cluster.run(AT_ONCE_MS)
   await createPod('other', 'medium')
   await until('other', isBound)
   await createPod('important', 'high')

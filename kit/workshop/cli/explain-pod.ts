@@ -9,6 +9,7 @@ import { resources } from '#kit/api/resources.ts'
 import type { ApiClient } from '#kit/contracts/api-client.ts'
 import { DEFAULT_PROFILE } from '#scheduler/given/configuration/profile.ts'
 import { loadSchedulerConfiguration } from '#scheduler/given/configuration/scheduler-configuration.ts'
+import { readWorkloads, withDefaultSpread } from '#scheduler/given/default-spread.ts'
 import { withPlugins } from '#scheduler/given/registry.ts'
 import { schedulerNameOf } from '#scheduler/given/relevance.ts'
 import { describeDecision } from '#simulation/terminal/explain-decision.ts'
@@ -31,5 +32,7 @@ export async function explainPod(
   const profile = profiles.find(({ schedulerName }) => schedulerName === schedulerNameOf(pod))
   if (!profile)
     return `Pod ${objectKey(pod)} is not for this scheduler: no profile has the name ${schedulerNameOf(pod)}.`
-  return withPlugins(profile, () => describeDecision(pod, nodes.items, pods.items, STYLE))
+  const hasDefaults = profile.args.PodTopologySpread.defaultingType === 'System'
+  const scored = hasDefaults ? withDefaultSpread(pod, nodes.items, await readWorkloads(client, namespace)) : pod
+  return withPlugins(profile, () => describeDecision(scored, nodes.items, pods.items, STYLE))
 }

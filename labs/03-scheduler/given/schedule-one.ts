@@ -17,6 +17,7 @@ import { summarize } from '#scheduler/fit-error.ts'
 import { findFeasibleNodes } from '#scheduler/scheduling-cycle.ts'
 import { bindPod, patchStatus } from './api-writes.ts'
 import type { Profile } from './configuration/profile.ts'
+import { type Workloads, withDefaultSpread } from './default-spread.ts'
 import type { EventHandlerOptions } from './event-handlers.ts'
 import type { PartialSearch } from './partial-search.ts'
 import type { Preemptor } from './preemption/preemptor.ts'
@@ -27,6 +28,7 @@ import type { Volumes } from './volumes.ts'
 export interface PodSchedulerOptions extends EventHandlerOptions {
   readonly pods: Pick<ListWatch<Pod>, 'get'>
   readonly volumes: Volumes
+  readonly workloads: Workloads
   readonly preemptor: Preemptor
   readonly search: PartialSearch
   readonly random: () => number
@@ -65,7 +67,7 @@ export class PodScheduler {
     const pod = volumes.describe(queued)
     const nodes = nominations.addTo(cache.snapshot(), pod)
     // PreFilter, Filter, PreScore, Score.
-    const decision = this.#decide(pod, nodes)
+    const decision = this.#decide(this.#withDefaults(pod, nodes, profile), nodes)
     if (decision.scheduled) {
       // Reserve.
       cache.assume(queued, decision.nodeName)
@@ -75,6 +77,12 @@ export class PodScheduler {
     if (!profile.preempts) return { ...decision, message: messageWithoutPreemption(decision) }
     // PostFilter.
     return { ...decision, message: preemptor.makeRoomFor(pod, nodes, decision, profile.args.DefaultPreemption) }
+  }
+
+  #withDefaults(pod: Pod, nodes: readonly NodeInfo[], { args }: Profile): Pod {
+    if (args.PodTopologySpread.defaultingType !== 'System') return pod
+    const nodeObjects = nodes.map(({ node }) => node)
+    return withDefaultSpread(pod, nodeObjects, this.#options.workloads)
   }
 
   /** A pod that has preempted others goes to the node that they left if it fits there now, whatever the scores say. */

@@ -21,6 +21,7 @@ import type { RunningComponent } from '#kit/contracts/running-component.ts'
 import { NodeCache } from '#scheduler/cache.ts'
 import { SchedulingQueue } from '#scheduler/queue.ts'
 import { DEFAULT_PROFILE, type Profile } from './configuration/profile.ts'
+import { watchWorkloads } from './default-spread.ts'
 import { watchNodesAndPods } from './event-handlers.ts'
 import { createEventRecorder } from './event-recorder.ts'
 import { PartialSearch } from './partial-search.ts'
@@ -63,15 +64,25 @@ export async function startScheduler(options: SchedulerOptions): Promise<Running
   const { nodes, pods } = watchNodesAndPods({ ...watched, wake: () => loop.wake() })
   const budgets = startListWatch<PodDisruptionBudget>({ ...api, resource: resources.podDisruptionBudgets })
   const volumes = watchVolumes({ ...api, changed: () => moves.movePodsWithClaims() })
+  const workloads = watchWorkloads(api)
 
   // Reactions to changes in the cluster.
   const moveAllPods = () => moves.moveAllPods()
   const preemptor = new Preemptor({ ...api, events, nominations, budgets: budgets.list, moveAllPods })
   const search = new PartialSearch(options.percentageOfNodesToScore)
-  const scheduler = new PodScheduler({ ...watched, pods, volumes, preemptor, search, random, wake: () => loop.wake() })
+  const scheduler = new PodScheduler({
+    ...watched,
+    pods,
+    volumes,
+    workloads: workloads.list,
+    preemptor,
+    search,
+    random,
+    wake: () => loop.wake(),
+  })
 
   // Without all lists, the scheduler would give away resources that are in use, or evict pods that a budget protects.
-  void Promise.all([nodes.synced, pods.synced, budgets.synced]).then(() => {
+  void Promise.all([nodes.synced, pods.synced, budgets.synced, workloads.synced]).then(() => {
     log.info(`knows ${nodes.list().length} nodes and ${pods.list().length} pods`)
     loop.start((queued, span) => scheduler.scheduleOne(queued, span))
   })
@@ -79,7 +90,7 @@ export async function startScheduler(options: SchedulerOptions): Promise<Running
     async stop() {
       scheduler.stop()
       loop.stop()
-      for (const watch of [nodes, pods, budgets, volumes]) watch.stop()
+      for (const watch of [nodes, pods, budgets, volumes, workloads]) watch.stop()
     },
   }
 }

@@ -13,12 +13,15 @@ export interface PluginArgs {
     readonly minCandidateNodesAbsolute: number
   }
   readonly NodeResourcesFit: { readonly scoringStrategy: { readonly type: 'LeastAllocated' | 'MostAllocated' } }
+  /** `System` spreads the pods of a workload by default. `List` does not, because its list must be empty here. */
+  readonly PodTopologySpread: { readonly defaultingType: 'System' | 'List' }
   readonly VolumeBinding: { readonly bindTimeoutSeconds: number }
 }
 
 export const DEFAULT_ARGS: PluginArgs = {
   DefaultPreemption: { minCandidateNodesPercentage: 10, minCandidateNodesAbsolute: 100 },
   NodeResourcesFit: { scoringStrategy: { type: 'LeastAllocated' } },
+  PodTopologySpread: { defaultingType: 'System' },
   VolumeBinding: { bindTimeoutSeconds: 600 },
 }
 
@@ -36,7 +39,7 @@ const KNOWN: Readonly<Record<string, Known>> = {
   NodeAffinity: {},
   NodeResourcesBalancedAllocation: { resources: CPU_AND_MEMORY },
   NodeResourcesFit: { scoringStrategy: anything },
-  PodTopologySpread: { defaultingType: 'List', defaultConstraints: [] },
+  PodTopologySpread: { defaultingType: oneOf('System', 'List'), defaultConstraints: [] },
   VolumeBinding: { bindTimeoutSeconds: wholeNumber(0, 1_000_000) },
 }
 const SCORING_STRATEGY: Known = { type: oneOf('LeastAllocated', 'MostAllocated'), resources: CPU_AND_MEMORY }
