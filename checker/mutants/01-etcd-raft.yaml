@@ -1312,3 +1312,27 @@
   file: small-etcd.ts
   find: void watchers.delete(watcher)
   replace: undefined
+- step: "1.14"
+  name: forgets-old-changes
+  mistake: Keeps only the last 1,000 changes for watches, so an old watch silently misses some.
+  file: small-etcd.ts
+  find: "of history.slice(revision))"
+  replace: "of history.slice(revision).slice(-1_000))"
+- step: "1.14"
+  name: ids-begin-again-after-a-restart
+  mistake: Makes ids of its name and a counter, and takes an entry from before its restart for a new request.
+  file: small-etcd.ts
+  find: "  let appliedIndex = 0\n"
+  replace: "  let appliedIndex = 0\n  let count = 0\n  uniqueId = () => `${raft.status().id}-${++count}`\n"
+- step: "1.14"
+  name: waits-forever-for-a-leader
+  mistake: Has a deadline only for the answer, and not for the wait for a leader.
+  file: small-etcd.ts
+  find: "await until(ask)"
+  replace: "while (!ask()) await sleep()"
+- step: "1.14"
+  name: list-has-the-revision-of-its-newest-key
+  mistake: Gives a list the revision of its newest key, so a watch from there repeats a deletion.
+  file: small-etcd.ts
+  find: "revision: history.length, items"
+  replace: "revision: Math.max(0, ...[...keys.values()].map((each) => each.modRevision)), items"

@@ -1426,3 +1426,27 @@
   file: small-api-server.ts
   find: else if (wasSelected)
   replace: else if (wasSelected && !after)
+- step: "2.19"
+  name: update-takes-only-the-spec
+  mistake: An update changes only metadata and spec, so the endpoints of a slice never change.
+  file: small-api-server.ts
+  find: "const next: Item = { ...sent, metadata"
+  replace: "const next: Item = { ...old, spec: sent.spec, metadata"
+- step: "2.19"
+  name: status-without-preconditions
+  mistake: Checks no precondition for a status, so a kubelet reports on a new pod with an old name.
+  file: small-api-server.ts
+  find: "checkPreconditions(ref, old, sent.metadata)"
+  replace: "if (!ref.isStatus) checkPreconditions(ref, old, sent.metadata)"
+- step: "2.19"
+  name: gives-up-after-ten-tries
+  mistake: Answers a patch with a conflict after ten lost races.
+  file: small-api-server.ts
+  find: "    for (;;) {\n      const old"
+  replace: "    for (let tries = 0; ; tries++) {\n      if (tries === 10) throw conflict(ref, 'too busy')\n      const old"
+- step: "2.19"
+  name: failed-read-is-not-found
+  mistake: Answers with NotFound when the store has failed.
+  file: small-api-server.ts
+  find: "await store.list(keyOf(ref))"
+  replace: "await store.list(keyOf(ref)).catch(() => ({ items: [] }))"

@@ -769,3 +769,39 @@
   file: small-proxy.ts
   find: "from: ['PREROUTING', 'OUTPUT']"
   replace: "from: ['PREROUTING']"
+- step: "6.14"
+  name: resets-udp
+  mistake: A UDP port without pods is rejected with a TCP reset, and the kernel refuses the whole table.
+  file: small-proxy.ts
+  find: "protocol === 'tcp' ? 'tcp-reset' : 'icmp-port-unreachable'"
+  replace: "'tcp-reset'"
+- step: "6.14"
+  name: takes-any-protocol
+  mistake: A protocol that the kernel does not know gets into the text, and no Service is updated any more.
+  file: small-proxy.ts
+  find: "protocol !== 'TCP' && protocol !== 'UDP'"
+  replace: "protocol === ''"
+- step: "6.14"
+  name: masquerades-all-packets
+  mistake: Every packet to a pod gets the node as its sender, also one that went to no Service.
+  file: small-proxy.ts
+  find: "-s ${ip} -d ${ip}"
+  replace: "-d ${ip}"
+- step: "6.14"
+  name: masquerades-in-prerouting
+  mistake: MASQUERADE stands in a chain that PREROUTING jumps to, which the kernel refuses.
+  file: small-proxy.ts
+  find: "-A KUBE-POSTROUTING -s"
+  replace: "-A KUBE-SERVICES -s"
+- step: "6.14"
+  name: jumps-only-with-a-new-chain
+  mistake: The jumps are added only together with their chain, so a lost jump never comes back.
+  file: small-proxy.ts
+  find: "!present[table][start]?.includes(`-j ${chain}`)"
+  replace: "start && !present[table][chain]"
+- step: "6.14"
+  name: writes-nothing-without-services
+  mistake: Without a Service, nothing is written, so npm start waits for the chain KUBE-SERVICES.
+  file: small-proxy.ts
+  find: "    // If the write fails,"
+  replace: "    if (!written && rules.length === 0) return\n    // If the write fails,"

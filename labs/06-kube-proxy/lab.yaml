@@ -254,8 +254,8 @@ steps:
         Three chains are enough: one in `nat` for DNAT, one in `nat` for MASQUERADE, and one in `filter` for REJECT. Before
         each write, read the kernel's rules, and add only the jumps that are missing. Of n endpoints, the first gets 1/n,
         the next 1/(n-1), and the last no condition. Await both caches before the first write. Write when the rules differ
-        from the last write that succeeded, and also every 10 seconds. Check each port and address before it gets into the
-        text.
+        from the last write that succeeded, and also every 10 seconds. Check each port, protocol and address before it gets
+        into the text.
       - >-
         For each port of each Service, the match is `-d IP -p tcp --dport PORT`. Its endpoints come from the slices with the
         same namespace and the label, with the slice's port of the same name, each address once. For each: `-A KUBE-SERVICES

@@ -1,6 +1,7 @@
 /** Process entry: the small proxy of step 6.14. */
 import Dockerode from 'dockerode'
 import { MemoryIptables } from '#proxy/given/memory-iptables.ts'
+import { simulatedIptables } from '#proxy/given/small/simulated-iptables.ts'
 import { runProxy } from '#proxy/small-proxy.ts'
 import { createNodeIptables } from '../network/node-iptables.ts'
 import { REQUIRED, runAsProgram, type StartProgram } from './program.ts'
@@ -19,7 +20,9 @@ export const start: StartProgram = async (argv) => {
       logged = text
       memory.applied.length = 0
     })
-    const node = flags.nodeContainer ? createNodeIptables(new Dockerode(), flags.nodeContainer) : memory
+    const node = flags.nodeContainer
+      ? createNodeIptables(new Dockerode(), flags.nodeContainer)
+      : simulatedIptables(memory)
     return runProxy(context, { save: () => node.save(), restore: (text) => node.restore(text) })
   })
 }

@@ -4,6 +4,7 @@ import { canonicalQuantity } from '#kit/api/quantity.ts'
 import type { Context } from '#kit/contracts/component-context.ts'
 import { smallRuntime } from '#kubelet/given/small/small-runtime.ts'
 import { runKubelet } from '#kubelet/small-kubelet.ts'
+import { simulatedIptables } from '#proxy/given/small/simulated-iptables.ts'
 import { runProxy } from '#proxy/small-proxy.ts'
 import { runScheduler } from '#scheduler/small-scheduler.ts'
 import type { ComponentContext, StartComponent } from '../programs.ts'
@@ -25,10 +26,7 @@ export const SMALL_PROGRAMS = {
     })
   },
 
-  'kube-proxy'(context) {
-    const { iptables } = context.node!
-    return runProxy(narrowed(context), { save: () => iptables.save(), restore: (text) => iptables.restore(text) })
-  },
+  'kube-proxy': (context) => runProxy(narrowed(context), simulatedIptables(context.node!.iptables)),
 } satisfies Record<string, StartComponent>
 
 /** The signal never aborts: a simulated component is only ever killed. */

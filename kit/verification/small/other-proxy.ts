@@ -1,6 +1,7 @@
 /**
- * A proxy of another shape, which the scenes of step 6.14 must accept. It polls, has a chain for each port of a Service, marks the packets
- * that it translates and masquerades all of them, and rejects what is left.
+ * A proxy of another shape, which the scenes of step 6.14 must accept. It polls, has a chain for each port of a
+ * Service, marks the packets that it translates and masquerades all of them, takes the pods in turn, and rejects what
+ * is left.
  */
 import { parseIp } from '#kit/api/ip-address.ts'
 import type { EndpointSlice, Service } from '#kit/api/objects.ts'
@@ -18,7 +19,7 @@ export async function runProxy({ client, clock, log, signal }: Context, iptables
     const nat = ['-A MASK -m mark --mark 0x1/0x1 -j MASQUERADE']
     const filter: string[] = []
     for (const { metadata, spec } of services.filter(({ spec }) => parseIp(spec?.clusterIP ?? ''))) {
-      for (const { name = '', protocol, port } of spec?.ports?.filter(({ port }) => port < 65_536) ?? []) {
+      for (const { name = '', protocol, port } of spec?.ports?.filter(makesSense) ?? []) {
         const targets = slices
           .filter(
             (each) =>
@@ -26,9 +27,9 @@ export async function runProxy({ client, clock, log, signal }: Context, iptables
               each.metadata.labels?.['kubernetes.io/service-name'] === metadata.name,
           )
           .flatMap(({ ports, endpoints }) => {
-            const number = ports?.find((each) => each.name === name && each.port! < 65_536)?.port
+            const number = ports?.find((each) => (each.name ?? '') === name && makesSense(each))?.port
             const ready = (endpoints ?? []).filter(
-              ({ addresses, conditions }) => (conditions?.ready ?? true) && parseIp(addresses[0]!),
+              ({ addresses, conditions }) => (conditions?.ready ?? true) && parseIp(addresses[0]!)?.family === 'IPv4',
             )
             return number ? ready.map(({ addresses }) => `${addresses[0]}:${number}`) : []
           })
@@ -36,11 +37,12 @@ export async function runProxy({ client, clock, log, signal }: Context, iptables
         const kind = `-p ${protocol!.toLowerCase()}`
         const match = `-d ${spec!.clusterIP}/32 ${kind} --dport ${port}`
         chains.push(chain)
-        nat.push(`-A ENTRY ${match} -j ${chain}`)
+        nat.push(`-A KUBE-SERVICES ${match} -j ${chain}`)
         filter.push(`-A REST ${match} -j REJECT`)
         for (const [at, target] of [...new Set(targets)].entries()) {
           nat.push(
-            `-I ${chain} ${kind} -m statistic --mode random --probability ${1 / (at + 1)} -j DNAT --to-destination ${target}`,
+            `-I ${chain} ${kind} -m statistic --mode nth --every ${at + 1} --packet 0 -j DNAT ` +
+              `--to-destination ${target}`,
           )
         }
         nat.push(`-I ${chain} -j MARK --or-mark 0x1`)
@@ -51,9 +53,9 @@ export async function runProxy({ client, clock, log, signal }: Context, iptables
       pairs.filter((pair) => !saved.includes(`-A ${pair}`)).map((pair) => `-A ${pair}`)
     const lines = [
       '*nat',
-      ...['ENTRY', 'MASK', ...chains, ...stale].map((chain) => `:${chain} - [0:0]`),
+      ...['KUBE-SERVICES', 'MASK', ...chains, ...stale].map((chain) => `:${chain} - [0:0]`),
       ...nat,
-      ...jumps('PREROUTING -j ENTRY', 'OUTPUT -j ENTRY', 'POSTROUTING -j MASK'),
+      ...jumps('PREROUTING -j KUBE-SERVICES', 'OUTPUT -j KUBE-SERVICES', 'POSTROUTING -j MASK'),
       ...stale.map((chain) => `-X ${chain}`),
       'COMMIT',
       '*filter',
@@ -65,5 +67,9 @@ export async function runProxy({ client, clock, log, signal }: Context, iptables
     ]
     await iptables.restore(lines.join('\n'))
   }
-  for (; !signal.aborted; await pause(clock, 3_000, signal)) await write().catch((error) => log.error('failed', error))
+  for (; !signal.aborted; await pause(clock, 10_000, signal)) await write().catch((error) => log.error('failed', error))
+}
+
+function makesSense({ port = 0, protocol }: { readonly port?: number; readonly protocol?: string }): boolean {
+  return port > 0 && port < 65_536 && (protocol === 'TCP' || protocol === 'UDP')
 }

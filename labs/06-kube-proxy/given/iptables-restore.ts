@@ -5,6 +5,7 @@
  * - A line `:CHAIN …` creates the chain or empties it. The kernel's own chains keep their rules.
  * - `-A` adds a rule at the end of a chain, and `-I` at its beginning. `-X` deletes a chain; it must be empty, and no
  *   rule may jump to it.
+ * - `-N` creates a chain that does not exist, `-F` empties a chain, and `-D` deletes the first rule with this text.
  * - At `COMMIT`, every chain that a rule jumps to must exist. Then the whole table is applied, or nothing of it.
  *
  * Source: iptables-restore(8), iptables(8).
@@ -19,7 +20,7 @@ export function restoreInto(rules: Rules, text: string): Rules {
   const result = { ...rules }
   let name: TableName | undefined
   let table: Table = new Map()
-  for (const line of text.split('\n')) {
+  for (const line of text.split('\n').map((each) => each.trimStart())) {
     if (line === '' || line.startsWith('#')) continue
     if (line.startsWith('*')) {
       name = tableName(line)
@@ -44,9 +45,15 @@ function tableName(line: string): TableName {
 }
 
 function applyLine(table: Table, line: string): void {
-  const [, chain = ''] = /^(?::|-[AIX] )(\S+)/.exec(line) ?? []
+  const [, chain = ''] = /^(?::|-[ADFINX] )(\S+)/.exec(line) ?? []
   if (line.startsWith(':')) {
     if (!BUILT_IN_CHAINS.includes(chain)) table.set(chain, [])
+    return
+  }
+  if (!chain) throw new Error(`iptables-restore does not understand this line: ${line}`)
+  if (line.startsWith('-N ')) {
+    if (table.has(chain)) throw new Error(`The chain exists already: ${line}`)
+    table.set(chain, [])
     return
   }
   const rules = table.get(chain)
@@ -55,7 +62,9 @@ function applyLine(table: Table, line: string): void {
   if (line.startsWith('-A ')) rules.push(rule)
   else if (line.startsWith('-I ')) rules.unshift(rule.replace(/^1 /, ''))
   else if (line.startsWith('-X ')) deleteChain(table, chain, rules)
-  else throw new Error(`iptables-restore does not understand this line: ${line}`)
+  else if (line.startsWith('-F ')) table.set(chain, [])
+  else if (rules.includes(rule)) rules.splice(rules.indexOf(rule), 1)
+  else throw new Error(`The chain has no such rule: ${line}`)
 }
 
 function deleteChain(table: Table, chain: string, rules: readonly string[]): void {

@@ -111,9 +111,21 @@ function parseModule(words: RuleWords): Match[] {
 }
 
 function parseStatistic(words: RuleWords): Match {
-  if (!words.take('--mode') || words.next() !== 'random') throw words.unknown('-m statistic without --mode random')
+  const mode = words.take('--mode') && words.next()
+  if (mode === 'nth') return parseEveryNth(words)
+  if (mode !== 'random') throw words.unknown('-m statistic without --mode random or --mode nth')
   if (!words.take('--probability')) throw words.unknown('-m statistic without --probability')
   return { kind: 'random', probability: Number(words.next()) }
+}
+
+/** Of many connections, every nth is the same share as a random one in n. */
+function parseEveryNth(words: RuleWords): Match {
+  const every = words.take('--every') ? Number(words.next()) : Number.NaN
+  const packet = words.take('--packet') ? Number(words.next()) : Number.NaN
+  if (!(Number.isInteger(every) && Number.isInteger(packet) && packet >= 0 && packet < every)) {
+    throw words.unknown('--mode nth without --every N --packet P, where P is from 0 to N - 1')
+  }
+  return { kind: 'random', probability: 1 / every }
 }
 
 function parseRecent(words: RuleWords): Match {

@@ -1,7 +1,8 @@
 /** The scenes of step 6.14. */
+import type { Service } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { type Stages, scenesIn } from '#simulation/judge/scenes.ts'
-import { type KubeProxy, ProxyWorld } from './small-world.ts'
+import { CHANGE_MS, type KubeProxy, notReady, ProxyWorld } from './small-world.ts'
 
 const VIRTUAL_IPS = 'Kubernetes documentation "Virtual IPs and Service Proxies"'
 const SLICES = 'Kubernetes documentation "EndpointSlices"'
@@ -11,6 +12,7 @@ const WEB = { destination: '10.96.0.10' }
 const A = '10.244.1.2'
 const B = '10.244.2.2'
 const C = '10.244.3.2'
+const MINUTE_MS = 60_000
 const at = (...addresses: string[]) => addresses.map((address) => `${address}:8080`)
 
 export function stagesOf(proxy: KubeProxy): Stages {
@@ -24,24 +26,59 @@ export function stagesOf(proxy: KubeProxy): Stages {
     await world.expect([world.leadsTo(WEB, at(...addresses))])
   }
 
+  /**
+   * While "web" is served, the scene adds objects that make no sense. Afterwards, a change of "web" must still arrive.
+   */
+  async function survive(world: ProxyWorld, addNonsense: () => void): Promise<void> {
+    await serve(world, [A])
+    addNonsense()
+    await world.judge.run(2_000)
+    world.setSlice('web-1', [B])
+    await world.expect([world.leadsTo(WEB, at(B))])
+  }
+
   return {
     'it works': [
       scene('a cluster IP leads to its pod', VIRTUAL_IPS, {
-        scenario: 'A Service has the address 10.96.0.10:80, and one pod at port 8080.',
-        rule: 'DNAT replaces the Service’s address and port by the pod’s. Packets of pods begin in the chain PREROUTING of the table nat, and those of the node in OUTPUT. Other packets stay as they are.',
+        scenario:
+          'A Service has the address 10.96.0.10:80, and one pod at port 8080. Another pod connects to the Service.',
+        rule:
+          'DNAT replaces the Service’s address and port by the pod’s. ' +
+          'Packets of pods begin in the chain PREROUTING of the table nat.',
+        // The simulated iptables refuses more of what the real one refuses.
+        isStricter: true,
+        play: (world) => serve(world, [A]),
+      }),
+      scene('the node itself reaches the Service', VIRTUAL_IPS, {
+        scenario: 'A program on the node, outside of any pod, connects to the Service.',
+        rule: 'Packets of the node itself do not pass PREROUTING. They begin in the chain OUTPUT of the table nat.',
+        async play(world) {
+          await serve(world, [A])
+          await world.expect([world.leadsTo({ ...WEB, from: 'node' }, at(A))])
+        },
+      }),
+      scene('other packets stay as they are', VIRTUAL_IPS, {
+        scenario:
+          'Packets go to another port, to another address, and over UDP. Another program has a rule of its own.',
+        rule:
+          'A rule is only for the address, the protocol and the port of its Service. ' +
+          'All other packets must get past it.',
+        isStricter: true,
         async play(world) {
           await serve(world, [A])
           await world.expect([
-            world.leadsTo({ ...WEB, from: 'node' }, at(A)),
             world.leadsTo({ ...WEB, port: 81 }, 'untouched'),
             world.leadsTo({ ...WEB, protocol: 'udp' }, 'untouched'),
             world.leadsTo({ destination: '10.96.0.11' }, 'untouched'),
+            world.leadsTo({ destination: '192.0.2.1', port: 10_250 }, ['192.0.2.2:20250']),
           ])
         },
       }),
       scene('each pod gets the same share', VIRTUAL_IPS, {
         scenario: 'A Service has three pods.',
-        rule: 'Each pod gets a third of the connections. A rule sees only the packets that the rules before it have left.',
+        rule:
+          'Each pod gets a third of the connections. ' +
+          'A rule sees only the packets that the rules before it have left.',
         play: (world) => serve(world, [A, B, C]),
       }),
       scene('the rules follow the changes', VIRTUAL_IPS, {
@@ -55,26 +92,84 @@ export function stagesOf(proxy: KubeProxy): Stages {
           await world.expect([world.leadsTo(WEB, 'untouched')])
         },
       }),
+      scene('a Service can come after its slice, and change its port', VIRTUAL_IPS, {
+        scenario:
+          'A slice exists before its Service is created. Later, the Service gets the port 81 in the place of 80.',
+        rule: 'A change of a Service changes the rules, also if no slice has changed.',
+        isStricter: true,
+        async play(world, judge) {
+          world.setSlice('web-1', [A])
+          world.start()
+          await judge.run(2_000)
+          world.addService('web', WEB.destination)
+          await world.expect([world.leadsTo(WEB, at(A))])
+          world.change<Service>(resources.services, 'web', ({ spec }) => {
+            spec!.ports![0]!.port = 81
+          })
+          await world.expect([world.leadsTo({ ...WEB, port: 81 }, at(A)), world.leadsTo(WEB, 'untouched')])
+        },
+      }),
+      scene('the chain KUBE-SERVICES shows that the proxy runs', PROXIER, {
+        scenario: 'Your proxy starts in a new cluster, which has no Service yet.',
+        rule:
+          'npm start waits until the table nat has a chain KUBE-SERVICES. ' +
+          'So create it at once, also if it stays empty.',
+        isStricter: true,
+        async play(world) {
+          world.start()
+          const hasChain = () => 'KUBE-SERVICES' in world.rules.nat
+          await world.expect([() => (hasChain() ? undefined : 'The table nat has no chain KUBE-SERVICES.')])
+        },
+      }),
     ],
 
     'Services and slices': [
-      scene('all slices of the Service count, and only ready endpoints', SLICES, {
+      scene('only ready pods get connections', SLICES, {
         scenario:
-          'A Service has two slices. One pod is in both, one is not ready, and one has no conditions. Another namespace has a Service of the same name.',
-        rule: 'A slice belongs to the Service in its namespace that its label kubernetes.io/service-name names. An address counts once, unless conditions.ready is false.',
+          'One pod of a Service is ready, and one is not. Two more endpoints do not say whether they are ready.',
+        rule: 'An endpoint is ready, unless conditions.ready is false.',
+        isStricter: true,
         async play(world) {
           world.addService('web', WEB.destination)
-          world.setSlice('web-1', [A, '!10.244.1.3'])
-          world.setSlice('web-2', [A, `?${B}`])
-          world.addService('shop/web', '10.96.0.20')
-          world.setSlice('shop/web-1', [C])
+          world.setSlice('web-1', [A, notReady('10.244.1.3'), { addresses: [B] }, { addresses: [C], conditions: {} }])
           world.start()
-          await world.expect([world.leadsTo(WEB, at(A, B)), world.leadsTo({ destination: '10.96.0.20' }, at(C))])
+          await world.expect([world.leadsTo(WEB, at(A, B, C))])
+        },
+      }),
+      scene('all slices of a Service count, and each pod once', SLICES, {
+        scenario: 'A Service has two slices. One of its three pods is in both.',
+        rule: 'The pods of a Service are those of all its slices. An address counts once.',
+        async play(world) {
+          world.addService('web', WEB.destination)
+          world.setSlice('web-1', [A, B])
+          world.setSlice('web-2', [A, C])
+          world.start()
+          await world.expect([world.leadsTo(WEB, at(A, B, C))])
+        },
+      }),
+      scene('a slice belongs to one Service', SLICES, {
+        scenario: 'Two namespaces each have a Service web. A third Service, web-admin, has the slice web-admin-1.',
+        rule: 'A slice belongs to the Service in its namespace that its label kubernetes.io/service-name names.',
+        isStricter: true,
+        async play(world) {
+          world.addService('web', WEB.destination)
+          world.setSlice('web-1', [A])
+          world.addService('shop/web', '10.96.0.20')
+          world.setSlice('shop/web-1', [B])
+          world.addService('web-admin', '10.96.0.21')
+          world.setSlice('web-admin-1', [C])
+          world.start()
+          await world.expect([
+            world.leadsTo(WEB, at(A)),
+            world.leadsTo({ destination: '10.96.0.20' }, at(B)),
+            world.leadsTo({ destination: '10.96.0.21' }, at(C)),
+          ])
         },
       }),
       scene('ports are matched by their names', SLICES, {
         scenario:
-          'A Service has a TCP port and a UDP port. Its slice has them in another order. A headless Service has the clusterIP None.',
+          'A Service has a TCP port and a UDP port. Its slice has them in another order. ' +
+          'A headless Service has the clusterIP None.',
         rule: 'The number of the pod’s port is in the slice’s port of the same name. A headless Service has no rules.',
         async play(world) {
           world.addService('headless', 'None')
@@ -95,25 +190,98 @@ export function stagesOf(proxy: KubeProxy): Stages {
           ])
         },
       }),
+      scene('each slice has its own ports', SLICES, {
+        scenario:
+          'New pods listen at port 9090, and the old ones at 8080. A third slice has only a port of another name.',
+        rule:
+          'A pod gets connections at the port that its own slice names. ' +
+          'If its slice lacks that port, it gets none.',
+        isStricter: true,
+        async play(world) {
+          world.addService('web', WEB.destination, [{ name: 'web', protocol: 'TCP', port: 80, targetPort: 'http' }])
+          world.setSlice('web-1', [A], [{ name: 'web', protocol: 'TCP', port: 8080 }])
+          world.setSlice('web-2', [B], [{ name: 'web', protocol: 'TCP', port: 9090 }])
+          world.setSlice('web-3', [C], [{ name: 'metrics', protocol: 'TCP', port: 9100 }])
+          world.start()
+          await world.expect([world.leadsTo(WEB, [`${A}:8080`, `${B}:9090`])])
+        },
+      }),
+      scene('a port without a name has the empty name', SLICES, {
+        scenario: 'The port of a Service has the empty name. The port of its slice has no name at all.',
+        rule: 'No name is the same as the empty name, in a Service and in a slice.',
+        isStricter: true,
+        async play(world) {
+          world.addService('web', WEB.destination, [{ name: '', protocol: 'TCP', port: 80, targetPort: 8080 }])
+          world.setSlice('web-1', [A], [{ protocol: 'TCP', port: 8080 }])
+          world.start()
+          await world.expect([world.leadsTo(WEB, at(A))])
+        },
+      }),
       scene('a Service without pods refuses connections', PROXIER, {
         scenario: 'The only pod of a Service stops being ready, and later is ready again.',
-        rule: 'Without a ready pod, REJECT tells the client at once. It works in the table filter, where packets of pods pass FORWARD, and those of the node OUTPUT.',
+        rule:
+          'Without a ready pod, REJECT tells the client at once. ' +
+          'It works in the table filter, where packets of pods pass FORWARD, and those of the node OUTPUT.',
         async play(world) {
           await serve(world, [A])
-          world.setSlice('web-1', [`!${A}`])
+          world.setSlice('web-1', [notReady(A)])
           await world.expect([world.leadsTo(WEB, 'rejected'), world.leadsTo({ ...WEB, from: 'node' }, 'rejected')])
           world.setSlice('web-1', [A])
           await world.expect([world.leadsTo(WEB, at(A))])
         },
       }),
+      scene('a Service without a slice refuses connections', PROXIER, {
+        scenario: 'The only slice of a Service is deleted.',
+        rule:
+          'A Service without a slice has no ready pod. ' +
+          'Its port rejects connections, and other ports stay as they are.',
+        isStricter: true,
+        async play(world) {
+          await serve(world, [A])
+          world.delete(resources.endpointSlices, 'web-1')
+          await world.expect([world.leadsTo(WEB, 'rejected'), world.leadsTo({ ...WEB, port: 81 }, 'untouched')])
+        },
+      }),
+      scene('a UDP port without pods refuses packets', PROXIER, {
+        scenario: 'A Service has a UDP port, and no pod.',
+        rule:
+          'Only TCP has resets, so the kernel refuses --reject-with tcp-reset in a rule for UDP. ' +
+          'Use a plain REJECT there.',
+        isStricter: true,
+        async play(world) {
+          world.addService('dns', WEB.destination, [{ protocol: 'UDP', port: 53, targetPort: 53 }])
+          world.setSlice('dns-1', [], [{ name: '', protocol: 'UDP', port: 53 }])
+          world.start()
+          await world.expect([world.leadsTo({ ...WEB, protocol: 'udp', port: 53 }, 'rejected')])
+        },
+      }),
       scene('a pod can reach itself through its Service', PROXIER, {
         scenario: 'A pod connects to its own Service, and is chosen as the server.',
-        rule: 'Such a packet gets the node as its sender, by MASQUERADE in the chain POSTROUTING. Otherwise, the pod would answer itself directly, from an address that it has not asked.',
+        rule:
+          'Such a packet gets the node as its sender, by MASQUERADE in the chain POSTROUTING. ' +
+          'Otherwise, the pod would answer itself directly, from an address that it has not asked.',
+        isStricter: true,
         async play(world) {
           await serve(world, [A, B])
-          const isUnmasked = () =>
-            world.walks({ ...WEB, source: A }).some(({ source, destination }) => source === destination)
-          await world.expect([() => (isUnmasked() ? `The pod ${A} gets a packet whose sender is ${A}.` : undefined)])
+          for (const pod of [A, B]) {
+            const seesItself = () =>
+              world.walks({ ...WEB, source: pod }).some(({ source, destination }) => source === destination)
+            await world.expect([
+              () => (seesItself() ? `The pod ${pod} gets a packet from its own address.` : undefined),
+            ])
+          }
+        },
+      }),
+      scene('a packet that goes to no Service keeps its sender', PROXIER, {
+        scenario: 'One pod connects directly to the address of another pod.',
+        rule: 'MASQUERADE hides the sender. It is only for connections to a Service: other packets stay as they are.',
+        isStricter: true,
+        async play(world) {
+          await serve(world, [A, B])
+          const isHidden = () =>
+            world.walks({ source: A, destination: B, port: 8080 }).some(({ source }) => source !== A)
+          const problem = `The pod ${A} connects directly to ${B}, which sees the node as the sender.`
+          await world.expect([() => (isHidden() ? problem : undefined)])
         },
       }),
     ],
@@ -121,8 +289,11 @@ export function stagesOf(proxy: KubeProxy): Stages {
     restarts: [
       scene('a restart disturbs no connection', PROXIER, {
         scenario:
-          'Your proxy is killed and starts again, twice. The first time, the list of slices takes 5 seconds. The second time, that of Services does.',
-        rule: 'The kernel keeps the rules while the proxy is down. Write nothing before both lists have come: an empty cache does not mean that there are no pods.',
+          'Your proxy is killed and starts again, twice. The first time, the list of slices takes 5 seconds. ' +
+          'The second time, that of Services does.',
+        rule:
+          'The kernel keeps the rules while the proxy is down. Write nothing before both lists have come: ' +
+          'an empty cache does not mean that there are no pods.',
         async play(world, judge) {
           await serve(world, [A, B])
           judge.always(world.leadsTo(WEB, at(A, B)))
@@ -134,10 +305,29 @@ export function stagesOf(proxy: KubeProxy): Stages {
           }
         },
       }),
+      scene('the rules outlast the API server', PROXIER, {
+        scenario: 'Your proxy cannot reach the API server for a while. In that time, a pod is replaced.',
+        rule:
+          'A request that has failed does not mean that there are no Services. ' +
+          'Keep the rules, and catch up afterwards.',
+        isStricter: true,
+        async play(world, judge) {
+          await serve(world, [A])
+          const reconnect = world.disconnect()
+          const endCheck = judge.always(world.leadsTo(WEB, at(A)))
+          await judge.run(CHANGE_MS)
+          endCheck()
+          world.setSlice('web-1', [B])
+          reconnect()
+          await world.expect([world.leadsTo(WEB, at(B))], MINUTE_MS)
+        },
+      }),
       scene('rules do not pile up', PROXIER, {
         scenario:
           'While your proxy is down, one Service is deleted. Then a pod comes and goes, and the proxy restarts again.',
-        rule: 'The kernel has what earlier writes and earlier lives have left. The same Services give the same number of rules: a jump is added only if it is missing.',
+        rule:
+          'The kernel has what earlier writes and earlier lives have left. ' +
+          'The same Services give the same number of rules: a jump is added only if it is missing.',
         async play(world, judge) {
           await serve(world, [A])
           await judge.run(5_000)
@@ -163,62 +353,118 @@ export function stagesOf(proxy: KubeProxy): Stages {
     'rules that vanish': [
       scene('a write that fails is repeated', PROXIER, {
         scenario: 'A pod is replaced. The next two calls of restore fail, and no other event follows.',
-        rule: 'Rules count as written only when restore has succeeded.',
+        rule: 'Rules count as written only when restore has succeeded. After a failure, write again within a minute.',
         async play(world) {
           await serve(world, [A])
           world.failures = 2
           world.setSlice('web-1', [B])
-          await world.expect([world.leadsTo(WEB, at(B))], 15_000)
+          await world.expect([world.leadsTo(WEB, at(B))], 2 * MINUTE_MS + CHANGE_MS)
         },
       }),
       scene('lost rules come back', PROXIER, {
         scenario:
-          'The node’s firewall is reloaded, and all your chains and jumps are gone. No object changes, and no event comes.',
+          'The node’s firewall is reloaded, and all your chains and jumps are gone. ' +
+          'No object changes, and no event comes.',
         rule: 'Do not trust your memory of the kernel. Within a minute, the rules are back.',
         async play(world, judge) {
           await serve(world, [A, B])
           await judge.run(5_000)
           world.loseRules()
-          await world.expect([world.leadsTo(WEB, at(A, B))], 60_000)
+          await world.expect([world.leadsTo(WEB, at(A, B))], MINUTE_MS + CHANGE_MS)
+        },
+      }),
+      scene('rules come back if only some are lost', PROXIER, {
+        scenario: 'Another program removes your rules from the kernel’s chains. Later, it empties your own chains.',
+        rule:
+          'That a chain or a jump exists does not prove that the other rules do. ' +
+          'Within a minute, all rules are back.',
+        isStricter: true,
+        async play(world) {
+          await serve(world, [A, B])
+          for (const place of ["the kernel's chains", 'your chains'] as const) {
+            world.loseRulesIn(place)
+            await world.expect([world.leadsTo(WEB, at(A, B))], MINUTE_MS + CHANGE_MS)
+          }
         },
       }),
     ],
 
     'a Service that makes no sense': [
-      scene('a bad port or address harms no other Service', PROXIER, {
-        scenario:
-          'The small API server validates nothing. One Service has the port 99999, and one has no ports. One slice has the port 70000, one the address "pod-7", and one no endpoints at all.',
-        rule: 'One line that the kernel refuses fails the whole table. Leave out what makes no sense, and serve the other Services.',
+      scene('a bad port harms no other Service', PROXIER, {
+        scenario: 'The small API server validates nothing. Services and slices have the ports 65536 and -1.',
+        rule: 'One line that the kernel refuses fails the whole table. Leave out a port that is not from 1 to 65535.',
+        isStricter: true,
+        play: (world) =>
+          survive(world, () => {
+            world.addService('high', '10.96.0.21', [{ protocol: 'TCP', port: 65_536, targetPort: 8080 }])
+            world.setSlice('high-1', [C])
+            world.addService('low', '10.96.0.22', [{ protocol: 'TCP', port: -1, targetPort: 8080 }])
+            world.setSlice('low-1', [C])
+            world.addService('far', '10.96.0.23')
+            world.setSlice('far-1', [C], [{ name: '', protocol: 'TCP', port: 65_536 }])
+          }),
+      }),
+      scene('the lowest and the highest port work', PROXIER, {
+        scenario: 'A Service has the port 1, and its pod listens at port 65535.',
+        rule: 'Each port from 1 to 65535 makes sense.',
+        isStricter: true,
         async play(world) {
-          await serve(world, [A])
-          world.addService('big', '10.96.0.21', [{ protocol: 'TCP', port: 99_999, targetPort: 8080 }])
-          world.setSlice('big-1', [C])
-          world.create(resources.services, 'bare', { spec: { clusterIP: '10.96.0.22' } })
-          for (const [n, name] of ['far', 'named', 'empty'].entries()) world.addService(name, `10.96.0.${23 + n}`)
-          world.setSlice('far-1', [C], [{ name: '', protocol: 'TCP', port: 70_000 }])
-          world.setSlice('named-1', ['pod-7'])
-          const metadata = { labels: { 'kubernetes.io/service-name': 'empty' } }
-          world.create(resources.endpointSlices, 'empty-1', {
-            metadata,
-            addressType: 'IPv4',
-            endpoints: null,
-            ports: null,
-          })
-          world.setSlice('web-1', [B])
-          await world.expect([world.leadsTo(WEB, at(B))])
+          world.addService('web', WEB.destination, [{ protocol: 'TCP', port: 1, targetPort: 65_535 }])
+          world.setSlice('web-1', [A], [{ name: '', protocol: 'TCP', port: 65_535 }])
+          world.start()
+          await world.expect([world.leadsTo({ ...WEB, port: 1 }, [`${A}:65535`])])
         },
+      }),
+      scene('an unknown protocol harms no other Service', PROXIER, {
+        scenario: 'The port of a Service has the protocol HTTP.',
+        rule: 'The kernel refuses a protocol that it does not know. Leave out a port that is neither TCP nor UDP.',
+        isStricter: true,
+        play: (world) =>
+          survive(world, () => {
+            world.addService('odd', '10.96.0.20', [{ protocol: 'HTTP', port: 80, targetPort: 8080 }])
+            world.setSlice('odd-1', [C], [{ name: '', protocol: 'HTTP', port: 8080 }])
+          }),
+      }),
+      scene('a bad address harms no other Service', PROXIER, {
+        scenario:
+          'Three slices have the addresses "pod-7", "10.244.1.256" and "fd00::7". A Service has the cluster IP "any".',
+        rule: 'One line that the kernel refuses fails the whole table. Leave out each address that is no IPv4 address.',
+        isStricter: true,
+        play: (world) =>
+          survive(world, () => {
+            for (const [index, address] of ['pod-7', '10.244.1.256', 'fd00::7'].entries()) {
+              world.addService(`odd${index}`, `10.96.0.${20 + index}`)
+              world.setSlice(`odd${index}-1`, [address])
+            }
+            world.addService('any', 'any')
+            world.setSlice('any-1', [C])
+          }),
+      }),
+      scene('a missing field harms no other Service', PROXIER, {
+        scenario: 'One Service has no ports. The slice of another has null for its endpoints and its ports.',
+        rule:
+          'A list in an object can be missing, or null. ' +
+          'An error about one Service must not end the work for the others.',
+        play: (world) =>
+          survive(world, () => {
+            world.create(resources.services, 'bare', { spec: { clusterIP: '10.96.0.22' } })
+            world.addService('empty', '10.96.0.23')
+            world.create(resources.endpointSlices, 'empty-1', {
+              metadata: { labels: { 'kubernetes.io/service-name': 'empty' } },
+              addressType: 'IPv4',
+              endpoints: null,
+              ports: null,
+            })
+          }),
       }),
       scene('an address cannot add words to a rule', PROXIER, {
         scenario: 'The address of an endpoint has a space and more options behind it.',
         rule: 'What users write becomes part of a text that runs as root. Check that the whole of it is an address.',
-        async play(world, judge) {
-          await serve(world, [A])
-          world.addService('odd', '10.96.0.20')
-          world.setSlice('odd-1', [`${C} --no-such-option ${C}`])
-          await judge.run(2_000)
-          world.setSlice('web-1', [B])
-          await world.expect([world.leadsTo(WEB, at(B))])
-        },
+        play: (world) =>
+          survive(world, () => {
+            world.addService('odd', '10.96.0.20')
+            world.setSlice('odd-1', [`${C} --no-such-option ${C}`])
+          }),
       }),
     ],
   }

@@ -1,4 +1,5 @@
 /** The first stages: nothing crashes. */
+import { TICK_MS } from '#etcd/given/small/member.ts'
 import { MEMBERS } from '#simulation/small/members.ts'
 import { expectChanges, expectList, expectRefusal, item } from './expectations.ts'
 import type { MemberScene } from './member-scene.ts'
@@ -8,15 +9,35 @@ export const CALM_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
     {
       title: 'elects a leader, and keeps it',
       scenario: 'Three members start. No client asks anything yet.',
-      rule: 'Raft does nothing by itself. It needs its ticks and its messages, and each Ready must be done and then advanced.',
+      rule:
+        'Raft does nothing by itself. ' +
+        'It needs its ticks and its messages, and each Ready must be done and then advanced.',
       source: 'etcd raft/doc.go',
       async play({ judge, members, monitor }, { leader }) {
-        judge.always(() =>
-          [...members.raftStatus().values()].every((status) => status.leader === leader)
-            ? undefined
-            : `${leader} has lost a follower, although nothing has failed. Its heartbeats must keep arriving. ${monitor.summary()}`,
-        )
+        judge.always(() => {
+          if ([...members.raftStatus().values()].every((status) => status.leader === leader)) return undefined
+          return (
+            `${leader} has lost a follower, although nothing has failed. ` +
+            `Its heartbeats must keep arriving. ${monitor.summary()}`
+          )
+        })
         await judge.run(3_000)
+      },
+    },
+    {
+      title: 'ticks at the pace that Raft expects',
+      scenario: 'The judge counts the ticks of the three members for two seconds.',
+      rule: 'Raft measures all its timeouts in ticks. It needs one every TICK_MS, and no more when messages arrive.',
+      source: 'etcd raft/doc.go',
+      isStricter: true,
+      async play({ judge, monitor }) {
+        const before = monitor.ticks
+        await judge.run(2_000)
+        const ticks = Math.round((monitor.ticks - before) / MEMBERS.length)
+        const expected = 2_000 / TICK_MS
+        if (ticks < expected / 2 || ticks > expected * 1.5) {
+          judge.fail(`In two seconds, a member has called tick() ${ticks} times. It should be about ${expected}.`)
+        }
       },
     },
   ],
@@ -25,7 +46,9 @@ export const CALM_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
     {
       title: 'lists what was written',
       scenario: 'A client writes three keys through the leader, and lists those with one prefix.',
-      rule: 'A write is confirmed when its entry is committed and applied. Each change has a higher revision than the last.',
+      rule:
+        'A write is confirmed when its entry is committed and applied. ' +
+        'Each change has a higher revision than the last.',
       source: 'Raft §5.3',
       async play(world, { leader }) {
         await expectList(world, leader, '/', [])
@@ -40,7 +63,9 @@ export const CALM_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
     {
       title: 'answers on every member',
       scenario: 'A client writes through each follower. Then it lists on all three members.',
-      rule: 'Every member applies every committed entry, whoever has proposed it. So all have the same keys and revisions.',
+      rule:
+        'Every member applies every committed entry, whoever has proposed it. ' +
+        'So all have the same keys and revisions.',
       source: 'Raft §5.3, State Machine Safety',
       async play(world, { follower, other }) {
         const a = await world.write(follower, '/a', 0, 'one')
@@ -52,7 +77,9 @@ export const CALM_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
     {
       title: 'compares before it puts or deletes',
       scenario: 'A client changes, deletes and creates one key, with right and with wrong revisions.',
-      rule: "A write happens only if the key's last change has the given revision. A key that does not exist has revision 0.",
+      rule:
+        "A write happens only if the key's last change has the given revision. " +
+        'A key that does not exist has revision 0.',
       source: 'etcd Txn, Compare.MOD',
       async play(world, { leader }) {
         const first = await world.write(leader, '/a', 0, 'first')
@@ -68,6 +95,42 @@ export const CALM_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
         await expectList(world, leader, '/a', [item('/a', 'new', await world.write(leader, '/a', 0, 'new'))])
       },
     },
+    {
+      title: 'takes any text as a key or a value',
+      scenario:
+        'A client writes a key and a value with spaces, colons, quotes and a line break. ' +
+        'Then it changes an empty value.',
+      rule: 'Keys and values are any texts. Only undefined deletes a key: the empty text is a value.',
+      source: 'etcd API, Key-Value pair',
+      isStricter: true,
+      async play(world, { leader }) {
+        const text = 'a b:c|d,e="f"\ng'
+        const odd = await world.write(leader, `/${text}`, 0, text)
+        const empty = await world.write(leader, '/empty', 0, '')
+        await expectRefusal(world, 'the key exists', leader, '/empty', 0, 'again')
+        const full = await world.write(leader, '/empty', empty, 'full')
+        await expectList(world, leader, '/', [item(`/${text}`, text, odd), item('/empty', 'full', full)])
+      },
+    },
+    {
+      title: 'gives a list the revision of the whole store',
+      scenario: 'A client creates two keys, deletes the second one, and lists.',
+      rule:
+        'A deletion is a change, and has a revision. ' +
+        'A list has all changes up to its own revision, and no later one.',
+      source: 'etcd API, Response header',
+      isStricter: true,
+      async play(world, { leader }) {
+        const kept = await world.write(leader, '/a', 0, 'kept')
+        const created = await world.write(leader, '/b', 0, 'gone')
+        const deleted = await world.write(leader, '/b', created, undefined)
+        if (deleted <= created) world.judge.fail(`The deletion has the revision ${deleted}, after ${created}.`)
+        const listed = await expectList(world, leader, '/', [item('/a', 'kept', kept)])
+        if (listed < deleted) {
+          world.judge.fail(`The list has the revision ${listed}, but it shows the deletion of revision ${deleted}.`)
+        }
+      },
+    },
   ],
 
   Watches: [
@@ -75,7 +138,9 @@ export const CALM_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
       title: 'reports new changes, until it is stopped',
       scenario:
         'A client watches a prefix on a follower. Another one creates, changes and deletes keys, and fails once.',
-      rule: 'A watch reports each change below its prefix once, with the value before and after. A write that has failed is no change.',
+      rule:
+        'A watch reports each change below its prefix once, with the value before and after. ' +
+        'A write that has failed is no change.',
       source: 'etcd API guarantees, Watch',
       async play(world, { leader, follower }) {
         const key = '/pods/web'
@@ -100,8 +165,11 @@ export const CALM_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
     {
       title: 'continues where a list has ended',
       scenario:
-        "A client lists. Two more writes happen before it begins to watch from the list's revision, and one afterwards.",
-      rule: 'A watch begins directly after its revision, also if that is in the past. List and watch together miss nothing and repeat nothing.',
+        "A client lists. Two more writes happen before it begins to watch from the list's revision, " +
+        'and one afterwards.',
+      rule:
+        'A watch begins directly after its revision, also if that is in the past. ' +
+        'List and watch together miss nothing and repeat nothing.',
       source: 'etcd API guarantees, Resumable',
       async play(world, { leader }) {
         const first = await world.write(leader, '/a', 0, 'one')
@@ -116,13 +184,50 @@ export const CALM_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
         ])
       },
     },
+    {
+      title: 'keeps two watches apart',
+      scenario: 'After two writes, two clients watch the same prefix from the beginning. One of them stops.',
+      rule: 'A watch gets the keys that begin with its prefix, from the past, too. Stopping a watch ends no other.',
+      source: 'etcd API guarantees, Watch',
+      isStricter: true,
+      async play(world, { leader }) {
+        const key = '/pods/web'
+        await world.write(leader, '/nodes/pods/1', 0, 'ready')
+        const created = await world.write(leader, key, 0, '')
+        const first = world.watch(leader, '/pods/', 0)
+        const second = world.watch(leader, '/pods/', 0)
+        world.judge.note('the first client stops its watch')
+        first.stop()
+        await expectChanges(world, second, [
+          { revision: created, key, value: '' },
+          { revision: await world.write(leader, key, created, 'two'), key, previous: '', value: 'two' },
+        ])
+      },
+    },
+    {
+      title: 'reports a change from long ago',
+      scenario: 'A client writes a key. After 1,200 writes of other keys, a watch of that key begins at revision 0.',
+      rule: 'A watch reports every change after its revision. It cannot say that some are missing, so forget none.',
+      source: 'etcd API guarantees, Reliable',
+      isStricter: true,
+      async play(world, { leader }) {
+        const revision = await world.write(leader, '/old', 0, 'first')
+        for (let batch = 0; batch < 24; batch++) {
+          const keys = Array.from({ length: 50 }, (_, index) => `/new/${batch}/${index}`)
+          const requests = keys.map((key) => world.sendWrite(leader, key, 0, 'later'))
+          for (const request of requests) if (request.state !== 'answered') await world.answerTo(request)
+        }
+        await expectChanges(world, world.watch(leader, '/old', 0), [{ revision, key: '/old', value: 'first' }])
+      },
+    },
   ],
 
   'Several clients': [
     {
       title: 'lets only one of four writers win',
       scenario:
-        'Four clients have read the same revision of a key. In the same moment, each writes its own value: two through the leader, one through each follower.',
+        'Four clients have read the same revision of a key. In the same moment, each writes its own value: ' +
+        'two through the leader, one through each follower.',
       rule: 'Only the order of the log says which write came first. Each client must get the outcome of its own write.',
       source: "Ongaro's thesis §6.3",
       async play(world, { leader, follower, other }) {
@@ -142,23 +247,39 @@ export const CALM_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
       },
     },
     {
+      title: 'gives each client the outcome of its own write',
+      scenario: 'In the same moment, each member gets its first write. Each write creates another key.',
+      rule:
+        'All members see all entries. A member needs an id that no other member uses to recognize its own: ' +
+        'uniqueId().',
+      source: "Ongaro's thesis §6.3",
+      isStricter: true,
+      async play(world, { leader }) {
+        const requests = MEMBERS.map((name) => world.sendWrite(name, `/${name}`, 0, 'new'))
+        const items = []
+        for (const [at, request] of requests.entries()) {
+          items.push(item(`/${MEMBERS[at]}`, 'new', await world.revisionOf(request, 'nobody else writes this key')))
+        }
+        await expectList(world, leader, '/', items)
+      },
+    },
+    {
       title: 'takes requests while the disk is writing',
-      scenario: 'Each disk needs 150 ms for a record. Every 40 ms, a client creates another key.',
-      rule: 'Ticks, messages and requests keep arriving while a Ready waits for the disk. Their work belongs to the next Ready.',
+      scenario: 'Each disk needs 80 ms for a record. Every 30 ms, a client creates another key.',
+      rule:
+        'Ticks, messages and requests keep arriving while a Ready waits for the disk. ' +
+        'Their work belongs to the next Ready.',
       source: 'etcd raft/doc.go',
       async play(world, { leader }) {
-        world.members.diskMsOf = () => 150
+        world.members.diskMsOf = () => 80
         const requests = []
         for (let at = 0; at < 6; at++) {
           requests.push(world.sendWrite(MEMBERS[at % 3]!, `/${at}`, 0, 'new'))
-          await world.judge.run(40)
+          await world.judge.run(30)
         }
         const items = []
         for (const [at, request] of requests.entries()) {
-          const outcome = await world.answerTo(request)
-          if (!outcome.succeeded)
-            return world.judge.fail(`${request.text} has not succeeded, although nobody else writes this key.`)
-          items.push(item(`/${at}`, 'new', outcome.revision))
+          items.push(item(`/${at}`, 'new', await world.revisionOf(request, 'nobody else writes this key')))
         }
         await expectList(world, leader, '/', items)
       },

@@ -2,8 +2,8 @@
 import { MEMBERS } from '#simulation/small/members.ts'
 import { expectChanges, expectItems, expectList, item } from './expectations.ts'
 import type { MemberScene } from './member-scene.ts'
-import { playRandomDay } from './random-day.ts'
-import type { EtcdWorld } from './world.ts'
+import { playRandomRun } from './random-run.ts'
+import { DEADLINE_MS, type EtcdWorld, type Request } from './world.ts'
 
 export const FAULT_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
   'A follower that is behind': [
@@ -11,13 +11,15 @@ export const FAULT_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
       title: 'lists nothing old',
       scenario:
         'New entries reach one follower late. A write is confirmed without it. Then a client lists on this follower.',
-      rule: 'A list has every write that was confirmed before. So ask Raft for the index of the read, and wait until this member has applied that entry.',
+      rule:
+        'A list has every write that was confirmed before. ' +
+        'So ask Raft for the index of the read, and wait until this member has applied that entry.',
       source: "Ongaro's thesis §6.4",
       async play(world, { leader, follower }) {
         const release = holdEntriesFor(world, follower)
         const revision = await world.write(leader, '/a', 0, 'new')
         const request = world.sendList(follower, '/')
-        await world.judge.run(600)
+        await world.judge.run(400)
         release()
         await world.answerTo(request)
         expectItems(world, request, [item('/a', 'new', revision)])
@@ -26,7 +28,8 @@ export const FAULT_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
     {
       title: 'repeats nothing in a watch',
       scenario:
-        'A client has seen a revision on the leader. It watches from there on a follower that does not have this revision yet.',
+        'A client has seen a revision on the leader. ' +
+        'It watches from there on a follower that does not have this revision yet.',
       rule: 'A watch reports only changes after its revision, also if the member has yet to reach it.',
       source: 'etcd API guarantees, Unique',
       async play(world, { leader, follower }) {
@@ -44,7 +47,9 @@ export const FAULT_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
     {
       title: 'has all keys and their history after a restart',
       scenario: 'After three writes, the power of all members fails. They start again.',
-      rule: 'The disk has the log, and the log has everything. Applying it again gives the same keys, revisions and changes.',
+      rule:
+        'The disk has the log, and the log has everything. ' +
+        'Applying it again gives the same keys, revisions and changes.',
       source: 'Raft figure 2, Persistent state',
       async play(world, { leader, follower }) {
         const first = await world.write(leader, '/a', 0, 'one')
@@ -63,14 +68,43 @@ export const FAULT_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
       },
     },
     {
+      title: 'takes no entry from before its restart for its own',
+      scenario:
+        'A follower passes on a write, and crashes before it gets the entry. ' +
+        'After its restart, a client creates the same key through it.',
+      rule:
+        'The log has entries from before the restart, when a counter had the same values. ' +
+        'Take each id from uniqueId().',
+      source: "Ongaro's thesis §6.3",
+      isStricter: true,
+      async play(world, { leader, follower }) {
+        await world.judge.run(500)
+        const release = holdEntriesFor(world, follower)
+        world.sendWrite(follower, '/a', 0, 'first')
+        await world.judge.run(500)
+        world.judge.note(`${follower} crashes, and starts again`)
+        world.crash(follower)
+        world.start(follower)
+        await world.elect()
+        const request = world.sendWrite(follower, '/a', 0, 'second')
+        release()
+        await world.end(request)
+        if (request.answer?.succeeded)
+          await expectList(world, leader, '/', [item('/a', 'second', request.answer.revision)])
+      },
+    },
+    {
       title: 'loses no confirmed write',
       scenario:
-        'The disks of the followers are slow. In the moment in which a write is confirmed, all power fails. Only the followers come back.',
-      rule: 'A confirmed write is on the disks of a majority. A follower may say that it has an entry only when its disk has it.',
+        'The disks of the followers are slow. In the moment in which a write is confirmed, all power fails. ' +
+        'Only the followers come back.',
+      rule:
+        'A confirmed write is on the disks of a majority. ' +
+        'A follower may say that it has an entry only when its disk has it.',
       source: 'Raft figure 2: "Updated on stable storage before responding to RPCs"',
       async play(world, { leader, follower, other }) {
         await world.judge.run(500)
-        world.members.diskMsOf = (name) => (name === leader ? 1 : 700)
+        world.members.diskMsOf = (name) => (name === leader ? 1 : 400)
         const revision = await world.write(leader, '/a', 0, 'confirmed')
         world.judge.note(`all members crash, and only ${follower} and ${other} start again`)
         world.crash(...MEMBERS)
@@ -84,7 +118,9 @@ export const FAULT_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
     {
       title: 'promises only what is on its disk',
       scenario: 'The judge compares each message with the disk of its sender, through two elections and two writes.',
-      rule: 'Term, vote and entries of a Ready are on the disk before its messages are sent, and before it is advanced.',
+      rule:
+        'Term, vote and entries of a Ready are on the disk before its messages are sent, ' +
+        'and before it is advanced.',
       source: 'Raft figure 2, Persistent state',
       prepare(world) {
         world.monitor.checksDisks = true
@@ -104,7 +140,9 @@ export const FAULT_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
     {
       title: 'confirms no write, and says so in time',
       scenario: 'The leader can reach nobody. A client writes through it.',
-      rule: 'Only a committed entry may be confirmed. Raft never says that a request is lost, so each needs a deadline: five seconds at most.',
+      rule:
+        'Only a committed entry may be confirmed. Raft never says that a request is lost, so each needs a deadline: ' +
+        'five seconds at most.',
       source: "Ongaro's thesis §6.2",
       async play(world, { leader }) {
         cutOff(world, leader)
@@ -119,8 +157,11 @@ export const FAULT_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
     {
       title: 'lists nothing old',
       scenario:
-        'The leader is cut off, and does not notice. The others elect a new one, and change a key. A client lists on the old leader.',
-      rule: 'Believing to be the leader proves nothing. A list needs the confirmation of a majority, or must fail within five seconds.',
+        'The leader is cut off, and does not notice. The others elect a new one, and change a key. ' +
+        'A client lists on the old leader.',
+      rule:
+        'Believing to be the leader proves nothing. ' +
+        'A list needs the confirmation of a majority, or must fail within five seconds.',
       source: "Ongaro's thesis §6.4",
       async play(world, { leader }) {
         const old = await world.write(leader, '/a', 0, 'old')
@@ -134,8 +175,11 @@ export const FAULT_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
     {
       title: 'takes no other entry for its own',
       scenario:
-        'A leader that is cut off gets two writes. A new leader fills the same places of the log with others. Then the network heals.',
-      rule: 'An entry that is not committed may be replaced. A member recognizes its own entry by what is in it, not by its index.',
+        'A leader that is cut off gets two writes. A new leader fills the same places of the log with others. ' +
+        'Then the network heals.',
+      rule:
+        'An entry that is not committed may be replaced. ' +
+        'A member recognizes its own entry by what is in it, not by its index.',
       source: 'Raft §5.3',
       async play(world, { leader }) {
         await world.judge.run(500)
@@ -155,20 +199,55 @@ export const FAULT_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
         await expectList(world, leader, '/', items)
       },
     },
+    {
+      title: 'ends each request while there is no leader',
+      scenario: 'A follower is cut off, until it knows no leader. Then a client writes and lists through it.',
+      rule:
+        'Without a leader, propose and readIndex return false. ' +
+        'The request may wait, but must fail within five seconds.',
+      source: "Ongaro's thesis §6.2",
+      isStricter: true,
+      async play(world, { follower }) {
+        await loseLeader(world, follower)
+        await expectErrors(world, [world.sendWrite(follower, '/a', 0, 'alone'), world.sendList(follower, '/')], 0)
+      },
+    },
+    {
+      title: 'counts the wait for a leader into the five seconds',
+      scenario:
+        'A follower without a leader gets a write and a list. ' +
+        'Later, it hears the leader again, but its own messages are still lost.',
+      rule: 'A request has one deadline, from the moment of the call. It does not begin again when a leader is known.',
+      source: "Ongaro's thesis §6.2",
+      isStricter: true,
+      async play(world, { follower }) {
+        await loseLeader(world, follower)
+        const requests = [world.sendWrite(follower, '/a', 0, 'alone'), world.sendList(follower, '/')]
+        await world.judge.run(2_500)
+        world.judge.note(`messages reach ${follower} again, but none leaves it`)
+        const { delayOf } = world.members
+        world.cutOff.clear()
+        world.members.delayOf = (message) => (message.from === follower ? undefined : delayOf(message))
+        await expectErrors(world, requests, 2_500)
+      },
+    },
   ],
 
   'Everything at once': [
     {
-      title: 'tells all clients one story',
+      title: 'gives answers that one history explains',
       scenario:
-        'For twelve seconds, clients write, list and watch on random members. Members crash or are cut off, and messages are late or lost.',
-      rule: 'One order of changes explains every answer: each confirmed write is in it once, and each list is a recent state of it.',
+        'For twelve seconds, clients write, list and watch on random members. ' +
+        'Members crash or are cut off, and messages are late or lost.',
+      rule:
+        'One order of changes explains every answer: ' +
+        'each confirmed write is in it once, and each list is a recent state of it.',
       source: 'Herlihy and Wing, Linearizability',
       seeds: 4,
       prepare(world) {
         world.monitor.checksDisks = true
       },
-      play: playRandomDay,
+      play: playRandomRun,
     },
   ],
 }
@@ -176,6 +255,27 @@ export const FAULT_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
 function cutOff(world: EtcdWorld, name: string): void {
   world.judge.note(`${name} is cut off`)
   world.cutOff.add(name)
+}
+
+/** Cuts the member off, and waits until it has given up on its leader. */
+async function loseLeader(world: EtcdWorld, name: string): Promise<void> {
+  cutOff(world, name)
+  const hasLeader = () => world.members.raftStatus().get(name)!.leader
+  await world.judge.eventually(() => (hasLeader() ? `${name} has started no election.` : undefined), 10_000)
+}
+
+/** @param waitedMs how long ago the requests were sent */
+async function expectErrors(
+  { judge }: EtcdWorld,
+  requests: readonly Request<unknown>[],
+  waitedMs: number,
+): Promise<void> {
+  await judge.run(DEADLINE_MS - waitedMs)
+  for (const { text, state } of requests) {
+    if (state === 'waiting') judge.fail(`${text} has neither an answer nor an error after five seconds.`)
+    if (state === 'answered')
+      judge.fail(`${text} has an answer that no majority has confirmed. It must fail with an error.`)
+  }
 }
 
 /** Other messages still arrive. Returns a function that ends it. */

@@ -19,6 +19,11 @@ export class RaftMonitor {
     this.#members = members
   }
 
+  /** How often all members together have called `tick`. */
+  get ticks(): number {
+    return this.#calls.tick
+  }
+
   /** For a member that does nothing, the call that is missing says why. */
   summary(): string {
     const counts = Object.entries(this.#calls).map(([name, count]) => `${name} ${count}`)
@@ -46,7 +51,8 @@ export class RaftMonitor {
         ready: counted('ready', () => {
           if (open) {
             this.#judge.report(
-              `${name} has called ready() again before advance(). Then Raft hands out the same entries twice. Finish one Ready before you take the next, also while the disk is writing.`,
+              `${name} has called ready() again before advance(). Then Raft hands out the same entries twice. ` +
+                'Finish one Ready before you take the next, also while the disk is writing.',
             )
           }
           open = raft.ready()
@@ -91,11 +97,17 @@ export class RaftMonitor {
         ({ hardState }) => hardState && hardState.term >= term && (hardState.term > term || hardState.votedFor),
       )
       if (!isStored)
-        return `${from} has voted for ${to} in term ${term}, but this vote is not on its disk. After a crash, it could vote again.`
+        return (
+          `${from} has voted for ${to} in term ${term}, but this vote is not on its disk. ` +
+          'After a crash, it could vote again.'
+        )
     }
     if (message.type !== 'AppendResponse' || !message.accepted || message.matchIndex === 0) return undefined
     if (this.#hasEntry(from, { index: message.matchIndex })) return undefined
-    return `${from} has told ${to} that it has entry ${message.matchIndex}, but that entry is not on its disk. A crash would lose it.`
+    return (
+      `${from} has told ${to} that it has entry ${message.matchIndex}, but that entry is not on its disk. ` +
+      'A crash would lose it.'
+    )
   }
 
   #hasEntry(name: string, { index, term }: Pick<Entry, 'index'> & Partial<Entry>): boolean {

@@ -7,8 +7,8 @@ import type { MemberScene } from './member-scene.ts'
 import { EtcdWorld, type StartMember } from './world.ts'
 
 export function stagesOf(startMember: StartMember): Stages {
-  const withWorld = ({ play, prepare, ...words }: MemberScene): Scene => ({
-    ...words,
+  const withWorld = ({ play, prepare, ...texts }: MemberScene): Scene => ({
+    ...texts,
     async play(judge) {
       const world = new EtcdWorld(judge, startMember)
       prepare?.(world)

@@ -1,5 +1,8 @@
-/** Three members that run your code, and their clients. The judge sees what a client, a disk and a network see, and nothing else. */
-import type { Member } from '#etcd/given/small/member.ts'
+/**
+ * Three members that run your code, and their clients. The judge sees what a client, a disk and a network see, and
+ * nothing else.
+ */
+import { type Member, TICK_MS } from '#etcd/given/small/member.ts'
 import type { Change, Listing, Outcome, Store } from '#kit/contracts/small-store.ts'
 import { EventLoop } from '#simulation/event-loop.ts'
 import type { Judge } from '#simulation/judge/judge.ts'
@@ -15,6 +18,8 @@ export interface Request<Answer> {
   state: 'waiting' | 'answered' | 'failed'
   answer?: Answer
   error?: string
+  /** How long the client has waited for the answer or the error. */
+  tookMs?: number
 }
 
 export interface Watch {
@@ -23,8 +28,10 @@ export interface Watch {
   stop(): void
 }
 
-/** Each request ends within this time. */
-export const DEADLINE_MS = 5_000
+/** Each request ends within five seconds. A member may notice that they are over only with one of the next ticks. */
+export const DEADLINE_MS = 5_000 + 2 * TICK_MS
+/** A member may give up on a request after this time. No scene needs an answer that takes longer. */
+const MIN_TIMEOUT_MS = 1_000
 
 export class EtcdWorld {
   readonly judge: Judge
@@ -100,22 +107,29 @@ export class EtcdWorld {
     await this.judge.eventually(() => (request.state === 'waiting' ? problem : undefined), DEADLINE_MS)
   }
 
-  /** Nothing keeps the cluster from answering. */
+  /** The answer to a request that must not fail. */
   async answerTo<Answer>(request: Request<Answer>): Promise<Answer> {
     await this.end(request)
     if (request.state === 'answered') return request.answer!
+    const { text, error, tookMs = 0 } = request
+    const isImpatient = tookMs > 0 && tookMs < MIN_TIMEOUT_MS
     return this.judge.fail(
-      `${request.text} has failed with "${request.error}", although the cluster has a leader that this member can reach. ${this.monitor.summary()}`,
+      `${text} has failed after ${tookMs} ms with "${error}", although this member can reach a leader. ` +
+        (isImpatient ? 'Give Raft at least a second to answer.' : this.monitor.summary()),
     )
   }
 
   /** A write that must succeed. Returns its revision. */
   async write(name: string, key: string, modRevision: number, value: string | undefined): Promise<number> {
-    const request = this.sendWrite(name, key, modRevision, value)
+    const truth = modRevision === 0 ? 'the key does not exist' : `its last change has revision ${modRevision}`
+    return this.revisionOf(this.sendWrite(name, key, modRevision, value), truth)
+  }
+
+  /** @param why is the reason that the write must succeed */
+  async revisionOf(request: Request<Outcome>, why: string): Promise<number> {
     const outcome = await this.answerTo(request)
     if (outcome.succeeded) return outcome.revision
-    const truth = modRevision === 0 ? 'the key does not exist' : `its last change has revision ${modRevision}`
-    return this.judge.fail(`${request.text} has not succeeded, although ${truth}.`)
+    return this.judge.fail(`${request.text} has not succeeded, although ${why}.`)
   }
 
   watch(name: string, prefix: string, revision: number): Watch {
@@ -138,9 +152,10 @@ export class EtcdWorld {
   ): Request<Answer> {
     const { process, store } = this.#running.get(name)!
     const request: Request<Answer> = { text: `${name}: ${call}`, state: 'waiting' }
+    const sentAtMs = this.loop.elapsedMs
     const settle = (result: Partial<Request<Answer>>, text: string) => {
       if (request.state !== 'waiting') return
-      Object.assign(request, result)
+      Object.assign(request, result, { tookMs: this.loop.elapsedMs - sentAtMs })
       this.judge.record(`${request.text} → ${text}`)
     }
     this.judge.record(request.text)

@@ -6,9 +6,23 @@ import type { ApiServerWorld, ServerScene } from './world.ts'
 export const OBJECT_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
   'Create and get': [
     {
+      title: 'returns what was created',
+      scenario: 'A client creates the ReplicaSet web, and asks the same server for it.',
+      rule: 'The server keeps each object that it has accepted.',
+      source: 'API concepts, Resource URIs',
+      async play(world) {
+        await world.ask(create('replicasets', replicaSet('web', 3)))
+        const { metadata, spec } = await world.ask(get('replicasets/web'))
+        world.expectSame('metadata.name', metadata?.name, 'web')
+        world.expectSame('spec.replicas', Object(spec).replicas, 3)
+      },
+    },
+    {
       title: 'stores a new object',
       scenario: 'A client creates the ReplicaSet web.',
-      rule: 'An object is JSON under its key. It gets a uid and a creationTimestamp, and its resourceVersion is the revision of the write.',
+      rule:
+        'An object is JSON under its key. ' +
+        'It gets a uid and a creationTimestamp, and its resourceVersion is the revision of the write.',
       source: 'API conventions, Metadata',
       async play(world) {
         const { metadata, spec } = await world.ask(create('replicasets', replicaSet('web', 3)))
@@ -44,7 +58,9 @@ export const OBJECT_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
     {
       title: 'gives a name to only one object',
       scenario: 'A client creates web twice. Then it creates web in another namespace, and two pods with generateName.',
-      rule: 'A name is unique among the objects of its kind in its namespace. A generated name is the prefix and a random suffix.',
+      rule:
+        'A name is unique among the objects of its kind in its namespace. ' +
+        'A generated name is the prefix and a random suffix.',
       source: 'API conventions, Idempotency',
       async play(world) {
         const first = await world.ask(create('pods', pod('web')))
@@ -62,6 +78,32 @@ export const OBJECT_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
             world.judge.fail(`The generated name is "${name}". It should be "web-" and a random suffix.`)
           world.expectSame(`the uid of ${name}`, (await world.ask(get(`pods/${name}`))).metadata.uid, uid)
         }
+      },
+    },
+    {
+      title: 'finds an object whose name begins other names',
+      scenario: 'A client creates web-1, web and web-2, in this order. Then it asks for web.',
+      rule: 'The store lists all keys with a prefix, in any order. Pick the exact key among them.',
+      source: 'API concepts, Resource URIs',
+      isStricter: true,
+      async play(world) {
+        for (const name of ['web-1', 'web', 'web-2']) await world.ask(create('pods', pod(name)))
+        world.expectSame('the name that get returns', (await world.ask(get('pods/web'))).metadata.name, 'web')
+      },
+    },
+    {
+      title: 'takes the name from the client, and the time from its own clock',
+      scenario: 'A client creates a copy of an old pod. The copy has a name, a generateName and a creationTimestamp.',
+      rule:
+        'A name is generated only for an object without one. ' +
+        'The creationTimestamp is always written by the server.',
+      source: 'API conventions, Metadata',
+      isStricter: true,
+      async play(world) {
+        const copy = pod('web', { generateName: 'web-', creationTimestamp: '2020-01-01T00:00:00Z' })
+        const { metadata } = await world.ask(create('pods', copy))
+        world.expectSame('metadata.name', metadata.name, 'web')
+        world.expectSame('metadata.creationTimestamp', metadata.creationTimestamp, '2026-01-01T00:00:00Z')
       },
     },
   ],
@@ -85,7 +127,8 @@ export const OBJECT_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
     {
       title: 'deletes the object that the client means',
       scenario:
-        'The pod web is deleted, and created again from a copy. A client that knows only the first one deletes it by its uid.',
+        'The pod web is deleted, and created again from a copy. ' +
+        'A client that knows only the first one deletes it by its uid.',
       rule: 'Each new object gets a new uid. A deletion with a precondition happens only if the precondition holds.',
       source: 'meta/v1 Preconditions',
       async play(world) {
@@ -108,6 +151,19 @@ export const OBJECT_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
         )
         await world.ask(remove('pods/web', { preconditions: { uid: second.metadata.uid } }))
         await expectList(world, list('pods'), [])
+      },
+    },
+    {
+      title: 'returns the object that it has deleted',
+      scenario: 'A client deletes the ReplicaSet web, with its present version as the precondition.',
+      rule: 'A deletion whose precondition holds removes the object, and returns it.',
+      source: 'meta/v1 Preconditions',
+      isStricter: true,
+      async play(world) {
+        const { uid, resourceVersion } = (await world.ask(create('replicasets', replicaSet('web', 1)))).metadata
+        const deleted = await world.ask(remove('replicasets/web', { preconditions: { resourceVersion } }))
+        world.expectSame('the uid in the answer', deleted.metadata?.uid, uid)
+        await world.expectRefusal(get('replicasets/web'), 'NotFound', 'it was deleted')
       },
     },
   ],

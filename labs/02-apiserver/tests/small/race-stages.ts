@@ -1,31 +1,30 @@
-/** The last stages: requests overlap, answers are lost, and servers crash. */
+/** The stage in which the requests of two servers overlap. */
 import type { Item } from '#apiserver/given/small/api.ts'
-import { createRandom } from '#testing/simulators/random.ts'
 import {
   bind,
   type Call,
   create,
   get,
   label,
-  list,
   patch,
   pod,
   remove,
   replicaSet,
   service,
+  specOf,
   update,
-  watch,
+  withSpec,
 } from './requests.ts'
-import { startWatcher } from './watcher.ts'
 import type { ApiServerWorld, Request, ServerScene } from './world.ts'
-import { specOf, withSpec } from './write-stages.ts'
 
 export const RACE_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
   'Two writers': [
     {
       title: 'lets only one of two creations win',
       scenario: 'Server A creates web. Before its write reaches the store, server B creates web, too.',
-      rule: 'What a server has read may be old when it writes. Only the comparison in the store can say that a name is free.',
+      rule:
+        'What a server has read may be old when it writes. ' +
+        'Only the comparison in the store can say that a name is free.',
       source: 'apiserver etcd3/store.go, Create',
       async play(world) {
         const [late, winner] = await overtake(world, create('pods', pod('web')), create('pods', pod('web')))
@@ -36,7 +35,9 @@ export const RACE_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
     {
       title: 'lets only one of two updates win',
       scenario: 'Two clients update the same version of web, through A and B. The write of B reaches the store first.',
-      rule: 'A precondition must hold for the version that a write replaces, not only for the one that the server has read first.',
+      rule:
+        'A precondition must hold for the version that a write replaces, ' +
+        'not only for the one that the server has read first.',
       source: 'apiserver etcd3/store.go, GuaranteedUpdate',
       async play(world) {
         const read = await world.ask(create('replicasets', replicaSet('web', 1)))
@@ -49,7 +50,9 @@ export const RACE_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
     {
       title: 'keeps both of two patches',
       scenario: 'Two clients patch different labels of web, through A and B. The write of B reaches the store first.',
-      rule: 'A patch without a version has no conflict. If another writer was faster, it is applied again, to the new version.',
+      rule:
+        'A patch without a version has no conflict. ' +
+        'If another writer was faster, it is applied again, to the new version.',
       source: 'apiserver handlers/patch.go',
       async play(world) {
         await world.ask(create('pods', pod('web')))
@@ -63,8 +66,11 @@ export const RACE_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
     {
       title: 'decides again about a pod that has got a node meanwhile',
       scenario:
-        'A binding through B overtakes another binding of the same pod through A. With a second pod, it overtakes a deletion.',
-      rule: 'When a write has lost, every decision behind it is old. The server must read the object again, and decide again.',
+        'A binding through B overtakes another binding of the same pod through A. ' +
+        'With a second pod, it overtakes a deletion.',
+      rule:
+        'When a write has lost, every decision behind it is old. ' +
+        'The server must read the object again, and decide again.',
       source: 'apiserver registry/store.go, Delete',
       async play(world) {
         for (const name of ['web', 'db']) await world.ask(create('pods', pod(name)))
@@ -78,10 +84,81 @@ export const RACE_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
       },
     },
     {
+      title: 'binds and deletes a pod that has got a label meanwhile',
+      scenario:
+        'A patch of a label through B overtakes a binding through A. With a second pod, it overtakes a deletion.',
+      rule: 'A binding or deletion without a precondition has no conflict. If another writer was faster, try again.',
+      source: 'apiserver etcd3/store.go, GuaranteedUpdate',
+      isStricter: true,
+      async play(world) {
+        for (const name of ['web', 'db']) await world.ask(create('pods', pod(name)))
+        const [binding] = await overtake(world, bind('web', 'node-1'), label('pods/web', { a: '1' }))
+        await world.answerTo(binding)
+        const web = await world.ask(get('pods/web'))
+        world.expectSame('spec.nodeName', specOf(web).nodeName, 'node-1')
+        world.expectSame('metadata.labels', web.metadata.labels, { a: '1' })
+        const [deletion] = await overtake(world, remove('pods/db'), label('pods/db', { a: '1' }))
+        await world.answerTo(deletion)
+        await world.expectRefusal(get('pods/db'), 'NotFound', 'it was deleted')
+      },
+    },
+    {
+      title: 'deletes no pod that has taken the name meanwhile',
+      scenario:
+        'A client deletes web by its uid, through A. Before the write arrives, B deletes web and creates it again.',
+      rule: 'A precondition must hold for the object that is really removed. Check it again in each try.',
+      source: 'apiserver etcd3/store.go, conditionalDelete',
+      isStricter: true,
+      async play(world) {
+        const { uid } = (await world.ask(create('pods', pod('web')))).metadata
+        const [late] = await overtake(world, remove('pods/web', { preconditions: { uid } }), remove('pods/web'))
+        await world.ask(create('pods', pod('web')), 'B')
+        await world.expectRefusal(late, 'Conflict', 'the name belongs to another pod now')
+        await world.ask(get('pods/web'))
+      },
+    },
+    {
+      title: 'keeps a status that was written meanwhile',
+      scenario: 'A user replaces web through A, without a version. A write of the status through B overtakes it.',
+      rule:
+        'An update keeps the status of the version that it really replaces, ' +
+        'not that of the version it has read first.',
+      source: 'apiserver etcd3/store.go, GuaranteedUpdate',
+      isStricter: true,
+      async play(world) {
+        await world.ask(create('replicasets', replicaSet('web', 1)))
+        const status = { replicas: 1 }
+        const replace = update('replicasets/web', replicaSet('web', 2))
+        const [late] = await overtake(world, replace, patch('replicasets/web/status', { status }))
+        await world.end(late)
+        world.expectSame('the status', (await world.ask(get('replicasets/web'))).status, status)
+      },
+    },
+    {
+      title: 'has no conflict for a patch that loses many times',
+      scenario: 'For ten seconds, each write of A is slow, and a client keeps changing web through B. A has one patch.',
+      rule: 'A patch without a version never fails with a conflict, however often another writer was faster.',
+      source: 'apiserver etcd3/store.go, GuaranteedUpdate',
+      isStricter: true,
+      async play(world) {
+        await world.ask(create('pods', pod('web')))
+        const slow = world.send(label('pods/web', { a: '1' }), 'A')
+        for (let round = 0; round < 40 && !slow.response; round++) {
+          world.nextWrite.A = 'is late'
+          await world.ask(label('pods/web', { round: String(round) }), 'B')
+          await world.judge.run(250)
+        }
+        const { text, refusal } = await world.end(slow)
+        if (refusal?.reason === 'Conflict') world.judge.fail(`"${text}" has no precondition, but has got a conflict.`)
+      },
+    },
+    {
       title: 'gives no address to two Services',
       scenario:
         'A and B each create a Service, and both draw the same random address. The writes of B reach the store first.',
-      rule: 'Looking at all Services does not help: the other one may not be stored yet. One comparison in the store must decide who gets an address.',
+      rule:
+        'Looking at all Services does not help: the other one may not be stored yet. ' +
+        'One comparison in the store must decide who gets an address.',
       source: 'KEP-1880',
       async play(world) {
         world.clusterIps.push('10.96.1.1', '10.96.1.1')
@@ -95,46 +172,6 @@ export const RACE_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
       },
     },
   ],
-
-  'Lost answers and crashes': [
-    {
-      title: 'does not repeat a write whose outcome is unknown',
-      scenario:
-        'A patch adds an item to a list, and a pod is created. The store carries out both writes, but its answers are lost.',
-      rule: 'After an error of the store, the write may have happened. The server must neither do it again, nor say that it was refused.',
-      source: "Ongaro's thesis §6.3",
-      async play(world) {
-        await world.ask(
-          create('nodes', { metadata: { name: 'node-1' }, spec: { taints: [{ key: 'old', effect: 'NoSchedule' }] } }),
-        )
-        const add = patch('nodes/node-1', [
-          { op: 'add', path: '/spec/taints/-', value: { key: 'new', effect: 'NoSchedule' } },
-        ])
-        for (const call of [add, create('pods', pod('web'))]) {
-          world.judge.note('the answer to the next write is lost')
-          world.nextWrite.A = 'loses its answer'
-          const { text, refusal } = await world.end(world.send(call))
-          if (refusal && !['Timeout', 'InternalError'].includes(refusal.reason))
-            world.judge.fail(`"${text}" was refused with ${refusal.reason}, but it has happened.`)
-        }
-        const taints = specOf(await world.ask(get('nodes/node-1'))).taints as readonly { key: string }[]
-        world.expectSame(
-          'the list of taints',
-          taints.map(({ key }) => key),
-          ['old', 'new'],
-        )
-      },
-    },
-    {
-      title: 'loses no write, and keeps a watcher right',
-      scenario:
-        'Clients label, create and delete pods through both servers, which crash now and then. A watcher resumes after each crash.',
-      rule: 'Each confirmed write stays, and a watcher that resumes from its last event has the same objects as a list.',
-      source: 'API concepts, Efficient detection of changes',
-      seeds: 5,
-      play: playRandomDay,
-    },
-  ],
 }
 
 /** The first call goes to A, whose write is late. The second one goes to B meanwhile, and must succeed. */
@@ -144,62 +181,4 @@ async function overtake(world: ApiServerWorld, first: Call, second: Call): Promi
   const late = world.send(first, 'A')
   await world.judge.run(100)
   return [late, await world.ask(second, 'B')]
-}
-
-async function playRandomDay(world: ApiServerWorld): Promise<void> {
-  const { judge } = world
-  const random = createRandom(judge.seed, 0)
-  const selectors = { labelSelector: 'app=web' }
-  const copy = new Map<string, string>()
-  let { resourceVersion } = (await world.ask(list('pods', selectors))).metadata
-  await world.ask(create('pods', pod('shared', { labels: { app: 'web' } })))
-  const labelings = new Map<string, Request>()
-  const others: Request[] = []
-
-  for (let life = 0; life < 4; life++) {
-    const server = random.pick(['A', 'B'] as const)
-    const watcher = await startWatcher(world, watch('pods', resourceVersion, selectors), server)
-    for (let round = 0; round < 6; round++) {
-      const key = `label-${life}-${round}`
-      const name = random.pick(['a', 'b'])
-      const app = random.pick(['web', 'web', 'db'])
-      const other = random.pick([
-        create('pods', pod(name, { labels: { app } })),
-        label(`pods/${name}`, { app }),
-        remove(`pods/${name}`),
-      ])
-      labelings.set(key, world.send(label('pods/shared', { [key]: 'set' }), random.pick(['A', 'B'])))
-      others.push(world.send(other, random.pick(['A', 'B'])))
-      await judge.run(random.below(15))
-    }
-    if (life < 3) {
-      judge.note(`server ${server} crashes, and starts again`)
-      world.restart(server)
-    } else {
-      for (const request of [...labelings.values(), ...others]) await world.end(request)
-      await judge.run(1_000)
-    }
-    for (const { type, object } of watcher.events) {
-      const { name, resourceVersion: version } = object.metadata
-      if (Number(version) <= Number(resourceVersion))
-        judge.fail(`"${watcher.text}" has sent version ${version} after version ${resourceVersion}.`)
-      if ((type === 'ADDED') === copy.has(name))
-        judge.fail(
-          `"${watcher.text}" has sent ${type} ${name} with version ${version}, but the client ${copy.has(name) ? 'has it already' : 'does not have it'}.`,
-        )
-      resourceVersion = version
-      if (type === 'DELETED') copy.delete(name)
-      else copy.set(name, version)
-    }
-  }
-
-  const { labels = {} } = (await world.ask(get('pods/shared'))).metadata
-  for (const [key, request] of labelings) {
-    if (request.refusal?.reason !== 'Timeout') await world.answerTo(request)
-    if (!request.refusal && !labels[key])
-      judge.fail(`"${request.text}" was confirmed, but the pod does not have this label.`)
-  }
-  const listed = (await world.ask(list('pods', selectors))).items as Item[]
-  const versions = Object.fromEntries(listed.map(({ metadata }) => [metadata.name, metadata.resourceVersion]))
-  world.expectSame("the watcher's copy, with the version of each pod,", Object.fromEntries(copy), versions)
 }

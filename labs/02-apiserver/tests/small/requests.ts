@@ -1,5 +1,5 @@
 /** The requests of the scenes, as kubectl and the components send them. An object is named by its path: "pods/web". */
-import type { DeleteOptions } from '#apiserver/given/small/api.ts'
+import type { DeleteOptions, Item, Preconditions } from '#apiserver/given/small/api.ts'
 import { SMALL_KINDS } from '#apiserver/given/small/kinds.ts'
 import type { ApiObject, ObjectMeta, PodSpec } from '#kit/api/objects.ts'
 import { resourcePath } from '#kit/api/resources.ts'
@@ -62,11 +62,11 @@ export function remove(what: string, options?: DeleteOptions): Call {
   return call('delete', 'DELETE', what, options ? JSON.stringify(options) : '', { body: options })
 }
 
-export function bind(name: string, node: string, uid?: string): Call {
-  const body = { metadata: { name, uid }, target: { kind: 'Node', name: node } }
+export function bind(name: string, node: string, preconditions?: Preconditions): Call {
+  const body = { metadata: { name, ...preconditions }, target: { kind: 'Node', name: node } }
   return {
     ...call('', 'POST', `pods/${name}/binding`, '', { body }),
-    text: `bind pods/${name} to ${node}${uid ? ` if its uid is ${uid}` : ''}`,
+    text: `bind pods/${name} to ${node}${preconditions ? ` if it has ${JSON.stringify(preconditions)}` : ''}`,
   }
 }
 
@@ -88,4 +88,12 @@ export function replicaSet(name: string, replicas: number): ApiObject {
 
 export function service(name: string, port = 80): ApiObject {
   return { metadata: { name }, spec: { selector: { app: name }, ports: [{ port }] } }
+}
+
+export function withSpec(object: Item, fields: object): Item {
+  return { ...object, spec: { ...Object(object.spec), ...fields } }
+}
+
+export function specOf({ spec }: Item): Readonly<Record<string, unknown>> {
+  return Object(spec)
 }

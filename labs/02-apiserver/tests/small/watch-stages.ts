@@ -8,8 +8,11 @@ export const WATCH_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
     {
       title: 'sends an event for each change',
       scenario:
-        'A client lists the pods on server B, and watches from there. Through server A, a pod is created, changed and deleted.',
-      rule: 'Each change is one event. Its object has the version of that change, also if it is a deletion: the client resumes from there.',
+        'A client lists the pods on server B, and watches from there. ' +
+        'Through server A, a pod is created, changed and deleted.',
+      rule:
+        'Each change is one event. Its object has the version of that change, also if it is a deletion: ' +
+        'the client resumes from there.',
       source: 'API concepts, Efficient detection of changes',
       async play(world) {
         await world.ask(create('pods', pod('old')))
@@ -28,7 +31,8 @@ export const WATCH_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
         world.expectSame('the object of the second event', watcher.events[1]!.object, changed)
         world.judge.note('the client stops its watch, and opens and stops another')
         watcher.stop()
-        ;(await startWatcher(world, watch('pods', resourceVersion), 'B')).stop()
+        const second = await startWatcher(world, watch('pods', resourceVersion), 'B')
+        second.stop()
         await world.judge.run(100)
         // A server may keep one watch for all of its clients.
         if (world.store.watchers.size > watchers + 1)
@@ -38,8 +42,11 @@ export const WATCH_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
     {
       title: 'misses nothing between a list and its watch',
       scenario:
-        'The last change before a list is a deletion. After the list, two changes happen before the watch begins on another server.',
-      rule: "A list's version is that of the store. A watch sends every change after it, also those that are past, and none from before.",
+        'The last change before a list is a deletion. ' +
+        'After the list, two changes happen before the watch begins on another server.',
+      rule:
+        "A list's version is that of the store. " +
+        'A watch sends every change after it, also those that are past, and none from before.',
       source: 'API concepts, Efficient detection of changes',
       async play(world) {
         await world.ask(create('pods', pod('web')))
@@ -57,8 +64,11 @@ export const WATCH_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
     {
       title: 'sends what enters and leaves the selection',
       scenario:
-        'A kubelet watches the pods of node-1, and a controller those with app=web. A pod is bound to node-1, and gets another label.',
-      rule: "Events keep the client's copy right. An object that begins to match is ADDED for this client, and one that stops is DELETED.",
+        'A kubelet watches the pods of node-1, and a controller those with app=web. ' +
+        'A pod is bound to node-1, and gets another label.',
+      rule:
+        "Events keep the client's copy right. " +
+        'An object that begins to match is ADDED for this client, and one that stops is DELETED.',
       source: 'apiserver cacher/cache_watcher.go, convertToWatchEvent',
       async play(world) {
         const { resourceVersion } = (await world.ask(list('pods'))).metadata
@@ -79,6 +89,22 @@ export const WATCH_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
           event('MODIFIED', created, bound),
           event('DELETED', relabeled),
         ])
+      },
+    },
+    {
+      title: 'keeps two watches apart',
+      scenario: 'Two clients watch the pods of one namespace. One stops. Then pods are created in two namespaces.',
+      rule: 'Each watch gets the changes below its own prefix, until its own client stops it.',
+      source: 'API concepts, Efficient detection of changes',
+      isStricter: true,
+      async play(world) {
+        const { resourceVersion } = (await world.ask(list('pods'))).metadata
+        const first = await startWatcher(world, watch('pods', resourceVersion))
+        const second = await startWatcher(world, watch('pods', resourceVersion))
+        world.judge.note('the first client stops its watch')
+        first.stop()
+        await world.ask(create('pods', pod('cart', { namespace: 'shop' })))
+        await expectEvents(world, second, [event('ADDED', await world.ask(create('pods', pod('web'))))])
       },
     },
   ],

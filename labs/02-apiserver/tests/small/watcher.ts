@@ -44,7 +44,8 @@ export async function expectEvents(
   const end = judge.always(() => {
     const at = events.findIndex((each, at) => describe(each) !== wanted[at])
     if (at < 0) return undefined
-    return `"${text}" has sent ${describe(events[at]!)}. ${wanted[at] ? `The next event should be ${wanted[at]}.` : 'It should send nothing more.'}`
+    const instead = wanted[at] ? `The next event should be ${wanted[at]}.` : 'It should send nothing more.'
+    return `"${text}" has sent ${describe(events[at]!)}. ${instead}`
   })
   await judge.eventually(() => wanted[events.length] && `"${text}" has not sent ${wanted[events.length]}.`, 2_000)
   await judge.run(100)

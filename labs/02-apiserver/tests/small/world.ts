@@ -1,4 +1,7 @@
-/** Two API servers, A and B, that run your code on one store, and their clients. The judge sees requests, answers and the store. */
+/**
+ * Two API servers, A and B, that run your code on one store, and their clients. The judge sees requests, answers and
+ * the store.
+ */
 import type { Api, Item, Server } from '#apiserver/given/small/api.ts'
 import { createSmallHandler } from '#apiserver/given/small/handle-request.ts'
 import { serverOf } from '#apiserver/given/small/server-of.ts'
@@ -32,10 +35,14 @@ export interface Request {
 export class ApiServerWorld {
   readonly judge: Judge
   readonly loop = new EventLoop()
-  /** It has been in use for a while. */
+  /** The store has been in use for a while, so its revisions do not begin at 1. */
   readonly store = new MemoryStore(100)
   /** What happens to the next write of a server. */
   readonly nextWrite: Partial<Record<ServerName, 'is late' | 'loses its answer'>> = {}
+  /** The store carries out each write of this key, and its answer is lost. */
+  keyWithLostAnswers: string | undefined
+  /** While this is true, each list of the store fails. */
+  areListsFailing = false
   /** The next results of `randomClusterIp`. */
   readonly clusterIps: string[] = []
   readonly #startApiServer: StartApiServer
@@ -128,10 +135,12 @@ export class ApiServerWorld {
   #storeFor(name: ServerName, process: Process): Store {
     const { store, judge } = this
     const random = seededRandom(judge.seed, `store ${this.#starts}`)
+    const timeout = () => new StatusError(504, 'Timeout', 'etcd has not answered')
     const travel = () => process.sleep(1 + random.below(4))
     return {
-      async list(prefix) {
+      list: async (prefix) => {
         await travel()
+        if (this.areListsFailing) throw timeout()
         const listing = await store.list(prefix)
         await travel()
         return listing
@@ -142,11 +151,10 @@ export class ApiServerWorld {
         await (fate === 'is late' ? process.sleep(500) : travel())
         const outcome = await store.compareAndPut(key, modRevision, value)
         const result = outcome.succeeded ? `revision ${outcome.revision}` : 'not succeeded'
-        judge.record(
-          `  store: ${name} ${value === undefined ? 'deletes' : 'puts'} ${key} if it has revision ${modRevision} → ${result}`,
-        )
+        const verb = value === undefined ? 'deletes' : 'puts'
+        judge.record(`  store: ${name} ${verb} ${key} if it has revision ${modRevision} → ${result}`)
         await travel()
-        if (fate === 'loses its answer') throw new StatusError(504, 'Timeout', 'etcd has not answered')
+        if (fate === 'loses its answer' || key === this.keyWithLostAnswers) throw timeout()
         return outcome
       },
       watch(prefix, revision, onChange) {

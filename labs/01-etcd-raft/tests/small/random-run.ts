@@ -1,4 +1,7 @@
-/** Clients write, list and watch while members crash and the network fails. Afterwards, one history must explain all that they were told. */
+/**
+ * Clients write, list and watch while members crash and the network fails. Afterwards, one history must explain all
+ * that they were told.
+ */
 import type { Change, KeyValue, Listing, Outcome } from '#kit/contracts/small-store.ts'
 import { MEMBERS } from '#simulation/small/members.ts'
 import { createRandom } from '#testing/simulators/random.ts'
@@ -23,14 +26,14 @@ const ROUNDS = 60
 const ROUND_MS = 200
 const ROUNDS_PER_FAULT = 10
 
-export async function playRandomDay(world: EtcdWorld): Promise<void> {
+export async function playRandomRun(world: EtcdWorld): Promise<void> {
   const { judge, members } = world
   const random = createRandom(judge.seed, 0)
-  const writes = [] as Write[]
-  const reads = [] as Read[]
-  const watches = [] as Watch[]
-  const calm = members.delayOf
-  members.delayOf = (message) => (calm(message) && !random.chance(0.03) ? 1 + random.below(40) : undefined)
+  const writes: Write[] = []
+  const reads: Read[] = []
+  const watches: Watch[] = []
+  const usualDelayOf = members.delayOf
+  members.delayOf = (message) => (usualDelayOf(message) && !random.chance(0.03) ? 1 + random.below(40) : undefined)
   members.diskMsOf = () => 1 + random.below(30)
 
   const revisionsOf = (requests: readonly { readonly request: Request<Outcome | Listing> }[]) =>
@@ -69,7 +72,7 @@ export async function playRandomDay(world: EtcdWorld): Promise<void> {
 
   judge.note('all faults end')
   heal()
-  members.delayOf = calm
+  members.delayOf = usualDelayOf
   for (const { request } of [...writes, ...reads]) await world.end(request)
   const { leader, followers } = await world.elect()
   // After this write, nothing older can still be committed.
@@ -111,7 +114,10 @@ function problemOfWrites(history: readonly Change[], writes: readonly Write[]): 
     else if (fitting[0])
       return `The history has ${describeChange(change)}, but ${fitting[0].request.text} was told otherwise.`
     else
-      return `The history has ${describeChange(change)}. No client has asked for that with the modRevision ${modRevision}, which the key had.`
+      return (
+        `The history has ${describeChange(change)}. ` +
+        `No client has asked for that with the modRevision ${modRevision}, which the key had.`
+      )
   }
   const lost = [...unused].find(({ request }) => request.answer?.succeeded)
   return lost && `${lost.request.text} was confirmed, but the history does not have it.`
@@ -124,7 +130,10 @@ function problemOfReads(history: readonly Change[], reads: readonly Read[]): str
     const got = describeItems(items)
     const wanted = describeItems(stateAt(history, revision))
     if (revision < knownRevision)
-      return `${request.text} has answered with revision ${revision}. Before it began, revision ${knownRevision} was confirmed.`
+      return (
+        `${request.text} has answered with revision ${revision}. ` +
+        `Before it began, revision ${knownRevision} was confirmed.`
+      )
     if (got !== wanted)
       return `${request.text} has answered ${got} at revision ${revision}. The history has ${wanted} there.`
   }

@@ -1,0 +1,59 @@
+/** The simulated iptables of the small proxy answers as iptables 1.8.9 has answered to the same lines. */
+import { expect, it } from 'vitest'
+import { MemoryIptables } from '#proxy/given/memory-iptables.ts'
+import { simulatedIptables } from '#proxy/given/small/simulated-iptables.ts'
+
+function restore(table: string, lines: string): Promise<void> {
+  return simulatedIptables(new MemoryIptables()).restore(`*${table}\n:A - [0:0]\n:B - [0:0]\n${lines}\nCOMMIT\n`)
+}
+
+it.each([
+  ['nat', '-A A -p tcp --dport 80 -j DNAT --to-destination 10.0.0.1:80'],
+  ['nat', '-A A -j DNAT --to-destination 10.0.0.1'],
+  ['filter', '-A A -p TCP --dport 80 -j REJECT'],
+  ['filter', '-A A -p sctp --dport 80 -j REJECT'],
+  ['filter', '-A A -p tcp --dport 0 -j REJECT'],
+  ['nat', '-A A -m statistic --mode nth --every 3 --packet 0'],
+  ['nat', '-A A -m statistic --mode nth --every 1 --packet 0'],
+  ['nat', '-F A'],
+  ['nat', '-N C'],
+  ['nat', '-A A -j B\n-D A -j B'],
+  ['nat', '  -A A -j B'],
+  ['nat', `:${'C'.repeat(28)} - [0:0]`],
+])('accepts in the table %s: %j', async (table, lines) => {
+  await expect(restore(table, lines)).resolves.toBeUndefined()
+})
+
+it.each([
+  ['filter', '-A A -p udp -j REJECT --reject-with tcp-reset', 'only in rules with -p tcp'],
+  ['filter', '-A A -p udp -j REJECT --reject-with nonsense', '"nonsense" is unknown'],
+  ['filter', '-A A -p undefined -j REJECT', '"undefined" is unknown'],
+  ['filter', '-A A -p icmp --dport 80 -j REJECT', 'A port needs -p'],
+  ['filter', '-A A --dport 80 -p tcp -j REJECT', 'A port needs -p'],
+  ['filter', '-A A -p udp -m tcp --dport 80 -j REJECT', '-m tcp needs -p tcp'],
+  ['filter', '-A A -p tcp --dport 80.5 -j REJECT', 'whole number'],
+  ['filter', '-A A -p tcp --dport -1 -j REJECT', 'whole number'],
+  ['filter', '-A A -d 10.0.0.1 -d 10.0.0.2 -j REJECT', '-d only once'],
+  ['filter', '-A A -j REJECT -j DROP', '-j only once'],
+  ['filter', '-A PREROUTING -j A', 'has no chain PREROUTING'],
+  ['nat', '-A FORWARD -j A', 'has no chain FORWARD'],
+  ['nat', '-A A -p tcp -j DNAT --to-destination 10.0.0.1:', 'is no number'],
+  ['nat', '-A A -p tcp -j DNAT --to-destination 10.0.0.1/32:80', 'is no IPv4 address'],
+  ['nat', '-A A -j DNAT --to-destination 10.0.0.1:80 -p tcp', 'A port needs -p'],
+  ['nat', '-A A -m statistic --mode random --probability 1.5', 'from 0 to 1'],
+  ['nat', '-A A -m statistic --mode nth --every 3', '--packet'],
+  ['nat', '-A A -m statistic --mode nth --every 3 --packet 3', '--packet'],
+  ['nat', '-A A -j MASQUERADE\n-A PREROUTING -j A', 'MASQUERADE works only from POSTROUTING'],
+  ['nat', '-A A -j DNAT --to-destination 10.0.0.1\n-A POSTROUTING -j A', 'DNAT works only from PREROUTING or OUTPUT'],
+  ['nat', '-A A -j DROP', 'only in the table filter'],
+  ['nat', '-A A -j REJECT', 'only in the table filter'],
+  ['nat', '-A A -j B\n-A B -j A\n-A OUTPUT -j A', 'form a loop'],
+  ['nat', '-A A -j OUTPUT', 'a chain of the kernel'],
+  ['nat', '-A A -j C\n:C - [0:0]', 'must be created before'],
+  ['nat', '-A A -j B # comment', '"#"'],
+  ['nat', '-N A', 'exists already'],
+  ['nat', ':C', 'is missing'],
+  ['nat', `:${'C'.repeat(29)} - [0:0]`, 'at most 28 characters'],
+])('refuses in the table %s: %j', async (table, lines, why) => {
+  await expect(restore(table, lines)).rejects.toThrow(why)
+})

@@ -1,0 +1,88 @@
+/** The last stage: answers of the store are lost, and servers crash. */
+import type { Item } from '#apiserver/given/small/api.ts'
+import { playRandomRun } from './random-run.ts'
+import { create, get, list, patch, pod, service, specOf } from './requests.ts'
+import type { ServerScene } from './world.ts'
+
+export const FAULT_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
+  'Lost answers and crashes': [
+    {
+      title: 'does not repeat a write whose outcome is unknown',
+      scenario:
+        'A patch adds an item to a list, and a pod is created. ' +
+        'The store carries out both writes, but its answers are lost.',
+      rule:
+        'After an error of the store, the write may have happened. ' +
+        'The server must neither do it again, nor say that it was refused.',
+      source: "Ongaro's thesis §6.3",
+      async play(world) {
+        await world.ask(
+          create('nodes', { metadata: { name: 'node-1' }, spec: { taints: [{ key: 'old', effect: 'NoSchedule' }] } }),
+        )
+        const add = patch('nodes/node-1', [
+          { op: 'add', path: '/spec/taints/-', value: { key: 'new', effect: 'NoSchedule' } },
+        ])
+        for (const call of [add, create('pods', pod('web'))]) {
+          world.judge.note('the answer to the next write is lost')
+          world.nextWrite.A = 'loses its answer'
+          const { text, refusal } = await world.end(world.send(call))
+          if (refusal && !['Timeout', 'InternalError'].includes(refusal.reason))
+            world.judge.fail(`"${text}" was refused with ${refusal.reason}, but it has happened.`)
+        }
+        const taints = specOf(await world.ask(get('nodes/node-1'))).taints as readonly { key: string }[]
+        world.expectSame(
+          'the list of taints',
+          taints.map(({ key }) => key),
+          ['old', 'new'],
+        )
+      },
+    },
+    {
+      title: 'takes a failed read for no answer',
+      scenario: 'The pod web exists, but the store answers no read. A client asks for web, and lists the pods.',
+      rule: 'If the store rejects, let its error pass. NotFound or an empty list would say that the pod is gone.',
+      source: 'API conventions, Error codes',
+      isStricter: true,
+      async play(world) {
+        await world.ask(create('pods', pod('web')))
+        world.judge.note('each list of the store fails')
+        world.areListsFailing = true
+        const { text, refusal } = await world.end(world.send(get('pods/web'), 'B'))
+        if (refusal?.reason === 'NotFound') world.judge.fail(`"${text}" was answered with NotFound, but web exists.`)
+        const listing = await world.end(world.send(list('pods'), 'B'))
+        if (listing.refusal) return
+        const items = (await world.answerTo(listing)).items as Item[]
+        if (items.length === 0) world.judge.fail(`"${listing.text}" was answered with an empty list, but web exists.`)
+      },
+    },
+    {
+      title: 'keeps the address of a Service whose creation has no answer',
+      scenario:
+        'The Service web is stored, but the answer of the store is lost. The next Service draws the same address.',
+      rule: 'After an error of the store, the Service may exist. So its address must stay taken.',
+      source: 'KEP-1880',
+      isStricter: true,
+      async play(world) {
+        world.clusterIps.push('10.96.1.1', '10.96.1.1')
+        world.judge.note('the answer to the write of the Service web is lost')
+        world.keyWithLostAnswers = '/registry/services/default/web'
+        await world.end(world.send(create('services', service('web'))))
+        const { clusterIP } = specOf(await world.ask(create('services', service('db')), 'B'))
+        const web = specOf(await world.ask(get('services/web')))
+        if (clusterIP === web.clusterIP) world.judge.fail(`Both Services have the address ${clusterIP}.`)
+      },
+    },
+    {
+      title: 'loses no write, and keeps a watcher right',
+      scenario:
+        'Clients label, create and delete pods through both servers, which crash now and then. ' +
+        'A watcher resumes after each crash.',
+      rule:
+        'Each confirmed write stays, and a watcher that resumes from its last event has ' +
+        'the same objects as a list.',
+      source: 'API concepts, Efficient detection of changes',
+      seeds: 5,
+      play: playRandomRun,
+    },
+  ],
+}

@@ -1,0 +1,200 @@
+/** The stage with the rules that only pods and Services have. */
+import type { Item } from '#apiserver/given/small/api.ts'
+import {
+  bind,
+  create,
+  get,
+  label,
+  patch,
+  pod,
+  remove,
+  replicaSet,
+  service,
+  specOf,
+  update,
+  withSpec,
+} from './requests.ts'
+import type { ServerScene } from './world.ts'
+
+export const POD_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
+  'Pods and Services': [
+    {
+      title: 'begins a pod as Pending, and keeps its spec',
+      scenario:
+        'A client creates a pod that claims to be Running. Then it changes a label, and tries to change the node.',
+      rule: 'A new pod is Pending. Its spec is what scheduler and kubelet have acted on, so it cannot be changed.',
+      source: 'kubernetes pod/strategy.go',
+      async play(world) {
+        const created = await world.ask(create('pods', { ...pod('web'), status: { phase: 'Running' } }))
+        world.expectSame('the status of a new pod', created.status, { phase: 'Pending' })
+        await world.ask(label('pods/web', { app: 'web' }))
+        await world.expectRefusal(
+          patch('pods/web', { spec: { nodeName: 'node-1' } }),
+          'Invalid',
+          "it changes a pod's spec",
+        )
+      },
+    },
+    {
+      title: 'lets a kubelet write the status of a pod',
+      scenario: 'A kubelet reports that web runs. The spec in its request differs from that of the pod.',
+      rule: 'A write of the status changes only the status. So the spec in it does not matter, even for a pod.',
+      source: 'kubernetes pod/strategy.go',
+      isStricter: true,
+      async play(world) {
+        await world.ask(create('pods', pod('web', {}, { nodeName: 'node-1' })))
+        await world.ask(update('pods/web/status', { ...pod('web'), status: { phase: 'Running' } }))
+        const web = await world.ask(get('pods/web'))
+        world.expectSame('status.phase', Object(web.status).phase, 'Running')
+        world.expectSame('spec.nodeName', specOf(web).nodeName, 'node-1')
+      },
+    },
+    {
+      title: 'binds a pod once',
+      scenario:
+        'A scheduler binds web, first with the uid of an earlier pod of that name. ' +
+        'After a restart, it binds web to another node.',
+      rule:
+        'A binding sets the node of the pod that it means, if that pod has none. ' +
+        "The first node's kubelet may have started it already.",
+      source: 'kubernetes pod/storage/storage.go, BindingREST',
+      async play(world) {
+        const { uid } = (await world.ask(create('pods', pod('web')))).metadata
+        await world.expectRefusal(bind('web', 'node-3', { uid: 'earlier' }), 'Conflict', 'it means another pod')
+        await world.ask(bind('web', 'node-1', { uid }))
+        await world.expectRefusal(bind('web', 'node-2'), 'Conflict', 'the pod has a node')
+        world.expectSame('spec.nodeName', specOf(await world.ask(get('pods/web'))).nodeName, 'node-1')
+        await world.expectRefusal(bind('db', 'node-1'), 'NotFound', 'there is no such pod')
+      },
+    },
+    {
+      title: 'changes only the node with a binding',
+      scenario: 'A scheduler binds web, first based on an old version. Then it sends the same binding again.',
+      rule:
+        'A binding sets spec.nodeName, if its preconditions hold. ' +
+        'A second binding is a conflict, also to the same node.',
+      source: 'kubernetes pod/storage/storage.go, BindingREST',
+      isStricter: true,
+      async play(world) {
+        const { resourceVersion } = (await world.ask(create('pods', pod('web')))).metadata
+        const labeled = await world.ask(label('pods/web', { app: 'web' }))
+        await world.expectRefusal(bind('web', 'node-1', { resourceVersion }), 'Conflict', 'it names an old version')
+        await world.ask(bind('web', 'node-1'))
+        const bound = await world.ask(get('pods/web'))
+        world.expectSame('the spec after the binding', bound.spec, { ...specOf(labeled), nodeName: 'node-1' })
+        world.expectSame('metadata.labels after the binding', bound.metadata.labels, { app: 'web' })
+        await world.expectRefusal(bind('web', 'node-1'), 'Conflict', 'the pod has a node')
+      },
+    },
+    {
+      title: 'keeps a deleted pod until its kubelet has stopped it',
+      scenario:
+        'A user deletes a pod that has a node, twice, and tries to take it back. ' +
+        'Then its kubelet deletes it with a grace period of 0.',
+      rule:
+        "While a pod's containers may run, its object must exist. " +
+        'The first deletion only marks it, and the mark stays as it is.',
+      source: 'Pod Lifecycle, Termination of Pods',
+      async play(world) {
+        const marksOf = async (name: string) => {
+          const request = await world.end(world.send(get(`pods/${name}`)))
+          if (request.refusal) world.judge.fail(`The pod ${name} is gone, but its containers may still run on node-1.`)
+          const { deletionTimestamp, deletionGracePeriodSeconds } = (await world.answerTo(request)).metadata
+          return { deletionTimestamp, deletionGracePeriodSeconds }
+        }
+        for (const name of ['web', 'db'])
+          await world.ask(create('pods', pod(name, {}, { nodeName: 'node-1', terminationGracePeriodSeconds: 45 })))
+        await world.ask(remove('pods/db', { gracePeriodSeconds: 5 }))
+        world.expectSame("db's deletionGracePeriodSeconds", (await marksOf('db')).deletionGracePeriodSeconds, 5)
+        await world.ask(remove('pods/web'))
+        const marks = await marksOf('web')
+        if (!marks.deletionTimestamp)
+          world.judge.fail('The deleted pod has no metadata.deletionTimestamp, so its kubelet will not stop it.')
+        world.expectSame("web's deletionGracePeriodSeconds", marks.deletionGracePeriodSeconds, 45)
+        await world.judge.run(2_000)
+        await world.ask(remove('pods/web'))
+        world.expectSame('the mark after a second deletion', await marksOf('web'), marks)
+        await world.ask(patch('pods/web', { metadata: { deletionTimestamp: null, deletionGracePeriodSeconds: null } }))
+        world.expectSame('the mark after a patch', await marksOf('web'), marks)
+        await world.ask(remove('pods/web', { gracePeriodSeconds: 0 }))
+        await world.expectRefusal(get('pods/web'), 'NotFound', 'a grace period of 0 removes a pod')
+      },
+    },
+    {
+      title: 'removes at once what no kubelet has to stop',
+      scenario: 'A user deletes a pod without a node, a ReplicaSet, and a pod whose spec has a grace period of 0.',
+      rule: 'Only a pod with a node and a grace period above 0 stays after its deletion.',
+      source: 'Pod Lifecycle, Termination of Pods',
+      isStricter: true,
+      async play(world) {
+        await world.ask(create('pods', pod('waiting')))
+        await world.ask(remove('pods/waiting', { gracePeriodSeconds: 30 }))
+        await world.expectRefusal(get('pods/waiting'), 'NotFound', 'the deleted pod had no node')
+        await world.ask(create('replicasets', replicaSet('web', 1)))
+        await world.ask(remove('replicasets/web', { gracePeriodSeconds: 30 }))
+        await world.expectRefusal(get('replicasets/web'), 'NotFound', 'only pods have a grace period')
+        await world.ask(create('pods', pod('quick', {}, { nodeName: 'node-1', terminationGracePeriodSeconds: 0 })))
+        await world.ask(remove('pods/quick'))
+        await world.expectRefusal(get('pods/quick'), 'NotFound', 'the deleted pod had a grace period of 0')
+      },
+    },
+    {
+      title: 'marks and removes only the pod that the client means',
+      scenario:
+        'A client deletes a pod that has a node, with the uid of an earlier pod: before and after it is marked.',
+      rule:
+        'Preconditions hold for each deletion: ' +
+        'one that marks a pod, one that finds it marked, and one that removes it.',
+      source: 'meta/v1 Preconditions',
+      isStricter: true,
+      async play(world) {
+        await world.ask(create('pods', pod('web', {}, { nodeName: 'node-1' })))
+        const preconditions = { uid: 'earlier' }
+        const why = 'it means another pod'
+        await world.expectRefusal(remove('pods/web', { preconditions }), 'Conflict', why)
+        await world.ask(remove('pods/web'))
+        await world.expectRefusal(remove('pods/web', { preconditions }), 'Conflict', why)
+        await world.expectRefusal(remove('pods/web', { preconditions, gracePeriodSeconds: 0 }), 'Conflict', why)
+      },
+    },
+    {
+      title: 'gives each Service an address of its own, for good',
+      scenario:
+        'Two Services are created, and randomClusterIp returns the same address twice. ' +
+        'Then a manifest replaces the first one.',
+      rule:
+        'No two Services have the same cluster IP, and that of a Service never changes. ' +
+        'A headless Service keeps "None".',
+      source: 'Service ClusterIP allocation',
+      async play(world) {
+        const addresses = ['10.96.1.1', '10.96.1.1', '10.96.2.2']
+        world.clusterIps.push(...addresses)
+        const { clusterIP } = specOf(await world.ask(create('services', service('web'))))
+        if (!/^10\.96\.\d+\.\d+$/.test(String(clusterIP)))
+          world.judge.fail(`The new Service has the spec.clusterIP ${clusterIP}.`)
+        const second = specOf(await world.ask(create('services', service('db')), 'B')).clusterIP
+        if (second === clusterIP) world.judge.fail(`Both Services have the address ${clusterIP}.`)
+        const replaced = specOf(await world.ask(update('services/web', service('web', 8080))))
+        world.expectSame('spec.clusterIP after the update', replaced.clusterIP, clusterIP)
+        world.expectSame('the port after the update', Object(replaced.ports)[0]?.port, 8080)
+        const headless = await world.ask(
+          create('services', withSpec(service('headless') as Item, { clusterIP: 'None' })),
+        )
+        world.expectSame('spec.clusterIP of a headless Service', specOf(headless).clusterIP, 'None')
+      },
+    },
+    {
+      title: 'lets no Service take the address of another',
+      scenario: 'A patch gives the Service db the cluster IP of the Service web.',
+      rule: 'The cluster IP is set by the server. An update or a patch keeps it, whatever it asks for.',
+      source: 'Service ClusterIP allocation',
+      isStricter: true,
+      async play(world) {
+        const web = specOf(await world.ask(create('services', service('web'))))
+        const db = specOf(await world.ask(create('services', service('db'))))
+        await world.end(world.send(patch('services/db', { spec: { clusterIP: web.clusterIP } })))
+        world.expectSame('the cluster IP of db', specOf(await world.ask(get('services/db'))).clusterIP, db.clusterIP)
+      },
+    },
+  ],
+}
