@@ -196,5 +196,20 @@ export const POD_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
         world.expectSame('the cluster IP of db', specOf(await world.ask(get('services/db'))).clusterIP, db.clusterIP)
       },
     },
+    {
+      title: 'refuses a Service for which it finds no free address',
+      scenario: 'The range is nearly full: 120 times in a row, randomClusterIp returns the address of the Service web.',
+      rule: 'A server may give up with an error. It must not store a Service with a used address, or without any.',
+      source: 'Service ClusterIP allocation',
+      isStricter: true,
+      async play(world) {
+        const used = String(specOf(await world.ask(create('services', service('web')))).clusterIP)
+        world.clusterIps.push(...Array<string>(120).fill(used))
+        const request = await world.end(world.send(create('services', service('db'))))
+        if (request.refusal) return
+        const { clusterIP } = specOf(await world.answerTo(request))
+        if (!clusterIP || clusterIP === used) world.judge.fail(`The Service db has the cluster IP ${clusterIP}.`)
+      },
+    },
   ],
 }
