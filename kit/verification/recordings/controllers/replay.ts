@@ -1,37 +1,16 @@
 /** Replays the recorded scenarios of `our-controllers.test.ts` and `more-scenarios.test.ts`. */
 
 import { expect } from 'vitest'
-import { type ControllerManagerOptions, startControllerManager } from '#controllers/given/controller-manager.ts'
+import { startControllerManager } from '#controllers/given/controller-manager.ts'
 import type { ApiObject } from '#kit/api/objects.ts'
-import type { ApiCall } from '#kit/client/rest-client.ts'
 import { silentLog } from '#kit/contracts/log.ts'
 import { createMemoryClient, type MemorySend } from '#testing/simulators/memory-client.ts'
 import { VirtualClock } from '#testing/simulators/virtual-clock.ts'
 import { startBareApiServer } from '../../controllers/testing/bare-api-server.ts'
 import { startStandInNodes } from '../../controllers/testing/stand-in-nodes.ts'
-import { recordedLines } from '../files.ts'
+import { type Group, readGroups, type Write } from './scenario-files.ts'
 
-interface Scenario {
-  readonly name: string
-  readonly requests: readonly (ApiCall & { readonly atMs: number })[]
-  readonly endMs: number
-  writes: readonly Write[]
-}
-
-interface Write {
-  /** "PUT /api/v1/nodes/sim-1" */
-  readonly request: string
-  readonly body: unknown
-}
-
-/** Scenarios in one namespace: each begins where the previous one ended. */
-export interface Group {
-  readonly startMs: number
-  readonly options: Partial<ControllerManagerOptions>
-  readonly scenarios: readonly Scenario[]
-}
-
-export const groups = recordedLines<Group>('../controllers/scenarios.jsonl')
+export const groups = readGroups()
 
 /** "deployment" for "deployment-created-paused". */
 const subjectOf = ({ scenarios }: Group) => scenarios[0]?.name.split('-')[0]

@@ -1,0 +1,25 @@
+startMs: 1767225600000
+options:
+  nodeMonitorGracePeriodMs: 1000000000
+scenarios:
+  - name: pv-released-made-available-again-and-deleted
+    requests:
+      - {atMs: 0, method: POST, path: /api/v1/namespaces, body: {metadata: {name: live}}}
+      - {atMs: 0, method: POST, path: /api/v1/nodes, body: {apiVersion: v1, kind: Node, metadata: {name: sim-1, labels: {beta.kubernetes.io/arch: amd64, beta.kubernetes.io/os: linux, kubernetes.io/arch: amd64, kubernetes.io/os: linux, kubernetes.io/hostname: sim-1}}, spec: {}}}
+      - {atMs: 0, method: PATCH, path: /api/v1/nodes/sim-1/status, contentType: application/strategic-merge-patch+json, body: {status: {capacity: {cpu: '64', memory: 64Gi, pods: '500'}, allocatable: {cpu: '64', memory: 64Gi, pods: '500'}, conditions: [{type: MemoryPressure, status: 'False'}, {type: DiskPressure, status: 'False'}, {type: PIDPressure, status: 'False'}, {type: Ready, status: 'True'}]}}}
+      - {atMs: 0, method: POST, path: /api/v1/persistentvolumes, body: {apiVersion: v1, kind: PersistentVolume, metadata: {name: pv-man, annotations: {pv.kubernetes.io/bound-by-controller: 'yes'}}, spec: {capacity: {storage: 2Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /data}, claimRef: {kind: PersistentVolumeClaim, namespace: live, name: c, uid: gone}}}}
+      - {atMs: 0, method: POST, path: /api/v1/persistentvolumes, body: {apiVersion: v1, kind: PersistentVolume, metadata: {name: pv-small}, spec: {capacity: {storage: 500Mi}, accessModes: [ReadWriteOnce], hostPath: {path: /data}}}}
+      - {atMs: 2001, method: PATCH, path: /api/v1/persistentvolumes/pv-man, contentType: application/merge-patch+json, body: {spec: {claimRef: null}}}
+      - {atMs: 2011, method: DELETE, path: /api/v1/persistentvolumes/pv-man, body: {propagationPolicy: Background}}
+      - {atMs: 2011, method: DELETE, path: /api/v1/persistentvolumes/pv-small, body: {propagationPolicy: Background}}
+    endMs: 4079
+    writes:
+      - {request: PATCH /api/v1/nodes/sim-1, body: {metadata: {annotations: {node.alpha.kubernetes.io/ttl: '0'}}}}
+      - {request: PATCH /api/v1/nodes/sim-1, body: {spec: {podCIDR: 10.244.0.0/24, podCIDRs: [10.244.0.0/24]}}}
+      - {request: POST /api/v1/namespaces/live/configmaps, body: {apiVersion: v1, kind: ConfigMap, metadata: {name: kube-root-ca.crt, namespace: live, annotations: {kubernetes.io/description: Contains a CA bundle that can be used to verify the kube-apiserver when using internal endpoints such as the internal service IP or kubernetes.default.svc. No other usage is guaranteed across distributions of Kubernetes clusters.}}, data: {ca.crt: certificate}}}
+      - {request: POST /api/v1/namespaces/live/serviceaccounts, body: {apiVersion: v1, kind: ServiceAccount, metadata: {name: default, namespace: live}}}
+      - {request: PUT /api/v1/persistentvolumes/pv-man/status, body: {status: {phase: Released, lastPhaseTransitionTime: <time>}}}
+      - {request: PUT /api/v1/persistentvolumes/pv-small/status, body: {status: {phase: Available, lastPhaseTransitionTime: <time>}}}
+      - {request: PUT /api/v1/persistentvolumes/pv-man/status, body: {status: {phase: Available, lastPhaseTransitionTime: <time>}}}
+      - {request: PUT /api/v1/persistentvolumes/pv-man, body: {apiVersion: v1, kind: PersistentVolume, metadata: {name: pv-man, annotations: {pv.kubernetes.io/bound-by-controller: 'yes'}, uid: <uid>, creationTimestamp: <time>, deletionTimestamp: <time>, deletionGracePeriodSeconds: 0, finalizers: []}, spec: {capacity: {storage: 2Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /data, type: ''}, persistentVolumeReclaimPolicy: Retain, volumeMode: Filesystem}, status: {phase: Available, lastPhaseTransitionTime: <time>}}}
+      - {request: PUT /api/v1/persistentvolumes/pv-small, body: {apiVersion: v1, kind: PersistentVolume, metadata: {name: pv-small, uid: <uid>, creationTimestamp: <time>, deletionTimestamp: <time>, deletionGracePeriodSeconds: 0, finalizers: []}, spec: {capacity: {storage: 500Mi}, accessModes: [ReadWriteOnce], hostPath: {path: /data, type: ''}, persistentVolumeReclaimPolicy: Retain, volumeMode: Filesystem}, status: {phase: Available, lastPhaseTransitionTime: <time>}}}

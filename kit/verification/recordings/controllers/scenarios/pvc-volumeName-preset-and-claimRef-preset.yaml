@@ -1,0 +1,27 @@
+startMs: 1767225600000
+options:
+  nodeMonitorGracePeriodMs: 1000000000
+scenarios:
+  - name: pvc-volumeName-preset-and-claimRef-preset
+    requests:
+      - {atMs: 0, method: POST, path: /api/v1/namespaces, body: {metadata: {name: live}}}
+      - {atMs: 0, method: POST, path: /api/v1/nodes, body: {apiVersion: v1, kind: Node, metadata: {name: sim-1, labels: {beta.kubernetes.io/arch: amd64, beta.kubernetes.io/os: linux, kubernetes.io/arch: amd64, kubernetes.io/os: linux, kubernetes.io/hostname: sim-1}}, spec: {}}}
+      - {atMs: 0, method: PATCH, path: /api/v1/nodes/sim-1/status, contentType: application/strategic-merge-patch+json, body: {status: {capacity: {cpu: '64', memory: 64Gi, pods: '500'}, allocatable: {cpu: '64', memory: 64Gi, pods: '500'}, conditions: [{type: MemoryPressure, status: 'False'}, {type: DiskPressure, status: 'False'}, {type: PIDPressure, status: 'False'}, {type: Ready, status: 'True'}]}}}
+      - {atMs: 2002, method: POST, path: /api/v1/persistentvolumes, body: {apiVersion: v1, kind: PersistentVolume, metadata: {name: pv-man}, spec: {capacity: {storage: 2Gi}, accessModes: [ReadWriteOnce], persistentVolumeReclaimPolicy: Retain, storageClassName: '', hostPath: {path: /data}, claimRef: {namespace: live, name: pre, apiVersion: v1, kind: PersistentVolumeClaim}}}}
+      - {atMs: 3508, method: POST, path: /api/v1/namespaces/live/persistentvolumeclaims, body: {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: pre}, spec: {accessModes: [ReadWriteOnce], storageClassName: '', resources: {requests: {storage: 1Gi}}}}}
+      - {atMs: 4551, method: DELETE, path: /api/v1/namespaces/live/persistentvolumeclaims/pre, body: {propagationPolicy: Background}}
+      - {atMs: 7221, method: DELETE, path: /api/v1/persistentvolumes/pv-man, body: {propagationPolicy: Background}}
+    endMs: 9319
+    writes:
+      - {request: PATCH /api/v1/nodes/sim-1, body: {metadata: {annotations: {node.alpha.kubernetes.io/ttl: '0'}}}}
+      - {request: PATCH /api/v1/nodes/sim-1, body: {spec: {podCIDR: 10.244.0.0/24, podCIDRs: [10.244.0.0/24]}}}
+      - {request: POST /api/v1/namespaces/live/configmaps, body: {apiVersion: v1, kind: ConfigMap, metadata: {name: kube-root-ca.crt, namespace: live, annotations: {kubernetes.io/description: Contains a CA bundle that can be used to verify the kube-apiserver when using internal endpoints such as the internal service IP or kubernetes.default.svc. No other usage is guaranteed across distributions of Kubernetes clusters.}}, data: {ca.crt: certificate}}}
+      - {request: POST /api/v1/namespaces/live/serviceaccounts, body: {apiVersion: v1, kind: ServiceAccount, metadata: {name: default, namespace: live}}}
+      - {request: PUT /api/v1/persistentvolumes/pv-man/status, body: {status: {phase: Available, lastPhaseTransitionTime: <time>}}}
+      - {request: PUT /api/v1/namespaces/live/persistentvolumeclaims/pre/status, body: {status: {phase: Bound, accessModes: [ReadWriteOnce], capacity: {storage: 2Gi}}}}
+      - {request: PUT /api/v1/namespaces/live/persistentvolumeclaims/pre, body: {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: pre, namespace: live, uid: <uid>, creationTimestamp: <time>, finalizers: [kubernetes.io/pvc-protection], annotations: {pv.kubernetes.io/bind-completed: 'yes', pv.kubernetes.io/bound-by-controller: 'yes'}}, spec: {accessModes: [ReadWriteOnce], storageClassName: '', resources: {requests: {storage: 1Gi}}, volumeMode: Filesystem, volumeName: pv-man}, status: {phase: Pending}}}
+      - {request: PUT /api/v1/persistentvolumes/pv-man/status, body: {status: {phase: Bound, lastPhaseTransitionTime: <time>}}}
+      - {request: PUT /api/v1/persistentvolumes/pv-man, body: {apiVersion: v1, kind: PersistentVolume, metadata: {name: pv-man, uid: <uid>, creationTimestamp: <time>, finalizers: [kubernetes.io/pv-protection]}, spec: {capacity: {storage: 2Gi}, accessModes: [ReadWriteOnce], persistentVolumeReclaimPolicy: Retain, hostPath: {path: /data, type: ''}, claimRef: {kind: PersistentVolumeClaim, apiVersion: v1, namespace: live, name: pre, uid: <uid>}, volumeMode: Filesystem}, status: {phase: Available, lastPhaseTransitionTime: <time>}}}
+      - {request: PUT /api/v1/namespaces/live/persistentvolumeclaims/pre, body: {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: pre, namespace: live, uid: <uid>, creationTimestamp: <time>, annotations: {pv.kubernetes.io/bind-completed: 'yes', pv.kubernetes.io/bound-by-controller: 'yes'}, deletionTimestamp: <time>, deletionGracePeriodSeconds: 0, finalizers: []}, spec: {accessModes: [ReadWriteOnce], storageClassName: '', resources: {requests: {storage: 1Gi}}, volumeMode: Filesystem, volumeName: pv-man}, status: {phase: Bound, accessModes: [ReadWriteOnce], capacity: {storage: 2Gi}}}}
+      - {request: PUT /api/v1/persistentvolumes/pv-man/status, body: {status: {phase: Released, lastPhaseTransitionTime: <time>}}}
+      - {request: PUT /api/v1/persistentvolumes/pv-man, body: {apiVersion: v1, kind: PersistentVolume, metadata: {name: pv-man, uid: <uid>, creationTimestamp: <time>, deletionTimestamp: <time>, deletionGracePeriodSeconds: 0, finalizers: []}, spec: {capacity: {storage: 2Gi}, accessModes: [ReadWriteOnce], persistentVolumeReclaimPolicy: Retain, hostPath: {path: /data, type: ''}, claimRef: {kind: PersistentVolumeClaim, apiVersion: v1, namespace: live, name: pre, uid: <uid>}, volumeMode: Filesystem}, status: {phase: Released, lastPhaseTransitionTime: <time>}}}

@@ -1,0 +1,20 @@
+startMs: 1767225600000
+options:
+  nodeMonitorGracePeriodMs: 1000000000
+scenarios:
+  - name: serviceaccount-token-secret
+    requests:
+      - {atMs: 0, method: POST, path: /api/v1/namespaces, body: {metadata: {name: live}}}
+      - {atMs: 0, method: POST, path: /api/v1/nodes, body: {apiVersion: v1, kind: Node, metadata: {name: sim-1, labels: {beta.kubernetes.io/arch: amd64, beta.kubernetes.io/os: linux, kubernetes.io/arch: amd64, kubernetes.io/os: linux, kubernetes.io/hostname: sim-1}}, spec: {}}}
+      - {atMs: 0, method: PATCH, path: /api/v1/nodes/sim-1/status, contentType: application/strategic-merge-patch+json, body: {status: {capacity: {cpu: '64', memory: 64Gi, pods: '500'}, allocatable: {cpu: '64', memory: 64Gi, pods: '500'}, conditions: [{type: MemoryPressure, status: 'False'}, {type: DiskPressure, status: 'False'}, {type: PIDPressure, status: 'False'}, {type: Ready, status: 'True'}]}}}
+      - {atMs: 2001, method: POST, path: /api/v1/namespaces/live/serviceaccounts, body: {apiVersion: v1, kind: ServiceAccount, metadata: {name: bot}}}
+      - {atMs: 2006, method: POST, path: /api/v1/namespaces/live/secrets, body: {apiVersion: v1, kind: Secret, type: kubernetes.io/service-account-token, metadata: {name: bot-token, annotations: {kubernetes.io/service-account.name: bot}}}}
+      - {atMs: 3510, method: DELETE, path: /api/v1/namespaces/live/serviceaccounts/bot, body: {propagationPolicy: Background}}
+    endMs: 5597
+    writes:
+      - {request: PATCH /api/v1/nodes/sim-1, body: {metadata: {annotations: {node.alpha.kubernetes.io/ttl: '0'}}}}
+      - {request: PATCH /api/v1/nodes/sim-1, body: {spec: {podCIDR: 10.244.0.0/24, podCIDRs: [10.244.0.0/24]}}}
+      - {request: POST /api/v1/namespaces/live/configmaps, body: {apiVersion: v1, kind: ConfigMap, metadata: {name: kube-root-ca.crt, namespace: live, annotations: {kubernetes.io/description: Contains a CA bundle that can be used to verify the kube-apiserver when using internal endpoints such as the internal service IP or kubernetes.default.svc. No other usage is guaranteed across distributions of Kubernetes clusters.}}, data: {ca.crt: certificate}}}
+      - {request: POST /api/v1/namespaces/live/serviceaccounts, body: {apiVersion: v1, kind: ServiceAccount, metadata: {name: default, namespace: live}}}
+      - {request: PUT /api/v1/namespaces/live/secrets/bot-token, body: {apiVersion: v1, kind: Secret, metadata: {name: bot-token, annotations: {kubernetes.io/service-account.name: bot, kubernetes.io/service-account.uid: <uid>}, namespace: live, uid: <uid>, creationTimestamp: <time>}, type: kubernetes.io/service-account-token, data: {ca.crt: Y2VydGlmaWNhdGU=, namespace: bGl2ZQ==, token: YS5iLmM=}}}
+      - {request: DELETE /api/v1/namespaces/live/secrets/bot-token, body: {kind: DeleteOptions, apiVersion: v1, preconditions: {uid: <uid>}}}
