@@ -8,7 +8,7 @@ import { dirname, join } from 'node:path'
 import type { Files } from '#course/carry/carry-lab.ts'
 import { type Exports, readExports } from '#course/carry/homes.ts'
 import { readReleasedStubs } from '#course/carry/released-stubs.ts'
-import { RELEASES } from '#course/carry/releases.ts'
+import { RECORDED_STUBS } from '#course/carry/releases.ts'
 import { generateStubTree, labNames, type StubTree, writeFiles } from '#course/stubs/stub-tree.ts'
 import { EXPORTS, SUBMITTED } from './carry-submission.ts'
 import { copyHiddenTests } from './hidden-tests.ts'
@@ -79,7 +79,7 @@ function packagesOf(kit: string): string {
 
 /** From the stubs of this version and those of all releases. */
 function differs(stubs: StubTree, own: Files): boolean {
-  const known = [stubs.files, ...RELEASES.map((release) => readReleasedStubs(stubs.lab, release))]
+  const known = [stubs.files, ...RECORDED_STUBS.map((release) => readReleasedStubs(stubs.lab, release))]
   return [...own].some(([path, text]) => {
     const unix = text.replaceAll('\r\n', '\n')
     return known.every((files) => files.get(path) !== unix)

@@ -5,7 +5,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { readReleasedStubs } from '#course/carry/released-stubs.ts'
-import { RELEASES } from '#course/carry/releases.ts'
+import { RECORDED_STUBS } from '#course/carry/releases.ts'
 import type { Lab } from '#course/runner/catalog.ts'
 import { generateStubTree, listFiles } from '#course/stubs/stub-tree.ts'
 import { type Delivery, groupByWork } from '../delivery/deliveries.ts'
@@ -115,7 +115,7 @@ function readWork(name: string, texts: readonly string[], given: ReadonlySet<str
 function readGiven(root: string, lab: Lab): string[] {
   const folder = join(root, 'labs', lab.name, 'given')
   const files = existsSync(folder) ? listFiles(folder).filter((path) => path.endsWith('.ts')) : []
-  const released = RELEASES.map((release) => readReleasedStubs(lab.name, release))
+  const released = RECORDED_STUBS.map((release) => readReleasedStubs(lab.name, release))
   const stubs = [generateStubTree(root, lab.name).files, ...released]
   return [
     ...stubs.flatMap((each) => [...each.values()]),

@@ -9,12 +9,12 @@ import { join } from 'node:path'
 import { brotliDecompressSync } from 'node:zlib'
 import { unwrittenParts } from '#loading/stand-ins.ts'
 import type { Files } from './carry-lab.ts'
-import { RELEASES, type Release } from './releases.ts'
+import { RECORDED_STUBS, type RecordedCommit } from './releases.ts'
 
-const texts = new Map<Release, Readonly<Record<string, string>>>()
+const texts = new Map<RecordedCommit, Readonly<Record<string, string>>>()
 
 /** By path under the lab's `src`. */
-export function readReleasedStubs(lab: string, release: Release): Files {
+export function readReleasedStubs(lab: string, release: RecordedCommit): Files {
   const all = texts.get(release) ?? readRecord(release)
   texts.set(release, all)
   const folder = `${lab}/src/`
@@ -27,7 +27,7 @@ export function partsToWrite(stubs: Files): string[] {
   return [...stubs.values()].flatMap(unwrittenParts).map(({ step, symbol }) => `${step} ${symbol}`)
 }
 
-function readRecord(release: Release): Record<string, string> {
+function readRecord(release: RecordedCommit): Record<string, string> {
   const packed = readFileSync(join(import.meta.dirname, `stubs-${release}.json.br`))
   return JSON.parse(brotliDecompressSync(packed).toString('utf8')) as Record<string, string>
 }
@@ -38,7 +38,7 @@ function readRecord(release: Release): Record<string, string> {
  * @param stubs of this version
  */
 export function findBeginning(lab: string, mine: Files, stubs: Files): Files {
-  const candidates = [stubs, ...RELEASES.map((release) => readReleasedStubs(lab, release))]
+  const candidates = [stubs, ...RECORDED_STUBS.map((release) => readReleasedStubs(lab, release))]
   const likeness = candidates.map((each) => likenessOf(mine, each))
   return candidates[likeness.indexOf(Math.max(...likeness))]!
 }

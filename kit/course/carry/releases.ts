@@ -1,3 +1,10 @@
-/** The commits that people have begun with, the newest first. Work on them keeps its points. */
-export const RELEASES = ['df213787', '6e2b834a', 'bdf26312', '7865fecc', 'dbe8a5c', '7e68a58'] as const
+/** The releases, the newest first. Work on them keeps its points. */
+export const RELEASES = ['df213787', '7865fecc', 'dbe8a5c', '7e68a58'] as const
 export type Release = (typeof RELEASES)[number]
+
+/** The commits whose stubs are recorded: the releases, and one more commit that people could download. */
+export const RECORDED_STUBS = [...RELEASES, 'bdf26312'] as const
+export type RecordedCommit = (typeof RECORDED_STUBS)[number]
+
+/** The commits that a download may be of. The stubs of 6e2b834a are those of df213787. */
+export const DOWNLOADS = [...RECORDED_STUBS, '6e2b834a'] as const

@@ -1,20 +1,23 @@
 /**
- * `node kit/workshop/cli/start.mjs green [3 | 3.2] [--parts | --released] [--json]`: does every step turn green while others are not written?
+ * `node kit/workshop/cli/start.mjs green [3 | 3.2] [--parts | --released] [--json]`: does every step turn green while
+ * others are not written?
  *
  * For people who write steps; the slow tests run it, too.
  *
- * With --parts, the parts of a step are written one after the other. No test may call right code wrong because another part is missing.
+ * With --parts, the parts of a step are written one after the other. No test may call right code wrong because another
+ * part is missing.
  *
  * With --released, the solutions of earlier releases run with the tests of this version. Solved steps must stay green.
+ * A step does not run if its tests would load the same code as with today's solution, or with a newer release.
  */
 
 import { parseArgs } from 'node:util'
-import { RELEASES } from '#course/carry/releases.ts'
 import { readCatalog } from '#course/runner/catalog.ts'
 import { stepFilter } from '#course/runner/selection.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { runBegunSteps } from '../gate/begun-steps.ts'
-import { runHalves, runReleased, type SolvedStep } from '../gate/solved-steps.ts'
+import { carryReleases } from '../gate/released-labs.ts'
+import { runHalves, runSolved, type SolvedStep } from '../gate/solved-steps.ts'
 
 export async function main(args: string[]): Promise<number> {
   const { values, positionals } = parseArgs({
@@ -26,27 +29,41 @@ export async function main(args: string[]): Promise<number> {
       released: { type: 'boolean', default: false },
     },
   })
-  const labs = readCatalog()
-  const chosen = stepFilter(labs, positionals)
+  const catalog = readCatalog()
+  const chosen = stepFilter(catalog, positionals)
+  const labs = catalog.filter(({ steps }) => steps.some(chosen))
   let isRight = true
   let checked = 0
-  const report = (result: SolvedStep, when = '') => {
+  const report = (result: SolvedStep & { release?: string }, when = '') => {
     const { step, passed, problems } = result
     checked++
     isRight &&= problems.length === 0
     if (values.json) console.log(JSON.stringify(result))
     else console.log(`${step.padEnd(5)} ${[`${passed} tests pass${when}`, ...problems].join('\n      ')}`)
   }
-  if (values.parts)
+  if (values.parts) {
     await runBegunSteps(repositoryRoot, labs, chosen, true, (result) => report(result, ` after ${result.part}`))
-  else if (!values.released) await runHalves(repositoryRoot, labs, chosen, (result) => report(result))
-  else
-    for (const release of RELEASES) {
-      const told = (result: SolvedStep) => report(result, ` as solved on ${release}`)
-      if (await runReleased(repositoryRoot, release, labs, chosen, told)) continue
-      console.error(`Release ${release} is not in this clone. To get it: git fetch --unshallow`)
-      isRight = false
+  } else if (!values.released) {
+    await runHalves(repositoryRoot, labs, chosen, (result) => report(result))
+  } else {
+    for (const { release, tree, steps: all } of carryReleases(repositoryRoot, labs)) {
+      if (!tree) {
+        console.error(`Release ${release} is not in this clone. To get it: git fetch --unshallow`)
+        isRight = false
+        continue
+      }
+      const steps = all.filter(({ step }) => chosen(step))
+      for (const { step, sameAs } of steps) {
+        if (!sameAs) continue
+        checked++
+        if (values.json) console.log(JSON.stringify({ step: step.id, passed: 0, problems: [], release, sameAs }))
+        else console.log(`${step.id.padEnd(5)} has the same code on ${release} as on ${sameAs}`)
+      }
+      const differing = steps.filter(({ sameAs }) => !sameAs).map(({ step }) => step)
+      const solved = labs.map((lab) => ({ lab, steps: lab.steps.filter((step) => differing.includes(step)) }))
+      await runSolved(tree.root, solved, (result) => report({ ...result, release }, ` as solved on ${release}`))
     }
+  }
   if (checked === 0) console.error('Nothing was checked: no such step has tests of this kind.')
   return isRight && checked > 0 ? 0 : 1
 }

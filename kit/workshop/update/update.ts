@@ -9,7 +9,7 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { readExports } from '#course/carry/homes.ts'
-import { RELEASES } from '#course/carry/releases.ts'
+import { DOWNLOADS } from '#course/carry/releases.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { keepCopy } from './keep-copy.ts'
 import { type MergedVersions, mergeVersions } from './merge-versions.ts'
@@ -64,7 +64,7 @@ function releaseOf(repository: Repository, head: string): string | undefined {
   const mine = repository.treeOf(head)
   const shared = (release: string) =>
     [...repository.treeOf(release)].filter(([path, { id }]) => mine.get(path)?.id === id).length
-  return RELEASES.map((release) => repository.ask('rev-parse', '--verify', '--quiet', `${release}^{commit}`))
+  return DOWNLOADS.map((release) => repository.ask('rev-parse', '--verify', '--quiet', `${release}^{commit}`))
     .filter((release) => release !== undefined)
     .sort((one, other) => shared(other) - shared(one))[0]
 }
