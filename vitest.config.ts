@@ -58,14 +58,33 @@ const slowSimulations = [
   'kit/verification/soak/simulation.test.ts',
 ]
 const docker = ['{labs,kit,checker}/**/*.docker.test.ts']
+/** Files that take minutes, in the order in which they begin. Those that mostly wait stand between those that compute. */
+const LONGEST = [
+  'soak/simulation.test.ts',
+  'guides/lab-4.docker.test.ts',
+  'editor/browsers.wire.test.ts',
+  'cluster/page.wire.test.ts',
+  'grade-on-cluster.docker.test.ts',
+  'gate/mutants.test.ts',
+  'edition/package.wire.test.ts',
+  'guides/lab-1.wire.test.ts',
+  'incidents/causes.test.ts',
+  'guides/lab-3.docker.test.ts',
+  'checker/full-points.test.ts',
+  'guides/lab-5.docker.test.ts',
+]
 /** These start processes of their own. */
 const LONG =
-  /\.wire\.test\.ts$|\/checker\.test\.ts$|\/kit\/workshop\/(cli|update)\/|\/gate\/(source|red-run|mutants|released-steps|green-run)/
+  /\.(wire|docker)\.test\.ts$|\/checker\.test\.ts$|\/workshop\/(cli|update)\/|\/gate\/(source|red-run|released|green-run)/
 
 /** The longest first, so that no processor waits at the end. */
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const place = ({ moduleId }: TestSpecification) => (LONG.test(moduleId) ? 0 : 1)
+    const place = ({ moduleId }: TestSpecification) => {
+      const listed = LONGEST.findIndex((end) => moduleId.endsWith(end))
+      if (listed >= 0) return listed
+      return LONGEST.length + (LONG.test(moduleId) ? 0 : 1)
+    }
     const sorted = await super.sort(files)
     return sorted.sort((a, b) => place(a) - place(b))
   }

@@ -9,8 +9,8 @@ import { repositoryRoot } from '#kit/repository-root.ts'
 import { BROWSERS } from '#testing/browsers.ts'
 import type { Tab } from '#testing/tab.ts'
 import { describeWith } from '#testing/tools.ts'
+import { builtSite } from '#verification/testing/built-site.ts'
 import { editorIn } from '#verification/testing/editor-in-browser.ts'
-import { siteFiles } from '../site/site-files.ts'
 
 /** The block of lab 4 in which a pod loses its label, and leaves its ReplicaSet. */
 const GUIDE = readFileSync(join(repositoryRoot, 'labs/04-controllers/README.md'), 'utf8')
@@ -20,7 +20,7 @@ const COMMANDS = BLOCK.split('\n').flatMap((line) => /^kubectl.*?(?= +#|$)/.exec
 let folder: string
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'front-page-'))
-  writeFiles(join(folder, 'site'), await siteFiles(repositoryRoot))
+  writeFiles(join(folder, 'site'), await builtSite())
 })
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 

@@ -6,20 +6,20 @@ import { pathToFileURL } from 'node:url'
 import type { Page } from 'puppeteer-core'
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest'
 import { writeFiles } from '#course/stubs/stub-tree.ts'
-import { repositoryRoot } from '#kit/repository-root.ts'
 import { BROWSERS, LAPTOP } from '#testing/browsers.ts'
 import { type OpenBrowser, openBrowser } from '#testing/open-browser.ts'
 import { puppeteerTab, type Tab } from '#testing/tab.ts'
 import { describeWith } from '#testing/tools.ts'
+import { builtSite } from '#verification/testing/built-site.ts'
 import { editorIn } from '#verification/testing/editor-in-browser.ts'
 import { ELECTION } from '#verification/testing/step-1-1.ts'
-import { type SiteFiles, siteFiles } from '../site/site-files.ts'
+import type { SiteFiles } from '../site/site-files.ts'
 
 let folder: string
 let files: SiteFiles
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'browsers-'))
-  files = await siteFiles(repositoryRoot)
+  files = await builtSite()
   writeFiles(join(folder, 'site'), files)
 })
 afterAll(() => rmSync(folder, { recursive: true, force: true }))

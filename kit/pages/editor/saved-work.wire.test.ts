@@ -13,10 +13,11 @@ import { generateStubTree } from '#course/stubs/stub-tree.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { puppeteerTab } from '#testing/tab.ts'
 import { describeWith } from '#testing/tools.ts'
+import { builtSite } from '#verification/testing/built-site.ts'
 import { editorIn, solutionToType } from '#verification/testing/editor-in-browser.ts'
 import { type OpenSite, openSite } from '#verification/testing/site-in-browser.ts'
 import { serveSite } from '../site/serve-site.ts'
-import { type SiteFiles, siteFiles } from '../site/site-files.ts'
+import type { SiteFiles } from '../site/site-files.ts'
 
 /** Recorded from the pages of that release in Chromium: all of their storage, and both kinds of link. */
 const RELEASED: { storage: Record<string, string>; link: string; clusterLink: string } = JSON.parse(
@@ -33,7 +34,7 @@ describeWith(['chromium'], 'work in a page', () => {
   let page: Page
   let editor: ReturnType<typeof editorIn>
   beforeAll(async () => {
-    files = await siteFiles(repositoryRoot)
+    files = await builtSite()
     // The editor must work without the compiler, too. That saves seconds on each page.
     site = await openSite(new Map(files).set('language-service.js', ''))
     page = site.page

@@ -10,14 +10,14 @@ import { INCIDENTS } from '#incidents/list.ts'
 import { scenarioOf, seedFor } from '#incidents/start.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { describeWith } from '#testing/tools.ts'
+import { builtSite } from '#verification/testing/built-site.ts'
 import { type OpenSite, openSite } from '#verification/testing/site-in-browser.ts'
-import { siteFiles } from '../site/site-files.ts'
 
 describeWith(['chromium'], 'the page of an incident', () => {
   let site: OpenSite
   let page: Page
   beforeAll(async () => {
-    site = await openSite(await siteFiles(root))
+    site = await openSite(await builtSite())
     page = site.page
     await page.setViewport({ width: 1280, height: 720 })
   })

@@ -5,9 +5,9 @@ import type axe from 'axe-core'
 import type { Page } from 'puppeteer-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { readCatalog } from '#course/runner/catalog.ts'
-import { repositoryRoot } from '#kit/repository-root.ts'
 import { puppeteerTab } from '#testing/tab.ts'
 import { describeWith } from '#testing/tools.ts'
+import { builtSite } from '#verification/testing/built-site.ts'
 import { editorIn } from '#verification/testing/editor-in-browser.ts'
 import { type OpenSite, openSite } from '#verification/testing/site-in-browser.ts'
 import { unseenSteps } from '../editor/page/unseen-steps.ts'
@@ -15,13 +15,13 @@ import { parseSourceAddress } from '../editor/source-address.ts'
 import { unpackChunk } from '../linker/chunk.ts'
 import { findSections } from './find-sections.ts'
 import { serveSite } from './serve-site.ts'
-import { type SiteFiles, siteFiles } from './site-files.ts'
+import type { SiteFiles } from './site-files.ts'
 
 const AXE = createRequire(import.meta.url).resolve('axe-core/axe.min.js')
 
 let files: SiteFiles
 beforeAll(async () => {
-  files = await siteFiles(repositoryRoot)
+  files = await builtSite()
 })
 
 describe('the site', () => {

@@ -1,27 +1,39 @@
 /**
- * `npm test [-- [--quick | --all] <file or word> …]`: all labs on the solutions, the kit, the gate, and the cluster with Docker.
+ * `npm test [-- [--quick | --all] <file or word> …]`: all labs on the solutions, the kit, the gate, and the cluster
+ * with Docker.
  *
- * With --quick it takes less than a minute and needs nothing but Node.js: the tests of all labs that only compute, and whether stubs
- * and guides are in order.
+ * With --quick it takes less than a minute and needs nothing but Node.js: the tests of all labs that only compute, and
+ * whether stubs and guides are in order.
  *
- * With --all, the slow tests follow, as in CI. They run alone with `npm run soak -- tests`, or when you name one of them.
+ * With --all, the slow tests follow, as in CI, and then a list of the slowest files. The slow tests run alone with
+ * `npm run soak -- tests`, or when you name one of them.
  *
- * The last line is always `N passed, N failed, N skipped`, and the exit code is 0 only when something passed and nothing
- * failed. A test file that does not load, and an error that no test waited for, count as failed.
+ * The last line is always `N passed, N failed, N skipped`, and the exit code is 0 only when something passed and
+ * nothing failed. A test file that does not load, and an error that no test waited for, count as failed.
  */
 
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Writable } from 'node:stream'
 import { type InlineConfig, parseCLI, startVitest, type TestModule, type Vitest } from 'vitest/node'
 import { listFiles } from '#course/stubs/stub-tree.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { prepareTools } from './prepare-tools.ts'
+import { describeSlowest, reportFailuresAtOnce } from './test-reports.ts'
 
 export async function main(args: string[]): Promise<number> {
+  // Tests keep here what several of them need, such as the site.
+  const runFolder = mkdtempSync(join(tmpdir(), 'test-run-'))
+  process.env.TEST_RUN_FOLDER = runFolder
+  process.once('exit', () => rmSync(runFolder, { recursive: true, force: true }))
+
   const withSlow = args.length === 1 && args[0] === '--all'
   const runs = args.length === 0 || withSlow ? await runUsual() : [await runChosen(args)]
-  if (withSlow) runs.push(await runChosen(['--project', 'slow*']))
-  const counts = count(runs.flatMap((vitest) => vitest.state.getTestModules()))
+  if (withSlow) runs.push(await runProject('slow*'))
+  const modules = runs.flatMap((vitest) => vitest.state.getTestModules())
+  if (withSlow) console.log(describeSlowest(modules))
+  const counts = count(modules)
   const failed = counts.failed + runs.flatMap((vitest) => vitest.state.getUnhandledErrors()).length
   console.log(`${counts.passed} passed, ${failed} failed, ${counts.skipped} skipped`)
   return failed === 0 && counts.passed > 0 ? 0 : 1
@@ -43,22 +55,29 @@ function quickFiles(): string[] {
   return [...ofLabs.map((path) => `labs/${path}`), 'gate/stubs.test.ts', 'gate/guides.test.ts']
 }
 
+/** @param output takes Vitest's own report. Failures are always printed at once. */
+function runProject(project: string, output?: Writable): Promise<Vitest> {
+  const reporters: InlineConfig['reporters'] = [
+    ['default', output ? { summary: false } : {}],
+    reportFailuresAtOnce(console.log),
+  ]
+  const streams = output && { stdout: output, stderr: output }
+  return startVitest('test', [], { root: repositoryRoot, watch: false, project, reporters }, undefined, streams)
+}
+
 /**
- * Three Vitests run side by side. The gate needs no tools, so it begins while they are installed. Tests with Docker run one at a time and
- * mostly wait for containers. What these two say comes after what the others say.
+ * Three Vitests run side by side. The gate needs no tools, so it begins while they are installed. Tests with Docker run
+ * one at a time and mostly wait for containers. The reports of these two follow that of the others.
  */
 async function runUsual(): Promise<Vitest[]> {
-  const options = { root: repositoryRoot, watch: false }
   const startBeside = (project: string) => {
     const output = new LaterOutput()
-    const reporters: InlineConfig['reporters'] = [['default', { summary: false }]]
-    const streams = { stdout: output, stderr: output }
-    return { output, ended: startVitest('test', [], { ...options, project, reporters }, undefined, streams) }
+    return { output, ended: runProject(project, output) }
   }
   const gate = startBeside('alone')
   await prepareTools(console.error)
   const docker = startBeside('docker')
-  const runs = [await startVitest('test', [], { ...options, project: 'shared' })]
+  const runs = [await runProject('shared')]
   for (const { output, ended } of [gate, docker]) {
     output.show()
     runs.push(await ended)
