@@ -60,7 +60,7 @@ type Read = (value: unknown, where: string) => unknown
  */
 export function readDecisions(
   file: string,
-  knownSteps?: ReadonlySet<string>,
+  knownSteps?: Pick<ReadonlySet<string>, 'has'>,
   knownIds?: ReadonlySet<string>,
 ): Decisions {
   const fail = (where: string, problem: string): never => {

@@ -3,11 +3,11 @@ import { createHash } from 'node:crypto'
 import { basename } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Lab } from '#course/runner/catalog.ts'
-import type { Delivery } from './delivery/deliveries.ts'
+import type { Delivery, Doubt } from './delivery/deliveries.ts'
 import { findCode } from './delivery/find-code.ts'
 import type { Student } from './delivery/students.ts'
 import type { AmbiguousFile } from './delivery/versions.ts'
-import { RejectedSubmission, type Submission, takeIn } from './intake.ts'
+import { type IntakeLimits, RejectedSubmission, type Submission, takeIn } from './intake.ts'
 import { gradeLab, type LabGrade, type StepGrade } from './judge.ts'
 import { type JudgingOptions, judgeSubmission, type Limit } from './judge-submission.ts'
 import { mergeLab, onlySteps, sum } from './merge.ts'
@@ -36,6 +36,8 @@ export interface SubmissionGrade extends Omit<Student, 'claimed'> {
   /** Earlier submissions of the same student, which do not count. */
   readonly replaced?: readonly string[]
   readonly ambiguous?: readonly AmbiguousFile[]
+  readonly doubts?: readonly Doubt[]
+  readonly remarks?: readonly string[]
 }
 
 export interface GradingOptions extends Omit<JudgingOptions, 'parts'> {
@@ -47,6 +49,7 @@ export interface GradingOptions extends Omit<JudgingOptions, 'parts'> {
   readonly kit?: string
   /** Judges submissions elsewhere, for example in a cluster. */
   readonly judgeSubmission?: typeof judgeSubmission
+  readonly intakeLimits?: IntakeLimits
   /** The folder with the instructor's own tests, whose steps are among those of `labs`. */
   readonly hidden?: string | undefined
   /** Read anew for each submission unless given. */
@@ -79,7 +82,7 @@ export async function gradeDelivery(
   const names = labs.map((lab) => lab.name)
   try {
     if (!work) throw new RejectedSubmission(problem ?? 'there is nothing to grade')
-    const submission = takeIn(work, names)
+    const submission = takeIn(work, names, options.intakeLimits)
     const keys = new Map(labs.map((lab) => [lab.number, keyOf(lab, submission, options)]))
     let grades: readonly KeptLab[] = onlySteps(known, ({ key }, { lab }) => key === keys.get(lab))
     const graded = (): SubmissionGrade => ({ ...about, status: 'graded', ...sum(grades), labs: grades })
@@ -117,9 +120,18 @@ export function describeDelivery({
   source,
   replaced,
   ambiguous,
+  doubts = [],
+  remarks = [],
 }: Delivery): Omit<SubmissionGrade, 'status' | 'points' | 'maxPoints' | 'labs'> {
   const { claimed: _, ...who } = student
-  return { ...who, path: source, ...(replaced.length > 0 && { replaced }), ...(ambiguous && { ambiguous }) }
+  return {
+    ...who,
+    path: source,
+    ...(replaced.length > 0 && { replaced }),
+    ...(ambiguous && { ambiguous }),
+    ...(doubts.length > 0 && { doubts }),
+    ...(remarks.length > 0 && { remarks }),
+  }
 }
 
 function notJudged(lab: Lab): KeptLab {

@@ -7,7 +7,7 @@
 import { closeSync, constants, fstatSync, lstatSync, openSync, readSync } from 'node:fs'
 import { decodeText } from '#kit/decode-text.ts'
 
-interface IntakeLimits {
+export interface IntakeLimits {
   readonly filesPerLab: number
   readonly bytesPerFile: number
   readonly bytesPerLab: number
@@ -68,7 +68,7 @@ export function readNote(path: string): string | undefined {
 }
 
 /** Opens without following a link that took the file's place meanwhile, and reads no more than allowed. */
-function readRegularFile(path: string, shown: string, maxBytes: number): string {
+export function readRegularFile(path: string, shown: string, maxBytes: number): string {
   const notRegular = new RejectedSubmission(`${shown} is a link or not a regular file`)
   if (!lstatSync(path).isFile()) throw notRegular
   const handle = openSync(path, constants.O_RDONLY | (constants.O_NOFOLLOW ?? 0) | (constants.O_NONBLOCK ?? 0))

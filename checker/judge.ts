@@ -29,6 +29,8 @@ export interface StepGrade extends JudgedStep {
   readonly star: boolean
   readonly points: number
   readonly maxPoints: number
+  /** Why the judge leaves the points to the instructor. */
+  readonly doubt?: string
 }
 
 export interface LabGrade {

@@ -1,5 +1,5 @@
 /**
- * Counts the days by which a submission is late.
+ * Counts the days by which a submission is late. A student's own due date in Moodle counts if it is later than `due`.
  *
  * Moodle and Blackboard write times without a zone. Such a time is read in the instructor's `time_zone`, or else with the offset of `due`. If the
  * zone stays unknown, so does the exact number of days.
@@ -40,10 +40,14 @@ export function latenessOf(grade: SubmissionGrade, decisions: Decisions): Latene
   // A date alone lasts until its end.
   const due = decisions.due.replace(/^\d{4}-\d\d-\d\d$/, '$&T23:59:59')
   if (readTime(submitted) === undefined) return between(unknown, `"${submitted}" is no clear time. Write submitted`)
+  if (grade.due !== undefined && readTime(grade.due) === undefined) {
+    return between(unknown, `The student's own due date, "${grade.due}", is no clear time. Write late_days`)
+  }
   const zone = decisions.time_zone ?? offsetIn(due)
-  const days = (zone ? [zone] : ANY_ZONE).map((each) =>
-    Math.max(0, Math.ceil((instantOf(submitted, each) - instantOf(due, each)) / DAY_MS)),
-  )
+  const days = (zone ? [zone] : ANY_ZONE).map((each) => {
+    const dueMs = Math.max(instantOf(due, each), instantOf(grade.due ?? due, each))
+    return Math.max(0, Math.ceil((instantOf(submitted, each) - dueMs) / DAY_MS))
+  })
   return between(days, `Whether "${submitted}" is late depends on the time zone. Write time_zone`)
 }
 

@@ -4,6 +4,7 @@
  */
 import type { Decisions } from './decisions.ts'
 import type { SubmissionGrade } from './grade.ts'
+import type { StepGrade } from './judge.ts'
 import { latenessOf } from './late-days.ts'
 import { hasRenamedFile } from './missing-files.ts'
 
@@ -25,7 +26,8 @@ export function questionsAbout(grade: SubmissionGrade, decisions: Decisions): st
   ]
 }
 
-function doubtsAboutPoints({ id, status, labs, ambiguous = [] }: SubmissionGrade, decisions: Decisions): string[] {
+function doubtsAboutPoints(grade: SubmissionGrade, decisions: Decisions): string[] {
+  const { id, status, labs, ambiguous = [] } = grade
   const { points = {}, excused = [] } = decisions.students?.[id] ?? {}
   const all = labs.flatMap((lab) => lab.steps)
   const open = all.filter(({ step }) => points[step] === undefined && !excused.includes(step))
@@ -39,8 +41,18 @@ function doubtsAboutPoints({ id, status, labs, ambiguous = [] }: SubmissionGrade
       .filter(({ steps }) => failed.some(({ step }) => steps.includes(step)))
       .map(({ path }) => `${path} was handed in more than once, and the version that was judged does not pass`),
     ...failed.filter(hasRenamedFile).map(({ step }) => `${step}: a file seems to have been renamed`),
-    ...failed.filter((step) => ['skipped', 'error'].includes(step.status)).map(({ step }) => `${step} was not judged`),
+    ...failed
+      .filter(({ status, doubt }) => !doubt && ['skipped', 'error'].includes(status))
+      .map(({ step }) => `${step} was not judged`),
+    ...open.flatMap((step) => doubtsAboutStep(grade, step).map((doubt) => `${step.step}: ${doubt}`)),
   ]
   const isEmpty = open.length === all.length && all.length > 0 && all.every((step) => step.status === 'not begun')
   return isEmpty && doubts.length === 0 ? ['Files were handed in, but none of these steps is begun in them'] : doubts
+}
+
+/** Those that the judge has, and those that the files raise. */
+export function doubtsAboutStep({ doubts = [] }: SubmissionGrade, { step, status, doubt }: StepGrade): string[] {
+  const result = status === 'passed' ? 'passed' : 'failed'
+  const own = doubts.filter((each) => each.step === step && (each.onlyIf ?? result) === result)
+  return [...(doubt ? [doubt] : []), ...own.map(({ text }) => text)]
 }

@@ -4,10 +4,9 @@
  * The folder of results remembers the steps to which each such decision was applied. Steps that have none in common with them are another
  * assignment.
  */
-import { existsSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import type { Decisions } from './decisions.ts'
-import { writeWhole } from './store.ts'
+import { readStored, writeWhole } from './store.ts'
 
 export interface ReusedDecision {
   /** Undefined for a decision about everybody. */
@@ -36,7 +35,7 @@ export function findReused(
   ].filter(({ value }) => value !== undefined)
   if (all.length === 0) return []
   const record = join(folder, RECORD)
-  const applied = (existsSync(record) ? JSON.parse(readFileSync(record, 'utf8')) : {}) as Record<string, string[]>
+  const applied = readStored(record, parseRecord, 'Check that your decisions are those for this assignment.') ?? {}
   const reused: ReusedDecision[] = []
   for (const { value, ...decision } of all) {
     const key = JSON.stringify([file, decision, value])
@@ -46,4 +45,9 @@ export function findReused(
   }
   writeWhole(record, `${JSON.stringify(applied, null, 2)}\n`)
   return reused
+}
+
+function parseRecord(text: string): Record<string, string[]> | undefined {
+  const entries = Object.entries(JSON.parse(text) as Record<string, string[]>)
+  return entries.every(([, steps]) => Array.isArray(steps)) ? Object.fromEntries(entries) : undefined
 }

@@ -4,8 +4,8 @@
  */
 import { createHash } from 'node:crypto'
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
-import type { KeptLab, SubmissionGrade } from './grade.ts'
+import { basename, join } from 'node:path'
+import type { KeptLab, KeptStep, SubmissionGrade } from './grade.ts'
 
 export interface Store {
   read(id: string): SubmissionGrade | undefined
@@ -13,18 +13,18 @@ export interface Store {
   write(grade: SubmissionGrade): void
 }
 
+/** File systems allow 255 bytes, of which `.html.tmp` takes 9. */
+const MAX_NAME_BYTES = 246
+
 export function openStore(folder: string): Store {
   const parse = (name: string) => parseGrade(readFileSync(join(folder, name), 'utf8'))
   return {
-    read(id) {
-      const name = `${fileNameOf(id)}.json`
-      return existsSync(join(folder, name)) ? parse(name) : undefined
-    },
+    read: (id) => readStored(join(folder, `${fileNameOf(id)}.json`), parseGrade, 'The student is judged anew.'),
     readAll() {
-      const names = existsSync(folder) ? readdirSync(folder) : []
-      return names
-        .filter((name) => name.endsWith('.json') && name !== 'results.json')
-        .flatMap((name) => parse(name) ?? [])
+      const entries = existsSync(folder) ? readdirSync(folder, { withFileTypes: true }) : []
+      return entries
+        .filter((entry) => entry.isFile() && entry.name.endsWith('.json') && entry.name !== 'results.json')
+        .flatMap(({ name }) => parse(name) ?? [])
     },
     write: (grade) => writeWhole(join(folder, `${fileNameOf(grade.id)}.json`), `${JSON.stringify(grade, null, 2)}\n`),
   }
@@ -36,8 +36,34 @@ export function fileNameOf(id: string): string {
     .normalize('NFC')
     .replace(/[^\p{L}\p{M}\p{N}.-]/gu, '_')
     .slice(0, 80)
-  if (plain === id && !['', '.', '..', 'results', 'class'].includes(id)) return id
-  return `${plain}-${createHash('sha256').update(id).digest('hex').slice(0, 8)}`
+  const fits = (name: string) => Buffer.byteLength(name) <= MAX_NAME_BYTES
+  if (plain === id && fits(id) && !['', '.', '..', 'results', 'class'].includes(id)) return id
+  const hash = createHash('sha256').update(id).digest('hex').slice(0, 8)
+  return fits(`${plain}-${hash}`) ? `${plain}-${hash}` : `${plain.slice(0, 40)}-${hash}`
+}
+
+/**
+ * A file that an earlier run has written. A damaged one is renamed, and counts as missing.
+ *
+ * @param parse throws, or returns undefined, if the text is damaged
+ * @param consequence a sentence for the instructor
+ */
+export function readStored<Value>(
+  file: string,
+  parse: (text: string) => Value | undefined,
+  consequence: string,
+): Value | undefined {
+  if (!existsSync(file)) return undefined
+  const text = readFileSync(file, 'utf8')
+  try {
+    const value = parse(text)
+    if (value !== undefined) return value
+  } catch {
+    // It is set aside below.
+  }
+  renameSync(file, `${file}.damaged`)
+  console.error(`${file} is damaged, and was renamed to ${basename(file)}.damaged. ${consequence}`)
+  return undefined
 }
 
 export function writeWhole(file: string, text: string | Buffer): void {
@@ -55,7 +81,10 @@ function parseGrade(text: string): SubmissionGrade | undefined {
       ...lab,
       steps: lab.steps.map((step) => ({ ...step, key: step.key ?? '' })),
     }))
-    return { ...grade, id: grade.id ?? grade.name, labs }
+    const id = grade.id ?? grade.name
+    const isStep = ({ step, points, maxPoints }: KeptStep) =>
+      typeof step === 'string' && Number.isFinite(points) && Number.isFinite(maxPoints)
+    return typeof id === 'string' && labs.every((lab) => lab.steps.every(isStep)) ? { ...grade, id, labs } : undefined
   } catch {
     return undefined
   }

@@ -10,7 +10,7 @@ import type { Lab } from '#course/runner/catalog.ts'
 import { generateStubTree, listFiles } from '#course/stubs/stub-tree.ts'
 import { type Delivery, groupByWork } from '../delivery/deliveries.ts'
 import { createNamer } from '../delivery/roster.ts'
-import { RejectedSubmission, takeIn } from '../intake.ts'
+import { takeIn } from '../intake.ts'
 import { type FunctionShape, shapesOf } from './structure.ts'
 
 export interface Author {
@@ -47,9 +47,9 @@ export function authorsOf(deliveries: readonly Delivery[], labs: readonly Lab[])
     const name = members.map(({ student }) => nameOf(student)).join(' + ')
     try {
       return work ? [{ name, ...takeIn(work, names) }] : []
-    } catch (error) {
-      if (error instanceof RejectedSubmission) return []
-      throw error
+    } catch {
+      // The grade of this submission has the reason.
+      return []
     }
   })
 }

@@ -19,6 +19,8 @@ export interface Columns {
   /** Columns that may name a student's group. */
   readonly groups: readonly number[]
   readonly submitted: number
+  /** Moodle's columns that may have a student's own due date: one for it, and the status, which names an extension. */
+  readonly due: readonly number[]
   /** Moodle's columns for the grade and the maximum grade. */
   readonly grade: number
   readonly maximum: number
@@ -58,6 +60,7 @@ export function columnsOf(table: Table, idColumn?: string): Columns {
     login: table.indexOf('github_username', ...(table.indexOf('github_id') >= 0 ? ['username'] : [])),
     groups: own(GROUPS),
     submitted: table.indexOf('Last modified (submission)'),
+    due: [],
     grade: -1,
     maximum: -1,
   }
@@ -94,8 +97,9 @@ export function participantNumber(cell: string): string | undefined {
 }
 
 /**
- * A grading worksheet begins with the participant and the name. Later come the group, the grade, the maximum grade, "can be changed" and the time of the submission.
- * If the columns were moved, their English names are used.
+ * The columns of a grading worksheet, in their order (`mod/assign/gradingtable.php`): participant, name, address, status,
+ * [from, due, cut-off], [group], grade, maximum grade, [state of the marking workflow], "can be changed", time of the
+ * submission. Those in brackets depend on the assignment. If the columns were moved, their English names are used.
  */
 function moodleColumns(table: Table, known: Columns): Columns | undefined {
   // In the tables of other platforms, `Section 1` or `Team 2` looks like a participant.
@@ -116,14 +120,23 @@ function moodleColumns(table: Table, known: Columns): Columns | undefined {
   const hasTimes = (index: number) => cellsOf(index).some((cell) => readTime(cell) !== undefined)
   const emails = places.filter((index) => cellsOf(index).some((cell) => /^\S+@\S+$/.test(cell)))
   const isName = new Set(cellsOf(id + 1)).size > rows.length / 2 && !emails.includes(id + 1)
+  const isDate = (index: number) => cellsOf(index).every((cell) => /^-?$|\p{Nd}{4}/u.test(cell))
+  const isFilled = (index: number) => cellsOf(index).every((cell) => /\p{L}/u.test(cell))
+  const afterGrade = found === undefined ? undefined : found + (isDate(found + 3) ? 3 : 4)
+  const beforeGrade = places.filter((index) => index > id + 1 && index < grade)
+  const from = beforeGrade.find(
+    (index) => index + 2 < grade && isFilled(index - 1) && [index, index + 1, index + 2].every(isDate),
+  )
+  const due = table.indexOf('Due date') >= 0 ? [table.indexOf('Due date')] : from === undefined ? [] : [from + 1]
   return {
     ...known,
     platform: 'Moodle',
+    due: [...due, ...beforeGrade.filter((index) => !isDate(index) && isFilled(index) && !emails.includes(index))],
     id,
     names: known.names.length > 0 ? known.names : isName ? [id + 1] : [],
     keys: [id, ...(isName ? [id + 1] : []), ...emails, ...known.keys],
-    groups: known.groups.length > 0 ? known.groups : places.filter((index) => index > id + 1 && index < grade),
-    submitted: known.submitted >= 0 ? known.submitted : found !== undefined ? found + 3 : places.findIndex(hasTimes),
+    groups: known.groups.length > 0 ? known.groups : beforeGrade,
+    submitted: known.submitted >= 0 ? known.submitted : (afterGrade ?? places.findIndex(hasTimes)),
     grade,
     maximum: table.indexOf('Maximum grade') >= 0 || grade < 0 ? table.indexOf('Maximum grade') : grade + 1,
   }

@@ -15,6 +15,7 @@ const MARKS_OF_FOLDER = new RegExp(`${MARK}{1,4}$`, 'i')
 const TEXT_ENDING = new RegExp(String.raw`(?<=\.ts)${MARK}?\.txt$`, 'i')
 
 export const CODE = new RegExp(String.raw`\.ts(${MARK}?\.txt)?$`)
+export const JSON_FILE = new RegExp(String.raw`\.json(${MARK}?\.txt)?$`, 'i')
 export const ARCHIVE = new RegExp(String.raw`\.(zip|tar|tgz|tar${MARK}?\.gz|rar|7z)$`, 'i')
 
 /** `queue.ts` for `queue.ts (1).txt` */

@@ -17,6 +17,17 @@ export interface Delivery extends Pick<FoundSubmission, 'source' | 'work' | 'pro
   /** Earlier submissions of the same student, which do not count. */
   readonly replaced: readonly string[]
   readonly ambiguous?: readonly AmbiguousFile[]
+  readonly doubts?: readonly Doubt[]
+  /** For the instructor. They hold no grade back. */
+  readonly remarks?: readonly string[]
+}
+
+/** A question about the points of a step that the files raise, whatever the judge says. */
+export interface Doubt {
+  readonly step: string
+  readonly text: string
+  /** The question matters only with this result. */
+  readonly onlyIf?: 'passed' | 'failed'
 }
 
 type Upload = FoundSubmission & { readonly student: Student }

@@ -9,8 +9,9 @@ import { basename, dirname, join } from 'node:path'
 import type { Lab } from '#course/runner/catalog.ts'
 import { NO_CODE, RejectedSubmission, readNote, type Work } from '../intake.ts'
 import { Allowance } from './allowance.ts'
-import { ARCHIVE, CODE } from './copy-names.ts'
+import { ARCHIVE, CODE, JSON_FILE } from './copy-names.ts'
 import { arrange, findCode, findLabsFolder, holdsWork, labNamed, type SubmittedFile } from './find-code.ts'
+import { arrangeHandIns, handInsBelow, hasOriginalName, holdsHandIns, NO_HAND_IN } from './find-hand-ins.ts'
 import { assignmentOf, hasOwners, type Owner, ownerOf } from './owners.ts'
 import { isCommonName } from './students.ts'
 import { archiveKind, unpack } from './unpack.ts'
@@ -35,6 +36,8 @@ export interface FoundSubmission {
 
 export interface Search {
   readonly labs: readonly Lab[]
+  /** True if hand-ins of incidents are wanted, in the place of code. */
+  readonly wantsHandIns?: boolean
   /** An empty folder for unpacked archives. It must exist until the submissions have been read. */
   readonly scratch: string
   /** The name of the assignment, if the folder of its repositories does not tell it. */
@@ -56,13 +59,15 @@ export async function findSubmissions(paths: readonly string[], search: Search):
   for (const path of paths) {
     const own = withoutExtension(basename(path))
     const above = basename(dirname(path))
-    const saysNothing = allAlike || isCommonName(own) || labNamed(own, search.labs) !== undefined
+    const isUnnamed = search.wantsHandIns === true && hasOriginalName(basename(path))
+    const saysNothing = isUnnamed || allAlike || isCommonName(own) || labNamed(own, search.labs) !== undefined
     const name = saysNothing && above !== '' ? above : own
-    const download = ownerOf(dirname(path), basename(path))
+    const download =
+      ownerOf(dirname(path), basename(path)) ?? (isUnnamed ? ownerOf(dirname(dirname(path)), above) : undefined)
     const place: Place = {
       owners: download?.owners ?? [{ name }],
       source: path,
-      known: download !== undefined,
+      known: download !== undefined || (search.wantsHandIns === true && paths.length > 1 && isPlainFolder(path)),
       assignment: assignmentOf(above) ?? search.assignment,
     }
     const inside = await new Finder(search).search(path, place, 0, run)
@@ -74,6 +79,11 @@ export async function findSubmissions(paths: readonly string[], search: Search):
     found.push(...(any ? several : [{ ...inside[0]!, owner: place.owners[0]!, source: path }]))
   }
   return found
+}
+
+/** Not the download of a platform. */
+function isPlainFolder(path: string): boolean {
+  return orFalse(() => !hasOwners(path)) && assignmentOf(basename(path)) === undefined
 }
 
 interface Place {
@@ -93,13 +103,30 @@ interface PlaceToSearch extends Place {
 class Finder {
   readonly #labs: readonly Lab[]
   readonly #scratch: string
+  readonly #wantsHandIns: boolean
 
-  constructor({ labs, scratch }: Search) {
+  constructor({ labs, scratch, wantsHandIns = false }: Search) {
+    this.#wantsHandIns = wantsHandIns
     this.#labs = labs
     this.#scratch = scratch
   }
 
+  /** What cannot be read costs only the submission that it belongs to. */
   async search(path: string, place: Place, depth: number, allowance: Allowance): Promise<FoundSubmission[]> {
+    try {
+      const inside = await this.#search(path, place, depth, allowance)
+      const reword = (each: FoundSubmission) => (each.problem === NO_CODE ? { ...each, problem: NO_HAND_IN } : each)
+      return this.#wantsHandIns ? inside.map(reword) : inside
+    } catch (error) {
+      return nothing(place, `it cannot be read: ${(error as Error).message}`)
+    }
+  }
+
+  #holdsWork(path: string, isOfOneStudent: boolean): boolean {
+    return this.#wantsHandIns ? holdsHandIns(path, isOfOneStudent) : holdsWork(path, this.#labs)
+  }
+
+  async #search(path: string, place: Place, depth: number, allowance: Allowance): Promise<FoundSubmission[]> {
     const stat = lstatSync(path, { throwIfNoEntry: false })
     if (!stat) return nothing(place, 'there is no such file or folder')
     if (depth > MAX_DEPTH || stat.isSymbolicLink()) return nothing(place)
@@ -109,13 +136,17 @@ class Finder {
     const entries = readdirSync(path, { withFileTypes: true })
       .filter(({ name }) => !name.startsWith('.') && !['node_modules', '__MACOSX'].includes(name))
       .sort((a, b) => (a.name < b.name ? -1 : 1))
-    if (entries.length === 0) return nothing(place, readdirSync(path).length > 0 ? undefined : 'it is empty')
+    if (readdirSync(path).length === 0) return nothing(place, 'it is empty')
     const isArchive = (name: string) => {
-      const stat = lstatSync(join(path, name))
-      return stat.isFile() && (ARCHIVE.test(name) || archiveKind(join(path, name)) !== undefined)
+      const file = join(path, name)
+      return orFalse(() => lstatSync(file).isFile() && (ARCHIVE.test(name) || archiveKind(file) !== undefined))
     }
     const archives = entries.flatMap(({ name }) => (isArchive(name) ? [name] : []))
-    if (!hasOwners(path) && holdsWork(path, this.#labs) && (place.known || !this.#holdsPeople(path))) {
+    if (
+      (place.known || !hasOwners(path)) &&
+      this.#holdsWork(path, place.known) &&
+      (place.known || !this.#holdsPeople(path))
+    ) {
       const others: FoundSubmission[] = []
       for (const name of archives) others.push(...(await this.search(join(path, name), place, depth + 1, allowance)))
       return [...this.#found(path, place), ...others.filter(({ work }) => work)]
@@ -141,8 +172,9 @@ class Finder {
     return readdirSync(path, { withFileTypes: true }).some(({ name, parentPath }) => {
       const folder = join(parentPath, name)
       const isPart = ['src', 'labs'].includes(name) || labNamed(name, this.#labs) !== undefined
-      if (isPart || !lstatSync(folder).isDirectory()) return false
-      return findLabsFolder(folder, this.#labs) !== undefined || holdsWork(folder, this.#labs)
+      if (isPart || !orFalse(() => lstatSync(folder).isDirectory())) return false
+      if (this.#wantsHandIns && name.startsWith('.')) return false
+      return orFalse(() => findLabsFolder(folder, this.#labs) !== undefined || this.#holdsWork(folder, false))
     })
   }
 
@@ -175,14 +207,17 @@ class Finder {
   async #searchFile(path: string, place: Place, depth: number, outer: Allowance): Promise<FoundSubmission[]> {
     const name = basename(path)
     if (ENTERED.some(([pattern]) => pattern.test(name))) return nothing(place)
-    if (lstatSync(path).size === 0) return nothing(place, `${name} is empty`)
     const kind = archiveKind(path)
+    if (this.#wantsHandIns && !kind && !ARCHIVE.test(name) && (depth === 0 || JSON_FILE.test(name))) {
+      return found(arrangeHandIns([path]), place)
+    }
+    if (lstatSync(path).size === 0) return nothing(place, `${name} is empty`)
     if (!kind) return nothing(place, `${name} is neither a folder nor a zip, tar.gz or tar archive`)
     const folder = join(mkdtempSync(join(this.#scratch, 'archive-')), withoutExtension(name))
     mkdirSync(folder)
     const allowance = outer.forArchive(lstatSync(path).size)
     try {
-      await unpack(path, kind, folder, allowance)
+      await unpack(path, kind, folder, allowance, this.#wantsHandIns ? JSON_FILE : CODE)
     } catch (error) {
       if (error instanceof RejectedSubmission) return nothing(place, error.message)
       throw error
@@ -191,6 +226,7 @@ class Finder {
   }
 
   #found(path: string, place: Place): FoundSubmission[] {
+    if (this.#wantsHandIns) return found(arrangeHandIns(handInsBelow(path)), place, readOwnId(path))
     const within = labNamed(basename(path), this.#labs) ?? place.lab
     return found(findCode(path, this.#labs, within), place, readOwnId(path))
   }
@@ -210,7 +246,16 @@ function nothing({ owners, source, assignment }: Place, problem?: string): Found
 }
 
 function withoutExtension(name: string): string {
-  return name.normalize('NFC').replace(ARCHIVE, '')
+  return name.normalize('NFC').replace(ARCHIVE, '').replace(JSON_FILE, '')
+}
+
+/** For a question about an entry that may be unreadable. The search of that entry reports the error. */
+function orFalse(ask: () => boolean): boolean {
+  try {
+    return ask()
+  } catch {
+    return false
+  }
 }
 
 /** From the folder with the labs, or its parent folder. */

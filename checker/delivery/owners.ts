@@ -54,12 +54,33 @@ function isPlatformName(name: string): boolean {
 /** Undefined for entries without an owner. */
 export function ownerOf(folder: string, entry: string): Owned | undefined {
   if (REPOSITORIES.test(entry)) return undefined
-  const own = MOODLE.exec(entry)?.groups ?? CANVAS.exec(entry)?.groups
-  if (own) return { owners: [{ id: own.id!, name: own.name!, entry, ...(own.late && { late: true }) }], file: own.file }
+  const moodle = MOODLE.exec(entry)?.groups
+  if (moodle) return { owners: [{ id: moodle.id!, name: moodle.name!, entry }], file: moodle.file }
+  const [canvas] = canvasReadings(entry)
+  if (canvas) return canvas
   const blackboard = BLACKBOARD.exec(entry)?.groups
   if (blackboard) return { owners: [ownerOfAttempt(folder, blackboard)], file: blackboard.file }
-  const owners = readMetadata(folder)[entry]?.[':submitters']
-  return owners && { owners: owners.map(ownerOfMetadata(readMetadata(folder)[entry]![':created_at'])) }
+  const { ':submitters': submitters, ':created_at': created } = readMetadata(folder)[entry] ?? {}
+  const known = Array.isArray(submitters) ? submitters.filter((each) => typeof each === 'object' && each !== null) : []
+  return known.length > 0 ? { owners: known.map(ownerOfMetadata(created)) } : undefined
+}
+
+/**
+ * Canvas keeps the underscores in a group's name, so `team_1_12345_67890_labs.zip` can be read in two ways. The likeliest
+ * comes first: the id follows `LATE`, and a short number before two long ones belongs to the name.
+ */
+export function canvasReadings(entry: string): Owned[] {
+  const readings: Owned[] = []
+  let before = ''
+  for (let own = CANVAS.exec(entry)?.groups; own; own = CANVAS.exec(entry.slice(before.length))?.groups) {
+    const owner: Owner = { id: own.id!, name: before + own.name!, entry, ...(own.late && { late: true }) }
+    if (own.late) return [{ owners: [owner], file: own.file }]
+    readings.push({ owners: [owner], file: own.file })
+    before = `${owner.name}_`
+  }
+  const endsName = ({ owners: [owner] }: Owned) =>
+    /^\d\d?_(\d\d?_)*\d{3,}_(\d{3,}_|(text|link)\.html$)/.test(entry.slice(owner!.name.length + 1))
+  return readings.toSorted((a, b) => Number(endsName(a)) - Number(endsName(b)))
 }
 
 /** The first line of the attempt's text ends with the user's name: `Name: Jürg Maier (jmaier)`. */

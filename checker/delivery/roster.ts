@@ -7,6 +7,8 @@ export interface Person {
   readonly name: string
   /** The time of the submission, as the platform writes it. */
   readonly submitted?: string
+  /** The student's own due date in Moodle, as it is written there. */
+  readonly due?: string
   /** All names that may identify this person in the name of a folder, as `keyOf` writes them. */
   readonly keys: readonly string[]
   /** The account on GitHub. A repository is named `assignment-login`. */
@@ -44,8 +46,17 @@ export function peopleIn(table: Table, idColumn?: string): (Person | undefined)[
     const submitted = cell(columns.submitted)
     const login = cell(columns.login).toLowerCase() || undefined
     const groups = columns.groups.map(cell).filter((group) => group !== '')
-    return { id, name, keys, login, groups, isParticipant, ...(/\d/.test(submitted) && { submitted }) }
+    // An extension in the status goes before the due date.
+    const due = columns.due.flatMap((index) => datesIn(cell(index))).at(-1)
+    const times = { ...(/\p{Nd}/u.test(submitted) && { submitted }), ...(due && { due }) }
+    return { id, name, keys, login, groups, isParticipant, ...times }
   })
+}
+
+/** A date alone, or one in a status: `Submitted for grading - Extension granted until: Sunday, 8 March 2026, 11:59 PM`. */
+function datesIn(cell: string): string[] {
+  const parts = cell.split(' - ').map((part) => part.replace(/^[^:：\p{Nd}]*[:：]\s*/u, ''))
+  return parts.filter((part) => /\p{Nd}{4}/u.test(part) && /\p{Nd}[:.]\p{Nd}{2}/u.test(part))
 }
 
 /** Spreadsheet programs may write the number 4711 as 4711.0. */

@@ -7,11 +7,13 @@
  */
 import type { Decisions } from '../decisions.ts'
 import type { FoundSubmission } from './find-submissions.ts'
-import { isFromMoodle, type Owner } from './owners.ts'
+import { canvasReadings, isFromMoodle, type Owner } from './owners.ts'
 import { keyOf, mentions, type Person, type Roster, slugOf } from './roster.ts'
 
 export interface Student extends Owner {
   readonly id: string
+  /** The student's own due date on the platform. */
+  readonly due?: string
   /** True if the id is from the submission itself. It must never replace the submission of another student. */
   readonly claimed?: true
   /** The reason why the roster has no match. */
@@ -48,14 +50,30 @@ export function nameOf({ name }: Owner): string {
 
 export function identify(found: FoundSubmission, course: Course): Student[] {
   const { roster = [], groups = [] } = course
-  const matched = byDecision(found.owner, course) ?? byRules(found, course)
+  const owner = likeliestReading(found.owner, roster)
+  const matched = byDecision(owner, course) ?? byRules({ ...found, owner }, course)
   const students = matched.map((student): Student => (found.claimed ? { ...student, claimed: true } : student))
   const partners = students.flatMap(({ id, question, submitted, late, claimed }) => {
     const group = question ? [] : (groups.find((members) => members.includes(id)) ?? [])
     const shared = { ...(submitted && { submitted }), ...(late && { late }), ...(claimed && { claimed }) }
-    return group.map((partner): Student => ({ id: partner, name: withId(roster, partner).name, ...shared }))
+    return group.map((partner): Student => {
+      const { name, due } = withId(roster, partner)
+      return { id: partner, name, ...(due && { due }), ...shared }
+    })
   })
   return [...students, ...partners].filter(({ id }, at, all) => all.findIndex((each) => each.id === id) === at)
+}
+
+/** A name from Canvas may have several numbers that could be the id. The roster tells which one is. */
+function likeliestReading(owner: Owner, roster: Roster): Owner {
+  const readings = isFromMoodle(owner) ? [] : canvasReadings(owner.entry ?? '').flatMap(({ owners }) => owners)
+  const fits = ({ id, name }: Owner) =>
+    roster.some(
+      (person) =>
+        person.id === id &&
+        (mentions(name, person.name) || person.groups.some((each) => slugOf(each) === slugOf(name))),
+    )
+  return readings.find(fits) ?? owner
 }
 
 function byDecision(owner: Owner, { owners = {}, roster = [] }: Course): Student[] | undefined {
@@ -162,6 +180,6 @@ function withId(roster: Roster, id: string): Student {
   return person ? studentOf(person) : { id, name: id }
 }
 
-function studentOf({ id, name, submitted }: Person): Student {
-  return { id, name, ...(submitted && { submitted }) }
+function studentOf({ id, name, submitted, due }: Person): Student {
+  return { id, name, ...(submitted && { submitted }), ...(due && { due }) }
 }

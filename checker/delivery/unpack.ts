@@ -26,12 +26,8 @@ import { Allowance } from './allowance.ts'
 import { ARCHIVE, CODE } from './copy-names.ts'
 
 const IGNORED = /(^|\/)(node_modules|\.git|__MACOSX)(\/|$)|(^|\/)\._[^/]*$/
-/** Code, archives, and files that name the owner. */
-const WANTED = [
-  CODE,
-  ARCHIVE,
-  /(^|\/)(student\.txt|submission_metadata\.yml)$|_(text|link)\.html$|_attempt_[\d-]+\.txt$/i,
-]
+/** Besides the work itself: archives, and files that name the owner. */
+const WANTED = [ARCHIVE, /(^|\/)(student\.txt|submission_metadata\.yml)$|_(text|link)\.html$|_attempt_[\d-]+\.txt$/i]
 /** Other folders of a checkout, which are skipped. */
 const GIVEN = /(^|\/)(kit|checker|solutions|given|tests)\/(?!.*\/src\/)/
 
@@ -56,14 +52,19 @@ export function archiveKind(file: string): ArchiveKind | undefined {
   return head.toString('latin1', 257, 262) === 'ustar' ? 'tar' : undefined
 }
 
-/** Throws RejectedSubmission if the archive is refused or cannot be read. */
+/**
+ * Throws RejectedSubmission if the archive is refused or cannot be read.
+ *
+ * @param work matches the names of the files to grade
+ */
 export async function unpack(
   archive: string,
   kind: ArchiveKind,
   folder: string,
   allowance = Allowance.ofRun().forArchive(statSync(archive).size),
+  work = CODE,
 ): Promise<void> {
-  const target = new Target(folder, allowance)
+  const target = new Target(folder, allowance, work)
   try {
     if (kind === 'rar' || kind === '7z') throw new RejectedSubmission(`a ${kind} archive cannot be read: hand in a zip`)
     if (kind === 'zip') await unpackZip(archive, target)
@@ -129,15 +130,17 @@ async function unpackTar(archive: string, kind: ArchiveKind, target: Target): Pr
 
 class Target {
   readonly #folder: string
+  readonly #wanted: readonly RegExp[]
   readonly allowance: Allowance
 
-  constructor(folder: string, allowance: Allowance) {
+  constructor(folder: string, allowance: Allowance, work: RegExp) {
+    this.#wanted = [work, ...WANTED]
     this.#folder = folder
     this.allowance = allowance
   }
 
   wants(path: string): boolean {
-    return !IGNORED.test(path) && WANTED.some((pattern) => pattern.test(path)) && !GIVEN.test(path)
+    return !IGNORED.test(path) && this.#wanted.some((pattern) => pattern.test(path)) && !GIVEN.test(path)
   }
 
   folder(path: string): void {

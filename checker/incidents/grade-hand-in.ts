@@ -21,15 +21,13 @@ import { prepareReplays } from './replay.ts'
 
 export interface Judged {
   /** "needs a look" has no points yet: the instructor decides. */
-  readonly status: 'solved' | 'not solved' | 'needs a look' | 'missing'
+  readonly status: 'solved' | 'not solved' | 'needs a look'
   readonly reasons: readonly string[]
 }
 
-export async function createGrader(
-  root: string,
-  isolation: Isolation,
-  bounds: Bounds,
-): Promise<(incident: Incident, handIn: HandIn) => Promise<Judged>> {
+export type Grader = (incident: Incident, handIn: HandIn) => Promise<Judged>
+
+export async function createGrader(root: string, isolation: Isolation, bounds: Bounds): Promise<Grader> {
   const replay = await prepareReplays(root, isolation, bounds)
   let parts: KitParts | undefined
 

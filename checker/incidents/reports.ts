@@ -1,68 +1,95 @@
-/** The results of incidents as a table, as CSV, and as a page for each student. What a hand-in says stays text in all of them. */
-import { mkdirSync, writeFileSync } from 'node:fs'
+/** The grades of incidents in their own words: as a table in the terminal, and as `incidents.csv`. */
 import { join } from 'node:path'
+import type { Lab } from '#course/runner/catalog.ts'
 import { alignColumns } from '#course/terminal/layout.ts'
-import { INCIDENTS } from '#incidents/list.ts'
+import type { Roster } from '../delivery/roster.ts'
 import { writeTable } from '../delivery/spreadsheet.ts'
-import { pageOf } from '../reports/page.ts'
-import { escapeMarkup, plainLine } from '../reports/plain-text.ts'
-import { type IncidentGrade, POINTS, type StudentGrade } from './grade-incidents.ts'
-import { listCommands } from './list-commands.ts'
+import type { ClassRow } from '../reports/class-page.ts'
+import { plainLine, plainText } from '../reports/plain-text.ts'
+import { sandboxNote } from '../reports/sandbox-note.ts'
+import { studentPage } from '../reports/student-page.ts'
+import { writeWhole } from '../store.ts'
+import { numberOfIncident } from './steps.ts'
 
-const titleOf = ({ incident }: IncidentGrade) => `Incident ${INCIDENTS.indexOf(incident) + 1}`
-const pointsOf = ({ incidents }: StudentGrade) => incidents.reduce((sum, { points }) => sum + points, 0)
-const totalOf = (grade: StudentGrade) => `${pointsOf(grade)} of ${POINTS * grade.incidents.length}`
+interface Line {
+  readonly id: string
+  readonly name: string
+  /** One for each incident. Points in doubt are empty. */
+  readonly cells: readonly { readonly status: string; readonly points: string }[]
+  readonly points: string
+  readonly maxPoints: number
+  readonly notes: readonly string[]
+}
 
-export function tableOf(grades: readonly StudentGrade[]): string {
-  const rows = grades.map((grade) => [
-    plainLine(grade.student.id),
-    ...grade.incidents.map(({ status }) => status),
-    totalOf(grade),
+/** Of a file's name, without `.html.tmp`. */
+const MAX_NAME = 200
+
+export function tableOfIncidents(rows: readonly ClassRow[], lab: Lab, roster: Roster): string {
+  const lines = linesOf(rows, lab, roster)
+  const table = alignColumns([
+    ['Student', ...titlesOf(lab), 'Points'],
+    ...lines.map(({ id, cells, points, maxPoints }) => [
+      id,
+      ...cells.map(({ status }) => status),
+      `${points || '?'} of ${maxPoints}`,
+    ]),
   ])
-  const notes = grades.flatMap(({ student, incidents, notes }) => {
-    const doubts = incidents
-      .filter(({ status }) => status === 'needs a look')
-      .map((each) => `${titleOf(each)}: ${each.reasons[0]}`)
-    return [...doubts, ...notes].map((note) => `  ${plainLine(student.id)}: ${plainLine(note)}`)
-  })
-  const table = alignColumns([['Student', ...(grades[0]?.incidents ?? []).map(titleOf), 'Points'], ...rows])
-  return [table, ...(notes.length > 0 ? ['', 'Who needs a look', ...notes] : [])].join('\n')
+  const notes = lines.flatMap(({ id, notes }) => notes.map((note) => `  ${id}: ${note}`))
+  const sandbox = sandboxNote(rows.flatMap(({ grade }) => grade.labs))
+  return [table, ...(notes.length > 0 ? ['', 'Who needs a look', ...notes] : []), '', ...sandbox].join('\n')
 }
 
-/** Returns what was written, for people. */
-export function writeReports(out: string, grades: readonly StudentGrade[], sandbox: string): string {
-  const folder = join(out, 'incidents')
-  mkdirSync(folder, { recursive: true })
-  const rows = grades.map((grade) => ({
-    id: plainLine(grade.student.id),
-    name: plainLine(grade.student.name),
-    ...Object.fromEntries(
-      grade.incidents.map((each) => [titleOf(each), each.status === 'needs a look' ? '' : `${each.points}`]),
-    ),
-    points: `${pointsOf(grade)}`,
-    notes: grade.notes.map(plainLine).join('; '),
+/** Unlike the other reports, these stay when a later run grades labs into the same folder. */
+export function writeIncidentReports(out: string, rows: readonly ClassRow[], lab: Lab, roster: Roster): string {
+  const titles = titlesOf(lab)
+  const lines = linesOf(rows, lab, roster).map(({ id, name, cells, points, notes }) => ({
+    id,
+    name,
+    ...Object.fromEntries(cells.map((cell, at) => [titles[at], cell.points])),
+    points,
+    notes: notes.join('; '),
   }))
-  writeFileSync(join(out, 'incidents.csv'), writeTable(Object.keys(rows[0] ?? {}), rows))
-  for (const grade of grades) {
-    const { id, name } = grade.student
-    const body = `<p>${totalOf(grade)} points. ${escapeMarkup(sandbox)}</p>\n${grade.incidents.map(sectionOf).join('\n')}`
-    writeFileSync(
-      join(folder, `${encodeURIComponent(Buffer.from(id).toString()).slice(0, 200)}.html`),
-      pageOf(`Incidents: ${name}`, body),
-    )
+  writeWhole(join(out, 'incidents.csv'), writeTable(['id', 'name', ...titles, 'points', 'notes'], lines))
+  for (const { grade, final } of rows) {
+    const name = encodeURIComponent(Buffer.from(grade.id).toString()).slice(0, MAX_NAME)
+    writeWhole(join(out, 'incidents', `${name}.html`), studentPage(grade, final))
   }
-  return `Points: ${join(out, 'incidents.csv')}\nA report for each student, with the commands: ${folder}`
+  return `Points: ${join(out, 'incidents.csv')}. Reports with the commands: ${join(out, 'incidents')}`
 }
 
-function sectionOf(grade: IncidentGrade): string {
-  const { incident, status, reasons, points, handIn } = grade
-  const block = (title: string, text: string) =>
-    `<details open><summary>${escapeMarkup(title)}</summary><pre>${escapeMarkup(text)}</pre></details>`
-  return [
-    `<h2>${titleOf(grade)}: ${escapeMarkup(incident.title)}</h2>`,
-    `<p class="${status === 'solved' ? 'good' : 'bad'}">${status}, ${points} of ${POINTS} points${handIn ? `, seed ${handIn.seed}` : ''}</p>`,
-    ...reasons.map((reason) => `<p>${escapeMarkup(reason)}</p>`),
-    ...(handIn ? [block('Commands, as the API server got them', listCommands(handIn.moves).join('\n') || 'none')] : []),
-    ...Object.entries(handIn?.code ?? {}).map(([path, text]) => block(path, text)),
-  ].join('\n')
+function titlesOf({ steps }: Lab): string[] {
+  return steps.map(({ id }) => `Incident ${numberOfIncident(id)}`)
+}
+
+/** Those on the roster who have handed in nothing come last. */
+function linesOf(rows: readonly ClassRow[], lab: Lab, roster: Roster): Line[] {
+  const maxPoints = lab.steps.reduce((sum, { points }) => sum + points, 0)
+  const cells = lab.steps.map(() => ({ status: 'missing', points: '0' }))
+  const absent = roster
+    .filter(({ id }) => !rows.some(({ grade }) => grade.id === id))
+    .map(({ id, name }) => ({ id: plainLine(id), name: plainLine(name), cells, points: '0', maxPoints, notes: [] }))
+  return [...rows.map((row) => lineOf(row, lab)), ...absent]
+}
+
+function lineOf({ grade, final }: ClassRow, lab: Lab): Line {
+  const steps = grade.labs.flatMap((each) => each.steps)
+  const cells = lab.steps.map(({ id }) => {
+    const status = steps.find(({ step }) => step === id)?.status
+    if (!status || final.questions.some((question) => question.startsWith(`${id}: `))) {
+      return { status: status ? 'needs a look' : 'grade again', points: '' }
+    }
+    const word = status === 'passed' ? 'solved' : status === 'not begun' ? 'missing' : 'not solved'
+    return { status: word, points: String(final.steps.find(({ step }) => step === id)?.points) }
+  })
+  const problem = grade.status === 'graded' ? [] : [`${grade.status}: ${grade.reason}`]
+  const remarks = (grade.remarks ?? []).filter((remark) => !final.questions.some((each) => each.includes(remark)))
+  const notes = [...problem, ...final.questions, grade.assumption ?? [], ...remarks, ...final.notes].flat()
+  return {
+    id: plainLine(grade.id),
+    name: plainLine(grade.name),
+    cells,
+    points: final.questions.length > 0 || grade.status === 'error' ? '' : String(final.points),
+    maxPoints: final.maxPoints,
+    notes: notes.map((note) => plainText(note).replace(/\s/g, ' ')),
+  }
 }

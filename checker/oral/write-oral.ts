@@ -5,7 +5,7 @@
  * graded code changes.
  */
 import { createHash, randomInt } from 'node:crypto'
-import { existsSync, readFileSync, rmSync } from 'node:fs'
+import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { guideSection, readCatalog } from '#course/runner/catalog.ts'
@@ -18,7 +18,7 @@ import { judgeSubmission } from '../judge-submission.ts'
 import { onlySteps } from '../merge.ts'
 import { type KitParts, readKitParts } from '../pristine-tree.ts'
 import { createLimit, defaultLabsAtOnce, type RunOptions } from '../run.ts'
-import { fileNameOf, writeWhole } from '../store.ts'
+import { fileNameOf, readStored, writeWhole } from '../store.ts'
 import { findCaughtChange, type JudgeStep } from './caught-change.ts'
 import { type Exam, keyPage, sheetsPage } from './oral-pages.ts'
 import { drawQuestions } from './questions.ts'
@@ -42,9 +42,14 @@ export async function writeOral(
   const limit = createLimit(run.labsAtOnce ?? defaultLabsAtOnce())
   const graded = grades.filter(({ status }) => status === 'graded')
   const deliveryOf = new Map(deliveries.map((delivery) => [delivery.student.id, delivery]))
-  const exams = await Promise.all(
-    graded.map((grade) => limit(() => examFor(grade, deliveryOf.get(grade.id), folder, options))),
-  )
+  const failures: string[] = []
+  const tryExamFor = (grade: SubmissionGrade) =>
+    examFor(grade, deliveryOf.get(grade.id), folder, options).catch((error: Error) => {
+      run.bounds.signal?.throwIfAborted()
+      failures.push(`No sheet for ${grade.name}. Run the command again: ${error.message}`)
+      return []
+    })
+  const exams = (await Promise.all(graded.map((grade) => limit(() => tryExamFor(grade))))).flat()
 
   rmSync(join(folder, 'sheets'), { recursive: true, force: true })
   for (const exam of exams) writeWhole(join(folder, 'sheets', `${fileNameOf(exam.id)}.html`), sheetsPage([exam]))
@@ -67,6 +72,7 @@ export async function writeOral(
       'No sheet, because nothing was graded',
       grades.filter(({ status }) => status !== 'graded'),
     ),
+    ...failures,
   ]
 }
 
@@ -89,7 +95,7 @@ async function examFor(
     .update(JSON.stringify([due, passedIds, texts]))
     .digest('hex')
   const file = join(folder, 'kept', `${fileNameOf(id)}.json`)
-  const kept = existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as KeptExam) : undefined
+  const kept = readStored(file, parseExam, 'The student gets a new sheet: print it again.')
   if (kept?.basis === basis) return { ...kept, name }
 
   options.bounds.signal?.throwIfAborted()
@@ -112,6 +118,11 @@ async function examFor(
   }
   writeWhole(file, JSON.stringify(exam))
   return exam
+}
+
+function parseExam(text: string): KeptExam | undefined {
+  const exam = JSON.parse(text) as KeptExam
+  return typeof exam.id === 'string' && Array.isArray(exam.questions) ? exam : undefined
 }
 
 function guideAddresses(root: string): Map<string, string> {

@@ -61,6 +61,7 @@ function concerns({ grade, final }: ClassRow): string[] {
   return [
     ...(status === 'graded' ? [] : [`${status}: ${reason}`]),
     ...(assumption ? [assumption] : []),
+    ...(grade.remarks ?? []),
     ...(isSettled && late && final.lateDays === 0 ? ['Canvas says that it is late; no points were deducted'] : []),
     ...about(only('timeout'), 'did not finish'),
     ...about(only('output', 'memory', 'error'), 'could not be judged completely'),

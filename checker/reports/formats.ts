@@ -6,6 +6,7 @@ import type { Decisions } from '../decisions.ts'
 import { writeTable } from '../delivery/spreadsheet.ts'
 import { type FinalStep, finalGrade } from '../final-grade.ts'
 import type { SubmissionGrade } from '../grade.ts'
+import { isIncident } from '../incidents/steps.ts'
 import type { Isolation } from '../isolate.ts'
 import type { StepGrade } from '../judge.ts'
 import type { ClassRow } from './class-page.ts'
@@ -221,7 +222,7 @@ function exercismOf(row: ClassRow): unknown {
       status: step.status === 'passed' ? 'pass' : step.status === 'wrong' ? 'fail' : 'error',
       message: step.status === 'passed' ? null : step.text,
       output: null,
-      test_code: `npm run lab ${step.step}`,
+      test_code: isIncident(step.step) ? 'npm run incident check' : `npm run lab ${step.step}`,
       task_id: index + 1,
     })),
   }

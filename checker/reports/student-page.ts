@@ -3,6 +3,7 @@ import { indent } from '#course/terminal/layout.ts'
 import type { FinalGrade } from '../final-grade.ts'
 import type { SubmissionGrade } from '../grade.ts'
 import { isHidden } from '../hidden-tests.ts'
+import { INCIDENTS_FOLDER, isIncident } from '../incidents/steps.ts'
 import type { LabGrade, StepGrade } from '../judge.ts'
 import { pageOf } from './page.ts'
 import { escapeMarkup, plainLine, plainText } from './plain-text.ts'
@@ -11,7 +12,7 @@ import { sandboxNote } from './sandbox-note.ts'
 export function studentText(grade: SubmissionGrade, final: FinalGrade): string {
   const lines = [plainLine(grade.name), ...remarks(grade, final), '']
   for (const lab of grade.labs) {
-    lines.push(`Lab ${lab.lab} · ${lab.title}`, '')
+    lines.push(headingOf(lab), '')
     for (const step of toldSteps(lab, final)) {
       lines.push(`${MARKS[kindOf(step)]} ${step.step.padEnd(4)} ${titleOf(step)}: ${summaryOf(step)}`)
       const report = reportOf(step)
@@ -47,7 +48,11 @@ function labSection(lab: LabGrade, final: FinalGrade): string {
     const open = kindOf(step) === 'bad' ? ' open' : ''
     return `<details${open}><summary>${line}</summary><pre>${escapeMarkup(report)}</pre></details>`
   })
-  return `<section><h2>Lab ${lab.lab} · ${escapeMarkup(lab.title)}</h2>\n${steps.join('\n')}\n</section>`
+  return `<section><h2>${escapeMarkup(headingOf(lab))}</h2>\n${steps.join('\n')}\n</section>`
+}
+
+function headingOf({ lab, name, title }: LabGrade): string {
+  return name === INCIDENTS_FOLDER ? title : `Lab ${lab} · ${title}`
 }
 
 /** The steps as the student may see them. */
@@ -70,10 +75,11 @@ function titleOf({ title, star }: StepGrade): string {
 }
 
 export function summaryOf({ status, points, maxPoints, passed, total }: StepGrade): string {
-  const tests = status === 'wrong' ? `${passed} of ${total} tests pass` : status
+  const tests = status === 'wrong' && total > 0 ? `${passed} of ${total} tests pass` : status
   return `${tests}, ${points} of ${maxPoints} points`
 }
 
-function reportOf({ status, report, detail }: StepGrade): string {
-  return status === 'passed' ? '' : plainText(report || detail)
+/** The report of an incident has the commands, which are of interest whatever the result. */
+function reportOf({ step, status, report, detail }: StepGrade): string {
+  return status === 'passed' && !isIncident(step) ? '' : plainText(report || detail)
 }

@@ -39,6 +39,7 @@ export function tableOf(grades: readonly SubmissionGrade[], paint: Paint, decisi
       : `${final.questions.length > 0 ? '?' : final.points} of ${final.maxPoints}`
     const remarks = [
       ...final.notes.map((note) => `    ${plainLine(note)}`),
+      ...(grade.remarks ?? []).map((remark) => `    ${plainLine(remark)}`),
       ...final.questions.map((question) => `    ${paint.bad('?')} ${plainText(question).replaceAll('\n', ' ')}`),
     ]
     if (grade.status !== 'graded') {

@@ -3,12 +3,13 @@
  *
  * The command runs as it does for an instructor. Only the judge is a stand-in, which knows right code by its text.
  */
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { strFromU8, unzipSync } from 'fflate'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { courseSteps, readCatalog } from '#course/runner/catalog.ts'
+import { ownerOf } from '../../../checker/delivery/owners.ts'
 import { readTable } from '../../../checker/delivery/spreadsheet.ts'
 import { zipOf } from '../../../checker/delivery/zip-of.ts'
 import { gradeLab } from '../../../checker/judge.ts'
@@ -311,4 +312,83 @@ it('Gradescope, with optional steps', async () => {
   ])
   put('results/overrides.yaml', 'students: { s1: { excused: ["6.2"] } }')
   expect(await week(['6.2'], '2026-12-15 10:00:00', '--step', '6.2')).toEqual(['', `${second}`, ''])
+})
+
+const DUE_MARCH_1 = `due: 2026-03-01T23:59\ntime_zone: Europe/Berlin\n${LATE}`
+const ENGLISH = 'Grade,Maximum grade,Grade can be changed,Last modified (submission),Last modified (grade)'
+const GERMAN = 'Bewertung,Bestwertung,Workflow,Änderbar,Zuletzt geändert (Abgabe),Zuletzt geändert (Bewertung)'
+const [ON_TIME, TOO_LATE] = ['"Samstag, 28. Februar 2026, 20:14"', '"Donnerstag, 5. März 2026, 20:14"']
+
+it.each([
+  {
+    what: 'a due date for each student',
+    cells: ['100', '60'],
+    sheet: `Identifier,Full name,Status,Allow submissions from,Due date,Cut-off date,${ENGLISH}
+Participant 101,Ann Lee,Submitted,,"Sunday, 8 March 2026, 11:59 PM",,,100.00,Yes,"Thursday, 5 March 2026, 8:14 PM",-
+Participant 102,Bo Kim,Submitted,,"Sunday, 1 March 2026, 11:59 PM",,,100.00,Yes,"Thursday, 5 March 2026, 8:14 PM",-`,
+  },
+  {
+    what: 'an extension in the status',
+    cells: ['80', '60'],
+    sheet: `Identifier,Full name,Status,${ENGLISH}
+Participant 101,Ann Lee,"Submitted - Extension granted until: Tuesday, 3 March 2026, 11:59 PM",,100.00,Yes,"Thursday, 5 March 2026, 8:14 PM",-
+Participant 102,Bo Kim,Submitted - 3 days 20 hours late,,100.00,Yes,"Thursday, 5 March 2026, 8:14 PM",-`,
+  },
+  {
+    what: 'a marking workflow, in German',
+    cells: ['60', '100'],
+    sheet: `ID,Vollständiger Name,Status,${GERMAN}
+Teilnehmer/in101,Ann Lee,Abgegeben,,"100,00",Unbewertet,Ja,${TOO_LATE},-
+Teilnehmer/in102,Bo Kim,Abgegeben,,"100,00",Unbewertet,Ja,${ON_TIME},-`,
+  },
+  {
+    what: 'both, in German',
+    cells: ['100', '60'],
+    sheet: `ID,Vollständiger Name,Status,Abgabebeginn,Fälligkeitsdatum,Letzte Abgabemöglichkeit,${GERMAN}
+Teilnehmer/in101,Ann Lee,Abgegeben,,"Sonntag, 8. März 2026, 23:59",,,"100,00",Unbewertet,Ja,${TOO_LATE},-
+Teilnehmer/in102,Bo Kim,Abgegeben,,,"Sonntag, 15. März 2026, 23:59",,"100,00",Unbewertet,Ja,${TOO_LATE},-`,
+  },
+])("counts late days in Moodle's worksheet with $what", async ({ sheet, cells }) => {
+  const files = ['Ann Lee_101', 'Bo Kim_102'].map((who) => [`${who}_assignsubmission_file/a.zip`, work(RIGHT, '3.1')])
+  const options = ['--gradebook', put('sheet.csv', sheet), '--overrides', put('due.yaml', DUE_MARCH_1), '--step', '3.1']
+  const title = sheet.startsWith('ID') ? 'Bewertung' : 'Grade'
+  expect(await grade(title, download('1.zip', Object.fromEntries(files)), ...options)).toEqual(cells)
+})
+
+it('finds the id in the name of a Canvas group that ends with a number', async () => {
+  const roster = 'name,canvas_user_id,group_name\nAnn,12345,Team 1\nBo,12346,Team 1\nCy,7,Team 2026\nDee,12347,\n'
+  const files = {
+    'team_1_12345_67890_labs.zip': work(RIGHT, '3.1'),
+    'team_2026_7_67891_labs.zip': work(WRONG, '3.1'),
+    'dee_12347_67892_20260301_labs.zip': work(RIGHT, '3.1'),
+  }
+  const options = ['--gradebook', put('groups.csv', roster), '--step', '3.1']
+  const [ann, ...others] = await grade('Brain', download('1.zip', files), ...options)
+  expect(Number(ann)).toBeGreaterThan(0)
+  expect(others).toEqual([ann, '0', ann])
+  expect(ownerOf('', 'team_1_12345_67890_labs.zip')?.owners).toMatchObject([{ id: '12345', name: 'team_1' }])
+  expect(ownerOf('', 'team_1_2_LATE_3_4_labs.zip')?.owners).toMatchObject([{ id: '3', name: 'team_1_2' }])
+})
+
+it('grades the class beside odd submissions and damaged results, and prints no escape code', async () => {
+  const path = `labs/03-scheduler/src/${labs[2]!.steps[0]!.files[0]}`
+  put('class/ann/a.zip', work(RIGHT, '3.1'))
+  put(`class/brackets/${path}`, `export const a = ${'['.repeat(100_000)}${']'.repeat(100_000)}`)
+  put(`class/chain/${path}`, `export const a = () => a${'.a'.repeat(5000)}`)
+  put('class/file/labs/03-scheduler', '')
+  put('class/metadata/submission_metadata.yml', '{')
+  put(`class/${'王'.repeat(84)}/a.zip`, work(RIGHT, '3.1'))
+  put('class/x\x1b]0;title\x07/a.zip', work(RIGHT, '3.1'))
+  put('results/ann.json', '{"name":"ann","labs":[{"steps":[{}]}]}')
+  put('results/.applied-decisions', '{"cut')
+  put('results/overrides.yaml', 'due: 2026-03-01')
+  printed = ''
+  const paths = readdirSync(join(place, 'class')).map((name) => join(place, 'class', name))
+  await main([...paths, '--step', '3.1', '--out', join(place, 'results'), '--trust'], STAND_INS)
+  const { rows } = readTable(join(place, 'results/grades.csv'))
+  expect(rows.filter(([, , , points]) => Number(points) > 0)).toHaveLength(3)
+  expect(result('grades.csv')).toMatch(/^brackets,.*nested too deeply.*\r?\nchain,.*nested too deeply/m)
+  expect(printed).toMatch(/applied-decisions is damaged.*ann\.json is damaged/s)
+  expect(result('ann.json.damaged')).toContain('"steps":[{}]')
+  expect(printed).not.toContain('\x1b]')
 })

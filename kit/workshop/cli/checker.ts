@@ -17,7 +17,7 @@
  *
  * `--again`: judge all submissions again, also those that have not changed since the last run.
  *
- * `--timeout SECONDS`: the time limit for one lab of one submission. The default is 120.
+ * `--timeout SECONDS`: the time limit for one lab of one submission. The default is 120, and 300 for the replay of an incident.
  *
  * `--format FORMAT`: what to print: table, json, junit, tap or nbgrader; for one submission also gradescope, prairielearn, autolab, check50,
  * classroom50 or exercism.
@@ -39,8 +39,7 @@
  * the cluster of `npm start`. `--workers 10` is the number of pods at a time. `--image NAME` is the image that they run, if the cluster is not one
  * of `npm start`. `--namespace NAME` uses a namespace that exists. `--node-selector kubernetes.io/arch=amd64` chooses the nodes.
  *
- * `--incident 3,7`: grade hand-ins of these incidents, and no labs. It takes `--roster`, `--id-column`, `--out`, `--timeout`, `--trust`, and
- * `--own-seeds`: each student's id must be the seed.
+ * `--incident 3,7`: grade hand-ins of these incidents, and no labs. With `--own-seeds`, each student's id must be the seed.
  *
  * docs/grading.md explains all of this.
  *
@@ -62,14 +61,19 @@ import { strongestIsolation, whyNoSandbox } from '../../../checker/choose-isolat
 import type { GradingCluster } from '../../../checker/cluster/grade-on-cluster.ts'
 import { authorsOf, findCopies } from '../../../checker/copies/find-copies.ts'
 import { type Decisions, readDecisions } from '../../../checker/decisions.ts'
+import { setAsideDeepFiles } from '../../../checker/deep-files.ts'
 import { type Delivery, groupByWork, receive } from '../../../checker/delivery/deliveries.ts'
 import { type Roster, readRoster } from '../../../checker/delivery/roster.ts'
+import { finalGrade } from '../../../checker/final-grade.ts'
 import { hashOfHidden, withHiddenTests } from '../../../checker/hidden-tests.ts'
+import type { Grader } from '../../../checker/incidents/grade-hand-in.ts'
+import { ALL_INCIDENTS, isIncident } from '../../../checker/incidents/steps.ts'
 import { type Isolation, podIsolation, processIsolation } from '../../../checker/isolate.ts'
 import { limitTo, onlySteps } from '../../../checker/merge.ts'
 import { writeFeedback } from '../../../checker/reports/feedback.ts'
 import { FORMATS } from '../../../checker/reports/formats.ts'
 import { fillGradebook } from '../../../checker/reports/gradebook.ts'
+import { plainLine, plainText } from '../../../checker/reports/plain-text.ts'
 import { writeReports } from '../../../checker/reports/write-reports.ts'
 import { findReused } from '../../../checker/reused-decisions.ts'
 import { gradeAll, type RunOptions, recallAll } from '../../../checker/run.ts'
@@ -80,21 +84,22 @@ const OUTPUT_BYTES = 16 * 1024 * 1024
 /** Shorter than for a learner, who may use a debugger. No honest test is silent for so long. */
 const STUCK_AFTER_MS = 20_000
 const INTERRUPTED = 130
+const LAB_SECONDS = 120
+const REPLAY_SECONDS = 300
+const ONLY_FOR_LABS = ['lab', 'step', 'hidden', 'oral', 'on-cluster', 'star-bonus'] as const
 
 /** @param standIns for tests, which need no real judge */
 export async function main(
   args: string[],
-  standIns: Pick<RunOptions, 'judgeSubmission' | 'parts' | 'kit'> = {},
+  { grader, ...standIns }: Pick<RunOptions, 'judgeSubmission' | 'parts' | 'kit'> & { readonly grader?: Grader } = {},
 ): Promise<number> {
-  if (args.some((arg) => /^--incident(=|$)/.test(arg)))
-    return (await import('../../../checker/incidents/command.ts')).main(args)
   const { values, positionals } = parseArgs({
     args,
     allowPositionals: true,
     options: {
       format: { type: 'string', default: 'table' },
       out: { type: 'string' },
-      timeout: { type: 'string', default: '120' },
+      timeout: { type: 'string' },
       roster: { type: 'string' },
       only: { type: 'string', multiple: true, default: [] },
       lab: { type: 'string', multiple: true, default: [] },
@@ -116,6 +121,8 @@ export async function main(
       namespace: { type: 'string' },
       'node-selector': { type: 'string' },
       oral: { type: 'boolean', default: false },
+      incident: { type: 'string', multiple: true, default: [] },
+      'own-seeds': { type: 'boolean', default: false },
     },
   })
   if (positionals.length === 0) {
@@ -133,15 +140,19 @@ export async function main(
   for (const option of ['namespace', 'node-selector'] as const) {
     if (values[option] && !values['on-cluster']) throw new UsageError(`--${option} needs --on-cluster`)
   }
-  const seconds = Number(values.timeout)
+  const incidents = values.incident.length > 0 ? await assignIncidents(values, positionals, grader) : undefined
+  if (values['own-seeds'] && !incidents) throw new UsageError('--own-seeds needs --incident')
+  const seconds = Number(values.timeout ?? (incidents ? REPLAY_SECONDS : LAB_SECONDS))
   if (!(seconds > 0))
     throw new UsageError('--timeout must be a number of seconds greater than 0, for each lab of a submission')
   const workers = wholeNumber('--workers', values.workers, 1)
   const asked = [...values.lab, ...values.step].flatMap((word) => word.split(',')).map((word) => word.trim())
   const hidden = values.hidden && resolve(values.hidden)
   if (hidden && !existsSync(hidden)) throw new UsageError(`--hidden: there is no folder ${hidden}`)
-  const catalog = readCatalog()
-  const labs = onlySteps(catalog, stepFilter(catalog, asked, courseSteps)).map((lab) => withHiddenTests(lab, hidden))
+  const catalog = incidents ? [incidents.lab] : readCatalog()
+  const labs = incidents
+    ? catalog
+    : onlySteps(catalog, stepFilter(catalog, asked, courseSteps)).map((lab) => withHiddenTests(lab, hidden))
 
   // Before anything is graded: a mistake in these files should not show at the end of a long run.
   const { roster, decided } = readOrExplain(() => {
@@ -166,11 +177,13 @@ export async function main(
   try {
     const paths = positionals.map((path) => resolve(path))
     const { owners, groups } = decisions
-    const all = await receive(paths, { labs: catalog, scratch, roster, owners, groups, assignment: values.assignment })
+    const search = { labs: catalog, wantsHandIns: incidents !== undefined, scratch, assignment: values.assignment }
+    const received = await receive(paths, { ...search, roster, owners, groups })
+    const all = incidents ? incidents.choose(received, roster) : setAsideDeepFiles(received, labs)
     const chosen = chooseStudents(all, values.only)
     const progress = (message: string) => {
       progressLine.clear()
-      console.error(message)
+      console.error(plainText(message).replaceAll('\n', ' '))
       progressLine.show('judging …')
     }
     if (values['on-cluster']) {
@@ -190,7 +203,11 @@ export async function main(
         throw interrupt.signal.aborted ? error : new UsageError(error.message)
       })
     }
-    const isolation = cluster ? podIsolation : values.trust ? processIsolation : await isolationFor(all.length)
+    const isolation = cluster
+      ? podIsolation
+      : values.trust
+        ? processIsolation
+        : await isolationFor(all.length === 1 && !incidents)
     progressLine.show('judging …')
     const run: RunOptions = {
       ...(cluster && { judgeSubmission: cluster.judgeSubmission, labsAtOnce: workers }),
@@ -208,21 +225,25 @@ export async function main(
       store,
       again: values.again,
       progress,
+      ...incidents?.judging,
       ...standIns,
     }
     const grades = (await gradeAll(chosen, run)).map((grade) => limitTo(grade, labs))
     progressLine.clear()
     const remarks = warnAboutStars(labs, decisions)
     const sentences = [...remarks]
+    const rowsOf = (some: typeof grades) => some.map((grade) => ({ grade, final: finalGrade(grade, decisions) }))
     if (values.out) {
       const gradebook = values.gradebook && resolve(values.gradebook)
-      const copies = findCopies(root, labs, authorsOf(all, labs))
+      const copies = incidents ? [] : findCopies(root, labs, authorsOf(all, labs))
       const others = all.filter((delivery) => !chosen.includes(delivery))
       const reported = [...grades, ...(await recallAll(others, run)).map((grade) => limitTo(grade, labs))]
       const unjudged = others.map(({ student }) => student).filter(({ id }) => !reported.some((each) => each.id === id))
       const reports = { decisions, gradebook, column: values.column, copies, roster, unjudged, remarks }
       sentences.push(...writeReports(resolve(values.out), reported, isolation, reports))
-      if (gradebook) sentences.push(`To import, with ${describeSteps(asked)}: ${resolve(values.out, 'gradebook.csv')}`)
+      if (incidents) sentences.push(incidents.write(resolve(values.out), rowsOf(reported), roster))
+      const graded = incidents ? incidents.lab.steps.map(({ id }) => id) : asked
+      if (gradebook) sentences.push(`To import, with ${describeSteps(graded)}: ${resolve(values.out, 'gradebook.csv')}`)
       if (values.oral) {
         const { writeOral } = await import('../../../checker/oral/write-oral.ts')
         sentences.push(...(await writeOral(resolve(values.out), chosen, grades, run)))
@@ -230,11 +251,15 @@ export async function main(
       }
       if (values.feedback) sentences.push(...(await writeFeedback(resolve(values.out), grades, decisions)))
     }
-    const text = format({ grades, decisions, isolation })
+    const text =
+      incidents && values.format === 'table'
+        ? incidents.table(rowsOf(grades), values.only.length > 0 ? [] : roster)
+        : format({ grades, decisions, isolation })
     if (text !== undefined) console.log(text)
     // After the table, which can be longer than the screen.
-    for (const sentence of sentences) console.error(sentence)
-    return grades.every((grade) => grade.status === 'graded') ? 0 : 1
+    for (const sentence of sentences) console.error(plainText(sentence))
+    // For incidents, an upload without a hand-in has always been a result like any other.
+    return grades.every(({ status }) => status === 'graded' || (incidents && status === 'rejected')) ? 0 : 1
   } catch (error) {
     progressLine.clear()
     if (!interrupt.signal.aborted) throw error
@@ -247,6 +272,19 @@ export async function main(
   }
 }
 
+async function assignIncidents(
+  values: { readonly incident: readonly string[]; readonly 'own-seeds': boolean } & Readonly<Record<string, unknown>>,
+  paths: readonly string[],
+  grader: Grader | undefined,
+) {
+  const other = ONLY_FOR_LABS.find((option) => [values[option]].flat().some(Boolean))
+  if (other) throw new UsageError(`--${other} is only for labs, so it cannot be used with --incident.`)
+  const missing = paths.find((path) => !existsSync(path))
+  if (missing !== undefined) throw new UsageError(`There is no file or folder ${plainLine(missing)}.`)
+  const assignment = await import('../../../checker/incidents/assignment.ts')
+  return assignment.assignIncidents(root, values.incident, values['own-seeds'], grader)
+}
+
 function howToContinue({ out, again }: { readonly out?: string | undefined; readonly again: boolean }): string {
   if (!out) return 'With --out DIR, a run can be continued later.'
   return again
@@ -255,9 +293,9 @@ function howToContinue({ out, again }: { readonly out?: string | undefined; read
 }
 
 /** One submission may be your own, or that of an autograder, which is in a container itself. */
-async function isolationFor(submissions: number): Promise<Isolation> {
+async function isolationFor(isOneSubmission: boolean): Promise<Isolation> {
   const isolation = await strongestIsolation()
-  if (isolation !== processIsolation || submissions === 1) return isolation
+  if (isolation !== processIsolation || isOneSubmission) return isolation
   throw new UsageError(
     `No sandbox is available, so the submitted code could read and change your files. ${whyNoSandbox()} If you trust the submitted code, add --trust.`,
   )
@@ -281,7 +319,8 @@ function findDecisions(
   const file = named ? resolve(named) : out && resolve(out, 'overrides.yaml')
   if (!file || (!named && !existsSync(file))) return {}
   const steps = new Set(readCatalog().flatMap((lab) => [String(lab.number), ...lab.steps.map(({ id }) => id)]))
-  const decisions = readDecisions(file, steps, roster && new Set(roster.map(({ id }) => id)))
+  const known = { has: (name: string) => steps.has(name) || name === ALL_INCIDENTS || isIncident(name) }
+  const decisions = readDecisions(file, known, roster && new Set(roster.map(({ id }) => id)))
   const asked = labs.flatMap((lab) => lab.steps.map(({ id }) => id))
   return out ? { ...decisions, reused: findReused(resolve(out), file, decisions, asked) } : decisions
 }
@@ -297,6 +336,6 @@ function chooseStudents(deliveries: readonly Delivery[], words: readonly string[
   const unknown = words.find((word) => !deliveries.some(is(word)))
   const isChosen = (members: readonly Delivery[]) => words.some((word) => members.some(is(word)))
   if (unknown === undefined) return groupByWork(deliveries).filter(isChosen).flat()
-  const list = deliveries.map(({ student }) => `  ${student.id}  ${student.name}`)
+  const list = deliveries.map(({ student }) => plainLine(`  ${student.id}  ${student.name}`))
   throw new UsageError([`There is no submission of "${unknown}". There are:`, '', ...list].join('\n'))
 }
