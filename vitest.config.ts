@@ -19,7 +19,7 @@ const slow = [
   'checker/{hostile.docker,interrupt,full-points,cluster/*.docker}.test.ts',
   'kit/pages/cluster/*.wire.test.ts',
   'kit/cluster/{real-components.wire,real-etcd.wire,sleep.wire,stubs.wire}.test.ts',
-  'kit/cluster/{engine-restart.docker,examples.docker,dual-stack.docker,public-apps.docker}.test.ts',
+  'kit/cluster/{engine-restart,examples,dual-stack,public-apps,stop}.docker.test.ts',
   'kit/cluster/small/*.docker.test.ts',
   'checker/incidents/replay.test.ts',
   'kit/pages/incidents/page.wire.test.ts',

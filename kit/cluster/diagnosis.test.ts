@@ -28,6 +28,7 @@ describe('the diagnosis of a failed start', () => {
   it.each([
     ['ENOSPC: no space left on device, write', 'the disk is full'],
     ["EACCES: permission denied, open '/home/ada/kit/.cluster/x'", 'it belongs to another user'],
+    ["EACCES: permission denied, open '/home/ada's kit/x'", "no permission for /home/ada's kit/x:"],
     ['EMFILE: too many open files', 'has reached its limit of open files'],
     ['certificate has expired', "not valid at this machine's time"],
   ])('explains "%s"', (message, cause) => {

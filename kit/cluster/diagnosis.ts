@@ -71,7 +71,7 @@ const KNOWN_CAUSES: readonly KnownCause[] = [
     'Raise the limit in this terminal ("ulimit -n 4096"), then start again.',
   ],
   [
-    /(?:EACCES|EPERM)[^\n]*?'([^'\n]+)'/,
+    /(?:EACCES|EPERM)[^\n]*?'([^\n]+?)'(?= -> '|[^'\n]*$)/m,
     (who, path) => `${who} has no permission for ${path}: it belongs to another user, perhaps after a start with sudo.`,
     'Stop that cluster if it still runs ("sudo npm run cluster -- down"), take ownership of the data ("sudo chown -R $USER .cluster"), then try again.',
   ],

@@ -22,13 +22,14 @@
  * `run COMPONENT`: runs one component here, on the API server of any --kubeconfig. Add --help for its flags.
  */
 import { spawn } from 'node:child_process'
-import { existsSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, readdirSync, writeFileSync } from 'node:fs'
 import { relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import chalk from 'chalk'
 import { type ClusterDirectory, clusterDirectory, nameFlag } from '#cluster/cluster-directory.ts'
 import { PROGRAMS } from '#cluster/components.ts'
+import { deleteFolderOfPods } from '#cluster/delete-data.ts'
 import { explained } from '#cluster/diagnosis.ts'
 import { noSuchComponent, orphanedComponents, runningState } from '#cluster/running-state.ts'
 import { hasSmallData, startCommand, usualCluster } from '#cluster/small/small-cluster.ts'
@@ -139,7 +140,7 @@ async function down({ name, deleteData }: NameFlag & { deleteData?: boolean }): 
   if (deleteData) {
     // A kubelet that was killed may have left a folder of the host mounted there.
     await unmountBelow(directory.root)
-    rmSync(directory.root, { recursive: true, force: true })
+    await deleteFolderOfPods(directory.root)
     console.log(`The cluster "${name}" is stopped, and its data is deleted.`)
     return
   }

@@ -220,6 +220,8 @@ async function runInOwnProcess() {
   )
   // The terminal sends Ctrl-C to the child as well: wait until it has cleaned up.
   process.on('SIGINT', () => {})
+  // A signal to this process alone must stop a cluster, too. SIGTERM never counts as a second Ctrl-C there.
+  if (command === 'up') for (const signal of ['SIGINT', 'SIGHUP']) process.on(signal, () => child.kill('SIGTERM'))
   process.on('SIGTERM', () => child.kill('SIGTERM'))
   child.on('error', (error) => {
     console.error(`Cannot start Node.js: ${error.message}`)

@@ -115,7 +115,7 @@ async function bootDetached(flags: UpFlags): Promise<number> {
   console.log('Starting in the background …')
   const progress = createProgressLine(process.stdout)
   const follow = setInterval(() => progress.show(tail(logFile, 1)), FOLLOW_EVERY_MS)
-  const result = await runDetached(process.argv[1]!, args, logFile)
+  const result = await runDetached(process.argv[1]!, args, logFile, flags.name)
   clearInterval(follow)
   progress.clear()
   if (result.kind === 'interrupted') return 130

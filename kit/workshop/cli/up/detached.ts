@@ -5,7 +5,7 @@
  */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { openSync } from 'node:fs'
-import type { Interruption } from './interruption.ts'
+import { type Interruption, leaveAtOnce } from './interruption.ts'
 import type { Outcome } from './messages.ts'
 
 /** What a detached cluster tells the process that started it. */
@@ -21,7 +21,12 @@ export type DetachedResult =
   | { readonly kind: 'ended' }
 
 /** @param program the file to run, with these arguments */
-export async function runDetached(program: string, args: readonly string[], logFile: string): Promise<DetachedResult> {
+export async function runDetached(
+  program: string,
+  args: readonly string[],
+  logFile: string,
+  clusterName: string,
+): Promise<DetachedResult> {
   const log = openSync(logFile, 'w')
   const child = spawn(process.execPath, [...process.execArgv, program, ...args], {
     stdio: ['ignore', log, log, 'ipc'],
@@ -29,7 +34,10 @@ export async function runDetached(program: string, args: readonly string[], logF
     env: { ...process.env, NO_COLOR: '1' },
   })
   let interrupted = false
-  const interrupt = (): void => {
+  let wasCtrlC = false
+  const interrupt = (signal: NodeJS.Signals): void => {
+    if (signal === 'SIGINT' && wasCtrlC) leaveAtOnce(clusterName)
+    wasCtrlC ||= signal === 'SIGINT'
     if (!interrupted) console.error('\nStopping the cluster. Its data is kept for the next start …')
     interrupted = true
     child.kill('SIGTERM')

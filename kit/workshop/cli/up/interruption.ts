@@ -1,4 +1,9 @@
-/** Ends the cluster on the first Ctrl-C, and this process at once on the second. */
+/**
+ * Stops the whole cluster at the first signal. Only a second Ctrl-C ends this process at once.
+ *
+ * Other signals often come twice without anybody being impatient: a closed window, `timeout` and a cancelled CI job
+ * signal the process group, and the parent passes its own signal on.
+ */
 import type { Cluster } from '#cluster/boot.ts'
 import { nameFlag } from '#cluster/cluster-directory.ts'
 import { describeError } from '#kit/contracts/log.ts'
@@ -14,26 +19,37 @@ export interface Interruption {
 
 export function stopOnSignal(cluster: Pick<Cluster, 'stop' | 'directory'>): Interruption {
   let requested = false
+  const { name } = cluster.directory
+  let wasCtrlC = false
   let resolveExitCode: (code: number) => void
   const exitCode = new Promise<number>((resolve) => {
     resolveExitCode = resolve
   })
   const request = async (signal: NodeJS.Signals): Promise<void> => {
-    if (requested) process.exit(1)
+    if (signal === 'SIGINT' && wasCtrlC) leaveAtOnce(name)
+    wasCtrlC ||= signal === 'SIGINT'
+    if (requested) return
     requested = true
     console.error('\nStopping the cluster. Its data is kept for the next start …')
     try {
       await cluster.stop()
       console.error('Stopped: no container, network or process is left.')
-      resolveExitCode(signal === 'SIGINT' ? 130 : 0)
+      resolveExitCode(wasCtrlC ? 130 : 0)
     } catch (error) {
       console.error(`Some parts of the cluster could not be removed: ${describeError(error)}`)
-      console.error(`"npm run cluster -- down${nameFlag(cluster.directory.name)}" tries again.`)
+      console.error(`"npm run cluster -- down${nameFlag(name)}" tries again.`)
       resolveExitCode(1)
     }
   }
-  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, (name) => void request(name))
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => void request(signal))
   return { requested: () => requested, exitCode, request: (signal) => void request(signal) }
+}
+
+/** After the second Ctrl-C. */
+export function leaveAtOnce(clusterName: string): never {
+  const down = `npm run cluster -- down${nameFlag(clusterName)}`
+  console.error(`\nParts of the cluster may still be running. "${down}" removes them.`)
+  process.exit(1)
 }
 
 /** A terminal window that was closed refuses what we write. That must not end a process that has a cluster to stop. */
