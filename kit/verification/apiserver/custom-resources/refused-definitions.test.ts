@@ -104,6 +104,61 @@ describe('a definition is refused', () => {
     expect(await problems(widgetDefinition({ ...labels, 'x-kubernetes-validations': [{ rule }] }))).toEqual([])
   })
 
+  const withRule = (schema: Schema, rule: string, messageExpression?: string): Schema => ({
+    ...schema,
+    'x-kubernetes-validations': [{ rule, ...(messageExpression && { messageExpression }) }],
+  })
+  const sizes: Schema = {
+    type: 'array',
+    maxItems: 3,
+    items: {
+      type: 'object',
+      required: ['name'],
+      properties: { name: { type: 'string' }, size: withRule({ type: 'integer' }, 'self == oldSelf') },
+    },
+  }
+
+  it.each<[string, Schema, string]>([
+    [
+      'that parses any number of long texts',
+      { type: 'array', items: withRule({ type: 'string' }, 'isCIDR(self)') },
+      'estimated rule cost exceeds budget by factor of more than 100x',
+    ],
+    [
+      'with oldSelf in a list without keys',
+      sizes,
+      `oldSelf cannot be used on the uncorrelatable portion of the schema within ${SPEC}`,
+    ],
+    [
+      'whose message can have any length',
+      withRule({ type: 'integer' }, 'self < 5', "'too many: ' + string(self)"),
+      'messageExpression: Forbidden: estimated messageExpression cost exceeds budget',
+    ],
+    [
+      'that the default breaks',
+      withRule({ type: 'integer', default: 9 }, 'self < 5'),
+      `${SPEC}.default: Invalid value: "integer": failed rule: self < 5`,
+    ],
+  ])('with a rule %s', async (_title, schema, expected) => {
+    expect(await problems(widgetDefinition(schema))).toContainEqual(expect.stringContaining(expected))
+  })
+
+  it('but not with oldSelf in a list with keys, or with a default that keeps its rule', async () => {
+    const keyed: Schema = { ...sizes, 'x-kubernetes-list-type': 'map', 'x-kubernetes-list-map-keys': ['name'] }
+    expect(await problems(widgetDefinition(keyed))).toEqual([])
+    expect(await problems(widgetDefinition(withRule({ type: 'integer', default: 4 }, 'self < 5')))).toEqual([])
+  })
+
+  it.each(['namespace', '__namespace__'])('for the value of self.%s, but not for the name', async (field) => {
+    const target = (namespace: string): Schema =>
+      withRule(
+        { type: 'object', default: { namespace }, properties: { namespace: { type: 'string', maxLength: 63 } } },
+        `self.${field} != 'kube-system'`,
+      )
+    expect(await problems(widgetDefinition(target('shop')))).toEqual([])
+    expect(await problems(widgetDefinition(target('kube-system')))).toEqual([expect.stringContaining('failed rule')])
+  })
+
   it('with a wrong name, group or scope', async () => {
     expect(await problems(widgetDefinition(undefined, {}, { group: 'example', scope: 'Everywhere' }))).toEqual([
       'metadata.name: Invalid value: "widgets.example.com": must be spec.names.plural+"."+spec.group',

@@ -25,7 +25,7 @@ function converted(type: string, text: string): Value | undefined {
   }
 }
 
-/** Words of CEL that are no field names there: the field `in` is called `__in__`. */
+/** Reserved words of CEL. The field `namespace` is also called `__namespace__`, which older servers demand. */
 const RESERVED = new Set(
   'true false null in as break const continue else for function if import let loop package namespace return var void while'.split(
     ' ',
@@ -46,16 +46,20 @@ export function celValue(value: unknown, schema?: Schema): Value {
 
 /** Fields have escaped names, entries of maps do not. */
 function celMap(map: Readonly<Record<string, unknown>>, schema: Schema | undefined): ValueMap {
-  const fields = Object.entries(map).map(([name, field]): [string, Value] => {
+  const fields = Object.entries(map).flatMap(([name, field]): [string, Value][] => {
     const isField = schema?.properties !== undefined && Object.hasOwn(schema.properties, name)
-    return [isField ? escaped(name) : name, celValue(field, schema && schemaOfField(schema, name))]
+    const value = celValue(field, schema && schemaOfField(schema, name))
+    return (isField ? spellings(name) : [name]).map((spelling) => [spelling, value])
   })
   return new Map(fields)
 }
 
-/** The name of a field as expressions write it. */
-export function escaped(name: string): string {
-  if (RESERVED.has(name)) return `__${name}__`
+/** The names of a field in expressions. */
+export function spellings(name: string): readonly string[] {
+  return RESERVED.has(name) ? [name, `__${name}__`] : [escaped(name)]
+}
+
+function escaped(name: string): string {
   return name
     .replaceAll('__', '__underscores__')
     .replaceAll('.', '__dot__')

@@ -5,7 +5,7 @@
  */
 import { schemaNamed } from '../../schemas/schemas.ts'
 import type { Schema } from '../custom-resources/schema.ts'
-import { escaped } from './json-values.ts'
+import { spellings } from './json-values.ts'
 import { BOOL, DYN, listOf, mapOf, objectType, STRING, type Type } from './types.ts'
 
 const METADATA = objectType('metadata', { name: STRING, generateName: STRING })
@@ -50,7 +50,7 @@ function typeOfObject(schema: Schema): Type | undefined {
   const fields = Object.entries(properties).flatMap(([name, field]) => {
     // Somebody may have written null.
     const type = typeOfSchema(field ?? {})
-    return type ? [[escaped(name), type] as const] : []
+    return type ? spellings(name).map((spelling) => [spelling, type] as const) : []
   })
   const isResource = schema['x-kubernetes-embedded-resource']
   return objectType('object', { ...Object.fromEntries(fields), ...(isResource ? OF_RESOURCES : {}) })

@@ -24,9 +24,13 @@ export function hasRules(schema: Schema): boolean {
 }
 
 /** Errors of all rules, at every depth. */
-export function brokenRules(value: unknown, schema: Schema, old: unknown): FieldError[] {
+export function brokenRules(
+  value: unknown,
+  schema: Schema,
+  old: unknown,
+  budget = new Budget(REQUEST_BUDGET),
+): FieldError[] {
   const errors: FieldError[] = []
-  const budget = new Budget(REQUEST_BUDGET)
   try {
     visitValues({ value, schema, old, path: '' }, (place) => checkHere(place, budget, errors))
   } catch (error) {

@@ -149,6 +149,14 @@ function callOf(name: string, operands: readonly Estimate[]): Estimate {
     case 'substring':
     case 'trim':
       return { cost: inside + reading(sizeOf(first)), size: sizeOf(first) }
+    case 'ip':
+    case 'isIP':
+    case 'cidr':
+    case 'isCIDR':
+    case 'url':
+    case 'quantity':
+    case 'isQuantity':
+      return { cost: inside + reading(sizeOf(first)) }
     case 'equivalent':
       return { cost: inside + sizeOf(second) * sizeOf(third) * 2 }
     default:

@@ -10,6 +10,7 @@ import type { FieldError } from '#kit/contracts/apiserver.ts'
 import { forbiddenField } from '../../validation/field-errors.ts'
 import { mostValues, ruleCost } from './rule-cost.ts'
 import type { Schema } from './schema.ts'
+import { ruleUseErrors } from './validate-rule-use.ts'
 import { innerSchemas } from './walk.ts'
 
 const RULE_LIMIT = 10_000_000
@@ -18,10 +19,15 @@ const SCHEMA_LIMIT = 100_000_000
 interface RuleCost {
   /** "….x-kubernetes-validations[0].rule" */
   readonly field: string
+  readonly what: 'rule' | 'messageExpression'
   readonly cost: number
 }
 
-/** @param old a definition that was stored with expensive rules may keep them */
+/**
+ * The errors of costs, and those of `ruleUseErrors`.
+ *
+ * @param old a definition that was stored with such rules may keep them
+ */
 export function ruleCostErrors(object: ApiObject, old?: ApiObject): FieldError[] {
   const errors = errorsIn(object)
   const before = old && errors.length > 0 ? errorsIn(old) : []
@@ -42,9 +48,10 @@ function errorsIn(object: ApiObject): FieldError[] {
 
 function schemaErrors(schema: Schema, path: string): FieldError[] {
   const costs = costsIn(schema, path, 1)
-  const errors = costs
+  const tooExpensive = costs
     .filter(({ cost }) => cost > RULE_LIMIT)
-    .map(({ field, cost }) => forbiddenField(field, excess('estimated rule cost', cost / RULE_LIMIT)))
+    .map(({ field, what, cost }) => forbiddenField(field, excess(`estimated ${what} cost`, cost / RULE_LIMIT)))
+  const errors = [...tooExpensive, ...ruleUseErrors(schema, path)]
   const total = costs.reduce((sum, { cost }) => sum + cost, 0)
   if (total <= SCHEMA_LIMIT) return errors
   const why = 'contributed to estimated rule cost total exceeding cost limit for entire OpenAPIv3 schema'
@@ -64,10 +71,21 @@ function costsIn(schema: Schema, path: string, times: number | undefined): RuleC
     '.additionalProperties': schema.maxProperties,
   }
   return [
-    ...rules.map(({ rule }, index) => ({
-      field: `${path}.x-kubernetes-validations[${index}].rule`,
-      cost: ruleCost(rule, schema) * (times ?? mostValues(schema)),
-    })),
+    ...rules.map(
+      ({ rule }, index): RuleCost => ({
+        field: `${path}.x-kubernetes-validations[${index}].rule`,
+        what: 'rule',
+        cost: ruleCost(rule, schema) * (times ?? mostValues(schema)),
+      }),
+    ),
+    // A message counts only once, however many values there are.
+    ...rules.map(
+      ({ messageExpression }, index): RuleCost => ({
+        field: `${path}.x-kubernetes-validations[${index}].messageExpression`,
+        what: 'messageExpression',
+        cost: messageExpression ? ruleCost(messageExpression, schema) : 0,
+      }),
+    ),
     ...innerSchemas(schema).flatMap(([name, inner]) => {
       const values = name in most ? most[name] : 1
       return costsIn(inner, path + name, times === undefined || values === undefined ? undefined : times * values)
