@@ -308,6 +308,21 @@ describe('a StatefulSet', () => {
     ])
   })
 
+  it('creates the missing claim of a pending pod again', async () => {
+    const claim = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } }
+    const volumeClaimTemplates = [{ metadata: { name: 'data' }, spec: claim }]
+    const slow = { ...template(), metadata: { ...template().metadata, annotations: { 'sim/start-ms': '600000' } } }
+    await create('statefulSets', set({ replicas: 1, template: slow, volumeClaimTemplates }))
+    await pass(5)
+    const uidOfClaim = () => get<PersistentVolumeClaim | undefined>('persistentVolumeClaims', 'data-s-0')?.metadata?.uid
+    const before = uidOfClaim()
+    await patch('persistentVolumeClaims', 'data-s-0', { metadata: { finalizers: null } })
+    await remove('persistentVolumeClaims', 'data-s-0')
+    await pass(5)
+    expect(uidOfClaim()).toBeDefined()
+    expect(uidOfClaim()).not.toBe(before)
+  })
+
   it('makes deleted pods the owners of their claims, so that the claims are deleted, too', async () => {
     const volumeClaimTemplates = [
       {

@@ -5,12 +5,22 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import { joinHostPort } from '#kit/api/ip-address.ts'
 import type { Container } from '#kit/api/objects.ts'
 import { freePort } from '#kit/etcd-api/real-etcd.ts'
+import { createFakeRuntime } from '#kubelet/given/fake-runtime/fake-runtime.ts'
 import { httpGet } from '#kubelet/given/probes/http-get.ts'
+import { askOnce } from '#kubelet/given/probes/probe-questions.ts'
 
+const REDIRECTS: Readonly<Record<string, string>> = {
+  '/to-login': '/login',
+  '/to-ready': 'ready',
+  '/loop': '/loop',
+  '/elsewhere': 'http://localhost/',
+}
 const asked: { url: string | undefined; headers: IncomingHttpHeaders }[] = []
 const server = createServer(({ url, headers }, response) => {
   asked.push({ url, headers })
-  response.writeHead(url === '/ready' ? 204 : 500).end()
+  const location = REDIRECTS[url ?? '']
+  if (location) response.writeHead(302, { location }).end()
+  else if (url !== '/silent') response.writeHead(url === '/ready' ? 204 : 500).end()
 })
 let port = 0
 const container = (): Container => ({ name: 'web', ports: [{ name: 'http', containerPort: port }] })
@@ -37,6 +47,24 @@ it('fails with the address that did not answer', async () => {
   await expect(httpGet({ ...about, action: { port: unused }, container: container() })).rejects.toThrow(
     `Get "http://127.0.0.1:${unused}/": dial tcp 127.0.0.1:${unused}: connect: connection refused`,
   )
+})
+
+it.each([
+  ['/to-login', 'HTTP probe failed with statuscode: 500', []],
+  ['/to-ready', undefined, []],
+  ['/loop', expect.stringContaining('stopped after 10 redirects'), []],
+  ['/elsewhere', undefined, ['Probe terminated redirects']],
+])('a probe of %s follows redirects only on the same host', async (path, failure, expectedWarnings) => {
+  const runtime = { ...createFakeRuntime(), hasNoNetwork: false }
+  const probe = { httpGet: { port, path }, timeoutSeconds: 60 }
+  const warnings: string[] = []
+  expect(await askOnce(runtime, probe, container(), 'id', about.podIp, (text) => warnings.push(text))).toEqual(failure)
+  expect(warnings).toEqual(expectedWarnings)
+})
+
+it('gives up on a server that does not answer', async () => {
+  const question = { ...about, timeoutMs: 20, action: { port, path: '/silent' }, container: container() }
+  await expect(httpGet(question)).rejects.toThrow('context deadline exceeded')
 })
 
 it('writes IPv6 addresses in brackets', () => {

@@ -101,6 +101,18 @@ it('cuts exceptions out of a range', () => {
   expect(withoutRanges('fd00::4/127', ['fd00::5/128'])).toEqual(['fd00::4/32'])
 })
 
+it('knows the named ports of sidecars, but not those of other init containers', () => {
+  const web = pod('web', '10.244.1.5')
+  const initContainers = [
+    { name: 'setup', ports: [{ name: 'setup', containerPort: 1 }] },
+    { name: 'proxy', restartPolicy: 'Always', ports: [{ name: 'metrics', containerPort: 9090 }] },
+  ]
+  const info = podInfoOf({ ...web, spec: { ...web.spec!, initContainers } })!
+  expect(portRanges([{ port: 'metrics' }, { port: 'setup' }], [info])).toEqual([
+    { protocol: 'TCP', first: 9090, last: 9090 },
+  ])
+})
+
 it('knows pods with an address of their own, and their ports', () => {
   const { spec, status, metadata } = pod('web', '10.244.1.5')
   const web = podInfoOf({ metadata, spec, status })!

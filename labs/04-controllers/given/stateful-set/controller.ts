@@ -40,5 +40,11 @@ export function startStatefulSetController(context: ControllerContext): Controll
       if (matchesLabelSelector(set.spec?.selector, object.metadata.labels)) enqueue(objectKey(set))
     }
   })
+  claims.subscribe(({ type, object }) => {
+    if (type !== 'deleted') return
+    for (const set of sets.byIndex('byNamespace', object.metadata.namespace ?? '')) {
+      if (object.metadata.name.includes(`-${set.metadata.name}-`)) enqueue(objectKey(set))
+    }
+  })
   return controller
 }

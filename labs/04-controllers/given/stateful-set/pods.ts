@@ -50,16 +50,7 @@ export function createMember(
 ): Action[] {
   const what = `Pod ${pod.metadata?.name} in StatefulSet ${set.metadata.name}`
   return [
-    ...missingClaims.map((claim): Action => {
-      const name = `Claim ${claim.metadata?.name}`
-      return {
-        do: 'create',
-        resource: 'persistentVolumeClaims',
-        object: claim,
-        onSuccess: event(set, 'Normal', 'SuccessfulCreate', `create ${name} ${what} success`),
-        onFailure: event(set, 'Warning', 'FailedCreate', `create ${name} for ${what} failed error: {error}`),
-      }
-    }),
+    ...createClaims(set, pod, missingClaims),
     {
       do: 'create',
       resource: 'pods',
@@ -68,6 +59,20 @@ export function createMember(
       onFailure: event(set, 'Warning', 'FailedCreate', `create ${what} failed error: {error}`),
     },
   ]
+}
+
+export function createClaims(set: Stored<StatefulSet>, pod: Pod, claims: readonly PersistentVolumeClaim[]): Action[] {
+  const what = `Pod ${pod.metadata?.name} in StatefulSet ${set.metadata.name}`
+  return claims.map((claim): Action => {
+    const name = `Claim ${claim.metadata?.name}`
+    return {
+      do: 'create',
+      resource: 'persistentVolumeClaims',
+      object: claim,
+      onSuccess: event(set, 'Normal', 'SuccessfulCreate', `create ${name} ${what} success`),
+      onFailure: event(set, 'Warning', 'FailedCreate', `create ${name} for ${what} failed error: {error}`),
+    }
+  })
 }
 
 export function deleteMember(set: Stored<StatefulSet>, pod: Stored<Pod>): Action {

@@ -25,7 +25,7 @@ import { isAvailable, isReady } from '../pods.ts'
 import { nextAvailableMs } from '../replicaset/status.ts'
 import { currentRevision, deleteOldRevisions, type RevisionStep } from '../revisions.ts'
 import { writeStatus } from '../writes.ts'
-import { createMember, deleteMember, statefulPod } from './pods.ts'
+import { createClaims, createMember, deleteMember, statefulPod } from './pods.ts'
 
 export interface StatefulSetWorld {
   readonly set: Stored<StatefulSet>
@@ -72,6 +72,8 @@ export function reconcileStatefulSet(world: StatefulSetWorld): Decision {
     const template = old ? templateOf(old) : (spec?.template ?? {})
     return statefulPod(set, ordinal, template, old ? current : update.name)
   }
+  // A pod whose claim was deleted before it got a node would wait forever.
+  const pending = wanted.filter(({ pod }) => pod.status?.phase === 'Pending' && !pod.metadata.deletionTimestamp)
   const used = new Set([current, update.name, ...members.map(({ pod }) => revisionOf(pod))])
   const requeueAfterMs = nextAvailableMs(set, owned.claimed, nowMs)
   return {
@@ -83,6 +85,7 @@ export function reconcileStatefulSet(world: StatefulSetWorld): Decision {
       ...[...leaving, ...(replaced ? [replaced] : [])].map((pod) => deleteMember(set, pod)),
       ...deleteOldRevisions(set, update.own, (hash) => used.has(`${metadata.name}-${hash}`)),
       ...updateStatus(set, members, current, update),
+      ...pending.flatMap(({ pod, ordinal }) => createClaims(set, pod, missingClaims(world, ordinal))),
     ],
     ...(requeueAfterMs !== undefined && { requeueAfterMs }),
   }

@@ -1,7 +1,7 @@
 /**
  * The HTTP request that a probe or a lifecycle hook describes.
  *
- * Source: kubernetes `pkg/probe/http/request.go`.
+ * Source: kubernetes `pkg/probe/http/request.go`, `pkg/probe/http/http.go` (RedirectChecker).
  */
 import http from 'node:http'
 import https from 'node:https'
@@ -15,30 +15,58 @@ export interface HttpQuestion {
   readonly podIp: string
   /** The program that asks: "kube-probe". */
   readonly userAgent: string
+  /** The limit for all requests together. */
   readonly timeoutMs: number
 }
 
-/** Resolves with the status code. A certificate is not checked. */
-export function httpGet({ action, container, podIp, userAgent, timeoutMs }: HttpQuestion): Promise<number> {
-  const { scheme = 'HTTP', path = '/', httpHeaders = [] } = action
-  const host = action.host || podIp
-  const port = portNumber(container, action.port)
-  const given = Object.fromEntries(httpHeaders.map(({ name, value }) => [name, value]))
-  const headers = { 'User-Agent': `${userAgent}/1.32`, Accept: '*/*', ...given }
-  const url = `${scheme.toLowerCase()}://${joinHostPort(host, port)}${path.startsWith('/') ? path : `/${path}`}`
-  return new Promise((resolve, reject) => {
-    const fail = (problem: string) => reject(new Error(`Get "${url}": ${problem}`))
-    const options = { headers, timeout: timeoutMs, agent: false, rejectUnauthorized: false }
-    const request = (scheme === 'HTTPS' ? https : http).get(url, options, (response) => {
-      response.resume()
-      resolve(response.statusCode ?? 0)
-    })
-    request.on('timeout', () => request.destroy(new Error('context deadline exceeded')))
-    request.on('error', (error) => fail(dialProblem(host, port, error)))
-  })
+/** The container has no port with this name. So the request cannot be made, which says nothing about its health. */
+export class UnknownPort extends Error {
+  override readonly name = 'UnknownPort'
 }
 
-/** A port may be named after one of the container's. */
+const REDIRECTS: readonly number[] = [301, 302, 303, 307, 308]
+const MAX_REQUESTS = 10
+const LONGEST_TIMER_MS = 2 ** 31 - 1
+
+/**
+ * Resolves with the last status code. Redirects are followed as long as they stay on the same host, so a pod cannot
+ * send the kubelet elsewhere. A certificate is not checked.
+ */
+export async function httpGet({ action, container, podIp, userAgent, timeoutMs }: HttpQuestion): Promise<number> {
+  const { scheme = 'HTTP', path = '/', httpHeaders = [] } = action
+  const host = action.host || podIp
+  const address = joinHostPort(host, portNumber(container, action.port))
+  const given = Object.fromEntries(httpHeaders.map(({ name, value }) => [name, value]))
+  const headers = { 'User-Agent': `${userAgent}/1.32`, Accept: '*/*', ...given }
+  const signal = AbortSignal.timeout(Math.min(timeoutMs, LONGEST_TIMER_MS))
+  let url = `${scheme.toLowerCase()}://${address}${path.startsWith('/') ? path : `/${path}`}`
+  for (let requests = 0; requests < MAX_REQUESTS; requests++) {
+    const { statusCode = 0, headers: answered } = await request(url, host, { headers, signal })
+    if (!REDIRECTS.includes(statusCode) || !answered.location) return statusCode
+    const next = new URL(answered.location, url)
+    if (next.hostname !== new URL(url).hostname) return statusCode
+    url = next.href
+  }
+  throw new Error(`Get "${url}": stopped after ${MAX_REQUESTS} redirects`)
+}
+
+/** A port may be named after one of the container's. Throws `UnknownPort`, with the message of upstream's kubelet. */
 export function portNumber(container: Container, port: number | string): number {
-  return container.ports?.find(({ name }) => name === port)?.containerPort ?? Number(port)
+  const number = container.ports?.find(({ name }) => name === port)?.containerPort ?? Number(port)
+  if (!Number.isInteger(number)) throw new UnknownPort(`strconv.Atoi: parsing "${port}": invalid syntax`)
+  return number
+}
+
+function request(url: string, host: string, options: http.RequestOptions): Promise<http.IncomingMessage> {
+  const isSecure = url.startsWith('https:')
+  const port = Number(new URL(url).port || (isSecure ? 443 : 80))
+  return new Promise((resolve, reject) => {
+    const sent = (isSecure ? https : http).get(url, { ...options, agent: false, rejectUnauthorized: false }, (answer) =>
+      resolve(answer.resume()),
+    )
+    sent.on('error', (error) => {
+      const problem = options.signal?.aborted ? 'context deadline exceeded' : dialProblem(host, port, error)
+      reject(new Error(`Get "${url}": ${problem}`))
+    })
+  })
 }

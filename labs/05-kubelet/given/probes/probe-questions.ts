@@ -12,15 +12,20 @@ import { dialProblem } from '#kit/client/connect-problem.ts'
 import type { RuntimeService } from '#kit/contracts/cri.ts'
 import { describeError } from '#kit/contracts/log.ts'
 import { isHttpSuccess } from '#kubelet/probes.ts'
-import { httpGet, portNumber } from './http-get.ts'
+import { httpGet, portNumber, UnknownPort } from './http-get.ts'
 
-/** Undefined if the probe succeeds. Otherwise the error. */
+/**
+ * Returns undefined if the probe succeeds, and otherwise why it has failed. Throws `UnknownPort` if it cannot be run.
+ *
+ * @param warn is called if the probe succeeds with a redirect that was not followed
+ */
 export async function askOnce(
   runtime: RuntimeService,
   probe: Probe,
   container: Container,
   containerId: string,
   podIp: string,
+  warn: (message: string) => void = () => {},
 ): Promise<string | undefined> {
   const timeoutSeconds = probe.timeoutSeconds ?? 1
   try {
@@ -37,7 +42,9 @@ export async function askOnce(
       const timeoutMs = timeoutSeconds * 1000
       const question = { action: probe.httpGet, container, podIp, userAgent: 'kube-probe', timeoutMs }
       const statusCode = await httpGet(question)
-      return isHttpSuccess(statusCode) ? undefined : `HTTP probe failed with statuscode: ${statusCode}`
+      if (!isHttpSuccess(statusCode)) return `HTTP probe failed with statuscode: ${statusCode}`
+      if (statusCode >= 300) warn('Probe terminated redirects')
+      return undefined
     }
     if (probe.tcpSocket) {
       const { host, port } = probe.tcpSocket
@@ -50,6 +57,7 @@ export async function askOnce(
     }
     return undefined
   } catch (error) {
+    if (error instanceof UnknownPort) throw error
     return describeError(error)
   }
 }

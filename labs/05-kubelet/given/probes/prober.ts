@@ -14,14 +14,15 @@ import type { FailedProbes } from '#kubelet/pod-actions.ts'
 import { initialProbeState, isProbeDue, observeAnswer, type ProbeKind, type ProbeState } from '#kubelet/probes.ts'
 import type { ProbeVerdict } from '#kubelet/status/container-statuses.ts'
 import { sidecarsOf } from '../sync/pod-containers.ts'
+import { UnknownPort } from './http-get.ts'
 import { askOnce } from './probe-questions.ts'
 
 export interface ProberParts {
   readonly runtime: RuntimeService
   readonly clock: Clock
   readonly log: Log
-  /** For the event `Unhealthy`. */
-  unhealthy(pod: Stored<Pod>, container: Container, message: string): void
+  /** Records an event of the type Warning. */
+  warn(pod: Stored<Pod>, container: Container, reason: 'Unhealthy' | 'ProbeWarning', message: string): void
 }
 
 interface Worker {
@@ -34,7 +35,7 @@ interface Worker {
   isStopped?: boolean
 }
 
-export function createProber({ runtime, clock, log, unhealthy }: ProberParts) {
+export function createProber({ runtime, clock, log, warn }: ProberParts) {
   const workers = new Map<string, Worker>()
   let changed: (podUid: string) => void = () => {}
   const stop = (key: string, worker: Worker) => {
@@ -65,17 +66,25 @@ export function createProber({ runtime, clock, log, unhealthy }: ProberParts) {
       if (
         isProbeDue(kind, probe, { startedAtMs: status.startedAtMs, hasStarted: hasStarted(status.id) }, clock.now())
       ) {
-        const failure = await askOnce(runtime, probe, container, status.id, podIp)
+        const failure = await askOnce(runtime, probe, container, status.id, podIp, (message) =>
+          warn(pod, container, 'ProbeWarning', `${titles[kind]} probe warning: ${message}`),
+        )
         if (worker.isStopped) return
-        if (failure !== undefined) unhealthy(pod, container, `${titles[kind]} probe failed: ${failure}`)
+        if (failure !== undefined) warn(pod, container, 'Unhealthy', `${titles[kind]} probe failed: ${failure}`)
         const before = worker.state.result
         worker.state = observeAnswer(worker.state, failure === undefined ? 'success' : 'failure', probe)
         if (worker.state.result !== before) changed(worker.podUid)
       }
     }
+    // A probe that cannot be run has no result, so the container's state stays as it is.
+    const reportError = (error: unknown) => {
+      if (error instanceof UnknownPort)
+        warn(pod, container, 'Unhealthy', `${titles[kind]} probe errored: ${error.message}`)
+      else log.error(`${kind} probe of ${pod.metadata.name}/${container.name}`, error)
+    }
     const again = () => {
       ask()
-        .catch((error: unknown) => log.error(`${kind} probe of ${pod.metadata.name}/${container.name}`, error))
+        .catch(reportError)
         .finally(() => {
           if (!worker.isStopped) worker.timer = clock.setTimer((probe.periodSeconds ?? 10) * 1000, again)
         })

@@ -66,7 +66,7 @@ export async function startContainers(
     }
   }
   if (podIp === '') podIp = (await runtime.podSandboxStatus(sandboxId))?.ip ?? ''
-  const sources = parts.volumeSources(podIp ?? parts.hostIp)
+  const sources = parts.volumeSources(podIp ?? parts.hostIp, memory)
   const networkFiles = await parts.host.prepareNetworkFiles(pod, { ...parts, podIp })
   const delays: number[] = []
   for (const name of actions.containersToStart) {

@@ -1,6 +1,6 @@
 /** The parts that the syncs of all pods share, and the data of each pod that is kept between two syncs. */
 import type { ConfigMap, Pod, Secret, Service } from '#kit/api/objects.ts'
-import { resources } from '#kit/api/resources.ts'
+import { type Resource, resources } from '#kit/api/resources.ts'
 import { unlessMissing } from '#kit/api/status-error.ts'
 import type { EventRecorder } from '#kit/client/event-recorder.ts'
 import type { ApiClient } from '#kit/contracts/api-client.ts'
@@ -68,17 +68,17 @@ export function createSyncParts({ images, machine, services, ...given }: Surroun
       runtime,
       clock,
       log,
-      unhealthy: (pod, container, message) =>
-        recorder.record(eventSubject(pod, container), 'Warning', 'Unhealthy', message),
+      warn: (pod, container, reason, message) =>
+        recorder.record(eventSubject(pod, container), 'Warning', reason, message),
     }),
     /** The data from the API server for environments and volumes. */
-    volumeSources: (podIp: string): VolumeSources => ({
+    volumeSources: (podIp: string, memory: PodMemory): VolumeSources => ({
       ...node,
       podIp,
       allAddresses,
       allocatable,
-      configMap: (namespace, name) => unlessMissing(client.get<ConfigMap>(resources.configMaps, { namespace, name })),
-      secret: (namespace, name) => unlessMissing(client.get<Secret>(resources.secrets, { namespace, name })),
+      configMap: (namespace, name) => readForPod<ConfigMap>(client, memory, resources.configMaps, { namespace, name }),
+      secret: (namespace, name) => readForPod<Secret>(client, memory, resources.secrets, { namespace, name }),
       services: () => services.list(),
       serviceAccountToken: (pod, projection) => tokens.tokenFor(pod, projection),
       persistentVolume: persistentVolumes(client, given.host.ensureFolder),
@@ -86,6 +86,25 @@ export function createSyncParts({ images, machine, services, ...given }: Surroun
     /** Whether this node has room for a pod as it should be now. */
     judgeResize: (pod: Pod) => judgeResize(pod, statuses.pods(), forPods),
   }
+}
+
+/**
+ * An immutable object is read only once. So a pod keeps its data, even if another object takes the name.
+ *
+ * Source: kubernetes `pkg/kubelet/util/manager/watch_based_manager.go`.
+ */
+async function readForPod<T extends ConfigMap | Secret>(
+  client: ApiClient,
+  memory: PodMemory,
+  resource: Resource,
+  place: { readonly namespace: string; readonly name: string },
+): Promise<T | undefined> {
+  const key = `${resource.plural}/${place.name}`
+  const known = memory.immutable?.get(key)
+  if (known) return known as T
+  const found = await unlessMissing(client.get<T>(resource, place))
+  if (found?.immutable) memory.immutable = (memory.immutable ?? new Map()).set(key, found)
+  return found
 }
 
 /** When the volumes were made, and from which labels and annotations, because some volumes show these as files. */
@@ -101,6 +120,8 @@ export interface PodMemory {
   /** Why containers could not be started, by name. */
   waiting: Record<string, WaitingReason>
   volumes?: MadeVolumes
+  /** The immutable ConfigMaps and Secrets that the pod uses, by resource and name. */
+  immutable?: Map<string, ConfigMap | Secret>
   mountFailures: number
   /** When its empty directories were last measured. */
   measuredMs?: number

@@ -29,7 +29,7 @@ export async function makeVolumes(
   podIp: string,
 ): Promise<Record<string, string>> {
   try {
-    const volumes = await parts.host.prepareVolumes(pod, parts.volumeSources(podIp))
+    const volumes = await parts.host.prepareVolumes(pod, parts.volumeSources(podIp, memory))
     memory.volumes = { atMs: parts.clock.now(), metadata: metadataOf(pod) }
     memory.mountFailures = 0
     return volumes

@@ -8,7 +8,8 @@ export function podInfoOf({ metadata = {}, spec, status }: Pod): PodInfo | undef
   const isOver = status?.phase === 'Succeeded' || status?.phase === 'Failed'
   if (!status?.podIP || spec?.hostNetwork || isOver) return undefined
   const { namespace = 'default', name = '', labels = {} } = metadata
-  const ports = (spec?.containers ?? []).flatMap((container) =>
+  const sidecars = (spec?.initContainers ?? []).filter(({ restartPolicy }) => restartPolicy === 'Always')
+  const ports = [...(spec?.containers ?? []), ...sidecars].flatMap((container) =>
     (container.ports ?? []).flatMap(({ name, containerPort: number, protocol = 'TCP' }) =>
       name ? [{ name, number, protocol: protocol as Protocol }] : [],
     ),

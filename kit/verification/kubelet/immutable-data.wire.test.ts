@@ -1,0 +1,35 @@
+/** What a running pod sees when a ConfigMap or a Secret is deleted, and another one takes its name. */
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, it, onTestFinished } from 'vitest'
+import { resources } from '#kit/api/resources.ts'
+import { volumeDir } from '#kubelet/given/volumes/volumes.ts'
+import { startKubeletCluster } from './testing/kubelet-cluster.ts'
+
+const namespace = 'default'
+const OBJECTS = [
+  { resource: resources.configMaps, name: 'frozen', immutable: true, field: 'data' },
+  { resource: resources.secrets, name: 'sealed', immutable: true, field: 'stringData' },
+  { resource: resources.configMaps, name: 'plain', immutable: false, field: 'data' },
+]
+
+it('a pod keeps the data of immutable objects, and gets the new data of others', async () => {
+  const { client, rootDir, runPod, stop } = await startKubeletCluster()
+  onTestFinished(stop)
+  for (const { resource, name, immutable, field } of OBJECTS) {
+    await client.create(resource, { metadata: { namespace, name }, immutable, [field]: { [name]: 'old' } })
+  }
+  const sources = [{ configMap: { name: 'frozen' } }, { secret: { name: 'sealed' } }, { configMap: { name: 'plain' } }]
+  const { metadata } = await runPod('reader', { volumes: [{ name: 'all', projected: { sources } }] })
+  const read = (name: string) => readFileSync(join(volumeDir(rootDir, metadata.uid, 'all'), name), 'utf8')
+
+  for (const { resource, name, field } of OBJECTS) {
+    await client.delete(resource, { namespace, name })
+    await client.create(resource, { metadata: { namespace, name }, [field]: { [name]: 'new' } })
+  }
+  // A new label renews the volumes at once.
+  await client.patch(resources.pods, metadata, 'application/merge-patch+json', { metadata: { labels: { a: 'b' } } })
+
+  await expect.poll(() => read('plain')).toBe('new')
+  expect([read('frozen'), read('sealed')]).toEqual(['old', 'old'])
+})
