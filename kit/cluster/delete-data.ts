@@ -6,6 +6,8 @@
  */
 import { realpath, rm } from 'node:fs/promises'
 import { basename, dirname } from 'node:path'
+import Dockerode from 'dockerode'
+import { NODE_IMAGE } from './images/recipes.ts'
 
 const PARENT = '/parent'
 
@@ -24,9 +26,6 @@ export async function deleteFolderOfPods(folder: string): Promise<void> {
 }
 
 async function deleteInContainer(folder: string): Promise<void> {
-  // These modules are loaded only here, because most runs of the controllers never need them.
-  const { default: Dockerode } = await import('dockerode')
-  const { NODE_IMAGE } = await import('./images/recipes.ts')
   const container = await new Dockerode().createContainer({
     Image: NODE_IMAGE,
     Entrypoint: ['rm', '-rf', `${PARENT}/${basename(folder)}`],

@@ -9,7 +9,6 @@ import { familyOf, parseIp } from '#kit/api/ip-address.ts'
 import { createApiClient } from '#kit/client/api-client.ts'
 import { createLog } from '#kit/contracts/log.ts'
 import type { RunningComponent } from '#kit/contracts/running-component.ts'
-import { deleteFolderOfPods } from '../delete-data.ts'
 import { connectionOf } from './api-server-connection.ts'
 import { millisecondsOf, parseFlags, REQUIRED } from './program.ts'
 
@@ -37,7 +36,8 @@ export async function startFromFlags(argv: readonly string[], disabled?: readonl
       ? readFileSync(flags.rootCaFile, 'utf8')
       : connection.certificateAuthority,
     localVolumeDirectory: flags.localVolumeDir,
-    removeFolder: deleteFolderOfPods,
+    // The client of Docker is loaded only when a volume is deleted.
+    removeFolder: async (path) => (await import('../delete-data.ts')).deleteFolderOfPods(path),
     signingAuthority: signingAuthority(flags.clusterSigningCertFile, flags.clusterSigningKeyFile),
     signingSeconds: millisecondsOf(flags.clusterSigningDuration) / 1000,
     signToken: tokenSigner(flags.serviceAccountPrivateKeyFile),

@@ -104,7 +104,7 @@ async function readForPod<T extends ConfigMap | Secret>(
   if (known) return known as T
   const found = await unlessMissing(client.get<T>(resource, place))
   if (found?.immutable) memory.immutable = (memory.immutable ?? new Map()).set(key, found)
-  return found
+  return found as T | undefined
 }
 
 /** When the volumes were made, and from which labels and annotations, because some volumes show these as files. */
