@@ -870,8 +870,8 @@
   hint: 2
   mistake: A binding without an answer is taken for one that has failed, and its room is given to another pod.
   file: small-scheduler.ts
-  find: "await schedule(pod).catch((error) => log.error(`binding ${objectKey(pod)}`, error))"
-  replace: "await schedule(pod).catch(() => assumed.delete(pod.metadata.uid))"
+  find: "log.error(`binding ${pod.metadata.name}`, error)"
+  replace: "assumed.delete(pod.metadata.uid)"
 - step: "3.13"
   name: never-sends-again
   mistake: A binding without an answer is taken for one that has happened, so the pod waits for ever.
@@ -907,17 +907,35 @@
   name: retries-without-pause
   mistake: A list that fails is sent again at once.
   file: small-scheduler.ts
-  find: "await pause(clock, RETRY_MS, signal)"
+  find: "await pause(clock, 1_000, signal)"
   replace: ""
 - step: "3.13"
   name: one-failure-stops-all
   mistake: A binding that is refused ends the pass, so the pods behind it never get a node.
   file: small-scheduler.ts
-  find: "await schedule(pod).catch((error) => log.error(`binding ${objectKey(pod)}`, error))"
-  replace: "if (await schedule(pod).then(() => false, () => true)) break"
+  find: "log.error(`binding ${pod.metadata.name}`, error)"
+  replace: "break"
 - step: "3.13"
   name: frees-room-of-terminating-pod
   mistake: A pod frees its room when its deletion begins, although its containers still run.
   file: small-scheduler.ts
   find: "!hasEnded(other)"
   replace: "!hasEnded(other) && !other.metadata.deletionTimestamp"
+- step: "3.13"
+  name: failed-pod-keeps-room
+  mistake: Only a pod that has Succeeded frees its room.
+  file: small-scheduler.ts
+  find: " || status?.phase === 'Failed'"
+  replace: ""
+- step: "3.13"
+  name: bookmark-is-an-object
+  mistake: A BOOKMARK goes into the cache, and the next pass throws because it has no spec.
+  file: small-scheduler.ts
+  find: "else if (type !== 'BOOKMARK') objects.set(objectKey(object), object)"
+  replace: "else objects.set(objectKey(object), type === 'BOOKMARK' ? (undefined as never) : object)"
+- step: "3.13"
+  name: nodes-are-listed-once
+  mistake: Nodes are only ever added to the cache, so one that has failed still gets pods.
+  file: small-scheduler.ts
+  find: "else if (type !== 'BOOKMARK')"
+  replace: "else if (type === 'ADDED' || (type === 'MODIFIED' && resource === resources.pods))"

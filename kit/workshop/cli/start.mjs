@@ -45,6 +45,7 @@ const commands = {
   soak: 'cluster',
   compat: 'cluster',
   stubs: 'plain',
+  checkpoints: 'plain',
   trace: 'plain',
   mutants: 'vitest',
   red: 'vitest',

@@ -48,7 +48,7 @@ const KIT_FOLDERS = [
   'testing',
 ]
 /** `checker` and the like would need the solutions, the others test the kit itself. `start.mjs` says so. */
-const COMMANDS_LEFT_OUT = 'bench|checker|compat|edition|green|mutants|new|red|soak|solution|stubs|test'
+const COMMANDS_LEFT_OUT = 'bench|checker|checkpoints|compat|edition|green|mutants|new|red|soak|solution|stubs|test'
 const LEFT_OUT = [
   /\.test\.ts$/,
   new RegExp(`^kit/workshop/cli/(${COMMANDS_LEFT_OUT})\\.ts$`),

@@ -17,7 +17,7 @@ const ROOMS =
 const graph = createImportGraph((path) => readFileSync(join(root, path), 'utf8'))
 const sources = ['kit', 'checker', 'solutions', 'labs']
   .flatMap((folder) => listFiles(join(root, folder)).map((path) => `${folder}/${path}`))
-  .filter((path) => /\.(ts|mjs)$/.test(path) && !/^labs\/[^/]+\/(src|tests)\//.test(path))
+  .filter((path) => /\.(ts|mjs)$/.test(path) && !/^labs\/[^/]+\/(src|tests|lessons)\//.test(path))
 const all = sources.flatMap((from) => graph.importsOf(from).map((each) => ({ from, ...each })))
 const imports = all.filter(({ isPackage, isDynamic }) => !isPackage && !isDynamic)
 

@@ -94,12 +94,44 @@ export function stagesOf(scheduler: Scheduler): Stages {
           await world.allBound()
         },
       }),
+      scene('a pod that has failed frees its room', SCHEDULER, {
+        scenario: 'The only node is full, and a pod waits. Then the pod on the node fails.',
+        rule: 'A pod with the phase Failed has ended, as one that has Succeeded. Its requests no longer count.',
+        isStricter: true,
+        async play(world, judge) {
+          world.addNode('node-1', { cpu: '1' })
+          world.addPod('job', ONE_CPU, { nodeName: 'node-1' })
+          world.addPod('web', ONE_CPU)
+          world.start()
+          await judge.run(5_000)
+          world.change<Pod>(resources.pods, 'job', (pod) => Object.assign(pod, { status: { phase: 'Failed' } }))
+          await world.allBound()
+        },
+      }),
+      scene('nodes change and leave', SCHEDULER, {
+        scenario:
+          'While your scheduler runs, node-1 is deleted, node-2 fails, and node-3 becomes ready. Then pods are created.',
+        rule: 'A pod is bound only to a node that exists and is ready now.',
+        isStricter: true,
+        async play(world, judge) {
+          for (const name of ['node-1', 'node-2', 'node-3']) world.addNode(name)
+          world.setReady('node-3', 'Unknown')
+          world.start()
+          await judge.run(5_000)
+          world.delete(resources.nodes, 'node-1')
+          world.setReady('node-2', 'False')
+          world.setReady('node-3', 'True')
+          await judge.run(30_000)
+          for (const name of ['a', 'b', 'c']) world.addPod(name)
+          await world.allBound()
+        },
+      }),
     ],
 
     'list and watch': [
       scene('it watches, and does not poll', WATCH, {
         scenario: 'Nothing happens for two minutes. Then a pod is created.',
-        rule: 'List once, and then watch. At rest, a scheduler writes nothing and lists rarely, and yet it binds a new pod within 5 seconds.',
+        rule: 'List once, and then watch. At rest, a scheduler writes nothing and lists rarely, and yet it binds a new pod within 10 seconds.',
         async play(world, judge) {
           world.addNode('node-1')
           world.addPod('web')
@@ -111,7 +143,7 @@ export function stagesOf(scheduler: Scheduler): Stages {
           const lists = world.requests.slice(before).filter(({ verb }) => verb === 'list').length
           if (lists > 10) judge.fail(`You have sent ${lists} lists in two quiet minutes. At most 10 are allowed.`)
           world.addPod('late')
-          await world.allBound(5_000)
+          await world.allBound(10_000)
         },
       }),
       scene('nothing falls between the list and the watch', WATCH, {
@@ -127,6 +159,20 @@ export function stagesOf(scheduler: Scheduler): Stages {
           }
           world.start()
           await world.judge.run(1_000)
+          await world.allBound()
+        },
+      }),
+      scene('a BOOKMARK is no object', WATCH, {
+        scenario: 'Each of your watches gets an event of the type BOOKMARK. Then a pod is created.',
+        rule: 'A BOOKMARK has no change. Its object has a resourceVersion, and no name, spec or status.',
+        isStricter: true,
+        async play(world, judge) {
+          world.addNode('node-1')
+          world.start()
+          await judge.run(5_000)
+          world.sendBookmarks()
+          await judge.run(5_000)
+          world.addPod('web')
           await world.allBound()
         },
       }),

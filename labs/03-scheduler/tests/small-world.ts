@@ -11,6 +11,9 @@ export type Scheduler = (context: Context) => Promise<void>
 type Amounts = Readonly<Record<string, string>>
 
 export class SchedulerWorld extends FakeCluster {
+  /** The pod whose binding has broken a rule. */
+  misplacedUid: string | undefined
+
   constructor(judge: Judge, scheduler: Scheduler) {
     super(judge, (context) => judge.start(scheduler, context))
     this.onChange<Pod>(resources.pods, ({ isYours, before, after }) => {
@@ -21,7 +24,9 @@ export class SchedulerWorld extends FakeCluster {
       const node = after.spec?.nodeName
       if (!node || before.spec?.nodeName) return
       const problem = this.#whyNot(after, node)
-      if (problem) judge.report(`You have bound the pod ${after.metadata.name} to ${node}, but ${problem}.`)
+      if (!problem) return
+      this.misplacedUid ??= after.metadata.uid
+      judge.report(`You have bound the pod ${after.metadata.name} to ${node}, but ${problem}.`)
     })
     this.server.onServed = ({ verb, resource, subresource }) => {
       if (verb !== 'update' || resource !== resources.pods || subresource) return
@@ -36,6 +41,13 @@ export class SchedulerWorld extends FakeCluster {
     ]
     const status = { allocatable: { cpu: '4', memory: '8Gi', pods: '110', ...allocatable }, conditions, ...more.status }
     this.create<Node>(resources.nodes, name, { spec: {}, ...more, status })
+  }
+
+  setReady(name: string, status: 'True' | 'False' | 'Unknown'): void {
+    this.judge.note(status === 'True' ? `${name} is ready` : `${name} is not ready`)
+    this.change<Node>(resources.nodes, name, (node) => {
+      node.status!.conditions!.find(({ type }) => type === 'Ready')!.status = status
+    })
   }
 
   /** @param requests of each container */

@@ -1,0 +1,68 @@
+/** Chapters and their lessons as plain data, for the page, the terminal and the checker. */
+
+export interface Chapter {
+  /** "scheduler", the name of its folder in `labs/NN/lessons`. */
+  readonly id: string
+  /** "The scheduler" */
+  readonly title: string
+  /** The question that the component answers: "Where should a pod run?" */
+  readonly subtitle: string
+  /** The folder of its lab: "03-scheduler". */
+  readonly lab: string
+  /** The step that its last lesson passes: "3.13". */
+  readonly step: string
+  /** The file that grows, from the repository's root. */
+  readonly file: string
+  /** An encore is optional, and comes after the six components. */
+  readonly isEncore: boolean
+  /** Questions about earlier chapters, which come before the first lesson. */
+  readonly review: readonly ReviewQuestion[]
+  readonly lessons: readonly Lesson[]
+  /** Markdown. It is shown after the last lesson. */
+  readonly ending: string
+}
+
+export interface Question {
+  /** This text and the answers are Markdown. */
+  readonly text: string
+  readonly answers: readonly string[]
+  /** The index of the right answer. The files count from 1. */
+  readonly right: number
+}
+
+export interface ReviewQuestion extends Question {
+  readonly why: string
+}
+
+export interface Lesson {
+  /** "scheduler-4" */
+  readonly id: string
+  /** Counts from 1 in each chapter. */
+  readonly number: number
+  readonly title: string
+  readonly minutes: number
+  /** The title of the scene that the lesson is about. */
+  readonly scene: string
+  /** The other scenes that must pass, also those of earlier lessons. */
+  readonly alsoPasses: readonly string[]
+  /** Scenes that passed before this lesson, and may fail after it. A later lesson mends them. */
+  readonly breaks: readonly string[]
+  /** The last lesson must pass all scenes of the chapter's step. */
+  readonly isLast: boolean
+  /** Words for the chapter's drawing, which say what the picture shows. */
+  readonly shows: readonly string[]
+  /** A regular expression. The checkpoint before the lesson fails with such a message. */
+  readonly failsWith: string
+  /** `evidence` is a regular expression. It finds the right answer in the run of the checkpoint before the lesson. */
+  readonly question: Question & { readonly evidence: string }
+  /** These three are Markdown. They stand before the question, after it, and after the pass. */
+  readonly situation: string
+  readonly idea: string
+  readonly afterwards: string
+  readonly hints: readonly string[]
+}
+
+/** "The scheduler, lesson 4 of 11" */
+export function placeOf(chapter: Chapter, lesson: Lesson): string {
+  return `${chapter.title}, lesson ${lesson.number} of ${chapter.lessons.length}`
+}

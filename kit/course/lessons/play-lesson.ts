@@ -1,0 +1,157 @@
+/**
+ * Judges a component by the scenes of one lesson, and records the scene that the learner should watch.
+ *
+ * That is the lesson's own scene, unless it passes and another one fails. It runs wherever the scenes do: in Node, and in a page.
+ */
+import { isNotImplemented } from '#kit/contracts/not-implemented.ts'
+import { Judge, type SimulatedTime } from '#simulation/judge/judge.ts'
+import type { Scene } from '#simulation/judge/scenes.ts'
+import type { TimelineEntry } from '#simulation/judge/timeline.ts'
+import { seeds } from '#testing/simulators/random.ts'
+import type { Lesson } from './lesson.ts'
+import type { Picture } from './picture.ts'
+
+/** What a chapter's `chapter.ts` exports. `Exports` are those of the learner's file. */
+export interface ChapterProgram<Exports = never, World = never> {
+  /** The name of the function that the learner's file must export. */
+  readonly entry: string
+  /** All scenes of the chapter's step. */
+  stepScenes(component: Exports): readonly Scene[]
+  /** The scenes that only lessons use. */
+  lessonScenes(component: Exports): readonly Scene[]
+  /** @param world what the scene has given to `judge.follow` */
+  draw(world: World, shows: readonly string[]): Picture
+}
+
+export interface Frame {
+  readonly atMs: number
+  readonly picture: Picture
+}
+
+export interface Failure {
+  readonly message: string
+  /** The error that the learner's code has thrown. */
+  readonly thrown?: string | undefined
+  /** The lines of the learner's file that have sent the wrong write or thrown, the innermost first. A missing write has none. */
+  readonly lines: readonly number[]
+}
+
+export interface LessonRun extends Pick<Scene, 'title' | 'scenario' | 'rule'> {
+  /** Undefined if the lesson is passed. */
+  readonly failure: Failure | undefined
+  /** How many scenes the lesson demands. */
+  readonly sceneCount: number
+  readonly frames: readonly Frame[]
+  readonly timeline: readonly TimelineEntry[]
+}
+
+export interface Component {
+  /** The exports of the learner's file. */
+  readonly exports: Readonly<Record<string, unknown>>
+  /** The lines of a stack that lie in the learner's file. */
+  linesIn(stack: string): number[]
+}
+
+/** With more frames, every second one is dropped. */
+const MAX_FRAMES = 400
+const MAX_TIMELINE_ENTRIES = 1_000
+const MAX_MARKED_LINES = 2
+/** The learner's frames lie below those of the client. */
+const STACK_DEPTH = 30
+
+export async function playLesson(program: ChapterProgram, lesson: Lesson, component: Component): Promise<LessonRun> {
+  if (typeof component.exports[program.entry] !== 'function') {
+    throw new Error(`Your file must export the function ${program.entry}.`)
+  }
+  const [own, ...others] = demandedScenes(program, lesson, component)
+  const record = async (scene: Scene, seed: number) => ({
+    ...(await recordScene(program, lesson, component, scene, seed)),
+    sceneCount: others.length + 1,
+  })
+  const run = await record(own!, 1)
+  if (run.failure) return run
+  for (const scene of own!.seeds ? [own!, ...others] : others) {
+    const seed = await failingSeed(scene)
+    if (seed !== undefined) return record(scene, seed)
+  }
+  return run
+}
+
+/** The first seed with which the scene fails. */
+export async function failingSeed(scene: Scene): Promise<number | undefined> {
+  for (const seed of seeds(scene.seeds ?? 1)) if (await errorOf(scene, Judge.ofSeed(seed))) return seed
+  return undefined
+}
+
+export function findScene(program: ChapterProgram, { exports }: Component, title: string): Scene {
+  const all = [...program.lessonScenes(exports as never), ...program.stepScenes(exports as never)]
+  const scene = all.find((each) => each.title === title)
+  if (!scene) throw new Error(`The chapter has no scene "${title}".`)
+  return scene
+}
+
+/** @param file how stacks name the learner's file: the end of its path */
+export function linesOfFile(file: string): Component['linesIn'] {
+  return (stack) =>
+    stack
+      .split(file)
+      .slice(1)
+      .flatMap((after) => Number(/^(?:\?[^:]*)?:(\d+):\d+/.exec(after)?.[1]) || [])
+}
+
+/** The lesson's own scene comes first. The last lesson demands what the step does, so that both have the same verdict. */
+function demandedScenes(program: ChapterProgram, lesson: Lesson, component: Component): Scene[] {
+  const others = lesson.isLast
+    ? program.stepScenes(component.exports as never).map(({ title }) => title)
+    : lesson.alsoPasses
+  return [...new Set([lesson.scene, ...others])].map((title) => findScene(program, component, title))
+}
+
+async function recordScene(
+  program: ChapterProgram,
+  { shows }: Lesson,
+  component: Component,
+  scene: Scene,
+  seed: number,
+): Promise<Omit<LessonRun, 'sceneCount'>> {
+  const judge = Judge.ofSeed(seed)
+  let frames: Frame[] = []
+  let lastText = ''
+  let lastWorld: SimulatedTime | undefined
+  judge.onMoment = (world) => {
+    lastWorld = world
+    const picture = program.draw(world as never, shows)
+    const text = JSON.stringify(picture)
+    if (text === lastText) return
+    lastText = text
+    if (frames.length >= MAX_FRAMES) frames = frames.filter((_, at) => at % 2 === 0)
+    frames.push({ atMs: judge.nowMs, picture })
+  }
+  Error.stackTraceLimit = Math.max(Error.stackTraceLimit ?? 0, STACK_DEPTH)
+  const error = await errorOf(scene, judge)
+  // The last frame shows the end, also if nothing has changed for a while.
+  if (frames.at(-1)?.atMs !== judge.nowMs) lastText = ''
+  if (lastWorld) judge.onMoment(lastWorld)
+  const { title, scenario, rule } = scene
+  const timeline = judge.timeline.entries.slice(-MAX_TIMELINE_ENTRIES)
+  return { title, scenario, rule, frames, timeline, failure: error && failureOf(judge, error, component) }
+}
+
+async function errorOf(scene: Scene, judge: Judge): Promise<Error | undefined> {
+  try {
+    await judge.oversee(() => scene.play(judge))
+    return undefined
+  } catch (error) {
+    return error instanceof Error ? error : new Error(String(error))
+  }
+}
+
+function failureOf({ problem, thrown }: Judge, error: Error, { linesIn }: Component): Failure {
+  if (isNotImplemented(error)) return { message: 'Your file is still the stub.', lines: [] }
+  const stack = problem?.caller ?? (thrown instanceof Error ? thrown.stack : problem ? '' : error.stack)
+  return {
+    message: problem?.message ?? error.message,
+    thrown: thrown === undefined ? undefined : String(thrown),
+    lines: [...new Set(linesIn(stack ?? ''))].slice(0, MAX_MARKED_LINES),
+  }
+}

@@ -1,0 +1,102 @@
+/**
+ * What a learner has done in each lesson. It is kept for the learner to see, and the kit sends it nowhere.
+ *
+ * It travels with the download, as one small file. Anybody can edit this file, so it is never trusted and gives no points.
+ */
+import type { Chapter, Lesson } from './lesson.ts'
+
+export interface LessonRecord {
+  /** The time at work. Pauses do not count. */
+  readonly seconds: number
+  readonly runs: number
+  /** How many hints were shown. */
+  readonly hints: number
+  readonly sawLines: boolean
+  readonly tookCheckpoint: boolean
+  /** The index of the answer that was given first. */
+  readonly firstAnswer?: number | undefined
+  readonly passed: boolean
+}
+
+/** By the id of the lesson. */
+export type LessonRecords = Readonly<Record<string, LessonRecord>>
+
+/** From the folder of the kit, and in the download. */
+export const RECORD_FILE = 'labs/lesson-record.json'
+/** A longer time without a key, a click or a save counts as a pause. */
+export const PAUSE_SECONDS = 180
+
+const VERSION = 1
+const LESSON_ID = /^[a-z-]{1,30}-\d{1,2}$/
+const MAX_COUNT = 1_000_000
+
+export function recordText(lessons: LessonRecords): string {
+  return `${JSON.stringify({ version: VERSION, lessons }, null, 2)}\n`
+}
+
+/** Throws if the text is no record. A field that makes no sense counts as empty. */
+export function parseRecord(text: string): LessonRecords {
+  const { version, lessons } = (JSON.parse(text) ?? {}) as { version?: unknown; lessons?: unknown }
+  if (version !== VERSION || typeof lessons !== 'object' || lessons === null) {
+    throw new Error(`it is not a record of lessons in version ${VERSION}`)
+  }
+  const entries = Object.entries(lessons).filter(([id]) => LESSON_ID.test(id))
+  return Object.fromEntries(entries.map(([id, value]) => [id, lessonRecordOf(value)]))
+}
+
+/** Makes a record of any value. Of `undefined`, it makes that of a lesson that is not begun. */
+export function lessonRecordOf(value: unknown): LessonRecord {
+  const fields = (value ?? {}) as Record<string, unknown>
+  const count = (field: unknown) =>
+    typeof field === 'number' && field >= 0 ? Math.min(Math.round(field), MAX_COUNT) : undefined
+  return {
+    seconds: count(fields.seconds) ?? 0,
+    runs: count(fields.runs) ?? 0,
+    hints: count(fields.hints) ?? 0,
+    sawLines: fields.sawLines === true,
+    tookCheckpoint: fields.tookCheckpoint === true,
+    firstAnswer: count(fields.firstAnswer),
+    passed: fields.passed === true,
+  }
+}
+
+/** For a record that comes from another place. Merging the same one twice changes nothing. */
+export function mergeRecords(own: LessonRecord, other: LessonRecord): LessonRecord {
+  return {
+    seconds: Math.max(own.seconds, other.seconds),
+    runs: Math.max(own.runs, other.runs),
+    hints: Math.max(own.hints, other.hints),
+    sawLines: own.sawLines || other.sawLines,
+    tookCheckpoint: own.tookCheckpoint || other.tookCheckpoint,
+    firstAnswer: own.firstAnswer ?? other.firstAnswer,
+    passed: own.passed || other.passed,
+  }
+}
+
+/** The lesson after the highest one that is passed. Undefined if the chapter is finished. */
+export function nextLesson<Each extends Pick<Lesson, 'id'>>(
+  { lessons }: { readonly lessons: readonly Each[] },
+  records: LessonRecords,
+): Each | undefined {
+  return lessons[lessons.findLastIndex(({ id }) => records[id]?.passed) + 1]
+}
+
+/**
+ * What must happen to the learner's file before a lesson begins.
+ *
+ * `replace`: it has no work of theirs, so it becomes the checkpoint before the lesson. `ask`: it has work that has not passed the
+ * lesson before this one. `keep`: they go on with it.
+ */
+export function prepareFile(
+  { lessons }: Pick<Chapter, 'lessons'>,
+  { number }: Lesson,
+  file: { readonly text: string; readonly stub: string; readonly checkpoints: readonly string[] },
+  records: LessonRecords,
+): 'replace' | 'ask' | 'keep' {
+  const { text, stub, checkpoints } = file
+  if (checkpoints[number - 1] === undefined || checkpoints.slice(number - 1).includes(text)) return 'keep'
+  if (text === stub || checkpoints.includes(text)) return 'replace'
+  const hasArrived = lessons.slice(Math.max(0, number - 2)).some(({ id }) => records[id]?.passed)
+  const hasBegun = number === 1 && (records[lessons[0]!.id]?.seconds ?? 0) > 0
+  return hasArrived || hasBegun ? 'keep' : 'ask'
+}

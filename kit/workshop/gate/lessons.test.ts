@@ -1,0 +1,39 @@
+/** The gate of the lessons. It prints the words and the new lines of each. */
+import { spawnSync } from 'node:child_process'
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { afterAll, describe, expect, it } from 'vitest'
+import { readChapters } from '#course/lessons/read-chapters.ts'
+import { repositoryRoot as root } from '#kit/repository-root.ts'
+import { checkLesson, unpackCheckpoints } from './lessons.ts'
+
+const chapters = readChapters(root)
+// Only inside the kit do imports such as `#kit/…` work.
+mkdirSync(join(root, '.lab'), { recursive: true })
+const folder = mkdtempSync(join(root, '.lab', 'checkpoints-'))
+for (const chapter of chapters) unpackCheckpoints(root, chapter, join(folder, chapter.id))
+const summaries: string[] = []
+
+afterAll(() => {
+  console.log(summaries.join('\n'))
+  rmSync(folder, { recursive: true, force: true })
+})
+
+describe.each(chapters)('the chapter $id', (chapter) => {
+  it.each(chapter.lessons)('lesson $number does what its text says', async (lesson) => {
+    const { problems, summary } = await checkLesson(root, chapter, lesson, join(folder, chapter.id))
+    summaries.push(summary)
+    expect(problems).toEqual([])
+  })
+
+  it('begins with two questions about earlier chapters, unless it is the first', () => {
+    expect(chapter.review).toHaveLength(chapter === chapters[0] ? 0 : 2)
+  })
+})
+
+it('no checkpoint has an error of types', () => {
+  writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify({ extends: '../../tsconfig.json', include: ['.'] }))
+  const tsc = join(root, 'node_modules/.bin/tsc')
+  const { status, stdout } = spawnSync(tsc, ['-p', folder], { encoding: 'utf8' })
+  expect({ status, stdout }).toEqual({ status: 0, stdout: '' })
+})

@@ -1,0 +1,83 @@
+/** Checks a chapter: each checkpoint passes its lesson, and the one before it does what the text and the question say. */
+import { rmSync } from 'node:fs'
+import { join } from 'node:path'
+import { countNewLines } from '#course/lessons/changed-lines.ts'
+import { readCheckpoints } from '#course/lessons/checkpoints.ts'
+import type { Chapter, Lesson } from '#course/lessons/lesson.ts'
+import { loadComponent, loadProgram } from '#course/lessons/load-in-node.ts'
+import { failingSeed, findScene, type LessonRun, playLesson } from '#course/lessons/play-lesson.ts'
+import { runLines } from '#course/lessons/run-text.ts'
+import { writeFiles } from '#course/stubs/stub-tree.ts'
+
+export interface CheckedLesson {
+  readonly problems: readonly string[]
+  /** "scheduler-4  183 words  6 new lines  Requests, not usage" */
+  readonly summary: string
+  readonly before: LessonRun
+  readonly after: LessonRun
+}
+
+const MAX_NEW_LINES = 20
+const MAX_NEW_LINES_OF_FIRST_LESSON = 3
+/** The aim is 200 words. Code does not count. */
+const MAX_WORDS = 300
+
+/** `00.ts` is the start file. */
+export function checkpointFile(folder: string, number: number): string {
+  return join(folder, `${String(number).padStart(2, '0')}.ts`)
+}
+
+/** Writes all checkpoints of the chapter as files into a folder of the kit. */
+export function unpackCheckpoints(root: string, chapter: Chapter, folder: string): void {
+  rmSync(folder, { recursive: true, force: true })
+  writeFiles(
+    folder,
+    readCheckpoints(root, chapter).map((text, number) => [checkpointFile('', number), text]),
+  )
+}
+
+/** @param folder has the unpacked checkpoints */
+export async function checkLesson(
+  root: string,
+  chapter: Chapter,
+  lesson: Lesson,
+  folder: string,
+): Promise<CheckedLesson> {
+  const { number, question } = lesson
+  const program = await loadProgram(root, chapter)
+  const earlier = await loadComponent(checkpointFile(folder, number - 1))
+  const own = await loadComponent(checkpointFile(folder, number))
+  const before = await playLesson(program, lesson, earlier)
+  const after = await playLesson(program, lesson, own)
+  const texts = readCheckpoints(root, chapter)
+  const newLines = countNewLines(texts[number - 1]!, texts[number]!)
+  const words = countWords(lesson)
+
+  const problems: string[] = []
+  const demand = (isTrue: unknown, problem: string) => isTrue || problems.push(problem)
+  const message = `${before.failure?.message} ${before.failure?.thrown ?? ''}`
+  demand(!after.failure, `Its checkpoint fails "${after.title}": ${after.failure?.message}`)
+  demand(!/"state":"wrong"/.test(JSON.stringify(after.frames)), 'The picture of its checkpoint has a red mark.')
+  demand(before.failure && before.title === lesson.scene, "The checkpoint before it passes the lesson's scene.")
+  demand(new RegExp(lesson.failsWith).test(message), `The checkpoint before it fails in another way: ${message}`)
+  demand(new RegExp(question.evidence).test(runLines(before).join('\n')), 'The run has no evidence for the answer.')
+  let hasBroken = false
+  for (const title of lesson.breaks) {
+    demand(!(await failingSeed(findScene(program, earlier, title))), `"${title}" fails before the lesson, too.`)
+    if (await failingSeed(findScene(program, own, title))) hasBroken = true
+  }
+  demand(hasBroken || lesson.breaks.length === 0, 'It breaks none of the scenes that it names.')
+  const maxLines = lesson.id === 'scheduler-1' ? MAX_NEW_LINES_OF_FIRST_LESSON : MAX_NEW_LINES
+  demand(newLines <= maxLines, `It has more than ${maxLines} new lines.`)
+  demand(words <= MAX_WORDS, `It has more than ${MAX_WORDS} words.`)
+  demand(lesson.hints.length > 0, 'It has no hint.')
+  demand(lesson.minutes >= 2 && lesson.minutes <= 15, 'It must take 2 to 15 minutes.')
+
+  const sizes = `${String(words).padStart(3)} words  ${String(newLines).padStart(2)} new lines`
+  return { problems, summary: `${lesson.id.padEnd(15)} ${sizes}  ${lesson.title}`, before, after }
+}
+
+function countWords({ situation, idea, afterwards }: Lesson): number {
+  const prose = [situation, idea, afterwards].join('\n').replace(/^```.*?^```/gms, '')
+  return prose.match(/\S*\w\S*/g)?.length ?? 0
+}
