@@ -85,8 +85,7 @@ export function arrange(
   const otherQueue = [...items.keys()].filter((identity) => !wanted.includes(identity))
   const arranged: Json[] = []
   while (wantedQueue.length > 0 || otherQueue.length > 0) {
-    const nextWanted = wantedQueue[0]
-const nextOther = otherQueue[0]
+    const [nextWanted, nextOther] = [wantedQueue[0], otherQueue[0]]
     const oldWanted = nextWanted === undefined ? Number.POSITIVE_INFINITY : before.indexOf(nextWanted)
     const oldOther = nextOther === undefined ? -1 : before.indexOf(nextOther)
     const takeOther = nextOther !== undefined && (nextWanted === undefined || (oldOther >= 0 && oldOther < oldWanted))

@@ -113,8 +113,7 @@ export function parseValueSet(tokens: readonly string[]): { values: string[]; re
   if (tokens[0] !== '(') throw unexpected(tokens[0], "'('")
   const values: string[] = []
   for (let at = 1; ; at += 2) {
-    const value = tokens[at]
-const separator = tokens[at + 1]
+    const [value, separator] = [tokens[at], tokens[at + 1]]
     if (!isWord(value)) throw unexpected(value, 'identifier')
     values.push(value)
     if (separator === ')') return { values, rest: tokens.slice(at + 2) }

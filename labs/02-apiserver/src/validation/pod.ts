@@ -91,8 +91,7 @@ const DNS_POLICIES = ['ClusterFirstWithHostNet', 'ClusterFirst', 'Default', 'Non
 
 /** Only a few fields of a running pod may change. */
 export function validatePodUpdate(object: ApiObject, old: Stored<ApiObject>): readonly FieldError[] {
-  const spec = (object as Pod).spec
-const before = (old as Stored<Pod>).spec
+  const [spec, before] = [(object as Pod).spec, (old as Stored<Pod>).spec]
   if (!spec || !before) return []
   return isDeepStrictEqual(fixedPart(spec), fixedPart(before))
     ? []
