@@ -1,8 +1,9 @@
 /**
- * Controllers of another shape, which the scenes of step 4.18 must accept. They watch nothing: three loops poll. They patch, their slices
- * have generated names and only ready endpoints, and they time a node's silence with the clock.
+ * Controllers of another shape, which the scenes of step 4.18 must accept. They watch nothing: three loops poll every
+ * five seconds. They patch, their slices have generated names and only ready endpoints, and they time a node's silence
+ * with the clock. They write only the fields that the guide names.
  */
-import type { EndpointSlice, Lease, Pod, ReplicaSet, Service, Stored } from '#kit/api/objects.ts'
+import type { EndpointSlice, Lease, Node, Pod, ReplicaSet, Service, Stored } from '#kit/api/objects.ts'
 import { controllerOf } from '#kit/api/objects.ts'
 import { apiVersionOf, type Resource, resources } from '#kit/api/resources.ts'
 import { matchesLabels } from '#kit/api/selectors.ts'
@@ -14,6 +15,8 @@ const MERGE = 'application/merge-patch+json'
 export async function runControllers({ client, clock, log, signal }: Context): Promise<void> {
   const all = async <T>(resource: Resource) => (await client.list<T>(resource)).items
   const report = (error: unknown) => log.error('failed', error)
+  const remove = (resource: Resource, { metadata }: Stored<object>) =>
+    client.delete(resource, metadata, { preconditions: { uid: metadata.uid } }).catch(report)
   const activePods = async () =>
     (await all<Pod>(resources.pods)).filter(
       ({ metadata, status }) => !metadata.deletionTimestamp && /Pending|Running/.test(status!.phase!),
@@ -23,7 +26,7 @@ export async function runControllers({ client, clock, log, signal }: Context): P
     // Dependents first: then an owner that the second list lacks is gone.
     const pods = await activePods()
     const sets = await all<ReplicaSet>(resources.replicaSets)
-    for (const pod of orphans(pods, sets)) await client.delete(resources.pods, pod.metadata).catch(report)
+    for (const pod of orphans(pods, 'ReplicaSet', sets)) await remove(resources.pods, pod)
     for (const set of sets) {
       const { replicas = 1, template } = set.spec!
       const own = pods.filter((pod) => controllerOf(pod)?.uid === set.metadata.uid)
@@ -32,7 +35,7 @@ export async function runControllers({ client, clock, log, signal }: Context): P
       const isCurrent = set.status?.replicas === status.replicas && set.status.readyReplicas === status.readyReplicas
       const writes = [
         ...Array.from({ length: replicas - own.length }, () => client.create(resources.pods, pod)),
-        ...own.slice(replicas).map(({ metadata }) => client.delete(resources.pods, metadata)),
+        ...own.slice(replicas).map((surplus) => remove(resources.pods, surplus)),
         isCurrent || client.patch(resources.replicaSets, { ...set.metadata, subresource: 'status' }, MERGE, { status }),
       ]
       await Promise.allSettled(writes)
@@ -43,7 +46,7 @@ export async function runControllers({ client, clock, log, signal }: Context): P
     const slices = await all<EndpointSlice>(resources.endpointSlices)
     const services = await all<Service>(resources.services)
     const ready = (await activePods()).filter(isReady)
-    for (const slice of orphans(slices, services)) await client.delete(resources.endpointSlices, slice.metadata)
+    for (const slice of orphans(slices, 'Service', services)) await remove(resources.endpointSlices, slice)
     for (const service of services.filter(({ spec }) => spec?.selector)) {
       const { namespace, name, uid } = service.metadata
       const pods = ready.filter(
@@ -59,29 +62,31 @@ export async function runControllers({ client, clock, log, signal }: Context): P
       const wanted = { endpoints: pods.map(({ status }) => ({ addresses: [status!.podIP!] })), ports }
       const slice = slices.find((each) => controllerOf(each)?.uid === uid)
       const metadata = { ...childOf(resources.services, service), labels: { 'kubernetes.io/service-name': name } }
-      if (!slice) await client.create(resources.endpointSlices, { metadata, addressType: 'IPv4', ...wanted })
+      if (!slice)
+        await client.create(resources.endpointSlices, { metadata, addressType: 'IPv4', ...wanted }).catch(report)
       else if (JSON.stringify({ endpoints: slice.endpoints, ports: slice.ports }) !== JSON.stringify(wanted)) {
-        await client.patch(resources.endpointSlices, slice.metadata, MERGE, wanted)
+        await client.patch(resources.endpointSlices, slice.metadata, MERGE, wanted).catch(report)
       }
     }
   }
 
   const firstSeenMs = new Map<string, number>()
   async function nodes(): Promise<void> {
-    for (const { metadata, spec } of await all<Lease>(resources.leases)) {
-      const heartbeat = `${metadata.name} ${spec?.renewTime}`
+    const leases = await all<Lease>(resources.leases)
+    for (const node of await all<Node>(resources.nodes)) {
+      const { name } = node.metadata
+      const heartbeat = `${name} ${leases.find(({ metadata }) => metadata.name === name)?.spec?.renewTime}`
       if (!firstSeenMs.has(heartbeat)) firstSeenMs.set(heartbeat, clock.now())
       if (clock.now() - firstSeenMs.get(heartbeat)! < 60_000) continue
       const status = { conditions: [{ type: 'Ready', status: 'Unknown' }] }
-      await client.patch(resources.nodes, { name: metadata.name, subresource: 'status' }, MERGE, { status })
-      for (const pod of await activePods())
-        if (pod.spec?.nodeName === metadata.name) await client.delete(resources.pods, pod.metadata)
+      if (isReady(node)) await client.patch(resources.nodes, { name, subresource: 'status' }, MERGE, { status })
+      for (const pod of await activePods()) if (pod.spec?.nodeName === name) await remove(resources.pods, pod)
     }
   }
 
   await Promise.all(
     [replicaSets, endpointSlices, nodes].map(async (poll) => {
-      for (; !signal.aborted; await pause(clock, 2_000, signal)) await poll().catch(report)
+      for (; !signal.aborted; await pause(clock, 5_000, signal)) await poll().catch(report)
     }),
   )
 }
@@ -91,12 +96,17 @@ function childOf(resource: Resource, { metadata: { namespace, name, uid } }: Sto
   return { namespace, generateName: `${name}-`, ownerReferences: [owner] }
 }
 
-function orphans(dependents: readonly Stored<object>[], owners: readonly Stored<object>[]): Stored<object>[] {
+function orphans(
+  dependents: readonly Stored<object>[],
+  kind: string,
+  owners: readonly Stored<object>[],
+): Stored<object>[] {
   return dependents.filter(
-    (each) => controllerOf(each) && !owners.some(({ metadata }) => metadata.uid === controllerOf(each)?.uid),
+    (each) =>
+      controllerOf(each)?.kind === kind && !owners.some(({ metadata }) => metadata.uid === controllerOf(each)?.uid),
   )
 }
 
-function isReady({ status }: Pod): boolean {
+function isReady({ status }: Pod | Node): boolean {
   return status?.conditions?.find(({ type }) => type === 'Ready')?.status === 'True'
 }

@@ -1,6 +1,7 @@
 /**
- * A kubelet of another shape, which the scenes of step 5.15 must accept. It has no pass over all pods: each pod has a loop of its own, which
- * takes one step at a time. It patches, keeps old containers, stops them one after the other, and its pause grows linearly.
+ * A kubelet of another shape, which the scenes of step 5.15 must accept. It has no pass over all pods: each pod has a
+ * loop of its own, which takes one step at a time. It patches, keeps old containers, and its pause doubles from 100 ms.
+ * It writes only the fields that the guide names.
  */
 import { hasFields } from '#kit/api/has-fields.ts'
 import type { Pod, Stored } from '#kit/api/objects.ts'
@@ -54,13 +55,14 @@ export async function runKubelet(
     const sandboxes = await runtime.listSandboxes(uid)
     const containers = sandboxes.flatMap((each) => each.containers)
     if (!pod || pod.metadata.deletionTimestamp) {
-      for (const { id } of pod ? containers : [])
-        await runtime.stopContainer(id, pod!.metadata.deletionGracePeriodSeconds!)
+      const graceSeconds = pod?.metadata.deletionGracePeriodSeconds
+      if (graceSeconds) await Promise.all(containers.map(({ id }) => runtime.stopContainer(id, graceSeconds)))
       for (const { id } of sandboxes) await runtime.removeSandbox(id)
       return pod
         ? client.delete(resources.pods, pod.metadata, { gracePeriodSeconds: 0, preconditions: { uid } })
         : 'done'
     }
+    if (pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed') return undefined
     const sandbox = sandboxes.find(({ isRunning }) => isRunning)
     const runs = pod.spec!.containers.map((spec) => ({
       spec,
@@ -84,11 +86,15 @@ export async function runKubelet(
     if (!sandbox) return isOver || runtime.runSandbox(pod)
     for (const { spec, last } of runs) {
       if (last?.state === 'created') return runtime.startContainer(last.id)
-      const hasWaited = last?.state === 'exited' && clock.now() > last.finishedAtMs + 8_000 * (last.restartCount + 1)
+      const hasWaited = last?.state === 'exited' && clock.now() > last.finishedAtMs + backOffMs(last)
       if (!last || (hasWaited && !isFinished(pod, last))) return runtime.createContainer(sandbox.id, spec)
     }
     return undefined
   }
+}
+
+function backOffMs({ restartCount }: RuntimeContainer): number {
+  return Math.min(100 * 2 ** restartCount, 300_000)
 }
 
 function isFinished({ spec }: Stored<Pod>, last: RuntimeContainer | undefined): boolean {

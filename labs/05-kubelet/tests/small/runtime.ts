@@ -1,14 +1,18 @@
 /**
  * The container runtime in the scenes of step 5.15. Nothing runs. The name of an image says what its container does:
- * `missing` cannot be pulled, `large` takes a minute to pull, `crashing` exits after a second, and `stubborn` ignores SIGTERM.
- * All others run until they are stopped, and need 3 seconds after SIGTERM.
+ *
+ * - `missing` cannot be pulled.
+ * - `large` takes a minute to pull.
+ * - `crashing` exits after a second.
+ * - `stubborn` ignores SIGTERM.
+ * - All others run until they are stopped, and need 3 seconds after SIGTERM.
  */
 import type { Runtime, RuntimeContainer, Sandbox } from '#kubelet/given/small/machine.ts'
 import type { FakeCluster } from '#simulation/judge/fake-cluster.ts'
 import type { Process } from '#simulation/process.ts'
 
 type Mutable<T> = { -readonly [Field in keyof T]: T[Field] }
-export type SceneContainer = Mutable<RuntimeContainer> & { readonly image: string }
+export type SceneContainer = Mutable<RuntimeContainer> & { readonly image: string; startedAtMs: number }
 export type SceneSandbox = Mutable<Omit<Sandbox, 'containers'>> & {
   readonly podName: string
   containers: SceneContainer[]
@@ -29,14 +33,14 @@ export class SceneRuntime {
   sandboxes: SceneSandbox[] = []
   /** The share of calls that fail, before or after their work. */
   failures = 0
-  /** Is called after each call that has changed something. */
+  /** The runtime calls this after each call that has changed something. */
   onChange: () => void = () => {}
-  readonly #bench: FakeCluster
+  readonly #world: FakeCluster
   readonly #listener: Listener
   #ids = 0
 
-  constructor(bench: FakeCluster, listener: Listener) {
-    this.#bench = bench
+  constructor(world: FakeCluster, listener: Listener) {
+    this.#world = world
     this.#listener = listener
   }
 
@@ -48,37 +52,44 @@ export class SceneRuntime {
 
   exit(container: SceneContainer, exitCode: number): void {
     if (container.state === 'exited') return
-    Object.assign(container, { state: 'exited', exitCode, finishedAtMs: this.#bench.clock.now() })
-    this.#bench.judge.record(`${container.id} exits with the code ${exitCode}`)
+    Object.assign(container, { state: 'exited', exitCode, finishedAtMs: this.#world.clock.now() })
+    this.#world.judge.record(`${container.id} exits with the code ${exitCode}`)
   }
 
   reboot(): void {
-    this.#bench.judge.note('the machine restarts: all sandboxes and containers have stopped')
+    this.#world.judge.note('the machine restarts: all sandboxes and containers have stopped')
     for (const sandbox of this.sandboxes) {
       sandbox.isRunning = false
       for (const container of sandbox.containers) this.exit(container, KILLED)
     }
   }
 
-  /** As one life of the kubelet sees it. A call that has begun is finished, also if the kubelet crashes. */
+  /** As `docker rm --force` of all containers. */
+  removeAll(): void {
+    this.#world.judge.note('somebody removes all sandboxes and containers from the runtime')
+    for (const container of this.sandboxes.flatMap(({ containers }) => containers)) this.exit(container, KILLED)
+    this.sandboxes = []
+  }
+
+  /** The runtime for one process of the kubelet. A call that has begun is finished, also if that process crashes. */
   seenBy(process: Process): Runtime {
-    const { judge, random, clock } = this.#bench
+    const { judge, random, clock } = this.#world
     const sleep = (ms: number) => new Promise<void>((resolve) => clock.setTimer(ms, resolve))
-    const call = async <T>(ms: number, work: () => T | Promise<T>): Promise<T> => {
-      this.#bench.countCall()
-      const failOrNot = () => {
+    const call = async <T>(maxMs: number, work: () => T | Promise<T>): Promise<T> => {
+      this.#world.countCall()
+      const maybeFail = () => {
         if (this.failures > 0 && random.chance(this.failures / 2)) throw new Error('the runtime does not answer')
       }
       const perform = async () => {
-        await sleep(1 + random.below(ms))
-        failOrNot()
+        await sleep(1 + random.below(maxMs))
+        maybeFail()
         const result = await work()
-        failOrNot()
+        maybeFail()
         return result
       }
       return process.receive(perform())
     }
-    const did = (what: string) => {
+    const recordChange = (what: string) => {
       judge.record(`you ${what}`)
       this.onChange()
     }
@@ -90,7 +101,7 @@ export class SceneRuntime {
       if (container.state === 'running') this.#listener.stops(sandbox, container, 0)
       this.exit(container, KILLED)
     }
-    const running = (id: string) => {
+    const runningSandbox = (id: string) => {
       const sandbox = this.sandboxes.find((each) => each.id === id)
       if (!sandbox?.isRunning) throw new Error(`the sandbox ${id} ${sandbox ? 'is not running' : 'does not exist'}`)
       return sandbox
@@ -103,7 +114,7 @@ export class SceneRuntime {
             .filter((sandbox) => sandbox.podUid === (podUid ?? sandbox.podUid))
             .map(({ podName, containers, ...sandbox }) => ({
               ...sandbox,
-              containers: containers.map(({ image, ...rest }) => rest),
+              containers: containers.map(({ image, startedAtMs, ...rest }) => rest),
             })),
         ),
       runSandbox: ({ metadata: { name: podName, uid: podUid } }) =>
@@ -113,7 +124,7 @@ export class SceneRuntime {
           const sandbox = { id, podUid, podName, ip, isRunning: true, containers: [] }
           this.#listener.runsSandbox(sandbox)
           this.sandboxes.push(sandbox)
-          did(`ran ${id} for the pod ${podName}`)
+          recordChange(`ran ${id} for the pod ${podName}`)
           return id
         }),
       removeSandbox: (id) =>
@@ -122,17 +133,18 @@ export class SceneRuntime {
           if (!sandbox) return
           for (const container of sandbox.containers) kill(sandbox, container)
           this.sandboxes = this.sandboxes.filter((other) => other !== sandbox)
-          did(`removed ${id} of the pod ${sandbox.podName}`)
+          recordChange(`removed ${id} of the pod ${sandbox.podName}`)
         }),
       createContainer: (sandboxId, { name, image = '' }) =>
         call(200, async () => {
           if (image === 'missing') throw new Error('the image "missing" cannot be pulled')
           if (image === 'large') await sleep(60_000)
-          const sandbox = running(sandboxId)
+          const sandbox = runningSandbox(sandboxId)
           const restartCount = (this.containersOf(sandbox.podUid, name).at(-1)?.restartCount ?? -1) + 1
           const id = `container-${++this.#ids}`
-          sandbox.containers.push({ id, name, image, restartCount, state: 'created', exitCode: 0, finishedAtMs: 0 })
-          did(`created ${id}, "${name}" of the pod ${sandbox.podName}`)
+          const notStarted = { state: 'created', exitCode: 0, startedAtMs: 0, finishedAtMs: 0 } as const
+          sandbox.containers.push({ id, name, image, restartCount, ...notStarted })
+          recordChange(`created ${id}, "${name}" of the pod ${sandbox.podName}`)
           return id
         }),
       startContainer: (id) =>
@@ -142,8 +154,9 @@ export class SceneRuntime {
             throw new Error(`${id} cannot start: it is ${container?.state ?? 'unknown'}`)
           this.#listener.starts(sandbox, container)
           container.state = 'running'
+          container.startedAtMs = clock.now()
           if (container.image === 'crashing') clock.setTimer(1_000, () => this.exit(container, 1))
-          did(`started ${id}, "${container.name}" of the pod ${sandbox.podName}`)
+          recordChange(`started ${id}, "${container.name}" of the pod ${sandbox.podName}`)
         }),
       stopContainer: (id, graceSeconds) =>
         call(20, async () => {
@@ -161,7 +174,7 @@ export class SceneRuntime {
           if (!sandbox || !container) return
           kill(sandbox, container)
           sandbox.containers = sandbox.containers.filter((other) => other !== container)
-          did(`removed ${id}`)
+          recordChange(`removed ${id}`)
         }),
     }
   }

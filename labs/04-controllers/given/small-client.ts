@@ -1,0 +1,52 @@
+/**
+ * The client of the small controllers in a big cluster. The other controllers there need more than step 4.18 asks for,
+ * and this client adds it:
+ *
+ * - A Deployment rolls by the `availableReplicas` of its ReplicaSets, and removes old ones by `observedGeneration`.
+ * - A ReplicaSet that is being deleted in the foreground waits until it has no pods. So it must get no new ones.
+ */
+import { controllerOf, type Pod, type ReplicaSet } from '#kit/api/objects.ts'
+import { type Resource, resources } from '#kit/api/resources.ts'
+import { StatusError, unlessMissing } from '#kit/api/status-error.ts'
+import type { ApiClient } from '#kit/contracts/api-client.ts'
+
+export function clientForBigCluster(client: ApiClient): ApiClient {
+  async function refuseIfOwnerIsDeleted(pod: Pod, namespace: string | undefined): Promise<void> {
+    const name = controllerOf(pod)?.name
+    if (!name) return
+    const set = await unlessMissing(client.get(resources.replicaSets, { namespace, name }))
+    if (set?.metadata.deletionTimestamp) throw new StatusError(409, 'Conflict', `ReplicaSet ${name} is being deleted`)
+  }
+
+  return {
+    ...client,
+    async create(resource, object, ref) {
+      const pod = object as Pod
+      if (resource === resources.pods) await refuseIfOwnerIsDeleted(pod, ref?.namespace ?? pod.metadata?.namespace)
+      return client.create(resource, object, ref)
+    },
+    async update(resource, object, subresource) {
+      if (!isStatusOfReplicaSet(resource, subresource)) return client.update(resource, object, subresource)
+      const set = object as ReplicaSet
+      const status = completed(set.status, set.metadata?.generation)
+      return client.update(resource, { ...object, status }, subresource)
+    },
+    async patch(resource, ref, type, patch) {
+      const isMerged = isStatusOfReplicaSet(resource, ref.subresource) && !Array.isArray(patch)
+      if (!isMerged) return client.patch(resource, ref, type, patch)
+      const stored = await client.get<ReplicaSet>(resource, { namespace: ref.namespace, name: ref.name })
+      const changes = patch as ReplicaSet
+      const status = completed({ ...stored.status!, ...changes.status }, stored.metadata.generation)
+      return client.patch(resource, ref, type, { ...changes, status })
+    },
+  }
+}
+
+function isStatusOfReplicaSet(resource: Resource, subresource: string | undefined): boolean {
+  return resource === resources.replicaSets && subresource === 'status'
+}
+
+/** The small controllers know no `minReadySeconds`, so each ready pod is available. */
+function completed(status: ReplicaSet['status'], generation: number | undefined) {
+  return { ...status, availableReplicas: status?.readyReplicas ?? 0, observedGeneration: generation }
+}

@@ -1,0 +1,88 @@
+/** Stage 6: the controllers are killed, and many faults come together. */
+import { type Node, objectKey, type Pod } from '#kit/api/objects.ts'
+import { resources } from '#kit/api/resources.ts'
+import type { Scene } from '#simulation/judge/scenes.ts'
+import { isReady } from './checks.ts'
+import { EXPECTATIONS, NODES, REPLICA_SET, SLICES } from './sources.ts'
+import { type DefineScene, REACTION_MS } from './world.ts'
+
+export function crashScenes(scene: DefineScene): Scene[] {
+  return [
+    scene('a crash after each creation loses nothing', REPLICA_SET, {
+      scenario:
+        'Your controllers are killed directly after each pod that they create. After each start, the list of pods ' +
+        'takes 3 seconds.',
+      rule:
+        'All that matters is in the API server. After a start, act only when the first lists have come: an empty ' +
+        'cache does not mean that there are no pods.',
+      async play(world, judge) {
+        world.addReplicaSet('web', 3)
+        world.server.listDelayMs.set(resources.pods, 3_000)
+        world.onChange<Pod>(resources.pods, ({ isYours, before }) => isYours && !before && world.crash())
+        world.start()
+        await world.rightPods(60_000)
+        await world.rightStatus('web')
+        await judge.run(10_000)
+        world.crash()
+        await world.expectRest(10_000)
+      },
+    }),
+    scene('a restart leaves the slices alone', SLICES, {
+      scenario: 'A slice is right. Your controllers restart, and the list of pods takes 3 seconds.',
+      rule: 'Act only when the first lists have come. Otherwise, each restart takes all pods out of their Services.',
+      async play(world, judge) {
+        world.addService('web')
+        world.addPod('a')
+        world.start()
+        await judge.run(1_000)
+        await world.rightSlices()
+        await judge.run(10_000)
+        world.server.listDelayMs.set(resources.pods, 3_000)
+        world.crash()
+        await world.expectRest(10_000)
+      },
+    }),
+    scene('a crash between a dead node and its pods loses nothing', NODES, {
+      scenario: 'node-2 dies. Your controllers are killed directly after they have marked it as Unknown.',
+      rule: 'A node that is Unknown already may still have pods to delete.',
+      isStricter: true,
+      async play(world) {
+        world.addNode('node-2')
+        world.addReplicaSet('web', 2)
+        world.start()
+        await world.rightPods()
+        world.onChange<Node>(resources.nodes, ({ isYours, before }) => isYours && isReady(before) && world.crash())
+        world.kubelets.kill('node-2')
+        // After the crash, the controllers may wait for the whole silence again.
+        await world.evacuated('node-2', 2 * 90_000 + REACTION_MS)
+      },
+    }),
+    scene('crashes, lags and a bad network', EXPECTATIONS, {
+      scenario:
+        'Pods of two ReplicaSets are deleted or fail at random. Messages are late or lost, watches end, and your ' +
+        'controllers are killed after some writes.',
+      rule: 'No ReplicaSet ever gets too many pods. When the faults are over, pods and slices are right.',
+      seeds: 4,
+      async play(world, judge) {
+        const { random } = world
+        const sets = [world.addReplicaSet('web', 3), world.addReplicaSet('shop/web', 2)]
+        for (const key of ['web', 'shop/web']) world.addService(key)
+        world.onChange<Pod>(resources.pods, ({ isYours }) => isYours && random.chance(0.2) && world.crash())
+        world.disturb({ delayMs: 100, watchLagMs: 2_000, lostRequests: 0.05, lostAnswers: 0.1 })
+        world.start()
+        for (let round = 0; round < 12; round++) {
+          await judge.run(random.below(6_000))
+          const running = world.podsOf(random.pick(sets)).filter(isReady)
+          if (running.length === 0) continue
+          const key = objectKey(random.pick(running))
+          if (random.chance(0.5)) world.delete(resources.pods, key, { gracePeriodSeconds: 30 })
+          else world.setStatus(key, 'Failed', 'False')
+          if (random.chance(0.1)) world.endWatches()
+        }
+        world.disturb({})
+        await world.rightPods(120_000)
+        await world.rightSlices(60_000)
+      },
+    }),
+  ]
+}

@@ -1,0 +1,100 @@
+/** Stage 3: a node without heartbeats is dead, and no other one is. */
+import { resources } from '#kit/api/resources.ts'
+import type { Scene } from '#simulation/judge/scenes.ts'
+import { NODES } from './sources.ts'
+import { type DefineScene, REACTION_MS } from './world.ts'
+
+export function nodeScenes(scene: DefineScene): Scene[] {
+  return [
+    scene('the pods of a dead node are replaced', NODES, {
+      scenario: 'Each kubelet renews its Lease every 10 seconds. Then node-2 stops doing so.',
+      rule:
+        'After 30 to 90 seconds without a heartbeat, the node’s condition Ready becomes Unknown, and its pods are ' +
+        'deleted in the usual, graceful way.',
+      isStricter: true,
+      async play(world, judge) {
+        world.addNode('node-2')
+        world.addReplicaSet('web', 4)
+        world.start()
+        await world.rightPods()
+        await judge.run(45_000)
+        world.kubelets.kill('node-2')
+        await world.evacuated('node-2')
+        await world.rightPods()
+      },
+    }),
+    scene('a node can die before its first heartbeat', NODES, {
+      scenario: 'node-2 registers as Ready, and dies at once. It never gets a Lease.',
+      rule: 'Check each Node, not each Lease. The silence of a Node without a Lease begins when you first see the Node.',
+      isStricter: true,
+      async play(world, judge) {
+        world.start()
+        await judge.run(45_000)
+        world.kubelets.register('node-2')
+        await world.evacuated('node-2', 90_000 + REACTION_MS)
+      },
+    }),
+    scene('a dead node is given up only once', NODES, {
+      scenario:
+        'node-2 is dead, and its pod has been replaced. The old pod stays, because no kubelet confirms its end.',
+      rule: 'At rest, nothing is written: not the Node that is Unknown already, and not the pod that is being deleted.',
+      isStricter: true,
+      async play(world, judge) {
+        world.addNode('node-2')
+        world.addReplicaSet('web', 2)
+        world.start()
+        await world.rightPods()
+        world.kubelets.kill('node-2')
+        await world.evacuated('node-2', 90_000 + REACTION_MS)
+        await world.rightPods()
+        await judge.run(REACTION_MS)
+        await world.expectRest(30_000)
+      },
+    }),
+    scene('a node that comes back is alive', NODES, {
+      scenario: 'node-2 was dead. Its kubelet starts again, renews its Lease, and later gets new pods.',
+      rule: 'A new heartbeat ends the silence. Do not remember a node as dead.',
+      isStricter: true,
+      async play(world, judge) {
+        world.addNode('node-2')
+        world.start()
+        world.kubelets.kill('node-2')
+        await world.evacuated('node-2', 90_000 + REACTION_MS)
+        judge.note('node-2 is back, and renews its Lease again')
+        world.kubelets.start('node-2')
+        await judge.run(REACTION_MS)
+        world.kubelets.reportReady('node-2')
+        world.addReplicaSet('web', 2)
+        await world.rightPods()
+        await judge.run(REACTION_MS)
+      },
+    }),
+    scene('a node with a wrong clock is alive', NODES, {
+      scenario: 'node-2 renews its Lease every 10 seconds, but its clock is an hour behind.',
+      rule: 'A heartbeat is a change of spec.renewTime. Never compare that time with your own clock.',
+      async play(world, judge) {
+        world.addNode('node-2', -3_600_000)
+        world.addReplicaSet('web', 2)
+        world.start()
+        await judge.run(100_000)
+        await world.rightPods()
+      },
+    }),
+    scene('controllers that hear nothing do not blame the nodes', NODES, {
+      scenario:
+        'Your controllers cannot reach the API server for two minutes. The kubelets can, and renew their Leases.',
+      rule: 'A node is dead only if the API server shows no new heartbeat. An old cache shows nothing.',
+      async play(world, judge) {
+        world.addReplicaSet('web', 2)
+        world.start()
+        await world.rightPods()
+        await judge.run(10_000)
+        const reconnect = world.disconnect()
+        await judge.run(120_000)
+        world.server.listDelayMs.set(resources.leases, 6_000)
+        reconnect()
+        await judge.run(30_000)
+      },
+    }),
+  ]
+}

@@ -1,0 +1,63 @@
+/** Stage 5: the API server refuses requests, and the network loses them. */
+import { resources } from '#kit/api/resources.ts'
+import type { SeenRequest } from '#simulation/judge/fake-api-server.ts'
+import type { Scene } from '#simulation/judge/scenes.ts'
+import { EXPECTATIONS, REPLICA_SET, SLICES } from './sources.ts'
+import { type DefineScene, REACTION_MS } from './world.ts'
+
+export function requestScenes(scene: DefineScene): Scene[] {
+  return [
+    scene('one ReplicaSet that fails does not stop the others', REPLICA_SET, {
+      scenario: 'The API server refuses every pod in the namespace "broke", until later.',
+      rule: 'A failure with one object never stops the others. That object is tried again, after a pause.',
+      async play(world, judge) {
+        world.server.refuses = (request) => createsPod(request) && request.namespace === 'broke'
+        world.addReplicaSet('broke/web', 1)
+        world.addReplicaSet('web', 2)
+        world.start()
+        await world.rightPods(REACTION_MS, 'broke/web')
+        await judge.run(5_000)
+        judge.note('the API server accepts the pods now')
+        world.server.refuses = () => false
+        await world.rightPods(60_000)
+      },
+    }),
+    scene('failures in one namespace do not stop the other Services', SLICES, {
+      scenario: 'The API server refuses every pod and every slice in the namespace "broke", until later.',
+      rule: 'A ReplicaSet or a Service that fails never stops another Service.',
+      isStricter: true,
+      async play(world, judge) {
+        world.server.refuses = ({ verb, namespace }) => verb === 'create' && namespace === 'broke'
+        world.addReplicaSet('broke/web', 1)
+        for (const key of ['broke/web', 'web']) world.addService(key)
+        world.addPod('a')
+        world.start()
+        await judge.run(1_000)
+        await world.rightSlices(REACTION_MS, 'broke/web')
+        judge.note('the API server accepts everything now')
+        world.server.refuses = () => false
+        await world.rightPods(60_000)
+        await world.rightSlices(60_000)
+      },
+    }),
+    scene('a creation without an answer may or may not have happened', EXPECTATIONS, {
+      scenario:
+        'One request for a pod is lost. Another is stored, but its answer is lost. Both give a ConnectionError. ' +
+        'Watch events of pods are 10 seconds late.',
+      rule: 'After a ConnectionError, find out what is stored before you create another pod.',
+      async play(world, judge) {
+        world.addReplicaSet('web', 3)
+        world.lag(resources.pods, 10_000)
+        world.lose('request', createsPod)
+        world.lose('answer', createsPod)
+        world.start()
+        await world.rightPods(60_000)
+        await judge.run(20_000)
+      },
+    }),
+  ]
+}
+
+function createsPod({ verb, resource }: SeenRequest): boolean {
+  return verb === 'create' && resource === resources.pods
+}

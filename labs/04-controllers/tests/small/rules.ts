@@ -1,0 +1,78 @@
+/** What controllers must never do, in any scene. Each function judges one write, and says what is wrong with it. */
+import { hasFields } from '#kit/api/has-fields.ts'
+import type { EndpointSlice, Node, Pod, ReplicaSet, Stored } from '#kit/api/objects.ts'
+import { controllerOf, objectKey } from '#kit/api/objects.ts'
+import { resources } from '#kit/api/resources.ts'
+import type { Change } from '#simulation/judge/fake-cluster.ts'
+import { isActive, isReady } from './checks.ts'
+import type { ControllersWorld } from './world.ts'
+
+/** A node that has been silent for less than this is not dead. */
+const MIN_SILENCE_MS = 30_000
+
+export function podProblem(world: ControllersWorld, { before, after }: Change<Pod>): string | undefined {
+  if (!before) return creationProblem(world, after!)
+  const mayStillRun = before.spec?.nodeName && isActive({ status: before.status })
+  if (!after && mayStillRun) {
+    const removed = `You have removed the pod ${objectKey(before)} at once.`
+    return `${removed} Its containers may still run: only its kubelet may do that.`
+  }
+  const beginsDeletion = !before.metadata.deletionTimestamp && (!after || after.metadata.deletionTimestamp)
+  return beginsDeletion ? deletionProblem(world, before) : undefined
+}
+
+export function nodeProblem(world: ControllersWorld, { before, after }: Change<Node>): string | undefined {
+  if (!before || !isReady(before) || isReady(after)) return undefined
+  const { name } = before.metadata
+  return mayBeDead(world, name) ? undefined : `You have given up ${name}, but ${describeSilence(world, name)}.`
+}
+
+export function sliceProblem({ after }: Change<EndpointSlice>): string | undefined {
+  if (!after?.endpoints?.some(({ addresses }) => !addresses?.[0])) return undefined
+  return `The slice ${objectKey(after)} has an endpoint without an address. A real API server refuses the whole slice.`
+}
+
+function creationProblem(world: ControllersWorld, pod: Stored<Pod>): string | undefined {
+  const created = `You have created the pod ${objectKey(pod)}`
+  const owner = controllerOf(pod)
+  if (!owner?.uid) return `${created} without an owner reference that has a uid and controller: true.`
+  const set = replicaSetOf(world, pod)
+  // The cache may still have had the ReplicaSet.
+  if (!set) return undefined
+  const key = objectKey(set)
+  const reference = { apiVersion: 'apps/v1', kind: 'ReplicaSet', name: set.metadata.name }
+  if (!hasFields(owner, reference)) return `${created}, but its owner reference lacks ${JSON.stringify(reference)}.`
+  if (pod.metadata.namespace !== set.metadata.namespace) return `${created} for ${key}, in another namespace.`
+  if (!hasFields(pod, set.spec!.template)) return `${created}, but it lacks the labels or the spec of the template.`
+  const count = world.podsOf(set).length
+  const wanted = set.spec!.replicas!
+  return count > wanted ? `${created}. Now ${key} has ${count} active pods, and wants ${wanted}.` : undefined
+}
+
+function deletionProblem(world: ControllersWorld, pod: Stored<Pod>): string | undefined {
+  const node = pod.spec?.nodeName
+  if (!isActive(pod) || (node && mayBeDead(world, node))) return undefined
+  const deleted = `You have deleted the pod ${objectKey(pod)}`
+  const alive = node ? ` Its node is ${node}, and ${describeSilence(world, node)}.` : ''
+  const owner = controllerOf(pod)
+  if (!owner) return `${deleted}, which belongs to no ReplicaSet.${alive}`
+  if (owner.kind !== 'ReplicaSet') return `${deleted}. Its owner is the ${owner.kind} ${owner.name}, which exists.`
+  const set = replicaSetOf(world, pod)
+  if (!set) return undefined
+  const count = world.podsOf(set).length
+  const wanted = set.spec!.replicas!
+  if (count >= wanted) return undefined
+  return `${deleted}. Its owner ${objectKey(set)} exists, wants ${wanted} active pods, and now has ${count}.${alive}`
+}
+
+function replicaSetOf(world: ControllersWorld, pod: Stored<Pod>): Stored<ReplicaSet> | undefined {
+  return world.list<ReplicaSet>(resources.replicaSets).find(({ metadata }) => metadata.uid === controllerOf(pod)?.uid)
+}
+
+function mayBeDead({ kubelets }: ControllersWorld, node: string): boolean {
+  return kubelets.silenceMs(node) >= MIN_SILENCE_MS
+}
+
+function describeSilence({ kubelets }: ControllersWorld, node: string): string {
+  return `it has been silent for only ${Math.round(kubelets.silenceMs(node) / 1000)} seconds`
+}

@@ -1,0 +1,108 @@
+/** The world of the small controllers: nodes with their kubelets, and a user who creates ReplicaSets and Services. */
+import type { EndpointSlice, Node, Pod, ReplicaSet, Service, ServiceSpec, Stored } from '#kit/api/objects.ts'
+import { controllerOf, objectKey } from '#kit/api/objects.ts'
+import { resources } from '#kit/api/resources.ts'
+import type { Context } from '#kit/contracts/component-context.ts'
+import { FakeCluster } from '#simulation/judge/fake-cluster.ts'
+import type { Judge } from '#simulation/judge/judge.ts'
+import type { scenesIn } from '#simulation/judge/scenes.ts'
+import { isActive, whyNotEvacuated, whyWrongPods, whyWrongSlices, whyWrongStatus } from './checks.ts'
+import { Kubelets } from './kubelets.ts'
+import { nodeProblem, podProblem, sliceProblem } from './rules.ts'
+
+export type Controllers = (context: Context) => Promise<void>
+export type DefineScene = ReturnType<typeof scenesIn<ControllersWorld>>
+
+/** The guide gives the controllers this time to act on a change. */
+export const REACTION_MS = 30_000
+/** After this time without a heartbeat, a node must count as dead. */
+const MAX_SILENCE_MS = 90_000
+const POD_SPEC = { containers: [{ name: 'web', image: 'demo', ports: [{ name: 'http', containerPort: 8080 }] }] }
+
+export class ControllersWorld extends FakeCluster {
+  readonly kubelets: Kubelets
+
+  constructor(judge: Judge, controllers: Controllers) {
+    super(judge, (context) => judge.start(controllers, context))
+    this.kubelets = new Kubelets(this)
+    this.addNode('node-1')
+    const report = (problem: string | undefined) => problem && judge.report(problem)
+    this.onChange<Pod>(resources.pods, (change) => change.isYours && report(podProblem(this, change)))
+    this.onChange<Node>(resources.nodes, (change) => change.isYours && report(nodeProblem(this, change)))
+    this.onChange<EndpointSlice>(resources.endpointSlices, (change) => change.isYours && report(sliceProblem(change)))
+  }
+
+  /** The node sends heartbeats. Its clock is wrong by `clockErrorMs`. */
+  addNode(name: string, clockErrorMs = 0): void {
+    this.kubelets.register(name)
+    this.kubelets.start(name, clockErrorMs)
+  }
+
+  addReplicaSet(key: string, replicas: number, app = 'web'): Stored<ReplicaSet> {
+    const template = { metadata: { labels: { app } }, spec: POD_SPEC }
+    return this.create<ReplicaSet>(resources.replicaSets, key, {
+      spec: { replicas, selector: { matchLabels: { app } }, template },
+    })
+  }
+
+  scale(key: string, replicas: number): void {
+    this.change<ReplicaSet>(resources.replicaSets, key, ({ spec }) => Object.assign(spec!, { replicas }))
+  }
+
+  /** The pod runs, and is ready, a moment later. */
+  addPod(key: string, app = 'web', owner?: Stored<ReplicaSet | Node>): void {
+    const ownerReferences = owner && [referenceTo(owner)]
+    this.create<Pod>(resources.pods, key, { metadata: { labels: { app }, ownerReferences }, spec: POD_SPEC })
+  }
+
+  setStatus(key: string, phase: string, ready: 'True' | 'False'): void {
+    const conditions = [{ type: 'Ready', status: ready }]
+    this.change<Pod>(resources.pods, key, ({ status }) => Object.assign(status!, { phase, conditions }))
+  }
+
+  addService(key: string, spec: ServiceSpec = {}): void {
+    const ports = [{ protocol: 'TCP', port: 80, targetPort: 8080 }]
+    this.create<Service>(resources.services, key, {
+      spec: { clusterIP: '10.96.0.10', selector: { app: 'web' }, ports, ...spec },
+    })
+  }
+
+  changeService(key: string, changes: ServiceSpec): void {
+    this.change<Service>(resources.services, key, ({ spec }) => Object.assign(spec!, changes))
+  }
+
+  /** The active pods of a ReplicaSet. */
+  podsOf(set: Stored<ReplicaSet>): Stored<Pod>[] {
+    return this.list<Pod>(resources.pods).filter((pod) => controllerOf(pod)?.uid === set.metadata.uid && isActive(pod))
+  }
+
+  /** Waits until each ReplicaSet has its pods, and these run. */
+  rightPods(withinMs = REACTION_MS, exceptKey?: string): Promise<void> {
+    return this.judge.eventually(() => {
+      const sets = this.list<ReplicaSet>(resources.replicaSets).filter((set) => objectKey(set) !== exceptKey)
+      return sets.map((set) => whyWrongPods(this, set)).find(Boolean)
+    }, withinMs)
+  }
+
+  /** Waits until the status of the ReplicaSet counts its pods. */
+  rightStatus(key: string): Promise<void> {
+    return this.judge.eventually(() => whyWrongStatus(this, key), REACTION_MS)
+  }
+
+  /** Waits until the slices of each Service with a selector lead to its ready pods. */
+  rightSlices(withinMs = REACTION_MS, exceptKey?: string): Promise<void> {
+    return this.judge.eventually(() => {
+      const services = this.list<Service>(resources.services).filter((service) => objectKey(service) !== exceptKey)
+      return services.map((service) => whyWrongSlices(this, service)).find(Boolean)
+    }, withinMs)
+  }
+
+  /** Waits until a dead node is marked as such, and its pods are being deleted. */
+  evacuated(name: string, withinMs = MAX_SILENCE_MS): Promise<void> {
+    return this.judge.eventually(() => whyNotEvacuated(this, name), withinMs)
+  }
+}
+
+export function referenceTo({ apiVersion, kind, metadata: { name, uid } }: Stored<ReplicaSet | Node>) {
+  return { apiVersion: apiVersion!, kind: kind!, name, uid, controller: true }
+}

@@ -1,0 +1,158 @@
+/** Stage 6: the kubelet restarts, or its whole machine does. */
+import type { Node } from '#kit/api/objects.ts'
+import { resources } from '#kit/api/resources.ts'
+import type { Scene } from '#simulation/judge/scenes.ts'
+import { whyNotUnready } from './checks.ts'
+import { CLEANUP, LIFECYCLE, NODES, SYNC } from './sources.ts'
+import { DEFAULT_GRACE_MS, type DefineScene, EARLY_RESTART_MS, REACTION_MS } from './world.ts'
+
+export function restartScenes(scene: DefineScene): Scene[] {
+  return [
+    scene('containers do not notice a restart of the kubelet', CLEANUP, {
+      scenario: 'A pod runs. Your kubelet is killed, and starts again. Its first list of pods takes 5 seconds.',
+      rule:
+        'The runtime knows what runs: start nothing twice. Stop nothing before the first list has come: an empty ' +
+        'cache does not mean that there are no pods.',
+      async play(world, judge) {
+        const pod = world.addPod('web')
+        world.start()
+        await world.running([pod])
+        world.server.listDelayMs.set(resources.pods, 5_000)
+        world.crash()
+        await judge.run(20_000)
+        await world.running([pod])
+      },
+    }),
+    scene('it catches up with what happened while it was away', CLEANUP, {
+      scenario:
+        'Your kubelet is down. One pod is removed by force, the container of another one exits, and the Node is ' +
+        'marked as Unknown.',
+      rule:
+        'No event tells you about a pod that is gone: look for sandboxes without a pod. A Node that exists is made ' +
+        'Ready again.',
+      async play(world) {
+        const old = world.addPod('old')
+        const pod = world.addPod('web')
+        world.start()
+        await world.running([old, pod])
+        await world.registered()
+        world.kill()
+        world.delete(resources.pods, 'old', { gracePeriodSeconds: 0 })
+        world.exit(pod, 1)
+        world.markNodeUnknown()
+        world.start()
+        world.expectHeartbeats()
+        await world.gone(old, DEFAULT_GRACE_MS)
+        await world.runningAgain(pod)
+        await world.registered()
+      },
+    }),
+    scene('a Node keeps what its users have set', NODES, {
+      scenario:
+        'A user gives your Node a label, and cordons it, so that it gets no new pods. Your kubelet restarts, and ' +
+        'finds the Node marked as Unknown.',
+      rule: 'Of a Node that exists, a kubelet writes only the status. Labels and spec belong to the users.',
+      isStricter: true,
+      async play(world, judge) {
+        const { name } = world.machine
+        world.start()
+        await world.registered()
+        world.change<Node>(resources.nodes, name, (node) => {
+          Object.assign(node.metadata, { labels: { ...node.metadata.labels, disk: 'ssd' } })
+          Object.assign(node, { spec: { unschedulable: true } })
+        })
+        judge.always(() => {
+          const node = world.get<Node>(resources.nodes, name)
+          if (node?.metadata.labels?.disk !== 'ssd') return 'The Node has lost its label disk=ssd.'
+          return node.spec?.unschedulable ? undefined : 'The Node has lost its cordon, spec.unschedulable.'
+        })
+        world.crash()
+        world.markNodeUnknown()
+        await world.registered()
+        await judge.run(20_000)
+      },
+    }),
+    scene('it may crash after any call', SYNC, {
+      scenario:
+        'Your kubelet is killed directly after each of its first three changes in the runtime. For example, a ' +
+        'container is created, but not started.',
+      rule: 'Each pass continues from what the runtime shows. A container in the state "created" does not run yet.',
+      async play(world) {
+        let changes = 0
+        world.runtime.onChange = () => ++changes <= 3 && world.crash()
+        const pod = world.addPod('web')
+        world.start()
+        await world.runningAgain(pod)
+      },
+    }),
+    scene('pods come back after a restart of the machine', SYNC, {
+      scenario: 'The machine restarts. One pod was running, and one had Succeeded.',
+      rule:
+        'A sandbox that has stopped takes no containers. The pod gets a new one, and reports its new address. Do ' +
+        'not remove the old one too early: its containers hold the restart counts and exit codes. A pod that has ' +
+        'ended stays so.',
+      async play(world, judge) {
+        const job = world.addPod('job', ['demo'], { restartPolicy: 'Never' })
+        const pod = world.addPod('web')
+        world.start()
+        await world.running([job, pod])
+        world.exit(job, 0)
+        await world.unready(job, 'Succeeded')
+        world.crash()
+        await judge.run(500)
+        world.runtime.reboot()
+        await world.runningAgain(pod)
+        await judge.run(10_000)
+        await world.unready(job, 'Succeeded')
+      },
+    }),
+    scene('a container that has finished stays so in a new sandbox', SYNC, {
+      scenario:
+        'A pod has the restartPolicy OnFailure. One of its two containers has exited with 0. Then the machine ' +
+        'restarts. Later, the pod is deleted.',
+      rule:
+        'Keep a stopped sandbox while one of its containers has no successor: it is the only record of that exit ' +
+        'code. A deletion removes all sandboxes of the pod.',
+      isStricter: true,
+      async play(world, judge) {
+        const pod = world.addPod('job', ['demo', 'demo'], { restartPolicy: 'OnFailure' })
+        world.start()
+        await world.running([pod])
+        world.exit(pod, 0)
+        await judge.run(5_000)
+        world.crash()
+        world.runtime.reboot()
+        await judge.eventually(() => {
+          const isBack = world.runsOf(pod.metadata.uid, 'side-1').length > 1
+          return isBack
+            ? undefined
+            : 'The container "side-1" was killed by the restart, and has not been started again.'
+        }, EARLY_RESTART_MS + REACTION_MS)
+        await judge.run(REACTION_MS)
+        world.deletePod(pod, 10)
+        await world.gone(pod, 10_000)
+      },
+    }),
+    scene('a pod that has ended never runs again, even if the runtime forgets it', LIFECYCLE, {
+      scenario:
+        'One pod has Succeeded, and one has Failed. While your kubelet is down, somebody removes their sandboxes ' +
+        'from the runtime.',
+      rule: 'The phases Succeeded and Failed are final. Read the phase in the pod’s status before you start anything.',
+      isStricter: true,
+      async play(world, judge) {
+        const good = world.addPod('good', ['demo'], { restartPolicy: 'Never' })
+        const bad = world.addPod('bad', ['demo'], { restartPolicy: 'Never' })
+        world.start()
+        await world.running([good, bad])
+        world.exit(good, 0)
+        world.exit(bad, 1)
+        await world.unready(good, 'Succeeded')
+        await world.unready(bad, 'Failed')
+        world.crash()
+        world.runtime.removeAll()
+        judge.always(() => whyNotUnready(world, good, 'Succeeded') ?? whyNotUnready(world, bad, 'Failed'))
+        await judge.run(REACTION_MS)
+      },
+    }),
+  ]
+}

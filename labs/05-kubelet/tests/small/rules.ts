@@ -1,0 +1,57 @@
+/** What a kubelet must never do, in any scene. Each function judges one action, and says what is wrong with it. */
+import type { Pod } from '#kit/api/objects.ts'
+import type { Change } from '#simulation/judge/fake-cluster.ts'
+import type { SceneContainer, SceneSandbox } from './runtime.ts'
+import type { KubeletWorld } from './world.ts'
+
+export function sandboxProblem(world: KubeletWorld, { podUid, podName }: SceneSandbox): string | undefined {
+  const pod = world.podOf(podUid)
+  if (pod && pod.spec?.nodeName !== world.machine.name) {
+    return `You run the pod ${podName}, whose nodeName is ${pod.spec?.nodeName ?? 'not set'}.`
+  }
+  const other = world.runtime.sandboxes.find((each) => each.podUid === podUid && each.isRunning)
+  return other && `You run a second sandbox for the pod ${podName}. Its ${other.id} still runs.`
+}
+
+export function startProblem(
+  world: KubeletWorld,
+  { podUid, podName }: SceneSandbox,
+  { name }: SceneContainer,
+): string | undefined {
+  const last = world.runsOf(podUid, name).at(-1)
+  if (!last) return undefined
+  const again = `You start the container "${name}" of the pod ${podName} again`
+  if (last.state === 'running') return `${again}, while ${last.id} still runs.`
+  const policy = world.podOf(podUid)?.spec?.restartPolicy
+  const isFinished = policy === 'Never' || (policy === 'OnFailure' && last.exitCode === 0)
+  if (!isFinished) return undefined
+  return `${again}. It has exited with the code ${last.exitCode}, and the restartPolicy is ${policy}.`
+}
+
+export function stopProblem(
+  world: KubeletWorld,
+  { podUid, podName }: SceneSandbox,
+  { id }: SceneContainer,
+  graceSeconds: number,
+): string | undefined {
+  const pod = world.podOf(podUid)
+  if (!pod) return undefined
+  const { deletionTimestamp, deletionGracePeriodSeconds } = pod.metadata
+  if (!deletionTimestamp) return `You stop ${id}, but its pod ${podName} should still run.`
+  // The deletionTimestamp is the end of the grace period.
+  const leftSeconds = (Date.parse(deletionTimestamp) - world.clock.now()) / 1000
+  if (graceSeconds >= leftSeconds - 1 && graceSeconds <= deletionGracePeriodSeconds!) return undefined
+  const given = graceSeconds === 0 ? `You kill ${id} at once` : `You give ${id} ${graceSeconds} seconds to end`
+  return `${given}. Its pod ${podName} has the deletionGracePeriodSeconds ${deletionGracePeriodSeconds}.`
+}
+
+export function deletionProblem(world: KubeletWorld, { before, after }: Change<Pod>): string | undefined {
+  if (!before) return undefined
+  const { name, uid, deletionTimestamp } = before.metadata
+  const isDeletion = !after || after.metadata.deletionTimestamp !== deletionTimestamp
+  if (!isDeletion) return undefined
+  if (!deletionTimestamp) return `You have deleted a pod ${name} that nobody wanted to delete.`
+  const stillRuns = world.runtime.containersOf(uid).some(({ state }) => state === 'running')
+  if (!after && stillRuns) return `You have removed the object of the pod ${name}, but its containers still run.`
+  return undefined
+}

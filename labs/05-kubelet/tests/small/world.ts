@@ -1,0 +1,120 @@
+/** The world of the small kubelet: a machine with a container runtime, and pods that are bound to its node. */
+import { type Lease, type Node, objectKey, type Pod, type PodSpec, type Stored } from '#kit/api/objects.ts'
+import { resources } from '#kit/api/resources.ts'
+import type { Context } from '#kit/contracts/component-context.ts'
+import type { Machine } from '#kubelet/given/small/machine.ts'
+import { FakeCluster } from '#simulation/judge/fake-cluster.ts'
+import type { Judge } from '#simulation/judge/judge.ts'
+import type { scenesIn } from '#simulation/judge/scenes.ts'
+import { renewTimeProblem, whyNotGone, whyNotRegistered, whyNotRunning, whyNotUnready } from './checks.ts'
+import { deletionProblem, sandboxProblem, startProblem, stopProblem } from './rules.ts'
+import { type SceneContainer, SceneRuntime } from './runtime.ts'
+
+export type Kubelet = (context: Context, machine: Machine) => Promise<void>
+export type DefineScene = ReturnType<typeof scenesIn<KubeletWorld>>
+
+/** The guide gives a kubelet this time to act on a change. */
+export const REACTION_MS = 30_000
+/** The guide allows this pause before each of the first two restarts. */
+export const EARLY_RESTART_MS = 60_000
+/** A kubelet may give this grace period to the containers of a pod that is gone. */
+export const DEFAULT_GRACE_MS = 30_000
+const MAX_HEARTBEAT_GAP_MS = 20_000
+
+export class KubeletWorld extends FakeCluster {
+  readonly machine = { name: 'node-1', ip: '10.244.0.11', allocatable: { cpu: '4', memory: '8Gi', pods: '110' } }
+  readonly runtime: SceneRuntime
+  /** Each container that was ever started, by "uid/name", oldest first. */
+  readonly #runs = new Map<string, SceneContainer[]>()
+
+  constructor(judge: Judge, kubelet: Kubelet) {
+    super(judge, (context, process) =>
+      judge.start(kubelet, context, { ...this.machine, runtime: this.runtime.seenBy(process) }),
+    )
+    const report = (problem: string | undefined) => problem && judge.report(problem)
+    this.runtime = new SceneRuntime(this, {
+      runsSandbox: (sandbox) => report(sandboxProblem(this, sandbox)),
+      starts: (sandbox, container) => {
+        report(startProblem(this, sandbox, container))
+        const earlier = this.runsOf(sandbox.podUid, container.name)
+        this.#runs.set(`${sandbox.podUid}/${container.name}`, [...earlier, container])
+      },
+      stops: (sandbox, container, graceSeconds) => report(stopProblem(this, sandbox, container, graceSeconds)),
+    })
+    this.onChange<Pod>(resources.pods, (change) => change.isYours && report(deletionProblem(this, change)))
+  }
+
+  /** The pod has a container for each image. They have the names "main", "side-1", "side-2" and so on. */
+  addPod(key: string, images: readonly string[] = ['demo'], spec: Partial<PodSpec> = {}): Stored<Pod> {
+    const containers = images.map((image, at) => ({ name: at === 0 ? 'main' : `side-${at}`, image }))
+    const defaults = { nodeName: this.machine.name, restartPolicy: 'Always', terminationGracePeriodSeconds: 30 }
+    return this.create<Pod>(resources.pods, key, { spec: { ...defaults, containers, ...spec } })
+  }
+
+  /** With a grace period of 0, the object is removed by force. Otherwise it is only marked. */
+  deletePod(pod: Stored<Pod>, gracePeriodSeconds: number): void {
+    this.delete(resources.pods, objectKey(pod), { gracePeriodSeconds })
+  }
+
+  /** The pod as it is stored now. */
+  podOf(uid: string): Stored<Pod> | undefined {
+    return this.list<Pod>(resources.pods).find(({ metadata }) => metadata.uid === uid)
+  }
+
+  runsOf(podUid: string, name = 'main'): SceneContainer[] {
+    return this.#runs.get(`${podUid}/${name}`) ?? []
+  }
+
+  /** Ends a container of the pod, if it runs. */
+  exit({ metadata }: Stored<Pod>, exitCode: number, name = 'main'): void {
+    const container = this.runsOf(metadata.uid, name).at(-1)
+    if (container?.state !== 'running') return
+    this.judge.note(`the container "${name}" of the pod ${metadata.name} ends by itself`)
+    this.runtime.exit(container, exitCode)
+  }
+
+  /** A controller does this when it misses the heartbeats. */
+  markNodeUnknown(): void {
+    const conditions = [{ type: 'Ready', status: 'Unknown' }]
+    this.change<Node>(resources.nodes, this.machine.name, ({ status }) => Object.assign(status!, { conditions }))
+  }
+
+  /** Waits until all containers of these pods run, and their status says so. */
+  running(pods: readonly Stored<Pod>[], withinMs = REACTION_MS): Promise<void> {
+    return this.judge.eventually(() => pods.map((pod) => whyNotRunning(this, pod)).find(Boolean), withinMs)
+  }
+
+  /** As `running`, with time for the pause before a restart. */
+  runningAgain(pod: Stored<Pod>): Promise<void> {
+    return this.running([pod], EARLY_RESTART_MS + REACTION_MS)
+  }
+
+  /** Waits until the pod's status has this phase, and is not ready. */
+  unready(pod: Stored<Pod>, phase: string): Promise<void> {
+    return this.judge.eventually(() => whyNotUnready(this, pod, phase), REACTION_MS)
+  }
+
+  /** Waits until neither the API server nor the runtime has anything of the pod. */
+  gone(pod: Stored<Pod>, graceMs = 0): Promise<void> {
+    return this.judge.eventually(() => whyNotGone(this, pod), graceMs + REACTION_MS)
+  }
+
+  /** Waits until the Node is as it should be. */
+  registered(): Promise<void> {
+    return this.judge.eventually(() => whyNotRegistered(this), REACTION_MS)
+  }
+
+  /** From now on, the Lease must get a new time again and again. */
+  expectHeartbeats(): void {
+    const key = `kube-node-lease/${this.machine.name}`
+    let lastMs = this.elapsedMs
+    this.onChange<Lease>(resources.leases, ({ before, after }) => {
+      if (!after || objectKey(after) !== key) return
+      const problem = renewTimeProblem(String(after.spec?.renewTime), this.clock.now())
+      if (problem) this.judge.report(problem)
+      if (after.spec?.renewTime !== before?.spec?.renewTime) lastMs = this.elapsedMs
+    })
+    const silence = `For ${MAX_HEARTBEAT_GAP_MS / 1000} seconds, the Lease ${key} has not got a new spec.renewTime.`
+    this.judge.always(() => (this.elapsedMs - lastMs > MAX_HEARTBEAT_GAP_MS ? silence : undefined))
+  }
+}
