@@ -51,6 +51,7 @@ const slow = [
 const slowSimulations = [
   'kit/simulation/small/in-big-cluster.test.ts',
   'kit/verification/small/other-shapes-nodes.test.ts',
+  'kit/verification/small/others-in-big-cluster.test.ts',
   'kit/incidents/components/components.test.ts',
   'kit/simulation/cluster.test.ts',
   'kit/simulation/terminal/terminal.test.ts',

@@ -1550,6 +1550,42 @@
   file: small-controllers.ts
   find: "await Promise.all(objects.map((object) => loop.attempt(objectKey(object), () => sync(object))))"
   replace: "for (const object of objects) await sync(object)"
+- step: "4.18"
+  name: ignores-changed-ports
+  mistake: Only the endpoints are compared, so a changed targetPort never reaches the slice.
+  file: small-controllers.ts
+  find: "hasFields(slice, { endpoints, ports })"
+  replace: "hasFields(slice, { endpoints })"
+- step: "4.18"
+  name: collects-for-any-kind
+  mistake: An owner of another kind is looked for among the ReplicaSets, so the pods of Jobs are deleted.
+  file: small-controllers.ts
+  find: "owner?.kind !== ownerKind.kind ||"
+  replace: "!owner ||"
+- step: "4.18"
+  name: needs-a-first-heartbeat
+  mistake: A node that dies before its first heartbeat stays Ready.
+  file: small-controllers.ts
+  find: "last && last.renewTime === renewTime"
+  replace: "last && renewTime && last.renewTime === renewTime"
+- step: "4.18"
+  name: deletes-without-uid
+  mistake: A deletion has no precondition, so it can hit a new pod with the same name.
+  file: small-controllers.ts
+  find: ", { preconditions: { uid, resourceVersion } }"
+  replace: ""
+- step: "4.18"
+  name: endpoint-without-address
+  mistake: A pod that has no address yet gets an endpoint, so a real API server refuses the slice.
+  file: small-controllers.ts
+  find: "isActive(pod) && pod.status?.podIP"
+  replace: "isActive(pod)"
+- step: "4.18"
+  name: evacuates-only-once
+  mistake: Pods are deleted only when the node is marked, so a crash in between leaves them on the dead node.
+  file: small-controllers.ts
+  find: "if (silentChecks >= MAX_SILENT_CHECKS)"
+  replace: "if (silentChecks >= MAX_SILENT_CHECKS && isReady(node))"
 - step: "4.19"
   name: definition-only-created
   mistake: Creates the definition if it is missing, and never corrects it.

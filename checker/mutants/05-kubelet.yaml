@@ -770,3 +770,45 @@
   file: small-kubelet.ts
   find: "if (!hasFields(node.status, status))"
   replace: "if (!node.status)"
+- step: "5.15"
+  name: finished-by-the-runtime-alone
+  mistake: A pod that has ended runs again when the runtime has forgotten it.
+  file: small-kubelet.ts
+  find: "if (pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed') return"
+  replace: ""
+- step: "5.15"
+  name: ready-if-some-container-is
+  mistake: A pod is Ready although one of its containers has exited.
+  file: small-kubelet.ts
+  find: "containerStatuses.every("
+  replace: "containerStatuses.some("
+- step: "5.15"
+  name: exited-container-is-ready
+  mistake: A container that has exited is reported as ready.
+  file: small-kubelet.ts
+  find: "ready: state === 'running'"
+  replace: "ready: state !== undefined"
+- step: "5.15"
+  name: back-off-without-limit
+  mistake: The pause before a restart doubles for ever.
+  file: small-kubelet.ts
+  find: "Math.min(10_000 * 2 ** (last.restartCount - 1), 300_000)"
+  replace: "10_000 * 2 ** (last.restartCount - 1)"
+- step: "5.15"
+  name: constant-back-off
+  mistake: The pause before a restart never grows.
+  file: small-kubelet.ts
+  find: "Math.min(10_000 * 2 ** (last.restartCount - 1), 300_000)"
+  replace: "20_000"
+- step: "5.15"
+  name: stops-one-after-the-other
+  mistake: Containers are stopped in turn, so the pod needs its grace period once for each.
+  file: small-kubelet.ts
+  find: "await Promise.all(containers.map((container) => runtime.stopContainer(container.id, graceSeconds)))"
+  replace: "for (const container of containers) await runtime.stopContainer(container.id, graceSeconds)"
+- step: "5.15"
+  name: replaces-the-node
+  mistake: The whole Node is written, so it loses its labels and its cordon.
+  file: small-kubelet.ts
+  find: "await client.update(resources.nodes, { ...node, status }, 'status')"
+  replace: "await client.update(resources.nodes, { ...(await client.update(resources.nodes, { metadata: { name } })), status }, 'status')"

@@ -1,4 +1,5 @@
 /** Process entry: the small controllers of step 4.18. */
+import { clientForBigCluster } from '#controllers/given/small-client.ts'
 import { runControllers } from '#controllers/small-controllers.ts'
 import { REPLACED_CONTROLLERS } from '../component-list.ts'
 import { REQUIRED, runAsProgram, type StartProgram } from './program.ts'
@@ -12,7 +13,9 @@ export const start: StartProgram = async (argv) => {
   const description = `Keeps the pods of ReplicaSets and the EndpointSlices of Services, and deletes the pods of dead nodes. With ${WITH_BIG}, the other controllers of kube-controller-manager run, too, and take its flags.`
   const table = { 'kubeconfig <path>': ['kubeconfig for the API server', REQUIRED] } as const
   const { kubeconfig } = parseSmallFlags(others, 'small-kube-controller-manager', description, table, isWithBig)
-  const small = await startSmall('kube-controller-manager', kubeconfig, runControllers)
+  const small = await startSmall('kube-controller-manager', kubeconfig, (context) =>
+    runControllers(isWithBig ? { ...context, client: clientForBigCluster(context.client) } : context),
+  )
   if (!isWithBig) return small
   const { startFromFlags } = await import('./controller-manager-flags.ts')
   const big = await startFromFlags(others, REPLACED_CONTROLLERS)

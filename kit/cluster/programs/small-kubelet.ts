@@ -4,6 +4,7 @@ import { canonicalQuantity } from '#kit/api/quantity.ts'
 import { createDockerRuntime } from '#kubelet/docker-runtime.ts'
 import { connectDocker } from '#kubelet/given/docker/docker-engine.ts'
 import { createFakeRuntime } from '#kubelet/given/fake-runtime/fake-runtime.ts'
+import { kubeletClient } from '#kubelet/given/small/kubelet-client.ts'
 import { smallRuntime } from '#kubelet/given/small/small-runtime.ts'
 import { runKubelet } from '#kubelet/small-kubelet.ts'
 import { nodeContainerName } from '../network/node-container.ts'
@@ -36,9 +37,10 @@ export const start: StartProgram = async (argv) => {
   const cri = flags.runtime === 'fake' ? createFakeRuntime() : createDockerRuntime(connectDocker(), place)
   const memory = canonicalQuantity(`${Math.floor(totalmem() / 1024)}Ki`)
   const allocatable = { cpu: String(availableParallelism()), memory, pods: '110' }
-  return startSmall(`kubelet ${name}`, flags.kubeconfig, (context) =>
-    runKubelet(context, { name, ip, allocatable, runtime: smallRuntime(cri, podCidr, context.clock) }),
-  )
+  return startSmall(`kubelet ${name}`, flags.kubeconfig, (context) => {
+    const machine = { name, ip, allocatable, runtime: smallRuntime(cri, podCidr, context.clock) }
+    return runKubelet({ ...context, client: kubeletClient(context.client, machine) }, machine)
+  })
 }
 
 runAsProgram(import.meta.url, 'kubelet', start)

@@ -1,23 +1,28 @@
 /** Small components in the place of their big ones: `createCluster({ components: smallComponents([3, 5]) })`. */
 import { REPLACED_CONTROLLERS } from '#cluster/component-list.ts'
+import { clientForBigCluster } from '#controllers/given/small-client.ts'
+import { runControllers } from '#controllers/small-controllers.ts'
 import { CLIENT_PROGRAMS, type StartComponent } from '../programs.ts'
-import { SMALL_PROGRAMS } from './programs.ts'
+import { narrowed, SMALL_PROGRAMS } from './programs.ts'
 
 const BY_LAB = {
   3: { 'kube-scheduler': SMALL_PROGRAMS['kube-scheduler'] },
-  4: {
-    'kube-controller-manager'(context) {
-      const others = { ...context, disabled: REPLACED_CONTROLLERS }
-      return Promise.all([
-        CLIENT_PROGRAMS['kube-controller-manager'](others),
-        SMALL_PROGRAMS['kube-controller-manager'](context),
-      ])
-    },
-  },
+  4: { 'kube-controller-manager': amongBigControllers(runControllers) },
   5: { kubelet: SMALL_PROGRAMS.kubelet },
   6: { 'kube-proxy': SMALL_PROGRAMS['kube-proxy'] },
 } satisfies Record<number, Record<string, StartComponent>>
 
 export function smallComponents(labs: readonly (keyof typeof BY_LAB)[]): Record<string, StartComponent> {
   return Object.assign({}, ...labs.map((lab) => BY_LAB[lab]))
+}
+
+/** Runs small controllers beside those big ones that they do not replace. */
+export function amongBigControllers(run: typeof runControllers): StartComponent {
+  return (context) => {
+    const others = { ...context, disabled: REPLACED_CONTROLLERS }
+    return Promise.all([
+      CLIENT_PROGRAMS['kube-controller-manager'](others),
+      run({ ...narrowed(context), client: clientForBigCluster(context.client) }),
+    ])
+  }
 }

@@ -2,11 +2,12 @@
  * The client of the small kubelet in a cluster. A cluster needs more than step 5.15 asks for, and this client adds it:
  *
  * - A machine whose runtime does not answer must not count as alive. So no write of its Node or Lease goes out then.
+ * - A kubelet may read only its own Node and the pods of that node. So its lists and watches ask for no others.
  * - Pods choose their node, and spread over nodes, by the label `kubernetes.io/hostname`. So a new Node gets it.
  */
 import type { Node } from '#kit/api/objects.ts'
 import { type Resource, resources } from '#kit/api/resources.ts'
-import { type ApiClient, ConnectionError } from '#kit/contracts/api-client.ts'
+import { type ApiClient, ConnectionError, type ListOptions } from '#kit/contracts/api-client.ts'
 import { describeError } from '#kit/contracts/log.ts'
 import type { Machine } from './machine.ts'
 
@@ -18,6 +19,13 @@ export function kubeletClient(client: ApiClient, { name, runtime }: Machine): Ap
     })
   }
 
+  function onlyOwn<Options extends ListOptions>(resource: Resource, options: Options): Options {
+    if (options.fieldSelector) return options
+    if (resource === resources.pods) return { ...options, fieldSelector: `spec.nodeName=${name}` }
+    if (resource === resources.nodes) return { ...options, fieldSelector: `metadata.name=${name}` }
+    return options
+  }
+
   function withHostname<T>(node: T): T {
     const { metadata } = node as Node
     return { ...node, metadata: { ...metadata, labels: { 'kubernetes.io/hostname': name, ...metadata?.labels } } }
@@ -25,6 +33,8 @@ export function kubeletClient(client: ApiClient, { name, runtime }: Machine): Ap
 
   return {
     ...client,
+    list: (resource, options = {}) => client.list(resource, onlyOwn(resource, options)),
+    watch: (resource, options, signal) => client.watch(resource, onlyOwn(resource, options), signal),
     async create(resource, object, ref) {
       await checkRuntime(resource)
       return client.create(resource, resource === resources.nodes ? withHostname(object) : object, ref)
