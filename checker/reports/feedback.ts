@@ -84,7 +84,7 @@ async function feedbackFile({ entry = '' }: SubmissionGrade, { page, text }: Rep
 }
 
 async function asNamed(name: string, page: Buffer, text: Buffer): Promise<Buffer> {
-  if (/\.(ts|txt)$/i.test(name)) return text
+  if (/\.(ts|txt|json)$/i.test(name)) return text
   if (!/\.(tar|tar\.gz|tgz)$/i.test(name)) return zipOf([{ path: REPORT, content: page }])
   const archive = pack()
   archive.entry({ name: REPORT }, page)

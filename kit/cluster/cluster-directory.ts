@@ -7,7 +7,7 @@
  *                                                      traces/  the same, with --trace
  */
 import { accessSync, chmodSync, constants, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 
 export type ClusterDirectory = Readonly<ReturnType<typeof clusterDirectory>>
 
@@ -74,6 +74,12 @@ export function readJsonFile<T>(path: string): T | undefined {
   } catch {
     return undefined
   }
+}
+
+/** Renames a damaged file, so that it is made anew and is not lost. @param consequence a sentence for the user */
+export function setAside(path: string, consequence: string): void {
+  renameSync(path, `${path}.damaged`)
+  console.error(`${path} is damaged, and was renamed to ${basename(path)}.damaged. ${consequence}`)
 }
 
 /** Replaces the file in one step, so that a reader never sees half of it. */

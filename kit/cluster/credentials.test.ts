@@ -1,5 +1,5 @@
 import { X509Certificate } from 'node:crypto'
-import { chmodSync, copyFileSync, cpSync, mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs'
+import { chmodSync, copyFileSync, cpSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
@@ -133,4 +133,17 @@ describe('certificates', () => {
       expect(trusting, file).toEqual([authority])
     }
   })
+})
+
+it.each(['ca.crt', 'ca.key', 'service-account.key'])('sets a damaged %s aside, and makes it anew', async (name) => {
+  const said = vi.spyOn(console, 'error').mockImplementation(() => {})
+  onTestFinished(() => said.mockRestore())
+  const text = (file: string) => readFileSync(join(directory.pki, file), 'utf8')
+  const other = text('etcd-ca.key')
+  writeFileSync(join(directory.pki, name), '-----BEGIN')
+  await startOn(FIRST_DAY)
+  expect(text(`${name}.damaged`)).toBe('-----BEGIN')
+  expect(text(name)).toContain('-----END')
+  expect(text('etcd-ca.key')).toBe(other)
+  expect(said).toHaveBeenCalledOnce()
 })

@@ -3,11 +3,11 @@
  *
  * User and group names are upstream's, so that upstream's bootstrap roles fit (Kubernetes: "PKI certificates and requirements").
  */
-import { createPublicKey, generateKeyPairSync, X509Certificate } from 'node:crypto'
-import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { createPrivateKey, createPublicKey, generateKeyPairSync, X509Certificate } from 'node:crypto'
+import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { yamlText } from '#kit/yaml.ts'
-import type { ClusterDirectory } from './cluster-directory.ts'
+import { type ClusterDirectory, setAside } from './cluster-directory.ts'
 import { IDENTITIES, nodeIdentity } from './component-list.ts'
 import { type ClusterLayout, KUBERNETES_SERVICE_IP } from './layout.ts'
 import type { Authority, CertificateAndKey, CertificateRequest } from './pki.ts'
@@ -122,12 +122,16 @@ async function ensureAuthority(directory: ClusterDirectory, file: AuthorityFile)
 /** The key that signs service account tokens. It is used for nothing else, because its owner can create a token for any pod. */
 function ensureServiceAccountKey(directory: ClusterDirectory): void {
   const path = join(directory.pki, 'service-account.key')
-  if (!existsSync(path)) {
+  if (existsSync(path) && !isSound(path, createPrivateKey)) {
+    setAside(path, 'A new key is made, so the tokens that pods have now are no longer valid.')
+  }
+  const isNew = !existsSync(path)
+  if (isNew) {
     const { privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' })
     writeFileSync(path, privateKey.export({ type: 'pkcs8', format: 'pem' }), { mode: 0o600 })
   }
   const publicPath = join(directory.pki, 'service-account.pub')
-  if (existsSync(publicPath)) return
+  if (!isNew && existsSync(publicPath) && isSound(publicPath, createPublicKey)) return
   const publicKey = createPublicKey(readFileSync(path, 'utf8'))
   writeFileSync(publicPath, publicKey.export({ type: 'spki', format: 'pem' }))
 }
@@ -151,10 +155,32 @@ function isUsable(
 
 /** Whether the certificate is there, and is valid now and for some time. */
 function isValid(directory: ClusterDirectory, file: string): boolean {
-  if (!existsSync(join(directory.pki, `${file}.key`))) return false
+  if (!existsSync(join(directory.pki, `${file}.key`)) || setAsideIfDamaged(directory, file)) return false
   const { validFrom, validTo } = new X509Certificate(readCertificate(directory, file).cert)
   const nowMs = Date.now()
   return Date.parse(validFrom) <= nowMs && nowMs < Date.parse(validTo) - RENEWED_BEFORE_END_MS
+}
+
+/** A certificate and its key are of use only together. Returns true if they were damaged. */
+function setAsideIfDamaged(directory: ClusterDirectory, file: string): boolean {
+  const key = join(directory.pki, `${file}.key`)
+  const certificate = join(directory.pki, `${file}.crt`)
+  const fit = (text: string) =>
+    existsSync(certificate) && new X509Certificate(readFileSync(certificate)).checkPrivateKey(createPrivateKey(text))
+  if (isSound(key, fit)) return false
+  if (existsSync(certificate)) renameSync(certificate, `${certificate}.damaged`)
+  setAside(key, 'The key and its certificate are made anew.')
+  return true
+}
+
+/** Throws if the file cannot be opened, which is no damage. @param parse throws, or returns false, for a damaged text */
+function isSound(path: string, parse: (text: string) => unknown): boolean {
+  const text = readFileSync(path, 'utf8')
+  try {
+    return parse(text) !== false
+  } catch {
+    return false
+  }
 }
 
 function readCertificate(directory: ClusterDirectory, file: string): CertificateAndKey {

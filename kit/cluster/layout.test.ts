@@ -1,7 +1,7 @@
-import { mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer, type Server } from 'node:net'
 import { tmpdir } from 'node:os'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { bootstrapCluster } from '#etcd/given/server/bootstrap.ts'
 import { clusterDirectory, createDirectories } from './cluster-directory.ts'
 import { type ClusterLayout, decideLayout, storedEtcdMembers } from './layout.ts'
@@ -37,6 +37,21 @@ async function occupy(port: number): Promise<Server> {
 }
 
 describe('the layout of a cluster', () => {
+  it.each(['{"network":', '{}', '{"etcdMembers":[null]}'])(
+    'is chosen anew if its file is damaged: %s',
+    async (text) => {
+      const said = vi.spyOn(console, 'error').mockImplementation(() => {})
+      onTestFinished(() => said.mockRestore())
+      await decide('a')
+      const { layoutFile } = clusterDirectory('a', base)
+      writeFileSync(layoutFile, text)
+      expect(allPorts(await decide('b'))).toHaveLength(9)
+      expect(allPorts(await decide('a'))).toHaveLength(9)
+      expect(readFileSync(`${layoutFile}.damaged`, 'utf8')).toBe(text)
+      expect(said).toHaveBeenCalledOnce()
+    },
+  )
+
   it('gives every server its own port', async () => {
     const ports = allPorts(await decide('a'))
     expect(new Set(ports).size).toBe(9)

@@ -2,10 +2,10 @@
  * The layout of a cluster: which addresses and ports it uses. They are chosen once and remembered in `cluster.json`, so that a second start
  * is the same cluster; a port that another program uses now is replaced.
  */
-import { readdirSync } from 'node:fs'
+import { existsSync, readdirSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import type { ClusterConfiguration } from '#etcd/given/server/cluster.ts'
-import { type ClusterDirectory, readJsonFile, writeJsonFile } from './cluster-directory.ts'
+import { type ClusterDirectory, readJsonFile, setAside, writeJsonFile } from './cluster-directory.ts'
 import type { ClusterNetwork } from './network/network.ts'
 import type { ClaimedNetwork } from './network/ownership.ts'
 import { FreePorts, type RememberedPort } from './ports.ts'
@@ -55,7 +55,10 @@ const FIRST_ETCD_PORT = 12379
 const FIRST_KUBELET_PORT = 10250
 
 export async function decideLayout(directory: ClusterDirectory, options: LayoutOptions): Promise<ClusterLayout> {
-  const known = readJsonFile<ClusterLayout>(directory.layoutFile)
+  const known = readLayout(directory.layoutFile)
+  if (!known && existsSync(directory.layoutFile)) {
+    setAside(directory.layoutFile, 'The cluster keeps its data, and may get other ports and addresses.')
+  }
   const ports = new FreePorts(directory.root, portsOfOtherClusters(directory))
   const apiServerPort =
     options.apiServerPort === undefined
@@ -90,9 +93,17 @@ export async function decideLayout(directory: ClusterDirectory, options: LayoutO
   return layout
 }
 
+/** Undefined if the file is missing or damaged. */
+function readLayout(file: string): ClusterLayout | undefined {
+  const layout = readJsonFile<ClusterLayout>(file)
+  const isList = (list: unknown) => Array.isArray(list) && list.every((each) => typeof each?.name === 'string')
+  const isWhole = Number.isInteger(layout?.apiServerPort) && typeof layout?.network?.subnet === 'string'
+  return isWhole && isList(layout.etcdMembers) && isList(layout.nodes) ? layout : undefined
+}
+
 /** How many etcd members founded the cluster. Undefined before its first start. */
 export function storedEtcdMembers({ data }: ClusterDirectory): number | undefined {
-  return readJsonFile<ClusterConfiguration>(join(data, 'etcd-1', 'cluster.json'))?.founders.length
+  return readJsonFile<ClusterConfiguration>(join(data, 'etcd-1', 'cluster.json'))?.founders?.length
 }
 
 /** Also of those that do not run now: when they do, they find their ports again. */
@@ -100,7 +111,7 @@ function portsOfOtherClusters({ root, layoutFile }: ClusterDirectory): Remembere
   const clusters = dirname(root)
   const others = readdirSync(clusters).filter((name) => name !== basename(root))
   return others.flatMap((cluster) => {
-    const layout = readJsonFile<ClusterLayout>(join(clusters, cluster, basename(layoutFile)))
+    const layout = readLayout(join(clusters, cluster, basename(layoutFile)))
     if (!layout) return []
     const etcdPorts = layout.etcdMembers.flatMap(({ clientPort, peerPort }) => [clientPort, peerPort])
     // Absent in what earlier versions wrote.

@@ -9,17 +9,24 @@ import type { ClusterState } from './supervisor.ts'
 /** The state of a cluster whose supervisor runs, or undefined. Throws if it belongs to another user. */
 export function runningState(directory: ClusterDirectory): ClusterState | undefined {
   checkAccess(directory)
-  const state = readJsonFile<ClusterState>(directory.stateFile)
+  const state = readState(directory)
   return state && isSupervisor(state.supervisorPid) ? state : undefined
 }
 
 /** Components that still run after their supervisor was killed. They are not restarted when they exit. */
 export function orphanedComponents(directory: ClusterDirectory): { readonly name: string; readonly pid: number }[] {
-  const state = readJsonFile<ClusterState>(directory.stateFile)
+  const state = readState(directory)
   if (!state || isSupervisor(state.supervisorPid)) return []
   return Object.entries(state.components).flatMap(([name, { pid }]) =>
     pid !== undefined && commandLine(pid).includes(directory.root) ? [{ name, pid }] : [],
   )
+}
+
+/** A damaged file counts as none. The next start replaces it. */
+function readState({ stateFile }: ClusterDirectory): ClusterState | undefined {
+  const state = readJsonFile<ClusterState>(stateFile)
+  const isWhole = Number.isInteger(state?.supervisorPid) && Object.values(state?.components ?? [null]).every(Boolean)
+  return isWhole ? state : undefined
 }
 
 /** "" when there is no such process. */

@@ -63,7 +63,7 @@ async function dockerNamesOf(docker: Dockerode, { name, root, layoutFile }: Plac
   const networks = await docker.listNetworks({ filters: { label: [CLUSTER_LABEL] } })
   const labelled = networks.flatMap(({ Labels }) => (Labels?.[FOLDER_LABEL] === root ? Labels[CLUSTER_LABEL]! : []))
   const layout = readJsonFile<Remembered>(layoutFile)
-  if (!layout) return labelled
+  if (!layout?.network) return labelled
   // The name of last time, unless another folder has it now. An old network without a label is ours by its addresses.
   const remembered = layout.dockerName ?? name
   const network = networks.find(({ Name }) => Name === networkName(remembered))

@@ -68,8 +68,10 @@ function readShownHints(root: string): Record<string, number> {
   const file = hintsFile(root)
   if (!existsSync(file)) return {}
   try {
-    return JSON.parse(readFileSync(file, 'utf8')) as Record<string, number>
+    const counts = Object.entries(JSON.parse(readFileSync(file, 'utf8')) as Record<string, number>)
+    return Object.fromEntries(counts.filter(([, count]) => Number.isInteger(count) && count > 0))
   } catch {
+    // After a damaged file, the hints begin with the first one again.
     return {}
   }
 }

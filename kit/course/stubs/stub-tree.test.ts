@@ -38,6 +38,14 @@ describe('the stubs of a lab', () => {
     expect(check()).toEqual({ ok: true, lines: [] })
   })
 
+  it('keep what was written if their record is damaged', () => {
+    write(stub, '// mine')
+    write(`labs/${LAB}/.stubs.json`, '<<<<<<< HEAD')
+    expect(state().edited).toEqual(['queue.ts'])
+    generate()
+    expect(read(stub)).toBe('// mine')
+  })
+
   it('are updated with the solution if they were not edited', () => {
     write(`solutions/${LAB}/queue.ts`, solution('popNext'))
     expect(check().lines).toContain(`outdated: ${stub}`)

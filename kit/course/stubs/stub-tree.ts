@@ -161,7 +161,13 @@ function manifestPath(root: string, lab: string): string {
 
 function readManifest(root: string, lab: string): Manifest {
   const file = manifestPath(root, lab)
-  return existsSync(file) ? (JSON.parse(readText(file)) as Manifest) : { stubs: {} }
+  if (!existsSync(file)) return { stubs: {} }
+  try {
+    return { stubs: Object.fromEntries(Object.entries((JSON.parse(readText(file)) as Manifest).stubs)) }
+  } catch {
+    console.error(`${file} is damaged. So every file that differs from its stub counts as your work, and is kept.`)
+    return { stubs: {} }
+  }
 }
 
 function hash(text: string): string {

@@ -28,7 +28,8 @@ export function carryOut(repository: Repository, plan: Plan): void {
 export function finishPlan(repository: Repository): boolean {
   const file = planFile(repository)
   if (!existsSync(file)) return false
-  const plan = JSON.parse(readFileSync(file, 'utf8')) as Plan
+  const plan = readPlan(file)
+  if (!plan) return false
   const head = repository.run(['rev-parse', 'HEAD']).trim()
   if (head !== plan.head && head !== plan.commit) {
     // The learner has changed the branch in the meantime.
@@ -38,6 +39,20 @@ export function finishPlan(repository: Repository): boolean {
   keepOthers(repository, plan)
   complete(repository, plan)
   return true
+}
+
+/** A damaged plan is set aside. The update then begins again, and takes all changed files for the learner's work. */
+function readPlan(file: string): Plan | undefined {
+  const text = readFileSync(file, 'utf8')
+  try {
+    const plan = JSON.parse(text) as Plan
+    if ([plan.head, plan.commit, plan.to].every((id) => typeof id === 'string')) return plan
+  } catch {
+    // It is set aside below.
+  }
+  renameSync(file, `${file}.damaged`)
+  console.error(`${file}, the record of an interrupted update, is damaged and was set aside. The update begins again.`)
+  return undefined
 }
 
 function complete(repository: Repository, plan: Plan): void {
