@@ -1,8 +1,8 @@
 /**
  * The instructor's decisions, in a separate file, `overrides.yaml`, which no run overwrites.
  *
- * To YAML, a step `3.10` without quotes is the number 3.1. So everything is read as text, and what must be a number is made one here. A mistake
- * in the file would silently change a grade, so it is refused.
+ * To YAML, a step `3.10` without quotes is the number 3.1. So everything is read as text, and what must be a number is
+ * made one here. A mistake in the file would silently change a grade, so it is refused.
  */
 import { readFileSync } from 'node:fs'
 import { FAILSAFE_SCHEMA, load } from 'js-yaml'

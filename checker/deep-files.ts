@@ -1,6 +1,6 @@
 /**
- * Sets aside files that would end the checker when it parses them. The parser is native code: brackets that are nested some thousand times
- * overflow its stack, and no `catch` helps. So another process parses all files first.
+ * Sets aside files that would end the checker when it parses them. The parser is native code: brackets that are nested
+ * some thousand times overflow its stack, and no `catch` helps. So another process parses all files first.
  */
 import { spawnSync } from 'node:child_process'
 import type { Lab } from '#course/runner/catalog.ts'

@@ -1,4 +1,7 @@
-/** Grades what one student has handed in: judges what is not known yet, and says what it is when there is nothing to judge. */
+/**
+ * Grades what one student has handed in: judges what is not known yet, and says what it is when there is nothing to
+ * judge.
+ */
 import { createHash } from 'node:crypto'
 import { basename } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'

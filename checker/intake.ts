@@ -1,8 +1,8 @@
 /**
  * Takes from a submission what is the learner's, and nothing else: the regular `.ts` files below `labs/NN-name/src`.
  *
- * Tests, configuration, scripts, installed packages and hooks of a submission never reach the pristine tree, so they are
- * inert. Links are refused, since they could bring in (or point the grader at) what is not the learner's.
+ * Tests, configuration, scripts, installed packages and hooks of a submission never reach the pristine tree, so they
+ * are inert. Links are refused, since they could bring in (or point the grader at) what is not the learner's.
  */
 import { closeSync, constants, fstatSync, lstatSync, openSync, readSync } from 'node:fs'
 import { decodeText } from '#kit/decode-text.ts'

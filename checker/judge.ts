@@ -40,7 +40,10 @@ export interface LabGrade {
   readonly steps: readonly StepGrade[]
   /** Processor time that the run has used: it tells code that does not finish from a machine that is busy. */
   readonly processorMs: number
-  /** False when the tests ran beside the submission's code, which could have tampered with them: the points are provisional. */
+  /**
+   * False when the tests ran beside the submission's code, which could have tampered with them: the points are
+   * provisional.
+   */
   readonly judgedApart: boolean
   /** The sandbox of the code. Undefined if no code ran. */
   readonly sandbox?: Isolation['name']
@@ -122,8 +125,8 @@ export interface Report {
 }
 
 /**
- * Lines that are not what the judge writes are ignored. The first word about a step counts, but a pass is taken back: an error
- * that no test waited for comes to light later.
+ * Lines that are not what the judge writes are ignored. The first word about a step counts, but a pass is taken back:
+ * an error that no test waited for comes to light later.
  */
 export function readReport(text: string): Report {
   const steps = new Map<string, JudgedStep>()

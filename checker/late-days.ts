@@ -1,8 +1,8 @@
 /**
  * Counts the days by which a submission is late. A student's own due date in Moodle counts if it is later than `due`.
  *
- * Moodle and Blackboard write times without a zone. Such a time is read in the instructor's `time_zone`, or else with the offset of `due`. If the
- * zone stays unknown, so does the exact number of days.
+ * Moodle and Blackboard write times without a zone. Such a time is read in the instructor's `time_zone`, or else with
+ * the offset of `due`. If the zone stays unknown, so does the exact number of days.
  */
 import type { Decisions } from './decisions.ts'
 import { offsetMsOf, readTime, zoneIn } from './delivery/platform-time.ts'

@@ -1,6 +1,6 @@
 /**
- * A grade that is in doubt is a question to the instructor, never a number: it reaches no gradebook and no student until the decisions answer it.
- * Each question names the field that does.
+ * A grade that is in doubt is a question to the instructor, never a number: it reaches no gradebook and no student
+ * until the decisions answer it. Each question names the field that does.
  */
 import type { Decisions } from './decisions.ts'
 import type { SubmissionGrade } from './grade.ts'

@@ -1,8 +1,9 @@
 /**
- * Notices last week's decisions in this week's run. An old `due` would make everybody late, and `extra` would be given every week.
+ * Notices last week's decisions in this week's run. An old `due` would make everybody late, and `extra` would be given
+ * every week.
  *
- * The folder of results remembers the steps to which each such decision was applied. Steps that have none in common with them are another
- * assignment.
+ * The folder of results remembers the steps to which each such decision was applied. Steps that have none in common
+ * with them are another assignment.
  */
 import { basename, join } from 'node:path'
 import type { Decisions } from './decisions.ts'

@@ -1,6 +1,6 @@
 /**
- * The folder of results: one file for each student, replaced as a whole as soon as there is something new, and `results.json` with
- * all of them. An interrupted run goes on from here.
+ * The folder of results: one file for each student, replaced as a whole as soon as there is something new, and
+ * `results.json` with all of them. An interrupted run goes on from here.
  */
 import { createHash } from 'node:crypto'
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
@@ -72,7 +72,10 @@ export function writeWhole(file: string, text: string | Buffer): void {
   renameSync(`${file}.tmp`, file)
 }
 
-/** Files of earlier versions may have neither id nor keys of steps: their points are kept, and their labs are judged anew. */
+/**
+ * Files of earlier versions may have neither id nor keys of steps: their points are kept, and their labs are judged
+ * anew.
+ */
 function parseGrade(text: string): SubmissionGrade | undefined {
   try {
     const grade = JSON.parse(text) as SubmissionGrade

@@ -1,6 +1,6 @@
 /**
- * Finds submissions with the same structure as another one, or as the solution. The pairs are for the instructor to compare, and no proof:
- * short steps have few good answers, and the last hint is nearly the code.
+ * Finds submissions with the same structure as another one, or as the solution. The pairs are for the instructor to
+ * compare, and no proof: short steps have few good answers, and the last hint is nearly the code.
  */
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -30,7 +30,9 @@ export interface CopiedPair {
 
 export const SOLUTION = 'the solution'
 
-/** Less of one's own code says nothing: about five functions. Two short functions can match the solution by coincidence. */
+/**
+ * Less of one's own code says nothing: about five functions. Two short functions can match the solution by coincidence.
+ */
 const MIN_RUNS = 200
 const MIN_SHARE = 0.6
 /** Code in at least half of the submissions probably comes from the lecture. */

@@ -1,8 +1,8 @@
 /**
  * Identifies the columns in the table of a course platform.
  *
- * Moodle and Blackboard name them in the teacher's language, so they are identified by their order and content. If that is ambiguous,
- * the instructor must name the column.
+ * Moodle and Blackboard name them in the teacher's language, so they are identified by their order and content. If that
+ * is ambiguous, the instructor must name the column.
  */
 import { readTime } from './platform-time.ts'
 import type { Table } from './spreadsheet.ts'
@@ -26,7 +26,10 @@ export interface Columns {
   readonly maximum: number
 }
 
-/** Names in exports of Canvas, Classroom 50, GitHub Classroom and Gradescope, and in handwritten lists, the most specific first. */
+/**
+ * Names in exports of Canvas, Classroom 50, GitHub Classroom and Gradescope, and in handwritten lists, the most
+ * specific first.
+ */
 const IDS = [
   'ID',
   'canvas_user_id',
@@ -76,7 +79,10 @@ export function named(table: Table, name: string): number {
   )
 }
 
-/** `Lab 6 [Total Pts: 100 Score] |55123`. Before such columns come the last name, the first name, the user name and the student's number. */
+/**
+ * `Lab 6 [Total Pts: 100 Score] |55123`. Before such columns come the last name, the first name, the user name and the
+ * student's number.
+ */
 export function isBlackboardTitle(title: string): boolean {
   return /\|\s*\d+$/.test(title)
 }
@@ -97,9 +103,10 @@ export function participantNumber(cell: string): string | undefined {
 }
 
 /**
- * The columns of a grading worksheet, in their order (`mod/assign/gradingtable.php`): participant, name, address, status,
- * [from, due, cut-off], [group], grade, maximum grade, [state of the marking workflow], "can be changed", time of the
- * submission. Those in brackets depend on the assignment. If the columns were moved, their English names are used.
+ * The columns of a grading worksheet, in their order (`mod/assign/gradingtable.php`): participant, name, address,
+ * status, [from, due, cut-off], [group], grade, maximum grade, [state of the marking workflow], "can be changed", time
+ * of the submission. Those in brackets depend on the assignment. If the columns were moved, their English names are
+ * used.
  */
 function moodleColumns(table: Table, known: Columns): Columns | undefined {
   // In the tables of other platforms, `Section 1` or `Team 2` looks like a participant.

@@ -1,7 +1,8 @@
 /**
  * Makes one submission for each student from all delivered files.
  *
- * A student may upload labs or steps separately: these uploads are merged, file by file. Each member of a group gets the group's files.
+ * A student may upload labs or steps separately: these uploads are merged, file by file. Each member of a group gets
+ * the group's files.
  */
 import { basename } from 'node:path'
 import type { Lab } from '#course/runner/catalog.ts'

@@ -1,6 +1,6 @@
 /**
- * Finds the submissions in delivered files: a checkout, parts of one, an archive of these, or a download from a course platform with a
- * folder or file for each student.
+ * Finds the submissions in delivered files: a checkout, parts of one, an archive of these, or a download from a course
+ * platform with a folder or file for each student.
  *
  * Outer folders are ignored, except for the outermost one that names the student.
  */
@@ -178,7 +178,9 @@ class Finder {
     })
   }
 
-  /** The folders and archives to search next, with their owners; or single files of one owner, which belong together. */
+  /**
+   * The folders and archives to search next, with their owners; or single files of one owner, which belong together.
+   */
   #placesIn(path: string, names: readonly string[], place: Place): PlaceToSearch[] {
     const single = new Map<string, SubmittedFile[]>()
     return names.flatMap((name): PlaceToSearch[] => {

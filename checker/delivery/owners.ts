@@ -1,6 +1,6 @@
 /**
- * Finds the owner of a file or folder in the download of a course platform. Each platform has its own format: in the names of the entries, or in a
- * separate file.
+ * Finds the owner of a file or folder in the download of a course platform. Each platform has its own format: in the
+ * names of the entries, or in a separate file.
  */
 import { existsSync, lstatSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -26,16 +26,25 @@ export interface Owned {
   readonly file?: string | undefined
 }
 
-/** `Jürg Maier_12345_assignsubmission_file_`, a folder, or the same with a file's name. A group's folder has the group's name and id. */
+/**
+ * `Jürg Maier_12345_assignsubmission_file_`, a folder, or the same with a file's name. A group's folder has the group's
+ * name and id.
+ */
 const MOODLE = /^(?<name>.+?)_(?<id>\d+)_assignsubmission_[a-z]+(?:_(?<file>.+)?)?$/
 /** `maierjurg_LATE_12345_67890_labs.zip`, and for what was typed into the page `maierjurg_12345_text.html` */
 const CANVAS = /^(?<name>.+?)_(?<late>LATE_)?(?<id>\d+)_(?:\d+_(?<file>.+)|(?:text|link)\.html)$/i
-/** `Lab 6_jmaier_attempt_2026-03-01-10-00-00_labs.zip`, and the same without a file's name for the text that describes the attempt */
+/**
+ * `Lab 6_jmaier_attempt_2026-03-01-10-00-00_labs.zip`, and the same without a file's name for the text that describes
+ * the attempt
+ */
 const BLACKBOARD = /^(?<attempt>.+_attempt_(?<time>\d{4}(?:-\d\d){5}))(?:_(?<file>.+)|\.txt)$/
 /** The file in which Gradescope lists its folders. */
 const GRADESCOPE = 'submission_metadata.yml'
 
-/** The folder of all repositories: `cs1-lab-6_submissions_2026_03_01_T_10_00_00` from Classroom 50, `lab-6-submissions` from GitHub Classroom. */
+/**
+ * The folder of all repositories: `cs1-lab-6_submissions_2026_03_01_T_10_00_00` from Classroom 50, `lab-6-submissions`
+ * from GitHub Classroom.
+ */
 const REPOSITORIES = /^(.+)(?:-submissions|_submissions_\d{4}_[\dT_]+)$/
 
 /** The name with which the repositories in this folder begin. */
@@ -66,8 +75,8 @@ export function ownerOf(folder: string, entry: string): Owned | undefined {
 }
 
 /**
- * Canvas keeps the underscores in a group's name, so `team_1_12345_67890_labs.zip` can be read in two ways. The likeliest
- * comes first: the id follows `LATE`, and a short number before two long ones belongs to the name.
+ * Canvas keeps the underscores in a group's name, so `team_1_12345_67890_labs.zip` can be read in two ways. The
+ * likeliest comes first: the id follows `LATE`, and a short number before two long ones belongs to the name.
  */
 export function canvasReadings(entry: string): Owned[] {
   const readings: Owned[] = []

@@ -53,7 +53,9 @@ export function peopleIn(table: Table, idColumn?: string): (Person | undefined)[
   })
 }
 
-/** A date alone, or one in a status: `Submitted for grading - Extension granted until: Sunday, 8 March 2026, 11:59 PM`. */
+/**
+ * A date alone, or one in a status: `Submitted for grading - Extension granted until: Sunday, 8 March 2026, 11:59 PM`.
+ */
 function datesIn(cell: string): string[] {
   const parts = cell.split(' - ').map((part) => part.replace(/^[^:：\p{Nd}]*[:：]\s*/u, ''))
   return parts.filter((part) => /\p{Nd}{4}/u.test(part) && /\p{Nd}[:.]\p{Nd}{2}/u.test(part))

@@ -1,9 +1,9 @@
 /**
- * Reads tables of course platforms and spreadsheet programs: with any common encoding, separator and line end, also mixed, and with titles above
- * the header.
+ * Reads tables of course platforms and spreadsheet programs: with any common encoding, separator and line end, also
+ * mixed, and with titles above the header.
  *
- * Papaparse parses them. A table also knows the position of each row in the text, so that single cells can be replaced and all other text stays
- * the same.
+ * Papaparse parses them. A table also knows the position of each row in the text, so that single cells can be replaced
+ * and all other text stays the same.
  */
 import { readFileSync } from 'node:fs'
 import Papa from 'papaparse'
@@ -93,7 +93,10 @@ export function readTable(file: string): Table {
   return new Table(text, !Buffer.from(text).equals(bytes))
 }
 
-/** Our own tables begin with a byte-order mark, without which Excel shows umlauts as two characters. Text that looks like a formula stays text. */
+/**
+ * Our own tables begin with a byte-order mark, without which Excel shows umlauts as two characters. Text that looks
+ * like a formula stays text.
+ */
 export function writeTable(columns: readonly string[], rows: readonly Readonly<Record<string, string>>[]): string {
   const fields = rows.map((row) => columns.map((column) => row[column] ?? ''))
   return `${MARK}${Papa.unparse({ fields: [...columns], data: fields }, { escapeFormulae: FORMULA, newline: '\r\n' })}\r\n`

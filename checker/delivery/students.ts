@@ -1,9 +1,10 @@
 /**
- * Finds the students of a submission: one, or the members of a group. Every result is stored under a stable id: the one in the download of the
- * course platform, the one that the roster has for the name, or the one in the submission's `student.txt`. Otherwise, the name is the id.
+ * Finds the students of a submission: one, or the members of a group. Every result is stored under a stable id: the one
+ * in the download of the course platform, the one that the roster has for the name, or the one in the submission's
+ * `student.txt`. Otherwise, the name is the id.
  *
- * A wrong guess would give one student the points of another. So a submission that matches no student, or two, keeps its own name, and the
- * instructor is asked. The answer, `owners` in the decisions, comes before all rules here.
+ * A wrong guess would give one student the points of another. So a submission that matches no student, or two, keeps
+ * its own name, and the instructor is asked. The answer, `owners` in the decisions, comes before all rules here.
  */
 import type { Decisions } from '../decisions.ts'
 import type { FoundSubmission } from './find-submissions.ts'
@@ -133,7 +134,8 @@ function byRepository(roster: Roster, suffix: string): Student[] | Doubt {
     if (person && members) return { doubt: `"${name}" is the name of an account and of a group` }
     return person ? [studentOf(person)] : members
   }
-  // GitHub adds a number if a repository of that name exists. But the number may belong to an account that the roster lacks.
+  // GitHub adds a number if a repository of that name exists. But the number may belong to an account that the roster
+  // lacks.
   const first = roster.every(({ login }) => login) ? /^(.+)-\d$/.exec(suffix)?.[1] : undefined
   const second = first === undefined ? undefined : exact(first)
   const assumption = `"${suffix}" is taken for a second repository of "${first}"`

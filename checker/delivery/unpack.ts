@@ -2,8 +2,8 @@
  * Unpacks a submission's zip, tar.gz or tar into a folder: only the files that learners write, and inner archives.
  *
  * Entries are streamed. The limits for entries, bytes and ratio are checked against the actual data, not against the
- * headers. An archive with an absolute path or with `..` in a path is refused. A link or a device becomes a broken link, so that
- * intake refuses only this submission, and not a whole class.
+ * headers. An archive with an absolute path or with `..` in a path is refused. A link or a device becomes a broken
+ * link, so that intake refuses only this submission, and not a whole class.
  */
 import {
   closeSync,

@@ -1,4 +1,7 @@
-/** All that `--incident` changes in a run of the checker. It is loaded only then, because it brings the whole simulation with it. */
+/**
+ * All that `--incident` changes in a run of the checker. It is loaded only then, because it brings the whole simulation
+ * with it.
+ */
 import { UsageError, wholeNumber } from '#course/terminal/usage-error.ts'
 import { needsCode, WHY_NO_CODE } from '#incidents/components/bug.ts'
 import { hasBugs } from '#incidents/components/read-bug.ts'

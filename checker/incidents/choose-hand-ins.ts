@@ -1,6 +1,6 @@
 /**
- * Chooses the hand-in that counts for each student and incident, and compares those of the class. What looks copied becomes a question:
- * two students can also find the same repair.
+ * Chooses the hand-in that counts for each student and incident, and compares those of the class. What looks copied
+ * becomes a question: two students can also find the same repair.
  */
 import { createHash } from 'node:crypto'
 import { basename, join } from 'node:path'

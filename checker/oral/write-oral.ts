@@ -1,8 +1,8 @@
 /**
  * `--oral`: writes a sheet for each student, for a talk of five minutes, and a key for the teacher.
  *
- * An exam is drawn at random, so that no student can compute it, and then kept. So a printed sheet fits the key of later runs, until the student's
- * graded code changes.
+ * An exam is drawn at random, so that no student can compute it, and then kept. So a printed sheet fits the key of
+ * later runs, until the student's graded code changes.
  */
 import { createHash, randomInt } from 'node:crypto'
 import { rmSync } from 'node:fs'

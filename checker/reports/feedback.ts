@@ -71,7 +71,10 @@ function reportOf(grade: SubmissionGrade, decisions: Decisions): Report {
   return { page: Buffer.from(studentPage(shown, final)), text: Buffer.from(studentText(shown, final)) }
 }
 
-/** Undefined if the platform has not named the submission, or takes nothing back for it, such as for a text that was typed in. */
+/**
+ * Undefined if the platform has not named the submission, or takes nothing back for it, such as for a text that was
+ * typed in.
+ */
 async function feedbackFile({ entry = '' }: SubmissionGrade, { page, text }: Report) {
   const [, name, rest] = MOODLE.exec(entry) ?? []
   if (name) {

@@ -1,5 +1,6 @@
 /**
- * The formats of `--format`: grades for people, programs and course platforms. Their tests are our steps. All texts are text there, never HTML.
+ * The formats of `--format`: grades for people, programs and course platforms. Their tests are our steps. All texts are
+ * text there, never HTML.
  */
 import { createPaint, wantsColours } from '#course/terminal/paint.ts'
 import type { Decisions } from '../decisions.ts'
@@ -229,8 +230,8 @@ function exercismOf(row: ClassRow): unknown {
 }
 
 /**
- * https://github.com/foundation50/classroom50/wiki/Advanced-Autograding: the platform's runner says what was submitted. It takes only whole
- * numbers from 0 to the maximum.
+ * https://github.com/foundation50/classroom50/wiki/Advanced-Autograding: the platform's runner says what was submitted.
+ * It takes only whole numbers from 0 to the maximum.
  */
 function classroom50Of(row: ClassRow): unknown {
   const { env } = process

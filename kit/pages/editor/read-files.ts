@@ -1,4 +1,7 @@
-/** Finds the texts of lab files in what somebody has chosen: single files and ZIP files. What cannot be read is left out. */
+/**
+ * Finds the texts of lab files in what somebody has chosen: single files and ZIP files. What cannot be read is left
+ * out.
+ */
 import { decodeText } from '#kit/decode-text.ts'
 import type { Texts } from './lab-data.ts'
 import { readZip, type ZippedFile } from './read-zip.ts'

@@ -1,8 +1,8 @@
 /**
  * The files in a ZIP file, each to be read by itself, so that a damaged one costs only itself.
  *
- * fflate neither notices a password nor compares checksums: it would return garbage. So both are read from the central directory here
- * (APPNOTE.TXT §4.3.12).
+ * fflate neither notices a password nor compares checksums: it would return garbage. So both are read from the central
+ * directory here (APPNOTE.TXT §4.3.12).
  */
 import { unzipSync } from 'fflate'
 import { crc32 } from '../linker/node/zlib.ts'

@@ -1,6 +1,6 @@
 /**
- * Hand-ins of incidents go the way of all submissions. The command runs as it does for an instructor. Only the replay is a stand-in, which
- * takes a patch for a repair: `checker/incidents/replay.test.ts` has real ones.
+ * Hand-ins of incidents go the way of all submissions. The command runs as it does for an instructor. Only the replay
+ * is a stand-in, which takes a patch for a repair: `checker/incidents/replay.test.ts` has real ones.
  */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'

@@ -1,5 +1,6 @@
 /**
- * A term of three weeks on each platform, with one folder of results: every cell of the gradebook is right, or the instructor is asked.
+ * A term of three weeks on each platform, with one folder of results: every cell of the gradebook is right, or the
+ * instructor is asked.
  *
  * The command runs as it does for an instructor. Only the judge is a stand-in, which knows right code by its text.
  */
