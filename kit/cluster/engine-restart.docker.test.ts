@@ -82,18 +82,25 @@ describe.skipIf(!mayStartEngine)('a restart of the Docker engine', () => {
     expect(await up.exitCode, up.output()).toBe(0)
     const client = createApiClient(loadKubeconfig(clusterDirectory('default', folder.path).kubeconfig))
     const web = { namespace: 'default', name: 'web' }
-    const untilStarted = (restartCount: number) =>
+    const docker = new Dockerode({ socketPath: socket() })
+    /** Returns the restart count, once the pod is ready and the engine runs the container that its status names. */
+    const untilStarted = () =>
       eventually(async () => {
         const { status } = await client.get<Pod>(resources.pods, web)
-        expect(status?.containerStatuses?.[0]).toMatchObject({ ready: true, restartCount })
+        const { ready, containerID, restartCount } = status!.containerStatuses![0]!
+        const { State } = await docker.getContainer(containerID!.replace('docker://', '')).inspect()
+        expect({ ready, isRunning: State.Running }).toEqual({ ready: true, isRunning: true })
+        return restartCount
       })
     const containers = [{ name: 'web', image: 'brain-and-muscle/demo:1' }]
     await eventually(() => client.create(resources.pods, { metadata: web, spec: { containers } }))
-    await untilStarted(0)
+    expect(await untilStarted()).toBe(0)
 
     await stopEngine()
     await startEngine()
-    await untilStarted(1)
+    // An engine that shuts down stops all containers at once, and still answers on open connections. If the pod's
+    // container ends before the node's does, the kubelet rightly restarts it, and that attempt ends with the engine.
+    expect(await untilStarted()).toBeOneOf([1, 2])
     client.close()
   })
 })
