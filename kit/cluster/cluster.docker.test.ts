@@ -10,8 +10,9 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { text } from 'node:stream/consumers'
 import Dockerode from 'dockerode'
 import { afterAll, beforeAll, expect, it } from 'vitest'
+import { askUntil, eventually } from '#testing/eventually.ts'
 import { describeWith, itWith } from '#testing/tools.ts'
-import { createTestCluster, eventually, isRunning } from '#verification/testing/test-cluster.ts'
+import { createTestCluster, isRunning } from '#verification/testing/test-cluster.ts'
 
 const name = `e2e-${process.pid}`
 const { directory, up, down, kubectl, state, npmScript, forget } = createTestCluster(name)
@@ -42,7 +43,7 @@ async function throughForward(environment: object, pod: string, port: number): P
     const [line] = await once(forwarding.stdout.setEncoding('utf8'), 'data')
     const local = /127\.0\.0\.1:(\d+)/.exec(line)?.[1]
     const ask = async () => (await fetch(`http://127.0.0.1:${local}/`)).text()
-    const first = await eventually(ask, () => true)
+    const first = await eventually(ask)
     expect(await ask()).toBe(first)
     return first
   } finally {
@@ -100,7 +101,7 @@ describeWith(['docker', 'kubectl'], 'a cluster with real containers', () => {
     expect(pods).toContain(await kubectl('exec', 'client', '--', 'wget', '-qO-', 'http://hello'))
     // Thirty questions: the chance that one of three pods is never drawn is 1 in 60,000.
     expect(
-      await eventually(
+      await askUntil(
         () => whoAnswers(30),
         (answers) => answers.size === 3,
       ),
@@ -193,7 +194,7 @@ describeWith(['docker', 'kubectl'], 'a cluster with real containers', () => {
         '-c',
         'wget -T 5 -qO- http://hello >/dev/null 2>&1 && echo open || echo closed',
       )
-    const becomes = (state: string) => eventually(ask, (answer) => answer === state)
+    const becomes = (state: string) => askUntil(ask, (answer) => answer === state)
     await becomes('open')
     await kubectl('apply', '-f', 'kit/examples/deny-all.yaml')
     expect(await becomes('closed')).toBe('closed')
@@ -216,7 +217,7 @@ describeWith(['docker', 'kubectl'], 'a cluster with real containers', () => {
       'pods is forbidden: User "system:serviceaccount:default:default" cannot list resource "pods" in API group "" in the namespace "default"',
     )
     await kubectl('create', 'rolebinding', 'viewers', '--clusterrole=view', '--serviceaccount=default:default')
-    const list = await eventually(
+    const list = await askUntil(
       () => ask('/api/v1/namespaces/default/pods').then(JSON.parse),
       ({ kind }) => kind === 'PodList',
     )
@@ -238,14 +239,14 @@ describeWith(['docker', 'kubectl'], 'a cluster with real containers', () => {
       // The command does the same, at the price of a process.
       if (component === 'kube-scheduler') await npmScript('cluster', 'kill', component, '--name', name)
       else process.kill(before.pid!, 'SIGKILL')
-      await eventually(
+      await askUntil(
         async () => state().components[component],
         (now) => now?.pid !== undefined && now.pid !== before.pid,
       )
     }
     // Pods that the last rollout replaced may still be there.
-    const before = await eventually(helloPods, (pods) => pods.size === 3)
-    await eventually(
+    const before = await askUntil(helloPods, (pods) => pods.size === 3)
+    await askUntil(
       () => kubectl('scale', 'deployment/hello', '--replicas=4'),
       () => true,
     )
@@ -255,7 +256,7 @@ describeWith(['docker', 'kubectl'], 'a cluster with real containers', () => {
     // The pods that ran before still run: nothing was started twice or replaced.
     expect([...after]).toEqual(expect.arrayContaining([...before]))
     expect(
-      await eventually(
+      await askUntil(
         () => whoAnswers(40),
         (answers) => answers.size === 4,
       ),
@@ -273,7 +274,7 @@ describeWith(['docker', 'kubectl'], 'a cluster with real containers', () => {
     await up()
     expect(await kubectl('get', 'deployment', 'hello', '-o', 'jsonpath={.metadata.uid}')).toBe(uid)
     await kubectl('rollout', 'status', 'deployment/hello', '--timeout=500s')
-    const answers = await eventually(
+    const answers = await askUntil(
       () => whoAnswers(40),
       (those) => those.size === 4,
     )

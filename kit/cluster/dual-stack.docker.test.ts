@@ -2,8 +2,9 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
+import { askUntil } from '#testing/eventually.ts'
 import { describeWith } from '#testing/tools.ts'
-import { createTestCluster, eventually } from '#verification/testing/test-cluster.ts'
+import { createTestCluster } from '#verification/testing/test-cluster.ts'
 
 const { up, down, kubectl, forget, directory } = createTestCluster(`dual-stack-${process.pid}`, () => [
   '--ip-family',
@@ -30,7 +31,7 @@ describeWith(['docker', 'kubectl'], 'a dual-stack cluster', () => {
       const host = address.includes(':') ? `[${address}]` : address
       const ask = `fetch('http://${host}').then((answer) => answer.text()).then(console.log)`
       const answered = new Set<string>()
-      const all = await eventually(
+      const all = await askUntil(
         async () => answered.add(await kubectl('exec', pods[0]!, '--', 'node', '-e', ask)),
         ({ size }) => size === pods.length,
       )
@@ -53,6 +54,6 @@ describeWith(['docker', 'kubectl'], 'a dual-stack cluster', () => {
     writeFileSync(file, JSON.stringify(policy))
     await kubectl('create', '-f', file)
     const isRefused = (answer: string) => answer === 'refused'
-    for (const { ip } of ips) expect(await eventually(() => answers(ip), isRefused)).toBe('refused')
+    for (const { ip } of ips) expect(await askUntil(() => answers(ip), isRefused)).toBe('refused')
   })
 })

@@ -1,7 +1,8 @@
 /** Each example in kit/examples does what its first lines promise. (cluster.docker.test.ts has hello.yaml.) */
 import { afterAll, beforeAll, expect, it } from 'vitest'
+import { askUntil } from '#testing/eventually.ts'
 import { describeWith } from '#testing/tools.ts'
-import { createTestCluster, eventually } from '#verification/testing/test-cluster.ts'
+import { createTestCluster } from '#verification/testing/test-cluster.ts'
 
 const { up, down, kubectl, forget } = createTestCluster(`examples-${process.pid}`)
 
@@ -25,7 +26,7 @@ describeWith(['docker', 'kubectl'], 'the examples', () => {
   it('a DaemonSet runs on every node', async () => {
     await apply('daemon-set')
     await kubectl('rollout', 'status', 'daemonset/node-watch', '--timeout=200s')
-    const nodes = await eventually(
+    const nodes = await askUntil(
       async () => new Set((await linesOf('app=node-watch')).map((line) => line.split(' ')[0])),
       ({ size }) => size === 2,
     )
@@ -43,7 +44,7 @@ describeWith(['docker', 'kubectl'], 'the examples', () => {
   it('an autoscaler follows the load of a web server', async () => {
     await apply('autoscaler')
     const replicas = () => kubectl('get', 'deployment', 'busy', '-o', 'jsonpath={.spec.replicas}')
-    expect(await eventually(replicas, (count) => Number(count) > 2)).toMatch(/^[34]$/)
+    expect(await askUntil(replicas, (count) => Number(count) > 2)).toMatch(/^[34]$/)
     await kubectl('delete', '-f', 'kit/examples/autoscaler.yaml')
   })
 
@@ -53,11 +54,11 @@ describeWith(['docker', 'kubectl'], 'the examples', () => {
       await kubectl('rollout', 'status', 'statefulset/counter', '--timeout=200s')
       return (await kubectl('logs', 'counter-0')).includes(`counter-0 was started ${times} times`)
     }
-    expect(await eventually(isStarted(1), Boolean)).toBe(true)
+    expect(await askUntil(isStarted(1), Boolean)).toBe(true)
     await kubectl('delete', 'pod', 'counter-0')
-    expect(await eventually(isStarted(2), Boolean)).toBe(true)
+    expect(await askUntil(isStarted(2), Boolean)).toBe(true)
     await down()
     await up()
-    expect(await eventually(isStarted(3), Boolean)).toBe(true)
+    expect(await askUntil(isStarted(3), Boolean)).toBe(true)
   })
 })

@@ -5,8 +5,9 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
+import { askUntil } from '#testing/eventually.ts'
 import { describeWith } from '#testing/tools.ts'
-import { createTestCluster, eventually } from '#verification/testing/test-cluster.ts'
+import { createTestCluster } from '#verification/testing/test-cluster.ts'
 
 const { up, down, kubectl, forget, directory } = createTestCluster(`public-apps-${process.pid}`)
 
@@ -94,7 +95,7 @@ describeWith(['docker', 'kubectl'], 'a public application', () => {
       (await fetch(`http://${nodeIp}:${nodePort}${path}`, { method })).text()
 
     expect(
-      await eventually(
+      await askUntil(
         () => ask('POST', '/hello'),
         (text) => text.startsWith('/hello'),
       ),
@@ -102,7 +103,7 @@ describeWith(['docker', 'kubectl'], 'a public application', () => {
     await inside('delete', 'pod', '-l', `app=${store}`)
     await inside('rollout', 'status', `deployment/${store}`, '--timeout=300s')
     expect(
-      await eventually(
+      await askUntil(
         () => ask('GET', '/'),
         (text) => text.startsWith('/hello'),
       ),

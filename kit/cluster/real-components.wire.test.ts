@@ -12,8 +12,9 @@ import { promisify } from 'node:util'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import type { BindingObject, RoleObject } from '#apiserver/auth/role-objects.ts'
 import { freePort, type RealEtcd, startRealEtcd } from '#kit/etcd-api/real-etcd.ts'
+import { askUntil, eventually } from '#testing/eventually.ts'
 import { hasTool, type Tool } from '#testing/tools.ts'
-import { createTestCluster, eventually } from '#verification/testing/test-cluster.ts'
+import { createTestCluster } from '#verification/testing/test-cluster.ts'
 import { programFile } from './bundle-programs.ts'
 import type { Program } from './components.ts'
 
@@ -183,7 +184,7 @@ async function tryWorkloads(kubeconfig: string): Promise<void> {
   await inNamespace('wait', '--for=condition=Complete', 'job/sum', '--timeout=300s')
   await inNamespace('wait', '--for=jsonpath={.status.used.services}=1', 'resourcequota/all', '--timeout=300s')
   const addresses = ['get', 'endpointslices', '-o', 'jsonpath={.items[*].endpoints[*].addresses[0]}']
-  await eventually(
+  await askUntil(
     () => inNamespace(...addresses),
     (text) => text.split(' ').length === 3,
   )

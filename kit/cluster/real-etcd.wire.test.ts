@@ -1,8 +1,9 @@
 /** The same cluster with a real etcd behind its API server. Pods only pretend: what is tried here is storage. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { type RealEtcd, startRealEtcd } from '#kit/etcd-api/real-etcd.ts'
+import { askUntil, eventually } from '#testing/eventually.ts'
 import { describeWith } from '#testing/tools.ts'
-import { createTestCluster, eventually } from '#verification/testing/test-cluster.ts'
+import { createTestCluster } from '#verification/testing/test-cluster.ts'
 
 describeWith(['kubectl', 'etcd'], 'a cluster on a real etcd', () => {
   let etcd: RealEtcd | undefined
@@ -36,7 +37,7 @@ describeWith(['kubectl', 'etcd'], 'a cluster on a real etcd', () => {
     expect(await images()).toContain('blue')
     await kubectl('rollout', 'undo', 'deployment/hello')
     await rollout()
-    await eventually(images, (now) => !now.includes('blue'))
+    await askUntil(images, (now) => !now.includes('blue'))
   })
 
   it('recovers after its API server was killed, and keeps all objects while it is stopped', async () => {

@@ -2,6 +2,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { until } from '#testing/eventually.ts'
 import { type ClusterDirectory, clusterDirectory, createDirectories, readJsonFile } from './cluster-directory.ts'
 import type { Component } from './components.ts'
 import { type ClusterState, type Supervisor, startSupervisor } from './supervisor.ts'
@@ -35,7 +36,10 @@ describe('the supervisor', () => {
     const { state } = run(FOREVER)
     const { pid } = state().components.part!
     process.kill(pid!, 'SIGKILL')
-    await eventually(() => state().components.part?.restarts === 1 && state().components.part?.pid !== undefined)
+    await until(
+      () => state().components.part?.restarts === 1 && state().components.part?.pid !== undefined,
+      'the component runs again',
+    )
     expect(state().components.part?.pid).not.toBe(pid)
     expect(readFileSync(directory.logFile('part'), 'utf8')).toContain('was killed by SIGKILL')
   })
@@ -44,7 +48,7 @@ describe('the supervisor', () => {
     const { state, restartOneByOne } = run(FOREVER, ['first', 'second'])
     const before = state().components
     await restartOneByOne(0)
-    await eventually(() => Object.values(state().components).every(({ pid }) => pid !== undefined))
+    await until(() => Object.values(state().components).every(({ pid }) => pid !== undefined), 'all components run')
     for (const [name, { pid, restarts }] of Object.entries(state().components)) {
       expect(pid).not.toBe(before[name]!.pid)
       expect(restarts).toBe(1)
@@ -57,7 +61,7 @@ describe('the supervisor', () => {
     expect(written()).toEqual(state())
     const { pid } = state().components.part!
     process.kill(pid!, 'SIGKILL')
-    await eventually(() => ![undefined, pid].includes(state().components.part?.pid))
+    await until(() => ![undefined, pid].includes(state().components.part?.pid), 'the component has a new process')
     expect(written()).toEqual(state())
     expect(written()?.components.part?.restarts).toBe(1)
   })
@@ -78,7 +82,7 @@ describe('the supervisor', () => {
       ] as const
     supervisor = startSupervisor({ directory, components, commandFor, about: { runtime: 'fake' } })
     const isRunning = ({ name }: Component) => readFileSync(directory.logFile(name), 'utf8').includes('running')
-    await eventually(() => components.every(isRunning))
+    await until(() => components.every(isRunning), 'all components run')
     await supervisor.stop()
     expect(readFileSync(join(base, 'stopped'), 'utf8')).toBe('kubelet kube-apiserver etcd ')
   })
@@ -86,13 +90,9 @@ describe('the supervisor', () => {
   it('stops a component that ignores SIGTERM, and does not start it again', async () => {
     const { state, stop } = run(`process.on('SIGTERM', () => {}); ${FOREVER}`)
     const { pid } = state().components.part!
-    await eventually(() => readFileSync(directory.logFile('part'), 'utf8').includes('running'))
+    await until(() => readFileSync(directory.logFile('part'), 'utf8').includes('running'), 'the component has logged')
     await stop()
     expect(() => process.kill(pid!, 0)).toThrow()
     expect(state().components.part?.restarts).toBe(0)
   })
 })
-
-async function eventually(condition: () => boolean): Promise<void> {
-  while (!condition()) await new Promise((resolve) => setTimeout(resolve, 5))
-}

@@ -3,7 +3,8 @@
  */
 import { timeoutFactor } from './timeout-factor.ts'
 
-const LOOK_AGAIN_MS = 50
+/** An attempt may start a process, so the pause grows with the time that has passed: up to half a second. */
+const pauseAfter = (waitedMs: number) => Math.min(50 + waitedMs / 20, 500)
 /** More often, because the check asks no other process. */
 const LOOK_OFTEN_MS = 5
 /** Less than the timeout of a patient test (four minutes), which would have no useful message. */
@@ -11,15 +12,25 @@ const LIMIT_MS = Math.min(25_000 * timeoutFactor, 200_000)
 
 /** Repeats `attempt` until it succeeds. After `limitMs`, throws the error of the last attempt. */
 export async function eventually<Result>(attempt: () => Result | Promise<Result>, limitMs = LIMIT_MS): Promise<Result> {
-  const deadlineMs = Date.now() + limitMs
+  const beganMs = Date.now()
   for (;;) {
     try {
       return await attempt()
     } catch (error) {
-      if (Date.now() > deadlineMs) throw error
-      await new Promise((resolve) => setTimeout(resolve, LOOK_AGAIN_MS))
+      const waitedMs = Date.now() - beganMs
+      if (waitedMs > limitMs) throw error
+      await new Promise((resolve) => setTimeout(resolve, pauseAfter(waitedMs)))
     }
   }
+}
+
+/** Repeats a request until `isRight` accepts the answer, and returns this answer. */
+export function askUntil<Answer>(ask: () => Promise<Answer>, isRight: (answer: Answer) => boolean): Promise<Answer> {
+  return eventually(async () => {
+    const answer = await ask()
+    if (!isRight(answer)) throw new Error(`timed out, and the last answer was: ${JSON.stringify(answer)}`)
+    return answer
+  })
 }
 
 /** Waits until `holds` is true, for tests without an event to wait for. The error message contains `what`. */

@@ -4,6 +4,7 @@ import { resources } from '#kit/api/resources.ts'
 import { StatusError } from '#kit/api/status-error.ts'
 import { startListWatch } from '#kit/client/list-watch.ts'
 import type { ListWatch } from '#kit/contracts/list-watch.ts'
+import { until } from '../eventually.ts'
 import { type SimApiServer, startSimApiServer } from './api-server.ts'
 
 let server: SimApiServer
@@ -118,7 +119,7 @@ describe('the simulated API server and the client', () => {
     await client.create(resources.pods, pod('a'))
     await client.create(resources.pods, pod('b', { nodeName: 'node-1' }))
     await client.delete(resources.pods, { namespace: 'default', name: 'b' }, { gracePeriodSeconds: 0 })
-    await eventually(() => seen.length === 2)
+    await until(() => seen.length === 2, 'two events have arrived')
     expect(seen).toEqual(['+b', '-b'])
   })
 
@@ -127,13 +128,13 @@ describe('the simulated API server and the client', () => {
     listWatch = startListWatch<Pod>({ client, resource: resources.pods })
     await listWatch.synced
     await client.create(resources.pods, pod('a'))
-    await eventually(() => names(listWatch) === 'a')
+    await until(() => names(listWatch) === 'a', 'the list has pod a')
     server.dropConnections()
     const other = server.client()
     await other.create(resources.pods, pod('b'))
     await other.delete(resources.pods, { namespace: 'default', name: 'a' })
     server.store.compact()
-    await eventually(() => names(listWatch) === 'b')
+    await until(() => names(listWatch) === 'b', 'the list has pod b')
   })
 
   it('answers once with an error that the test has set', async () => {
@@ -147,9 +148,4 @@ describe('the simulated API server and the client', () => {
 
 function names(list: ListWatch<Pod> | undefined): string {
   return (list?.list() ?? []).map((one: Stored<Pod>) => one.metadata.name).join()
-}
-
-/** Waits for a condition that only real sockets can bring about; Vitest's own time-out bounds it. */
-async function eventually(condition: () => boolean): Promise<void> {
-  while (!condition()) await new Promise((resolve) => setImmediate(resolve))
 }

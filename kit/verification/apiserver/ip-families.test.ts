@@ -198,7 +198,7 @@ describe.each([
 ])('in a cluster %s', (_, ranges, creations, updates) => {
   let handler: InMemoryHandler
   beforeAll(async () => {
-    handler = await startHandler(undefined, [], ranges)
+    handler = await startHandler(undefined, { serviceClusterIpRange: ranges })
     await handler.send('POST', 'v1/namespaces', { metadata: { name: 'default' } })
   })
   afterAll(() => handler.stop())
@@ -227,7 +227,7 @@ describe.each([
 
 it('gives released addresses of both families to others', async () => {
   // Room for two Services: 10.0.0.1 and 10.0.0.2, fd00:1::1 to fd00:1::3.
-  const handler = await startHandler(undefined, [], '10.0.0.0/30,fd00:1::/126')
+  const handler = await startHandler(undefined, { serviceClusterIpRange: '10.0.0.0/30,fd00:1::/126' })
   await handler.send('POST', 'v1/namespaces', { metadata: { name: 'default' } })
   const create = (name: string, spec: object) =>
     handler.send('POST', SERVICES, { metadata: { name }, spec: { ports: [{ port: 80 }], ...spec } })

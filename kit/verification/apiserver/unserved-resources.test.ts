@@ -16,7 +16,7 @@ const WARNING =
 describe('a resource that nothing acts on', () => {
   let handler: InMemoryHandler
   beforeAll(async () => {
-    handler = await startHandler(createSimEtcdStore(), ['ingresses.networking.k8s.io'])
+    handler = await startHandler(createSimEtcdStore(), { unservedResources: ['ingresses.networking.k8s.io'] })
     await handler.send('POST', 'v1/namespaces', { metadata: { name: 'default' } })
   })
   afterAll(() => handler.stop())

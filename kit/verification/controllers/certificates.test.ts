@@ -16,7 +16,7 @@ import type { ApiClient } from '#kit/contracts/api-client.ts'
 import { silentLog } from '#kit/contracts/log.ts'
 import { createMemoryClient } from '#testing/simulators/memory-client.ts'
 import { VirtualClock } from '#testing/simulators/virtual-clock.ts'
-import { startBareApiServer } from './testing/bare-api-server.ts'
+import { startHandler } from '#verification/apiserver/testing/handler-in-memory.ts'
 
 const KUBELET = { signer: 'kube-apiserver-client-kubelet', subject: 'O=system:nodes, CN=system:node:n1' }
 const USAGES = ['digital signature', 'client auth']
@@ -32,8 +32,9 @@ let clock: VirtualClock
 let client: ApiClient
 beforeEach(async () => {
   clock = new VirtualClock()
-  const server = await startBareApiServer(clock)
-  client = createMemoryClient(server.send)
+  // A simulated cluster would not wait for the signatures, which are made in other threads.
+  const server = await startHandler(undefined, { clock })
+  client = createMemoryClient(server.sendCall)
   const controllers = runControllers(
     'certificates',
     {

@@ -40,15 +40,6 @@ export function createTestCluster(name: string, flags: () => readonly string[] =
   }
 }
 
-/** Repeats a request until `isRight` accepts the answer. It has no timeout of its own. */
-export async function eventually<T>(ask: () => Promise<T>, isRight: (answer: T) => boolean = () => true): Promise<T> {
-  for (;;) {
-    const answer = await ask().catch(() => undefined)
-    if (answer !== undefined && isRight(answer)) return answer
-    await new Promise((resolve) => setTimeout(resolve, 100))
-  }
-}
-
 /** False for a zombie, too: a process that has ended, but whose parent has not read its exit code. */
 export async function isRunning(pid: number): Promise<boolean> {
   const { stdout } = await run('ps', ['-o', 'stat=', '-p', String(pid)]).catch(() => ({ stdout: '' }))

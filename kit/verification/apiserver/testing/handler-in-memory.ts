@@ -1,15 +1,17 @@
 /** The API server without sockets: its request handler with an etcd in memory, for requests of the administrator. */
 
 import { createContext } from '#apiserver/given/create-context.ts'
+import { aggregatedDiscovery } from '#apiserver/given/documents/discovery.ts'
 import { createWebhookClient } from '#apiserver/given/extensions/dynamic-admission/webhooks/client.ts'
 import { createRequestHandler } from '#apiserver/given/handle-request.ts'
 import type { ApiObject } from '#kit/api/objects.ts'
 import { apiVersionOf } from '#kit/api/resources.ts'
 import type { WatchStreamEvent } from '#kit/contracts/apiserver.ts'
-import { systemClock } from '#kit/contracts/clock.ts'
+import { type Clock, systemClock } from '#kit/contracts/clock.ts'
 import type { KeyValueStore } from '#kit/contracts/key-value-store.ts'
 import { silentLog } from '#kit/contracts/log.ts'
 import { createSimEtcdStore } from '#testing/simulators/etcd-store.ts'
+import { type MemorySend, memorySender } from '#testing/simulators/memory-client.ts'
 import { extensions } from '#verification/apiserver/testing/all-kinds.ts'
 
 const ADMIN = { certificate: { commonName: 'admin', organizations: ['system:masters'] } }
@@ -34,6 +36,8 @@ export interface InMemoryHandler {
    * @param user somebody else than the administrator
    */
   send(method: string, path: string, body?: unknown, user?: string): Promise<Answer>
+  /** For `createMemoryClient`. It also answers discovery, which controllers ask for. */
+  readonly sendCall: MemorySend
   /** The events of a watch, until the caller leaves the loop. */
   watch(path: string): Promise<AsyncIterable<WatchStreamEvent>>
   /** Resolves when `holds` accepts the newest version of the object, and the watch cache has this version. */
@@ -43,19 +47,27 @@ export interface InMemoryHandler {
   stop(): void
 }
 
+export interface HandlerOptions {
+  readonly unservedResources?: readonly string[]
+  readonly serviceClusterIpRange?: string
+  readonly clock?: Clock
+  /** Besides ServiceAccount, which is always off. */
+  readonly disabledAdmissionPlugins?: readonly string[]
+}
+
 export async function startHandler(
   store: KeyValueStore = createSimEtcdStore(),
-  unservedResources: readonly string[] = [],
-  serviceClusterIpRange = '10.96.0.0/16',
+  options: HandlerOptions = {},
 ): Promise<InMemoryHandler> {
+  const { unservedResources = [], serviceClusterIpRange = '10.96.0.0/16', clock = systemClock } = options
   const context = createContext(store, {
     extensions,
     webhookClient: createWebhookClient,
-    clock: systemClock,
+    clock,
     log: silentLog,
     serviceClusterIpRange,
     // There is no controller that creates default accounts.
-    disabledAdmissionPlugins: ['ServiceAccount'],
+    disabledAdmissionPlugins: ['ServiceAccount', ...(options.disabledAdmissionPlugins ?? [])],
   })
   const handle = createRequestHandler({
     context,
@@ -92,8 +104,13 @@ export async function startHandler(
   }
   const aMoment = () => new Promise((resolve) => setTimeout(resolve, 1))
 
+  const sendAsAdmin = memorySender(handle, ADMIN)
+  const discovery = () => aggregatedDiscovery(context.kinds.rows, false, 'v2') as ApiObject
+
   return {
     send,
+    sendCall: async (call) =>
+      call.path === '/apis' ? { kind: 'object', code: 200, object: discovery() } : sendAsAdmin(call),
     async watch(path) {
       const answer = await ask('GET', path)
       if (answer.kind !== 'watch') throw new Error(`${path} answered ${answer.kind}`)

@@ -6,7 +6,7 @@ import type { ApiObject } from '#kit/api/objects.ts'
 import { silentLog } from '#kit/contracts/log.ts'
 import { createMemoryClient, type MemorySend } from '#testing/simulators/memory-client.ts'
 import { VirtualClock } from '#testing/simulators/virtual-clock.ts'
-import { startBareApiServer } from '../../controllers/testing/bare-api-server.ts'
+import { startHandler } from '#verification/apiserver/testing/handler-in-memory.ts'
 import { startStandInNodes } from '../../controllers/testing/stand-in-nodes.ts'
 import { type Group, readGroups, type Write } from './scenario-files.ts'
 
@@ -30,10 +30,11 @@ export async function replay(group: Group): Promise<void> {
   const { startMs, options, scenarios } = group
   const recorder = new WriteRecorder()
   const clock = new VirtualClock(startMs)
-  const server = await startBareApiServer(clock)
-  const client = createMemoryClient(recorder.intercept(server.send, clock))
+  // In a simulated cluster, delays, roles and namespaces would cause other writes.
+  const server = await startHandler(undefined, { clock, disabledAdmissionPlugins: ['TaintNodesByCondition'] })
+  const client = createMemoryClient(recorder.intercept(server.sendCall, clock))
   const starting = startControllerManager({ ...OPTIONS, ...options, client, clock, log: silentLog })
-  const nodes = startStandInNodes(createMemoryClient(server.send), clock)
+  const nodes = startStandInNodes(createMemoryClient(server.sendCall), clock)
   /** Also waits until the controllers have reacted. */
   async function advanceTo(atMs: number): Promise<void> {
     await clock.advanceAsync(Math.max(0, startMs + atMs - clock.now()))
@@ -43,7 +44,7 @@ export async function replay(group: Group): Promise<void> {
     for (const scenario of scenarios) {
       for (const { atMs, ...request } of scenario.requests) {
         await advanceTo(atMs)
-        await server.send(request)
+        await server.sendCall(request)
       }
       await advanceTo(scenario.endMs)
       const writes = recorder.take()
