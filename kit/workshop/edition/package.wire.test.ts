@@ -94,9 +94,14 @@ describe.each([
     expect(JSON.parse(stdout)).toMatchObject({ success: true, numPassedTests: 5 })
   })
 
-  it('creates a workshop, in which npm run lab judges the work, and npm test the solutions', async () => {
+  it('creates a workshop', async () => {
     await expect(command('lab 3')).rejects.toMatchObject({ stderr: expect.stringContaining('brain-and-muscle new') })
     await command('new my-workshop')
+    expect(readFileSync(join(workshop, 'labs/03-scheduler/src/queue.ts'), 'utf8')).toContain('NotImplemented')
+  })
+
+  // npm packs the same files for both forms, and these commands install all packages once more.
+  it.runIf(form === 'a tarball')('judges the work in a workshop, and tests the solutions', async () => {
     const queue = join(workshop, 'labs/03-scheduler/src/queue.ts')
     writeFileSync(queue, readFileSync(join(root, 'solutions/03-scheduler/queue.ts')))
     const { stdout } = await run('npm', ['run', 'lab', '3.1'], { cwd: workshop })
