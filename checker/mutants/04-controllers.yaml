@@ -1598,15 +1598,15 @@
   mistake: Reconciles when a Website changes, but not when a child does.
   hint: 2
   file: operator.ts
-  find: "for (const copy of copies) copy.subscribe("
-  replace: "copies[0]!.subscribe("
+  find: "for (const informer of watched) informer.subscribe("
+  replace: "watched[0]!.subscribe("
 - step: "4.19"
   name: skips-an-observed-generation
   caughtBy: repairs children that somebody deletes or changes
   mistake: Does nothing if the status already names this generation.
   file: operator.ts
-  find: "  const { page, servers, entrance }"
-  replace: "  if (website.status?.observedGeneration === website.metadata.generation) return\n  const { page, servers, entrance }"
+  find: "  const children ="
+  replace: "  if (website.status?.observedGeneration === website.metadata.generation) return\n  const children ="
 - step: "4.19"
   name: takes-over-by-name
   caughtBy: goes on with the others when a Website cannot be built
@@ -1620,8 +1620,8 @@
   mistake: Reports a generation before it has applied it.
   hint: 2
   file: operator.ts
-  find: "  const { page, servers, entrance }"
-  replace: "  if (website.status?.observedGeneration !== website.metadata.generation) await reportStatus(context, website, {})\n  const { page, servers, entrance }"
+  find: "  const children ="
+  replace: "  if (website.status?.observedGeneration !== website.metadata.generation) await reportStatus(context, website, {})\n  const children ="
 - step: "4.19"
   name: gives-up-the-record
   caughtBy: waits for a provider that is down, and leaves other finalizers alone
@@ -1658,5 +1658,23 @@
   caughtBy: leaves nothing behind if the Website is deleted during the crash
   mistake: Takes an object that is added to the copy for a new one, which needs no cleaning up.
   file: operator.ts
-  find: "copy.subscribe(({ object }) => loop.enqueue(objectKey(object)))"
-  replace: "copy.subscribe(({ type, object }) => (type === 'added' && object.metadata.deletionTimestamp) || loop.enqueue(objectKey(object)))"
+  find: "informer.subscribe(({ object }) => loop.enqueue(objectKey(object)))"
+  replace: "informer.subscribe(({ type, object }) => (type === 'added' && object.metadata.deletionTimestamp) || loop.enqueue(objectKey(object)))"
+- step: "4.19"
+  name: owner-by-name
+  mistake: Takes the children of a deleted Website with the same name for its own.
+  file: operator.ts
+  find: "controllerOf(child)?.uid !== uid"
+  replace: "controllerOf(child)?.name !== name"
+- step: "4.19"
+  name: deletes-one-record
+  mistake: Deletes only the first of the records that are too many.
+  file: operator.ts
+  find: "for (const record of records) if (record !== right) await dns.delete(record.id)"
+  replace: "const wrong = records.find((record) => record !== right)\n  if (wrong) await dns.delete(wrong.id)"
+- step: "4.19"
+  name: compares-only-replicas
+  mistake: Compares only the replicas of the Deployment, so a changed image stays.
+  file: operator.ts
+  find: "if (hasFields(child, fields)) return child"
+  replace: "if (hasFields(child, resource === resources.deployments ? { spec: { replicas: website.spec.replicas } } : fields)) return child"

@@ -14,7 +14,7 @@
  *
  * @whole
  */
-import { createControlLoop } from '#controllers/given/framework/control-loop.ts'
+import { createReconcileLoop } from '#controllers/given/framework/control-loop.ts'
 import { createInformers, type Informers } from '#controllers/given/framework/informers.ts'
 import { hostOf, type OperatorContext, WEBSITES, type Website, webServer } from '#controllers/given/operator/website.ts'
 import { hasFields } from '#kit/api/has-fields.ts'
@@ -25,6 +25,7 @@ import { unlessMissing } from '#kit/api/status-error.ts'
 const FINALIZER = 'example.com/dns-record'
 const MERGE = 'application/merge-patch+json'
 
+type Labels = Record<string, string>
 type Context = OperatorContext & { readonly informers: Informers }
 
 /**
@@ -38,12 +39,12 @@ export async function startOperator({ client, dns, clock, log }: OperatorContext
   const context = { client, dns, clock, log, informers }
   await defineWebsites(context)
 
-  const loop = createControlLoop({ name: 'website', clock, log, reconcile: (key) => reconcile(context, key) })
-  const watched = [WEBSITES, resources.configMaps, resources.deployments, resources.services]
-  const copies = watched.map((resource) => informers.of(resource))
+  const loop = createReconcileLoop({ name: 'website', clock, log, reconcile: (key) => reconcile(context, key) })
+  const kinds = [WEBSITES, resources.configMaps, resources.deployments, resources.services]
+  const watched = kinds.map((resource) => informers.of(resource))
   // A child has the name of its Website, and so the same key.
-  for (const copy of copies) copy.subscribe(({ object }) => loop.enqueue(objectKey(object)))
-  await Promise.all(copies.map(({ synced }) => synced))
+  for (const informer of watched) informer.subscribe(({ object }) => loop.enqueue(objectKey(object)))
+  await Promise.all(watched.map(({ synced }) => synced))
   loop.start()
 }
 
@@ -63,10 +64,11 @@ async function reconcile(context: Context, key: string): Promise<void> {
   }
 
   if (!finalizers.includes(FINALIZER)) website = await setFinalizers(context, website, [...others, FINALIZER])
-  const { page, servers, entrance } = childrenOf(website)
-  await keepChild(context, website, resources.configMaps, page)
-  const deployment = await keepChild<Deployment>(context, website, resources.deployments, servers)
-  const service = await keepChild<Service>(context, website, resources.services, entrance)
+  const children = childrenOf(website)
+  await keepChild(context, website, resources.configMaps, children.configMap)
+  const deployment = await keepChild<Deployment>(context, website, resources.deployments, children.deployment)
+  const service = await keepChild<Service>(context, website, resources.services, children.service)
+  await keepSelector(context, service, children.service.spec.selector)
   await setAddress(context, website, service.spec?.clusterIP)
   await reportStatus(context, website, deployment)
 }
@@ -76,9 +78,9 @@ function childrenOf({ metadata: { name }, spec: { html, replicas } }: Stored<Web
   const labels = { website: name }
   const template = { metadata: { labels }, spec: webServer(name) }
   return {
-    page: { data: { 'index.html': html } },
-    servers: { spec: { replicas, selector: { matchLabels: labels }, template } },
-    entrance: { spec: { selector: labels, ports: [{ port: 80, targetPort: 'http' }] } },
+    configMap: { data: { 'index.html': html } },
+    deployment: { spec: { replicas, selector: { matchLabels: labels }, template } },
+    service: { spec: { selector: labels, ports: [{ port: 80, targetPort: 'http' }] } },
   }
 }
 
@@ -102,6 +104,12 @@ async function keepChild<T>(
   return client.patch<T>(resource, { namespace, name }, MERGE, { ...fields, metadata: { resourceVersion } })
 }
 
+/** Added fields do no harm, except in a selector: with one label more, the Service finds no pods. */
+async function keepSelector({ client }: Context, service: Stored<Service>, selector: Labels): Promise<void> {
+  if (Object.keys(service.spec?.selector ?? {}).length === Object.keys(selector).length) return
+  await client.update(resources.services, { ...service, spec: { ...service.spec, selector } })
+}
+
 /** Leaves exactly one record with this address. Without an address, it leaves none. */
 async function setAddress({ dns }: Context, website: Stored<Website>, address: string | undefined): Promise<void> {
   const records = await dns.find(hostOf(website))
@@ -110,7 +118,7 @@ async function setAddress({ dns }: Context, website: Stored<Website>, address: s
   for (const record of records) if (record !== right) await dns.delete(record.id)
 }
 
-/** The patch replaces the whole list. Without the resourceVersion, it would drop a finalizer that the copy does not show yet. */
+/** The patch replaces the whole list. Without the resourceVersion, it could drop a finalizer that the copy lacks. */
 function setFinalizers({ client }: Context, website: Stored<Website>, finalizers: string[]): Promise<Stored<Website>> {
   const { namespace, name, resourceVersion } = website.metadata
   return client.patch<Website>(WEBSITES, { namespace, name }, MERGE, { metadata: { finalizers, resourceVersion } })

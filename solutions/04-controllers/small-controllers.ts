@@ -73,7 +73,10 @@ export async function runControllers(context: Context): Promise<void> {
     if (!hasFields(set.status, status)) await client.update(resources.replicaSets, { ...set, status }, 'status')
   }
 
-  /** Here a cache that lags does no harm: the API server refuses a second slice of the same name, and an update of an old version. */
+  /**
+   * Here a cache that lags does no harm: the API server refuses a second slice of the same name, and an update of an
+   * old version.
+   */
   async function syncService(service: Stored<Service>): Promise<void> {
     const { namespace, name, uid } = service.metadata
     const { selector = {}, ports: servicePorts = [] } = service.spec ?? {}
@@ -104,7 +107,9 @@ export async function runControllers(context: Context): Promise<void> {
     for (const other of surplus) await remove(resources.endpointSlices, other)
   }
 
-  /** The garbage collector. An owner that the cache lacks may just be new: only the API server can say that it is gone. */
+  /**
+   * The garbage collector. An owner that the cache lacks may just be new: only the API server can say that it is gone.
+   */
   async function collect(kind: Resource, object: AnyObject, ownerKind: Resource, owners: AnyObject[]): Promise<void> {
     const { namespace, deletionTimestamp } = object.metadata
     const owner = controllerOf(object)
@@ -118,8 +123,8 @@ export async function runControllers(context: Context): Promise<void> {
   let heartbeats = new Map<string, { readonly renewTime: string | undefined; readonly silentChecks: number }>()
 
   /**
-   * A kubelet renews its Lease as a heartbeat. We count our own checks, and compare no times: the node's clock may be wrong, and while
-   * we cannot reach the API server, we know nothing about the node.
+   * A kubelet renews its Lease as a heartbeat. We count our own checks, and compare no times: the node's clock may be
+   * wrong, and while we cannot reach the API server, we know nothing about the node.
    */
   async function checkNodes(): Promise<void> {
     const leases = await client.list<Lease>(resources.leases, { namespace: 'kube-node-lease' })
@@ -135,7 +140,10 @@ export async function runControllers(context: Context): Promise<void> {
     })
   }
 
-  /** First the node, so that the scheduler does not choose it for the new pods. The old ones stay until their kubelet confirms their end. */
+  /**
+   * First the node, so that the scheduler does not choose it for the new pods. The old ones stay until their kubelet
+   * confirms their end.
+   */
   async function evacuate(node: Stored<Node>): Promise<void> {
     if (isReady(node)) {
       const conditions = [{ type: 'Ready', status: 'Unknown', reason: 'NodeStatusUnknown' }]

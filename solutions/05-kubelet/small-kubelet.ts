@@ -67,7 +67,10 @@ export async function runKubelet(context: Context, machine: Machine): Promise<vo
     return true
   }
 
-  /** The newest run of a container stays, even if it has exited. It is our only memory of the exit code and the restart count. */
+  /**
+   * The newest run of a container stays, even if it has exited. It is our only memory of the exit code and the restart
+   * count.
+   */
   async function removeLeftovers(sandboxes: Sandbox[]): Promise<void> {
     for (const { id, isRunning, containers } of sandboxes) {
       const replaced = containers.filter((container) => container !== newest(sandboxes, container.name))
@@ -83,7 +86,10 @@ export async function runKubelet(context: Context, machine: Machine): Promise<vo
     }
   }
 
-  /** The uids of the pods that have a worker now. Pods do not wait for each other, but two workers would start a container twice. */
+  /**
+   * The uids of the pods that have a worker now. Pods do not wait for each other, but two workers would start a
+   * container twice.
+   */
   const busy = new Set<string>()
   function work(uid: string, task: () => Promise<void>): void {
     if (busy.has(uid)) return

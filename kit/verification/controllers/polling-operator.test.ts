@@ -1,7 +1,6 @@
 /** The tests of the operator's step accept another design. */
 import { testScenes } from '#simulation/judge/test-scenes.ts'
-import { faultStages } from '../../../labs/04-controllers/tests/operator/faults.ts'
-import { featureStages } from '../../../labs/04-controllers/tests/operator/features.ts'
+import { stagesOf } from '../../../labs/04-controllers/tests/operator/stages.ts'
 import { startPollingOperator } from './polling-operator.ts'
 
-testScenes({ ...featureStages(startPollingOperator), ...faultStages(startPollingOperator) })
+testScenes(stagesOf(startPollingOperator))

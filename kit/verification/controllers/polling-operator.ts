@@ -1,8 +1,10 @@
 /**
- * A second operator for Websites, which shares no design with the solution: it has no watch, no copy and no queue. Every two seconds it
- * lists everything. It replaces objects instead of patching them, and deletes a DNS record before it creates the next one.
+ * A second operator for Websites, which shares no design with the solution: it has no watch, no copy and no queue.
+ * Every two seconds it lists everything. It replaces objects instead of patching them, and deletes a DNS record before
+ * it creates the next one.
  */
 import { hostOf, type OperatorContext, WEBSITES, type Website, webServer } from '#controllers/given/operator/website.ts'
+import { hasFields } from '#kit/api/has-fields.ts'
 import {
   type ApiObject,
   type ConfigMap,
@@ -63,12 +65,12 @@ async function visit({ client, dns }: OperatorContext, website: Stored<Website>)
     keep<Service>(
       resources.services,
       { spec: { selector: labels, ports: [{ port: 80, targetPort: 8080 }] } },
-      (child) => child.spec?.ports?.[0]?.port === 80,
+      (child) => child.spec?.ports?.[0]?.port === 80 && JSON.stringify(child.spec.selector) === JSON.stringify(labels),
     ),
     keep<Deployment>(
       resources.deployments,
       { spec: { replicas: spec.replicas, selector: { matchLabels: labels }, template } },
-      (child) => child.spec?.replicas === spec.replicas,
+      (child) => child.spec?.replicas === spec.replicas && hasFields(child.spec.template, template),
     ),
     keep<ConfigMap>(
       resources.configMaps,
@@ -80,7 +82,7 @@ async function visit({ client, dns }: OperatorContext, website: Stored<Website>)
   if (JSON.stringify(status) !== JSON.stringify(website.status))
     await client.patch(WEBSITES, { namespace, name, subresource: 'status' }, 'application/merge-patch+json', { status })
   const address = service.spec!.clusterIP!
-  if (records[0]?.address === address) return
+  if (records.length === 1 && records[0]?.address === address) return
   for (const { id } of records) await dns.delete(id)
   return dns.create(hostOf(website), address)
 }

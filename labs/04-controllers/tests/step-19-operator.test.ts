@@ -1,6 +1,6 @@
+/** Step 4.19: an operator, judged from outside. */
 import { startOperator } from '#controllers/operator.ts'
 import { testScenes } from '#simulation/judge/test-scenes.ts'
-import { faultStages } from './operator/faults.ts'
-import { featureStages } from './operator/features.ts'
+import { stagesOf } from './operator/stages.ts'
 
-testScenes({ ...featureStages(startOperator), ...faultStages(startOperator) })
+testScenes(stagesOf(startOperator))

@@ -19,7 +19,7 @@ const WORKERS = 5
 /** A timer cannot wait longer than 2^31 - 1 ms. After that, it is set again. */
 const LONGEST_TIMER_MS = 2_147_483_647
 
-export type ControlLoop = ReturnType<typeof createControlLoop>
+export type ControlLoop = ReturnType<typeof createReconcileLoop>
 
 export interface ControlLoopOptions {
   /** For the log: "deployment". */
@@ -30,7 +30,7 @@ export interface ControlLoopOptions {
   readonly log: Log
 }
 
-export function createControlLoop({ name, reconcile, clock, log }: ControlLoopOptions) {
+export function createReconcileLoop({ name, reconcile, clock, log }: ControlLoopOptions) {
   const queue = new Workqueue()
   const inFlight = new Set<Promise<void>>()
   let state: 'waiting' | 'running' | 'stopped' = 'waiting'
@@ -109,3 +109,6 @@ export function createControlLoop({ name, reconcile, clock, log }: ControlLoopOp
     },
   }
 }
+
+/** The earlier name of `createReconcileLoop`. Code that imports it keeps working. */
+export const createControlLoop = createReconcileLoop

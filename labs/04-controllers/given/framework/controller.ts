@@ -7,7 +7,7 @@ import type { Clock } from '#kit/contracts/clock.ts'
 import type { Action, Decision } from '#kit/contracts/controllers.ts'
 import type { Log } from '#kit/contracts/log.ts'
 import type { RunningComponent } from '#kit/contracts/running-component.ts'
-import { type ControlLoop, createControlLoop } from './control-loop.ts'
+import { type ControlLoop, createReconcileLoop } from './control-loop.ts'
 import { createExecutor, type Executor, type ResourceOf } from './executor.ts'
 import type { Informer } from './informer.ts'
 import type { Informers } from './informers.ts'
@@ -44,7 +44,7 @@ export function createController(
   const { client, clock, log } = context
   const events = createEventRecorder({ client, clock, log, component })
   const executor = createExecutor(client, events, resourceOf)
-  const loop = createControlLoop({
+  const loop = createReconcileLoop({
     name: component.replace(/-controller$/, ''),
     clock,
     log,

@@ -11,7 +11,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { apiVersionOf, type Resource, resources } from '#kit/api/resources.ts'
 import type { AnyObject, ResourceName } from '#kit/contracts/controllers.ts'
-import { createControlLoop } from './control-loop.ts'
+import { createReconcileLoop } from './control-loop.ts'
 import { discoverKinds, type ServedKind } from './discovery.ts'
 import type { Informer, InformerOptions } from './informer.ts'
 
@@ -75,7 +75,7 @@ export function startCustomKinds(
     for (const listener of listeners) listener.removed?.(kind)
   }
 
-  const loop = createControlLoop({ name: 'discovery', clock, log, reconcile: look })
+  const loop = createReconcileLoop({ name: 'discovery', clock, log, reconcile: look })
   for (const definition of definitions) definition.subscribe(() => loop.enqueueAfter('kinds', SOON_MS))
   loop.enqueue('kinds')
   loop.start()

@@ -1,5 +1,6 @@
-/** What must become true for a Website. Each check looks at the cluster or at the DNS provider, and says what is wrong. */
-import { hostOf, WEBSITES, type Website } from '#controllers/given/operator/website.ts'
+/** What must become true for a Website. Each check looks at the cluster or the DNS records, and says what is wrong. */
+import { hostOf, WEBSITES, type Website, webServer } from '#controllers/given/operator/website.ts'
+import { hasFields } from '#kit/api/has-fields.ts'
 import { type ConfigMap, controllerOf, type Deployment, type Service, type Stored, splitKey } from '#kit/api/objects.ts'
 import { apiVersionOf, type Resource, resources } from '#kit/api/resources.ts'
 import type { SimulatedCluster } from '#simulation/cluster.ts'
@@ -45,6 +46,13 @@ export const hasChildren: WebsiteCheck = (observed, key) => {
   return serviceProblem(observed, key)
 }
 
+export const hasWebServers: WebsiteCheck = (observed, key) => {
+  const podSpec = find<Deployment>(observed, resources.deployments, key)?.spec?.template.spec
+  const { name } = splitKey(key)
+  const wrong = `The pods of the Deployment ${key} do not have the spec webServer("${name}").`
+  return hasChildren(observed, key) ?? (hasFields(podSpec, webServer(name)) ? undefined : wrong)
+}
+
 function serviceProblem(observed: Observed, key: string): string | undefined {
   const { metadata, spec } = find<Service>(observed, resources.services, key)!
   if (!spec?.ports?.some(({ port, targetPort }) => port === 80 && (targetPort === 'http' || targetPort === 8080)))
@@ -63,10 +71,16 @@ function serviceProblem(observed: Observed, key: string): string | undefined {
 export const hasStatus: WebsiteCheck = (observed, key) => {
   const { metadata, status } = find<Website>(observed, WEBSITES, key) ?? {}
   if (status?.observedGeneration !== metadata?.generation)
-    return `The Website ${key} has generation ${metadata?.generation}, and its status.observedGeneration is ${status?.observedGeneration}.`
+    return (
+      `The Website ${key} has generation ${metadata?.generation}, ` +
+      `and its status.observedGeneration is ${status?.observedGeneration}.`
+    )
   const ready = find<Deployment>(observed, resources.deployments, key)?.status?.readyReplicas ?? 0
   if ((status?.readyReplicas ?? 0) === ready) return undefined
-  return `The Deployment ${key} has ${ready} ready replicas, and the Website's status.readyReplicas is ${status?.readyReplicas}.`
+  return (
+    `The Deployment ${key} has ${ready} ready replicas, ` +
+    `and the Website's status.readyReplicas is ${status?.readyReplicas}.`
+  )
 }
 
 export const hasRecord: WebsiteCheck = (observed, key) => {

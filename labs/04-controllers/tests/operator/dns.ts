@@ -3,7 +3,7 @@ import type { DnsProvider, DnsRecord } from '#controllers/given/operator/website
 import { ConnectionError } from '#kit/contracts/api-client.ts'
 import type { Clock } from '#kit/contracts/clock.ts'
 
-/** For the way there, and again for the way back. An operator can crash in between. */
+/** A request takes this time, and so does its answer. An operator can crash in between. */
 const LATENCY_MS = 10
 
 export interface DnsListener {
@@ -26,7 +26,14 @@ export class SimulatedDns {
     return this.#records.filter((record) => record.host === host).map((record) => ({ ...record }))
   }
 
-  /** @param clock of one life of the operator */
+  /** Adds a record without the operator. */
+  add(host: string, address: string): DnsRecord {
+    const record = { id: `record-${++this.#created}`, host, address }
+    this.#records.push(record)
+    return record
+  }
+
+  /** The provider for one process of the operator. The clock is that of the process, so a crash ends its calls. */
   providerFor(clock: Clock): DnsProvider {
     const travel = () => new Promise<void>((resolve) => clock.setTimer(LATENCY_MS, resolve))
     const call = async <T>(serve: () => T): Promise<T> => {
@@ -44,9 +51,8 @@ export class SimulatedDns {
   }
 
   #create(host: string, address: string): DnsRecord {
-    const record = { id: `record-${++this.#created}`, host, address }
     this.#listener.requested(`create a DNS record for ${host}`)
-    this.#records.push(record)
+    const record = this.add(host, address)
     this.#listener.changed('creates', record)
     return { ...record }
   }

@@ -1,11 +1,10 @@
-/** The operator in a simulated cluster, with a DNS provider beside it. Scenes act as its users, and look at it only from outside. */
+/** The operator in a simulated cluster, with a DNS provider beside it. Scenes act as its users. */
 import { startDeploymentController } from '#controllers/given/deployment/controller.ts'
 import { startGarbageCollector } from '#controllers/given/garbage/controller.ts'
 import { type OperatorContext, WEBSITES, type Website } from '#controllers/given/operator/website.ts'
 import { runControllers } from '#controllers/given/run-controllers.ts'
-import { type ApiObject, type CustomResourceDefinition, splitKey } from '#kit/api/objects.ts'
+import { type CustomResourceDefinition, splitKey } from '#kit/api/objects.ts'
 import { type Resource, resources } from '#kit/api/resources.ts'
-import { hasReason } from '#kit/api/status-error.ts'
 import type { ApiClient } from '#kit/contracts/api-client.ts'
 import { describeError } from '#kit/contracts/log.ts'
 import { createCluster, type SimulatedCluster } from '#simulation/cluster.ts'
@@ -14,17 +13,18 @@ import type { Fault } from '#simulation/moves.ts'
 import type { StartComponent } from '#simulation/programs.ts'
 import { CHILDREN, find, type WebsiteCheck } from './checks.ts'
 import { SimulatedDns } from './dns.ts'
+import { observeClient } from './observe-client.ts'
 import { createWriteRules, describeWrite, OTHER_FINALIZER } from './write-rules.ts'
 
 export type StartOperator = (context: OperatorContext) => Promise<void>
 
 export const DEFINITION = `${WEBSITES.plural}.${WEBSITES.group}`
 export const TIMEOUT_MS = 60_000
-/** After one action of a user. */
+/** An operator that needs more writes after one action of a user writes without end. */
 const MAX_WRITES = 200
 const MERGE = 'application/merge-patch+json'
 
-/** The others have nothing to do with Websites that have no pods. */
+/** The other controllers have nothing to do with Websites that have no pods. */
 const startFewControllers: StartComponent = (context) =>
   runControllers(
     context.name,
@@ -39,7 +39,7 @@ export class OperatorWorld {
   readonly requests: string[] = []
   /** The operator's writes that have changed something. */
   readonly writes: string[] = []
-  /** The operator crashes directly after the write with this number, before it gets the answer. Then this is undefined again. */
+  /** The operator crashes after the write with this number, before it gets the answer. Then this is undefined again. */
   crashAfterWrite: number | undefined
   readonly #judge: Judge
   #writesBeforeAction = 0
@@ -53,7 +53,8 @@ export class OperatorWorld {
         this.#wrote(`${verb} the DNS record ${host} → ${address} (${id})`)
         if (this.dns.recordsOf(host).filter((record) => record.address === address).length > 1)
           judge.report(
-            `There are two DNS records ${host} → ${address}. Only the provider knows for sure whether a record exists.`,
+            `There are two DNS records ${host} → ${address}. ` +
+              'Only the provider knows for sure whether a record exists.',
           )
       },
     })
@@ -74,7 +75,7 @@ export class OperatorWorld {
         operator: ({ client, clock }) =>
           world.cluster &&
           judge.start(start, {
-            client: world.#observe(client),
+            client: observeClient(client, world.requests, judge),
             dns: world.dns.providerFor(clock),
             clock,
             log: judge.log,
@@ -180,37 +181,15 @@ export class OperatorWorld {
     this.#judge.record(`the operator ${description}`)
     if (this.writes.length - this.#writesBeforeAction > MAX_WRITES)
       this.#judge.report(
-        `The operator has made ${MAX_WRITES} writes since a user last did something. Does each write cause the next?`,
+        `The operator has made ${MAX_WRITES} writes since a user last did something. ` +
+          'Does each write cause the next?',
       )
   }
+}
 
-  /** The same client. It counts requests to write, and puts refusals into the timeline. */
-  #observe(client: ApiClient): ApiClient {
-    const counted = async <T>(description: string, answer: Promise<T>): Promise<T> => {
-      this.requests.push(description)
-      try {
-        return await answer
-      } catch (error) {
-        const why = hasReason(error, 'Conflict', 'AlreadyExists', 'NotFound') ? error.reason : describeError(error)
-        this.#judge.record(`the operator fails to ${description}: ${why}`)
-        throw error
-      }
-    }
-    const about = ({ kind }: Resource, object: unknown) => `${kind} ${(object as ApiObject)?.metadata?.name}`
-    return {
-      ...client,
-      create: (resource, object, ref) =>
-        counted(`create ${about(resource, object)}`, client.create(resource, object, ref)),
-      update: (resource, object, part) =>
-        counted(`update ${about(resource, object)}`, client.update(resource, object, part)),
-      patch: (resource, ref, type, patch) =>
-        counted(`patch ${resource.kind} ${ref.name}`, client.patch(resource, ref, type, patch)),
-      delete: (resource, ref, options) =>
-        counted(`delete ${resource.kind} ${ref.name}`, client.delete(resource, ref, options)),
-      raw: (method, path, ...rest) =>
-        method === 'GET'
-          ? client.raw(method, path, ...rest)
-          : counted(`${method} ${path}`, client.raw(method, path, ...rest)),
-    }
-  }
+/** A new world in which the operator runs, and Websites are served. */
+export async function startWorld(judge: Judge, start: StartOperator, nodes = 0): Promise<OperatorWorld> {
+  const world = await OperatorWorld.create(judge, start, nodes)
+  await world.start()
+  return world
 }

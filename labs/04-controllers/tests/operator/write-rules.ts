@@ -4,12 +4,12 @@ import { type ConfigMap, type Deployment, objectKey, type Stored } from '#kit/ap
 import type { Write } from '#simulation/journal.ts'
 import type { SimulatedDns } from './dns.ts'
 
-/** Of another controller, which the tests play. */
+/** The finalizer of another controller, which the tests play. */
 export const OTHER_FINALIZER = 'tests.example.org/backup'
 
 /** Returns a function that must see all writes, and says what is wrong with one. */
 export function createWriteRules(dns: SimulatedDns): (write: Write) => string | undefined {
-  /** By "uid generation". */
+  /** The spec of each generation of each Website, by "uid generation". */
   const specs = new Map<string, Website['spec']>()
   /** All values that children have ever had. */
   const applied = new Set<string>()
@@ -35,10 +35,16 @@ export function createWriteRules(dns: SimulatedDns): (write: Write) => string | 
     if (after) specs.set(`${after.metadata.uid} ${after.metadata.generation}`, after.spec)
     const [had, has] = [before, after].map((website) => website?.metadata.finalizers?.includes(OTHER_FINALIZER))
     if (write.by === 'operator' && had && !has)
-      return `The operator has removed the finalizer ${OTHER_FINALIZER} from the Website ${key}. It belongs to another controller.`
+      return (
+        `The operator has removed the finalizer ${OTHER_FINALIZER} from the Website ${key}. ` +
+        'It belongs to another controller.'
+      )
     const [record] = after ? [] : dns.recordsOf(hostOf({ metadata: write }))
     if (record)
-      return `The Website ${key} is gone, and its DNS record ${record.host} → ${record.address} still exists. Nothing will remind anybody of it.`
+      return (
+        `The Website ${key} is gone, and its DNS record ${record.host} → ${record.address} still exists. ` +
+        'Nothing will remind anybody of it.'
+      )
     const claimed = after?.status?.observedGeneration
     const isNewClaim = write.by === 'operator' && claimed && claimed !== before?.status?.observedGeneration
     const problem = isNewClaim ? claimProblem(after) : undefined

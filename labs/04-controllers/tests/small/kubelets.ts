@@ -1,4 +1,4 @@
-/** The scheduler and the kubelets in the scenes of step 4.18. They send heartbeats, start pods, and confirm their end. */
+/** The scheduler and the kubelets in the scenes. They send heartbeats, start pods, and confirm their end. */
 import { type Lease, type Node, objectKey, type Pod, type Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { FakeCluster } from '#simulation/judge/fake-cluster.ts'

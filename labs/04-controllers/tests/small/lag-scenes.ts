@@ -27,7 +27,9 @@ export function lagScenes(scene: DefineScene): Scene[] {
       scenario:
         'A ReplicaSet and its pod are created together. Watch events of ReplicaSets are 10 seconds late, so you see ' +
         'the pod first.',
-      rule: 'Each cache lags by another time. Before you delete a pod because its owner is missing, ask the API server.',
+      rule:
+        'Each cache lags by another time. ' +
+        'Before you delete a pod because its owner is missing, ask the API server.',
       async play(world, judge) {
         world.start()
         await judge.run(2_000)

@@ -25,7 +25,9 @@ export function nodeScenes(scene: DefineScene): Scene[] {
     }),
     scene('a node can die before its first heartbeat', NODES, {
       scenario: 'node-2 registers as Ready, and dies at once. It never gets a Lease.',
-      rule: 'Check each Node, not each Lease. The silence of a Node without a Lease begins when you first see the Node.',
+      rule:
+        'Check each Node, not each Lease. ' +
+        'The silence of a Node without a Lease begins when you first see the Node.',
       isStricter: true,
       async play(world, judge) {
         world.start()

@@ -1,4 +1,7 @@
-/** What the small kubelet is handed: its machine, and a container runtime with seven calls. The runtime outlives the kubelet. */
+/**
+ * What the small kubelet is handed: its machine, and a container runtime with seven calls. The runtime outlives the
+ * kubelet.
+ */
 import type { Container, Pod, Stored } from '#kit/api/objects.ts'
 
 export interface Machine {

@@ -1,4 +1,7 @@
-/** The seven calls of the small kubelet, on a runtime with the whole CRI. It fills in configurations, and chooses addresses as a network plugin does. */
+/**
+ * The seven calls of the small kubelet, on a runtime with the whole CRI. It fills in configurations, and chooses
+ * addresses as a network plugin does.
+ */
 import { formatIp, parseCidr } from '#kit/api/ip-address.ts'
 import type { Clock } from '#kit/contracts/clock.ts'
 import type { Container, ImageService, PodSandbox, PodSandboxConfig, RuntimeService } from '#kit/contracts/cri.ts'

@@ -1,0 +1,92 @@
+/** Stage 4: each Website has one DNS record, which goes before the Website does. */
+import { hostOf } from '#controllers/given/operator/website.ts'
+import { splitKey } from '#kit/api/objects.ts'
+import { resources } from '#kit/api/resources.ts'
+import type { Scene } from '#simulation/judge/scenes.ts'
+import { hasNoRecord, hasRecord, isComplete, isGone } from './checks.ts'
+import { type StartOperator, startWorld } from './world.ts'
+
+const SHOP = 'default/shop'
+const BLOG = 'default/blog'
+const FINALIZERS = 'Kubernetes documentation, "Finalizers"'
+
+export function finalizerScenes(start: StartOperator): Scene[] {
+  return [
+    {
+      title: 'keeps one DNS record for each Website, until the Website is deleted',
+      scenario:
+        'Two Websites are created. The Service of one is deleted, and comes back with another address. Then this ' +
+        'Website is deleted.',
+      rule:
+        'Each Website has exactly one record, with its Service’s cluster IP. The record is gone before the Website ' +
+        'is.',
+      source: FINALIZERS,
+      async play(judge) {
+        const world = await startWorld(judge, start)
+        for (const key of [SHOP, BLOG]) await world.create(key, 'open')
+        await world.expect(isComplete, SHOP, BLOG)
+        await world.delete(SHOP, resources.services)
+        await world.expect(isComplete, SHOP)
+        await world.delete(SHOP)
+        await world.expect(isGone, SHOP)
+        await world.expect(hasRecord, BLOG)
+      },
+    },
+    {
+      title: 'waits for a provider that is down, and leaves other finalizers alone',
+      scenario:
+        'While the DNS provider is down, one Website is deleted and one is created. A third one has a finalizer of ' +
+        'another controller, and is deleted later.',
+      rule:
+        'A call that fails is tried again, although no event asks for it. The operator removes only its own ' +
+        'finalizer, and only when the record is gone.',
+      source: FINALIZERS,
+      async play(judge) {
+        const world = await startWorld(judge, start)
+        for (const key of [SHOP, BLOG]) await world.create(key, 'open')
+        await world.expect(isComplete, SHOP, BLOG)
+        world.dns.isDown = true
+        judge.note('the DNS provider is down')
+        await world.delete(SHOP)
+        await world.create('default/news', 'open')
+        await judge.run(5_000)
+        world.dns.isDown = false
+        judge.note('the DNS provider is back')
+        await world.expect(isGone, SHOP)
+        await world.expect(isComplete, 'default/news')
+        await world.setOtherFinalizer(BLOG, true)
+        await world.delete(BLOG)
+        await world.expect(hasNoRecord, BLOG)
+        await world.setOtherFinalizer(BLOG, false)
+        await world.expect(isGone, BLOG)
+      },
+    },
+    {
+      title: 'deletes all records that are too many',
+      scenario:
+        'The provider has old records for the host of a new Website. Before the Website is deleted, there are such ' +
+        'records again.',
+      rule:
+        'A host can have any number of records. The operator keeps only the right one, and none when the Website is ' +
+        'deleted.',
+      source: FINALIZERS,
+      isStricter: true,
+      async play(judge) {
+        const world = await startWorld(judge, start)
+        const addOldRecords = () => {
+          const host = hostOf({ metadata: splitKey(SHOP) })
+          judge.note(`somebody adds two DNS records for ${host}`)
+          for (const address of ['192.0.2.1', '192.0.2.2']) world.dns.add(host, address)
+        }
+        addOldRecords()
+        await world.create(SHOP, 'open')
+        await world.expect(isComplete, SHOP)
+        await world.fault('the operator stops', { type: 'stop', component: 'operator' })
+        addOldRecords()
+        await world.delete(SHOP)
+        await world.fault('the operator starts again', { type: 'start', component: 'operator' })
+        await world.expect(isGone, SHOP)
+      },
+    },
+  ]
+}

@@ -1,0 +1,33 @@
+/** Stage 5: an operator that has nothing to do writes nothing. */
+import type { Scene } from '#simulation/judge/scenes.ts'
+import { isComplete } from './checks.ts'
+import { type StartOperator, startWorld } from './world.ts'
+
+const SHOP = 'default/shop'
+
+export function restScenes(start: StartOperator): Scene[] {
+  return [
+    {
+      title: 'writes nothing while everything is right',
+      scenario: 'A Website is complete, and nothing happens for five minutes. Then the operator is restarted.',
+      rule: 'At rest, an operator sends no write, not even one that changes nothing. A restart changes nothing.',
+      source: 'Kubernetes documentation, "Controllers"',
+      async play(judge) {
+        const world = await startWorld(judge, start)
+        await world.create(SHOP, 'open')
+        await world.expect(isComplete, SHOP)
+        await judge.run(15_000)
+        judge.note('everything is right')
+        const requests = world.requests.length
+        const writes = world.writes.length
+        await world.cluster.runUntil(() => world.requests.length > requests, 300_000)
+        const request = world.requests[requests]
+        if (request) judge.fail(`Everything is right, and the operator still sends a request: ${request}.`)
+        await world.fault('the operator is restarted', { type: 'crash', component: 'operator' })
+        await judge.run(15_000)
+        const write = world.writes[writes]
+        if (write) judge.fail(`Everything was right, and after its restart the operator ${write}.`)
+      },
+    },
+  ]
+}
