@@ -34,6 +34,8 @@ export interface Failure {
   readonly thrown?: string | undefined
   /** The lines of the learner's file that have sent the wrong write or thrown, the innermost first. A missing write has none. */
   readonly lines: readonly number[]
+  /** The lines are those of the thrown error. */
+  readonly isThrownThere?: boolean
 }
 
 export interface LessonRun extends Pick<Scene, 'title' | 'scenario' | 'rule'> {
@@ -59,7 +61,13 @@ const MAX_MARKED_LINES = 2
 /** The learner's frames lie below those of the client. */
 const STACK_DEPTH = 30
 
-export async function playLesson(program: ChapterProgram, lesson: Lesson, component: Component): Promise<LessonRun> {
+/** @param onScene is called before each further scene, as a sign of life */
+export async function playLesson(
+  program: ChapterProgram,
+  lesson: Lesson,
+  component: Component,
+  onScene?: (title: string) => void,
+): Promise<LessonRun> {
   if (typeof component.exports[program.entry] !== 'function') {
     throw new Error(`Your file must export the function ${program.entry}.`)
   }
@@ -71,6 +79,7 @@ export async function playLesson(program: ChapterProgram, lesson: Lesson, compon
   const run = await record(own!, 1)
   if (run.failure) return run
   for (const scene of own!.seeds ? [own!, ...others] : others) {
+    onScene?.(scene.title)
     const seed = await failingSeed(scene)
     if (seed !== undefined) return record(scene, seed)
   }
@@ -121,7 +130,8 @@ async function recordScene(
   judge.onMoment = (world) => {
     lastWorld = world
     const picture = program.draw(world as never, shows)
-    const text = JSON.stringify(picture)
+    // What the scene does is worth a frame, even if the picture does not show it.
+    const text = JSON.stringify([picture, judge.timeline.lastNote])
     if (text === lastText) return
     lastText = text
     if (frames.length >= MAX_FRAMES) frames = frames.filter((_, at) => at % 2 === 0)
@@ -153,5 +163,6 @@ function failureOf({ problem, thrown }: Judge, error: Error, { linesIn }: Compon
     message: problem?.message ?? error.message,
     thrown: thrown === undefined ? undefined : String(thrown),
     lines: [...new Set(linesIn(stack ?? ''))].slice(0, MAX_MARKED_LINES),
+    isThrownThere: !problem?.caller,
   }
 }

@@ -88,15 +88,31 @@ export function nextLesson<Each extends Pick<Lesson, 'id'>>(
  * lesson before this one. `keep`: they go on with it.
  */
 export function prepareFile(
-  { lessons }: Pick<Chapter, 'lessons'>,
-  { number }: Lesson,
+  { id, number }: Lesson,
   file: { readonly text: string; readonly stub: string; readonly checkpoints: readonly string[] },
+  { lessons }: Pick<Chapter, 'lessons'>,
   records: LessonRecords,
 ): 'replace' | 'ask' | 'keep' {
   const { text, stub, checkpoints } = file
-  if (checkpoints[number - 1] === undefined || checkpoints.slice(number - 1).includes(text)) return 'keep'
-  if (text === stub || checkpoints.includes(text)) return 'replace'
-  const hasArrived = lessons.slice(Math.max(0, number - 2)).some(({ id }) => records[id]?.passed)
-  const hasBegun = number === 1 && (records[lessons[0]!.id]?.seconds ?? 0) > 0
-  return hasArrived || hasBegun ? 'keep' : 'ask'
+  const hasPassedFrom = (first: number) => lessons.some((each) => each.number >= first && records[each.id]?.passed)
+  const checkpoint = checkpoints.indexOf(text)
+  if (checkpoints[number - 1] === undefined || checkpoint === number - 1 || checkpoint === number) return 'keep'
+  // Somebody who has only looked at a later lesson has its checkpoint, too.
+  if (checkpoint > number && hasPassedFrom(number)) return 'keep'
+  if (checkpoint !== -1 || text === stub) return 'replace'
+  return hasPassedFrom(number - 1) || (records[id]?.runs ?? 0) > 0 ? 'keep' : 'ask'
+}
+
+/** "6 minutes, 3 runs, 1 hint, predicted right". It is empty for a lesson that is not begun. */
+export function describeRecord(record: LessonRecord, rightAnswer: number): string {
+  const { seconds, runs, hints, sawLines, tookCheckpoint, firstAnswer } = record
+  const counted = (count: number, noun: string) => count > 0 && `${count} ${noun}${count === 1 ? '' : 's'}`
+  const words = [
+    counted(Math.ceil(seconds / 60), 'minute'),
+    counted(runs, 'run'),
+    counted(hints, 'hint'),
+    tookCheckpoint ? 'took the checkpoint' : sawLines && 'saw the lines',
+    firstAnswer !== undefined && `predicted ${firstAnswer === rightAnswer ? 'right' : 'wrong'}`,
+  ]
+  return words.filter(Boolean).join(', ')
 }

@@ -50,6 +50,7 @@ export function createLinker(texts: ReadonlyMap<string, string>, moved: Readonly
     /** Puts a text in the place of a module, or adds one. */
     define(path: string, text: string) {
       code.set(path, text)
+      loaded.delete(path)
     },
     load: async (path: string) => load(path),
   }

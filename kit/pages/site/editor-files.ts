@@ -10,6 +10,7 @@ import { exampleFiles } from '#simulation/terminal/example-files.ts'
 import type { LabData, SolutionText, SolutionTexts } from '../editor/lab-data.ts'
 import { sourceChunkOf } from '../editor/source-address.ts'
 import { INCIDENT_MODULES, incidentCode } from '../incidents/incident-pages.ts'
+import { lessonScripts } from '../lessons/lesson-scripts.ts'
 import {
   type Collector,
   createCollector,
@@ -71,6 +72,9 @@ export async function editorFiles(
     files.set(`${name}.js`, packedScript(name, JSON.stringify(solutionTexts(root, data))))
   }
   files.set('stubs.js', packedScript('stubs', JSON.stringify(stubs)))
+  for (const [name, text] of await lessonScripts(root, collector, stubs)) files.set(name, text)
+  files.set('lesson.js', await pageCode('../../lessons/page/main.ts'))
+  files.set('chapter.js', await pageCode('../../lessons/page/chapter-page.ts'))
   const manifests = { [TAINTED_NODE]: readFileSync(join(root, TAINTED_NODE), 'utf8'), ...exampleFiles(root) }
   files.set('incidents.js', packChunk('incidents', without(cluster, await collector.modulesOf(INCIDENT_MODULES))))
   files.set('incident.js', await pageCode('../../incidents/page/main.ts', { MANIFESTS: {}, STEPS: steps }))

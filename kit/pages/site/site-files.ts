@@ -5,10 +5,12 @@ import { createHash } from 'node:crypto'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setImmediate as yieldToTimers } from 'node:timers/promises'
+import { readChapters } from '#course/lessons/read-chapters.ts'
 import { readCatalog } from '#course/runner/catalog.ts'
 import { bundlePage } from '#loading/bundle-page.ts'
 import { exampleFiles } from '#simulation/terminal/example-files.ts'
 import { incidentPages, linkIncidents } from '../incidents/incident-pages.ts'
+import { lessonPages } from '../lessons/lesson-pages.ts'
 import { createLinkFinder } from './code-links.ts'
 import { editorFiles, labContent } from './editor-files.ts'
 import { frontPage } from './front-page.ts'
@@ -25,8 +27,11 @@ export async function siteFiles(root: string): Promise<SiteFiles> {
   const render = await createRenderer(pages, Object.keys(exampleFiles(root)))
   const files = new Map<string, string | Buffer>()
   const incidents = incidentPages(root)
-  const contents = [...pages, ...incidents]
-  for (const page of incidents) files.set(page.file, framePage(page, contents))
+  const renderText = (markdown: string, source: string) =>
+    render({ markdown, source, file: '', title: '', chapter: '' }).html
+  const lessons = lessonPages(readChapters(root), renderText)
+  const contents = [...lessons, ...pages, ...incidents]
+  for (const page of [...lessons, ...incidents]) files.set(page.file, framePage(page, contents))
   const sections: Section[] = []
   const catalog = readCatalog(root)
   const labs = catalog.map((lab) => labContent(root, lab))
@@ -64,6 +69,8 @@ export async function siteFiles(root: string): Promise<SiteFiles> {
     '../editor/page/guide.css',
     '../editor/page/editor.css',
     '../editor/page/results.css',
+    '../lessons/page/lesson.css',
+    '../lessons/page/lesson-picture.css',
   ].map((path) => readFileSync(join(import.meta.dirname, path), 'utf8'))
   files.set('site.css', styles.join(''))
   files.set('site.js', bundlePage(new URL('./page/main.ts', import.meta.url)))

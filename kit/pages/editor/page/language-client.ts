@@ -1,5 +1,5 @@
 /** Asks the language service, which starts in a Worker of its own with the first question. The editor works without it. */
-import type { Step } from '#course/runner/catalog.ts'
+import type { Lab, Step } from '#course/runner/catalog.ts'
 import type { LabData, Texts } from '../lab-data.ts'
 import type { LanguageInput, LanguageRequest, LanguageService } from '../language-service.ts'
 import { loadChunk, type RunningProgram, startProgram } from './start-worker.ts'
@@ -12,8 +12,8 @@ export type AskTypes = <Method extends LanguageRequest['method']>(
 
 /** @param labTexts the learner's files as they are now */
 export function createLanguageClient(
-  data: LabData,
-  step: Step,
+  data: Pick<LabData, 'importable' | 'importableInWhole'> & { readonly lab: Pick<Lab, 'number'> },
+  step: Pick<Step, 'whole'>,
   labTexts: () => Texts,
   showStatus: (text: string) => void,
 ): AskTypes {

@@ -1,21 +1,28 @@
 /** The buttons that move work in and out of the page: link, download and files. */
+import { parseRecord, RECORD_FILE } from '#course/lessons/record.ts'
 import { button, html } from '../../elements.ts'
 import type { Texts } from '../lab-data.ts'
 import { readFiles } from '../read-files.ts'
 import { chooseFiles, downloadWork } from './files.ts'
+import { importRecords, readRecords } from './saved-lessons.ts'
 import { markCopied, writtenTexts } from './saved-work.ts'
 import { linkTo } from './share.ts'
 import { importWork, loadStubs } from './update-work.ts'
 
 const MAX_NAMED_FILES = 10
+const WITH_RECORD = `The download also has ${RECORD_FILE}: your minutes, runs, help and first answer in each lesson. You can delete that file.`
 
 /** Shows the result of an action. */
 export type Say = (...sentences: (string | HTMLElement)[]) => void
 
 /** @param paths the files of the step */
 export function workTools(paths: readonly string[], say: Say): HTMLElement[] {
+  return [button('Copy link', () => copyLink(paths, say), { id: 'copy-link' }), ...transferTools(paths, say)]
+}
+
+/** The way between the page and a folder. */
+export function transferTools(paths: readonly string[], say: Say): HTMLElement[] {
   return [
-    button('Copy link', () => copyLink(paths, say), { id: 'copy-link' }),
     button('Download', () => download(say), { id: 'download' }),
     button('Open files', () => openFiles(paths, say), { id: 'open-files' }),
   ]
@@ -37,14 +44,19 @@ async function copyLink(paths: readonly string[], say: Say): Promise<void> {
 
 function download(say: Say): void {
   const count = downloadWork()
-  say(count === 0 ? 'There is nothing to download yet: all files are as they were.' : `Downloaded ${files(count)}.`)
+  const hasRecord = count > 0 && Object.keys(readRecords()).length > 0
+  say(
+    count === 0 ? 'There is nothing to download yet: all files are as they were.' : `Downloaded ${files(count)}.`,
+    ...(hasRecord ? [WITH_RECORD] : []),
+  )
 }
 
 async function openFiles(paths: readonly string[], say: Say): Promise<void> {
   try {
     const chosen = await chooseFiles()
-    const { texts, skipped } = await readFiles(chosen, Object.keys(await loadStubs()), paths)
-    const notes = await importWork(texts, 'an opened file')
+    const { texts: opened, skipped } = await readFiles(chosen, [...Object.keys(await loadStubs()), RECORD_FILE], paths)
+    const { [RECORD_FILE]: record, ...texts } = opened
+    const notes = [...(await importWork(texts, 'an opened file')), ...(record ? [openRecord(record)] : [])]
     markCopied(Object.keys(texts))
     const labs = [...new Set(Object.keys(texts).map((path) => Number.parseInt(path.split('/')[1]!, 10)))].sort()
     const where = labs.length === 0 ? '' : ` of lab${labs.length > 1 ? 's' : ''} ${labs.join(', ')}`
@@ -53,6 +65,15 @@ async function openFiles(paths: readonly string[], say: Say): Promise<void> {
     say(`Opened ${files(Object.keys(texts).length)}${where}.`, ...left, ...notes)
   } catch (error) {
     say(`This file cannot be read: ${error instanceof Error ? error.message : error}`)
+  }
+}
+
+function openRecord(text: string): string {
+  try {
+    importRecords(parseRecord(text))
+    return 'Your progress in the lessons is taken over.'
+  } catch (error) {
+    return `Not opened: ${RECORD_FILE} (${(error as Error).message}).`
   }
 }
 

@@ -1,0 +1,122 @@
+/** The pages of the chapters: an opening, a page for each lesson, and an ending. Without scripts, a lesson is its text. */
+import type { Chapter, Lesson, Question } from '#course/lessons/lesson.ts'
+import { folderOf } from '#course/lessons/read-chapters.ts'
+import { escapeHtml } from '../escape-html.ts'
+import { endingPage, lessonPage, openingPage } from './chapter-data.ts'
+
+export interface ChapterPage {
+  readonly file: string
+  readonly title: string
+  /** Under which the table of contents lists the page. */
+  readonly chapter: string
+  readonly html: string
+  readonly isScreen: boolean
+}
+
+/** @param source the file that relative links start from */
+export type RenderMarkdown = (markdown: string, source: string) => string
+
+export function lessonPages(chapters: readonly Chapter[], renderMarkdown: RenderMarkdown): ChapterPage[] {
+  return chapters.flatMap((chapter, at) => {
+    const render = (markdown: string) => renderMarkdown(markdown, `${folderOf(chapter)}/chapter.md`)
+    const page = (file: string, title: string, html: string, isScreen = false) => ({
+      file,
+      title,
+      chapter: `Lessons: ${chapter.title}`,
+      html,
+      isScreen,
+    })
+    return [
+      page(openingPage(chapter), chapter.title, opening(chapter, render)),
+      ...chapter.lessons.map((lesson) => page(lessonPage(lesson), lesson.title, screen(chapter, lesson, render), true)),
+      page(endingPage(chapter), `${chapter.title}: the end`, ending(chapter, chapters[at + 1], render)),
+    ]
+  })
+}
+
+type Render = (markdown: string) => string
+
+function screen(chapter: Chapter, lesson: Lesson, render: Render): string {
+  const next = chapter.lessons[lesson.number]
+  const breaks = lesson.breaks.map((title) => `<li>${escapeHtml(title)}</li>`).join('')
+  return `<div id="lesson" class="panes split" data-chapter="${chapter.id}" data-lesson="${lesson.number}">
+<section id="text-pane" class="pane" aria-label="Lesson" style="--share:29">
+${progressBar(chapter, lesson)}
+<article tabindex="0" aria-label="The text of the lesson">
+<h1>${escapeHtml(lesson.title)}</h1>
+${render(lesson.situation)}
+${questionMarkup(lesson.question, render)}
+<div id="idea">${render(lesson.idea)}
+<ol id="hints">${lesson.hints.map((hint) => `<li>${render(hint)}</li>`).join('')}</ol></div>
+<div id="afterwards">${render(lesson.afterwards)}
+${breaks && `<details><summary>Scenes that may fail now, until a later lesson mends them</summary><ul>${breaks}</ul></details>`}</div>
+</article>
+<footer><span id="help" class="tools"></span><a id="next" rel="next" href="${next ? lessonPage(next) : endingPage(chapter)}">Next</a></footer>
+</section>
+<section id="code-pane" class="pane" aria-label="Your code" style="--share:44"></section>
+<section id="picture-pane" class="pane" aria-label="Picture" style="--share:27"></section>
+</div>
+<script src="lesson.js" defer></script>`
+}
+
+function progressBar(chapter: Chapter, current: Lesson): string {
+  const links = chapter.lessons.map((lesson) => {
+    const name = escapeHtml(`Lesson ${lesson.number}: ${lesson.title}`)
+    const here = lesson === current ? ' aria-current="page"' : ''
+    return `<a href="${lessonPage(lesson)}" data-lesson-id="${lesson.id}" title="${name}" aria-label="${name}"${here}></a>`
+  })
+  const place = `lesson ${current.number} of ${chapter.lessons.length} · about ${current.minutes} minutes`
+  return `<nav class="lesson-progress" aria-label="Lessons of this chapter">
+<p><a href="${openingPage(chapter)}">${escapeHtml(chapter.title)}</a>, ${place}</p><div>${links.join('')}</div></nav>`
+}
+
+/** @param why is shown after the answer */
+function questionMarkup({ text, answers, right }: Question, render: Render, why?: string): string {
+  const inline = (markdown: string) => render(markdown).replace(/^<p>|<\/p>\s*$/g, '')
+  return `<fieldset class="question" data-right="${right}"><legend>${inline(text)}</legend>
+${answers.map((answer) => `<button type="button" class="answer">${inline(answer)}</button>`).join('\n')}
+<p class="reply" role="status"></p>${why ? `<div class="why">${render(why)}</div>` : ''}
+</fieldset>`
+}
+
+function opening(chapter: Chapter, render: Render): string {
+  const { title, subtitle, review, lessons } = chapter
+  const questions = review.map((question) => questionMarkup(question, render, question.why))
+  return `<article class="chapter" data-chapter="${chapter.id}">
+<h1>${escapeHtml(title)}</h1>
+<p class="subtitle">${escapeHtml(subtitle)}</p>
+${questions.length > 0 ? `<h2>First, two questions about what you have built</h2>\n${questions.join('\n')}` : ''}
+<p><a class="begin" id="go-on" href="${lessonPage(lessons[0]!)}">Start: ${escapeHtml(lessons[0]!.title)}</a></p>
+${lessonTable(chapter)}
+<p>You can also write this file without lessons, from an empty one: <a href="lab-${chapter.step}.html">step ${chapter.step}</a>.</p>
+</article>
+<script src="chapter.js" defer></script>`
+}
+
+function ending(chapter: Chapter, next: Chapter | undefined, render: Render): string {
+  const onward = next
+    ? `<a class="begin" href="${openingPage(next)}">${next.isEncore ? 'An encore' : 'Next chapter'}: ${escapeHtml(next.title)}</a>`
+    : '<a class="begin" href="index.html">See your cluster</a>'
+  return `<article class="chapter" data-chapter="${chapter.id}">
+<h1>${escapeHtml(chapter.title)}: the end</h1>
+<p id="unfinished" hidden>You have not passed the last lesson yet. <a id="go-on" href="${openingPage(chapter)}">Go on</a></p>
+<p>${onward}</p>
+${render(chapter.ending)}
+<h2>With real containers</h2>
+<p>On a machine with Docker, your finished chapters run a real cluster, and serve a page to your browser. Download your work in any lesson,
+unpack it in the folder of the kit, and type <code>npm run finale</code>.</p>
+${lessonTable(chapter)}
+</article>
+<script src="chapter.js" defer></script>`
+}
+
+/** The script fills in the record. */
+function lessonTable({ lessons }: Chapter): string {
+  const rows = lessons.map((lesson) => {
+    const link = `<a href="${lessonPage(lesson)}" data-lesson-id="${lesson.id}">${escapeHtml(lesson.title)}</a>`
+    return `<tr data-right="${lesson.question.right}"><td>${lesson.number}</td><td>${link}</td><td class="record"></td></tr>`
+  })
+  return `<h2>Lessons</h2>
+<table class="lessons"><thead><tr><th>No.</th><th>Lesson</th><th>Your record</th></tr></thead><tbody>${rows.join('\n')}</tbody></table>
+<p class="notes">The record stays in this browser, and is part of your download. It is sent nowhere, and gives no points.</p>`
+}

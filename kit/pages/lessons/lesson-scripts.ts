@@ -1,0 +1,30 @@
+/** The scripts that bring each chapter's data and scenes into its pages. */
+import { readCheckpoints } from '#course/lessons/checkpoints.ts'
+import { folderOf, readChapters } from '#course/lessons/read-chapters.ts'
+import { solutionFile } from '#loading/whose-file.ts'
+import type { Texts } from '../editor/lab-data.ts'
+import { type Collector, packChunk, packedScript } from '../linker/collect-modules.ts'
+import { type ChapterData, chunksOf } from './chapter-data.ts'
+
+const PLAYER = ['kit/pages/lessons/run-lesson.ts', 'kit/pages/linker/node/globals.ts']
+
+/** @param stubs of all labs, by path */
+export async function lessonScripts(root: string, collector: Collector, stubs: Texts): Promise<Map<string, string>> {
+  const scripts = new Map<string, string>()
+  for (const chapter of readChapters(root)) {
+    // The solution brings the given code that the checkpoints import.
+    const entries = [...PLAYER, `${folderOf(chapter)}/chapter.ts`, solutionFile(chapter.file)]
+    const modules = await collector.modulesOf(entries)
+    const isImportable = (path: string) => path.startsWith('kit/core/') || path.startsWith(`labs/${chapter.lab}/given/`)
+    const data: ChapterData = {
+      chapter,
+      stub: stubs[chapter.file]!,
+      checkpoints: readCheckpoints(root, chapter),
+      importable: [...modules.keys()].filter(isImportable),
+    }
+    const names = chunksOf(chapter.id)
+    scripts.set(`${names.data}.js`, packedScript(names.data, JSON.stringify(data)))
+    scripts.set(`${names.scenes}.js`, packChunk(names.scenes, modules))
+  }
+  return scripts
+}

@@ -1,0 +1,29 @@
+/** The opening and the ending of a chapter: the questions about earlier chapters, the record, and the way to go on. */
+import { describeRecord, nextLesson } from '#course/lessons/record.ts'
+import { markPassedLessons, readRecord, readRecords } from '../../editor/page/saved-lessons.ts'
+import { onStorageChange } from '../../editor/page/storage.ts'
+import { askQuestion } from './question.ts'
+
+const lessons = [...document.querySelectorAll<HTMLElement>('table.lessons tbody tr')].map((row) => {
+  const link = row.querySelector('a')!
+  return { id: link.dataset.lessonId!, link, row }
+})
+
+for (const element of document.querySelectorAll<HTMLElement>('.question')) {
+  const question = askQuestion(element, () => question.reveal())
+}
+showProgress()
+onStorageChange(showProgress)
+
+function showProgress(): void {
+  markPassedLessons()
+  for (const { id, row } of lessons) {
+    row.querySelector('.record')!.textContent = describeRecord(readRecord(id), Number(row.dataset.right))
+  }
+  const next = nextLesson({ lessons }, readRecords())
+  document.getElementById('unfinished')?.toggleAttribute('hidden', next === undefined)
+  if (!next) return
+  const goOn = document.getElementById('go-on')!
+  goOn.setAttribute('href', next.link.getAttribute('href')!)
+  goOn.textContent = `${next === lessons[0] ? 'Start' : 'Continue'}: ${next.link.textContent}`
+}

@@ -1,0 +1,100 @@
+/** The pane with the learner's file. The saved work is the one source of its text: the editor writes there, and follows it. */
+import { EditorView } from '@codemirror/view'
+import { createFileTabs } from '../../editor/page/file-tabs.ts'
+import { createLanguageClient } from '../../editor/page/language-client.ts'
+import { keepEditsOfOtherTabs, readFile, replaceFile, saveEdit } from '../../editor/page/saved-work.ts'
+import { onStorageChange } from '../../editor/page/storage.ts'
+import { createSavedMark, createStorageNotice } from '../../editor/page/storage-notice.ts'
+import { typedCode } from '../../editor/page/typed-code.ts'
+import { createVersionList } from '../../editor/page/version-list.ts'
+import { type Say, transferTools } from '../../editor/page/work-tools.ts'
+import { lineAt } from '../../editor/source-address.ts'
+import { button, html } from '../../elements.ts'
+import type { ChapterData } from '../chapter-data.ts'
+import { foldImports, lineMarks, markLines, selectPlaceholder } from './code-marks.ts'
+
+export interface LessonEditor {
+  text(): string
+  /** The learner's version is kept. @param replacedBy as the list of earlier versions names it */
+  replace(text: string, replacedBy: string): void
+  mark(lines: readonly number[], label: string): void
+  /** The first error of types, as a sentence. Undefined if there is none, or if TypeScript is not loaded yet. */
+  typeError(): Promise<string | undefined>
+  /** Shows a notice above the code. */
+  readonly say: Say
+}
+
+const KEYS =
+  'Ctrl+Enter runs your code. Ctrl+Space completes a name, and F12 goes to its definition. Escape, then Tab leaves the editor.'
+
+export async function createLessonEditor(pane: HTMLElement, data: ChapterData, run: () => void): Promise<LessonEditor> {
+  const { chapter, stub, importable } = data
+  const { file } = chapter
+  const text = () => readFile(file)?.text ?? stub
+  const notice = html('div', { id: 'notice', role: 'status' })
+  const say: Say = (...sentences) => notice.replaceChildren(...sentences.map((each) => html('p', {}, each)))
+  const typesStatus = html('span', { id: 'types-status' })
+  const lab = { lab: { number: Number.parseInt(chapter.lab, 10) }, importable, importableInWhole: [] }
+  const askTypes = createLanguageClient(
+    lab,
+    { whole: true },
+    () => ({ [file]: text() }),
+    (status) => typesStatus.replaceChildren(status),
+  )
+  const files = createFileTabs([file], (path) => (path === file ? text() : undefined), {
+    edited: (path, previous, edited) => saveEdit(path, previous, { text: edited, stub }),
+    run,
+    extend: (path) => [
+      lineMarks,
+      typedCode(path, askTypes, (place) => files.open(place).catch((error) => say(error.message))),
+    ],
+  })
+  const view = EditorView.findFromDOM(files.element)!
+  const frame = html('div', { class: 'code-frame' }, files.element)
+  const runButton = button('Run', run, { id: 'run', class: 'begin' })
+  runButton.append(html('kbd', {}, /Mac/.test(navigator.platform) ? '⌘ Enter' : 'Ctrl+Enter'))
+  const work = html(
+    'div',
+    { id: 'work', hidden: '' },
+    html('p', { class: 'tools' }, ...transferTools([file], say)),
+    createStorageNotice(),
+    createVersionList(() => say('The earlier version is restored.')),
+    html('p', { class: 'notes' }, KEYS),
+  )
+  const saved = createSavedMark(() => work.toggleAttribute('hidden'))
+  pane.append(
+    html('div', { class: 'bar' }, files.bar, html('div', { class: 'tools' }, runButton)),
+    notice,
+    frame,
+    work,
+    html('div', { class: 'status-bar' }, files.caption, typesStatus, saved),
+  )
+  frame.addEventListener('focusin', () => frame.classList.add('used'), { once: true })
+  keepEditsOfOtherTabs()
+  onStorageChange(files.refresh)
+  const showOwnFile = async () => {
+    await files.open({ path: file })
+    foldImports(view)
+    selectPlaceholder(view)
+  }
+  await showOwnFile()
+
+  return {
+    text,
+    say,
+    replace(next, replacedBy) {
+      replaceFile(file, { text: next, stub }, replacedBy)
+      void showOwnFile()
+    },
+    mark(lines, label) {
+      if (files.shown() === file) markLines(view, lines, label)
+    },
+    async typeError() {
+      const asked = text()
+      const [problem] = (frame.matches('.used') && (await askTypes('problems', file))) || []
+      return (
+        problem && `TypeScript finds an error in line ${lineAt(asked, problem.from)}: ${problem.message.split('\n')[0]}`
+      )
+    },
+  }
+}

@@ -1,0 +1,68 @@
+/** Nobody is stuck: there are hints, the lines as a difference, and the checkpoint. */
+import { type ChangedLine, changedPassages } from '#course/lessons/changed-lines.ts'
+import type { Lesson } from '#course/lessons/lesson.ts'
+import { highlighted } from '../../editor/page/code-view.ts'
+import { changeRecord, readRecord } from '../../editor/page/saved-lessons.ts'
+import { button, html } from '../../elements.ts'
+
+export interface HelpActions {
+  watchCheckpoint(): void
+  takeCheckpoint(): void
+}
+
+const SIGNS = { added: '+', removed: '−', same: ' ' }
+
+/** Returns the buttons. What they show comes after the task, in the lesson's text. */
+export function createLessonHelp(lesson: Lesson, checkpoints: readonly string[], actions: HelpActions): HTMLElement[] {
+  const list = document.getElementById('hints')!
+  const hints = [...list.children]
+  const hintButton = button('Hint', () => {
+    changeRecord(lesson.id, { hints: Math.min(hints.length, readRecord(lesson.id).hints + 1) })
+    showHints()?.scrollIntoView({ block: 'nearest' })
+  })
+  const showHints = () => {
+    const count = readRecord(lesson.id).hints
+    for (const [at, hint] of hints.entries()) hint.classList.toggle('shown', at < count)
+    hintButton.setAttribute('aria-disabled', String(count >= hints.length))
+    return hints[count - 1]
+  }
+  showHints()
+
+  const before = checkpoints[lesson.number - 1]
+  const after = checkpoints[lesson.number]
+  if (before === undefined || after === undefined) return [hintButton]
+  const lines = html(
+    'div',
+    { id: 'lines', hidden: '' },
+    html('p', {}, 'This is one way to do it. Yours may look different.'),
+    ...changedPassages(before, after).map(drawPassage),
+    html(
+      'p',
+      { class: 'tools' },
+      button('Watch these lines', actions.watchCheckpoint, { id: 'watch-checkpoint' }),
+      button('Take the checkpoint', actions.takeCheckpoint, { id: 'take-checkpoint' }),
+    ),
+    html(
+      'p',
+      { class: 'notes' },
+      'The checkpoint is the whole file with these lines. If you take it, your own version is kept.',
+    ),
+  )
+  list.after(lines)
+  const showLines = () => {
+    changeRecord(lesson.id, { sawLines: true })
+    lines.hidden = false
+    lines.scrollIntoView({ block: 'start' })
+  }
+  return [hintButton, button('Show the lines', showLines, { id: 'show-lines' })]
+}
+
+function drawPassage(passage: readonly ChangedLine[]): HTMLElement {
+  const indent = Math.min(...passage.map(({ text }) => text.search(/\S/)).filter((column) => column >= 0))
+  const lines = passage.map(({ change, text }) => {
+    const isComment = /^\s*(\/?\*|\/\/)/.test(text)
+    const code = isComment ? [html('i', {}, text.slice(indent))] : highlighted(text.slice(indent)).childNodes
+    return html('div', { class: change }, html('span', { class: 'sign' }, SIGNS[change]), ...code)
+  })
+  return html('div', { class: 'passage' }, ...lines)
+}
