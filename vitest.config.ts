@@ -12,8 +12,12 @@ import { learnersFiles, parseMine } from '#loading/component-sources.ts'
 import { SHORT_RUN_FLAGS } from '#loading/node-flags.ts'
 
 const everything = ['labs/*/tests/**/*.test.ts', 'kit/**/*.test.ts', 'checker/**/*.test.ts']
-/** `interrupted-*` replaces modules, for everybody in its process. */
-const alone = ['kit/workshop/gate/**/*.test.ts', 'kit/verification/*/interrupted-*.test.ts']
+/** The files after the gates replace modules, for everybody in its process. */
+const alone = [
+  'kit/workshop/gate/**/*.test.ts',
+  'kit/verification/*/interrupted-*.test.ts',
+  'kit/cluster/programs/small-program.test.ts',
+]
 /** Minutes of processor time, for checks that rarely change: `npm run soak -- tests` runs them, and `npm test -- <word>` one of them. */
 const slow = [
   'checker/{hostile.docker,interrupt,full-points,cluster/*.docker}.test.ts',

@@ -1,5 +1,6 @@
 /** A component over all its lives: it is started, crashes, and is started again, as the supervisor of `npm start` does it. */
 import type { Timer } from '#kit/contracts/clock.ts'
+import { logStack } from '#kit/contracts/component-end.ts'
 import type { Log } from '#kit/contracts/log.ts'
 import type { EventLoop } from './event-loop.ts'
 import type { Link } from './network.ts'
@@ -18,10 +19,14 @@ export interface ComponentOptions extends Pick<ComponentStatus, 'name' | 'progra
   readonly loop: EventLoop
   readonly log: Log
   readonly link: Link
+  /** Whether the log has the stack of an error that ends the component. */
+  readonly logsStack: boolean
+  /** Whether an error in one of its timers or listeners ends it, too. Otherwise, such an error is only logged. */
+  readonly endsAtAnyError: boolean
   start(process: Process): Promise<unknown>
 }
 
-/** After a start that has failed. */
+/** After an error has ended the component. */
 const RETRY_MS = 1_000
 
 export class Component {
@@ -50,20 +55,18 @@ export class Component {
 
   /** Starts it if it is down, and wakes it if it is paused. */
   start(): void {
-    const { loop, log, start } = this.#options
+    const { loop, log, start, endsAtAnyError } = this.#options
     this.#timer?.cancel()
     this.#process?.resume()
     if (this.#process || !this.hasPower) return
-    const process = new Process(loop, log)
+    const process: Process = new Process(loop, log, endsAtAnyError ? (error) => this.#end(process, error) : undefined)
     this.#process = process
     this.#starts++
     process.plan(0, undefined, async () => {
       try {
         await start(process)
       } catch (error) {
-        if (process.state === 'down') return
-        log.error('could not start', error)
-        this.crash(RETRY_MS)
+        this.#end(process, error)
       }
     })
   }
@@ -80,6 +83,14 @@ export class Component {
     if (!this.#process) return
     this.#process.pause()
     this.#startAfter(ms)
+  }
+
+  #end(process: Process, error: unknown): void {
+    if (process.state === 'down') return
+    const { log, logsStack } = this.#options
+    log.error(logsStack ? 'has ended' : 'could not start', error)
+    if (logsStack) logStack(log, error)
+    this.crash(RETRY_MS)
   }
 
   #startAfter(ms: number | undefined): void {

@@ -159,6 +159,7 @@ export class Parts {
         entropy,
         clock: process.clock,
         log: process.log,
+        signal: new AbortController().signal,
         leaderElect: this.#options.leaderElection ?? true,
         client: link.clientFor(process),
         clientOf: (controller) => link.clientFor(process, controller),
@@ -171,7 +172,10 @@ export class Parts {
         throw new Error(`There is no program for ${name}. Give one in the option "components".`)
       return startProgram[program](context)
     }
-    return new Component({ ...entry, loop: this.loop, log: this.logs.logOf(name), link, start })
+    const isReplaced = typeof choice === 'function'
+    const log = this.logs.logOf(name)
+    const errors = { logsStack: this.isSmall || isReplaced, endsAtAnyError: this.isSmall }
+    return new Component({ ...entry, ...errors, loop: this.loop, log, link, start })
   }
 
   async #startApiServer(process: Process, entropy: Entropy): Promise<void> {

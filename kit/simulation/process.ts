@@ -13,11 +13,14 @@ export class Process {
   readonly log: Log
   readonly #loop: EventLoop
   readonly #onEnd = new Set<() => void>()
+  readonly #onError: (error: unknown) => void
   #state: 'running' | 'paused' | 'down' = 'running'
   /** What was due during the pause. */
   #held: (() => void)[] = []
 
-  constructor(loop: EventLoop, log: Log) {
+  /** @param onError gets what a timer or a listener has thrown */
+  constructor(loop: EventLoop, log: Log, onError = (error: unknown) => log.error('unexpected', error)) {
+    this.#onError = onError
     this.#loop = loop
     this.log = log
     this.clock = {
@@ -44,9 +47,9 @@ export class Process {
       if (this.#state === 'paused') return void this.#held.push(() => this.#loop.plan(0, origin, fire))
       try {
         const result = waiting()
-        if (result instanceof Promise) result.catch((error: unknown) => this.log.error('unexpected', error))
+        if (result instanceof Promise) result.catch(this.#onError)
       } catch (error) {
-        this.log.error('unexpected', error)
+        this.#onError(error)
       }
     }
     const timer = this.#loop.plan(delayMs, origin, fire)

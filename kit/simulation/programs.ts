@@ -5,9 +5,8 @@ import { startCloudControllerManager } from '#controllers/given/cloud-controller
 import { startControllerManager } from '#controllers/given/controller-manager.ts'
 import { runAsLeader } from '#controllers/given/leader-election/elector.ts'
 import type { ApiClient } from '#kit/contracts/api-client.ts'
-import type { Clock } from '#kit/contracts/clock.ts'
+import type { Context } from '#kit/contracts/component-context.ts'
 import type { Entropy } from '#kit/contracts/entropy.ts'
-import type { Log } from '#kit/contracts/log.ts'
 import { startKubelet } from '#kubelet/given/kubelet.ts'
 import type { Host } from '#kubelet/given/node/host.ts'
 import { startKubeProxy } from '#proxy/given/proxier.ts'
@@ -15,15 +14,15 @@ import { startScheduler } from '#scheduler/given/scheduler.ts'
 import { UNSIGNED_TOKENS } from './api-server.ts'
 import { POD_CIDR, type SimulatedNode } from './machine.ts'
 
-/** All that a component gets. If it takes time, randomness and answers only from here, the seed decides what it does. */
-export interface ComponentContext {
+/**
+ * All that a component gets: the context that every component has, and more. If it takes time, randomness and answers
+ * only from here, the seed decides what it does. The signal never aborts, because a simulated component is only killed.
+ */
+export interface ComponentContext extends Context {
   readonly name: string
-  readonly client: ApiClient
   /** A client whose writes have this name as `controller` in the journal. */
   clientOf(controller: string): ApiClient
-  readonly clock: Clock
   readonly entropy: Entropy
-  readonly log: Log
   /** The cluster's option `leaderElection`. */
   readonly leaderElect: boolean
   /** The machine of a kubelet or a proxy. */

@@ -8,7 +8,7 @@ import { openFileDisk } from '../small/file-disk.ts'
 import { openPeerNetwork } from '../small/peer-network.ts'
 import { serveStore } from '../small/store-protocol.ts'
 import { REQUIRED, runAsProgram, type StartProgram } from './program.ts'
-import { parseSmallFlags } from './small-program.ts'
+import { endAtAnyError, parseSmallFlags } from './small-program.ts'
 
 const LOOK_EVERY_MS = 250
 
@@ -24,6 +24,7 @@ export const start: StartProgram = async (argv) => {
     'trusted-ca-file <path>': ['CA certificate for theirs', REQUIRED],
   })
   const log = createLog(`etcd ${flags.name}`)
+  endAtAnyError(log)
   const tls = { certFile: flags.certFile, keyFile: flags.keyFile, caFile: flags.trustedCaFile }
   const peerUrls = new Map(flags.initialCluster.split(',').map((member) => member.split('=') as [string, string]))
   // First the port: a second process of this member must not touch the file.

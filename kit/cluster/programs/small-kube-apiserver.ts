@@ -16,7 +16,7 @@ import { systemEntropy } from '#kit/contracts/entropy.ts'
 import { createLog } from '#kit/contracts/log.ts'
 import { connectToMember } from '../small/store-protocol.ts'
 import { REQUIRED, runAsProgram, type StartProgram } from './program.ts'
-import { parseSmallFlags } from './small-program.ts'
+import { endAtAnyError, parseSmallFlags } from './small-program.ts'
 
 export const start: StartProgram = async (argv) => {
   const flags = parseSmallFlags(argv, 'small-kube-apiserver', 'Serves the objects of the small Kubernetes.', {
@@ -31,6 +31,7 @@ export const start: StartProgram = async (argv) => {
     'client-ca-file <path>': ['CA certificate for client certificates. Whoever has one may do everything', REQUIRED],
   })
   const log = createLog('kube-apiserver')
+  endAtAnyError(log)
   const etcdTls = { certFile: flags.etcdCertfile, keyFile: flags.etcdKeyfile, caFile: flags.etcdCafile }
   const store = connectToMembers(
     flags.etcdServers.split(',').map((url) => connectToMember(url, etcdTls)),

@@ -3,7 +3,8 @@ import { setMaxListeners } from 'node:events'
 import { createApiClient } from '#kit/client/api-client.ts'
 import { systemClock } from '#kit/contracts/clock.ts'
 import type { Context } from '#kit/contracts/component-context.ts'
-import { createLog } from '#kit/contracts/log.ts'
+import { logStack, mustNotReturn } from '#kit/contracts/component-end.ts'
+import { createLog, type Log } from '#kit/contracts/log.ts'
 import type { RunningComponent } from '#kit/contracts/running-component.ts'
 import { connectionOf } from './api-server-connection.ts'
 import { type FlagTable, parseFlags } from './program.ts'
@@ -30,7 +31,22 @@ export function parseSmallFlags<const Table extends FlagTable>(
   return parseFlags(kept, name, description, table)
 }
 
-/** Rejects if `run` fails at once, as a stub does. */
+/**
+ * From now on, an error that nothing catches ends the process. The supervisor starts it again, and counts that.
+ * Returns a function that ends the process in the same way.
+ */
+export function endAtAnyError(log: Log): (error: unknown) => never {
+  const end = (error: unknown) => {
+    log.error('has ended', error)
+    logStack(log, error)
+    process.exit(1)
+  }
+  process.prependListener('uncaughtException', end)
+  process.prependListener('unhandledRejection', end)
+  return end
+}
+
+/** If `run` throws or returns before it is told to stop, the process ends. */
 export async function startSmall(
   name: string,
   kubeconfig: string,
@@ -40,9 +56,11 @@ export async function startSmall(
   const log = createLog(name)
   const stopping = new AbortController()
   setMaxListeners(0, stopping.signal)
-  const running = run({ client, clock: systemClock, log, signal: stopping.signal })
-  await Promise.race([running, new Promise((resolve) => setImmediate(resolve))])
-  running.catch((error: unknown) => log.error('has ended', error))
+  const end = endAtAnyError(log)
+  const running = async () => run({ client, clock: systemClock, log, signal: stopping.signal })
+  mustNotReturn(running()).catch((error: unknown) => {
+    if (!stopping.signal.aborted) end(error)
+  })
   return {
     async stop() {
       stopping.abort()

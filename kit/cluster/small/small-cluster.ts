@@ -1,7 +1,8 @@
 /** What `--small` means: which components are the small ones, and what cannot work with them. */
 import { existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { type ClusterDirectory, clusterDirectory, createDirectories } from '../cluster-directory.ts'
+import { type ClusterDirectory, clusterDirectory, createDirectories, readJsonFile } from '../cluster-directory.ts'
+import type { ClusterState } from '../supervisor.ts'
 
 /** The labs whose components are the small ones. */
 export type SmallLabs = readonly number[]
@@ -33,11 +34,17 @@ export function claimDirectory(directory: ClusterDirectory, isSmall: boolean): v
   writeFileSync(join(root, 'small'), 'The data of this cluster is that of "npm start -- --small".\n')
 }
 
-/** The command that starts this cluster again. */
+/** The command that starts this cluster again. While it has a state file, the command runs the same code as now. */
 export function startCommand(directory: ClusterDirectory): string {
-  const { name } = directory
-  if (hasSmallData(directory)) return `npm start -- --small${name === SMALL_CLUSTER ? '' : ` --name ${name}`}`
-  return name === 'default' ? 'npm start' : `npm start -- --name ${name}`
+  const { mine, small, runtime } = readJsonFile<ClusterState>(directory.stateFile) ?? {}
+  const isSmall = hasSmallData(directory)
+  const flags: string[] = []
+  if (isSmall) flags.push('--small')
+  else if (small) flags.push(`--small ${small.join()}`)
+  if (directory.name !== (isSmall ? SMALL_CLUSTER : 'default')) flags.push(`--name ${directory.name}`)
+  if (mine) flags.push(`--mine ${mine}`)
+  if (runtime === 'fake') flags.push('--runtime fake')
+  return flags.length === 0 ? 'npm start' : `npm start -- ${flags.join(' ')}`
 }
 
 /** For a command without `--name`: the default cluster, unless only the small one runs. */

@@ -27,15 +27,25 @@ export function namesOf(lab: Lab, steps: readonly Step[]): string {
  *
  * @param isSmall whether the cluster runs the small component of this lab
  */
-export function standIns(mine: string | undefined, isSmall: (lab: number) => boolean = () => false): string[] {
-  const own = parseMine(mine)
+export function standIns(
+  mine: string | undefined,
+  isSmall: (lab: number) => boolean = () => false,
+  root = repositoryRoot,
+): string[] {
+  const own = parseMine(mine, root)
   if (own.length === 0) return []
-  return readCatalog().flatMap((lab) => {
-    const running = isSmall(lab.number) ? lab.steps.filter(({ whole, star }) => whole && !star) : courseSteps(lab)
-    const steps = own.includes(lab.number) ? unwrittenSteps(repositoryRoot, lab, running) : []
-    if (steps.length === 0) return []
-    return [
-      `Lab ${lab.number} (${lab.title}): the solution stands in for what you have not written in ${namesOf(lab, steps)}.`,
-    ]
+  return readCatalog(root).flatMap((lab) => {
+    if (!own.includes(lab.number)) return []
+    const about = `Lab ${lab.number} (${lab.title})`
+    const small = lab.steps.filter(({ whole, star }) => whole && !star)
+    const steps = unwrittenSteps(root, lab, isSmall(lab.number) ? small : courseSteps(lab))
+    const lines: string[] = []
+    if (steps.length > 0) {
+      lines.push(`${about}: the solution stands in for what you have not written in ${namesOf(lab, steps)}.`)
+    }
+    if (!isSmall(lab.number) && unwrittenSteps(root, lab, small).length < small.length) {
+      lines.push(`${about}: your ${small[0]!.files.join()} does not run here. It runs with npm start -- --small.`)
+    }
+    return lines
   })
 }

@@ -3,7 +3,8 @@
  * server of lab 2 answers, and fails the scene for any other. Its faults can hit a single kind or request.
  */
 import type { ApiObject, Binding } from '#kit/api/objects.ts'
-import { apiVersionOf, type Resource, resources } from '#kit/api/resources.ts'
+import { apiVersionOf, type Resource } from '#kit/api/resources.ts'
+import { SMALL_RESOURCES, SMALL_SUBRESOURCES } from '#kit/api/small-resources.ts'
 import { StatusError } from '#kit/api/status-error.ts'
 import type { ApiCall } from '#kit/client/rest-client.ts'
 import type { WatchStreamEvent } from '#kit/contracts/apiserver.ts'
@@ -40,14 +41,13 @@ export interface ServerObserver {
   sendsEvent(watch: JudgedCall, event: WatchStreamEvent): void
 }
 
-const { nodes, pods, services, replicaSets, endpointSlices, leases, events } = resources
-const SERVED: readonly Resource[] = [nodes, pods, services, replicaSets, endpointSlices, leases, events]
 const VERBS: Readonly<Record<string, SeenRequest['verb']>> = { POST: 'create', DELETE: 'delete', GET: 'get' }
 
 export function describeCall({ method, path, query, caller }: JudgedCall): SeenRequest {
   const { resource, namespace, name, subresource } = parseTarget(path)
   const verb = method === 'GET' && !name ? (query?.watch ? 'watch' : 'list') : (VERBS[method] ?? 'update')
-  return { verb, resource: SERVED.find((each) => storeName(each) === resource), namespace, name, subresource, caller }
+  const served = SMALL_RESOURCES.find((each) => storeName(each) === resource)
+  return { verb, resource: served, namespace, name, subresource, caller }
 }
 
 export function queryOf({ query = {} }: ApiCall): URLSearchParams {
@@ -87,9 +87,12 @@ export class FakeApiServer implements ApiServer {
     try {
       const request = describeCall(call)
       const { verb, resource, name, subresource } = request
-      if (!resource || !['', 'status', 'binding'].includes(subresource) || (verb === 'delete' && !name)) {
-        const served = SERVED.map(({ plural }) => plural).join(', ')
-        throw new Error(`It has ${served}; the subresources status and binding; and it deletes one object at a time.`)
+      if (!resource || !['', ...SMALL_SUBRESOURCES].includes(subresource) || (verb === 'delete' && !name)) {
+        const served = `${SMALL_RESOURCES.map(({ plural }) => plural).join(', ')}; ${SMALL_SUBRESOURCES.join(', ')}`
+        throw new Error(`It serves ${served}. It deletes one object at a time.`)
+      }
+      if (parseTarget(call.path).apiVersion !== apiVersionOf(resource)) {
+        throw new StatusError(404, 'NotFound', `only ${apiVersionOf(resource)} has ${resource.plural} here`)
       }
       if (this.refuses(request)) throw new StatusError(403, 'Forbidden', 'the scene refuses this request')
       const delayMs = verb === 'list' && this.listDelayMs.get(resource)

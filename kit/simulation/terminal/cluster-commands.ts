@@ -19,8 +19,10 @@ export const CLUSTER_COMMANDS: Record<string, Program> = {
   'npm run cluster -- status': {
     usage: '',
     flags: '',
-    run: (_args, { cluster, out }) =>
-      out(table([['COMPONENT', 'STATE'], ...cluster.components.map(({ name, state }) => [name, state])])),
+    run(_args, { cluster, out }) {
+      const rows = cluster.components.map(({ name, state, restarts }) => [name, state, String(restarts)])
+      out(table([['COMPONENT', 'STATE', 'RESTARTS'], ...rows]))
+    },
   },
   'npm run cluster -- logs': {
     usage: 'COMPONENT',

@@ -27,6 +27,7 @@ const PODS = '/api/v1/namespaces/default/pods'
 
 export const apiserver: Benchmark = {
   name: 'apiserver',
+  labs: [1, 2],
   about:
     'Our API server over TLS, on our etcd and on the real one: create, get, list, watch, patch, delete, and memory',
 

@@ -10,6 +10,8 @@ import { type Figure, figuresOf, type Sample } from './figures.ts'
 export interface Benchmark {
   /** As in `npm run bench -- <name>`. */
   readonly name: string
+  /** The labs that `--mine` replaces in this benchmark. Default: none. */
+  readonly labs?: readonly number[]
   /** The measured property, in one sentence. */
   readonly about: string
   run(context: BenchContext): Promise<void>

@@ -25,6 +25,7 @@ const TIMEOUT_MS = 30_000
 /** From entering `npm start` to "Ready". Certificates and bundling are included; images exist, because a machine needs them only once. */
 export const cluster: Benchmark = {
   name: 'cluster',
+  labs: [1, 2, 3, 4, 5, 6],
   about: '`npm start` to all nodes Ready: 3 etcd members, 2 nodes, nothing there before',
 
   async run(context) {
@@ -50,6 +51,7 @@ export const cluster: Benchmark = {
  */
 export const pods: Benchmark = {
   name: 'pods',
+  labs: [1, 2, 3, 4, 5, 6],
   about: 'One pod at a time, created to Running, beside `docker run` of the same image',
 
   async run(context) {

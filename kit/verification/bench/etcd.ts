@@ -10,6 +10,7 @@ import { createStand, realVersion, startEtcd } from './stand.ts'
 
 export const etcd: Benchmark = {
   name: 'etcd',
+  labs: [1],
   about: 'etcd, ours and the real one in turns, with fsync: 1 KiB puts, gets, transactions and watches',
 
   async run(context) {

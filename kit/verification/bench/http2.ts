@@ -11,6 +11,7 @@ const CLIENTS = 32
 
 export const http2: Benchmark = {
   name: 'http2',
+  labs: [1],
   about: "the kit's HTTP/2 client and Node's in turns: the client's processor time for small calls to etcd",
 
   async run(context) {

@@ -73,6 +73,7 @@ const MODES: readonly Mode[] = [
 
 export const proxy: Benchmark = {
   name: 'proxy',
+  labs: [6],
   about: `Rules for many Services with ${ENDPOINTS_EACH} endpoints each, written into a node's network stack`,
 
   async run(context) {

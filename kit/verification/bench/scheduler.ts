@@ -59,6 +59,7 @@ const CONSTRAINED: readonly Workload[] = [
 
 export const scheduler: Benchmark = {
   name: 'scheduler',
+  labs: [1, 2, 3],
   about: 'Pods created to pods bound: our scheduler on our API server and etcd, nodes as objects only',
 
   async run(context) {

@@ -9,6 +9,7 @@ import { playOrThrow } from '#pages/raft-trace/play-or-throw.ts'
 import { InvariantViolation } from '#testing/simulators/raft/rules.ts'
 import { soakScenario } from '#testing/simulators/raft/scenarios/soak.ts'
 import { createRandom } from '#testing/simulators/random.ts'
+import { ALL_LABS } from '../own-code.ts'
 import { runTrial, SNAPSHOTS_OFTEN, type TrialOptions } from '../trials/etcd-trial.ts'
 import { faults } from '../trials/faults.ts'
 import { judgeTrial } from '../trials/judge-trial.ts'
@@ -17,6 +18,8 @@ import { judgeTrial } from '../trials/judge-trial.ts'
 export interface SoakTarget {
   readonly name: string
   readonly about: string
+  /** The labs whose code it runs. */
+  readonly labs: readonly number[]
   /** The default number of seeds. */
   readonly seeds: number
   /**
@@ -40,12 +43,14 @@ export interface Finding {
 const targets: readonly SoakTarget[] = [
   {
     name: 'etcd',
+    labs: [1],
     about: 'Clusters of lab 1 on virtual time, with all kinds of faults',
     seeds: 1000,
     tryOut: async (seed) => simulate(seed),
   },
   {
     name: 'simulation',
+    labs: ALL_LABS,
     about: 'Whole clusters on virtual time, with random workloads and faults: does every invariant hold?',
     seeds: 100,
     // Only this target needs the code of all components.
@@ -53,6 +58,7 @@ const targets: readonly SoakTarget[] = [
   },
   {
     name: 'etcd-processes',
+    labs: [1],
     about:
       'Processes of lab 1 under kill -9, pauses and partitions: are answers linearizable, watches complete, members equal?',
     seeds: 20,
@@ -60,6 +66,7 @@ const targets: readonly SoakTarget[] = [
   },
   {
     name: 'etcd-processes-real',
+    labs: [],
     about: 'The same with the real etcd, which must pass the same checks',
     seeds: 20,
     // The versions in Linux distributions send wrong progress notifications.

@@ -23,6 +23,7 @@ import { simulation } from '#verification/bench/simulation.ts'
 import { removeLeftovers } from '#verification/bench/stand.ts'
 import { stepPage } from '#verification/bench/step-page.ts'
 import { abortedByCtrlC, runCommand } from '#verification/command.ts'
+import { checkOwnCode } from '#verification/own-code.ts'
 
 /** From the bottom of the cluster to the top. */
 const benchmarks: readonly Benchmark[] = [
@@ -53,6 +54,10 @@ await runCommand(async (args) => {
   if (positionals.length > 1) throw new UsageError('One name at a time: npm run bench -- etcd, or npm run bench -- all')
   const selected = selectBenchmarks(positionals[0])
   const { quick, mine } = values
+  checkOwnCode(
+    mine,
+    selected.flatMap(({ labs = [] }) => labs),
+  )
   const machine = await describeMachine()
   const signal = abortedByCtrlC()
   await removeLeftovers()

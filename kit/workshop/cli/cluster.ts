@@ -117,6 +117,10 @@ async function runSubcommand(name: string, args: string[]): Promise<void> {
 async function runComponent([component = '', ...flags]: readonly string[]): Promise<void> {
   if (!(PROGRAMS as readonly string[]).includes(component))
     throw new Error(`There is no component "${component}". Components are ${PROGRAMS.join(', ')}.`)
+  if (process.env.LAB_MINE && !flags.includes('--help')) {
+    const { standIns } = await import('#course/runner/stand-in-report.ts')
+    for (const line of standIns(process.env.LAB_MINE)) console.error(chalk.yellow(line))
+  }
   await runProgram(new URL(`../../cluster/programs/${component}.ts`, import.meta.url), withoutMine(flags))
 }
 
@@ -136,6 +140,8 @@ async function runProgram(program: URL, args: readonly string[]): Promise<void> 
 async function down({ name, deleteData }: NameFlag & { deleteData?: boolean }): Promise<void> {
   const directory = clusterDirectory(name)
   if (runningState(directory)) console.error(`Stopping the cluster "${name}" …`)
+  // The flags are in the state file, which goes with the processes.
+  const start = `"${startCommand(directory)}"`
   const { found, sameNameElsewhere } = await tearDown(directory)
   if (deleteData) {
     // A kubelet that was killed may have left a folder of the host mounted there.
@@ -144,7 +150,6 @@ async function down({ name, deleteData }: NameFlag & { deleteData?: boolean }): 
     console.log(`The cluster "${name}" is stopped, and its data is deleted.`)
     return
   }
-  const start = `"${startCommand(clusterDirectory(name))}"`
   const said = {
     running: `The cluster "${name}" is stopped. Its data is kept: ${start} continues with it. (--delete-data deletes it.)`,
     leftovers: `Removed what was left of the cluster "${name}" after a crash.`,
@@ -220,7 +225,18 @@ function statusTable(name: string, state: ClusterState): string {
   const table = alignColumns([['COMPONENT', 'PROCESS', 'RESTARTS'], ...rows])
   const source = state.mine ? `labs ${state.mine} from labs/, the others from solutions/` : 'all labs from solutions/'
   const small = state.small ? `small components of labs ${state.small.join(',')}, ` : ''
-  return `Cluster "${name}", running since ${state.startedAt}, ${small}${source}\n\n${table}`
+  const heading = `Cluster "${name}", running since ${state.startedAt}, ${small}${source}`
+  return `${heading}\n\n${table}${restartNote(name, state)}`
+}
+
+/** A component that ends again and again has a process most of the time, so the table alone would look healthy. */
+function restartNote(name: string, { components }: ClusterState): string {
+  const lines = Object.entries(components).flatMap(([component, { restarts }]) => {
+    if (restarts === 0) return []
+    const times = restarts === 1 ? 'once' : `${restarts} times`
+    return [`${component} has ended ${times}. Its log says why: npm run cluster -- logs ${component}${nameFlag(name)}`]
+  })
+  return lines.length === 0 ? '' : `\n\n${chalk.yellow(lines.join('\n'))}`
 }
 
 function kubeconfig({ name }: NameFlag): void {

@@ -27,6 +27,7 @@ import { UsageError } from '#course/terminal/usage-error.ts'
 import { createLog, silentLog } from '#kit/contracts/log.ts'
 import { hasTool } from '#testing/tools.ts'
 import { abortedByCtrlC, runCommand } from '#verification/command.ts'
+import { checkOwnCode } from '#verification/own-code.ts'
 import { recordedLines } from '#verification/recordings/files.ts'
 import type { Transcript } from '#verification/recordings/kubectl/compare.ts'
 import { replayCommands } from '#verification/recordings/kubectl/replay-commands.ts'
@@ -50,6 +51,7 @@ async function compat(args: string[]): Promise<number> {
       record: { type: 'boolean', default: false },
     },
   })
+  checkOwnCode(values.mine, values.server ? [] : [2, 3, 4])
   if (values.record) {
     if (!values.server) throw new UsageError('--record needs --server URL: the server whose answers are recorded.')
     console.log(`${await recordVerdicts({ url: values.server, token: values.token })} answers recorded`)

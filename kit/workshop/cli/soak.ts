@@ -27,6 +27,7 @@ import { createProgressLine } from '#course/terminal/progress-line.ts'
 import { UsageError, wholeNumber } from '#course/terminal/usage-error.ts'
 import { describeError } from '#kit/contracts/log.ts'
 import { abortedByCtrlC, runCommand } from '#verification/command.ts'
+import { ALL_LABS, checkOwnCode } from '#verification/own-code.ts'
 import { runSeeds, type SoakPlan, type SoakResult } from '#verification/soak/run-seeds.ts'
 import { selectTarget } from '#verification/soak/target.ts'
 import { surviveClosedTerminal } from './up/interruption.ts'
@@ -64,6 +65,7 @@ async function soak(args: string[]): Promise<number> {
   const unknown = isTimed ? SEEDED : target.name === 'simulation' ? TIMED : ([...TIMED, 'steps'] as const)
   const wrong = unknown.find((option) => values[option] !== undefined)
   if (wrong) throw new UsageError(`"${positionals[0]}" has no --${wrong}. "npm run soak -- --help" lists its options.`)
+  checkOwnCode(values.mine, isTimed ? ALL_LABS : target.labs)
   if (isTimed) return soakForMinutes(values)
   const signal = abortedByCtrlC()
   const range = {

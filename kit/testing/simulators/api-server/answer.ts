@@ -8,6 +8,7 @@ import { strategicMerge } from '#apiserver/patch/strategic-merge.ts'
 import { parseRequestInfo } from '#apiserver/request-info.ts'
 import { matchesFields, parseFieldSelector } from '#apiserver/selectors/field-selector.ts'
 import { matchesRequirements, parseLabelSelector } from '#apiserver/selectors/label-selector.ts'
+import { type Scale, scaleOf, withScale } from '#apiserver/subresources/scale.ts'
 import type { ApiObject, Binding } from '#kit/api/objects.ts'
 import { apiVersionOf, resources } from '#kit/api/resources.ts'
 import { StatusError } from '#kit/api/status-error.ts'
@@ -61,6 +62,7 @@ export function answerTo(
 ): unknown {
   const { resource, namespace, name, subresource } = target
   const typed = (object: SimObject) => ({ apiVersion: target.apiVersion, kind: target.kind, ...object })
+  if (subresource === 'scale') return answerScale(store, target, request, contentType)
   switch (request.method) {
     case 'GET': {
       if (name) return typed(store.get(resource, namespace, name))
@@ -93,6 +95,14 @@ export function answerTo(
     default:
       throw new StatusError(405, 'MethodNotAllowed', `the server does not allow ${request.method} on ${request.path}`)
   }
+}
+
+function answerScale(store: SimStore, target: Target, { method, body }: SeenRequest, contentType: string): Scale {
+  const { resource, namespace, name = '' } = target
+  const current = store.get(resource, namespace, name)
+  if (method === 'GET') return scaleOf(current)
+  const scale = (method === 'PATCH' ? applyPatch(scaleOf(current), contentType, body) : body) as Scale
+  return scaleOf(store.update(resource, namespace, name, withScale(current, scale), ''))
 }
 
 /** A selector can use any field, not only those of lab 2. */

@@ -1,0 +1,38 @@
+/** The API server of the scenes serves what the small API server serves. */
+import { expect, it } from 'vitest'
+import type { ReplicaSet } from '#kit/api/objects.ts'
+import { resources } from '#kit/api/resources.ts'
+import type { ApiClient } from '#kit/contracts/api-client.ts'
+import { FakeCluster } from './fake-cluster.ts'
+import { Judge } from './judge.ts'
+
+/** Returns the cluster after the request, and the request's error. */
+async function send(request: (client: ApiClient) => Promise<unknown>) {
+  const judge = new Judge(1)
+  let error: unknown
+  const cluster = new FakeCluster(judge, ({ client }) => request(client).catch((thrown: unknown) => (error = thrown)))
+  cluster.create(resources.replicaSets, 'web', { spec: { replicas: 1, selector: { matchLabels: { app: 'web' } } } })
+  cluster.start()
+  await judge.oversee(() => judge.run(1_000))
+  return { cluster, error }
+}
+
+it('scales a ReplicaSet', async () => {
+  const ref = { namespace: 'default', name: 'web', subresource: 'scale' }
+  const patch = { spec: { replicas: 3 } }
+  const { cluster } = await send((client) =>
+    client.patch(resources.replicaSets, ref, 'application/merge-patch+json', patch),
+  )
+  expect(cluster.get<ReplicaSet>(resources.replicaSets, 'web')?.spec).toEqual({
+    replicas: 3,
+    selector: { matchLabels: { app: 'web' } },
+  })
+})
+
+it('has the Events of the core group only', async () => {
+  const event = { metadata: { namespace: 'default', name: 'scheduled' } }
+  const { cluster } = await send((client) => client.create(resources.coreEvents, event))
+  expect(cluster.list(resources.coreEvents)).toHaveLength(1)
+  const { error } = await send((client) => client.create(resources.events, event))
+  expect(error).toMatchObject({ reason: 'NotFound' })
+})
