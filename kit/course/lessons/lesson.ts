@@ -66,3 +66,24 @@ export interface Lesson {
 export function placeOf(chapter: Chapter, lesson: Lesson): string {
   return `${chapter.title}, lesson ${lesson.number} of ${chapter.lessons.length}`
 }
+
+/** Whether a run shows what the lesson's text is about. */
+export function failsAsTold(
+  { scene, failsWith }: Lesson,
+  {
+    title,
+    failure,
+  }: {
+    readonly title: string
+    readonly failure?: { readonly message: string; readonly thrown?: string | undefined } | undefined
+  },
+): boolean {
+  return (
+    failure !== undefined && title === scene && new RegExp(failsWith).test(`${failure.message} ${failure.thrown ?? ''}`)
+  )
+}
+
+/** For code that was stopped from outside. */
+export const STUCK =
+  'It does not come back, so it was stopped. Is there a loop that never waits? Each round of a loop needs an ' +
+  '`await` of something that takes time, such as `pause` with a signal that is not aborted.'

@@ -10,7 +10,9 @@ export async function loadProgram(root: string, chapter: Chapter): Promise<Chapt
   return program
 }
 
-/** A process loads each file only once. */
+let loads = 0
+
+/** Reads the file anew each time. */
 export async function loadComponent(path: string): Promise<Component> {
-  return { exports: await import(pathToFileURL(path).href), linesIn: linesOfFile(basename(path)) }
+  return { exports: await import(`${pathToFileURL(path).href}?load=${++loads}`), linesIn: linesOfFile(basename(path)) }
 }

@@ -81,6 +81,19 @@ export function nextLesson<Each extends Pick<Lesson, 'id'>>(
   return lessons[lessons.findLastIndex(({ id }) => records[id]?.passed) + 1]
 }
 
+/** Where the learner is: in the last chapter in which they have passed a lesson, or else in the next one that is not finished. */
+export function currentLesson<Each extends Pick<Lesson, 'id'>>(
+  chapters: readonly { readonly lessons: readonly Each[] }[],
+  records: LessonRecords,
+): Each | undefined {
+  const last = Math.max(
+    0,
+    chapters.findLastIndex(({ lessons }) => lessons.some(({ id }) => records[id]?.passed)),
+  )
+  const inOrder = [...chapters.slice(last), ...chapters.slice(0, last)]
+  return inOrder.map((chapter) => nextLesson(chapter, records)).find((lesson) => lesson !== undefined)
+}
+
 /**
  * What must happen to the learner's file before a lesson begins.
  *

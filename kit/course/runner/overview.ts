@@ -5,6 +5,7 @@
  * running them would say nothing new.
  */
 import { countSolved } from '#incidents/progress.ts'
+import { readChapters } from '../lessons/read-chapters.ts'
 import { padEnd, pageWidth, spread } from '../terminal/layout.ts'
 import { createPaint, type Paint, wantsColours } from '../terminal/paint.ts'
 import { createProgressLine } from '../terminal/progress-line.ts'
@@ -54,7 +55,10 @@ function inOrder(lab: Lab, outcomes: readonly StepOutcome[]): StepOutcome[] {
   return outcomes.toSorted((a, b) => lab.steps.indexOf(a.step) - lab.steps.indexOf(b.step))
 }
 
-export function printOverview(labs: readonly Lab[], outcomes: readonly StepOutcome[]): void {
+/** By the id of a step: "lesson 4 of 11", for each chapter that is under way. */
+type LessonPlaces = ReadonlyMap<string, string>
+
+export function printOverview(labs: readonly Lab[], outcomes: readonly StepOutcome[], places: LessonPlaces): void {
   const paint = createPaint(wantsColours(process.stdout))
   const course = outcomes.filter(({ step }) => !step.whole)
   const whole = onShortPath(labs, outcomes)
@@ -64,22 +68,23 @@ export function printOverview(labs: readonly Lab[], outcomes: readonly StepOutco
   const offer = `  Or     ${padEnd(paint.link('npm run lab small'), 20)} the short path: each component whole, from an empty file`
   print([
     ...labs.flatMap((lab) => section(labHeading(lab, paint), sectionOf(lab), paint)),
-    ...(isOnShortPath ? section(shortPathHeading(paint), whole, paint) : []),
-    ...(isOnShortPath && !isOnCourse
-      ? nextLines(whole, '--small --mine all', paint)
-      : nextLines(course, '--mine all', paint)),
+    ...(isOnShortPath ? section(shortPathHeading(paint), whole, paint, places) : []),
+    ...(isOnShortPath || isOnCourse || readChapters().length === 0
+      ? []
+      : [lessonLine('New?', 'start here: lessons of a few minutes', paint)]),
+    ...(isOnShortPath && !isOnCourse ? nextOnShortPath(whole, places, paint) : nextLines(course, '--mine all', paint)),
     ...(whole.length > 0 && !isOnShortPath ? [offer] : []),
     `  Also   ${padEnd(paint.link('npm run incident'), 20)} find out why a cluster is broken: ${countSolved('.')} solved`,
     `  ${paint.quiet(STAR)}`,
   ])
 }
 
-export function printShortPath(labs: readonly Lab[], outcomes: readonly StepOutcome[]): void {
+export function printShortPath(labs: readonly Lab[], outcomes: readonly StepOutcome[], places: LessonPlaces): void {
   const paint = createPaint(wantsColours(process.stdout))
   const whole = onShortPath(labs, outcomes)
   print([
-    ...section(shortPathHeading(paint), whole, paint),
-    ...nextLines(whole, '--small --mine all', paint),
+    ...section(shortPathHeading(paint), whole, paint, places),
+    ...nextOnShortPath(whole, places, paint),
     `  ${paint.quiet(STAR)}`,
   ])
 }
@@ -92,10 +97,12 @@ function shortPathHeading(paint: Paint): string {
   return `  ${paint.strong('The short path · Whole components')}`
 }
 
-function section(heading: string, outcomes: readonly StepOutcome[], paint: Paint): string[] {
+function section(heading: string, outcomes: readonly StepOutcome[], paint: Paint, places?: LessonPlaces): string[] {
   const width = pageWidth(process.stdout)
   const maximum = outcomes.reduce((sum, { step }) => sum + step.points, 0)
   const lines = outcomes.map((outcome) => {
+    const place = outcome.status !== 'passed' && places?.get(outcome.step.id)
+    if (place) return outcomeLine({ ...outcome, status: 'begun' }, place, paint, width)
     const right = outcome.status === 'passed' ? points(outcome.step.points) : summary(outcome)
     return outcomeLine(outcome, outcome.status === 'not begun' ? '' : right, paint, width)
   })
@@ -104,6 +111,16 @@ function section(heading: string, outcomes: readonly StepOutcome[], paint: Paint
 
 function print(lines: readonly string[]): void {
   process.stdout.write(`\n${lines.join('\n')}\n\n`)
+}
+
+function nextOnShortPath(outcomes: readonly StepOutcome[], places: LessonPlaces, paint: Paint): string[] {
+  const inLesson = outcomes.find(({ step, status }) => status !== 'passed' && places.has(step.id))?.step
+  if (!inLesson) return nextLines(outcomes, '--small --mine all', paint)
+  return [lessonLine('Next', `${inLesson.title}, ${places.get(inLesson.id)}`, paint)]
+}
+
+function lessonLine(label: string, text: string, paint: Paint): string {
+  return `  ${label.padEnd(6)} ${padEnd(paint.link('npm run lesson'), 20)} ${text}`
 }
 
 /** @param flags of `npm start`, for the cluster of this path */

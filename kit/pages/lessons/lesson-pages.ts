@@ -40,7 +40,7 @@ function screen(chapter: Chapter, lesson: Lesson, render: Render): string {
   const next = chapter.lessons[lesson.number]
   const breaks = lesson.breaks.map((title) => `<li>${escapeHtml(title)}</li>`).join('')
   return `<div id="lesson" class="panes split" data-chapter="${chapter.id}" data-lesson="${lesson.number}">
-<section id="text-pane" class="pane" aria-label="Lesson" style="--share:29">
+<section id="text-pane" class="pane" aria-label="Lesson" style="--share:28">
 ${progressBar(chapter, lesson)}
 <article tabindex="0" aria-label="The text of the lesson">
 <h1>${escapeHtml(lesson.title)}</h1>
@@ -53,8 +53,8 @@ ${breaks && `<details><summary>Scenes that may fail now, until a later lesson me
 </article>
 <footer><span id="help" class="tools"></span><a id="next" rel="next" href="${next ? lessonPage(next) : endingPage(chapter)}">Next</a></footer>
 </section>
-<section id="code-pane" class="pane" aria-label="Your code" style="--share:44"></section>
-<section id="picture-pane" class="pane" aria-label="Picture" style="--share:27"></section>
+<section id="code-pane" class="pane" aria-label="Your code" style="--share:46"></section>
+<section id="picture-pane" class="pane" aria-label="Picture" style="--share:26"></section>
 </div>
 <script src="lesson.js" defer></script>`
 }

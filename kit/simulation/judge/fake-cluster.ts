@@ -3,7 +3,7 @@
  * components, by writing directly into the store. So a fake cluster starts in a millisecond, and loads no other component.
  */
 import { IDENTITIES } from '#cluster/component-list.ts'
-import { type ApiObject, type Stored, splitKey } from '#kit/api/objects.ts'
+import { type ApiObject, type Pod, type Stored, splitKey } from '#kit/api/objects.ts'
 import { apiVersionOf, type Resource, resources } from '#kit/api/resources.ts'
 import type { DeleteOptions } from '#kit/contracts/api-client.ts'
 import type { Clock } from '#kit/contracts/clock.ts'
@@ -224,7 +224,10 @@ export class FakeCluster implements SimulatedTime {
     const after = type === 'DELETED' ? undefined : object
     const verb = after ? (before ? 'update' : 'create') : 'delete'
     const { name } = object.metadata
-    this.judge.record(describeWrite({ revision, atMs: this.elapsedMs, by, verb, resource, name, before, after }))
+    const node = (after as Pod | undefined)?.spec?.nodeName
+    const isBinding = before && node && !(before as Pod).spec?.nodeName
+    const write = { revision, atMs: this.elapsedMs, by, verb, resource, name, before, after } as const
+    this.judge.record(isBinding ? `${by} bound the pod ${name} to ${node}` : describeWrite(write))
   }
 }
 

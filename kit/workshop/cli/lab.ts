@@ -9,6 +9,7 @@
  */
 
 import { parseArgs } from 'node:util'
+import { placesInChapters } from '#course/lessons/record-file.ts'
 import { courseSteps, readCatalog } from '#course/runner/catalog.ts'
 import { jsonReport } from '#course/runner/json-report.ts'
 import { runLabOnce } from '#course/runner/lab-session.ts'
@@ -37,8 +38,8 @@ export async function main(args: string[]): Promise<number> {
     const course = outcomes.filter(({ step }) => !step.whole)
     const whole = outcomes.filter(({ step }) => step.whole)
     if (json) printJson(word ? jsonReport(whole) : { ...jsonReport(course), small: jsonReport(whole) })
-    else if (word) printShortPath(labs, whole)
-    else printOverview(labs, outcomes)
+    else if (word) printShortPath(labs, whole, placesInChapters(root))
+    else printOverview(labs, outcomes, placesInChapters(root))
     return !word || whole.every(({ status }) => status === 'passed') ? 0 : 1
   }
 
@@ -52,6 +53,8 @@ export async function main(args: string[]): Promise<number> {
   }
   const outcomes = await runLabOnce(prepare, { root, lab, steps, print: !json })
   if (json) printJson(jsonReport(outcomes))
+  const place = step && outcomes[0]?.status !== 'passed' && placesInChapters(root).get(step.id)
+  if (place && !json) console.log(`  This step passes at the end of its chapter. You are in ${place}: npm run lesson\n`)
   // The verdict stands; what Vitest still has to tidy up need not keep anyone waiting.
   const passed = outcomes.length === steps.length && outcomes.every((outcome) => outcome.status === 'passed')
   await runner?.close()

@@ -1,10 +1,12 @@
 /**
  * `npm run reset 3`: starts a lab over. Your version of the files is saved first, and the command prints where.
  *
- * A whole component stays. To start it over, name its step.
+ * A whole component stays. To start it over, name its step or its chapter: `npm run reset scheduler`. Its lessons then begin again.
  */
 
 import { parseArgs } from 'node:util'
+import { readChapters } from '#course/lessons/read-chapters.ts'
+import { forgetChapter } from '#course/lessons/record-file.ts'
 import { readCatalog } from '#course/runner/catalog.ts'
 import { selectLab } from '#course/runner/selection.ts'
 import { compareStubs, generateStubTree, keepCopies, writeStubs } from '#course/stubs/stub-tree.ts'
@@ -13,7 +15,10 @@ import { repositoryRoot as root } from '#kit/repository-root.ts'
 
 export async function main(args: string[]): Promise<number> {
   const { positionals } = parseArgs({ args, allowPositionals: true, options: {} })
-  const { lab, step } = selectLab(readCatalog(), positionals[0], 'reset')
+  const chapters = readChapters(root)
+  const word = chapters.find(({ id }) => id === positionals[0])?.step ?? positionals[0]
+  const { lab, step } = selectLab(readCatalog(), word, 'reset')
+  const chapter = chapters.find((each) => each.step === step?.id)
   if (step && !step.whole)
     throw new UsageError(`Only a whole lab can be reset, because its steps share files: npm run reset ${lab.number}`)
 
@@ -22,7 +27,8 @@ export async function main(args: string[]): Promise<number> {
   const isReset = (path: string) => (step ? step.files.includes(path) : !wholeFiles.includes(path))
   const state = compareStubs(root, tree)
   const edited = state.edited.filter(isReset)
-  if (edited.length === 0 && !state.outdated.some(isReset)) {
+  const hadLessons = chapter !== undefined && forgetChapter(root, chapter)
+  if (!hadLessons && edited.length === 0 && !state.outdated.some(isReset)) {
     console.log(`Nothing to reset: you have not changed ${step ? `step ${step.id}` : `lab ${lab.number}`}.`)
     return 0
   }
@@ -37,6 +43,7 @@ export async function main(args: string[]): Promise<number> {
     state.edited.filter((path) => !isReset(path)),
   )
   const name = step ? `Step ${step.id} (${step.title})` : `Lab ${lab.number} (${lab.title})`
-  console.log(`${name} is reset. Start with: npm run lab ${step?.id ?? `${lab.number}.1`}`)
+  const start = hadLessons ? `lesson ${chapter.id}` : `lab ${step?.id ?? `${lab.number}.1`}`
+  console.log(`${name} is reset. Start with: npm run ${start}`)
   return 0
 }

@@ -3,7 +3,7 @@ import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { countNewLines } from '#course/lessons/changed-lines.ts'
 import { readCheckpoints } from '#course/lessons/checkpoints.ts'
-import type { Chapter, Lesson } from '#course/lessons/lesson.ts'
+import { type Chapter, failsAsTold, type Lesson } from '#course/lessons/lesson.ts'
 import { loadComponent, loadProgram } from '#course/lessons/load-in-node.ts'
 import { failingSeed, findScene, type LessonRun, playLesson } from '#course/lessons/play-lesson.ts'
 import { runLines } from '#course/lessons/run-text.ts'
@@ -59,7 +59,7 @@ export async function checkLesson(
   demand(!after.failure, `Its checkpoint fails "${after.title}": ${after.failure?.message}`)
   demand(!/"state":"wrong"/.test(JSON.stringify(after.frames)), 'The picture of its checkpoint has a red mark.')
   demand(before.failure && before.title === lesson.scene, "The checkpoint before it passes the lesson's scene.")
-  demand(new RegExp(lesson.failsWith).test(message), `The checkpoint before it fails in another way: ${message}`)
+  demand(failsAsTold(lesson, before), `The checkpoint before it fails in another way: ${message}`)
   demand(new RegExp(question.evidence).test(runLines(before).join('\n')), 'The run has no evidence for the answer.')
   let hasBroken = false
   for (const title of lesson.breaks) {

@@ -8,11 +8,12 @@ import { button, html } from '../../elements.ts'
 export interface HelpActions {
   watchCheckpoint(): void
   takeCheckpoint(): void
+  isWide(): boolean
 }
 
 const SIGNS = { added: '+', removed: '−', same: ' ' }
 
-/** Returns the buttons. What they show comes after the task, in the lesson's text. */
+/** Returns the buttons. */
 export function createLessonHelp(lesson: Lesson, checkpoints: readonly string[], actions: HelpActions): HTMLElement[] {
   const list = document.getElementById('hints')!
   const hints = [...list.children]
@@ -31,28 +32,40 @@ export function createLessonHelp(lesson: Lesson, checkpoints: readonly string[],
   const before = checkpoints[lesson.number - 1]
   const after = checkpoints[lesson.number]
   if (before === undefined || after === undefined) return [hintButton]
+  const hideLines = () => lines.setAttribute('hidden', '')
+  const take = () => {
+    hideLines()
+    actions.takeCheckpoint()
+  }
   const lines = html(
     'div',
     { id: 'lines', hidden: '' },
-    html('p', {}, 'This is one way to do it. Yours may look different.'),
-    ...changedPassages(before, after).map(drawPassage),
+    html(
+      'div',
+      { tabindex: 0, role: 'group', 'aria-label': 'The lines of this lesson' },
+      html('p', { class: 'notes' }, 'This is one way to do it. Yours may look different.'),
+      ...changedPassages(before, after).map(drawPassage),
+      html(
+        'p',
+        { class: 'notes' },
+        'The checkpoint is the whole file with these lines. If you take it, your own version is kept.',
+      ),
+    ),
     html(
       'p',
       { class: 'tools' },
       button('Watch these lines', actions.watchCheckpoint, { id: 'watch-checkpoint' }),
-      button('Take the checkpoint', actions.takeCheckpoint, { id: 'take-checkpoint' }),
-    ),
-    html(
-      'p',
-      { class: 'notes' },
-      'The checkpoint is the whole file with these lines. If you take it, your own version is kept.',
+      button('Take the checkpoint', take, { id: 'take-checkpoint' }),
+      button('Close', hideLines),
     ),
   )
-  list.after(lines)
   const showLines = () => {
     changeRecord(lesson.id, { sawLines: true })
+    // Beside the text, they stand above the editor, which has room for long lines.
+    if (actions.isWide()) document.getElementById('notice')!.after(lines)
+    else list.after(lines)
     lines.hidden = false
-    lines.scrollIntoView({ block: 'start' })
+    lines.scrollIntoView({ block: 'nearest' })
   }
   return [hintButton, button('Show the lines', showLines, { id: 'show-lines' })]
 }

@@ -1,14 +1,11 @@
 /** Hands code to the Worker that plays the lesson, and replaces a Worker whose code does not come back. */
-import type { Chapter, Lesson } from '#course/lessons/lesson.ts'
+import { type Chapter, type Lesson, STUCK } from '#course/lessons/lesson.ts'
 import { loadChunk, type RunningProgram, startProgram } from '../../editor/page/start-worker.ts'
 import { chunksOf } from '../chapter-data.ts'
 import type { ChapterToPlay, CodeToPlay, PlayedCode } from '../run-lesson.ts'
 
 /** A scene takes a fraction of a second. */
 const STUCK_AFTER_MS = 8_000
-const STUCK =
-  'Your code does not come back, so it was stopped. Is there a loop that never waits? Each round of a loop needs an ' +
-  '`await` of something that takes time, such as `pause` with a signal that is not aborted.'
 
 /** Runs take turns, in the order of the calls. */
 export function createLessonRunner(chapter: Chapter, lesson: Lesson): (text: string) => Promise<PlayedCode> {

@@ -3,6 +3,7 @@
  *
  * The reader answers the question. The picture plays the answer. Then the idea and the task appear, and after a pass, the closing words.
  */
+import { failsAsTold } from '#course/lessons/lesson.ts'
 import { prepareFile } from '#course/lessons/record.ts'
 import { changeRecord, countTime, markPassedLessons, readRecord, readRecords } from '../../editor/page/saved-lessons.ts'
 import { saveStepStatus } from '../../editor/page/saved-work.ts'
@@ -89,9 +90,7 @@ async function start(data: ChapterData, updateNotes: readonly string[]): Promise
     picture.setBusy()
     picture.reveal()
     const own = await play(text)
-    const failure = 'run' in own && own.run.title === lesson.scene ? own.run.failure : undefined
-    const failsAsTold = failure && new RegExp(lesson.failsWith).test(`${failure.message} ${failure.thrown}`)
-    const whose = failsAsTold || before === undefined ? 'own' : 'before'
+    const whose = before === undefined || ('run' in own && failsAsTold(lesson, own.run)) ? 'own' : 'before'
     const shown = whose === 'own' ? own : await play(before!)
     picture.tell(undefined, [html('p', {}, 'Watch what happens.')])
     await picture.play(whose, shown)
@@ -141,6 +140,7 @@ async function start(data: ChapterData, updateNotes: readonly string[]): Promise
   }
 
   const help = createLessonHelp(lesson, checkpoints, {
+    isWide: picture.isBesideText,
     watchCheckpoint() {
       // Somebody who only reads gets the closing words, too.
       screen.classList.add('watched')

@@ -83,6 +83,8 @@ export function createPlayer(): Player {
     toggle.setAttribute('aria-label', name)
   }
 
+  // The verdict takes room from the timeline.
+  new ResizeObserver(() => timeline.scrollTo(0, timeline.scrollHeight)).observe(timeline)
   slider.addEventListener('input', () => {
     pause()
     show(slider.valueAsNumber, MIN_GLIDE_MS)

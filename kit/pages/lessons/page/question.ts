@@ -34,7 +34,7 @@ export function askQuestion(element: HTMLElement, onAnswer: (answer: number) => 
     reveal() {
       element.classList.add('revealed')
       buttons[right]!.classList.add('right')
-      const reply = chosen === right ? 'Right.' : `Not quite. The answer is: ${buttons[right]!.textContent}`
+      const reply = chosen === right ? 'Right.' : `Not quite. Answer ${right + 1} is right.`
       element.querySelector('.reply')!.textContent = reply
     },
   }

@@ -1,0 +1,94 @@
+/** How a lesson looks in a terminal. */
+import { lastLines } from '#simulation/judge/timeline.ts'
+import { renderMarkdown } from '../../guides/render-markdown.ts'
+import { indent, pageWidth, spread, wrap } from '../../terminal/layout.ts'
+import { createPaint, wantsColours } from '../../terminal/paint.ts'
+import { changedPassages } from '../changed-lines.ts'
+import { type Chapter, type Lesson, placeOf, type Question } from '../lesson.ts'
+import { pictureLines } from '../picture.ts'
+import { describeRecord, type LessonRecords, lessonRecordOf } from '../record.ts'
+import type { Played } from './play-program.ts'
+
+const paint = createPaint(wantsColours(process.stdout))
+const width = () => pageWidth(process.stdout) - 2
+
+export function printText(markdown: string): void {
+  print(renderMarkdown(markdown, paint, width()))
+}
+
+export function printHeading(chapter: Chapter, lesson: Lesson): void {
+  const place = `${placeOf(chapter, lesson)} · about ${lesson.minutes} minutes`
+  print([paint.quiet('─'.repeat(width())), paint.quiet(place), paint.strong(lesson.title)])
+}
+
+export function printQuestion({ text, answers }: Question): void {
+  printText([`**${text}**`, '', ...answers.map((answer, at) => `${at + 1}. ${answer}`)].join('\n'))
+}
+
+export function printReply({ answers, right }: Question, answer: number | undefined): void {
+  const lead = answer === undefined ? '' : '**Not quite.** '
+  printText(answer === right ? '**Right.**' : `${lead}The answer is: ${answers[right]}`)
+}
+
+/** @param keys what can be typed, each with its meaning */
+export function printKeys(keys: readonly (readonly [key: string, meaning: string])[]): void {
+  // A key and its meaning stay in one line.
+  const texts = keys.map(([key, meaning]) => `${paint.link(key)} ${paint.quiet(meaning)}`.replaceAll(' ', '\u00a0'))
+  print(wrap(texts.join('\u00a0\u00a0 '), width()))
+}
+
+/** @param file the learner's file, if their code has run. Otherwise, a checkpoint has. */
+export function printRun(played: Played, lesson: Lesson, file: string | undefined): void {
+  if ('problem' in played) {
+    print(wrap(`${paint.bad('Your code cannot run.')} ${played.problem}`, width()))
+    return
+  }
+  const { title, scenario, rule, timeline, frames, failure, sceneCount } = played.run
+  const wrapped = (lines: readonly string[]) => lines.flatMap((line) => wrap(line, width()))
+  print(wrapped(lastLines(timeline)).map(paint.quiet))
+  print(wrapped(pictureLines(frames.at(-1)?.picture ?? [])))
+  if (!failure) {
+    const scenes = sceneCount === 1 ? 'The scene goes well.' : `All ${sceneCount} scenes go well.`
+    print([`${paint.good(file ? 'Passed.' : 'The checkpoint passes.')} ${scenes}`])
+    return
+  }
+  print(
+    wrapped([
+      `${paint.bad(file ? 'Not yet.' : 'The checkpoint before this lesson fails.')} ${failure.message}`,
+      ...(failure.thrown ? [`It threw ${failure.thrown}`] : []),
+      ...(title === lesson.scene
+        ? []
+        : [`The scene of this lesson goes well. This is another one. ${scenario}`, `The rule: ${rule}`]),
+      ...(file
+        ? failure.lines.map((line, at) => `${at === 0 ? 'at' : 'called from'} ${paint.link(`${file}:${line}`)}`)
+        : []),
+    ]),
+  )
+}
+
+export function printChangedLines(before: string, after: string): void {
+  const painted = {
+    added: (text: string) => paint.good(`+ ${text}`),
+    removed: (text: string) => paint.bad(`- ${text}`),
+    same: (text: string) => paint.quiet(`  ${text}`),
+  }
+  for (const passage of changedPassages(before, after)) print(passage.map(({ change, text }) => painted[change](text)))
+}
+
+/** Lessons are numbered through all chapters. */
+export function printList(chapters: readonly Chapter[], records: LessonRecords, current: Lesson | undefined): void {
+  const all = chapters.flatMap(({ lessons }) => lessons)
+  for (const { title, subtitle, lessons } of chapters) {
+    const lines = lessons.map((lesson) => {
+      const record = lessonRecordOf(records[lesson.id])
+      const mark = record.passed ? paint.good('✔') : lesson === current ? paint.link('▶') : ' '
+      const name = `${mark} ${String(all.indexOf(lesson) + 1).padStart(2)}  ${lesson.title}`
+      return spread(name, paint.quiet(describeRecord(record, lesson.question.right)), width())
+    })
+    print([`${paint.strong(title)} · ${subtitle}`, ...lines])
+  }
+}
+
+function print(lines: readonly string[]): void {
+  process.stdout.write(`\n${indent(lines, 2).join('\n')}\n`)
+}

@@ -1,0 +1,84 @@
+/**
+ * `npm run lesson [17 | kubelet | kubelet-3] [-- --list]`: shows the lesson where you are, runs it at each save, and goes on.
+ *
+ * A number or a name chooses another lesson. `--list` lists all lessons, with your record. The record is in
+ * `labs/lesson-record.json`, and is sent nowhere.
+ *
+ * Exit code: 0 if the last lesson that was shown is passed, 1 if not, 2 for a mistake on the command line.
+ */
+import { parseArgs } from 'node:util'
+import type { Chapter, Lesson } from '#course/lessons/lesson.ts'
+import { readChapters } from '#course/lessons/read-chapters.ts'
+import { currentLesson, type LessonRecords, nextLesson } from '#course/lessons/record.ts'
+import { readRecord, readRecords } from '#course/lessons/record-file.ts'
+import { createInputs } from '#course/lessons/terminal/inputs.ts'
+import { printList, printReply, printText } from '#course/lessons/terminal/lesson-screen.ts'
+import { createLessonPlayer } from '#course/lessons/terminal/play-apart.ts'
+import { ask, type Terminal, takeLesson } from '#course/lessons/terminal/take-lesson.ts'
+import { UsageError } from '#course/terminal/usage-error.ts'
+import { repositoryRoot as root } from '#kit/repository-root.ts'
+
+const FINALE = '`npm run finale` runs your finished chapters with real containers, and serves a page to your browser.'
+
+export async function main(args: string[]): Promise<number> {
+  const { values, positionals } = parseArgs({ args, allowPositionals: true, options: { list: { type: 'boolean' } } })
+  const chapters = readChapters(root)
+  if (chapters.length === 0) throw new UsageError('This edition of the kit has no lessons. Try: npm run lab')
+  if (positionals.length > 1) throw new UsageError('One lesson at a time: npm run lesson 4')
+  const records = readRecords(root)
+  const [word] = positionals
+  const first = word ? select(chapters, word, records) : currentLesson(chapters, records)
+  // `npm run lesson --list`: npm keeps what stands before a `--` for itself, and tells.
+  if (values.list || process.env.npm_config_list === 'true' || !first) {
+    printList(chapters, records, first)
+    printText(
+      first
+        ? '`npm run lesson` goes on, and `npm run lesson 4` opens any lesson.'
+        : `You have finished all chapters. ${FINALE}`,
+    )
+    return 0
+  }
+  const terminal = { root, inputs: createInputs(), player: createLessonPlayer(root) }
+  try {
+    const last = await takeLessonsFrom(first, chapters, terminal)
+    return readRecord(root, last.id).passed ? 0 : 1
+  } finally {
+    terminal.inputs.close()
+    terminal.player.close()
+  }
+}
+
+/** Returns the last lesson that was shown. */
+async function takeLessonsFrom(first: Lesson, chapters: readonly Chapter[], terminal: Terminal): Promise<Lesson> {
+  const all = chapters.flatMap((chapter) => chapter.lessons.map((lesson) => ({ chapter, lesson })))
+  for (const { chapter, lesson } of all.slice(all.findIndex((each) => each.lesson === first))) {
+    if (lesson.number === 1 && readRecord(root, lesson.id).firstAnswer === undefined) await review(chapter, terminal)
+    if ((await takeLesson(terminal, chapter, lesson)) === 'quit') return lesson
+    if (!lesson.isLast) continue
+    printText(`# ${chapter.title}: the end\n\n${chapter.ending}\n\n${FINALE}\n\nPress Enter to go on, or type q.`)
+    const input = await terminal.inputs.next()
+    if (typeof input === 'string' || input.line === 'q') return lesson
+  }
+  return all.at(-1)!.lesson
+}
+
+async function review({ title, subtitle, review }: Chapter, { inputs }: Terminal): Promise<void> {
+  printText(`# ${title}: ${subtitle}${review.length > 0 ? '\n\nFirst, two questions about what you have built.' : ''}`)
+  for (const question of review) {
+    printReply(question, await ask(inputs, question))
+    printText(question.why)
+  }
+}
+
+function select(chapters: readonly Chapter[], word: string, records: LessonRecords): Lesson {
+  const all = chapters.flatMap(({ lessons }) => lessons)
+  const chapter = chapters.find(({ id }) => id === word)
+  const lesson = chapter
+    ? (nextLesson(chapter, records) ?? chapter.lessons[0])
+    : all.find(({ id }, at) => id === word || String(at + 1) === word)
+  if (lesson) return lesson
+  const names = chapters.map(({ id }) => id).join(', ')
+  throw new UsageError(
+    `There is no lesson "${word}". Lessons have the numbers 1 to ${all.length}, and the chapters are ${names}.`,
+  )
+}
