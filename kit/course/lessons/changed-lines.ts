@@ -9,17 +9,17 @@ export interface ChangedLine {
 const CHANGES: Readonly<Record<string, ChangedLine['change']>> = { '+': 'added', '-': 'removed', ' ': 'same' }
 const NO_CODE = /^\s*($|\/\/|\/\*|\*|import )/
 
-/** Each passage has changed lines, and a few lines around them. A line that is only indented anew counts as the same. */
-export function changedPassages(before: string, after: string): ChangedLine[][] {
-  const { hunks } = structuredPatch('', '', before, after, '', '', { context: 2, ignoreWhitespace: true })
+/** Each passage has changed lines, and a few lines around them. */
+export function changedPassages(before: string, after: string, ignoreWhitespace = false): ChangedLine[][] {
+  const { hunks } = structuredPatch('', '', before, after, '', '', { context: 2, ignoreWhitespace })
   return hunks.map(({ lines }) =>
     lines.flatMap((line) => (CHANGES[line[0]!] ? [{ change: CHANGES[line[0]!]!, text: line.slice(1) }] : [])),
   )
 }
 
-/** How many lines the learner writes, without comments, imports and empty lines. */
+/** How many lines the learner writes, without comments, imports, empty lines and lines that are only indented anew. */
 export function countNewLines(before: string, after: string): number {
-  return changedPassages(before, after)
+  return changedPassages(before, after, true)
     .flat()
     .filter(({ change, text }) => change === 'added' && !NO_CODE.test(text)).length
 }

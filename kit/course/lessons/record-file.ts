@@ -1,5 +1,5 @@
 /** The record of lessons in a folder of the kit. It is the same file as in the download of a page. */
-import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
+import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Chapter } from './lesson.ts'
 import { readChapters } from './read-chapters.ts'
@@ -61,6 +61,10 @@ export function placesInChapters(root: string): Map<string, string> {
 /** A crash in the middle leaves the old file. */
 function writeRecords(root: string, records: LessonRecords): void {
   const path = join(root, RECORD_FILE)
+  if (Object.keys(records).length === 0) {
+    rmSync(path, { force: true })
+    return
+  }
   writeFileSync(`${path}.${process.pid}`, recordText(records))
   renameSync(`${path}.${process.pid}`, path)
 }

@@ -70,7 +70,8 @@ export class SchedulerWorld extends FakeCluster {
       for (const pod of this.list<Pod>(resources.pods)) {
         if (pod.spec?.nodeName || pod.metadata.name === except) continue
         const node = this.list<Node>(resources.nodes).find(({ metadata }) => !this.#whyNot(pod, metadata.name))
-        if (node) return `The pod ${objectKey(pod)} has no node, although it fits on ${node.metadata.name}.`
+        const name = objectKey(pod).replace(/^default\//, '')
+        if (node) return `The pod ${name} has no node, although it fits on ${node.metadata.name}.`
       }
       return undefined
     }, withinMs)
