@@ -1474,16 +1474,16 @@
   hint: 2
   mistake: Pods are counted in a cache that lags, so they are created twice.
   file: small-controllers.ts
-  find: "if (own.length !== wanted) own ="
-  replace: "if (own.length < 0) own ="
+  find: "if (own.length !== wanted) {"
+  replace: "if (own.length < 0) {"
 - step: "4.18"
   name: creates-again-after-lost-answer
   caughtBy: a creation without an answer may or may not have happened
   hint: 2
   mistake: A creation without an answer is repeated, although it may have happened.
   file: small-controllers.ts
-  find: "{ metadata, spec: template?.spec })"
-  replace: "{ metadata, spec: template?.spec }).catch((error) => { if (error.name !== 'ConnectionError') throw error; count-- })"
+  find: "count++) await createPod(set)"
+  replace: "count++) await createPod(set).catch((error) => { if (error.name !== 'ConnectionError') throw error; count-- })"
 - step: "4.18"
   name: collects-by-its-cache
   caughtBy: an owner that is new is not gone
@@ -1502,8 +1502,8 @@
   name: counts-terminating-pods
   mistake: A pod that is being deleted still counts, so its replacement comes late.
   file: small-controllers.ts
-  find: "return !metadata?.deletionTimestamp && status"
-  replace: "return status"
+  find: "return !hasEnded && !metadata?.deletionTimestamp"
+  replace: "return !hasEnded"
 - step: "4.18"
   name: slice-in-order-of-cache
   caughtBy: at rest, nothing is written
@@ -1516,22 +1516,22 @@
   caughtBy: a Service gets a slice with its pods
   mistake: A Service selects the pods of other namespaces, too.
   file: small-controllers.ts
-  find: "metadata.namespace === namespace && matchesLabels"
-  replace: "matchesLabels"
+  find: "pod.metadata.namespace === namespace && "
+  replace: ""
 - step: "4.18"
   name: trusts-the-nodes-clock
   caughtBy: a node with a wrong clock is alive
   hint: 2
   mistake: The time in a Lease is compared with the controller's clock, so a node with a wrong clock is dead.
   file: small-controllers.ts
-  find: "if (silentChecks >= MAX_SILENT_CHECKS)"
+  find: "if (misses >= MAX_MISSES)"
   replace: "if (clock.now() - Date.parse(renewTime ?? '') > 40_000)"
 - step: "4.18"
   name: reads-heartbeats-in-its-cache
   caughtBy: controllers that hear nothing do not blame the nodes
   mistake: Heartbeats are read in a cache, so after an outage of the controller all nodes seem dead.
   file: small-controllers.ts
-  find: "const leases = await client.list<Lease>(resources.leases, { namespace: 'kube-node-lease' })"
+  find: "const leases = await client.list<Lease>(resources.leases, NODE_LEASES)"
   replace: |
     const own = checkNodes as { cached?: () => Stored<Lease>[] }
         own.cached ??= await loop.cache<Lease>(resources.leases)
@@ -1548,13 +1548,13 @@
   hint: 1
   mistake: A ReplicaSet that fails ends the pass, so the objects behind it are never synced.
   file: small-controllers.ts
-  find: "await Promise.all(objects.map((object) => loop.attempt(objectKey(object), () => sync(object))))"
+  find: "await Promise.all(objects.map(attempt))"
   replace: "for (const object of objects) await sync(object)"
 - step: "4.18"
   name: ignores-changed-ports
   mistake: Only the endpoints are compared, so a changed targetPort never reaches the slice.
   file: small-controllers.ts
-  find: "hasFields(slice, { endpoints, ports })"
+  find: "hasFields(slice, wanted)"
   replace: "hasFields(slice, { endpoints })"
 - step: "4.18"
   name: collects-for-any-kind
@@ -1572,20 +1572,20 @@
   name: deletes-without-uid
   mistake: A deletion has no precondition, so it can hit a new pod with the same name.
   file: small-controllers.ts
-  find: ", { preconditions: { uid, resourceVersion } }"
-  replace: ""
+  find: "{ preconditions: { uid, resourceVersion } }"
+  replace: "{}"
 - step: "4.18"
   name: endpoint-without-address
   mistake: A pod that has no address yet gets an endpoint, so a real API server refuses the slice.
   file: small-controllers.ts
-  find: "isActive(pod) && pod.status?.podIP"
-  replace: "isActive(pod)"
+  find: " && pod.status?.podIP"
+  replace: ""
 - step: "4.18"
   name: evacuates-only-once
   mistake: Pods are deleted only when the node is marked, so a crash in between leaves them on the dead node.
   file: small-controllers.ts
-  find: "if (silentChecks >= MAX_SILENT_CHECKS)"
-  replace: "if (silentChecks >= MAX_SILENT_CHECKS && isReady(node))"
+  find: "if (misses >= MAX_MISSES)"
+  replace: "if (misses >= MAX_MISSES && isReady(node))"
 - step: "4.19"
   name: definition-only-created
   mistake: Creates the definition if it is missing, and never corrects it.

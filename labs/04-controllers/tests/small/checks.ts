@@ -56,7 +56,7 @@ export function isReady(object: Pod | Node | undefined): boolean {
   return readyOf(object) === 'True'
 }
 
-function readyOf(object: Pod | Node | undefined): string {
+export function readyOf(object: Pod | Node | undefined): string {
   return object?.status?.conditions?.find(({ type }) => type === 'Ready')?.status ?? 'missing'
 }
 

@@ -60,6 +60,10 @@ export class Kubelets {
     this.#world.change<Node>(resources.nodes, name, (node) => Object.assign(node, { status: { conditions: READY } }))
   }
 
+  isAlive(name: string): boolean {
+    return this.#alive.has(name)
+  }
+
   /** For how long the node has sent no heartbeat. */
   silenceMs(name: string): number {
     return this.#world.elapsedMs - this.#lastSignMs.get(name)!

@@ -74,5 +74,6 @@ function mayBeDead({ kubelets }: ControllersWorld, node: string): boolean {
 }
 
 function describeSilence({ kubelets }: ControllersWorld, node: string): string {
-  return `it has been silent for only ${Math.round(kubelets.silenceMs(node) / 1000)} seconds`
+  const seconds = Math.round(kubelets.silenceMs(node) / 1000)
+  return `it has been silent for only ${seconds} ${seconds === 1 ? 'second' : 'seconds'}`
 }

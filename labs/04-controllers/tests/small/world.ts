@@ -1,9 +1,9 @@
 /** The world of the small controllers: nodes with their kubelets, and a user who creates ReplicaSets and Services. */
 import type { EndpointSlice, Node, Pod, ReplicaSet, Service, ServiceSpec, Stored } from '#kit/api/objects.ts'
 import { controllerOf, objectKey } from '#kit/api/objects.ts'
-import { resources } from '#kit/api/resources.ts'
+import { type Resource, resources } from '#kit/api/resources.ts'
 import type { Context } from '#kit/contracts/component-context.ts'
-import { FakeCluster } from '#simulation/judge/fake-cluster.ts'
+import { type Change, FakeCluster } from '#simulation/judge/fake-cluster.ts'
 import type { Judge } from '#simulation/judge/judge.ts'
 import type { scenesIn } from '#simulation/judge/scenes.ts'
 import { isActive, whyNotEvacuated, whyWrongPods, whyWrongSlices, whyWrongStatus } from './checks.ts'
@@ -21,15 +21,18 @@ const POD_SPEC = { containers: [{ name: 'web', image: 'demo', ports: [{ name: 'h
 
 export class ControllersWorld extends FakeCluster {
   readonly kubelets: Kubelets
+  /** The objects whose write has broken a rule. */
+  readonly wrongUids = new Set<string>()
+  /** A lesson may let the scene go on for a while, to show where the mistake leads. */
+  onWrongWrite = (problem: string): void => this.judge.report(problem)
 
   constructor(judge: Judge, controllers: Controllers) {
     super(judge, (context) => judge.start(controllers, context))
     this.kubelets = new Kubelets(this)
     this.addNode('node-1')
-    const report = (problem: string | undefined) => problem && judge.report(problem)
-    this.onChange<Pod>(resources.pods, (change) => change.isYours && report(podProblem(this, change)))
-    this.onChange<Node>(resources.nodes, (change) => change.isYours && report(nodeProblem(this, change)))
-    this.onChange<EndpointSlice>(resources.endpointSlices, (change) => change.isYours && report(sliceProblem(change)))
+    this.#checkWrites<Pod>(resources.pods, (change) => podProblem(this, change))
+    this.#checkWrites<Node>(resources.nodes, (change) => nodeProblem(this, change))
+    this.#checkWrites<EndpointSlice>(resources.endpointSlices, sliceProblem)
   }
 
   /** The node sends heartbeats. Its clock is wrong by `clockErrorMs`. */
@@ -100,6 +103,15 @@ export class ControllersWorld extends FakeCluster {
   /** Waits until a dead node is marked as such, and its pods are being deleted. */
   evacuated(name: string, withinMs = MAX_SILENCE_MS): Promise<void> {
     return this.judge.eventually(() => whyNotEvacuated(this, name), withinMs)
+  }
+
+  #checkWrites<T>(resource: Resource, problemOf: (change: Change<T>) => string | undefined): void {
+    this.onChange<T>(resource, (change) => {
+      const problem = change.isYours && problemOf(change)
+      if (!problem) return
+      this.wrongUids.add((change.after ?? change.before)!.metadata.uid)
+      this.onWrongWrite(problem)
+    })
   }
 }
 

@@ -1,0 +1,19 @@
+/** What the controllers' lessons run: the scenes of step 4.18, a few simpler ones, and the picture. */
+import type { ChapterProgram } from '#course/lessons/play-lesson.ts'
+import { scenesIn } from '#simulation/judge/scenes.ts'
+import { stagesOf } from '../../tests/small/stages.ts'
+import { type Controllers, ControllersWorld } from '../../tests/small/world.ts'
+import { draw } from './draw.ts'
+import { nodeScenes } from './node-scenes.ts'
+import { replicaSetScenes } from './replica-set-scenes.ts'
+import { serviceScenes } from './service-scenes.ts'
+
+export const program: ChapterProgram<{ runControllers: Controllers }, ControllersWorld> = {
+  entry: 'runControllers',
+  stepScenes: ({ runControllers }) => Object.values(stagesOf(runControllers)).flat(),
+  lessonScenes({ runControllers }) {
+    const scene = scenesIn((judge) => new ControllersWorld(judge, runControllers))
+    return [...replicaSetScenes(scene), ...serviceScenes(scene), ...nodeScenes(scene)]
+  },
+  draw,
+}
