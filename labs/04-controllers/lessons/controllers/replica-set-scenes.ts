@@ -114,7 +114,7 @@ export function addWithPods(world: ControllersWorld, name: string, replicas: num
   return set
 }
 
-/** Lets time pass. One pod too many fails the scene, but it goes on until there are `limit`, so that one can see them come. */
+/** Lets time pass. One pod too many fails the scene, but it goes on until there are `limit`, to show them coming. */
 async function watchForSurplus(world: ControllersWorld, set: Stored<ReplicaSet>, limit: number, ms: number) {
   const { judge, onWrongWrite } = world
   const startMs = world.elapsedMs

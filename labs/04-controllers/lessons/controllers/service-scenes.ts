@@ -30,7 +30,7 @@ export function serviceScenes(scene: DefineScene): Scene[] {
       scenario:
         'Three pods have the label app=web. One is in another namespace, and one has no address yet. ' +
         'The Service manual has no selector.',
-      rule: 'Select only pods in the namespace of the Service that have an address. Leave a Service without a selector alone.',
+      rule: 'Select only pods of the same namespace that have an address. Leave a Service without a selector alone.',
       async play(world, judge) {
         for (const key of ['a', 'shop/b']) world.addPod(key)
         world.kubelets.areNewPodsPending = true
