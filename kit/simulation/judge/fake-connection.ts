@@ -130,7 +130,8 @@ export function isWrite({ verb }: SeenRequest): boolean {
 
 /** "create the binding of Pod web-1" */
 export function sentenceOf({ verb, resource, name, subresource }: SeenRequest): string {
-  const object = name ? `${resource?.kind} ${name}` : `a ${resource?.kind}`
+  const kind = String(resource?.kind)
+  const object = name ? `${kind} ${name}` : `${/^[AEIOU]/.test(kind) ? 'an' : 'a'} ${kind}`
   return subresource ? `${verb} the ${subresource} of ${object}` : `${verb} ${object}`
 }
 

@@ -1,6 +1,7 @@
 /** Scenes about ReplicaSets that only the lessons use. Each shows one thing, and ends soon. */
 import type { Pod, ReplicaSet, Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
+import type { Caller } from '#simulation/judge/judge.ts'
 import type { Scene } from '#simulation/judge/scenes.ts'
 import { isReady } from '../../tests/small/checks.ts'
 import { EXPECTATIONS, REPLICA_SET } from '../../tests/small/sources.ts'
@@ -118,9 +119,9 @@ export function addWithPods(world: ControllersWorld, name: string, replicas: num
 async function watchForSurplus(world: ControllersWorld, set: Stored<ReplicaSet>, limit: number, ms: number) {
   const { judge, onWrongWrite } = world
   const startMs = world.elapsedMs
-  let firstProblem: string | undefined
+  let first: { problem: string; caller: Caller } | undefined
   world.onWrongWrite = (problem) => {
-    firstProblem ??= problem
+    first ??= { problem, caller: world.requests.findLast(({ verb }) => verb === 'create')?.caller }
     const count = world.list<Pod>(resources.pods).length
     if (count < limit) return
     const seconds = ((world.elapsedMs - startMs) / 1000).toFixed(1)
@@ -129,6 +130,6 @@ async function watchForSurplus(world: ControllersWorld, set: Stored<ReplicaSet>,
     )
   }
   await judge.run(ms)
-  if (firstProblem) judge.fail(firstProblem)
+  if (first) judge.fail(first.problem, first.caller)
   world.onWrongWrite = onWrongWrite
 }

@@ -38,7 +38,9 @@ export function whyWrongSlices(world: ControllersWorld, service: Stored<Service>
   const found = listOf(slices.flatMap(targetsInSlice))
   const wanted = listOf(targetsOfService(world, service))
   if (found === wanted) return undefined
-  return `${about} lead to ${found}. The ready pods of ${objectKey(service)} are at ${wanted}.`
+  const key = objectKey(service)
+  if (slices.length === 0) return `No EndpointSlice in the namespace of ${key} has the label ${SERVICE_LABEL}=${name}.`
+  return `The slices of ${key} lead to ${found}. Its active, ready pods are at ${wanted}.`
 }
 
 export function whyNotEvacuated(world: ControllersWorld, name: string): string | undefined {

@@ -53,7 +53,9 @@ function deletionProblem(world: ControllersWorld, pod: Stored<Pod>): string | un
   const node = pod.spec?.nodeName
   if (!isActive(pod) || (node && mayBeDead(world, node))) return undefined
   const deleted = `You have deleted the pod ${objectKey(pod)}`
-  const alive = node ? ` Its node is ${node}, and ${describeSilence(world, node)}.` : ''
+  // Controllers that never read a heartbeat cannot have taken the node for dead.
+  const readsHeartbeats = world.requests.some(({ resource }) => resource === resources.leases)
+  const alive = node && readsHeartbeats ? ` Its node is ${node}, and ${describeSilence(world, node)}.` : ''
   const owner = controllerOf(pod)
   if (!owner) return `${deleted}, which belongs to no ReplicaSet.${alive}`
   if (owner.kind !== 'ReplicaSet') return `${deleted}. Its owner is the ${owner.kind} ${owner.name}, which exists.`
