@@ -58,6 +58,7 @@ const slowSimulations = [
   'kit/verification/small/others-in-big-cluster.test.ts',
   'kit/incidents/components/components.test.ts',
   'kit/simulation/cluster.test.ts',
+  'kit/simulation/rules/valid-manifests.test.ts',
   'kit/simulation/terminal/terminal.test.ts',
   'kit/verification/controllers/polling-operator.test.ts',
   'kit/verification/soak/simulation.test.ts',

@@ -41,8 +41,12 @@ export interface ApiServer {
   readonly process: Process
   /** The kinds that it serves now, with custom ones. */
   kinds?(): readonly KindRow[]
-  /** Never rejects. It may change the call's body. */
-  serve(call: ApiCall, identity: Identity): Promise<Answer>
+  /**
+   * Never rejects. It may change the call's body.
+   *
+   * @param userAgent the field manager of a write that names none
+   */
+  serve(call: ApiCall, identity: Identity, userAgent?: string): Promise<Answer>
 }
 
 export interface ApiServerOptions {
@@ -128,8 +132,8 @@ export function serveInMemory(
     return document
   }
 
-  async function answer(call: Omit<Request, 'type'>, certificate: Identity): Promise<Answer> {
-    const response = await handle(requestOf(call, { certificate, impersonate: call.impersonate }))
+  async function answer(call: Omit<Request, 'type'>, certificate: Identity, userAgent?: string): Promise<Answer> {
+    const response = await handle({ ...requestOf(call, { certificate, impersonate: call.impersonate }), userAgent })
     if (response.kind === 'document') return found(documentAt(call))
     if (response.kind === 'stream' && response.operation === 'log') {
       return found(await reach(response.node.address).containerLog(response, options.journal.objectsOf(resources.pods)))
@@ -156,8 +160,8 @@ export function serveInMemory(
   return {
     process,
     kinds,
-    serve: (call, identity) =>
-      answer(call, identity).catch((error: unknown): Answer => {
+    serve: (call, identity, userAgent) =>
+      answer(call, identity, userAgent).catch((error: unknown): Answer => {
         const status = toStatusError(error).toStatus()
         return { kind: 'object', code: status.code, object: { ...status } }
       }),

@@ -6,7 +6,7 @@
 import { DNS_SERVICE, dnsEndpoints } from '#cluster/cluster-services.ts'
 import { IDENTITIES } from '#cluster/component-list.ts'
 import type { RaftStatus } from '#etcd/given/raft/messages.ts'
-import type { ApiObject, Node, Stored } from '#kit/api/objects.ts'
+import type { ApiObject, CustomResourceDefinition, Node, Stored } from '#kit/api/objects.ts'
 import { type Resource, resources } from '#kit/api/resources.ts'
 import { type Status, StatusError } from '#kit/api/status-error.ts'
 import { type ApiCall, createRestClient } from '#kit/client/rest-client.ts'
@@ -28,10 +28,13 @@ import type { Move, MoveResult, Request, Response } from './moves.ts'
 import { copy, type Link } from './network.ts'
 import { type ClusterOptions, Parts } from './parts.ts'
 import { Process } from './process.ts'
+import type { Refusal } from './refusals.ts'
 
 /** For a start, and for the answer to a request. */
 const TIMEOUT_MS = 30_000
 const DNS_PORT = 10_053
+const BUILT_IN_GROUPS = new Set(Object.values(resources).map(({ group }) => group))
+const BUILT_IN_PLURALS = new Set(Object.values(resources).map(({ plural }) => plural))
 
 /** Resolves when the cluster is ready, or has had 30 simulated seconds for it. */
 export async function createCluster(options: ClusterOptions = {}): Promise<SimulatedCluster> {
@@ -110,6 +113,16 @@ export class SimulatedCluster {
     return this.#parts.components.map(({ status }) => status)
   }
 
+  /** The names of the components that the option `components` has added, such as an operator. */
+  get addedComponents(): readonly string[] {
+    return this.#parts.addedComponents
+  }
+
+  /** The requests that the API server has refused at their last attempt. */
+  get refusals(): readonly Refusal[] {
+    return this.#parts.refusals.all()
+  }
+
   get isSmall(): boolean {
     return this.#parts.isSmall
   }
@@ -131,11 +144,13 @@ export class SimulatedCluster {
 
   /** What is stored now. It takes no time and is no move. Do not change the objects. */
   list<T = ApiObject>(resource: Resource, namespace?: string): Stored<T>[] {
+    this.#demandServed(resource)
     const all = [...this.#parts.journal.objectsOf(resource).values()]
     return (namespace ? all.filter(({ metadata }) => metadata.namespace === namespace) : all) as Stored<T>[]
   }
 
   get<T = ApiObject>(resource: Resource, name: string, namespace = 'default'): Stored<T> | undefined {
+    this.#demandServed(resource)
     return this.#parts.objects.get<T>(resource, name, namespace)
   }
 
@@ -211,6 +226,27 @@ export class SimulatedCluster {
   /** Ends all components. A cluster holds no real timer or socket, so it may also just be dropped. */
   async stop(): Promise<void> {
     await this.play({ type: 'stop', component: '*' })
+  }
+
+  /** Without this check, a test that misspells a kind would find no objects, and might pass for that reason. */
+  #demandServed({ group, plural, kind, namespaced }: Resource): void {
+    if (BUILT_IN_GROUPS.has(group) && BUILT_IN_PLURALS.has(plural)) return
+    const name = `${plural}.${group}`
+    const definition = this.get<CustomResourceDefinition>(resources.customResourceDefinitions, name)
+    if (definition) {
+      if ((definition.spec.scope === 'Namespaced') === namespaced) return
+      throw new Error(
+        `${kind} has the scope ${definition.spec.scope}. Pass { namespaced: ${!namespaced} } to customResource.`,
+      )
+    }
+    // The objects of a definition that was deleted may still be asked for.
+    if (this.journal.writes.some((write) => write.name === name)) return
+    if (this.kinds.some(({ resource }) => resource.group === group && resource.plural === plural)) return
+    const defined = this.list(resources.customResourceDefinitions).map(({ metadata }) => metadata.name)
+    throw new Error(
+      `This cluster does not serve ${name}. Apply its CustomResourceDefinition first, or pass the right plural to ` +
+        `customResource. The custom resources are: ${defined.join(', ') || 'none'}.`,
+    )
   }
 
   #inTurn<T>(play: () => Promise<T>): Promise<T> {

@@ -1,7 +1,7 @@
 /** A component over all its lives: it is started, crashes, and is started again, as the supervisor of `npm start` does it. */
 import type { Timer } from '#kit/contracts/clock.ts'
 import { logStack } from '#kit/contracts/component-end.ts'
-import type { Log } from '#kit/contracts/log.ts'
+import { describeError, type Log } from '#kit/contracts/log.ts'
 import type { EventLoop } from './event-loop.ts'
 import type { Link } from './network.ts'
 import { Process } from './process.ts'
@@ -13,6 +13,8 @@ export interface ComponentStatus {
   readonly node?: string | undefined
   readonly state: 'running' | 'paused' | 'down'
   readonly restarts: number
+  /** The last error that has ended it. The time counts from the start of the cluster. */
+  readonly failure?: { readonly atMs: number; readonly message: string }
 }
 
 export interface ComponentOptions extends Pick<ComponentStatus, 'name' | 'program' | 'node'> {
@@ -38,6 +40,7 @@ export class Component {
   readonly #options: ComponentOptions
   #process: Process | undefined
   #starts = 0
+  #failure: ComponentStatus['failure']
   /** The restart, or the end of the pause. */
   #timer: Timer | undefined
 
@@ -50,7 +53,14 @@ export class Component {
 
   get status(): ComponentStatus {
     const { name, program, node } = this.#options
-    return { name, program, node, state: this.#process?.state ?? 'down', restarts: Math.max(0, this.#starts - 1) }
+    return {
+      name,
+      program,
+      node,
+      state: this.#process?.state ?? 'down',
+      restarts: Math.max(0, this.#starts - 1),
+      ...(this.#failure && { failure: this.#failure }),
+    }
   }
 
   /** Starts it if it is down, and wakes it if it is paused. */
@@ -87,7 +97,8 @@ export class Component {
 
   #end(process: Process, error: unknown): void {
     if (process.state === 'down') return
-    const { log, logsStack } = this.#options
+    const { loop, log, logsStack } = this.#options
+    this.#failure = { atMs: loop.elapsedMs, message: describeError(error) }
     log.error(logsStack ? 'has ended' : 'could not start', error)
     if (logsStack) logStack(log, error)
     this.crash(RETRY_MS)

@@ -1,5 +1,6 @@
 /** Carries out the faults of `moves.ts`, and ends them when their time is over. */
 import type { Timer } from '#kit/contracts/clock.ts'
+import { checkFields } from './check-move.ts'
 import type { Component } from './component.ts'
 import type { Machine } from './machine.ts'
 import type { Fault } from './moves.ts'
@@ -18,6 +19,7 @@ export class Faults {
 
   /** Throws if the fault is unknown, or names something that the cluster does not have. Otherwise returns how to begin it. */
   prepare(fault: Fault): () => unknown {
+    checkFields(fault)
     switch (fault.type) {
       case 'crash':
         return this.#forEach(fault, (component) =>

@@ -17,6 +17,7 @@ import type { Answer, ApiServer } from './api-server.ts'
 import type { EventLoop, Origin } from './event-loop.ts'
 import type { NetworkFaults } from './moves.ts'
 import type { Process } from './process.ts'
+import { nameInBody, type Refusals } from './refusals.ts'
 
 const MAX_LATENCY_MS = 4
 /** After this time, a client gives up on a message that was lost. */
@@ -28,6 +29,8 @@ export interface LinkOptions {
   readonly identity: Identity
   /** Without it, messages take no time. */
   readonly random?: Random
+  /** It is told of every answer. */
+  readonly refusals?: Refusals
   /** Undefined while none is serving. */
   server(): ApiServer | undefined
 }
@@ -63,15 +66,17 @@ export class Link {
 
   /** Rejects with a ConnectionError if there is no answer. */
   send(process: Process, call: ApiCall, controller?: string): Promise<Answer> {
-    const { loop, name } = this.#options
+    const { loop, refusals } = this.#options
     const { origin } = loop
     const sent = copy(call)
-    const request = { by: name, controller, method: call.method, path: call.path }
+    const name = nameInBody(call)
+    const request = { by: this.#options.name, controller, method: call.method, path: call.path }
     return new Promise((resolve, reject) => {
       const fail = (why: string, delayMs: number) =>
         process.plan(delayMs, origin, () => reject(new ConnectionError(`${call.method} ${call.path}: ${why}`)))
       const reply = (answer: Answer | undefined) => {
         if (!answer) return fail('the API server does not run', this.#latency())
+        refusals?.note({ ...request, name }, answer)
         const isLost = this.isCut || this.#happens(this.faults.lostAnswers) || process.state === 'down'
         if (!isLost) return process.plan(this.#latency(), origin, () => resolve(answer))
         if (answer.kind === 'watch') answer.stop()
@@ -147,7 +152,7 @@ export class Link {
     }
     const withdraw = server.process.onEnd(() => then(undefined))
     server.process.plan(0, origin, async () => {
-      const answer = await server.serve(call, this.#options.identity)
+      const answer = await server.serve(call, this.#options.identity, this.#options.name)
       origin.request = undefined
       withdraw()
       if (server.process.state !== 'down') then(answer)

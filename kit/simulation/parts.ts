@@ -28,6 +28,7 @@ import { MAX_NODES, Machine, type MachineSize } from './machine.ts'
 import { Link } from './network.ts'
 import { Process } from './process.ts'
 import { CLIENT_PROGRAMS, type ComponentContext, type StartComponent } from './programs.ts'
+import { Refusals } from './refusals.ts'
 import { seededEntropy, seededRandom } from './seeded-entropy.ts'
 import { startSmallApiServer } from './small/api-server.ts'
 import { SmallEtcd } from './small/etcd.ts'
@@ -68,6 +69,7 @@ export interface ClusterOptions {
 export class Parts {
   readonly loop = new EventLoop()
   readonly logs = new Logs(this.loop)
+  readonly refusals = new Refusals(this.loop)
   readonly journal: Recorder
   readonly etcd: Etcd | SmallEtcd
   readonly machines: readonly Machine[]
@@ -82,6 +84,7 @@ export class Parts {
         | undefined,
   }
   readonly components: readonly Component[]
+  readonly addedComponents: readonly string[]
   /** Undefined while it does not serve. */
   server: ApiServer | undefined
   /** Undefined while the name server does not answer. */
@@ -122,6 +125,7 @@ export class Parts {
     const added = Object.keys(options.components ?? {})
       .filter((key) => !listed.some(({ name, program }) => key === name || key === program))
       .map((name) => ({ name, program: name }))
+    this.addedComponents = added.map(({ name }) => name)
     this.components = [...listed, ...added].map((entry) => this.#create(entry))
   }
 
@@ -136,7 +140,8 @@ export class Parts {
 
   linkFor(name: string, identity: Identity, isInstant = false): Link {
     const random = isInstant ? undefined : seededRandom(this.seed, `network of ${name}`)
-    return new Link({ loop: this.loop, name, identity, ...(random && { random }), server: () => this.server })
+    const { loop, refusals } = this
+    return new Link({ loop, refusals, name, identity, ...(random && { random }), server: () => this.server })
   }
 
   #create(entry: Entry): Component {

@@ -42,11 +42,11 @@ export function customResource(
   return { ...resource(apiVersion, kind, 'namespaced'), ...others }
 }
 
-/** Source: apimachinery `pkg/api/meta/restmapper.go` (UnsafeGuessKindToResource). */
+/** The regular plural of English: policies, gateways, sandboxes. */
 function pluralOf(singular: string): string {
   if (singular === 'endpoints') return singular
-  if (singular.endsWith('s')) return `${singular}es`
-  return singular.endsWith('y') ? `${singular.slice(0, -1)}ies` : `${singular}s`
+  if (/(s|x|z|ch|sh)$/.test(singular)) return `${singular}es`
+  return /[^aeiou]y$/.test(singular) ? `${singular.slice(0, -1)}ies` : `${singular}s`
 }
 
 function admission(kind: string): Resource {

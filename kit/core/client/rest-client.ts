@@ -8,7 +8,6 @@ import type {
   ListOptions,
   ObjectList,
   ObjectRef,
-  PatchType,
   WatchEvent,
   WatchOptions,
 } from '../contracts/api-client.ts'
@@ -64,8 +63,10 @@ export function createRestClient({ call, watch, close }: Transport): ApiClient {
       return call({ method: 'PUT', path, body: withType(resource, object) })
     },
 
-    patch: (resource, ref, contentType: PatchType, body) =>
-      call({ method: 'PATCH', path: resourcePath(resource, ref), body, contentType }),
+    patch(resource, ref, contentType, body, options) {
+      const query = options && { fieldManager: options.fieldManager, force: options.force ? 'true' : undefined }
+      return call({ method: 'PATCH', path: resourcePath(resource, ref), body, contentType, ...(query && { query }) })
+    },
 
     async delete(resource, ref, options: DeleteOptions = {}) {
       const body = { kind: 'DeleteOptions', apiVersion: 'v1', ...options }

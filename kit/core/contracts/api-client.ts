@@ -42,6 +42,16 @@ export type PatchType =
   | 'application/merge-patch+json'
   | 'application/strategic-merge-patch+json'
 
+/** Server-side apply. The patch is an object with `apiVersion`, `kind`, and all fields that its manager wants to own. */
+export type ApplyPatchType = 'application/apply-patch+yaml'
+
+export interface PatchOptions {
+  /** The writer's name in `managedFields`. An apply needs it. */
+  readonly fieldManager?: string
+  /** An apply takes fields from other managers, where it would otherwise be refused with a conflict. */
+  readonly force?: boolean
+}
+
 export interface DeleteOptions {
   readonly gracePeriodSeconds?: number
   readonly propagationPolicy?: 'Background' | 'Foreground' | 'Orphan'
@@ -55,7 +65,13 @@ export interface ApiClient {
   create<T = ApiObject>(resource: Resource, object: T, ref?: Partial<ObjectRef>): Promise<Stored<T>>
   /** PUT; namespace, name and resourceVersion are taken from the object. */
   update<T = ApiObject>(resource: Resource, object: T, subresource?: string): Promise<Stored<T>>
-  patch<T = ApiObject>(resource: Resource, ref: ObjectRef, type: PatchType, patch: unknown): Promise<Stored<T>>
+  patch<T = ApiObject>(
+    resource: Resource,
+    ref: ObjectRef,
+    type: PatchType | ApplyPatchType,
+    patch: unknown,
+    options?: PatchOptions,
+  ): Promise<Stored<T>>
   delete(resource: Resource, ref: ObjectRef, options?: DeleteOptions): Promise<void>
   /**
    * Ends (without an error) when the server ends it, throws StatusError `Expired` when the resourceVersion is compacted.

@@ -1,14 +1,19 @@
-/** All rules. If several are broken at once, the first one in its list is reported, so causes come before their effects. */
+/**
+ * All rules. If several are broken at once, the first one in its list is reported, so causes come before their effects.
+ */
 import { replicasFollowLoad } from './autoscalers.ts'
 import { concurrencyPolicy, oneJobPerTime, scheduleIsKept } from './cron-jobs.ts'
 import { daemonSetsAreComplete, daemonsStayAvailable, oneDaemonPerNode } from './daemon-sets.ts'
-import { maxSurge, maxUnavailable, replicaCount, replicaSetsAreComplete, rolloutsEnd } from './deployments.ts'
+import { maxSurge, maxUnavailable, rolloutsEnd } from './deployments.ts'
 import { disruptionBudget, nodesRecover, silentNodes, taintEviction, taintsOfUsers } from './disruptions.ts'
+import { collectsOnlyGarbage, dependentsFirst, nothingIsLeft } from './garbage.ts'
 import { countedBeforeReleased, jobsEnd, parallelism, podsCountOnce } from './jobs.ts'
 import { names } from './names.ts'
 import { networkPolicies } from './network-policies.ts'
-import { adoption, collectsOnlyGarbage, deletesOnlyOwn, dependentsFirst, nothingIsLeft } from './ownership.ts'
-import { containersStopFirst, gracefulTermination, podLifecycle, podsRun, uniqueAddresses } from './pods.ts'
+import { adoption, deletesOnlyOwn, ownersShareNamespace } from './ownership.ts'
+import { podLifecycle } from './pod-lifecycle.ts'
+import { containersStopFirst, gracefulTermination, podsRun, uniqueAddresses } from './pods.ts'
+import { replicaCount, replicaSetsAreComplete } from './replica-sets.ts'
 import { onlyServiceRules, servicesLeadToPods } from './routes.ts'
 import type { EndRule, WriteRule } from './rule.ts'
 import { nodeCapacity, nodeMatches, podAffinity, podsAreScheduled, preemption } from './scheduling.ts'
@@ -22,6 +27,7 @@ export const WRITE_RULES: readonly WriteRule[] = [
   nodeMatches,
   podAffinity,
   preemption,
+  ownersShareNamespace,
   deletesOnlyOwn,
   adoption,
   collectsOnlyGarbage,

@@ -11,7 +11,9 @@ const TOLERANCE = 0.1
 export const replicasFollowLoad: EndRule = {
   name: 'replicas-follow-load',
   statement: 'An autoscaled Deployment has the replicas that its load asks for, within minReplicas and maxReplicas',
-  exception: 'Zero replicas switch the autoscaler off.',
+  exception:
+    'Zero replicas switch the autoscaler off. The rule knows only the load for one target of CPU utilization, ' +
+    'and for a behavior that disables no direction; otherwise, it judges only the limits.',
   keptBy: [
     '04-controllers/workloads/autoscaler.ts#proposedReplicas',
     '04-controllers/workloads/autoscaler.ts#stabilized',
@@ -19,25 +21,26 @@ export const replicasFollowLoad: EndRule = {
   ],
   *check({ cluster }) {
     for (const { metadata, spec } of cluster.list<HorizontalPodAutoscaler>(resources.horizontalPodAutoscalers)) {
-      const { scaleTargetRef, minReplicas = 1, maxReplicas, metrics = [] } = spec!
+      const { scaleTargetRef, minReplicas = 1, maxReplicas, metrics = [], behavior } = spec!
       const deployment = cluster.get<Deployment>(resources.deployments, scaleTargetRef.name, metadata.namespace)
       const replicas = deployment?.spec?.replicas
       if (scaleTargetRef.kind !== 'Deployment' || !deployment || !replicas) continue
       const { readyReplicas, replicas: existing } = deployment.status ?? {}
       // Pods that are not ready have no load that could be measured.
       const isMeasured = readyReplicas === replicas && existing === replicas && metrics.length === 1
-      const ratio = isMeasured ? loadRatio(deployment, metrics[0]?.resource) : 1
+      const isRestricted = [behavior?.scaleUp, behavior?.scaleDown].some((rules) => rules?.selectPolicy === 'Disabled')
+      const ratio = isMeasured && !isRestricted ? loadRatio(deployment, metrics[0]?.resource) : 1
       const wanted = Math.abs(ratio - 1) > TOLERANCE ? Math.ceil(replicas * ratio) : replicas
       const allowed = Math.min(maxReplicas, Math.max(minReplicas, wanted))
-      if (allowed !== replicas)
-        yield problem(deployment, `has ${replicas} replicas, and should be scaled to ${allowed}`)
+      if (allowed === replicas) continue
+      yield problem(deployment, `has ${replicas} replicas, and should be scaled to ${allowed}`)
     }
   },
 }
 
 type Metric = { readonly name: string; readonly target: { readonly averageUtilization?: number | undefined } }
 
-/** The load of a pod divided by its target. 1 for a metric that this rule does not know. */
+/** The load of a pod divided by its target. The result is 1 for a metric that this rule does not know. */
 function loadRatio({ spec }: Deployment, metric: Metric | undefined): number {
   const [container, another] = spec?.template.spec?.containers ?? []
   const request = container?.resources?.requests?.cpu

@@ -4,11 +4,15 @@ import { resources } from '#kit/api/resources.ts'
 import { localTime } from '#kit/cron/local-time.ts'
 import { parseSchedule } from '#kit/cron/schedule.ts'
 import { isOver } from './jobs.ts'
-import { type EndRule, nameOf, problem, type WriteRule } from './rule.ts'
+import { type EndRule, EXCUSED, nameOf, problem, type WriteOf, type WriteRule } from './rule.ts'
+import { expectationsOf, IMPOSSIBLE, judgeByViews, type View } from './views.ts'
 
 const MINUTE_MS = 60_000
 /** The controller has this long to start a Job. */
 const START_MS = 5_000
+const SCHEDULED_TIME = 'batch.kubernetes.io/cronjob-scheduled-timestamp'
+
+const startsJob = ({ before, controller }: WriteOf<Job>) => !before && controller === 'cronjob'
 
 export const concurrencyPolicy: WriteRule<Job> = {
   name: 'concurrency-policy',
@@ -16,55 +20,59 @@ export const concurrencyPolicy: WriteRule<Job> = {
   exception: 'A controller that fails between the creation of a Job and its own status can lose sight of that Job.',
   keptBy: ['04-controllers/workloads/cron-job.ts#cronStep'],
   resource: 'jobs',
-  check(write, { history, faults }) {
-    if (write.before || write.controller !== 'cronjob') return undefined
-    const cronJob = history.controllerOf<CronJob>(write.after!, 'CronJob')
-    if (!cronJob || faults.isBehind(write.by) || history.hasMissed(write, cronJob, ({ spec }) => spec)) return undefined
-    if (cronJob.spec?.suspend) return `${nameOf(cronJob)} is suspended, and started ${write.name}`
-    const isRunning = (job: Stored<Job>) =>
-      job.metadata.name !== write.name &&
-      !isOver(job) &&
-      !job.metadata.deletionTimestamp &&
-      cronJob.status?.active?.some(({ uid }) => uid === job.metadata.uid)
-    const running = history.controlledBy<Job>(cronJob, 'Job').find(isRunning)
-    if (!running || cronJob.spec?.concurrencyPolicy === 'Allow') return undefined
-    return `${nameOf(cronJob)} started ${write.name} while ${running.metadata.name} runs`
+  appliesTo: startsJob,
+  check(write, evidence) {
+    const judge = (view: View) => {
+      const cronJob = view.controllerOf<CronJob>(write.after, 'CronJob')
+      if (!cronJob) return IMPOSSIBLE
+      if (cronJob.spec?.suspend) return `${nameOf(cronJob)} is suspended, and started ${write.name}`
+      if (cronJob.spec?.concurrencyPolicy === 'Allow') return undefined
+      const isListed = (job: Stored<Job>) => cronJob.status?.active?.some(({ uid }) => uid === job.metadata.uid)
+      const running = view
+        .controlledBy<Job>(cronJob, 'Job')
+        .find((job) => isListed(job) && !isOver(job) && !job.metadata.deletionTimestamp)
+      return running && `${nameOf(cronJob)} started ${write.name} while ${running.metadata.name} runs`
+    }
+    return judgeByViews(write, evidence, judge, { remembers: expectationsOf(write) })
   },
 }
 
 export const oneJobPerTime: WriteRule<Job> = {
   name: 'one-job-per-time',
   statement:
-    'A CronJob names a Job after its scheduled minute, so that no minute gets two, and starts only the last one that is due',
+    'A CronJob names a Job after its minute, so that no minute gets two, and starts only the last one that is due',
+  exception: 'A late request can start a Job when the next one is already due.',
   keptBy: [
     '04-controllers/workloads/cron-job.ts#cronStep',
     '04-controllers/workloads/cron-job.ts#nextTime',
     '04-controllers/workloads/cron-job.ts#latestDue',
   ],
   resource: 'jobs',
-  check(write, { cluster, history, faults }) {
-    const { before, after: job, controller, name } = write
-    if (before || !job || controller !== 'cronjob') return undefined
-    const time = job.metadata.annotations?.['batch.kubernetes.io/cronjob-scheduled-timestamp']
+  appliesTo: startsJob,
+  check(write, evidence) {
+    const job = write.after!
+    const nowMs = evidence.cluster.clock.now()
+    const time = job.metadata.annotations?.[SCHEDULED_TIME]
     const scheduledMs = Date.parse(time ?? '')
-    if (scheduledMs > cluster.clock.now()) return `${nameOf(job)} was started before its time, ${time}`
-    if (!name.endsWith(`-${Math.floor(scheduledMs / MINUTE_MS)}`))
-      return `${nameOf(job)} is not named after its time, ${time}`
-    const cronJob = history.controllerOf<CronJob>(job, 'CronJob')
-    if (!cronJob || history.hasMissed(write, cronJob, ({ spec }) => spec)) return undefined
-    if (isScheduled(cronJob, scheduledMs) === false)
-      return `${nameOf(job)} is for ${time}, which is not in its schedule`
-    const nextMs = scheduledMs + MINUTE_MS
-    const isOutdated = nextMs < cluster.clock.now() - START_MS && isScheduled(cronJob, nextMs)
-    return isOutdated && !faults.isUnreliable(write.by)
-      ? `${nameOf(job)} was started when a later time was due`
-      : undefined
+    if (scheduledMs > nowMs) return `${nameOf(job)} was started before its time, ${time}`
+    const minute = Math.floor(scheduledMs / MINUTE_MS)
+    if (!write.name.endsWith(`-${minute}`)) return `${nameOf(job)} is not named after its time, ${time}`
+    return judgeByViews(write, evidence, (view) => {
+      const cronJob = view.controllerOf<CronJob>(job, 'CronJob')
+      if (!cronJob) return IMPOSSIBLE
+      if (isScheduled(cronJob, scheduledMs) === false)
+        return `${nameOf(job)} is for ${time}, which is not in its schedule`
+      const nextMs = scheduledMs + MINUTE_MS
+      if (nextMs >= nowMs - START_MS || !isScheduled(cronJob, nextMs)) return undefined
+      return evidence.faults.mayBeLate(write.by) ? EXCUSED : `${nameOf(job)} was started when a later time was due`
+    })
   },
 }
 
 export const scheduleIsKept: EndRule = {
   name: 'schedule-is-kept',
   statement: 'A CronJob starts a Job at each time of its schedule, unless it is suspended or must wait for another Job',
+  exception: 'The rule does not judge a CronJob with startingDeadlineSeconds, or with a schedule such as "@every 90s".',
   keptBy: ['04-controllers/workloads/cron-job.ts#latestDue', '04-controllers/workloads/cron-job.ts#cronStep'],
   part: { resources: ['cronjobs'], components: ['kube-controller-manager'], quietMs: START_MS },
   *check({ cluster }) {
@@ -74,13 +82,14 @@ export const scheduleIsKept: EndRule = {
       const mustWait = spec?.concurrencyPolicy === 'Forbid' && status?.active?.length
       if (spec?.suspend || mustWait || metadata.deletionTimestamp || spec?.startingDeadlineSeconds) continue
       const lastMs = Date.parse(status?.lastScheduleTime ?? metadata.creationTimestamp)
-      if (lastMs < dueMs && isScheduled(cronJob, dueMs))
+      if (lastMs < dueMs && isScheduled(cronJob, dueMs)) {
         yield problem(cronJob, `has started no Job for ${new Date(dueMs).toISOString()}`)
+      }
     }
   },
 }
 
-/** Whether the schedule names this minute. Undefined for a schedule such as "@every 90s". */
+/** Whether the schedule names this minute. The result is undefined for a schedule such as "@every 90s". */
 function isScheduled({ spec }: CronJob, minuteMs: number): boolean | undefined {
   const schedule = parseSchedule(spec?.schedule ?? '', spec?.timeZone)
   if (!('fields' in schedule)) return undefined

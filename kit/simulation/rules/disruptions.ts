@@ -1,16 +1,33 @@
 /** Rules for evictions: a pod is evicted only within its budget, and from a tainted node only when its time is up. */
-import type { Lease, Node, Pod, PodDisruptionBudget } from '#kit/api/objects.ts'
+import type { Lease, Node, Pod, PodDisruptionBudget, Stored, Taint } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { matchesLabelSelector } from '#kit/api/selectors.ts'
+import { DELIVERY_MS } from './fault-log.ts'
 import { tolerates } from './fit.ts'
 import { isActive, isReady } from './pod-state.ts'
-import { beginsDeletion, type EndRule, nameOf, problem, type WriteOf, type WriteRule } from './rule.ts'
+import {
+  beginsDeletion,
+  type EndRule,
+  type Evidence,
+  EXCUSED,
+  nameOf,
+  problem,
+  type WriteOf,
+  type WriteRule,
+} from './rule.ts'
+import { IMPOSSIBLE, judgeByViews, type View } from './views.ts'
 
 const isHealthy = (pod: Pod | undefined) => !!pod && isActive(pod) && isReady(pod)
 const readyOf = (node: Node | undefined) => node?.status?.conditions?.find(({ type }) => type === 'Ready')?.status
 
 /** The default of --node-monitor-grace-period. */
 const GRACE_MS = 50_000
+/** A kubelet renews its Lease so often. */
+const HEARTBEAT_MS = 10_000
+
+function evictsHealthyPod(write: WriteOf<Pod>): boolean {
+  return !!write.request?.path.endsWith('/eviction') && beginsDeletion(write) && isHealthy(write.before)
+}
 
 export const disruptionBudget: WriteRule<Pod> = {
   name: 'disruption-budget',
@@ -18,25 +35,25 @@ export const disruptionBudget: WriteRule<Pod> = {
   exception: 'The API server trusts the status of the budget, which may not show the latest failures of pods.',
   keptBy: [],
   resource: 'pods',
-  check(write, { cluster, history }) {
-    if (!write.request?.path.endsWith('/eviction') || !beginsDeletion(write) || !isHealthy(write.before))
-      return undefined
-    for (const budget of cluster.list<PodDisruptionBudget>(resources.podDisruptionBudgets, write.namespace)) {
-      const isCovered = (pod: Pod) => matchesLabelSelector(budget.spec?.selector, pod.metadata?.labels)
-      const { minAvailable } = budget.spec ?? {}
-      const needed = typeof minAvailable === 'number' ? minAvailable : (budget.status?.desiredHealthy ?? 0)
-      const healthy = cluster.list<Pod>(resources.pods, write.namespace).filter(isCovered).filter(isHealthy).length
-      if (!isCovered(write.before!) || healthy >= needed) continue
-      const isFailure = ({ resource, before, after, request }: WriteOf<Pod>) =>
-        resource === 'pods' &&
-        isHealthy(before) &&
-        !(isHealthy(after) && isCovered(after!)) &&
-        !request?.path.endsWith('/eviction')
-      const unseen = history.unseenBy({ ...write, by: 'kube-controller-manager' }) as WriteOf<Pod>[]
-      if (!unseen.some(isFailure))
-        return `${nameOf(budget)} needs ${needed} pods, and the eviction of ${write.name} left ${healthy}`
+  appliesTo: evictsHealthyPod,
+  check(write, evidence) {
+    const budgets = evidence.cluster.list<PodDisruptionBudget>(resources.podDisruptionBudgets, write.namespace)
+    const covers = ({ spec }: PodDisruptionBudget, { metadata }: Stored<Pod>) =>
+      metadata.namespace === write.namespace && matchesLabelSelector(spec?.selector, metadata.labels)
+    // The API server refuses to evict a pod that has several budgets.
+    const budget = budgets.find((one) => covers(one, write.before!))
+    if (!budget) return undefined
+    const { minAvailable } = budget.spec ?? {}
+    const needed = typeof minAvailable === 'number' ? minAvailable : (budget.status?.desiredHealthy ?? 0)
+    const judge = (view: View) => {
+      const left = view.list<Pod>('Pod').filter((pod) => covers(budget, pod) && isHealthy(pod)).length - 1
+      if (left >= needed) return undefined
+      return `${nameOf(budget)} needs ${needed} pods, and the eviction of ${write.name} left ${left}`
     }
-    return undefined
+    // The controller manager writes the status of the budget, and the API server subtracts each eviction from it.
+    return judgeByViews({ by: 'kube-controller-manager' }, evidence, judge, {
+      remembers: (earlier) => evictsHealthyPod(earlier as WriteOf<Pod>),
+    })
   },
 }
 
@@ -46,32 +63,49 @@ export const silentNodes: WriteRule<Node> = {
   exception: 'A controller whose copy is behind does not see the heartbeats.',
   keptBy: ['04-controllers/nodes/heartbeat.ts#observeHeartbeat', '05-kubelet/node-status.ts#renewedLease'],
   resource: 'nodes',
+  appliesTo: ({ before, after }) => readyOf(before) === 'True' && readyOf(after) === 'Unknown',
   check(write, { cluster, faults }) {
-    if (readyOf(write.after) !== 'Unknown' || readyOf(write.before) !== 'True' || faults.isBehind(write.by))
-      return undefined
-    if (!faults.isBehind(`kubelet-${write.name}`))
-      return `${nameOf(write.after!)} was marked, although its kubelet runs`
+    if (faults.wasHit(write.by)) return EXCUSED
+    const node = nameOf(write.after!)
+    if (!faults.wasHit(`kubelet-${write.name}`)) return `${node} was marked, although its kubelet runs`
     const lease = cluster.get<Lease>(resources.leases, write.name, 'kube-node-lease')
     const silentMs = cluster.clock.now() - Date.parse(lease?.spec?.renewTime ?? '')
     // A heartbeat of the last second may have crossed the write.
-    if (!(silentMs > 1_000 && silentMs < GRACE_MS - 10_000)) return undefined
-    return `${nameOf(write.after!)} was marked ${Math.round(silentMs / 1000)} s after its last heartbeat`
+    const isTooEarly = silentMs > DELIVERY_MS && silentMs < GRACE_MS - HEARTBEAT_MS
+    return isTooEarly ? `${node} was marked ${Math.round(silentMs / 1000)} s after its last heartbeat` : undefined
   },
 }
 
 export const taintEviction: WriteRule<Pod> = {
   name: 'taint-eviction',
-  statement: 'A pod is evicted only for a NoExecute taint that it does not tolerate for ever',
+  statement: 'A pod is evicted only for a NoExecute taint that it does not tolerate, or no longer',
   keptBy: ['04-controllers/nodes/eviction.ts#evictionTimeMs', '04-controllers/nodes/eviction.ts#tolerates'],
   resource: 'pods',
-  check(write, { cluster, history, faults }) {
-    if (write.controller !== 'tainteviction' || !beginsDeletion(write) || faults.isUnreliable(write.by))
-      return undefined
-    const pod = write.before!
-    const node = cluster.get<Node>(resources.nodes, pod.spec?.nodeName ?? '')
-    if (!node || isRepelled(pod, node) || history.hasMissed(write, node, ({ spec }) => spec?.taints)) return undefined
-    return `${nameOf(pod)} was evicted from ${node.metadata.name}, which has no taint that it must leave for`
-  },
+  appliesTo: (write) => write.controller === 'tainteviction' && beginsDeletion(write),
+  check: (write, evidence) =>
+    judgeByViews(write, evidence, (view) => {
+      const pod = view.versionOf(write.before!)
+      const node = view.named<Node>('Node', pod?.spec?.nodeName)
+      if (!pod || !node) return IMPOSSIBLE
+      const evicted = `${nameOf(pod)} was evicted from ${node.metadata.name}`
+      const allowedMs = toleratedMs(pod, node)
+      if (!Number.isFinite(allowedMs)) return `${evicted}, which has no taint that it must leave for`
+      const earlyMs = firstTaintedMs(node, evidence) + allowedMs - write.atMs
+      return earlyMs > DELIVERY_MS
+        ? `${evicted} ${Math.round(earlyMs / 1000)} s before its toleration ended`
+        : undefined
+    }),
+}
+
+/** No toleration can have begun to run out before the node got its first NoExecute taint. */
+function firstTaintedMs(node: Stored<Node>, { cluster, history }: Evidence): number {
+  const { metadata } = node
+  const writes = history.since(0).filter(({ resource, name }) => resource === 'nodes' && name === metadata.name)
+  const writtenMs = writes.find(({ after }) => evictingTaintsOf(after as Node | undefined).length > 0)?.atMs ?? 0
+  // A taint can say that it was added before it was written.
+  const startMs = cluster.clock.now() - cluster.elapsedMs
+  const addedMs = evictingTaintsOf(node).flatMap(({ timeAdded }) => (timeAdded ? Date.parse(timeAdded) - startMs : []))
+  return Math.min(writtenMs, ...addedMs)
 }
 
 export const taintsOfUsers: WriteRule<Node> = {
@@ -79,13 +113,16 @@ export const taintsOfUsers: WriteRule<Node> = {
   statement: 'The node controller removes only the taints of Kubernetes',
   keptBy: ['04-controllers/nodes/taints.ts#wantedTaints'],
   resource: 'nodes',
-  check({ before, after: node, controller }) {
-    if (controller !== 'nodelifecycle' || !node) return undefined
-    const lost = before?.spec?.taints?.find(
-      ({ key }) => !key.startsWith('node.kubernetes.io/') && !node.spec?.taints?.some((taint) => taint.key === key),
-    )
-    return lost && `${nameOf(node)} lost its taint ${lost.key}`
+  appliesTo: ({ before, after, controller }) =>
+    controller === 'nodelifecycle' && !!after && userTaintsOf(before).length > 0,
+  check({ before, after }) {
+    const lost = userTaintsOf(before).find(({ key }) => !userTaintsOf(after).some((taint) => taint.key === key))
+    return lost && `${nameOf(after!)} lost its taint ${lost.key}`
   },
+}
+
+function userTaintsOf(node: Node | undefined): Taint[] {
+  return node?.spec?.taints?.filter(({ key }) => !key.startsWith('node.kubernetes.io/')) ?? []
 }
 
 export const nodesRecover: EndRule = {
@@ -105,16 +142,24 @@ export const nodesRecover: EndRule = {
       if (readyOf(node) !== 'True') yield problem(node, 'is not ready')
       else if (stale) yield problem(node, `keeps the taint ${stale.key}`)
       for (const pod of cluster.list<Pod>(resources.pods).filter(isActive)) {
-        const stays = pod.spec?.nodeName === node.metadata.name && isRepelled(pod, node)
+        const stays = pod.spec?.nodeName === node.metadata.name && Number.isFinite(toleratedMs(pod, node))
         if (stays) yield problem(pod, `stays on ${node.metadata.name} in spite of a NoExecute taint`)
       }
     }
   },
 }
 
-function isRepelled({ spec }: Pod, node: Node): boolean {
-  const taints = node.spec?.taints?.filter(({ effect }) => effect === 'NoExecute') ?? []
-  return taints.some(
-    (taint) => !spec?.tolerations?.some((one) => tolerates(one, taint) && one.tolerationSeconds === undefined),
-  )
+/** How long the pod may stay on the node at least, from the time at which the node gets its taints. */
+function toleratedMs({ spec }: Pod, node: Node): number {
+  const secondsFor = (taint: Taint) => {
+    const tolerations = spec?.tolerations?.filter((toleration) => tolerates(toleration, taint)) ?? []
+    const seconds = tolerations.map(({ tolerationSeconds }) => tolerationSeconds ?? Number.POSITIVE_INFINITY)
+    // If several tolerations match, the first one counts.
+    return seconds[0] ?? 0
+  }
+  return 1000 * Math.min(...evictingTaintsOf(node).map(secondsFor))
+}
+
+function evictingTaintsOf(node: Node | undefined): Taint[] {
+  return node?.spec?.taints?.filter(({ effect }) => effect === 'NoExecute') ?? []
 }

@@ -10,7 +10,8 @@ const fullName = ({ metadata }: Stored<Service>) => `${metadata.name}.${metadata
 export const names: EndRule = {
   name: 'names',
   statement:
-    'The name of a Service leads to its cluster IP. A headless one has the addresses of its ready pods, and a name for each',
+    'The name of a Service leads to its cluster IP. A headless one has the ' +
+    'addresses of its ready pods, and a name for each',
   keptBy: [
     '06-kube-proxy/dns/services.ts#recordsOf',
     '06-kube-proxy/dns/services.ts#answer',

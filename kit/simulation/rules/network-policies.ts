@@ -1,4 +1,5 @@
 /** The rule for NetworkPolicies: a second opinion on who may connect to whom, which shares no code with the proxy. */
+import type { NetworkPolicyPort } from 'kubernetes-types/networking/v1.js'
 import type { NetworkPolicy, NetworkPolicyPeer, Pod, Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { matchesLabelSelector } from '#kit/api/selectors.ts'
@@ -7,7 +8,11 @@ import { isActive, isReady } from './pod-state.ts'
 import { type EndRule, type Evidence, nameOf, problem } from './rule.ts'
 import { portOf } from './services.ts'
 
-/** Each of them is tried as a client of each other one. */
+/** The packet rules follow a change of pods or policies within this time. */
+export const POLICY_SYNC_MS = 12_000
+/** A client gets its answers at some port of this kind. */
+const CLIENT_PORT = 40_000
+/** So many pods are tried, each as a client of all the others. */
 const MAX_PODS = 8
 const PORTS = [
   { protocol: 'tcp', port: 8080 },
@@ -19,7 +24,7 @@ export const networkPolicies: EndRule = {
   name: 'network-policies',
   statement: 'A pod reaches another one, and gets its answer, exactly if the policies of both allow it',
   keptBy: ['06-kube-proxy/policies/isolation.ts#isolationOf', '06-kube-proxy/policies/policy-rules.ts#policyRules'],
-  part: { resources: ['pods', 'networkpolicies', 'namespaces'], components: ['kube-proxy'], quietMs: 12_000 },
+  part: { resources: ['pods', 'networkpolicies', 'namespaces'], components: ['kube-proxy'], quietMs: POLICY_SYNC_MS },
   *check({ cluster }) {
     if (cluster.list(resources.networkPolicies).length === 0) return
     const passes = (packet: Packet, ends: readonly Pod[], connection: WalkOptions['connection'] & string) =>
@@ -29,7 +34,7 @@ export const networkPolicies: EndRule = {
           ({ iptables, nodeIp }) =>
             walkPacket(iptables.rules, packet, { nodeAddresses: [nodeIp], connection }).outcome === 'forwarded',
         )
-    const pods = someOfEachKind(cluster.list<Pod>(resources.pods))
+    const pods = someOfEachApp(cluster.list<Pod>(resources.pods))
     for (const client of pods) {
       for (const server of pods) {
         const source = client.status!.podIP!
@@ -39,12 +44,13 @@ export const networkPolicies: EndRule = {
           const isAllowed =
             client === server ||
             (allows('Egress', client, server, packet, cluster) && allows('Ingress', server, client, packet, cluster))
-          const answer = { source: destination, destination: source, protocol, port: 40_000 }
+          const answer = { source: destination, destination: source, protocol, port: CLIENT_PORT }
           const where = `${nameOf(server)} at ${port}/${protocol}`
-          if (passes(packet, [client, server], 'NEW') !== isAllowed)
+          if (passes(packet, [client, server], 'NEW') !== isAllowed) {
             yield problem(client, isAllowed ? `does not reach ${where}` : `reaches ${where}, which a policy forbids`)
-          else if (isAllowed && !passes(answer, [client, server], 'ESTABLISHED'))
+          } else if (isAllowed && !passes(answer, [client, server], 'ESTABLISHED')) {
             yield problem(client, `gets no answer from ${where}`)
+          }
         }
       }
     }
@@ -52,10 +58,10 @@ export const networkPolicies: EndRule = {
 }
 
 /** Ready pods: one of each application, then a second one of each, and so on. */
-function someOfEachKind(all: readonly Stored<Pod>[]): Stored<Pod>[] {
+function someOfEachApp(all: readonly Stored<Pod>[]): Stored<Pod>[] {
   const pods = all.filter((pod) => isActive(pod) && isReady(pod) && !pod.spec?.hostNetwork)
-  const kindOf = ({ metadata }: Stored<Pod>) => `${metadata.namespace}/${metadata.labels?.app}`
-  const placeOf = (pod: Stored<Pod>) => pods.filter((other) => kindOf(other) === kindOf(pod)).indexOf(pod)
+  const appOf = ({ metadata }: Stored<Pod>) => `${metadata.namespace}/${metadata.labels?.app}`
+  const placeOf = (pod: Stored<Pod>) => pods.filter((other) => appOf(other) === appOf(pod)).indexOf(pod)
   return pods.toSorted((a, b) => placeOf(a) - placeOf(b)).slice(0, MAX_PODS)
 }
 
@@ -86,15 +92,7 @@ function allows(
     return isThere && matchesLabelSelector(podSelector, other.metadata.labels)
   }
 
-  function isPort({
-    port,
-    endPort,
-    protocol = 'TCP',
-  }: {
-    port?: number | string
-    endPort?: number
-    protocol?: string
-  }) {
+  function isPort({ port, endPort, protocol = 'TCP' }: NetworkPolicyPort): boolean {
     if (protocol.toLowerCase() !== packet.protocol) return false
     if (port === undefined) return true
     const first = portOf(direction === 'Ingress' ? own : other, { targetPort: port, protocol })

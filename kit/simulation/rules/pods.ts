@@ -1,98 +1,38 @@
-/** Rules for the kubelet: the status of a pod tells the truth, and its containers run as its spec says. */
+/** Rules for the containers of a pod: they run as the spec says, and stop as it says. These rules ask the runtimes. */
 import type { Container, Pod, Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { criLabels } from '#kit/contracts/cri.ts'
-import { isActive, isFinished, isReady } from './pod-state.ts'
-import { changes, type EndRule, nameOf, problem, type WriteRule } from './rule.ts'
+import type { SimulatedCluster } from '../cluster.ts'
+import { closedGateOf } from './pod-lifecycle.ts'
+import { isActive, isFinished, isReady, isSidecar, statusOf } from './pod-state.ts'
+import { changes, type EndRule, EXCUSED, nameOf, objectOf, problem, type WriteRule } from './rule.ts'
 
-const isSidecar = ({ restartPolicy }: Container) => restartPolicy === 'Always'
-const statusesOf = ({ status }: Pod) => [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])]
-const statusOf = (pod: Pod, container: Pick<Container, 'name'>) =>
-  statusesOf(pod).find(({ name }) => name === container.name)
-const alwaysFails = ({ readinessProbe }: Container) => readinessProbe?.exec?.command?.join() === 'false'
-
-export const podLifecycle: WriteRule<Pod> = {
-  name: 'pod-lifecycle',
-  statement:
-    'A pod moves forward only: init containers first, restarts as its policy says, and no way back from its end',
-  keptBy: [
-    '05-kubelet/status/phase.ts#podPhase',
-    '05-kubelet/status/conditions.ts#containersReady',
-    '05-kubelet/pod-actions.ts#computePodActions',
-    '05-kubelet/restart-policy.ts#shouldRestart',
-    '05-kubelet/probes.ts#observeAnswer',
-  ],
-  resource: 'pods',
-  check({ before, after: pod, by }, { cluster }) {
-    if (!before || !pod || !by.startsWith('kubelet')) return undefined
-    const wrong = wrongStep(before, pod) ?? wrongStart(before, pod, cluster.clock.now())
-    return wrong && `${nameOf(pod)} ${wrong}`
-  },
-}
-
-function wrongStep(before: Pod, pod: Stored<Pod>): string | undefined {
-  const { containers, restartPolicy } = pod.spec!
-  const { phase, reason } = pod.status ?? {}
-  if (isFinished(before) && phase !== before.status?.phase) return `went from ${before.status?.phase} to ${phase}`
-  const isEndedByOthers = pod.metadata.deletionTimestamp || reason || isFinished(before)
-  if (isFinished(pod) && restartPolicy === 'Always' && !isEndedByOthers)
-    return `is ${phase}, with the restart policy Always`
-  const failure = containers.find((one) => statusOf(pod, one)?.state?.terminated?.exitCode !== 0)
-  if (phase === 'Succeeded' && failure) return `has succeeded, although its container ${failure.name} has not`
-  const unready = containers.find((one) => !statusOf(pod, one)?.ready || alwaysFails(one))
-  if (isReady(pod) && unready) return `is ready, although its container ${unready.name} is not`
-  const working = containers.find((one) => statusOf(pod, one)?.state?.running)
-  if (isFinished(pod) && working && !isEndedByOthers) return `is ${phase}, although its container ${working.name} runs`
-  for (const container of containers) {
-    const { restartCount = 0, lastState } = statusOf(pod, container) ?? {}
-    if (restartCount < (statusOf(before, container)?.restartCount ?? 0)) return `forgot restarts of ${container.name}`
-    const mayRestart =
-      restartPolicy === 'Always' || (restartPolicy === 'OnFailure' && lastState?.terminated?.exitCode !== 0)
-    if (restartCount > 0 && !mayRestart) return `restarted ${container.name}, with the restart policy ${restartPolicy}`
-  }
-  return undefined
-}
-
-/** Containers start in the order of the spec. Each waits for the init containers before it, and counts as started only after its probe. */
-function wrongStart(before: Pod, pod: Stored<Pod>, nowMs: number): string | undefined {
-  const { containers, initContainers = [] } = pod.spec!
-  for (const [place, container] of [...initContainers, ...containers].entries()) {
-    const { state, ready, restartCount } = statusOf(pod, container) ?? {}
-    if (!state?.running) continue
-    const probes = [container.startupProbe, container.readinessProbe]
-    const delayMs = 1000 * Math.max(...probes.map((probe) => probe?.initialDelaySeconds ?? 0))
-    if (ready && nowMs < Date.parse(state.running.startedAt ?? '') + delayMs)
-      return `calls ${container.name} ready before its probes have run`
-    if (statusOf(before, container)?.state?.running) continue
-    for (const earlier of initContainers.slice(0, place)) {
-      const status = statusOf(pod, earlier)
-      if (!isSidecar(earlier) && status?.state?.terminated?.exitCode !== 0)
-        return `runs ${container.name} before its init container ${earlier.name} has succeeded`
-      const dueMs =
-        Date.parse(status?.state?.running?.startedAt ?? '') + 1000 * (earlier.startupProbe?.initialDelaySeconds ?? 0)
-      const isFirst = restartCount === 0 && status?.restartCount === 0 && !status.lastState?.terminated
-      if (isSidecar(earlier) && isFirst && (status.state?.waiting || nowMs < dueMs))
-        return `runs ${container.name} before its sidecar ${earlier.name} has started`
-    }
-  }
-  return undefined
-}
+/** The exit code of a process that got SIGKILL. */
+const KILLED = 137
+/**
+ * Times in objects have no fractions of a second, and a container has two seconds after its preStop hook in any case.
+ */
+const GRACE_SLACK_MS = 3_500
+/** A container that waits for one of these reasons needs a change by its user. */
+const USER_ERRORS = /^(ErrImage|ImagePullBackOff|InvalidImageName|CreateContainerConfigError)/
+const CRASH_LOOP_RESTARTS = 2
+/** The types of volumes that the kubelet can always make. */
+const LOCAL_VOLUMES = ['emptyDir', 'downwardAPI', 'persistentVolumeClaim', 'ephemeral'] as const
 
 export const uniqueAddresses: WriteRule<Pod> = {
   name: 'unique-addresses',
   statement: 'No two pods that run have the same address',
   keptBy: ['05-kubelet/pod-ips.ts#nextPodIp'],
   resource: 'pods',
-  check(write, { cluster }) {
-    const pod = write.after
-    if (!pod?.status?.podIP || pod.spec?.hostNetwork || !changes<Pod>(write, ({ status }) => status?.podIP))
-      return undefined
+  appliesTo: (write) =>
+    !!write.after?.status?.podIP && !write.after.spec?.hostNetwork && changes<Pod>(write, (pod) => pod.status?.podIP),
+  async check(write, { cluster }) {
+    const address = write.after?.status?.podIP
     // The status of a pod that has just ended may still show its address, so the runtimes are asked.
-    return Promise.all(cluster.nodes.map(({ runtime }) => runtime.listPodSandbox({}))).then((sandboxes) => {
-      const users = sandboxes.flat().filter(({ state, ip }) => state === 'SANDBOX_READY' && ip === pod.status?.podIP)
-      const names = users.map(({ metadata }) => metadata.name)
-      return users.length > 1 ? `The pods ${names.join(' and ')} both have the address ${pod.status?.podIP}` : undefined
-    })
+    const sandboxes = await Promise.all(cluster.nodes.map(({ runtime }) => runtime.listPodSandbox({})))
+    const users = sandboxes.flat().filter(({ state, ip }) => state === 'SANDBOX_READY' && ip === address)
+    const names = users.map(({ metadata }) => metadata.name)
+    return users.length > 1 ? `The pods ${names.join(' and ')} both have the address ${address}` : undefined
   },
 }
 
@@ -101,54 +41,67 @@ export const containersStopFirst: WriteRule<Pod> = {
   statement: 'The kubelet removes a pod only when its containers and its sandbox have stopped',
   keptBy: ['05-kubelet/termination.ts#mayBeDeleted'],
   resource: 'pods',
-  check({ before: pod, after, by }, { cluster }) {
-    const node = cluster.nodes.find(({ name }) => by === `kubelet-${name}`)
-    if (!pod || after || !node) return undefined
-    return node.runtime.listPodSandbox({}).then((sandboxes) => {
-      const runs = sandboxes.some(
-        ({ state, metadata }) => state === 'SANDBOX_READY' && metadata.uid === pod.metadata.uid,
-      )
-      return runs ? `${nameOf(pod)} was removed, and still runs on ${node.name}` : undefined
-    })
+  appliesTo: ({ after, by }) => !after && by.startsWith('kubelet'),
+  async check(write, { cluster }) {
+    const pod = write.before!
+    const node = cluster.nodes.find(({ name }) => write.by === `kubelet-${name}`)
+    const sandboxes = (await node?.runtime.listPodSandbox({})) ?? []
+    const runs = sandboxes.some(({ state, metadata }) => state === 'SANDBOX_READY' && metadata.uid === pod.metadata.uid)
+    return runs ? `${nameOf(pod)} was removed, and still runs on ${node?.name}` : undefined
   },
 }
-
-/** Times in objects have no fractions of a second, and a container has two seconds after its preStop hook in any case. */
-const GRACE_SLACK_MS = 3_500
 
 export const gracefulTermination: WriteRule<Pod> = {
   name: 'graceful-termination',
   statement: 'A container that ignores SIGTERM is killed at the end of its grace period, and sidecars stop after it',
+  exception:
+    'The rule does not judge a pod that was not ready, was deleted twice, had a ' +
+    'container crash, or whose kubelet had a fault.',
   keptBy: [
     '05-kubelet/termination.ts#gracePeriodSeconds',
     '05-kubelet/termination.ts#graceAfterHook',
     '05-kubelet/sidecars.ts#stopOrder',
   ],
   resource: 'pods',
+  appliesTo({ before, after: pod, by }) {
+    if (!before || !pod?.metadata.deletionTimestamp || !by.startsWith('kubelet')) return false
+    return !isFinished(before) && isFinished(pod) && killedContainerOf(pod) !== undefined
+  },
   check(write, { cluster, history, faults }) {
-    const { before, after: pod, by } = write
-    if (!before || !pod?.metadata.deletionTimestamp || isFinished(before) || !isFinished(pod)) return undefined
-    const hasExited = cluster.moves.some((move) => move.type === 'exit-container' && move.pod === write.name)
-    const [deletion, hurry] = history
+    const pod = write.after!
+    const [deletion, secondDeletion] = history
       .writesOf(pod)
       .filter((other) => other.before && changes<Pod>(other, ({ metadata }) => metadata.deletionGracePeriodSeconds))
     // A container of a pod that was not ready may have been stopped for a failed probe.
-    if (!by.startsWith('kubelet') || faults.wasEverHit(by) || hasExited || hurry) return undefined
-    if (!deletion || !isReady(deletion.before!)) return undefined
-    const endOf = (one: Container) => Date.parse(statusOf(pod, one)?.state?.terminated?.finishedAt ?? '')
-    const killed = pod.spec!.containers.find((one) => statusOf(pod, one)?.state?.terminated?.exitCode === 137)
-    if (!killed) return undefined
-    const lateMs = endOf(killed) - Date.parse(pod.metadata.deletionTimestamp)
-    if (Math.abs(lateMs) > GRACE_SLACK_MS)
-      return `${nameOf(pod)} was killed ${Math.abs(lateMs) / 1000} s ${lateMs < 0 ? 'before' : 'after'} the end of its grace period`
+    if (!deletion || secondDeletion || !isReady(deletion.before!)) return EXCUSED
+    const hasCrashed = cluster.moves.some((move) => move.type === 'exit-container' && move.pod === write.name)
+    if (hasCrashed || faults.wasHit(write.by, deletion.atMs)) return EXCUSED
+
+    const killed = killedContainerOf(pod)!
+    const endOf = (container: Container) => Date.parse(statusOf(pod, container)?.state?.terminated?.finishedAt ?? '')
+    const lateMs = endOf(killed) - Date.parse(pod.metadata.deletionTimestamp!)
+    if (Math.abs(lateMs) > GRACE_SLACK_MS) {
+      const distance = `${Math.abs(lateMs) / 1000} s ${lateMs < 0 ? 'before' : 'after'}`
+      return `${nameOf(pod)} was killed ${distance} the end of its grace period`
+    }
     const early = pod.spec!.initContainers?.find((one) => isSidecar(one) && endOf(one) < endOf(killed))
     return early && `${nameOf(pod)} lost its sidecar ${early.name} while ${killed.name} still ran`
   },
 }
 
+function killedContainerOf(pod: Pod): Container | undefined {
+  return pod.spec?.containers.find((container) => {
+    const { exitCode, reason } = statusOf(pod, container)?.state?.terminated ?? {}
+    return exitCode === KILLED && reason !== 'OOMKilled'
+  })
+}
+
 export const podsRun: EndRule = {
   name: 'pods-run',
   statement: 'A pod with a node runs each container once and says so, and no container runs without its pod',
+  exception:
+    'The rule does not judge a pod that lacks an image, a volume or a setting, or whose init container still runs. ' +
+    'A container may crash or have ended for good, and a readiness probe or gate may keep the pod from being ready.',
   keptBy: [
     '05-kubelet/pod-actions.ts#computePodActions',
     '05-kubelet/pod-worker.ts#nextStep',
@@ -160,23 +113,77 @@ export const podsRun: EndRule = {
       const running = (await node.runtime.listContainers({})).filter(({ state }) => state === 'CONTAINER_RUNNING')
       for (const { labels, metadata } of running) {
         const last = history.lastWrite(labels[criLabels.podUid] ?? '')
-        const pod = (last?.after ?? last?.before) as Stored<Pod> | undefined
-        if (pod && (!last?.after || isFinished(pod)))
-          yield problem(pod, `has ended, but its container ${metadata.name} runs`)
+        if (last && (!last.after || isFinished(objectOf<Pod>(last)))) {
+          yield problem(objectOf(last), `has ended, but its container ${metadata.name} runs`)
+        }
       }
       for (const pod of cluster.list<Pod>(resources.pods).filter(isActive)) {
-        if (pod.spec?.nodeName !== node.name) continue
+        if (pod.spec?.nodeName !== node.name || lacksVolume(pod, cluster)) continue
         const own = running.filter(({ labels }) => labels[criLabels.podUid] === pod.metadata.uid)
-        const containers = [...pod.spec.containers, ...(pod.spec.initContainers ?? []).filter(isSidecar)]
-        const wrong = containers.find((container) => {
-          const [one, another] = own.filter(({ metadata }) => metadata.name === container.name)
-          const status = statusOf(pod, container)
-          return !one || another || !status?.state?.running || status.restartCount !== one.metadata.attempt
-        })
-        if (wrong)
-          yield problem(pod, `does not run ${wrong.name} as reported: ${JSON.stringify(statusOf(pod, wrong)?.state)}`)
-        else if (!isReady(pod) && !containers.some(alwaysFails)) yield problem(pod, 'runs, but is not ready')
+        const wrong = wrongContainers(
+          pod,
+          own.map(({ metadata }) => metadata),
+        )
+        if (wrong) yield problem(pod, wrong)
       }
     }
   },
+}
+
+/** @param running the pod's containers that the runtime runs */
+function wrongContainers(pod: Pod, running: readonly { name: string; attempt: number }[]): string | undefined {
+  const { containers, initContainers = [] } = pod.spec!
+  const attemptsOf = (container: Container) => running.filter(({ name }) => name === container.name)
+  const waitsForUser = (container: Container) =>
+    USER_ERRORS.test(statusOf(pod, container)?.state?.waiting?.reason ?? '')
+  const isInitializing = initContainers.some((container) => !isSidecar(container) && attemptsOf(container).length > 0)
+  const all = [...initContainers, ...containers]
+  if (isInitializing || all.some(waitsForUser) || all.some((one) => keepsCrashing(pod, one))) return undefined
+
+  const lasting = [...containers.filter((one) => !hasEndedForGood(pod, one)), ...initContainers.filter(isSidecar)]
+  const hasEnded = containers.every((container) => hasEndedForGood(pod, container))
+  if (hasEnded) return `is ${pod.status?.phase}, although all its containers have ended`
+  for (const container of lasting) {
+    const [first, second] = attemptsOf(container)
+    const { state, restartCount } = statusOf(pod, container) ?? {}
+    if (first && !second && state?.running && restartCount === first.attempt) continue
+    return `does not run ${container.name} as reported: ${JSON.stringify(state)}`
+  }
+  const canBeReady = containers.every((one) => lasting.includes(one)) && lasting.every(isAlwaysReady)
+  return canBeReady && !closedGateOf(pod) && !isReady(pod) ? 'runs, but is not ready' : undefined
+}
+
+/** Whether the container ends again and again, and a kubelet that misreads its probes cannot be the reason. */
+function keepsCrashing(pod: Pod, container: Container): boolean {
+  const { state, restartCount = 0 } = statusOf(pod, container) ?? {}
+  const probes = [container.livenessProbe, container.startupProbe].flatMap((probe) => probe ?? [])
+  const endsByItself = probes.length === 0 || probes.some(({ exec }) => exec?.command?.join() === 'false')
+  return endsByItself && restartCount >= CRASH_LOOP_RESTARTS && !state?.running
+}
+
+function hasEndedForGood(pod: Pod, container: Container): boolean {
+  const exitCode = statusOf(pod, container)?.state?.terminated?.exitCode
+  const { restartPolicy } = pod.spec!
+  return (restartPolicy === 'Never' && exitCode !== undefined) || (restartPolicy === 'OnFailure' && exitCode === 0)
+}
+
+/** The rule does not know what other probes answer. */
+function isAlwaysReady({ readinessProbe }: Container): boolean {
+  return !readinessProbe || readinessProbe.exec?.command?.join() === 'true'
+}
+
+/** Whether a volume needs an object that is missing, or is of a type that the kubelet cannot mount. */
+function lacksVolume({ metadata, spec }: Stored<Pod>, cluster: SimulatedCluster): boolean {
+  type Source = { name?: string; optional?: boolean } | undefined
+  const lacks = (kind: 'configMaps' | 'secrets', source: Source) =>
+    !!source && !source.optional && !cluster.get(resources[kind], source.name ?? '', metadata.namespace)
+  return (spec?.volumes ?? []).some((volume) => {
+    const { configMap, secret, projected, hostPath } = volume
+    if (configMap) return lacks('configMaps', configMap)
+    if (secret) return lacks('secrets', { ...secret, name: secret.secretName ?? '' })
+    if (projected)
+      return projected.sources?.some((one) => lacks('configMaps', one.configMap) || lacks('secrets', one.secret))
+    // A hostPath with a type needs something on the node.
+    return hostPath ? Boolean(hostPath.type) : !LOCAL_VOLUMES.some((type) => volume[type])
+  })
 }

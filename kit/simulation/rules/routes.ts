@@ -1,27 +1,39 @@
-/** Rules for kube-proxy: on every node, a packet for a Service reaches one of its usable endpoints, and other packets pass. */
-import type { NetworkPolicy, Service, ServicePort, Stored } from '#kit/api/objects.ts'
+/**
+ * Rules for kube-proxy: on every node, a packet for a Service reaches one of its usable endpoints, and other packets
+ * pass.
+ */
+import type { NetworkPolicy, Pod, Service, ServicePort, Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
+import { matchesLabelSelector } from '#kit/api/selectors.ts'
 import { allWalks, isIn, type Packet, walkPacket } from '#testing/simulators/packet-walk.ts'
 import type { SimulatedNode } from '../machine.ts'
-import { type EndRule, type Part, problem } from './rule.ts'
+import { POLICY_SYNC_MS } from './network-policies.ts'
+import { type EndRule, type Evidence, type Part, problem } from './rule.ts'
 import { endpointsOf, listed } from './services.ts'
 
 /** Addresses outside the cluster (RFC 5737). No packet is really sent. */
 const OUTSIDE = '203.0.113.7'
-const STRANGER = '198.51.100.7'
+const OTHER_OUTSIDE = '198.51.100.7'
+/** The shares of the endpoints may differ by so much, because the rules round their probabilities. */
+const SHARE_TOLERANCE = 0.01
+/** A Service with this label belongs to another proxy. */
+const OTHER_PROXY = 'service.kubernetes.io/service-proxy-name'
 const PROXIES: Part = {
   resources: ['services', 'endpointslices', 'networkpolicies'],
   components: ['kube-proxy'],
   quietMs: 2_500,
 }
 
+/** An address of the range that no pod has, because a node has at most 110 pods. */
 const somePodIn = (podCidr: string) => podCidr.replace(/\d+\/\d+$/, '250')
 
-/** A way to a port of a Service, and what must happen on it. */
-interface Way {
+/** A route to a port of a Service, and what must happen on it. */
+interface Route {
   readonly packet: Packet
   /** "10.244.1.2:8080" */
   readonly targets: readonly string[]
+  /** Whether the node may use only some of the targets, because hints tell it to prefer close ones. */
+  readonly hasHints: boolean
   /** Whether the node puts its own address as the source, so that the answer comes back through it. */
   readonly masquerades: boolean
 }
@@ -29,7 +41,12 @@ interface Way {
 export const servicesLeadToPods: EndRule = {
   name: 'services-lead-to-pods',
   statement:
-    'On every node, all addresses of a Service lead to its usable endpoints, in equal shares, with the right source, and with affinity',
+    'On every node, all addresses of a Service lead to its usable endpoints, ' +
+    'in equal shares, with the right source, and with affinity',
+  exception:
+    'With trafficDistribution or topology hints, the rule does not judge ' +
+    'which of the usable endpoints a node prefers. ' +
+    'A NetworkPolicy may drop the packets of the pods that it selects.',
   keptBy: [
     '06-kube-proxy/endpoints.ts#usableEndpoints',
     '06-kube-proxy/cluster-ip.ts#balancingRules',
@@ -39,13 +56,13 @@ export const servicesLeadToPods: EndRule = {
     '06-kube-proxy/minimal-update.ts#changesBetween',
   ],
   part: PROXIES,
-  *check({ cluster }) {
-    // A policy may drop a packet after it was translated. The rule `network-policies` checks that.
-    const hasPolicies = cluster.list(resources.networkPolicies).length > 0
+  *check(evidence) {
+    const { cluster } = evidence
+    const isolated = isolatedAddresses(evidence)
     const services = cluster.list<Service>(resources.services)
     for (const service of services) {
       const { clusterIP = 'None', ports = [], sessionAffinity } = service.spec!
-      if (clusterIP === 'None') continue
+      if (clusterIP === 'None' || service.metadata.labels?.[OTHER_PROXY] !== undefined) continue
       const endpoints = endpointsOf(service, cluster)
       const isShared = ({ destination, port }: Packet) =>
         services.some(
@@ -55,13 +72,13 @@ export const servicesLeadToPods: EndRule = {
             other.spec?.ports?.some((one) => one.port === port),
         )
       for (const node of cluster.nodes) {
-        for (const way of ports.flatMap((port) => waysTo(service, port, endpoints, node))) {
-          const { source, destination, port, protocol } = way.packet
-          if (isShared(way.packet)) continue
+        for (const route of ports.flatMap((port) => routesTo(service, port, endpoints, node))) {
+          const { source, destination, port, protocol } = route.packet
+          if (isShared(route.packet)) continue
           const wrong =
-            wrongArrival(way, node, hasPolicies) ?? (sessionAffinity === 'ClientIP' && lostAffinity(way, node))
-          if (wrong)
-            yield problem(service, `${wrong}: on ${node.name}, ${protocol} from ${source} to ${destination}:${port}`)
+            wrongArrival(route, node, isolated) ?? (sessionAffinity === 'ClientIP' && lostAffinity(route, node))
+          if (!wrong) continue
+          yield problem(service, `${wrong}: on ${node.name}, ${protocol} from ${source} to ${destination}:${port}`)
         }
       }
     }
@@ -76,9 +93,6 @@ export const onlyServiceRules: EndRule = {
   *check({ cluster }) {
     const services = cluster.list<Service>(resources.services)
     const ports = services.flatMap(({ spec }) => spec?.ports ?? []).map(({ port, nodePort }) => nodePort ?? port)
-    const limitsEgress = cluster
-      .list<NetworkPolicy>(resources.networkPolicies)
-      .some(({ spec }) => spec?.policyTypes?.includes('Egress'))
     for (const { name, nodeIp, podCidr, iptables } of cluster.nodes) {
       const node = cluster.get(resources.nodes, name)
       if (!node) continue
@@ -86,69 +100,101 @@ export const onlyServiceRules: EndRule = {
       const words = new Set(Object.values(nat).flatMap((rules) => rules.flatMap((rule) => rule.split(' '))))
       const unused = Object.keys(nat).find((chain) => /^KUBE-(SVC|SVL|SEP|EXT|FW)-/.test(chain) && !words.has(chain))
       if (unused) yield problem(node, `keeps the chain ${unused}, to which no rule leads`)
-      for (const port of limitsEgress ? [] : new Set(ports)) {
+      for (const port of new Set(ports)) {
         const packet = { source: somePodIn(podCidr), destination: OUTSIDE, protocol: 'tcp', port } as const
         const walks = allWalks(iptables.rules, packet, { nodeAddresses: [nodeIp] })
-        if (walks.some(({ outcome, destination }) => outcome !== 'forwarded' || destination !== OUTSIDE))
+        if (walks.some(({ outcome, destination }) => outcome !== 'forwarded' || destination !== OUTSIDE)) {
           yield problem(node, `does not let a pod connect to ${OUTSIDE}:${port}, which is no Service`)
+        }
       }
     }
   },
+}
+
+/**
+ * The addresses of the pods that a NetworkPolicy selects. The rule `network-policies` judges which of their packets
+ * pass.
+ */
+function isolatedAddresses({ cluster, history }: Evidence): Set<string | undefined> {
+  const policies = cluster.list<NetworkPolicy>(resources.networkPolicies)
+  const isSelected = ({ metadata: { namespace, labels } }: Stored<Pod>) =>
+    policies.some(
+      ({ metadata, spec }) => metadata.namespace === namespace && matchesLabelSelector(spec?.podSelector, labels),
+    )
+  // The packet rules can still be those for the pods of a moment ago.
+  const recent = history.since(cluster.elapsedMs - POLICY_SYNC_MS).filter(({ resource }) => resource === 'pods')
+  const pods = [...cluster.list<Pod>(resources.pods), ...recent.flatMap(({ before }) => (before as Stored<Pod>) ?? [])]
+  return new Set(pods.filter(isSelected).map(({ status }) => status?.podIP))
 }
 
 function externalAddressesOf({ spec, status }: Service): string[] {
   return [...(spec?.externalIPs ?? []), ...(status?.loadBalancer?.ingress?.flatMap(({ ip }) => ip ?? []) ?? [])]
 }
 
-function waysTo(
+function routesTo(
   service: Stored<Service>,
   { name = '', port, nodePort, protocol = 'TCP' }: ServicePort,
   all: ReturnType<typeof endpointsOf>,
   node: SimulatedNode,
-): Way[] {
+): Route[] {
   const { clusterIP = '', externalIPs = [], loadBalancerSourceRanges: ranges, ...spec } = service.spec!
   const endpoints = all.flatMap((one) =>
     one.ports
       .filter((each) => (each.name ?? '') === name)
       .map((each) => ({ ...one, target: `${one.ip}:${each.port}` })),
   )
+  const hasHints = !!spec.trafficDistribution || endpoints.some(({ hints }) => hints)
   const local = endpoints.filter(({ nodeName }) => nodeName === node.name)
-  function way(source: string, destination: string, port: number, among: typeof endpoints, masquerades: boolean): Way {
+  function route(
+    source: string,
+    destination: string,
+    port: number,
+    among: typeof endpoints,
+    masquerades: boolean,
+  ): Route {
     const ready = among.filter(({ ready }) => ready)
     const usable = ready.length > 0 ? ready : among.filter(({ serving, terminating }) => serving && terminating)
     const packet = { source, destination, port, protocol: protocol.toLowerCase() as Packet['protocol'] }
-    return { packet, targets: usable.map(({ target }) => target), masquerades }
+    return { packet, targets: usable.map(({ target }) => target), hasHints, masquerades }
   }
-  const pod = local[0]?.ip ?? somePodIn(node.podCidr)
+  // A pod in the network of its node sends packets as the node does.
+  const pod = local.find(({ ip }) => ip !== node.nodeIp)?.ip ?? somePodIn(node.podCidr)
   const staysHere = spec.externalTrafficPolicy === 'Local'
+  const forOutside = staysHere ? local : endpoints
   const fromOutside = (source: string, destination: string, port: number, isAdmitted = true) =>
-    way(source, destination, port, isAdmitted ? (staysHere ? local : endpoints) : [], !staysHere)
+    route(source, destination, port, isAdmitted ? forOutside : [], !staysHere)
   const balancer = externalAddressesOf(service).find((address) => address === node.nodeIp)
   return [
-    way(pod, clusterIP, port, spec.internalTrafficPolicy === 'Local' ? local : endpoints, false),
+    route(pod, clusterIP, port, spec.internalTrafficPolicy === 'Local' ? local : endpoints, false),
     ...(nodePort
-      ? [fromOutside(OUTSIDE, node.nodeIp, nodePort), way(pod, node.nodeIp, nodePort, endpoints, !staysHere)]
+      ? [fromOutside(OUTSIDE, node.nodeIp, nodePort), route(pod, node.nodeIp, nodePort, endpoints, !staysHere)]
       : []),
-    ...externalIPs.map((address) => fromOutside(STRANGER, address, port)),
-    ...(balancer && spec.type === 'LoadBalancer' ? [OUTSIDE, STRANGER] : []).map((source) =>
+    ...externalIPs.map((address) => fromOutside(OTHER_OUTSIDE, address, port)),
+    ...(balancer && spec.type === 'LoadBalancer' ? [OUTSIDE, OTHER_OUTSIDE] : []).map((source) =>
       fromOutside(source, balancer!, port, ranges?.some((range) => isIn(source, range)) ?? true),
     ),
   ]
 }
 
 function wrongArrival(
-  { packet, targets, masquerades }: Way,
+  { packet, targets, hasHints, masquerades }: Route,
   node: SimulatedNode,
-  hasPolicies: boolean,
+  isolated: ReadonlySet<string | undefined>,
 ): string | undefined {
   const walks = allWalks(node.iptables.rules, packet, { nodeAddresses: [node.nodeIp] })
   const passes = ({ outcome }: (typeof walks)[number]) => outcome === 'forwarded' || outcome === 'delivered'
-  const arrivals = walks.filter((walk) => (hasPolicies || passes(walk)) && walk.destination !== packet.destination)
-  const actual = listed(arrivals.map(({ destination, port }) => `${destination}:${port}`))
-  if (actual !== listed(targets)) return `leads to ${actual}, and its usable endpoints are ${listed(targets)}`
+  const arrivals = walks
+    .filter(({ destination, port }) => destination !== packet.destination || port !== packet.port)
+    .filter((walk) => passes(walk) || isolated.has(packet.source) || isolated.has(walk.destination))
+  const reached = arrivals.map(({ destination, port }) => `${destination}:${port}`)
+  const isPreference = hasHints && reached.length > 0 && reached.every((target) => targets.includes(target))
+  if (listed(reached) !== listed(targets) && !isPreference) {
+    return `leads to ${listed(reached)}, and its usable endpoints are ${listed(targets)}`
+  }
   if (targets.length === 0) return walks.some(passes) ? 'has no endpoint for a packet, and lets it pass' : undefined
-  if (arrivals.some(({ probability }) => Math.abs(probability * arrivals.length - 1) > 0.01))
+  if (arrivals.some(({ probability }) => Math.abs(probability * arrivals.length - 1) > SHARE_TOLERANCE)) {
     return 'does not share its connections equally'
+  }
   // A pod that gets its own packet would not take it for a connection to the Service.
   const wrong = arrivals.find(
     ({ outcome, destination, masqueraded }) =>
@@ -158,7 +204,7 @@ function wrongArrival(
 }
 
 /** The first packet goes to the last endpoint. By chance alone, the second one would go to the first. */
-function lostAffinity({ packet }: Way, { iptables, nodeIp }: SimulatedNode): string | undefined {
+function lostAffinity({ packet }: Route, { iptables, nodeIp }: SimulatedNode): string | undefined {
   const options = { nodeAddresses: [nodeIp], recent: new Map() }
   const [first, second] = [false, true].map(
     (answer) => walkPacket(iptables.rules, packet, { ...options, choose: () => answer }).destination,

@@ -11,16 +11,19 @@ import type { Write } from '../journal.ts'
 import type { FaultLog } from './fault-log.ts'
 import type { History } from './history.ts'
 
+/** The cluster counts as quiet after this time without a write. */
+export const QUIET_MS = 60_000
+
 export interface Rule {
   readonly name: string
   readonly statement: string
-  /** When Kubernetes itself breaks the rule. The check allows these cases. */
+  /** The cases in which Kubernetes itself breaks the rule, or which the rule does not judge. The check allows them. */
   readonly exception?: string
   /** The functions that keep the rule: "03-scheduler/filters/resources.ts#fitsResources". */
   readonly keptBy: readonly string[]
 }
 
-/** What a rule may look at. */
+/** What a rule may look at. During the check of a write, `cluster` already shows the write, and `history` does not. */
 export interface Evidence {
   readonly cluster: SimulatedCluster
   readonly history: History
@@ -29,16 +32,25 @@ export interface Evidence {
 
 export type WriteOf<T> = Omit<Write, 'before' | 'after'> & { readonly before?: Stored<T>; readonly after?: Stored<T> }
 
+/** The write falls under the rule's `exception`. It is neither right nor wrong, and does not count as judged. */
+export const EXCUSED = Symbol('excused')
+
+/** A string says what is wrong with a write. Undefined means that the write is right. */
+export type Verdict = string | undefined | typeof EXCUSED
+
 export interface WriteRule<T = ApiObject> extends Rule {
-  /** The writes that it checks: "pods". Absent: all. */
+  /** The resource whose writes the rule is about: "pods". Without it, the rule is about all resources. */
   readonly resource?: string
-  /** Says what is wrong with the write. Only checks that ask a container runtime return a promise. */
-  check(write: WriteOf<T>, evidence: Evidence): string | undefined | Promise<string | undefined>
+  /** Whether the rule has something to say about this write. */
+  appliesTo(write: WriteOf<T>): boolean
+  /** Only checks that ask a container runtime return a promise. */
+  check(write: WriteOf<T>, evidence: Evidence): Verdict | Promise<Verdict>
 }
 
 export interface Problem {
   readonly about: Stored<ApiObject>
   readonly message: string
+  readonly by?: string
 }
 
 export interface EndRule extends Rule {
@@ -47,10 +59,10 @@ export interface EndRule extends Rule {
   check(evidence: Evidence): Iterable<Problem> | AsyncIterable<Problem>
 }
 
-/** It has settled if its resources have not changed for `quietMs`, and no fault has ever hit its components. */
+/** A part has settled if its resources have not changed for `quietMs`, and no fault has ever hit its components. */
 export interface Part {
   readonly resources: readonly string[]
-  /** The beginnings of their names. */
+  /** The name of each component begins with one of these. */
   readonly components: readonly string[]
   readonly quietMs: number
 }
@@ -59,6 +71,8 @@ export interface Violation {
   readonly rule: Rule
   readonly message: string
   readonly atMs: number
+  /** The component that has caused it, if that is known. */
+  readonly by?: string
   /** The write that broke the rule. Absent for a rule of the end. */
   readonly write?: Write
   readonly about?: Stored<ApiObject>
@@ -82,6 +96,10 @@ export function isLeaving({ metadata }: Stored<ApiObject>, cluster: SimulatedClu
 /** Whether this write begins the deletion of the object. Later writes of a graceful deletion do not count. */
 export function beginsDeletion({ before, after }: WriteOf<ApiObject>): boolean {
   return !!before && !before.metadata.deletionTimestamp && (!after || !!after.metadata.deletionTimestamp)
+}
+
+export function isCreation({ before }: WriteOf<ApiObject>): boolean {
+  return !before
 }
 
 /** Whether the write created or deleted the object, or changed this part of it. */

@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest'
 import type { ApiObject, Stored } from '#kit/api/objects.ts'
 import { criLabels } from '#kit/contracts/cri.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
-import type { Move } from '../moves.ts'
+import type { Move, NetworkFaults } from '../moves.ts'
 import { END_RULES, WRITE_RULES } from './all-rules.ts'
 import { servicesLeadToPods } from './routes.ts'
 import { ScriptedCluster, type Writer } from './scripted-cluster.ts'
@@ -66,6 +66,10 @@ const MISTAKES: Record<string, (cluster: Script) => unknown> = {
     cluster.bind({ affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term] } } })
   },
   preemption: (cluster) => cluster.delete(cluster.runningPod('web'), SCHEDULER),
+  'owners-share-namespace'(cluster) {
+    const owner = cluster.create('ConfigMap', 'owner', { metadata: { namespace: 'team' } })
+    cluster.create('Secret', 'key', { metadata: ownedBy(owner) })
+  },
   'deletes-only-own': (cluster) => cluster.delete(cluster.runningPod('web'), manager('replicaset')),
   adoption(cluster) {
     const owner = cluster.create('ReplicaSet', 'web')
@@ -113,7 +117,8 @@ const MISTAKES: Record<string, (cluster: Script) => unknown> = {
   'one-daemon-per-node': withOwner('DaemonSet', {}, (cluster, metadata) =>
     ['a', 'b'].map((name) => cluster.runningPod(name, metadata, manager('daemonset'))),
   ),
-  'pods-count-once': (cluster) => cluster.create('Job', 'batch', { spec: {}, status: { succeeded: 1 } }),
+  'pods-count-once': (cluster) =>
+    cluster.create('Job', 'batch', { spec: {}, status: { succeeded: 1 } }, manager('job')),
   'counted-before-released': withOwner('Job', {}, (cluster, owner) => {
     const metadata = { ...owner, finalizers: ['batch.kubernetes.io/job-tracking'] }
     const pod = cluster.create('Pod', 'web', { metadata, status: { phase: 'Succeeded' } })
@@ -252,6 +257,82 @@ it('a fault excuses only the component that it hit, and only for a while', async
   expect(await rulesBrokenBy(after('kube-scheduler', 0), [])).toEqual([])
   expect(await rulesBrokenBy(after('kube-scheduler', 60_000), [])).toEqual(['node-capacity'])
   expect(await rulesBrokenBy(after('kubelet-node-1', 0), [])).toEqual(['node-capacity'])
+})
+
+describe('a write is right if it is right for some state that its writer can have seen', () => {
+  /** A ReplicaSet of four pods is scaled, and its controller acts `afterMs` later. */
+  function afterScaling(replicas: number, change: number, afterMs = 10, fault?: Move): Promise<string[]> {
+    const script = (cluster: Script) => {
+      const set = cluster.create('ReplicaSet', 'web', { spec: { replicas: 4 } })
+      const pods = ['a', 'b', 'c', 'd'].map((name) => cluster.runningPod(name, ownedBy(set)))
+      cluster.create('ConfigMap', 'before-the-fault')
+      if (fault) cluster.moves.push(fault)
+      cluster.update(set, { spec: { replicas } })
+      cluster.betweenWritesMs = afterMs
+      for (let added = 0; added < change; added++) {
+        cluster.runningPod(`new-${added}`, ownedBy(set), manager('replicaset'))
+      }
+      for (const pod of pods.slice(0, Math.max(0, -change))) cluster.delete(pod, manager('replicaset'))
+    }
+    return rulesBrokenBy(script, [])
+  }
+  const network = (faults: NetworkFaults): Move => ({ type: 'network', component: 'kube-controller-manager', faults })
+
+  it('the writes directly after a change are judged', async () => {
+    expect(await afterScaling(5, +1)).toEqual([])
+    expect(await afterScaling(5, +2)).toEqual(['replica-count'])
+    expect(await afterScaling(3, -1)).toEqual([])
+    expect(await afterScaling(3, -2)).toEqual(['replica-count'])
+  })
+
+  it('late, lagging and lost requests do not excuse a pod too many, but a lost answer does', async () => {
+    expect(await afterScaling(5, +2, 10, network({ delayMs: 2_000 }))).toEqual(['replica-count'])
+    expect(await afterScaling(5, +2, 10, network({ watchLagMs: 5_000 }))).toEqual(['replica-count'])
+    expect(await afterScaling(5, +2, 10, network({ lostRequests: 0.3 }))).toEqual(['replica-count'])
+    expect(await afterScaling(5, +2, 10, network({ lostAnswers: 0.3 }))).toEqual([])
+  })
+
+  /** A node gets a taint, and the scheduler binds a pod to it `afterMs` later. */
+  function afterTaint(afterMs: number, fault?: Move): Promise<string[]> {
+    const script = (cluster: Script) => {
+      const node = cluster.node()
+      const pod = cluster.create('Pod', 'new', { spec: spec() })
+      if (fault) cluster.moves.push(fault)
+      cluster.update(node, { spec: NO_EXECUTE })
+      cluster.betweenWritesMs = afterMs
+      cluster.update(pod, { spec: spec({ nodeName: 'node-1' }) }, SCHEDULER)
+    }
+    return rulesBrokenBy(script, [])
+  }
+
+  it('an old state counts for a second, and during a fault', async () => {
+    expect(await afterTaint(10)).toEqual([])
+    expect(await afterTaint(5_000)).toEqual(['node-matches'])
+    expect(await afterTaint(5_000, { type: 'pause', component: 'kube-scheduler' })).toEqual([])
+  })
+
+  it('a crash that has not happened yet is no fault', async () => {
+    expect(await afterTaint(5_000, { type: 'crash', component: 'kube-scheduler', afterWrites: 5 })).toEqual([
+      'node-matches',
+    ])
+  })
+})
+
+it('a scheduler that ignores maxSkew is found, also if it binds many pods at once', async () => {
+  const constraint = { maxSkew: 1, topologyKey: 'host', whenUnsatisfiable: 'DoNotSchedule', labelSelector: {} }
+  const spread = { topologySpreadConstraints: [constraint] }
+  const bindingTo = (nodeNames: readonly string[]) => (cluster: Script) => {
+    cluster.create('Node', 'node-2', { metadata: { labels: { host: '2' } }, status: cluster.node().status })
+    cluster.create('ConfigMap', 'later')
+    cluster.betweenWritesMs = 2
+    const pods = nodeNames.map((_, index) => cluster.create('Pod', `web-${index}`, { spec: spec(spread) }))
+    for (const [index, pod] of pods.entries()) {
+      cluster.update(pod, { spec: spec({ ...spread, nodeName: nodeNames[index] }) }, SCHEDULER)
+    }
+  }
+  // The bindings can arrive in another order than the decisions.
+  expect(await rulesBrokenBy(bindingTo(['node-1', 'node-1', 'node-2']), [])).toEqual([])
+  expect(await rulesBrokenBy(bindingTo(['node-1', 'node-1', 'node-1']), [])).toEqual(['pod-affinity'])
 })
 
 it('a StatefulSet that shrinks must wait for each pod to go', async () => {

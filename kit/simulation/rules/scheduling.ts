@@ -1,24 +1,37 @@
 /** Rules for the scheduler: a pod gets a node that fits, and waits only if there is none. */
+import { isDeepStrictEqual } from 'node:util'
 import type { Node, PersistentVolume, PersistentVolumeClaim, Pod, Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
-import { lackOfRoom, mismatch, type Placement, scarceFor, wrongNeighbours } from './fit.ts'
-import { isActive } from './pod-state.ts'
+import type { SimulatedCluster } from '../cluster.ts'
+import type { Write } from '../journal.ts'
+import { lackOfRoom, mismatch, type Placement, scarceFor, sharedHostPort } from './fit.ts'
+import { canRepel, spreadOf, wrongNeighbours } from './neighbours.ts'
+import { claimsOf, isActive } from './pod-state.ts'
 import {
   beginsDeletion,
-  changes,
   type EndRule,
   type Evidence,
+  EXCUSED,
   nameOf,
-  objectOf,
   problem,
+  type Verdict,
   type WriteOf,
   type WriteRule,
 } from './rule.ts'
+import { IMPOSSIBLE, judgeByViews, type View } from './views.ts'
 
-const LOST_BINDING =
-  'A scheduler that was paused, or got no answer to a binding, does not know where all pods are. And a node can change while a binding waits for volumes.'
+const LOST_BINDING = 'A scheduler that got no answer to a binding does not know where all pods are.'
+/** The longest back-off of a pod is ten seconds. */
+const RETRIED_MS = 12_000
+/** Its claims get a volume on the node of their first pod. */
+const DEFAULT_STORAGE_CLASS = 'standard'
 
 const priorityOf = ({ spec }: Pod) => spec?.priority ?? 0
+const isWaiting = (pod: Pod) => !pod.spec?.nodeName && isActive(pod)
+
+function isBinding({ by, before, after }: WriteOf<Pod>): boolean {
+  return by === 'kube-scheduler' && !!before && !before.spec?.nodeName && !!after?.spec?.nodeName
+}
 
 export const nodeCapacity: WriteRule<Pod> = {
   name: 'node-capacity',
@@ -31,43 +44,74 @@ export const nodeCapacity: WriteRule<Pod> = {
     '03-scheduler/cache.ts#NodeCache',
   ],
   resource: 'pods',
-  check: (write, evidence) => checkBinding(write, evidence, lackOfRoom),
+  appliesTo: isBinding,
+  check(write, evidence) {
+    if (evidence.faults.mayMissOwnWrites(write.by)) return EXCUSED
+    return judgeBinding(write, evidence, lackOfRoom, isBinding)
+  },
 }
 
 export const nodeMatches: WriteRule<Pod> = {
   name: 'node-matches',
   statement: 'A pod is bound to a node that it selects, and whose taints it tolerates',
-  exception: LOST_BINDING,
   keptBy: [
     '03-scheduler/node-selector.ts#matchesNodeRequirements',
     '03-scheduler/filters/taints.ts#toleratesTaints',
     '03-scheduler/filters/unschedulable.ts#isOpenFor',
   ],
   resource: 'pods',
-  check: (write, evidence) => checkBinding(write, evidence, mismatch),
+  appliesTo: isBinding,
+  check: (write, evidence) => judgeBinding(write, evidence, mismatch),
 }
 
 export const podAffinity: WriteRule<Pod> = {
   name: 'pod-affinity',
   statement: 'A binding respects required pod affinity, anti-affinity and topology spread',
-  exception: LOST_BINDING,
+  exception: `${LOST_BINDING} A scheduler counts on the pods whose bindings are on their way, and these can fail.`,
   keptBy: [
     '03-scheduler/filters/pod-affinity.ts#fitsPodAffinity',
     '03-scheduler/filters/topology-spread.ts#fitsSpread',
   ],
   resource: 'pods',
+  appliesTo: isBinding,
   check(write, evidence) {
-    const wrong = checkBinding(write, evidence, wrongNeighbours)
-    if (!wrong) return undefined
-    // Bindings run side by side, so they can arrive in another order than the decisions.
-    const isMove = (other: WriteOf<Pod>) =>
-      other.before && changes<Pod>(other, ({ metadata, spec }) => [metadata.labels, metadata.deletionTimestamp, spec])
-    const isOrderFree = wrong.includes('anti-affinity')
-    const unseen = evidence.history.unseenBy(write).filter(({ resource }) => resource === 'pods') as WriteOf<Pod>[]
-    if (unseen.some((other) => isMove(other) && !(isOrderFree && other.by === write.by))) return undefined
-    const isWaiting = (pod: Stored<Pod>) => !pod.spec?.nodeName && !pod.status?.conditions?.length
-    return !isOrderFree && evidence.cluster.list<Pod>(resources.pods).some(isWaiting) ? undefined : wrong
+    if (evidence.faults.mayMissOwnWrites(write.by)) return EXCUSED
+    const pod = write.after!
+    // Bindings run side by side, so a later decision can arrive first. If it had the same limits, it respected this
+    // pod.
+    const hasSameLimits = ({ spec }: Pod) =>
+      spreadOf(pod).length === 0 ||
+      isDeepStrictEqual(spec?.topologySpreadConstraints, pod.spec?.topologySpreadConstraints)
+    const whyNot = (placement: Placement) =>
+      wrongNeighbours(
+        placement,
+        placement.pods.filter(isWaiting).filter((other) => other !== placement.pod),
+      )
+    return judgeBinding(write, evidence, whyNot, (other) => isBinding(other) && hasSameLimits(other.after!))
   },
+}
+
+/** @param isAssumed the earlier bindings that the scheduler has in its cache before its informer shows them */
+function judgeBinding(
+  write: WriteOf<Pod>,
+  evidence: Evidence,
+  whyNot: (placement: Placement) => string | undefined,
+  isAssumed: (earlier: WriteOf<Pod>) => boolean = () => false,
+): Verdict {
+  const bound = write.after!
+  const { nodeName } = bound.spec!
+  const judge = (view: View) => {
+    const node = view.named<Node>('Node', nodeName)
+    const pod = node && view.versionOf(bound)
+    if (!pod) return IMPOSSIBLE
+    const reason = whyNot({ pod, node, nodes: view.list<Node>('Node'), pods: view.list<Pod>('Pod') })
+    return reason && `${nameOf(bound)} was bound to ${nodeName}, but ${reason}`
+  }
+  // A binding waits for the pod's volumes, so the scheduler can have decided at any time since the pod was created.
+  const createdMs = claimsOf(bound).length > 0 ? evidence.history.writesOf(bound)[0]?.atMs : undefined
+  const sinceMs = evidence.faults.informedUntilMs(write.by, createdMs)
+  const remembers = (earlier: Write) => isAssumed(earlier as WriteOf<Pod>)
+  return judgeByViews(write, evidence, judge, { sinceMs, remembers })
 }
 
 export const preemption: WriteRule<Pod> = {
@@ -75,98 +119,81 @@ export const preemption: WriteRule<Pod> = {
   statement: 'The scheduler deletes a pod only for a waiting pod with a higher priority, which it keeps from running',
   keptBy: ['03-scheduler/preemption.ts#selectVictims'],
   resource: 'pods',
-  check(write, { cluster, history, faults }) {
-    if (write.by !== 'kube-scheduler' || !beginsDeletion(write)) return undefined
-    const victim = objectOf<Pod>(write)
-    const unseen = history.unseenBy(write)
-    const earlier = unseen.flatMap((other) => (other.resource === 'pods' && other.before) || []) as Stored<Pod>[]
-    const all = cluster.list<Pod>(resources.pods)
-    const waiting = [...all, ...earlier].filter((pod) => !pod.spec?.nodeName && priorityOf(pod) > priorityOf(victim))
-    if (waiting.length === 0) return `${nameOf(victim)} was preempted, but no waiting pod has a higher priority`
-    const node = cluster.get<Node>(resources.nodes, victim.spec?.nodeName ?? '')
-    if (!node || faults.isBehind(write.by)) return undefined
-    const known = all.filter(({ metadata }) => !earlier.some((other) => other.metadata.uid === metadata.uid))
-    const gainsRoom = (pod: Stored<Pod>) =>
-      !lackOfRoom({ pod, node, nodes: [], pods: known.filter((other) => priorityOf(other) >= priorityOf(pod)) })
-    if (!waiting.some(gainsRoom)) return `${nameOf(victim)} was preempted in vain: no waiting pod fits there`
-    const isPicky = ({ spec }: Pod) =>
-      /affinity|hostPort|topologySpread|persistentVolumeClaim/i.test(JSON.stringify(spec))
-    const rivals = [...all, ...earlier].filter(({ spec }) => !spec?.nodeName || spec.nodeName === node.metadata.name)
-    const isInTheWay =
-      scarceFor(victim, rivals, node) || waiting.some(isPicky) || victim.spec?.affinity?.podAntiAffinity
-    return isInTheWay ? undefined : `${nameOf(victim)} was preempted, although it holds nothing that is scarce`
-  },
+  appliesTo: (write) => write.by === 'kube-scheduler' && beginsDeletion(write),
+  check: (write, evidence) =>
+    judgeByViews(write, evidence, (view) => {
+      const victim = view.versionOf(write.before!)
+      if (!victim) return IMPOSSIBLE
+      const pods = view.list<Pod>('Pod')
+      const stronger = pods.filter((pod) => isWaiting(pod) && priorityOf(pod) > priorityOf(victim))
+      if (stronger.length === 0) return `${nameOf(victim)} was preempted, but no waiting pod has a higher priority`
+      // The victim's own binding is still on its way, so its node is not known.
+      if (!victim.spec?.nodeName) return undefined
+      const node = view.named<Node>('Node', victim.spec.nodeName)
+      if (!node) return IMPOSSIBLE
+      const preemptors = stronger.filter((pod) => {
+        const staying = pods.filter((other) => priorityOf(other) >= priorityOf(pod))
+        return !mismatch({ pod, node }) && !lackOfRoom({ pod, node, nodes: [], pods: staying })
+      })
+      if (preemptors.length === 0) return `${nameOf(victim)} was preempted in vain: no waiting pod fits there`
+      const rivals = pods.filter(
+        (pod) => pod !== victim && (pod.spec?.nodeName ?? node.metadata.name) === node.metadata.name,
+      )
+      if (scarceFor(victim, rivals, node) || preemptors.some((pod) => excludeEachOther(pod, victim))) return undefined
+      return `${nameOf(victim)} was preempted, although it holds nothing that is scarce`
+    }),
+}
+
+function excludeEachOther(pod: Pod, other: Pod): boolean {
+  const sharesClaim = claimsOf(pod).some((claim) => claimsOf(other).includes(claim))
+  return sharesClaim || canRepel(pod, other) || sharedHostPort(pod, other) !== undefined
 }
 
 export const podsAreScheduled: EndRule = {
   name: 'pods-are-scheduled',
   statement: 'A pod waits for a node only if it fits on none, even after preemption',
+  exception:
+    'The rule does not judge a pod with scheduling gates, another scheduler, or a claim that not all nodes can use. ' +
+    'It leaves out the nodes on which a pod is being resized.',
   keptBy: [
     '03-scheduler/queue.ts#SchedulingQueue',
     '03-scheduler/scheduling-cycle.ts#findFeasibleNodes',
     '03-scheduler/preemption.ts#selectVictims',
   ],
-  // The longest back-off of a pod is ten seconds.
   part: {
     resources: ['pods', 'nodes', 'persistentvolumeclaims', 'persistentvolumes'],
     components: ['kube-scheduler', 'kube-controller-manager'],
-    quietMs: 12_000,
+    quietMs: RETRIED_MS,
   },
   *check({ cluster }) {
     const nodes = cluster.list<Node>(resources.nodes)
-    const all = cluster.list<Pod>(resources.pods)
+    const pods = cluster.list<Pod>(resources.pods)
     // A nominated pod waits for its victims to go, and others must leave the room to it.
-    const isPreempting = all.some(({ spec, status }) => !spec?.nodeName && status?.nominatedNodeName)
-    if (isPreempting && all.some(({ metadata }) => metadata.deletionTimestamp)) return
-    for (const pod of all.filter((one) => isActive(one) && !one.spec?.nodeName)) {
-      const { schedulingGates, schedulerName, priority = 0, preemptionPolicy, volumes = [] } = pod.spec!
+    const isPreempting = pods.some(({ spec, status }) => !spec?.nodeName && status?.nominatedNodeName)
+    if (isPreempting && pods.some(({ metadata }) => metadata.deletionTimestamp)) return
+    const isOn = ({ spec }: Pod, node: Stored<Node>) => spec?.nodeName === node.metadata.name
+    const candidates = nodes.filter((node) => !pods.some((pod) => isOn(pod, node) && pod.status?.resize))
+    for (const pod of pods.filter(isWaiting)) {
+      const { schedulingGates, schedulerName, preemptionPolicy } = pod.spec!
       if (schedulingGates?.length || schedulerName !== 'default-scheduler') continue
-      const claims = volumes.flatMap(({ persistentVolumeClaim }) => persistentVolumeClaim?.claimName ?? [])
-      if (!claims.every((name) => isUsableEverywhere(name, pod, cluster))) continue
-      const stronger = preemptionPolicy === 'Never' ? all : all.filter(({ spec }) => (spec?.priority ?? 0) >= priority)
-      const fits = (placement: Placement) =>
-        !mismatch(placement) && !lackOfRoom(placement) && !wrongNeighbours(placement)
-      const node = nodes.find((node) => fits({ pod, node, nodes, pods: all }))
-      const afterPreemption = nodes.find((node) => {
-        const pods = all.filter((other) => other.spec?.nodeName !== node.metadata.name || stronger.includes(other))
-        return fits({ pod, node, nodes, pods })
-      })
-      if (node) yield problem(pod, `has no node, although it fits on ${node.metadata.name}`)
-      else if (afterPreemption)
-        yield problem(pod, `preempts no pod, although ${afterPreemption.metadata.name} has some`)
+      if (!claimsOf(pod).every((name) => isUsableEverywhere(name, pod, cluster))) continue
+      const mustStay = (other: Pod) => preemptionPolicy === 'Never' || priorityOf(other) >= priorityOf(pod)
+      const withoutVictimsOn = (node: Stored<Node>) => pods.filter((other) => !isOn(other, node) || mustStay(other))
+      const free = candidates.find((node) => fits({ pod, node, nodes, pods }))
+      const freeable = candidates.find((node) => fits({ pod, node, nodes, pods: withoutVictimsOn(node) }))
+      if (free) yield problem(pod, `has no node, although it fits on ${free.metadata.name}`)
+      else if (freeable) yield problem(pod, `preempts no pod, although ${freeable.metadata.name} has some`)
     }
   },
 }
 
-/** The claim has a volume that all nodes reach, or will get a volume when its pod has a node. */
-function isUsableEverywhere(name: string, pod: Stored<Pod>, cluster: Evidence['cluster']): boolean {
-  const claim = cluster.get<PersistentVolumeClaim>(resources.persistentVolumeClaims, name, pod.metadata.namespace)
-  if (!claim || claim.metadata?.deletionTimestamp) return false
-  if (!claim.spec?.volumeName) return claim.spec?.storageClassName === 'standard'
-  const volume = cluster.get<PersistentVolume>(resources.persistentVolumes, claim.spec.volumeName)
-  return !!volume && !volume.spec?.nodeAffinity && !claim.spec.accessModes?.includes('ReadWriteOncePod')
-}
+const fits = (placement: Placement) => !mismatch(placement) && !lackOfRoom(placement) && !wrongNeighbours(placement)
 
-function checkBinding(
-  write: WriteOf<Pod>,
-  { cluster, history, faults }: Evidence,
-  whyNot: (placement: Placement) => string | undefined,
-): string | undefined {
-  const { before, after: pod } = write
-  if (!before || before.spec?.nodeName || !pod?.spec?.nodeName || write.by !== 'kube-scheduler') return undefined
-  const node = cluster.get<Node>(resources.nodes, pod.spec.nodeName)
-  if (!node || faults.isUnreliable(write.by)) return undefined
-  const nodes = cluster.list<Node>(resources.nodes)
-  const reason = whyNot({ pod, node, nodes, pods: cluster.list<Pod>(resources.pods) })
-  if (!reason) return undefined
-  const isNodeNews = (other: WriteOf<Node>) =>
-    other.resource === 'nodes' &&
-    changes<Node>(other, ({ metadata, spec, status }) => [metadata.labels, spec, status?.allocatable])
-  const isBoundByOthers = (other: WriteOf<Pod>) =>
-    other.resource === 'pods' && !other.before && other.after?.spec?.nodeName
-  const hasClaims = pod.spec.volumes?.some(({ persistentVolumeClaim }) => persistentVolumeClaim)
-  const unseen = [...history.unseenBy(write), ...(hasClaims ? history.since(history.writesOf(pod)[0]!.atMs) : [])]
-  if (unseen.some((other) => isNodeNews(other as WriteOf<Node>) || isBoundByOthers(other as WriteOf<Pod>)))
-    return undefined
-  return `${nameOf(pod)} was bound to ${node.metadata.name}, but ${reason}`
+/** The claim has a volume that all nodes reach, or will get a volume when its pod has a node. */
+function isUsableEverywhere(name: string, pod: Stored<Pod>, cluster: SimulatedCluster): boolean {
+  const claim = cluster.get<PersistentVolumeClaim>(resources.persistentVolumeClaims, name, pod.metadata.namespace)
+  if (!claim || claim.metadata?.deletionTimestamp || claim.spec?.accessModes?.includes('ReadWriteOncePod')) return false
+  if (!claim.spec?.volumeName) return claim.spec?.storageClassName === DEFAULT_STORAGE_CLASS && !claim.spec.selector
+  const volume = cluster.get<PersistentVolume>(resources.persistentVolumes, claim.spec.volumeName)
+  return !!volume && !volume.spec?.nodeAffinity && claim.status?.phase === 'Bound'
 }

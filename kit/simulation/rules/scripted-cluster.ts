@@ -6,16 +6,17 @@ import type { SimulatedCluster } from '../cluster.ts'
 import type { Write } from '../journal.ts'
 import type { Move } from '../moves.ts'
 
-type Thing = Stored<ApiObject>
+type StoredObject = Stored<ApiObject>
 export type Writer = Pick<Write, 'by' | 'controller' | 'request'>
-
-/** Long enough for every component to have seen a write. */
-const BETWEEN_WRITES_MS = 5_000
 
 export class ScriptedCluster {
   elapsedMs = 0
+  /** By default, this is long enough for every component to have seen a write. */
+  betweenWritesMs = 5_000
   readonly moves: Move[] = []
   readonly components = [{ name: 'kube-proxy-node-1' }]
+  readonly addedComponents = []
+  readonly refusals = []
   readonly errors: object[] = []
   /** What the runtime of node-1 lists. */
   readonly containers: object[] = []
@@ -39,7 +40,7 @@ export class ScriptedCluster {
       return () => {}
     },
   }
-  readonly #objects = new Map<string, Thing>()
+  readonly #objects = new Map<string, StoredObject>()
   #listener: (write: Write) => void = () => {}
   #revision = 0
 
@@ -47,11 +48,11 @@ export class ScriptedCluster {
     return this as unknown as SimulatedCluster
   }
 
-  list({ kind }: Resource): Thing[] {
+  list({ kind }: Resource): StoredObject[] {
     return [...this.#objects.values()].filter((object) => object.kind === kind)
   }
 
-  get(resource: Resource, name: string): Thing | undefined {
+  get(resource: Resource, name: string): StoredObject | undefined {
     return this.list(resource).find(({ metadata }) => metadata.name === name)
   }
 
@@ -60,26 +61,30 @@ export class ScriptedCluster {
     name: string,
     fields: { metadata?: ObjectMeta; [field: string]: unknown } = {},
     writer?: Writer,
-  ): Thing {
+  ): StoredObject {
     const uid = `uid-${this.#revision}`
     const metadata = { name, uid, resourceVersion: '1', creationTimestamp: '', ...fields.metadata }
     return this.#write(undefined, { kind, ...fields, metadata }, writer)
   }
 
-  update(object: Thing, fields: object, writer?: Writer): Thing {
+  update(object: StoredObject, fields: object, writer?: Writer): StoredObject {
     return this.#write(object, { ...object, ...fields }, writer)
   }
 
-  delete(object: Thing, writer?: Writer): void {
+  delete(object: StoredObject, writer?: Writer): void {
     this.#write(object, undefined, writer)
   }
 
-  #write(before: Thing | undefined, after: Thing | undefined, writer: Writer = { by: 'user' }): Thing {
+  #write(
+    before: StoredObject | undefined,
+    after: StoredObject | undefined,
+    writer: Writer = { by: 'user' },
+  ): StoredObject {
     const object = (after ?? before)!
     const { uid, name } = object.metadata
     if (after) this.#objects.set(uid, after)
     else this.#objects.delete(uid)
-    this.elapsedMs += BETWEEN_WRITES_MS
+    this.elapsedMs += this.betweenWritesMs
     const resource = Object.values(resources).find(({ kind }) => kind === object.kind)!.plural
     const verb = after ? (before ? 'update' : 'create') : 'delete'
     this.#listener({ revision: ++this.#revision, atMs: this.elapsedMs, verb, resource, name, before, after, ...writer })

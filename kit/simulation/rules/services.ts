@@ -1,9 +1,14 @@
-/** Rules for the objects of Services: each has addresses of its own, and lists its pods. `routes.ts` follows the packets. */
+/**
+ * Rules for the objects of Services: each has addresses of its own, and lists its pods. `routes.ts` follows the
+ * packets.
+ */
 import type { EndpointSlice, Endpoints, Node, Pod, Service, ServicePort, Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { matchesLabels } from '#kit/api/selectors.ts'
 import { isFinished, isReady } from './pod-state.ts'
 import { type EndRule, type Evidence, isLeaving, nameOf, problem, type WriteRule } from './rule.ts'
+
+const EXCLUDED_NODE = 'node.kubernetes.io/exclude-from-external-load-balancers'
 
 export const listed = (texts: readonly string[]) => [...new Set(texts)].sort().join(', ') || 'nothing'
 
@@ -12,14 +17,15 @@ export const uniqueServiceAddresses: WriteRule<Service> = {
   statement: 'No two Services have the same cluster IP or node port',
   keptBy: [],
   resource: 'services',
-  check({ after: service }, { cluster }) {
-    if (!service) return undefined
+  appliesTo: ({ after }) => !!after,
+  check({ after }, { cluster }) {
+    const service = after!
     const addressesOf = ({ spec }: Service) =>
       [spec?.clusterIP, ...(spec?.ports ?? []).map(({ nodePort }) => nodePort)].filter((one) => one && one !== 'None')
     for (const other of cluster.list<Service>(resources.services)) {
+      if (other.metadata.uid === service.metadata.uid) continue
       const shared = addressesOf(other).find((one) => addressesOf(service).includes(one))
-      if (shared && other.metadata.uid !== service.metadata.uid)
-        return `${nameOf(service)} and ${nameOf(other)} both have ${shared}`
+      if (shared) return `${nameOf(service)} and ${nameOf(other)} both have ${shared}`
     }
     return undefined
   },
@@ -43,7 +49,7 @@ export const endpointsAreReadyPods: EndRule = {
     for (const service of cluster.list<Service>(resources.services)) {
       const { name, namespace } = service.metadata
       const { selector, ports = [], publishNotReadyAddresses } = service.spec ?? {}
-      if (!selector || isLeaving(service, cluster)) continue
+      if (!selector || service.spec?.type === 'ExternalName' || isLeaving(service, cluster)) continue
       const wanted = cluster
         .list<Pod>(resources.pods, namespace)
         .filter((pod) => pod.status?.podIP && !isFinished(pod) && matchesLabels(selector, pod.metadata.labels))
@@ -74,14 +80,16 @@ export const endpointsAreReadyPods: EndRule = {
 export const loadBalancers: EndRule = {
   name: 'load-balancers',
   statement: 'A load balancer has the addresses of the ready nodes, and other Services have none',
+  exception: 'The rule does not judge a Service with a loadBalancerClass.',
   keptBy: ['04-controllers/cloud/load-balancer.ts#reconcileLoadBalancer'],
   part: { resources: ['services', 'nodes'], components: ['cloud-controller-manager'], quietMs: 5_000 },
   *check({ cluster }) {
-    const isUp = (name: string) =>
-      cluster
-        .get<Node>(resources.nodes, name)
-        ?.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True')
-    const ready = cluster.nodes.filter(({ name }) => isUp(name)).map(({ nodeIp }) => nodeIp)
+    const isInUse = (node: Node | undefined) =>
+      node?.metadata?.labels?.[EXCLUDED_NODE] === undefined &&
+      node?.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True')
+    const ready = cluster.nodes
+      .filter(({ name }) => isInUse(cluster.get<Node>(resources.nodes, name)))
+      .map(({ nodeIp }) => nodeIp)
     for (const service of cluster.list<Service>(resources.services)) {
       const { spec, status, metadata } = service
       if (metadata.deletionTimestamp || spec?.loadBalancerClass) continue
@@ -100,9 +108,9 @@ export function endpointsOf({ metadata: { name, namespace } }: Stored<Service>, 
       ({ metadata, addressType }) => metadata.labels?.['kubernetes.io/service-name'] === name && addressType === 'IPv4',
     )
     .flatMap(({ endpoints, ports }) =>
-      (endpoints ?? []).map(({ addresses: [ip = ''], conditions, nodeName, hostname }) => {
+      (endpoints ?? []).map(({ addresses: [ip = ''], conditions, nodeName, hostname, hints }) => {
         const { ready = true, serving = true, terminating = false } = conditions ?? {}
-        return { ip, ports: ports ?? [], nodeName, hostname, ready, serving, terminating }
+        return { ip, ports: ports ?? [], nodeName, hostname, ready, serving, terminating, hints }
       }),
     )
 }

@@ -1,12 +1,23 @@
 /** Rules for StatefulSets: each ordinal runs once, in order, with the template of its set. */
-import type { Pod, StatefulSet, Stored } from '#kit/api/objects.ts'
-import { controllerOf } from '#kit/api/objects.ts'
+import { controllerOf, type Pod, type StatefulSet, type Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { criLabels } from '#kit/contracts/cri.ts'
-import { hasTemplate, isActive, isReady, namesOf } from './pod-state.ts'
-import { beginsDeletion, changes, type EndRule, isLeaving, nameOf, objectOf, problem, type WriteRule } from './rule.ts'
+import { claimsOf, hasTemplate, isActive, isReady, isRefusedPods, namesOf, REFUSED_PODS } from './pod-state.ts'
+import {
+  beginsDeletion,
+  changes,
+  type EndRule,
+  isCreation,
+  isLeaving,
+  nameOf,
+  objectOf,
+  problem,
+  type WriteRule,
+} from './rule.ts'
+import { IMPOSSIBLE, judgeByViews } from './views.ts'
 
 const ordinalOf = ({ metadata }: Stored<Pod>) => Number(metadata.name.split('-').at(-1))
+const isHealthy = (pod: Pod) => isActive(pod) && isReady(pod)
 
 function ordinalsOf({ spec }: StatefulSet): number[] {
   return Array.from({ length: spec?.replicas ?? 1 }, (_, index) => (spec?.ordinals?.start ?? 0) + index)
@@ -18,19 +29,20 @@ export const ordinalRunsOnce: WriteRule<Pod> = {
   exception: 'A pod that is deleted by force, or with its Node, may still run when its successor starts.',
   keptBy: ['05-kubelet/termination.ts#mayBeDeleted', '05-kubelet/termination.ts#planTermination'],
   resource: 'pods',
-  check(write, { cluster, history }) {
+  appliesTo(write) {
     const pod = write.after
-    if (pod?.status?.phase !== 'Running' || controllerOf(pod)?.kind !== 'StatefulSet') return undefined
-    if (!changes<Pod>(write, ({ status }) => status?.phase)) return undefined
-    return Promise.all(cluster.nodes.map(({ runtime }) => runtime.listContainers({}))).then((containers) => {
-      for (const { state, labels } of containers.flat()) {
-        const last = history.lastWrite(labels[criLabels.podUid] ?? '')
-        if (state !== 'CONTAINER_RUNNING' || !last || last.after || !last.by.startsWith('kubelet')) continue
-        if (last.name !== write.name || last.namespace !== write.namespace) continue
-        return `${nameOf(pod)} runs, and so does its predecessor on ${objectOf<Pod>(last).spec?.nodeName}`
-      }
-      return undefined
-    })
+    if (pod?.status?.phase !== 'Running' || controllerOf(pod)?.kind !== 'StatefulSet') return false
+    return changes<Pod>(write, ({ status }) => status?.phase)
+  },
+  async check(write, { cluster, history }) {
+    const containers = await Promise.all(cluster.nodes.map(({ runtime }) => runtime.listContainers({})))
+    for (const { state, labels } of containers.flat()) {
+      const last = history.lastWrite(labels[criLabels.podUid] ?? '')
+      if (state !== 'CONTAINER_RUNNING' || !last || last.after || !last.by.startsWith('kubelet')) continue
+      if (last.name !== write.name || last.namespace !== write.namespace) continue
+      return `${nameOf(write.after!)} runs, and so does its predecessor on ${objectOf<Pod>(last).spec?.nodeName}`
+    }
+    return undefined
   },
 }
 
@@ -39,31 +51,40 @@ export const orderedPods: WriteRule<Pod> = {
   statement: 'With OrderedReady, a pod starts after the lower ordinals are ready, and healthy pods stop one at a time',
   keptBy: ['04-controllers/workloads/stateful-set.ts#orderedStep', '04-controllers/workloads/updates.ts#nextToReplace'],
   resource: 'pods',
-  check(write, { history, faults }) {
-    if (write.controller !== 'statefulset' || faults.isBehind(write.by)) return undefined
-    const pod = objectOf<Pod>(write)
-    const set = history.controllerOf<StatefulSet>(pod, 'StatefulSet')
-    if (!set || set.spec?.podManagementPolicy === 'Parallel') return undefined
-    const stopsHealthy = beginsDeletion(write) && isActive(write.before!) && isReady(write.before!)
-    if (write.before && !stopsHealthy) return undefined
-    const others = history.controlledBy<Pod>(set, 'Pod').filter(({ metadata }) => metadata.name !== write.name)
-    const isUp = (ordinal: number) => others.some((one) => ordinalOf(one) === ordinal && isActive(one) && isReady(one))
-    const needed = ordinalsOf(set).filter((one) => (stopsHealthy ? one !== ordinalOf(pod) : one < ordinalOf(pod)))
-    const missing = needed.find((ordinal) => !isUp(ordinal))
-    if (history.hasMissed(write, set, ({ spec }) => spec)) return undefined
-    const higher = stopsHealthy && others.find((one) => ordinalOf(one) > ordinalOf(pod))
-    if (higher && !ordinalsOf(set).includes(ordinalOf(pod)))
-      return `${nameOf(pod)} was deleted before ${higher.metadata.name} had gone`
-    if (missing === undefined) return undefined
-    const name = `${set.metadata.name}-${missing}`
-    // It may have been ready a moment ago.
-    const wasReady = history
-      .unseenBy(write)
-      .some((other) => other.name === name && other.before && isReady(other.before))
-    return wasReady
-      ? undefined
-      : `${nameOf(pod)} was ${stopsHealthy ? 'deleted' : 'created'} while ${name} was not ready`
-  },
+  appliesTo: (write) =>
+    write.controller === 'statefulset' && (isCreation(write) || (beginsDeletion(write) && isHealthy(write.before!))),
+  check: (write, evidence) =>
+    judgeByViews(write, evidence, (view) => {
+      const pod = write.before ? view.versionOf(write.before) : write.after
+      const set = view.controllerOf<StatefulSet>(pod, 'StatefulSet')
+      if (!pod || !set) return IMPOSSIBLE
+      if (set.spec?.podManagementPolicy === 'Parallel') return undefined
+      const others = view.controlledBy<Pod>(set, 'Pod').filter(({ metadata }) => metadata.name !== write.name)
+      return write.before ? wrongStop(set, pod, others) : wrongStart(set, pod, others)
+    }),
+}
+
+function wrongStart(set: Stored<StatefulSet>, pod: Stored<Pod>, others: readonly Stored<Pod>[]): string | undefined {
+  const missing = unhealthyOrdinals(set, others).find((ordinal) => ordinal < ordinalOf(pod))
+  if (missing === undefined) return undefined
+  return `${nameOf(pod)} was created while ${set.metadata.name}-${missing} was not ready`
+}
+
+function wrongStop(set: Stored<StatefulSet>, pod: Stored<Pod>, others: readonly Stored<Pod>[]): string | undefined {
+  if (!isHealthy(pod)) return undefined
+  const isSurplus = !ordinalsOf(set).includes(ordinalOf(pod))
+  const higher = others.find(
+    (other) => ordinalOf(other) > ordinalOf(pod) && !ordinalsOf(set).includes(ordinalOf(other)),
+  )
+  if (isSurplus && higher) return `${nameOf(pod)} was deleted before ${higher.metadata.name} had gone`
+  const missing = unhealthyOrdinals(set, others).find((ordinal) => ordinal !== ordinalOf(pod))
+  if (missing === undefined) return undefined
+  return `${nameOf(pod)} was deleted while ${set.metadata.name}-${missing} was not ready`
+}
+
+function unhealthyOrdinals(set: StatefulSet, pods: readonly Stored<Pod>[]): number[] {
+  const healthy = pods.filter(isHealthy).map(ordinalOf)
+  return ordinalsOf(set).filter((ordinal) => !healthy.includes(ordinal))
 }
 
 export const updateStrategy: WriteRule<Pod> = {
@@ -72,22 +93,23 @@ export const updateStrategy: WriteRule<Pod> = {
     'A StatefulSet replaces its pods one by one from the highest, none below its partition, and none with OnDelete',
   keptBy: ['04-controllers/workloads/updates.ts#nextToReplace'],
   resource: 'pods',
-  check(write, { history, faults }) {
-    if (write.controller !== 'statefulset' || !beginsDeletion(write) || faults.isBehind(write.by)) return undefined
-    const pod = write.before!
-    const set = history.controllerOf<StatefulSet>(pod, 'StatefulSet')
-    if (!set || !isActive(pod) || history.hasMissed(write, set, ({ spec }) => spec)) return undefined
-    const { type, rollingUpdate } = set.spec?.updateStrategy ?? {}
-    const kept = ordinalsOf(set).slice(0, type === 'OnDelete' ? undefined : (rollingUpdate?.partition ?? 0))
-    if (kept.includes(ordinalOf(pod))) return `${nameOf(pod)} was replaced against the update strategy`
-    if (!ordinalsOf(set).includes(ordinalOf(pod))) return undefined
-    const isHigher = (one: Stored<Pod>) => ordinalOf(one) > ordinalOf(pod) && ordinalsOf(set).includes(ordinalOf(one))
-    const isDone = (one: Stored<Pod>) => isActive(one) && isReady(one) && hasTemplate(one, set.spec?.template)
-    const first = history
-      .controlledBy<Pod>(set, 'Pod')
-      .find((one) => isHigher(one) && !isDone(one) && !history.hasMissed(write, one, isDone))
-    return first && `${nameOf(pod)} was replaced before ${first.metadata.name} was updated and ready`
-  },
+  appliesTo: (write) => write.controller === 'statefulset' && beginsDeletion(write) && isActive(write.before!),
+  check: (write, evidence) =>
+    judgeByViews(write, evidence, (view) => {
+      const pod = view.versionOf(write.before!)
+      const set = view.controllerOf<StatefulSet>(pod, 'StatefulSet')
+      if (!pod || !set) return IMPOSSIBLE
+      const ordinals = ordinalsOf(set)
+      if (!isActive(pod) || !ordinals.includes(ordinalOf(pod))) return undefined
+      const { type, rollingUpdate } = set.spec?.updateStrategy ?? {}
+      const isKept = type === 'OnDelete' || ordinals.indexOf(ordinalOf(pod)) < (rollingUpdate?.partition ?? 0)
+      if (isKept) return `${nameOf(pod)} was replaced against the update strategy`
+      const unfinished = view
+        .controlledBy<Pod>(set, 'Pod')
+        .filter((other) => ordinalOf(other) > ordinalOf(pod) && ordinals.includes(ordinalOf(other)))
+        .find((other) => !isHealthy(other) || !hasTemplate(other, set.spec?.template))
+      return unfinished && `${nameOf(pod)} was replaced before ${unfinished.metadata.name} was updated and ready`
+    }),
 }
 
 export const ownClaims: WriteRule<Pod> = {
@@ -95,11 +117,12 @@ export const ownClaims: WriteRule<Pod> = {
   statement: 'Each pod of a StatefulSet has claims of its own, which are named after it',
   keptBy: ['04-controllers/workloads/stateful-set.ts#claimsFor'],
   resource: 'pods',
-  check({ before, after: pod, controller, name }, { history }) {
-    if (before || !pod || controller !== 'statefulset') return undefined
-    const templates = history.controllerOf<StatefulSet>(pod, 'StatefulSet')?.spec?.volumeClaimTemplates ?? []
-    const used = pod.spec?.volumes?.map(({ persistentVolumeClaim }) => persistentVolumeClaim?.claimName) ?? []
-    const missing = templates.map(({ metadata }) => `${metadata?.name}-${name}`).find((claim) => !used.includes(claim))
+  appliesTo: (write) => write.controller === 'statefulset' && isCreation(write),
+  check(write, { history }) {
+    const pod = write.after!
+    const templates = history.get<StatefulSet>(controllerOf(pod)?.uid)?.spec?.volumeClaimTemplates ?? []
+    const claims = templates.map(({ metadata }) => `${metadata?.name}-${write.name}`)
+    const missing = claims.find((claim) => !claimsOf(pod).includes(claim))
     return missing && `${nameOf(pod)} does not use the claim ${missing}`
   },
 }
@@ -107,10 +130,11 @@ export const ownClaims: WriteRule<Pod> = {
 export const statefulSetsAreComplete: EndRule = {
   name: 'statefulsets-are-complete',
   statement: 'A StatefulSet has one pod for each ordinal, updated down to its partition, unless a pod is not ready',
+  exception: REFUSED_PODS,
   keptBy: ['04-controllers/workloads/stateful-set.ts#orderedStep', '04-controllers/workloads/updates.ts#nextToReplace'],
   *check({ cluster, history }) {
     for (const set of cluster.list<StatefulSet>(resources.statefulSets)) {
-      if (isLeaving(set, cluster)) continue
+      if (isLeaving(set, cluster) || isRefusedPods(set, cluster)) continue
       const pods = history.controlledBy<Pod>(set, 'Pod').sort((a, b) => ordinalOf(a) - ordinalOf(b))
       const { updateStrategy: strategy, template } = set.spec!
       const ready = pods.filter(isReady).length

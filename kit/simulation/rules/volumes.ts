@@ -9,8 +9,9 @@ export const oneClaimPerVolume: WriteRule<PersistentVolumeClaim> = {
   statement: 'A volume is bound to one claim, and is as large as the claim asks',
   keptBy: ['04-controllers/volumes/binding.ts#bestVolume', '04-controllers/volumes/binding.ts#bindingStep'],
   resource: 'persistentvolumeclaims',
-  check({ before, after: claim }, { cluster }) {
-    if (claim?.status?.phase !== 'Bound') return undefined
+  appliesTo: ({ after }) => after?.status?.phase === 'Bound',
+  check({ before, after }, { cluster }) {
+    const claim = after!
     const claims = cluster.list<PersistentVolumeClaim>(resources.persistentVolumeClaims)
     const bound = claims.filter(
       ({ spec, status }) => status?.phase === 'Bound' && spec?.volumeName === claim.spec?.volumeName,
@@ -28,15 +29,16 @@ export const dataStays: WriteRule<PersistentVolume> = {
     'The data of a volume goes to no other claim, and is deleted only after its claim, and only if its policy says so',
   keptBy: ['04-controllers/volumes/binding.ts#isReservedFor', '04-controllers/volumes/binding.ts#afterRelease'],
   resource: 'persistentvolumes',
+  appliesTo: ({ before, by }) => !!before && by === 'kube-controller-manager',
   check(write, { history }) {
-    const { before, after, by } = write
-    if (!before || by !== 'kube-controller-manager') return undefined
+    const before = write.before!
     const former = before.spec?.claimRef?.uid
-    const next = after?.spec?.claimRef?.uid
+    const next = write.after?.spec?.claimRef?.uid
     if (former && next && former !== next) return `${nameOf(before)} was given to another claim, with its data`
     if (!beginsDeletion(write)) return undefined
-    if (before.spec?.persistentVolumeReclaimPolicy !== 'Delete')
+    if (before.spec?.persistentVolumeReclaimPolicy !== 'Delete') {
       return `${nameOf(before)} was deleted against its policy`
+    }
     const claim = history.get<PersistentVolumeClaim>(former)
     return claim?.spec?.volumeName === write.name ? `${nameOf(before)} was deleted before ${nameOf(claim)}` : undefined
   },
@@ -45,6 +47,7 @@ export const dataStays: WriteRule<PersistentVolume> = {
 export const claimsAreBound: EndRule = {
   name: 'claims-are-bound',
   statement: 'A claim waits only if no volume is free or reserved for it, and it holds no volume that it does not use',
+  exception: 'The rule does not judge a claim that waits with a selector, a volume name or a StorageClass.',
   keptBy: ['04-controllers/volumes/binding.ts#bestVolume', '04-controllers/volumes/binding.ts#bindingStep'],
   *check({ cluster }) {
     const volumes = cluster.list<PersistentVolume>(resources.persistentVolumes)
@@ -54,7 +57,7 @@ export const claimsAreBound: EndRule = {
         (one) => one.spec?.claimRef?.uid === metadata.uid && one.metadata.name !== spec.volumeName,
       )
       if (unused) yield problem(claim, `holds ${unused.metadata.name}, which it does not use`)
-      // Other classes may wait for a pod.
+      // A claim of a StorageClass may wait for a pod.
       const isStatic = !cluster.get(resources.storageClasses, spec.storageClassName ?? '')
       if (status?.phase !== 'Pending' || !isStatic || spec.volumeName || spec.selector) continue
       const suits = ({ spec: offered }: PersistentVolume) =>
@@ -75,13 +78,18 @@ function isLargeEnough({ spec }: PersistentVolume, claim: PersistentVolumeClaim)
 export const volumesAreReclaimed: EndRule = {
   name: 'volumes-are-reclaimed',
   statement: 'A volume whose claim is gone is released, and deleted if its policy says so',
+  exception: 'A volume fails if its policy is Recycle, or if it is to be deleted and no provisioner has made it.',
   keptBy: ['04-controllers/volumes/binding.ts#afterRelease'],
   *check({ cluster, history }) {
     for (const volume of cluster.list<PersistentVolume>(resources.persistentVolumes)) {
       const { claimRef, persistentVolumeReclaimPolicy } = volume.spec ?? {}
       if (!claimRef?.uid || history.get(claimRef.uid)) continue
-      if (persistentVolumeReclaimPolicy === 'Retain' && volume.status?.phase === 'Released') continue
-      yield problem(volume, `is ${volume.status?.phase}, although its claim ${claimRef.name} is gone`)
+      const isProvisioned = !!volume.metadata.annotations?.['pv.kubernetes.io/provisioned-by']
+      const mustGo = persistentVolumeReclaimPolicy === 'Delete' && isProvisioned
+      const mayFail = persistentVolumeReclaimPolicy !== 'Retain'
+      const { phase } = volume.status ?? {}
+      if (!mustGo && (phase === 'Released' || (phase === 'Failed' && mayFail))) continue
+      yield problem(volume, `is ${phase}, although its claim ${claimRef.name} is gone`)
     }
   },
 }

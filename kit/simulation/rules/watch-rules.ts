@@ -1,20 +1,25 @@
 /** Checks a simulated cluster against the rules: each write when it happens, and the whole state on request. */
 import type { SimulatedCluster } from '../cluster.ts'
 import type { Write } from '../journal.ts'
+import { troublesOfAddedComponents } from './added-components.ts'
 import { END_RULES, WRITE_RULES } from './all-rules.ts'
 import { FaultLog } from './fault-log.ts'
 import { History } from './history.ts'
+import { ownersShareNamespace } from './ownership.ts'
 import {
   type EndRule,
   type Evidence,
+  EXCUSED,
   objectOf,
   type Part,
   type Rule,
+  type Verdict,
   type Violation,
   type WriteOf,
   type WriteRule,
 } from './rule.ts'
-import { QUIET_MS } from './storage.ts'
+import { settle } from './settle.ts'
+import type { WriteCounts } from './write-counts.ts'
 
 export const noExceptions: Rule = {
   name: 'no-exceptions',
@@ -25,12 +30,17 @@ export const noExceptions: Rule = {
 export interface RuleWatcher {
   /** The writes that have broken a rule so far, and the exceptions of components. */
   violations(): readonly Violation[]
-  /** The rules of the end that do not hold now. They hold only when faults and CronJobs have stopped, and some time has passed. */
+  /** The rules of the end that do not hold now. They hold only some time after faults and CronJobs have stopped. */
   checkEnd(): Promise<Violation[]>
-  /** Checks the rules of the end whose part of the cluster has settled already. Adds what it finds to the `violations`. */
+  /**
+   * Checks the rules of the end whose part of the cluster has settled already. Adds what it finds to the `violations`.
+   */
   checkSettledParts(): Promise<void>
-  /** Waits until the rules of the end hold, and returns nothing. Otherwise, it returns the violations after `timeoutMs`. */
-  settle(timeoutMs?: number): Promise<readonly Violation[]>
+  /**
+   * Lets time pass until the rules of the end hold, and returns an empty list. Otherwise, it returns the violations.
+   */
+  settle(timeoutMs?: number, maxWrites?: number): Promise<readonly Violation[]>
+  readonly counts: WriteCounts
   readonly history: History
   stop(): void
 }
@@ -40,32 +50,34 @@ export interface RuleSelection {
   readonly endRules?: readonly EndRule[]
 }
 
-/** Longer than the longest back-off of a controller. */
-const SETTLE_MS = 25 * 60_000
-const CHECK_EVERY_MS = 10_000
-/** A component that writes so often while the cluster settles is in a loop. */
-const MAX_WRITES_TO_SETTLE = 20_000
+const watchers = new WeakMap<SimulatedCluster, RuleWatcher>()
+
+/** The watcher that was last started on this cluster, unless it has stopped. */
+export const watcherOf = (cluster: SimulatedCluster) => watchers.get(cluster)
 
 /** The cluster's journal must still have all its writes. */
 export function watchRules(cluster: SimulatedCluster, selection: RuleSelection = {}): RuleWatcher {
   const { writeRules = WRITE_RULES, endRules = END_RULES } = selection
   const faults = new FaultLog(cluster)
-  const history = new History(faults)
+  const history = new History()
   const evidence: Evidence = { cluster, history, faults }
   const broken: Violation[] = []
+  const counts = Object.fromEntries(writeRules.map(({ name }) => [name, { judged: 0, excused: 0 }]))
 
-  function check(write: Write): void {
-    faults.update()
-    history.add(write)
-    for (const rule of writeRules) {
+  function check(write: Write, rules: readonly WriteRule[]): void {
+    for (const rule of rules) {
       if (rule.resource && rule.resource !== write.resource) continue
-      const report = (message: string | undefined) => {
-        if (message) broken.push({ rule, message, atMs: write.atMs, write, about: objectOf(write) })
+      if (!rule.appliesTo(write as WriteOf<object>)) continue
+      const record = (verdict: Verdict) => {
+        counts[rule.name]![verdict === EXCUSED ? 'excused' : 'judged']++
+        if (typeof verdict !== 'string') return
+        broken.push({ rule, message: verdict, atMs: write.atMs, by: write.by, write, about: objectOf(write) })
       }
-      const result = rule.check(write as WriteOf<object>, evidence)
-      if (result instanceof Promise) void result.then(report)
-      else report(result)
+      const verdict = rule.check(write as WriteOf<object>, evidence)
+      if (verdict instanceof Promise) void verdict.then(record)
+      else record(verdict)
     }
+    history.add(write)
   }
 
   function violations(): Violation[] {
@@ -73,6 +85,7 @@ export function watchRules(cluster: SimulatedCluster, selection: RuleSelection =
     const thrown = bugs.map(({ atMs, component, stack }) => ({
       rule: noExceptions,
       atMs,
+      by: component,
       message: `${component}: ${stack}`,
     }))
     return [...broken, ...thrown].sort((a, b) => a.atMs - b.atMs)
@@ -86,11 +99,11 @@ export function watchRules(cluster: SimulatedCluster, selection: RuleSelection =
 
   function hasSettled({ resources, components, quietMs }: Part): boolean {
     const names = cluster.components.map(({ name }) => name)
-    if (names.some((name) => components.some((one) => name.startsWith(one)) && faults.wasEverHit(name))) return false
+    const ofPart = names.filter((name) => components.some((beginning) => name.startsWith(beginning)))
+    // A component may wait for minutes before it repeats what has failed, so any earlier fault can still delay it.
+    if (ofPart.some((name) => faults.wasHit(name, 0))) return false
     return !history.since(cluster.elapsedMs - quietMs).some(({ resource }) => resources.includes(resource))
   }
-
-  const checkEnd = () => violationsOf(endRules)
 
   async function violationsOf(rules: readonly EndRule[]): Promise<Violation[]> {
     const found: Violation[] = []
@@ -100,22 +113,25 @@ export function watchRules(cluster: SimulatedCluster, selection: RuleSelection =
     return found
   }
 
-  async function settle(timeoutMs = SETTLE_MS): Promise<readonly Violation[]> {
-    const deadlineMs = cluster.elapsedMs + timeoutMs
-    const maxWrites = cluster.journal.count + MAX_WRITES_TO_SETTLE
-    let checkedWrite: Write | undefined
-    while (cluster.elapsedMs < deadlineMs && cluster.journal.count < maxWrites) {
-      await cluster.run(CHECK_EVERY_MS)
-      if (violations().length > 0) return violations()
-      // The check takes time, so it waits for a quiet cluster that has changed since the last check.
-      const last = history.lastChange
-      if (last === checkedWrite || (last && last.atMs >= cluster.elapsedMs - QUIET_MS)) continue
-      checkedWrite = last
-      if ((await checkEnd()).length === 0) return []
-    }
-    return checkEnd()
+  // The other rules need the cluster as it was at the write.
+  const rulesForPast = writeRules.filter((rule) => rule === ownersShareNamespace)
+  for (const write of cluster.journal.writes) check(write, rulesForPast)
+  const stopListening = cluster.journal.onWrite((write) => {
+    faults.update(write)
+    check(write, writeRules)
+  })
+  const watcher: RuleWatcher = {
+    violations,
+    checkEnd: async () => [...troublesOfAddedComponents(cluster), ...(await violationsOf(endRules))],
+    checkSettledParts,
+    settle: (timeoutMs, maxWrites) => settle(cluster, watcher, { timeoutMs, maxWrites }),
+    counts,
+    history,
+    stop() {
+      stopListening()
+      if (watcherOf(cluster) === watcher) watchers.delete(cluster)
+    },
   }
-
-  for (const write of cluster.journal.writes) history.add(write)
-  return { violations, checkEnd, checkSettledParts, settle, history, stop: cluster.journal.onWrite(check) }
+  watchers.set(cluster, watcher)
+  return watcher
 }

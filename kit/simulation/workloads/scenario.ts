@@ -1,5 +1,6 @@
 /**
- * A scenario is a random day in the life of a cluster: applications, what users do to them, and faults. The seed decides all.
+ * A scenario is a random day in the life of a cluster: applications, what users do to them, and faults. The seed
+ * decides all.
  *
  * Each seed leaves most kinds of steps out, so that the others come often and meet each other (swarm testing).
  */
@@ -11,15 +12,31 @@ import { createCluster, type SimulatedCluster } from '../cluster.ts'
 import type { ClusterOptions } from '../parts.ts'
 import type { Violation } from '../rules/rule.ts'
 import { type RuleWatcher, watchRules } from '../rules/watch-rules.ts'
+import type { WriteCounts } from '../rules/write-counts.ts'
 import { APPS } from './apps/all-apps.ts'
-import type { Manifest } from './apps/manifest.ts'
+import { type Manifest, podSpecOf } from './apps/manifest.ts'
 import { BRIEF_TOLERATION, GENERATION, ZONE } from './apps/pod-templates.ts'
-import { MOODY_IMAGES } from './apps/servers.ts'
+import { PROBED_IMAGES } from './apps/servers.ts'
 import { FAULT_STEPS } from './fault-steps.ts'
 import { type Command, create, patch, remove, type Step, wait } from './step.ts'
 import { labelNode, removeTaint, USER_STEPS } from './user-steps.ts'
 
 const RANDOM_STEPS = 25
+/** Raft and leader election take most of a run's processor time, so few seeds have them. */
+const SHARE_WITH_RAFT = 0.05
+const ELECTION_EVERY_SEEDS = 5
+const SHARE_WITHOUT_FAULTS = 0.2
+/** A scenario takes these shares of all applications, and of all kinds of steps. */
+const SHARE_OF_APPS = 0.2
+const SHARE_OF_USER_STEPS = 0.4
+const SHARE_OF_FAULT_STEPS = 0.25
+/** In a scenario with faults, a step is a fault with this probability. */
+const FAULT_CHANCE = 0.3
+const FIRST_WAITS_MS = [5, 200, 3_000, 20_000, 20_000]
+/** Pods leave a failed node only after five minutes, so some scenarios wait that long before their faults end. */
+const LAST_WAITS_MS = [0, 0, 0, 0, 0, 0, 70_000, 70_000, 70_000, 370_000]
+const AFTER_CREATION_MS = 100
+const AFTER_HEALING_MS = 20_000
 const WAITS_MS = [5, 30, 200, 1_000, 1_000, 3_000, 10_000, 30_000]
 const NODE_LABELS = [{ [ZONE]: 'a', [GENERATION]: '9' }, { [ZONE]: 'b', [GENERATION]: '10' }, { [ZONE]: 'b' }]
 
@@ -36,23 +53,23 @@ export interface Run {
   readonly steps: readonly number[]
   readonly commands: readonly PlayedCommand[]
   readonly manifests: readonly Manifest[]
-  /** The first one. */
+  readonly counts: WriteCounts
+  /** The run ends at its first violation. */
   readonly violation: Violation | undefined
-  /** It has stopped. Its journal can still be read. */
+  /** The cluster has stopped. Its journal can still be read. */
   readonly cluster: SimulatedCluster
 }
 
 /** @param only the numbers of the steps to play. Default: all */
 export async function playScenario(seed: number, only?: readonly number[]): Promise<Run> {
   const random = createRandom(seed)
-  // Raft and leader election take most of a run's processor time, so few seeds have them.
-  const etcd = random.chance(0.05) ? 'raft' : 'quick'
+  const etcd = random.chance(SHARE_WITH_RAFT) ? 'raft' : 'quick'
   const options: ClusterOptions = {
     seed,
     nodes: NODE_LABELS.length,
     etcd,
-    leaderElection: seed % 5 === 0,
-    images: MOODY_IMAGES,
+    leaderElection: seed % ELECTION_EVERY_SEEDS === 0,
+    images: PROBED_IMAGES,
   }
   const cluster = await createCluster(options)
   const rules = watchRules(cluster)
@@ -85,29 +102,30 @@ export async function playScenario(seed: number, only?: readonly number[]): Prom
     rules.stop()
     await cluster.stop()
   }
-  return { seed, options, steps, commands, manifests, violation, cluster }
+  return { seed, options, steps, commands, manifests, counts: rules.counts, violation, cluster }
 }
 
 function planScenario(random: Random, cluster: SimulatedCluster): { manifests: Manifest[]; plan: Step[] } {
   const [node] = cluster.list<Node>(resources.nodes)
-  const apps = some(random, APPS, 0.2)
+  const apps = some(random, APPS, SHARE_OF_APPS)
   const manifests = apps.flatMap((app) => app(random, memoryBytes(node?.status?.allocatable?.memory ?? 1)))
-  const userSteps = some(random, Object.values(USER_STEPS), 0.4)
-  const faults = random.chance(0.2) ? [] : some(random, Object.values(FAULT_STEPS), 0.25)
+  const userSteps = some(random, Object.values(USER_STEPS), SHARE_OF_USER_STEPS)
+  const faults = random.chance(SHARE_WITHOUT_FAULTS)
+    ? []
+    : some(random, Object.values(FAULT_STEPS), SHARE_OF_FAULT_STEPS)
   const pause: Step = (context) => wait(context.random.pick(WAITS_MS))
-  const nextStep = () => random.pick(faults.length > 0 && random.chance(0.3) ? faults : userSteps)
+  const nextStep = () => random.pick(faults.length > 0 && random.chance(FAULT_CHANCE) ? faults : userSteps)
   const plan: Step[] = [
     () => cluster.nodes.map(({ name }, index) => labelNode(name, NODE_LABELS[index]!)),
-    ...manifests.map((manifest) => () => [create(manifest), wait(100)]),
-    (context) => wait(context.random.pick([5, 200, 3_000, 20_000, 20_000])),
+    ...manifests.map((manifest) => () => [create(manifest), wait(AFTER_CREATION_MS)]),
+    (context) => wait(context.random.pick(FIRST_WAITS_MS)),
     ...Array.from({ length: RANDOM_STEPS }, () => [nextStep(), pause]).flat(),
-    // Pods leave a failed node only after five minutes.
-    (context) => wait(context.random.pick([0, 0, 0, 0, 0, 0, 70_000, 70_000, 70_000, 370_000])),
+    (context) => wait(context.random.pick(LAST_WAITS_MS)),
   ]
   return { manifests, plan }
 }
 
-/** At least one. */
+/** Picks about this share of the items, and at least one. */
 function some<T>(random: Random, items: readonly T[], share: number): T[] {
   const certain = random.pick(items)
   return items.filter((item) => random.chance(share) || item === certain)
@@ -120,23 +138,23 @@ async function finish(
   manifests: readonly Manifest[],
   play: (command: Command) => Promise<void>,
 ): Promise<Violation | undefined> {
-  await play({ text: '# all faults end', moves: [{ type: 'heal' }, { type: 'wait', ms: 20_000 }] })
+  await play({ text: '# all faults end', moves: [{ type: 'heal' }, { type: 'wait', ms: AFTER_HEALING_MS }] })
   for (const object of cluster.list<CronJob>(resources.cronJobs)) {
     await play(patch({ resource: resources.cronJobs, object }, { spec: { suspend: true } }))
   }
   // Without its Job, nobody limits the restarts of a pod that fails.
   for (const object of cluster.list<Pod>(resources.pods)) {
     const isOrphan = object.metadata.labels?.['job-name'] && !controllerOf(object)
-    if (isOrphan && object.spec?.restartPolicy === 'OnFailure')
-      await play(remove({ resource: resources.pods, object }, {}))
+    if (!isOrphan || object.spec?.restartPolicy !== 'OnFailure') continue
+    await play(remove({ resource: resources.pods, object }, {}))
   }
   // Pods that tolerate a taint for some seconds are placed on its node and evicted for ever, as in Kubernetes.
-  const hasGuests = JSON.stringify(manifests).includes(JSON.stringify(BRIEF_TOLERATION))
+  const hasBriefToleration = manifests.some((manifest) => podSpecOf(manifest)?.tolerations?.includes(BRIEF_TOLERATION))
   for (const node of cluster.list<Node>(resources.nodes)) {
     const isTainted = node.spec?.taints?.some(
       ({ key, effect }) => key === BRIEF_TOLERATION.key && effect === 'NoExecute',
     )
-    if (isTainted && hasGuests) await play(removeTaint(node, BRIEF_TOLERATION.key))
+    if (isTainted && hasBriefToleration) await play(removeTaint(node, BRIEF_TOLERATION.key))
   }
   return (await rules.settle())[0]
 }

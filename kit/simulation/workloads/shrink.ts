@@ -1,6 +1,7 @@
 /**
- * Makes a failing run short: leaves out steps for as long as the same rule breaks. First halves, then quarters, and at last
- * single steps. Source: Zeller and Hildebrandt, "Simplifying and Isolating Failure-Inducing Input" (delta debugging).
+ * Makes a failing run short: leaves out steps for as long as the same rule breaks. First halves, then quarters, and at
+ * last single steps. Source: Zeller and Hildebrandt, "Simplifying and Isolating Failure-Inducing Input" (delta
+ * debugging).
  */
 import type { Run } from './scenario.ts'
 

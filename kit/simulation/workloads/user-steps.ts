@@ -89,6 +89,7 @@ export const USER_STEPS: Readonly<Record<string, Step>> = {
 
   /** The custom resources get a dependent, which they share. */
   own({ cluster, random }) {
+    if (!cluster.get(resources.customResourceDefinitions, `${WIDGETS.plural}.${WIDGETS.group}`)) return undefined
     const ownerReferences = cluster.list(WIDGETS).map(({ metadata: { name, uid } }) => {
       return { apiVersion: 'example.com/v1', kind: 'Widget', name, uid, blockOwnerDeletion: random.chance(0.5) }
     })

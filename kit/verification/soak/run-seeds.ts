@@ -6,6 +6,7 @@
 import { type ChildProcess, fork } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { SHORT_RUN_FLAGS } from '#loading/node-flags.ts'
+import { addCounts, type WriteCounts } from '#simulation/rules/write-counts.ts'
 import type { Finding } from './target.ts'
 
 export interface SoakPlan {
@@ -24,11 +25,14 @@ export interface SoakResult {
   readonly passed: number
   readonly finding?: Finding
   readonly totalMs: number
+  /** Only the target `simulation` counts writes. */
+  readonly counts: WriteCounts
 }
 
 /** The message of a process after each seed. Null: it passed. */
 export interface SoakAnswer {
   readonly finding: Finding | null
+  readonly counts: WriteCounts
 }
 
 export async function runSeeds(plan: SoakPlan): Promise<SoakResult> {
@@ -36,6 +40,7 @@ export async function runSeeds(plan: SoakPlan): Promise<SoakResult> {
   const workers: ChildProcess[] = []
   let next = plan.from
   let passed = 0
+  let counts: WriteCounts = {}
   let finding: Finding | undefined
   const isOver = () => finding !== undefined || plan.signal.aborted || next >= plan.from + plan.seeds
 
@@ -50,6 +55,7 @@ export async function runSeeds(plan: SoakPlan): Promise<SoakResult> {
         else worker.send({ seed: next++, steps: plan.steps })
       }
       worker.on('message', (answer: SoakAnswer) => {
+        counts = addCounts(counts, answer.counts)
         if (answer.finding) finding = earlier(finding, answer.finding)
         else plan.onSeed(++passed)
         giveNext()
@@ -71,7 +77,7 @@ export async function runSeeds(plan: SoakPlan): Promise<SoakResult> {
     plan.signal.removeEventListener('abort', stop)
     stop()
   }
-  return { passed, ...(finding && { finding }), totalMs: performance.now() - begunMs }
+  return { passed, counts, ...(finding && { finding }), totalMs: performance.now() - begunMs }
 }
 
 function earlier(one: Finding | undefined, other: Finding): Finding {

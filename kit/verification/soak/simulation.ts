@@ -11,11 +11,12 @@ import type { Rule, Violation } from '#simulation/rules/rule.ts'
 import { playScenario, type Run } from '#simulation/workloads/scenario.ts'
 import { shrink } from '#simulation/workloads/shrink.ts'
 import { fileOf } from '#simulation/workloads/step.ts'
-import type { Finding } from './target.ts'
+import type { Finding, SeedOptions } from './target.ts'
 
-/** @param steps plays only these, and does not shrink the run */
-export async function trySimulation(seed: number, steps?: readonly number[]): Promise<Finding | undefined> {
+/** With `steps`, it does not shrink the run. */
+export async function trySimulation(seed: number, { steps, onCounts }: SeedOptions = {}): Promise<Finding | undefined> {
   const whole = await playScenario(seed, steps)
+  onCounts?.(whole.counts)
   if (!whole.violation) return undefined
   const run = steps ? whole : await shrink(whole, (fewer) => playScenario(seed, fewer))
   const mine = process.env.LAB_MINE
@@ -34,10 +35,7 @@ export function describeFailure(run: Run, violation: Violation, ownLabs: readonl
       commands.map(({ atMs, text, refusal }) => at(atMs, refusal ? `${text}  # refused: ${refusal}` : text)),
     ],
     ['What went wrong', [at(atMs, message)]],
-    [
-      `Broken rule (${rule.name})`,
-      [`${rule.statement}.`, ...(rule.exception ? [`Allowed, as in Kubernetes: ${rule.exception}`] : [])],
-    ],
+    [`Broken rule (${rule.name})`, [`${rule.statement}.`, ...(rule.exception ? [`Allowed: ${rule.exception}`] : [])]],
     [
       'The writes that led there',
       writesBehind(violation, run.cluster).map((write) => at(write.atMs, describeWrite(write))),
@@ -61,7 +59,10 @@ function placesToLook({ keptBy }: Rule, ownLabs: readonly number[]): string[] {
   })
 }
 
-/** Writes the manifests that the commands name, all writes, and a page. Returns the page's path from the repository's root. */
+/**
+ * Writes the manifests that the commands name, all writes, and a page. Returns the page's path from the repository's
+ * root.
+ */
 async function saveRun({ seed, options, manifests, commands, cluster, violation }: Run): Promise<string> {
   const folder = `.lab/traces/simulation-seed-${seed}`
   const save = (name: string, text: string) => writeFileSync(join(repositoryRoot, folder, name), text)

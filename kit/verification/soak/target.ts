@@ -6,6 +6,7 @@ import { Raft } from '#etcd/given/raft/raft.ts'
 import { isNotImplemented } from '#kit/contracts/not-implemented.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { playOrThrow } from '#pages/raft-trace/play-or-throw.ts'
+import type { WriteCounts } from '#simulation/rules/write-counts.ts'
 import { InvariantViolation } from '#testing/simulators/raft/rules.ts'
 import { soakScenario } from '#testing/simulators/raft/scenarios/soak.ts'
 import { createRandom } from '#testing/simulators/random.ts'
@@ -22,12 +23,15 @@ export interface SoakTarget {
   readonly labs: readonly number[]
   /** The default number of seeds. */
   readonly seeds: number
-  /**
-   * Resolves with undefined if the seed passed.
-   *
-   * @param steps of the target `simulation`: plays only these
-   */
-  tryOut(seed: number, steps?: readonly number[]): Promise<Finding | undefined>
+  /** Resolves with undefined if the seed passed. */
+  tryOut(seed: number, options?: SeedOptions): Promise<Finding | undefined>
+}
+
+/** Only the target `simulation` uses these. */
+export interface SeedOptions {
+  /** The run plays only these steps. */
+  readonly steps?: readonly number[] | undefined
+  onCounts?(counts: WriteCounts): void
 }
 
 export interface Finding {
@@ -54,7 +58,7 @@ const targets: readonly SoakTarget[] = [
     about: 'Whole clusters on virtual time, with random workloads and faults: does every invariant hold?',
     seeds: 100,
     // Only this target needs the code of all components.
-    tryOut: async (seed, steps) => (await import('./simulation.ts')).trySimulation(seed, steps),
+    tryOut: async (seed, options) => (await import('./simulation.ts')).trySimulation(seed, options),
   },
   {
     name: 'etcd-processes',

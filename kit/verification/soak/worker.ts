@@ -10,7 +10,14 @@ const target = selectTarget(process.argv[2])
 if (typeof target === 'string') throw new Error(`${target} has no seeds`)
 
 process.on('message', async ({ seed, steps }: { seed: number; steps?: number[] }) => {
-  const answer: SoakAnswer = { finding: (await target.tryOut(seed, steps)) ?? null }
+  let counts: SoakAnswer['counts'] = {}
+  const finding = await target.tryOut(seed, {
+    steps,
+    onCounts(ofSeed) {
+      counts = ofSeed
+    },
+  })
+  const answer: SoakAnswer = { finding: finding ?? null, counts }
   if (process.connected) process.send!(answer)
 })
 // The terminal sends Ctrl-C to this process, too. Its parent process stops it.

@@ -7,6 +7,7 @@
  * `npm run soak -- simulation [--seeds 100] [--from N] [--jobs 2] [--json] [--mine LABS] [--steps 1,4,9]`: the same with whole clusters.
  *
  * A run that breaks a rule is made short, and told as kubectl commands and faults. `--steps` repeats such a short run.
+ * If all seeds go well, it ends by saying how many writes each rule has judged.
  *
  * `npm run soak -- cluster [--minutes 60] [--runtime docker|fake] [--json] [--mine LABS]`: a whole cluster of its own for so many minutes, with
  * clients that write while components fail.
@@ -26,6 +27,7 @@ import { $ } from 'zx'
 import { createProgressLine } from '#course/terminal/progress-line.ts'
 import { UsageError, wholeNumber } from '#course/terminal/usage-error.ts'
 import { describeError } from '#kit/contracts/log.ts'
+import { describeCounts } from '#simulation/rules/write-counts.ts'
 import { abortedByCtrlC, runCommand } from '#verification/command.ts'
 import { ALL_LABS, checkOwnCode } from '#verification/own-code.ts'
 import { runSeeds, type SoakPlan, type SoakResult } from '#verification/soak/run-seeds.ts'
@@ -125,12 +127,15 @@ async function soakForMinutes(flags: TimedFlags): Promise<number> {
 
 type Range = Pick<SoakPlan, 'target' | 'from' | 'seeds' | 'jobs'>
 
-function textOf({ target, from, seeds, jobs }: Range, { passed, finding, totalMs }: SoakResult): string {
+function textOf({ target, from, seeds, jobs }: Range, { passed, finding, totalMs, counts }: SoakResult): string {
   const seconds = (totalMs / 1000).toFixed(1)
   const each = ((totalMs * jobs) / Math.max(1, passed)).toFixed(1)
   const pace = `${seconds} s, ${each} ms of one processor each`
   const upTo = `seeds ${from} to ${from + seeds - 1}`
-  if (!finding) return `${target}: ${passed} of ${seeds} seeds went well (${upTo}; ${pace})\n`
+  if (!finding) {
+    const table = Object.keys(counts).length > 0 ? ['', ...describeCounts(counts).map((line) => `  ${line}`)] : []
+    return `${[`${target}: ${passed} of ${seeds} seeds went well (${upTo}; ${pace})`, ...table].join('\n')}\n`
+  }
   const lines = [
     `${target}: seed ${finding.seed} broke a rule, after ${passed} that went well (${pace})`,
     '',
@@ -142,9 +147,17 @@ function textOf({ target, from, seeds, jobs }: Range, { passed, finding, totalMs
   return `${lines.join('\n')}\n`
 }
 
-function jsonOf(range: Range, { passed, finding, totalMs }: SoakResult): object {
+function jsonOf(range: Range, { passed, finding, totalMs, counts }: SoakResult): object {
   const msPerSeed = (totalMs * range.jobs) / Math.max(1, passed)
-  return { ok: !finding && passed === range.seeds, ...range, passed, totalMs, msPerSeed, ...(finding && { finding }) }
+  return {
+    ok: !finding && passed === range.seeds,
+    ...range,
+    passed,
+    totalMs,
+    msPerSeed,
+    ...(Object.keys(counts).length > 0 && { counts }),
+    ...(finding && { finding }),
+  }
 }
 
 /** On standard error, so that the output can be piped. A terminal gets one line that changes, a file a few lines. */

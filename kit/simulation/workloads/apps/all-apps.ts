@@ -4,7 +4,7 @@ import type { App } from './manifest.ts'
 import { firewall, legacy } from './network.ts'
 import { team, twins, widgets } from './owners.ts'
 import { api, cache, crowd } from './placement.ts'
-import { agent, elastic, moody, solo, web } from './servers.ts'
+import { agent, elastic, probed, solo, web } from './servers.ts'
 import { archive, db } from './storage.ts'
 
 export const APPS: readonly App[] = [
@@ -12,7 +12,7 @@ export const APPS: readonly App[] = [
   agent,
   elastic,
   solo,
-  moody,
+  probed,
   cache,
   api,
   crowd,

@@ -43,7 +43,9 @@ export const agent: App = (random) => {
   return [manifest(resources.daemonSets, 'agent', { spec })]
 }
 
-/** Each container uses a quarter of its request, so the autoscaler goes to its maximum, stays, or goes to its minimum. */
+/**
+ * Each container uses a quarter of its request, so the autoscaler goes to its maximum, stays, or goes to its minimum.
+ */
 export const elastic: App = (random) => {
   const target = { type: 'Utilization', averageUtilization: random.pick([10, 20, 22, 25, 60]) }
   const spec = {
@@ -70,25 +72,28 @@ export const solo: App = (random) => {
 }
 
 /** A server that runs and stays ready only if the kubelet takes its probes as they are meant. */
-export const moody: App = (random) => {
+export const probed: App = (random) => {
   const check = { httpGet: { port: 8080 }, periodSeconds: 5, failureThreshold: 2 }
   const container = random.pick([
     { image: 'flaky:1', livenessProbe: check },
     { image: 'slow:1', livenessProbe: check, startupProbe: { ...check, failureThreshold: 10 } },
     { image: 'stuck:1', startupProbe: check },
   ])
-  const spec = { replicas: 1, selector: selectorOf('moody'), template: podTemplate(random, 'moody', {}, container) }
-  return [manifest(resources.deployments, 'moody', { spec })]
+  const spec = { replicas: 1, selector: selectorOf('probed'), template: podTemplate(random, 'probed', {}, container) }
+  return [manifest(resources.deployments, 'probed', { spec })]
 }
 
 const OK = { status: 200, body: 'ok' }
+const BUSY = { status: 503, body: 'busy' }
+const FLAKY_PERIOD_MS = 20_000
+const FLAKY_BUSY_MS = 4_000
+const SLOW_START_MS = 18_000
 
-export const MOODY_IMAGES: Readonly<Record<string, PretendImage>> = {
-  /** It fails every fourth probe. */
-  'flaky:1': ({ clock, listen }) =>
-    listen(8080, () => (clock.now() % 20_000 < 4_000 ? { status: 503, body: 'busy' } : OK)),
-  'slow:1': ({ clock, listen }) => void clock.setTimer(18_000, () => listen(8080, () => OK)),
-  /** It hangs at its first start. */
+export const PROBED_IMAGES: Readonly<Record<string, PretendImage>> = {
+  /** This server fails every fourth probe. */
+  'flaky:1': ({ clock, listen }) => listen(8080, () => (clock.now() % FLAKY_PERIOD_MS < FLAKY_BUSY_MS ? BUSY : OK)),
+  'slow:1': ({ clock, listen }) => void clock.setTimer(SLOW_START_MS, () => listen(8080, () => OK)),
+  /** This server hangs at its first start. */
   'stuck:1'({ pod, listen }) {
     if (pod.status?.containerStatuses?.[0]?.containerID) listen(8080, () => OK)
   },

@@ -25,8 +25,8 @@ export function observeClient(client: ApiClient, requests: string[], judge: Judg
       counted(`create ${about(resource, object)}`, client.create(resource, object, ref)),
     update: (resource, object, part) =>
       counted(`update ${about(resource, object)}`, client.update(resource, object, part)),
-    patch: (resource, ref, type, patch) =>
-      counted(`patch ${resource.kind} ${ref.name}`, client.patch(resource, ref, type, patch)),
+    patch: (resource, ref, type, patch, options) =>
+      counted(`patch ${resource.kind} ${ref.name}`, client.patch(resource, ref, type, patch, options)),
     delete: (resource, ref, options) =>
       counted(`delete ${resource.kind} ${ref.name}`, client.delete(resource, ref, options)),
     raw: (method, path, ...rest) =>
