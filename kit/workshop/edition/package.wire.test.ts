@@ -5,7 +5,7 @@
  */
 import { execFile } from 'node:child_process'
 import { createHash } from 'node:crypto'
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
@@ -80,18 +80,40 @@ describe.each([
     expect(await command('cluster down --delete-data --name package')).toContain('stopped')
   })
 
-  it.runIf(form === 'a tarball')('runs the operator and the test of docs/operators.md', async () => {
-    // From here, Node finds the installed package as it finds a dependency.
-    const project = join(folder, form, 'lib/my-operator')
-    mkdirSync(project)
-    const page = readFileSync(join(root, 'docs/operators.md'), 'utf8')
-    for (const [, code, name] of page.matchAll(/^```ts\n(\/\/ (\S+)\n.*?)^```/gms))
-      writeFileSync(join(project, name!), code!)
-    const vitest = join(project, '../node_modules/brain-and-muscle/node_modules/vitest/vitest.mjs')
-    const { stdout } = await run(process.execPath, [vitest, 'run', '--reporter=json', '--testTimeout=0'], {
-      cwd: project,
+  describe('with the files of docs/operators.md', { skip: form !== 'a tarball' }, () => {
+    let project: string
+    const node = async (...args: string[]) => (await run(process.execPath, args, { cwd: project })).stdout
+
+    beforeAll(() => {
+      // From here, Node finds the installed package as it finds a dependency.
+      project = join(folder, form, 'lib/my-operator')
+      mkdirSync(join(project, 'node_modules/@types'), { recursive: true })
+      writeFileSync(join(project, 'package.json'), '{ "type": "module" }')
+      const page = readFileSync(join(root, 'docs/operators.md'), 'utf8')
+      for (const [, code, name] of page.matchAll(/^```(?:ts|jsonc)\n(\/\/ (\S+)\n.*?)^```/gms)) {
+        writeFileSync(join(project, name!), code!)
+      }
+      // These are the tools that the page tells its reader to install.
+      const installed = join(project, '../node_modules/brain-and-muscle/node_modules')
+      for (const name of ['vitest', 'tsx']) symlinkSync(join(installed, name), join(project, 'node_modules', name))
+      symlinkSync(join(root, 'node_modules/@types/node'), join(project, 'node_modules/@types/node'))
     })
-    expect(JSON.parse(stdout)).toMatchObject({ success: true, numPassedTests: 5 })
+
+    it('passes the tests in Vitest', async () => {
+      const report = await node('node_modules/vitest/vitest.mjs', 'run', '--reporter=json', '--testTimeout=0')
+      expect(JSON.parse(report)).toMatchObject({ success: true, numPassedTests: 5 })
+    })
+
+    it("passes the test in Node's own runner", async () => {
+      expect(await node('--import', 'tsx', '--test', '--test-reporter=tap', 'node-test.ts')).toContain('# pass 1\n')
+    })
+
+    it('passes tsc', async () => {
+      const errors = await node(join(root, 'node_modules/typescript/bin/tsc')).catch(
+        ({ stdout }) => stdout || 'It failed.',
+      )
+      expect(errors).toBe('')
+    })
   })
 
   it('creates a workshop', async () => {

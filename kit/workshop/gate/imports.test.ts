@@ -14,6 +14,15 @@ import { createImportGraph } from '../edition/import-graph.ts'
 const ROOMS =
   'core loading lab examples cluster testing simulation incidents course pages verification checker workshop'.split(' ')
 
+/** The parts of `kit/simulation`, and the other parts that each may import. */
+const SIMULATION_PARTS: Readonly<Record<string, readonly string[]>> = {
+  engine: [],
+  terminal: ['engine'],
+  rules: ['engine'],
+  workloads: ['engine', 'rules'],
+  judge: ['engine', 'rules'],
+}
+
 const graph = createImportGraph((path) => readFileSync(join(root, path), 'utf8'))
 const sources = ['kit', 'checker', 'solutions', 'labs']
   .flatMap((folder) => listFiles(join(root, folder)).map((path) => `${folder}/${path}`))
@@ -24,6 +33,20 @@ const imports = all.filter(({ isPackage, isDynamic }) => !isPackage && !isDynami
 describe('imports', () => {
   it('lead only from outer folders to inner ones', () => {
     const wrong = imports.filter(({ from, to }) => !mayImport(roomOf(from), roomOf(to)))
+    expect(wrong.map(({ from, to }) => `${from} imports ${to}`)).toEqual([])
+  })
+
+  it('lead within the simulation only to the parts that kit/simulation/README.md allows', () => {
+    const within = imports.filter(({ from, to }) => [from, to].every((path) => roomOf(path) === 'simulation'))
+    const wrong = within.filter(({ from, to }) => !mayImportPart(partOf(from), partOf(to)))
+    expect(wrong.map(({ from, to }) => `${from} imports ${to}`)).toEqual([])
+    expect(new Set(within.map(({ from }) => partOf(from)))).toEqual(new Set(Object.keys(SIMULATION_PARTS)))
+    expect(mayImportPart('engine', 'rules')).toBe(false)
+  })
+
+  it('lead from the rules to no code that learners write', () => {
+    const ofRules = imports.filter(({ from }) => from.startsWith('kit/simulation/rules/'))
+    const wrong = ofRules.filter(({ to }) => to.startsWith('solutions/'))
     expect(wrong.map(({ from, to }) => `${from} imports ${to}`)).toEqual([])
   })
 
@@ -99,6 +122,16 @@ function roomOf(path: string): string {
 function mayImport(from: string, to: string): boolean {
   const placeOf = (room: string) => ROOMS.indexOf(room.startsWith('lab ') ? 'lab' : room)
   return from === to || (placeOf(to) !== -1 && placeOf(to) < placeOf(from))
+}
+
+/** Each part of the simulation has a folder of its name. All other files there are the engine. */
+function partOf(path: string): string {
+  const folder = path.split('/')[2]!
+  return folder in SIMULATION_PARTS ? folder : 'engine'
+}
+
+function mayImportPart(from: string, to: string): boolean {
+  return from === to || SIMULATION_PARTS[from]!.includes(to)
 }
 
 /** True for modules with access to a network, files or processes. */
