@@ -1336,34 +1336,34 @@
   hint: 1
   mistake: Accepts an update that is based on an old version, and so undoes another client's write.
   file: small-api-server.ts
-  find: seen.resourceVersion && seen.resourceVersion !== metadata.resourceVersion
+  find: seen.resourceVersion && seen.resourceVersion !== resourceVersion
   replace: seen.resourceVersion === 'never'
 - step: "2.19"
   name: ignores-the-uid
   mistake: Deletes or binds a new object for a client that means an earlier one of the same name.
   file: small-api-server.ts
-  find: seen.uid && seen.uid !== metadata.uid
+  find: seen.uid && seen.uid !== uid
   replace: seen.uid === 'never'
 - step: "2.19"
   name: conflict-instead-of-retry
   hint: 2
   mistake: Answers with a conflict whenever another writer was faster, also to a patch that names no version.
   file: small-api-server.ts
-  find: if (outcome.succeeded) return decode(encode(next ?? old), outcome.revision)
-  replace: if (outcome.succeeded) return decode(encode(next ?? old), outcome.revision); throw conflict(ref, 'too late')
+  find: if (outcome.succeeded) return decode(json ?? encode(old), outcome.revision)
+  replace: if (outcome.succeeded) return decode(json ?? encode(old), outcome.revision); throw conflict(ref, 'too late')
 - step: "2.19"
   name: retries-without-deciding-again
   hint: 2
   mistake: After a lost race, writes the same object again with the new revision, and so erases the winner's write.
   file: small-api-server.ts
-  find: if (outcome.succeeded) return decode(encode(next ?? old), outcome.revision)
-  replace: "return outcome.succeeded ? decode(encode(next ?? old), outcome.revision) : change<T>(ref, () => next)"
+  find: if (outcome.succeeded) return decode(json ?? encode(old), outcome.revision)
+  replace: "return outcome.succeeded ? decode(json ?? encode(old), outcome.revision) : change(ref, () => next)"
 - step: "2.19"
   name: retries-after-a-lost-answer
   mistake: Takes an error of the store for a lost race, and applies a patch a second time.
   file: small-api-server.ts
-  find: next && encode(next))
-  replace: "next && encode(next)).catch(() => ({ succeeded: false as const }))"
+  find: store.compareAndPut(keyOf(ref), revision, json)
+  replace: "store.compareAndPut(keyOf(ref), revision, json).catch(() => ({ succeeded: false as const }))"
 - step: "2.19"
   name: writes-what-has-not-changed
   mistake: Makes a new version for a write that changes nothing, so a controller can wake itself forever.
@@ -1386,27 +1386,37 @@
   name: binds-again
   mistake: Moves a pod to another node while the first kubelet runs it.
   file: small-api-server.ts
-  find: if (pod.spec?.nodeName) throw
-  replace: if (pod.spec?.nodeName === 'nowhere') throw
+  find: if (spec?.nodeName) {
+  replace: if (spec?.nodeName === 'nowhere') {
 - step: "2.19"
   name: removes-a-running-pod
   mistake: Removes a pod at once, although its containers still run.
   file: small-api-server.ts
-  find: "|| !old.spec?.nodeName ||"
-  replace: "|| old.spec ||"
+  find: "|| !spec?.nodeName ||"
+  replace: "|| spec ||"
 - step: "2.19"
   name: looks-for-a-free-address
   hint: 2
   mistake: Checks that no stored Service has the address, which two servers can both find true.
   file: small-api-server.ts
-  find: (await store.compareAndPut(`/cluster-ips/${ip}`, 0, 'claimed')).succeeded
-  replace: (await store.list('/registry/services/')).items.every(({ value }) => !value.includes(`"${ip}"`))
+  find: await store.compareAndPut(`/cluster-ips/${ip}`, 0, 'claimed')
+  replace: "{ succeeded: (await store.list('/registry/services/')).items.every(({ value }) => !value.includes(JSON.stringify(ip))) }"
 - step: "2.19"
   name: update-loses-the-address
   mistake: Lets a manifest without a cluster IP erase the address of a Service.
   file: small-api-server.ts
-  find: if (ref.kind === 'Service') next.spec
-  replace: if (ref.kind === 'None') next.spec
+  find: next.spec = { ...(sent as Service).spec, clusterIP }
+  replace: next.spec = sent.spec
+- step: "2.19"
+  name: frees-the-address-after-a-lost-answer
+  mistake: Gives the address back when the store has not answered, although the Service may exist.
+  file: small-api-server.ts
+  find: store.compareAndPut(keyOf(ref), 0, encode(object))
+  replace: >-
+    store.compareAndPut(keyOf(ref), 0, encode(object)).catch(async (error) => {
+    const [claim] = (await store.list(`/cluster-ips/${(object as Service).spec?.clusterIP}`)).items;
+    if (claim) await store.compareAndPut(claim.key, claim.modRevision, undefined);
+    throw error })
 - step: "2.19"
   name: list-has-the-version-of-its-newest-object
   mistake: Gives a list the version of its newest object, so its watch begins with changes that the list has already.
@@ -1430,8 +1440,8 @@
   name: update-takes-only-the-spec
   mistake: An update changes only metadata and spec, so the endpoints of a slice never change.
   file: small-api-server.ts
-  find: "const next: Item = { ...sent, metadata"
-  replace: "const next: Item = { ...old, spec: sent.spec, metadata"
+  find: "return { ...sent, metadata, status"
+  replace: "return { ...old, spec: sent.spec, metadata, status"
 - step: "2.19"
   name: status-without-preconditions
   mistake: Checks no precondition for a status, so a kubelet reports on a new pod with an old name.

@@ -65,7 +65,7 @@ export const FAULT_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
       async play(world) {
         world.clusterIps.push('10.96.1.1', '10.96.1.1')
         world.judge.note('the answer to the write of the Service web is lost')
-        world.keyWithLostAnswers = '/registry/services/default/web'
+        world.keyWithLostAnswers = '/registry/services/specs/default/web'
         await world.end(world.send(create('services', service('web'))))
         const { clusterIP } = specOf(await world.ask(create('services', service('db')), 'B'))
         const web = specOf(await world.ask(get('services/web')))

@@ -71,7 +71,8 @@ export function bind(name: string, node: string, preconditions?: Preconditions):
 }
 
 export function label(what: string, labels: Readonly<Record<string, string>>): Call {
-  return patch(what, { metadata: { labels } })
+  const pairs = Object.entries(labels).map((pair) => pair.join('='))
+  return { ...patch(what, { metadata: { labels } }), text: `patch ${what} with the label ${pairs.join(', ')}` }
 }
 
 export function pod(name: string | undefined, metadata: ObjectMeta = {}, spec: Partial<PodSpec> = {}): ApiObject {

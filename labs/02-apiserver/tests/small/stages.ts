@@ -9,10 +9,6 @@ import { ApiServerWorld, type ServerScene, type StartApiServer } from './world.t
 import { WRITE_STAGES } from './write-stages.ts'
 
 export function stagesOf(startApiServer: StartApiServer): Stages {
-  const withWorld = ({ play, ...texts }: ServerScene): Scene => ({
-    ...texts,
-    play: async (judge) => play(new ApiServerWorld(judge, startApiServer)),
-  })
   const stages = Object.entries({
     ...OBJECT_STAGES,
     ...WRITE_STAGES,
@@ -21,5 +17,11 @@ export function stagesOf(startApiServer: StartApiServer): Stages {
     ...RACE_STAGES,
     ...FAULT_STAGES,
   })
-  return Object.fromEntries(stages.map(([name, scenes]) => [name, scenes.map(withWorld)]))
+  return Object.fromEntries(
+    stages.map(([name, scenes]) => [name, scenes.map((scene) => withWorld(scene, startApiServer))]),
+  )
+}
+
+export function withWorld({ play, ...texts }: ServerScene, startApiServer: StartApiServer): Scene {
+  return { ...texts, play: async (judge) => play(new ApiServerWorld(judge, startApiServer)) }
 }

@@ -22,7 +22,9 @@ export async function startWatcher(world: ApiServerWorld, call: Call, server?: S
     }
   }
   void listen()
-  return { text, events, stop: response.stop }
+  const watcher = { text, events, stop: response.stop }
+  world.watchers.push(watcher)
+  return watcher
 }
 
 /** An event of this type, with the name and the version of this object. */

@@ -6,17 +6,18 @@ import type { Api, Item, Server } from '#apiserver/given/small/api.ts'
 import { createSmallHandler } from '#apiserver/given/small/handle-request.ts'
 import { serverOf } from '#apiserver/given/small/server-of.ts'
 import { isSameJson } from '#kit/api/same-json.ts'
-import { StatusError, type StatusReason } from '#kit/api/status-error.ts'
+import type { StatusReason } from '#kit/api/status-error.ts'
 import type { ApiResponse, RequestHandler } from '#kit/contracts/apiserver.ts'
-import type { Change, Store } from '#kit/contracts/small-store.ts'
 import { EventLoop } from '#simulation/event-loop.ts'
-import type { Judge } from '#simulation/judge/judge.ts'
+import type { Caller, Judge } from '#simulation/judge/judge.ts'
 import type { Scene } from '#simulation/judge/scenes.ts'
 import { Process } from '#simulation/process.ts'
 import { seededEntropy, seededRandom } from '#simulation/seeded-entropy.ts'
 import { requestOf } from '#testing/simulators/memory-client.ts'
 import { MemoryStore } from '#testing/simulators/small-store.ts'
 import type { Call } from './requests.ts'
+import { connectToStore } from './store-connection.ts'
+import type { Watcher } from './watcher.ts'
 
 export type StartApiServer = (server: Server) => Api
 export type ServerName = 'A' | 'B'
@@ -27,9 +28,17 @@ export interface ServerScene extends Omit<Scene, 'play'> {
 
 export interface Request {
   readonly text: string
+  readonly call: Call
+  readonly server: ServerName
   response?: ApiResponse
+  /** "version 101", "NotFound" */
+  answer?: string
   /** Why it was refused. */
   refusal?: { readonly reason: StatusReason; readonly message: string }
+  /** The revision of the key that the server has last read for it. */
+  readRevision?: number | undefined
+  /** The last write that the server has sent for it. */
+  write?: { readonly key: string; readonly caller: Caller; hasSucceeded: boolean }
 }
 
 export class ApiServerWorld {
@@ -45,22 +54,28 @@ export class ApiServerWorld {
   areListsFailing = false
   /** The next results of `randomClusterIp`. */
   readonly clusterIps: string[] = []
+  readonly requests: Request[] = []
+  readonly watchers: Watcher[] = []
+  /** The request whose handling has broken a rule. */
+  wrongRequest: Request | undefined
   readonly #startApiServer: StartApiServer
   readonly #servers = new Map<ServerName, { readonly process: Process; readonly handle: RequestHandler }>()
   #starts = 0
 
   constructor(judge: Judge, startApiServer: StartApiServer) {
-    const { loop } = this
     this.judge = judge
     this.#startApiServer = startApiServer
-    judge.follow({
-      get elapsedMs() {
-        return loop.elapsedMs
-      },
-      runUntil: (isDone, timeoutMs) => loop.run(timeoutMs, isDone),
-    })
+    judge.follow(this)
     this.restart('A')
     this.restart('B')
+  }
+
+  get elapsedMs(): number {
+    return this.loop.elapsedMs
+  }
+
+  runUntil(isDone: () => boolean, timeoutMs: number): Promise<boolean> {
+    return this.loop.run(timeoutMs, isDone)
   }
 
   restart(name: ServerName): void {
@@ -68,7 +83,7 @@ export class ApiServerWorld {
     const { judge } = this
     const process = new Process(this.loop, judge.log)
     const server = serverOf(
-      this.#storeFor(name, process),
+      connectToStore(this, name, process, seededRandom(judge.seed, `store ${this.#starts}`)),
       process.clock,
       seededEntropy(judge.seed, `server ${++this.#starts}`),
     )
@@ -80,7 +95,8 @@ export class ApiServerWorld {
   /** Does not wait for the answer. */
   send(call: Call, server: ServerName = 'A'): Request {
     const { process, handle } = this.#servers.get(server)!
-    const request: Request = { text: `${server}: ${call.text}` }
+    const request: Request = { text: `${server}: ${call.text}`, call, server }
+    this.requests.push(request)
     const settle = (response: ApiResponse) => {
       if (request.response) return
       request.response = response
@@ -88,7 +104,8 @@ export class ApiServerWorld {
       const { code, object } = response
       if (code >= 400) request.refusal = { reason: object.reason as StatusReason, message: String(object.message) }
       const version = object?.metadata?.resourceVersion
-      this.judge.record(`${request.text} → ${request.refusal?.reason ?? (version ? `version ${version}` : 'done')}`)
+      request.answer = request.refusal?.reason ?? (version ? `version ${version}` : 'done')
+      this.judge.record(`${request.text} → ${request.answer}`)
     }
     this.judge.record(request.text)
     const withdraw = process.onEnd(() =>
@@ -96,6 +113,17 @@ export class ApiServerWorld {
     )
     void handle(requestOf(call, {})).then(settle).then(withdraw)
     return request
+  }
+
+  /** The requests that this server has not answered yet. */
+  openRequestsOf(server: ServerName): Request[] {
+    return this.requests.filter((request) => request.server === server && !request.response)
+  }
+
+  /** Fails the scene, and leads to the lines that have sent the request's write, if it has one. */
+  failFor(request: Request, message: string): never {
+    this.wrongRequest = request
+    return this.judge.fail(message, request.write?.caller)
   }
 
   async end(request: Request): Promise<Request> {
@@ -117,10 +145,11 @@ export class ApiServerWorld {
 
   /** @param why is the reason that the request must be refused */
   async expectRefusal(sent: Call | Request, reason: StatusReason, why: string): Promise<void> {
-    const { text, refusal } = await this.end('method' in sent ? this.send(sent) : sent)
+    const request = await this.end('method' in sent ? this.send(sent) : sent)
+    const { text, refusal } = request
     if (refusal?.reason === reason) return
     const got = refusal ? `was answered with ${refusal.reason} (${refusal.message})` : 'has succeeded'
-    this.judge.fail(`"${text}" ${got}. It must be refused with ${reason}, because ${why}.`)
+    this.failFor(request, `"${text}" ${got}. It must be refused with ${reason}, because ${why}.`)
   }
 
   /** @param what "the pod's uid" */
@@ -129,47 +158,5 @@ export class ApiServerWorld {
     this.judge.fail(
       `${what.replace(/^the /, 'The ')} is ${JSON.stringify(actual)}, and should be ${JSON.stringify(expected)}.`,
     )
-  }
-
-  /** Each call takes a few milliseconds to the store, and a few back. */
-  #storeFor(name: ServerName, process: Process): Store {
-    const { store, judge } = this
-    const random = seededRandom(judge.seed, `store ${this.#starts}`)
-    const timeout = () => new StatusError(504, 'Timeout', 'etcd has not answered')
-    const travel = () => process.sleep(1 + random.below(4))
-    return {
-      list: async (prefix) => {
-        await travel()
-        if (this.areListsFailing) throw timeout()
-        const listing = await store.list(prefix)
-        await travel()
-        return listing
-      },
-      compareAndPut: async (key, modRevision, value) => {
-        const fate = this.nextWrite[name]
-        delete this.nextWrite[name]
-        await (fate === 'is late' ? process.sleep(500) : travel())
-        const outcome = await store.compareAndPut(key, modRevision, value)
-        const result = outcome.succeeded ? `revision ${outcome.revision}` : 'not succeeded'
-        const verb = value === undefined ? 'deletes' : 'puts'
-        judge.record(`  store: ${name} ${verb} ${key} if it has revision ${modRevision} → ${result}`)
-        await travel()
-        if (fate === 'loses its answer' || key === this.keyWithLostAnswers) throw timeout()
-        return outcome
-      },
-      watch(prefix, revision, onChange) {
-        const underWay: Change[] = []
-        let isOpen = true
-        const stop = store.watch(prefix, revision, (change) => {
-          underWay.push(change)
-          process.plan(2, undefined, () => isOpen && onChange(underWay.shift()!))
-        })
-        process.onEnd(stop)
-        return () => {
-          isOpen = false
-          stop()
-        }
-      },
-    }
   }
 }

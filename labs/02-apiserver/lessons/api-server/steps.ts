@@ -1,0 +1,52 @@
+/** What the scenes of the lessons have in common. They check the store itself, which keeps their pictures short. */
+import type { Item } from '#apiserver/given/small/api.ts'
+import type { Call } from '../../tests/small/requests.ts'
+import type { ApiServerWorld, Request, ServerName } from '../../tests/small/world.ts'
+
+export const SOURCE = 'Kubernetes documentation "Kubernetes API Concepts"'
+const PAUSE_MS = 500
+
+/** Tells the timeline what a client wants, sends the request, and waits for any answer. */
+export async function act(world: ApiServerWorld, note: string, call: Call, server?: ServerName): Promise<Request> {
+  await world.judge.run(PAUSE_MS)
+  world.judge.note(note)
+  return world.end(world.send(call, server))
+}
+
+/** Like `act`, for a request that must succeed. */
+export async function succeed(world: ApiServerWorld, note: string, call: Call, server?: ServerName): Promise<Item> {
+  return world.answerTo(await act(world, note, call, server))
+}
+
+/** Ana's request goes to A, whose write is slow. Ben's goes to B meanwhile, and must succeed. It waits for both. */
+export async function race(world: ApiServerWorld, ofAna: Call, ofBen: Call): Promise<{ ana: Request; ben: Request }> {
+  await world.judge.run(PAUSE_MS)
+  world.judge.note('Ana asks server A, whose write will be slow')
+  world.nextWrite.A = 'is late'
+  const ana = world.send(ofAna, 'A')
+  await world.judge.run(100)
+  world.judge.note('meanwhile, Ben asks server B')
+  const ben = world.send(ofBen, 'B')
+  await world.answerTo(ben)
+  await world.end(ana)
+  return { ana, ben }
+}
+
+/** @param what "pods/web", or "services/specs/web" */
+export function keyOf(what: string): string {
+  return `/registry/${what.replace(/[^/]+$/, 'default/$&')}`
+}
+
+/** The object in the store, if there is one. */
+export function stored<T>(world: ApiServerWorld, what: string): T | undefined {
+  return parse<T>(world.store.keys.get(keyOf(what))?.value)
+}
+
+/** A learner's server may store anything. */
+export function parse<T>(value: string | undefined): T | undefined {
+  try {
+    return Object(JSON.parse(value!))
+  } catch {
+    return undefined
+  }
+}
