@@ -2,17 +2,19 @@
  * A whole API server: it keeps the objects of a cluster as JSON in a store, and lets clients read, change and watch them. Several of
  * them can serve the same store, and none loses a write of another.
  *
- * It remembers nothing. An object's `resourceVersion` is the store's revision of its
- * last change, and every write is a compare-and-put: "only if nobody has changed the
- * object since I read it". So no write has to lock an object. Where Kubernetes does
- * need a lock, as in leader election, it builds the lock from such writes.
+ * It remembers nothing. An object's `resourceVersion` is the store's revision
+ * of its last change, and every write is a compare-and-put: "only if nobody
+ * has changed the object since I read it". So no write has to lock an object.
+ * Where Kubernetes does need a lock, as in leader election, it builds the
+ * lock from such writes.
  *
- * It also does nothing: no container starts here. It only decides who may change
- * which part of an object. Users write the spec, components write the status, the
- * scheduler sets a pod's node once, and the server owns the identity.
+ * It also does nothing: no container starts here. It only decides who may
+ * change which part of an object. Users write the spec, components write the
+ * status, the scheduler sets a pod's node once, and the server owns the
+ * identity.
  *
- * Left out: validation, users and their rights, admission, finalizers, a cache for
- * reads and watches. Cluster IPs are never used again.
+ * Left out: validation, users and their rights, admission, finalizers, a
+ * cache for reads and watches. Cluster IPs are never used again.
  * Source: apiserver `pkg/storage/etcd3/store.go` (GuaranteedUpdate),
  * `pkg/registry/generic/registry/store.go`.
  *
@@ -34,8 +36,10 @@ import type { ApiObject, Binding, Pod, Service } from '#kit/api/objects.ts'
 import { isSameJson } from '#kit/api/same-json.ts'
 
 type ApplyPatch = (present: Item) => ApiObject
-/** Makes the next version of an object. It returns undefined to remove the object. */
+
+/** Makes the next version of an object, or undefined to remove the object. */
 type Edit = (old: Item) => ApiObject | undefined
+
 type Send = (event: WatchEvent) => void
 
 /** So many random addresses are in use only when the range is nearly full. */
@@ -50,7 +54,8 @@ export function startApiServer({ store, timestamp, newUid, randomSuffix, randomC
   async function create(collection: Collection, sent: ApiObject): Promise<Item> {
     const name = sent.metadata?.name ?? sent.metadata?.generateName + randomSuffix()
     const ref = { ...collection, name }
-    // A name can be used again after a deletion. The uid tells the two objects apart.
+    // A name can be used again after a deletion. The uid tells the two
+    // objects apart.
     const identity = { name, uid: newUid(), creationTimestamp: timestamp() }
     const object: ApiObject = { ...sent, metadata: { ...sent.metadata, ...identity } }
     if (ref.kind === 'Pod') object.status = { phase: 'Pending' }
@@ -64,9 +69,9 @@ export function startApiServer({ store, timestamp, newUid, randomSuffix, randomC
   }
 
   /**
-   * The store compares one key at a time, so each address gets a key, which only one
-   * server can create. The claim comes before the Service: a crash in between wastes
-   * an address, but never gives one out twice.
+   * The store compares one key at a time, so each address gets a key, which
+   * only one server can create. The claim comes before the Service: a crash
+   * in between wastes an address, but never gives one out twice.
    */
   async function claimClusterIp(): Promise<string> {
     for (let claims = 0; claims < MAX_CLAIMS; claims++) {
@@ -86,16 +91,16 @@ export function startApiServer({ store, timestamp, newUid, randomSuffix, randomC
   }
 
   /**
-   * The heart of the server: read, decide, and write if the object is still the same.
-   * If another writer was faster, all begins again, so `edit` checks its rules
-   * against the version that it really replaces.
+   * The heart of the server: read, decide, and write if the object is still
+   * the same. If another writer was faster, all begins again, so `edit`
+   * checks its rules against the version that it really replaces.
    */
   async function change(ref: Ref, edit: Edit): Promise<Item> {
     for (;;) {
       const old = await get(ref)
       const next = edit(old)
-      // A write wakes all watchers. If they answered each with the same write, the
-      // cluster would never come to rest.
+      // A write wakes all watchers. If they answered each with the same
+      // write, the cluster would never come to rest.
       if (isSameJson(next, old)) return old
       const revision = Number(old.metadata.resourceVersion)
       const json = next && encode(next)
@@ -105,8 +110,8 @@ export function startApiServer({ store, timestamp, newUid, randomSuffix, randomC
   }
 
   /**
-   * A patch is applied to the newest version, so it has no conflict unless it names a
-   * version itself.
+   * A patch is applied to the newest version, so it has no conflict unless it
+   * names a version itself.
    */
   async function patch(ref: Ref, applyPatch: ApplyPatch): Promise<Item> {
     return change(ref, (old) => {
@@ -127,17 +132,17 @@ export function startApiServer({ store, timestamp, newUid, randomSuffix, randomC
   }
 
   /**
-   * An update is a patch that ignores what is there. Only its resourceVersion keeps
-   * it from undoing another client's write.
+   * An update is a patch that ignores what is there. Only its resourceVersion
+   * keeps it from undoing another client's write.
    */
   async function update(ref: Ref, sent: ApiObject): Promise<Item> {
     return patch(ref, () => sent)
   }
 
   /**
-   * While a pod's containers may run, its object must exist. So a pod on a node is
-   * only marked. Its kubelet sees the mark, stops the containers, and deletes the pod
-   * again, without a grace period.
+   * While a pod's containers may run, its object must exist. So a pod on a
+   * node is only marked. Its kubelet sees the mark, stops the containers, and
+   * deletes the pod again, without a grace period.
    */
   async function remove(ref: Ref, options: DeleteOptions): Promise<Item> {
     return change(ref, (old) => {
@@ -156,8 +161,8 @@ export function startApiServer({ store, timestamp, newUid, randomSuffix, randomC
   }
 
   /**
-   * Two schedulers, or one that has restarted, may choose different nodes. The first
-   * binding counts, forever.
+   * Two schedulers, or one that has restarted, may choose different nodes.
+   * The first binding counts, forever.
    */
   async function bind(ref: Ref, binding: Binding): Promise<void> {
     await change(ref, (old) => {
@@ -171,8 +176,8 @@ export function startApiServer({ store, timestamp, newUid, randomSuffix, randomC
   }
 
   /**
-   * The version of a list is that of the whole store, not that of its newest object:
-   * the last change may have been a deletion.
+   * The version of a list is that of the whole store, not that of its newest
+   * object: the last change may have been a deletion.
    */
   async function list({ prefix, matches }: Selection): ReturnType<Api['list']> {
     const { revision, items } = await store.list(prefix)
@@ -182,15 +187,15 @@ export function startApiServer({ store, timestamp, newUid, randomSuffix, randomC
   }
 
   /**
-   * For the client, an object appears when it enters the selection, and disappears
-   * when it leaves it. That is how a kubelet gets a pod: the binding makes it match
-   * `spec.nodeName=node-1`.
+   * For the client, an object appears when it enters the selection, and
+   * disappears when it leaves it. That is how a kubelet gets a pod: the
+   * binding makes it match `spec.nodeName=node-1`.
    */
   function watch(selection: Selection, version: string, send: Send): () => void {
     const { prefix, matches } = selection
     return store.watch(prefix, Number(version), ({ revision, previous, value }) => {
-      // Both get the revision of this change, so a client that resumes from the event
-      // does not see it again.
+      // Both get the revision of this change, so a client that resumes from
+      // the event does not see it again.
       const before = previous ? decode(previous, revision) : undefined
       const after = value ? decode(value, revision) : undefined
       const wasSelected = before !== undefined && matches(before)
@@ -205,7 +210,9 @@ export function startApiServer({ store, timestamp, newUid, randomSuffix, randomC
   return { create, get, list, watch, update, patch, delete: remove, bind }
 }
 
-/** The client says which object it means, and which version it has decided on. */
+/**
+ * The client says which object it means, and which version it has decided on.
+ */
 function checkPreconditions(ref: Ref, old: Item, seen: Preconditions = {}): void {
   const { uid, resourceVersion } = old.metadata
   if (seen.uid && seen.uid !== uid) {
@@ -218,8 +225,8 @@ function checkPreconditions(ref: Ref, old: Item, seen: Preconditions = {}): void
 }
 
 /**
- * What a user has sent, with all that others have set. A manifest has none of these
- * fields, and must not erase them.
+ * What a user has sent, with all that others have set. A manifest has none of
+ * these fields, and must not erase them.
  */
 function withAllButStatus(old: Item, sent: ApiObject): ApiObject {
   const metadata = {
@@ -238,7 +245,10 @@ function keyOf({ prefix, name }: Ref): string {
   return prefix + name
 }
 
-/** The resourceVersion is not stored: a write gets its revision only afterwards. */
+/**
+ * The resourceVersion is not stored: a write gets its revision only
+ * afterwards.
+ */
 function encode(object: ApiObject): string {
   const metadata = { ...object.metadata, resourceVersion: undefined }
   return JSON.stringify({ ...object, metadata })

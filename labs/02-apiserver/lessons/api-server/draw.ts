@@ -39,21 +39,20 @@ function drawServer(world: ApiServerWorld, name: ServerName, requestCount: numbe
     note: revision ? `has read ${revision}` : undefined,
     look: 'brain',
     state: open.length > 0 ? 'active' : undefined,
-    chips: requests.slice(-Math.max(requestCount, open.length)).map((request) => drawRequest(world, request)),
+    chips: requests.slice(-Math.max(requestCount, open.length)).flatMap((request) => drawRequest(world, request)),
   }
 }
 
-function drawRequest(world: ApiServerWorld, request: Request): Chip {
+/** A refusal gets a chip of its own, because the box of a server is narrow. */
+function drawRequest(world: ApiServerWorld, request: Request): Chip[] {
   // "update replicasets/web based on version 101" becomes "update web", and "create pods web" becomes "create web".
   const [verb, kind, name = kind] = request.call.text.split(/[ /]/)
   const isAboutKind = verb === 'list' || verb === 'watch' || name === 'with'
-  const chip = {
-    id: `request-${world.requests.indexOf(request)}`,
-    label: `${verb} ${isAboutKind ? kind : name}`,
-    note: request.answer?.replace('version ', ''),
-  }
-  if (request === world.wrongRequest) return { ...chip, state: 'wrong' }
-  return { ...chip, state: request.refusal ? 'failing' : request.response ? 'ready' : 'waiting' }
+  const chip = { id: `request-${world.requests.indexOf(request)}`, label: `${verb} ${isAboutKind ? kind : name}` }
+  const wrong = request === world.wrongRequest ? 'wrong' : undefined
+  const { answer, refusal } = request
+  if (refusal) return [chip, { id: `${chip.id}-refusal`, label: refusal.reason, state: wrong ?? 'failing' }]
+  return [{ ...chip, note: answer?.replace('version ', ''), state: wrong ?? (answer ? 'ready' : 'waiting') }]
 }
 
 /** The messages of each server stand below it. The rows are always there, so that the store does not jump. */

@@ -120,10 +120,11 @@ export class ApiServerWorld {
     return this.requests.filter((request) => request.server === server && !request.response)
   }
 
-  /** Fails the scene, and leads to the lines that have sent the request's write, if it has one. */
+  /** Fails the scene, and leads to the lines that have sent the request's write. A refusal without effect has none. */
   failFor(request: Request, message: string): never {
     this.wrongRequest = request
-    return this.judge.fail(message, request.write?.caller)
+    const { write, refusal } = request
+    return this.judge.fail(message, refusal && !write?.hasSucceeded ? undefined : write?.caller)
   }
 
   async end(request: Request): Promise<Request> {
