@@ -126,7 +126,8 @@ function createTerminal(cluster: string) {
         if (command.startsWith('npm run cluster -- down')) running = undefined
       }
       for (const each of open) await watch(...each)
-      if (running?.command.startsWith('npm start')) await succeed('kubectl delete deployments,pods --all')
+      // Without --now, a pod that ignores SIGTERM would hold up each block for 30 seconds.
+      if (running?.command.startsWith('npm start')) await succeed('kubectl delete deployments,pods --all --now')
     },
     async close(): Promise<void> {
       await stop()
