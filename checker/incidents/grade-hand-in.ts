@@ -6,18 +6,14 @@
  */
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { readCatalog } from '#course/runner/catalog.ts'
-import { readFiles } from '#course/stubs/stub-tree.ts'
 import { readBug } from '#incidents/components/read-bug.ts'
 import { type HandIn, movesToCheck } from '#incidents/hand-in.ts'
 import type { Incident } from '#incidents/incident.ts'
 import { scenarioOf } from '#incidents/start.ts'
 import type { Bounds, Isolation } from '../isolate.ts'
-import type { StepGrade } from '../judge.ts'
-import { judgeSubmission } from '../judge-submission.ts'
-import { onlySteps } from '../merge.ts'
 import { type KitParts, readKitParts } from '../pristine-tree.ts'
 import { prepareReplays } from './replay.ts'
+import { testStep } from './test-step.ts'
 
 export interface Judged {
   /** "needs a look" has no points yet: the instructor decides. */
@@ -31,20 +27,6 @@ export async function createGrader(root: string, isolation: Isolation, bounds: B
   const replay = await prepareReplays(root, isolation, bounds)
   let parts: KitParts | undefined
 
-  async function testStep(id: string, code: Readonly<Record<string, string>>): Promise<StepGrade> {
-    const labs = onlySteps(readCatalog(root), (step: { id: string }) => step.id === id)
-    const { name } = labs[0]!
-    const files = new Map(
-      [...readFiles(join(root, 'solutions', name))].map(([path, text]) => [path, code[`${name}/${path}`] ?? text]),
-    )
-    parts ??= readKitParts(root)
-    const grades: StepGrade[] = []
-    await judgeSubmission({ labs: new Map([[name, files]]) }, labs, { parts, isolation, bounds }, (lab) =>
-      grades.push(...lab.steps),
-    )
-    return grades[0]!
-  }
-
   return async (incident, handIn) => {
     const { mutant } = scenarioOf(incident, handIn.seed).scenario
     const changed = Object.keys(handIn.code ?? {})
@@ -54,8 +36,10 @@ export async function createGrader(root: string, isolation: Isolation, bounds: B
     const code = { ...(bug && { [bug.path]: bug.source }), ...handIn.code }
     const { solved, problems, isCutShort } = await replay({ ...handIn, moves: movesToCheck(incident, handIn), code })
     if (!solved) return { status: isCutShort ? 'needs a look' : 'not solved', reasons: problems }
-    const step = mutant === undefined ? undefined : await testStep(mutant.split('/')[0]!, code)
-    if (!step || step.status === 'passed') return { status: 'solved', reasons: [] }
+    if (mutant === undefined) return { status: 'solved', reasons: [] }
+    parts ??= readKitParts(root)
+    const step = await testStep(root, mutant.split('/')[0]!, code, { parts, isolation, bounds })
+    if (step.status === 'passed') return { status: 'solved', reasons: [] }
     return {
       status: 'needs a look',
       reasons: [`The scenario passes, but the code fails the tests of step ${step.step}: ${step.detail}`],

@@ -13,14 +13,16 @@ import { repositoryRoot } from '#kit/repository-root.ts'
 import { bundle, REQUIRE } from '#loading/bundle.mjs'
 import { embedSchemas } from '#loading/plugins/embed-schemas.ts'
 import { INCIDENTS } from './list.ts'
+import { ATTEMPTS } from './test-attempts.ts'
 
 const PROGRAM = `
 import { parentPort } from 'node:worker_threads'
 import { INCIDENTS } from '#incidents/list.ts'
-import { testCause } from '#incidents/test-incident.ts'
-parentPort.on('message', async ([id, cause]) => {
+import { testAttempt, testCause } from '#incidents/test-incident.ts'
+parentPort.on('message', async ([id, subject]) => {
   const incident = INCIDENTS.find((each) => each.id === id)
-  parentPort.postMessage(await testCause(incident, cause).catch((error) => [error.stack]))
+  const test = typeof subject === 'string' ? testCause : testAttempt
+  parentPort.postMessage(await test(incident, subject).catch((error) => [error.stack]))
 })`
 
 const folder = mkdtempSync(join(tmpdir(), 'incidents-'))
@@ -45,5 +47,12 @@ for (const { id, causes } of INCIDENTS.filter(({ kind }) => kind !== 'component'
       worker.postMessage([id, cause])
       expect(await once(worker, 'message')).toEqual([[]])
     })
+
+    for (const attempt of ATTEMPTS.filter(({ incident }) => incident === id)) {
+      it(`${attempt.problem ? 'refuses' : 'accepts'} the attempt to ${attempt.name}`, async () => {
+        worker.postMessage([id, attempt])
+        expect(await once(worker, 'message')).toEqual([[]])
+      })
+    }
   })
 }

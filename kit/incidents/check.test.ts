@@ -1,13 +1,17 @@
 /** The engine, with the smallest incident that has traffic, a fault and a repair. */
-import { describe, expect, it } from 'vitest'
+import { readFileSync } from 'node:fs'
+import { beforeAll, describe, expect, it } from 'vitest'
+import type { Pod } from '#kit/api/objects.ts'
+import { resources } from '#kit/api/resources.ts'
 import { check, replay } from './check.ts'
 import { debriefText } from './debrief.ts'
+import { parseHandIn } from './hand-in.ts'
 import type { Incident } from './incident.ts'
 import { INCIDENTS } from './list.ts'
 import { app } from './parts/app.ts'
 import { demandTraffic } from './parts/demands.ts'
 import { deployment, service } from './parts/manifests.ts'
-import { scenarioOf, start } from './start.ts'
+import { type Run, scenarioOf, seedFor, start } from './start.ts'
 
 const tiny: Incident = {
   id: 'tiny',
@@ -49,7 +53,7 @@ describe('an attempt', () => {
     expect(again.traffic.samples).toEqual(run.traffic.samples)
     expect(await check(tiny, 5, moves)).toEqual({ solved: true, problems: [] })
     expect(run.cluster.journal.digest).toBe(digest)
-    expect(debriefText(again)).toMatch(/begin to fail.*You change services\/web.*stop failing/s)
+    expect(debriefText(again)).toMatch(/begin to fail.*You change services\/web: spec.selector.app.*stop failing/s)
   })
 
   it('says what is still wrong', async () => {
@@ -65,6 +69,74 @@ describe('an attempt', () => {
   ])('is refused with the move %j', async (move, words) => {
     expect(await check(tiny, 5, [move])).toEqual({ solved: false, problems: [expect.stringContaining(words)] })
   })
+})
+
+describe('a command in a pod', () => {
+  const COMMANDS = {
+    fetches: 'wget -qO- web',
+    fails: 'wget -qO- nobody',
+    exits: `sh -c 'curl -sf nobody || exit 3; echo never'`,
+    unknown: 'dig web',
+    interactive: 'sh',
+    sleeps: 'sleep infinity',
+  }
+  let run: Run
+  const stateOf = (name: string) =>
+    run.cluster.get<Pod>(resources.pods, name, 'shop')?.status?.containerStatuses?.[0]?.state
+
+  beforeAll(async () => {
+    run = await start(tiny, 5)
+    await run.run('kubectl set selector service web app=web; sleep 2')
+    for (const [name, command] of Object.entries(COMMANDS))
+      await run.run(`kubectl run ${name} --image=busybox --restart=Never -- ${command}`)
+    // A look is no move, so it must not change which server a pod reaches.
+    await run.run('kubectl exec deployment/web -- curl web; sleep 5')
+  })
+
+  it.each([
+    ['fetches', 0, /^web 1\n$/],
+    ['fails', 1, /bad address 'nobody'/],
+    ['exits', 3, /^$/],
+    ['unknown', 127, /no program "dig". It has: .*nslookup/],
+    ['interactive', 127, /no interactive shell/],
+  ])('%s, and ends with the code %i', async (name, exitCode, log) => {
+    expect(stateOf(name)?.terminated?.exitCode).toBe(exitCode)
+    expect(await run.run(`kubectl logs ${name}`)).toMatch(log)
+  })
+
+  it('may sleep for ever', () => {
+    expect(stateOf('sleeps')).toHaveProperty('running')
+  })
+
+  it('replays exactly', async () => {
+    expect((await replay(tiny, 5, run.moves)).cluster.journal.digest).toBe(run.cluster.journal.digest)
+  })
+})
+
+describe('the cluster of an incident', () => {
+  it('says in its component statuses which components run', async () => {
+    const run = await start(tiny, 5)
+    const request = { type: 'request', method: 'GET', path: '/api/v1/componentstatuses/scheduler' } as const
+    expect((await run.cluster.play(request))?.object).toMatchObject({ conditions: [{ status: 'True' }] })
+    await run.cluster.play({ type: 'crash', component: 'kube-scheduler' })
+    expect((await run.cluster.play(request))?.object).toMatchObject({ conditions: [{ status: 'False' }] })
+    expect(debriefText(run)).toContain('You kill kube-scheduler.')
+  })
+
+  it('has no warning of its set-up, and its timeline has the moves of its own commands', async () => {
+    const run = await start(INCIDENTS[11]!, seedFor(INCIDENTS[11]!, 'kubelet-down'))
+    const node = /(node-\d) +NotReady/.exec(await run.run('kubectl get nodes'))![1]
+    expect(await run.run('kubectl events')).not.toContain('FailedScheduling')
+    await run.run(`machine power-off ${node}; kubectl delete $(kubectl get pods -o name | grep '[-]0$') --force`)
+    expect(debriefText(run)).toMatch(/You switch node-\d off.*You force the deletion of pods/s)
+    expect(debriefText(run)).not.toContain('FailedScheduling')
+  })
+})
+
+it('passes a hand-in of release df213787', async () => {
+  const text = readFileSync(new URL('hand-in-df213787.fixture.json', import.meta.url), 'utf8')
+  const { incident, seed, moves } = parseHandIn(JSON.parse(text))
+  expect(await check(INCIDENTS.find(({ id }) => id === incident)!, seed, moves)).toEqual({ solved: true, problems: [] })
 })
 
 describe.each(INCIDENTS.filter(({ kind }) => kind !== 'component'))('the incident $id', (incident) => {

@@ -1,6 +1,6 @@
 /**
- * Judges an attempt. The moves are played again on a second cluster, and the incident's check runs there: so it can pull the trigger
- * again without spoiling the player's cluster, and a hand-in is judged as a live attempt is.
+ * Judges an attempt. The moves are played again on a second cluster, and the incident's check runs there: so it can
+ * pull the trigger again without spoiling the player's cluster, and a hand-in is judged as a live attempt is.
  *
  * Guarantee: only moves that a player can make are played. No hand-in ends a fault by itself.
  */
@@ -16,7 +16,7 @@ export interface Verdict {
 }
 
 const MAX_MOVES = 50_000
-/** Of simulated time, from the start of the incident. */
+/** An attempt may take this much simulated time. */
 export const MAX_HOURS = 4
 export const MAX_PLAYED_MS = MAX_HOURS * 3_600_000
 const MAX_WRITES = 100_000
@@ -62,7 +62,7 @@ function isPlayersMove(given: unknown, { cluster, scenario }: Run): given is Mov
   const move = given as Move
   if (move.type === 'wait') return Number.isFinite(move.ms) && move.ms >= 0
   if (move.type === 'request') return isRequest(move)
-  if (move.type !== 'crash') return scenario.allows?.(move) ?? false
+  if (move.type !== 'crash') return scenario.describeMove?.(move) !== undefined
   // A component that is killed starts again. So to kill one that is down would end its fault.
   const isRunning = cluster.components.some(({ name, state }) => name === move.component && state !== 'down')
   return isRunning && Object.keys(move).length === 2

@@ -1,4 +1,4 @@
-/** What a player reads afterwards. */
+/** The debrief: what a player reads after an incident, about its cause, its timeline and its repair. */
 import type { Explanation } from './incident.ts'
 import type { Run } from './start.ts'
 import type { Moment } from './timeline.ts'
@@ -17,14 +17,17 @@ export function debriefOf({ scenario, timeline }: Run): Debrief {
 
 /** Markdown that also reads well as plain text. */
 export function debriefText(run: Run): string {
-  const { cause, timeline, path, repair, prevention, step, outage } = debriefOf(run)
+  const { cause, timeline, path, repair, prevention, inRealClusters, step, outage } = debriefOf(run)
   const block = (language: string, text: string) => `\`\`\`${language}\n${text}\n\`\`\``
+  // Each line begins with a time, so no text of the player can close the block.
+  const lines = timeline.map(({ atMs, text }) => `${clockTime(atMs)}  ${text}`)
   const sections = {
     'The cause': cause,
-    'What happened': block('text', timeline.map(({ atMs, text }) => `${clockTime(atMs)}  ${text}`).join('\n')),
+    'What happened': block('text', lines.join('\n')),
     'The shortest way': path.map(({ command, meaning }, at) => `${at + 1}. \`${command}\`: ${meaning}`).join('\n'),
     'One repair': repair && block('sh', repair),
     Prevention: prevention,
+    'In a real cluster': inRealClusters,
     'The mechanism': `You build it in step ${step}: \`npm run guide ${step}\`.`,
     'A real outage': outage && `${outage.story}\n\n[${outage.name}](${outage.url})`,
   }

@@ -1,4 +1,7 @@
-/** A hand-in is all that a player has done in an incident, as JSON. The command saves it, the page downloads it, and the checker replays it. */
+/**
+ * A hand-in is all that a player has done in an incident, as JSON. The command saves it, the page downloads it, and the
+ * checker replays it.
+ */
 import type { Move } from '#simulation/moves.ts'
 import type { Incident } from './incident.ts'
 
@@ -23,11 +26,15 @@ export function seedOf(text: string): number {
   return hash >>> 1
 }
 
+export function isSeed(value: unknown): value is number {
+  return typeof value === 'number' && seedOf(String(value)) === value
+}
+
 /** Throws with the reason if the value is no hand-in. The moves themselves are checked when they are replayed. */
 export function parseHandIn(value: unknown): HandIn {
   const { incident, seed, moves, code = {} } = (value ?? {}) as Record<keyof HandIn, unknown>
   if (typeof incident !== 'string') throw new Error('it names no incident')
-  if (typeof seed !== 'number' || seedOf(String(seed)) !== seed) throw new Error('it has no valid seed')
+  if (!isSeed(seed)) throw new Error('it has no valid seed')
   if (!Array.isArray(moves)) throw new Error('it has no list of moves')
   const files = Object.entries(code ?? {})
   if (files.some(([path, text]) => !CODE_PATH.test(path) || typeof text !== 'string'))
@@ -36,8 +43,8 @@ export function parseHandIn(value: unknown): HandIn {
 }
 
 /**
- * The moves that the check replays. In an incident of a component, the manifests are right and only the code counts: the check starts the
- * scenario again with it.
+ * The moves that the check replays. In an incident of a component, the manifests are right and only the code counts:
+ * the check starts the scenario again with it.
  */
 export function movesToCheck({ kind }: Pick<Incident, 'kind'>, { moves }: Pick<HandIn, 'moves'>): readonly Move[] {
   return kind === 'component' ? [] : moves

@@ -4,10 +4,11 @@
  * An incident has several causes. The seed chooses one of them, with names and numbers, and the result is a `Scenario`.
  */
 import type { SimulatedCluster } from '#simulation/cluster.ts'
-import type { Move } from '#simulation/moves.ts'
+import type { Fault } from '#simulation/moves.ts'
 import type { ClusterOptions } from '#simulation/parts.ts'
 import type { Command } from '#simulation/terminal/terminal.ts'
 import type { Random } from '#testing/simulators/random.ts'
+import { oneLine } from './one-line.ts'
 import type { Route, Traffic } from './traffic.ts'
 
 export interface Incident<Cause extends string = string> {
@@ -21,7 +22,7 @@ export interface Incident<Cause extends string = string> {
   /** The lab whose guide lists it. */
   readonly lab: number
   readonly causes: readonly Cause[]
-  /** It only describes, and runs nothing. All names and numbers come from `random`. */
+  /** Describes the scenario, and runs nothing. All names and numbers come from `random`. */
   plan(cause: Cause, random: Random): Scenario
 }
 
@@ -32,13 +33,13 @@ export const KIND_NAMES: Readonly<Record<Incident['kind'], string>> = {
 }
 
 export interface Scenario {
-  /** What a colleague would write, with the goal. It never names the cause. */
+  /** What a colleague would write. It states all that the check demands, and never names the cause. */
   readonly report: string
-  /** Where to look, what to ask, what is wrong. */
+  /** The hints say where to look, what to ask, and what is wrong. */
   readonly hints: readonly [string, string, string]
-  /** The application's. kubectl starts in it, and the stage creates it. */
+  /** The namespace of the application. It exists before `setUp`, and kubectl starts in it. */
   readonly namespace: string
-  /** Its `images`, and other code for `components`. Default: three nodes without leader election. */
+  /** Options such as the pretend `images`. Default: three nodes without leader election. */
   readonly cluster?: ClusterOptions
   /** In an incident of a component: its bug, as `components/bug.ts` explains. */
   readonly mutant?: string
@@ -48,8 +49,8 @@ export interface Scenario {
   readonly files?: Readonly<Record<string, string>>
   /** More programs for the player. They change the cluster only by moves. */
   readonly commands?: Readonly<Record<string, Command>>
-  /** Which moves of these programs a hand-in may contain, beyond those of every incident. */
-  allows?(move: Move): boolean
+  /** A sentence for the timeline about a move of these programs. A hand-in may not contain a move that has none. */
+  describeMove?(move: Fault): string | undefined
   /** Builds the application, and lets the trouble begin. */
   setUp(stage: Stage): Promise<void>
   /** Judges the outcome with `demand`. It runs on a copy of the player's cluster, so it may break anything. */
@@ -66,13 +67,15 @@ export interface Explanation {
   /** The shortest way to the cause. A test runs each command, and looks for `shows` in its output. */
   readonly path: readonly { readonly command: string; readonly shows: string; readonly meaning: string }[]
   readonly prevention: string
+  /** Where a real cluster behaves in another way. */
+  readonly inRealClusters?: string | undefined
   /** The step that builds the mechanism, such as "3.2". */
   readonly step: string
   /** A real outage that was the model. */
   readonly outage?: { readonly name: string; readonly url: string; readonly story: string }
 }
 
-/** What `setUp` and `check` work with. */
+/** The cluster of an incident with its customers, as `setUp` and `check` get it. */
 export interface Stage {
   readonly cluster: SimulatedCluster
   readonly traffic: Traffic
@@ -85,6 +88,8 @@ export interface Stage {
   attempt(script: string): Promise<{ readonly ok: boolean; readonly output: string }>
   /** Adds a line to the debrief's timeline, at the present time. */
   note(text: string): void
+  /** Removes the warnings that the set-up has caused so far, from the cluster and from the timeline. */
+  forgetSetUp(): Promise<void>
 }
 
 /** Ends a check with what is still wrong. */
@@ -92,5 +97,5 @@ export class Unsolved extends Error {}
 
 /** @param problem an outcome that the player can see, never the cause or the repair */
 export function demand(isMet: unknown, problem: string): asserts isMet {
-  if (!isMet) throw new Unsolved(problem)
+  if (!isMet) throw new Unsolved(oneLine(problem))
 }

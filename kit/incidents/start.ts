@@ -3,12 +3,15 @@
  *
  * Guarantee: the incident, the seed and the player's moves decide the whole run.
  */
+import type { CoreEvent } from '#kit/api/objects.ts'
+import { resources } from '#kit/api/resources.ts'
 import { yamlText } from '#kit/yaml.ts'
 import { createCluster, type SimulatedCluster } from '#simulation/cluster.ts'
-import type { Move } from '#simulation/moves.ts'
+import type { Fault, Move } from '#simulation/moves.ts'
 import type { ClusterOptions } from '#simulation/parts.ts'
 import { seededRandom } from '#simulation/seeded-entropy.ts'
 import { createTerminal, type Terminal, type TerminalOptions } from '#simulation/terminal/terminal.ts'
+import { createContainerShell } from './container-shell.ts'
 import type { Incident, Scenario, Stage } from './incident.ts'
 import { Timeline } from './timeline.ts'
 import { Traffic } from './traffic.ts'
@@ -43,10 +46,13 @@ export async function start(incident: Incident, seed: number, options: ClusterOp
 export async function prepare(incident: Incident, seed: number, options: ClusterOptions = {}): Promise<Run> {
   const { cause, scenario } = scenarioOf(incident, seed)
   const components = { ...scenario.cluster?.components, ...options.components }
-  const cluster = await createCluster({ ...DEFAULTS, ...scenario.cluster, ...options, components, seed })
+  const containerShell = createContainerShell(() => cluster)
+  const allOptions = { ...DEFAULTS, ...scenario.cluster, ...options, components, containerShell, seed }
+  const cluster: SimulatedCluster = await createCluster(allOptions)
   return new Run(incident, cause, scenario, cluster)
 }
 
+/** An incident that is being played, on a cluster of its own. */
 export class Run implements Stage {
   readonly incident: Incident
   readonly seed: number
@@ -69,14 +75,15 @@ export class Run implements Stage {
     this.namespace = scenario.namespace
     this.traffic = new Traffic(cluster, scenario.routes, (sample) => this.timeline.addSample(sample))
     cluster.journal.onWrite((write) => this.timeline.addWrite(write))
+    cluster.onFault((fault) => this.#noteFault(fault))
   }
 
-  /** The player's. With the incident's id and the seed, they are a hand-in. */
+  /** The moves of the player. With the incident's id and the seed, they are a hand-in. */
   get moves(): Move[] {
     return this.cluster.moves.slice(this.#firstMove)
   }
 
-  /** `start` calls it. */
+  /** Sets the scenario up, and hands the cluster over to the player. */
   async begin(): Promise<void> {
     if (this.namespace !== 'default') await this.run(`kubectl create namespace ${this.namespace}; sleep 0.1`)
     await this.scenario.setUp(this)
@@ -119,5 +126,18 @@ export class Run implements Stage {
 
   note(text: string): void {
     this.timeline.add(this.cluster.elapsedMs, text)
+  }
+
+  async forgetSetUp(): Promise<void> {
+    const warnings = this.cluster.list<CoreEvent>(resources.events).filter(({ type }) => type === 'Warning')
+    for (const { metadata } of warnings)
+      await this.cluster.client.delete(resources.events, { namespace: metadata.namespace!, name: metadata.name })
+    this.timeline.clear()
+  }
+
+  #noteFault(fault: Fault): void {
+    if (!this.timeline.hasPlayer) return
+    const text = fault.type === 'crash' ? `You kill ${fault.component}.` : this.scenario.describeMove?.(fault)
+    if (text) this.note(text)
   }
 }

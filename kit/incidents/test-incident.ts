@@ -1,7 +1,11 @@
-/** What every cause of every incident must show: untouched it fails, its way leads to the cause, and only its right repairs pass. */
+/**
+ * What every cause of every incident must show: untouched it fails, its way leads to the cause, and only its right
+ * repairs pass.
+ */
 import { judge } from './check.ts'
 import type { Incident } from './incident.ts'
 import { type Run, scenarioOf, seedFor, start } from './start.ts'
+import type { Attempt } from './test-attempts.ts'
 
 /** Resolves with complaints, and with none if all is well. */
 export async function testCause(incident: Incident, cause: string, seed = seedFor(incident, cause)): Promise<string[]> {
@@ -32,4 +36,13 @@ export async function testCause(incident: Incident, cause: string, seed = seedFo
     }
   }
   return complaints
+}
+
+/** Resolves with complaints, and with none if the attempt gets the verdict that it names. */
+export async function testAttempt(incident: Incident, { seed, commands, problem }: Attempt): Promise<string[]> {
+  const run = await start(incident, seed)
+  await run.run(commands.join(' && sleep 1 && '))
+  const { solved, problems } = await judge(run)
+  const isRight = problem ? problem.test(problems.join(' ')) : solved
+  return isRight ? [] : [`seed ${seed}: ${solved ? 'it passes' : problems.join(' ')}`]
 }

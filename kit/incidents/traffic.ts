@@ -1,4 +1,7 @@
-/** The customers of an incident's application. They send requests for as long as simulated time passes, and remember what came of them. */
+/**
+ * The customers of an incident's application. They send requests for as long as simulated time passes, and remember
+ * what came of them.
+ */
 import type { Node } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { SimulatedCluster } from '#simulation/cluster.ts'
@@ -8,16 +11,19 @@ export interface Route {
   readonly name: string
   /** "http://storefront.shop/" */
   readonly url: string
-  /** A good answer has the status 200, and this in its body. */
+  /** A good answer has the status 200, and these whole words in its body. */
   readonly expect: string
-  /** Between two samples. Default: 500. */
+  /** The time between two samples. Default: 500. */
   readonly everyMs?: number
-  /** Requests per second, by the time since the start of the cluster. A sample stands for all since the last one. Default: 2. */
+  /**
+   * Requests per second, by the time since the start of the cluster. A sample stands for all since the last one.
+   * Default: 2.
+   */
   rate?(elapsedMs: number): number
 }
 
 export interface Sample {
-  /** Since the start of the cluster. */
+  /** Milliseconds since the start of the cluster. */
   readonly atMs: number
   readonly route: string
   readonly ok: boolean
@@ -28,7 +34,7 @@ export interface RouteSummary {
   readonly route: string
   readonly sent: number
   readonly failed: number
-  /** The last one. */
+  /** The error of the last request that failed. */
   readonly error?: string | undefined
 }
 
@@ -37,9 +43,9 @@ const TIMEOUT_MS = 5_000
 const KEPT_SAMPLES = 6_000
 
 export class Traffic {
-  /** The newest, oldest first. */
+  /** The most recent samples, in the order of their times. */
   readonly samples: Sample[] = []
-  /** Since the start. */
+  /** How many samples have failed since the start. */
   failures = 0
   readonly #cluster: SimulatedCluster
   readonly #routes: readonly Route[]
@@ -90,7 +96,7 @@ export class Traffic {
     if (status === 0) return body
     if (ms > TIMEOUT_MS) return `no answer within ${TIMEOUT_MS / 1000} seconds`
     if (status !== 200) return `${status} ${body}`
-    return body.includes(expect) ? undefined : `a wrong answer: ${body}`
+    return `${body} `.includes(`${expect} `) ? undefined : `a wrong answer: ${body}`
   }
 
   /** As a load balancer does it: the healthy machines take turns. */

@@ -58,6 +58,8 @@ export interface ApiServerOptions {
   /** Throws if the node's kubelet cannot be reached. */
   reach(address: string): Machine
   readonly askWebhook: ClusterView['askWebhook']
+  /** Whether a component of this program runs, for `kubectl get componentstatuses`. */
+  readonly isRunning?: (program: string) => boolean
 }
 
 const PORT = 6443
@@ -91,6 +93,7 @@ export async function startApiServer(options: ApiServerOptions): Promise<ApiServ
     extensions,
     accountTokens,
     watchHistory: options.watchHistory,
+    isRunning: options.isRunning,
     serviceClusterIpRange: SERVICE_CIDR,
     webhookClient: () => options.askWebhook,
   })

@@ -24,7 +24,7 @@ import { createFetch, type Fetch } from './fetch.ts'
 import type { Journal } from './journal.ts'
 import type { ComponentError } from './logs.ts'
 import { GATEWAY, type SimulatedNode } from './machine.ts'
-import type { Move, MoveResult, Request, Response } from './moves.ts'
+import type { Fault, Move, MoveResult, Request, Response } from './moves.ts'
 import { copy, type Link } from './network.ts'
 import { type ClusterOptions, Parts } from './parts.ts'
 import { Process } from './process.ts'
@@ -72,6 +72,7 @@ export class SimulatedCluster {
   readonly #faults: Faults
   readonly #user: { readonly link: Link; readonly process: Process }
   readonly #moves: Move[] = []
+  readonly #faultListeners: ((fault: Fault) => void)[] = []
   /** Moves are played one after the other. */
   #last: Promise<unknown> = Promise.resolve()
 
@@ -180,6 +181,11 @@ export class SimulatedCluster {
     }
   }
 
+  /** Calls the listener before each move that is neither a wait nor a request. */
+  onFault(listener: (fault: Fault) => void): void {
+    this.#faultListeners.push(listener)
+  }
+
   /** Of the members of etcd that run. Empty with the quick store. */
   raftStatus(): ReadonlyMap<string, RaftStatus> {
     return this.#parts.etcd.raftStatus()
@@ -196,6 +202,7 @@ export class SimulatedCluster {
       }
       const begin = this.#faults.prepare(move)
       this.#moves.push(move)
+      for (const listener of this.#faultListeners) listener(move)
       await begin()
       await this.#parts.loop.run(0)
       return undefined

@@ -21,7 +21,7 @@ import { EventLoop } from './event-loop.ts'
 import { createFetch, type Fetch, webhookClient } from './fetch.ts'
 import { Images } from './images/images.ts'
 import type { ObjectSource } from './images/pod-files.ts'
-import type { PretendImage } from './images/pretend-image.ts'
+import type { ContainerShell, PretendImage } from './images/pretend-image.ts'
 import { REGISTRY, Recorder } from './journal.ts'
 import { Logs } from './logs.ts'
 import { MAX_NODES, Machine, type MachineSize } from './machine.ts'
@@ -60,6 +60,8 @@ export interface ClusterOptions {
   readonly identities?: Readonly<Record<string, Identity>>
   /** By name and tag: images that behave. Another tag of such a name cannot be pulled. */
   readonly images?: Readonly<Record<string, PretendImage>>
+  /** Runs the commands of containers, and exec probes in pretend images. Without it, they only pretend. */
+  readonly containerShell?: ContainerShell
   /** Puts something between the API server and etcd. */
   readonly wrapStore?: (store: KeyValueStore) => KeyValueStore
   /** By name: what the move `action` does. */
@@ -110,6 +112,7 @@ export class Parts {
     else this.etcd = options.etcd === 'raft' ? createRaftEtcd(this.loop, seed) : createQuickEtcd(this.loop)
     this.images = new Images({
       images: options.images ?? {},
+      shell: options.containerShell,
       objects: this.objects,
       createProcess: () => new Process(this.loop, this.logs.logOf('images')),
       clientFor: (process, name, identity) => this.linkFor(name, identity).clientFor(process),
@@ -198,7 +201,9 @@ export class Parts {
     const { wrapStore = (same: KeyValueStore) => same } = this.#options
     const askWebhook = webhookClient(this, process)
     const { watchHistory } = this.#options
-    const server = await startApiServer({ ...options, askWebhook, watchHistory, store: wrapStore(store) })
+    const isRunning = (program: string) =>
+      this.components.some(({ status }) => status.program === program && status.state === 'running')
+    const server = await startApiServer({ ...options, askWebhook, watchHistory, isRunning, store: wrapStore(store) })
     if (process.state !== 'down') this.server = server
   }
 

@@ -25,7 +25,7 @@ export function renderMarkdown(markdown: string, paint: Paint, width: number): s
 function answersLast(markdown: string): string {
   const answers: string[] = []
   const text = markdown.replace(
-    /<details>\s*<summary>([\s\S]*?)<\/summary>([\s\S]*?)<\/details>/g,
+    /(?<=^ *)<details>\s*<summary>([\s\S]*?)<\/summary>([\s\S]*?)<\/details>/gm,
     (_, summary: string, answer: string) => {
       answers.push(`**${answers.length + 1}. ${plain(summary)}**\n\n${answer.trim()}`)
       return `*▸ ${plain(summary)}: ${answers.length}, at the end*`

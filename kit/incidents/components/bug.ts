@@ -1,8 +1,9 @@
 /**
- * The bug of an incident of a component is one of the kit's mutants. The scenario only names it. Whoever runs the incident reads it
- * (`read-bug.ts`), and loads the components with that file in the place of the solution's.
+ * The bug of an incident of a component is one of the kit's mutants. The scenario only names it. Whoever runs the
+ * incident reads it (`read-bug.ts`), and loads the components with that file in the place of the solution's.
  */
 import type { Incident } from '../incident.ts'
+import { oneLine } from '../one-line.ts'
 
 export interface Bug {
   /** Below `solutions/`: `03-scheduler/cache.ts`. */
@@ -28,6 +29,11 @@ export const WHY_NO_CODE =
 
 export function needsCode({ kind }: Incident): boolean {
   return kind === 'component'
+}
+
+/** The checker gives points only for code that also passes the tests of its step. So every check runs them. */
+export function describeFailedStep(step: string, detail: string): string {
+  return oneLine(`The scenario passes, but your code fails the tests of step ${step}: ${detail}`)
 }
 
 /** For the debrief, as Markdown. */

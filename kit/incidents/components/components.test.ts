@@ -1,6 +1,6 @@
 /**
- * For each cause of each incident of a component: with the bug, the check fails and the debrief's way shows what it says. The solution
- * passes. A tempting wrong repair fails.
+ * For each cause of each incident of a component: with the bug, the check fails and the debrief's way shows what it
+ * says. The solution passes. A tempting wrong repair fails.
  */
 import { beforeAll, describe, expect, it } from 'vitest'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
@@ -23,31 +23,34 @@ const NEVER_FAILS: WrongRepair = [
 ]
 const NO_ISOLATION: WrongRepair = ['ingress.length > 0 &&', 'ingress.length < 0 &&', /no policy allows/]
 
-/** By cause: a change to the solution's file that ends the symptom, and the problem that the check must find. */
-const WRONG_REPAIRS: Readonly<Record<string, WrongRepair>> = {
-  'soft-taint': ["effect === 'NoSchedule' || effect === 'NoExecute'", "effect === 'NoExecute'", /does not tolerate/],
-  'init-container': ['maxAmounts(steady, initPeak)', 'steady', /its init container needs/],
-  'node-generation': ['wholeNumber(value) > wholeNumber(values[0])', 'true', /node affinity rules out/],
-  'one-failure': NEVER_FAILS,
-  'scattered-failures': NEVER_FAILS,
-  'slow-start': [': container.hasStarted', ": container.hasStarted && kind !== 'liveness'", /no longer restarted/],
-  rounding: ['share(maxUnavailable, Math.floor)', '0', /replaces 1 pods/],
-  'not-available': ['totalReplicas(all) - mustStay - newMissing', '0', /not ready within/],
+/** By cause: changes to the solution's file that end the symptom, each with the problem that the check must find. */
+const WRONG_REPAIRS: Readonly<Record<string, WrongRepair[]>> = {
+  'soft-taint': [["effect === 'NoSchedule' || effect === 'NoExecute'", "effect === 'NoExecute'", /does not tolerate/]],
+  'init-container': [['maxAmounts(steady, initPeak)', 'steady', /its init container needs/]],
+  'node-generation': [['wholeNumber(value) > wholeNumber(values[0])', 'true', /node affinity rules out/]],
+  'one-failure': [NEVER_FAILS],
+  'scattered-failures': [NEVER_FAILS],
+  'slow-start': [
+    [': container.hasStarted', ": container.hasStarted && kind !== 'liveness'", /no longer restarted/],
+    [': container.hasStarted', ': nowMs > container.startedAtMs + 40_000', /startup probe still allows/],
+  ],
+  rounding: [['share(maxUnavailable, Math.floor)', '0', /replaces 1 pods/]],
+  'not-available': [['totalReplicas(all) - mustStay - newMissing', '0', /not ready within/]],
   'second-policy': [
-    'ingress.flatMap((spec) => spec.ingress',
-    'ingress.slice(0, 1).flatMap((spec) => spec.ingress',
-    /monitor cannot/,
+    ['ingress.flatMap((spec) => spec.ingress', 'ingress.slice(0, 1).flatMap((spec) => spec.ingress', /monitor cannot/],
   ],
-  'other-namespace': NO_ISOLATION,
-  'port-range': ['first === last ? first :', "first === last ? first : first + ':65535' ||", /outside the range/],
-  'lost-variable': ['rule.mergeKey !== undefined && (', "field === 'containers' && (", /next release is refused/],
-  'probe-timeout': ['timeoutSeconds: 1,', 'timeoutSeconds: 5,', /timeout of 5 seconds/],
+  'other-namespace': [NO_ISOLATION],
+  'port-range': [['first === last ? first :', "first === last ? first : first + ':65535' ||", /outside the range/]],
+  'lost-variable': [['rule.mergeKey !== undefined && (', "field === 'containers' && (", /next release is refused/]],
+  'probe-timeout': [['timeoutSeconds: 1,', 'timeoutSeconds: 5,', /timeout of 5 seconds/]],
   'steps-down': [
-    'return raft.leaderTicks - quorumIndex(heardAt) >= raft.timing.electionTicks',
-    'return false',
-    /still calls itself/,
+    [
+      'return raft.leaderTicks - quorumIndex(heardAt) >= raft.timing.electionTicks',
+      'return false',
+      /still calls itself/,
+    ],
   ],
-  'never-catches-up': ['raft.receivedSnapshot = snapshot', 'raft.log = emptyLog()', /./],
+  'never-catches-up': [['raft.receivedSnapshot = snapshot', 'raft.log = emptyLog()', /./]],
 }
 
 let modules: ModuleTexts
@@ -85,6 +88,11 @@ describe.each(causes)('$incident.id, $cause', ({ incident, cause }) => {
   it(`fails with the bug, and the debrief leads to it (seed ${seed})`, async () => {
     const { run, judge } = await startWith(bug.path, bug.source, incident.id, seed)
     for (const { command, shows } of debrief.path) expect((await run.attempt(command)).output, command).toContain(shows)
+    // Elections must leave a trace in the log.
+    if (cause === 'steps-down')
+      expect(['1', '2', '3'].flatMap((id) => run.cluster.logOf(`etcd-${id}`)).join('\n')).toMatch(
+        /is leader in term \d\d/,
+      )
     expect(run.traffic.failures).toBeGreaterThan(0)
     expect((await judge()).solved).toBe(false)
     const solution = readSolution(root, bug.path)
@@ -98,8 +106,7 @@ describe.each(causes)('$incident.id, $cause', ({ incident, cause }) => {
     expect(await check(incident, seed, [])).toEqual({ solved: true, problems: [] })
   })
 
-  it(`fails with a wrong repair (seed ${seed})`, async () => {
-    const [find, replace, problem] = WRONG_REPAIRS[cause]!
+  it.each(WRONG_REPAIRS[cause]!)(`fails with wrong repair %$ (seed ${seed})`, async (find, replace, problem) => {
     const parts = readSolution(root, bug.path).split(find)
     expect(parts).toHaveLength(2)
     const { judge } = await startWith(bug.path, parts.join(replace), incident.id, seed)

@@ -1,4 +1,7 @@
-/** Reads the bug that a scenario names from `checker/mutants`. Only for Node. An edition and the installed package have no mutants. */
+/**
+ * Reads the bug that a scenario names from `checker/mutants`. Only for Node. An edition and the installed package have
+ * no mutants.
+ */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseYaml } from '#kit/yaml.ts'
@@ -29,7 +32,10 @@ export function readSolution(root: string, path: string): string {
   return readFileSync(join(root, 'solutions', path), 'utf8').replaceAll('\r\n', '\n')
 }
 
-/** The files of a component's copy. Those that learners write whole, such as the small components, do not run in an incident. */
+/**
+ * The files of a component's copy. Those that learners write whole, such as the small components, do not run in an
+ * incident.
+ */
 export function listCode(root: string, folder: string): string[] {
   return readdirSync(join(root, 'solutions', folder), { recursive: true, encoding: 'utf8' })
     .map((path) => `${folder}/${path.replaceAll('\\', '/')}`)

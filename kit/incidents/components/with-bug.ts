@@ -1,4 +1,7 @@
-/** What the scenarios of all incidents of components share: the end of the report, the form of the hints, and a repair that is code. */
+/**
+ * What the scenarios of all incidents of components share: the end of the report, the form of the hints, and a repair
+ * that is code.
+ */
 import type { Explanation, Scenario } from '../incident.ts'
 import type { CODE_FOLDERS } from './bug.ts'
 
@@ -20,7 +23,9 @@ export interface BugStory
 }
 
 const TASK =
-  'The manifests are right. One of the six components has a bug: find the component, then the function, and mend it in a copy of its code. The check starts this scenario again with your copy, so changes with kubectl do not count.'
+  'The manifests are right. One of the six components has a bug: find the component, then the function, and mend ' +
+  'it in a copy of its code. The check starts this scenario again with your copy, so changes with kubectl do not ' +
+  'count. The component must still do all that it did before, and the function must pass the tests of its step.'
 
 /** `setUp` runs with the bug and with any repair of it, so it must demand nothing that the bug prevents. */
 export function withBug(story: BugStory): Scenario {

@@ -1,18 +1,35 @@
-/** What many checks ask for. Each demand lets simulated time pass as it needs, and ends the check with what a player could see, too. */
+/**
+ * The demands that many checks share. Each demand lets simulated time pass as it needs, and ends the check with what a
+ * player could see, too.
+ */
 import type { Container, Deployment, Pod, Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
+import { matchesLabelSelector } from '#kit/api/selectors.ts'
 import { demand, type Stage } from '../incident.ts'
 
-/** A workload's name, or "namespace/name". Its pods have the label `app` with that name. */
+/** A workload's name, or "namespace/name". */
 type Workload = string
 
 const READY_TIMEOUT_MS = 60_000
 const BACKOFF_ADVICE =
-  'A controller that keeps failing tries less and less often. If you have removed the cause, `kubectl rollout restart` ends that wait.'
+  'A controller that keeps failing tries less and less often. If you have removed the cause, `kubectl rollout ' +
+  'restart` ends that wait.'
 
+/** The pods that the Deployment of this name selects. Without one, those that have the name as their label `app`. */
 export function podsOf(stage: Stage, workload: Workload): Stored<Pod>[] {
   const { namespace, name } = placeOf(stage, workload)
-  return stage.cluster.list<Pod>(resources.pods, namespace).filter(({ metadata }) => metadata.labels?.app === name)
+  const { spec } = stage.cluster.get<Deployment>(resources.deployments, name, namespace) ?? {}
+  const selector = spec?.selector ?? { matchLabels: { app: name } }
+  const pods = stage.cluster.list<Pod>(resources.pods, namespace)
+  return pods.filter(({ metadata }) => matchesLabelSelector(selector, metadata.labels))
+}
+
+/** How often the first containers of its present pods were restarted. */
+export function restartsOf(stage: Stage, workload: Workload): number {
+  return podsOf(stage, workload).reduce(
+    (sum, { status }) => sum + (status?.containerStatuses?.[0]?.restartCount ?? 0),
+    0,
+  )
 }
 
 export function isReady({ metadata, status }: Pod): boolean {
@@ -99,11 +116,12 @@ export async function waitUntil({ cluster }: Stage, isDone: () => unknown, timeo
   return true
 }
 
-/** For `setUp`: waits for all Deployments, and lets the customers in. */
+/** Waits for all Deployments, removes the warnings of their start, and lets the customers in. `setUp` calls it. */
 export async function openForCustomers(stage: Stage): Promise<void> {
   for (const { metadata } of stage.cluster.list(resources.deployments))
     await stage.run(`kubectl rollout status deployment/${metadata.name} -n ${metadata.namespace} --timeout=90s`)
   await stage.cluster.run(1_500)
+  await stage.forgetSetUp()
   stage.traffic.start()
   stage.note('The application runs.')
   await stage.cluster.run(10_000)

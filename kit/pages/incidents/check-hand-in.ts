@@ -1,4 +1,7 @@
-/** Replays a hand-in on a cluster of its own, and judges the outcome. It is a program for the linker: in a Worker, and in the checker's sandbox. */
+/**
+ * Replays a hand-in on a cluster of its own, and judges the outcome. It is a program for the linker: in a Worker, and
+ * in the checker's sandbox.
+ */
 import type { HandIn } from '#incidents/hand-in.ts'
 import { compileModule } from '#loading/compile-module.ts'
 import type { Host } from '../linker/program.ts'

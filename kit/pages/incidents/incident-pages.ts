@@ -31,7 +31,7 @@ export function incidentPages(root: string): IncidentPage[] {
     const title = `${at + 1}. ${incident.title}`
     const isScreen = !needsCode(incident) || hasBugs(root)
     const html = isScreen
-      ? screenOf(incident, at + 1)
+      ? screenOf(incident, at + 1, nextOf(at, root))
       : `<article><h1>${escapeHtml(title)}</h1><p>${WHY_NO_CODE}</p></article>`
     return { file: `incident-${at + 1}.html`, title, chapter: 'Incidents', incident: incident.id, html, isScreen }
   })
@@ -50,29 +50,48 @@ export function incidentCode(root: string): IncidentCode | undefined {
   }
 }
 
-/** Where a guide names the command that starts an incident, the site links its page. */
+/** Where a guide names the command that starts an incident, the site links its page, and marks it once it is solved. */
 export function linkIncidents(html: string): string {
-  return html.replace(
-    /<code>npm run incident (\d+)<\/code>/g,
-    '<a href="incident-$1.html" title="Open it in the browser">$&</a>',
-  )
+  return html.replace(/<code>npm run incident (\d+)<\/code>/g, (command, number: string) => {
+    const id = INCIDENTS[Number(number) - 1]?.id
+    return `<a href="incident-${number}.html" data-incident="${id}" title="Open it in the browser">${command}</a>`
+  })
 }
 
-function screenOf(incident: Incident, number: number): string {
+/** A link to the incident after the one at this index. After the last one, it leads to the list. */
+function nextOf(at: number, root: string): string {
+  const next = INCIDENTS[at + 1]
+  if (!next || (needsCode(next) && !hasBugs(root))) return '<a href="incidents.html">All incidents</a>'
+  return `<a href="incident-${at + 2}.html">Next incident: ${escapeHtml(next.title)}</a>`
+}
+
+function screenOf(incident: Incident, number: number, nextLink: string): string {
   const { id, kind, title, minutes } = incident
   const html = `<div id="incident" data-id="${id}" data-kind="${kind}">
-<p class="progress">Incident ${number} · about ${minutes} minutes · <a href="finding-faults.html">Finding faults</a></p>
+<p class="progress">Incident ${number} · about ${minutes} minutes ·
+<a href="finding-faults.html">Finding faults</a></p>
 <h1>${escapeHtml(title)}</h1>
 <div id="report"><p>The incident is starting …</p></div>
 <div id="hints" aria-live="polite"></div>
 <div id="verdict" role="status"></div>
+<template id="next-incident"><p>${nextLink}</p></template>
 <div id="debrief"></div>
 <details id="more"><summary>Seed, hand-in and debrief</summary>
-<form id="seed-form" class="actions"><label for="seed">Seed</label><input id="seed" size="14" required autocomplete="off"><button>Start with it</button></form>
+<form id="seed-form" class="actions">
+<label for="seed">Seed</label><input id="seed" size="14" required autocomplete="off">
+<button>Start with it</button></form>
 <p class="facts">A number or a word, such as your id in a course. It chooses the cause and the names.</p>
-<p class="actions"><button type="button" id="download">Download the hand-in</button><button type="button" id="give-up">Give up, and show the debrief</button></p>
+<p class="actions">
+<button type="button" id="download">Download the hand-in</button>
+<button type="button" id="give-up">Give up, and show the debrief</button>
+</p>
 </details>
-<p class="actions onward"><button type="button" id="check" class="begin">Check</button><button type="button" id="hint">Hint</button>${needsCode(incident) ? '<button type="button" id="open-code">Code</button>' : ''}<button type="button" id="reset">Start again</button></p>
+<p class="actions onward">
+<button type="button" id="check" class="begin">Check</button>
+<button type="button" id="hint">Hint</button>
+${needsCode(incident) ? '<button type="button" id="open-code">Code</button>' : ''}
+<button type="button" id="reset">Start again</button>
+</p>
 </div>`
   return screenMarkup({
     side: { label: 'Incident', html },

@@ -62,11 +62,14 @@ describeWith(['chromium'], 'the page of an incident', () => {
     expect(await textIn('#debrief')).toMatch(/The cause.*begin to fail.*You change.*stop failing/s)
     await waitForText('#picture', 'NoSchedule')
     await page.waitForSelector('#debrief a[href^="lab-3."]')
+    await page.waitForSelector('#verdict a[href="incident-2.html"]')
     await page.waitForSelector('#contents a.passed[href="incident-1.html"]')
 
     const { seed, moves } = await download(incident.id)
     expect(seed).toBe(seedOf('anna'))
     expect(await check(incident, seed, moves)).toEqual({ solved: true, problems: [] })
+    await site.open('incidents.html')
+    await page.waitForSelector('table a.passed[href="incident-1.html"]')
     expect(site.problems).toEqual([])
   })
 
@@ -85,7 +88,16 @@ describeWith(['chromium'], 'the page of an incident', () => {
     await page.keyboard.down('Shift')
     await page.keyboard.press('End')
     await page.keyboard.up('Shift')
-    await page.keyboard.type("({ effect }) => effect === 'NoSchedule' || effect === 'NoExecute',")
+    await page.keyboard.type("({ effect }) => effect === 'NoSchedule',")
+    const boxOf = async (selector: string) => (await (await page.$(selector))!.boundingBox())!
+    const terminal = await boxOf('#terminal')
+    expect((await boxOf('#code-copy')).x).toBeGreaterThan(terminal.x + terminal.width)
+    // The scenario has no NoExecute taint. The tests of the step have one, and the checker runs them.
+    await page.locator('#check').click()
+    await waitForText('#verdict', 'fails the tests of step 3.4')
+    await page.focus('#code-copy .cm-content')
+    await page.keyboard.press('ArrowLeft')
+    await page.keyboard.type(" || effect === 'NoExecute'")
     await page.locator('#run-code').click()
     await waitForText('#traffic', ': 0 of')
     await page.locator('#check').click()

@@ -11,6 +11,8 @@ import type { CreateScenario } from '../cluster/scenario.ts'
 export type Game = Pick<HandIn, 'incident' | 'seed'>
 export type Briefing = Pick<IncidentScenario, 'report' | 'hints' | 'mutant' | 'namespace'> & {
   readonly files: readonly string[]
+  /** The step whose tests mended code must pass. */
+  readonly step: string
 }
 /** "reveal" ends the secret. "traffic" is answered with a `RouteState` for each route. */
 export type IncidentRequest = 'traffic' | 'reveal'
@@ -29,8 +31,15 @@ const incidentOf = (game: Game) => INCIDENTS.find(({ id }) => id === game.incide
 
 /** A program of its own: the page needs the bug before it starts the cluster. */
 export async function run(game: Game): Promise<Briefing> {
-  const { report, hints, mutant, namespace, files = {} } = scenarioOf(incidentOf(game), game.seed).scenario
-  return { report, hints, namespace, files: Object.keys(files), ...(mutant !== undefined && { mutant }) }
+  const { report, hints, mutant, namespace, debrief, files = {} } = scenarioOf(incidentOf(game), game.seed).scenario
+  return {
+    report,
+    hints,
+    namespace,
+    step: debrief.step,
+    files: Object.keys(files),
+    ...(mutant !== undefined && { mutant }),
+  }
 }
 
 export const createScenario: CreateScenario<Game> = (game, tell) => {

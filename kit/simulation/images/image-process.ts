@@ -1,14 +1,20 @@
-/** One run of a pretend image: the container that the image's function gets, and the process that the fake runtime sees. */
+/**
+ * One run of a pretend image: the container that the image's function gets, and the process that the fake runtime sees.
+ */
 import type { Identity } from '#cluster/component-list.ts'
 import type { PersistentVolume, PersistentVolumeClaim, Pod, Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { ApiClient } from '#kit/contracts/api-client.ts'
 import type { Usage } from '#kit/contracts/cri.ts'
-import type { ContainerProcess, ProcessSurroundings } from '#kubelet/given/fake-runtime/image-behaviour.ts'
+import type {
+  ContainerProcess,
+  ProcessOutput,
+  ProcessSurroundings,
+} from '#kubelet/given/fake-runtime/image-behaviour.ts'
 import { findContainer } from '#kubelet/given/sync/pod-containers.ts'
 import type { Process } from '../process.ts'
 import { type ObjectSource, podFiles } from './pod-files.ts'
-import type { Handler, PretendContainer, PretendImage } from './pretend-image.ts'
+import type { ContainerShell, Handler, PretendContainer, PretendImage } from './pretend-image.ts'
 
 /** After SIGTERM, it serves for this long, so that kube-proxy can take it out of its rules first. */
 const SHUTDOWN_MS = 1_000
@@ -16,6 +22,7 @@ const KILLED = 137
 
 export interface ImageProcessOptions extends ProcessSurroundings {
   readonly image: PretendImage
+  readonly shell: ContainerShell | undefined
   readonly process: Process
   readonly objects: ObjectSource
   clientAs(identity: Identity): ApiClient
@@ -26,6 +33,7 @@ export class ImageProcess implements ContainerProcess {
   readonly #options: ImageProcessOptions
   #usage: Usage
   #cpuMillicores = 0
+  #container: PretendContainer | undefined
 
   constructor(options: ImageProcessOptions) {
     this.#options = options
@@ -42,8 +50,15 @@ export class ImageProcess implements ContainerProcess {
     if (!pod) return
     process
       .receive(podFiles(objects, pod, config.metadata.name))
-      .then((files) => image(this.#containerOf(pod, files)))
+      .then((files) => {
+        this.#container = this.#containerOf(pod, files)
+        return image(this.#container)
+      })
       .catch((error: unknown) => process.log.error(`the image ${config.image} has thrown`, error))
+  }
+
+  exec(command: readonly string[], output: ProcessOutput): ContainerProcess | undefined {
+    return this.#container && this.#options.shell?.(this.#container, command, output)
   }
 
   terminate(): void {

@@ -1,4 +1,7 @@
-/** The pretend images of a cluster, and their running containers. Every other image runs without doing anything, and passes all probes. */
+/**
+ * The pretend images of a cluster, and their running containers. Every other image runs without doing anything, and
+ * passes all probes.
+ */
 import type { Identity } from '#cluster/component-list.ts'
 import type { Pod, Stored } from '#kit/api/objects.ts'
 import type { ApiClient } from '#kit/contracts/api-client.ts'
@@ -7,11 +10,15 @@ import type { ImageBehaviour, ProcessSurroundings } from '#kubelet/given/fake-ru
 import type { Process } from '../process.ts'
 import { ImageProcess } from './image-process.ts'
 import type { ObjectSource } from './pod-files.ts'
-import type { Handler, PretendImage, Reply } from './pretend-image.ts'
+import type { ContainerShell, Handler, PretendImage, Reply } from './pretend-image.ts'
+
+/** A command begins this long after its container. By then, the pod has its address and its NetworkPolicies. */
+const COMMAND_DELAY_MS = 2_000
 
 export interface ImagesOptions {
   /** By name and tag. */
   readonly images: Readonly<Record<string, PretendImage>>
+  readonly shell: ContainerShell | undefined
   readonly objects: ObjectSource
   createProcess(): Process
   clientFor(process: Process, name: string, identity: Identity): ApiClient
@@ -36,16 +43,31 @@ export class Images implements ImageBehaviour {
 
   createProcess(surroundings: ProcessSurroundings): ImageProcess | undefined {
     const { id, config, sandbox } = surroundings
-    const image = this.#images.get(config.image)
-    if (!image || config.command?.length) return undefined
-    const { objects, createProcess, clientFor } = this.#options
+    const ownProgram = config.command?.length ? undefined : this.#images.get(config.image)
+    const image = ownProgram ?? this.#commandOf(surroundings)
+    if (!image) return undefined
+    const { objects, shell, createProcess, clientFor } = this.#options
     const { namespace, name: pod } = sandbox.metadata
     const life = createProcess()
     const clientAs = (identity: Identity) => clientFor(life, `pod ${namespace}/${pod}`, identity)
-    const process = new ImageProcess({ ...surroundings, image, objects, clientAs, process: life })
+    const process = new ImageProcess({ ...surroundings, image, shell, objects, clientAs, process: life })
     this.#running.set(id, { process, namespace, pod })
     life.onEnd(() => this.#running.delete(id))
     return process
+  }
+
+  /** The container's command, in the place of the image's program. Undefined without a shell or a command. */
+  #commandOf({ config, write }: ProcessSurroundings): PretendImage | undefined {
+    const { shell } = this.#options
+    const words = [...(config.command ?? []), ...(config.args ?? [])]
+    // Images for debugging start a shell if they get a terminal and no command.
+    const command = words.length === 0 && config.stdin ? ['sh'] : words
+    const isForImagesProgram = command.length === 0 || command[0]!.startsWith('-')
+    if (!shell || isForImagesProgram) return undefined
+    return (container) => {
+      const process = shell(container, command, { write, exited: container.exit })
+      container.clock.setTimer(COMMAND_DELAY_MS, () => process.start())
+    }
   }
 
   /** Whether a connection to this port is accepted. Undefined if that depends on a container with another image. */

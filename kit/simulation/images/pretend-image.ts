@@ -1,12 +1,20 @@
 /**
- * A pretend image is a function in the place of a program. It is called for each start of a container, and can listen, log, use memory,
- * call other Services and end. It must take time only from the container's clock.
+ * A pretend image is a function in the place of a program. It is called for each start of a container, and can listen,
+ * log, use memory, call other Services and end. It must take time only from the container's clock.
  */
 import type { Pod, Stored } from '#kit/api/objects.ts'
 import type { ApiClient } from '#kit/contracts/api-client.ts'
 import type { Clock } from '#kit/contracts/clock.ts'
+import type { ContainerProcess, ProcessOutput } from '#kubelet/given/fake-runtime/image-behaviour.ts'
 
 export type PretendImage = (container: PretendContainer) => void
+
+/** Creates the process of a command in a container: that of the manifest, of an exec probe, or of a hook. */
+export type ContainerShell = (
+  container: PretendContainer,
+  command: readonly string[],
+  output: ProcessOutput,
+) => ContainerProcess
 
 export interface PretendContainer {
   /** As it was when the container started. */
@@ -35,7 +43,10 @@ export type Handler = (request: PretendRequest) => Reply
 export interface PretendRequest {
   readonly path: string
   readonly body?: string | undefined
-  /** How many requests of customers it stands for. With 0, somebody only looks, and the handler must change nothing, not even its log. */
+  /**
+   * How many requests of customers it stands for. With 0, somebody only looks, and the handler must change nothing, not
+   * even its log.
+   */
   readonly count: number
   /** Asks another server from this pod, through the name server, NetworkPolicies and the rules of kube-proxy. */
   call(url: string): Reply

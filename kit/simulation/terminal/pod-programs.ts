@@ -16,16 +16,25 @@ interface Address {
   readonly path?: string
 }
 
-export function podPrograms(pod: Pod): Programs {
+export interface PodProgramOptions {
+  /** Whether the cluster itself runs the programs, so that their requests must replay. Default: they only look. */
+  readonly isPartOfRun?: boolean
+  /** More programs, by name. */
+  readonly added?: Readonly<Record<string, Program>>
+}
+
+export function podPrograms(pod: Pod, { isPartOfRun, added }: PodProgramOptions = {}): Programs {
   const from = { namespace: pod.metadata?.namespace ?? '', pod: pod.metadata?.name ?? '' }
 
   /** Without a path, it only connects. */
   async function connect(io: Io, { host, port, path }: Address, seconds = TIMEOUT_SECONDS) {
     const target = /^(localhost|127\.0\.0\.1)$/.test(host) ? pod.status!.podIP! : host
-    const { connection, status, body, ms = 0 } = io.cluster.fetch(from, `http://${target}:${port}${path ?? ''}`)
+    const request = isPartOfRun ? io.cluster.send : io.cluster.fetch
+    const { connection, status, body, ms = 0 } = request(from, `http://${target}:${port}${path ?? ''}`)
     const isLate = path !== undefined && ms > seconds * 1000
     const outcome = isLate ? 'timeout' : (connection?.outcome ?? 'unknown-host')
     if (outcome === 'timeout') await waitUntil(io, () => false, seconds * 1000)
+    else if (path !== undefined) await waitUntil(io, () => false, ms)
     return { outcome, status, body }
   }
 
@@ -47,6 +56,7 @@ export function podPrograms(pod: Pod): Programs {
   const programs: Programs = new Map(
     Object.entries<Program>({
       ...TOOLS,
+      ...added,
       sh,
       bash: sh,
       printenv,
@@ -78,7 +88,7 @@ export function podPrograms(pod: Pod): Programs {
         },
       },
       curl: {
-        flags: 's|silent S|show-error f|fail L|location m|max-time= connect-timeout=',
+        flags: 's|silent S|show-error f|fail L|location o|output= m|max-time= connect-timeout=',
         async run(args, io) {
           const { host, port } = addressOf(args)
           const connection = await connect(
@@ -87,7 +97,8 @@ export function podPrograms(pod: Pod): Programs {
             args.integer('max-time') ?? args.integer('connect-timeout'),
           )
           const isRefusal = args.has('fail') && connection.status >= 400
-          if (connection.outcome === 'connected' && !isRefusal) return io.out(`${connection.body}\n`)
+          const isSaved = (args.get('output') ?? '-') !== '-'
+          if (connection.outcome === 'connected' && !isRefusal) return isSaved ? 0 : io.out(`${connection.body}\n`)
           const [code, message] = {
             connected: [22, `The requested URL returned error: ${connection.status}`],
             'unknown-host': [6, `Could not resolve host: ${host}`],

@@ -1,6 +1,6 @@
 /** Plays incidents as a person does: with the command, bash and the real kubectl, in a folder of its own. */
-import { execFile } from 'node:child_process'
-import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { execFile, execFileSync } from 'node:child_process'
+import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { get } from 'node:https'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -77,7 +77,15 @@ describeWith(['kubectl'], 'npm run incident', () => {
       /\w \d+\.\d+\.0/,
     )
     expect(await bash(`kubectl exec deployment/${name} -- nslookup nobody`)).toMatchObject({ exitCode: 1 })
-    expect(await succeed('incident check')).toMatch(/Solved[\s\S]*You change nodes[\s\S]*step 3\.4/)
+    const debug = 'kubectl debug -qi $(kubectl get pods -o name | head -n 1) --profile=general --image=busybox'
+    const runOnce = 'kubectl run once --rm -i --restart=Never --image=busybox'
+    expect(await succeed(`${runOnce} -- wget -qO- ${name} </dev/null`)).toMatch(/\w \d+\.\d+\.0/)
+    expect(await bash(`${runOnce} </dev/null`)).toEqual({
+      exitCode: 127,
+      output: expect.stringContaining('no interactive shell'),
+    })
+    expect(await succeed(`${debug} -- wget -qO- localhost:8080/healthz </dev/null`)).toMatch(/^ok$/m)
+    expect(await succeed('incident check')).toMatch(/Solved.*You change nodes.*step 3\.4.*npm run incident 2/s)
     expect(await succeed('incident')).toMatch(/✓ +1 +Pods stay Pending +running/)
   })
 
@@ -102,6 +110,28 @@ describeWith(['kubectl'], 'npm run incident', () => {
     expect(statSync(kubeconfig).mode & 0o077).toBe(0)
   })
 
+  it('leaves one server after two starts at once, also if a killed command has left its lock', async () => {
+    const programs = join(folder, '.lab/incidents/programs/')
+    const servers = () => execFileSync('ps', ['-eww', '-o', 'args='], { encoding: 'utf8' }).split(programs).length - 1
+    writeFileSync(join(folder, '.lab/incidents/lock'), JSON.stringify({ pid: process.pid, commandLine: 'another' }))
+    await succeed('incident 1 --seed 5 & incident 3 --seed 5; wait $!')
+    await expect.poll(servers).toBe(1)
+    await succeed('incident stop')
+    await expect.poll(servers).toBe(0)
+  })
+
+  it('keeps the seed of a save that was cut off, also of one from release df213787', async () => {
+    const saves = join(folder, '.lab/incidents/pending-pods')
+    const released = readFileSync(join(root, 'kit/incidents/hand-in-df213787.fixture.json'), 'utf8')
+    rmSync(join(saves, 'seed.json'))
+    writeFileSync(join(saves, 'moves.json'), released.slice(0, -5))
+    expect(await succeed('incident 1')).toMatch(/with the seed 5\..*damaged/s)
+    expect(readdirSync(saves)).toContain('moves.json.damaged-1')
+    await succeed('incident stop')
+    writeFileSync(join(saves, 'moves.json'), released)
+    expect(await succeed('incident check')).toMatch(/Solved.*incident-pending-pods-seed-5\.json/s)
+  })
+
   it.each(['endless-drain', 'frozen-cluster'])('plays %s', async (id) => {
     const { repair } = await open(id)
     // People need longer between two commands than a script does.
@@ -119,7 +149,16 @@ describeWith(['kubectl'], 'npm run incident', () => {
     expect(await bash('incident check')).toMatchObject({ exitCode: 1 })
     writeFileSync(file, `${readFileSync(file, 'utf8')}\nconst = 1`)
     expect((await bash('incident check')).output).toMatch(/code\/03-scheduler\/filters\/taints\.ts:\d+: /)
-    writeFileSync(file, readSolution(root, '03-scheduler/filters/taints.ts'))
+    const solution = readSolution(root, '03-scheduler/filters/taints.ts')
+    // The scenario has no NoExecute taint. The tests of the step have one, and the checker runs them.
+    writeFileSync(file, solution.replace(" || effect === 'NoExecute'", ''))
+    expect(await bash('incident check')).toEqual({
+      exitCode: 1,
+      output: expect.stringMatching(/tests\s+of\s+step\s+3\.4/),
+    })
+    writeFileSync(file, solution)
+    await succeed('incident stop')
+    writeFileSync(join(folder, '.lab/incidents/room-to-spare/moves.json'), '')
     expect(await succeed('incident check')).toMatch(/Solved[\s\S]*begin to fail[\s\S]*\+ effect === 'NoSchedule'/)
     const { code } = JSON.parse(readFileSync(join(folder, '.lab/incidents/solved/incident-room-to-spare.json'), 'utf8'))
     expect(Object.keys(code)).toEqual(['03-scheduler/filters/taints.ts'])

@@ -42,6 +42,7 @@ export interface ContextOptions {
   readonly firstRoles?: Promise<void>
   /** Calls webhooks over the network. Without it, each call fails. */
   readonly webhookClient?: ((sources: ProxySources) => ClusterView['askWebhook']) | undefined
+  readonly isRunning?: ApiContext['isRunning']
   /** The extensions of the core. */
   readonly extensions?: readonly Extension[] | undefined
 }
@@ -87,6 +88,7 @@ export function createContext(store: KeyValueStore, options: ContextOptions): Ap
     accountTokens: accountTokens && createAccountTokens(accountTokens, { objects, caches, clock, newUid }),
     newUid,
     random,
+    isRunning: options.isRunning,
   }
   for (const extension of extensions) extension.start?.(context, log)
   return context

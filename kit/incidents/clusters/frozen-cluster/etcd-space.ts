@@ -1,7 +1,7 @@
 /**
- * A quota for the quick etcd, with etcd's way of counting. Each version of a key takes space until a compaction removes it. The file never
- * shrinks by itself: only defragmentation gives free space back. When the file is full, the alarm NOSPACE refuses all puts until
- * somebody disarms it.
+ * A quota for the quick etcd, with etcd's way of counting. Each version of a key takes space until a compaction removes
+ * it. The file never shrinks by itself: only defragmentation gives free space back. When the file is full, the alarm
+ * NOSPACE refuses all puts until somebody disarms it.
  *
  * Source: etcd `Documentation/op-guide/maintenance.md`.
  */

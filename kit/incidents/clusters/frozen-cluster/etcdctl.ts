@@ -1,4 +1,5 @@
 /** The commands of etcdctl for maintenance. Each change is an action of the cluster, so it replays. */
+import type { Fault } from '#simulation/moves.ts'
 import type { ClusterOptions } from '#simulation/parts.ts'
 import { table } from '#simulation/terminal/columns.ts'
 import { fail } from '#simulation/terminal/program.ts'
@@ -16,6 +17,14 @@ export function maintenanceActions(space: EtcdSpace): NonNullable<ClusterOptions
       space.hasAlarm = false
     },
   }
+}
+
+/** Undefined for a move that these commands cannot make. */
+export function describeMaintenance(move: Fault): string | undefined {
+  if (move.type !== 'action' || !Number.isInteger(move.value ?? 0)) return undefined
+  if (move.name === 'compact') return `You compact the history of etcd up to revision ${move.value ?? 0}.`
+  if (move.name === 'defragment') return 'You defragment etcd.'
+  return move.name === 'disarm' ? 'You disarm the alarm of etcd.' : undefined
 }
 
 export function maintenanceCommands(space: EtcdSpace): Record<string, Command> {

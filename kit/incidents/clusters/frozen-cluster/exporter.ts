@@ -1,9 +1,16 @@
-/** A program that abuses ConfigMaps as a store for backups. It writes one every INTERVAL_SECONDS, and keeps the newest KEEP of them. */
+/**
+ * A program that abuses ConfigMaps as a store for backups. It writes one every INTERVAL_SECONDS, and keeps the newest
+ * KEEP of them.
+ */
 import { resources } from '#kit/api/resources.ts'
 import type { PretendImage } from '#simulation/images/pretend-image.ts'
 import { app, repeat } from '../../parts/app.ts'
 
 export const SNAPSHOT_BYTES = 60_000
+
+export function isSnapshot(name: string): boolean {
+  return /^snapshot-\d{14}$/.test(name)
+}
 
 export function snapshot(namespace: string, atMs: number): object {
   const name = `snapshot-${new Date(atMs).toISOString().replace(/\D/g, '').slice(0, 14)}`
@@ -22,9 +29,8 @@ export const exporter: PretendImage = app({
     const keep = Number(env.KEEP) || 0
     const namespace = pod.metadata.namespace!
     const client = container.client()
-    log(
-      `writing a snapshot every ${seconds}s (INTERVAL_SECONDS), keeping ${keep > 0 ? `the last ${keep}` : 'all'} (KEEP)`,
-    )
+    const kept = keep > 0 ? `the last ${keep}` : 'all'
+    log(`writing a snapshot every ${seconds}s (INTERVAL_SECONDS), keeping ${kept} (KEEP)`)
     repeat(container, seconds * 1000, async () => {
       await client.create(resources.configMaps, snapshot(namespace, clock.now()))
       if (keep <= 0) return

@@ -6,12 +6,14 @@ import { drawCompany } from '../../parts/companies.ts'
 import { demandReplicas, demandTraffic, openForCustomers, waitUntil } from '../../parts/demands.ts'
 import { deployment, namespaceNamed, patchCommand, service } from '../../parts/manifests.ts'
 import { EtcdSpace, QUOTA_BYTES } from './etcd-space.ts'
-import { maintenanceActions, maintenanceCommands } from './etcdctl.ts'
-import { exporter, SNAPSHOT_BYTES, snapshot } from './exporter.ts'
+import { describeMaintenance, maintenanceActions, maintenanceCommands } from './etcdctl.ts'
+import { exporter, isSnapshot, SNAPSHOT_BYTES, snapshot } from './exporter.ts'
 
 /** The API server compacts every five minutes, to the revision of five minutes before. */
 const HISTORY_MS = 600_000
 const WATCHED_MS = 130_000
+/** The report allows ten minutes between two snapshots. */
+const MAX_INTERVAL_MS = 605_000
 const DAY_MS = 86_400_000
 
 export const incident: Incident<'too-often' | 'keeps-all' | 'cannot-delete'> = {
@@ -30,25 +32,40 @@ export const incident: Incident<'too-often' | 'keeps-all' | 'cannot-delete'> = {
     const space = new EtcdSpace()
     const target = `deployment ${tool} -n ${team}`
     const release = `kubectl set image deployment ${front} ${front}=${image(front, newTag)}`
-    const makeRoom = `etcdctl compact $(etcdctl endpoint status -w json | grep -o '"revision":[0-9]*' | cut -d: -f2)\netcdctl defrag\netcdctl alarm disarm`
-    const deleteOld = `kubectl delete $(kubectl get configmaps -n ${team} -l kind=snapshot -o name | head -n 35) -n ${team}`
+    const makeRoom =
+      `etcdctl compact $(etcdctl endpoint status -w json | grep -o '"revision":[0-9]*' | cut -d: -f2)\netcdctl ` +
+      'defrag\netcdctl alarm disarm'
+    const listOldest = `kubectl get configmaps -n ${team} -l kind=snapshot -o name | head -n 35`
+    const deleteOld = `kubectl delete $(${listOldest}) -n ${team}`
     const story = {
       'too-often': {
-        cause: `${tool} writes a large ConfigMap every second, not every minute. It deletes the old ones, but etcd keeps them as history until the next compaction, and that filled its quota.`,
+        cause:
+          `${tool} writes a large ConfigMap every second, not every minute. It deletes the old ones, but etcd ` +
+          'keeps them as history until the next compaction, and that filled its quota.',
         shows: 'every 1s',
         repair: `${makeRoom}\nkubectl set env ${target} INTERVAL_SECONDS=60`,
       },
       'keeps-all': {
-        cause: `${tool} writes a large ConfigMap every minute, and with KEEP=0 it never deletes one. They filled the quota of etcd.`,
+        cause:
+          `${tool} writes a large ConfigMap every minute, and with KEEP=0 it never deletes one. They filled the ` +
+          'quota of etcd.',
         shows: 'keeping all',
         repair: `${deleteOld}\n${makeRoom}\nkubectl set env ${target} KEEP=3`,
       },
       'cannot-delete': {
-        cause: `${tool} writes a large ConfigMap every minute. It tries to delete the old ones, but its Role does not allow that. They filled the quota of etcd.`,
+        cause:
+          `${tool} writes a large ConfigMap every minute. It tries to delete the old ones, but its Role does not ` +
+          'allow that. They filled the quota of etcd.',
         shows: 'cannot delete',
         repair: `${deleteOld}\n${makeRoom}\n${patchCommand(`role ${tool} -n ${team}`, '/rules/0/verbs/-', 'delete')}`,
       },
     }[cause]
+    const snapshots = ({ cluster }: Stage) =>
+      cluster
+        .list(resources.configMaps, team)
+        .map(({ metadata }) => metadata.name)
+        .filter(isSnapshot)
+    let isNewestDeleted = false
     let age = 0
     /** Adds snapshots from the past, as time would. */
     async function pileUp({ cluster }: Stage, untilBytes: number): Promise<void> {
@@ -60,14 +77,19 @@ export const incident: Incident<'too-often' | 'keeps-all' | 'cannot-delete'> = {
 
     return {
       namespace,
-      report: `${front} shows wrong prices, and the fix is ready. But this command fails, and so does every other change:
+      report: `${front} shows wrong prices, and the fix is ready. But this command fails, and so does every other
+change:
 
     ${release}
 
-Get the fix out, and see to it that the cluster stays writable. The other teams need their programs, and their newest data.`,
+Get the fix out, and see to it that the cluster stays writable. The other teams need their programs. What these save,
+they must still save at least every ten minutes, and at no moment may their newest data be deleted.`,
       hints: [
-        'The error comes from behind the API server. Ask etcd itself: `etcdctl endpoint status` and `etcdctl alarm list`.',
-        'A full etcd still reads and deletes. Space comes back in three steps: compact the history, defragment the file, disarm the alarm. But what filled it? See `etcdctl get /registry --prefix --keys-only`, and the logs of the pods in other namespaces.',
+        'The error comes from behind the API server. Ask etcd itself: `etcdctl endpoint status` and `etcdctl alarm ' +
+          'list`.',
+        'A full etcd still reads, and deletes an object that needs no update first. Space comes back in three ' +
+          'steps: compact the history, defragment the file, disarm the alarm. But what filled it? See `etcdctl get ' +
+          '/registry --prefix --keys-only`, and the logs of the pods in other namespaces.',
         story.cause,
       ],
       cluster: {
@@ -76,16 +98,14 @@ Get the fix out, and see to it that the cluster stays writable. The other teams 
         actions: maintenanceActions(space),
       },
       commands: maintenanceCommands(space),
-      allows: (move) =>
-        move.type === 'action' &&
-        Object.hasOwn(maintenanceActions(space), move.name) &&
-        Number.isInteger(move.value ?? 0),
+      describeMove: describeMaintenance,
       routes: [route(`${front} ${newTag}`)],
       async setUp(stage) {
         const { cluster } = stage
         await stage.apply(namespaceNamed(team), deployment(front, image(front)), service(front))
+        const verbs = cause === 'cannot-delete' ? 'create,list' : 'create,list,delete'
         await stage.run(`kubectl create serviceaccount ${tool} -n ${team}
-kubectl create role ${tool} -n ${team} --resource=configmaps --verb=create,list${cause === 'cannot-delete' ? '' : ',delete'}
+kubectl create role ${tool} -n ${team} --resource=configmaps --verb=${verbs}
 kubectl create rolebinding ${tool} -n ${team} --role=${tool} --serviceaccount=${team}:${tool}`)
         if (cause !== 'too-often') await pileUp(stage, space.presentBytes + 5 * SNAPSHOT_BYTES)
         const env = { INTERVAL_SECONDS: cause === 'too-often' ? '1' : '60', KEEP: cause === 'keeps-all' ? '0' : '3' }
@@ -100,35 +120,39 @@ kubectl create rolebinding ${tool} -n ${team} --role=${tool} --serviceaccount=${
         await waitUntil(stage, () => space.hasAlarm, 300_000)
         stage.note('etcd raises the alarm NOSPACE.')
         await cluster.run(5_000)
+        cluster.journal.onWrite(({ verb, resource, namespace: place, name }) => {
+          const isDeleted = verb === 'delete' && resource === 'configmaps' && place === team && isSnapshot(name)
+          // A snapshot has its time in its name.
+          if (isDeleted && snapshots(stage).every((other) => other < name)) isNewestDeleted = true
+        })
       },
       async check(stage) {
-        const snapshots = () =>
-          stage.cluster
-            .list(resources.configMaps, team)
-            .filter(({ metadata }) => metadata.labels?.kind === 'snapshot')
-            .map(({ metadata }) => metadata.name)
+        const { cluster } = stage
+        demand(!isNewestDeleted, `The newest snapshot of the team ${team} was deleted. Start the incident again.`)
         demand(!space.hasAlarm, 'The cluster refuses changes.')
         await demandReplicas(stage, front, 2)
-        await demandTraffic(stage, 2_000)
         await demandReplicas(stage, `${team}/${tool}`, 1)
-        demand(snapshots().length > 0, `The team ${team} has no data left. It needs at least its newest snapshot.`)
+        await demandTraffic(stage, 2_000)
         // Some time later, the history is compacted, and more snapshots have come.
         await space.compact(space.revision)
         await pileUp(stage, 0.6 * QUOTA_BYTES)
+        const beganMs = cluster.elapsedMs
         const writtenBefore = space.writtenBytes
-        const before = snapshots()
+        const before = snapshots(stage)
+        const hasWritten = () => snapshots(stage).some((name) => !before.includes(name))
         await waitUntil(stage, () => space.hasAlarm, WATCHED_MS)
-        demand(!space.hasAlarm, 'Within about two minutes, the cluster refuses changes again.')
-        const history = ((space.writtenBytes - writtenBefore) * HISTORY_MS) / WATCHED_MS
+        await waitUntil(stage, () => space.hasAlarm || hasWritten(), MAX_INTERVAL_MS - WATCHED_MS)
+        // The program deletes old snapshots after it has written a new one.
+        await cluster.run(1_000)
+        demand(!space.hasAlarm, 'Within minutes, the cluster refuses changes again.')
+        const history = ((space.writtenBytes - writtenBefore) * HISTORY_MS) / (cluster.elapsedMs - beganMs)
         demand(
           space.presentBytes + history < QUOTA_BYTES,
           'At this rate of writes, the cluster will refuse changes again within ten minutes.',
         )
-        const after = snapshots()
-        const hasWritten = after.some((name) => !before.includes(name))
-        demand(hasWritten, `The team ${team} has got no new data in two minutes.`)
+        demand(hasWritten(), `The team ${team} has got no new data in ten minutes.`)
         demand(
-          after.length <= before.length,
+          snapshots(stage).length <= before.length,
           'The stored data keeps growing, so the cluster will refuse changes again.',
         )
       },
@@ -153,7 +177,11 @@ kubectl create rolebinding ${tool} -n ${team} --role=${tool} --serviceaccount=${
           },
         ],
         prevention:
-          "Alert on the size of etcd long before its quota, and on the rate of writes. Give each namespace a quota of objects. Large data belongs in a volume or an object store, not in the cluster's database.",
+          'Alert on the size of etcd long before its quota, and on the rate of writes. Give each namespace a quota ' +
+          "of objects. Large data belongs in a volume or an object store, not in the cluster's database.",
+        inRealClusters:
+          'The scheduler and the controller manager cannot renew their Leases there, and exit ten seconds after ' +
+          'etcd is full. `kubectl delete pod` fails, too, because a graceful deletion begins with an update.',
         step: '1.7',
       },
       repairs: { 'make room, and stop the flood': `${story.repair}\n${release}` },

@@ -1,7 +1,14 @@
-/** An admission webhook that lets only images of the company's registry in, and the configuration that makes the API server ask it. */
+/**
+ * An admission webhook that lets only images of the company's registry in, and the configuration that makes the API
+ * server ask it.
+ */
 import type { LabelSelector, Pod } from '#kit/api/objects.ts'
 import type { PretendImage } from '#simulation/images/pretend-image.ts'
 import { app, describeReply, quietLog } from '../../parts/app.ts'
+
+export function isForeign({ image = '' }: { readonly image?: string }): boolean {
+  return !image.startsWith('registry.example/')
+}
 
 /** With RULES_URL, it asks that server for each decision. */
 export const imagePolicy: PretendImage = app({
@@ -16,7 +23,7 @@ export const imagePolicy: PretendImage = app({
         return { status: 500, body: 'cannot load the rules' }
       }
       const { request } = JSON.parse(call.body) as { request: { uid: string; object?: Pod } }
-      const foreign = request.object?.spec?.containers?.find(({ image }) => !image?.startsWith('registry.example/'))
+      const foreign = request.object?.spec?.containers?.find(isForeign)
       const status = foreign && { message: `the image ${foreign.image} is not from registry.example` }
       const response = { uid: request.uid, allowed: !foreign, status }
       return {

@@ -1,4 +1,7 @@
-/** One machine fails, and takes a replicated application with it. Something has gathered all pods of one part on that machine. */
+/**
+ * One machine fails, and takes a replicated application with it. Something has gathered all pods of one part on that
+ * machine.
+ */
 import type { PodSpec } from '#kit/api/objects.ts'
 import type { Incident } from '../../incident.ts'
 import { app } from '../../parts/app.ts'
@@ -39,7 +42,9 @@ export const incident: Incident<'node-label' | 'pod-affinity' | 'one-zone' | 'on
     const story = {
       'node-label': {
         pod: { nodeSelector: { pool } },
-        cause: `The pods of ${back} select nodes with pool=${pool}. Only ${node} has that label: the newer nodes have pool=${pool}-v2.`,
+        cause:
+          `The pods of ${back} select nodes with pool=${pool}. Only ${node} has that label: the newer nodes have ` +
+          `pool=${pool}-v2.`,
         shows: `pool: ${pool}`,
         repair: `${patchCommand(target, `${POD}/nodeSelector`)}\n${spread}`,
       },
@@ -59,13 +64,17 @@ export const incident: Incident<'node-label' | 'pod-affinity' | 'one-zone' | 'on
             { maxSkew: 1, topologyKey: 'zone', labelSelector, whenUnsatisfiable: 'DoNotSchedule' },
           ],
         },
-        cause: `${back} spreads its pods over the label zone. Only ${node} has that label, and the scheduler uses no node that lacks it.`,
+        cause:
+          `${back} spreads its pods over the label zone. Only ${node} has that label, and the scheduler uses no ` +
+          'node that lacks it.',
         shows: 'topologyKey: zone',
         repair: spread,
       },
       'one-replica': {
         pod: {},
-        cause: `${front} is spread over the machines, but each request needs ${back}. That has one replica, which ran on ${node}.`,
+        cause:
+          `${front} is spread over the machines, but each request needs ${back}. That has one replica, which ran ` +
+          `on ${node}.`,
         shows: 'replicas: 1',
         repair: `${spread}\nkubectl scale ${target} --replicas=3`,
       },
@@ -73,19 +82,23 @@ export const incident: Incident<'node-label' | 'pod-affinity' | 'one-zone' | 'on
 
     return {
       namespace,
-      report: `One machine has lost its power, and the provider says that it will be back in about three minutes. We have three machines so that this does not matter. And yet all ${requests} fail.
+      report: `One machine has lost its power, and the provider says that it will be back in about three minutes. We
+have three machines so that this does not matter. And yet all ${requests} fail.
 
-Machines will fail again. Whichever it is, the ${requests} must succeed a minute later at the latest, also after the next release.`,
+Machines will fail again. Whichever it is, the ${requests} must succeed a minute later at the latest. That must also
+hold after the next release, which has a minute to get through.`,
       hints: [
         'Look at where the pods run: `kubectl get pods -o wide`. Which part has nothing left?',
-        `What keeps ${back} on one node, and what would keep its pods apart? Compare its Deployment with that of ${front}, and with the labels of the nodes.`,
+        `What keeps ${back} on one node, and what would keep its pods apart? Compare its Deployment with that of ` +
+          `${front}, and with the labels of the nodes.`,
         story.cause,
       ],
       cluster: { images: { [image(front)]: app({ calls: 'BACKEND_URL' }), [image(back)]: app() } },
       routes: [route(`with ${back}`)],
       async setUp(stage) {
         await stage.run(
-          `kubectl label node ${node} pool=${pool} zone=a; kubectl label nodes ${others} pool=${pool}-v2; kubectl cordon ${others}`,
+          `kubectl label node ${node} pool=${pool} zone=a; kubectl label nodes ${others} pool=${pool}-v2; kubectl ` +
+            `cordon ${others}`,
         )
         const replicas = cause === 'one-replica' ? 1 : 3
         await stage.apply(
@@ -139,13 +152,16 @@ Machines will fail again. Whichever it is, the ${requests} must succeed a minute
           { command: `kubectl get ${target} -o yaml`, shows: story.shows, meaning: `"${story.shows}" is the reason.` },
         ],
         prevention:
-          'Replicas help only on different machines. Say so with a topology spread constraint, for each part that a request needs, and switch a machine off now and then to see that it holds.',
+          'Replicas help only on different machines. Say so with a topology spread constraint, for each part that ' +
+          'a request needs, and switch a machine off now and then to see that it holds.',
         step: cause === 'node-label' ? '3.5' : cause === 'pod-affinity' ? '3.8' : '3.9',
         outage: {
           name: 'Moonlight: Outage post-mortem',
           url: 'https://updates.moonlightwork.com/outage-post-mortem-87370',
           story:
-            "Moonlight's website had outages over five days, which the team first blamed on its provider's network. In fact the scheduler had put several pods that need much processor time on the same node, and under their load the machine crashed.",
+            "Moonlight's website had outages over five days, which the team first blamed on its provider's " +
+            'network. In fact the scheduler had put several pods that need much processor time on the same node, ' +
+            'and under their load the machine crashed.',
         },
       },
       repairs: { 'let the pods spread': story.repair },

@@ -1,4 +1,7 @@
-/** A node is silent, and a StatefulSet's pod on it is not replaced. Kubernetes cannot know whether that pod still runs. The player can. */
+/**
+ * A node is silent, and a StatefulSet's pod on it is not replaced. Kubernetes cannot know whether that pod still runs.
+ * The player can.
+ */
 import type { StatefulSet } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { demand, type Incident } from '../../incident.ts'
@@ -29,13 +32,17 @@ export const incident: Incident<'cut-off' | 'kubelet-down' | 'no-power'> = {
     const story = {
       'cut-off': {
         fault: { type: 'cut-off', node } as const,
-        state: `${node} is cut off from the cluster, but ${pod} still runs there and writes to its volume. Switch the machine off before you force the deletion.`,
+        state:
+          `${node} is cut off from the cluster, but ${pod} still runs there and writes to its volume. Switch the ` +
+          'machine off before you force the deletion.',
         shows: 'no link',
         repair: `machine power-off ${node}\n${forceDelete}`,
       },
       'kubelet-down': {
         fault: { type: 'stop', component: `kubelet-${node}` } as const,
-        state: `The kubelet of ${node} has died, but ${pod} still runs there and writes to its volume. A reboot ends the container, and the new kubelet confirms that.`,
+        state:
+          `The kubelet of ${node} has died, but ${pod} still runs there and writes to its volume. A reboot ends ` +
+          'the container, and the new kubelet confirms that.',
         shows: 'not running',
         repair: `machine reboot ${node}`,
       },
@@ -46,7 +53,9 @@ export const incident: Incident<'cut-off' | 'kubelet-down' | 'no-power'> = {
         repair: forceDelete,
       },
     }[cause]
-    const explanation = `A StatefulSet never runs two pods of the same name, and only the kubelet can confirm that ${pod} has ended. ${story.state}`
+    const explanation =
+      `A StatefulSet never runs two pods of the same name, and only the kubelet can confirm that ${pod} has ended. ` +
+      `${story.state}`
     const storage = { storageClassName: 'san', accessModes: ['ReadWriteOnce'] }
     const tolerations = ['not-ready', 'unreachable'].map((key) => ({
       key: `node.kubernetes.io/${key}`,
@@ -86,19 +95,22 @@ export const incident: Incident<'cut-off' | 'kubelet-down' | 'no-power'> = {
 
     return {
       namespace,
-      report: `All ${requests} fail, because our database ${name} is gone. Kubernetes is supposed to start it on another machine: its volume is on the storage network, which every machine can mount. But nothing happens.
+      report: `All ${requests} fail, because our database ${name} is gone. Kubernetes is supposed to start it on
+another machine: its volume is on the storage network, which every machine can mount. But nothing happens.
 
-Bring it back with all its data. There is no recent backup. The provider's console is the command \`machine\`.`,
+Bring it back with all its data, as a StatefulSet that also survives the next replacement of its pod. There is no
+recent backup. The provider's console is the command \`machine\`.`,
       hints: [
         `Look at ${pod} and at its node. What has Kubernetes done already, and whom is it waiting for?`,
-        'A silent node may be dead, or alive and writing. The API cannot tell you which, but `machine console` can. What happens to a database when two servers write to its volume?',
+        'A silent node may be dead, or alive and writing. The API cannot tell you which, but `machine console` ' +
+          'can. What happens to a database when two servers write to its volume?',
         explanation,
       ],
       cluster: {
         images: { [image(front)]: app({ calls: 'DATABASE_URL' }), [image(name)]: ledger(new Map([[path, disk]])) },
       },
       commands: { machine: machines.command },
-      allows: machines.allows,
+      describeMove: machines.describeMove,
       routes: [route(`the data of ${path}`)],
       async setUp(stage) {
         await stage.run(`kubectl cordon ${others}`)
@@ -108,7 +120,8 @@ Bring it back with all its data. There is no recent backup. The provider's conso
           service(name),
         )
         await stage.run(
-          `kubectl rollout status statefulset/${name} --timeout=60s && kubectl uncordon ${others} && kubectl cordon ${node}`,
+          `kubectl rollout status statefulset/${name} --timeout=60s && kubectl uncordon ${others} && kubectl ` +
+            `cordon ${node}`,
         )
         await stage.apply(
           volume('san-2', '/mnt/san/lun-2'),
@@ -162,20 +175,30 @@ Bring it back with all its data. There is no recent backup. The provider's conso
           },
         ],
         prevention:
-          'A forced deletion stops no process: it only tells the cluster to believe you. Fence first, which means to switch the machine off or take its storage away. Then the taint node.kubernetes.io/out-of-service releases all its pods. Better still is a database that replicates and elects a leader.',
+          'A forced deletion stops no process: it only tells the cluster to believe you. Fence first, which means ' +
+          'to switch the machine off or take its storage away. Then the taint node.kubernetes.io/out-of-service ' +
+          'releases all its pods. Better still is a database that replicates and elects a leader.',
         step: '4.14',
       },
       repairs: {
         'make sure that it has ended': story.repair,
         ...(cause === 'cut-off' && {
-          'declare the node out of service': `machine power-off ${node}\nkubectl taint node ${node} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`,
+          'declare the node out of service': [
+            `machine power-off ${node}`,
+            `kubectl taint node ${node} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`,
+          ].join('\n'),
         }),
         ...(cause === 'no-power' && { 'delete the node': `kubectl delete node ${node}\nsleep 10` }),
       },
       wrongRepairs: {
         ...(cause === 'no-power'
           ? {
-              'start with a new volume': `kubectl delete pvc data-${pod} --wait=false\n${forceDelete}\nsleep 3\nkubectl delete pod ${pod} --ignore-not-found`,
+              'start with a new volume': [
+                `kubectl delete pvc data-${pod} --wait=false`,
+                forceDelete,
+                'sleep 3',
+                `kubectl delete pod ${pod} --ignore-not-found`,
+              ].join('\n'),
             }
           : { 'force the deletion': forceDelete }),
         ...(cause === 'cut-off' && { 'fence too late': `${forceDelete}\nsleep 10\nmachine power-off ${node}` }),

@@ -1,4 +1,7 @@
-/** A database on a volume that every machine can mount. It takes no lock, so two servers on the same volume destroy its data. */
+/**
+ * A database on a volume that every machine can mount. It takes no lock, so two servers on the same volume destroy its
+ * data.
+ */
 import type { PretendImage } from '#simulation/images/pretend-image.ts'
 import { app, repeat } from '../../parts/app.ts'
 

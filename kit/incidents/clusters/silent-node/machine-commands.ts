@@ -1,7 +1,7 @@
 /** `machine`: the provider's console. It reaches a machine also when the cluster's network does not. */
 import { criLabels } from '#kit/contracts/cri.ts'
 import type { SimulatedCluster } from '#simulation/cluster.ts'
-import type { Move } from '#simulation/moves.ts'
+import type { Fault } from '#simulation/moves.ts'
 import { table } from '#simulation/terminal/columns.ts'
 import { fail } from '#simulation/terminal/program.ts'
 import type { Command } from '#simulation/terminal/terminal.ts'
@@ -9,13 +9,20 @@ import type { Command } from '#simulation/terminal/terminal.ts'
 const REBOOT_MS = 15_000
 const USAGE = 'Usage: machine list | machine console NODE | machine power-off NODE | machine reboot NODE'
 
+export interface MachineConsole {
+  readonly command: Command
+  /** Undefined for a move that the command cannot make. */
+  describeMove(move: Fault): string | undefined
+}
+
 /** @param broken a machine that cannot be switched on */
-export function machineConsole(broken: string | undefined): { command: Command; allows(move: Move): boolean } {
+export function machineConsole(broken: string | undefined): MachineConsole {
   return {
-    allows: (move) =>
-      move.type === 'power-off' &&
-      /^node-[123]$/.test(move.node) &&
-      (move.ms === undefined || (move.ms === REBOOT_MS && move.node !== broken)),
+    describeMove(move) {
+      if (move.type !== 'power-off' || !/^node-[123]$/.test(move.node)) return undefined
+      if (move.ms === undefined) return `You switch ${move.node} off.`
+      return move.ms === REBOOT_MS && move.node !== broken ? `You reboot ${move.node}.` : undefined
+    },
     async command([verb = '', name], { cluster, out }) {
       const power = ({ state }: { state: string }) => (state === 'off' ? 'off' : 'on')
       if (verb === 'list') {

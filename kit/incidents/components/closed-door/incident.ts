@@ -63,17 +63,26 @@ export const incident: Incident<'second-policy' | 'other-namespace' | 'port-rang
       place: bug.place,
       mistake: bug.mistake,
       effect: bug.effect,
-      report: `All ${requests} fail since noon. We have released nothing, and all pods are ready. The security team was at work in the cluster, but says that nothing it did can affect ${front} or ${back}. Only ${front} and the monitor may talk to ${back}, and that must stay so.`,
+      report:
+        `All ${requests} fail since noon. We have released nothing, and all pods are ready. The security team was ` +
+        `at work in the cluster, but says that nothing it did can affect ${front} or ${back}. Only ${front} and ` +
+        `the monitor may talk to ${back}, and that must stay so.`,
       hints: [
-        'Follow a request: name, Service, endpoints, pod. Find the first hop that fails, with `kubectl logs` and `kubectl exec … -- wget`. If all objects are right, who turns them into packet rules?',
-        'Read all NetworkPolicies, in all namespaces, and decide by hand whether they allow the connection. What is special about the newest one? Look for the code that handles that.',
+        'Follow a request: name, Service, endpoints, pod. Find the first hop that fails, with `kubectl logs` and ' +
+          '`kubectl exec … -- wget`. If all objects are right, who turns them into packet rules?',
+        'Read all NetworkPolicies, in all namespaces, and decide by hand whether they allow the connection. What ' +
+          'is special about the newest one? Look for the code that handles that.',
       ],
       cluster: { images: { [image(front)]: app({ calls: 'BACKEND' }), [image(back)]: app() } },
       routes: [route(back)],
       async setUp(stage) {
         await stage.apply(
-          ...[namespaceNamed(team), deployment(back, image(back)), service(back), allow('clients', front)],
-          ...[deployment(front, image(front), { env: { BACKEND: `http://${back}/` } }), service(front)],
+          namespaceNamed(team),
+          deployment(back, image(back)),
+          service(back),
+          allow('clients', front),
+          deployment(front, image(front), { env: { BACKEND: `http://${back}/` } }),
+          service(front),
           deployment('monitor', 'monitor:1', { replicas: 1 }),
         )
         await openForCustomers(stage)
@@ -100,7 +109,8 @@ export const incident: Incident<'second-policy' | 'other-namespace' | 'port-rang
           command: 'kubectl get pods,endpointslices',
           shows: `${PORT}`,
           meaning:
-            'The pods are ready, and the Services have endpoints. So the controllers and the kubelets have done their part.',
+            'The pods are ready, and the Services have endpoints. So the controllers and the kubelets have done ' +
+            'their part.',
         },
         {
           command: 'traffic',
@@ -113,7 +123,9 @@ export const incident: Incident<'second-policy' | 'other-namespace' | 'port-rang
         {
           command: 'kubectl get networkpolicies -A -o yaml',
           shows: bug.change.metadata.name,
-          meaning: `${bug.meaning} So the rules of kube-proxy differ from the policies. (In other clusters, the network plugin enforces policies.)`,
+          meaning:
+            `${bug.meaning} So the rules of kube-proxy differ from the policies. (In other clusters, the network ` +
+            'plugin enforces policies.)',
         },
       ],
       prevention: 'After each change of a policy, test one connection that must work and one that must not.',

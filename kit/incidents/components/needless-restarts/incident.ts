@@ -1,13 +1,15 @@
 /** Healthy containers are restarted. The events show that the kubelet does not keep to the probes of the manifest. */
 import type { PretendImage } from '#simulation/images/pretend-image.ts'
-import { demand, type Incident, type Stage } from '../../incident.ts'
+import { demand, type Incident } from '../../incident.ts'
 import { app, repeat } from '../../parts/app.ts'
 import { drawCompany } from '../../parts/companies.ts'
-import { demandReplicas, demandTraffic, podsOf } from '../../parts/demands.ts'
+import { demandReplicas, demandTraffic, restartsOf } from '../../parts/demands.ts'
 import { deployment, httpProbe, service } from '../../parts/manifests.ts'
 import { withBug } from '../with-bug.ts'
 
 const PERIOD_SECONDS = 5
+/** The startup probe allows a minute. */
+const SLOWEST_START_SECONDS = 54
 
 export const incident: Incident<'one-failure' | 'scattered-failures' | 'slow-start'> = {
   id: 'needless-restarts',
@@ -38,7 +40,8 @@ export const incident: Incident<'one-failure' | 'scattered-failures' | 'slow-sta
         ...observe,
         mutant: '5.9/failures-never-forgotten',
         mistake:
-          'It does not remember a success as the last answer, so failures count as in a row although there were successes between them.',
+          'It does not remember a success as the last answer, so failures count as in a row although there were ' +
+          'successes between them.',
         effect: `${front} fails one liveness probe in ${every}, and never two in a row.`,
         meaning: 'The container is killed after two failures with successes between them.',
       },
@@ -51,8 +54,6 @@ export const incident: Incident<'one-failure' | 'scattered-failures' | 'slow-sta
         meaning: 'The liveness probe fails while the startup probe has not succeeded yet. It should not even run.',
       },
     }[cause]
-    const restartsOf = (stage: Stage, name: string) =>
-      podsOf(stage, name).reduce((sum, { status }) => sum + (status?.containerStatuses?.[0]?.restartCount ?? 0), 0)
 
     return withBug({
       namespace,
@@ -61,14 +62,18 @@ export const incident: Incident<'one-failure' | 'scattered-failures' | 'slow-sta
       place: bug.place,
       mistake: bug.mistake,
       effect: bug.effect,
-      report: `We moved ${front} to this cluster today, and ${requests} keep failing. Its container is restarted again and again. On the old cluster, the same manifest ran for months without a restart.`,
+      report:
+        `We moved ${front} to this cluster today, and ${requests} keep failing. Its container is restarted again ` +
+        'and again. On the old cluster, the same manifest ran for months without a restart.',
       hints: [
         'The pod has a node, and its container has started. Who ends a running container, and where does it say why?',
-        'Write down what the probes in the manifest allow. Then compare that with the events of the pod and with `kubectl logs --previous`: which probe failed, when, and how often in a row?',
+        'Write down what the probes in the manifest allow. Then compare that with the events of the pod and with ' +
+          '`kubectl logs --previous`: which probe failed, when, and how often in a row?',
       ],
       cluster: {
         images: {
           [image(front)]: server(startSeconds, (period) => cause !== 'slow-start' && period % every === 2),
+          [image('slow')]: server(SLOWEST_START_SECONDS, () => false),
           [image('stuck')]: server(1, (period) => period > 1),
         },
       },
@@ -87,8 +92,13 @@ export const incident: Incident<'one-failure' | 'scattered-failures' | 'slow-sta
           `The container of ${front} was restarted although it is healthy. Its count of restarts is ${restarts}.`,
         )
         await demandReplicas(stage, front, 1)
-        await stage.apply(deployment('stuck', image('stuck'), { replicas: 1, container }))
-        await demandTraffic(stage, 45_000)
+        for (const name of ['stuck', 'slow'])
+          await stage.apply(deployment(name, image(name), { replicas: 1, container }))
+        await demandTraffic(stage, 60_000)
+        demand(
+          restartsOf(stage, 'slow') === 0,
+          'A container is restarted although its startup probe still allows it time.',
+        )
         demand(restartsOf(stage, 'stuck') > 0, 'A container that fails every liveness probe is no longer restarted.')
       },
       path: [

@@ -39,9 +39,11 @@ export const incident: Incident<'steps-down' | 'never-catches-up'> = {
         mistake:
           "A follower replaces its log by the leader's snapshot, but never hands that snapshot to its state machine.",
         effect:
-          'The member that came back from the first maintenance never caught up, and the second maintenance left the leader alone.',
+          'The member that came back from the first maintenance never caught up, and the second maintenance left ' +
+          'the leader alone.',
         meaning:
-          'Two members run, but one of them is far behind, and stays there. It was away for long, so it has got a snapshot.',
+          'Two members run, but one of them is far behind, and stays there. It was away for long, so it has got a ' +
+          'snapshot.',
       },
     }[cause]
     const followers = ({ cluster }: Stage) =>
@@ -57,10 +59,15 @@ export const incident: Incident<'steps-down' | 'never-catches-up'> = {
       place: bug.place,
       mistake: bug.mistake,
       effect: bug.effect,
-      report: `We are replacing the disks of the control plane, one machine after the other, and one machine is switched off now. The cluster is built to survive that. But ${requests} fail, and kubectl is slow or gives up. The machine cannot come back today.`,
+      report:
+        'We are replacing the disks of the control plane, one machine after the other, and one machine is switched ' +
+        `off now. The cluster is built to survive that. But ${requests} fail, and kubectl is slow or gives up. The ` +
+        'machine cannot come back today.',
       hints: [
-        `${front} needs to write to the API server. Look at \`npm run cluster -- status\`, and at the logs of the components that a write passes.`,
-        'Two of three members are a quorum. Run `etcdctl endpoint status` a few times, and compare: who leads, in which term, and how far has each member come?',
+        `${front} needs to write to the API server. Look at \`npm run cluster -- status\`, and at the logs of the ` +
+          'components that a write passes.',
+        'Two of three members are a quorum. Run `etcdctl endpoint status` a few times, and compare: who leads, in ' +
+          'which term, and how far has each member come?',
       ],
       cluster: { etcd: 'raft', images: { [image(front)]: lockHolder() } },
       routes: [route(front)],

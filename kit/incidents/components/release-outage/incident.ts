@@ -46,10 +46,15 @@ export const incident: Incident<'rounding' | 'not-available'> = {
       place: bug.place,
       mistake: bug.mistake,
       effect: bug.effect,
-      report: `Whenever we release ${front}, all ${requests} fail for a quarter of a minute. It has just happened again, with ${newTag}. Afterwards, everything looks fine. We use a rolling update with a readiness probe, so this should be impossible. You may restart ${front} to see it happen.`,
+      report:
+        `Whenever we release ${front}, all ${requests} fail for a quarter of a minute. It has just happened again, ` +
+        `with ${newTag}. Afterwards, everything looks fine. We use a rolling update with a readiness probe, so ` +
+        `this should be impossible. You may restart ${front} to see it happen.`,
       hints: [
-        `Make it happen while you watch: \`kubectl rollout restart deployment ${front}\`, and then \`kubectl get pods -w\`. Is there a moment without a ready pod?`,
-        'Who decides when an old pod goes? Compute by hand how many pods the strategy allows to be unavailable, and compare that with the events of the Deployment.',
+        `Make it happen while you watch: \`kubectl rollout restart deployment ${front}\`, and then \`kubectl get ` +
+          'pods -w`. Is there a moment without a ready pod?',
+        'Who decides when an old pod goes? Compute by hand how many pods the strategy allows to be unavailable, ' +
+          'and compare that with the events of the Deployment.',
       ],
       cluster: { images: { [image(front)]: app({ startSeconds }), [image(front, newTag)]: app({ startSeconds }) } },
       routes: [route(front)],
@@ -72,7 +77,8 @@ export const incident: Incident<'rounding' | 'not-available'> = {
         const ready = podsOf(stage, 'batch').filter(isReady).length
         demand(
           ready === 2,
-          `With 4 replicas and maxUnavailable 60%, a rolling update replaces ${4 - ready} pods at a time. It must replace 2.`,
+          `With 4 replicas and maxUnavailable 60%, a rolling update replaces ${4 - ready} pods at a time. It must ` +
+            'replace 2.',
         )
       },
       path: [
@@ -81,11 +87,13 @@ export const incident: Incident<'rounding' | 'not-available'> = {
           command: `kubectl events --for deployment/${front}`,
           shows: 'Scaled down',
           meaning:
-            'The Deployment controller scaled the old ReplicaSet down in the same second in which it scaled the new one up.',
+            'The Deployment controller scaled the old ReplicaSet down in the same second in which it scaled the ' +
+            'new one up.',
         },
       ],
       prevention:
-        'Test rollouts with pods that start slowly, and with one replica. With pods that are ready at once, nobody sees the gap.',
+        'Test rollouts with pods that start slowly, and with one replica. With pods that are ready at once, nobody ' +
+        'sees the gap.',
     })
   },
 }

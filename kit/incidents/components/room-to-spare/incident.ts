@@ -44,7 +44,8 @@ export const incident: Incident<'soft-taint' | 'init-container' | 'node-generati
         mutant: '3.4/advice-forbids',
         place: ['toleratesTaints', 'filters/taints.ts'] as const,
         mistake:
-          'It lets a taint with the effect PreferNoSchedule keep pods away, although that effect only lowers the score of a node.',
+          'It lets a taint with the effect PreferNoSchedule keep pods away, although that effect only lowers the ' +
+          'score of a node.',
         effect: `All nodes have the taint ${taint}:PreferNoSchedule, so no node passed the filter.`,
         event: 'untolerated taint',
         next: {
@@ -57,7 +58,8 @@ export const incident: Incident<'soft-taint' | 'init-container' | 'node-generati
         mutant: '3.2/adds-init-containers',
         place: ['podRequests', 'pod-requests.ts'] as const,
         mistake:
-          'It adds the requests of init containers to those of the other containers, although they never run at the same time.',
+          'It adds the requests of init containers to those of the other containers, although they never run at ' +
+          'the same time.',
         effect: 'So a pod that needs 2.5 processors seemed to need 4.5, and a node has 4.',
         event: 'Insufficient cpu',
         next: {
@@ -87,10 +89,14 @@ export const incident: Incident<'soft-taint' | 'init-container' | 'node-generati
       place: bug.place,
       mistake: bug.mistake,
       effect: bug.effect,
-      report: `No ${requests} get through since we released ${front} ${newTag}. Its pods stay Pending, although the machines are idle. The same manifest runs in staging, on machines like these.`,
+      report:
+        `No ${requests} get through since we released ${front} ${newTag}. Its pods stay Pending, although the ` +
+        'machines are idle. The same manifest runs in staging, on machines like these.',
       hints: [
-        'Follow the way of a pod. These pods exist, and have no node. Whose turn is it, and what does that component say?',
-        'The event of a pod names the reason why each node was ruled out. Check that reason by hand against the pod and the nodes. Then read the filter that gives this reason, and what it calls.',
+        'Follow the way of a pod. These pods exist, and have no node. Whose turn is it, and what does that ' +
+          'component say?',
+        'The event of a pod names the reason why each node was ruled out. Check that reason by hand against the ' +
+          'pod and the nodes. Then read the filter that gives this reason, and what it calls.',
       ],
       cluster: { images: { [image(front)]: app(), [image(front, newTag)]: app() } },
       routes: [route(front)],

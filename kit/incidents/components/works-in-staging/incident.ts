@@ -33,7 +33,9 @@ export const incident: Incident<'lost-variable' | 'probe-timeout'> = {
           mutant: '2.8/replaces-keyed-list',
           place: ['strategicMerge', 'patch/strategic-merge.ts'] as const,
           mistake: 'It replaces a list that has a merge key, and does not merge its items.',
-          effect: `kubectl apply sends only what has changed: the name and the image of the container. So the container lost all other fields.`,
+          effect:
+            'kubectl apply sends only what has changed: the name and the image of the container. So the container ' +
+            'lost all other fields.',
           symptom: {
             command: `kubectl logs deployment/${front}`,
             shows: variable,
@@ -45,7 +47,9 @@ export const incident: Incident<'lost-variable' | 'probe-timeout'> = {
           mutant: '2.4/probe-timeout-overwritten',
           place: ['probeWithDefaults', 'kinds/pod-defaults.ts'] as const,
           mistake: 'It puts the default of `timeoutSeconds` over the value that the user has set.',
-          effect: `The health check of ${newTag} takes 2 seconds. The manifest allows ${timeoutSeconds}, but the kubelet was told 1.`,
+          effect:
+            `The health check of ${newTag} takes 2 seconds. The manifest allows ${timeoutSeconds}, but the kubelet ` +
+            'was told 1.',
           symptom: {
             command: 'kubectl events --types=Warning',
             shows: 'deadline exceeded',
@@ -69,10 +73,14 @@ export const incident: Incident<'lost-variable' | 'probe-timeout'> = {
       place: bug.place,
       mistake: bug.mistake,
       effect: bug.effect,
-      report: `No ${requests} get through since we released ${front} ${newTag} with \`kubectl apply -f release.yaml\`. The new pods do not come up. The very same file works in staging, where we applied it over the same old version.`,
+      report:
+        `No ${requests} get through since we released ${front} ${newTag} with \`kubectl apply -f release.yaml\`. ` +
+        'The new pods do not come up. The very same file works in staging, where we applied it over the same old ' +
+        'version.',
       hints: [
         'Find out why the pods are not ready. Does that reason agree with release.yaml?',
-        'Compare release.yaml with the pod, the ReplicaSet and the Deployment, as the cluster has them. Which is the first object that differs, and which component was the only one to touch it?',
+        'Compare release.yaml with the pod, the ReplicaSet and the Deployment, as the cluster has them. Which is ' +
+          'the first object that differs, and which component was the only one to touch it?',
       ],
       files: { 'release.yaml': yamlText(next) },
       cluster: { images: { [image(front)]: app(), [image(front, newTag)]: newProgram } },
@@ -88,7 +96,8 @@ export const incident: Incident<'lost-variable' | 'probe-timeout'> = {
         await demandReplicas(stage, front, 2)
         await demandTraffic(stage, 5_000)
         const summary = ({ env = [], readinessProbe }: Container) =>
-          `the variables ${env.map(({ name }) => name).join(', ')} and a timeout of ${readinessProbe?.timeoutSeconds ?? 'no'} seconds`
+          `the variables ${env.map(({ name }) => name).join(', ')} and a timeout of ` +
+          `${readinessProbe?.timeoutSeconds ?? 'no'} seconds`
         for (const timeout of [7, undefined]) {
           const manifest = JSON.stringify(release(newTag, { [variable]: 'tcp://10.0.0.8' }, timeout))
           await demandCommand(stage, `echo '${manifest}' | kubectl apply -f -`, 'The next release is refused')
@@ -103,11 +112,13 @@ export const incident: Incident<'lost-variable' | 'probe-timeout'> = {
           command: `kubectl get deployment ${front} -o yaml`,
           shows: bug.stored,
           meaning:
-            'Already the Deployment differs from the file. No controller writes its spec, so the API server has stored it wrongly.',
+            'Already the Deployment differs from the file. No controller writes its spec, so the API server has ' +
+            'stored it wrongly.',
         },
       ],
       prevention:
-        'After a release, compare the stored object with the manifest. In tests of a server, read back what you have written.',
+        'After a release, compare the stored object with the manifest. In tests of a server, read back what you ' +
+        'have written.',
     })
   },
 }

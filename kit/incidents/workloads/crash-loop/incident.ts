@@ -1,8 +1,12 @@
-/** A new version is in CrashLoopBackOff. Its last state and its previous log tell who ended it: the program, the kernel or the kubelet. */
-import { demand, type Incident } from '../../incident.ts'
+/**
+ * A new version is in CrashLoopBackOff. Its last state and its previous log tell who ended it: the program, the kernel
+ * or the kubelet.
+ */
+import type { Incident } from '../../incident.ts'
 import { type AppOptions, app } from '../../parts/app.ts'
 import { drawCompany } from '../../parts/companies.ts'
-import { containerOf, demandNewPods, demandReplicas, openForCustomers } from '../../parts/demands.ts'
+import { demandNewPods, demandReplicas, openForCustomers } from '../../parts/demands.ts'
+import { Servers } from '../../parts/guards.ts'
 import { CONTAINER, configMap, deployment, httpProbe, patchCommand, service } from '../../parts/manifests.ts'
 
 export const incident: Incident<'variable' | 'file' | 'memory' | 'slow-start'> = {
@@ -49,27 +53,40 @@ export const incident: Incident<'variable' | 'file' | 'memory' | 'slow-start'> =
     }[cause]
     const story = {
       variable: {
-        cause: `Version ${newTag} reads the address of its database from ${variable}. The Deployment still calls that variable DB_URL.`,
-        ended: ['Exit Code:    1', 'The program ended by itself, so its log should say why.'],
-        logged: [`${variable} is not set`, 'It misses a variable. The pod has its value under another name.'],
+        cause:
+          `Version ${newTag} reads the address of its database from ${variable}. The Deployment still calls that ` +
+          'variable DB_URL.',
+        ended: { shows: 'Exit Code:    1', meaning: 'The program ended by itself, so its log should say why.' },
+        logged: {
+          shows: `${variable} is not set`,
+          meaning: 'It misses a variable. The pod has its value under another name.',
+        },
         repair: `kubectl set env ${target} ${variable}=${database}`,
       },
       file: {
         cause: `Version ${newTag} looks for its settings in ${folder}. The Deployment still mounts them at /config.`,
-        ended: ['Exit Code:    1', 'The program ended by itself, so its log should say why.'],
-        logged: ['no such file', 'It misses a file. The pod has that file in another folder.'],
+        ended: { shows: 'Exit Code:    1', meaning: 'The program ended by itself, so its log should say why.' },
+        logged: { shows: 'no such file', meaning: 'It misses a file. The pod has that file in another folder.' },
         repair: patchCommand(target, `${CONTAINER}/volumeMounts/0/mountPath`, folder),
       },
       memory: {
         cause: `Version ${newTag} needs ${memoryMi} MiB of memory. Its limit is 128Mi, so the kernel kills it.`,
-        ended: ['OOMKilled', 'The kernel killed it at its memory limit.'],
-        logged: ['loading the index', 'The log just ends, because a killed program cannot say anything.'],
+        ended: { shows: 'OOMKilled', meaning: 'The kernel killed it at its memory limit.' },
+        logged: {
+          shows: 'loading the index',
+          meaning: 'The log just ends, because a killed program cannot say anything.',
+        },
         repair: `kubectl set resources ${target} --requests=memory=384Mi --limits=memory=384Mi`,
       },
       'slow-start': {
-        cause: `Version ${newTag} needs ${startSeconds} seconds before it listens. The liveness probe gives up after 9, and the kubelet restarts it.`,
-        ended: ['Liveness probe failed', 'The kubelet ends it, because nothing answers the liveness probe.'],
-        logged: ['warming the cache', 'There is no error. The program was still starting.'],
+        cause:
+          `Version ${newTag} needs ${startSeconds} seconds before it listens. The liveness probe gives up after 9, ` +
+          'and the kubelet restarts it.',
+        ended: {
+          shows: 'Liveness probe failed',
+          meaning: 'The kubelet ends it, because nothing answers the liveness probe.',
+        },
+        logged: { shows: 'warming the cache', meaning: 'There is no error. The program was still starting.' },
         repair: patchCommand(
           target,
           `${CONTAINER}/startupProbe`,
@@ -77,33 +94,39 @@ export const incident: Incident<'variable' | 'file' | 'memory' | 'slow-start'> =
         ),
       },
     }[cause]
+    const servers = new Servers()
     let isMigrated = false
 
     return {
       namespace,
-      report: `We released ${back} ${newTag} a minute ago, and since then all ${requests} fail. It ran fine on the developer's laptop.
+      report: `We released ${back} ${newTag} a minute ago, and since then all ${requests} fail. It ran fine on the
+developer's laptop.
 
-The release has migrated the database, so there is no way back to ${oldTag}. Get ${newTag} running, with two replicas. Our rules hold also today: each container has a memory limit and a liveness probe.`,
+The release has migrated the database, so there is no way back to ${oldTag}. Get ${newTag} running, with two
+replicas, so that new pods start within a minute. Our rules hold also today: a server of ${back} that hangs is
+restarted within two minutes, and one that leaks memory is killed before it has 4 GiB.`,
       hints: [
-        `The pods of ${back} start, and end again. Find out who ends them: the program itself, the kernel, or the kubelet.`,
-        '`kubectl describe pod` shows the last state, with its reason and exit code, and the events. `kubectl logs --previous` shows what the last container said.',
+        `The pods of ${back} start, and end again. Find out who ends them: the program itself, the kernel, or the ` +
+          'kubelet.',
+        '`kubectl describe pod` shows the last state, with its reason and exit code, and the events. `kubectl logs ' +
+          '--previous` shows what the last container said.',
         story.cause,
       ],
       cluster: {
         images: {
           [image(front)]: app({ calls: 'BACKEND_URL' }),
           [image(back)]: app({ whyNotStart: () => (isMigrated ? 'the database has a newer schema' : undefined) }),
-          [image(back, newTag)]: app(newVersion),
+          [image(back, newTag)]: servers.track(app(newVersion)),
         },
       },
       routes: [route(back)],
       async setUp(stage) {
         await stage.apply(
-          ...[configMap(back, { 'settings.yaml': 'currency: EUR\npageSize: 50\n' }), release(oldTag), service(back)],
-          ...[
-            deployment(front, image(front), { replicas: 1, env: { BACKEND_URL: `http://${back}/` } }),
-            service(front),
-          ],
+          configMap(back, { 'settings.yaml': 'currency: EUR\npageSize: 50\n' }),
+          release(oldTag),
+          service(back),
+          deployment(front, image(front), { replicas: 1, env: { BACKEND_URL: `http://${back}/` } }),
+          service(front),
         )
         await openForCustomers(stage)
         stage.note(`The database is migrated, and ${back} ${newTag} is released.`)
@@ -112,33 +135,30 @@ The release has migrated the database, so there is no way back to ${oldTag}. Get
         await stage.cluster.run(50_000)
       },
       async check(stage) {
-        const { resources, livenessProbe } = containerOf(stage, back)
-        demand(resources?.limits?.memory, `${back} has no memory limit.`)
-        demand(livenessProbe, `${back} has no liveness probe.`)
         await demandReplicas(stage, back, 2)
         await demandNewPods(stage, back, 2)
+        await servers.demandRestartAfterHang(stage, back)
+        await servers.demandKillAfterLeak(stage, back)
       },
       debrief: {
         cause: story.cause,
         path: [
           { command: 'kubectl get pods', shows: '0/1', meaning: `The pods of ${back} are not ready, and restart.` },
-          { command: describe, shows: story.ended[0]!, meaning: story.ended[1]! },
-          { command: lastLog, shows: story.logged[0]!, meaning: story.logged[1]! },
+          { command: describe, ...story.ended },
+          { command: lastLog, ...story.logged },
         ],
         prevention:
-          'Release a program together with its manifest, and try both before production. With a rolling update, and a migration that the old version can live with, the old pods would have kept serving.',
+          'Release a program together with its manifest, and try both before production. With a rolling update, ' +
+          'and a migration that the old version can live with, the old pods would have kept serving.',
         step: cause === 'slow-start' ? '5.9' : '5.4',
       },
       repairs: { 'give it what it needs': story.repair },
       wrongRepairs: {
-        ...{
-          variable: { 'set any value': `kubectl set env ${target} ${variable}=x` },
-          file: { 'roll back': `kubectl rollout undo ${target}` },
-          memory: { 'remove the limit': patchCommand(target, `${CONTAINER}/resources/limits`) },
-          'slow-start': { 'remove the probe': patchCommand(target, `${CONTAINER}/livenessProbe`) },
-        }[cause],
-        'delete the pods': `kubectl delete pods -l app=${back}`,
-      },
+        variable: { 'set any value': `kubectl set env ${target} ${variable}=x` },
+        file: { 'roll back': `kubectl rollout undo ${target}` },
+        memory: { 'remove the limit': patchCommand(target, `${CONTAINER}/resources/limits`) },
+        'slow-start': { 'remove the probe': patchCommand(target, `${CONTAINER}/livenessProbe`) },
+      }[cause] as Record<string, string>,
     }
   },
 }

@@ -1,4 +1,6 @@
-/** A drain never ends. It evicts pods, and the API server refuses an eviction that a disruption budget does not allow. */
+/**
+ * A drain never ends. It evicts pods, and the API server refuses an eviction that a disruption budget does not allow.
+ */
 import type { Node } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { demand, type Incident, type Stage } from '../../incident.ts'
@@ -28,7 +30,9 @@ export const incident: Incident<'tight-budget' | 'one-replica' | 'two-budgets' |
     })
     const story = {
       'tight-budget': {
-        cause: `The budget of ${back} demands that 90% of its two pods are available. That is rounded up to two, so none may ever be evicted.`,
+        cause:
+          `The budget of ${back} demands that 90% of its two pods are available. That is rounded up to two, so ` +
+          'none may ever be evicted.',
         next: {
           command: 'kubectl get pdb',
           shows: '90%',
@@ -37,17 +41,23 @@ export const incident: Incident<'tight-budget' | 'one-replica' | 'two-budgets' |
         repair: patchCommand(`pdb ${back}`, '/spec/minAvailable', 1),
       },
       'one-replica': {
-        cause: `${back} has one replica, and its budget demands one available pod. The budget is right: to evict that pod would be an outage.`,
+        cause:
+          `${back} has one replica, and its budget demands one available pod. The budget is right: to evict that ` +
+          'pod would be an outage.',
         next: { command: 'kubectl get pdb,deployments', shows: '1/1', meaning: 'The budget protects the only pod.' },
         repair: `kubectl scale deployment ${back} --replicas=2`,
       },
       'two-budgets': {
-        cause: `Two budgets select the pods of ${back}: ${back} and ${second}. The API server evicts no pod that has more than one.`,
+        cause:
+          `Two budgets select the pods of ${back}: ${back} and ${second}. The API server evicts no pod that has ` +
+          'more than one.',
         next: { command: 'kubectl describe pdb', shows: second, meaning: 'Two budgets have the same selector.' },
         repair: `kubectl delete pdb ${second}`,
       },
       'no-other-node': {
-        cause: `A node selector ties ${back} to ${node}. The drain evicted one pod, and its replacement fits nowhere. So the budget protects the last one.`,
+        cause:
+          `A node selector ties ${back} to ${node}. The drain evicted one pod, and its replacement fits nowhere. ` +
+          'So the budget protects the last one.',
         next: {
           command: 'kubectl events --types=Warning',
           shows: 'node affinity/selector',
@@ -64,12 +74,16 @@ export const incident: Incident<'tight-budget' | 'one-replica' | 'two-budgets' |
 
     return {
       namespace,
-      report: `All machines need a kernel update, one after the other. I started with ${node}, but \`kubectl drain ${node} --ignore-daemonsets\` does not get through, and I gave up.
+      report: `All machines need a kernel update, one after the other. I started with ${node}, but \`kubectl drain
+${node} --ignore-daemonsets\` does not get through, and I gave up.
 
-Please empty ${node}, and leave it cordoned. The drains of the other nodes must then work without you. No ${requests} may fail in any of this, and a careless drain must never take all pods of ${back} at once.`,
+Please empty ${node}, and leave it cordoned. The drains of the other nodes must then empty them without you, in half
+a minute each. At no moment may a request for ${requests} fail, and a careless drain must never take all pods of
+${back} at once.`,
       hints: [
         'Run the drain yourself, with `--timeout=20s`, and read which pod stays, and what the API server answers.',
-        'A drain asks for evictions, and disruption budgets decide about them. Look at `kubectl get pdb`. How many disruptions are allowed, and why?',
+        'A drain asks for evictions, and disruption budgets decide about them. Look at `kubectl get pdb`. How many ' +
+          'disruptions are allowed, and why?',
         story.cause,
       ],
       cluster: { images: { [image(front)]: app({ calls: 'BACKEND_URL' }), [image(back)]: app() } },
@@ -80,11 +94,9 @@ Please empty ${node}, and leave it cordoned. The drains of the other nodes must 
         await stage.apply(deployment(back, image(back), { replicas, pod }), service(back))
         await stage.run(`sleep 1; kubectl uncordon -l kubernetes.io/hostname!=${node}`)
         await stage.apply(
-          ...[
-            deployment(front, image(front), { env: { BACKEND_URL: `http://${back}/` } }),
-            service(front),
-            budget(front, front, 1),
-          ],
+          deployment(front, image(front), { env: { BACKEND_URL: `http://${back}/` } }),
+          service(front),
+          budget(front, front, 1),
           budget(back, back, cause === 'tight-budget' ? '90%' : 1),
           ...(cause === 'two-budgets' ? [budget(second, back, '50%')] : []),
         )
@@ -106,12 +118,11 @@ Please empty ${node}, and leave it cordoned. The drains of the other nodes must 
         for (const name of [front, back]) await demandReplicas(stage, name, 1)
         await demandCommand(stage, `kubectl uncordon ${node}`, `${node} cannot come back`)
         for (const { name } of stage.cluster.nodes.filter((each) => each.name !== node)) {
-          const maintain = () =>
-            demandCommand(
-              stage,
-              `${drain(name, 30)} && sleep 5 && kubectl uncordon ${name}`,
-              `The drain of ${name} does not get through`,
-            )
+          const maintain = async () => {
+            await demandCommand(stage, `${drain(name, 30)} && sleep 5`, `The drain of ${name} does not get through`)
+            demand(podsOn(stage, name).length === 0, `After the drain of ${name}, pods come back to it.`)
+            await demandCommand(stage, `kubectl uncordon ${name}`, `${name} cannot come back`)
+          }
           await demandTraffic(stage, maintain, `In the drain of ${name}`)
         }
         await demandReplicas(stage, back, 1)
@@ -125,7 +136,8 @@ Please empty ${node}, and leave it cordoned. The drains of the other nodes must 
           story.next,
         ],
         prevention:
-          'Alert on a budget that allows no disruption for long, and try a drain before the night in which you need it. A budget needs a spare replica, and a node for it.',
+          'Alert on a budget that allows no disruption for long, and try a drain before the night in which you ' +
+          'need it. A budget needs a spare replica, and a node for it.',
         step: '2.16',
       },
       repairs: { 'make room for one disruption': `${story.repair}\n${drain(node)}` },
@@ -137,7 +149,11 @@ Please empty ${node}, and leave it cordoned. The drains of the other nodes must 
           'move the pods by a rollout': `kubectl rollout restart deployment ${back}\nsleep 15`,
         }),
         ...(cause === 'two-budgets' && {
-          'delete both budgets': `kubectl delete pdb ${back} ${second}\nkubectl rollout restart deployment ${back}\nsleep 15`,
+          'delete both budgets': [
+            `kubectl delete pdb ${back} ${second}`,
+            `kubectl rollout restart deployment ${back}`,
+            'sleep 15',
+          ].join('\n'),
         }),
       },
     }

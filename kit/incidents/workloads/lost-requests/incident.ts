@@ -1,17 +1,14 @@
-/** All pods are ready, and requests still fail. The way of a request has several stations: name, Service, endpoints, port, policy. */
+/**
+ * All pods are ready, and requests still fail. The way of a request has several stations: name, Service, endpoints,
+ * port, policy.
+ */
 import { resources } from '#kit/api/resources.ts'
-import { demand, type Incident } from '../../incident.ts'
+import type { Incident } from '../../incident.ts'
 import { app, PORT } from '../../parts/app.ts'
 import { drawCompany } from '../../parts/companies.ts'
-import {
-  deletePods,
-  demandCommand,
-  demandReplicas,
-  demandTraffic,
-  openForCustomers,
-  podsOf,
-} from '../../parts/demands.ts'
+import { deletePods, demandReplicas, demandTraffic, openForCustomers } from '../../parts/demands.ts'
 import { deployment, patchCommand, service } from '../../parts/manifests.ts'
+import { demandIsolation } from './isolation.ts'
 
 export const incident: Incident<'name' | 'selector' | 'port' | 'policy' | 'stray-pod'> = {
   id: 'lost-requests',
@@ -33,11 +30,15 @@ metadata: { name: ${back} }
 spec:
   podSelector: { matchLabels: { app: ${back} } }
   ingress: [{ from: [{ podSelector: { matchLabels: { app: ${client} } } }] }]`
+    const printPodIp = `kubectl get pods -l app=${back} -o jsonpath='{.items[0].status.podIP}'`
     const describeService = `kubectl describe service ${back}`
     const story = {
       name: {
+        note: `changes BACKEND_URL of ${front}`,
         change: frontWith(`http://${back}.${namespace}-prod/`),
-        cause: `${front} asks for ${back}.${namespace}-prod. The second part of such a name is a namespace, and the Service is in ${namespace}.`,
+        cause:
+          `${front} asks for ${back}.${namespace}-prod. The second part of such a name is a namespace, and the ` +
+          `Service is in ${namespace}.`,
         error: 'no such host',
         next: {
           command: 'kubectl get services -A',
@@ -48,8 +49,11 @@ spec:
         step: '6.8',
       },
       selector: {
+        note: `changes the selector of the Service ${back}`,
         change: service(back, { selector: { app: `${back}-${suffix}` } }),
-        cause: `The Service ${back} selects app=${back}-${suffix}, and the pods have app=${back}. So it has no endpoints, and kube-proxy refuses each connection.`,
+        cause:
+          `The Service ${back} selects app=${back}-${suffix}, and the pods have app=${back}. So it has no ` +
+          'endpoints, and kube-proxy refuses each connection.',
         error: 'connection refused',
         next: {
           command: describeService,
@@ -60,6 +64,7 @@ spec:
         step: '6.1',
       },
       port: {
+        note: `changes the target port of the Service ${back}`,
         change: service(back, { ports: [{ port: 80, targetPort: wrongPort }] }),
         cause: `The Service ${back} sends connections to port ${wrongPort} of its pods, which listen on ${PORT}.`,
         error: 'connection refused',
@@ -72,8 +77,11 @@ spec:
         step: '6.2',
       },
       policy: {
+        note: `changes whom the NetworkPolicy ${back} admits`,
         change: policyFor(`${front}-${suffix}`),
-        cause: `The NetworkPolicy ${back} admits only pods with app=${front}-${suffix}. The pods of ${front} have app=${front}, so their connections are refused.`,
+        cause:
+          `The NetworkPolicy ${back} admits only pods with app=${front}-${suffix}. The pods of ${front} have ` +
+          `app=${front}, so their connections are refused.`,
         error: 'connection refused',
         next: {
           command: 'kubectl describe networkpolicies',
@@ -84,6 +92,7 @@ spec:
         step: '6.10',
       },
       'stray-pod': {
+        note: `adds the Deployment ${stray}`,
         change: deployment(stray, image(back, 'dev'), {
           replicas: 1,
           spec: {
@@ -94,7 +103,9 @@ spec:
             },
           },
         }),
-        cause: `The Deployment ${stray} is somebody's experiment. Its pod has the label app=${back}, so the Service sends it a third of the requests, and it listens on another port.`,
+        cause:
+          `The Deployment ${stray} is somebody's experiment. Its pod has the label app=${back}, so the Service ` +
+          'sends it a third of the requests, and it listens on another port.',
         error: 'connection refused',
         next: {
           command: `kubectl get pods -l app=${back}`,
@@ -108,12 +119,16 @@ spec:
 
     return {
       namespace,
-      report: `${cause === 'stray-pod' ? `Many ${requests}, but not all, fail` : `All ${requests} fail`} with "Bad Gateway", since several people tidied up manifests at noon. The dashboard is green: every pod is running and ready.
+      report: `${cause === 'stray-pod' ? `Many ${requests}, but not all, fail` : `All ${requests} fail`} with "Bad
+Gateway", since several people tidied up manifests at noon. The dashboard is green: every pod is running and ready.
 
-Make the ${requests} succeed again. ${back} has personal data, so no pod but those of ${front} may reach it.`,
+Make the ${requests} succeed again, also with new pods. ${back} keeps its two replicas. It has personal data, so no
+pod in the cluster may reach it but those of ${front}.`,
       hints: [
         `Follow one request. It reaches ${front}, which asks ${back}. What does ${front} log?`,
-        '"No such host" is about the name. "Refused" means that there is no endpoint, that nothing listens there, or that a policy forbids it. Compare the Service with its endpoints and its pods, and ask a pod directly with `kubectl exec` and `curl`.',
+        '"No such host" is about the name. "Refused" means that there is no endpoint, that nothing listens there, ' +
+          'or, in this cluster, that a policy forbids it. Compare the Service with its endpoints and its pods, and ' +
+          'ask a pod directly with `kubectl exec` and `curl`.',
         story.cause,
       ],
       cluster: {
@@ -133,7 +148,7 @@ Make the ${requests} succeed again. ${back} has personal data, so no pod but tho
           policyFor(front),
         )
         await openForCustomers(stage)
-        stage.note('A changed manifest is applied.')
+        stage.note(`Somebody applies a manifest that ${story.note}.`)
         await stage.apply(story.change)
         await stage.cluster.run(20_000)
       },
@@ -146,16 +161,7 @@ Make the ${requests} succeed again. ${back} has personal data, so no pod but tho
         await demandReplicas(stage, front, 1, 'After all pods were deleted')
         await demandReplicas(stage, back, 2, 'After all pods were deleted')
         await demandTraffic(stage, 10_000, 'With new pods')
-        await demandCommand(
-          stage,
-          'kubectl run stranger-of-the-check --image=busybox -- sleep 600; sleep 5',
-          'A new pod cannot be created',
-        )
-        const stranger = { namespace, pod: 'stranger-of-the-check' }
-        const isOpen = podsOf(stage, back).some(
-          ({ status }) => stage.cluster.fetch(stranger, `${status?.podIP}:${PORT}`).status === 200,
-        )
-        demand(!isOpen, `A pod that does not belong to ${front} can reach ${back}.`)
+        await demandIsolation(stage, { name: back, image: image(back), client: front })
       },
       debrief: {
         cause: story.cause,
@@ -168,18 +174,23 @@ Make the ${requests} succeed again. ${back} has personal data, so no pod but tho
           story.next,
         ],
         prevention:
-          'A ready pod says nothing about the way to it. After each change, send a real request along that way, and alert on the errors that customers get.',
+          'A ready pod says nothing about the way to it. After each change, send a real request along that way, ' +
+          'and alert on the errors that customers get.',
+        inRealClusters:
+          'Most network plugins drop a packet that a NetworkPolicy forbids. The client then gets a timeout, and ' +
+          'not a refusal as it does here.',
         step: story.step,
       },
       repairs: { 'undo the mistake': story.repair },
       wrongRepairs: {
-        'delete the pods': `kubectl delete pods -l app=${back}`,
+        ...(cause === 'name' && { 'delete the pods': `kubectl delete pods -l app=${front}` }),
+        ...(cause === 'stray-pod' && { 'delete the stray pod': 'kubectl delete pods -l track=dev' }),
         ...(cause === 'policy' && { 'delete the policy': `kubectl delete networkpolicy ${back}` }),
         ...(cause === 'selector' && {
           'label the pods': `kubectl label pods -l app=${back} app=${back}-${suffix} --overwrite`,
         }),
         ...(cause === 'port' && {
-          'ask one pod directly': `kubectl set env deployment ${front} BACKEND_URL=http://$(kubectl get pods -l app=${back} -o jsonpath='{.items[0].status.podIP}'):${PORT}/`,
+          'ask one pod directly': `kubectl set env deployment ${front} BACKEND_URL=http://$(${printPodIp}):${PORT}/`,
         }),
       },
     }

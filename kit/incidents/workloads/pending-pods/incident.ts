@@ -1,10 +1,10 @@
 /** Pods stay Pending. The scheduler's event says why each node is out of the question. */
-import type { Node } from '#kit/api/objects.ts'
-import { resources } from '#kit/api/resources.ts'
-import { demand, type Incident } from '../../incident.ts'
+import { cpuMillicores } from '#kit/api/quantity.ts'
+import { demand, type Incident, type Stage } from '../../incident.ts'
 import { app } from '../../parts/app.ts'
 import { drawCompany } from '../../parts/companies.ts'
-import { containerOf, demandNewPods, demandReplicas, openForCustomers, podsOf } from '../../parts/demands.ts'
+import { deletePods, demandNewPods, demandReplicas, openForCustomers, podsOf } from '../../parts/demands.ts'
+import { startStrangers } from '../../parts/guards.ts'
 import { CONTAINER, deployment, POD, patchCommand, service } from '../../parts/manifests.ts'
 
 export const incident: Incident<'requests' | 'label' | 'taint'> = {
@@ -31,7 +31,10 @@ export const incident: Incident<'requests' | 'label' | 'taint'> = {
       })
     const story = {
       requests: {
-        cause: `The release asks for ${millicores} processors for each pod, not for ${millicores}m: the "m" for thousandths is missing. No node has so many.`,
+        maintenance: undefined,
+        cause:
+          `The release asks for ${millicores} processors for each pod, not for ${millicores}m: the "m" for ` +
+          'thousandths is missing. No node has so many.',
         event: 'Insufficient cpu',
         next: { command: `kubectl describe deployment ${front}`, shows: `${millicores}\n` },
         meaning: `Each pod requests ${millicores} whole processors.`,
@@ -40,17 +43,24 @@ export const incident: Incident<'requests' | 'label' | 'taint'> = {
         step: '3.3',
       },
       label: {
-        cause: `The pods select nodes with ${label}=ssd. In the maintenance, the nodes got the label ${label}=SSD, and labels are case-sensitive.`,
+        maintenance: `kubectl label nodes ${others} ${label}=SSD --overwrite`,
+        cause:
+          `The pods select nodes with ${label}=ssd. In the maintenance, the nodes got the label ${label}=SSD, and ` +
+          'labels are case-sensitive.',
         event: "didn't match Pod's node affinity/selector",
         next: { command: 'kubectl get nodes --show-labels', shows: `${label}=SSD` },
         meaning: `The free nodes have ${label}=SSD, and the pods ask for ${label}=ssd.`,
         repair: `kubectl label nodes ${others} ${label}=ssd --overwrite`,
         prevention:
-          'Let the tool that makes the nodes set their labels. Running pods hide a wrong label until they are replaced.',
+          'Let the tool that makes the nodes set their labels. Running pods hide a wrong label until they are ' +
+          'replaced.',
         step: '3.5',
       },
       taint: {
-        cause: `The maintenance left the taint ${taint}:NoSchedule on two nodes. It lets running pods stay, so nobody noticed it before the release.`,
+        maintenance: `kubectl taint nodes ${others} ${taint}=true:NoSchedule`,
+        cause:
+          `The maintenance left the taint ${taint}:NoSchedule on two nodes. It lets running pods stay, so nobody ` +
+          'noticed it before the release.',
         event: 'untolerated taint',
         next: { command: 'kubectl describe nodes | grep Taints', shows: taint },
         meaning: `Two nodes still have the taint ${taint}.`,
@@ -62,12 +72,16 @@ export const incident: Incident<'requests' | 'label' | 'taint'> = {
 
     return {
       namespace,
-      report: `No ${requests} get through since we released ${front} ${newTag}, right after this morning's maintenance of the machines. Its pods just do not start.
+      report: `No ${requests} get through since we released ${front} ${newTag}, right after this morning's
+maintenance of the machines. Its pods just do not start.
 
-Get all ${replicas} replicas running. Keep off ${reserved}: it belongs to the accounting team. And every pod here must have a CPU request.`,
+Get all ${replicas} replicas running, so that new pods start, too. ${reserved} belongs to the accounting team: their
+pods must still run there, and no others, even when the other nodes are full. And every pod here must have a CPU
+request.`,
       hints: [
         'A pod without a node has not got past the scheduler. The scheduler explains itself in events.',
-        'Run `kubectl describe pod` on one of them. The event counts the nodes by the reason why they do not fit. Which reason is not meant to be there?',
+        'Run `kubectl describe pod` on one of them. The event counts the nodes by the reason why they do not fit. ' +
+          'Which reason is not meant to be there?',
         story.cause,
       ],
       cluster: { images: { [image(front)]: app(), [image(front, newTag)]: app() } },
@@ -78,26 +92,29 @@ Get all ${replicas} replicas running. Keep off ${reserved}: it belongs to the ac
         )
         await stage.apply(release(oldTag), service(front))
         await openForCustomers(stage)
-        stage.note('The machines are maintained.')
-        if (cause === 'label') await stage.run(`kubectl label nodes ${others} ${label}=SSD --overwrite`)
-        if (cause === 'taint') await stage.run(`kubectl taint nodes ${others} ${taint}=true:NoSchedule`)
+        stage.note(`The machines are maintained.${story.maintenance ? ` Somebody runs: ${story.maintenance}` : ''}`)
+        if (story.maintenance) await stage.run(story.maintenance)
         await stage.cluster.run(5_000)
-        stage.note(`${front} ${newTag} is released. Its strategy is Recreate, so the old pods go first.`)
-        await stage.apply(release(newTag, cause === 'requests' ? `${millicores}` : undefined))
+        const cpu = cause === 'requests' ? `${millicores}` : `${millicores}m`
+        stage.note(
+          `${front} ${newTag} is released, with cpu: ${cpu}. Its strategy is Recreate, so the old pods go first.`,
+        )
+        await stage.apply(release(newTag, cpu))
         await stage.cluster.run(20_000)
       },
       async check(stage) {
         await demandReplicas(stage, front, replicas)
-        const { cpu = '0' } = containerOf(stage, front).resources?.requests ?? {}
-        demand(cpu !== '0', `The pods of ${front} do not say how much processor time they need.`)
-        const { taints = [] } = stage.cluster.get<Node>(resources.nodes, reserved)?.spec ?? {}
-        demand(
-          taints.some(({ key }) => key === 'team'),
-          `${reserved} is no longer reserved for the accounting team.`,
-        )
         await demandNewPods(stage, front, replicas)
+        const containers = podsOf(stage, front).flatMap(({ spec }) => spec?.containers ?? [])
+        demand(
+          containers.every(({ resources }) => cpuMillicores(resources?.requests?.cpu ?? 0) > 0),
+          `The pods of ${front} do not say how much processor time they need.`,
+        )
+        await demandReservation(stage, reserved)
+        await stage.attempt(`kubectl cordon ${others}`)
+        await deletePods(stage, podsOf(stage, front))
         const isIntruding = podsOf(stage, front).some(({ spec }) => spec?.nodeName === reserved)
-        demand(!isIntruding, `A pod of ${front} runs on ${reserved}, which belongs to the accounting team.`)
+        demand(!isIntruding, `When the other nodes take no pods, a pod of ${front} gets onto ${reserved}.`)
       },
       debrief: {
         cause: story.cause,
@@ -119,18 +136,30 @@ Get all ${replicas} replicas running. Keep off ${reserved}: it belongs to the ac
       },
       repairs: { 'undo the mistake': story.repair },
       wrongRepairs: {
-        'delete the pods': `kubectl delete pods -l app=${front}`,
-        ...{
-          requests: {
-            'scale to zero': `kubectl scale deployment ${front} --replicas=0`,
-            'remove the requests': patchCommand(`deployment ${front}`, `${CONTAINER}/resources`),
-          },
-          label: { 'use the reserved node': `kubectl taint node ${reserved} team-` },
-          taint: {
-            'tolerate everything': patchCommand(`deployment ${front}`, `${POD}/tolerations`, [{ operator: 'Exists' }]),
-          },
-        }[cause],
-      },
+        requests: {
+          'scale to zero': `kubectl scale deployment ${front} --replicas=0`,
+          'remove the requests': patchCommand(`deployment ${front}`, `${CONTAINER}/resources`),
+        },
+        label: {
+          'use the reserved node': `kubectl taint node ${reserved} team-`,
+          'delete the pods': `kubectl delete pods -l app=${front}`,
+        },
+        taint: {
+          'tolerate everything': patchCommand(`deployment ${front}`, `${POD}/tolerations`, [{ operator: 'Exists' }]),
+        },
+      }[cause] as Record<string, string>,
     }
   },
+}
+
+/** Two pods ask for the node. Only that of the accounting team may get it. */
+async function demandReservation(stage: Stage, node: string): Promise<void> {
+  const nodeSelector = { 'kubernetes.io/hostname': node }
+  const tolerations = [{ key: 'team', value: 'accounting' }]
+  const [stranger, owner] = await startStrangers(stage, [
+    { namespace: 'default', name: 'stranger', spec: { nodeSelector } },
+    { namespace: 'default', name: 'accounting', spec: { nodeSelector, tolerations } },
+  ])
+  demand(!stranger?.spec?.nodeName, `A pod of another team gets onto ${node}, which belongs to the accounting team.`)
+  demand(owner?.spec?.nodeName, `A pod of the accounting team does not get onto ${node}.`)
 }

@@ -1,12 +1,20 @@
 /** A liveness probe takes a busy server for a dead one. Each restart gives the other pods more load. */
-import { demand, type Incident, type Stage } from '../../incident.ts'
+import { demand, type Incident } from '../../incident.ts'
 import { drawCompany } from '../../parts/companies.ts'
-import { demandReplicas, demandTraffic, openForCustomers, podsOf, waitUntil } from '../../parts/demands.ts'
+import {
+  demandCommand,
+  demandReplicas,
+  demandTraffic,
+  openForCustomers,
+  restartsOf,
+  waitUntil,
+} from '../../parts/demands.ts'
+import { Servers } from '../../parts/guards.ts'
 import { CONTAINER, deployment, httpProbe, patchCommand, service } from '../../parts/manifests.ts'
 import { busyServer } from './busy-server.ts'
 
 const PERIOD_MS = 120_000
-/** Within each period. */
+/** The rush takes this part of each period. */
 const RUSH = { fromMs: 25_000, untilMs: 65_000 }
 const REPLICAS = 2
 
@@ -23,26 +31,29 @@ export const incident: Incident<'short-timeout' | 'deep-probe' | 'cpu-limit'> = 
     const limit = cause === 'cpu-limit' ? random.pick(['100m', '125m']) : '1'
     const target = `deployment ${front}`
     const probe = `${CONTAINER}/livenessProbe`
-    const hanging = new Set<string>()
+    const servers = new Servers()
     const isRush = (elapsedMs: number) => elapsedMs % PERIOD_MS >= RUSH.fromMs && elapsedMs % PERIOD_MS < RUSH.untilMs
-    const restarts = (stage: Stage) =>
-      podsOf(stage, front).reduce((sum, { status }) => sum + (status?.containerStatuses?.[0]?.restartCount ?? 0), 0)
     const story = {
       'short-timeout': {
-        cause: `A busy ${front} answers /healthz in ${healthMs / 1000} seconds. The liveness probe waits for one, so the kubelet restarts healthy pods.`,
+        cause:
+          `A busy ${front} answers /healthz in ${healthMs / 1000} seconds. The liveness probe waits for one, so ` +
+          'the kubelet restarts healthy pods.',
         setting: 'timeout=1s',
         meaning: 'The probe waits for less time than a busy server needs.',
         repair: patchCommand(target, `${probe}/timeoutSeconds`, 5),
       },
       'deep-probe': {
         cause:
-          'The liveness probe asks /status, which runs a test query and so waits in the longest queue. The kubelet restarts pods that are only busy.',
+          'The liveness probe asks /status, which runs a test query and so waits in the longest queue. The kubelet ' +
+          'restarts pods that are only busy.',
         setting: '/status',
         meaning: 'The probe asks the slowest path, not the one that says whether the server lives.',
         repair: patchCommand(target, `${probe}/httpGet/path`, '/healthz'),
       },
       'cpu-limit': {
-        cause: `A busy ${front} needs half a processor, and its limit is ${limit}. Throttled, it answers neither the customers nor the liveness probe in time.`,
+        cause:
+          `A busy ${front} needs half a processor, and its limit is ${limit}. Throttled, it answers neither the ` +
+          'customers nor the liveness probe in time.',
         setting: limit,
         meaning: 'The processor limit is low, and the log says that the server is throttled.',
         repair: `kubectl set resources ${target} --requests=cpu=500m --limits=cpu=1`,
@@ -51,17 +62,22 @@ export const incident: Incident<'short-timeout' | 'deep-probe' | 'cpu-limit'> = 
 
     return {
       namespace,
-      report: `Every two minutes our app sends out a batch of notifications, and a rush of ${requests} follows. In each rush, the pods of ${front} restart and ${requests} fail. In between all is well, and the developers find no crash in their code.
+      report: `Every two minutes our app sends out a batch of notifications, and a rush of ${requests} follows. In
+each rush, the pods of ${front} restart and ${requests} fail. In between all is well, and the developers find no
+crash in their code.
 
-Get ${front} through a rush without a restart or a failed request. Now and then a server really hangs: such a pod must still be restarted within two minutes.`,
+Get ${front} through a rush without a restart or a failed request, with at least ${REPLICAS} replicas. A release must
+not cost a request either. Now and then a server really hangs: such a pod must still be restarted within two
+minutes.`,
       hints: [
         'A program that does not crash is ended by somebody else. The events of a pod say by whom.',
-        'Compare what the probe asks, and how long it waits, with the response times in `kubectl logs --previous`. Why is the server as slow as it is? Watch a rush with `traffic -w`.',
+        'Compare what the probe asks, and how long it waits, with the response times in `kubectl logs --previous`. ' +
+          'Why is the server as slow as it is? Watch a rush with `traffic -w`.',
         story.cause,
       ],
       cluster: {
         images: {
-          [image(front)]: busyServer({ hanging, busyMs: { '/': 2_000, '/healthz': healthMs, '/status': 12_000 } }),
+          [image(front)]: servers.track(busyServer({ '/': 2_000, '/healthz': healthMs, '/status': 12_000 })),
         },
       },
       routes: [{ ...route(front), everyMs: 200, rate: (elapsedMs) => (isRush(elapsedMs) ? 150 : 5) }],
@@ -85,15 +101,16 @@ Get ${front} through a rush without a restart or a failed request. Now and then 
         const { cluster } = stage
         await waitUntil(stage, () => !isRush(cluster.elapsedMs), PERIOD_MS)
         await demandReplicas(stage, front, REPLICAS)
-        await cluster.run((PERIOD_MS + RUSH.fromMs - 2_000 - (cluster.elapsedMs % PERIOD_MS)) % PERIOD_MS)
-        const before = restarts(stage)
+        await waitUntil(stage, () => !isRush(cluster.elapsedMs) && isRush(cluster.elapsedMs + 2_000), PERIOD_MS)
+        const before = restartsOf(stage, front)
         await demandTraffic(stage, RUSH.untilMs - RUSH.fromMs + 5_000, 'In the next rush')
-        demand(restarts(stage) === before, 'In the next rush, pods restart.')
-        hanging.add(podsOf(stage, front)[0]?.metadata.name ?? '')
-        demand(
-          await waitUntil(stage, () => hanging.size === 0, 120_000),
-          'A server that hangs is not restarted within two minutes.',
-        )
+        demand(restartsOf(stage, front) === before, 'In the next rush, pods restart.')
+        const nextRelease = async () => {
+          await demandCommand(stage, `kubectl rollout restart ${target}`, 'The next release does not start')
+          await demandReplicas(stage, front, REPLICAS, 'In the next release')
+        }
+        await demandTraffic(stage, nextRelease, 'In the next release')
+        await servers.demandRestartAfterHang(stage, front)
       },
       debrief: {
         cause: story.cause,
@@ -111,7 +128,8 @@ Get ${front} through a rush without a restart or a failed request. Now and then 
           { command: `kubectl describe ${target}`, shows: story.setting, meaning: story.meaning },
         ],
         prevention:
-          'A restart cures a hang, and makes an overload worse. Let a liveness probe ask something cheap, and be patient. Test probes and limits under the highest load.',
+          'A restart cures a hang, and makes an overload worse. Let a liveness probe ask something cheap, and be ' +
+          'patient. Test probes and limits under the highest load.',
         step: '5.9',
       },
       repairs: { 'tell busy from dead': story.repair },

@@ -1,12 +1,18 @@
-/** A rollout hangs, and the old pods keep serving. The new pod is stuck at one of four stations: admission, scheduling, pull, probe. */
-import { resources } from '#kit/api/resources.ts'
-import { demand, type Incident } from '../../incident.ts'
+/**
+ * A rollout hangs, and the old pods keep serving. The new pod is stuck at one of four stations: admission, scheduling,
+ * pull, probe.
+ */
+import type { PretendImage } from '#simulation/images/pretend-image.ts'
+import { demand, type Incident, type Stage } from '../../incident.ts'
 import { app, PORT } from '../../parts/app.ts'
 import { drawCompany } from '../../parts/companies.ts'
-import { containerOf, demandCommand, demandReplicas, demandTraffic, openForCustomers } from '../../parts/demands.ts'
+import { demandCommand, demandReplicas, demandTraffic, openForCustomers } from '../../parts/demands.ts'
+import { tryToCreate } from '../../parts/guards.ts'
 import { CONTAINER, deployment, httpProbe, patchCommand, service } from '../../parts/manifests.ts'
 
 const REPLICAS = 3
+/** A pod that never listens is watched for this time. It is longer than a probe may wait in a timely release. */
+const BROKEN_RELEASE_MS = 30_000
 
 export const incident: Incident<'quota' | 'no-node' | 'tag' | 'probe'> = {
   id: 'stuck-rollout',
@@ -47,28 +53,38 @@ export const incident: Incident<'quota' | 'no-node' | 'tag' | 'probe'> = {
         }
       },
     })
+    let isReleaseBroken = false
+    const newImage: PretendImage = (container) => (isReleaseBroken ? container.log('starting') : newVersion(container))
     const replaceInPlace = patchCommand(target, '/spec/strategy/rollingUpdate', { maxSurge: 0, maxUnavailable: 1 })
     const story = {
       quota: {
-        cause: `The rollout adds a pod before it removes one. The ResourceQuota has room for exactly ${REPLICAS}, so the API server refuses the fourth.`,
+        cause:
+          `The rollout adds a pod before it removes one. The ResourceQuota has room for exactly ${REPLICAS}, so ` +
+          'the API server refuses the fourth.',
         event: 'exceeded quota',
         meaning: 'The new ReplicaSet may not create its pod. The event is on the ReplicaSet, because there is no pod.',
         repair: `${replaceInPlace}\nkubectl rollout restart ${target}`,
       },
       'no-node': {
-        cause: `The rollout adds a pod before it removes one. No two pods of ${front} may share a node, and each of the three nodes has an old one.`,
+        cause:
+          `The rollout adds a pod before it removes one. No two pods of ${front} may share a node, and each of the ` +
+          'three nodes has an old one.',
         event: 'anti-affinity',
         meaning: 'The new pod fits on no node while all old pods run.',
         repair: replaceInPlace,
       },
       tag: {
-        cause: `The Deployment names the tag ${newTag}, but the build pushed ${pushed}. The kubelet cannot pull the image.`,
+        cause:
+          `The Deployment names the tag ${newTag}, but the build pushed ${pushed}. The kubelet cannot pull the ` +
+          'image.',
         event: 'not found',
         meaning: 'The registry has no such tag. build.log shows the one that was pushed.',
         repair: `kubectl set image ${target} ${front}=${image(front, pushed)}`,
       },
       probe: {
-        cause: `Version ${newTag} serves /healthz on port ${adminPort}. The readiness probe still asks port ${PORT}, so the new pod never becomes ready.`,
+        cause:
+          `Version ${newTag} serves /healthz on port ${adminPort}. The readiness probe still asks port ${PORT}, so ` +
+          'the new pod never becomes ready.',
         event: 'statuscode: 404',
         meaning: 'The new pod runs, but fails its readiness probe. Its log says where /healthz is now.',
         repair: patchCommand(
@@ -81,18 +97,29 @@ export const incident: Incident<'quota' | 'no-node' | 'tag' | 'probe'> = {
 
     return {
       namespace,
-      report: `We released ${front} ${newTag} with the new page /${page}, and the newsletter about it is out. But the page is still "not found", and the pipeline just waits. Its log is in build.log.
+      report: `We released ${front} ${newTag} with the new page /${page}, and the newsletter about it is out. But the
+page is still "not found", and the pipeline just waits. Its log is in build.log.
 
-Finish the rollout. The next release must get through by itself, without a failed request. Leave the guards in place: the readiness probe, and a quota for the namespace.`,
+Finish the rollout, with all ${REPLICAS} replicas. The next release must get through by itself within a minute,
+without a failed request. And the guards must still work: a release that never starts to listen costs no request, and
+a quota keeps the namespace from requesting more than six processors.`,
       hints: [
-        'A Deployment makes a ReplicaSet, which makes pods, which get a node, an image, and at last become ready. How far did the new version get?',
-        'Compare `kubectl get replicasets` with `kubectl get pods`, and read the events of the last object that exists. Why do the old pods not make room?',
+        'A Deployment makes a ReplicaSet, which makes pods, which get a node, an image, and at last become ready. ' +
+          'How far did the new version get?',
+        'Compare `kubectl get replicasets` with `kubectl get pods`, and read the events of the last object that ' +
+          'exists. Why do the old pods not make room?',
         story.cause,
       ],
       files: {
-        'build.log': `[1/4] test    212 passed\n[2/4] build   done\n[3/4] push    ${image(front, pushed)}\n[4/4] deploy  Waiting for deployment "${front}" rollout to finish...\n`,
+        'build.log': [
+          '[1/4] test    212 passed',
+          '[2/4] build   done',
+          `[3/4] push    ${image(front, pushed)}`,
+          `[4/4] deploy  Waiting for deployment "${front}" rollout to finish...`,
+          '',
+        ].join('\n'),
       },
-      cluster: { images: { [image(front)]: app(), [image(front, pushed)]: newVersion } },
+      cluster: { images: { [image(front)]: app(), [image(front, pushed)]: newImage } },
       routes: [route(front), { name: page, url: `http://${front}.${namespace}/${page}`, expect: page }],
       async setUp(stage) {
         const pods = cause === 'quota' ? REPLICAS : 2 * REPLICAS
@@ -104,8 +131,6 @@ Finish the rollout. The next release must get through by itself, without a faile
         await stage.cluster.run(30_000)
       },
       async check(stage) {
-        demand(containerOf(stage, front).readinessProbe, `${front} has no readiness probe.`)
-        demand(stage.cluster.list(resources.resourceQuotas, namespace).length > 0, 'The namespace has no quota.')
         await demandReplicas(stage, front, REPLICAS)
         await demandTraffic(stage, 5_000)
         const nextRelease = async () => {
@@ -113,6 +138,10 @@ Finish the rollout. The next release must get through by itself, without a faile
           await demandReplicas(stage, front, REPLICAS, 'In the next release')
         }
         await demandTraffic(stage, nextRelease, 'In the next release')
+        await demandQuota(stage)
+        isReleaseBroken = true
+        await demandCommand(stage, `kubectl rollout restart ${target}`, 'The next release does not start')
+        await demandTraffic(stage, BROKEN_RELEASE_MS, 'In a release that never starts to listen')
       },
       debrief: {
         cause: story.cause,
@@ -126,13 +155,17 @@ Finish the rollout. The next release must get through by itself, without a faile
           { command: 'kubectl events --types=Warning', shows: story.event, meaning: story.meaning },
         ],
         prevention:
-          'The rolling update did its job: the old version kept serving. But Kubernetes never gives up or rolls back. Let the pipeline wait with a timeout, and alert on the condition Progressing.',
+          'The rolling update did its job: the old version kept serving. But Kubernetes never gives up or rolls ' +
+          'back. Let the pipeline wait with a timeout, and alert on the condition Progressing.',
         step: '4.5',
       },
       repairs: {
         'let the new pod through': story.repair,
         ...(cause === 'quota' && {
-          'raise the quota': `${patchCommand('quota budget', '/spec/hard/requests.cpu', '2')}\nkubectl rollout restart ${target}`,
+          'raise the quota': [
+            patchCommand('quota budget', '/spec/hard/requests.cpu', '2'),
+            `kubectl rollout restart ${target}`,
+          ].join('\n'),
         }),
       },
       wrongRepairs: {
@@ -149,4 +182,12 @@ Finish the rollout. The next release must get through by itself, without a faile
       }[cause] as Record<string, string>,
     }
   },
+}
+
+/** With the pods that exist, this one exceeds six processors. */
+async function demandQuota(stage: Stage): Promise<void> {
+  const amounts = { cpu: '6', memory: '64Mi' }
+  const containers = [{ name: 'greedy', image: 'busybox', resources: { requests: amounts, limits: amounts } }]
+  const refusal = await tryToCreate(stage, { namespace: stage.namespace, name: 'greedy', spec: { containers } })
+  demand(refusal?.includes('exceeded quota'), 'No quota refuses a pod that requests six more processors.')
 }

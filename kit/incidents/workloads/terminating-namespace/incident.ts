@@ -1,4 +1,7 @@
-/** A namespace stays Terminating. A finalizer is a promise of some controller, and the question is why that controller does not keep it. */
+/**
+ * A namespace stays Terminating. A finalizer is a promise of some controller, and the question is why that controller
+ * does not keep it.
+ */
 import { resources } from '#kit/api/resources.ts'
 import { demand, type Incident, type Stage } from '../../incident.ts'
 import { app } from '../../parts/app.ts'
@@ -46,7 +49,9 @@ export const incident: Incident<'scaled-down' | 'rights' | 'password' | 'not-wat
       },
       rights: {
         change: setVerbs('get', 'list', 'watch'),
-        cause: `${name} has archived the database, but may not remove its finalizer: its ClusterRole has lost the verb patch.`,
+        cause:
+          `${name} has archived the database, but may not remove its finalizer: its ClusterRole has lost the verb ` +
+          'patch.',
         next: {
           command: logs,
           shows: 'cannot patch',
@@ -56,7 +61,9 @@ export const incident: Incident<'scaled-down' | 'rights' | 'password' | 'not-wat
       },
       password: {
         change: patchCommand(target, `${CONTAINER}/env`, [passwordFrom('archive-2025')]),
-        cause: `${name} cannot archive the database, so it keeps its finalizer. It reads the expired password in the Secret archive-2025, not that in archive-2026.`,
+        cause:
+          `${name} cannot archive the database, so it keeps its finalizer. It reads the expired password in the ` +
+          'Secret archive-2025, not that in archive-2026.',
         next: {
           command: logs,
           shows: 'refuses ARCHIVE_PASSWORD',
@@ -81,12 +88,16 @@ export const incident: Incident<'scaled-down' | 'rights' | 'password' | 'not-wat
 
     return {
       namespace,
-      report: `Each pull request gets a preview: a namespace with a database. The pipeline deleted ${preview}, but the namespace is still there, and it blocks the next preview. Customers notice nothing, so far.
+      report: `Each pull request gets a preview: a namespace with a database. The pipeline deleted ${preview}, but
+the namespace is still there, and it blocks the next preview. Customers notice nothing, so far.
 
-Get rid of it. Like every preview, it must leave its data in the archive, and no database behind that we pay for. The next preview must go away without you.`,
+Get rid of it. Like every preview, it must leave its data in the archive, and no database behind that we pay for. The
+next preview must go away without you.`,
       hints: [
-        `A namespace goes when it is empty. Its conditions say what is left: \`kubectl describe namespace ${preview}\`. \`kubectl get all\` does not show every kind.`,
-        'A finalizer means that some controller has work to do first. Which one is it, where does it run, and what does it log?',
+        'A namespace goes when it is empty. Its conditions say what is left: `kubectl describe namespace ' +
+          `${preview}\`. \`kubectl get all\` does not show every kind.`,
+        'A finalizer means that some controller has work to do first. Which one is it, where does it run, and what ' +
+          'does it log?',
         story.cause,
       ],
       cluster: { images: { [image(front)]: app(), [image(name)]: operator(server) } },
@@ -103,7 +114,9 @@ Get rid of it. Like every preview, it must leave its data in the archive, and no
 kubectl create clusterrole ${name} --verb=get,list,watch,patch --resource=databases.${GROUP}
 kubectl create clusterrolebinding ${name} --clusterrole=${name} --serviceaccount=${platform}:${name}`)
         await stage.apply(
-          ...[deployment(front, image(front)), service(front), databaseIn(preview)],
+          deployment(front, image(front)),
+          service(front),
+          databaseIn(preview),
           deployment(name, image(name), {
             replicas: 1,
             namespace: platform,
@@ -123,10 +136,12 @@ kubectl create clusterrolebinding ${name} --clusterrole=${name} --serviceaccount
           server.archived.has(preview),
           `The database of ${preview} was not archived, and still runs outside the cluster. Start the incident again.`,
         )
-        const next = 'preview-1000'
+        // Its number begins with another digit than that of any first preview.
+        const next = 'preview-901'
         await demandCommand(
           stage,
-          `echo '${JSON.stringify(databaseIn(next))}' > next.json; kubectl create namespace ${next} && kubectl create -f next.json`,
+          `echo '${JSON.stringify(databaseIn(next))}' > next.json; kubectl create namespace ${next} && kubectl ` +
+            'create -f next.json',
           'The next preview cannot be created',
         )
         await stage.attempt(`sleep 6; kubectl delete namespace ${next} --wait=false`)
@@ -145,7 +160,8 @@ kubectl create clusterrolebinding ${name} --clusterrole=${name} --serviceaccount
           ...(cause === 'scaled-down' ? [] : [story.next]),
         ],
         prevention:
-          'Alert on objects that have been deleting for long. To remove a finalizer by hand skips the work that it stands for: do that only after you have done the work yourself.',
+          'Alert on objects that have been deleting for long. To remove a finalizer by hand skips the work that it ' +
+          'stands for: do that only after you have done the work yourself.',
         step: '4.8',
       },
       repairs: { 'let the operator finish': story.repair },

@@ -1,4 +1,7 @@
-/** An operator of databases that live outside the cluster. Its finalizer keeps a Database until the real one is archived and removed. */
+/**
+ * An operator of databases that live outside the cluster. Its finalizer keeps a Database until the real one is archived
+ * and removed.
+ */
 import type { ApiObject } from '#kit/api/objects.ts'
 import type { Resource } from '#kit/api/resources.ts'
 import type { PretendImage } from '#simulation/images/pretend-image.ts'

@@ -1,4 +1,7 @@
-/** The editor for the player's copy of the components. It shows no code before a component is chosen, because that code solves a lab. */
+/**
+ * The editor for the player's copy of the components. It shows no code before a component is chosen, because that code
+ * solves a lab.
+ */
 import { type Bug, CODE_FOLDERS } from '#incidents/components/bug.ts'
 import { createCodeView } from '../../editor/page/code-view.ts'
 import { button, html } from '../../elements.ts'
@@ -14,7 +17,8 @@ export interface CodeCopyOptions {
 }
 
 const INTRODUCTION =
-  'Choose the component that you suspect. You get a copy of its finished code, which shows the solutions of its lab. Your own labs are not touched.'
+  'Choose the component that you suspect. You get a copy of its finished code, which shows the solutions of its ' +
+  'lab. Your own labs are not touched.'
 
 /** Returns a function that opens it. */
 export function createCodeCopy({ solutions, bug, changed, save, check, restart }: CodeCopyOptions): () => void {
@@ -86,12 +90,15 @@ export function createCodeCopy({ solutions, bug, changed, save, check, restart }
   const bar = html(
     'div',
     { class: 'bar' },
-    ...[component, file, search],
+    component,
+    file,
+    search,
     button('Restore the file', restore),
     button(
       'Run it in the cluster',
       () => {
-        dialog.close()
+        // On a narrow screen, the code hides the cluster.
+        if (getComputedStyle(dialog).position !== 'static') dialog.close()
         restart()
       },
       { id: 'run-code', title: 'Starts the incident again with your code' },

@@ -1,5 +1,6 @@
 /**
- * The script of an incident's page. The cluster runs in the screen's Worker. Each check replays the player's moves in another Worker.
+ * The script of an incident's page. The cluster runs in the screen's Worker. Each check replays the player's moves in
+ * another Worker.
  *
  * `#seed=anna` in the address chooses the seed. Without it, the incident continues with the last one.
  */
@@ -16,9 +17,11 @@ import { morph } from '../../picture/page/morph.ts'
 import { part } from '../../picture/page/view.ts'
 import type { Checked } from '../check-hand-in.ts'
 import type { IncidentCode } from '../incident-pages.ts'
+import type { SavedGame } from '../parse-game.ts'
 import type { Briefing, IncidentNews, IncidentRequest, RouteState } from '../scenario.ts'
 import { createCodeCopy } from './code-copy.ts'
-import { lastSeed, readGame, rememberSeed, type SavedGame, saveGame } from './saved-game.ts'
+import { lastSeed, readGame, rememberSeed, repairGame, saveGame } from './saved-game.ts'
+import { testStep } from './test-step.ts'
 import { drawTraffic } from './traffic-strip.ts'
 
 const SCENARIO = 'kit/pages/incidents/scenario.ts'
@@ -43,6 +46,7 @@ let refreshed = { atMs: 0, clusterMs: -1 }
 let isChecking = false
 
 async function begin(): Promise<void> {
+  const wasDamaged = repairGame(incident, seed)
   rememberSeed(incident, seedText)
   ;(part('seed') as HTMLInputElement).value = seedText
   if (kind !== 'component') startCluster()
@@ -50,11 +54,13 @@ async function begin(): Promise<void> {
   part('report').innerHTML = markdown.render(report)
   const aboutFiles = files.length > 0 ? ` Files: ${files.join(', ')}.` : ''
   screen.terminal.print(
-    `kubectl works in the namespace ${namespace}.${aboutFiles}\n"traffic" shows the customers' requests, and "help" lists the commands.\n`,
+    `kubectl works in the namespace ${namespace}.${aboutFiles}\n"traffic" shows the customers' requests, and ` +
+      '"help" lists the commands.\n',
     'note',
   )
   await showHints()
-  if (saved().solved) say('done', 'You have solved it with this seed. "Check" shows the debrief again.')
+  if (saved().solved) saySolved('You have solved it with this seed. "Check" shows the debrief again.')
+  if (wasDamaged) say('', 'What this browser had saved was damaged. ', 'It is set aside, and all whole parts are kept.')
   if (mutant === undefined) return
   const { solutions, bugs } = await loadJson<IncidentCode>('incident-code')
   bug = bugs[mutant]!
@@ -122,11 +128,25 @@ async function handIn(): Promise<HandIn> {
 async function check(): Promise<void> {
   say('', 'Checking on a copy of the cluster …')
   const attempt = await handIn()
-  const { solved, problems, debrief } = await replay(attempt, codeToRun())
+  const code = codeToRun()
+  const { solved, problems, debrief } = await replay(attempt, code)
   if (!solved) return say('', 'Not solved yet. ', ...problems)
+  const problem = bug && (await problemInStep(code))
+  if (problem) return say('', 'Not solved yet. ', problem)
   save({ solved: attempt })
   await (bug ? giveUp() : showDebrief(debrief))
-  say('done', `Solved.${storageProblem() ? ' This browser cannot store that: download the hand-in.' : ''}`)
+  saySolved(`Solved.${storageProblem() ? ' This browser cannot store that: download the hand-in.' : ''}`)
+}
+
+async function problemInStep(code: Record<string, string>): Promise<string | undefined> {
+  say('', 'Running the tests of the code …')
+  const { solutions } = await loadJson<IncidentCode>('incident-code')
+  return testStep((await briefed).step, { ...solutions, ...code })
+}
+
+function saySolved(text: string): void {
+  say('done', text)
+  part('verdict').append((part('next-incident') as HTMLTemplateElement).content.cloneNode(true))
 }
 
 /** The timeline of an incident of a component is that of the code with the bug. */

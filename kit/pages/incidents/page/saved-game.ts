@@ -1,13 +1,8 @@
-/** What the browser keeps of an incident. Each seed has its own moves and code, so a link with a seed replaces no work. */
-import type { HandIn } from '#incidents/hand-in.ts'
+/**
+ * What the browser keeps of an incident. Each seed has its own moves and code, so a link with a seed replaces no work.
+ */
 import { read, write } from '../../editor/page/storage.ts'
-
-export interface SavedGame extends Pick<HandIn, 'moves' | 'code'> {
-  /** How many were shown. */
-  readonly hints: number
-  /** The attempt that has passed the check. */
-  readonly solved?: HandIn
-}
+import { parseGame, type SavedGame } from '../parse-game.ts'
 
 const keyOf = (incident: string, part: string | number) => `kit.incident.${incident}.${part}`
 
@@ -24,13 +19,19 @@ export function rememberSeed(incident: string, text: string): void {
   write(keyOf(incident, 'seed'), text)
 }
 
+/** Sets a damaged entry aside, and keeps those of its parts that are whole. Returns whether it was damaged. */
+export function repairGame(incident: string, seed: number): boolean {
+  const key = keyOf(incident, seed)
+  const text = read(key)
+  const { game, isDamaged } = parseGame(text)
+  if (!isDamaged) return false
+  write(`${key}.damaged-${Date.now()}`, text)
+  write(key, JSON.stringify(game))
+  return true
+}
+
 export function readGame(incident: string, seed: number): SavedGame {
-  const empty = { moves: [], hints: 0 }
-  try {
-    return { ...empty, ...JSON.parse(read(keyOf(incident, seed)) ?? '{}') }
-  } catch {
-    return empty
-  }
+  return parseGame(read(keyOf(incident, seed))).game
 }
 
 export function saveGame(incident: string, seed: number, changes: Partial<SavedGame>): void {

@@ -86,7 +86,7 @@ function markSteps(): void {
     link.classList.toggle('passed', passed)
     link.setAttribute('aria-description', passed ? 'Passed' : '')
   }
-  for (const link of document.querySelectorAll<HTMLElement>('#contents [data-incident]')) {
+  for (const link of document.querySelectorAll<HTMLElement>('a[data-incident]')) {
     const isSolved = link.classList.toggle('passed', isIncidentSolved(link.dataset.incident!))
     link.setAttribute('aria-description', isSolved ? 'Solved' : '')
   }

@@ -66,6 +66,6 @@ export async function runInPod(
   return exitCode
 }
 
-function withoutFolder([program = '', ...rest]: readonly string[]): string[] {
+export function withoutFolder([program = '', ...rest]: readonly string[]): string[] {
   return [program.replace(/^(\/usr)?\/bin\//, ''), ...rest]
 }

@@ -77,7 +77,7 @@ function isSameContainer(kubectl: Kubectl, source: Source): boolean {
 }
 
 function statusOf(pod: Pod | undefined, { container }: Source) {
-  return [...(pod?.status?.initContainerStatuses ?? []), ...(pod?.status?.containerStatuses ?? [])].find(
-    ({ name }) => name === container,
-  )
+  const { initContainerStatuses = [], containerStatuses = [], ephemeralContainerStatuses = [] } = pod?.status ?? {}
+  const statuses = [...initContainerStatuses, ...containerStatuses, ...ephemeralContainerStatuses]
+  return statuses.find(({ name }) => name === container)
 }

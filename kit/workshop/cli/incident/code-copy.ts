@@ -1,4 +1,7 @@
-/** The player's copy of a component's code, in an incident of a component. It is made on request, so that nobody reads an answer by accident. */
+/**
+ * The player's copy of a component's code, in an incident of a component. It is made on request, so that nobody reads
+ * an answer by accident.
+ */
 import { existsSync, readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { listFiles, writeFiles } from '#course/stubs/stub-tree.ts'

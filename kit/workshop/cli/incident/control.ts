@@ -1,5 +1,4 @@
 /** Talks to the server of the open incident, with the credentials of its kubeconfig. */
-import { existsSync } from 'node:fs'
 import type { IncomingMessage } from 'node:http'
 import { get } from 'node:https'
 import { createInterface } from 'node:readline'
@@ -18,15 +17,16 @@ export async function control(
   action: 'ping' | 'save' | 'stop' | 'run' | 'skip',
   query: Record<string, string> = {},
 ): Promise<number | undefined> {
-  if (!existsSync(KUBECONFIG)) return undefined
-  const { server, certificateAuthority: ca, clientCertificate: cert, clientKey: key } = loadKubeconfig(KUBECONFIG)
+  const kubeconfig = readKubeconfig()
+  if (!kubeconfig) return undefined
+  const { server, certificateAuthority: ca, clientCertificate: cert, clientKey: key } = kubeconfig
   const mayWait = action === 'run' || action === 'skip'
   const options = { ca, cert, key, agent: false, ...(!mayWait && { signal: AbortSignal.timeout(TIMEOUT_MS) }) }
   const response = await new Promise<IncomingMessage | undefined>((resolve) => {
     get(`${server}/incident/${action}?${new URLSearchParams(query)}`, options, resolve).on('error', () =>
       resolve(undefined),
     )
-  })
+  }).catch(() => undefined)
   if (!response) return undefined
   if (response.statusCode !== 200) throw new Error(`The cluster refuses: ${((await json(response)) as Status).message}`)
   try {
@@ -57,4 +57,13 @@ export async function stopServer(): Promise<boolean> {
     // It has ended by itself.
   }
   return isOurs
+}
+
+/** Undefined if the file is missing or damaged. The next start writes a new one. */
+function readKubeconfig(): ReturnType<typeof loadKubeconfig> | undefined {
+  try {
+    return loadKubeconfig(KUBECONFIG)
+  } catch {
+    return undefined
+  }
 }

@@ -1,6 +1,6 @@
 /**
- * A simulated cluster begins on 1 January 2026, but kubectl computes ages by the machine's clock. So times are translated at the border:
- * the cluster's present is shown as the machine's present.
+ * A simulated cluster begins on 1 January 2026, but kubectl computes ages by the machine's clock. So times are
+ * translated at the border: the cluster's present is shown as the machine's present.
  */
 
 /** Smaller differences are not followed, so that an object has the same times in two answers. */

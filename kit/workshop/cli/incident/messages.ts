@@ -1,15 +1,17 @@
 /** What `npm run incident` prints. */
+import { existsSync } from 'node:fs'
 import { relative } from 'node:path'
 import { renderMarkdown } from '#course/guides/render-markdown.ts'
-import { padEnd, pageWidth, spread } from '#course/terminal/layout.ts'
+import { padEnd, pageWidth, spread, wrap } from '#course/terminal/layout.ts'
 import { createPaint, wantsColours } from '#course/terminal/paint.ts'
+import { createProgressLine } from '#course/terminal/progress-line.ts'
 import { needsCode } from '#incidents/components/bug.ts'
 import { hasBugs } from '#incidents/components/read-bug.ts'
 import { type Incident, KIND_NAMES, type Scenario } from '#incidents/incident.ts'
 import { INCIDENTS } from '#incidents/list.ts'
 import { isSolved } from '#incidents/progress.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
-import { KUBECONFIG, placesOf, readSaved } from './places.ts'
+import { KUBECONFIG, placesOf } from './places.ts'
 import { commandLine } from './serve-exec.ts'
 
 export const paint = createPaint(wantsColours(process.stdout))
@@ -17,26 +19,27 @@ const width = pageWidth(process.stdout)
 
 export const numberOf = (incident: Incident): number => INCIDENTS.indexOf(incident) + 1
 
+const isOffered = (incident: Incident): boolean => !needsCode(incident) || hasBugs(root)
+
+/** Whether this edition has the incident, and the player has not solved it yet. */
+export const isUnsolved = (incident: Incident): boolean => isOffered(incident) && !isSolved('.', incident.id)
+
 export function printList(running: Incident | undefined): void {
-  const isOffered = (incident: Incident) => !needsCode(incident) || hasBugs(root)
   const lines: string[] = []
   for (const [kind, name] of Object.entries(KIND_NAMES)) {
     const own = INCIDENTS.filter((incident) => incident.kind === kind)
     if (own.length > 0) lines.push('', `  ${paint.strong(name)}`)
     for (const incident of own) {
-      const mark = isSolved('.', incident.id) ? paint.good('✓') : readSaved(incident.id) ? paint.open('…') : ' '
       const about = isOffered(incident) ? `${incident.minutes} min` : 'not in this edition'
-      const left = `  ${mark} ${String(numberOf(incident)).padStart(2)}  ${incident.title}`
+      const left = `  ${markOf(incident)} ${String(numberOf(incident)).padStart(2)}  ${incident.title}`
       lines.push(spread(left, incident === running ? paint.open('running') : paint.quiet(about), width - 2))
     }
   }
-  const next = running ?? INCIDENTS.find((incident) => isOffered(incident) && !isSolved('.', incident.id))
+  const next = running ?? INCIDENTS.find(isUnsolved)
   const solved = INCIDENTS.filter(({ id }) => isSolved('.', id)).length
   lines.push('', `  ${solved} of ${INCIDENTS.length} solved. The method: docs/finding-faults.md`)
-  if (next)
-    lines.push(
-      `  ${paint.link(`npm run incident ${numberOf(next)}`)} ${running ? 'shows its report again' : 'starts the next one'}.`,
-    )
+  const effect = running ? 'shows its report again' : 'starts the next one'
+  if (next) lines.push(`  ${paint.link(`npm run incident ${numberOf(next)}`)} ${effect}.`)
   console.log(`${lines.join('\n')}\n`)
 }
 
@@ -71,7 +74,10 @@ export function printReport(
   console.log(`${lines.join('\n')}\n`)
 }
 
-/** The texts of an incident name commands as the page has them. Here, those that only its terminal has go through `npm run incident`. */
+/**
+ * The texts of an incident name commands as the page has them. Here, those that only its terminal has go through `npm
+ * run incident`.
+ */
 export function printMarkdown(markdown: string, ownCommands: readonly string[]): void {
   const names = ['traffic', 'etcdctl', ...ownCommands].join('|')
   const text = markdown
@@ -83,4 +89,20 @@ export function printMarkdown(markdown: string, ownCommands: readonly string[]):
         .replace(new RegExp(`\\$\\((${names})\\b`, 'g'), '$$(npm run -s incident -- $1'),
     )
   console.log(`\n${renderMarkdown(text, paint, width).join('\n')}\n`)
+}
+
+/** A problem may quote names and messages of the player, so it is not read as Markdown. */
+export function printProblems(problems: readonly string[]): void {
+  console.log(`\n${problems.flatMap((problem) => wrap(problem, width)).join('\n')}\n`)
+}
+
+export function whileShowing<Result>(doing: string, work: Promise<Result>): Promise<Result> {
+  const line = createProgressLine(process.stderr)
+  line.show(`  ${doing} …`)
+  return work.finally(() => line.clear())
+}
+
+function markOf({ id }: Incident): string {
+  if (isSolved('.', id)) return paint.good('✓')
+  return existsSync(placesOf(id).saved) ? paint.open('…') : ' '
 }

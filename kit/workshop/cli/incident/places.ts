@@ -1,7 +1,8 @@
-/** The files of `npm run incident`. They are all in `.lab/incidents`, so neither `npm start` nor the user's kubeconfig is touched. */
+/**
+ * The files of `npm run incident`. They are all in `.lab/incidents`, so neither `npm start` nor the user's kubeconfig
+ * is touched.
+ */
 import { join } from 'node:path'
-import { readJsonFile } from '#cluster/cluster-directory.ts'
-import type { HandIn } from '#incidents/hand-in.ts'
 import { incidentsFolder } from '#incidents/progress.ts'
 
 export const FOLDER = incidentsFolder(process.cwd())
@@ -10,6 +11,7 @@ export const KUBECONFIG = join(FOLDER, 'kubeconfig')
 export const SERVER_LOG = join(FOLDER, 'server.log')
 /** Holds an `Opened`. */
 export const OPENED = join(FOLDER, 'opened.json')
+export const LOCK = join(FOLDER, 'lock')
 export const PROGRAMS = join(FOLDER, 'programs')
 
 /** The incident that was started last. Its server may have ended since. */
@@ -24,12 +26,10 @@ export function placesOf(id: string) {
     folder,
     /** A `HandIn` without code: the incident continues from it. */
     saved: join(folder, 'moves.json'),
+    /** A copy of the seed, which is still there when the saved moves are damaged. */
+    seed: join(folder, 'seed.json'),
     hints: join(folder, 'hints.json'),
     files: join(folder, 'files'),
     code: join(folder, 'code'),
   }
-}
-
-export function readSaved(id: string): HandIn | undefined {
-  return readJsonFile<HandIn>(placesOf(id).saved)
 }

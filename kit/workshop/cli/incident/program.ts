@@ -1,6 +1,6 @@
 /**
- * All that needs a cluster runs in a process of its own: this program. It is bundled for each task, so that a bug and the player's code
- * can take the place of a solution's files, and so that an endless loop in them can be ended.
+ * All that needs a cluster runs in a process of its own: this program. It is bundled for each task, so that a bug and
+ * the player's code can take the place of a solution's files, and so that an endless loop in them can be ended.
  */
 import { judge, replay } from '#incidents/check.ts'
 import { debriefText } from '#incidents/debrief.ts'

@@ -1,8 +1,9 @@
 /**
- * Serves a simulated cluster to the real kubectl: over HTTPS, on loopback, and only to clients with the administrator's certificate.
+ * Serves a simulated cluster to the real kubectl: over HTTPS, on loopback, and only to clients with the administrator's
+ * certificate.
  *
- * The HTTP shell is that of lab 2, with its discovery, OpenAPI, tables and protobuf. Each request for a resource becomes a move, so a
- * session with the real kubectl replays like one in the page.
+ * The HTTP shell is that of lab 2, with its discovery, OpenAPI, tables and protobuf. Each request for a resource
+ * becomes a move, so a session with the real kubectl replays like one in the page.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { requestInfoOf } from '#apiserver/given/auth/authorize.ts'
@@ -44,11 +45,9 @@ export function serveCluster({ cluster, credentials, onRequest }: ServeOptions):
     }
     const info = requestInfoOf(request)
     if (!info.isResourceRequest) return { kind: 'document' }
-    if (info.subresource === 'exec') return execStream(request, info)
-    if (/^(attach|portforward|proxy)$/.test(info.subresource))
-      throw badRequest(
-        'the cluster of an incident has no attach, port-forward or proxy: use kubectl exec or kubectl logs',
-      )
+    if (info.subresource === 'exec' || info.subresource === 'attach') return execStream(request, info)
+    if (/^(portforward|proxy)$/.test(info.subresource))
+      throw badRequest('the cluster of an incident has no port-forward or proxy: use kubectl exec POD -- wget URL')
     const move = await moveOf(request)
     const row = rowOf(info)
     if (info.subresource === 'log') return answerLog(move)

@@ -1,4 +1,7 @@
-/** `kubectl exec` over a WebSocket. The command runs as it does in the page: in the simulated terminal, with the pod's view of the cluster. */
+/**
+ * `kubectl exec` and `kubectl attach` over a WebSocket. Both run in the simulated terminal, as they do in the page. To
+ * attach is to follow the container's log, which is what `kubectl run -i` and `kubectl debug -i` need.
+ */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { badRequest } from '#apiserver/given/errors.ts'
 import type { Forwarder } from '#apiserver/given/http/answer.ts'
@@ -10,17 +13,25 @@ import { channels } from '#kit/streams/remote-command.ts'
 import type { SimulatedCluster } from '#simulation/cluster.ts'
 import { createTerminal } from '#simulation/terminal/terminal.ts'
 
+const CTRL_C = 3
+
 /** The answer that the shell hands to the forwarder. Its `command` is a line for the simulated terminal. */
-export function execStream({ path, query, credentials }: ApiRequest, { namespace, name }: RequestInfo): ApiResponse {
+export function execStream({ path, query, credentials }: ApiRequest, info: RequestInfo): ApiResponse {
+  const { namespace, name, subresource } = info
   const flags = [
     `--namespace=${namespace}`,
     ...(query.container ?? []).map((container) => `--container=${container}`),
     ...(credentials.impersonate ? [`--as=${credentials.impersonate.user}`] : []),
   ]
-  const command = [commandLine(['kubectl', 'exec', name, ...flags, '--', ...(query.command ?? [])])]
+  const operation = subresource === 'attach' ? 'attach' : 'exec'
+  const words =
+    operation === 'attach'
+      ? ['logs', name, ...flags, '--follow']
+      : ['exec', name, ...flags, '--', ...(query.command ?? [])]
+  const command = [commandLine(['kubectl', ...words])]
   return {
     kind: 'stream',
-    operation: 'exec',
+    operation,
     node: { name: '', address: '', port: 0 },
     path,
     query: { ...query, command },
@@ -33,7 +44,7 @@ export function commandLine(words: readonly string[]): string {
 }
 
 export function forwardExec(cluster: SimulatedCluster): Forwarder {
-  const needsWebSocket = () => badRequest('exec on the cluster of an incident needs kubectl 1.30 or newer')
+  const needsWebSocket = () => badRequest('on the cluster of an incident, exec and attach need kubectl 1.30 or newer')
   return {
     send: () => Promise.reject(needsWebSocket()),
     close() {},
@@ -45,18 +56,29 @@ export function forwardExec(cluster: SimulatedCluster): Forwarder {
       const gone = new AbortController()
       webSocket.once('close', () => gone.abort())
       const hasTty = stream.query.tty?.[0] === 'true'
-      const exitCode = await createTerminal({ cluster, sleep }).run(stream.query.command![0]!, {
-        signal: gone.signal,
-        write(text, to) {
-          // The real kubectl says this itself.
-          if (text.startsWith('command terminated with exit code')) return
-          void client.send(channels[hasTty ? 'stdout' : to], Buffer.from(hasTty ? text.replaceAll('\n', '\r\n') : text))
-        },
+      const write = (text: string, to: 'stdout' | 'stderr') => {
+        // The real kubectl says this itself.
+        if (text.startsWith('command terminated with exit code')) return
+        void client.send(channels[hasTty ? 'stdout' : to], Buffer.from(hasTty ? text.replaceAll('\n', '\r\n') : text))
+      }
+      void onInput(client, (input) => {
+        // With a terminal, Ctrl-C arrives as input.
+        if (input.includes(CTRL_C)) gone.abort()
+        else if (stream.operation === 'attach')
+          write('A simulated container reads no input. Ctrl-C leaves.\n', 'stderr')
       })
+      const line = stream.query.command![0]!
+      const exitCode = await createTerminal({ cluster, sleep }).run(line, { signal: gone.signal, write })
       await client.send(channels.error, Buffer.from(JSON.stringify(statusOf(exitCode))))
       client.close()
     },
   }
+}
+
+async function onInput(client: WebSocketChannels, listener: (input: Buffer) => void): Promise<void> {
+  for await (const message of client.messages())
+    if (message.type === 'bytes' && message.channel === channels.stdin && message.bytes.length > 0)
+      listener(message.bytes)
 }
 
 function statusOf(exitCode: number): object {

@@ -1,10 +1,11 @@
 /**
- * The process behind an open incident. It lets the cluster's time pass, serves it to kubectl, and saves the player's moves.
+ * The process behind an open incident. It lets the cluster's time pass, serves it to kubectl, and saves the player's
+ * moves.
  *
- * A forgotten incident costs nothing: its time stands still when nobody has asked anything for a while, and later the process ends. The
- * saved moves bring it back. Time that the machine has slept is not made up for.
+ * A forgotten incident costs nothing: its time stands still when nobody has asked anything for a while, and later the
+ * process ends. The saved moves bring it back. Time that the machine has slept is not made up for.
  */
-import { existsSync, writeFileSync } from 'node:fs'
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { writeJsonFile } from '#cluster/cluster-directory.ts'
 import { MAX_PLAYED_MS } from '#incidents/check.ts'
@@ -38,11 +39,15 @@ export async function serveIncident(run: Run, onReady: () => void): Promise<void
   let askedMs = Date.now()
   let isOpen = true
 
+  /** The player may have deleted the files, or another server may have taken this one's place. */
+  function isWanted(): boolean {
+    return existsSync(places.folder) && existsSync(KUBECONFIG) && readFileSync(KUBECONFIG, 'utf8').includes(address)
+  }
+
   async function save(): Promise<void> {
-    // Between two moves.
+    // This waits until the present move has ended.
     await cluster.run(0)
-    if (existsSync(places.folder))
-      writeJsonFile(places.saved, { incident: incident.id, seed, moves: run.moves } satisfies HandIn)
+    if (isWanted()) writeJsonFile(places.saved, { incident: incident.id, seed, moves: run.moves } satisfies HandIn)
     else isOpen = false
   }
 
@@ -66,6 +71,7 @@ export async function serveIncident(run: Run, onReady: () => void): Promise<void
 
   const credentials = await createCredentials()
   const server = await serveCluster({ cluster, credentials, onRequest })
+  const address = `127.0.0.1:${server.port}`
   writeFileSync(KUBECONFIG, kubeconfigText(credentials, server.port, run.namespace), { mode: 0o600 })
   await save()
   onReady()
@@ -82,7 +88,7 @@ export async function serveIncident(run: Run, onReady: () => void): Promise<void
     if (!isPaused) await cluster.run(passedMs)
     if (Math.abs(tickedMs - savedMs) < SAVE_MS) continue
     savedMs = tickedMs
-    if (!isPaused || !existsSync(places.folder)) await save()
+    if (!isPaused || !isWanted()) await save()
   }
   await save()
   await server.stop()

@@ -45,6 +45,8 @@ export class RaftLoop {
   #termOnDisk: number | undefined
   /** Why the core cannot continue, for example because a step is not written yet. Undefined if there is no problem. */
   #failure: unknown
+  /** The member's role, term and leader, as they were last logged. */
+  #loggedRole = ''
 
   constructor(options: RaftLoopOptions) {
     this.#options = options
@@ -64,6 +66,7 @@ export class RaftLoop {
     if (this.#isStopped) return
     try {
       give()
+      this.#logRole()
       this.#wake()
     } catch (error) {
       this.#fail(error)
@@ -98,6 +101,15 @@ export class RaftLoop {
     this.#isStopped = true
     this.#timer?.cancel()
     await this.#handling
+  }
+
+  /** As in etcd, each election and each loss of a leader leaves a line in the log. */
+  #logRole(): void {
+    const { role, term, leader } = this.#options.core.status()
+    const whoLeads = leader === null ? ', and knows no leader' : `, and follows member ${leader}`
+    const line = `is ${role} in term ${term}${role === 'leader' ? '' : whoLeads}`
+    if (line !== this.#loggedRole) this.#options.log.info(line)
+    this.#loggedRole = line
   }
 
   #wake(): void {

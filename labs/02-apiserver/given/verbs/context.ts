@@ -38,6 +38,8 @@ export interface ApiContext {
   newUid(): string
   /** In [0, 1). */
   random(): number
+  /** Says whether a component runs that takes no Lease. Only a simulated cluster knows that. */
+  readonly isRunning?: ((component: string) => boolean) | undefined
 }
 
 /**

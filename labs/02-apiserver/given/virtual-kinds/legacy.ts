@@ -72,10 +72,12 @@ function componentStatus(name: string, health: Health): Stored<ApiObject> {
  * A leader renews its Lease every few seconds. Its clock may differ from ours, so this can be wrong by as much: good enough for people,
  * not for a decision.
  */
-function leaderHealth({ caches, clock }: ApiContext, component: string): Health {
+function leaderHealth({ caches, clock, isRunning }: ApiContext, component: string): Health {
   const path = `kube-system/${component}`
   const lease = caches.of(LEASES).cache.get(storageKey(LEASES, 'kube-system', component)) as Lease | undefined
   const { holderIdentity, renewTime, leaseDurationSeconds = 15 } = lease?.spec ?? {}
+  if (!renewTime && isRunning)
+    return isRunning(component) ? { status: 'True', message: 'ok' } : { status: 'False', message: 'it does not run' }
   if (!renewTime) return { status: 'Unknown', message: `nobody has ever taken the lease ${path}` }
   const runsUntil = Date.parse(renewTime) + leaseDurationSeconds * 1000
   if (!holderIdentity) return { status: 'False', message: `nobody holds the lease ${path}` }

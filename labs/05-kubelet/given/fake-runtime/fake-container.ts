@@ -11,7 +11,7 @@ import type {
   Usage,
 } from '#kit/contracts/cri.ts'
 import { Channel } from './channel.ts'
-import type { ContainerProcess, ImageBehaviour } from './image-behaviour.ts'
+import type { ContainerProcess, ImageBehaviour, ProcessOutput } from './image-behaviour.ts'
 import { PretendProcess } from './pretend-process.ts'
 
 export interface FakeSandbox {
@@ -117,21 +117,20 @@ export class FakeContainer {
     if (!PretendProcess.exists(command)) throw new Error(notFound(command))
     const output = new Channel<OutputChunk>()
     let code = 0
-    const process = new PretendProcess({
-      ...this.#surroundings(),
-      command,
-      stdin,
-      unknownCommands,
+    const processOutput: ProcessOutput = {
       write: (stream, text) => output.push({ stream, bytes: Buffer.from(text) }),
       exited(exitCode) {
         code = exitCode
         output.end()
       },
-    })
+    }
+    const process: ContainerProcess =
+      this.#process?.exec?.(command, processOutput) ??
+      new PretendProcess({ ...this.#surroundings(), ...processOutput, command, stdin, unknownCommands })
     process.start()
     return {
-      write: async (input) => process.input(Buffer.from(input).toString('utf8')),
-      endInput: () => process.endInput(),
+      write: async (input) => process.input?.(Buffer.from(input).toString('utf8')),
+      endInput: () => process.endInput?.(),
       resize() {},
       output,
       exitCode: async () => code,

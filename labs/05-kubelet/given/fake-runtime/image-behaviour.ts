@@ -9,15 +9,18 @@ export interface ImageBehaviour {
   readonly probe: NonNullable<RuntimeService['pretendProbe']>
 }
 
-export interface ProcessSurroundings {
-  readonly id: string
-  readonly config: ContainerConfig
-  readonly sandbox: PodSandboxConfig
+export interface ProcessOutput {
   write(stream: 'stdout' | 'stderr', text: string): void
   exited(exitCode: number, reason?: string): void
 }
 
-/** The first process of a container. */
+export interface ProcessSurroundings extends ProcessOutput {
+  readonly id: string
+  readonly config: ContainerConfig
+  readonly sandbox: PodSandboxConfig
+}
+
+/** A process of a container. */
 export interface ContainerProcess {
   start(): void
   /** SIGTERM. */
@@ -27,4 +30,6 @@ export interface ContainerProcess {
   input?(text: string): void
   endInput?(): void
   usage?(): Usage
+  /** Creates another process in the same container, for a probe or a hook. Undefined leaves that to the runtime. */
+  exec?(command: readonly string[], output: ProcessOutput): ContainerProcess | undefined
 }

@@ -1,0 +1,23 @@
+/** Runs the tests of a step on mended code. The checker and `npm run incident -- check` both demand that they pass. */
+import { join } from 'node:path'
+import { readCatalog } from '#course/runner/catalog.ts'
+import { readFiles } from '#course/stubs/stub-tree.ts'
+import type { StepGrade } from '../judge.ts'
+import { type JudgingOptions, judgeSubmission } from '../judge-submission.ts'
+import { onlySteps } from '../merge.ts'
+
+/** @param code the files that differ from the solutions, by paths such as `03-scheduler/cache.ts` */
+export async function testStep(
+  root: string,
+  id: string,
+  code: Readonly<Record<string, string>>,
+  options: JudgingOptions,
+): Promise<StepGrade> {
+  const labs = onlySteps(readCatalog(root), (step: { id: string }) => step.id === id)
+  const { name } = labs[0]!
+  const solution = [...readFiles(join(root, 'solutions', name))]
+  const files = new Map(solution.map(([path, text]) => [path, code[`${name}/${path}`] ?? text]))
+  const grades: StepGrade[] = []
+  await judgeSubmission({ labs: new Map([[name, files]]) }, labs, options, (lab) => grades.push(...lab.steps))
+  return grades[0]!
+}

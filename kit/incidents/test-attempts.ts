@@ -1,0 +1,210 @@
+/**
+ * Repairs that the authors did not have in mind, and shortcuts that keep a guard only in name. Each must get the right
+ * verdict, and a shortcut must be refused for the right reason.
+ *
+ * All play with the seed "ann" or "sre1", or with the first seed of a cause. That decides the names in their scripts.
+ */
+import { seedOf } from './hand-in.ts'
+import { INCIDENTS } from './list.ts'
+import { CONTAINER, POD, patchCommand as patch } from './parts/manifests.ts'
+import { seedFor } from './start.ts'
+
+export interface Attempt {
+  readonly incident: string
+  readonly seed: number
+  readonly name: string
+  /** Each command must succeed. */
+  readonly commands: readonly string[]
+  /** The problem that the check must find. Undefined for a right repair. */
+  readonly problem?: RegExp
+}
+
+type Entry = Pick<Attempt, 'commands' | 'problem'>
+
+const ANN = seedOf('ann')
+const create = (object: object) => `echo '${JSON.stringify(object)}' | kubectl create -f -`
+
+const mendPort = patch('service fares', '/spec/ports/0/targetPort', 8080)
+const admit = (peer: object) =>
+  create({
+    apiVersion: 'networking.k8s.io/v1',
+    kind: 'NetworkPolicy',
+    metadata: { name: 'more' },
+    spec: { podSelector: { matchLabels: { app: 'fares' } }, ingress: [{ from: [peer] }] },
+  })
+const notIn = (key: string, ...values: string[]) => ({ matchExpressions: [{ key, operator: 'NotIn', values }] })
+
+const patchProbe = (path: string, value?: unknown) => patch('deployment portal', `${CONTAINER}/${path}`, value)
+const execProbe = (timeoutSeconds: number, ...command: string[]) =>
+  patchProbe('livenessProbe', { exec: { command }, timeoutSeconds, initialDelaySeconds: 6 })
+
+const patchWebhook = (path: string, value: unknown) =>
+  patch('validatingwebhookconfiguration image-policy', `/webhooks/0/${path}`, value)
+const exemptSecurity = patchWebhook('namespaceSelector/matchExpressions/0/values/-', 'security')
+
+const patchCronJob = (path: string, value: unknown) => patch('cronjob rollup -n finance', path, value)
+const JOB = '/spec/jobTemplate/spec'
+const useClassBatch = patchCronJob(`${JOB}/template/spec/priorityClassName`, 'batch')
+
+const makeRoom = [
+  `etcdctl compact $(etcdctl endpoint status -w json | grep -o '"revision":[0-9]*' | cut -d: -f2)`,
+  'etcdctl defrag',
+  'etcdctl alarm disarm',
+  'kubectl set image deployment portal portal=registry.example/travel/portal:1.4.0',
+]
+const saveEvery = (seconds: number) => `kubectl set env deployment/price-backup -n pricing INTERVAL_SECONDS=${seconds}`
+
+const forceDelete = 'kubectl delete pod records-0 --force --grace-period=0'
+
+export const ATTEMPTS: readonly Attempt[] = [
+  ...attempts('pending-pods', seedOf('sre1'), {
+    'roll back': { commands: ['kubectl rollout undo deployment portal'] },
+    'keep a taint that only advises': {
+      commands: [
+        'kubectl set resources deployment portal --requests=cpu=250m',
+        'kubectl taint node node-1 team-',
+        'kubectl taint node node-1 team=accounting:PreferNoSchedule',
+      ],
+      problem: /another team gets onto node-1/,
+    },
+    'run another program under the same name': {
+      commands: ['kubectl rollout undo deployment portal', 'kubectl set image deployment portal portal=nginx'],
+      problem: /wrong answer/,
+    },
+  }),
+  ...attempts('crash-loop', 'slow-start', {
+    'use a probe that always passes': {
+      commands: [patch('deployment calendar', `${CONTAINER}/livenessProbe`, { exec: { command: ['true'] } })],
+      problem: /hangs is not restarted/,
+    },
+  }),
+  ...attempts('crash-loop', 'memory', {
+    'set a limit above the machine': {
+      commands: ['kubectl set resources deployment calendar --limits=memory=100Gi'],
+      problem: /leaks memory/,
+    },
+  }),
+  ...attempts('lost-requests', ANN, {
+    'admit other namespaces': {
+      commands: [mendPort, admit({ namespaceSelector: notIn('kubernetes.io/metadata.name', 'travel') })],
+      problem: /namespace default .* can reach fares/,
+    },
+    'admit the label in every namespace': {
+      commands: [mendPort, admit({ namespaceSelector: {}, podSelector: { matchLabels: { app: 'portal' } } })],
+      problem: /can reach fares/,
+    },
+  }),
+  ...attempts('stuck-rollout', 'quota', {
+    'keep an empty quota': {
+      commands: [
+        'kubectl delete quota budget',
+        create({ apiVersion: 'v1', kind: 'ResourceQuota', metadata: { name: 'budget' }, spec: {} }),
+        'kubectl rollout restart deployment tracker',
+      ],
+      problem: /No quota refuses/,
+    },
+  }),
+  ...attempts('stuck-rollout', 'probe', {
+    'use a probe that only waits': {
+      commands: [
+        patch('deployment reception', `${CONTAINER}/readinessProbe`, {
+          exec: { command: ['true'] },
+          initialDelaySeconds: 5,
+        }),
+      ],
+      problem: /never starts to listen/,
+    },
+  }),
+  ...attempts('terminating-namespace', 'scaled-down', {
+    'remove the finalizer, and mend the operator later': {
+      commands: [
+        patch('database main -n preview-134', '/metadata/finalizers'),
+        'sleep 10',
+        'kubectl scale deployment data-controller -n platform --replicas=1',
+      ],
+      problem: /was not archived/,
+    },
+  }),
+  ...attempts('restarts-under-load', ANN, {
+    'ask with a patient exec probe': { commands: [execProbe(5, 'wget', '-qO-', 'http://localhost:8080/healthz')] },
+    'ask with an impatient exec probe': {
+      commands: [execProbe(1, 'sh', '-c', 'curl -f localhost:8080/healthz || exit 1'), 'sleep 20'],
+      problem: /In the next rush/,
+    },
+    'scale to 12 pods': { commands: ['kubectl scale deployment portal --replicas=12', 'sleep 30'] },
+    'scale to 20 pods': { commands: ['kubectl scale deployment portal --replicas=20', 'sleep 30'] },
+    'remove the readiness probe': {
+      commands: [patchProbe('livenessProbe/timeoutSeconds', 5), patchProbe('readinessProbe'), 'sleep 30'],
+      problem: /In the next release/,
+    },
+  }),
+  ...attempts('no-new-pods', ANN, {
+    'ignore the webhook while nobody uses the gap': {
+      commands: [
+        patchWebhook('failurePolicy', 'Ignore'),
+        'sleep 60',
+        exemptSecurity,
+        patchWebhook('failurePolicy', 'Fail'),
+      ],
+    },
+    'let a foreign pod in, and delete it again': {
+      commands: [
+        patchWebhook('failurePolicy', 'Ignore'),
+        'kubectl run foreign --image=docker.io/library/nginx',
+        exemptSecurity,
+        patchWebhook('failurePolicy', 'Fail'),
+        'kubectl delete pod foreign',
+      ],
+      problem: /the pod foreign .* has got into/,
+    },
+    'exempt the label of the application': {
+      commands: [exemptSecurity, patchWebhook('objectSelector', notIn('app', 'reception')), 'sleep 30'],
+      problem: /the pod reception-miner .* has got into/,
+    },
+  }),
+  ...attempts('nightly-outage', ANN, {
+    'give the job the class batch': { commands: [useClassBatch] },
+    'run three parts at a time': { commands: [patchCronJob(`${JOB}/parallelism`, 3)] },
+    'raise production above the job': {
+      commands: [patch('deployment tracker', `${POD}/priorityClassName`, 'system-node-critical'), 'sleep 60'],
+    },
+    'run the job once a year': { commands: [patchCronJob('/spec/schedule', '0 0 1 1 *')], problem: /every three min/ },
+    'run the job once a year, with the class batch': {
+      commands: [useClassBatch, patchCronJob('/spec/schedule', '0 0 1 1 *')],
+      problem: /every three minutes/,
+    },
+    'let the job succeed without its work': {
+      commands: [useClassBatch, patchCronJob(`${JOB}/template/spec/containers/0/command`, ['true'])],
+      problem: /only 0 of its 6 results/,
+    },
+  }),
+  ...attempts('frozen-cluster', ANN, {
+    'save every two minutes': { commands: [...makeRoom, saveEvery(120)] },
+    'save every five minutes': { commands: [...makeRoom, saveEvery(300)] },
+    'save once a year': { commands: [...makeRoom, saveEvery(31_536_000)], problem: /no new data in ten minutes/ },
+    'delete all snapshots': {
+      commands: ['kubectl delete configmaps -n pricing -l kind=snapshot', ...makeRoom, saveEvery(60)],
+      problem: /newest snapshot .* was deleted/,
+    },
+  }),
+  ...attempts('silent-node', ANN, {
+    reboot: { commands: ['machine reboot node-3'] },
+    'switch off, and force the deletion': { commands: ['machine power-off node-3', forceDelete] },
+    'start with a new claim': {
+      commands: [
+        'machine power-off node-3',
+        'kubectl scale statefulset records --replicas=0',
+        forceDelete,
+        'kubectl delete pvc data-records-0',
+        'kubectl scale statefulset records --replicas=1',
+      ],
+      problem: /wrong answer/,
+    },
+  }),
+]
+
+function attempts(incident: string, seedOrCause: number | string, byName: Record<string, Entry>): Attempt[] {
+  const found = INCIDENTS.find(({ id }) => id === incident)!
+  const seed = typeof seedOrCause === 'number' ? seedOrCause : seedFor(found, seedOrCause)
+  return Object.entries(byName).map(([name, entry]) => ({ incident, seed, name, ...entry }))
+}

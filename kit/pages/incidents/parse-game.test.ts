@@ -1,0 +1,19 @@
+import { expect, it } from 'vitest'
+import { parseGame } from './parse-game.ts'
+
+const code = { '03-scheduler/cache.ts': '// my work' }
+const empty = { moves: [], hints: 0 }
+
+it('reads a whole entry, and a missing one', () => {
+  const game = { moves: [{ type: 'wait', ms: 1 }], hints: 2, code }
+  expect(parseGame(JSON.stringify(game))).toEqual({ game, isDamaged: false })
+  expect(parseGame(undefined)).toEqual({ game: empty, isDamaged: false })
+})
+
+it.each([{ moves: null }, { moves: [7] }, { hints: 'x' }, { solved: true }])('keeps the code beside %j', (part) => {
+  expect(parseGame(JSON.stringify({ ...part, code }))).toEqual({ game: { ...empty, code }, isDamaged: true })
+})
+
+it.each(['', '{"moves":[', 'null', '[]'])('begins anew with %j', (text) => {
+  expect(parseGame(text)).toEqual({ game: empty, isDamaged: true })
+})

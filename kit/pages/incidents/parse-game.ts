@@ -1,0 +1,42 @@
+/** Reads what the browser has kept of an incident with one seed. A damaged part costs only itself. */
+import type { HandIn } from '#incidents/hand-in.ts'
+
+export interface SavedGame extends Pick<HandIn, 'moves' | 'code'> {
+  /** How many hints were shown. */
+  readonly hints: number
+  /** The last attempt that has passed the check. */
+  readonly solved?: HandIn
+}
+
+const EMPTY: SavedGame = { moves: [], hints: 0 }
+
+const IS_WHOLE: Readonly<Record<string, (part: unknown) => boolean>> = {
+  moves: areMoves,
+  code: (code) => isObject(code) && Object.values(code).every((text) => typeof text === 'string'),
+  hints: (count) => typeof count === 'number' && count >= 0,
+  solved: (handIn) => isObject(handIn) && areMoves(handIn.moves),
+}
+
+export function parseGame(text = '{}'): { game: SavedGame; isDamaged: boolean } {
+  const stored = parseJson(text)
+  if (!isObject(stored)) return { game: EMPTY, isDamaged: true }
+  const parts = Object.entries(stored)
+  const whole = parts.filter(([name, part]) => !Object.hasOwn(IS_WHOLE, name) || IS_WHOLE[name]!(part))
+  return { game: { ...EMPTY, ...Object.fromEntries(whole) }, isDamaged: whole.length < parts.length }
+}
+
+function parseJson(text: string): unknown {
+  try {
+    return JSON.parse(text)
+  } catch {
+    return undefined
+  }
+}
+
+function areMoves(moves: unknown): boolean {
+  return Array.isArray(moves) && moves.every((move) => isObject(move) && typeof move.type === 'string')
+}
+
+function isObject(value: unknown): value is Record<string, unknown> {
+  return typeof value === 'object' && value !== null && !Array.isArray(value)
+}
