@@ -7,6 +7,13 @@
 import type { Job, Pod } from '#kit/api/objects.ts'
 import { COMPLETION_INDEX, hasSucceeded, isTracked } from './pods.ts'
 
+const MAX_LISTED = 100_000
+
+interface IndexRange {
+  readonly first: number
+  readonly last: number
+}
+
 export const isIndexed = (job: Job) => job.spec?.completionMode === 'Indexed'
 
 export function indexOf({ metadata }: Pod): number {
@@ -14,14 +21,22 @@ export function indexOf({ metadata }: Pod): number {
   return /^\d+$/.test(text) ? Number(text) : -1
 }
 
-/** "0,2-4" → 0, 2, 3, 4 */
+/** "0,2-4" → 0, 2, 3, 4. Throws if they are too many: a user can write any numbers into the status. */
 export function parseIndexes(text = ''): number[] {
-  if (text === '') return []
-  return text.split(',').flatMap((part) => {
-    const [first = 0, last = first] = part.split('-').map(Number)
-    return Array.from({ length: last - first + 1 }, (_, i) => first + i)
-  })
+  const ranges = parseRanges(text)
+  if (sizeOf(ranges) > MAX_LISTED) throw new RangeError(`the status of a Job may list at most ${MAX_LISTED} indexes`)
+  return ranges.flatMap(({ first, last }) => Array.from({ length: last - first + 1 }, (_, i) => first + i))
 }
+
+function parseRanges(text: string): IndexRange[] {
+  const ranges = text.split(',').map((part) => {
+    const [first = 0, last = first] = part.split('-').map(Number)
+    return { first, last }
+  })
+  return text === '' ? [] : ranges.filter(({ first, last }) => first <= last)
+}
+
+const sizeOf = (ranges: readonly IndexRange[]) => ranges.reduce((sum, { first, last }) => sum + last - first + 1, 0)
 
 /** Three or more in a row become "2-4"; two stay "2,3". The numbers must be sorted. */
 export function formatIndexes(indexes: readonly number[]): string {
@@ -67,9 +82,11 @@ export function surplusPods<P extends Pod>(job: Job, active: readonly P[]): P[] 
 /** `spec.successPolicy`: the Job may succeed before all indexes have. @returns the message of the rule that is met */
 export function matchSuccessPolicy(job: Job, completed: readonly number[]): string | undefined {
   for (const [index, rule] of (job.spec?.successPolicy?.rules ?? []).entries()) {
-    const wanted = rule.succeededIndexes === undefined ? undefined : parseIndexes(rule.succeededIndexes)
-    const met = wanted ? completed.filter((one) => wanted.includes(one)) : completed
-    if (met.length >= (rule.succeededCount ?? wanted?.length ?? Number.POSITIVE_INFINITY)) {
+    const wanted = rule.succeededIndexes === undefined ? undefined : parseRanges(rule.succeededIndexes)
+    const met = wanted
+      ? completed.filter((one) => wanted.some(({ first, last }) => first <= one && one <= last))
+      : completed
+    if (met.length >= (rule.succeededCount ?? (wanted ? sizeOf(wanted) : Number.POSITIVE_INFINITY))) {
       return `Matched rules at index ${index}`
     }
   }

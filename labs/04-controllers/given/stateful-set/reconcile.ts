@@ -6,7 +6,7 @@
  */
 import { isDeepStrictEqual } from 'node:util'
 import { claim, claimPatches, controllerReference } from '#controllers/claims.ts'
-import { claimsFor, orderedStep, ordinalOf } from '#controllers/workloads/stateful-set.ts'
+import { claimsFor, type OrderedStep, orderedStep, ordinalOf } from '#controllers/workloads/stateful-set.ts'
 import { nextToReplace } from '#controllers/workloads/updates.ts'
 import type {
   ControllerRevision,
@@ -26,6 +26,9 @@ import { nextAvailableMs } from '../replicaset/status.ts'
 import { currentRevision, deleteOldRevisions, type RevisionStep } from '../revisions.ts'
 import { writeStatus } from '../writes.ts'
 import { createClaims, createMember, deleteMember, statefulPod } from './pods.ts'
+
+/** As for ReplicaSets and Jobs. */
+const MAX_AT_ONCE = 500
 
 export interface StatefulSetWorld {
   readonly set: Stored<StatefulSet>
@@ -56,7 +59,7 @@ export function reconcileStatefulSet(world: StatefulSetWorld): Decision {
       isAvailable: pod.status?.phase === 'Running' && isAvailable(pod, spec.minReadySeconds ?? 0, nowMs),
     }),
   )
-  const step = orderedStep(set, members)
+  const step = nextStep(set, members)
   const leaving = step.delete.filter((pod) => mayLeave(set, members, pod))
   const isBusy = step.create.length + step.delete.length > 0
   const wanted = members.filter((member) => isWanted(set, member.ordinal))
@@ -89,6 +92,19 @@ export function reconcileStatefulSet(world: StatefulSetWorld): Decision {
     ],
     ...(requeueAfterMs !== undefined && { requeueAfterMs }),
   }
+}
+
+/**
+ * `orderedStep` may list all wanted ordinals, and a user may ask for two billion. So it sees only the lowest ones, among
+ * which at least `MAX_AT_ONCE` pods are missing. The higher ones get their turn when those pods exist.
+ */
+function nextStep(set: Stored<StatefulSet>, members: readonly Member[]): OrderedStep {
+  const replicas = members.length + MAX_AT_ONCE
+  if (!set.spec || (set.spec.replicas ?? 1) <= replicas) return orderedStep(set, members)
+  const lowest = { ...set, spec: { ...set.spec, replicas } }
+  // Wanted pods with higher ordinals must not look like surplus pods.
+  const seen = members.filter(({ ordinal }) => isWanted(lowest, ordinal) || !isWanted(set, ordinal))
+  return orderedStep(lowest, seen)
 }
 
 const revisionOf = (pod: Pod) => pod.metadata?.labels?.[REVISION_HASH]
