@@ -7,8 +7,9 @@
  * Source: `sigs.k8s.io/yaml` (YAMLToJSON); `go-yaml/yaml` v2 (resolve.go, readerc.go).
  */
 import { readFileSync } from 'node:fs'
-import { DEFAULT_SCHEMA, loadAll, Type } from 'js-yaml'
+import { loadAll } from 'js-yaml'
 import { describeError } from './contracts/log.ts'
+import { UPSTREAM_SCHEMA } from './upstream-yaml.ts'
 
 /**
  * Every error names the file.
@@ -44,7 +45,7 @@ export function decodeText(bytes: Uint8Array): string {
  * @param lastKeyCounts of a key that a map has twice; otherwise, it is an error
  */
 export function parseConfig(text: string, { lastKeyCounts = false } = {}): unknown {
-  const documents = loadAll(text, null, { schema: SCHEMA, json: lastKeyCounts }).filter((one) => one !== null)
+  const documents = loadAll(text, null, { schema: UPSTREAM_SCHEMA, json: lastKeyCounts }).filter((one) => one !== null)
   // Upstream ignores all but the first, without a word.
   if (documents.length > 1) throw new Error(`It has ${documents.length} documents, separated by "---". Keep one.`)
   unsetNulls(documents, new Set())
@@ -60,30 +61,3 @@ function unsetNulls(value: unknown, seen: Set<unknown>): void {
     else unsetNulls(item, seen)
   }
 }
-
-const TRUE = /^(y|Y|yes|Yes|YES|true|True|TRUE|on|On|ON)$/
-const FALSE = /^(n|N|no|No|NO|false|False|FALSE|off|Off|OFF)$/
-const INTEGER = /^[-+]?(0b[01_]+|0o[0-7_]+|0x[\da-fA-F_]+|\d[\d_]*)$/
-
-function scalar(name: string, resolve: (text: string) => boolean, construct: (text: string) => unknown): Type {
-  return new Type(`tag:yaml.org,2002:${name}`, { kind: 'scalar', resolve, construct })
-}
-
-function parseInteger(text: string): number {
-  const digits = text.replace(/[-+_]/g, '').replace(/^0(?=[0-7]+$)/, '0o')
-  return (text.startsWith('-') ? -1 : 1) * Number(digits)
-}
-
-/** Each of these replaces the library's type of the same name. */
-const SCHEMA = DEFAULT_SCHEMA.extend({
-  implicit: [
-    scalar(
-      'bool',
-      (text) => TRUE.test(text) || FALSE.test(text),
-      (text) => TRUE.test(text),
-    ),
-    scalar('int', (text) => INTEGER.test(text), parseInteger),
-    // Dates stay texts.
-    scalar('timestamp', () => false, String),
-  ],
-})

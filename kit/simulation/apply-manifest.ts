@@ -2,18 +2,15 @@
 import type { ApiObject } from '#kit/api/objects.ts'
 import { apiVersionOf, type Resource, resourcePath, resources } from '#kit/api/resources.ts'
 import { type Status, StatusError } from '#kit/api/status-error.ts'
-import { parseYaml } from '#kit/yaml.ts'
 import type { SimulatedCluster } from './cluster.ts'
 import type { Request } from './moves.ts'
+import { readManifest } from './read-manifest.ts'
 
 const QUERY = { fieldManager: 'kubectl', force: 'true' }
 
 /** Says what was applied, a line for each object. Throws with the API server's words. */
 export async function applyManifest(cluster: SimulatedCluster, text: string): Promise<string> {
-  const objects = text
-    .split(/^---.*$/m)
-    .map((document) => parseYaml(document) as ApiObject | null | undefined)
-    .filter((object) => object != null)
+  const objects = readManifest(text, 'the manifest')
   if (objects.length === 0) throw new Error('This manifest contains no object.')
   const said: string[] = []
   for (const object of objects) {

@@ -3,7 +3,7 @@ import { resources } from '#kit/api/resources.ts'
 import { flagsOf } from './args.ts'
 import { defaultNamespace } from './kubectl/kubectl.ts'
 import { findResource, servedResources } from './kubectl/types.ts'
-import { findProgram, type Io, listed, nextWords, type Programs } from './program.ts'
+import { findProgram, type Io, listed, nextWords, type Programs, withoutAlias } from './program.ts'
 
 export interface Completion {
   /** Each candidate replaces the line from here on. */
@@ -26,7 +26,7 @@ export function complete(line: string, programs: Programs, sources: Sources): Co
   const begun = flag ? last.slice(flag.length + 1) : last
   let all: readonly string[] = []
   try {
-    all = candidatesAfter(flag ? [...words, flag] : words, begun, programs, sources)
+    all = candidatesAfter(withoutAlias(flag ? [...words, flag] : words), begun, programs, sources)
   } catch {
     // Nothing can follow an unknown program, flag or type.
   }

@@ -1,6 +1,7 @@
 /** What a program of the terminal is, what it gets, and how a command line finds it. */
 import type { SimulatedCluster } from '../cluster.ts'
 import { Args } from './args.ts'
+import { whyMissing } from './why-missing.ts'
 
 export interface Io {
   readonly cluster: SimulatedCluster
@@ -40,7 +41,7 @@ export function findProgram(
   programs: Programs,
   words: readonly string[],
 ): { name: string; program: Program; args: Args } {
-  let [name = '', ...rest] = words
+  let [name = '', ...rest] = withoutAlias(words)
   for (let at = 0; at < rest.length; ) {
     const word = rest[at]!
     if (nextWords(programs, name).includes(word)) name += ` ${rest.splice(at, 1)}`
@@ -50,10 +51,15 @@ export function findProgram(
     else break
   }
   const program = programs.get(name)
-  if (!program) throw new NotFound(whyMissing(programs, name, rest[0]))
+  if (!program) throw new NotFound(whyMissing(name, rest, nextWords(listed(programs), name).sort()))
   const args = new Args(name, rest, program.flags)
   if (!args.has('help')) program.check?.(args)
   return { name, program, args }
+}
+
+/** Most people have the alias `k` for kubectl. */
+export function withoutAlias(words: readonly string[]): string[] {
+  return words.map((word, at) => (at === 0 && word === 'k' ? 'kubectl' : word))
 }
 
 /** The words that can follow in the name of a program. */
@@ -67,18 +73,26 @@ export function listed(programs: Programs): [string, Program][] {
   return [...programs].filter(([, { usage }]) => usage !== undefined)
 }
 
-function whyMissing(programs: Programs, name: string, next: string | undefined): string {
-  const known = nextWords(listed(programs), name).sort().join(', ')
-  if (!known) return `${name}: command not found in this simulated terminal. Type help to see what it has.`
-  if (!next || /^(-h|--help|help)$/.test(next)) return `${name} needs one of: ${known}.`
-  return `"${name} ${next}" needs the real ${name.split(' ')[0]}. Here, ${name} has: ${known}.`
-}
-
 export async function readInput(io: Io, file = '-'): Promise<string> {
   let text = ''
-  if (file === '-') for await (const chunk of io.stdin) text += chunk
-  else text = io.files.get(file.replace(/^\.\//, '')) ?? fail(`${file}: No such file or directory`)
+  if (file === '-') for await (const chunk of io.stdin) text = joinTexts(text, chunk)
+  else
+    text = io.files.get(file.replace(/^\.\//, '')) ?? fail(`${file}: No such file or directory${similarFile(io, file)}`)
   return text
+}
+
+/** The end of a message about a missing file. It is empty unless another folder has a file of this name. */
+export function similarFile({ files }: Io, path: string): string {
+  const found = [...files.keys()].find((other) => other.endsWith(`/${path.split('/').at(-1)}`))
+  return found ? `. Did you mean ${found}?` : ''
+}
+
+const MAX_TEXT = 4_000_000
+
+/** A loop that doubles a variable or a file would fill the memory within seconds. */
+export function joinTexts(first: string, second: string): string {
+  if (first.length + second.length <= MAX_TEXT) return first + second
+  return fail(`In this terminal, a file, a variable or a command has room for ${MAX_TEXT / 1e6} million characters.`)
 }
 
 export function fail(message: string): never {

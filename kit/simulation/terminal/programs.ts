@@ -4,7 +4,7 @@ import { alignTabs } from './columns.ts'
 import { etcdctlGet } from './etcdctl.ts'
 import { apply, replace } from './kubectl/apply.ts'
 import { canI } from './kubectl/auth.ts'
-import { apiResources, setContext } from './kubectl/config.ts'
+import { apiResources, clusterInfo, currentContext, getContexts, setContext, version } from './kubectl/config.ts'
 import { create } from './kubectl/create.ts'
 import { CREATE_KINDS } from './kubectl/create-kinds.ts'
 import { remove } from './kubectl/delete.ts'
@@ -13,6 +13,7 @@ import { cordon, drain, uncordon } from './kubectl/drain.ts'
 import { edit } from './kubectl/edit.ts'
 import { events } from './kubectl/events.ts'
 import { exec } from './kubectl/exec.ts'
+import { explain } from './kubectl/explain.ts'
 import { expose } from './kubectl/expose.ts'
 import { get } from './kubectl/get.ts'
 import { annotate, label } from './kubectl/label.ts'
@@ -48,7 +49,13 @@ export function programsWith(added: readonly [string, Program][] = []): Programs
       patch,
     }),
     ...under('kubectl', { run, expose, scale, autoscale, label, annotate, taint, cordon, uncordon, drain }),
-    ...under('kubectl', { 'auth can-i': canI, 'api-resources': apiResources, 'config set-context': setContext }),
+    ...under('kubectl', { 'auth can-i': canI, 'api-resources': apiResources, explain, version }),
+    ...under('kubectl', { 'cluster-info': clusterInfo }),
+    ...under('kubectl config', {
+      'current-context': currentContext,
+      'get-contexts': getContexts,
+      'set-context': setContext,
+    }),
     ...under('kubectl create', CREATE_KINDS),
     ...under('kubectl rollout', ROLLOUT),
     ...under('kubectl set', SET),
@@ -80,5 +87,6 @@ function help(programs: Programs): string {
   const inLines = (words: string[]) => words.join(' ').replace(/(.{1,64})(?: |$)/g, '\t$1\n')
   const tools = nextWords(all, '').filter((name) => !/^(kubectl|npm|etcdctl)$/.test(name))
   const lists = alignTabs(`kubectl${inLines(nextWords(all, 'kubectl'))}tools${inLines(tools)}`, 2)
-  return `This terminal works on a simulated cluster.\n\n${lists}\n${others.join('\n')}\n\n${SHELL}\nAdd --help to a command to see its flags.\n`
+  const end = 'k is short for kubectl. Add --help to a command to see its flags.'
+  return `This terminal works on a simulated cluster.\n\n${lists}\n${others.join('\n')}\n\n${SHELL}\n${end}\n`
 }

@@ -43,7 +43,32 @@ describe('the shell', () => {
     ['vim', expect.stringMatching(/^vim: command not found.*\n\[127\]$/)],
     ['kubectl port-forward web 80', expect.stringContaining('"kubectl port-forward" needs the real kubectl')],
     ['kubectl get pods --chunk-size=1', expect.stringContaining('has no flag --chunk-size')],
+    ['k get po client -o name', 'pod/client\n'],
+    ['kubectl gt pods', 'error: unknown command "gt" for "kubectl"\n\nDid you mean this?\n\tget\n[127]'],
+    ['kubectl rollout stats', expect.stringContaining('Did you mean this?\n\tstatus')],
+    ['kubctl get pods', expect.stringContaining('Did you mean kubectl?')],
+    ['kubectl version', expect.stringContaining('Server Version: v1.32')],
+    ['kubectl cluster-info', expect.stringContaining('control plane is running')],
+    ['kubectl config current-context', 'simulation\n'],
+    ['kubectl explain deploy.spec.template.spec', expect.stringMatching(/containers +<\[\]Container> -required-/)],
+    ['kubectl explain pod.spek', 'error: field "spek" does not exist\n[1]'],
+    ['kubectl apply -f hello.yaml', expect.stringContaining('Did you mean kit/examples/hello.yaml?')],
+    ['curl hello', expect.stringContaining('kubectl exec POD -- curl hello')],
+    ["# It's mine.\napiVersion: v1\nkind: Pod", expect.stringContaining('kubectl apply -f pasted.yaml')],
+    ['tail -1 pasted.yaml', 'kind: Pod\n'],
+    ['echo "\u001b[2Ja\rb\u009b\u202e"', '^[[2Ja^Mb\\u009b\\u202e\n'],
+    ['A=x; for i in $(seq 23); do A=$A$A; done', expect.stringContaining('room for 4 million characters')],
   ])('runs %j', async (script, output) => expect(await type(script)).toEqual(output))
+
+  it.each([
+    'for i in $(seq 9999); do for j in $(seq 9999); do true; done; done',
+    'for i in $(seq 9999); do kubectl get nodes; done',
+    `kubectl exec client -- sh -c 'A="sh -c \\"\\$A\\""; sh -c "$A"'`,
+  ])('lets Ctrl-C end %j', async (script) => {
+    const interrupt = new AbortController()
+    setTimeout(() => interrupt.abort(), 20)
+    expect(await terminal.run(script, { write() {}, signal: interrupt.signal })).toBe(130)
+  })
 
   it('knows when another line must follow', () => {
     expect(["echo 'a", 'echo a |', 'echo \\', 'cat <<END\na', 'for i in a; do'].filter(isComplete)).toEqual([])

@@ -8,6 +8,7 @@ import { type Completion, complete } from './complete.ts'
 import { NAMESPACE_VARIABLE } from './kubectl/kubectl.ts'
 import type { Io, Program } from './program.ts'
 import { programsWith } from './programs.ts'
+import { isManifest } from './shell/parse.ts'
 import { Shell } from './shell/shell.ts'
 
 export type Command = (args: readonly string[], io: Io) => Promise<number> | number
@@ -41,6 +42,9 @@ export interface Terminal {
 
 /** Between the lines of a script, as if somebody typed them. Otherwise, no controller would get a turn. */
 const LINE_PAUSE_MS = 1_000
+const PASTED = 'pasted.yaml'
+/** These would move the cursor of a real terminal, change its colours, or turn the direction of text around. */
+const CONTROL_CHARACTERS = /(?![\n\t])[\p{Cc}\u202a-\u202e\u2066-\u2069]/gu
 
 export function createTerminal(options: TerminalOptions): Terminal {
   const { cluster, edit, sleep = (ms) => cluster.run(ms) } = options
@@ -53,22 +57,36 @@ export function createTerminal(options: TerminalOptions): Terminal {
   const programs = programsWith(added)
   const shell = new Shell(programs, LINE_PAUSE_MS)
   return {
-    run: (script, { write, signal = new AbortController().signal }) =>
-      shell.run(script, {
+    async run(script, { write, signal = new AbortController().signal }) {
+      if (isManifest(script)) {
+        files.set(PASTED, `${script.trimEnd()}\n`)
+        write(`This is a manifest, not a command. It is saved as a file. Type: kubectl apply -f ${PASTED}\n`, 'stderr')
+        return 1
+      }
+      return shell.run(script, {
         cluster,
         edit,
         files,
         variables,
         signal,
         stdin: [],
-        out: (text) => void (text && write(text, 'stdout')),
-        err: (text) => void write(text, 'stderr'),
+        out: (text) => void (text && write(printable(text), 'stdout')),
+        err: (text) => void write(printable(text), 'stderr'),
         async sleep(ms) {
           signal.throwIfAborted()
           await sleep(ms)
           signal.throwIfAborted()
         },
-      }),
+      })
+    },
     complete: (line) => complete(line, programs, { cluster, files, variables }),
   }
+}
+
+/** Logs, annotations and Events come from anybody. Their control characters are shown, as kubectl shows ESC: `^[`. */
+function printable(text: string): string {
+  return text.replaceAll('\r\n', '\n').replace(CONTROL_CHARACTERS, (character) => {
+    const code = character.charCodeAt(0)
+    return code < 32 ? `^${String.fromCharCode(64 + code)}` : `\\u${code.toString(16).padStart(4, '0')}`
+  })
 }

@@ -95,17 +95,28 @@ function listDifference(
 ): [string, unknown[]][] {
   const idOf = (item: Fields) => (mergeKey ? item[mergeKey] : item)
   const stubOf = (item: Fields) => (mergeKey ? { [mergeKey]: idOf(item) } : item)
-  const byId = (items: Fields[]) => new Map(items.map((item) => [idOf(item), item]))
+  const byId = (items: Fields[]) => {
+    const groups = new Map<unknown, Fields[]>()
+    for (const item of items) {
+      if (!groups.has(idOf(item))) groups.set(idOf(item), [])
+      groups.get(idOf(item))!.push(item)
+    }
+    return groups
+  }
   const beforeById = byId(before)
   const wantedById = byId(wanted)
   const liveById = byId(live)
   const removed = before.filter((item) => !wantedById.has(idOf(item)))
-  const changed = wanted.flatMap((item) => {
-    const now = liveById.get(idOf(item))
-    if (now === undefined) return [item]
-    const inner = mergeKey ? difference(beforeById.get(idOf(item)) ?? {}, item, now, schema, UNIONS.includes(key)) : {}
-    return Object.keys(inner).length > 0 ? [{ ...inner, ...stubOf(item) }] : []
-  })
+  // Items may share a key, as port 53 does for TCP and UDP. kubectl pairs and sends those from the last to the first.
+  const changed = [...wantedById.values()].flatMap((group) =>
+    group.toReversed().flatMap((item) => {
+      const old = beforeById.get(idOf(item))?.pop() ?? {}
+      const now = liveById.get(idOf(item))?.pop()
+      if (now === undefined) return [item]
+      const inner = mergeKey ? difference(old, item, now, schema, UNIONS.includes(key)) : {}
+      return Object.keys(inner).length > 0 ? [{ ...inner, ...stubOf(item) }] : []
+    }),
+  )
   const isInOrder = toJson(live.map(idOf).filter((id) => wantedById.has(id))) === toJson(wanted.map(idOf))
   if (removed.length + changed.length === 0 && isInOrder) return []
   const order: [string, unknown[]] = [`$setElementOrder/${key}`, wanted.map(stubOf)]

@@ -1,9 +1,10 @@
 /** `kubectl edit`. The terminal's owner shows the editor. After an error, it opens again with the message on top. */
+import { readManifest } from '../../read-manifest.ts'
 import { fail } from '../program.ts'
 import { sendDifference } from './change.ts'
 import { command, type Kubectl } from './kubectl.ts'
 import { toYaml, withoutManagedFields } from './output.ts'
-import { parseManifest, select } from './select.ts'
+import { select } from './select.ts'
 import { nameOf, type Target } from './types.ts'
 
 export const edit = command({
@@ -27,7 +28,7 @@ async function editOne(kubectl: Kubectl, { resource, object: whole }: Target): P
     if (!edited?.trim() || edited === text) break
     text = edited
     try {
-      const [wanted] = parseManifest(text)
+      const [wanted] = readManifest(text, 'the edited text')
       if (wanted?.kind !== object.kind || wanted?.metadata?.name !== object.metadata?.name)
         fail('the kind and the name cannot be changed')
       const changed = await sendDifference(kubectl, { resource, object }, object, wanted!)

@@ -1,6 +1,6 @@
 /** `kubectl patch` */
 import { STRATEGIC_PATCH } from '#apiserver/given/patch/apply-patch.ts'
-import { parseYaml } from '#kit/yaml.ts'
+import { readPatch } from '../../read-manifest.ts'
 import { fail, readInput } from '../program.ts'
 import { MERGE_PATCH } from './change.ts'
 import { command, WRITE_FLAGS } from './kubectl.ts'
@@ -20,7 +20,7 @@ export const patch = command({
   async run(kubectl) {
     const { args, io } = kubectl
     const contentType = TYPES[args.get('type') ?? 'strategic'] ?? fail('--type must be one of [json merge strategic]')
-    const body = parseYaml(
+    const body = readPatch(
       args.has('patch-file') ? await readInput(io, args.get('patch-file')) : args.required('patch'),
     )
     for (const target of await select(kubectl)) {

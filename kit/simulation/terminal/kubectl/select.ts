@@ -1,11 +1,11 @@
 /** Which objects a command means: `pods`, `pod a b`, `pod/a svc/b`, `-l app=web`, `--all`, or those of a manifest. */
-import { CORE_SCHEMA, loadAll, Type } from 'js-yaml'
 import { selectorText } from '#apiserver/given/tables/columns.ts'
 import type { ApiObject, LabelSelector, Pod } from '#kit/api/objects.ts'
 import { apiVersionOf, type Resource, resources } from '#kit/api/resources.ts'
 import { unlessMissing } from '#kit/api/status-error.ts'
 import { findContainer } from '#kubelet/given/sync/pod-containers.ts'
-import { fail, readInput } from '../program.ts'
+import { readManifest } from '../../read-manifest.ts'
+import { fail, readInput, similarFile } from '../program.ts'
 import type { Kubectl } from './kubectl.ts'
 import { findResources, servedResources, type Target } from './types.ts'
 
@@ -82,28 +82,6 @@ export async function select<T = ApiObject>(
   return targets
 }
 
-/** kubectl reads YAML 1.1, where a mode such as 0644 is octal. */
-const OCTAL = new Type('tag:yaml.org,2002:int', {
-  kind: 'scalar',
-  resolve: (text: string) => /^[-+]?(0|0o?[0-7]+|0x[\da-f]+|[1-9]\d*)$/i.test(text),
-  construct: (text: string) => (/^0\d/.test(text) ? Number.parseInt(text, 8) : Number(text)),
-})
-const SCHEMA = CORE_SCHEMA.extend({ implicit: [OCTAL] })
-const MAX_MANIFEST_VALUES = 1_000_000
-
-export function parseManifest(text: string): ApiObject[] {
-  let values = 0
-  // Aliases can make a short text stand for a huge object.
-  const counted = (_key: string, value: unknown) =>
-    ++values > MAX_MANIFEST_VALUES ? fail('the manifest is too large') : value
-  const documents: (ApiObject | null)[] = JSON.parse(
-    JSON.stringify(loadAll(text, undefined, { schema: SCHEMA }), counted),
-  )
-  return documents.flatMap((document): ApiObject[] =>
-    document?.kind === 'List' ? (document.items as ApiObject[]) : document ? [document] : [],
-  )
-}
-
 /** The objects of `-f`, each with its namespace. */
 export async function readManifests(kubectl: Kubectl): Promise<Target[]> {
   const { args, io } = kubectl
@@ -114,9 +92,9 @@ export async function readManifests(kubectl: Kubectl): Promise<Target[]> {
     const inFolder = [...io.files.keys()].filter(
       (file) => file === path || file.replace(/\/[^/]+\.(ya?ml|json)$/, '') === path,
     )
-    if (inFolder.length === 0 && path !== '-') fail(`the path "${given}" does not exist`)
+    if (inFolder.length === 0 && path !== '-') fail(`the path "${given}" does not exist${similarFile(io, path)}`)
     for (const file of path === '-' ? [path] : inFolder.sort()) {
-      for (const object of parseManifest(await readInput(io, file)))
+      for (const object of readManifest(await readInput(io, file), file === '-' ? 'STDIN' : file))
         await kubectl.attempt(async () => targets.push(targetOf(kubectl, object, file)))
     }
   }
@@ -125,7 +103,6 @@ export async function readManifests(kubectl: Kubectl): Promise<Target[]> {
 
 function targetOf({ args, io, namespace }: Kubectl, object: ApiObject, file: string): Target {
   const { kind, apiVersion, metadata } = object
-  if (!kind || !apiVersion) fail(`error validating "${file}": ${kind ? 'apiVersion' : 'kind'} not set`)
   const resource = servedResources(io.cluster).find((each) => each.kind === kind && apiVersionOf(each) === apiVersion)
   if (!resource)
     fail(`no matches for kind "${kind}" in version "${apiVersion}" from "${file}"\nensure CRDs are installed first`)

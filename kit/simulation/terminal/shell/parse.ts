@@ -21,8 +21,15 @@ export function parseScript(text: string): ParsedScript {
   return script
 }
 
+/** Whether somebody has pasted a manifest in the place of a command. */
+export function isManifest(text: string): boolean {
+  const first = text.split('\n').find((line) => !/^\s*(#|---|$)/.test(line))
+  return /^\s*(apiVersion|kind): /.test(first ?? '')
+}
+
 /** False if a terminal should read another line. */
 export function isComplete(text: string): boolean {
+  if (isManifest(text)) return true
   const script = parse(text)
   if (/(?<!\\)(\\\\)*\\$/.test(text)) return false
   if (

@@ -6,12 +6,27 @@
  */
 import type { AndOr, Command, ParsedScript, PipelineNode, Redirection, Statement, Word } from 'unbash'
 import { Channel } from '#kubelet/given/fake-runtime/channel.ts'
+import { afterOtherEvents } from '../../event-loop.ts'
 import { flagsOf } from '../args.ts'
-import { Ended, fail, findProgram, type Io, NotFound, type Programs, readInput, waitUntil } from '../program.ts'
+import {
+  Ended,
+  fail,
+  findProgram,
+  type Io,
+  joinTexts,
+  NotFound,
+  type Programs,
+  readInput,
+  waitUntil,
+} from '../program.ts'
 import { parseScript } from './parse.ts'
 import { expandHereDocument, expandToFields, expandToText, type Scope } from './words.ts'
 
 const EXIT = { failed: 1, syntax: 2, timedOut: 124, notFound: 127, interrupted: 130 }
+/** Ctrl-C arrives as an event. So after this many commands, a script yields to the event loop. */
+const COMMANDS_PER_TURN = 50
+/** By the signal of a script, which the shells that it starts share. */
+const commandCounts = new WeakMap<AbortSignal, number>()
 
 export class Shell {
   readonly #programs: Programs
@@ -60,6 +75,7 @@ export class Shell {
 
   async #node(node: PipelineNode | AndOr, io: Io): Promise<number> {
     const exitCode = await reported(io, EXIT.failed, async () => {
+      if (isTimeToYield(io.signal)) await afterOtherEvents()
       io.signal.throwIfAborted()
       if (node.type === 'Command') return this.#command(node, io)
       if (node.type === 'Pipeline') return this.#pipe(node.commands, io)
@@ -70,6 +86,7 @@ export class Shell {
         }
       } else if (node.type === 'For') {
         for (const value of await this.#fields(node.wordlist ?? [], io)) {
+          io.signal.throwIfAborted()
           io.variables.set(node.name.value, value)
           last = await this.#statements(node.body.commands, io)
         }
@@ -106,10 +123,10 @@ export class Shell {
     const scope = this.#scope(outer)
     // An assignment before a command holds only for that command.
     let io = name && prefix.length > 0 ? { ...outer, variables: new Map(outer.variables) } : outer
-    const words = await this.#fields(name ? [name] : [], outer)
+    let words = await this.#fields(name ? [name] : [], outer)
     for (const each of [...prefix, ...args]) {
       if (each.type === 'Assignment') io.variables.set(each.name, await expandToText(each.value as Word, scope))
-      else if (each.type === 'Word') words.push(...(await expandToFields(each, scope)))
+      else if (each.type === 'Word') words = words.concat(await expandToFields(each, scope))
     }
     for (const each of redirects) io = await redirect(each, io, scope)
     return words.length > 0 ? this.start(words, io) : 0
@@ -123,12 +140,21 @@ export class Shell {
 
   #scope(io: Io): Scope {
     const outputOf = async ({ commands }: ParsedScript) => {
-      const chunks: string[] = []
-      await this.#statements(commands, { ...io, out: (text) => void chunks.push(text) })
-      return chunks.join('')
+      let output = ''
+      const out = (text: string) => {
+        output = joinTexts(output, text)
+      }
+      await this.#statements(commands, { ...io, out })
+      return output
     }
     return { variables: io.variables, outputOf }
   }
+}
+
+function isTimeToYield(signal: AbortSignal): boolean {
+  const count = (commandCounts.get(signal) ?? 0) + 1
+  commandCounts.set(signal, count)
+  return count % COMMANDS_PER_TURN === 0
 }
 
 async function reported(io: Io, exitCode: number, run: () => Promise<number>): Promise<number> {
@@ -156,5 +182,5 @@ function openFile({ files }: Io, name: string, appends: boolean): (text: string)
   if (name === '/dev/null') return () => {}
   const path = name.replace(/^\.\//, '')
   files.set(path, appends ? (files.get(path) ?? '') : '')
-  return (text) => void files.set(path, (files.get(path) ?? '') + text)
+  return (text) => void files.set(path, joinTexts(files.get(path) ?? '', text))
 }

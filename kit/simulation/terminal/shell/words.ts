@@ -1,5 +1,6 @@
 /** Turns the words of a script into arguments: removes quotes, and fills in variables and the output of `$(…)`. A `*` stays as it is. */
 import type { HereDoc, ParsedScript, Word, WordPart } from 'unbash'
+import { joinTexts } from '../program.ts'
 
 export interface Scope {
   readonly variables: ReadonlyMap<string, string>
@@ -10,10 +11,12 @@ export interface Scope {
 export async function expandToFields(word: Word, scope: Scope): Promise<string[]> {
   if (!word.parts) return [word.value]
   const fields: (string | undefined)[] = [undefined]
+  let whole = ''
   for (const part of word.parts) {
     if (part.type === 'BraceExpansion')
       throw new Error(`${part.text} needs a real shell. Put it in quotes, or use $(seq 1 3).`)
     const text = await expandPart(part, scope)
+    whole = joinTexts(whole, text)
     const isSplit = part.type.endsWith('Expansion')
     for (const [at, piece] of (isSplit ? text.split(/\s+/) : [text]).entries()) {
       if (at > 0) fields.push(undefined)
@@ -35,7 +38,7 @@ export async function expandHereDocument({ body, delimiter, operator }: HereDoc,
 
 async function expandParts(parts: readonly WordPart[], scope: Scope): Promise<string> {
   let text = ''
-  for (const part of parts) text += await expandPart(part, scope)
+  for (const part of parts) text = joinTexts(text, await expandPart(part, scope))
   return text
 }
 
