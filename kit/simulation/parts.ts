@@ -62,6 +62,8 @@ export interface ClusterOptions {
   readonly images?: Readonly<Record<string, PretendImage>>
   /** Runs the commands of containers, and exec probes in pretend images. Without it, they only pretend. */
   readonly containerShell?: ContainerShell
+  /** Which other images can be pulled. They run without doing anything. Default: all. */
+  readonly canPull?: (image: string) => boolean
   /** Puts something between the API server and etcd. */
   readonly wrapStore?: (store: KeyValueStore) => KeyValueStore
   /** By name: what the move `action` does. */
@@ -113,6 +115,7 @@ export class Parts {
     this.images = new Images({
       images: options.images ?? {},
       shell: options.containerShell,
+      canPull: options.canPull,
       objects: this.objects,
       createProcess: () => new Process(this.loop, this.logs.logOf('images')),
       clientFor: (process, name, identity) => this.linkFor(name, identity).clientFor(process),

@@ -1,15 +1,24 @@
 /** What the reader can do to each part of the picture. Together, these are all faults of the simulation. */
-import type { ApiObject, Service, Stored } from '#kit/api/objects.ts'
+import type { ApiObject, Pod, Service, Stored } from '#kit/api/objects.ts'
 import type { Move } from '#simulation/moves.ts'
-import type { OverviewComponent, OverviewNode } from '../picture/overview.ts'
+import type { Overview, OverviewComponent, OverviewNode } from '../picture/overview.ts'
 import type { Action } from './messages.ts'
 
 const FAULT_MS = 60_000
 
-const play = (label: string, move: Move): Action => ({ label, request: { do: 'play', move } })
+const play = (label: string, move: Move | Move[]): Action => ({ label, request: { do: 'play', move } })
 
-export function clusterActions(): Action[] {
+/** The two faults that show most come first, unless they are in force. */
+export function clusterActions({ nodes, pods, components }: Overview): Action[] {
+  const podsOn = ({ name }: OverviewNode) => pods.filter(({ node }) => node === name).length
+  const [busiest] = nodes.every(({ machine }) => machine === 'on')
+    ? nodes.toSorted((a, b) => podsOn(b) - podsOn(a))
+    : []
+  const members = components.filter(({ program, state }) => program === 'etcd' && state === 'running')
+  const stops = members.slice(1).map(({ name }): Move => ({ type: 'stop', component: name }))
   return [
+    ...(busiest ? [play(`Switch ${busiest.name} off`, { type: 'power-off', node: busiest.name })] : []),
+    ...(stops.length > 0 ? [play('Stop a majority of etcd', stops)] : []),
     play('End all faults', { type: 'heal' }),
     play('Crash all components', { type: 'crash', component: '*' }),
     ...networkActions('*'),
@@ -53,7 +62,8 @@ export function objectActions(object: Stored<ApiObject>, nodes: readonly Overvie
   const { namespace = '', name } = object.metadata
   // Some kinds allow any character in a name. Those must not reach the shell.
   if (!/^[\w.:-]+$/.test(name)) return []
-  const it = `${String(object.kind).toLowerCase()} ${name}${namespace && namespace !== 'default' ? ` -n ${namespace}` : ''}`
+  const flag = namespace && namespace !== 'default' ? ` -n ${namespace}` : ''
+  const it = `${String(object.kind).toLowerCase()} ${name}${flag}`
   const replicas = (object as { spec?: { replicas?: number } }).spec?.replicas
   const scale = (label: string, to: number) => ({ label, command: `kubectl scale ${it} --replicas=${to}` })
   return [
@@ -61,7 +71,7 @@ export function objectActions(object: Stored<ApiObject>, nodes: readonly Overvie
     ...(replicas === undefined
       ? []
       : [scale('One more', replicas + 1), ...(replicas > 0 ? [scale('One fewer', replicas - 1)] : [])]),
-    ...(object.kind === 'Pod'
+    ...(object.kind === 'Pod' && (object as Pod).status?.containerStatuses?.some(({ state }) => state?.running)
       ? [play('Crash its container', { type: 'exit-container', namespace, pod: name, exitCode: 1 })]
       : []),
     { label: 'Describe', command: `kubectl describe ${it}` },

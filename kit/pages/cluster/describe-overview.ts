@@ -1,12 +1,12 @@
 /** A simulated cluster as an overview. */
-import type { SimulatedCluster } from '#simulation/cluster.ts'
 import type { ComponentStatus } from '#simulation/component.ts'
 import { describeObjects } from '../picture/describe-objects.ts'
 import type { Overview, OverviewComponent, OverviewNode } from '../picture/overview.ts'
 import { componentStories } from '../picture/stories.ts'
+import type { ClusterState } from './past.ts'
 
 /** @param isSecret all machines and components look alive, and no taint catches the eye */
-export function describeOverview(cluster: SimulatedCluster, isSecret = false): Overview {
+export function describeOverview(cluster: ClusterState, isSecret = false): Overview {
   const { nodes, pods, objects } = describeObjects((resource) => cluster.list(resource))
   const waiting = pods.filter(({ node }) => !node).length
   const components = cluster.components.map((status): OverviewComponent => {
@@ -18,7 +18,7 @@ export function describeOverview(cluster: SimulatedCluster, isSecret = false): O
   return { components, nodes: shown, pods, objects }
 }
 
-function describeComponent(status: ComponentStatus, cluster: SimulatedCluster, waitingPods: number): OverviewComponent {
+function describeComponent(status: ComponentStatus, cluster: ClusterState, waitingPods: number): OverviewComponent {
   const { name, program, node, state } = status
   const known = { name, program, node, state }
   if (state !== 'running') return { ...known, says: state }
@@ -29,7 +29,7 @@ function describeComponent(status: ComponentStatus, cluster: SimulatedCluster, w
 }
 
 /** Each machine, also before it has registered, and each Node object, also without a machine. */
-function withMachines(nodes: readonly OverviewNode[], { nodes: machines }: SimulatedCluster): OverviewNode[] {
+function withMachines(nodes: readonly OverviewNode[], { nodes: machines }: ClusterState): OverviewNode[] {
   const names = new Set([...machines, ...nodes].map(({ name }) => name))
   return [...names].map((name) => ({
     ...(nodes.find((node) => node.name === name) ?? { name, status: 'not registered', taints: [] }),

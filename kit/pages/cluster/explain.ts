@@ -6,14 +6,15 @@ import { yamlText } from '#kit/yaml.ts'
 import { type Workloads, withDefaultSpread } from '#scheduler/given/default-spread.ts'
 import { createNodeInfo } from '#scheduler/given/node-info.ts'
 import { findFeasibleNodes, scoreNodes } from '#scheduler/scheduling-cycle.ts'
-import type { SimulatedCluster } from '#simulation/cluster.ts'
 import { type Explanation, explainOverview, type Verdict } from '../picture/explanation.ts'
 import { CLUSTER, nodeId, type Overview } from '../picture/overview.ts'
 import { kindStories } from '../picture/stories.ts'
 import { clusterActions, componentActions, nodeActions, objectActions } from './actions.ts'
-import type { Placement } from './chronicle.ts'
 import { describeOverview } from './describe-overview.ts'
+import type { Placement } from './mark-log.ts'
 import type { Action } from './messages.ts'
+import type { ClusterState } from './past.ts'
+import { ABOUT_IMAGES } from './registry.ts'
 import type { Session } from './session.ts'
 
 type Details = Partial<Explanation<Action>>
@@ -32,8 +33,8 @@ const FILTER_SYMBOLS: Readonly<Record<string, string>> = {
 }
 
 export function explain(id: string, session: Session): Explanation<Action> {
-  const { cluster, marks, isSecret } = session
-  const overview = describeOverview(cluster, isSecret)
+  const { state, marks, isSecret } = session
+  const overview = describeOverview(state, isSecret)
   const known = explainOverview(id, overview, marks)
   const [type, name = ''] = id.split('/')
   const mark = type === 'mark' ? known.chain.at(-1) : undefined
@@ -44,48 +45,61 @@ export function explain(id: string, session: Session): Explanation<Action> {
   // What is left, kubectl would show, too.
   if (isSecret) return { ...known, ...details, actions: details.actions?.filter((action) => 'command' in action) ?? [] }
   if (id === CLUSTER)
-    return { ...known, what: `${known.what} The buttons below act on all components.`, actions: clusterActions() }
-  return { ...known, ...(isObject ? details : componentDetails(name, overview, cluster)) }
+    return { ...known, what: `${known.what} The buttons below break the cluster.`, actions: clusterActions(overview) }
+  return { ...known, ...(isObject ? details : componentDetails(name, overview, session)) }
 }
 
-function componentDetails(name: string, { components }: Overview, cluster: SimulatedCluster): Details {
+function componentDetails(name: string, { components }: Overview, { state, cluster }: Session): Details {
   const component = components.find((each) => each.name === name || each.program === name)
   if (!component) return {}
-  const raft = component.state === 'running' ? cluster.raftStatus().get(component.name) : undefined
+  const raft = component.state === 'running' ? state.raftStatus().get(component.name) : undefined
+  const log = raft && `Its log has ${raft.lastIndex} entries, of which ${raft.commitIndex} are committed.`
   return {
-    ...(raft && {
-      now: `It is a ${component.says}. Its log has ${raft.lastIndex} entries, of which ${raft.commitIndex} are committed.`,
-    }),
+    ...(log && { now: `It is a ${component.says}. ${log}` }),
     actions: componentActions(component),
-    sources: [{ title: 'Log', text: cluster.logOf(component.name).slice(-LOG_LINES).join('\n') }],
+    sources: [
+      {
+        title: state === cluster ? 'Log' : 'Log, up to the present',
+        text: cluster.logOf(component.name).slice(-LOG_LINES).join('\n'),
+      },
+    ],
   }
 }
 
-function objectDetails(id: string, { nodes }: Overview, { cluster, chronicle, isSecret }: Session): Details {
+function objectDetails(id: string, { nodes, pods }: Overview, session: Session): Details {
+  const { state, isSecret } = session
   const [plural, namespace, name = ''] = id.split('/')
   const resource = Object.values(resources).find((each) => each.plural === plural)
-  const object = resource && cluster.get(resource, name, namespace)
+  const object = resource && state.get(resource, name, namespace)
   const text = object && yamlText({ ...object, metadata: { ...object.metadata, managedFields: undefined } })
   const sources = text ? [{ title: 'YAML', text }] : []
   const node = nodes.find((each) => nodeId(each.name) === id)
   if (node) return { sources, actions: nodeActions(node) }
   if (!object) return { what: 'This object does not exist.' }
-  const hasVerdicts = resource === resources.pods && !isSecret && !cluster.isSmall
+  const isExplainedPod = resource === resources.pods && !isSecret
+  const lacksImage = /ImagePull/.test(pods.find((pod) => pod.id === id)?.status ?? '')
   return {
     title: `${resource.kind} ${name}`,
     what: kindStories[resource.kind] ?? '',
     sources,
-    verdicts: hasVerdicts
-      ? verdictsOf(object as Stored<Pod>, chronicle.placements.get(id) ?? present(cluster), (kind) =>
-          cluster.list(kind),
-        )
-      : undefined,
     actions: objectActions(object, nodes),
+    ...(isExplainedPod && schedulingDetails(id, object as Stored<Pod>, session)),
+    ...(lacksImage && session.hasRegistry && { facts: [ABOUT_IMAGES] }),
   }
 }
 
-function present(cluster: SimulatedCluster): Placement {
-  return { nodes: cluster.list<Node>(resources.nodes), pods: cluster.list<Pod>(resources.pods) }
+function schedulingDetails(id: string, pod: Stored<Pod>, { state, markLog }: Session): Details {
+  const scheduler = state.components.find(({ program }) => program === 'kube-scheduler')
+  const hasNode = Boolean(pod.spec?.nodeName)
+  if (!hasNode && scheduler && scheduler.state !== 'running') {
+    return { now: `It has no node, because the scheduler is ${scheduler.state}.` }
+  }
+  if (state.isSmall) return {}
+  return { verdicts: verdictsOf(pod, (hasNode && markLog.placements.get(id)) || placementNow(state)) }
+}
+
+function placementNow(state: ClusterState): Placement {
+  return { nodes: state.list<Node>(resources.nodes), pods: state.list<Pod>(resources.pods) }
 }
 
 /** The scheduler's filters and scores run once more, on the cluster as it was when the pod got its node. */

@@ -9,6 +9,8 @@ export interface Moment {
   readonly moves: readonly Move[]
   /** Whether it is the small Kubernetes. */
   readonly small?: boolean | undefined
+  /** Whether only the images of `registry.ts` can be pulled. Without it, every image runs. */
+  readonly hasRegistry?: boolean | undefined
   /** Of the journal after these moves. */
   readonly digest?: string | undefined
 }
@@ -24,7 +26,8 @@ export interface ClusterToRun {
   readonly nodes?: number | undefined
   /** The six components that learners write whole. */
   readonly small?: boolean | undefined
-  /** Instead of a plain cluster: a module that exports `createScenario` (see `scenario.ts`), and the script that has it. */
+  readonly hasRegistry?: Moment['hasRegistry']
+  /** For another cluster: a module that exports `createScenario` (see `scenario.ts`), and the script that has it. */
   readonly scenario?: { readonly chunk: string; readonly module: string; readonly input: unknown } | undefined
   /** The path of a manifest that runs when the page first shows the cluster. */
   readonly opening?: string | undefined
@@ -40,10 +43,11 @@ export type ClusterRequest =
   | { readonly do: 'next-write' }
   /** Without a time: to the write before the last one. */
   | { readonly do: 'rewind'; readonly toMs?: number }
-  | { readonly do: 'play'; readonly move: Move }
+  | { readonly do: 'play'; readonly move: Move | readonly Move[] }
   | { readonly do: 'explain'; readonly id: string }
   | { readonly do: 'moment' }
-  | { readonly do: 'run'; readonly script: string }
+  | { readonly do: 'moment-to-save' }
+  | { readonly do: 'run'; readonly script: string; readonly history?: readonly string[] }
   | { readonly do: 'interrupt' }
   | { readonly do: 'complete'; readonly line: string }
   /** The answer to the sign `edit`. Without a text, the edit is cancelled. */

@@ -26,7 +26,8 @@ it.each([
   ['a negative time', [{ type: 'wait', ms: -1 }], 'Move 1'],
   ['too much time', Array(4).fill({ type: 'wait', ms: 3_600_000 }), '3 hours'],
   ['too many moves', Array(2_001).fill({ type: 'heal' }), '2000 moves'],
-  ['too many bytes', ['x'.repeat(600_000)], 'cannot be read'],
+  ['too many bytes', ['x'.repeat(600_000)], '500 kB'],
+  ['a very deep body', [JSON.parse('['.repeat(1_500) + ']'.repeat(1_500))], '1000 levels'],
   ['no list of moves', 'heal', 'no seed and moves'],
 ])('refuses a link with %s', async (_what, moves, words) => {
   await expect(momentIn(await linkWith(moves))).rejects.toThrow(words)

@@ -1,6 +1,6 @@
 /**
- * A moment in a link: `index.html#moment=<packed JSON>`. A link comes from anybody, so each move is checked, and their number and time are
- * bounded. It contains no code: the solutions play it.
+ * A moment in a link: `#moment=<packed JSON>`. A link comes from anybody, so each move is checked, and their number and
+ * time are bounded. It contains no code: the solutions play it.
  */
 import type { Move } from '#simulation/moves.ts'
 import { packText, unpackText } from '../linker/chunk.ts'
@@ -9,8 +9,11 @@ import type { Moment } from './messages.ts'
 export const MOMENT = '#moment='
 const MAX_BYTES = 500_000
 const MAX_MOVES = 2_000
+/** No manifest has so many levels. Copying a much deeper value would overflow the stack. */
+const MAX_DEPTH = 1_000
 const MAX_HOURS = 3
 const MAX_MS = MAX_HOURS * 3_600_000
+const TOO_LARGE = `A link has room for ${MAX_BYTES / 1000} kB of moves.`
 
 type ValueCheck = (value: unknown) => boolean
 type Fields = Readonly<Record<string, ValueCheck>>
@@ -71,11 +74,18 @@ const FIELDS: Readonly<Record<Move['type'], Fields>> = {
   heal: {},
 }
 
+const MOMENT_FIELDS: Fields = {
+  seed: Number.isSafeInteger,
+  moves: Array.isArray,
+  small: optional(boolean),
+  hasRegistry: optional(boolean),
+  digest: optional(text),
+}
+
 /** The part of an address from "#". Rejects if the reader of the link would refuse it. */
 export async function hashOf(moment: Moment): Promise<string> {
   const json = JSON.stringify(moment)
-  if (new TextEncoder().encode(json).length > MAX_BYTES)
-    throw new RangeError(`A link has room for ${MAX_BYTES / 1000} kB of moves.`)
+  if (new TextEncoder().encode(json).length > MAX_BYTES) throw new RangeError(TOO_LARGE)
   parseMoment(json)
   return MOMENT + encodeURIComponent(await packText(json))
 }
@@ -86,18 +96,23 @@ export async function momentIn(hash: string): Promise<Moment> {
   try {
     json = await unpackText(decodeURIComponent(hash.slice(MOMENT.length)), MAX_BYTES)
     JSON.parse(json)
-  } catch {
+  } catch (error) {
+    if (error instanceof RangeError) throw new RangeError(TOO_LARGE)
     throw new Error('The link cannot be read. Was the whole link copied?')
   }
   return parseMoment(json)
 }
 
-function parseMoment(json: string): Moment {
+/** Throws with a sentence for the reader. */
+export function parseMoment(json: string): Moment {
   const moment = JSON.parse(json) as Moment
-  if (
-    !has({ seed: Number.isSafeInteger, moves: Array.isArray, small: optional(boolean), digest: optional(text) })(moment)
-  )
-    throw new TypeError('The link has no seed and moves.')
+  if (!has(MOMENT_FIELDS)(moment)) {
+    const hasBoth = isRecord(moment) && Number.isSafeInteger(moment.seed) && Array.isArray(moment.moves)
+    throw new TypeError(
+      hasBoth ? 'The link has a field that this page cannot read.' : 'The link has no seed and moves.',
+    )
+  }
+  if (isDeeperThan(MAX_DEPTH, moment)) throw new RangeError(`A link has room for ${MAX_DEPTH} levels of nesting.`)
   if (moment.moves.length > MAX_MOVES) throw new RangeError(`A link has room for ${MAX_MOVES} moves.`)
   const wrong = moment.moves.findIndex((move) => !isMove(move))
   if (wrong >= 0) throw new TypeError(`Move ${wrong + 1} of the link is not valid.`)
@@ -109,4 +124,9 @@ function parseMoment(json: string): Moment {
 function isMove(move: unknown): boolean {
   if (!isRecord(move) || typeof move.type !== 'string' || !Object.hasOwn(FIELDS, move.type)) return false
   return has({ type: text, ...FIELDS[move.type as Move['type']] })(move)
+}
+
+function isDeeperThan(levels: number, value: unknown): boolean {
+  if (typeof value !== 'object' || value === null) return false
+  return levels === 0 || Object.values(value).some((item) => isDeeperThan(levels - 1, item))
 }

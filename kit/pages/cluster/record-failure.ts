@@ -6,8 +6,8 @@ import { escapeHtml } from '../escape-html.ts'
 import type { Overview } from '../picture/overview.ts'
 import { type Recording, withoutRepeats } from '../picture/recording.ts'
 import { renderRecording } from '../picture/render-page.ts'
-import { Chronicle } from './chronicle.ts'
 import { describeOverview } from './describe-overview.ts'
+import { MarkLog } from './mark-log.ts'
 import { problemOf } from './problems.ts'
 
 export interface Failure {
@@ -37,13 +37,13 @@ export async function failurePage(cluster: SimulatedCluster, failure: Failure): 
 }
 
 async function recordFailure(cluster: SimulatedCluster, { moves, violation }: Failure): Promise<Recording> {
-  const chronicle = new Chronicle(cluster)
+  const markLog = new MarkLog(cluster)
   const overviews: Overview[] = []
   let count = 0
   let isOver = false
   function note(): void {
-    if (isOver || count === chronicle.count) return
-    for (const overview = describeOverview(cluster); count < chronicle.count; count++) overviews.push(overview)
+    if (isOver || count === markLog.count) return
+    for (const overview = describeOverview(cluster); count < markLog.count; count++) overviews.push(overview)
     overviews.splice(0, overviews.length - KEPT_MARKS)
   }
   cluster.journal.onWrite(({ revision, atMs }) => {
@@ -56,12 +56,12 @@ async function recordFailure(cluster: SimulatedCluster, { moves, violation }: Fa
     if (isOver || cluster.elapsedMs > violation.atMs) break
     if (move.type === 'wait') await cluster.runUntil(() => isOver, move.ms)
     else await cluster.play(move)
-    chronicle.update()
+    markLog.update()
     note()
   }
-  const marks = chronicle.marks
+  const marks = markLog.marks
     .filter(({ number }) => number < count)
     .slice(-KEPT_MARKS)
     .map((mark) => ({ ...mark, time: inSeconds(mark.atMs) }))
-  return { marks, overviews: withoutRepeats(overviews), outages: chronicle.outages, problem: problemOf(violation) }
+  return { marks, overviews: withoutRepeats(overviews), outages: markLog.outages, problem: problemOf(violation) }
 }

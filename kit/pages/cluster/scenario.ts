@@ -1,6 +1,6 @@
 /**
- * What a page's cluster is before the reader's first move. The front page has a plain one. Another page, such as an incident, names a
- * module in `ClusterToRun.scenario`, which exports `createScenario`. It runs in the Worker.
+ * What a page's cluster is before the reader's first move. The playground has a plain one. Another page, such as an
+ * incident, names a module in `ClusterToRun.scenario`, which exports `createScenario`. It runs in the Worker.
  */
 import type { SimulatedCluster } from '#simulation/cluster.ts'
 import type { Command } from '#simulation/terminal/terminal.ts'
@@ -9,10 +9,12 @@ import type { Command } from '#simulation/terminal/terminal.ts'
 export type CreateScenario<Input> = (input: Input, tell: (news: unknown) => void) => Scenario
 
 export interface Scenario {
-  /** Called for each start, and each time that the reader goes back. The same seed must give the same cluster. */
+  /** Called for each start, and for each replay. The same seed must give the same cluster. */
   create(seed: number): Promise<SimulatedCluster>
   /** Its moves are in the timeline, but they are not the reader's: a moment has only the later ones. */
   setUp?(cluster: SimulatedCluster): Promise<void>
+  /** Whether its cluster has the images of `registry.ts`, and no others. */
+  readonly hasRegistry?: boolean | undefined
   /** In which the terminal's kubectl begins. */
   readonly namespace?: string
   /** More files for the terminal, by path. */

@@ -4,6 +4,7 @@ import { resources } from '#kit/api/resources.ts'
 import { describeError } from '#kit/contracts/log.ts'
 import { applyManifest } from '#simulation/apply-manifest.ts'
 import { createCluster, type SimulatedCluster } from '#simulation/cluster.ts'
+import type { Io } from '#simulation/terminal/program.ts'
 import { createTerminal, type Terminal } from '#simulation/terminal/terminal.ts'
 import type { Host } from '../linker/program.ts'
 import { conditionOf } from '../picture/describe-objects.ts'
@@ -12,6 +13,7 @@ import { explain } from './explain.ts'
 import type { ClusterRequest, ClusterSign, ClusterToRun, Frame, Moment } from './messages.ts'
 import { Player } from './player.ts'
 import { problemOfError } from './problems.ts'
+import { REGISTRY } from './registry.ts'
 import { requestService } from './request-service.ts'
 import type { Scenario } from './scenario.ts'
 import { Session } from './session.ts'
@@ -21,6 +23,8 @@ const LIMITS = { journalLimit: 1_000, watchHistory: 300 }
 const OPENING_MS = 5_000
 /** A command that waits looks so often whether its time has passed. */
 const POLL_MS = 20
+/** A recorded state cannot answer these requests. If the reader looks at the past, the cluster must go back first. */
+const NEED_CLUSTER: readonly ClusterRequest['do'][] = ['play', 'run', 'request', 'moment', 'scenario']
 const OTHER_STATE = {
   title: 'This is not the state that was shared',
   text: 'The link was made with other code, or with another version of this site. Its moves were played all the same.',
@@ -37,6 +41,7 @@ export async function serveCluster(
   let terminal: Terminal
   /** The first promise that was rejected and never handled. */
   let rejected: Problem | undefined
+  let history: readonly string[] = []
   let command = new AbortController()
   let finishEdit: (text: string | undefined) => void = () => {}
 
@@ -45,27 +50,32 @@ export async function serveCluster(
     say({ frame: { ...frame, problems: [...shown, ...frame.problems] } })
   }
 
-  async function begin(story: Moment | undefined, untilMs = Number.POSITIVE_INFINITY): Promise<void> {
-    const session = await Session.start(scenario, story ?? { seed, moves: [] }, Object.keys(files).length > 0)
+  async function begin(
+    played: Moment | undefined,
+    untilMs = Number.POSITIVE_INFINITY,
+    speed = played ? 0 : 1,
+  ): Promise<void> {
+    const session = await Session.start(scenario, played ?? { seed, moves: [] }, Object.keys(files).length > 0)
     const { cluster } = session
-    player = new Player(session, { speed: story ? 0 : 1, isWatched, send })
+    player = new Player(session, { speed, isWatched, send })
     try {
-      if (story) await session.replay(untilMs, (replayedMs) => say({ replayedMs }))
+      if (played) await session.replay(untilMs, (replayedMs) => say({ replayedMs }))
       else if (opening) await open(cluster, manifests[opening]!)
-      if (story?.digest && story.digest !== cluster.journal.digest) player.notice = OTHER_STATE
+      if (played?.digest && played.digest !== cluster.journal.digest) player.notice = OTHER_STATE
     } catch (error) {
       player.notice = {
-        title: story ? 'The replay has ended early' : `${opening} was not applied`,
+        title: played ? 'The replay has ended early' : `${opening} was not applied`,
         text: describeError(error),
       }
     }
     terminal = createTerminal({
       cluster,
-      files: { ...manifests, ...scenario.files },
-      commands: scenario.commands?.(cluster),
+      files: { ...byFileName(manifests, cluster.isSmall), ...manifests, ...scenario.files },
+      commands: { history: (_words, io) => printHistory(history, io), ...scenario.commands?.(cluster) },
       ...(scenario.namespace && { namespace: scenario.namespace }),
       async sleep(ms) {
-        const [untilMs, { signal }] = [cluster.elapsedMs + ms, command]
+        const untilMs = cluster.elapsedMs + ms
+        const { signal } = command
         while (cluster.elapsedMs < untilMs && !signal.aborted)
           await new Promise((resolve) => setTimeout(resolve, POLL_MS))
       },
@@ -78,39 +88,44 @@ export async function serveCluster(
     void player.play()
   }
 
-  function rewind(toMs: number | undefined): Promise<void> {
-    const { story, marks } = player.session
-    const times = marks.filter(({ kind }) => kind !== 'minor').map(({ atMs }) => atMs)
+  function goBack(toMs: number): Promise<void> {
     command.abort()
+    if (!player.lookBack(toMs)) ready = replayUntil(toMs, 0)
+    return ready
+  }
+
+  function replayUntil(untilMs: number, speed: number): Promise<void> {
     player.stop()
     rejected = undefined
-    return begin(story, toMs ?? times.findLast((atMs) => atMs < times.at(-1)!) ?? 0)
+    say({ replayedMs: 0 })
+    return begin(player.session.withFuture, untilMs, speed)
   }
 
   function answer(request: ClusterRequest): unknown {
-    const { cluster, chronicle } = player.session
+    const { cluster } = player.session
     switch (request.do) {
       case 'pace':
-        player.speed = request.speed
-        return undefined
+        return player.setSpeed(request.speed)
       case 'next-write':
         return player.seekNextWrite()
       case 'rewind':
-        ready = rewind(request.toMs)
-        return ready
+        return goBack(request.toMs ?? player.session.previousMs)
       case 'play':
-        return cluster.play(request.move).then(() => chronicle.update())
+        return player.session.play([request.move].flat())
       case 'explain':
         return explain(request.id, player.session)
       case 'moment':
         // Between two moves, so that the digest belongs to them.
         return cluster.run(0).then(() => player.session.moment)
+      case 'moment-to-save':
+        return cluster.run(0).then(() => player.session.momentToSave)
       case 'scenario':
         return scenario.answer?.(request.request, cluster)
       case 'request':
         return requestService(cluster, request)
       case 'run':
         command = new AbortController()
+        history = request.history ?? []
         return terminal.run(request.script, {
           signal: command.signal,
           write: (output, stream) => say({ output, stream }),
@@ -131,15 +146,26 @@ export async function serveCluster(
   })
   let ready = begin(moment)
   host.listen(async (request: ClusterRequest) => {
-    // A request before this one may have begun another rewind.
-    for (let awaited: unknown; awaited !== ready; await awaited) awaited = ready
+    for (;;) {
+      const awaited = ready
+      await awaited
+      // A request before this one may have begun another replay.
+      if (awaited !== ready) continue
+      const { pastMs } = player.session
+      if (pastMs === undefined || !NEED_CLUSTER.includes(request.do)) break
+      ready = replayUntil(pastMs, player.speed)
+    }
     return answer(request)
   })
   await ready
 }
 
-export function plainScenario({ nodes, small }: Pick<ClusterToRun, 'nodes' | 'small'>): Scenario {
-  return { create: (seed) => createCluster({ seed, nodes, small, etcd: 'raft', ...LIMITS }) }
+export function plainScenario(options: Pick<ClusterToRun, 'nodes' | 'small' | 'hasRegistry'>): Scenario {
+  const { nodes, small, hasRegistry } = options
+  return {
+    hasRegistry,
+    create: (seed) => createCluster({ seed, nodes, small, etcd: 'raft', ...LIMITS, ...(hasRegistry && REGISTRY) }),
+  }
 }
 
 async function open(cluster: SimulatedCluster, manifest: string): Promise<void> {
@@ -148,4 +174,15 @@ async function open(cluster: SimulatedCluster, manifest: string): Promise<void> 
   const isReady = (pod: Pod) => conditionOf(pod, 'Ready') === 'True'
   await cluster.runUntil(() => cluster.list<Pod>(resources.pods).every(isReady), OPENING_MS)
   await cluster.run(500)
+}
+
+/** The examples for a cluster of this size, by the names that the page's menu shows. */
+function byFileName(manifests: ClusterToRun['manifests'], isSmall: boolean): Record<string, string> {
+  const examples = Object.entries(manifests).filter(([path]) => path.includes('/small/') === isSmall)
+  return Object.fromEntries(examples.map(([path, text]) => [path.split('/').at(-1)!, text]))
+}
+
+function printHistory(history: readonly string[], io: Io): number {
+  io.out(history.map((script, at) => `${String(at + 1).padStart(5)}  ${script}\n`).join(''))
+  return 0
 }

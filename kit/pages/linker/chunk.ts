@@ -8,7 +8,7 @@ export async function unpackChunk(packed: string): Promise<ReadonlyMap<string, s
   return new Map(Object.entries(JSON.parse(await unpackText(packed)) as Record<string, string>))
 }
 
-/** Rejects as soon as the text is longer than `maxBytes`. */
+/** Rejects with a RangeError as soon as the text is longer than `maxBytes`. */
 export async function unpackText(packed: string, maxBytes = Number.POSITIVE_INFINITY): Promise<string> {
   const bytes = Uint8Array.from(atob(packed), (character) => character.charCodeAt(0))
   let size = 0
@@ -20,7 +20,11 @@ export async function unpackText(packed: string, maxBytes = Number.POSITIVE_INFI
     },
   })
   // Not a Blob: WebKit cannot read one in the Worker of a page that was opened as a file.
-  return new Response(new Response(bytes).body!.pipeThrough(new DecompressionStream('gzip')).pipeThrough(limit)).text()
+  const stream = new Response(bytes).body!.pipeThrough(new DecompressionStream('gzip')).pipeThrough(limit)
+  return new Response(stream).text().catch((error: unknown) => {
+    // Browsers replace the error of a stream by one of their own.
+    throw size > maxBytes ? new RangeError(`The text is longer than ${maxBytes} bytes.`) : error
+  })
 }
 
 /** For the browser; a build uses zlib. */

@@ -19,11 +19,13 @@ ${labs.map(({ file, title }) => `<li><a href="${file}">${escapeHtml(title)}</a><
   const screen = screenMarkup({
     script: 'live-cluster.js',
     side: { label: 'Tour', html: welcome },
-    controls: `<select id="size" aria-label="Which Kubernetes runs"><option value="full">Full size</option><option value="small">Small</option></select>
-<select id="whose-code" aria-label="Which code runs"><option value="solutions">Solutions</option><option value="mine">My code</option></select>
-<button type="button" data-choose="cluster">Break it</button>`,
-    timelineControls:
-      '<span id="shared" role="status"></span><button type="button" id="share">Copy a link to this moment</button>',
+    controls: `<button type="button" id="start-tour">Tour</button>
+<label>Size <select id="size"><option value="full">Full</option><option value="small">Small</option></select></label>
+<label>Code <select id="whose-code"><option value="solutions">Solutions</option><option value="mine">Mine</option></select></label>
+<button type="button" id="break-it">Break it</button>`,
+    timelineControls: `<span id="shared" role="status"></span>
+<button type="button" id="share">Copy a link to this moment</button>
+<button type="button" id="new-cluster">New cluster</button>`,
     terminalControls:
       '<select id="manifests" aria-label="Apply an example"><option value="">Apply an example</option></select>',
     notices: `<div id="linked" role="status"></div>

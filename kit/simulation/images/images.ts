@@ -19,6 +19,8 @@ export interface ImagesOptions {
   /** By name and tag. */
   readonly images: Readonly<Record<string, PretendImage>>
   readonly shell: ContainerShell | undefined
+  /** Asked for the other images. */
+  readonly canPull?: ((image: string) => boolean) | undefined
   readonly objects: ObjectSource
   createProcess(): Process
   clientFor(process: Process, name: string, identity: Identity): ApiClient
@@ -38,6 +40,7 @@ export class Images implements ImageBehaviour {
   }
 
   lacks(image: string): boolean {
+    if (!this.#images.has(image) && this.#options.canPull?.(image) === false) return true
     return !this.#images.has(image) && [...this.#images.keys()].some((known) => withoutTag(known) === withoutTag(image))
   }
 

@@ -1,32 +1,37 @@
 /**
- * The script of the front page. The address says how the cluster starts:
+ * The script of the playground. After a reload, the cluster continues. Otherwise, the address says how it starts:
  *
  *   (nothing)         the solutions, with an example that runs
  *   #etcd             the same, with a component chosen
  *   #small            the small Kubernetes
  *   #run              the reader's own code
+ *   #run-small        the reader's own whole components, in the small Kubernetes
  *   #run=<files>      the solutions. The code of the link runs only after a click, and can be read before
  *   #moment=<moves>   the solutions, played up to a shared moment
  *   #type=<commands>  an empty cluster, with commands at the prompt that wait for Enter
  */
 import { isSmallFile, type Texts } from '../../editor/lab-data.ts'
 import { writtenTexts } from '../../editor/page/saved-work.ts'
-import { asksForCluster, clusterTextsInLink, UNREADABLE_LINK } from '../../editor/page/share.ts'
+import { asksForCluster, asksForSmallCluster, clusterTextsInLink, UNREADABLE_LINK } from '../../editor/page/share.ts'
 import { updateWork } from '../../editor/page/update-work.ts'
 import { html } from '../../elements.ts'
+import type { Explanation } from '../../picture/explanation.ts'
 import { CLUSTER, componentId } from '../../picture/overview.ts'
 import { part } from '../../picture/page/view.ts'
 import { componentStories } from '../../picture/stories.ts'
-import type { ClusterToRun, Moment } from '../messages.ts'
+import type { Action, ClusterToRun, Frame, Moment } from '../messages.ts'
 import { hashOf, MOMENT, momentIn } from '../moment-link.ts'
 import { manifestPaths } from './connection.ts'
+import { forgetCluster, saveCluster, savedCluster } from './saved-cluster.ts'
 import { Screen } from './screen.ts'
 import { Tour } from './tour.ts'
 
 const OPENINGS: Texts = { full: 'kit/examples/hello.yaml', small: 'kit/examples/small/web.yaml' }
 const ABOUT_SMALL =
-  'This is the small Kubernetes: six components that you can write whole. It has pods, ReplicaSets and Services, but no Deployments and no DNS.'
+  'This is the small Kubernetes: six components that you can write whole. ' +
+  'It has pods, ReplicaSets and Services, but no Deployments and no DNS.'
 const TYPE = '#type='
+const YOUR_CODE = 'Your code'
 
 const size = part('size') as HTMLSelectElement
 const whoseCode = part('whose-code') as HTMLSelectElement
@@ -42,10 +47,16 @@ const tour: Tour = new Tour(part('side'), {
     if (!isReadyForTour || screen.isTouched) start({})
   },
 })
-const screen = new Screen({ side: tour, onFrame: ({ overview }) => overview && tour.showOverview(overview) })
+const screen = new Screen({ side: tour, onFrame })
+
+function onFrame(frame: Frame): void {
+  if (frame.overview) tour.showOverview(frame.overview)
+  // The code of a link never runs without a click, so its cluster is not saved.
+  if (running.whose === YOUR_CODE) void saveCluster(screen, frame, whoseCode.value === 'mine')
+}
 
 /** The cluster has the size that the page shows. Of the files, it gets those that belong to this size. */
-function start(written: Texts, how?: Pick<ClusterToRun, 'moment'>, whose = 'Your code'): void {
+function start(written: Texts, how?: Pick<ClusterToRun, 'moment'>, whose = YOUR_CODE): void {
   const small = size.value === 'small'
   const files = Object.fromEntries(Object.entries(written).filter(([path]) => isSmallFile(path) === small))
   const names = Object.keys(files).map((path) => path.replace(/^labs\/0?(\d+)[^/]*\/src\//, 'lab $1, '))
@@ -64,7 +75,9 @@ function start(written: Texts, how?: Pick<ClusterToRun, 'moment'>, whose = 'Your
   const examples = manifestPaths.filter((path) => path.includes('/small/') === small && !path.includes('/operator/'))
   const options = examples.map((path) => html('option', { value: path }, path.split('/').at(-1)!))
   manifests.replaceChildren(manifests.options[0]!, ...options)
-  screen.start({ files, small, ...(how ?? { opening: OPENINGS[size.value] }) })
+  if (!how?.moment) forgetCluster()
+  const hasRegistry = how?.moment ? how.moment.hasRegistry : true
+  screen.start({ files, small, hasRegistry, ...(how ?? { opening: OPENINGS[size.value] }) })
 }
 
 /** Code that is all in small components can only run in the small Kubernetes. */
@@ -72,6 +85,11 @@ function startWith(files: Texts, whose?: string): void {
   const paths = Object.keys(files)
   if (paths.length > 0 && paths.every(isSmallFile)) size.value = 'small'
   start(files, undefined, whose)
+}
+
+function startAgain(): void {
+  tour.leave()
+  start(running.written, undefined, running.whose)
 }
 
 async function startOwnCode(): Promise<void> {
@@ -121,9 +139,36 @@ async function share(): Promise<void> {
   }
 }
 
+/** Plays the first fault of the list, if it is one of the two that show most. Then it shows the list. */
+async function breakCluster(): Promise<void> {
+  const [first] = (await screen.ask<Explanation<Action>>({ do: 'explain', id: CLUSTER })).actions
+  if (first && /^(Switch|Stop) /.test(first.label)) await screen.act(first)
+  screen.choose(CLUSTER)
+}
+
+/** Continues the cluster that ran before a reload. Without one, it follows the address. */
+async function begin(): Promise<void> {
+  try {
+    const saved = savedCluster()
+    if (!saved) return await followAddress()
+    const { moment, speed, hasOwnCode } = saved
+    if (hasOwnCode) await updateWork()
+    size.value = moment.small ? 'small' : 'full'
+    start(hasOwnCode ? writtenTexts() : {}, { moment })
+    // A cluster that has ended says so in its own place.
+    screen.ask({ do: 'pace', speed }).catch(() => {})
+    screen.terminal.print('The cluster continues from before the reload. "New cluster" starts again.\n', 'note')
+    if (location.hash.startsWith('#run=')) await followAddress()
+  } catch (error) {
+    await followAddress()
+    say(`This is a new cluster. The earlier one is kept like a link, and cannot be played. ${(error as Error).message}`)
+  }
+}
+
 async function followAddress(): Promise<void> {
   const { hash } = location
   try {
+    if (asksForSmallCluster()) size.value = 'small'
     if (asksForCluster()) return await startOwnCode()
     if (hash.startsWith(MOMENT)) {
       const moment = await momentIn(hash)
@@ -155,10 +200,13 @@ whoseCode.addEventListener('change', () => {
   if (whoseCode.value === 'mine') void startOwnCode()
   else start({})
 })
-size.addEventListener('change', () => {
-  tour.leave()
-  start(running.written, undefined, running.whose)
+size.addEventListener('change', startAgain)
+part('new-cluster').addEventListener('click', startAgain)
+part('start-tour').addEventListener('click', () => {
+  screen.showSide()
+  tour.begin()
 })
+part('break-it').addEventListener('click', () => breakCluster().catch(() => {}))
 part('share').addEventListener('click', share)
 part('stop-cluster').addEventListener('click', () => screen.stop())
 screen.terminal.print(
@@ -166,4 +214,4 @@ screen.terminal.print(
   'note',
 )
 addEventListener('hashchange', followAddress)
-void followAddress()
+void begin()

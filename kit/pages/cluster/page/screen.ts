@@ -1,4 +1,7 @@
-/** The screen of a simulated cluster: the view, the buttons for its time, and a terminal. The markup is in `../screen-markup.ts`. */
+/**
+ * The screen of a simulated cluster: the view, the buttons for its time, and a terminal. The markup is in
+ * `../screen-markup.ts`.
+ */
 import { html } from '../../elements.ts'
 import type { Explanation } from '../../picture/explanation.ts'
 import { clockTime, componentId, type Mark } from '../../picture/overview.ts'
@@ -59,17 +62,21 @@ export class Screen {
   }
 
   stop(): void {
-    this.#connection?.end('The cluster is stopped. Reload the page to start a new one.')
+    this.#connection?.end('The cluster is stopped. Press "New cluster" to start another one.')
   }
 
   ask<Answer = void>(request: ClusterRequest): Promise<Answer> {
     if (['play', 'run', 'rewind'].includes(request.do)) this.isTouched = true
-    if (request.do === 'rewind') this.#toolbar.say('going back')
     return this.#connection?.ask<Answer>(request) ?? Promise.reject(new Error('The cluster has not started yet.'))
   }
 
   choose(id: string): void {
     this.#view.choose(id)
+  }
+
+  showSide(): void {
+    this.#view.panes.reveal(part('side'))
+    this.#view.showSide()
   }
 
   /** Resolves with what there is to say about the result. */
@@ -109,10 +116,11 @@ export class Screen {
       this.#marks = [...(isFirst ? [] : this.#marks), ...marks].slice(-KEPT_MARKS)
       this.#outages = JSON.stringify(outages)
       view.timeline.show({ marks: this.#marks, outages, components: this.#components })
-      view.picture.showMarks(isFirst ? marks.filter(({ kind }) => kind !== 'minor').slice(-1) : marks, frame.showMs)
+      const news = isFirst ? marks.filter(({ kind }) => kind !== 'minor').slice(-1) : marks
+      view.picture.showMarks(news, frame.showMs, true)
     }
     if (speed === 1 && !isFirst) for (const component of heartbeats) view.picture.showHeartbeat(component)
-    if (speed > 0 || marks.length > 0 || overview || !view.isExplaining) view.refresh()
+    if (speed > 0 || isFirst || marks.length > 0 || overview || !view.isExplaining) view.refresh()
     this.#options.onFrame?.(frame)
   }
 }

@@ -1,16 +1,21 @@
 /**
  * The screen and the keyboard of a terminal. The commands run in the Worker.
  *
- * Enter runs what was typed, or begins a new line inside a here-document. The arrows go through the history, Tab completes, Ctrl-C
- * interrupts, and Ctrl-L clears. Tab in an empty prompt, and Shift-Tab, leave the terminal.
+ * Enter runs what was typed, or begins a new line inside a here-document. The arrows go through the history, and Ctrl-R
+ * searches it. Tab completes, Ctrl-C interrupts, Ctrl-U deletes up to the cursor, and Ctrl-L clears. Tab in an empty
+ * prompt, and Shift-Tab, leave the terminal.
  */
 import { isComplete } from '#simulation/terminal/shell/parse.ts'
 import { html } from '../../elements.ts'
 import type { ClusterRequest, ClusterSign } from '../messages.ts'
+import { readFromTab, storeInTab } from './tab-storage.ts'
 
 type Ask = <Answer = void>(request: ClusterRequest) => Promise<Answer>
 
 const KEPT_CHARACTERS = 200_000
+/** Each piece of output is an element, and a page with very many of them gets slow. */
+const KEPT_PIECES = 2_000
+const KEPT_COMMANDS = 200
 
 export class TerminalView {
   readonly #ask: Ask
@@ -26,11 +31,13 @@ export class TerminalView {
     autocorrect: 'off',
     enterkeyhint: 'send',
   }) as HTMLTextAreaElement
-  readonly #history: string[] = []
+  readonly #history = storedHistory()
   /** The place in the history. Its length is the line that is being typed. */
-  #place = 0
+  #place = this.#history.length
   #draft = ''
   #characters = 0
+  /** Whether the next frame of the browser scrolls to the end. It is undefined until something is printed. */
+  #scrollsToEnd: boolean | undefined
   #last: Promise<unknown> = Promise.resolve()
 
   constructor(root: HTMLElement, ask: Ask) {
@@ -62,14 +69,28 @@ export class TerminalView {
   }
 
   print(text: string, style: 'stdout' | 'stderr' | 'command' | 'note'): void {
-    const { scrollTop, clientHeight, scrollHeight } = this.#root
+    this.#followOutput(style === 'command')
+    const output = this.#output
     const kept = text.slice(-KEPT_CHARACTERS)
-    this.#output.append(html('span', { class: style }, kept))
+    output.append(html('span', { class: style }, kept))
     this.#characters += kept.length
-    for (; this.#characters > KEPT_CHARACTERS; this.#output.firstChild!.remove())
-      this.#characters -= this.#output.firstChild!.textContent!.length
-    if (style === 'command' || scrollTop + clientHeight >= scrollHeight - 40)
-      this.#root.scrollTo(0, this.#root.scrollHeight)
+    while (this.#characters > KEPT_CHARACTERS || output.childNodes.length > KEPT_PIECES) {
+      this.#characters -= output.firstChild!.textContent!.length
+      output.firstChild!.remove()
+    }
+  }
+
+  /** Keeps the end in view, unless the reader has scrolled up. Measuring is slow, so it is done once for each frame. */
+  #followOutput(isForced: boolean): void {
+    if (this.#scrollsToEnd === undefined) {
+      const { scrollTop, clientHeight, scrollHeight } = this.#root
+      this.#scrollsToEnd = scrollTop + clientHeight >= scrollHeight - 40
+      requestAnimationFrame(() => {
+        if (this.#scrollsToEnd) this.#root.scrollTo(0, this.#root.scrollHeight)
+        this.#scrollsToEnd = undefined
+      })
+    }
+    this.#scrollsToEnd ||= isForced
   }
 
   onSign(sign: ClusterSign): void {
@@ -79,12 +100,14 @@ export class TerminalView {
 
   #enqueue(script: string): Promise<number> {
     if (script.trim() && script !== this.#history.at(-1)) this.#history.push(script)
+    this.#history.splice(0, this.#history.length - KEPT_COMMANDS)
+    storeInTab('history', this.#history)
     this.#place = this.#history.length
     const result = this.#last.then(async () => {
       this.print(`${script.trimEnd()}\n`, 'command')
       this.#root.classList.add('busy')
       try {
-        return await this.#ask<number>({ do: 'run', script })
+        return await this.#ask<number>({ do: 'run', script, history: this.#history })
       } catch (error) {
         this.print(`${(error as Error).message}\n`, 'stderr')
         return 1
@@ -110,6 +133,8 @@ export class TerminalView {
     else if (key === 'ArrowDown' && !value.slice(selectionEnd).includes('\n')) this.#recall(1)
     else if (ctrlKey && key === 'c' && selectionStart === selectionEnd && !String(getSelection())) this.#interrupt()
     else if (ctrlKey && key === 'l') this.#clear()
+    else if (ctrlKey && key === 'u') this.#deleteToCursor()
+    else if (ctrlKey && key === 'r') this.#searchHistory()
     else return false
     return true
   }
@@ -118,6 +143,20 @@ export class TerminalView {
     if (this.#place === this.#history.length) this.#draft = this.#input.value
     this.#place = Math.max(0, Math.min(this.#history.length, this.#place + step))
     this.type(this.#history[this.#place] ?? this.#draft)
+  }
+
+  /** Finds the next older command that contains what was typed. */
+  #searchHistory(): void {
+    if (this.#input.value !== this.#history[this.#place]) this.#place = this.#history.length
+    if (this.#place === this.#history.length) this.#draft = this.#input.value
+    const found = this.#history.slice(0, this.#place).findLastIndex((script) => script.includes(this.#draft))
+    if (found >= 0) this.#recall(found - this.#place)
+  }
+
+  #deleteToCursor(): void {
+    const { value, selectionStart } = this.#input
+    this.#input.setRangeText('', value.slice(0, selectionStart).lastIndexOf('\n') + 1, selectionStart, 'end')
+    this.#fit()
   }
 
   async #complete(): Promise<void> {
@@ -163,4 +202,9 @@ export class TerminalView {
     document.body.append(dialog)
     dialog.showModal()
   }
+}
+
+function storedHistory(): string[] {
+  const stored = readFromTab('history')
+  return Array.isArray(stored) ? stored.filter((script) => typeof script === 'string') : []
 }

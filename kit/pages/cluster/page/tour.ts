@@ -1,32 +1,43 @@
-/** The tour of the front page: one stop at a time, with a button that acts on the cluster. */
+/** The tour of the playground: one card at a time, with a button that acts on the cluster. */
 import { html } from '../../elements.ts'
 import type { Explanation } from '../../picture/explanation.ts'
 import type { Overview } from '../../picture/overview.ts'
 import { drawChain, drawVerdicts } from '../../picture/page/draw-explanation.ts'
 import { morph } from '../../picture/page/morph.ts'
 import type { Action } from '../messages.ts'
-import { STOPS } from './tour-stops.ts'
+import { CARDS, unfinishedWork } from './tour-cards.ts'
 
-export interface TourStage {
+export interface TourCluster {
   /** Resolves with what there is to say about the result. */
   act(action: Action): Promise<Node[]>
   /** Starts the cluster again, unless it is as the tour needs it. */
   prepare(): void
 }
 
+/** A task first acts, and then waits until the cluster has done its part. */
+interface BegunTask {
+  readonly before: Overview
+  state: 'acting' | 'waiting' | 'done'
+  answer: Node[]
+}
+
+const FIRST_LESSON = 'lessons/scheduler-1.html'
+
 export class Tour {
-  readonly #stage: TourStage
+  readonly #cluster: TourCluster
   readonly #welcome: HTMLElement
-  readonly #view = html('div', { class: 'stop', hidden: '' })
+  readonly #view = html('div', { class: 'tour-card', hidden: '' })
   /** -1 is the welcome. */
   #at = -1
   #overview: Overview | undefined
-  /** The task of this stop, once it has begun. */
-  #task: { readonly before: Overview; state: 'acting' | 'waiting' | 'done'; answer: Node[] } | undefined
+  /** The task of this card, once it has begun. */
+  #task: BegunTask | undefined
+  /** Whether the tour has sped up the time, because the card waits for the cluster. */
+  #isHurrying = false
   #explanation: Explanation | undefined
 
-  constructor(root: HTMLElement, stage: TourStage) {
-    this.#stage = stage
+  constructor(root: HTMLElement, cluster: TourCluster) {
+    this.#cluster = cluster
     this.#welcome = root.querySelector('.welcome')!
     root.append(this.#view)
     root.addEventListener('click', ({ target }) => {
@@ -36,19 +47,31 @@ export class Tour {
     })
   }
 
-  /** The id of what the present stop wants explained. */
+  /** The id of what the present card wants explained. */
   get subject(): string | undefined {
-    const stop = STOPS[this.#at]
-    return this.#overview && (!stop?.task || this.#task?.state === 'done') ? stop?.about?.(this.#overview) : undefined
+    const card = CARDS[this.#at]
+    const isReady = card?.task ? this.#task?.state === 'done' : !this.#awaited
+    return this.#overview && isReady ? card?.about?.(this.#overview) : undefined
+  }
+
+  /** What the card waits for before it begins. */
+  get #awaited(): ReturnType<typeof unfinishedWork> {
+    return this.#at > 0 && !this.#task && this.#overview ? unfinishedWork(this.#overview) : undefined
+  }
+
+  /** Shows the first card, unless the tour has begun. */
+  begin(): void {
+    void this.#goTo(Math.max(0, this.#at))
   }
 
   showOverview(overview: Overview): void {
     this.#overview = overview
-    const task = STOPS[this.#at]?.task
+    const task = CARDS[this.#at]?.task
     if (this.#task?.state === 'waiting' && task?.isDone(overview, this.#task.before)) {
       this.#task.state = 'done'
       if (task.speed) void this.#pace(1)
     }
+    this.#hurryIfNeeded()
     this.#draw()
   }
 
@@ -72,47 +95,59 @@ export class Tour {
   }
 
   async #goTo(at: number): Promise<void> {
-    const left = this.#task && STOPS[this.#at]
-    if (this.#at < 0) this.#stage.prepare()
+    const left = this.#task && CARDS[this.#at]
+    if (at === this.#at) return this.#view.querySelector('h2')?.focus()
+    if (this.#at < 0) this.#cluster.prepare()
     this.#show(at)
-    ;(at < 0 ? this.#welcome.querySelector('button') : this.#view.querySelector('h2'))?.focus()
-    if (left?.task?.speed) await this.#pace(1)
-    for (const action of left?.cleanUp ?? []) await this.#stage.act(action)
+    const heading = at < 0 ? this.#welcome.querySelector('button') : this.#view.querySelector('h2')
+    heading?.focus()
+    if (left?.task?.speed) void this.#pace(1)
+    this.#hurryIfNeeded()
+    for (const action of left?.cleanUp ?? []) await this.#cluster.act(action)
   }
 
   async #beginTask(): Promise<void> {
-    const { task } = STOPS[this.#at]!
+    const { task } = CARDS[this.#at]!
     if (!task || !this.#overview || (this.#task && this.#task.state !== 'done')) return
-    const begun = { before: this.#overview, state: 'acting' as 'acting' | 'waiting' | 'done', answer: [] as Node[] }
+    const begun: BegunTask = { before: this.#overview, state: 'acting', answer: [] }
     this.#task = begun
     this.#explanation = undefined
     this.#draw()
     await this.#pace(task.speed ?? 1)
     for (const action of task.actions(begun.before))
-      if (this.#task === begun) begun.answer = await this.#stage.act(action)
+      if (this.#task === begun) begun.answer = await this.#cluster.act(action)
     begun.state = 'waiting'
     this.showOverview(this.#overview)
   }
 
+  #hurryIfNeeded(): void {
+    const speed = this.#awaited?.speed
+    if (this.#isHurrying === (speed !== undefined)) return
+    this.#isHurrying = speed !== undefined
+    void this.#pace(speed ?? 1)
+  }
+
   #pace(speed: number): Promise<unknown> {
-    return this.#stage.act({ label: '', request: { do: 'pace', speed } })
+    return this.#cluster.act({ label: '', request: { do: 'pace', speed } })
   }
 
   #draw(): void {
-    const stop = STOPS[this.#at]
-    if (!stop) return
-    const { title, text, task, shows } = stop
+    const card = CARDS[this.#at]
+    if (!card) return
+    const { title, text, task, shows } = card
     const state = this.#task?.state
     const button = (step: string, label: string, isMain: boolean) =>
       html('button', { type: 'button', 'data-tour': step, 'data-id': step, class: isMain ? 'begin' : '' }, label)
-    const said = state === 'done' ? task?.result : state && (task?.meanwhile ?? 'Watch the picture.')
+    const awaited = this.#awaited
+    const ofTask = state === 'done' ? task?.result : state && (task?.meanwhile ?? 'Watch the picture.')
+    const said = awaited?.text ?? ofTask
     const { chain = [], verdicts = [] } = this.#explanation ?? {}
-    const isLast = this.#at === STOPS.length - 1
-    const dots = STOPS.map((_, at) => html('i', { class: at <= this.#at ? 'seen' : '' }))
+    const isLast = this.#at === CARDS.length - 1
+    const dots = CARDS.map((_, at) => html('i', { class: at <= this.#at ? 'seen' : '' }))
     morph(this.#view, [
-      html('p', { class: 'progress' }, `${this.#at + 1} of ${STOPS.length}`, ...dots),
+      html('p', { class: 'progress' }, `${this.#at + 1} of ${CARDS.length}`, ...dots),
       html('h2', { tabindex: -1 }, title),
-      // The result takes the room of the text, so that the stop needs no scrolling.
+      // The result takes the room of the text, so that the card needs no scrolling.
       html('p', {}, state === 'done' && shows ? '' : text),
       html(
         'div',
@@ -120,13 +155,17 @@ export class Tour {
         ...(this.#task?.answer.map((node) => node.cloneNode(true)) ?? []),
         html('p', { class: `said ${state ?? ''}` }, said ?? ''),
       ),
-      html('div', {}, ...(this.#explanation ? [shows === 'chain' ? drawChain(chain) : drawVerdicts(verdicts)] : [])),
+      html(
+        'div',
+        {},
+        ...(this.#explanation && !awaited ? [shows === 'chain' ? drawChain(chain) : drawVerdicts(verdicts)] : []),
+      ),
       html(
         'p',
         { class: 'actions onward' },
-        ...(task && !(state === 'done' && shows) ? [button('task', task.label, !state)] : []),
+        ...(task && !awaited && !(state === 'done' && shows) ? [button('task', task.label, !state)] : []),
         isLast
-          ? html('a', { class: 'begin', href: 'lab-3.4.html' }, 'Write it: step 3.4')
+          ? html('a', { class: 'begin', href: FIRST_LESSON }, 'Start the first lesson')
           : button('1', 'Next', !task || state === 'done'),
         button('-1', 'Back', false),
       ),

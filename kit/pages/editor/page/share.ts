@@ -4,12 +4,13 @@
  * Both forms are released: `lab-3.4.html#code=<packed JSON>` and `index.html#run=<JSON>`. The JSON has texts by path.
  */
 import { packText, unpackText } from '../../linker/chunk.ts'
-import type { Texts } from '../lab-data.ts'
+import { isSmallFile, type Texts } from '../lab-data.ts'
 import { writtenTexts } from './saved-work.ts'
 import { pagesShareStorage } from './storage.ts'
 
 const CODE = '#code='
 const RUN = '#run'
+const RUN_SMALL = '#run-small'
 /** Far more than all labs together. A short link can unpack to a thousand times its size. */
 const MAX_LINK_BYTES = 2_000_000
 const LAB_FILE = /^labs\/[\w-]+\/src\/([\w-]+\/)*[\w-]+\.ts$/
@@ -25,13 +26,20 @@ export function whyUnreadable(error: unknown): string {
 class ForeignLink extends Error {}
 
 /** The address of the front page that runs a cluster with the written code. It contains the code if pages do not share what they store. */
-export function clusterAddress(): string {
-  return `index.html${RUN}${pagesShareStorage ? '' : `=${encodeURIComponent(JSON.stringify(writtenTexts()))}`}`
+export function clusterAddress(isSmall = false): string {
+  const files = Object.entries(writtenTexts()).filter(([path]) => isSmallFile(path) === isSmall)
+  const withCode = `${RUN}=${encodeURIComponent(JSON.stringify(Object.fromEntries(files)))}`
+  const withoutCode = isSmall ? RUN_SMALL : RUN
+  return `index.html${pagesShareStorage ? withoutCode : withCode}`
 }
 
 /** Whether the address asks for a cluster with the reader's own code. */
 export function asksForCluster(): boolean {
-  return location.hash === RUN
+  return location.hash === RUN || asksForSmallCluster()
+}
+
+export function asksForSmallCluster(): boolean {
+  return location.hash === RUN_SMALL
 }
 
 /** The files that the address offers for the cluster, if there are any. Throws if the link is damaged. */

@@ -172,8 +172,8 @@ async function acceptLink(texts: Texts): Promise<void> {
 function inCluster(): HTMLElement {
   const lack = unseenSteps[step.id]
   if (lack) return html('p', {}, `The cluster of the front page cannot show this step: ${lack}.`)
-  const link = html('a', { id: 'to-cluster', href: clusterAddress() }, 'Run a cluster with your code')
-  onStorageChange(() => link.setAttribute('href', clusterAddress()))
+  const link = html('a', { id: 'to-cluster', href: clusterAddress(step.whole) }, 'Run a cluster with your code')
+  onStorageChange(() => link.setAttribute('href', clusterAddress(step.whole)))
   return html('p', {}, link, ', and the solutions for the rest.', IN_CLUSTER[data.lab.number] ?? '')
 }
 

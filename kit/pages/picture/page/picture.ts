@@ -1,4 +1,7 @@
-/** The picture of a cluster. It shows an overview, says what was clicked, and lets each write travel from its writer through the API server to etcd. */
+/**
+ * The picture of a cluster. It shows an overview, says what was clicked, and lets each write travel from its writer
+ * through the API server to etcd.
+ */
 import { html } from '../../elements.ts'
 import { componentId, type Mark, type Overview, USER } from '../overview.ts'
 import { drawOverview } from './draw-overview.ts'
@@ -11,12 +14,14 @@ interface Point {
 
 /** More could not be followed, and would make the page slow. */
 const MAX_TRAVELLERS = 12
+/** Of a larger group of writes, only the last one travels. */
+const MAX_WRITES_AT_ONCE = 12
 const HEARTBEAT_MS = 1_400
 const MOVE_MS = 500
 const FIRST_CAPTION = 'every change passes here'
 
 export class Picture {
-  readonly #stage = html('div', { class: 'stage' })
+  readonly #stage = html('div', { class: 'stage' }, html('p', { class: 'starting' }, 'Waiting for the cluster …'))
   readonly #travellers = html('div', { class: 'travellers', 'aria-hidden': 'true' })
   readonly #reducedMotion = matchMedia('(prefers-reduced-motion: reduce)')
   #overview: Overview | undefined
@@ -49,22 +54,26 @@ export class Picture {
 
   choose(id: string | undefined): void {
     this.#chosen = id
-    this.#draw()
+    this.#stage.querySelector('[aria-current]')?.removeAttribute('aria-current')
+    if (id) this.#find(id)?.setAttribute('aria-current', 'true')
   }
 
   /** For another run of the cluster. */
   forgetMarks(): void {
-    this.#caption = FIRST_CAPTION
-    this.#draw()
+    this.#setCaption(FIRST_CAPTION)
   }
 
-  /** Writes of one moment. */
-  showMarks(marks: readonly Mark[], durationMs: number): void {
+  /**
+   * Shows the writes of one moment.
+   *
+   * @param keepsDecision whether a minor write leaves the caption as it is
+   */
+  showMarks(marks: readonly Mark[], durationMs: number, keepsDecision = false): void {
     const told = marks.findLast(({ kind }) => kind !== 'minor') ?? marks.at(-1)
     if (!told) return
-    this.#caption = told.sentence
-    this.#draw()
-    for (const { by, kind, label, about } of marks.slice(-MAX_TRAVELLERS)) {
+    if (told.kind !== 'minor' || !keepsDecision) this.#setCaption(told.sentence)
+    if (this.#reducedMotion.matches) return
+    for (const { by, kind, label, about } of marks.length > MAX_WRITES_AT_ONCE ? [told] : marks) {
       const way = kind === 'fault' || kind === 'work' ? [] : this.#wayOf(by)
       this.#send(
         html('i', { class: kind }, html('span', {}, label)),
@@ -86,6 +95,12 @@ export class Picture {
     const way = [fromId, toId].flatMap((id) => this.#centre(this.#find(id)) ?? [])
     this.#send(html('i', { class: 'packet' }, html('span', {}, 'request')), way, HEARTBEAT_MS)
     this.#flash(toId, 2 * HEARTBEAT_MS)
+  }
+
+  #setCaption(caption: string): void {
+    this.#caption = caption
+    // The box of an API server that does not run says so in this place.
+    this.#stage.querySelector('.server:not(.down, .paused) .caption')?.replaceChildren(caption)
   }
 
   #draw(): void {

@@ -1,8 +1,8 @@
 /**
  * Writes and faults on a lane for each component, with a line from each write to its cause.
  *
- * The axis is not linear, because a cluster does many things within milliseconds and then nothing for minutes. Each mark gets room of its
- * own, and a pause gets more, by its logarithm.
+ * The axis is not linear, because a cluster does many things within milliseconds and then nothing for minutes. Each mark
+ * gets room of its own, and a pause gets more, by its logarithm. Only the marks near the visible part are drawn.
  */
 import { html, svg } from '../../elements.ts'
 import { componentTitle, type Mark, markId, type Outage, timeOf, USER } from '../overview.ts'
@@ -20,6 +20,8 @@ const SHOWN_MARKS = 300
 const ROOM = 24
 const MINOR_ROOM = 10
 const MARGIN = 28
+/** Marks up to so many pixels beside the visible part are drawn, too. */
+const OVERSCAN = 400
 const LETTER_WIDTH = 6.4
 /** These have a lane from the start, if they are few. The others get one when something happens to them. */
 const WRITERS = /^(kube-controller-manager|kube-scheduler|kubelet-)/
@@ -34,6 +36,11 @@ export class Timeline {
     this.#drawing,
   )
   #history: History = { marks: [], outages: [], components: [] }
+  /** The position of each mark, in pixels. */
+  #xs: readonly number[] = []
+  /** The scroll position for which the marks were drawn. */
+  #drawnLeft = 0
+  #width = 0
   #chosen: number | undefined
   /** It shows the newest marks, unless the reader has scrolled back. */
   #isFollowing = true
@@ -42,13 +49,20 @@ export class Timeline {
   constructor(root: HTMLElement, onChoose: (id: string) => void) {
     root.classList.add('timeline')
     root.replaceChildren(this.#names, this.#scroller)
-    new ResizeObserver(() => this.#follow()).observe(this.#scroller)
+    new ResizeObserver(() => {
+      this.#width = this.#scroller.clientWidth
+      // A scroll bar takes height from the lanes, and so it must from their names.
+      this.#names.style.height = `${this.#scroller.clientHeight}px`
+      if (this.#history.components.length > 0 || this.#xs.length > 0) this.#draw()
+      this.#follow()
+    }).observe(this.#scroller)
     let lastLeft = 0
     this.#scroller.addEventListener('scroll', () => {
       const { scrollLeft, clientWidth, scrollWidth } = this.#scroller
       if (scrollLeft + clientWidth >= scrollWidth - MARGIN) this.#isFollowing = true
       else if (scrollLeft < lastLeft) this.#isFollowing = false
       lastLeft = scrollLeft
+      if (Math.abs(scrollLeft - this.#drawnLeft) > OVERSCAN / 2) this.#draw()
     })
     this.#scroller.addEventListener('click', ({ target }) => {
       const id = (target as Element).closest('.mark')?.getAttribute('data-id')
@@ -70,6 +84,7 @@ export class Timeline {
 
   show(history: History): void {
     this.#history = { ...history, marks: history.marks.slice(-SHOWN_MARKS) }
+    this.#xs = placesOf(this.#history.marks)
     this.#draw()
     this.#follow()
   }
@@ -84,8 +99,7 @@ export class Timeline {
 
   /** Scrolls to a mark. */
   reveal(number: number): void {
-    const point = this.#drawing.querySelector(`[data-id="${markId(number)}"] .point`)
-    const x = Number(point?.getAttribute('cx'))
+    const x = this.#xs[this.#history.marks.findIndex((mark) => mark.number === number)] ?? 0
     const { scrollLeft, clientWidth } = this.#scroller
     this.#isFollowing = number === this.#history.marks.at(-1)?.number
     if (x < scrollLeft + MARGIN || x > scrollLeft + clientWidth - MARGIN)
@@ -106,8 +120,11 @@ export class Timeline {
     const lanes = [...new Set([USER, ...components.filter((name) => active.has(name)), ...active])]
     const laneHeight = 100 / (lanes.length + 1.2)
     const y = (lane: string, shift = 0) => `${(Math.max(0, lanes.indexOf(lane)) + 1 + shift) * laneHeight}%`
-    const xs = placesOf(marks)
+    const xs = this.#xs
     const end = (xs.at(-1) ?? 0) + 1.5 * MARGIN
+    this.#drawnLeft = this.#isFollowing ? Math.max(0, end - this.#width) : this.#scroller.scrollLeft
+    const isNearView = (fromX: number, toX = fromX) =>
+      toX >= this.#drawnLeft - OVERSCAN && fromX <= this.#drawnLeft + this.#width + OVERSCAN
     const xAt = (ms: number) => xs[marks.findIndex(({ atMs }) => atMs >= ms)] ?? end
     const byNumber = new Map(marks.map((mark, at) => [mark.number, { x: xs[at]!, y: y(mark.by) }]))
     const lit = (number: number) => (this.#chain.has(number) ? ' lit' : '')
@@ -125,7 +142,8 @@ export class Timeline {
     const causes = marks.flatMap(({ number, cause }) => {
       const from = byNumber.get(cause ?? -1)
       const to = byNumber.get(number)!
-      return from ? svg('line', { class: `cause${lit(number)}`, x1: from.x, y1: from.y, x2: to.x, y2: to.y }) : []
+      if (!from || !isNearView(from.x, to.x)) return []
+      return svg('line', { class: `cause${lit(number)}`, x1: from.x, y1: from.y, x2: to.x, y2: to.y })
     })
     const labelEnds = new Map<string, number>()
     /** Text that would run into the one before it is left out. */
@@ -135,7 +153,8 @@ export class Timeline {
       labelEnds.set(row, x + half + LETTER_WIDTH)
       return [svg('text', { x, ...place }, text)]
     }
-    const dots = marks.map((mark, at) => {
+    const dots = marks.flatMap((mark, at) => {
+      if (!isNearView(xs[at]!)) return []
       const { number, by, kind, label: word, sentence } = mark
       const time = timeOf(mark)
       const centre = { cx: xs[at]!, cy: y(by) }

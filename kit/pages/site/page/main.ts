@@ -15,6 +15,7 @@ root.style.colorScheme = chosenColours()
 document.addEventListener('DOMContentLoaded', () => {
   const contents = document.querySelector<HTMLDetailsElement>('#contents')!
   contents.open = matchMedia(WIDE).matches && !document.body.matches('.screen')
+  closeLikeMenu(contents)
   offerColours(document.querySelector('#colours')!)
   offerSearch()
   showProgress()
@@ -23,6 +24,19 @@ document.addEventListener('DOMContentLoaded', () => {
 })
 
 addEventListener('load', keepOfflineCopy)
+
+/** Where the table of contents lies over the page, Escape and a click outside close it. */
+function closeLikeMenu(contents: HTMLDetailsElement): void {
+  const isOverPage = () => contents.open && (document.body.matches('.screen') || !matchMedia(WIDE).matches)
+  document.addEventListener('click', ({ target }) => {
+    if (isOverPage() && !contents.contains(target as Node)) contents.open = false
+  })
+  document.addEventListener('keydown', ({ key }) => {
+    if (key !== 'Escape' || !isOverPage()) return
+    contents.open = false
+    contents.querySelector('summary')!.focus()
+  })
+}
 
 function offerColours(button: HTMLButtonElement): void {
   button.hidden = false

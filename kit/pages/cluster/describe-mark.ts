@@ -14,10 +14,10 @@ import {
   USER,
 } from '../picture/overview.ts'
 
-export type Description = Pick<Mark, 'kind' | 'label' | 'sentence' | 'about' | 'symbol'>
+export type MarkText = Pick<Mark, 'kind' | 'label' | 'sentence' | 'about' | 'symbol'>
 
-/** What a write did: the end of the sentence. */
-type Deed = Pick<Mark, 'label' | 'symbol'> & { readonly did: string; readonly isMinor?: boolean }
+/** What a write has changed. `did` is the sentence without its subject. */
+type Change = Pick<Mark, 'label' | 'symbol'> & { readonly did: string; readonly isMinor?: boolean }
 
 /** By the name in the journal. */
 const CONTROLLERS: Readonly<Record<string, readonly [title: string, symbol: string]>> = {
@@ -49,21 +49,21 @@ export function smallSymbolOf(component: string): string | undefined {
 }
 
 /** Undefined for an Event, and for a write that only says "I am still here". */
-export function describeWrite(write: Write): Description | undefined {
-  const deed = deedOf(write)
-  if (!deed) return undefined
+export function markOfWrite(write: Write): MarkText | undefined {
+  const change = changeOf(write)
+  if (!change) return undefined
   const { by, controller, resource, namespace, name } = write
   const [title, symbol] = CONTROLLERS[controller ?? ''] ?? [controller && `${controller} controller`]
   return {
-    kind: deed.isMinor && by !== USER ? 'minor' : 'write',
-    label: deed.label,
-    sentence: `${by === USER ? 'You' : `The ${title ?? inSentence(by)}`} ${deed.did}`,
+    kind: change.isMinor && by !== USER ? 'minor' : 'write',
+    label: change.label,
+    sentence: `${by === USER ? 'You' : `The ${title ?? inSentence(by)}`} ${change.did}`,
     about: objectId(resource, namespace, name),
-    symbol: by === USER ? undefined : (deed.symbol ?? symbol),
+    symbol: by === USER ? undefined : (change.symbol ?? symbol),
   }
 }
 
-function deedOf({ resource, before, after, by, controller }: Write): Deed | undefined {
+function changeOf({ resource, before, after, by, controller }: Write): Change | undefined {
   if (resource === 'events' || resource === 'leases') return undefined
   const it = nameOf((after ?? before)!)
   const isMinor = resource === 'endpoints'
@@ -78,23 +78,25 @@ function deedOf({ resource, before, after, by, controller }: Write): Deed | unde
       ? { label: 'evict', did: `evicted ${it}` }
       : { label: 'delete', did: `deleted ${it}` }
   }
-  if (resource === 'nodes') return nodeDeed(before as Node, after as Stored<Node>, by !== USER)
-  const podDid = resource === 'pods' && podDeed(before as Pod, after as Pod, it, ofKubelet)
-  if (podDid) return podDid
+  if (resource === 'nodes') return nodeChange(before as Node, after as Stored<Node>, by !== USER)
+  const ofPod = resource === 'pods' && podChange(before as Pod, after as Pod, it, ofKubelet)
+  if (ofPod) return ofPod
   const [from, to] = [before, after].map((object) => (object as { spec?: { replicas?: number } }).spec?.replicas)
   if (from !== to) return { label: 'scale', did: `scaled ${it} from ${from} to ${to}` }
   if (resource === 'endpointslices') return { label: 'endpoints', did: `updated ${it}`, isMinor: true }
   if (differ(before, after, (object) => (object as { status?: unknown }).status))
     return { label: 'status', did: `reported the status of ${it}`, isMinor: true, symbol: ofKubelet('containerStatus') }
-  return { label: 'update', did: `changed ${it}`, isMinor }
+  // A controller that only keeps notes in annotations, such as the revision of a Deployment, has decided nothing.
+  const isNote = !differ(before, after, ({ metadata, ...rest }) => [rest, metadata?.labels, metadata?.ownerReferences])
+  return { label: 'update', did: `changed ${it}`, isMinor: isMinor || isNote }
 }
 
-function podDeed(
+function podChange(
   before: Pod,
   after: Pod,
   it: string,
   ofKubelet: (symbol: string) => string | undefined,
-): Deed | undefined {
+): Change | undefined {
   const node = after.spec?.nodeName
   if (node && !before.spec?.nodeName) return { label: 'bind', did: `bound ${it} to ${node}`, symbol: 'schedulePod' }
   if (!node && conditionOf(after, 'PodScheduled') === 'False' && !conditionOf(before, 'PodScheduled'))
@@ -109,7 +111,7 @@ function podDeed(
     : { label: 'not ready', did: `reported that ${it} is not ready`, symbol: ofKubelet('containersReady') }
 }
 
-function nodeDeed(before: Node, after: Stored<Node>, isComponent: boolean): Deed | undefined {
+function nodeChange(before: Node, after: Stored<Node>, isComponent: boolean): Change | undefined {
   const { name } = after.metadata
   const ready = conditionOf(after, 'Ready')
   if (ready !== conditionOf(before, 'Ready')) {
@@ -127,8 +129,8 @@ function nodeDeed(before: Node, after: Stored<Node>, isComponent: boolean): Deed
   return isHeartbeat ? undefined : { label: 'update', did: `changed ${name}` }
 }
 
-export function describeFault(fault: Fault): Description {
-  const said = (label: string, did: string, about: string): Description => ({
+export function markOfFault(fault: Fault): MarkText {
+  const said = (label: string, did: string, about: string): MarkText => ({
     kind: 'fault',
     label,
     sentence: `You ${did}`,

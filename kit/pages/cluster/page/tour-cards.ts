@@ -1,11 +1,11 @@
-/** What the tour says and does. Each stop acts on the real cluster, and takes names from its overview. */
+/** What the tour says and does. Each card acts on the real cluster, and takes names from its overview. */
 import type { Overview, OverviewPod } from '../../picture/overview.ts'
 import type { Action } from '../messages.ts'
 
-export interface Stop {
+export interface Card {
   readonly title: string
   readonly text: string
-  /** The button of the stop. */
+  /** The button of the card. */
   readonly task?: {
     readonly label: string
     actions(overview: Overview): Action[]
@@ -19,7 +19,7 @@ export interface Stop {
   /** The id of something whose chain of causes or scheduler's reasons is shown, once the task is done. */
   about?(overview: Overview): string | undefined
   readonly shows?: 'chain' | 'verdicts'
-  /** Done when the reader leaves the stop after its task has begun. */
+  /** These actions run when the reader leaves the card after its task has begun. */
   readonly cleanUp?: readonly Action[]
 }
 
@@ -28,8 +28,11 @@ const member = (type: 'stop' | 'start', component: string): Action => ({
   label: '',
   request: { do: 'play', move: { type, component } },
 })
-/** A controller that still works on the last stop would answer both changes at once, and the chain of causes would name the older one. */
-const COME_TO_REST: Action = { label: '', request: { do: 'play', move: { type: 'wait', ms: 2_000 } } }
+/**
+ * A controller that still works on the last card would answer both changes at once, and the chain of causes would name
+ * the older one.
+ */
+const SHORT_WAIT: Action = { label: '', request: { do: 'play', move: { type: 'wait', ms: 2_000 } } }
 const podsOf = ({ pods }: Overview): OverviewPod[] => pods.filter(({ name }) => name.startsWith('hello-'))
 const readyPods = (overview: Overview) => podsOf(overview).filter(({ health }) => health === 'ready')
 const newestPod = (overview: Overview) => podsOf(overview).at(-1)?.id
@@ -42,10 +45,21 @@ function nodeToFail(overview: Overview): string {
   return readyPods(overview).findLast(({ node }) => node !== client)?.node ?? 'node-3'
 }
 
-export const STOPS: readonly Stop[] = [
+/** What a card must wait for before it can say or do anything: the reader may press Next at any time. */
+export function unfinishedWork(overview: Overview): { readonly text: string; readonly speed?: number } | undefined {
+  const failed = overview.nodes.filter(({ machine }) => machine !== 'on').map(({ name }) => name)
+  if (podsOf(overview).some(({ node = '', health }) => failed.includes(node) && health !== 'leaving')) {
+    return { text: 'This card waits until the pods of the failed node are replaced. Time runs faster.', speed: 60 }
+  }
+  return isSettled(overview) ? undefined : { text: 'This card waits until all pods are ready.' }
+}
+
+export const CARDS: readonly Card[] = [
   {
     title: 'Desired state',
-    text: 'You never start a container yourself. You write down what you want, and the cluster makes it true. The Deployment hello asks for three pods. Change that one number, and watch the wires.',
+    text:
+      'You never start a container yourself. You write down what you want, and the cluster makes it true. ' +
+      'The Deployment hello asks for three pods. Change that one number, and watch the wires.',
     task: {
       label: 'Ask for five pods',
       actions: () => [command('kubectl scale deployment hello --replicas=5')],
@@ -56,17 +70,22 @@ export const STOPS: readonly Stop[] = [
   },
   {
     title: 'The way of a pod',
-    text: 'Components never call each other. Each one watches the API server, does one small job, and writes the result. That write wakes the next one. This is how the newest pod came to run:',
+    text:
+      'Components never call each other. ' +
+      'Each one watches the API server, does one small job, and writes the result. ' +
+      'That write wakes the next one. This is how the newest pod came to run:',
     about: newestPod,
     shows: 'chain',
   },
   {
     title: 'A pod is killed',
-    text: 'A controller compares what you asked for with what exists, again and again. It does not care why they differ.',
+    text:
+      'A controller compares what you asked for with what exists, again and again. ' +
+      'It does not care why they differ.',
     task: {
       label: 'Delete a pod',
       actions: (overview) => [
-        COME_TO_REST,
+        SHORT_WAIT,
         command(`kubectl delete pod ${readyPods(overview)[0]?.name ?? '-l app=hello'} --wait=false`),
       ],
       isDone: hasNewPod,
@@ -77,11 +96,13 @@ export const STOPS: readonly Stop[] = [
   },
   {
     title: 'A machine fails',
-    text: 'A machine without power tells nobody. The cluster can only notice that its heartbeats have stopped. Time runs faster for this.',
+    text:
+      'A machine without power tells nobody. The cluster can only notice that its heartbeats have stopped. ' +
+      'Time runs faster for this.',
     task: {
       label: 'Switch a node off',
       actions: (overview) => [
-        COME_TO_REST,
+        SHORT_WAIT,
         { label: '', request: { do: 'play', move: { type: 'power-off', node: nodeToFail(overview) } } },
       ],
       speed: 60,
@@ -89,14 +110,17 @@ export const STOPS: readonly Stop[] = [
       meanwhile:
         'After 50 seconds, the node is NotReady. Its pods get five more minutes, because it may only be restarting.',
       result:
-        'New pods run on the other nodes. The old ones stay Terminating: only their kubelet could confirm that they have ended.',
+        'New pods run on the other nodes. The old ones stay Terminating: ' +
+        'only their kubelet could confirm that they have ended.',
     },
     about: newestPod,
     shows: 'chain',
   },
   {
     title: 'etcd without a quorum',
-    text: 'All objects are stored in etcd. A write counts once a majority of its members has it: two of three. So the cluster survives the loss of one member. What if two are lost?',
+    text:
+      'All objects are stored in etcd. A write counts once a majority of its members has it: two of three. ' +
+      'So the cluster survives the loss of one member. What if two are lost?',
     task: {
       label: 'Stop two members, and try a change',
       actions: () => [
@@ -106,13 +130,16 @@ export const STOPS: readonly Stop[] = [
       ],
       isDone: () => true,
       result:
-        'The command fails, and nothing can change. But the pods still run: the muscle works without the brain. Next starts the members again.',
+        'The command fails, and nothing can change. But the pods still run: the muscle works without the brain. ' +
+        'Next starts the members again.',
     },
     cleanUp: [member('start', 'etcd-1'), member('start', 'etcd-2')],
   },
   {
     title: 'A request to a Service',
-    text: 'Pods come and go, and so do their addresses. A Service has one address that stays. On each node, kube-proxy writes packet rules that lead from this address to a ready pod.',
+    text:
+      'Pods come and go, and so do their addresses. A Service has one address that stays. ' +
+      'On each node, kube-proxy writes packet rules that lead from this address to a ready pod.',
     task: {
       label: 'Send a request',
       actions({ nodes }) {
@@ -125,7 +152,10 @@ export const STOPS: readonly Stop[] = [
   },
   {
     title: 'Now build it',
-    text: 'All that you saw is TypeScript, and you write it step by step. For example, a new pod must not go to a failed node. A taint keeps it away, and one short function decides that. Write it, and this cluster runs your version.',
+    text:
+      'All that you saw is TypeScript, and you can write it yourself. ' +
+      'You begin with the scheduler, which picks a node for each new pod. ' +
+      'These were its reasons for the newest one:',
     about: newestPod,
     shows: 'verdicts',
   },
