@@ -6,8 +6,8 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import { readCatalog } from '#course/runner/catalog.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { describeWith } from '#testing/tools.ts'
+import { builtSite } from '#verification/testing/built-site.ts'
 import { type OpenSite, openSite } from '#verification/testing/site-in-browser.ts'
-import { siteFiles } from '../site/site-files.ts'
 
 const HOSTILE = '<img src=x onerror=document.title=1>'
 
@@ -15,11 +15,14 @@ describeWith(['chromium'], 'a page', () => {
   let site: OpenSite
   let page: Page
   beforeAll(async () => {
-    site = await openSite(await siteFiles(repositoryRoot))
+    site = await openSite(await builtSite())
     page = site.page
+    // Without a graphics card, the moving dots take more processor time than all else. One test looks at them.
+    await setMotion('reduce')
   })
   afterAll(() => site?.close())
 
+  const setMotion = (value: string) => page.emulateMediaFeatures([{ name: 'prefers-reduced-motion', value }])
   const textOf = (selector: string) => page.$eval(selector, (element) => element.textContent)
   const waitForText = (selector: string, words: string) =>
     page.waitForFunction(`document.querySelector('${selector}')?.textContent.includes(${JSON.stringify(words)})`)
@@ -34,12 +37,15 @@ describeWith(['chromium'], 'a page', () => {
     await site.open(`index.html${hash}`)
     await page.waitForSelector('#picture .node')
   }
+  const hurry = () => page.click('[data-speed="60"]')
   const pods = () => page.$$eval('#picture .pod', (all) => all.map((pod) => pod.getAttribute('title')))
 
-  it('leads through the tour, to step 3.4', async () => {
-    const next = () => page.click('#side .stop [data-tour="1"]')
+  it('leads through the tour, to the first lesson', async () => {
+    const next = () => page.click('#side .tour-card [data-tour="1"]')
     const doTask = async () => {
-      await page.click('[data-tour="task"]')
+      await page.locator('[data-tour="task"]').click()
+      await page.waitForSelector('.said:not(:empty)')
+      await hurry()
       await page.waitForSelector('.said.done')
     }
     await openCluster()
@@ -66,7 +72,39 @@ describeWith(['chromium'], 'a page', () => {
     expect(await textOf('#side')).toMatch(/hello-\S+ on node-\d answers, at 10\.244\.\d\.\d+:8080.*-j DNAT/)
     await next()
     await page.waitForSelector('.verdicts .rejected a[href^="lab-3.4.html"]')
+    expect(await page.$eval('#side a.begin', (link) => link.getAttribute('href'))).toBe('lessons/scheduler-1.html')
     expect(site.problems).toEqual([])
+  })
+
+  it('lets the last card of the tour wait until the pods of the failed node are replaced', async () => {
+    const next = () => page.click('#side .tour-card [data-tour="1"]')
+    await openCluster()
+    await page.click('#start-tour')
+    for (let card = 1; card < 4; card++) await next()
+    await page.locator('[data-tour="task"]').click()
+    const failed = await (await page.waitForSelector('.node.off .title b'))!.evaluate((name) => name.textContent)
+    for (let card = 4; card < 7; card++) await next()
+    await page.waitForSelector('#side .verdicts')
+    expect(await textOf('#side .verdicts .rejected b')).toBe(failed)
+  })
+
+  it('keeps the cluster and the history over a reload, until the reader asks for a new cluster', async () => {
+    await openCluster()
+    await type('k delete pod client --wait=false && k apply -f cron-job.yaml\n')
+    await waitForText('#picture', 'CronJob')
+    await page.waitForFunction("Object.values(sessionStorage).join().includes('CronJob')")
+    await page.reload()
+    await waitForText('#picture', 'CronJob')
+    await type('nonsense')
+    await page.keyboard.down('Control')
+    await page.keyboard.press('u')
+    await page.keyboard.press('r')
+    await page.keyboard.up('Control')
+    expect(await page.$eval('#terminal textarea', (input) => input.value)).toContain('cron-job.yaml')
+    await page.click('#new-cluster')
+    await page.waitForSelector('[data-id^="cronjobs/"]', { hidden: true })
+    await page.click('#break-it')
+    await page.waitForSelector('.node.off')
   })
 
   it('goes back and forth by a write', async () => {
@@ -78,6 +116,16 @@ describeWith(['chromium'], 'a page', () => {
     await page.waitForSelector('.node.cut-off', { hidden: true })
     await page.click('#next-write')
     await page.waitForSelector('.node.cut-off')
+    // A move in the past replaces what came after it.
+    await page.click('#back')
+    await page.waitForSelector('.node.cut-off', { hidden: true })
+    await setMotion('no-preference')
+    const traveller = page.waitForSelector('.travellers i')
+    await type('kubectl cordon node-1\n')
+    await traveller
+    await setMotion('reduce')
+    await waitForText('#picture', 'cordoned')
+    expect(await page.$$('.node.cut-off, .mark.fault')).toEqual([])
   })
 
   it('runs every example that it offers, starts the Job of a CronJob, and collects a pod without its owner', async () => {
@@ -143,6 +191,7 @@ describeWith(['chromium'], 'a page', () => {
     await page.focus('#size')
     await page.keyboard.press('ArrowDown')
     await waitForText('#picture', 'ReplicaSetweb3 of 3 ready')
+    await hurry()
     await type('kubectl scale replicaset web --replicas=4 && sleep 3 && kubectl get pods\n')
     await expect.poll(() => textOf('#terminal')).toMatch(/(web-\S+ +1\/1 +Running.*\n){4}/)
     await page.click('[data-id="services/default/web"]')
@@ -163,7 +212,7 @@ describeWith(['chromium'], 'a page', () => {
     await page.waitForSelector('.kube-scheduler .down')
     const metadata = JSON.stringify({ name: 'later', annotations: { note: HOSTILE } })
     await type(`kubectl apply -f - <<EOF\n{apiVersion: v1, kind: Pod, metadata: ${metadata},\n`)
-    await type('spec: {containers: [{name: a, image: a}]}}\nEOF\n')
+    await type('spec: {containers: [{name: a, image: web}]}}\nEOF\n')
     await page.locator('.stored .pod').click()
     await waitForText('#explanation', 'onerror')
     expect(await page.$$('#cluster img')).toEqual([])
@@ -211,6 +260,7 @@ describeWith(['chromium'], 'a page', () => {
     )
     await page.click('.member:not(.leader)')
     await press('Stop it')
+    await hurry()
     await waitForText('#problem', 'so nothing can be stored')
     expect(site.problems).toEqual([])
   })
@@ -248,7 +298,8 @@ describeWith(['chromium'], 'a page', () => {
     await startWith('03-scheduler', 'scheduling-cycle.ts', (text) =>
       text.replace('  const [only, ...others]', "  return { scheduled: true, nodeName: 'node-1' }\n$&"),
     )
-    await type('kubectl taint node node-1 a=b:NoSchedule && sleep 2 && kubectl run late --image=a\n')
+    await hurry()
+    await type('kubectl taint node node-1 a=b:NoSchedule && sleep 2 && kubectl run late --image=web\n')
     await waitForText('#problem', 'A rule was broken')
     expect(await textOf('#problem')).toContain('node-1')
   })
