@@ -1,4 +1,7 @@
-/** The front page in Chromium, Firefox and WebKit, with real keys and clicks: a guide's commands, and a link that replays them. */
+/**
+ * The front page in Chromium, Firefox and WebKit, with real keys and clicks: a guide's commands, and a link that
+ * replays them.
+ */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'

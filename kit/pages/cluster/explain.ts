@@ -95,7 +95,11 @@ function schedulingDetails(id: string, pod: Stored<Pod>, { state, markLog }: Ses
     return { now: `It has no node, because the scheduler is ${scheduler.state}.` }
   }
   if (state.isSmall) return {}
-  return { verdicts: verdictsOf(pod, (hasNode && markLog.placements.get(id)) || placementNow(state)) }
+  return {
+    verdicts: verdictsOf(pod, (hasNode && markLog.placements.get(id)) || placementNow(state), (resource) =>
+      state.list(resource),
+    ),
+  }
 }
 
 function placementNow(state: ClusterState): Placement {

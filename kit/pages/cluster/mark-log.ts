@@ -1,6 +1,6 @@
 /**
- * The marks of the timeline: the journal without its heartbeats and Events, the faults, and the elections of etcd. It also
- * has the times in which components were out. It keeps only the newest marks, so its memory is bounded.
+ * The marks of the timeline: the journal without its heartbeats and Events, the faults, and the elections of etcd. It
+ * also has the times in which components were out. It keeps only the newest marks, so its memory is bounded.
  */
 import { controllerOf, type Node, type Pod, type Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'

@@ -128,7 +128,7 @@ describeWith(['chromium'], 'a page', () => {
     expect(await page.$$('.node.cut-off, .mark.fault')).toEqual([])
   })
 
-  it('runs every example that it offers, starts the Job of a CronJob, and collects a pod without its owner', async () => {
+  it('runs every example that it offers, starts the Job of a CronJob, and collects an orphaned pod', async () => {
     await openCluster()
     const offered = await page.$$eval('#manifests option', (all) => all.map(({ value }) => value).filter(Boolean))
     const webhook = 'kit/examples/webhook.yaml'
@@ -319,9 +319,8 @@ describeWith(['chromium'], 'a page', () => {
       for (const path of paths) {
         const solution = join(repositoryRoot, path.replace(`labs/${lab.name}/src`, `solutions/${lab.name}`))
         const text = existsSync(solution) ? readFileSync(solution, 'utf8') : ''
-        await page.evaluate(
-          `localStorage.setItem('kit.file.${path}', JSON.stringify({ text: ${JSON.stringify(text)}, stub: kitLab.stubs['${path}'] }))`,
-        )
+        const saved = `{ text: ${JSON.stringify(text)}, stub: kitLab.stubs['${path}'] }`
+        await page.evaluate(`localStorage.setItem('kit.file.${path}', JSON.stringify(${saved}))`)
       }
       expect(await run()).toContain(`Step ${id} passes`)
       await page.evaluate('localStorage.clear()')

@@ -18,6 +18,8 @@ export interface ClusterState
 interface Entry extends Pick<ClusterState, 'components' | 'nodes'> {
   readonly atMs: number
   readonly write: Write | undefined
+  /** How many moves had begun. */
+  readonly moveCount: number
   readonly raft: ReturnType<ClusterState['raftStatus']>
 }
 
@@ -43,11 +45,17 @@ export class Past {
     this.#entries.push({
       atMs: cluster.elapsedMs,
       write,
+      moveCount: cluster.moves.length,
       components: cluster.components.map((status) => ({ ...status })),
       nodes: cluster.nodes.map(({ name, state }) => ({ name, state })),
       raft: cluster.raftStatus(),
     })
     if (this.#entries.length > 2 * KEPT_ENTRIES) this.#entries.splice(0, KEPT_ENTRIES)
+  }
+
+  /** How many moves it takes to reach the state of this millisecond. */
+  moveCountAt(elapsedMs: number): number {
+    return this.#entries.findLast(({ atMs }) => atMs <= elapsedMs)?.moveCount ?? 0
   }
 
   /** The state at the end of this millisecond. Undefined if that is too long ago. */

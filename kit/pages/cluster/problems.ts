@@ -1,4 +1,7 @@
-/** What is wrong with the page's cluster: what code has thrown, which invariant it has broken, and whether etcd can store anything. */
+/**
+ * What is wrong with the page's cluster: what code has thrown, which invariant it has broken, and whether etcd can
+ * store anything.
+ */
 import type { RaftStatus } from '#etcd/given/raft/messages.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { SimulatedCluster } from '#simulation/cluster.ts'
@@ -74,7 +77,10 @@ export function problemOf({ rule, message, write, about, atMs }: Violation): Pro
 function whyStuck(leader: RaftStatus | undefined): string {
   if (!leader) return 'No member of etcd is the leader, so nothing can be stored.'
   const { id, commitIndex, lastIndex } = leader
-  return `etcd-${id} is the leader. It has ${lastIndex} entries, but commits none after ${commitIndex}, so nothing can be stored.`
+  return (
+    `etcd-${id} is the leader. It has ${lastIndex} entries, but commits none after ${commitIndex}, so nothing can ` +
+    'be stored.'
+  )
 }
 
 function lateStart(log: readonly string[]): Problem {

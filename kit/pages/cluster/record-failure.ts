@@ -1,4 +1,7 @@
-/** A run of the simulated cluster that has broken a rule, as a page. The run is played once more, to see the cluster after each write. */
+/**
+ * A run of the simulated cluster that has broken a rule, as a page. The run is played once more, to see the cluster
+ * after each write.
+ */
 import type { SimulatedCluster } from '#simulation/cluster.ts'
 import type { Move } from '#simulation/moves.ts'
 import type { Violation } from '#simulation/rules/rule.ts'

@@ -11,7 +11,8 @@ const PLACEHOLDERS = ['web', 'nginx', 'httpd', 'busybox', 'alpine', 'ubuntu', 'r
 /** A version such as "1.27-alpine", or one of the usual words. */
 const TAG = /^(v?\d[\w.-]*|latest|stable|alpine|slim)$/
 
-export const ABOUT_IMAGES = `This cluster can pull ${DEMO}, and placeholders that do nothing for ${PLACEHOLDERS.join(', ')}.`
+export const ABOUT_IMAGES =
+  `This cluster can pull ${DEMO}, and placeholders that do nothing for ` + `${PLACEHOLDERS.join(', ')}.`
 
 /** As `kit/cluster/images/rootfs/demo-server.mjs`. */
 const demoServer: PretendImage = ({ pod, env, log, listen, use }) => {

@@ -1,6 +1,6 @@
 /**
- * Sends a request to a Service, and tells who answers. No packet leaves the page: the request walks through the rules that kube-proxy has
- * written on the nodes.
+ * Sends a request to a Service, and tells who answers. No packet leaves the page: the request walks through the rules
+ * that kube-proxy has written on the nodes.
  */
 import type { Pod, Service } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
@@ -74,14 +74,17 @@ function endOf(walk: Walk, packet: Target, pod: Pod | undefined, outcome: Connec
     if (outcome === 'refused')
       return `${sent} goes to ${name}, at ${end}. Nothing listens on this port: "connection refused".`
     if (outcome === 'timeout') return `${sent} goes to ${name}, at ${end}. This node is off, so nobody answers.`
-    return `${name} answers, at ${end}.${walk.masqueraded ? ` It sees the node's address ${walk.source} as the client's.` : ''}`
+    const aboutSource = walk.masqueraded ? ` It sees the node's address ${walk.source} as the client's.` : ''
+    return `${name} answers, at ${end}.${aboutSource}`
   }
   if (end === `${packet.destination}:${packet.port}`)
     return `${sent} gets no answer: no rule leads to a pod. The log of kube-proxy may say why.`
   return `${sent} goes to ${end}, which is no pod.`
 }
 
-/** Behind the choice of a pod, most rules only let the request pass. If it does not arrive, each rule may be the reason. */
+/**
+ * Behind the choice of a pod, most rules only let the request pass. If it does not arrive, each rule may be the reason.
+ */
 function decisive({ outcome, rules }: Walk): readonly MetRule[] {
   const choice = rules.findLastIndex(({ target }) => target.kind === 'dnat')
   if (choice < 0 || outcome === 'dropped' || outcome === 'rejected') return rules

@@ -30,6 +30,13 @@ const OTHER_STATE = {
   text: 'The link was made with other code, or with another version of this site. Its moves were played all the same.',
 }
 
+/** Where a replay ends, and how fast time runs afterwards. */
+interface ReplayEnd {
+  readonly untilMs?: number
+  readonly moveCount?: number
+  readonly speed?: number
+}
+
 export async function serveCluster(
   host: Pick<Host, 'say' | 'listen'>,
   options: ClusterToRun,
@@ -50,16 +57,13 @@ export async function serveCluster(
     say({ frame: { ...frame, problems: [...shown, ...frame.problems] } })
   }
 
-  async function begin(
-    played: Moment | undefined,
-    untilMs = Number.POSITIVE_INFINITY,
-    speed = played ? 0 : 1,
-  ): Promise<void> {
+  async function begin(played: Moment | undefined, end: ReplayEnd = {}): Promise<void> {
+    const { untilMs = Number.POSITIVE_INFINITY, moveCount, speed = played ? 0 : 1 } = end
     const session = await Session.start(scenario, played ?? { seed, moves: [] }, Object.keys(files).length > 0)
     const { cluster } = session
     player = new Player(session, { speed, isWatched, send })
     try {
-      if (played) await session.replay(untilMs, (replayedMs) => say({ replayedMs }))
+      if (played) await session.replay(untilMs, (replayedMs) => say({ replayedMs }), moveCount)
       else if (opening) await open(cluster, manifests[opening]!)
       if (played?.digest && played.digest !== cluster.journal.digest) player.notice = OTHER_STATE
     } catch (error) {
@@ -98,7 +102,8 @@ export async function serveCluster(
     player.stop()
     rejected = undefined
     say({ replayedMs: 0 })
-    return begin(player.session.withFuture, untilMs, speed)
+    const { withFuture, markLog } = player.session
+    return begin(withFuture, { untilMs, moveCount: markLog.past.moveCountAt(untilMs), speed })
   }
 
   function answer(request: ClusterRequest): unknown {

@@ -45,7 +45,8 @@ it('keeps the setup out of the moment, and its cause out of sight until the secr
   expect(session.marks.map(({ sentence }) => sentence)).toEqual(['You created pod new'])
   expect(JSON.stringify(describeOverview(cluster, true))).not.toContain('down')
   expect(explain('component/kube-scheduler', session)).toMatchObject({ now: undefined, chain: [], actions: [] })
-  expect(explain('pods/default/old', session)).toMatchObject({ chain: [], verdicts: undefined })
+  expect(explain('pods/default/old', session).chain).toEqual([])
+  expect(explain('pods/default/old', session).verdicts).toBeUndefined()
 
   isSecret = false
   expect(explain('component/kube-scheduler', session).chain.at(-1)?.sentence).toBe('Somebody stopped the scheduler')
@@ -99,7 +100,7 @@ describe('the playground', () => {
 
     const replay = await Session.start(plainScenario({ hasRegistry: true }), withFuture, false)
     for (const atMs of times) {
-      await replay.replay(atMs, () => {})
+      await replay.replay(atMs, () => {}, session.markLog.past.moveCountAt(atMs))
       // A replay ends a request that it has begun, and so may pass the time.
       expect(session.lookBack(replay.cluster.elapsedMs)).toBe(true)
       expect(pictureOf(session)).toEqual(pictureOf(replay))

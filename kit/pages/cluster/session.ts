@@ -135,12 +135,16 @@ export class Session {
     this.markLog.update()
   }
 
-  /** Plays the future up to this time, or to its end. */
-  async replay(untilMs: number, onProgress: (atMs: number) => void): Promise<void> {
+  /**
+   * Plays the future up to this time, or to its end.
+   *
+   * @param moveCount a request that begins just at this time is played only if it is among so many first moves
+   */
+  async replay(untilMs: number, onProgress: (atMs: number) => void, moveCount = 0): Promise<void> {
     const { cluster } = this
     for (let next = this.#future[0]; next && cluster.elapsedMs <= untilMs; next = this.#future[0]) {
-      // A request takes time, so one that begins at the end is too late. A fault takes none.
-      if (cluster.elapsedMs === untilMs && (next.type === 'wait' || next.type === 'request')) return
+      const isLater = next.type === 'wait' || (next.type === 'request' && cluster.moves.length >= moveCount)
+      if (cluster.elapsedMs === untilMs && isLater) return
       await this.advance(Math.min(REPLAY_STEP_MS, untilMs - cluster.elapsedMs), () => false)
       onProgress(cluster.elapsedMs)
     }

@@ -52,7 +52,8 @@ function describeNodes(nodes: readonly Stored<Node>[], pods: readonly Pod[]): Ov
   }
   const described = nodes.map((node): OverviewNode => {
     const { name } = node.metadata
-    const status = `${conditionOf(node, 'Ready') === 'True' ? 'Ready' : 'NotReady'}${node.spec?.unschedulable ? ', cordoned' : ''}`
+    const readiness = conditionOf(node, 'Ready') === 'True' ? 'Ready' : 'NotReady'
+    const status = node.spec?.unschedulable ? `${readiness}, cordoned` : readiness
     const cpu = cpuMillicores(node.status?.allocatable?.cpu ?? 0)
     const cpuShare = cpu > 0 ? (requested.get(name) ?? 0) / cpu : undefined
     return { name, machine: 'on', status, taints: taintsOf(node), cpuShare }

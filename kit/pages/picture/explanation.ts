@@ -1,4 +1,6 @@
-/** The answer to a click, as far as the picture and the timeline know it: what something is, what it does now, and why. */
+/**
+ * The answer to a click, as far as the picture and the timeline know it: what something is, what it does now, and why.
+ */
 import { CLUSTER, componentId, componentTitle, type Mark, nodeId, type Overview, timeOf, USER } from './overview.ts'
 import { componentStories, kindStories } from './stories.ts'
 

@@ -64,8 +64,8 @@ export interface Mark {
   /** A component's name, or `USER`. */
   readonly by: string
   /**
-   * A simulation knows its writes and faults. A minor write only reports a state. Of a real cluster, the Events are known. A trace also has
-   * the arrival of a watch event, and work inside a component.
+   * A simulation knows its writes and faults. A minor write only reports a state. Of a real cluster, the Events are
+   * known. A trace also has the arrival of a watch event, and work inside a component.
    */
   readonly kind: 'write' | 'minor' | 'fault' | 'event' | 'warning' | 'watch' | 'work'
   /** One word: "bind". */

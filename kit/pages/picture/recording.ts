@@ -1,4 +1,6 @@
-/** A run that is over, as plain data: the journey of a pod, or a seed that has broken a rule. `page/replay.ts` plays it. */
+/**
+ * A run that is over, as plain data: the journey of a pod, or a seed that has broken a rule. `page/replay.ts` plays it.
+ */
 import type { Problem } from './explanation.ts'
 import type { Mark, Outage, Overview } from './overview.ts'
 

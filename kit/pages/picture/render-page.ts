@@ -1,4 +1,6 @@
-/** A page with the view that needs nothing else: its styles and its script are inside it, and it runs no other script. */
+/**
+ * A page with the view that needs nothing else: its styles and its script are inside it, and it runs no other script.
+ */
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { bundlePage } from '#loading/bundle-page.ts'
@@ -24,11 +26,12 @@ const STYLES = [
 export function renderPage({ title, script, data = null, ...parts }: Page): string {
   const code = bundlePage(script)
   const hash = createHash('sha256').update(code).digest('base64')
+  const policy = `default-src 'none'; script-src 'sha256-${hash}'; style-src 'unsafe-inline'; connect-src 'self'`
   return `<!doctype html>
 <html lang="en">
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width">
-<meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src 'sha256-${hash}'; style-src 'unsafe-inline'; connect-src 'self'">
+<meta http-equiv="Content-Security-Policy" content="${policy}">
 <title>${escapeHtml(title)} · Brain &amp; Muscle</title>
 <style>${STYLES.map((path) => readFileSync(new URL(path, import.meta.url), 'utf8')).join('')}</style>
 <body class="screen">

@@ -1,5 +1,6 @@
 /**
- * The arguments of a command, read as kubectl reads them: `-n x`, `-nx`, `--namespace=x`, `-it`, `--wait=false`, and flags in any place.
+ * The arguments of a command, read as kubectl reads them: `-n x`, `-nx`, `--namespace=x`, `-it`, `--wait=false`, and
+ * flags in any place.
  *
  * A program declares its flags in one text, such as "o|output= w|watch". A flag with "=" takes a value.
  */
@@ -20,7 +21,8 @@ export class Args {
       const flag = flags.find(({ spellings }) => spellings.includes(spelling))
       if (!flag)
         throw new Error(
-          `${program} has no flag ${spelling} in this terminal. Check the spelling, or use the real ${program.split(' ')[0]}.`,
+          `${program} has no flag ${spelling} in this terminal. ` +
+            `Check the spelling, or use the real ${program.split(' ')[0]}.`,
         )
       const value = attached ?? (flag.takesValue ? left.shift() : 'true')
       if (value === undefined) throw new Error(`${program}: flag needs an argument: ${spelling}`)

@@ -1,4 +1,7 @@
-/** What a page needs to give a guide's block of commands a button: the script, and whether the terminal can run it. No cluster is needed. */
+/**
+ * What a page needs to give a guide's block of commands a button: the script, and whether the terminal can run it. No
+ * cluster is needed.
+ */
 import { findProgram } from './program.ts'
 import { programsWith } from './programs.ts'
 import { commandsIn, isComplete, parseScript } from './shell/parse.ts'

@@ -1,5 +1,6 @@
 /**
- * Aligns text at its tabs, as kubectl does. A tab ends a cell, and a column is as wide as its widest cell in adjacent lines.
+ * Aligns text at its tabs, as kubectl does. A tab ends a cell, and a column is as wide as its widest cell in adjacent
+ * lines.
  *
  * Source: Go's `text/tabwriter`.
  */

@@ -1,4 +1,7 @@
-/** What the Tab key offers: programs, flags, types, the names of objects, and files. It reads what is stored, and sends no request. */
+/**
+ * What the Tab key offers: programs, flags, types, the names of objects, and files. It reads what is stored, and sends
+ * no request.
+ */
 import { resources } from '#kit/api/resources.ts'
 import { flagsOf } from './args.ts'
 import { defaultNamespace } from './kubectl/kubectl.ts'

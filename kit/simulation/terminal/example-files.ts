@@ -1,4 +1,6 @@
-/** The manifests of `kit/examples`, as files for a terminal. This needs a disk: a page gets them when its site is built. */
+/**
+ * The manifests of `kit/examples`, as files for a terminal. This needs a disk: a page gets them when its site is built.
+ */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { repositoryRoot } from '#kit/repository-root.ts'

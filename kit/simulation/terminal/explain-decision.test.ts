@@ -34,7 +34,8 @@ describe('npm run cluster -- explain', () => {
   it('names all nodes that are equally good', () => {
     const [first] = explain(pod('web', '1'), [node('a', '4'), node('b', '4')], [])
     expect(first).toBe(
-      'Pod default/web has no node. In the current state of the cluster, the scheduler would choose one of a, b, at random.',
+      'Pod default/web has no node. In the current state of the cluster, the scheduler would choose one of a, b, ' +
+        'at random.',
     )
   })
 

@@ -1,4 +1,7 @@
-/** Which node the scheduler chooses for a pod, and why. Its filters and scores run here once more, on the given nodes and pods. */
+/**
+ * Which node the scheduler chooses for a pod, and why. Its filters and scores run here once more, on the given nodes
+ * and pods.
+ */
 import { type Node, objectKey, type Pod } from '#kit/api/objects.ts'
 import type { NodeInfo, NodeRejection, ScoreCard } from '#kit/contracts/scheduling.ts'
 import { createNodeInfo } from '#scheduler/given/node-info.ts'

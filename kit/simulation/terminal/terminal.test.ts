@@ -119,10 +119,12 @@ describe('kubectl', () => {
   })
 
   it("runs a command with the pod's variables, files and policies", async () => {
-    const manifest = `{apiVersion: v1, kind: Pod, metadata: {name: reader}, spec: {volumes: [{name: v, configMap: {name: settings, defaultMode: 0644}}],
+    const manifest = `{apiVersion: v1, kind: Pod, metadata: {name: reader}, spec: {
+      volumes: [{name: v, configMap: {name: settings, defaultMode: 0644}}],
       containers: [{name: c, image: web, env: [{name: A, value: b}], volumeMounts: [{name: v, mountPath: /etc/app}]}]}}`
     await type(
-      `kubectl create cm settings --from-literal=colour=red; kubectl apply -f - <<< '${manifest}'; kubectl wait --for=condition=Ready pod/reader`,
+      `kubectl create cm settings --from-literal=colour=red; kubectl apply -f - <<< '${manifest}'; ` +
+        'kubectl wait --for=condition=Ready pod/reader',
     )
     expect(await type("kubectl get pod reader -o jsonpath='{.spec.volumes[0].configMap.defaultMode}'")).toBe('420')
     expect(await type("kubectl exec reader -- sh -c 'echo $A; cat /etc/app/colour'")).toBe('b\nred')

@@ -1,5 +1,6 @@
 /**
- * A terminal on a simulated cluster, without a screen: a small shell with kubectl. It runs in Node and in a page's Worker.
+ * A terminal on a simulated cluster, without a screen: a small shell with kubectl. It runs in Node and in a page's
+ * Worker.
  *
  * Guarantee: it changes the cluster only by moves. The seed and `cluster.moves` replay a session.
  */
@@ -21,7 +22,10 @@ export interface TerminalOptions {
   readonly namespace?: string
   /** For `kubectl edit`. Resolves with the new text, or with undefined if the user cancels. */
   readonly edit?: Io['edit']
-  /** Lets some simulated time pass while a command waits. Default: `cluster.run`. If something else runs the cluster, this only waits. */
+  /**
+   * Lets some simulated time pass while a command waits. Default: `cluster.run`. If something else runs the cluster,
+   * this only waits.
+   */
   readonly sleep?: (ms: number) => Promise<void>
   /** More programs, by names such as "npm run incident". */
   readonly commands?: Readonly<Record<string, Command>>
@@ -34,7 +38,9 @@ export interface RunOptions {
 }
 
 export interface Terminal {
-  /** Runs a line or a script. Variables and files stay for the next one. Never rejects, and resolves with the exit code. */
+  /**
+   * Runs a line or a script. Variables and files stay for the next one. Never rejects, and resolves with the exit code.
+   */
   run(script: string, options: RunOptions): Promise<number>
   /** @param line the text before the cursor */
   complete(line: string): Completion

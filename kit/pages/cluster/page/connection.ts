@@ -84,7 +84,8 @@ export class Connection {
   #countSilence(): void {
     if (++this.#silentSeconds < STUCK_AFTER_SECONDS) return
     this.end(
-      `The cluster was stopped, because it has computed for ${STUCK_AFTER_SECONDS} seconds without an answer. Does your code contain an endless loop?`,
+      `The cluster was stopped, because it has computed for ${STUCK_AFTER_SECONDS} seconds without an answer. ` +
+        'Does your code contain an endless loop?',
     )
   }
 }

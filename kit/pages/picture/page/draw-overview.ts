@@ -1,4 +1,6 @@
-/** An overview as elements: the control plane above, the nodes below, and a wire from each component to the API server. */
+/**
+ * An overview as elements: the control plane above, the nodes below, and a wire from each component to the API server.
+ */
 import { html } from '../../elements.ts'
 import {
   CLUSTER,

@@ -1,6 +1,7 @@
 /**
- * Makes the children of an element equal to new ones, and keeps the elements that are there already. So a view can be a function that
- * returns new elements, and focus, scrolling and open `<details>` survive it. Elements are matched by `data-id`, or else by position.
+ * Makes the children of an element equal to new ones, and keeps the elements that are there already. So a view can be a
+ * function that returns new elements, and focus, scrolling and open `<details>` survive it. Elements are matched by
+ * `data-id`, or else by position.
  */
 export function morph(parent: Element, wanted: readonly Node[]): void {
   const idOf = (node: Node) => (node instanceof Element ? node.getAttribute('data-id') : null)

@@ -1,8 +1,8 @@
 /**
  * Writes and faults on a lane for each component, with a line from each write to its cause.
  *
- * The axis is not linear, because a cluster does many things within milliseconds and then nothing for minutes. Each mark
- * gets room of its own, and a pause gets more, by its logarithm. Only the marks near the visible part are drawn.
+ * The axis is not linear, because a cluster does many things within milliseconds and then nothing for minutes. Each
+ * mark gets room of its own, and a pause gets more, by its logarithm. Only the marks near the visible part are drawn.
  */
 import { html, svg } from '../../elements.ts'
 import { componentTitle, type Mark, markId, type Outage, timeOf, USER } from '../overview.ts'

@@ -1,6 +1,6 @@
 /**
- * Picture, timeline and explanation around one cluster. The site, the dashboard and recordings all show their cluster in it. The markup
- * is in `../view-markup.ts`.
+ * Picture, timeline and explanation around one cluster. The site, the dashboard and recordings all show their cluster
+ * in it. The markup is in `../view-markup.ts`.
  *
  * Inside it, an element with `data-choose` explains an id, and one with `data-action` acts.
  */

@@ -1,4 +1,7 @@
-/** `kubectl apply` and `kubectl replace`. Without `--server-side`, an annotation remembers the last manifest, to find the fields that it has lost. */
+/**
+ * `kubectl apply` and `kubectl replace`. Without `--server-side`, an annotation remembers the last manifest, to find
+ * the fields that it has lost.
+ */
 import type { ApiObject } from '#kit/api/objects.ts'
 import { unlessMissing } from '#kit/api/status-error.ts'
 import { fail } from '../program.ts'

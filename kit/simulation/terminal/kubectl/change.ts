@@ -36,7 +36,8 @@ export async function change<T>(
 }
 
 /**
- * Sets the fields of `wanted`, and removes those that only `before` has. Returns undefined if there is nothing to change.
+ * Sets the fields of `wanted`, and removes those that only `before` has. Returns undefined if there is nothing to
+ * change.
  *
  * @param target as the server has it
  */

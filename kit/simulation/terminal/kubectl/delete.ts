@@ -5,7 +5,8 @@ import { SELECT_FLAGS, select } from './select.ts'
 import { nameOf, type Target, typeName } from './types.ts'
 
 const FORCE_WARNING =
-  'Warning: Immediate deletion does not wait for confirmation that the running resource has been terminated. The resource may continue to run on the cluster indefinitely.\n'
+  'Warning: Immediate deletion does not wait for confirmation that the running resource has been terminated. ' +
+  'The resource may continue to run on the cluster indefinitely.\n'
 const POLICIES: Record<string, string> = {
   background: 'Background',
   foreground: 'Foreground',
@@ -16,7 +17,9 @@ const POLICIES: Record<string, string> = {
 
 export const remove = command({
   usage: 'TYPE NAME…',
-  flags: `${SELECT_FLAGS} field-selector= A|all-namespaces force now grace-period= cascade wait timeout= ignore-not-found`,
+  flags:
+    `${SELECT_FLAGS} field-selector= A|all-namespaces force now grace-period= cascade wait timeout= ` +
+    'ignore-not-found',
   async run(kubectl) {
     const { args, io } = kubectl
     const propagationPolicy =

@@ -67,7 +67,8 @@ function podsToEvict({ args, io }: Kubectl, node: string, all: readonly Pod[]): 
   if (errors.length > 0) fail(`unable to drain node "${node}":${errors.join('')}`)
   if (obstacles.length > 0)
     io.err(
-      `Warning: ${obstacles.map(({ pods, what, action = 'deleting' }) => `${action} ${what}: ${names(pods)}`).join('; ')}\n`,
+      'Warning: ' +
+        `${obstacles.map(({ pods, what, action = 'deleting' }) => `${action} ${what}: ${names(pods)}`).join('; ')}\n`,
     )
   return all.filter((pod) => !daemons.includes(pod) && ownerOf(pod) !== 'Node')
 }

@@ -17,7 +17,8 @@ const AS_TABLE = 'application/json;as=Table;v=v1;g=meta.k8s.io,application/json'
 
 export const get = command({
   usage: 'TYPE [NAME…]',
-  flags: `o|output= l|selector= field-selector= f|filename= A|all-namespaces w|watch watch-only output-watch-events show-labels L|label-columns=
+  flags: `o|output= l|selector= field-selector= f|filename= A|all-namespaces w|watch watch-only
+    output-watch-events show-labels L|label-columns=
     sort-by= no-headers show-managed-fields ignore-not-found raw=`,
   async run(kubectl) {
     const { args, io } = kubectl

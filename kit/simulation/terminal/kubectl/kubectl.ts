@@ -1,4 +1,7 @@
-/** One run of kubectl: the flags that all its commands have, its requests, and how it tells an error. Each request is a move. */
+/**
+ * One run of kubectl: the flags that all its commands have, its requests, and how it tells an error. Each request is a
+ * move.
+ */
 import type { ApiObject } from '#kit/api/objects.ts'
 import { apiVersionOf, type Resource, resourcePath } from '#kit/api/resources.ts'
 import { type Status, StatusError } from '#kit/api/status-error.ts'
@@ -149,5 +152,6 @@ function errorText(error: Error): string {
   const causes = (details?.causes ?? []).map((cause) => `${cause.field}: ${cause.message}`)
   if (reason !== 'Invalid' || causes.length === 0)
     return `Error from server${reason === 'Unknown' ? '' : ` (${reason})`}: ${message}`
-  return `The ${details?.kind} "${details?.name}" is invalid: ${causes.length === 1 ? causes[0] : causes.map((cause) => `\n* ${cause}`).join('')}`
+  const list = causes.length === 1 ? causes[0] : causes.map((cause) => `\n* ${cause}`).join('')
+  return `The ${details?.kind} "${details?.name}" is invalid: ${list}`
 }

@@ -10,7 +10,8 @@ import { nameOf, type Target } from './types.ts'
 export function checkFormat(format: string | undefined): void {
   if (format === undefined || /^(wide|yaml|json|name)$|^(jsonpath|custom-columns)=./.test(format)) return
   fail(
-    `error: this terminal has the output formats wide, yaml, json, name, jsonpath=… and custom-columns=…. "${format}" needs the real kubectl.`,
+    'error: this terminal has the output formats wide, yaml, json, name, jsonpath=… and custom-columns=…. ' +
+      `"${format}" needs the real kubectl.`,
   )
 }
 

@@ -1,4 +1,7 @@
-/** How far a rollout is, in the words of `kubectl rollout status`. Source: kubectl `pkg/polymorphichelpers/rollout_status.go`. */
+/**
+ * How far a rollout is, in the words of `kubectl rollout status`. Source: kubectl
+ * `pkg/polymorphichelpers/rollout_status.go`.
+ */
 import type { ApiObject, DaemonSet, Deployment, StatefulSet } from '#kit/api/objects.ts'
 import { fail } from '../program.ts'
 
@@ -60,7 +63,9 @@ function ofStatefulSet({ spec, status }: StatefulSet): Progress {
     if (updated >= replicas - partition)
       return { message: `partitioned roll out complete: ${updated} new pods have been updated...`, done: true }
     return {
-      message: `Waiting for partitioned roll out to finish: ${updated} out of ${replicas - partition} new pods have been updated...`,
+      message:
+        'Waiting for partitioned roll out to finish: ' +
+        `${updated} out of ${replicas - partition} new pods have been updated...`,
     }
   }
   if (updateRevision !== currentRevision)

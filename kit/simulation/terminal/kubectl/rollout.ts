@@ -1,4 +1,7 @@
-/** `kubectl rollout`. The revisions of a Deployment are its ReplicaSets; those of a StatefulSet or DaemonSet are ControllerRevisions. */
+/**
+ * `kubectl rollout`. The revisions of a Deployment are its ReplicaSets; those of a StatefulSet or DaemonSet are
+ * ControllerRevisions.
+ */
 import type { ApiObject, ControllerRevision, Deployment, PodTemplateSpec, ReplicaSet } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { alignTabs } from '../columns.ts'

@@ -109,7 +109,8 @@ function targetOf({ args, io, namespace }: Kubectl, object: ApiObject, file: str
   if (!resource.namespaced) return { resource, object }
   if (args.has('namespace') && (metadata?.namespace ?? namespace) !== namespace) {
     fail(
-      `the namespace from the provided object "${metadata?.namespace}" does not match the namespace "${namespace}". You must pass '--namespace=${metadata?.namespace}' to perform this operation.`,
+      `the namespace from the provided object "${metadata?.namespace}" does not match the namespace ` +
+        `"${namespace}". You must pass '--namespace=${metadata?.namespace}' to perform this operation.`,
     )
   }
   return { resource, object: { ...object, metadata: { namespace, ...metadata } } }

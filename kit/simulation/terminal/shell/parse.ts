@@ -2,10 +2,9 @@
 import { type Command, forEachChild, type ParsedScript, parse, type SyntaxNode } from 'unbash'
 
 const SUPPORTED = new Set(
-  `Script Statement AndOr Pipeline Command For CompoundList Assignment Word Literal Glob SingleQuoted DoubleQuoted AnsiCQuoted SimpleExpansion
-  ParameterExpansion CommandExpansion BraceExpansion Redirect FileDescriptor HereString HereDoc HereDocDelimiter HereDocBody`.split(
-    /\s+/,
-  ),
+  `Script Statement AndOr Pipeline Command For CompoundList Assignment Word Literal Glob SingleQuoted DoubleQuoted
+  AnsiCQuoted SimpleExpansion ParameterExpansion CommandExpansion BraceExpansion Redirect
+  FileDescriptor HereString HereDoc HereDocDelimiter HereDocBody`.split(/\s+/),
 )
 
 /** Throws before anything has run. */

@@ -1,8 +1,8 @@
 /**
  * Runs a script: commands, pipes, `&&` and `||`, `for`, variables, redirections and here-documents.
  *
- * The commands of a pipe run at the same time, so `kubectl get pods -w | grep web` shows each line when it comes. A script ends when its
- * commands with `&` have ended, too.
+ * The commands of a pipe run at the same time, so `kubectl get pods -w | grep web` shows each line when it comes. A
+ * script ends when its commands with `&` have ended, too.
  */
 import type { AndOr, Command, ParsedScript, PipelineNode, Redirection, Statement, Word } from 'unbash'
 import { Channel } from '#kubelet/given/fake-runtime/channel.ts'

@@ -1,4 +1,7 @@
-/** Turns the words of a script into arguments: removes quotes, and fills in variables and the output of `$(…)`. A `*` stays as it is. */
+/**
+ * Turns the words of a script into arguments: removes quotes, and fills in variables and the output of `$(…)`. A `*`
+ * stays as it is.
+ */
 import type { HereDoc, ParsedScript, Word, WordPart } from 'unbash'
 import { joinTexts } from '../program.ts'
 

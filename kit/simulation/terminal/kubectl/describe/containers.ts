@@ -24,7 +24,8 @@ export function containers(
 function details(container: Container, status: ContainerStatus | undefined): Lines {
   const { image, ports = [], command, args, resources, env, envFrom, volumeMounts } = container
   const portList = (name: string, numberOf: (port: ContainerPort) => number) =>
-    `${name}${ports.length > 1 ? 's' : ''}:\t${ports.map((port) => `${numberOf(port)}/${port.protocol}`).join(', ') || NONE}`
+    `${name}${ports.length > 1 ? 's' : ''}:\t` +
+    `${ports.map((port) => `${numberOf(port)}/${port.protocol}`).join(', ') || NONE}`
   const amounts = (title: string, all: Record<string, string> | undefined) =>
     all && section(title, fields(Object.fromEntries(sortedEntries(all))))
   const mounts = volumeMounts?.map(
@@ -33,7 +34,10 @@ function details(container: Container, status: ContainerStatus | undefined): Lin
   )
   const sources = envFrom?.map(({ configMapRef, secretRef, prefix }) => {
     const { name, optional = false } = configMapRef ?? secretRef ?? {}
-    return `${name}\t${configMapRef ? 'ConfigMap' : 'Secret'}${prefix ? ` with prefix '${prefix}'` : ''}\tOptional: ${optional}`
+    return (
+      `${name}\t${configMapRef ? 'ConfigMap' : 'Secret'}${prefix ? ` with prefix '${prefix}'` : ''}\tOptional: ` +
+      `${optional}`
+    )
   })
   return [
     fields({
@@ -96,7 +100,8 @@ function probe(given: Probe | undefined): string | undefined {
     (exec && `exec [${exec.command?.join(' ')}]`) ??
     (http && `http-get ${http.scheme?.toLowerCase()}://${http.host ?? ''}:${http.port}${http.path}`) ??
     (tcp ? `tcp-socket ${tcp.host ?? ''}:${tcp.port}` : `grpc <pod>:${grpc?.port} ${grpc?.service ?? ''}`)
-  const times = `delay=${given.initialDelaySeconds ?? 0}s timeout=${given.timeoutSeconds}s period=${given.periodSeconds}s`
+  const times =
+    `delay=${given.initialDelaySeconds ?? 0}s timeout=${given.timeoutSeconds}s ` + `period=${given.periodSeconds}s`
   return `${action} ${times} #success=${given.successThreshold} #failure=${given.failureThreshold}`
 }
 
@@ -104,7 +109,10 @@ function variable({ name, value = '', valueFrom = {} }: EnvVar): Lines {
   const { fieldRef, resourceFieldRef, secretKeyRef, configMapKeyRef } = valueFrom
   const key = secretKeyRef ?? configMapKeyRef
   if (key)
-    return `${name}:\t<set to the key '${key.key}' ${secretKeyRef ? 'in secret' : 'of config map'} '${key.name}'>\tOptional: ${key.optional ?? false}`
+    return (
+      `${name}:\t<set to the key '${key.key}' ${secretKeyRef ? 'in secret' : 'of config map'} '${key.name}'>\t` +
+      `Optional: ${key.optional ?? false}`
+    )
   if (fieldRef) return `${name}:\t (${fieldRef.apiVersion}:${fieldRef.fieldPath})`
   if (resourceFieldRef) return `${name}:\t(${resourceFieldRef.resource})`
   return `${name}:\t${value}`.replaceAll('\n', '\n\t').split('\n')

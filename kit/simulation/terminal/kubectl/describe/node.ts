@@ -75,7 +75,8 @@ export async function describeNode({ metadata = {}, spec = {}, status = {} }: No
 
 function allocation(pods: readonly Pod[], allocatable: Amounts, nowMs: number): Lines {
   const share = (amounts: Amounts, name: string) =>
-    `${amounts[name] ?? 0} (${Math.floor((100 * cpuMillicores(amounts[name] ?? 0)) / cpuMillicores(allocatable[name] ?? 0)) || 0}%)`
+    `${amounts[name] ?? 0} ` +
+    `(${Math.floor((100 * cpuMillicores(amounts[name] ?? 0)) / cpuMillicores(allocatable[name] ?? 0)) || 0}%)`
   const sharesOf = (some: readonly Pod[], name: string) =>
     (['requests', 'limits'] as const).map((which) =>
       share(some.map(({ spec }) => podAmounts(spec!, which)).reduce(addAmounts, {}), name),

@@ -37,7 +37,9 @@ export function describePod({ metadata = {}, spec, status = {} }: Pod, { io }: K
     labels(metadata),
     isTerminating
       ? fields({
-          Status: `Terminating (lasts ${humanDuration(Math.abs(io.cluster.clock.now() - Date.parse(deletionTimestamp)))})`,
+          Status:
+            'Terminating (lasts ' +
+            `${humanDuration(Math.abs(io.cluster.clock.now() - Date.parse(deletionTimestamp)))})`,
           'Termination Grace Period': `${deletionGracePeriodSeconds}s`,
         })
       : fields({ Status: status.phase }),
@@ -96,7 +98,8 @@ function toleration(each: Toleration): string {
 function spreadConstraints(spec: PodSpec | undefined): Lines {
   const lines = spec?.topologySpreadConstraints?.map(
     (each) =>
-      `${each.topologyKey}:${each.whenUnsatisfiable} when max skew ${each.maxSkew} is exceeded for selector ${selectorText(each.labelSelector)}`,
+      `${each.topologyKey}:${each.whenUnsatisfiable} when max skew ${each.maxSkew} is exceeded for selector ` +
+      `${selectorText(each.labelSelector)}`,
   )
   return lines && list('Topology Spread Constraints', lines)
 }

@@ -36,7 +36,9 @@ export async function describeDeployment(deployment: Deployment, kubectl: Kubect
     labels(metadata),
     fields({
       Selector: selectorText(spec?.selector),
-      Replicas: `${spec?.replicas} desired | ${updatedReplicas} updated | ${replicas} total | ${availableReplicas} available | ${unavailableReplicas} unavailable`,
+      Replicas:
+        `${spec?.replicas} desired | ${updatedReplicas} updated | ${replicas} total | ` +
+        `${availableReplicas} available | ${unavailableReplicas} unavailable`,
       StrategyType: spec?.strategy?.type,
       MinReadySeconds: spec?.minReadySeconds ?? 0,
       RollingUpdateStrategy: rolling && `${rolling.maxUnavailable} max unavailable, ${rolling.maxSurge} max surge`,
@@ -193,7 +195,10 @@ function conditions(all: readonly { type: string; status: string; reason?: strin
 async function podsStatus(owner: object, kubectl: Kubectl): Promise<string> {
   const pods = await ownedBy<Pod>(owner, resources.pods, kubectl)
   const count = (phase: string) => pods.filter(({ status }) => status?.phase === phase).length
-  return `Pods Status:\t${count('Running')} Running / ${count('Pending')} Waiting / ${count('Succeeded')} Succeeded / ${count('Failed')} Failed`
+  return (
+    `Pods Status:\t${count('Running')} Running / ${count('Pending')} Waiting / ${count('Succeeded')} Succeeded / ` +
+    `${count('Failed')} Failed`
+  )
 }
 
 async function ownedBy<T extends Pick<ApiObject, 'metadata'>>(
