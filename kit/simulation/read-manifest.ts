@@ -25,6 +25,8 @@ const SCHEMA = UPSTREAM_SCHEMA.extend({
   ],
 })
 
+const YAML_OPTIONS = { schema: SCHEMA, json: true, maxDepth: MAX_DEPTH }
+
 /**
  * The objects of a manifest. A list gives its items.
  *
@@ -44,8 +46,7 @@ export function readPatch(text: string): unknown {
 /** Empty documents are left out. */
 function readDocuments(text: string, source: string): unknown[] {
   try {
-    const documents =
-      jsonDocuments(text) ?? loadAll(text, undefined, { schema: SCHEMA, json: true, maxDepth: MAX_DEPTH })
+    const documents = jsonDocuments(text) ?? loadAll(text, null, YAML_OPTIONS)
     const room = { left: 2 * text.length + MAX_ADDED_BY_ALIASES }
     return documents.filter((document) => document !== null).map((document) => plainCopy(document, room, 0))
   } catch (cause) {

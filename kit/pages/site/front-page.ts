@@ -20,12 +20,14 @@ ${labs.map(({ file, title }) => `<li><a href="${file}">${escapeHtml(title)}</a><
     script: 'live-cluster.js',
     side: { label: 'Tour', html: welcome },
     controls: `<button type="button" id="start-tour">Tour</button>
-<label>Size <select id="size"><option value="full">Full</option><option value="small">Small</option></select></label>
-<label>Code <select id="whose-code"><option value="solutions">Solutions</option><option value="mine">Mine</option></select></label>
-<button type="button" id="break-it">Break it</button>`,
-    timelineControls: `<span id="shared" role="status"></span>
-<button type="button" id="share">Copy a link to this moment</button>
+<button type="button" id="break-it">Break it</button>
 <button type="button" id="new-cluster">New cluster</button>`,
+    timelineControls: `<label>Size <select id="size">
+<option value="full">Full</option><option value="small">Small</option></select></label>
+<label>Code <select id="whose-code">
+<option value="solutions">Solutions</option><option value="mine">Mine</option></select></label>
+<button type="button" id="share">Copy a link to this moment</button>
+<span id="shared" role="status"></span>`,
     terminalControls:
       '<select id="manifests" aria-label="Apply an example"><option value="">Apply an example</option></select>',
     notices: `<div id="linked" role="status"></div>

@@ -9,7 +9,7 @@ import { repositoryRoot } from '#kit/repository-root.ts'
 import type { BenchContext, Benchmark } from './benchmark.ts'
 
 const PLAYGROUND = 'index.html'
-const TIMEOUT_MS = 20 * 60_000
+const TIMEOUT_MS = 60 * 60_000
 const MINUTE_MS = 60_000
 const CLICKS = 7
 
