@@ -53,6 +53,7 @@ const slow = [
 ]
 /** Slow tests that run simulated clusters. Without Vite, and in a warm process, they take less than half the time. */
 const slowSimulations = [
+  'kit/pages/cluster/session.test.ts',
   'kit/simulation/small/in-big-cluster.test.ts',
   'kit/verification/small/other-shapes-nodes.test.ts',
   'kit/verification/small/others-in-big-cluster.test.ts',

@@ -39,7 +39,8 @@ async function measurePage({ quick, signal, measured, progress, cleanup }: Bench
   }
   async function measureClicks(when: string): Promise<void> {
     for (let round = 0; round < CLICKS; round++) {
-      const value = await timeOfClick(page, `[data-id="nodes//node-${1 + (round % 2)}"]`, HEADING)
+      const node = (await page.evaluate(HEADING)) === 'node-1' ? 'node-2' : 'node-1'
+      const value = await timeOfClick(page, `.title[data-id="nodes//${node}"]`, HEADING)
       measured({ what: `a click ${when}`, unit: 'ms', value })
     }
   }
