@@ -72,7 +72,9 @@ describeWith(['chromium'], 'a page', () => {
     expect(await textOf('#side')).toMatch(/hello-\S+ on node-\d answers, at 10\.244\.\d\.\d+:8080.*-j DNAT/)
     await next()
     await page.waitForSelector('.verdicts .rejected a[href^="lab-3.4.html"]')
-    expect(await page.$eval('#side a.begin', (link) => link.getAttribute('href'))).toBe('lessons/scheduler-1.html')
+    await Promise.all([page.waitForNavigation(), page.click('#side a.begin')])
+    expect(page.url()).toMatch(/scheduler-1\.html$/)
+    expect(await page.title()).toContain('Brain & Muscle')
     expect(site.problems).toEqual([])
   })
 

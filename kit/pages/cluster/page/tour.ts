@@ -1,5 +1,6 @@
 /** The tour of the playground: one card at a time, with a button that acts on the cluster. */
 import { html } from '../../elements.ts'
+import { lessonPage } from '../../lessons/chapter-data.ts'
 import type { Explanation } from '../../picture/explanation.ts'
 import type { Overview } from '../../picture/overview.ts'
 import { drawChain, drawVerdicts } from '../../picture/page/draw-explanation.ts'
@@ -21,7 +22,7 @@ interface BegunTask {
   answer: Node[]
 }
 
-const FIRST_LESSON = 'lessons/scheduler-1.html'
+const FIRST_LESSON = lessonPage({ id: 'scheduler-1' })
 
 export class Tour {
   readonly #cluster: TourCluster
