@@ -2,25 +2,30 @@
  * A whole member of etcd: the loop around Raft, and a store with compare-and-put, list and watch. Three such members keep the same keys,
  * and lose no confirmed write when some or all of them crash.
  *
- * Raft makes the members agree on one thing: a log of commands. Each member applies these commands, in that order, to a store in its own
- * memory. Same commands, same order, same store. Everything else follows from that:
+ * Raft makes the members agree on one thing: a log of commands. Each member applies
+ * these commands, in that order, to a store in its own memory. Same commands, same
+ * order, same store. Everything else follows from that:
  *
  * - A write is a command in the log. Its outcome is decided when it is applied.
- * - A read waits until this member has applied all that was committed when the read began.
+ * - A read waits until this member has applied all that was committed when it began.
  * - A watch is a position in the history of changes.
  * - A restart is an empty store, and the whole log once more.
  *
- * Left out: snapshots and compaction, so log and history grow forever; leases; transactions over several keys; changes of membership.
- * Source: etcd 3.5 `contrib/raftexample`, `server/etcdserver/v3_server.go`; Ongaro's thesis §6.
+ * Left out: snapshots and compaction, so log and history grow forever; leases;
+ * transactions over several keys; changes of membership.
+ * Source: etcd 3.5 `contrib/raftexample`, `server/etcdserver/v3_server.go`; Ongaro's
+ * thesis §6.
  *
  * @whole
  */
 import type { Entry } from '#etcd/given/raft/messages.ts'
 import { type Member, TICK_MS } from '#etcd/given/small/member.ts'
+import { createSleepers } from '#etcd/given/small/sleepers.ts'
 import type { Change, KeyValue, Outcome, Store } from '#kit/contracts/small-store.ts'
 
-/** An entry of the log, as JSON. By `id`, the member that has proposed it recognizes it. */
+/** A write that a client has asked for. As JSON, it is an entry of the log. */
 interface Command {
+  /** By this, the member that has proposed the command recognizes it. */
   readonly id: string
   readonly key: string
   readonly modRevision: number
@@ -40,21 +45,17 @@ const TIMEOUT_MS = 3_000
  */
 export function startMember({ raft, disk, network, clock, uniqueId }: Member): Store {
   const keys = new Map<string, KeyValue>()
-  /** All changes so far. The first has revision 1, so the store's revision is the length. */
-  const history: Change[] = []
   const watchers = new Set<(change: Change) => void>()
-  let appliedIndex = 0
-
-  /** The requests that wait on this member, by their ids, with Raft's answer when it has come. */
+  /** All changes. The first has revision 1, so the store's revision is the length. */
+  const history: Change[] = []
+  /** The writes that wait on this member, by id, with the outcome once it is known. */
   const writes = new Map<string, Outcome | undefined>()
+  /** The lists that wait on this member, by id, with the index that they wait for. */
   const reads = new Map<string, number>()
-
-  // All code that waits sleeps here. It wakes whenever something has happened, and checks its condition again.
-  const sleepers: (() => void)[] = []
-  const sleep = () => new Promise<void>((wake) => sleepers.push(wake))
-  function wakeAll(): void {
-    for (const wake of sleepers.splice(0)) wake()
-  }
+  let appliedIndex = 0
+  // All code that waits sleeps here. It wakes whenever something has happened, and
+  // checks its condition again.
+  const { sleep, wakeAll } = createSleepers()
 
   function tick(): void {
     clock.setTimer(TICK_MS, tick)
@@ -62,16 +63,19 @@ export function startMember({ raft, disk, network, clock, uniqueId }: Member): S
     wakeAll()
   }
 
-  /** Does Raft's work, one `Ready` at a time. The disk comes first, because a message is a promise: "I have this entry." */
+  /** Does Raft's work, one `Ready` at a time. */
   async function run(): Promise<never> {
     for (;;) {
       while (!raft.hasReady()) await sleep()
       const ready = raft.ready()
       const { hardState, entries } = ready
+      // The disk comes first, because a message is a promise: "I have this entry."
       if (hardState || entries.length > 0) await disk.append({ hardState, entries })
       for (const message of ready.messages) network.send(message)
       for (const entry of ready.committedEntries) apply(entry)
-      for (const { context, index } of ready.reads) if (reads.has(context)) reads.set(context, index)
+      for (const { context, index } of ready.reads) {
+        if (reads.has(context)) reads.set(context, index)
+      }
       raft.advance(ready)
       wakeAll()
     }
@@ -85,7 +89,10 @@ export function startMember({ raft, disk, network, clock, uniqueId }: Member): S
     if (writes.has(command.id)) writes.set(command.id, outcome)
   }
 
-  /** The comparison is here, and not before the proposal: only the log says which of two writes came first. */
+  /**
+   * The comparison is here, and not before the proposal: only the log says which of
+   * two writes came first.
+   */
   function execute({ key, modRevision, value }: Command): Outcome {
     const old = keys.get(key)
     if ((old?.modRevision ?? 0) !== modRevision) return { succeeded: false }
@@ -98,7 +105,10 @@ export function startMember({ raft, disk, network, clock, uniqueId }: Member): S
     return { succeeded: true, revision }
   }
 
-  /** Asks Raft as soon as there is a leader, and waits for the result. It asks only once: a command must not be in the log twice. */
+  /**
+   * Asks Raft as soon as there is a leader, and waits for the result. It asks only
+   * once: a command must not be in the log twice.
+   */
   async function request(ask: () => boolean, isAnswered: () => boolean): Promise<void> {
     const deadline = clock.now() + TIMEOUT_MS
     async function until(isDone: () => boolean): Promise<void> {
@@ -112,7 +122,11 @@ export function startMember({ raft, disk, network, clock, uniqueId }: Member): S
     await until(isAnswered)
   }
 
-  async function compareAndPut(key: string, modRevision: number, value: string | undefined): Promise<Outcome> {
+  async function compareAndPut(
+    key: string,
+    modRevision: number,
+    value: string | undefined,
+  ): Promise<Outcome> {
     const id = uniqueId()
     const command: Command = { id, key, modRevision, value }
     writes.set(id, undefined)
@@ -127,7 +141,10 @@ export function startMember({ raft, disk, network, clock, uniqueId }: Member): S
     }
   }
 
-  /** This member may be behind, or a leader that was replaced and does not know it. So a majority must say how far the log is. */
+  /**
+   * This member may be behind, or a leader that was replaced and does not know it. So a
+   * majority must say how far the log is.
+   */
   async function list(prefix: string) {
     const id = uniqueId()
     reads.set(id, Number.POSITIVE_INFINITY)
@@ -136,14 +153,15 @@ export function startMember({ raft, disk, network, clock, uniqueId }: Member): S
         () => raft.readIndex(id),
         () => appliedIndex >= reads.get(id)!,
       )
-      return { revision: history.length, items: [...keys.values()].filter(({ key }) => key.startsWith(prefix)) }
     } finally {
       reads.delete(id)
     }
+    const items = [...keys.values()].filter(({ key }) => key.startsWith(prefix))
+    return { revision: history.length, items }
   }
 
-  /** No `await` lies between the past and the future, so no change can fall in between. */
-  function watch(prefix: string, revision: number, onChange: (change: Change) => void): () => void {
+  /** No `await` lies between the past and the future, so no change falls between. */
+  function watch(prefix: string, revision: number, onChange: (change: Change) => void) {
     const watcher = (change: Change) => {
       // The client may come from a member that is ahead of this one.
       if (change.revision > revision && change.key.startsWith(prefix)) onChange(change)

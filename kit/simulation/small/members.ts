@@ -26,12 +26,16 @@ export class Members {
   delayOf: (message: Message) => number | undefined = () => 1 + this.#random.below(3)
   /** How long a member's disk needs for a record. */
   diskMsOf: (name: string) => number = () => 1 + this.#random.below(3)
+  /** For a lesson, which shows the messages on their way. */
+  onSend: ((message: Message) => { deliver(): void; lose(): void } | undefined) | undefined
+  readonly voters: readonly string[]
   readonly #loop: EventLoop
   readonly #random: Random
   readonly #lives = new Map<string, Life>()
   #ids = 0
 
-  constructor(loop: EventLoop, seed: number) {
+  constructor(loop: EventLoop, seed: number, voters: readonly string[] = MEMBERS) {
+    this.voters = voters
     this.#loop = loop
     this.#random = seededRandom(seed, 'small etcd')
   }
@@ -39,7 +43,7 @@ export class Members {
   /** What a member is handed for one life. */
   handTo(name: string, process: Process): Member {
     const records = this.disks.get(name)!
-    const raft = restoreRaft(name, MEMBERS, records, this.#random.below(2 ** 31))
+    const raft = restoreRaft(name, this.voters, records, this.#random.below(2 ** 31))
     const life: Life = { process, raft, listeners: [] }
     this.#lives.set(name, life)
     process.onEnd(() => this.#lives.delete(name))
@@ -69,8 +73,12 @@ export class Members {
   #send(message: Message): void {
     const delayMs = this.delayOf(message)
     const receiver = this.#lives.get(message.to)
-    if (delayMs === undefined || !receiver) return
+    const sent = this.onSend?.(message)
+    if (delayMs === undefined || !receiver) return void sent?.lose()
+    const withdraw = sent && receiver.process.onEnd(sent.lose)
     receiver.process.plan(delayMs, undefined, () => {
+      withdraw?.()
+      sent?.deliver()
       for (const listener of receiver.listeners) listener(message)
     })
   }

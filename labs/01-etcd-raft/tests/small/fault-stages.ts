@@ -155,7 +155,7 @@ export const FAULT_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
       },
     },
     {
-      title: 'lists nothing old',
+      title: 'lists nothing old, although it believes that it leads',
       scenario:
         'The leader is cut off, and does not notice. The others elect a new one, and change a key. ' +
         'A client lists on the old leader.',
@@ -258,7 +258,7 @@ function cutOff(world: EtcdWorld, name: string): void {
 }
 
 /** Cuts the member off, and waits until it has given up on its leader. */
-async function loseLeader(world: EtcdWorld, name: string): Promise<void> {
+export async function loseLeader(world: EtcdWorld, name: string): Promise<void> {
   cutOff(world, name)
   const hasLeader = () => world.members.raftStatus().get(name)!.leader
   await world.judge.eventually(() => (hasLeader() ? `${name} has started no election.` : undefined), 10_000)

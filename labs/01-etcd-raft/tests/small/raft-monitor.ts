@@ -53,6 +53,7 @@ export class RaftMonitor {
             this.#judge.report(
               `${name} has called ready() again before advance(). Then Raft hands out the same entries twice. ` +
                 'Finish one Ready before you take the next, also while the disk is writing.',
+              this.#judge.caller(),
             )
           }
           open = raft.ready()
@@ -64,6 +65,7 @@ export class RaftMonitor {
           if (this.checksDisks && last && !this.#hasEntry(name, last)) {
             this.#judge.report(
               `${name} has called advance(), but entry ${last.index} of that Ready is not on its disk.`,
+              this.#judge.caller(),
             )
           }
           open = undefined
@@ -74,7 +76,7 @@ export class RaftMonitor {
         ...network,
         send: counted('send', (message: Message) => {
           const problem = this.checksDisks && this.#brokenPromise(message)
-          if (problem) this.#judge.report(problem)
+          if (problem) this.#judge.report(problem, this.#judge.caller())
           network.send(message)
         }),
       },

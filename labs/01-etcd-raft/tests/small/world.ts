@@ -5,10 +5,11 @@
 import { type Member, TICK_MS } from '#etcd/given/small/member.ts'
 import type { Change, Listing, Outcome, Store } from '#kit/contracts/small-store.ts'
 import { EventLoop } from '#simulation/event-loop.ts'
-import type { Judge } from '#simulation/judge/judge.ts'
+import type { Judge, SimulatedTime } from '#simulation/judge/judge.ts'
 import { Process } from '#simulation/process.ts'
 import { MEMBERS, Members } from '#simulation/small/members.ts'
 import { RaftMonitor } from './raft-monitor.ts'
+import { Recording } from './recording.ts'
 
 export type StartMember = (member: Member) => Store
 
@@ -18,6 +19,8 @@ export interface Request<Answer> {
   state: 'waiting' | 'answered' | 'failed'
   answer?: Answer
   error?: string
+  /** The answer or the error, in words. */
+  result?: string
   /** How long the client has waited for the answer or the error. */
   tookMs?: number
 }
@@ -33,31 +36,38 @@ export const DEADLINE_MS = 5_000 + 2 * TICK_MS
 /** A member may give up on a request after this time. No scene needs an answer that takes longer. */
 const MIN_TIMEOUT_MS = 1_000
 
-export class EtcdWorld {
+export class EtcdWorld implements SimulatedTime {
   readonly judge: Judge
   readonly loop = new EventLoop()
   readonly members: Members
   readonly monitor: RaftMonitor
   /** No message reaches or leaves these members. */
   readonly cutOff = new Set<string>()
+  readonly requests: Request<unknown>[] = []
+  readonly watches: Watch[] = []
+  /** There is one only while a lesson draws the scene. */
+  readonly recording: Recording | undefined
   readonly #startMember: StartMember
   readonly #running = new Map<string, { readonly process: Process; readonly store: Store }>()
 
-  constructor(judge: Judge, startMember: StartMember) {
-    const { loop } = this
+  constructor(judge: Judge, startMember: StartMember, voters: readonly string[] = MEMBERS) {
     this.judge = judge
     this.#startMember = startMember
-    this.members = new Members(loop, judge.seed)
+    this.members = new Members(this.loop, judge.seed, voters)
     this.monitor = new RaftMonitor(judge, this.members)
+    this.recording = judge.onMoment && new Recording(judge, this.members)
     const { delayOf } = this.members
     this.members.delayOf = (message) =>
       this.cutOff.has(message.from) || this.cutOff.has(message.to) ? undefined : delayOf(message)
-    judge.follow({
-      get elapsedMs() {
-        return loop.elapsedMs
-      },
-      runUntil: (isDone, timeoutMs) => loop.run(timeoutMs, isDone),
-    })
+    judge.follow(this)
+  }
+
+  get elapsedMs(): number {
+    return this.loop.elapsedMs
+  }
+
+  runUntil(isDone: () => boolean, timeoutMs: number): Promise<boolean> {
+    return this.loop.run(timeoutMs, isDone)
   }
 
   get running(): string[] {
@@ -68,7 +78,9 @@ export class EtcdWorld {
     for (const name of names) {
       const process = new Process(this.loop, this.judge.log)
       const member = this.monitor.observe(name, this.members.handTo(name, process))
-      this.#running.set(name, { process, store: this.judge.start(this.#startMember, member) })
+      const start = (seams: Member) => this.judge.start(this.#startMember, seams)
+      const store = this.recording ? this.recording.start(name, member, start) : start(member)
+      this.#running.set(name, { process, store })
     }
   }
 
@@ -112,6 +124,7 @@ export class EtcdWorld {
     await this.end(request)
     if (request.state === 'answered') return request.answer!
     const { text, error, tookMs = 0 } = request
+    if (this.members.voters.length === 1) this.judge.fail(`${text} has failed with "${error}".`)
     const isImpatient = tookMs > 0 && tookMs < MIN_TIMEOUT_MS
     return this.judge.fail(
       `${text} has failed after ${tookMs} ms with "${error}", although this member can reach a leader. ` +
@@ -141,7 +154,9 @@ export class EtcdWorld {
       this.judge.record(`${text} reports ${describeChange(change)}`)
     })
     if (typeof stop !== 'function') this.judge.fail(`${text} must return a function that stops it.`)
-    return { text, changes, stop }
+    const watch = { text, changes, stop }
+    this.watches.push(watch)
+    return watch
   }
 
   #send<Answer>(
@@ -152,10 +167,11 @@ export class EtcdWorld {
   ): Request<Answer> {
     const { process, store } = this.#running.get(name)!
     const request: Request<Answer> = { text: `${name}: ${call}`, state: 'waiting' }
+    this.requests.push(request)
     const sentAtMs = this.loop.elapsedMs
     const settle = (result: Partial<Request<Answer>>, text: string) => {
       if (request.state !== 'waiting') return
-      Object.assign(request, result, { tookMs: this.loop.elapsedMs - sentAtMs })
+      Object.assign(request, result, { result: text, tookMs: this.loop.elapsedMs - sentAtMs })
       this.judge.record(`${request.text} → ${text}`)
     }
     this.judge.record(request.text)

@@ -1,0 +1,14 @@
+/** What etcd's lessons run: the scenes of step 1.14, simpler ones with one or three members, and the picture. */
+import type { ChapterProgram } from '#course/lessons/play-lesson.ts'
+import { stagesOf } from '../../tests/small/stages.ts'
+import type { EtcdWorld, StartMember } from '../../tests/small/world.ts'
+import { draw } from './draw.ts'
+import { oneMemberScenes } from './one-member-scenes.ts'
+import { raftScenes } from './raft-scenes.ts'
+
+export const program: ChapterProgram<{ startMember: StartMember }, EtcdWorld> = {
+  entry: 'startMember',
+  stepScenes: ({ startMember }) => Object.values(stagesOf(startMember)).flat(),
+  lessonScenes: ({ startMember }) => [...oneMemberScenes(startMember), ...raftScenes(startMember)],
+  draw,
+}
