@@ -21,7 +21,7 @@ const alone = [
 /** Minutes of processor time, for checks that rarely change: `npm run soak -- tests` runs them, and `npm test -- <word>` one of them. */
 const slow = [
   'checker/{hostile.docker,interrupt,full-points,cluster/*.docker}.test.ts',
-  'kit/pages/cluster/*.wire.test.ts',
+  'kit/pages/{cluster,lessons}/*.wire.test.ts',
   'kit/cluster/{real-components.wire,real-etcd.wire,sleep.wire,stubs.wire}.test.ts',
   'kit/cluster/{engine-restart,examples,dual-stack,public-apps,stop}.docker.test.ts',
   'kit/cluster/small/*.docker.test.ts',

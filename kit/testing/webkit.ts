@@ -16,6 +16,7 @@ const KEYS: Readonly<Record<string, string>> = {
   End: '\uE010',
   Delete: '\uE017',
   Escape: '\uE00C',
+  ArrowLeft: '\uE012',
 }
 
 /** @param profile a folder that the browser may fill */

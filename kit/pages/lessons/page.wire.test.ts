@@ -1,0 +1,154 @@
+/** The page of a lesson, from a folder and with real keys: the first lesson in three browsers, and the rest in Chromium. */
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { strFromU8, unzipSync } from 'fflate'
+import { afterAll, beforeAll, expect, it } from 'vitest'
+import { readChapters } from '#course/lessons/read-chapters.ts'
+import { parseRecord, RECORD_FILE } from '#course/lessons/record.ts'
+import { writeFiles } from '#course/stubs/stub-tree.ts'
+import { BROWSERS } from '#testing/browsers.ts'
+import { puppeteerTab, type Tab } from '#testing/tab.ts'
+import { describeWith } from '#testing/tools.ts'
+import { builtSite } from '#verification/testing/built-site.ts'
+import { editorIn } from '#verification/testing/editor-in-browser.ts'
+import { type OpenSite, openSite } from '#verification/testing/site-in-browser.ts'
+
+let folder: string
+beforeAll(async () => {
+  folder = mkdtempSync(join(tmpdir(), 'lessons-'))
+  writeFiles(join(folder, 'site'), await builtSite())
+})
+afterAll(() => rmSync(folder, { recursive: true, force: true }))
+
+function lessonIn(tab: Tab) {
+  const { text, waitForText } = editorIn(tab)
+  const isShown = (selector: string) => tab.evaluate<boolean>(`document.querySelector('${selector}')?.offsetHeight > 0`)
+  return {
+    text,
+    waitForText,
+    isShown,
+    async answer() {
+      await waitForText('#verdict', 'Answer the question')
+      await tab.click('.answer')
+      return waitForText('#verdict', /Not yet|passes already|before this lesson fails/)
+    },
+    async takeCheckpoint() {
+      await tab.click('#show-lines')
+      await tab.click('#take-checkpoint')
+      await waitForText('#verdict', 'Passed.')
+    },
+  }
+}
+
+for (const [name, tools, open] of BROWSERS) {
+  describeWith(tools, name, () => {
+    let tab: Tab
+    afterAll(() => tab?.close())
+
+    it('asks first, marks the line of a wrong write, and passes with one line', async () => {
+      mkdirSync(join(folder, name))
+      tab = await open(join(folder, name))
+      const lesson = lessonIn(tab)
+      await tab.goto(pathToFileURL(join(folder, 'site/lesson-scheduler-1.html')).href)
+      await lesson.waitForText('.lesson-picture', 'node-1')
+      expect(await lesson.isShown('#idea')).toBe(false)
+      expect(await lesson.answer()).toContain('still has no node')
+      expect(await lesson.isShown('.marked-line')).toBe(false)
+
+      await tab.click('.cm-activeLine')
+      await tab.press('End')
+      await tab.press('Enter')
+      await tab.type("await bind(pod, 'node-')")
+      await tab.press('Control', 'Enter')
+      await lesson.waitForText('#verdict', 'there is no such node')
+      await lesson.waitForText('.marked-line', /bind\(pod, 'node-'\)|client\.create/)
+      await tab.press('ArrowLeft')
+      await tab.press('ArrowLeft')
+      await tab.type('1')
+      await tab.press('Control', 'Enter')
+      await lesson.waitForText('#verdict', 'Passed.')
+      expect(await lesson.isShown('.marked-line')).toBe(false)
+      await tab.reload()
+      await lesson.waitForText('#next', 'Next')
+    })
+  })
+}
+
+describeWith(['chromium'], 'lessons in a page', () => {
+  let site: OpenSite
+  let tab: Tab
+  let lesson: ReturnType<typeof lessonIn>
+  beforeAll(async () => {
+    site = await openSite(await builtSite())
+    await site.page.setViewport({ width: 1366, height: 768 })
+    await site.page.emulateMediaFeatures([{ name: 'prefers-reduced-motion', value: 'reduce' }])
+    tab = puppeteerTab(site.page)
+    lesson = lessonIn(tab)
+  })
+  afterAll(() => site?.close())
+
+  it('stops a loop that never waits, and runs again afterwards', async () => {
+    await site.open('lesson-scheduler-2.html')
+    await lesson.answer()
+    await tab.click('.cm-content')
+    await tab.press('Control', 'End')
+    await tab.type('while (true) {}')
+    await tab.press('Control', 'Enter')
+    await lesson.waitForText('#verdict', 'Is there a loop that never waits?')
+    await lesson.takeCheckpoint()
+    await tab.click('#saved')
+    expect(await lesson.text('#versions summary')).toMatch(/Earlier versions \(\d\)/)
+  })
+
+  it.each(readChapters())(
+    'plays the last lesson of the chapter $id, which passes its step',
+    async ({ lessons, step }) => {
+      await site.open(`lesson-${lessons.at(-1)!.id}.html`)
+      expect(await lesson.answer()).toContain('Not yet.')
+      await lesson.takeCheckpoint()
+      expect(await tab.evaluate(`localStorage.getItem('kit.step.${step}')`)).toBe('passed')
+      expect(site.problems).toEqual([])
+    },
+  )
+
+  it('tells code that passes already, and plays the checkpoint that fails', async () => {
+    await site.open('lesson-scheduler-10.html')
+    await lesson.answer()
+    await lesson.waitForText('#verdict', 'Your code passes already.')
+    expect(await lesson.text('.lesson-picture')).toMatch(/3 of 2 processors.*On its way.*0 of 2 processors/)
+    await site.page.focus('#picture-pane input')
+    await site.page.keyboard.press('Home')
+    expect(await lesson.text('.lesson-picture')).not.toContain('3 of 2')
+  })
+
+  it('puts the record into the download, says so, and takes it back', async () => {
+    await tab.click('#saved')
+    await tab.click('#download')
+    await lesson.waitForText('#notice', RECORD_FILE)
+    const zip = join(site.downloads, 'my-labs.zip')
+    await expect.poll(() => existsSync(zip)).toBe(true)
+    const record = parseRecord(strFromU8(unzipSync(readFileSync(zip))[RECORD_FILE]!))
+    expect(record['scheduler-2']).toMatchObject({ passed: true, runs: 2, tookCheckpoint: true, firstAnswer: 0 })
+
+    await tab.evaluate('localStorage.clear()')
+    const [chooser] = await Promise.all([site.page.waitForFileChooser(), tab.click('#open-files')])
+    await chooser.accept([zip])
+    await lesson.waitForText('#notice', 'Your progress in the lessons is taken over.')
+    await site.open('chapter-scheduler.html')
+    await lesson.waitForText('tr:nth-child(2) .record', '2 runs, took the checkpoint')
+  })
+
+  it('is a book on a phone: the picture stands in the text, and the checkpoint plays', async () => {
+    await tab.evaluate('localStorage.clear()')
+    await site.page.setViewport({ width: 390, height: 844 })
+    await site.open('lesson-scheduler-5.html')
+    await lesson.answer()
+    await tab.click('#show-lines')
+    await tab.click('#watch-checkpoint')
+    await lesson.waitForText('article #verdict', 'The checkpoint passes.')
+    expect(await lesson.isShown('#afterwards')).toBe(true)
+    expect(await tab.evaluate('document.documentElement.scrollWidth > innerWidth')).toBe(false)
+  })
+})
