@@ -2,6 +2,7 @@
 import type { Chapter, Lesson, Question } from '#course/lessons/lesson.ts'
 import { folderOf } from '#course/lessons/read-chapters.ts'
 import { escapeHtml } from '../escape-html.ts'
+import { livingClusterMarkup } from '../home/living-cluster-markup.ts'
 import { endingPage, lessonPage, openingPage } from './chapter-data.ts'
 
 export interface ChapterPage {
@@ -11,6 +12,8 @@ export interface ChapterPage {
   readonly chapter: string
   readonly html: string
   readonly isScreen: boolean
+  /** The id of its lesson. */
+  readonly lesson?: string
 }
 
 /** @param source the file that relative links start from */
@@ -28,8 +31,11 @@ export function lessonPages(chapters: readonly Chapter[], renderMarkdown: Render
     })
     return [
       page(openingPage(chapter), chapter.title, opening(chapter, render)),
-      ...chapter.lessons.map((lesson) => page(lessonPage(lesson), lesson.title, screen(chapter, lesson, render), true)),
-      page(endingPage(chapter), `${chapter.title}: the end`, ending(chapter, chapters[at + 1], render)),
+      ...chapter.lessons.map((lesson) => ({
+        ...page(lessonPage(lesson), lesson.title, screen(chapter, lesson, render), true),
+        lesson: lesson.id,
+      })),
+      page(endingPage(chapter), `${chapter.title}: the end`, ending(chapter, chapters[at + 1], chapters, render)),
     ]
   })
 }
@@ -93,15 +99,16 @@ ${lessonTable(chapter)}
 <script src="chapter.js" defer></script>`
 }
 
-function ending(chapter: Chapter, next: Chapter | undefined, render: Render): string {
+function ending(chapter: Chapter, next: Chapter | undefined, all: readonly Chapter[], render: Render): string {
   const onward = next
     ? `<a class="begin" href="${openingPage(next)}">${next.isEncore ? 'An encore' : 'Next chapter'}: ${escapeHtml(next.title)}</a>`
     : '<a class="begin" href="index.html">See your cluster</a>'
   return `<article class="chapter" data-chapter="${chapter.id}">
 <h1>${escapeHtml(chapter.title)}: the end</h1>
 <p id="unfinished" hidden>You have not passed the last lesson yet. <a id="go-on" href="${openingPage(chapter)}">Go on</a></p>
-<p>${onward}</p>
+${livingClusterMarkup(all)}
 ${render(chapter.ending)}
+<p>${onward}</p>
 <h2>With real containers</h2>
 <p>On a machine with Docker, your finished chapters run a real cluster, and serve a page to your browser. Download your work in any lesson,
 unpack it in the folder of the kit, and type <code>npm run finale</code>.</p>

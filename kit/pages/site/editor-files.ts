@@ -81,6 +81,7 @@ export async function editorFiles(
   const code = incidentCode(root)
   if (code) files.set('incident-code.js', packedScript('incident-code', JSON.stringify(code)))
   files.set('live-cluster.js', await pageCode('../../cluster/page/main.ts', { MANIFESTS: manifests, STEPS: steps }))
+  files.set('home.js', await pageCode('../../home/page/main.ts', { MANIFESTS: manifests }))
   files.set('cluster-terminal.js', await pageCode('../../cluster/page/cluster-terminal.ts', { MANIFESTS: manifests }))
   return files
 }

@@ -1,13 +1,16 @@
 /** What all pages of the site share: the header with the search, the table of contents, and the way to the next page. */
+import type { Addresses } from '#course/addresses.ts'
 import { escapeHtml } from '../escape-html.ts'
 import type { GuidePage } from './guide-pages.ts'
 
-interface FramedPage {
+export interface FramedPage {
   readonly file: string
   readonly title: string
   readonly html: string
   /** The page is made of panes that fill the window. Its table of contents is a menu. */
   readonly isScreen?: boolean
+  /** The page has the whole width, and scrolls. Its table of contents is a menu, too. */
+  readonly isWide?: boolean
 }
 
 /**
@@ -20,10 +23,24 @@ const POLICY = [
   "connect-src 'none'",
 ].join('; ')
 
-/** The page of an incident has its id, so that it can be marked as solved. */
-type ListedPage = Pick<GuidePage, 'file' | 'title' | 'chapter'> & { readonly incident?: string }
+/** The page of an incident or a lesson has its id, so that it can be marked as passed. */
+type ListedPage = Pick<GuidePage, 'file' | 'title' | 'chapter'> & {
+  readonly incident?: string
+  readonly lesson?: string
+}
 
-export function framePage({ file, title, html, isScreen }: FramedPage, pages: readonly ListedPage[]): string {
+const DESCRIPTION =
+  'Build Kubernetes yourself, one component at a time, in TypeScript. It begins with one line, in your browser.'
+const SECTIONS = [
+  ['map.html#lessons', 'Lessons'],
+  ['map.html#labs', 'Labs'],
+  ['incidents.html', 'Incidents'],
+  ['playground.html', 'Playground'],
+] as const
+
+export function framePage(page: FramedPage, pages: readonly ListedPage[], addresses: Addresses): string {
+  const { file, title, html, isScreen, isWide } = page
+  const sections = SECTIONS.map(([link, name]) => `<a href="${link}">${name}</a>`)
   return `<!doctype html>
 <html lang="en">
 <head>
@@ -31,13 +48,21 @@ export function framePage({ file, title, html, isScreen }: FramedPage, pages: re
 <meta name="viewport" content="width=device-width">
 <meta http-equiv="Content-Security-Policy" content="${POLICY}">
 <title>${escapeHtml(title)} · Brain &amp; Muscle</title>
+<meta name="description" content="${DESCRIPTION}">
+<meta property="og:title" content="${escapeHtml(title)}">
+<meta property="og:site_name" content="Brain &amp; Muscle">
+<meta property="og:description" content="${DESCRIPTION}">
+<meta property="og:image" content="${addresses.site ?? ''}preview.png">
+<meta name="twitter:card" content="summary_large_image">
+<link rel="icon" href="icon.svg">
 <link rel="stylesheet" href="site.css">
 <script src="site.js"></script>
 </head>
-<body${isScreen ? ' class="screen"' : ''}>
+<body class="${isScreen ? 'screen menu' : isWide ? 'menu' : ''}">
 <a class="skip" href="#main">Skip to the text</a>
 <header>
-<a class="home" href="index.html">Brain &amp; Muscle</a>
+<a class="home" href="index.html"><img src="icon.svg" alt="" width="22" height="22">Brain &amp; Muscle</a>
+<nav class="sections" aria-label="Sections">${sections.join('')}</nav>
 <search hidden><input type="search" id="query" placeholder="Search" aria-label="Search the guides"></search>
 <button id="colours" type="button" aria-label="Light or dark colours" title="Light or dark colours" hidden>◐</button>
 </header>
@@ -48,11 +73,17 @@ ${contents(file, pages)}
 </details></nav>
 <main id="main">
 ${html}
+${isScreen ? '' : footer(addresses)}
 </main>
 </div>
 </body>
 </html>
 `
+}
+
+function footer({ repository, reports }: Addresses): string {
+  const links = repository ? ` · <a href="${repository}">Get the kit</a> · <a href="${reports}">Report a fault</a>` : ''
+  return `<p class="colophon"><a href="map.html">The map</a>${links} · Nothing that you write leaves your browser.</p>`
 }
 
 function contents(current: string, pages: readonly ListedPage[]): string {
@@ -61,9 +92,10 @@ function contents(current: string, pages: readonly ListedPage[]): string {
     .map((chapter) => {
       const own = pages.filter((page) => page.chapter === chapter)
       const isOpen = own.some((page) => page.file === current)
-      const items = own.map(({ file, title, incident }) => {
+      const items = own.map(({ file, title, incident, lesson }) => {
         const here = file === current ? ' aria-current="page"' : ''
-        return `<li><a href="${file}"${here}${incident ? ` data-incident="${incident}"` : ''}>${escapeHtml(title === chapter ? 'Introduction' : title)}</a></li>`
+        const id = incident ? ` data-incident="${incident}"` : lesson ? ` data-lesson-id="${lesson}"` : ''
+        return `<li><a href="${file}"${here}${id}>${escapeHtml(title === chapter ? 'Introduction' : title)}</a></li>`
       })
       return `<details${isOpen ? ' open' : ''}><summary>${escapeHtml(chapter)}</summary><ul>${items.join('')}</ul></details>`
     })

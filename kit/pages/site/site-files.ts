@@ -5,17 +5,21 @@ import { createHash } from 'node:crypto'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setImmediate as yieldToTimers } from 'node:timers/promises'
+import { readAddresses } from '#course/addresses.ts'
 import { readChapters } from '#course/lessons/read-chapters.ts'
 import { readCatalog } from '#course/runner/catalog.ts'
 import { bundlePage } from '#loading/bundle-page.ts'
 import { exampleFiles } from '#simulation/terminal/example-files.ts'
+import { frontPage } from '../home/front-page.ts'
+import { mapPage } from '../home/map-page.ts'
 import { incidentPages, linkIncidents } from '../incidents/incident-pages.ts'
 import { lessonPages } from '../lessons/lesson-pages.ts'
 import { createLinkFinder } from './code-links.ts'
 import { editorFiles, labContent } from './editor-files.ts'
-import { frontPage } from './front-page.ts'
+import { faceFiles } from './face.ts'
+import { frontPage as playgroundPage } from './front-page.ts'
 import { readGuidePages } from './guide-pages.ts'
-import { framePage, neighbours } from './page-frame.ts'
+import { type FramedPage, framePage, neighbours } from './page-frame.ts'
 import { createRenderer, type Section } from './render-guide.ts'
 import { readSources } from './source-files.ts'
 import { stepScreen } from './step-screen.ts'
@@ -25,13 +29,16 @@ export type SiteFiles = ReadonlyMap<string, string | Buffer>
 export async function siteFiles(root: string): Promise<SiteFiles> {
   const pages = readGuidePages(root)
   const render = await createRenderer(pages, Object.keys(exampleFiles(root)))
-  const files = new Map<string, string | Buffer>()
+  const files = faceFiles(root)
   const incidents = incidentPages(root)
   const renderText = (markdown: string, source: string) =>
     render({ markdown, source, file: '', title: '', chapter: '' }).html
-  const lessons = lessonPages(readChapters(root), renderText)
+  const chapters = readChapters(root)
+  const lessons = lessonPages(chapters, renderText)
   const contents = [...lessons, ...pages, ...incidents]
-  for (const page of [...lessons, ...incidents]) files.set(page.file, framePage(page, contents))
+  const addresses = readAddresses(root)
+  const add = (page: FramedPage) => files.set(page.file, framePage(page, contents, addresses))
+  for (const page of [...lessons, ...incidents]) add(page)
   const sections: Section[] = []
   const catalog = readCatalog(root)
   const labs = catalog.map((lab) => labContent(root, lab))
@@ -48,17 +55,14 @@ export async function siteFiles(root: string): Promise<SiteFiles> {
     const guide = render(page, findLinks && { find: (names) => findLinks(names, step?.id), editorPage })
     const text = `<article>\n${linkIncidents(guide.html)}</article>\n${neighbours(page.file, pages)}`
     const html = lab && step ? stepScreen(catalog, lab, step, text) : text
-    files.set(page.file, framePage({ ...page, html, isScreen: step !== undefined }, contents))
+    add({ ...page, html, isScreen: step !== undefined })
     sections.push(...guide.sections)
   }
   for (const [name, text] of await editorFiles(root, labs, sources)) files.set(name, text)
-  files.set(
-    'index.html',
-    framePage(
-      { file: 'index.html', title: 'Build Kubernetes yourself', html: frontPage(pages), isScreen: true },
-      contents,
-    ),
-  )
+  add({ file: 'playground.html', title: 'Playground', html: playgroundPage(pages), isScreen: true })
+  add({ file: 'map.html', title: 'The map', html: mapPage(chapters, catalog, incidents), isWide: true })
+  const front = frontPage(chapters, (file) => files.has(file))
+  add({ file: 'index.html', title: 'Build Kubernetes yourself', html: front, isWide: true })
   const styles = [
     'site.css',
     '../panes/page/panes.css',
@@ -69,6 +73,7 @@ export async function siteFiles(root: string): Promise<SiteFiles> {
     '../editor/page/guide.css',
     '../editor/page/editor.css',
     '../editor/page/results.css',
+    '../home/page/home.css',
     '../lessons/page/lesson.css',
     '../lessons/page/lesson-picture.css',
   ].map((path) => readFileSync(join(import.meta.dirname, path), 'utf8'))

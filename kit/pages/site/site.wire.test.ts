@@ -81,7 +81,7 @@ describe('the site', () => {
 })
 
 it('finds sections with all words: first those with the words in their headings, or side by side', () => {
-  const section = (heading: string, text: string) => ({ page: 'Lab 3', heading, text, link: '' })
+  const section = (heading: string, text: string) => ({ page: heading, heading, text, link: '' })
   const all = [
     section('Scores', 'a node for all'),
     section('Cache', 'of all nodes'),

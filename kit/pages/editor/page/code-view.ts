@@ -29,7 +29,7 @@ const colours = HighlightStyle.define([
 
 const look = EditorView.theme({
   '&': { backgroundColor: 'var(--page)', color: 'var(--text)', fontSize: 'max(12px, 0.68rem)', height: '100%' },
-  '.cm-scroller': { fontFamily: 'ui-monospace, monospace', lineHeight: '1.5' },
+  '.cm-scroller': { fontFamily: 'var(--code-font), monospace', lineHeight: '1.5' },
   // The rest of a line that is too long stands further in.
   '.cm-line': { paddingLeft: 'calc(4ch + 6px)', textIndent: '-4ch' },
   '.cm-content': { caretColor: 'var(--text)' },

@@ -1,8 +1,7 @@
 /** What all pages can do beyond HTML: search, progress, copy buttons, and a choice between light and dark. Without this, one can still read all. */
 import { dockGuideTerminal } from '../../editor/page/guide-terminal.ts'
-import { stepStatus } from '../../editor/page/saved-work.ts'
 import { onStorageChange } from '../../editor/page/storage.ts'
-import { isIncidentSolved } from '../../incidents/page/saved-game.ts'
+import { markProgress } from './progress.ts'
 import { offerSearch } from './search.ts'
 
 const root = document.documentElement
@@ -14,11 +13,12 @@ root.style.colorScheme = chosenColours()
 
 document.addEventListener('DOMContentLoaded', () => {
   const contents = document.querySelector<HTMLDetailsElement>('#contents')!
-  contents.open = matchMedia(WIDE).matches && !document.body.matches('.screen')
+  contents.open = matchMedia(WIDE).matches && !document.body.matches('.menu')
   closeLikeMenu(contents)
   offerColours(document.querySelector('#colours')!)
   offerSearch()
-  showProgress()
+  markProgress()
+  onStorageChange(markProgress)
   for (const code of document.querySelectorAll('article pre')) addCopyButton(code)
   if (document.querySelector('body:not(.screen) .runnable')) dockGuideTerminal()
 })
@@ -27,7 +27,7 @@ addEventListener('load', keepOfflineCopy)
 
 /** Where the table of contents lies over the page, Escape and a click outside close it. */
 function closeLikeMenu(contents: HTMLDetailsElement): void {
-  const isOverPage = () => contents.open && (document.body.matches('.screen') || !matchMedia(WIDE).matches)
+  const isOverPage = () => contents.open && (document.body.matches('.menu') || !matchMedia(WIDE).matches)
   document.addEventListener('click', ({ target }) => {
     if (isOverPage() && !contents.contains(target as Node)) contents.open = false
   })
@@ -85,23 +85,4 @@ function addCopyButton(code: Element): void {
   })
   code.replaceWith(frame)
   frame.append(code, button)
-}
-
-/** Marks the steps in the table of contents whose tests have passed in this browser. */
-function showProgress(): void {
-  markSteps()
-  onStorageChange(markSteps)
-}
-
-function markSteps(): void {
-  for (const link of document.querySelectorAll<HTMLAnchorElement>(':is(#contents, .steps) a[href^="lab-"]')) {
-    const [, step] = /^lab-(\d+\.\d+)\.html$/.exec(link.getAttribute('href')!) ?? []
-    const passed = step !== undefined && stepStatus(step) === 'passed'
-    link.classList.toggle('passed', passed)
-    link.setAttribute('aria-description', passed ? 'Passed' : '')
-  }
-  for (const link of document.querySelectorAll<HTMLElement>('a[data-incident]')) {
-    const isSolved = link.classList.toggle('passed', isIncidentSolved(link.dataset.incident!))
-    link.setAttribute('aria-description', isSolved ? 'Solved' : '')
-  }
 }

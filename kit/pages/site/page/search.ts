@@ -1,4 +1,5 @@
 /** The search field, and what it finds. */
+import { html } from '../../elements.ts'
 import { findSections } from '../find-sections.ts'
 import type { Section } from '../render-guide.ts'
 
@@ -12,6 +13,9 @@ export function offerSearch(): void {
   query.parentElement!.hidden = false
   query.addEventListener('focus', loadSections, { once: true })
   query.addEventListener('input', () => show(query.value, found))
+  document.addEventListener('pointerdown', ({ target }) => {
+    if (target !== query && !found.contains(target as Node)) found.hidden = true
+  })
   document.addEventListener('keydown', (event) => {
     if (event.key === '/' && !isTyping(event)) {
       event.preventDefault()
@@ -62,7 +66,15 @@ function entry({ page, heading, link, text }: Section, query: string): HTMLEleme
   title.href = link
   title.textContent = heading === page ? page : `${page}: ${heading}`
   const places = [query, ...query.split(/\s+/)].map((words) => text.toLowerCase().indexOf(words))
-  const at = Math.max(0, (places.find((place) => place >= 0) ?? 0) - BEFORE)
-  item.append(title, ` ${at > 0 ? '… ' : ''}${text.slice(at, at + EXCERPT)}`)
+  const start = Math.max(0, (places.find((place) => place >= 0) ?? 0) - BEFORE)
+  // The excerpt begins and ends between two words.
+  const from = text.lastIndexOf(' ', start) + 1
+  const excerpt = text.slice(from, text.indexOf(' ', Math.min(from + EXCERPT, text.length - 1)))
+  item.append(title, from > 0 ? ' … ' : ' ', ...withMarks(excerpt, query.split(/\s+/)))
   return item
+}
+
+function withMarks(text: string, words: readonly string[]): (string | HTMLElement)[] {
+  const anyWord = new RegExp(`(${words.map((word) => word.replace(/\W/g, '\\$&')).join('|')})`, 'i')
+  return text.split(anyWord).map((part, at) => (at % 2 === 1 ? html('mark', {}, part) : part))
 }
