@@ -25,9 +25,9 @@ export function frontPage(chapters: readonly Chapter[], hasPage: (file: string) 
 <div class="hero">
 <div>
 <h1>Build Kubernetes yourself</h1>
-<p class="lead">Begin with one line that gives a program a machine, watch it fail, and mend it, until your own cluster runs real containers.</p>
+<p class="lead">Begin with one line of code, watch it fail as the world gets harder, and mend it until your own cluster runs real containers.</p>
 <p><a class="begin" id="start" href="${first ? lessonPage(first) : 'map.html#labs'}">Start</a></p>
-<p class="notes">In your browser, in TypeScript. There is nothing to install, and no account.</p>
+<p class="notes">In your browser, in TypeScript. No installation, no account.</p>
 </div>
 ${livingClusterMarkup(chapters)}
 </div>

@@ -28,7 +28,6 @@ const MAX_PRINTED_LENGTH = 500
 
 export async function run({ program: path, file }: ChapterToPlay, host: Host): Promise<void> {
   const { program } = (await host.load(path)) as { program: ChapterProgram }
-  const linesIn = (stack: string) => linesOfFile(file)(readableStack(stack))
   let printed: string[] = []
   for (const level of ['log', 'info', 'debug', 'warn', 'error'] as const) {
     console[level] = (...values: unknown[]) => {
@@ -36,6 +35,9 @@ export async function run({ program: path, file }: ChapterToPlay, host: Host): P
     }
   }
   host.listen(async ({ lesson, text }: CodeToPlay): Promise<PlayedCode> => {
+    // In WebKit, an async function has a second frame, in the line of its name.
+    const isCall = (line: number) => !/^\s*(export )?async function /.test(text.split('\n')[line - 1] ?? '')
+    const linesIn = (stack: string) => linesOfFile(file)(readableStack(stack)).filter(isCall)
     printed = []
     try {
       host.define(file, compileModule(text, file))

@@ -17,8 +17,6 @@ const OPENING = 'kit/examples/small/web.yaml'
 const DELETE_EVERY_MS = 12_000
 /** After ten minutes, the cluster pauses, so that a forgotten tab costs nothing. */
 const MAX_DELETIONS = 50
-/** These two have a box of their own in the picture. The others are buttons. */
-const BOXES: Readonly<Record<string, string>> = { etcd: '.etcd', 'kube-apiserver': '.server' }
 
 export function startLivingCluster(chapters: readonly ChapterOutline[]): void {
   const root = document.getElementById('living-picture')!
@@ -26,7 +24,10 @@ export function startLivingCluster(chapters: readonly ChapterOutline[]): void {
   const tell = (...words: (string | Node)[]) => document.getElementById('story')!.replaceChildren(...words)
   const components = chapters.filter(({ isEncore }) => !isEncore)
   const chapterOf = (program: string) => components.find(({ lab }) => Number.parseInt(lab, 10) === labOf(program))
-  const picture = new Picture(root, explain)
+  const picture: Picture = new Picture(root, (id) => {
+    picture.choose(id)
+    tell(...storyOf(id))
+  })
   let own = components.filter(isFinished)
   let overview: Overview | undefined
   let isPaused = false
@@ -69,23 +70,20 @@ export function startLivingCluster(chapters: readonly ChapterOutline[]): void {
     const marked = next.components.map((each) => (isOwn(each.program) ? { ...each, says: 'yours' } : each))
     overview = { ...next, components: marked }
     picture.show(overview)
-    for (const { name, program } of marked.filter(({ program }) => isOwn(program))) {
-      root.querySelector(BOXES[program] ?? `[data-id="${componentId(name)}"]`)?.classList.add('yours')
-    }
+    root.dataset.yours = own.map(({ id }) => id).join(' ')
     hold.hidden = false
   }
 
-  function explain(id: string): void {
-    picture.choose(id)
+  function storyOf(id: string): (string | Node)[] {
     const component = overview?.components.find(({ name }) => componentId(name) === id)
     const object = [...(overview?.pods ?? []), ...(overview?.objects ?? [])].find((each) => each.id === id)
-    if (object) return tell(html('b', {}, `${object.kind} ${object.name}. `), kindStories[object.kind] ?? '')
-    if (id.startsWith('nodes/')) return tell(html('b', {}, 'Node. '), kindStories.Node!)
-    if (!component) return tell(componentStories.user!.does)
+    if (object) return [html('b', {}, `${object.kind} ${object.name}. `), kindStories[object.kind] ?? '']
+    if (id.startsWith('nodes/')) return [html('b', {}, 'Node. '), kindStories.Node!]
+    if (!component) return [componentStories.user!.does]
     const chapter = chapterOf(component.program)
     const invitation = own.includes(chapter!) ? 'This one is yours.' : 'Build it yourself.'
     const link = chapter ? html('a', { href: openingPage(chapter) }, invitation) : ''
-    tell(html('b', {}, `${componentTitle(component.name)}. `), `${componentStories[component.program]?.does} `, link)
+    return [html('b', {}, `${componentTitle(component.name)}. `), `${componentStories[component.program]?.does} `, link]
   }
 
   function setPaused(paused: boolean): void {
