@@ -701,24 +701,24 @@
   hint: 2
   mistake: Every rule has the probability 1/n, so the first pod gets more than the others.
   file: small-proxy.ts
-  find: "(1 / left).toFixed(10)"
-  replace: "(1 / backends.length).toFixed(10)"
+  find: "1 / (count - at)"
+  replace: "1 / count"
 - step: "6.14"
   name: adds-jumps-again
   caughtBy: rules do not pile up
   hint: 1
   mistake: The jumps are added with each write, so they pile up in the kernel's chains.
   file: small-proxy.ts
-  find: "from.filter((start) => !present[table][start]?.includes(`-j ${chain}`))"
-  replace: "from"
+  find: "if (present[table][start]?.includes(`-j ${chain}`)) continue"
+  replace: ""
 - step: "6.14"
   name: acts-before-both-lists
   caughtBy: a restart disturbs no connection
   hint: 2
   mistake: After a restart, rules are written before the slices are listed, so all connections are rejected.
   file: small-proxy.ts
-  find: "    loop.cache<EndpointSlice>(resources.endpointSlices),"
-  replace: "    Promise.race([loop.cache<EndpointSlice>(resources.endpointSlices), new Promise<() => Stored<EndpointSlice>[]>((resolve) => clock.setTimer(1_000, () => resolve(() => [])))]),"
+  find: "await loop.cache<EndpointSlice>(resources.endpointSlices)"
+  replace: "await Promise.race([loop.cache<EndpointSlice>(resources.endpointSlices), new Promise<() => Stored<EndpointSlice>[]>((resolve) => clock.setTimer(1_000, () => resolve(() => [])))])"
 - step: "6.14"
   name: trusts-its-memory
   caughtBy: lost rules come back
@@ -729,32 +729,32 @@
   replace: ""
 - step: "6.14"
   name: takes-any-port
-  caughtBy: a bad port or address harms no other Service
+  caughtBy: a bad port harms no other Service
   hint: 2
   mistake: A port that the kernel refuses gets into the text, and no Service is updated any more.
   file: small-proxy.ts
-  find: "port < 1 || port > 65_535"
-  replace: "port < 1"
+  find: " && port <= 65_535"
+  replace: ""
 - step: "6.14"
   name: takes-any-address
   caughtBy: an address cannot add words to a rule
   mistake: An address is not checked, so a user's words become part of a rule.
   file: small-proxy.ts
-  find: "if (ip.includes(':') || !parseIp(ip))"
-  replace: "if (!/^\\d+\\.\\d+\\.\\d+\\.\\d+/.test(ip))"
+  find: "if (parseIp(ip) && !ip.includes(':'))"
+  replace: "if (/^\\d+\\.\\d+\\.\\d+\\.\\d+/.test(ip))"
 - step: "6.14"
   name: one-failure-stops-all
-  caughtBy: a bad port or address harms no other Service
+  caughtBy: a bad port harms no other Service
   mistake: A Service that makes no sense ends the pass, so no rule is written.
   file: small-proxy.ts
-  find: "await loop.attempt(`Service ${objectKey(service)}`, async () => rules.push(...rulesOf(service, slices())))"
-  replace: "rules.push(...rulesOf(service, slices()))"
+  find: "await loop.attempt(what, async () => addRules(rules, service, slices()))"
+  replace: "addRules(rules, service, slices())"
 - step: "6.14"
   name: slices-of-all-namespaces
-  caughtBy: all slices of the Service count, and only ready endpoints
+  caughtBy: a slice belongs to one Service
   mistake: A Service also gets the slices of its namesake in another namespace.
   file: small-proxy.ts
-  find: "own.namespace !== metadata.namespace || "
+  find: " && metadata?.namespace === namespace"
   replace: ""
 - step: "6.14"
   name: no-hairpin
@@ -779,8 +779,8 @@
   name: takes-any-protocol
   mistake: A protocol that the kernel does not know gets into the text, and no Service is updated any more.
   file: small-proxy.ts
-  find: "protocol !== 'TCP' && protocol !== 'UDP'"
-  replace: "protocol === ''"
+  find: "protocol === 'TCP' || protocol === 'UDP'"
+  replace: "protocol !== ''"
 - step: "6.14"
   name: masquerades-all-packets
   mistake: Every packet to a pod gets the node as its sender, also one that went to no Service.
@@ -797,11 +797,11 @@
   name: jumps-only-with-a-new-chain
   mistake: The jumps are added only together with their chain, so a lost jump never comes back.
   file: small-proxy.ts
-  find: "!present[table][start]?.includes(`-j ${chain}`)"
-  replace: "start && !present[table][chain]"
+  find: "present[table][start]?.includes(`-j ${chain}`)"
+  replace: "present[table][chain]"
 - step: "6.14"
   name: writes-nothing-without-services
   mistake: Without a Service, nothing is written, so npm start waits for the chain KUBE-SERVICES.
   file: small-proxy.ts
   find: "    // If the write fails,"
-  replace: "    if (!written && rules.length === 0) return\n    // If the write fails,"
+  replace: "    if (!written && rules.nat.length + rules.filter.length === 0) return\n    // If the write fails,"

@@ -12,7 +12,7 @@ import { MemoryIptables } from '#proxy/given/memory-iptables.ts'
 import type { Iptables } from '#proxy/given/small/iptables.ts'
 import { simulatedIptables } from '#proxy/given/small/simulated-iptables.ts'
 import { FakeCluster } from '#simulation/judge/fake-cluster.ts'
-import type { Check, Judge } from '#simulation/judge/judge.ts'
+import type { Caller, Check, Judge } from '#simulation/judge/judge.ts'
 import type { Process } from '#simulation/process.ts'
 import { allWalks, type Packet, type WalkWithProbability } from '#testing/simulators/packet-walk.ts'
 
@@ -43,6 +43,8 @@ export function notReady(address: string): Endpoint {
 export class ProxyWorld extends FakeCluster {
   /** This many of the next calls of `restore` fail. */
   failures = 0
+  /** How many calls of `restore` have succeeded. */
+  writes = 0
   readonly #kernel = new MemoryIptables()
   readonly #iptables = simulatedIptables(this.#kernel)
   /** Why the kernel has refused the latest text. Undefined if it has accepted it. */
@@ -130,11 +132,13 @@ export class ProxyWorld extends FakeCluster {
 
   /** Waits until all checks hold. */
   expect(checks: readonly Check[], withinMs = CHANGE_MS): Promise<void> {
-    return this.judge.eventually(() => {
-      const problem = checks.map((check) => check()).find(Boolean)
-      if (!problem || !this.#refusal) return problem
-      return `${problem}\n\niptables-restore has refused your latest text. ${this.#refusal}`
-    }, withinMs)
+    return this.judge.eventually(() => this.firstProblem(checks), withinMs)
+  }
+
+  firstProblem(checks: readonly Check[]): string | undefined {
+    const problem = checks.map((check) => check()).find(Boolean)
+    if (!problem || !this.#refusal) return problem
+    return `${problem}\n\niptables-restore has refused your latest text. ${this.#refusal}`
   }
 
   /** The ways that the first packet of the connection can take, each with its probability. */
@@ -153,10 +157,16 @@ export class ProxyWorld extends FakeCluster {
       await process.sleep(1 + this.random.below(50))
       return work()
     }
-    return { save: () => slowly(() => this.#iptables.save()), restore: (text) => slowly(() => this.#restore(text)) }
+    return {
+      save: () => slowly(() => this.#iptables.save()),
+      restore: (text) => {
+        const caller = this.judge.caller()
+        return slowly(() => this.#restore(text, caller))
+      },
+    }
   }
 
-  async #restore(text: string): Promise<void> {
+  async #restore(text: string, caller: Caller): Promise<void> {
     try {
       if (this.failures-- > 0) throw new Error('Another program holds the lock of iptables.')
       await this.#iptables.restore(text)
@@ -166,10 +176,14 @@ export class ProxyWorld extends FakeCluster {
       throw error
     }
     this.#refusal = undefined
+    this.writes++
     this.judge.record(`you wrote rules: the kernel now has ${this.ruleCount}`)
     const { NODE, PREROUTING } = this.rules.nat
     if (NODE?.[0] !== FOREIGN_RULE || !PREROUTING?.includes(FOREIGN_JUMP)) {
-      this.judge.report('You have removed a rule of another program: in the chain NODE, or the jump to that chain.')
+      this.judge.report(
+        'You have removed a rule of another program: in the chain NODE, or the jump to that chain.',
+        caller,
+      )
     }
   }
 }

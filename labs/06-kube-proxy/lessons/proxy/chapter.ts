@@ -1,0 +1,13 @@
+/** What the proxy's lessons run: the scenes of step 6.14, a few that send packets one by one, and the picture. */
+import type { ChapterProgram } from '#course/lessons/play-lesson.ts'
+import { stagesOf } from '../../tests/small-scenes.ts'
+import type { KubeProxy, ProxyWorld } from '../../tests/small-world.ts'
+import { draw } from './draw.ts'
+import { lessonScenes } from './scenes.ts'
+
+export const program: ChapterProgram<{ runProxy: KubeProxy }, ProxyWorld> = {
+  entry: 'runProxy',
+  stepScenes: ({ runProxy }) => Object.values(stagesOf(runProxy)).flat(),
+  lessonScenes: ({ runProxy }) => lessonScenes(runProxy),
+  draw,
+}
