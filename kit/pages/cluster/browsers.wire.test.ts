@@ -1,5 +1,5 @@
 /**
- * The front page in Chromium, Firefox and WebKit, with real keys and clicks: a guide's commands, and a link that
+ * The playground in Chromium, Firefox and WebKit, with real keys and clicks: a guide's commands, and a link that
  * replays them.
  */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
@@ -39,7 +39,7 @@ for (const [name, tools, openTab] of BROWSERS) {
     const waitForText = (selector: string, wanted: string | RegExp) => editorIn(tab).waitForText(selector, wanted)
     const open = async (hash = '') => {
       await tab.goto('about:blank')
-      await tab.goto(pathToFileURL(join(folder, 'site/index.html')).href + hash)
+      await tab.goto(pathToFileURL(join(folder, 'site/playground.html')).href + hash)
       await waitForText('#picture', 'node-3')
     }
     const pause = async () => {

@@ -1,4 +1,4 @@
-/** The programs of the site's pages in a real browser: the cluster of the front page, and the tests of all steps. */
+/** The programs of the site's pages in a real browser: the cluster of the playground, and the tests of all steps. */
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from 'puppeteer-core'
@@ -34,7 +34,7 @@ describeWith(['chromium'], 'a page', () => {
   const openCluster = async (hash = '') => {
     await page.setViewport({ width: 1280, height: 720 })
     await page.goto('about:blank')
-    await site.open(`index.html${hash}`)
+    await site.open(`playground.html${hash}`)
     await page.waitForSelector('#picture .node')
   }
   const hurry = () => page.click('[data-speed="60"]')

@@ -113,6 +113,17 @@ describeWith(['chromium'], 'lessons in a page', () => {
     },
   )
 
+  it('runs the finished components on the front page, and counts their points on the map', async () => {
+    await site.open('index.html')
+    await site.page.waitForSelector('[data-yours~="scheduler"][data-yours~="etcd"] .pod.ready')
+    await tab.click('[data-id="component/kube-scheduler"]')
+    expect(await lesson.text('#story')).toContain('This one is yours.')
+    expect(await lesson.text('[data-chapter-card="scheduler"]')).toContain('finished')
+    expect(await lesson.text('#start')).toMatch(/^Continue/)
+    await site.open('map.html')
+    await lesson.waitForText('#labs .count', /^[1-9]\d+ of \d+ points$/)
+  })
+
   it('tells code that passes already, and plays the checkpoint that fails', async () => {
     await site.open('lesson-scheduler-10.html')
     await lesson.answer()

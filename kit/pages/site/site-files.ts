@@ -10,6 +10,7 @@ import { readChapters } from '#course/lessons/read-chapters.ts'
 import { readCatalog } from '#course/runner/catalog.ts'
 import { bundlePage } from '#loading/bundle-page.ts'
 import { exampleFiles } from '#simulation/terminal/example-files.ts'
+import { playgroundPage } from '../cluster/playground-page.ts'
 import { frontPage } from '../home/front-page.ts'
 import { mapPage } from '../home/map-page.ts'
 import { incidentPages, linkIncidents } from '../incidents/incident-pages.ts'
@@ -17,7 +18,6 @@ import { lessonPages } from '../lessons/lesson-pages.ts'
 import { createLinkFinder } from './code-links.ts'
 import { editorFiles, labContent } from './editor-files.ts'
 import { faceFiles } from './face.ts'
-import { frontPage as playgroundPage } from './front-page.ts'
 import { readGuidePages } from './guide-pages.ts'
 import { type FramedPage, framePage, neighbours } from './page-frame.ts'
 import { createRenderer, type Section } from './render-guide.ts'
@@ -59,7 +59,7 @@ export async function siteFiles(root: string): Promise<SiteFiles> {
     sections.push(...guide.sections)
   }
   for (const [name, text] of await editorFiles(root, labs, sources)) files.set(name, text)
-  add({ file: 'playground.html', title: 'Playground', html: playgroundPage(pages), isScreen: true })
+  add({ file: 'playground.html', title: 'Playground', html: playgroundPage(), isScreen: true })
   add({ file: 'map.html', title: 'The map', html: mapPage(chapters, catalog, incidents), isWide: true })
   const front = frontPage(chapters, (file) => files.has(file))
   add({ file: 'index.html', title: 'Build Kubernetes yourself', html: front, isWide: true })

@@ -104,11 +104,17 @@ describeWith(['chromium'], 'the site in a browser', () => {
   const open = (name: string) => site.open(name)
 
   it('tells about a component that the keyboard chooses in the picture', async () => {
-    await open('index.html')
+    await open('playground.html')
     await (await page.waitForSelector('[data-id="component/kubelet-node-1"]'))!.focus()
     await page.keyboard.press('Enter')
     await page.waitForSelector('#explanation a[href="lab-5.html"]', { visible: true })
     expect(await page.$eval('#explanation h2', (title) => title.textContent)).toBe('kubelet node-1')
+  })
+
+  it('leads a released link from the front page to the playground', async () => {
+    await open('index.html#etcd')
+    await page.waitForSelector('#explanation h2')
+    expect(page.url()).toMatch(/playground\.html#etcd$/)
   })
 
   it('finds a section by its words', async () => {
@@ -122,7 +128,7 @@ describeWith(['chromium'], 'the site in a browser', () => {
 
   it('leaves the key "/" to fields, and otherwise goes to the search with it', async () => {
     await page.setViewport({ width: 1280, height: 720 })
-    await open('index.html')
+    await open('playground.html')
     await page.click('#terminal')
     await page.keyboard.type('one/two')
     expect(await page.evaluate("document.querySelector('#terminal textarea').value")).toBe('one/two')
@@ -139,7 +145,7 @@ describeWith(['chromium'], 'the site in a browser', () => {
     expect(await editor.run()).toMatch(/^Step 3.12:/)
     expect(await editor.text('.cm-content')).toBe('// athrow Error(6 / 3)')
     expect(await editor.text('.report')).toContain('labs/03-scheduler/src/own-plugin.ts:2')
-    // The cluster of the front page would run this code.
+    // The playground would run this code.
     await open('index.html')
     await page.evaluate('localStorage.clear()')
     expect(site.problems).toEqual([])
@@ -148,7 +154,14 @@ describeWith(['chromium'], 'the site in a browser', () => {
   it('has pages that fit a phone', async () => {
     await page.setViewport({ width: 390, height: 800 })
     const wide: string[] = []
-    for (const name of ['index.html', 'lab-3.1.html', 'glossary.html']) {
+    for (const name of [
+      'index.html',
+      'map.html',
+      'lesson-scheduler-1.html',
+      'playground.html',
+      'lab-3.1.html',
+      'glossary.html',
+    ]) {
       await open(name)
       if (await page.evaluate('document.documentElement.scrollWidth > innerWidth')) wide.push(name)
     }
@@ -167,9 +180,11 @@ describeWith(['chromium'], 'the site in a browser', () => {
     await page.setViewport({ width: 1280, height: 900 })
     await page.emulateMediaFeatures([{ name: 'prefers-color-scheme', value: scheme }])
     const violations: string[] = []
-    for (const name of ['index.html#etcd', 'lab-3.4.html']) {
+    for (const name of ['playground.html#etcd', 'lab-3.4.html', 'index.html', 'lesson-scheduler-10.html', 'map.html']) {
       await open(name)
-      if (name.startsWith('index')) await page.waitForSelector('#explanation h2')
+      if (name.startsWith('playground')) await page.waitForSelector('#explanation h2')
+      if (name.startsWith('index')) await page.waitForSelector('.pod.ready')
+      if (name.startsWith('lesson')) await page.waitForSelector('#verdict p')
       await page.addScriptTag({ path: AXE })
       const results = await page.evaluate(() => (globalThis as unknown as { axe: typeof axe }).axe.run())
       violations.push(...results.violations.map(({ id, nodes }) => `${name}: ${id} ${nodes[0]!.html}`))

@@ -8,7 +8,7 @@ import type { Page } from 'puppeteer-core'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import type { BenchContext, Benchmark } from './benchmark.ts'
 
-const PLAYGROUND = 'index.html'
+const PLAYGROUND = 'playground.html'
 const TIMEOUT_MS = 60 * 60_000
 const MINUTE_MS = 60_000
 const CLICKS = 7

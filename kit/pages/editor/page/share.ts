@@ -25,12 +25,12 @@ export function whyUnreadable(error: unknown): string {
 /** A link that is whole, but that these pages have not made. */
 class ForeignLink extends Error {}
 
-/** The address of the front page that runs a cluster with the written code. It contains the code if pages do not share what they store. */
+/** The address of the playground that runs a cluster with the written code. It contains the code if pages do not share what they store. */
 export function clusterAddress(isSmall = false): string {
   const files = Object.entries(writtenTexts()).filter(([path]) => isSmallFile(path) === isSmall)
   const withCode = `${RUN}=${encodeURIComponent(JSON.stringify(Object.fromEntries(files)))}`
   const withoutCode = isSmall ? RUN_SMALL : RUN
-  return `index.html${pagesShareStorage ? withoutCode : withCode}`
+  return `playground.html${pagesShareStorage ? withoutCode : withCode}`
 }
 
 /** Whether the address asks for a cluster with the reader's own code. */

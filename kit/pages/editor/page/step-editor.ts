@@ -26,7 +26,7 @@ import { importWork, updateWork } from './update-work.ts'
 import { createVersionList } from './version-list.ts'
 import { type Say, workTools } from './work-tools.ts'
 
-/** What to do in the cluster of the front page, by lab. */
+/** What to do in the playground, by lab. */
 const IN_CLUSTER: Readonly<Record<number, string>> = {
   1: ' Its etcd has three members then. Kill one, and see whether the others continue.',
   6: ' Send requests to a Service there: the page lists the rules that they meet.',
@@ -171,7 +171,7 @@ async function acceptLink(texts: Texts): Promise<void> {
 
 function inCluster(): HTMLElement {
   const lack = unseenSteps[step.id]
-  if (lack) return html('p', {}, `The cluster of the front page cannot show this step: ${lack}.`)
+  if (lack) return html('p', {}, `The playground cannot show this step: ${lack}.`)
   const link = html('a', { id: 'to-cluster', href: clusterAddress(step.whole) }, 'Run a cluster with your code')
   onStorageChange(() => link.setAttribute('href', clusterAddress(step.whole)))
   return html('p', {}, link, ', and the solutions for the rest.', IN_CLUSTER[data.lab.number] ?? '')

@@ -1,4 +1,4 @@
-/** Steps whose result the cluster of the front page cannot show, by id, and what it lacks. */
+/** Steps whose result the playground cannot show, by id, and what it lacks. */
 export const unseenSteps: Readonly<Record<string, string>> = {
   '1.10': 'only Events have leases there, and they last for an hour',
   '1.12': 'its members are killed, and have no time to hand over the leadership',

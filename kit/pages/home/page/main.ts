@@ -9,19 +9,9 @@ import { startLivingCluster } from './living-cluster.ts'
 const chapters: ChapterOutline[] = JSON.parse(document.getElementById('living-cluster')!.dataset.chapters!)
 const start = document.getElementById('start')
 
-if (!leavesForPlayground()) {
-  showProgress()
-  onStorageChange(showProgress)
-  addEventListener('hashchange', leavesForPlayground)
-  startLivingCluster(chapters)
-}
-
-/** The playground was the front page once, and links to it are released: `index.html#moment=…`. */
-function leavesForPlayground(): boolean {
-  const isOldLink = start !== null && location.hash.length > 1 && location.hash !== '#main'
-  if (isOldLink) location.replace(`playground.html${location.hash}`)
-  return isOldLink
-}
+showProgress()
+onStorageChange(showProgress)
+startLivingCluster(chapters)
 
 function showProgress(): void {
   const records = readRecords()

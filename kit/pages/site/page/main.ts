@@ -11,6 +11,9 @@ const WIDE = '(min-width: 70rem)'
 // At once, so that the page never appears in the other colours.
 root.style.colorScheme = chosenColours()
 
+followLinkToPlayground()
+addEventListener('hashchange', followLinkToPlayground)
+
 document.addEventListener('DOMContentLoaded', () => {
   const contents = document.querySelector<HTMLDetailsElement>('#contents')!
   contents.open = matchMedia(WIDE).matches && !document.body.matches('.menu')
@@ -24,6 +27,12 @@ document.addEventListener('DOMContentLoaded', () => {
 })
 
 addEventListener('load', keepOfflineCopy)
+
+/** Released links lead to the playground by the address of the front page: `index.html#moment=…`. */
+function followLinkToPlayground(): void {
+  const { pathname, hash } = location
+  if (/\/(index\.html)?$/.test(pathname) && hash !== '' && hash !== '#main') location.replace(`playground.html${hash}`)
+}
 
 /** Where the table of contents lies over the page, Escape and a click outside close it. */
 function closeLikeMenu(contents: HTMLDetailsElement): void {
