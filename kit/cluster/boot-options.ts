@@ -14,6 +14,8 @@ export interface BootOptions {
   readonly runtime: 'docker' | 'fake'
   /** The learner's labs, "3" or "1,4" or "all". */
   readonly mine?: string | undefined
+  /** Of these labs, only these files run, given from the root. */
+  readonly ownFiles?: readonly string[] | undefined
   readonly small?: SmallLabs | undefined
   readonly apiServerPort?: number | undefined
   readonly etcdEndpoints?: readonly string[] | undefined

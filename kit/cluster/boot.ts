@@ -93,7 +93,7 @@ async function runBoot(boot: Boot): Promise<boolean> {
   await steps.run(() => killLeftoverProcesses(directory))
   const programs = options.inProcess
     ? undefined
-    : steps.run(() => bundlePrograms(directory, options.mine, options.small))
+    : steps.run(() => bundlePrograms(directory, options.mine, options.small, options.ownFiles))
 
   if (withDocker) {
     report('runtime', 'network')

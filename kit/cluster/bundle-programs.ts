@@ -13,9 +13,10 @@ export async function bundlePrograms(
   directory: ClusterDirectory,
   mine: string | undefined,
   small?: SmallLabs,
+  ownFiles?: readonly string[],
 ): Promise<void> {
   const programs = programsOf(small).map((program) => sourceOf(program, small))
-  const only = mine && small ? filesInUse(small) : undefined
+  const only = ownFiles ?? (mine && small ? filesInUse(small) : undefined)
   await ensurePrograms({ programs, directory: directory.programs, mine, only })
 }
 

@@ -14,7 +14,7 @@ export async function killComponent(directory: ClusterDirectory, component: stri
   const found = Object.hasOwn(state.components, component) ? state.components[component] : undefined
   if (!found) throw new Error(noSuchComponent(component, Object.keys(state.components)))
   if (found.pid === undefined) throw new Error(`${component} is not running at the moment. It restarts soon.`)
-  if (state.mine) await bundlePrograms(directory, state.mine, state.small)
+  if (state.mine) await bundlePrograms(directory, state.mine, state.small, state.ownFiles)
   process.kill(found.pid, 'SIGKILL')
   return `Killed ${component} (process ${found.pid}). It restarts now${state.mine ? ', with your newest code' : ''}.`
 }

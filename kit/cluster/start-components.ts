@@ -68,6 +68,12 @@ async function startInThisProcess(
 }
 
 /** The options that other commands read from the state file. */
-function recordedOptions({ runtime, mine, small, schedulerConfig }: Boot['options']) {
-  return { runtime, ...(mine && { mine }), ...(small && { small }), ...(schedulerConfig && { schedulerConfig }) }
+function recordedOptions({ runtime, mine, ownFiles, small, schedulerConfig }: Boot['options']) {
+  return {
+    runtime,
+    ...(mine && { mine }),
+    ...(ownFiles && { ownFiles }),
+    ...(small && { small }),
+    ...(schedulerConfig && { schedulerConfig }),
+  }
 }

@@ -22,6 +22,8 @@ export interface ClusterState {
   readonly startedAt: string
   /** "3,4" when labs 3 and 4 are the learner's own. */
   readonly mine?: string
+  /** Of these labs, only these files run. */
+  readonly ownFiles?: readonly string[]
   /** The labs whose components are the small ones. */
   readonly small?: readonly number[]
   readonly schedulerConfig?: string
@@ -36,7 +38,7 @@ export interface SupervisorOptions {
   readonly commandFor: (component: Component) => readonly [string, ...string[]]
   /** Changes to the environment of this process. `undefined` removes a variable. */
   readonly environmentFor?: ((component: Component) => NodeJS.ProcessEnv) | undefined
-  readonly about: Pick<ClusterState, 'mine' | 'small' | 'runtime' | 'schedulerConfig'>
+  readonly about: Pick<ClusterState, 'mine' | 'ownFiles' | 'small' | 'runtime' | 'schedulerConfig'>
   /** A component has ended by itself, and is about to be started again. */
   readonly onExit?: (component: string, how: string) => void
 }

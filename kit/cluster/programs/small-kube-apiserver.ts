@@ -1,11 +1,13 @@
 /** Process entry: the small API server of step 2.19, behind the HTTPS server of the big one. */
 import { readFileSync } from 'node:fs'
 import { documentPath } from '#apiserver/given/documents/documents.ts'
+import { forwarding } from '#apiserver/given/extensions/forwarding/extension.ts'
 import { sendOpenApi } from '#apiserver/given/extensions/openapi/extension.ts'
 import { protobuf } from '#apiserver/given/extensions/protobuf/extension.ts'
 import { startHttpServer } from '#apiserver/given/http/http-server.ts'
 import { createSmallHandler } from '#apiserver/given/small/handle-request.ts'
 import { SMALL_KINDS as kinds } from '#apiserver/given/small/kinds.ts'
+import { withPodLogs } from '#apiserver/given/small/pod-logs.ts'
 import { serverOf } from '#apiserver/given/small/server-of.ts'
 import { connectToMembers, untilAnswering } from '#apiserver/given/small/store-client.ts'
 import { startApiServer } from '#apiserver/small-api-server.ts'
@@ -29,6 +31,9 @@ export const start: StartProgram = async (argv) => {
     'tls-cert-file <path>': ['server certificate', REQUIRED],
     'tls-private-key-file <path>': ['its private key', REQUIRED],
     'client-ca-file <path>': ['CA certificate for client certificates. Whoever has one may do everything', REQUIRED],
+    'kubelet-certificate-authority <path>': 'CA certificate for those of kubelets, which have the logs of pods',
+    'kubelet-client-certificate <path>': 'client certificate for kubelets',
+    'kubelet-client-key <path>': 'its private key',
   })
   const log = createLog('kube-apiserver')
   endAtAnyError(log)
@@ -39,11 +44,17 @@ export const start: StartProgram = async (argv) => {
   )
   await untilAnswering(store, clock, log)
   const handle = createSmallHandler(startApiServer(serverOf(store, clock, systemEntropy)), clock, log)
+  const read = (path: string | undefined) => (path ? readFileSync(path, 'utf8') : undefined)
+  const kubeletTls = {
+    certificateAuthority: read(flags.kubeletCertificateAuthority),
+    clientCertificate: read(flags.kubeletClientCertificate),
+    clientPrivateKey: read(flags.kubeletClientKey),
+  }
   const server = await startHttpServer({
     kinds,
     log,
-    handle: forCertificateHolders(handle),
-    extensions: [protobuf],
+    handle: forCertificateHolders(withPodLogs(handle, log)),
+    extensions: [protobuf, forwarding(kubeletTls)],
     bindAddresses: flags.bindAddress.split(','),
     port: Number(flags.securePort),
     tls: {

@@ -1,15 +1,22 @@
 /** Process entry: the small kubelet of step 5.15. */
+import { readFileSync } from 'node:fs'
+import { BlockList, connect, isIPv4 } from 'node:net'
 import { availableParallelism, totalmem } from 'node:os'
 import { canonicalQuantity } from '#kit/api/quantity.ts'
 import { createDockerRuntime } from '#kubelet/docker-runtime.ts'
 import { connectDocker } from '#kubelet/given/docker/docker-engine.ts'
 import { createFakeRuntime } from '#kubelet/given/fake-runtime/fake-runtime.ts'
+import { kubeletServer } from '#kubelet/given/server/kubelet-server.ts'
 import { kubeletClient } from '#kubelet/given/small/kubelet-client.ts'
+import { serveLogs, withKubeletPort } from '#kubelet/given/small/log-server.ts'
+import { type IsListening, readyWhenListening } from '#kubelet/given/small/ready-when-listening.ts'
 import { smallRuntime } from '#kubelet/given/small/small-runtime.ts'
 import { runKubelet } from '#kubelet/small-kubelet.ts'
 import { nodeContainerName } from '../network/node-container.ts'
 import { REQUIRED, runAsProgram, type StartProgram } from './program.ts'
 import { parseSmallFlags, startSmall } from './small-program.ts'
+
+const PROBE_TIMEOUT_MS = 1_000
 
 export const start: StartProgram = async (argv) => {
   const flags = parseSmallFlags(argv, 'small-kubelet', 'Runs the pods of its node, and reports their status.', {
@@ -20,6 +27,11 @@ export const start: StartProgram = async (argv) => {
     'runtime <name>': ['container runtime', 'docker', ['docker', 'fake']],
     'cluster-name <name>': ['label of the containers and networks of this cluster', 'default'],
     'network <name>': ["the cluster's Docker network", 'bm-default'],
+    'address <ip>': ['address on which to serve the logs of pods', '127.0.0.1'],
+    'port <port>': ['its port', '10250'],
+    'tls-cert-file <path>': 'server certificate. Without the three files, no logs are served',
+    'tls-private-key-file <path>': 'its private key',
+    'client-ca-file <path>': 'CA certificate for that of the API server',
   })
   const { hostnameOverride: name, nodeIp: ip, podCidr, clusterName, network } = flags
   if (ip.includes(',') || podCidr.includes(',')) {
@@ -37,10 +49,40 @@ export const start: StartProgram = async (argv) => {
   const cri = flags.runtime === 'fake' ? createFakeRuntime() : createDockerRuntime(connectDocker(), place)
   const memory = canonicalQuantity(`${Math.floor(totalmem() / 1024)}Ki`)
   const allocatable = { cpu: String(availableParallelism()), memory, pods: '110' }
+  const tlsFiles = [flags.tlsCertFile, flags.tlsPrivateKeyFile, flags.clientCaFile]
+  const [cert, key, clientCa] = tlsFiles.map((path) => path && readFileSync(path, 'utf8'))
+  const port = Number(flags.port)
   return startSmall(`kubelet ${name}`, flags.kubeconfig, (context) => {
     const machine = { name, ip, allocatable, runtime: smallRuntime(cri, podCidr, context.clock) }
-    return runKubelet({ ...context, client: kubeletClient(context.client, machine) }, machine)
+    if (cert && key && clientCa) {
+      const server = kubeletServer({ address: flags.address, port, tls: { cert, key, clientCa } })
+      serveLogs(context, server, name, cri).catch((error: unknown) => context.log.error('no logs are served', error))
+    }
+    // A node's container leads the usual port to the server. Simulated nodes share one address, and their pods have no ports.
+    const client =
+      flags.runtime === 'fake'
+        ? withKubeletPort(context.client, port)
+        : readyWhenListening(context.client, probeWithin(podCidr))
+    return runKubelet({ ...context, client: kubeletClient(client, machine) }, machine)
   })
+}
+
+/** The address comes from the status of a pod, so it is checked: only pods of this node are probed. */
+function probeWithin(podCidr: string): IsListening {
+  const [network, prefix] = podCidr.split('/')
+  const pods = new BlockList()
+  pods.addSubnet(network!, Number(prefix))
+  return (host, port) =>
+    new Promise((resolve) => {
+      if (!isIPv4(host) || !pods.check(host)) return resolve(false)
+      const socket = connect({ host, port, timeout: PROBE_TIMEOUT_MS })
+      for (const event of ['connect', 'timeout', 'error']) {
+        socket.on(event, () => {
+          resolve(event === 'connect')
+          socket.destroy()
+        })
+      }
+    })
 }
 
 runAsProgram(import.meta.url, 'kubelet', start)

@@ -30,6 +30,7 @@ const commands = {
   etcd: 'cluster',
   test: 'vitest',
   lesson: 'plain',
+  finale: 'vitest',
   lab: 'vitest',
   hint: 'plain',
   incident: 'plain',
@@ -58,7 +59,7 @@ const COMPILED = ['up', 'etcd', 'test', 'lab', 'hint', 'incident', 'reset', 'sol
 /** Of `cluster`: the other subcommands do run such TypeScript. */
 const COMPILED_SUBCOMMANDS = ['down', 'status', 'kubeconfig', 'logs', 'kill']
 /** They need labs to work on, which the installed package does not have. */
-const FOR_LEARNERS = ['lesson', 'lab', 'hint', 'reset', 'solution', 'test', 'update']
+const FOR_LEARNERS = ['lesson', 'finale', 'lab', 'hint', 'reset', 'solution', 'test', 'update']
 /** As a shell reports a process that SIGPIPE has ended. */
 const NOBODY_READS = 141
 

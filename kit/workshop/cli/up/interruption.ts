@@ -17,7 +17,9 @@ export interface Interruption {
   request(signal: NodeJS.Signals): void
 }
 
-export function stopOnSignal(cluster: Pick<Cluster, 'stop' | 'directory'>): Interruption {
+const DATA_IS_KEPT = 'Stopping the cluster. Its data is kept for the next start …'
+
+export function stopOnSignal(cluster: Pick<Cluster, 'stop' | 'directory'>, farewell = DATA_IS_KEPT): Interruption {
   let requested = false
   const { name } = cluster.directory
   let wasCtrlC = false
@@ -30,7 +32,7 @@ export function stopOnSignal(cluster: Pick<Cluster, 'stop' | 'directory'>): Inte
     wasCtrlC ||= signal === 'SIGINT'
     if (requested) return
     requested = true
-    console.error('\nStopping the cluster. Its data is kept for the next start …')
+    console.error(`\n${farewell}`)
     try {
       await cluster.stop()
       console.error('Stopped: no container, network or process is left.')

@@ -15,15 +15,7 @@ const OF_POD = [
   'readinessGates',
   'imagePullSecrets',
 ]
-const OF_CONTAINER = [
-  'livenessProbe',
-  'readinessProbe',
-  'startupProbe',
-  'lifecycle',
-  'volumeMounts',
-  'envFrom',
-  'securityContext',
-]
+const OF_CONTAINER = ['livenessProbe', 'startupProbe', 'lifecycle', 'volumeMounts', 'envFrom', 'securityContext']
 
 export function fieldsWithoutEffect(object: ApiObject): string[] {
   const fields = setAmong(object.metadata, ['finalizers']).map((field) => `metadata.${field}`)
@@ -46,6 +38,7 @@ function ofPod({ spec }: Pick<Pod, 'spec'>, path: string): string[] {
   const ofContainers = (spec?.containers ?? []).flatMap((container, at) =>
     [
       ...setAmong(container, OF_CONTAINER),
+      ...(container.readinessProbe && !container.readinessProbe.tcpSocket ? ['readinessProbe'] : []),
       ...setAmong(container.resources, ['limits']).map((field) => `resources.${field}`),
       ...(container.env?.some(({ valueFrom }) => valueFrom) ? ['env.valueFrom'] : []),
       ...(container.ports?.some(({ hostPort }) => hostPort) ? ['ports.hostPort'] : []),

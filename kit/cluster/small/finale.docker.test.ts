@@ -1,0 +1,56 @@
+/** `npm run finale`, as a learner who has finished nothing uses it. */
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import Dockerode from 'dockerode'
+import { afterAll, expect, it } from 'vitest'
+import { eventually } from '#testing/eventually.ts'
+import { describeWith } from '#testing/tools.ts'
+import { createTestCluster } from '#verification/testing/test-cluster.ts'
+import { readJsonFile } from '../cluster-directory.ts'
+import type { ClusterLayout } from '../layout.ts'
+import { execInContainer } from '../network/container-exec.ts'
+import { CLUSTER_LABEL } from '../network/network.ts'
+import { nodeContainerName } from '../network/node-container.ts'
+
+const WITHIN_MS = 180_000
+const cluster = createTestCluster(`finale-${process.pid}`)
+
+describeWith(['docker', 'kubectl'], 'the finale', () => {
+  afterAll(async () => {
+    await cluster.down()
+    cluster.forget()
+  })
+
+  it("serves a page through the proxy's rules, has logs, and leaves nothing behind", async () => {
+    const docker = new Dockerode()
+    const finale = spawn(process.execPath, ['kit/workshop/cli/start.mjs', 'finale', '--name', cluster.directory.name])
+    let output = ''
+    for (const stream of [finale.stdout, finale.stderr]) stream.on('data', (text) => (output += text))
+    await eventually(async () => expect(output).toContain('Ctrl-C stops everything'), WITHIN_MS)
+    const url = /http:\/\/127\.0\.0\.1:\d+\//.exec(output)![0]
+    const dockerName = readJsonFile<ClusterLayout>(cluster.directory.layoutFile)!.dockerName!
+    const who = async () => (await (await fetch(`${url}who`)).json()) as { pod: string; version: string }
+    expect(await (await fetch(url)).text()).toContain('Served by your Kubernetes')
+    expect(await cluster.kubectl('logs', (await who()).pod)).toContain('GET /who')
+
+    // The proxy is frozen first, because it would write its rules again.
+    const proxy = cluster.state().components['kube-proxy-node-1']!.pid!
+    process.kill(proxy, 'SIGSTOP')
+    const flush = ['iptables', '--wait', '-t', 'nat', '-F', 'KUBE-SERVICES']
+    await eventually(async () => {
+      await execInContainer(docker, nodeContainerName(dockerName, 'node-1'), flush)
+      expect((await fetch(url)).status).toBe(502)
+    }, WITHIN_MS)
+    process.kill(proxy, 'SIGCONT')
+    await eventually(who, WITHIN_MS)
+
+    finale.stdin.write('e\n')
+    await eventually(async () => expect(output).toMatch(/Done, as with: npm run cluster -- kill etcd-\d/), WITHIN_MS)
+
+    finale.kill('SIGINT')
+    expect((await once(finale, 'exit'))[0]).toBe(130)
+    const label = [`${CLUSTER_LABEL}=${dockerName}`]
+    expect(await docker.listContainers({ all: true, filters: { label } })).toEqual([])
+    await expect(fetch(url)).rejects.toThrow()
+  })
+})

@@ -1,0 +1,78 @@
+/** What a learner can do to the cluster of the finale, with one letter each. */
+import { readFileSync } from 'node:fs'
+import type Dockerode from 'dockerode'
+import { type ClusterDirectory, nameFlag } from '#cluster/cluster-directory.ts'
+import { APP } from '#cluster/finale/app.ts'
+import { killComponent } from '#cluster/kill-component.ts'
+import type { ClusterLayout } from '#cluster/layout.ts'
+import { nodeContainerName } from '#cluster/network/node-container.ts'
+import type { Pod } from '#kit/api/objects.ts'
+import { resources } from '#kit/api/resources.ts'
+import type { ApiClient } from '#kit/contracts/api-client.ts'
+
+export interface Finale {
+  readonly directory: ClusterDirectory
+  readonly layout: ClusterLayout
+  readonly client: ApiClient
+  readonly docker: Dockerode
+}
+
+export interface Experiment {
+  readonly title: string
+  /** What happens then, in lines. */
+  readonly effect: readonly string[]
+  /** Returns the command that does the same. */
+  run(finale: Finale): Promise<string>
+}
+
+/** The relay is in the other node. */
+const VICTIM = 'node-2'
+
+export const EXPERIMENTS: ReadonlyMap<string, Experiment> = new Map(
+  Object.entries({
+    p: {
+      title: 'Delete a pod',
+      effect: ['The Service drops it at once, and a new pod answers a few seconds later.'],
+      run: deletePod,
+    },
+    e: {
+      title: "Kill etcd's leader",
+      effect: ['The members elect a leader at once. The page notices nothing, because no request passes etcd.'],
+      run: killLeader,
+    },
+    n: {
+      title: `Switch ${VICTIM} off, or on again`,
+      effect: [
+        'Requests for its pods fail at once, and go on failing: a silent node may only be slow.',
+        'After 40 seconds without a heartbeat, the controllers give it up, and its pods are replaced.',
+      ],
+      run: switchNode,
+    },
+  }),
+)
+
+async function deletePod({ client }: Finale): Promise<string> {
+  const { items } = await client.list<Pod>(resources.pods, { namespace: APP.namespace })
+  const name = items.find(({ metadata }) => !metadata.deletionTimestamp)?.metadata.name
+  if (!name) throw new Error('There is no pod to delete.')
+  await client.delete(resources.pods, { namespace: APP.namespace, name })
+  return `kubectl delete pod ${name}`
+}
+
+/** Each member logs who leads. The highest term is the present one. */
+async function killLeader({ directory, layout }: Finale): Promise<string> {
+  const logs = layout.etcdMembers.map(({ name }) => readFileSync(directory.logFile(name), 'utf8')).join('')
+  const news = [...logs.matchAll(/ (etcd-\d) is the leader of term (\d+)/g)]
+  const leader = news.toSorted((a, b) => Number(b[2]) - Number(a[2]))[0]?.[1]
+  if (!leader) throw new Error('No member has logged a leader yet.')
+  await killComponent(directory, leader)
+  return `npm run cluster -- kill ${leader}${nameFlag(directory.name)}`
+}
+
+async function switchNode({ docker, directory, layout }: Finale): Promise<string> {
+  const name = nodeContainerName(layout.dockerName ?? directory.name, VICTIM)
+  const container = docker.getContainer(name)
+  const verb = (await container.inspect()).State.Running ? 'stop' : 'start'
+  await (verb === 'stop' ? container.stop() : container.start())
+  return `docker ${verb} ${name}`
+}

@@ -1,0 +1,46 @@
+/** Which of the learner's small components are finished. Only their tests say so: the record of lessons is not trusted. */
+import { readCatalog, type Step, shortPath } from '#course/runner/catalog.ts'
+import { judgeStep } from '#course/runner/outcome.ts'
+import { readParts } from '#course/runner/parts.ts'
+import { createLabRunner } from '#course/runner/run-labs.ts'
+
+export interface ClusterPart {
+  readonly step: Step
+  readonly lab: number
+  /** The learner's file, from the root. */
+  readonly file: string
+  readonly state: 'finished' | 'not finished' | 'not begun'
+}
+
+export async function judgeParts(root: string): Promise<ClusterPart[]> {
+  const labs = readCatalog(root)
+  const steps = shortPath(labs).filter(({ files }) => files[0]!.startsWith('small-'))
+  const labOf = (step: Step) => labs.find((lab) => lab.steps.includes(step))!
+  const partsOf = (step: Step) => readParts(root, labOf(step), step)
+  const begun = steps.filter((step) => partsOf(step).some(({ written }) => written))
+  const finished = new Set<Step>()
+  if (begun.length > 0) {
+    console.log(`Testing your components: ${begun.map(({ id }) => id).join(', ')} …`)
+    const runner = await createLabRunner(
+      begun.map((step) => ({ lab: labOf(step), steps: [step] })),
+      { root },
+    )
+    await runner.run({
+      stepEnded(run) {
+        if (judgeStep(run, partsOf).status === 'passed') finished.add(run.step)
+      },
+      errorEscaped: ({ step }) => void finished.delete(step),
+    })
+    await runner.close()
+  }
+  return steps.map((step) => {
+    const { name, number } = labOf(step)
+    const open = begun.includes(step) ? 'not finished' : 'not begun'
+    return {
+      step,
+      lab: number,
+      file: `labs/${name}/src/${step.files[0]}`,
+      state: finished.has(step) ? 'finished' : open,
+    }
+  })
+}
