@@ -23,7 +23,7 @@ import { type Member, TICK_MS } from '#etcd/given/small/member.ts'
 import { createSleepers } from '#etcd/given/small/sleepers.ts'
 import type { Change, KeyValue, Outcome, Store } from '#kit/contracts/small-store.ts'
 
-/** A write that a client has asked for. As JSON, it is an entry of the log. */
+/** A write that a client has asked for. As JSON, it is a log entry. */
 interface Command {
   /** By this, the member that has proposed the command recognizes it. */
   readonly id: string
@@ -53,8 +53,8 @@ export function startMember({ raft, disk, network, clock, uniqueId }: Member): S
   /** The lists that wait on this member, by id, with the index that they wait for. */
   const reads = new Map<string, number>()
   let appliedIndex = 0
-  // All code that waits sleeps here. It wakes whenever something has happened, and
-  // checks its condition again.
+  // All code that waits sleeps here. It wakes whenever something has
+  // happened, and checks its condition again.
   const { sleep, wakeAll } = createSleepers()
 
   function tick(): void {

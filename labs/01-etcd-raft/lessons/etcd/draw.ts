@@ -1,5 +1,5 @@
 /**
- * etcd's picture: the members side by side, and what their clients have asked and been told.
+ * etcd's picture: the members, the messages between them, and what their clients have asked and been told.
  *
  * A lesson shows some of these: Raft's `ticks`, the `log`, the `disk`, the `keys`, and the `messages`.
  */
@@ -9,81 +9,96 @@ import type { EtcdWorld, Request, Watch } from '../../tests/small/world.ts'
 
 /** Of longer lists, the picture has only the end. */
 const MAX_CHIPS = 4
-const MAX_REQUESTS = 3
+const MAX_REQUESTS = 2
 const ROLES = { follower: 'follower', 'pre-candidate': 'candidate', candidate: 'candidate', leader: 'leader' }
 const REQUEST_STATES = { waiting: 'waiting', answered: 'ready', failed: 'failing' } as const
 
 export function draw(world: EtcdWorld, shows: readonly string[]): Picture {
-  const members = world.members.voters.map((name) => drawMember(world, name, shows))
-  const title = members.length === 1 ? 'Your store' : 'The members'
-  const panels: Panel[] = [{ title, boxes: [{ boxes: members, isRow: true }] }]
+  const { voters } = world.members
+  const panels: Panel[] = []
+  if (voters.length === 1) panels.push({ title: 'Your store', boxes: [drawStore(world, voters[0]!)] })
+  else {
+    const title = shows.includes('log') ? 'The members, and their logs' : 'The members'
+    panels.push({ title, boxes: voters.map((name) => drawMember(world, name, shows)) })
+  }
   if (shows.includes('keys')) panels.push({ title: 'What the clients are told', boxes: drawClients(world) })
   if (shows.includes('messages')) panels.push(messagesPanel(world.judge.messages.current()))
   return panels
 }
 
+function drawStore({ recording }: EtcdWorld, name: string): Box {
+  const chips = keysOf(recording?.lives.get(name)).map(({ key, value, revision }) => ({
+    id: key,
+    label: `${key}=${value}`,
+    note: `revision ${revision}`,
+  }))
+  return { title: name, look: 'brain', chips }
+}
+
 function drawMember(world: EtcdWorld, name: string, shows: readonly string[]): Box {
   const life = world.running.includes(name) ? world.recording?.lives.get(name) : undefined
-  const role = life?.raft.status().role
+  const role = life ? ROLES[life.raft.status().role] : 'off'
   const isCutOff = world.cutOff.has(name)
-  const isAlone = world.members.voters.length === 1
-  const rows: Box[] = []
-  if (life && shows.includes('ticks')) rows.push(...drawRaft(name, life))
-  if (life && shows.includes('log') && !isAlone) rows.push({ title: 'log', chips: drawLog(name, life) })
-  if (shows.includes('disk')) rows.push({ title: 'disk', chips: drawDisk(world, name) })
-  if (life && shows.includes('keys')) rows.push({ title: 'keys', chips: drawKeys(name, life, isAlone) })
-  const words = [role ? !isAlone && ROLES[role] : 'off', isCutOff && 'cut off']
-  const leads = role === 'leader' && !isAlone
-  return {
-    title: name,
-    note: words.filter(Boolean).join(', '),
+  const box: Box = {
+    title: `${name}, ${role}${isCutOff ? ', cut off' : ''}`,
     look: 'brain',
-    state: !life || isCutOff ? 'off' : leads ? 'active' : undefined,
-    boxes: rows,
+    state: !life || isCutOff ? 'off' : role === 'leader' ? 'active' : undefined,
+  }
+  if (life && shows.includes('ticks')) {
+    const work: Chip = { id: name, label: 'Raft has work', state: 'waiting' }
+    return { ...box, note: `${life.ticks} ticks`, chips: life.raft.hasReady() ? [work] : [] }
+  }
+  if (!shows.includes('log')) return box
+  const keys = keysOf(life).map(({ key, value }) => `${key}=${value}`)
+  return {
+    ...box,
+    note: keys.length > 0 ? `keys: ${keys.join(' ')}` : 'no keys',
+    chips: drawLog(world, name, life, shows.includes('disk')),
   }
 }
 
-function drawRaft(name: string, { raft, ticks }: Life): Box[] {
-  const work: Chip = { id: `${name} work`, label: 'has work', state: 'waiting' }
-  return [{ title: `${ticks} ticks` }, { title: 'Raft', chips: raft.hasReady() ? [work] : [] }]
+/** An entry has a dashed border until the member knows that it is committed. Of a crashed member, the disk is left. */
+function drawLog({ members }: EtcdWorld, name: string, life: Life | undefined, showsDisk: boolean): Chip[] {
+  const saved = logOn(members.disks.get(name)!)
+  const commitIndex = life?.raft.status().commitIndex ?? 0
+  return (life?.log ?? saved).slice(-MAX_CHIPS).map(({ index, term, data }): Chip => {
+    const place = saved[index - 1]?.term === term ? 'on disk' : 'in memory'
+    return {
+      id: `${name} entry ${index}`,
+      label: data === '' ? String(index) : `${index} ${describeCommand(data)}`,
+      note: showsDisk && data !== '' ? place : undefined,
+      state: !life ? 'done' : index <= commitIndex ? 'ready' : 'waiting',
+    }
+  })
 }
 
-/** An entry has a dashed border until this member knows that it is committed. */
-function drawLog(name: string, { raft, log }: Life): Chip[] {
-  const { commitIndex } = raft.status()
-  return log.slice(-MAX_CHIPS).map(({ index, data }) => ({
-    id: `${name} entry ${index}`,
-    label: data === '' ? String(index) : `${index} ${describeCommand(data)}`,
-    state: index <= commitIndex ? 'ready' : 'waiting',
-  }))
+function keysOf(life: Life | undefined) {
+  return [...(life?.keys.values() ?? [])].slice(-MAX_CHIPS)
 }
 
-function drawDisk({ members }: EtcdWorld, name: string): Chip[] {
-  const entries = logOn(members.disks.get(name)!).slice(-MAX_CHIPS)
-  return entries.map(({ index }) => ({ id: `${name} disk ${index}`, label: String(index) }))
-}
-
-function drawKeys(name: string, { keys }: Life, showsRevisions: boolean): Chip[] {
-  return [...keys.values()].slice(-MAX_CHIPS).map(({ key, value, revision }) => ({
-    id: `${name} key ${key}`,
-    label: `${key}=${value}`,
-    note: showsRevisions ? `revision ${revision}` : undefined,
-  }))
-}
-
-function drawClients({ requests, watches, judge }: EtcdWorld): Box[] {
+function drawClients({ requests, watches, judge, members }: EtcdWorld): Box[] {
   // A verdict about a wrong answer begins with the request.
   const wrong = requests.findLast(({ text, answer }) => answer && judge.problem?.message.startsWith(text))
-  const first = Math.max(0, requests.length - MAX_REQUESTS)
-  return [
-    ...requests.slice(first).map((request, at) => drawRequest(request, first + at, request === wrong)),
-    ...watches.slice(-MAX_REQUESTS).map(drawWatch),
-  ]
+  // Beside three members, there is room for only one line a request.
+  const isAlone = members.voters.length === 1
+  const first = Math.max(0, requests.length - MAX_REQUESTS - (isAlone ? 1 : 0))
+  const rows = requests.slice(first).map((request, at): Box => {
+    const state = request === wrong ? 'wrong' : REQUEST_STATES[request.state]
+    const title = isAlone ? request.text : shortText(request)
+    const label = isAlone ? shortResult(request) : shortResult(request).replace(/, revision \d+$/, '')
+    return { title, chips: [{ id: `request ${first + at}`, label, state }] }
+  })
+  return [...rows, ...watches.slice(-MAX_REQUESTS).map(drawWatch)]
 }
 
-function drawRequest({ text, state, result = 'waits' }: Request<unknown>, number: number, isWrong: boolean): Box {
-  const chip: Chip = { id: `request ${number}`, label: result, state: isWrong ? 'wrong' : REQUEST_STATES[state] }
-  return { title: text, chips: [chip] }
+/** "etcd-1: put /a=red" */
+function shortText({ text }: Request<unknown>): string {
+  return text.replace(/compareAndPut\("(.*)", \d+, "(.*)"\)/, 'put $1=$2')
+}
+
+/** The result of a list becomes "/a=red at revision 1". */
+function shortResult({ result = 'waits' }: Request<unknown>): string {
+  return result.replace(/ = "(.*?)" \(modRevision \d+\)/g, '=$1').replace(/^\[(.*)\]/, (_, keys) => keys || 'no keys')
 }
 
 function drawWatch({ text, changes }: Watch, number: number): Box {
