@@ -687,8 +687,8 @@
   caughtBy: containers do not notice a restart of the kubelet
   mistake: After a restart, an empty cache is taken for the truth, so all containers are killed.
   file: small-kubelet.ts
-  find: "const pods = await loop.cache<Pod>(resources.pods, { fieldSelector: `spec.nodeName=${machine.name}` })"
-  replace: "let pods = (): Stored<Pod>[] => []\n  void loop.cache<Pod>(resources.pods, { fieldSelector: `spec.nodeName=${machine.name}` }).then((cached) => { pods = cached })"
+  find: "const pods = await loop.cache<Pod>(resources.pods, { fieldSelector })"
+  replace: "let pods = (): Stored<Pod>[] => []\n  void loop.cache<Pod>(resources.pods, { fieldSelector }).then((cached) => { pods = cached })"
 - step: "5.15"
   name: takes-created-for-running
   caughtBy: it may crash after any call
@@ -733,7 +733,7 @@
   caughtBy: a deleted pod ends gracefully, and its object goes last
   mistake: Containers are killed at once, without their grace period.
   file: small-kubelet.ts
-  find: "await Promise.all(containers.map((container) => runtime.stopContainer(container.id, graceSeconds)))"
+  find: "await Promise.all(sandbox.containers.map(stop))"
   replace: ""
 - step: "5.15"
   name: deletes-by-name
@@ -747,29 +747,29 @@
   caughtBy: a container that keeps crashing backs off
   mistake: A container that keeps crashing is restarted at once, each time.
   file: small-kubelet.ts
-  find: "return nowMs >= last.finishedAtMs + backOffMs"
+  find: "return nowMs >= last.finishedAtMs + backOffMs(last.restartCount)"
   replace: "return true"
 - step: "5.15"
   name: uses-dead-sandbox
   caughtBy: pods come back after a restart of the machine
   mistake: After a restart of the machine, containers are created in the sandbox that has stopped.
   file: small-kubelet.ts
-  find: "sandboxes.find(({ isRunning }) => isRunning)?.id"
-  replace: "sandboxes[0]?.id"
+  find: "sandboxes.find(({ isRunning }) => isRunning)"
+  replace: "sandboxes[0]"
 - step: "5.15"
   name: writes-status-in-each-pass
   caughtBy: at rest, no pod is written
   mistake: The status is written without comparing, so the kubelet is never at rest.
   file: small-kubelet.ts
-  find: "if (!hasFields(pod.status, status)) await"
-  replace: "await"
+  find: "if (hasFields(pod.status, status)) return"
+  replace: ""
 - step: "5.15"
   name: ready-only-once
   caughtBy: it catches up with what happened while it was away
   mistake: The Node's status is written only when it has none, so a node that was marked as Unknown stays so.
   file: small-kubelet.ts
-  find: "if (!hasFields(node.status, status))"
-  replace: "if (!node.status)"
+  find: "if (hasFields(node.status, status))"
+  replace: "if (node.status)"
 - step: "5.15"
   name: finished-by-the-runtime-alone
   mistake: A pod that has ended runs again when the runtime has forgotten it.
@@ -780,32 +780,32 @@
   name: ready-if-some-container-is
   mistake: A pod is Ready although one of its containers has exited.
   file: small-kubelet.ts
-  find: "containerStatuses.every("
-  replace: "containerStatuses.some("
+  find: "isReady = runs.every("
+  replace: "isReady = runs.some("
 - step: "5.15"
   name: exited-container-is-ready
   mistake: A container that has exited is reported as ready.
   file: small-kubelet.ts
-  find: "ready: state === 'running'"
-  replace: "ready: state !== undefined"
+  find: "ready: runs[at]?.state === 'running'"
+  replace: "ready: runs[at] !== undefined"
 - step: "5.15"
   name: back-off-without-limit
   mistake: The pause before a restart doubles for ever.
   file: small-kubelet.ts
-  find: "Math.min(10_000 * 2 ** (last.restartCount - 1), 300_000)"
-  replace: "10_000 * 2 ** (last.restartCount - 1)"
+  find: "Math.min(10_000 * 2 ** (restartCount - 1), 300_000)"
+  replace: "10_000 * 2 ** (restartCount - 1)"
 - step: "5.15"
   name: constant-back-off
   mistake: The pause before a restart never grows.
   file: small-kubelet.ts
-  find: "Math.min(10_000 * 2 ** (last.restartCount - 1), 300_000)"
+  find: "Math.min(10_000 * 2 ** (restartCount - 1), 300_000)"
   replace: "20_000"
 - step: "5.15"
   name: stops-one-after-the-other
   mistake: Containers are stopped in turn, so the pod needs its grace period once for each.
   file: small-kubelet.ts
-  find: "await Promise.all(containers.map((container) => runtime.stopContainer(container.id, graceSeconds)))"
-  replace: "for (const container of containers) await runtime.stopContainer(container.id, graceSeconds)"
+  find: "await Promise.all(sandbox.containers.map(stop))"
+  replace: "for (const container of sandbox.containers) await stop(container)"
 - step: "5.15"
   name: replaces-the-node
   mistake: The whole Node is written, so it loses its labels and its cordon.

@@ -221,6 +221,11 @@ export class FakeCluster implements SimulatedTime {
     const by = this.server.isServing ? 'you' : 'the scene'
     // The heartbeats of other nodes would hide everything else.
     if (resource === storeName(resources.leases) && by !== 'you') return
+    // Equal lines are counted, and not repeated.
+    if (resource === storeName(resources.leases) && type === 'MODIFIED') {
+      this.judge.record(`you updated the Lease ${object.metadata.name}`)
+      return
+    }
     const after = type === 'DELETED' ? undefined : object
     const verb = after ? (before ? 'update' : 'create') : 'delete'
     const { name } = object.metadata

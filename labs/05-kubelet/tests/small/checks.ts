@@ -82,6 +82,6 @@ export function renewTimeProblem(renewTime: string, nowMs: number): string | und
   return `${has} It needs six digits after the point: ${new Date(renewTime).toISOString().replace('Z', '000Z')}.`
 }
 
-function readyOf(object: Pod | Node | undefined): string {
+export function readyOf(object: Pod | Node | undefined): string {
   return object?.status?.conditions?.find(({ type }) => type === 'Ready')?.status ?? 'missing'
 }

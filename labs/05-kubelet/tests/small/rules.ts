@@ -10,7 +10,10 @@ export function sandboxProblem(world: KubeletWorld, { podUid, podName }: SceneSa
     return `You run the pod ${podName}, whose nodeName is ${pod.spec?.nodeName ?? 'not set'}.`
   }
   const other = world.runtime.sandboxes.find((each) => each.podUid === podUid && each.isRunning)
-  return other && `You run a second sandbox for the pod ${podName}. Its ${other.id} still runs.`
+  if (!other) return undefined
+  const isUnused = other.containers.every(({ state }) => state === 'created')
+  const unused = isUnused ? ' You have started no container in it.' : ''
+  return `You run a second sandbox for the pod ${podName}. Its ${other.id} still runs.${unused}`
 }
 
 export function startProblem(

@@ -35,6 +35,8 @@ export class SceneRuntime {
   failures = 0
   /** The runtime calls this after each call that has changed something. */
   onChange: () => void = () => {}
+  /** The slow work that is going on, by the id of its sandbox or container. */
+  readonly slowWork = new Map<string, 'pulling' | 'stopping'>()
   readonly #world: FakeCluster
   readonly #listener: Listener
   #ids = 0
@@ -77,13 +79,14 @@ export class SceneRuntime {
     const sleep = (ms: number) => new Promise<void>((resolve) => clock.setTimer(ms, resolve))
     const call = async <T>(maxMs: number, work: () => T | Promise<T>): Promise<T> => {
       this.#world.countCall()
+      const caller = judge.caller()
       const maybeFail = () => {
         if (this.failures > 0 && random.chance(this.failures / 2)) throw new Error('the runtime does not answer')
       }
       const perform = async () => {
         await sleep(1 + random.below(maxMs))
         maybeFail()
-        const result = await work()
+        const result = await judge.actFor(caller, work)
         maybeFail()
         return result
       }
@@ -138,7 +141,12 @@ export class SceneRuntime {
       createContainer: (sandboxId, { name, image = '' }) =>
         call(200, async () => {
           if (image === 'missing') throw new Error('the image "missing" cannot be pulled')
-          if (image === 'large') await sleep(60_000)
+          if (image === 'large') {
+            judge.record(`the runtime begins to pull a large image for ${sandboxId}`)
+            this.slowWork.set(sandboxId, 'pulling')
+            await sleep(60_000)
+            this.slowWork.delete(sandboxId)
+          }
           const sandbox = runningSandbox(sandboxId)
           const restartCount = (this.containersOf(sandbox.podUid, name).at(-1)?.restartCount ?? -1) + 1
           const id = `container-${++this.#ids}`
@@ -165,7 +173,9 @@ export class SceneRuntime {
           this.#listener.stops(sandbox, container, graceSeconds)
           judge.record(`you sent SIGTERM to ${id}, with ${graceSeconds} seconds of grace`)
           const endsInTime = container.image !== 'stubborn' && SHUTDOWN_MS <= graceSeconds * 1000
+          this.slowWork.set(id, 'stopping')
           await sleep(endsInTime ? SHUTDOWN_MS : graceSeconds * 1000)
+          this.slowWork.delete(id)
           this.exit(container, endsInTime ? 0 : KILLED)
         }),
       removeContainer: (id) =>

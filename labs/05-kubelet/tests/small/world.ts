@@ -24,6 +24,9 @@ const MAX_HEARTBEAT_GAP_MS = 20_000
 export class KubeletWorld extends FakeCluster {
   readonly machine = { name: 'node-1', ip: '10.244.0.11', allocatable: { cpu: '4', memory: '8Gi', pods: '110' } }
   readonly runtime: SceneRuntime
+  /** The id of the sandbox or container, or the uid of the pod, with which the kubelet has broken a rule. */
+  wrongId: string | undefined
+  isKubeletUp = false
   /** Each container that was ever started, by "uid/name", oldest first. */
   readonly #runs = new Map<string, SceneContainer[]>()
 
@@ -31,17 +34,34 @@ export class KubeletWorld extends FakeCluster {
     super(judge, (context, process) =>
       judge.start(kubelet, context, { ...this.machine, runtime: this.runtime.seenBy(process) }),
     )
-    const report = (problem: string | undefined) => problem && judge.report(problem)
+    const report = (id: string | undefined, problem: string | undefined) => {
+      if (!problem) return
+      this.wrongId ??= id
+      judge.report(problem)
+    }
     this.runtime = new SceneRuntime(this, {
-      runsSandbox: (sandbox) => report(sandboxProblem(this, sandbox)),
+      runsSandbox: (sandbox) => report(sandbox.id, sandboxProblem(this, sandbox)),
       starts: (sandbox, container) => {
-        report(startProblem(this, sandbox, container))
+        report(container.id, startProblem(this, sandbox, container))
         const earlier = this.runsOf(sandbox.podUid, container.name)
         this.#runs.set(`${sandbox.podUid}/${container.name}`, [...earlier, container])
       },
-      stops: (sandbox, container, graceSeconds) => report(stopProblem(this, sandbox, container, graceSeconds)),
+      stops: (sandbox, container, graceSeconds) =>
+        report(container.id, stopProblem(this, sandbox, container, graceSeconds)),
     })
-    this.onChange<Pod>(resources.pods, (change) => change.isYours && report(deletionProblem(this, change)))
+    this.onChange<Pod>(resources.pods, (change) => {
+      if (change.isYours) report(change.before?.metadata.uid, deletionProblem(this, change))
+    })
+  }
+
+  override start(): void {
+    this.isKubeletUp = true
+    super.start()
+  }
+
+  override kill(): void {
+    this.isKubeletUp = false
+    super.kill()
   }
 
   /** The pod has a container for each image. They have the names "main", "side-1", "side-2" and so on. */
