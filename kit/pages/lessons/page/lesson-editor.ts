@@ -1,5 +1,6 @@
 /** The pane with the learner's file. The saved work is the one source of its text: the editor writes there, and follows it. */
 import { EditorView } from '@codemirror/view'
+import { changedPassages } from '#course/lessons/changed-lines.ts'
 import { createFileTabs } from '../../editor/page/file-tabs.ts'
 import { createLanguageClient } from '../../editor/page/language-client.ts'
 import { keepEditsOfOtherTabs, readFile, replaceFile, saveEdit } from '../../editor/page/saved-work.ts'
@@ -11,12 +12,14 @@ import { type Say, transferTools } from '../../editor/page/work-tools.ts'
 import { lineAt } from '../../editor/source-address.ts'
 import { button, html } from '../../elements.ts'
 import type { ChapterData } from '../chapter-data.ts'
-import { foldImports, lineMarks, markLines, selectPlaceholder } from './code-marks.ts'
+import { foldImports, lineMarks, markLines, scrollToOneOf, selectPlaceholder } from './code-marks.ts'
 
 export interface LessonEditor {
   text(): string
   /** The learner's version is kept. @param replacedBy as the list of earlier versions names it */
   replace(text: string, replacedBy: string): void
+  /** Brings the place into view where the checkpoint after the lesson differs from the one before. */
+  showPlace(before: string, after: string): void
   mark(lines: readonly number[], label: string): void
   /** The first error of types, as a sentence. Undefined if there is none, or if TypeScript is not loaded yet. */
   typeError(): Promise<string | undefined>
@@ -85,6 +88,13 @@ export async function createLessonEditor(pane: HTMLElement, data: ChapterData, r
     replace(next, replacedBy) {
       replaceFile(file, { text: next, stub }, replacedBy)
       void showOwnFile()
+    },
+    showPlace(before, after) {
+      const lines = changedPassages(before, after).flat()
+      scrollToOneOf(
+        view,
+        lines.flatMap(({ change, text }) => (change === 'added' || /^\s*(\/?\*|import|$)/.test(text) ? [] : text)),
+      )
     },
     mark(lines, label) {
       if (files.shown() === file) markLines(view, lines, label)

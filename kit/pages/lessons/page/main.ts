@@ -159,6 +159,8 @@ async function start(data: ChapterData, updateNotes: readonly string[]): Promise
   onStorageChange(markPassedLessons)
   countTime(lesson.id)
   screen.classList.add('ready')
+  const after = checkpoints[lesson.number]
+  if (before && after && picture.isBesideText()) editor.showPlace(before, after)
   if (isAnswered()) return watch('own')
   const first = await play(before ?? editor.text())
   if (!isAnswered()) picture.preview(first)
