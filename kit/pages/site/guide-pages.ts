@@ -3,7 +3,7 @@
  *
  * An edition for the classroom has fewer files, and so fewer pages.
  */
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { anchorOf, readCatalog } from '#course/runner/catalog.ts'
 
@@ -19,22 +19,29 @@ export interface GuidePage {
   readonly markdown: string
 }
 
-const READ_FIRST = ['docs/first-hour.md', 'docs/thousand-lines.md', 'docs/labs.md', 'docs/cluster.md']
-const INCIDENTS = ['docs/incidents.md', 'docs/finding-faults.md']
-const READ_LAST = ['kit/examples/operator/README.md', 'kit/README.md', 'checker/README.md']
+const docs = (...names: string[]) => names.map((name) => `docs/${name}.md`)
+
+const BEFORE_LABS = {
+  Learn: docs('first-hour', 'labs', 'browser', 'thousand-lines', 'glossary', 'upgrading'),
+}
+/** By reader, as in `docs/README.md`. The pages of the incidents join the first group. */
+const AFTER_LABS = {
+  Incidents: docs('incidents', 'finding-faults'),
+  Teach: docs('teaching', 'likely-mistakes', 'editions', 'grading', 'grading-on-a-cluster'),
+  'Run a cluster': docs('cluster', 'dashboard', 'compatibility', 'security'),
+  'Test an operator': [...docs('operators', 'simulation', 'install'), 'kit/examples/operator/README.md'],
+  Contribute: [...docs('architecture', 'checks', 'benchmarks'), 'kit/README.md', 'checker/README.md'],
+}
 
 export function readGuidePages(root: string): GuidePage[] {
-  const others = readdirSync(join(root, 'docs'))
-    .filter((name) => name.endsWith('.md'))
-    .map((name) => `docs/${name}`)
-    .filter((source) => ![...READ_FIRST, ...INCIDENTS].includes(source))
-  const documents = (sources: readonly string[], chapter: string) =>
-    sources.filter((source) => existsSync(join(root, source))).map((source) => documentPage(root, source, chapter))
+  const documents = (groups: Record<string, readonly string[]>) =>
+    Object.entries(groups).flatMap(([chapter, sources]) =>
+      sources.filter((source) => existsSync(join(root, source))).map((source) => documentPage(root, source, chapter)),
+    )
   return [
-    ...documents(READ_FIRST, 'Start here'),
+    ...documents(BEFORE_LABS),
     ...readCatalog(root).flatMap(({ number, name }) => labPages(root, number, `labs/${name}/README.md`)),
-    ...documents(INCIDENTS, 'Incidents'),
-    ...documents([...others, ...READ_LAST], 'Look things up'),
+    ...documents(AFTER_LABS),
   ]
 }
 

@@ -38,7 +38,7 @@ type Renderer = (page: GuidePage, links?: CodeLinks) => RenderedGuide
 /** The symbols under this heading are upstream's. */
 const ABOUT_UPSTREAM = 'What production does differently'
 /** The commands of other pages are about a cluster on the reader's machine. */
-const RUNS_IN_PAGE = /^(labs\/|docs\/first-hour)/
+const RUNS_IN_PAGE = /^labs\//
 const LANGUAGES = ['ts', 'yaml', 'sh', 'json']
 const THEME = createCssVariablesTheme({ name: 'site', variablePrefix: '--code-', fontStyle: false })
 

@@ -8,6 +8,7 @@ import { drawnFrom } from '#course/guides/pictures.ts'
 import { readCatalog } from '#course/runner/catalog.ts'
 import { generateStubTree } from '#course/stubs/stub-tree.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
+import { readGuidePages } from '#pages/site/guide-pages.ts'
 import { checkGuide, type GuideWorld } from './guide-claims.ts'
 import { checkGlossary, checkPage, codeSpans, type PageWorld } from './page-claims.ts'
 import { fillTeachingPage } from './teaching-page.ts'
@@ -51,9 +52,18 @@ describe('the other pages', () => {
     'CONTRIBUTING.md',
     'kit/README.md',
     'kit/loading/README.md',
+    'kit/course/lessons/README.md',
+    'kit/simulation/README.md',
     ...pages.map((name) => `docs/${name}`),
   ])('%s refers only to files, commands and symbols that exist', (page) => {
     expect(checkPage(page, readFileSync(join(root, page), 'utf8'), world)).toEqual([])
+  })
+
+  it('docs/README.md and the site list every page', () => {
+    const index = readFileSync(join(root, 'docs/README.md'), 'utf8')
+    const inSite = readGuidePages(root).map(({ source }) => source)
+    const isListed = (name: string) => index.includes(`](${name})`) && inSite.includes(`docs/${name}`)
+    expect(pages.filter((name) => !isListed(name))).toEqual(['README.md'])
   })
 
   it('pictures contain their text for the terminal', () => {
