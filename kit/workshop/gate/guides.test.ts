@@ -54,6 +54,8 @@ describe('the other pages', () => {
     'kit/loading/README.md',
     'kit/course/lessons/README.md',
     'kit/simulation/README.md',
+    'kit/verification/README.md',
+    'kit/workshop/gate/README.md',
     ...pages.map((name) => `docs/${name}`),
   ])('%s refers only to files, commands and symbols that exist', (page) => {
     expect(checkPage(page, readFileSync(join(root, page), 'utf8'), world)).toEqual([])
