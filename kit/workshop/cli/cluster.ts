@@ -36,10 +36,13 @@ import { hasSmallData, startCommand, usualCluster } from '#cluster/small/small-c
 import type { ClusterState } from '#cluster/supervisor.ts'
 import { tearDown } from '#cluster/teardown.ts'
 import { alignColumns } from '#course/terminal/layout.ts'
+import { offerReport } from '#course/terminal/offer-report.ts'
+import { isUsageError } from '#course/terminal/usage-error.ts'
 import type { Node } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { createApiClient } from '#kit/client/api-client.ts'
 import { loadKubeconfig } from '#kit/client/kubeconfig.ts'
+import { repositoryRoot } from '#kit/repository-root.ts'
 import { unmountBelow } from '#kubelet/given/volumes/run-as-root.ts'
 import { registerHook } from '#loading/hook.mjs'
 
@@ -83,6 +86,7 @@ try {
   else await runSubcommand(name, args)
 } catch (error) {
   console.error(explained(error))
+  if (!isUsageError(error)) offerReport(repositoryRoot)
   process.exitCode = 1
 }
 

@@ -23,8 +23,10 @@ import { parseArgs } from 'node:util'
 import chalk from 'chalk'
 import { type CertificateFiles, type EtcdAlone, startEtcdAlone } from '#cluster/etcd-alone.ts'
 import { standIns } from '#course/runner/stand-in-report.ts'
+import { offerReport } from '#course/terminal/offer-report.ts'
 import { isUsageError, UsageError, wholeNumber } from '#course/terminal/usage-error.ts'
 import { describeError } from '#kit/contracts/log.ts'
+import { repositoryRoot } from '#kit/repository-root.ts'
 import { parseMine } from '#loading/component-sources.ts'
 
 type Flags = ReturnType<typeof readFlags>
@@ -35,6 +37,7 @@ try {
   process.exitCode = await run(readFlags(process.argv.slice(2)))
 } catch (error) {
   console.error(`${chalk.red('etcd could not be started:')} ${describeError(error)}`)
+  if (!isUsageError(error)) offerReport(repositoryRoot)
   process.exitCode = isUsageError(error) ? 2 : 1
 }
 

@@ -179,6 +179,10 @@ async function runHere() {
     const usage = isUsageError(error)
     console.error(usage ? explain(error) : messageOf(error))
     process.exitCode = usage ? 2 : 1
+    if (usage) return
+    await registerHook()
+    const { offerReport } = await import('#course/terminal/offer-report.ts')
+    offerReport(root)
   }
 }
 

@@ -1,6 +1,7 @@
 /**
  * `npm run stubs [-- 3 4] [--check] [--force]`: writes the stubs of the labs and the code in their guides, from the solutions,
- * and the tables of steps in `docs/teaching.md` and `docs/likely-mistakes.md`.
+ * and the tables of steps in `docs/teaching.md` and `docs/likely-mistakes.md`. If package.json has a `homepage`, the
+ * README gets a link to it.
  *
  * `--check` only says what would change. `--force` overwrites edited stubs too, and keeps a copy of them.
  */
@@ -10,6 +11,7 @@ import { runStubs } from '#course/stubs/command.ts'
 import { labNames } from '#course/stubs/stub-tree.ts'
 import { UsageError } from '#course/terminal/usage-error.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
+import { writeReadme } from '../gate/readme.ts'
 import { writeTeachingPages } from '../gate/teaching-page.ts'
 
 export function main(args: string[]): number {
@@ -26,5 +28,6 @@ export function main(args: string[]): number {
   const { ok, lines } = runStubs(repositoryRoot, { labs, check: values.check, force: values.force })
   for (const line of lines) console.log(line)
   if (!values.check) for (const page of writeTeachingPages(repositoryRoot)) console.log(`${page}: tables of steps`)
+  if (!values.check && writeReadme(repositoryRoot)) console.log('README.md: the address of the site')
   return ok ? 0 : 1
 }

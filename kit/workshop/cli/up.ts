@@ -46,7 +46,10 @@ import { clusterDirectory, createDirectories, nameFlag } from '#cluster/cluster-
 import { explained } from '#cluster/diagnosis.ts'
 import { runningState } from '#cluster/running-state.ts'
 import { claimDirectory, isAllSmall } from '#cluster/small/small-cluster.ts'
+import { offerReport } from '#course/terminal/offer-report.ts'
 import { createProgressLine } from '#course/terminal/progress-line.ts'
+import { isUsageError } from '#course/terminal/usage-error.ts'
+import { repositoryRoot } from '#kit/repository-root.ts'
 import { readUpFlags, type UpFlags } from './cluster-options.ts'
 import { runDetached, starterOf } from './up/detached.ts'
 import { stopOnSignal, surviveClosedTerminal } from './up/interruption.ts'
@@ -59,6 +62,7 @@ try {
   process.exitCode = await up(readUpFlags(process.argv.slice(2)))
 } catch (error) {
   console.error(explained(error))
+  if (!isUsageError(error)) offerReport(repositoryRoot)
   process.exitCode = 1
 }
 // A boot that was interrupted may still wait for something.
@@ -97,6 +101,7 @@ async function bootHere(flags: UpFlags): Promise<number> {
   if (interruption.requested()) return interruption.exitCode
   if (failure !== undefined) {
     console.error(`\n${failure}`)
+    offerReport(repositoryRoot)
     starter.tell({ ready: false, failure })
     await cluster.stop()
     return 1

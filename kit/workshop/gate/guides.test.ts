@@ -4,6 +4,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { UNSERVED_RESOURCES } from '#cluster/unserved-resources.ts'
+import { readAddresses } from '#course/addresses.ts'
 import { drawnFrom } from '#course/guides/pictures.ts'
 import { readCatalog } from '#course/runner/catalog.ts'
 import { generateStubTree } from '#course/stubs/stub-tree.ts'
@@ -11,6 +12,7 @@ import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { readGuidePages } from '#pages/site/guide-pages.ts'
 import { checkGuide, type GuideWorld } from './guide-claims.ts'
 import { checkGlossary, checkPage, codeSpans, type PageWorld } from './page-claims.ts'
+import { fillReadme } from './readme.ts'
 import { fillTeachingPage } from './teaching-page.ts'
 
 const labs = readCatalog()
@@ -98,6 +100,20 @@ describe('the other pages', () => {
       return readSources(`solutions/${name}`, `labs/${name}/given`, 'kit/core')
     })
     expect(problems).toEqual([])
+  })
+})
+
+describe('the README', () => {
+  const readme = readFileSync(join(root, 'README.md'), 'utf8')
+
+  it('has the address of the site that package.json has (if not: npm run stubs)', () => {
+    expect(readme).toBe(fillReadme(readme, readAddresses(root).site))
+  })
+
+  it('links to the site only while its address is set', () => {
+    const linked = fillReadme(readme, 'https://example.org/kit/')
+    expect(linked).toContain('](<https://example.org/kit/>)')
+    expect(fillReadme(linked, undefined)).not.toContain('example.org')
   })
 })
 
