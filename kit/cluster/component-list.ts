@@ -40,7 +40,7 @@ export function listComponents(etcdMembers: readonly string[], nodes: readonly s
   ]
 }
 
-/** The programs that have a small one, written whole in one step. The small Kubernetes has no others. */
+/** The programs that have a small one, written whole in one step. The small cluster has no others. */
 export const SMALL_PROGRAM_NAMES: readonly Program[] = PROGRAMS.filter(
   (program) => program !== 'cloud-controller-manager' && program !== 'cluster-dns',
 )

@@ -41,7 +41,7 @@ export interface ClusterOptions {
   readonly nodes?: number
   /** Of each node. Default: 4 processors and 8 GiB. */
   readonly machine?: MachineSize
-  /** The small Kubernetes: the six components that learners write whole, and no others. */
+  /** The small cluster: the six components that learners write whole, and no others. */
   readonly small?: boolean
   /** Three members that run lab 1, or one that only answers as etcd does. Default: "quick", and "raft" in a small cluster. */
   readonly etcd?: 'quick' | 'raft'

@@ -21,7 +21,7 @@ import { REQUIRED, runAsProgram, type StartProgram } from './program.ts'
 import { endAtAnyError, parseSmallFlags } from './small-program.ts'
 
 export const start: StartProgram = async (argv) => {
-  const flags = parseSmallFlags(argv, 'small-kube-apiserver', 'Serves the objects of the small Kubernetes.', {
+  const flags = parseSmallFlags(argv, 'small-kube-apiserver', 'Serves the objects of the small cluster.', {
     'etcd-servers <urls>': ['members of the small etcd, separated by commas', REQUIRED],
     'etcd-cafile <path>': ['CA certificate for theirs', REQUIRED],
     'etcd-certfile <path>': ['client certificate for them', REQUIRED],

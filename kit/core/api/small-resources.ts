@@ -1,4 +1,4 @@
-/** What the API server of the small Kubernetes serves. The API server of the scenes serves the same. */
+/** What the API server of the small cluster serves. The API server of the scenes serves the same. */
 import { type Resource, resources } from './resources.ts'
 
 export const SMALL_RESOURCES: readonly Resource[] = [

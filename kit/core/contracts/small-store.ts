@@ -1,5 +1,5 @@
 /**
- * The store of the small Kubernetes: the three things that an API server needs from etcd. Step 1.14 provides it, and step 2.19 uses it.
+ * The store of the small cluster: the three things that an API server needs from etcd. Step 1.14 provides it, and step 2.19 uses it.
  *
  * Every change has a *revision*: a number above 0 that is higher than that of all earlier changes, and the same on every member.
  */

@@ -65,7 +65,7 @@ export function printOverview(labs: readonly Lab[], outcomes: readonly StepOutco
   const sectionOf = (lab: Lab) => course.filter((outcome) => outcome.lab === lab)
   // Whoever has begun only one path is led along that one.
   const [isOnCourse, isOnShortPath] = [course, whole].map((path) => path.some(({ status }) => status !== 'not begun'))
-  const offer = `  Or     ${padEnd(paint.link('npm run lab small'), 20)} the short path: each component whole, from an empty file`
+  const offer = `  Or     ${padEnd(paint.link('npm run lab small'), 20)} the small components, each from an empty file`
   print([
     ...labs.flatMap((lab) => section(labHeading(lab, paint), sectionOf(lab), paint)),
     ...(isOnShortPath ? section(shortPathHeading(paint), whole, paint, places) : []),
@@ -94,7 +94,7 @@ function onShortPath(labs: readonly Lab[], outcomes: readonly StepOutcome[]): St
 }
 
 function shortPathHeading(paint: Paint): string {
-  return `  ${paint.strong('The short path · Whole components')}`
+  return `  ${paint.strong('Small components')}`
 }
 
 function section(heading: string, outcomes: readonly StepOutcome[], paint: Paint, places?: LessonPlaces): string[] {

@@ -2,7 +2,7 @@
 import { UsageError } from '../terminal/usage-error.ts'
 import { type Lab, type Step, shortPath } from './catalog.ts'
 
-/** The word for the steps of the short path. */
+/** The word for the steps of the small components. */
 export const SMALL = 'small'
 
 export interface Selection {

@@ -1,4 +1,4 @@
-# For the small Kubernetes (npm start -- --small): three web servers behind one Service.
+# For the small cluster (npm start -- --small): three web servers behind one Service.
 #
 #   kubectl apply -f kit/examples/small/web.yaml
 #   kubectl get pods -o wide

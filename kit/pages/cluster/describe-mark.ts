@@ -38,7 +38,7 @@ const CONTROLLERS: Readonly<Record<string, readonly [title: string, symbol: stri
   service: ['cloud controller', 'reconcileLoadBalancer'],
 }
 
-/** In the small Kubernetes, a component is one function. */
+/** In the small cluster, a component is one function. */
 export function smallSymbolOf(component: string): string | undefined {
   const small = [
     { program: 'kube-scheduler', symbol: 'runScheduler' },

@@ -7,7 +7,7 @@ import type { Mark, Outage, Overview } from '../picture/overview.ts'
 export interface Moment {
   readonly seed: number
   readonly moves: readonly Move[]
-  /** Whether it is the small Kubernetes. */
+  /** Whether it is the small cluster. */
   readonly small?: boolean | undefined
   /** Whether only the images of `registry.ts` can be pulled. Without it, every image runs. */
   readonly hasRegistry?: boolean | undefined

@@ -188,7 +188,7 @@ describeWith(['chromium'], 'a page', () => {
     await waitForText('.cm-content', 'function schedulePod')
   })
 
-  it('runs the small Kubernetes, and shares a moment of it', async () => {
+  it('runs the small cluster, and shares a moment of it', async () => {
     await openCluster()
     await page.focus('#size')
     await page.keyboard.press('ArrowDown')
@@ -282,7 +282,7 @@ describeWith(['chromium'], 'a page', () => {
     expect(await textOf('#problem')).toMatch(/my mistake.*labs\/03-scheduler\/src\/scheduling-cycle\.ts:27/)
   })
 
-  it('runs a written small component in the small Kubernetes, and shows what a loop of it throws', async () => {
+  it('runs a written small component in the small cluster, and shows what a loop of it throws', async () => {
     await startWith(
       '03-scheduler',
       'small-scheduler.ts',

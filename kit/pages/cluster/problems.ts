@@ -20,7 +20,7 @@ const OWN_PLACE = /(?:(\w+)(?: \(|@))?file:\/\/\S*?\/(labs\/[\w-]+\/src\/[\w/-]+
 
 /** Returns a function that lists them. */
 export function followProblems(cluster: SimulatedCluster, hasOwnCode: boolean): () => Problem[] {
-  // The small Kubernetes leaves out much of what the rules demand.
+  // The small cluster leaves out much of what the rules demand.
   const rules = hasOwnCode && !cluster.isSmall ? watchRules(cluster) : undefined
   const found = new Map<string, Problem>()
   const read = new WeakSet<ComponentError>()

@@ -54,7 +54,7 @@ it('keeps the setup out of the moment, and its cause out of sight until the secr
   expect(chain.map(({ label }) => label)).toEqual(['create', 'bind', 'ready'])
 })
 
-it('leads from a pod of the small Kubernetes to its ReplicaSet, and not to the Service that came first', async () => {
+it('leads from a pod of the small cluster to its ReplicaSet, and not to the Service that came first', async () => {
   const session = await Session.start(
     { create: (seed) => createCluster({ seed, small: true }) },
     { seed: 1, moves: [] },

@@ -38,7 +38,7 @@ export interface SiteData {
 /** The texts of files, by path from the root. */
 export type Texts = Readonly<Record<string, string>>
 
-/** Whether the file is a component of the small Kubernetes. */
+/** Whether the file is a component of the small cluster. */
 export function isSmallFile(path: string): boolean {
   return /\/small-[\w-]+\.ts$/.test(path)
 }

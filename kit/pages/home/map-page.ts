@@ -22,7 +22,7 @@ export function mapPage(
 </section>
 <section id="labs" data-counts="points">
 <h2>Labs <span class="count"></span></h2>
-<p>A step takes an hour or more. Steps with ★ are optional. The last lesson of a chapter passes the step for its whole component.</p>
+<p>A step takes an hour or more. Steps with ★ are optional. The last lesson of a chapter passes the step for its small component.</p>
 <div class="groups">${labs.map(labGroup).join('\n')}</div>
 </section>
 <section id="incidents" data-counts="incidents">

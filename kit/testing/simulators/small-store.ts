@@ -1,4 +1,4 @@
-/** The store of the small Kubernetes in memory: one copy, and no faults. */
+/** The store of the small cluster in memory: one copy, and no faults. */
 import type { Change, KeyValue, Listing, Outcome, Store } from '#kit/contracts/small-store.ts'
 
 export class MemoryStore implements Store {

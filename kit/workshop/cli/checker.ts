@@ -11,7 +11,7 @@
  * `--assignment NAME`: the prefix in the names of repositories. It is known if they lie in the folder that `gh teacher download` makes.
  *
  * `--only ID`, `--lab 3`, `--step 3.2`, `--step 3.1-3.3`: grade only these, and keep all other results. Each may be given more than once.
- * Reports and the gradebook have only the steps that you name. Whole components count only if you name their steps, or `--lab small`.
+ * Reports and the gradebook have only the steps that you name. Small components count only if you name their steps, or `--lab small`.
  *
  * `--star-bonus`: optional steps (★) count on top of the maximum. Without it, they count like all others.
  *

@@ -37,7 +37,7 @@ import type { ClusterState } from '#cluster/supervisor.ts'
 import { tearDown } from '#cluster/teardown.ts'
 import { alignColumns } from '#course/terminal/layout.ts'
 import { offerReport } from '#course/terminal/offer-report.ts'
-import { isUsageError } from '#course/terminal/usage-error.ts'
+import { isUsageError, UsageError } from '#course/terminal/usage-error.ts'
 import type { Node } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { createApiClient } from '#kit/client/api-client.ts'
@@ -95,7 +95,7 @@ function readFlags(args: string[]) {
   const deleteData = values['delete-data']
   const name = values.name ?? usualCluster()
   if (deleteData && name !== (values.name ?? 'default'))
-    throw new Error(`Say whose data to delete: --name ${name} or --name default.`)
+    throw new UsageError(`Say whose data to delete: --name ${name} or --name default.`)
   const flags = { namespace: 'default', ...values, name, deleteData }
   return { flags, given: Object.keys(values), positionals }
 }
@@ -103,11 +103,11 @@ function readFlags(args: string[]) {
 async function runSubcommand(name: string, args: string[]): Promise<void> {
   const subcommand = SUBCOMMANDS.get(name)
   if (!subcommand)
-    throw new Error(`Name one of up, ${[...SUBCOMMANDS.keys()].join(', ')} or run. --help explains them.`)
+    throw new UsageError(`Name one of up, ${[...SUBCOMMANDS.keys()].join(', ')} or run. --help explains them.`)
   const { operand, options = [], run } = subcommand
   const { flags, given, positionals } = readFlags(args)
   const wrong = given.find((option) => option !== 'name' && !options.includes(option))
-  if (wrong) throw new Error(`"${name}" has no option --${wrong}.`)
+  if (wrong) throw new UsageError(`"${name}" has no option --${wrong}.`)
   if (positionals.length !== (operand ? 1 : 0)) {
     throw new Error(
       operand

@@ -252,6 +252,17 @@ describe('a server', () => {
     expect(exitCode).toBe(1)
   })
 
+  it('is told where to report a failure, if package.json names a repository', async () => {
+    const settings = readFileSync(join(small.root, 'package.json'), 'utf8')
+    const repository = 'https://example.org/kit.git'
+    writeFiles(small.root, { 'package.json': JSON.stringify({ ...JSON.parse(settings), repository }) })
+    const failure = await runCommand(['guide', '3'], small.root)
+    const typo = await runCommand(['guide', '9'], small.root)
+    writeFiles(small.root, { 'package.json': settings })
+    expect(failure.stderr).toContain('please report it: https://example.org/kit/issues')
+    expect(typo.stderr).not.toContain('report it')
+  })
+
   it('can read a guide with the line ends of Windows', async () => {
     writeFiles(small.root, {
       'labs/03-scheduler/README.md': '# Sums\r\n\r\n## 3.1 Step 1\r\n\r\nAdd.\r\n\r\n## 3.2 Step 2\r\n',

@@ -3,9 +3,9 @@
  *
  *   (nothing)         the solutions, with an example that runs
  *   #etcd             the same, with a component chosen
- *   #small            the small Kubernetes
+ *   #small            the small cluster
  *   #run              the reader's own code
- *   #run-small        the reader's own whole components, in the small Kubernetes
+ *   #run-small        the reader's own whole components, in the small cluster
  *   #run=<files>      the solutions. The code of the link runs only after a click, and can be read before
  *   #moment=<moves>   the solutions, played up to a shared moment
  *   #type=<commands>  an empty cluster, with commands at the prompt that wait for Enter
@@ -28,7 +28,7 @@ import { Tour } from './tour.ts'
 
 const OPENINGS: Texts = { full: 'kit/examples/hello.yaml', small: 'kit/examples/small/web.yaml' }
 const ABOUT_SMALL =
-  'This is the small Kubernetes: six components that you can write whole. ' +
+  'This is the small cluster: six components that you can write whole. ' +
   'It has pods, ReplicaSets and Services, but no Deployments and no DNS.'
 const TYPE = '#type='
 const YOUR_CODE = 'Your code'
@@ -80,7 +80,7 @@ function start(written: Texts, how?: Pick<ClusterToRun, 'moment'>, whose = YOUR_
   screen.start({ files, small, hasRegistry, ...(how ?? { opening: OPENINGS[size.value] }) })
 }
 
-/** Code that is all in small components can only run in the small Kubernetes. */
+/** Code that is all in small components can only run in the small cluster. */
 function startWith(files: Texts, whose?: string): void {
   const paths = Object.keys(files)
   if (paths.length > 0 && paths.every(isSmallFile)) size.value = 'small'

@@ -15,7 +15,7 @@ export interface GuideTerminal {
 
 /**
  * @param reveal makes the terminal visible
- * @param small whether the cluster is the small Kubernetes
+ * @param small whether the cluster is the small cluster
  * @param tools more buttons for its bar
  */
 export function createGuideTerminal(reveal: () => void, small: boolean, ...tools: HTMLElement[]): GuideTerminal {
@@ -23,7 +23,7 @@ export function createGuideTerminal(reveal: () => void, small: boolean, ...tools
   const bar = html(
     'div',
     { class: 'terminal-bar' },
-    html('span', {}, small ? 'The small Kubernetes, simulated' : 'A simulated cluster'),
+    html('span', {}, small ? 'The small cluster, simulated' : 'A simulated cluster'),
     html('label', {}, withMine, ' with my code'),
     button('New cluster', restart, { id: 'new-cluster', class: 'link' }),
     ...tools,

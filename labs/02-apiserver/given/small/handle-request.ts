@@ -60,7 +60,7 @@ export function createSmallHandler(api: Api, clock: Clock, log: Log): RequestHan
     const target = { row, namespace, name: path.name, options }
     const object = await callVerb(`${verb} ${subresource}`.trim(), { ...collection, name: path.name }, target, request)
     if (verb !== 'get' && verb !== 'delete' && !subresource) {
-      for (const field of fieldsWithoutEffect(object)) warnings.add(`${field} has no effect in the small Kubernetes`)
+      for (const field of fieldsWithoutEffect(object)) warnings.add(`${field} has no effect in the small cluster`)
     }
     return { kind: 'object', code: verb === 'create' ? 201 : 200, row, object, warnings: [...warnings] }
   }
@@ -108,7 +108,7 @@ export function createSmallHandler(api: Api, clock: Clock, log: Log): RequestHan
 }
 
 function notSupported(what: string, reason: keyof typeof CODES = 'BadRequest'): StatusError {
-  return new StatusError(CODES[reason], reason, `the small Kubernetes has no ${what}: use the big one, without --small`)
+  return new StatusError(CODES[reason], reason, `the small cluster has no ${what}: use the big one, without --small`)
 }
 
 function checkSupported({ query, contentType, credentials }: ApiRequest, row: KindRow, subresource: string): void {
