@@ -256,9 +256,11 @@ describe('a server', () => {
     const settings = readFileSync(join(small.root, 'package.json'), 'utf8')
     const repository = 'https://example.org/kit.git'
     writeFiles(small.root, { 'package.json': JSON.stringify({ ...JSON.parse(settings), repository }) })
-    const failure = await runCommand(['guide', '3'], small.root)
+    const catalog = readFileSync(join(small.root, 'labs/03-scheduler/lab.yaml'), 'utf8')
     const typo = await runCommand(['guide', '9'], small.root)
-    writeFiles(small.root, { 'package.json': settings })
+    writeFiles(small.root, { 'labs/03-scheduler/lab.yaml': 'steps: [' })
+const failure = await runCommand(['guide', '3'], small.root)
+    writeFiles(small.root, { 'package.json': settings, 'labs/03-scheduler/lab.yaml': catalog })
     expect(failure.stderr).toContain('please report it: https://example.org/kit/issues')
     expect(typo.stderr).not.toContain('report it')
   })
