@@ -11,6 +11,7 @@ import type { Context } from '#kit/contracts/component-context.ts'
 import { type HistoryEntry, SimStore, storeName } from '#testing/simulators/api-server/store.ts'
 import type { Random } from '#testing/simulators/random.ts'
 import { EventLoop } from '../event-loop.ts'
+import type { Write } from '../journal.ts'
 import type { NetworkFaults } from '../moves.ts'
 import { copy, Link } from '../network.ts'
 import { Process } from '../process.ts'
@@ -217,22 +218,22 @@ export class FakeCluster implements SimulatedTime {
     this.judge.report(`Your code has made ${MAX_CALLS} calls within 10 seconds. Is there a loop without a pause?`)
   }
 
+  /** The timeline's sentence for a write. A world can shorten those that its component often makes. */
+  protected describe(write: Write): string {
+    return describeWrite(write)
+  }
+
   #record({ resource, type, object, previous: before, revision }: HistoryEntry): void {
     const by = this.server.isServing ? 'you' : 'the scene'
     // The heartbeats of other nodes would hide everything else.
     if (resource === storeName(resources.leases) && by !== 'you') return
-    // Equal lines are counted, and not repeated.
-    if (resource === storeName(resources.leases) && type === 'MODIFIED') {
-      this.judge.record(`you updated the Lease ${object.metadata.name}`)
-      return
-    }
     const after = type === 'DELETED' ? undefined : object
     const verb = after ? (before ? 'update' : 'create') : 'delete'
     const { name } = object.metadata
     const node = (after as Pod | undefined)?.spec?.nodeName
     const isBinding = before && node && !(before as Pod).spec?.nodeName
     const write = { revision, atMs: this.elapsedMs, by, verb, resource, name, before, after } as const
-    this.judge.record(isBinding ? `${by} bound the pod ${name} to ${node}` : describeWrite(write))
+    this.judge.record(isBinding ? `${by} bound the pod ${name} to ${node}` : this.describe(write))
   }
 }
 

@@ -38,30 +38,29 @@ function drawPod({ wrongId }: KubeletWorld, pod: Stored<Pod>, showsContainers: b
     note: pod.status?.podIP,
     look: 'plain',
     state: uid === wrongId ? 'wrong' : undefined,
-    chips: [drawPhase(pod), ...containers.flatMap((status) => drawContainerStatus(uid, status))],
+    chips: [...drawPhase(pod), ...containers.map((status) => drawRestarts(uid, status))],
+    boxes: containers.flatMap(({ state }) => (state?.waiting ? [{ title: state.waiting.reason }] : [])),
   }
 }
 
-function drawPhase(pod: Stored<Pod>): Chip {
+function drawPhase(pod: Stored<Pod>): Chip[] {
   const phase = pod.status?.phase ?? 'Pending'
   const chip = { id: pod.metadata.uid, label: phase }
-  if (pod.metadata.deletionTimestamp) return { ...chip, label: 'being deleted', state: 'leaving' }
-  if (phase === 'Pending') return { ...chip, state: 'waiting' }
-  if (phase !== 'Running') return { ...chip, state: 'done' }
-  if (readyOf(pod) === 'True') return { ...chip, note: 'ready', state: 'ready' }
-  return { ...chip, note: 'not ready', state: 'failing' }
+  if (pod.metadata.deletionTimestamp) return [{ ...chip, label: 'being deleted', state: 'leaving' }]
+  if (phase === 'Pending') return [{ ...chip, state: 'waiting' }]
+  if (phase !== 'Running') return [{ ...chip, state: 'done' }]
+  if (readyOf(pod) === 'True') return [{ ...chip, note: 'ready', state: 'ready' }]
+  return [chip, { id: `${chip.id}/ready`, label: 'not ready', state: 'failing' }]
 }
 
-function drawContainerStatus(podUid: string, { name, restartCount, state }: ContainerStatus): Chip[] {
-  const id = `${podUid}/${name}`
-  const restarts = { id, label: name, note: `${restartCount} ${restartCount === 1 ? 'restart' : 'restarts'}` }
-  const reason = state?.waiting?.reason
-  return reason ? [restarts, { id: `${id}/reason`, label: reason, state: 'waiting' }] : [restarts]
+function drawRestarts(podUid: string, { name, restartCount }: ContainerStatus): Chip {
+  return { id: `${podUid}/${name}`, label: `${restartCount} ${restartCount === 1 ? 'restart' : 'restarts'}` }
 }
 
 function drawSandbox(world: KubeletWorld, { id, podName, ip, isRunning, containers }: SceneSandbox): Box {
-  const chips = containers.map((container) => drawContainer(world, container))
-  if (world.runtime.slowWork.has(id)) chips.push({ id: `${id}/pull`, label: 'pulling an image', state: 'waiting' })
+  const hasOneName = containers.every(({ name }) => name === containers[0]?.name)
+  const chips = containers.map((container) => drawContainer(world, container, hasOneName))
+  if (world.runtime.slowWork.has(id)) chips.push({ id: `${id}/pull`, label: 'pulling image', state: 'waiting' })
   const state = isRunning ? undefined : 'off'
   return {
     title: `sandbox of ${podName}`,
@@ -72,10 +71,10 @@ function drawSandbox(world: KubeletWorld, { id, podName, ip, isRunning, containe
   }
 }
 
-function drawContainer({ wrongId, runtime }: KubeletWorld, container: SceneContainer): Chip {
+function drawContainer({ wrongId, runtime }: KubeletWorld, container: SceneContainer, hasOneName: boolean): Chip {
   const { id, name, restartCount, state, exitCode } = container
-  const label = restartCount === 0 ? name : `${name} #${restartCount + 1}`
-  const chip = { id, label, note: state === 'exited' ? `exited ${exitCode}` : state }
+  const label = hasOneName && restartCount > 0 ? `run ${restartCount + 1}` : name
+  const chip = { id, label, note: state === 'exited' ? `exit ${exitCode}` : state }
   if (id === wrongId) return { ...chip, state: 'wrong' }
   if (state === 'exited') return { ...chip, state: exitCode === 0 ? 'done' : 'failing' }
   if (runtime.slowWork.has(id)) return { ...chip, note: 'stopping', state: 'leaving' }

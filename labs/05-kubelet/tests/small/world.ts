@@ -3,10 +3,12 @@ import { type Lease, type Node, objectKey, type Pod, type PodSpec, type Stored }
 import { resources } from '#kit/api/resources.ts'
 import type { Context } from '#kit/contracts/component-context.ts'
 import type { Machine } from '#kubelet/given/small/machine.ts'
+import type { Write } from '#simulation/journal.ts'
 import { FakeCluster } from '#simulation/judge/fake-cluster.ts'
 import type { Judge } from '#simulation/judge/judge.ts'
 import type { scenesIn } from '#simulation/judge/scenes.ts'
-import { renewTimeProblem, whyNotGone, whyNotRegistered, whyNotRunning, whyNotUnready } from './checks.ts'
+import { storeName } from '#testing/simulators/api-server/store.ts'
+import { readyOf, renewTimeProblem, whyNotGone, whyNotRegistered, whyNotRunning, whyNotUnready } from './checks.ts'
 import { deletionProblem, sandboxProblem, startProblem, stopProblem } from './rules.ts'
 import { type SceneContainer, SceneRuntime } from './runtime.ts'
 
@@ -62,6 +64,16 @@ export class KubeletWorld extends FakeCluster {
   override kill(): void {
     this.isKubeletUp = false
     super.kill()
+  }
+
+  protected override describe(write: Write): string {
+    const { by, verb, resource, name, after } = write
+    if (by !== 'you' || verb !== 'update') return super.describe(write)
+    if (resource === storeName(resources.leases)) return `you updated the Lease ${name}`
+    const pod = after as Pod
+    const isPodStatus = resource === storeName(resources.pods) && !pod.metadata?.deletionTimestamp
+    if (!isPodStatus) return super.describe(write)
+    return `you reported the pod ${name} as ${pod.status?.phase}, ${readyOf(pod) === 'True' ? 'ready' : 'not ready'}`
   }
 
   /** The pod has a container for each image. They have the names "main", "side-1", "side-2" and so on. */
