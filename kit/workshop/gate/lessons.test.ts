@@ -3,9 +3,10 @@ import { spawnSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
+import { loadComponent, loadProgram } from '#course/lessons/load-in-node.ts'
 import { readChapters } from '#course/lessons/read-chapters.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
-import { checkLesson, unpackCheckpoints } from './lessons.ts'
+import { checkLesson, checkpointFile, unpackCheckpoints } from './lessons.ts'
 
 const chapters = readChapters(root)
 // Only inside the kit do imports such as `#kit/…` work.
@@ -24,6 +25,14 @@ describe.each(chapters)('the chapter $id', (chapter) => {
     const { problems, summary } = await checkLesson(root, chapter, lesson, join(folder, chapter.id))
     summaries.push(summary)
     expect(problems).toEqual([])
+  })
+
+  it('has no two scenes with the same title, by which lessons name them', async () => {
+    const program = await loadProgram(root, chapter)
+    const { exports } = await loadComponent(checkpointFile(join(folder, chapter.id), 0))
+    const scenes = [...program.lessonScenes(exports as never), ...program.stepScenes(exports as never)]
+    const titles = scenes.map(({ title }) => title)
+    expect(titles.filter((title, at) => titles.indexOf(title) !== at)).toEqual([])
   })
 
   it('begins with two questions about earlier chapters, unless it is the first', () => {
