@@ -1,7 +1,8 @@
 /**
  * A checkpoint is the chapter's file as it is after a lesson. Checkpoint 0 is the start file.
  *
- * Each one is kept as its difference to the one before, in a `.diff` file beside the lesson's text. The last one is the solution.
+ * Each one is kept as its difference to the one before, in a `.diff` file beside the lesson's text. The last one is the
+ * solution.
  */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'

@@ -1,7 +1,8 @@
 /**
  * The picture of a lesson at one moment, as plain data: panels that hold boxes, which hold chips.
  *
- * A chapter makes it of the running scene, and the page draws it. A chip that has the same id in the next picture moves there.
+ * A chapter makes it of the running scene, and the page draws it. A chip that has the same id in the next picture moves
+ * there.
  */
 import type { Message } from '#simulation/judge/messages.ts'
 
@@ -17,7 +18,10 @@ export interface Box {
   readonly title?: string | undefined
   /** A few words at the right of the title: "3 of 2 processors". */
   readonly note?: string | undefined
-  /** A `node` is a machine, `brain` a part of the control plane, and `plain` a frame. Without a look, the box is a labelled row. */
+  /**
+   * A `node` is a machine, `brain` a part of the control plane, and `plain` a frame. Without a look, the box is a
+   * labelled row.
+   */
   readonly look?: 'node' | 'brain' | 'plain' | undefined
   /** `off` is for what is dead or cut off, `wrong` for what breaks a rule, and `active` for what acts right now. */
   readonly state?: 'off' | 'wrong' | 'active' | undefined
@@ -36,7 +40,9 @@ export interface Chip {
   readonly id: string
   readonly label: string
   readonly note?: string | undefined
-  /** `failing` is for what fails in the world, such as a crashed container. Only a broken rule is `wrong`, which is red. */
+  /**
+   * `failing` is for what fails in the world, such as a crashed container. Only a broken rule is `wrong`, which is red.
+   */
   readonly state?: 'ready' | 'waiting' | 'failing' | 'leaving' | 'done' | 'wrong' | undefined
 }
 

@@ -1,7 +1,8 @@
 /**
  * Judges a component by the scenes of one lesson, and records the scene that the learner should watch.
  *
- * That is the lesson's own scene, unless it passes and another one fails. It runs wherever the scenes do: in Node, and in a page.
+ * That is the lesson's own scene, unless it passes and another one fails. It runs wherever the scenes do: in Node, and
+ * in a page.
  */
 import { isNotImplemented } from '#kit/contracts/not-implemented.ts'
 import { Judge, type SimulatedTime } from '#simulation/judge/judge.ts'
@@ -32,7 +33,10 @@ export interface Failure {
   readonly message: string
   /** The error that the learner's code has thrown. */
   readonly thrown?: string | undefined
-  /** The lines of the learner's file that have sent the wrong write or thrown, the innermost first. A missing write has none. */
+  /**
+   * The lines of the learner's file that have sent the wrong write or thrown, the innermost first. A missing write has
+   * none.
+   */
   readonly lines: readonly number[]
   /** The lines are those of the thrown error. */
   readonly isThrownThere?: boolean
@@ -108,7 +112,9 @@ export function linesOfFile(file: string): Component['linesIn'] {
       .flatMap((after) => Number(/^(?:\?[^:]*)?:(\d+):\d+/.exec(after)?.[1]) || [])
 }
 
-/** The lesson's own scene comes first. The last lesson demands what the step does, so that both have the same verdict. */
+/**
+ * The lesson's own scene comes first. The last lesson demands what the step does, so that both have the same verdict.
+ */
 function demandedScenes(program: ChapterProgram, lesson: Lesson, component: Component): Scene[] {
   const others = lesson.isLast
     ? program.stepScenes(component.exports as never).map(({ title }) => title)

@@ -23,7 +23,8 @@ export function readRecords(root: string): LessonRecords {
   } catch (error) {
     renameSync(path, `${path}.damaged`)
     console.error(
-      `${RECORD_FILE} cannot be read: ${(error as Error).message}. It is now ${RECORD_FILE}.damaged. Your code is unchanged.`,
+      `${RECORD_FILE} cannot be read: ${(error as Error).message}. It is now ${RECORD_FILE}.damaged. ` +
+        'Your code is unchanged.',
     )
     return {}
   }

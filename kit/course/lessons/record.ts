@@ -1,7 +1,8 @@
 /**
  * What a learner has done in each lesson. It is kept for the learner to see, and the kit sends it nowhere.
  *
- * It travels with the download, as one small file. Anybody can edit this file, so it is never trusted and gives no points.
+ * It travels with the download, as one small file. Anybody can edit this file, so it is never trusted and gives no
+ * points.
  */
 import type { Chapter, Lesson } from './lesson.ts'
 
@@ -81,7 +82,10 @@ export function nextLesson<Each extends Pick<Lesson, 'id'>>(
   return lessons[lessons.findLastIndex(({ id }) => records[id]?.passed) + 1]
 }
 
-/** Where the learner is: in the last chapter in which they have passed a lesson, or else in the next one that is not finished. */
+/**
+ * Where the learner is: in the last chapter in which they have passed a lesson, or else in the next one that is not
+ * finished.
+ */
 export function currentLesson<Each extends Pick<Lesson, 'id'>>(
   chapters: readonly { readonly lessons: readonly Each[] }[],
   records: LessonRecords,
@@ -97,8 +101,8 @@ export function currentLesson<Each extends Pick<Lesson, 'id'>>(
 /**
  * What must happen to the learner's file before a lesson begins.
  *
- * `replace`: it has no work of theirs, so it becomes the checkpoint before the lesson. `ask`: it has work that has not passed the
- * lesson before this one. `keep`: they go on with it.
+ * `replace`: it has no work of theirs, so it becomes the checkpoint before the lesson. `ask`: it has work that has not
+ * passed the lesson before this one. `keep`: they go on with it.
  */
 export function prepareFile(
   { id, number }: Lesson,

@@ -25,7 +25,8 @@ export function frontPage(chapters: readonly Chapter[], hasPage: (file: string) 
 <div class="hero">
 <div>
 <h1>Build Kubernetes yourself</h1>
-<p class="lead">Begin with one line of code, watch it fail as the world gets harder, and mend it until your own cluster runs real containers.</p>
+<p class="lead">Begin with one line of code, watch it fail as the world gets harder, and mend it until your own
+cluster runs real containers.</p>
 <p><a class="begin" id="start" href="${first ? lessonPage(first) : 'map.html#labs'}">Start</a></p>
 <p class="notes">In your browser, in TypeScript. No installation, no account.</p>
 </div>
@@ -42,7 +43,8 @@ function chapterCards(chapters: readonly Chapter[]): string {
     .filter(({ isEncore }) => !isEncore)
     .map((chapter) => {
       const { id, title, subtitle, lessons } = chapter
-      return `<li><a href="${openingPage(chapter)}" data-chapter-card="${id}"><b>${escapeHtml(title)}</b> <span>${escapeHtml(subtitle)}</span>
+      return `<li><a href="${openingPage(chapter)}" data-chapter-card="${id}"><b>${escapeHtml(title)}</b>
+<span>${escapeHtml(subtitle)}</span>
 <small>${lessons.length} lessons</small><i></i></a></li>`
     })
   return `<h2>The components, in lessons of a few minutes</h2>\n<ul class="cards chapters">${cards.join('\n')}</ul>`

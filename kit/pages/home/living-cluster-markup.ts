@@ -10,7 +10,8 @@ export function livingClusterMarkup(chapters: readonly Chapter[]): string {
   const outlines = chapters.map(({ id, title, lab, step, file, isEncore, lessons }): ChapterOutline => {
     return { id, title, lab, step, file, isEncore, lessons: lessons.map(({ id, title }) => ({ id, title })) }
   })
-  return `<section id="living-cluster" aria-label="A running cluster" data-chapters="${escapeHtml(JSON.stringify(outlines))}">
+  return `<section id="living-cluster" aria-label="A running cluster"
+data-chapters="${escapeHtml(JSON.stringify(outlines))}">
 <div id="living-picture"></div>
 <div class="story"><p id="story" role="status"></p><button type="button" id="hold" hidden>Pause</button></div>
 </section>

@@ -1,4 +1,6 @@
-/** The map of everything: lessons, steps and incidents. The site's script marks what is passed, and adds up the points. */
+/**
+ * The map of everything: lessons, steps and incidents. The site's script marks what is passed, and adds up the points.
+ */
 import type { Chapter } from '#course/lessons/lesson.ts'
 import type { Lab } from '#course/runner/catalog.ts'
 import { escapeHtml } from '../escape-html.ts'
@@ -15,14 +17,16 @@ export function mapPage(
   )
   return `<div class="map">
 <h1>The map</h1>
-<p>Begin with the lessons. After a chapter, its lab goes deeper, and incidents test what you know. You can open anything at any time.</p>
+<p>Begin with the lessons. After a chapter, its lab goes deeper, and incidents test what you know. You can open
+anything at any time.</p>
 <section id="lessons" data-counts="lessons">
 <h2>Lessons <span class="count"></span></h2>
 <div class="groups">${chapters.map(chapterGroup).join('\n')}</div>
 </section>
 <section id="labs" data-counts="points">
 <h2>Labs <span class="count"></span></h2>
-<p>A step takes an hour or more. Steps with ★ are optional. The last lesson of a chapter passes the step for its small component.</p>
+<p>A step takes an hour or more. Steps with ★ are optional. The last lesson of a chapter passes the step for its small
+component.</p>
 <div class="groups">${labs.map(labGroup).join('\n')}</div>
 </section>
 <section id="incidents" data-counts="incidents">
@@ -35,7 +39,8 @@ export function mapPage(
 function chapterGroup(chapter: Chapter): string {
   const links = chapter.lessons.map(
     (lesson) =>
-      `<li><a href="${lessonPage(lesson)}" data-lesson-id="${lesson.id}">${lesson.number}. ${escapeHtml(lesson.title)}</a></li>`,
+      `<li><a href="${lessonPage(lesson)}" data-lesson-id="${lesson.id}">${lesson.number}. ` +
+      `${escapeHtml(lesson.title)}</a></li>`,
   )
   return group(`<a href="${openingPage(chapter)}">${escapeHtml(chapter.title)}</a>`, 'lessons', links)
 }

@@ -1,4 +1,6 @@
-/** The pages of the chapters: an opening, a page for each lesson, and an ending. Without scripts, a lesson is its text. */
+/**
+ * The pages of the chapters: an opening, a page for each lesson, and an ending. Without scripts, a lesson is its text.
+ */
 import type { Chapter, Lesson, Question } from '#course/lessons/lesson.ts'
 import { folderOf } from '#course/lessons/read-chapters.ts'
 import { escapeHtml } from '../escape-html.ts'
@@ -40,6 +42,8 @@ export function lessonPages(chapters: readonly Chapter[], renderMarkdown: Render
   })
 }
 
+const BREAKS = 'Scenes that may fail now, until a later lesson mends them'
+
 type Render = (markdown: string) => string
 
 function screen(chapter: Chapter, lesson: Lesson, render: Render): string {
@@ -55,9 +59,10 @@ ${questionMarkup(lesson.question, render)}
 <div id="idea">${render(lesson.idea)}
 <ol id="hints">${lesson.hints.map((hint) => `<li>${render(hint)}</li>`).join('')}</ol></div>
 <div id="afterwards">${render(lesson.afterwards)}
-${breaks && `<details><summary>Scenes that may fail now, until a later lesson mends them</summary><ul>${breaks}</ul></details>`}</div>
+${breaks && `<details><summary>${BREAKS}</summary><ul>${breaks}</ul></details>`}</div>
 </article>
-<footer><span id="help" class="tools"></span><a id="next" rel="next" href="${next ? lessonPage(next) : endingPage(chapter)}">Next</a></footer>
+<footer><span id="help" class="tools"></span><a id="next" rel="next"
+href="${next ? lessonPage(next) : endingPage(chapter)}">Next</a></footer>
 </section>
 <section id="code-pane" class="pane" aria-label="Your code" style="--share:46"></section>
 <section id="picture-pane" class="pane" aria-label="Picture" style="--share:26"></section>
@@ -69,7 +74,10 @@ function progressBar(chapter: Chapter, current: Lesson): string {
   const links = chapter.lessons.map((lesson) => {
     const name = escapeHtml(`Lesson ${lesson.number}: ${lesson.title}`)
     const here = lesson === current ? ' aria-current="page"' : ''
-    return `<a href="${lessonPage(lesson)}" data-lesson-id="${lesson.id}" title="${name}" aria-label="${name}"${here}></a>`
+    return (
+      `<a href="${lessonPage(lesson)}" data-lesson-id="${lesson.id}" title="${name}" ` +
+      `aria-label="${name}"${here}></a>`
+    )
   })
   const place = `lesson ${current.number} of ${chapter.lessons.length} · about ${current.minutes} minutes`
   return `<nav class="lesson-progress" aria-label="Lessons of this chapter">
@@ -94,23 +102,27 @@ function opening(chapter: Chapter, render: Render): string {
 ${questions.length > 0 ? `<h2>First, two questions about what you have built</h2>\n${questions.join('\n')}` : ''}
 <p><a class="begin" id="go-on" href="${lessonPage(lessons[0]!)}">Start: ${escapeHtml(lessons[0]!.title)}</a></p>
 ${lessonTable(chapter)}
-<p>You can also write this file without lessons, from an empty one: <a href="lab-${chapter.step}.html">step ${chapter.step}</a>.</p>
+<p>You can also write this file without lessons, from an empty one: <a href="lab-${chapter.step}.html">step
+${chapter.step}</a>.</p>
 </article>
 <script src="chapter.js" defer></script>`
 }
 
 function ending(chapter: Chapter, next: Chapter | undefined, all: readonly Chapter[], render: Render): string {
   const onward = next
-    ? `<a class="begin" href="${openingPage(next)}">${next.isEncore ? 'An encore' : 'Next chapter'}: ${escapeHtml(next.title)}</a>`
+    ? `<a class="begin" href="${openingPage(next)}">${next.isEncore ? 'An encore' : 'Next chapter'}: ` +
+      `${escapeHtml(next.title)}</a>`
     : '<a class="begin" href="index.html">See your cluster</a>'
   return `<article class="chapter" data-chapter="${chapter.id}">
 <h1>${escapeHtml(chapter.title)}: the end</h1>
-<p id="unfinished" hidden>You have not passed the last lesson yet. <a id="go-on" href="${openingPage(chapter)}">Go on</a></p>
+<p id="unfinished" hidden>You have not passed the last lesson yet. <a id="go-on" href="${openingPage(chapter)}">Go
+on</a></p>
 ${livingClusterMarkup(all)}
 ${render(chapter.ending)}
 <p>${onward}</p>
 <h2>With real containers</h2>
-<p>On a machine with Docker, your finished chapters run a real cluster, and serve a page to your browser. Download your work in any lesson,
+<p>On a machine with Docker, your finished chapters run a real cluster, and serve a page to your browser. Download
+your work in any lesson,
 unpack it in the folder of the kit, and type <code>npm run finale</code>.</p>
 ${lessonTable(chapter)}
 </article>
@@ -121,9 +133,15 @@ ${lessonTable(chapter)}
 function lessonTable({ lessons }: Chapter): string {
   const rows = lessons.map((lesson) => {
     const link = `<a href="${lessonPage(lesson)}" data-lesson-id="${lesson.id}">${escapeHtml(lesson.title)}</a>`
-    return `<tr data-right="${lesson.question.right}"><td>${lesson.number}</td><td>${link}</td><td class="record"></td></tr>`
+    return (
+      '<tr ' +
+      `data-right="${lesson.question.right}"><td>${lesson.number}</td><td>${link}</td><td ` +
+      'class="record"></td></tr>'
+    )
   })
   return `<h2>Lessons</h2>
-<table class="lessons"><thead><tr><th>No.</th><th>Lesson</th><th>Your record</th></tr></thead><tbody>${rows.join('\n')}</tbody></table>
-<p class="notes">The record stays in this browser, and is part of your download. It is sent nowhere, and gives no points.</p>`
+<table class="lessons"><thead><tr><th>No.</th><th>Lesson</th><th>Your record</th></tr></thead>
+<tbody>${rows.join('\n')}</tbody></table>
+<p class="notes">The record stays in this browser, and is part of your download. It is sent nowhere, and gives no
+points.</p>`
 }

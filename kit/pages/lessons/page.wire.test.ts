@@ -1,4 +1,6 @@
-/** The page of a lesson, from a folder and with real keys: the first lesson in three browsers, and the rest in Chromium. */
+/**
+ * The page of a lesson, from a folder and with real keys: the first lesson in three browsers, and the rest in Chromium.
+ */
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'

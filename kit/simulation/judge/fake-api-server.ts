@@ -1,6 +1,7 @@
 /**
- * The API server of a fake cluster: the test double of `kit/testing/simulators`, on simulated time. It answers the requests that the small API
- * server of lab 2 answers, and fails the scene for any other. Its faults can hit a single kind or request.
+ * The API server of a fake cluster: the test double of `kit/testing/simulators`, on simulated time. It answers the
+ * requests that the small API server of lab 2 answers, and fails the scene for any other. Its faults can hit a single
+ * kind or request.
  */
 import type { ApiObject, Binding } from '#kit/api/objects.ts'
 import { apiVersionOf, type Resource } from '#kit/api/resources.ts'

@@ -1,6 +1,7 @@
 /**
- * A world for one small component: an API server, the simulation's network, and nothing else. The scene plays the user and all other
- * components, by writing directly into the store. So a fake cluster starts in a millisecond, and loads no other component.
+ * A world for one small component: an API server, the simulation's network, and nothing else. The scene plays the user
+ * and all other components, by writing directly into the store. So a fake cluster starts in a millisecond, and loads no
+ * other component.
  */
 import { IDENTITIES } from '#cluster/component-list.ts'
 import { type ApiObject, type Pod, type Stored, splitKey } from '#kit/api/objects.ts'
@@ -22,7 +23,9 @@ import { FakeConnection, isWrite, sentenceOf } from './fake-connection.ts'
 import type { Judge, SimulatedTime } from './judge.ts'
 import type { ToldObjects } from './told-objects.ts'
 
-/** One life of the learner's component. Its other seams must answer through `process`, so that a crash silences them. */
+/**
+ * One life of the learner's component. Its other seams must answer through `process`, so that a crash silences them.
+ */
 export type Launch = (context: Context, process: Process) => unknown
 
 export interface Change<T> {
@@ -182,7 +185,10 @@ export class FakeCluster implements SimulatedTime {
     this.#link.breakWatches()
   }
 
-  /** Every request fails, until the returned function is called. By then, the API server has forgotten its history: old watches are Expired. */
+  /**
+   * Every request fails, until the returned function is called. By then, the API server has forgotten its history: old
+   * watches are Expired.
+   */
   disconnect(): () => void {
     this.judge.note('your component cannot reach the API server')
     this.#isReachable = false

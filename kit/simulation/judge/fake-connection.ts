@@ -1,6 +1,6 @@
 /**
- * The client that a fake cluster hands to the learner's component. It loses the requests that the scene asks for, and it records what
- * is on its way and what the component has been told.
+ * The client that a fake cluster hands to the learner's component. It loses the requests that the scene asks for, and
+ * it records what is on its way and what the component has been told.
  */
 import type { Binding, Pod, Stored } from '#kit/api/objects.ts'
 import type { Resource } from '#kit/api/resources.ts'
@@ -35,7 +35,10 @@ export class FakeConnection {
   readonly #judge: Judge
   readonly #link: Link
   readonly #onCall: () => void
-  /** By the number of a request: its messages that are on their way. For a watch, these are its events, the oldest first. */
+  /**
+   * By the number of a request: its messages that are on their way. For a watch, these are its events, the oldest
+   * first.
+   */
   readonly #underWay = new Map<number, SentMessage[]>()
 
   constructor(judge: Judge, link: Link, onCall: () => void) {

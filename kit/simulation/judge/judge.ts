@@ -127,7 +127,10 @@ export class Judge {
     this.timeline.add(this.nowMs, text)
   }
 
-  /** Calls the learner's function. The scene fails if it throws, if its promise rejects, or if it calls the seams without ever waiting. */
+  /**
+   * Calls the learner's function. The scene fails if it throws, if its promise rejects, or if it calls the seams
+   * without ever waiting.
+   */
   start<Seams extends unknown[], Result>(component: (...seams: Seams) => Result, ...seams: Seams): Result {
     const end = (error: unknown) => {
       if (this.#problem) return

@@ -1,7 +1,8 @@
 /**
  * The messages at the seams of a component, as data: each one is sent, and then delivered or lost.
  *
- * They are recorded outside the learner's code. So a lesson can show what is on its way, whatever design the component has.
+ * They are recorded outside the learner's code. So a lesson can show what is on its way, whatever design the component
+ * has.
  */
 
 export interface Message {

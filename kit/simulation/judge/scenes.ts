@@ -1,6 +1,6 @@
 /**
- * Judges a whole component from outside. A scene starts it in a simulated world, causes one kind of fault, and looks only at what the
- * component does to that world. So any design passes that keeps the rules.
+ * Judges a whole component from outside. A scene starts it in a simulated world, causes one kind of fault, and looks
+ * only at what the component does to that world. So any design passes that keeps the rules.
  *
  * Scenes come in stages: first the component works at all, then it survives one fault after the other.
  */

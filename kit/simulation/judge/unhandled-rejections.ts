@@ -1,4 +1,7 @@
-/** An error in an async function that nobody awaits, such as a component's main loop. Node and browsers tell of it in different ways. */
+/**
+ * An error in an async function that nobody awaits, such as a component's main loop. Node and browsers tell of it in
+ * different ways.
+ */
 
 interface PageEvents {
   addEventListener?(type: string, listener: (event: { reason: unknown; preventDefault(): void }) => void): void

@@ -1,9 +1,10 @@
 /**
  * `npm run checkpoints -- unpack | pack | check <chapter> [<lesson>]`: for those who write lessons.
  *
- * `unpack` writes the chapter's checkpoints as files into `.lab/checkpoints/<chapter>/`, where you can edit them. `pack` formats
- * these files, stores them as differences, and checks the chapter. The last checkpoint is the solution: edit it in `solutions/`.
- * `check` only checks. With the number of a lesson, `pack` and `check` show its runs before and after.
+ * `unpack` writes the chapter's checkpoints as files into `.lab/checkpoints/<chapter>/`, where you can edit them.
+ * `pack` formats these files, stores them as differences, and checks the chapter. The last checkpoint is the solution:
+ * edit it in `solutions/`. `check` only checks. With the number of a lesson, `pack` and `check` show its runs before
+ * and after.
  */
 import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'

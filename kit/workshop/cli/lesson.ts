@@ -1,5 +1,6 @@
 /**
- * `npm run lesson [17 | kubelet | kubelet-3] [-- --list]`: shows the lesson where you are, runs it at each save, and goes on.
+ * `npm run lesson [17 | kubelet | kubelet-3] [-- --list]`: shows the lesson where you are, runs it at each save, and
+ * goes on.
  *
  * A number or a name chooses another lesson. `--list` lists all lessons, with your record. The record is in
  * `labs/lesson-record.json`, and is sent nowhere.

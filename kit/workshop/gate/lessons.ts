@@ -1,4 +1,6 @@
-/** Checks a chapter: each checkpoint passes its lesson, and the one before it does what the text and the question say. */
+/**
+ * Checks a chapter: each checkpoint passes its lesson, and the one before it does what the text and the question say.
+ */
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { countNewLines } from '#course/lessons/changed-lines.ts'

@@ -42,7 +42,9 @@ export function stagesOf(scheduler: Scheduler): Stages {
     'choosing a node': [
       scene('a node must be ready, schedulable, and match the nodeSelector', SCHEDULER, {
         scenario: 'Of five nodes, only node-3 can take the pods. One more pod is for another scheduler.',
-        rule: 'A node takes a pod if it is Ready, is not unschedulable, and has the labels of the nodeSelector. Only pods of the default-scheduler are yours.',
+        rule:
+          'A node takes a pod if it is Ready, is not unschedulable, and has the labels of the nodeSelector. ' +
+          'Only pods of the default-scheduler are yours.',
         async play(world, judge) {
           const metadata = { labels: { disk: 'ssd' } }
           world.addNode('node-1', {}, { metadata, status: { conditions: [{ type: 'Ready', status: 'Unknown' }] } })
@@ -59,8 +61,11 @@ export function stagesOf(scheduler: Scheduler): Stages {
       }),
       scene('the requests of all pods on a node fit into its allocatable', SCHEDULER, {
         scenario:
-          'Three nodes are short of cpu, of memory, and of places for pods. Each has a pod already. More pods wait than fit.',
-        rule: 'On a node, the cpu and memory requests of all containers of all pods, and the number of pods, stay within status.allocatable. Pods that you have just bound count, too. An exact fit is allowed.',
+          'Three nodes are short of cpu, of memory, and of places for pods. Each has a pod already. ' +
+          'More pods wait than fit.',
+        rule:
+          'On a node, the cpu and memory requests of all containers of all pods, and the number of pods, stay ' +
+          'within status.allocatable. Pods that you have just bound count, too. An exact fit is allowed.',
         async play(world, judge) {
           const half = { cpu: '500m', memory: '512Mi' }
           const nodes = { 'node-1': { cpu: '3' }, 'node-2': { memory: '2Gi' }, 'node-3': { pods: '2' } }
@@ -76,8 +81,12 @@ export function stagesOf(scheduler: Scheduler): Stages {
       }),
       scene('a pod waits until there is room', SCHEDULER, {
         scenario:
-          'The node is full, and three pods wait. One old pod succeeds. Another is deleted, and needs 20 seconds to end. Then a node is added.',
-        rule: 'A pod that fits nowhere is tried again. A pod takes its room when you bind it, and frees it when it has Succeeded or Failed, or is gone; not when its deletion begins.',
+          'The node is full, and three pods wait. One old pod succeeds. ' +
+          'Another is deleted, and needs 20 seconds to end. Then a node is added.',
+        rule:
+          'A pod that fits nowhere is tried again. ' +
+          'A pod takes its room when you bind it, and frees it when it has Succeeded or Failed, or is gone; ' +
+          'not when its deletion begins.',
         async play(world, judge) {
           world.addNode('node-1', { cpu: '2' })
           for (const name of ['job', 'old']) world.addPod(name, ONE_CPU, { nodeName: 'node-1' })
@@ -110,7 +119,8 @@ export function stagesOf(scheduler: Scheduler): Stages {
       }),
       scene('nodes change and leave', SCHEDULER, {
         scenario:
-          'While your scheduler runs, node-1 is deleted, node-2 fails, and node-3 becomes ready. Then pods are created.',
+          'While your scheduler runs, node-1 is deleted, node-2 fails, and node-3 becomes ready. ' +
+          'Then pods are created.',
         rule: 'A pod is bound only to a node that exists and is ready now.',
         isStricter: true,
         async play(world, judge) {
@@ -131,7 +141,9 @@ export function stagesOf(scheduler: Scheduler): Stages {
     'list and watch': [
       scene('it watches, and does not poll', WATCH, {
         scenario: 'Nothing happens for two minutes. Then a pod is created.',
-        rule: 'List once, and then watch. At rest, a scheduler writes nothing and lists rarely, and yet it binds a new pod within 10 seconds.',
+        rule:
+          'List once, and then watch. At rest, a scheduler writes nothing and lists rarely, and yet it binds a ' +
+          'new pod within 10 seconds.',
         async play(world, judge) {
           world.addNode('node-1')
           world.addPod('web')
@@ -148,7 +160,8 @@ export function stagesOf(scheduler: Scheduler): Stages {
       }),
       scene('nothing falls between the list and the watch', WATCH, {
         scenario:
-          'A pod waits for a full node. Directly after your first list of pods, the pod that fills the node is deleted.',
+          'A pod waits for a full node. Directly after your first list of pods, the pod that ' +
+          'fills the node is deleted.',
         rule: 'A watch begins at the resourceVersion of the list. Then it has every change that the list lacks.',
         async play(world) {
           world.addNode('node-1', { cpu: '1' })
@@ -178,7 +191,8 @@ export function stagesOf(scheduler: Scheduler): Stages {
       }),
       scene('a watch that ends is opened again', WATCH, {
         scenario:
-          'The API server ends your watches without an error, as it does every few minutes. Then a node and a pod are created.',
+          'The API server ends your watches without an error, as it does every few minutes. ' +
+          'Then a node and a pod are created.',
         rule: 'Every watch ends sooner or later. The client opens a new one.',
         async play(world, judge) {
           world.start()
@@ -192,8 +206,11 @@ export function stagesOf(scheduler: Scheduler): Stages {
       }),
       scene('it survives an outage, and forgets what was deleted meanwhile', WATCH, {
         scenario:
-          'The API server does not answer when you start, and later again for 20 seconds. Meanwhile, the pod that fills the only node is deleted.',
-        rule: 'After an error, pause and try again. After Expired, list again: the new list replaces the cache, because no event tells what was deleted.',
+          'The API server does not answer when you start, and later again for 20 seconds. ' +
+          'Meanwhile, the pod that fills the only node is deleted.',
+        rule:
+          'After an error, pause and try again. After Expired, list again: ' +
+          'the new list replaces the cache, because no event tells what was deleted.',
         async play(world, judge) {
           world.addNode('node-1', { cpu: '1' })
           world.addPod('old', ONE_CPU, { nodeName: 'node-1' })
@@ -215,7 +232,8 @@ export function stagesOf(scheduler: Scheduler): Stages {
     'a cache that lags': [
       scene('its own bindings count before the watch shows them', ASSUME, {
         scenario:
-          'A node has room for two pods. Four pods are created, one each second. Watch events of pods are 10 seconds late.',
+          'A node has room for two pods. Four pods are created, one each second. ' +
+          'Watch events of pods are 10 seconds late.',
         rule: 'A pod takes its room from the moment of the binding, not from the moment of its event.',
         async play(world, judge) {
           world.addNode('node-1', { cpu: '2' })
@@ -235,8 +253,11 @@ export function stagesOf(scheduler: Scheduler): Stages {
       }),
       scene('a new pod with an old name is another pod', 'Kubernetes documentation "Object Names and IDs" (UIDs)', {
         scenario:
-          'A pod for zone a is deleted, and a pod for zone b gets its name. Watch events are late, so you still see the first one.',
-        rule: 'A decision is about one pod. The Binding has its metadata.uid, so the API server refuses it for another pod of that name.',
+          'A pod for zone a is deleted, and a pod for zone b gets its name. ' +
+          'Watch events are late, so you still see the first one.',
+        rule:
+          'A decision is about one pod. The Binding has its metadata.uid, so the API server refuses it ' +
+          'for another pod of that name.',
         async play(world, judge) {
           for (const zone of ['a', 'b']) world.addNode(`node-${zone}`, {}, { metadata: { labels: { zone } } })
           world.start()
@@ -280,8 +301,11 @@ export function stagesOf(scheduler: Scheduler): Stages {
       }),
       scene('a binding whose answer is lost keeps its room', ASSUME, {
         scenario:
-          'A node has room for one of two pods. Your first binding is stored, but you get a ConnectionError. Watch events of pods are 10 seconds late.',
-        rule: 'After a ConnectionError, the write may have happened. The room stays taken until you know. A Conflict for a second try does not free it either.',
+          'A node has room for one of two pods. Your first binding is stored, but you get a ConnectionError. ' +
+          'Watch events of pods are 10 seconds late.',
+        rule:
+          'After a ConnectionError, the write may have happened. The room stays taken until you know. ' +
+          'A Conflict for a second try does not free it either.',
         async play(world, judge) {
           world.addNode('node-1', { cpu: '1' })
           for (const name of ['a', 'b']) world.addPod(name, ONE_CPU)
@@ -297,7 +321,8 @@ export function stagesOf(scheduler: Scheduler): Stages {
     'all at once': [
       scene('crashes, lags and a bad network', ASSUME, {
         scenario:
-          'Pods of random sizes come and go on three nodes. Messages are late or lost, watches end, and your scheduler is killed after some bindings.',
+          'Pods of random sizes come and go on three nodes. ' +
+          'Messages are late or lost, watches end, and your scheduler is killed after some bindings.',
         rule: 'No node is ever overfull. When the faults are over, no pod waits that fits.',
         seeds: 5,
         async play(world, judge) {

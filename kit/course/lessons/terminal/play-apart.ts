@@ -1,4 +1,7 @@
-/** Plays lessons in a second process. It stays between two runs, and is replaced if the learner's code does not come back. */
+/**
+ * Plays lessons in a second process. It stays between two runs, and is replaced if the learner's code does not come
+ * back.
+ */
 import { type ChildProcess, fork } from 'node:child_process'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'

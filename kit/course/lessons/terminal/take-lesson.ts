@@ -1,5 +1,6 @@
 /**
- * One lesson in a terminal: the situation, the question, the run that answers it, the idea, and then a run at each save.
+ * One lesson in a terminal: the situation, the question, the run that answers it, the idea, and then a run at each
+ * save.
  *
  * Without a keyboard, it prints the whole lesson and runs the file once.
  */
@@ -82,7 +83,10 @@ export async function takeLesson(terminal: Terminal, chapter: Chapter, lesson: L
     tell(await player.play({ chapter, lesson, path }))
   }
 
-  /** The learner's own code plays the answer, if it fails as the text says. Otherwise, the checkpoint before the lesson does. */
+  /**
+   * The learner's own code plays the answer, if it fails as the text says. Otherwise, the checkpoint before the lesson
+   * does.
+   */
   async function begin(): Promise<void> {
     printText(lesson.situation)
     const firstAnswer = record().firstAnswer ?? (await ask(inputs, lesson.question))

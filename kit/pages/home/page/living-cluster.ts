@@ -1,5 +1,6 @@
 /**
- * A small cluster that runs in the page. The components that the reader has finished run in it, and are marked as theirs.
+ * A small cluster that runs in the page. The components that the reader has finished run in it, and are marked as
+ * theirs.
  *
  * Now and then it deletes a pod, so that there is something to see.
  */

@@ -1,4 +1,7 @@
-/** The pane with the learner's file. The saved work is the one source of its text: the editor writes there, and follows it. */
+/**
+ * The pane with the learner's file. The saved work is the one source of its text: the editor writes there, and follows
+ * it.
+ */
 import { EditorView } from '@codemirror/view'
 import { changedPassages } from '#course/lessons/changed-lines.ts'
 import { createFileTabs } from '../../editor/page/file-tabs.ts'
@@ -28,7 +31,8 @@ export interface LessonEditor {
 }
 
 const KEYS =
-  'Ctrl+Enter runs your code. Ctrl+Space completes a name, and F12 goes to its definition. Escape, then Tab leaves the editor.'
+  'Ctrl+Enter runs your code. Ctrl+Space completes a name, and F12 goes to its definition. ' +
+  'Escape, then Tab leaves the editor.'
 
 export async function createLessonEditor(pane: HTMLElement, data: ChapterData, run: () => void): Promise<LessonEditor> {
   const { chapter, stub, importable } = data

@@ -1,7 +1,8 @@
 /**
  * The page of a lesson: text, editor and picture. This file puts the pieces together, and has the order of things.
  *
- * The reader answers the question. The picture plays the answer. Then the idea and the task appear, and after a pass, the closing words.
+ * The reader answers the question. The picture plays the answer. Then the idea and the task appear, and after a pass,
+ * the closing words.
  */
 import { failsAsTold } from '#course/lessons/lesson.ts'
 import { prepareFile } from '#course/lessons/record.ts'
@@ -82,7 +83,10 @@ async function start(data: ChapterData, updateNotes: readonly string[]): Promise
     void watch('own')
   }
 
-  /** The learner's own code plays the answer, if it fails as the text says. Otherwise, the checkpoint before the lesson does. */
+  /**
+   * The learner's own code plays the answer, if it fails as the text says. Otherwise, the checkpoint before the lesson
+   * does.
+   */
   async function playAnswer(firstAnswer: number): Promise<void> {
     changeRecord(lesson.id, { firstAnswer })
     const request = ++requests

@@ -1,4 +1,7 @@
-/** The pane with the player, the choice of whose code it shows, and the verdict. On a narrow screen, it stands in the text. */
+/**
+ * The pane with the player, the choice of whose code it shows, and the verdict. On a narrow screen, it stands in the
+ * text.
+ */
 import { button, html } from '../../elements.ts'
 import type { PlayedCode } from '../run-lesson.ts'
 import { createPlayer } from './player.ts'

@@ -1,4 +1,7 @@
-/** Kubernetes writes amounts as texts, such as `500m` and `1Gi`. These functions turn them into numbers that can be compared. */
+/**
+ * Kubernetes writes amounts as texts, such as `500m` and `1Gi`. These functions turn them into numbers that can be
+ * compared.
+ */
 import type { Node, Pod } from '#kit/api/objects.ts'
 import { cpuMillicores, memoryBytes } from '#kit/api/quantity.ts'
 

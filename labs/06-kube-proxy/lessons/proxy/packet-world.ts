@@ -18,7 +18,8 @@ export class PacketWorld extends ProxyWorld {
   #count = 0
 
   /**
-   * Gives the proxy time to make the check hold. Then it sends packets, and fails the scene if the check still does not.
+   * Gives the proxy time to make the check hold. Then it sends packets, and fails the scene if the check still does
+   * not.
    *
    * The packets are shared out as the rules' probabilities say, so a few of them show what many would.
    */

@@ -106,7 +106,8 @@ export function lessonScenes(proxy: KubeProxy): Scene[] {
         const writes = world.writes - before
         if (writes > MAX_WRITES_IN_QUIET_MINUTE) {
           judge.fail(
-            `You have written all rules ${writes} times in a quiet minute. At most ${MAX_WRITES_IN_QUIET_MINUTE} are allowed.`,
+            `You have written all rules ${writes} times in a quiet minute. ` +
+              `At most ${MAX_WRITES_IN_QUIET_MINUTE} are allowed.`,
           )
         }
         world.loseRules()
