@@ -1,7 +1,7 @@
 /**
  * The proxy's picture: packets on their way through the learner's rules, to the pods.
  *
- * A lesson can also show the `jumps` in the kernel's chain, the `sender` of each packet, and the count of `writes`.
+ * A lesson can also show the `sender` of each packet, and the count of `writes`.
  */
 import type { Box, Chip, Panel, Picture } from '#course/lessons/picture.ts'
 import type { EndpointSlice } from '#kit/api/objects.ts'
@@ -28,11 +28,6 @@ export function draw(world: ProxyWorld, shows: readonly string[]): Picture {
   }
   const arrived = packets.filter(({ place }) => place === 'end')
   const panels: Panel[] = [{ title: 'What is true', boxes: [sender, kernel, ...drawEnds(world, arrived, chipOf)] }]
-  if (shows.includes('jumps')) {
-    const jumps = world.rules.nat.PREROUTING ?? []
-    const chips = jumps.map((label, at) => ({ id: `jump-${jumps.length - at}`, label }))
-    panels.push({ title: "The kernel's chain PREROUTING", boxes: [{ chips }] })
-  }
   if (shows.includes('writes')) {
     panels.push({
       title: 'Your work',

@@ -41,17 +41,6 @@ export function lessonScenes(proxy: KubeProxy): Scene[] {
         await expectPods(world, { destination: '10.96.0.20', port: 443 }, [`${C}:8080`], 2)
       },
     }),
-    scene('the same rules are written again and again', SOURCE, {
-      scenario: 'Nothing changes for twelve seconds.',
-      rule: 'Writing the same rules twice leaves the kernel as writing them once does.',
-      async play(world, judge) {
-        await serve(world, [A], 0)
-        const first = world.ruleCount
-        await judge.run(12_000)
-        if (world.ruleCount <= first) return
-        judge.fail(`Nothing has changed, but the kernel had ${first} rules, and now has ${world.ruleCount}.`)
-      },
-    }),
     scene('two pods share the connections', SOURCE, {
       scenario: 'The Service has two pods.',
       rule: 'Each pod gets the same share of the connections.',
