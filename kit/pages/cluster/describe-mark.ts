@@ -38,6 +38,11 @@ const CONTROLLERS: Readonly<Record<string, readonly [title: string, symbol: stri
   service: ['cloud controller', 'reconcileLoadBalancer'],
 }
 
+/** Whether the writes of a controller name this function. */
+export function isControllerSymbol(symbol: string): boolean {
+  return Object.values(CONTROLLERS).some(([, each]) => each === symbol)
+}
+
 /** In the small cluster, a component is one function. */
 export function smallSymbolOf(component: string): string | undefined {
   const small = [

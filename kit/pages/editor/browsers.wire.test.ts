@@ -11,7 +11,7 @@ import { type OpenBrowser, openBrowser } from '#testing/open-browser.ts'
 import { puppeteerTab, type Tab } from '#testing/tab.ts'
 import { describeWith } from '#testing/tools.ts'
 import { builtSite } from '#verification/testing/built-site.ts'
-import { editorIn } from '#verification/testing/editor-in-browser.ts'
+import { editorIn, solutionToType } from '#verification/testing/editor-in-browser.ts'
 import { ELECTION } from '#verification/testing/step-1-1.ts'
 import type { SiteFiles } from '../site/site-files.ts'
 
@@ -70,11 +70,13 @@ for (const [name, tools, open] of BROWSERS) {
       expect(await editor.texts('.parts .good')).toHaveLength(8)
       await tab.reload()
       await editor.waitForText('.contents .passed', '1.1')
+      await editor.waitForText('.verdict', /^Step 1.1 passes.*Next: 1.2/)
+      expect(await editor.texts('.parts .good')).toHaveLength(8)
       expect(await editor.run()).toMatch(/^Step 1.1 passes/)
     })
 
     it('runs a cluster with this code', async () => {
-      await editor.showWork()
+      await editor.waitForText('#calls', /^Your code ran: .*decideVote \d+×/)
       await tab.click('#to-cluster')
       await expect.poll(() => tab.evaluate('document.readyState + location.pathname')).toMatch(/^complete.*index/)
       // A browser whose pages share no storage gets the code in the link, and asks first.
@@ -168,7 +170,46 @@ describeWith(['chromium'], 'the screen of a step', () => {
     await editor.writePart('toleratesTaints', "throw new Error('mine')")
     await page.click('#with-my-code')
     await run()
-    await editor.waitForText('.terminal .output', /mine.*taints\.ts:\d+/)
+    await editor.waitForText('#cluster-problems', /mine.*taints\.ts:\d+/)
+  })
+
+  it('keeps the contract in view, and names an error of types and an endless loop', async () => {
+    await page.evaluate('localStorage.clear()')
+    await page.reload()
+    await editor.writePart('tolerationCovers', 'return toleration.kye === taint.key;')
+    expect(await editor.text('#contract')).toMatch(/^The contract of tolerationCovers/)
+    await editor.run()
+    await editor.waitForText('#type-errors', /tolerations\.ts:\d+: Property 'kye' does not exist/)
+    await page.keyboard.press('Home')
+    await page.keyboard.type('while (true) {} ')
+    expect(await editor.run()).toBe('Step 3.4: does not end.')
+    expect(await editor.text('.report')).toMatch(/A loop in tolerationCovers.*tolerations\.ts:\d+/)
+  })
+
+  it("plays the guide's commands after a pass, and marks what the written code decides", async () => {
+    for (const file of ['tolerations.ts', 'filters/taints.ts', 'filters/unschedulable.ts']) {
+      const path = `labs/03-scheduler/src/${file}`
+      const text = JSON.stringify(solutionToType(`03-scheduler/${file}`))
+      const saved = `JSON.stringify({ text: ${text}, stub: kitLab.stubs['${path}'] })`
+      await page.evaluate(`localStorage.setItem('kit.file.${path}', ${saved})`)
+    }
+    await page.reload()
+    await page.waitForSelector('.cm-content')
+    await page.click('[data-does="run"]')
+    await editor.waitForText('#writes', /bound pod first to node-\dafter your [^:]*tolerationCovers/)
+    await page.waitForSelector('#step-picture .decided[data-id="pods/default/first"]')
+    expect((await editor.texts('#writes .yours')).filter((text) => !text.includes('The scheduler'))).toEqual([])
+  })
+
+  it('leads from the first page of a lab to the next step, and has an ending', async () => {
+    await page.evaluate("localStorage.setItem('kit.step.3.1', 'passed')")
+    await page.goto(addressOf('lab-3.html'))
+    await editor.waitForText('.lab-progress .begin', 'Continue with step 3.2')
+    const steps = await editor.texts('[data-required]')
+    for (const step of steps) await page.evaluate(`localStorage.setItem('kit.step.${step.split(' ')[0]}', 'passed')`)
+    await page.goto(addressOf('lab-3.2.html'))
+    await page.locator('.verdict ::-p-text(You have finished lab 3)').click()
+    await page.waitForSelector('.lab-progress.finished a[href="lab-4.html"]', { visible: true })
   })
 
   it('shows the timeline of a whole component that fails, and opens the scene', async () => {
@@ -184,7 +225,7 @@ describeWith(['chromium'], 'the screen of a step', () => {
   it('runs all snippets of the guides', async () => {
     const pages = [...files.keys()].filter((name) => /^lab-\d.*html$/.test(name))
     const outputs: string[] = []
-    for (const name of pages.filter((each) => /<pre.*npx.*tsx/.test(String(files.get(each))))) {
+    for (const name of pages.filter((each) => String(files.get(each)).includes('data-snippet='))) {
       await page.goto(addressOf(name))
       await page.locator('[data-snippet] .run-block').click()
       outputs.push(`${name} ${await editor.waitForText('[data-snippet] .output', /^(?!Running)./)}`)

@@ -37,7 +37,8 @@ export function judgeTest(outcome: StepOutcome, test: NamedTest, width: number):
     trace: undefined,
     failure: missing ? undefined : test.failure,
   }
-  const report = failureBlocks({ ...outcome, status: 'wrong', shown, tests: [shown], parts: [] }, paint, width)
+  const blocks = failureBlocks({ ...outcome, status: 'wrong', shown, tests: [shown], parts: [] }, paint, width)
+  const report = blocks.map(withRuleFirst)
   if (missing) report.splice(1, 0, { rows: [['Waits for', `${missing.symbol} in ${missing.file}`]] })
   if (test.output.length > 0) report.push({ rows: [['Printed', [...test.output]]] })
   const names = allNames.map((name) => name.replace(` (${test.texts?.source})`, ''))
@@ -49,4 +50,11 @@ export function judgeTest(outcome: StepOutcome, test: NamedTest, width: number):
     hasPrinted: test.output.length > 0,
     trace: test.state === 'failed' && test.trace ? readFileSync(`${ROOT}/${test.trace}`, 'utf8') : undefined,
   }
+}
+
+/** A pane is short, and a difference can be long. So the rule stands directly below the scenario. */
+function withRuleFirst(block: Block): Block {
+  if (!('rows' in block)) return block
+  const rank = (label: string) => (['Scenario', 'Rule'].includes(label) ? 0 : 1)
+  return { rows: block.rows.toSorted(([a], [b]) => rank(a) - rank(b)) }
 }

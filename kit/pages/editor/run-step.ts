@@ -19,6 +19,7 @@ import type { Host } from '../linker/program.ts'
 import { captureConsole } from './capture-console.ts'
 import { type JudgedTest, judgeTest, type NamedTest } from './judge-test.ts'
 import { defineOwnFile, type OwnFiles } from './own-files.ts'
+import type { LoopPlace } from './watch-loops.ts'
 
 export interface StepToRun {
   readonly lab: Lab
@@ -51,6 +52,16 @@ export interface TestBegins {
   readonly testsDone: number
 }
 
+/** Said when a loop of the learner's has computed for seconds. The page then ends the Worker. */
+export interface EndlessLoop {
+  readonly loop: LoopPlace
+  readonly afterMs: number
+}
+
+/** A whole test usually takes milliseconds, and this is the limit for one run of one loop in it. */
+const LOOP_LIMIT_MS = 3_000
+/** A loop looks at the clock after so many turns, so a short one never does. */
+const TURNS_PER_LOOK = 64
 /** As in the terminal. */
 const TEST_TIMEOUT_MS = 10_000
 /** Characters of a line in which two values are compared. */
@@ -82,6 +93,7 @@ const VITEST_STATE = { config: { expect: { poll: { timeout: TEST_TIMEOUT_MS / 2 
 
 export async function run({ lab, step, tasks, files, only }: StepToRun, host: Host): Promise<JudgedStep> {
   globalThis.judgedStep = step.id
+  watchLoops(host)
   for (const [path, text] of Object.entries(files)) defineFile(path, text, host)
   const results = await runTests(lab, step, only, host)
   const parts = partsOfStep(
@@ -101,6 +113,23 @@ export async function run({ lab, step, tasks, files, only }: StepToRun, host: Ho
     shown,
     passedParts: passedParts({ ...outcome, parts }).map(({ symbol }) => symbol),
   }
+}
+
+/** Defines the function that the code of `withWatchedLoops` calls. */
+function watchLoops(host: Host): void {
+  const now = performance.now.bind(performance)
+  const startLoop = (loop: LoopPlace) => {
+    let turns = 0
+    let beganMs: number | undefined
+    return () => {
+      if (++turns % TURNS_PER_LOOK !== 0) return
+      beganMs ??= now()
+      if (now() - beganMs < LOOP_LIMIT_MS) return
+      host.say({ loop, afterMs: LOOP_LIMIT_MS } satisfies EndlessLoop)
+      throw new Error('This loop does not end.')
+    }
+  }
+  Object.assign(globalThis, { startLoop })
 }
 
 /** A file that is no TypeScript throws in the line of its error. As in the terminal, only steps that import it fail. */

@@ -30,6 +30,7 @@ const CLUSTER = ['kit/pages/cluster/run-cluster.ts', GLOBALS]
 const RUNNER = ['kit/pages/editor/run-step.ts', 'kit/pages/editor/run-snippet.ts', GLOBALS]
 const LANGUAGE_SERVICE = ['kit/pages/editor/language-service.ts', GLOBALS]
 const TAINTED_NODE = 'kit/pages/cluster/tainted-node.yaml'
+const STEP_SCENARIO = 'kit/pages/editor/step-scenario.ts'
 const CARRY_WORK = ['kit/pages/editor/carry-work.ts', GLOBALS]
 /** These tests need sockets or containers. */
 const NEEDS_TERMINAL = /\.(wire|docker)\.test\.ts$/
@@ -43,9 +44,9 @@ export async function editorFiles(
   const runner = await collector.modulesOf(RUNNER)
   const cluster = await collector.modulesOf(CLUSTER)
   const files = new Map([
-    ['editor.js', await pageCode('step-editor.ts')],
     ['run-step.js', packChunk('run-step', runner)],
     ['cluster.js', packChunk('cluster', cluster)],
+    ['step-scenario.js', packChunk('step-scenario', without(cluster, await collector.modulesOf([STEP_SCENARIO])))],
     ['carry-work.js', packChunk('carry-work', await collector.modulesOf(CARRY_WORK))],
     ['language-service.js', packChunk('language-service', await collector.modulesOf(LANGUAGE_SERVICE))],
     ...sourceChunks(sources),
@@ -82,6 +83,7 @@ export async function editorFiles(
   if (code) files.set('incident-code.js', packedScript('incident-code', JSON.stringify(code)))
   files.set('live-cluster.js', await pageCode('../../cluster/page/main.ts', { MANIFESTS: manifests, STEPS: steps }))
   files.set('home.js', await pageCode('../../home/page/main.ts', { MANIFESTS: manifests }))
+  files.set('editor.js', await pageCode('step-editor.ts', { MANIFESTS: manifests }))
   files.set('cluster-terminal.js', await pageCode('../../cluster/page/cluster-terminal.ts', { MANIFESTS: manifests }))
   return files
 }

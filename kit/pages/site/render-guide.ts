@@ -6,11 +6,14 @@
 import { posix } from 'node:path'
 import MarkdownIt from 'markdown-it'
 import { createCssVariablesTheme, createHighlighter } from 'shiki'
+import type { Addresses } from '#course/addresses.ts'
 import { anchorOf } from '#course/runner/catalog.ts'
 import { type SourcePlace, sourceAddress } from '../editor/source-address.ts'
+import { unseenSteps } from '../editor/unseen-steps.ts'
 import { escapeHtml } from '../escape-html.ts'
 import type { GuidePage } from './guide-pages.ts'
-import { markRunnable } from './runnable-blocks.ts'
+import { renderBlock } from './runnable-blocks.ts'
+import { controlFor, kitNote, needsMachine, withoutShellPhrases } from './without-shell.ts'
 
 type Token = ReturnType<InstanceType<typeof MarkdownIt>['parse']>[number]
 
@@ -39,6 +42,8 @@ type Renderer = (page: GuidePage, links?: CodeLinks) => RenderedGuide
 const ABOUT_UPSTREAM = 'What production does differently'
 /** The commands of other pages are about a cluster on the reader's machine. */
 const RUNS_IN_PAGE = /^labs\//
+/** Under these headings, a guide's commands run on a cluster with the learner's code. */
+const ABOUT_OWN_CODE = /^(Check your work|Your .* in a cluster)$/
 const LANGUAGES = ['ts', 'yaml', 'sh', 'json']
 const THEME = createCssVariablesTheme({ name: 'site', variablePrefix: '--code-', fontStyle: false })
 
@@ -46,21 +51,29 @@ const THEME = createCssVariablesTheme({ name: 'site', variablePrefix: '--code-',
  * @param pages all pages of the site, for the links between them
  * @param terminalFiles the paths of the files that a page's terminal has
  */
-export async function createRenderer(pages: readonly GuidePage[], terminalFiles: readonly string[]): Promise<Renderer> {
+export async function createRenderer(
+  pages: readonly GuidePage[],
+  terminalFiles: readonly string[],
+  addresses: Addresses,
+): Promise<Renderer> {
   const highlighter = await createHighlighter({ themes: [THEME], langs: LANGUAGES })
-  const markdown = new MarkdownIt({
-    html: true,
-    highlight: (code, language) =>
-      highlighter.codeToHtml(code.trimEnd(), { theme: 'site', lang: LANGUAGES.includes(language) ? language : 'text' }),
-  })
+  const highlight = (code: string, language: string) =>
+    highlighter.codeToHtml(code.trimEnd(), { theme: 'site', lang: LANGUAGES.includes(language) ? language : 'text' })
+  const markdown = new MarkdownIt({ html: true, highlight })
   const places = placesOf(pages)
   const { fence } = markdown.renderer.rules
   return (page, links) => {
+    const isLab = page.file.startsWith('lab-')
+    const step = /^lab-(\d+\.\d+)\.html$/.exec(page.file)?.[1]
     markdown.renderer.rules.fence = (tokens, at, ...rest) => {
-      const block = { text: tokens[at]!.content, language: tokens[at]!.info, html: fence!(tokens, at, ...rest) }
-      return RUNS_IN_PAGE.test(page.source) ? markRunnable(block, terminalFiles) : block.html
+      if (!RUNS_IN_PAGE.test(page.source)) return fence!(tokens, at, ...rest)
+      const heading = tokens.findLast((_, index) => index < at && tokens[index - 1]?.type === 'heading_open')
+      const isMine = step !== undefined && !unseenSteps[step] && ABOUT_OWN_CODE.test(heading?.content ?? '')
+      const block = { text: tokens[at]!.content, language: tokens[at]!.info.split(' ')[0]!, isMine }
+      return renderBlock(block, { files: terminalFiles, addresses, highlight })
     }
-    const tokens = markdown.parse(page.markdown, {}).filter((token) => !isComment(token))
+    const text = isLab ? withoutShellPhrases(page.markdown, step) : page.markdown
+    const tokens = markdown.parse(text, {}).filter((token) => !isComment(token))
     // A step is a part of a lab's guide, and a page of its own here.
     const levelUp = page.markdown.startsWith('## ') ? 1 : 0
     for (const [at, token] of tokens.entries()) {
@@ -70,7 +83,26 @@ export async function createRenderer(pages: readonly GuidePage[], terminalFiles:
     }
     const sections = sectionsOf(tokens, page)
     if (links) linkCode(tokens, links)
+    if (isLab) replaceCommands(tokens, step, kitNote(addresses))
     return { html: markdown.renderer.render(tokens, markdown.options, {}), sections }
+  }
+}
+
+/** Turns the kit's commands into buttons and links. A paragraph whose command needs a machine is followed by a note. */
+function replaceCommands(tokens: readonly Token[], step: string | undefined, note: string): void {
+  let noted: Token | undefined
+  for (const [at, { children, content: paragraph }] of tokens.entries()) {
+    for (const [index, child] of (children ?? []).entries()) {
+      if (child.type !== 'code_inline') continue
+      const before = children!.slice(0, index).map(({ content }) => content)
+      const beginsSentence = /(^|[.?!]) ?$/.test(before.join(''))
+      const control = controlFor(child.content, { step, paragraph, beginsSentence })
+      if (control) Object.assign(child, { type: 'html_inline', content: control })
+      const end = tokens[at + 1]!
+      const isMissed = !control && step !== undefined && needsMachine(child.content) && end !== noted
+      if (!isMissed || end.type !== 'paragraph_close') continue
+      noted = Object.assign(end, { type: 'html_block', content: `${end.hidden ? '' : '</p>'}\n${note}`, hidden: false })
+    }
   }
 }
 

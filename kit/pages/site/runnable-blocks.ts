@@ -1,25 +1,55 @@
-/** Marks the blocks of a guide that a page can run. The page's script adds the buttons. */
+/** Marks the blocks of a guide that a page can run, and those that need a machine. The page's script adds the buttons. */
+import type { Addresses } from '#course/addresses.ts'
 import { scriptOf, whyNotRunnable } from '#simulation/terminal/can-run.ts'
 import { escapeHtml } from '../escape-html.ts'
+import { kitNote, needsMachine } from './without-shell.ts'
 
 const SNIPPET = /^npx tsx -e "((?:[^"\\]|\\.)*)"(?: +#.*)?$/
+/** The languages of a block with commands. */
+const SHELL = /^(sh)?$/
+/** A page's cluster runs already, and its terminal is connected. */
+const STARTS_CLUSTER = /^ *(npm start|export KUBECONFIG)\b.*\n/gm
+const ONLY_STARTS_CLUSTER = /^npm start -- --mine \d( --runtime fake)?( +#.*)?\n$/
+const START_BUTTON = '<p><button type="button" data-does="cluster">Start a cluster with your code</button></p>\n'
+const ABOUT_TERMINALS = / +(# )?in a terminal of its own$|(?<= {2}|# )in a terminal of its own[:;] /gm
 
 export interface CodeBlock {
   readonly text: string
   readonly language: string
-  /** The block as it is shown. */
-  readonly html: string
+  /** Whether the guide runs it on a cluster with the learner's code. */
+  readonly isMine: boolean
 }
 
-/** @param files the paths of the files that the page's terminal has */
-export function markRunnable({ text, language, html }: CodeBlock, files: readonly string[]): string {
-  const marked = (kind: string, value: string) =>
-    `<div class="runnable" data-${kind}="${escapeHtml(value)}">${html}</div>\n`
+export interface BlockContext {
+  /** The paths of the files that the page's terminal has. */
+  readonly files: readonly string[]
+  readonly addresses: Addresses
+  highlight(text: string, language: string): string
+}
+
+export function renderBlock({ text, language, isMine }: CodeBlock, context: BlockContext): string {
+  const { files, addresses, highlight } = context
   // As the shell would pass it on.
   const snippet = SNIPPET.exec(text.trim())?.[1]?.replace(/\\(["$`\\])/g, '$1')
-  if (snippet !== undefined) return marked('snippet', snippet)
-  if (!/^(sh)?$/.test(language) || !text.includes('kubectl ')) return html
-  const script = scriptOf(text, language)
-  const obstacle = whyNotRunnable(script, files)
-  return obstacle === undefined ? marked('commands', script) : marked('obstacle', obstacle)
+  if (snippet !== undefined) {
+    return `<div class="runnable" data-snippet="${escapeHtml(snippet)}">${highlight(snippet.trim(), 'ts')}</div>\n`
+  }
+  if (isMine && ONLY_STARTS_CLUSTER.test(text)) return START_BUTTON
+  const script = scriptOfBlock(text, language, files)
+  if (script !== undefined) {
+    const shown = highlight(text.replace(STARTS_CLUSTER, '').replace(ABOUT_TERMINALS, ''), language)
+    return `<div class="runnable" data-commands="${escapeHtml(script)}"${isMine ? ' data-mine' : ''}>${shown}</div>\n`
+  }
+  const asWritten = highlight(text, language)
+  if (!SHELL.test(language)) return asWritten
+  const obstacle = text.includes('kubectl ') ? whyNotRunnable(scriptOf(text, language), files) : undefined
+  const needsKit = obstacle !== undefined || text.split('\n').some((line) => needsMachine(line.trim()))
+  return needsKit ? asWritten + kitNote(addresses, escapeHtml(obstacle ?? '')) : asWritten
+}
+
+/** What a page's terminal runs for a block. Undefined if it has no commands for a cluster, or cannot run them. */
+export function scriptOfBlock(text: string, language: string, files: readonly string[]): string | undefined {
+  if (!SHELL.test(language) || !text.includes('kubectl ')) return undefined
+  if (whyNotRunnable(scriptOf(text, language), files) !== undefined) return undefined
+  return scriptOf(text.replace(STARTS_CLUSTER, ''), language).replace(ABOUT_TERMINALS, '')
 }

@@ -19,6 +19,7 @@ import { createLinkFinder } from './code-links.ts'
 import { editorFiles, labContent } from './editor-files.ts'
 import { faceFiles } from './face.ts'
 import { readGuidePages } from './guide-pages.ts'
+import { withLabParts } from './lab-parts.ts'
 import { type FramedPage, framePage, neighbours } from './page-frame.ts'
 import { createRenderer, type Section } from './render-guide.ts'
 import { readSources } from './source-files.ts'
@@ -28,7 +29,8 @@ export type SiteFiles = ReadonlyMap<string, string | Buffer>
 
 export async function siteFiles(root: string): Promise<SiteFiles> {
   const pages = readGuidePages(root)
-  const render = await createRenderer(pages, Object.keys(exampleFiles(root)))
+  const addresses = readAddresses(root)
+  const render = await createRenderer(pages, Object.keys(exampleFiles(root)), addresses)
   const files = faceFiles(root)
   const incidents = incidentPages(root)
   const renderText = (markdown: string, source: string) =>
@@ -36,7 +38,6 @@ export async function siteFiles(root: string): Promise<SiteFiles> {
   const chapters = readChapters(root)
   const lessons = lessonPages(chapters, renderText)
   const contents = [...lessons, ...pages, ...incidents]
-  const addresses = readAddresses(root)
   const add = (page: FramedPage) => files.set(page.file, framePage(page, contents, addresses))
   for (const page of [...lessons, ...incidents]) add(page)
   const sections: Section[] = []
@@ -53,7 +54,8 @@ export async function siteFiles(root: string): Promise<SiteFiles> {
     const step = lab?.steps.find(({ id }) => page.file === `lab-${id}.html`)
     const editorPage = step ? '' : `lab-${lab?.steps[0]?.id}.html`
     const guide = render(page, findLinks && { find: (names) => findLinks(names, step?.id), editorPage })
-    const text = `<article>\n${linkIncidents(guide.html)}</article>\n${neighbours(page.file, pages)}`
+    const article = lab ? withLabParts(guide.html, page.file, { lab, labs: catalog, chapters }) : guide.html
+    const text = `<article>\n${linkIncidents(article)}</article>\n${neighbours(page.file, pages)}`
     const html = lab && step ? stepScreen(catalog, lab, step, text) : text
     add({ ...page, html, isScreen: step !== undefined })
     sections.push(...guide.sections)
@@ -65,6 +67,7 @@ export async function siteFiles(root: string): Promise<SiteFiles> {
   add({ file: 'index.html', title: 'Build Kubernetes yourself', html: front, isWide: true })
   const styles = [
     'site.css',
+    'lab-parts.css',
     '../panes/page/panes.css',
     '../picture/page/picture.css',
     '../picture/page/view.css',
@@ -73,6 +76,7 @@ export async function siteFiles(root: string): Promise<SiteFiles> {
     '../editor/page/guide.css',
     '../editor/page/editor.css',
     '../editor/page/results.css',
+    '../editor/page/step-cluster.css',
     '../home/page/home.css',
     '../lessons/page/lesson.css',
     '../lessons/page/lesson-picture.css',

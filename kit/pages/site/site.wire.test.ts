@@ -10,8 +10,8 @@ import { describeWith } from '#testing/tools.ts'
 import { builtSite } from '#verification/testing/built-site.ts'
 import { editorIn } from '#verification/testing/editor-in-browser.ts'
 import { type OpenSite, openSite } from '#verification/testing/site-in-browser.ts'
-import { unseenSteps } from '../editor/page/unseen-steps.ts'
 import { parseSourceAddress } from '../editor/source-address.ts'
+import { unseenSteps } from '../editor/unseen-steps.ts'
 import { unpackChunk } from '../linker/chunk.ts'
 import { findSections } from './find-sections.ts'
 import { serveSite } from './serve-site.ts'
@@ -69,7 +69,24 @@ describe('the site', () => {
     const labs = pages().filter(([name]) => name.startsWith('lab-'))
     const count = (mark: string) => labs.flatMap(([, text]) => text.split(mark).slice(1)).length
     expect(count('data-commands=')).toBeGreaterThan(50)
-    expect(files.get('lab-5.8.html')).toContain('data-obstacle="A simulated container has no interactive shell')
+    expect(files.get('lab-5.8.html')).toContain(
+      'class="needs-kit" title="A simulated container has no interactive shell',
+    )
+  })
+
+  it("names a command of the shell on a step's page only where it says that this needs the kit", () => {
+    const steps = pages().filter(([name]) => /^lab-\d\.\d/.test(name))
+    const unexplained = steps.flatMap(([name, text]) =>
+      text
+        .split(/(?<=<\/(?:p|pre|li)>)(?!\s*<p class="needs-kit")/)
+        .filter((piece) => !piece.includes('needs-kit'))
+        .map((piece) => piece.replace(/<[^>]*>/g, ''))
+        .filter((words) => /npx |npm (start|run (?!cluster))|KUBECONFIG/.test(words))
+        .map((words) => `${name} ${words}`),
+    )
+    expect(unexplained).toEqual([])
+    expect(files.get('lab-3.4.html')).toContain('data-does="run">The test suite</button> is green')
+    for (const name of ['lab-3.html', 'lab-3.13.html']) expect(files.get(name)).toMatch(/new to you.*chapter-scheduler/)
   })
 
   it('loads nothing from a network', () => {

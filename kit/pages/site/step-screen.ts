@@ -10,20 +10,22 @@ ${stepBar(lab, step)}
 ${guide}
 </section>
 <div class="split down" style="--share:67">
-<section id="editor-pane" class="pane" aria-label="Editor" style="--share:60"></section>
-<section id="results-pane" class="pane" aria-label="Results" style="--share:40"></section>
+<section id="editor-pane" class="pane" aria-label="Editor" style="--share:78"></section>
+<section id="results-pane" class="pane" aria-label="Results" style="--share:22"></section>
 </div>
-${nextLink(labs, step)}
+${nextLink(labs, lab, step)}
 </div>
 <script src="lab-${lab.number}.js" defer></script>
 <script src="editor.js" defer></script>`
 }
 
 /** It is shown when the step passes. The whole components are a path of their own, and not what remains of a lab. */
-function nextLink(labs: readonly Lab[], step: Step): string {
-  const path = step.whole ? shortPath(labs) : labs.flatMap(courseSteps)
+function nextLink(labs: readonly Lab[], lab: Lab, step: Step): string {
+  const path = step.whole ? shortPath(labs) : courseSteps(lab)
   const next = path[path.findIndex(({ id }) => id === step.id) + 1]
-  return next ? `<template><a href="lab-${next.id}.html">Next: ${next.id} ${escapeHtml(next.title)}</a></template>` : ''
+  const last = step.whole ? ['map', 'the map'] : [`lab-${lab.number}-questions`, `the end of lab ${lab.number}`]
+  const [file, title] = next ? [`lab-${next.id}`, `${next.id} ${escapeHtml(next.title)}`] : last
+  return `<template><a href="${file}.html">Next: ${title}</a></template>`
 }
 
 function stepBar(lab: Lab, current: Step): string {
@@ -33,5 +35,5 @@ function stepBar(lab: Lab, current: Step): string {
     return `<a href="lab-${id}.html" title="${name}" aria-label="${name}"${whole ? ' class="whole"' : ''}${here}>${id.split('.')[1]}</a>`
   })
   const home = `<a class="lab" href="lab-${lab.number}.html" title="${escapeHtml(lab.title)}">Lab ${lab.number}</a>`
-  return `<nav class="steps" aria-label="Steps of this lab">${home}<div>${links.join('')}</div></nav>`
+  return `<nav class="steps" aria-label="Steps of this lab">${home}<div>${links.join('')}</div><a class="task" href="#task">Task</a></nav>`
 }

@@ -12,17 +12,17 @@ export interface MountedTerminal {
 }
 
 /** The script sets `globalThis.kitTerminal` to this. The terminal fills the element. */
-export type MountTerminal = (element: HTMLElement, options: { withOwnCode: boolean; small: boolean }) => MountedTerminal
+export type MountTerminal = (element: HTMLElement, options: { withOwnCode: boolean }) => MountedTerminal
 
-const mount: MountTerminal = (element, { withOwnCode, small }) => {
-  const ownFiles = () => Object.entries(writtenTexts()).filter(([path]) => isSmallFile(path) === small)
+const mount: MountTerminal = (element, { withOwnCode }) => {
+  const ownFiles = () => Object.entries(writtenTexts()).filter(([path]) => !isSmallFile(path))
   const terminal = new TerminalView(element, async (request) => (await connection).ask(request))
   const told = new Set<string>()
   const connection: Promise<Connection> = updateWork().then(
     () =>
       new Connection(
         // The guides' commands are written for two nodes.
-        { files: withOwnCode ? Object.fromEntries(ownFiles()) : {}, small, nodes: 2, isWatched: false },
+        { files: withOwnCode ? Object.fromEntries(ownFiles()) : {}, nodes: 2, isWatched: false },
         {
           onEnd: (reason) => terminal.print(`${reason}\n`, 'stderr'),
           onSign(sign) {

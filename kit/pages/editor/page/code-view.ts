@@ -119,6 +119,9 @@ export function createCodeView(events: CodeEvents) {
       const scroll = EditorView.scrollIntoView(end ?? start, end ? { y: 'end', yMargin: 30 } : { y: 'center' })
       view.dispatch({ selection: { anchor: end ?? start, head: start }, effects: scroll })
     },
+    revealCursor() {
+      view.dispatch({ effects: EditorView.scrollIntoView(view.state.selection.main.head, { yMargin: 30 }) })
+    },
     focus: () => view.focus(),
   }
 }

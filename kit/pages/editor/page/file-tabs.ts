@@ -54,6 +54,7 @@ export function createFileTabs(
     element: code.element,
     open,
     focus: code.focus,
+    revealCursor: code.revealCursor,
     shown: () => shown,
     /** Follows a change of the saved work. */
     refresh() {

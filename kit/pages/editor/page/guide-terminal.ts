@@ -1,34 +1,34 @@
 /**
- * Gives each block of commands in a guide a button, which runs it in a terminal of this page.
+ * Gives each block of commands in a guide a button. A page without panes also gets a terminal that runs them.
  *
- * The terminal and its cluster are loaded on first use. The solutions run it, because the guide's answers are about them.
+ * That terminal and its cluster are loaded on first use. The solutions run it, because the guide's answers are about
+ * them.
  */
 import type { MountedTerminal, MountTerminal } from '../../cluster/page/cluster-terminal.ts'
 import { button, html } from '../../elements.ts'
 import { loadScript } from './load-script.ts'
 
-export interface GuideTerminal {
-  readonly element: HTMLElement
-  /** Starts the cluster, unless it runs. */
-  start(): void
+/** @param run is told whether the guide starts the cluster for this block with the learner's code */
+export function offerCommands(run: (script: string, isMine: boolean) => unknown): void {
+  for (const block of document.querySelectorAll<HTMLElement>('[data-commands]')) {
+    const isMine = block.hasAttribute('data-mine')
+    const label = isMine ? 'Run with your code' : 'Run in the cluster'
+    block.append(button(label, () => run(block.dataset.commands!, isMine), { class: 'run-block' }))
+  }
 }
 
-/**
- * @param reveal makes the terminal visible
- * @param small whether the cluster is the small cluster
- * @param tools more buttons for its bar
- */
-export function createGuideTerminal(reveal: () => void, small: boolean, ...tools: HTMLElement[]): GuideTerminal {
+/** For a page without panes: the terminal opens along the lower edge of the window. */
+export function dockGuideTerminal(): void {
+  const dock = html('section', { class: 'dock', 'aria-label': 'Terminal', hidden: '' })
   const withMine = html('input', { type: 'checkbox', id: 'with-my-code' }) as HTMLInputElement
   const bar = html(
     'div',
     { class: 'terminal-bar' },
-    html('span', {}, small ? 'The small cluster, simulated' : 'A simulated cluster'),
+    html('span', {}, 'A simulated cluster'),
     html('label', {}, withMine, ' with my code'),
     button('New cluster', restart, { id: 'new-cluster', class: 'link' }),
-    ...tools,
+    button('Hide', () => dock.toggleAttribute('hidden', true), { class: 'link' }),
   )
-  const element = html('div', { class: 'guide-terminal' }, bar)
   let started: Promise<MountedTerminal | undefined> | undefined
 
   async function mount(): Promise<MountedTerminal | undefined> {
@@ -39,7 +39,6 @@ export function createGuideTerminal(reveal: () => void, small: boolean, ...tools
       await loadScript('cluster-terminal')
       return (globalThis as { kitTerminal?: MountTerminal }).kitTerminal!(screen, {
         withOwnCode: withMine.checked,
-        small,
       })
     } catch (error) {
       screen.textContent = (error as Error).message
@@ -48,35 +47,17 @@ export function createGuideTerminal(reveal: () => void, small: boolean, ...tools
     }
   }
 
-  function start(): Promise<MountedTerminal | undefined> {
-    started ??= mount()
-    return started
-  }
-
   function restart(): void {
     void started?.then((terminal) => terminal?.end())
     started = mount()
   }
 
   withMine.addEventListener('change', restart)
-  for (const block of document.querySelectorAll<HTMLElement>('[data-commands]')) {
-    const run = async () => {
-      reveal()
-      await (await start())?.run(block.dataset.commands!)
-    }
-    block.append(button('Run in the terminal', run, { class: 'run-block' }))
-  }
-  for (const block of document.querySelectorAll<HTMLElement>('[data-obstacle]')) {
-    block.append(html('small', { title: block.dataset.obstacle! }, 'This needs the kit on your machine.'))
-  }
-  return { element, start }
-}
-
-/** For a page without panes: the terminal opens along the lower edge of the window. */
-export function dockGuideTerminal(): void {
-  const dock = html('section', { class: 'dock', 'aria-label': 'Terminal', hidden: '' })
-  const show = (isShown: boolean) => dock.toggleAttribute('hidden', !isShown)
-  const hide = button('Hide', () => show(false), { class: 'link' })
-  dock.append(createGuideTerminal(() => show(true), false, hide).element)
+  offerCommands(async (script) => {
+    dock.hidden = false
+    started ??= mount()
+    await (await started)?.run(script)
+  })
+  dock.append(html('div', { class: 'guide-terminal' }, bar))
   document.body.append(dock)
 }

@@ -1,15 +1,20 @@
-/** Shows the code of a shared link beside the reader's own. It replaces the reader's only on request. */
+/** Shows how the code of a shared link differs from the reader's own. It replaces that only on request. */
+import { type ComparedLine, compareLines } from '#course/runner/compare-lines.ts'
 import { button, html } from '../../elements.ts'
 import type { Texts } from '../lab-data.ts'
 import { highlighted } from './code-view.ts'
 import { removeCodeFromAddress, textsInLink, whyUnreadable } from './share.ts'
 
+/** So many unchanged lines stand around a change. */
+const CONTEXT_LINES = 2
+const SIGNS = { both: ' ', old: '-', new: '+' }
+
 /**
- * @param known the paths that the code may replace
+ * @param ownText undefined for a file that the code may not replace
  * @param reveal makes the place of the panel visible
  */
 export function createLinkedCode(
-  known: readonly string[],
+  ownText: (path: string) => string | undefined,
   reveal: () => void,
   onAccept: (texts: Texts) => void,
 ): HTMLElement {
@@ -19,7 +24,7 @@ export function createLinkedCode(
     removeCodeFromAddress()
   }
   const show = (message: string, files: [string, string][] = []) => {
-    const usable = files.filter(([path]) => known.includes(path))
+    const usable = files.filter(([path]) => ownText(path) !== undefined)
     const accept = () => {
       close()
       onAccept(Object.fromEntries(usable))
@@ -28,10 +33,7 @@ export function createLinkedCode(
     panel.replaceChildren(
       html('p', {}, html('b', {}, message)),
       html('p', { class: 'tools' }, ...acceptButton, button('Close', close, { id: 'close-link' })),
-      ...files.flatMap(([path, text]) => [
-        html('p', {}, known.includes(path) ? path : `${path} (only to read: this lab has no such file)`),
-        highlighted(text),
-      ]),
+      ...files.flatMap(([path, text]) => fileElements(path, ownText(path), text)),
     )
     panel.hidden = false
     reveal()
@@ -51,4 +53,23 @@ export function createLinkedCode(
   addEventListener('hashchange', readAddress)
   void readAddress()
   return panel
+}
+
+function fileElements(path: string, own: string | undefined, text: string): HTMLElement[] {
+  if (own === undefined) return [html('p', {}, `${path} (only to read: this lab has no such file)`), highlighted(text)]
+  if (own === text) return [html('p', {}, `${path} is the same as yours.`)]
+  const lines = compareLines(own.split('\n'), text.split('\n'))
+  return [html('p', {}, `${path} (- only in yours, + only in the link)`), differenceElement(lines)]
+}
+
+function differenceElement(lines: readonly ComparedLine[]): HTMLElement {
+  const element = html('pre', { tabindex: 0 })
+  const isShown = (at: number) =>
+    lines.slice(Math.max(0, at - CONTEXT_LINES), at + CONTEXT_LINES + 1).some((line) => line.in !== 'both')
+  for (const [at, line] of lines.entries()) {
+    const tag = line.in === 'both' ? 'span' : line.in === 'new' ? 'ins' : 'del'
+    if (isShown(at)) element.append(html(tag, {}, `${SIGNS[line.in]} ${line.text}\n`))
+    else if (at === 0 || isShown(at - 1)) element.append('…\n')
+  }
+  return element
 }

@@ -4,6 +4,8 @@ import { partsOfStep, writtenParts } from '#course/runner/written-parts.ts'
 import { button, html } from '../../elements.ts'
 import type { LabData, Texts } from '../lab-data.ts'
 import type { SourcePlace } from '../source-address.ts'
+import { hasSeen, readResult } from './saved-results.ts'
+import { stepStatus } from './saved-work.ts'
 
 export function createPartList(
   data: LabData,
@@ -11,8 +13,6 @@ export function createPartList(
   labTexts: () => Texts,
   open: (place: SourcePlace) => unknown,
 ) {
-  /** What the last run has said holds for the texts that it saw. */
-  let judged: { passedParts: readonly string[]; texts: Texts } | undefined
   const parts = (texts = labTexts()) =>
     partsOfStep(
       writtenParts(data.tasks, (file) => texts[file]),
@@ -28,8 +28,11 @@ export function createPartList(
 
   function refresh(): void {
     const texts = labTexts()
+    const result = readResult(step.id)
     for (const [index, { symbol, file, written }] of parts(texts).entries()) {
-      const passed = judged?.passedParts.includes(symbol) && judged.texts[file] === texts[file]
+      const passed = result
+        ? result.passedParts.includes(symbol) && hasSeen(result, file, texts[file]!)
+        : written && stepStatus(step.id) === 'passed'
       links[index]!.className = passed ? 'good' : written ? 'written' : ''
       links[index]!.title = passed
         ? 'Its tests pass'
@@ -41,7 +44,7 @@ export function createPartList(
 
   refresh()
   return {
-    element: html('p', { class: 'parts' }, 'To write: ', ...links),
+    element: html('p', { class: 'parts' }, html('a', { href: '#task', id: 'to-task' }, 'Task'), 'To write: ', ...links),
     /** Where there is something to write. */
     firstPlace: () =>
       placeOf(
@@ -51,9 +54,12 @@ export function createPartList(
         ),
       ),
     refresh,
-    showResult(passedParts: readonly string[], texts: Texts) {
-      judged = { passedParts, texts }
-      refresh()
+    /** The solution stands in for a whole class until all its methods are written. */
+    writtenSymbols(): string[] {
+      const all = writtenParts(data.tasks, (file) => labTexts()[file])
+      const ownerOf = (symbol: string) => symbol.split('.')[0]
+      const unwritten = new Set(all.filter(({ written }) => !written).map(({ symbol }) => ownerOf(symbol)))
+      return parts().flatMap(({ symbol }) => (unwritten.has(ownerOf(symbol)) ? [] : symbol))
     },
   }
 }

@@ -4,19 +4,25 @@ import { button, html } from '../../elements.ts'
 import type { LabData, Texts } from '../lab-data.ts'
 import type { JudgedStep } from '../run-step.ts'
 import { type SourcePlace, sourceAddress } from '../source-address.ts'
-import { saveStepStatus } from './saved-work.ts'
+import type { AskTypes } from './language-client.ts'
+import { saveResult } from './saved-results.ts'
 import { runStep } from './step-run.ts'
 import { createTestList } from './test-list.ts'
+import { createTypeErrors } from './type-errors.ts'
+import { createVerdict } from './verdict.ts'
 
 export interface RunContext {
   /** All files of the lab as they are now: the tests see them all, as in the terminal. */
   labTexts(): Texts
+  /** Those of the step. */
+  stepTexts(): Texts
   open(place: SourcePlace): unknown
+  readonly askTypes: AskTypes
   /** A link to the step after this one. */
   readonly next: Node | undefined
   onStart(): void
-  /** After a run of all tests, on these texts. */
-  onJudged(judged: JudgedStep, texts: Texts): void
+  /** After a run of all tests. */
+  onJudged(judged: JudgedStep): void
 }
 
 export function createRunPanel(data: LabData, step: Step, context: RunContext) {
@@ -25,7 +31,9 @@ export function createRunPanel(data: LabData, step: Step, context: RunContext) {
   const runButton = button('Run', () => run(), { id: 'run', class: 'begin', 'aria-keyshortcuts': 'Control+Enter' })
   runButton.append(html('kbd', { 'aria-hidden': 'true' }, 'Ctrl+Enter'))
   const stopButton = button('Stop', () => running?.abort(), { id: 'stop', 'aria-disabled': 'true' })
-  const verdict = html('p', { class: 'verdict', role: 'status' })
+  const verdict = createVerdict(data.lab, step, context.next)
+  const { say } = verdict
+  const typeErrors = createTypeErrors(context.askTypes)
   const tests = createTestList({ runAlone: run, open: context.open })
   tests.report.append(...invitation(data, step))
 
@@ -35,9 +43,11 @@ export function createRunPanel(data: LabData, step: Step, context: RunContext) {
     listing.abort()
     const { signal } = setRunning(new AbortController())
     const texts = context.labTexts()
+    const stepTexts = context.stepTexts()
     let current: string | undefined
     context.onStart()
     say('Loading the tests …')
+    void typeErrors.show({})
     try {
       const judged = await runStep(data, step, texts, {
         signal,
@@ -52,9 +62,12 @@ export function createRunPanel(data: LabData, step: Step, context: RunContext) {
         say(`One test ran alone: ${alone.state}.`)
         tests.replace(only, alone)
       } else {
-        saveStepStatus(step.id, judged.status)
-        show(judged)
-        context.onJudged(judged, texts)
+        saveResult(step.id, judged, stepTexts)
+        say(`Step ${step.id}: your code has changed during the run. Run the tests again.`)
+        verdict.showResult(context.stepTexts())
+        tests.show(judged.tests, judged.shown ?? judged.report)
+        if (judged.status === 'wrong' || judged.status === 'broken') void typeErrors.show(context.stepTexts())
+        context.onJudged(judged)
       }
     } catch (error) {
       if (signal.aborted) return say(current ? `Stopped in the test "${current}".` : 'Stopped before the first test.')
@@ -81,22 +94,13 @@ export function createRunPanel(data: LabData, step: Step, context: RunContext) {
     return next
   }
 
-  function show({ status, summary, report, tests: all, shown }: JudgedStep): void {
-    verdict.className = `verdict ${status === 'passed' ? 'good' : status === 'wrong' || status === 'broken' ? 'bad' : 'open'}`
-    const onward = context.next ? [' ', context.next] : []
-    verdict.replaceChildren(
-      `Step ${step.id}${status === 'passed' ? ' passes' : ''}: ${summary.replace(/ {2,}/, ', ')}.`,
-      ...(status === 'passed' ? onward : []),
-    )
-    tests.show(all, shown ?? report)
+  return {
+    run: () => run(),
+    listTests,
+    buttons: [stopButton, runButton],
+    verdict,
+    results: [typeErrors.element, tests.element],
   }
-
-  function say(text: string): void {
-    verdict.className = 'verdict'
-    verdict.textContent = text
-  }
-
-  return { run: () => run(), listTests, buttons: [stopButton, runButton], verdict, results: tests.element }
 }
 
 function invitation({ lab, testsElsewhere }: LabData, step: Step): HTMLElement[] {
@@ -112,6 +116,6 @@ function invitation({ lab, testsElsewhere }: LabData, step: Step): HTMLElement[]
       'Run the tests at any time, also before you have written anything. Choose one to see what it asks, or read them all:',
     ),
     html('ul', {}, ...links),
-    ...(elsewhere > 0 ? [html('p', {}, `${more} only with "npm run lab".`)] : []),
+    ...(elsewhere > 0 ? [html('p', {}, `${more} only with the kit on your machine.`)] : []),
   ]
 }

@@ -1,4 +1,4 @@
-/** The report about a step as elements. Its words and its order are those of the terminal. */
+/** The report about a step as elements. Its words are those of the terminal. */
 import type { Block } from '#course/runner/failure-report.ts'
 import { html } from '../../elements.ts'
 import { sourceAddress } from '../source-address.ts'
@@ -58,7 +58,7 @@ function painted(
         html(
           'span',
           colour ? { class: colour } : {},
-          ...linked(part).flatMap((each) => (typeof each === 'string' ? format(each) : each)),
+          ...withLinks(part).flatMap((each) => (typeof each === 'string' ? format(each) : each)),
         ),
       )
   }
@@ -66,7 +66,7 @@ function painted(
 }
 
 /** Each path of a file becomes a link to its line. */
-function linked(text: string): (string | HTMLElement)[] {
+export function withLinks(text: string): (string | HTMLElement)[] {
   return text.split(/(?<![\w/-])((?:labs|kit)\/[\w./-]{1,200}\.ts(?::\d+){0,2})/).map((part, index) => {
     if (index % 2 === 0) return part
     const [path = '', line] = part.split(':')

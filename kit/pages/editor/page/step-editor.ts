@@ -5,36 +5,37 @@
  */
 import { button, html } from '../../elements.ts'
 import { arrangePanes, createTabs } from '../../panes/page/panes.ts'
-import { isSmallFile, type SiteData, type Texts } from '../lab-data.ts'
+import type { SiteData, Texts } from '../lab-data.ts'
+import type { JudgedStep } from '../run-step.ts'
 import { parseSourceAddress, type SourcePlace } from '../source-address.ts'
+import { createContract } from './contract.ts'
 import { createFileTabs } from './file-tabs.ts'
-import { createGuideTerminal } from './guide-terminal.ts'
+import { flowingComments } from './flowing-comments.ts'
+import { offerCommands } from './guide-terminal.ts'
 import { createHelp } from './help.ts'
 import { createLanguageClient } from './language-client.ts'
 import { createLinkedCode } from './linked-code.ts'
 import { createPartList } from './part-list.ts'
 import { createRunPanel } from './run-panel.ts'
 import { keepEditsOfOtherTabs, readFile, replaceFile, saveEdit } from './saved-work.ts'
-import { clusterAddress } from './share.ts'
 import { offerSnippets } from './snippets.ts'
+import { createStepCluster } from './step-cluster.ts'
 import { chunksOf } from './step-run.ts'
 import { onStorageChange, pagesShareStorage, storageProblem } from './storage.ts'
 import { createSavedMark, createStorageNotice } from './storage-notice.ts'
 import { typedCode } from './typed-code.ts'
-import { unseenSteps } from './unseen-steps.ts'
 import { importWork, updateWork } from './update-work.ts'
 import { createVersionList } from './version-list.ts'
 import { type Say, workTools } from './work-tools.ts'
 
-/** What to do in the playground, by lab. */
-const IN_CLUSTER: Readonly<Record<number, string>> = {
-  1: ' Its etcd has three members then. Kill one, and see whether the others continue.',
-  6: ' Send requests to a Service there: the page lists the rules that they meet.',
-}
 const KEYS =
-  'Ctrl+Enter runs the tests. Ctrl+Space completes, F12 or Ctrl+click goes to a definition, and Ctrl+Shift+M lists the errors with their fixes. Tab indents; Escape, then Tab leaves the editor.'
+  'Ctrl+Enter runs the tests. Ctrl+Space completes, F12 or Ctrl+click goes to a definition, and Ctrl+Shift+M lists ' +
+  'the errors with their fixes. Tab indents; Escape, then Tab leaves the editor.'
+/** The percentage of the height that the results get, by what they show. The editor has the rest. */
+const SHARES = { text: 50, cluster: 76 }
 
 const screen = document.getElementById('workbench')!
+const guidePane = document.getElementById('guide-pane')!
 const editorPane = document.getElementById('editor-pane')!
 const resultsPane = document.getElementById('results-pane')!
 const data = (globalThis as SiteData).kitLab!
@@ -49,35 +50,47 @@ const askTypes = createLanguageClient(data, step, labTexts, (text) => typesStatu
 const parts = createPartList(data, step, labTexts, open)
 const runPanel = createRunPanel(data, step, {
   labTexts,
+  stepTexts,
   open,
+  askTypes,
   next: screen.querySelector('template')?.content.firstChild ?? undefined,
-  onStart: () => showPanel(panels.tests),
-  onJudged: ({ passedParts }, texts) => parts.showResult(passedParts, texts),
+  onStart() {
+    cluster.end()
+    showPanel(panels.tests)
+  },
+  onJudged,
 })
+const codeFrame = html('div', { class: 'code-frame' })
+const contract = createContract(guidePane, codeFrame)
 const files = createFileTabs(paths, ownText, {
   edited: (path, previous, text) => saveEdit(path, previous, { text, stub: data.stubs[path]! }),
   run: runPanel.run,
-  extend: (path) => (path.endsWith('.ts') ? typedCode(path, askTypes, open) : []),
+  extend: (path) => (path.endsWith('.ts') ? [typedCode(path, askTypes, open), flowingComments, contract] : []),
 })
-const terminal = createGuideTerminal(() => showPanel(panels.terminal), paths.some(isSmallFile))
+const cluster = createStepCluster(data, step, parts.writtenSymbols)
 const panels = {
-  tests: panel('Tests', runPanel.results),
-  terminal: panel('Terminal', terminal.element),
+  tests: panel('Tests', ...runPanel.results),
+  cluster: panel('Cluster', cluster.element),
   hints: panel('Hints', ...createHelp(data, step)),
   work: panel('Your work'),
 }
 const resultTabs = createTabs(Object.values(panels), 'Results', () => {
-  if (!panels.terminal.matches('.behind')) terminal.start()
+  const showsCluster = !panels.cluster.matches('.behind')
+  makeRoom(showsCluster ? SHARES.cluster : SHARES.text)
+  // Not at once: the code that has chosen the tab may start a cluster itself.
+  if (showsCluster) queueMicrotask(cluster.open)
 })
+/** What this page has last given to the results. Another value was set by the reader, and stays. */
+let givenShare = resultsPane.style.getPropertyValue('--share')
 
 void updateWork().then(start)
 
 async function start(updateNotes: readonly string[]): Promise<void> {
-  const codeFrame = html('div', { class: 'code-frame' }, files.element)
+  codeFrame.append(files.element)
   const saved = createSavedMark(() => showPanel(panels.work))
   editorPane.append(
     html('div', { class: 'bar' }, files.bar, html('div', { class: 'tools' }, ...runPanel.buttons)),
-    createLinkedCode(Object.keys(data.stubs), () => panes.reveal(editorPane), acceptLink),
+    createLinkedCode(ownText, () => panes.reveal(editorPane), acceptLink),
     parts.element,
     codeFrame,
     html('div', { class: 'status-bar' }, files.caption, typesStatus, saved),
@@ -86,22 +99,49 @@ async function start(updateNotes: readonly string[]): Promise<void> {
     html('p', { class: 'tools' }, ...workTools(paths, say), button('Reset file', resetFile, { id: 'reset' })),
     createStorageNotice(),
     createVersionList(async (path) => say(`${path} is restored.`, ...(await updateWork()))),
-    inCluster(),
     html('p', { class: 'notes' }, KEYS, storageNote()),
   )
-  resultsPane.append(html('div', { class: 'bar' }, resultTabs.bar, runPanel.verdict), message, ...Object.values(panels))
+  const resultsBar = html('div', { class: 'bar' }, resultTabs.bar, runPanel.verdict.element)
+  resultsPane.append(resultsBar, message, ...Object.values(panels))
   say(...updateNotes)
   parts.refresh()
+  runPanel.verdict.showResult(stepTexts())
   keepEditsOfOtherTabs()
   onStorageChange(() => {
     files.refresh()
     parts.refresh()
   })
   codeFrame.addEventListener('focusin', () => codeFrame.classList.add('used'), { once: true })
+  for (const event of ['click', 'input']) {
+    codeFrame.addEventListener(event, () => givenShare === String(SHARES.cluster) && makeRoom(SHARES.text))
+  }
   offerSnippets(chunksOf(data.lab, step))
+  offerCommands((script, isMine) => {
+    showPanel(panels.cluster)
+    return cluster.play(script, isMine || undefined)
+  })
   await files.open(parts.firstPlace())
-  followSourceLinks()
+  followLinks()
   await runPanel.listTests()
+}
+
+function onJudged({ status }: JudgedStep): void {
+  parts.refresh()
+  if (status !== 'passed') return
+  if (cluster.lack) say(`The simulated cluster cannot show this step: ${cluster.lack}.`)
+  else {
+    showPanel(panels.cluster)
+    void cluster.playStep()
+  }
+}
+
+function makeRoom(share: number): void {
+  if (resultsPane.style.getPropertyValue('--share') !== givenShare) return
+  givenShare = String(share)
+  resultsPane.style.setProperty('--share', givenShare)
+  editorPane.style.setProperty('--share', String(100 - share))
+  resultsPane.previousElementSibling!.setAttribute('aria-valuenow', String(100 - share))
+  files.revealCursor()
 }
 
 function panel(label: string, ...children: HTMLElement[]): HTMLElement {
@@ -121,6 +161,10 @@ function labTexts(): Texts {
   return Object.fromEntries(Object.keys(data.stubs).map((path) => [path, ownText(path)!]))
 }
 
+function stepTexts(): Texts {
+  return Object.fromEntries(paths.map((path) => [path, ownText(path)!]))
+}
+
 async function open(place: SourcePlace): Promise<void> {
   try {
     panes.reveal(editorPane)
@@ -132,18 +176,31 @@ async function open(place: SourcePlace): Promise<void> {
 }
 
 /** Links of the guide and of reports, and those that lead here from other pages. */
-function followSourceLinks(): void {
+function followLinks(): void {
   const follow = (hash: string) => {
+    if (hash === '#task') panes.reveal(guidePane)
     const place = parseSourceAddress(hash)
     if (place) void open(place)
     return place !== undefined
   }
   screen.addEventListener('click', (event) => {
     const link = (event.target as Element).closest('a')
+    const action = (event.target as Element).closest('button')?.dataset.does
+    if (action) doAction(action)
     if (link && !event.ctrlKey && !event.metaKey && follow(link.getAttribute('href') ?? '')) event.preventDefault()
   })
   addEventListener('hashchange', () => follow(location.hash))
   follow(location.hash)
+}
+
+/** What the guide asks for with a command. See `site/without-shell.ts`. */
+function doAction(action: string): void {
+  if (action === 'run') void runPanel.run()
+  if (action === 'hints') showPanel(panels.hints)
+  if (action === 'cluster') {
+    showPanel(panels.cluster)
+    cluster.open(true)
+  }
 }
 
 function resetFile(): void {
@@ -169,15 +226,7 @@ async function acceptLink(texts: Texts): Promise<void> {
   }
 }
 
-function inCluster(): HTMLElement {
-  const lack = unseenSteps[step.id]
-  if (lack) return html('p', {}, `The playground cannot show this step: ${lack}.`)
-  const link = html('a', { id: 'to-cluster', href: clusterAddress(step.whole) }, 'Run a cluster with your code')
-  onStorageChange(() => link.setAttribute('href', clusterAddress(step.whole)))
-  return html('p', {}, link, ', and the solutions for the rest.', IN_CLUSTER[data.lab.number] ?? '')
-}
-
 function storageNote(): string {
   if (storageProblem() === 'denied' || pagesShareStorage) return ''
-  return ' This browser stores your work for each page separately. With "npm run guide -- --serve", all pages share it.'
+  return ' This browser stores your work for each page separately, because the pages were opened as files.'
 }

@@ -1,8 +1,10 @@
 /** One run of a step's tests, and what stops it when the code does not come back. */
 import type { Lab, Step } from '#course/runner/catalog.ts'
+import type { Row } from '#course/runner/difference.ts'
 import { stuckMessage } from '#course/runner/outcome.ts'
 import type { LabData, Texts } from '../lab-data.ts'
-import type { JudgedStep, StepToRun, TestBegins } from '../run-step.ts'
+import type { EndlessLoop, JudgedStep, StepToRun, TestBegins } from '../run-step.ts'
+import { withWatchedLoops } from '../watch-loops.ts'
 import { loadChunk, startProgram } from './start-worker.ts'
 
 /** A test that only computes takes milliseconds, and one that waits is given up earlier by Vitest. */
@@ -17,7 +19,7 @@ export interface StepRunOptions {
   testBegins(about: TestBegins): void
 }
 
-/** Loads the tests if need be, runs them, and resolves with the verdict. Rejects with the signal's reason if the run is stopped. */
+/** Resolves with the verdict of the tests. Rejects with the signal's reason if the run is stopped. */
 export async function runStep(
   { lab, tasks }: LabData,
   step: Step,
@@ -30,25 +32,30 @@ export async function runStep(
 
   // A whole component needs no other step: the solutions are used for all other files.
   const isJudged = (path: string) => !step.whole || step.files.some((file) => path === `labs/${lab.name}/src/${file}`)
-  const files = Object.fromEntries(Object.entries(texts).filter(([path]) => isJudged(path)))
+  const judged = Object.entries(texts).filter(([path]) => isJudged(path))
+  const files = Object.fromEntries(judged.map(([path, text]) => [path, withWatchedLoops(path, text)]))
   const limitMs = step.whole ? WHOLE_STUCK_AFTER_MS : STUCK_AFTER_MS
+  let test: string | undefined
   let timer: number | undefined
-  let restartTimer: (test?: string) => void = () => {}
+  let giveUp: (rows: readonly Row[]) => void = () => {}
   const stuck = new Promise<JudgedStep>((resolve) => {
-    restartTimer = (test) => {
-      clearTimeout(timer)
-      timer = window.setTimeout(() => resolve(stuckStep(test, limitMs)), limitMs)
-    }
+    giveUp = (rows) => resolve(stuckStep(rows))
   })
+  const restartTimer = () => {
+    clearTimeout(timer)
+    timer = window.setTimeout(() => giveUp(silenceRows(test, limitMs)), limitMs)
+  }
   restartTimer()
-  const program = startProgram<JudgedStep, TestBegins>({
+  const program = startProgram<JudgedStep, TestBegins | EndlessLoop>({
     chunks: chunksOf(lab, step),
     moved: { [`solutions/${lab.name}`]: `labs/${lab.name}/src` },
     program: 'kit/pages/editor/run-step.ts',
     input: { lab, tasks, files, only, step } satisfies StepToRun,
-    onSign(about) {
-      restartTimer(about.test)
-      testBegins(about)
+    onSign(sign) {
+      if ('loop' in sign) return giveUp(loopRows(test, sign))
+      test = sign.test
+      restartTimer()
+      testBegins(sign)
     },
   })
   try {
@@ -64,9 +71,21 @@ export function chunksOf({ number }: Lab, { whole }: Step): string[] {
   return ['run-step', `lab-${number}-tests`, ...(whole ? ['cluster', `lab-${number}-whole-tests`] : [])]
 }
 
-function stuckStep(test: string | undefined, limitMs: number): JudgedStep {
+function silenceRows(test: string | undefined, limitMs: number): Row[] {
   const message = stuckMessage(test, limitMs)
-  const rows = [['Problem', test ? message : `Loading your files ${message}`]] as const
+  return [['Problem', test ? message : `Loading your files ${message}`]]
+}
+
+function loopRows(test: string | undefined, { loop, afterMs }: EndlessLoop): Row[] {
+  const which = loop.symbol ? `A loop in \`${loop.symbol}\`` : 'A loop'
+  return [
+    ['Problem', `${which} was still running after ${afterMs / 1000} seconds. Is it an endless loop?`],
+    ['Where', `${loop.path}:${loop.line}`],
+    ['Test', test ?? ''],
+  ]
+}
+
+function stuckStep(rows: readonly Row[]): JudgedStep {
   const report = [{ heading: 'The tests were stopped' }, { rows }]
   return { status: 'broken', summary: 'does not end', report, tests: [], passedParts: [] }
 }

@@ -2,6 +2,7 @@
 import { unwrittenParts } from '#loading/stand-ins.ts'
 import type { CarriedWork, WorkToCarry } from '../carry-work.ts'
 import type { Texts } from '../lab-data.ts'
+import { carryResults } from './saved-results.ts'
 import { allFiles, readFile, replaceFile, setAsideDamagedFiles } from './saved-work.ts'
 import { loadJson, startProgram } from './start-worker.ts'
 
@@ -45,7 +46,10 @@ async function carryInto(stubs: Texts): Promise<readonly string[]> {
   const { texts, notes } = await program.result.finally(program.end)
   // Another tab may have changed a file meanwhile.
   const carried = Object.entries(texts).filter(([path]) => readFile(path)?.text === files[path]!.text)
-  for (const [path, text] of carried) replaceFile(path, { text, stub: stubs[path]! }, 'an update of the stubs')
+  for (const [path, text] of carried) {
+    replaceFile(path, { text, stub: stubs[path]! }, 'an update of the stubs')
+    carryResults(path, files[path]!.text, text)
+  }
   const changed = carried.filter(([path, text]) => text !== files[path]!.text).map(([path]) => path)
   const summary = `The stubs have changed. Your code is merged with them in ${changed.join(', ')}. "Earlier versions" has it as it was.`
   return [...(changed.length > 0 ? [summary] : []), ...notes]

@@ -5,7 +5,9 @@ import { isIncidentSolved } from '../../incidents/page/saved-game.ts'
 
 export function markProgress(): void {
   markPassedLessons()
-  for (const link of document.querySelectorAll<HTMLAnchorElement>(':is(#contents, .steps, .map) a[href^="lab-"]')) {
+  for (const link of document.querySelectorAll<HTMLAnchorElement>(
+    ':is(#contents, .steps, .map, .lab-progress ul) a[href^="lab-"]',
+  )) {
     const [, step] = /^lab-(\d+\.\d+)\.html$/.exec(link.getAttribute('href')!) ?? []
     mark(link, step !== undefined && stepStatus(step) === 'passed', 'Passed')
   }
@@ -20,6 +22,16 @@ export function markProgress(): void {
       )
     group.querySelector('.count')!.textContent = `${sumOf('li a.passed')} of ${sumOf('li a')} ${group.dataset.counts}`
   }
+  for (const lab of document.querySelectorAll('.lab-progress')) showNextStep(lab)
+}
+
+function showNextStep(lab: Element): void {
+  const next = lab.querySelector('[data-required]:not(.passed)')
+  lab.classList.toggle('finished', !next)
+  if (!next || !lab.querySelector('.passed')) return
+  const button = lab.querySelector('.begin')!
+  button.setAttribute('href', next.getAttribute('href')!)
+  button.textContent = `Continue with step ${next.textContent}`
 }
 
 function mark(link: HTMLElement, isPassed: boolean, description: string): void {

@@ -1,4 +1,4 @@
-/** Steps whose result the playground cannot show, by id, and what it lacks. */
+/** Steps whose result the simulated cluster cannot show, by id, and what it lacks. */
 export const unseenSteps: Readonly<Record<string, string>> = {
   '1.10': 'only Events have leases there, and they last for an hour',
   '1.12': 'its members are killed, and have no time to hand over the leadership',
@@ -7,6 +7,7 @@ export const unseenSteps: Readonly<Record<string, string>> = {
   '2.13': 'its pods have no tokens',
   '2.17': 'only built-in kinds can be applied there',
   '2.18': 'it has no webhooks',
+  '3.12': 'its scheduler takes no configuration',
   '4.9': 'it has no cloud controller manager',
   '4.16': 'its pods use no processor time',
   '4.19': 'no operator runs in it',

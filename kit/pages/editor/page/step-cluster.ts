@@ -1,0 +1,121 @@
+/** The cluster on a step's page: its picture, its terminal, and its writes, with those of the learner's code marked. */
+import type { Step } from '#course/runner/catalog.ts'
+import { withCallRecords } from '#loading/call-records.ts'
+import type { ClusterSign, Frame } from '../../cluster/messages.ts'
+import { Connection } from '../../cluster/page/connection.ts'
+import { TerminalView } from '../../cluster/page/terminal.ts'
+import { button, html } from '../../elements.ts'
+import { Picture } from '../../picture/page/picture.ts'
+import { isSmallFile, type LabData, type Texts } from '../lab-data.ts'
+import { situationOf } from '../situations.ts'
+import type { StepInCluster, StepNews } from '../step-scenario.ts'
+import { unseenSteps } from '../unseen-steps.ts'
+import { createDecisionList } from './decision-list.ts'
+import { writtenTexts } from './saved-work.ts'
+import { clusterAddress } from './share.ts'
+import { onStorageChange } from './storage.ts'
+
+/** The guides' commands wait for up to minutes of the cluster's time. */
+const SPEED_OF_COMMANDS = 5
+
+/** @param writtenSymbols those of the step's parts that are written now */
+export function createStepCluster({ lab }: LabData, step: Step, writtenSymbols: () => string[]) {
+  const isSmall = step.whole === true
+  const lack = unseenSteps[step.id]
+  const withMine = html('input', { type: 'checkbox', id: 'with-my-code' }) as HTMLInputElement
+  const toPlayground = html('a', { id: 'to-cluster', href: clusterAddress(isSmall) }, 'Open it in the playground')
+  const bar = html(
+    'div',
+    { class: 'terminal-bar' },
+    ...(lack ? [] : [button('Play this step', playStep, { id: 'play-step', class: 'run-block' })]),
+    html('label', {}, withMine, ' with my code'),
+    button('New cluster', start, { id: 'new-cluster', class: 'link' }),
+    toPlayground,
+  )
+  const notice = html('p', { id: 'unseen' }, `The simulated cluster cannot show this step: ${lack}.`)
+  const view = html('div', { class: 'cluster-view' })
+  let running: { readonly connection: Connection; readonly terminal: TerminalView } | undefined
+  /** The learner's files in the cluster that runs, as JSON. */
+  let startedWith = ''
+
+  function ownFiles(): Texts {
+    const files = Object.entries(withMine.checked ? writtenTexts() : {})
+    const chosen = files.filter(([path]) => isSmallFile(path) === isSmall)
+    return Object.fromEntries(chosen.map(([path, text]) => [path, withCallRecords(text)]))
+  }
+
+  function start(): NonNullable<typeof running> {
+    running?.connection.end()
+    const parts = withMine.checked ? writtenSymbols() : []
+    const pictureRoot = html('div', { id: 'step-picture', 'data-yours': parts.length > 0 ? lab.number : '' })
+    const terminalRoot = html('div')
+    const picture: Picture = new Picture(pictureRoot, (id) => picture.choose(id))
+    const decisions = createDecisionList(parts, pictureRoot)
+    const terminal = new TerminalView(terminalRoot, (request) => connection.ask(request))
+    // The picture grows, and takes room from the terminal.
+    new ResizeObserver(() => terminalRoot.scrollTo(0, terminalRoot.scrollHeight)).observe(terminalRoot)
+    view.replaceChildren(pictureRoot, decisions.element, terminalRoot)
+
+    function showFrame({ overview, marks, isFirst, showMs, problems }: Frame): void {
+      if (overview) picture.show(overview)
+      if (!isFirst) picture.showMarks(marks, showMs, true)
+      decisions.markPicture()
+      decisions.showProblems(problems)
+    }
+
+    function onSign(sign: ClusterSign): void {
+      terminal.onSign(sign)
+      if ('frame' in sign) showFrame(sign.frame)
+      if ('news' in sign) decisions.add(sign.news as StepNews)
+    }
+
+    const input: StepInCluster = { lab: lab.number, isSmall, parts }
+    const scenario = { chunk: 'step-scenario', module: 'kit/pages/editor/step-scenario.ts', input }
+    const connection = new Connection(
+      { files: ownFiles(), scenario, isWatched: true },
+      { onSign, onEnd: (text) => decisions.showProblems([{ title: 'No cluster', text }]) },
+    )
+    running = { connection, terminal }
+    startedWith = JSON.stringify(ownFiles())
+    return running
+  }
+
+  /** Starts a cluster, unless one with this code runs. */
+  function open(isMine = withMine.checked): NonNullable<typeof running> {
+    withMine.checked = isMine
+    return running && startedWith === JSON.stringify(ownFiles()) ? running : start()
+  }
+
+  async function play(script: string, isMine?: boolean): Promise<void> {
+    const { connection, terminal } = open(isMine)
+    // A cluster that has ended has said so.
+    const setSpeed = (speed: number) => connection.ask({ do: 'pace', speed }).catch(() => {})
+    void setSpeed(SPEED_OF_COMMANDS)
+    await terminal.run(script)
+    await setSpeed(1)
+  }
+
+  function playStep(): Promise<void> {
+    const blocks = [...document.querySelectorAll<HTMLElement>('[data-commands]')]
+    withMine.checked = true
+    start()
+    const scripts = blocks.map(({ dataset }) => dataset.commands!)
+    return play(situationOf(step, scripts))
+  }
+
+  withMine.addEventListener('change', start)
+  onStorageChange(() => toPlayground.setAttribute('href', clusterAddress(isSmall)))
+  return {
+    element: html('div', { class: 'step-cluster' }, bar, lack ? notice : '', view),
+    /** Why the cluster cannot show the step. */
+    lack,
+    play,
+    playStep,
+    open,
+    /** A cluster that runs beside the tests would slow them down. */
+    end(): void {
+      running?.connection.end()
+      running = undefined
+    },
+  }
+}

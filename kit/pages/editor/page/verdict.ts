@@ -1,0 +1,43 @@
+/** The line that says how the step stands, and what comes next. After a reload, it says what the last run has found. */
+import type { Lab, Step } from '#course/runner/catalog.ts'
+import { html } from '../../elements.ts'
+import type { Texts } from '../lab-data.ts'
+import { hasSeen, readResult } from './saved-results.ts'
+import { stepStatus } from './saved-work.ts'
+
+const COLOURS: Readonly<Record<string, string>> = { passed: 'good', wrong: 'bad', broken: 'bad' }
+
+/** @param next a link to the page after this step */
+export function createVerdict(lab: Lab, step: Step, next: Node | undefined) {
+  const element = html('p', { class: 'verdict', role: 'status' })
+
+  function onward(): Node | string {
+    const required = lab.steps.filter(({ star, whole }) => !star && !whole)
+    const isFinished = required.includes(step) && required.every(({ id }) => stepStatus(id) === 'passed')
+    const ending = html('a', { href: `lab-${lab.number}-questions.html` }, `You have finished lab ${lab.number}.`)
+    return isFinished ? ending : (next ?? '')
+  }
+
+  return {
+    element,
+    say(text: string): void {
+      element.className = 'verdict'
+      element.textContent = text
+    },
+    /** @param texts the step's files as they are now */
+    showResult(texts: Texts): void {
+      const status = stepStatus(step.id)
+      if (!status) return
+      const result = readResult(step.id)
+      const hasPassed = status === 'passed'
+      const isChanged = result && Object.entries(texts).some(([path, text]) => !hasSeen(result, path, text))
+      if (!hasPassed && (!result || isChanged)) return
+      const summary = result ? `: ${result.summary.replace(/ {2,}/, ', ')}` : ''
+      const sentence = isChanged
+        ? `Step ${step.id} passed before your last change.`
+        : `Step ${step.id}${hasPassed ? ' passes' : ''}${summary}.`
+      element.className = `verdict ${COLOURS[status] ?? 'open'}`
+      element.replaceChildren(sentence, ...(hasPassed ? [' ', onward()] : []))
+    },
+  }
+}

@@ -1,0 +1,48 @@
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, it } from 'vitest'
+import { repositoryRoot } from '#kit/repository-root.ts'
+import { compileModule } from '#loading/compile-module.ts'
+import { type LoopPlace, withWatchedLoops } from './watch-loops.ts'
+
+/** Runs the body of a function, and returns its result with the line of each turn of a loop. */
+function run(body: string) {
+  const turns: string[] = []
+  const startLoop = (place: LoopPlace) => () => turns.push(`${place.symbol}:${place.line}`)
+  const code = withWatchedLoops('a.ts', `function f() { let n = 0\n${body}\nreturn n }`)
+  return { result: new Function('globalThis', `${code}; return f()`)({ startLoop }), turns }
+}
+
+it.each([
+  ['while (n < 2) { n++ }', 2, ['f:2', 'f:2']],
+  ['while (n < 2) n++', 2, ['f:2', 'f:2']],
+  ['while (n++ < 1);', 2, ['f:2']],
+  ['do n++; while (n < 2)', 2, ['f:2', 'f:2']],
+  ['do /* a */ { n++ } while (n < 1)', 1, ['f:2']],
+  ['for (const a of [1]) n++;for (const b of [1]) n++', 2, ['f:2', 'f:2']],
+  ['if (n) for (;;) n++; else n = 7', 7, []],
+  ['for (const a of [1]) // why\n for (const b of [5]) n += b // sum', 5, ['f:2', 'f:3']],
+  ['outer: for (const a of [1, 2])\n for (;;) { n++; continue outer }', 2, ['f:2', 'f:3', 'f:2', 'f:3']],
+])('counts the turns of %j, and keeps its meaning', (body, result, turns) => {
+  expect(run(body)).toEqual({ result, turns })
+})
+
+it.each(['while (true) await a()', 'for await (const a of b) {}', 'while (true) yield 1', 'while (true { a'])(
+  'leaves %j alone',
+  (loop) => {
+    const text = `async function* f() { ${loop} }`
+    expect(withWatchedLoops('a.ts', text)).toBe(text)
+  },
+)
+
+it('keeps the syntax and the lines of the solutions of lab 3', () => {
+  const folder = join(repositoryRoot, 'solutions/03-scheduler')
+  const paths = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((path) => path.endsWith('.ts'))
+  expect(paths.length).toBeGreaterThan(10)
+  for (const path of paths) {
+    const text = readFileSync(join(folder, path), 'utf8')
+    const watched = withWatchedLoops(path, text)
+    expect(watched.split('\n').length, path).toBe(text.split('\n').length)
+    expect(() => compileModule(watched, path)).not.toThrow()
+  }
+})
