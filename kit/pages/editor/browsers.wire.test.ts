@@ -1,4 +1,7 @@
-/** A newcomer needs nothing but the page. From a folder and with real keys, step 1.1 is solved in Chromium, Firefox and WebKit. */
+/**
+ * A newcomer needs nothing but the page. From a folder and with real keys, step 1.1 is solved in Chromium, Firefox and
+ * WebKit.
+ */
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'

@@ -1,6 +1,6 @@
 /**
- * Runs the tests of a step in a page's Worker, on the files that somebody has written there. The tests, Vitest, and the words about a failure
- * are those of `npm run lab`.
+ * Runs the tests of a step in a page's Worker, on the files that somebody has written there. The tests, Vitest, and the
+ * words about a failure are those of `npm run lab`.
  */
 import type { RunnerTask, RunnerTestCase, RunnerTestFile, TestRunnerConfig, VitestTestRunner } from 'vitest'
 import { startTests } from 'vitest/internal/browser'

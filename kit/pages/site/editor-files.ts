@@ -1,4 +1,6 @@
-/** The scripts behind the editor of each step: the code of the page, the data of a lab, and the modules for the Worker. */
+/**
+ * The scripts behind the editor of each step: the code of the page, the data of a lab, and the modules for the Worker.
+ */
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { readExports } from '#course/carry/homes.ts'

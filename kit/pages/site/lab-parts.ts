@@ -23,7 +23,8 @@ function labOpening(lab: Lab, chapters: readonly Chapter[]): string {
   const chapter = chapters.find((each) => each.lab === lab.name && !each.isEncore)
   return stepList(
     lab,
-    `${lessonsFirst(chapter)}<p>Each step has a guide, an editor and tests. You can begin with any step: the solution stands in for the rest. Steps
+    `${lessonsFirst(chapter)}
+<p>Each step has a guide, an editor and tests. You can begin with any step: the solution stands in for the rest. Steps
 with ★ are optional.</p>`,
   )
 }

@@ -1,4 +1,6 @@
-/** Marks the blocks of a guide that a page can run, and those that need a machine. The page's script adds the buttons. */
+/**
+ * Marks the blocks of a guide that a page can run, and those that need a machine. The page's script adds the buttons.
+ */
 import type { Addresses } from '#course/addresses.ts'
 import { scriptOf, whyNotRunnable } from '#simulation/terminal/can-run.ts'
 import { escapeHtml } from '../escape-html.ts'

@@ -1,4 +1,7 @@
-/** The page of a step: the guide, and beside it the panes that `step-editor.ts` fills. Without scripts, it is the guide alone. */
+/**
+ * The page of a step: the guide, and beside it the panes that `step-editor.ts` fills. Without scripts, it is the guide
+ * alone.
+ */
 import { courseSteps, type Lab, type Step, shortPath } from '#course/runner/catalog.ts'
 import { escapeHtml } from '../escape-html.ts'
 
@@ -35,5 +38,6 @@ function stepBar(lab: Lab, current: Step): string {
     return `<a href="lab-${id}.html" title="${name}" aria-label="${name}"${whole ? ' class="whole"' : ''}${here}>${id.split('.')[1]}</a>`
   })
   const home = `<a class="lab" href="lab-${lab.number}.html" title="${escapeHtml(lab.title)}">Lab ${lab.number}</a>`
-  return `<nav class="steps" aria-label="Steps of this lab">${home}<div>${links.join('')}</div><a class="task" href="#task">Task</a></nav>`
+  const task = '<a class="task" href="#task">Task</a>'
+  return `<nav class="steps" aria-label="Steps of this lab">${home}<div>${links.join('')}</div>${task}</nav>`
 }

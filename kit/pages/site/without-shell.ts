@@ -1,6 +1,6 @@
 /**
- * A lab's guide is one text for the terminal and for the browser. This file makes the browser's version of it: a command
- * of the kit becomes a button or a link, and a command that needs a machine says so.
+ * A lab's guide is one text for the terminal and for the browser. This file makes the browser's version of it: a
+ * command of the kit becomes a button or a link, and a command that needs a machine says so.
  */
 import type { Addresses } from '#course/addresses.ts'
 import { INCIDENTS } from '#incidents/list.ts'

@@ -1,4 +1,6 @@
-/** What the learner's code has done in a step's cluster: how often each part was called, and the writes that followed. */
+/**
+ * What the learner's code has done in a step's cluster: how often each part was called, and the writes that followed.
+ */
 import { html } from '../../elements.ts'
 import type { Problem } from '../../picture/explanation.ts'
 import { clockTime } from '../../picture/overview.ts'

@@ -1,4 +1,7 @@
-/** The editor with a tab for each open file. The step's files are always there. Others open by links, and only the learner's can be changed. */
+/**
+ * The editor with a tab for each open file. The step's files are always there. Others open by links, and only the
+ * learner's can be changed.
+ */
 import { button, html } from '../../elements.ts'
 import { lineOfSymbol, type SourcePlace } from '../source-address.ts'
 import { type CodeEvents, createCodeView } from './code-view.ts'

@@ -113,7 +113,8 @@ function invitation({ lab, testsElsewhere }: LabData, step: Step): HTMLElement[]
     html(
       'p',
       {},
-      'Run the tests at any time, also before you have written anything. Choose one to see what it asks, or read them all:',
+      'Run the tests at any time, also before you have written anything. ' +
+        'Choose one to see what it asks, or read them all:',
     ),
     html('ul', {}, ...links),
     ...(elsewhere > 0 ? [html('p', {}, `${more} only with the kit on your machine.`)] : []),

@@ -1,4 +1,7 @@
-/** Brings saved work up to this version of the site, and takes in work from elsewhere. The merge itself runs in a Worker: `carry-work.ts`. */
+/**
+ * Brings saved work up to this version of the site, and takes in work from elsewhere. The merge itself runs in a
+ * Worker: `carry-work.ts`.
+ */
 import { unwrittenParts } from '#loading/stand-ins.ts'
 import type { CarriedWork, WorkToCarry } from '../carry-work.ts'
 import type { Texts } from '../lab-data.ts'
