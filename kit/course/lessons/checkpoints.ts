@@ -19,16 +19,15 @@ const PATCH_HEAD = /^.*?(?=^@@ )/ms
 /** The texts, by the number of the lesson. An edition for the classroom may have only the start file. */
 export function readCheckpoints(root: string, chapter: Chapter): string[] {
   const texts: string[] = []
-  for (const path of diffFiles(root, chapter)) {
+  // An edition's solutions are packed. If it has checkpoints, its last one is a `.diff` file, too.
+  const isPacked = existsSync(join(root, 'solutions', chapter.lab, 'bundle.mjs'))
+  for (const path of [...diffFiles(root, chapter), ...(isPacked ? [lastDiffFile(root, chapter)] : [])]) {
     if (!existsSync(join(root, path))) return texts
     const text = applyPatch(texts.at(-1) ?? '', readText(root, path))
     if (text === false) throw new Error(`${path} does not fit the checkpoint before it.`)
     texts.push(text)
   }
-  // An edition has no solutions. If it has checkpoints, its last one is a `.diff` file, too.
-  const last = lastDiffFile(root, chapter)
-  if (existsSync(join(root, last))) return [...texts, applyPatch(texts.at(-1)!, readText(root, last)) as string]
-  return [...texts, readText(root, solutionFile(chapter.file)).replace(TAG, '')]
+  return isPacked ? texts : [...texts, readText(root, solutionFile(chapter.file)).replace(TAG, '')]
 }
 
 /** @param texts the start file, and the checkpoints of all lessons but the last */

@@ -1,12 +1,15 @@
 /**
- * `npm run edition -- --out DIR [--labs 1,3] [--gradescope FILE.zip]`: writes a kit to hand out to a class, without solutions, mutants and the
- * kit's own tests.
+ * `npm run edition -- --out DIR [--labs 1,3] [--checkpoints] [--gradescope FILE.zip]`: writes a kit to hand out to a
+ * class, without solutions, mutants and the kit's own tests.
  *
  * `--out DIR`: the folder to write to. If it has an edition already, the work of students in it is kept, and the previous version
  * goes to DIR-backups.
  *
  * `--labs 1,3`: the labs that students work on. Finished components replace the others. The default is all labs. `--labs small`
  * offers all labs, too, and makes the autograder grade the short path.
+ *
+ * `--checkpoints`: include the checkpoints of the lessons. Then nobody is stuck, but students can read the solution of
+ * each chapter.
  *
  * `--gradescope FILE.zip`: write an autograder for Gradescope for the same labs. It contains the solutions, so do not hand it out.
  */
@@ -27,13 +30,18 @@ import { describeWritten, isFree, writeEdition } from '../edition/write-edition.
 export async function main(args: string[]): Promise<number> {
   const { values } = parseArgs({
     args,
-    options: { out: { type: 'string' }, labs: { type: 'string' }, gradescope: { type: 'string' } },
+    options: {
+      out: { type: 'string' },
+      labs: { type: 'string' },
+      checkpoints: { type: 'boolean', default: false },
+      gradescope: { type: 'string' },
+    },
   })
   if (!values.out && !values.gradescope)
     throw new UsageError('Name a folder to write to, for example: npm run edition -- --out ../classroom')
   const isShortPath = values.labs === SMALL
   const labs = chooseLabs(readCatalog(), isShortPath ? undefined : values.labs)
-  if (values.out) await write(resolve(values.out), labs)
+  if (values.out) await write(resolve(values.out), labs, values.checkpoints)
   if (values.gradescope) {
     const graded = isShortPath ? [SMALL] : labs.map((lab) => String(lab.number))
     writeFileSync(resolve(values.gradescope), autograderFor(root, graded))
@@ -44,15 +52,21 @@ export async function main(args: string[]): Promise<number> {
   return 0
 }
 
-async function write(folder: string, labs: readonly Lab[]): Promise<void> {
+async function write(folder: string, labs: readonly Lab[], withCheckpoints: boolean): Promise<void> {
   if (!isFree(folder))
     throw new UsageError(`${folder} has other files in it. Name an empty folder, or one with an edition.`)
   const progress = createProgressLine(process.stdout)
   progress.show('Writing the edition')
-  const written = writeEdition(folder, await editionFiles(root, labs), readExports(root), 'beside')
+  const files = await editionFiles(root, labs, { withCheckpoints })
+  const written = writeEdition(folder, files, readExports(root), 'beside')
   progress.clear()
   const titles = labs.map((lab) => `${lab.number} (${lab.title})`).join(', ')
   console.log(`The edition with lab${labs.length > 1 ? 's' : ''} ${titles} is in ${folder}`)
+  console.log(
+    withCheckpoints
+      ? 'Its lessons have checkpoints, so students can read the solution of each chapter.'
+      : 'Its lessons have no checkpoints. --checkpoints adds them.',
+  )
   const previous = written.previous && resolve(folder, written.previous)
   for (const line of describeWritten({ ...written, previous })) console.log(line)
   const backups = resolve(folder, '.lab/backups')

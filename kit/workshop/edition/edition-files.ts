@@ -2,14 +2,16 @@
  * All files of an edition for the classroom, as texts in memory: the kit without solutions, mutants, and the tests and tools of those
  * who write labs.
  *
- * A lab that is offered has its guide, stubs and tests. Of all labs, also of those that are not offered, the given code is there, and
- * the solution as a packed bundle.
+ * A lab that is offered has its guide, lessons, stubs and tests. Of all labs, also of those that are not offered, the
+ * given code is there, and the solution as a packed bundle.
  */
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { readChapters } from '#course/lessons/read-chapters.ts'
 import type { Lab } from '#course/runner/catalog.ts'
 import { generateStubTree, labNames, listFiles, STUBS } from '#course/stubs/stub-tree.ts'
 import { createImportGraph } from './import-graph.ts'
+import { chapterFiles, withoutBrokenLinks } from './lesson-files.ts'
 import { packSolution } from './pack-solutions.ts'
 import { ATTRIBUTES, IGNORED, packageFor, readmeFor, template, typesFor } from './texts.ts'
 
@@ -59,7 +61,11 @@ const LEFT_OUT = [
 ]
 
 /** @param offered the labs that learners work on */
-export async function editionFiles(root: string, offered: readonly Lab[]): Promise<EditionFiles> {
+export async function editionFiles(
+  root: string,
+  offered: readonly Lab[],
+  { withCheckpoints = false } = {},
+): Promise<EditionFiles> {
   const files: EditionFiles = new Map()
   const copy = (path: string) => files.set(path, readFileSync(join(root, path)))
   const copyFolder = (folder: string) => {
@@ -84,14 +90,21 @@ export async function editionFiles(root: string, offered: readonly Lab[]): Promi
     for (const path of ['lab.yaml', 'README.md', '.stubs.json']) copy(`labs/${name}/${path}`)
     copyFolder(`labs/${name}/tests`)
   }
+  const chapters = readChapters(root).filter((chapter) => offered.some(({ name }) => name === chapter.lab))
+  const lessons = chapters.flatMap((chapter) => [...chapterFiles(root, chapter, withCheckpoints)])
+  for (const [path, text] of lessons) files.set(path, text)
   const read = (path: string) => String(files.get(path) ?? readFileSync(join(root, path)))
   for (const path of createImportGraph(read).loadedBy(files.keys(), true)) if (!files.has(path)) copy(path)
 
   files.set('.gitignore', IGNORED)
   files.set('.gitattributes', ATTRIBUTES)
-  files.set('README.md', readmeFor(offered))
+  files.set('README.md', readmeFor(offered, withCheckpoints))
   files.set('.github/workflows/classroom.yml', template('classroom.yml'))
   files.set('package.json', packageFor(root))
   for (const folder of ['kit', 'labs']) files.set(`${folder}/tsconfig.json`, typesFor(root, folder, offered))
+  for (const [path, text] of lessons.filter(([path]) => path.endsWith('.md'))) {
+    const page = withoutBrokenLinks(path, text, (target) => files.has(target))
+    files.set(path, page)
+  }
   return files
 }

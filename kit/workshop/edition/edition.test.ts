@@ -3,12 +3,16 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, 
 import { tmpdir } from 'node:os'
 import { join, posix } from 'node:path'
 import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
+import { lastDiffFile, readCheckpoints } from '#course/lessons/checkpoints.ts'
+import { readChapters } from '#course/lessons/read-chapters.ts'
+import { RECORD_FILE } from '#course/lessons/record.ts'
 import { readCatalog } from '#course/runner/catalog.ts'
-import { generateStubTree, listFiles } from '#course/stubs/stub-tree.ts'
+import { generateStubTree, listFiles, writeFiles } from '#course/stubs/stub-tree.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { parseYaml } from '#kit/yaml.ts'
 import { describeWith } from '#testing/tools.ts'
 import { type EditionFiles, editionFiles } from './edition-files.ts'
+import { chapterFiles, withoutBrokenLinks } from './lesson-files.ts'
 import { template } from './texts.ts'
 import { isFree, writeEdition } from './write-edition.ts'
 
@@ -27,7 +31,9 @@ describe('the kit for a class', () => {
 
   it('has no solutions', () => {
     const labs = readCatalog().map((lab) => lab.name)
-    const stubs = new Set(labs.flatMap((lab) => [...generateStubTree(root, lab).files.values()].flatMap(linesOf)))
+    const startFiles = readChapters(root).map((chapter) => readCheckpoints(root, chapter)[0]!)
+    const stubFiles = labs.flatMap((lab) => [...generateStubTree(root, lab).files.values()])
+    const stubs = new Set([...stubFiles, ...startFiles].flatMap(linesOf))
     const secret = new Set(
       labs
         .flatMap((lab) => listFiles(join(root, 'solutions', lab)).map((path) => join(root, 'solutions', lab, path)))
@@ -46,8 +52,38 @@ describe('the kit for a class', () => {
   it('has some of the labs, and the components of the others', () => {
     const offered = ['src/queue.ts', 'lab.yaml', 'README.md', 'tests/step-1-queue.test.ts']
     expect(offered.filter((path) => !files.has(`labs/03-scheduler/${path}`))).toEqual([])
-    expect([...files.keys()].filter((path) => /^labs\/02-apiserver\/(src|tests|lab|README)/.test(path))).toEqual([])
+    expect(
+      [...files.keys()].filter((path) => /^labs\/02-apiserver\/(src|tests|lessons|lab|README)/.test(path)),
+    ).toEqual([])
     expect(files.has('solutions/02-apiserver/bundle.mjs')).toBe(true)
+  })
+
+  it('has the lessons of its labs, and their checkpoints only if it is asked to', ({ onTestFinished }) => {
+    const folder = mkdtempSync(join(tmpdir(), 'edition-'))
+    onTestFinished(() => rmSync(folder, { recursive: true }))
+    writeFiles(
+      folder,
+      [...files].filter(([path]) => /^(labs|solutions)\//.test(path)),
+    )
+    const chapters = readChapters(root).filter(({ lab }) => lab !== '02-apiserver')
+    expect(readChapters(folder).map(({ id }) => id)).toEqual(chapters.map(({ id }) => id))
+    expect([...files.keys()].filter((path) => /(?<!00-start)\.diff$/.test(path))).toEqual([])
+
+    for (const chapter of chapters) {
+      const checkpoints = readCheckpoints(root, chapter)
+      expect(readCheckpoints(folder, chapter)).toEqual(checkpoints.slice(0, 1))
+      writeFiles(folder, chapterFiles(root, chapter, true))
+      expect(readCheckpoints(folder, chapter)).toEqual(checkpoints)
+      rmSync(join(folder, lastDiffFile(root, chapter)))
+      expect(readCheckpoints(folder, chapter), 'the packed solution is no checkpoint').toEqual(checkpoints.slice(0, -1))
+    }
+  })
+
+  it('keeps only the text of a link to a lab that it does not have', () => {
+    const page = '[Step 2.7](../2/README.md#27), [Step 3.1](README.md#31), [source](https://example.com/a)'
+    expect(withoutBrokenLinks('labs/3/end.md', page, (path) => path === 'labs/3/README.md')).toBe(
+      'Step 2.7, [Step 3.1](README.md#31), [source](https://example.com/a)',
+    )
   })
 
   it('has all pages and pictures that its pages link to', () => {
@@ -134,6 +170,30 @@ describe('a kit for a class that is written again', () => {
     expect(write('Newer')).toEqual([0, 'Newer', '// Mine'])
   })
 
+  it.each(['', '{"labs/03', 'null', '[1]', '{"labs": "1"}', '{"a": 1}'])(
+    'keeps the work if its hashes are %j',
+    (text) => {
+      writeEdition(folder, edition('1', ['pop']), new Map())
+      writeFileSync(queue(), readFileSync(queue(), 'utf8').replace("throw new Error('to do')", "return 'mine'"))
+      writeFileSync(join(folder, RECORD_FILE), 'My record')
+      writeFileSync(join(folder, '.handed-out.json'), text)
+
+      const { notes } = writeEdition(folder, edition('2', ['pop', 'push']), new Map())
+
+      expect(notes).toEqual([expect.stringContaining('.handed-out.json was damaged')])
+      expect(readFileSync(queue(), 'utf8')).toMatch(/return 'mine'[\s\S]*function push/)
+      expect(readFileSync(join(folder, RECORD_FILE), 'utf8')).toBe('My record')
+      expect(writeEdition(folder, edition('3', ['pop', 'push']), new Map()).notes).toEqual([])
+    },
+  )
+
+  it('takes checkpoints back that an earlier version had', () => {
+    const checkpoint = 'labs/03-scheduler/lessons/scheduler/01-bind.diff'
+    writeEdition(folder, edition('1', ['pop']).set(checkpoint, '+bind()'), new Map())
+    writeEdition(folder, edition('1', ['pop']), new Map())
+    expect(existsSync(join(folder, checkpoint))).toBe(false)
+  })
+
   it('leaves no backup in a folder that is handed out', () => {
     const classroom = join(folder, 'classroom')
     writeEdition(classroom, edition('1', ['pop']), new Map(), 'beside')
@@ -154,6 +214,6 @@ describe('a kit for a class that is written again', () => {
 function linesOf(text: string): string[] {
   return text
     .split('\n')
-    .map((line) => line.trim())
+    .map((line) => line.replace(/^\+/, '').trim())
     .filter((line) => line.length >= TELLING_LENGTH && !/^import |^\} from /.test(line))
 }

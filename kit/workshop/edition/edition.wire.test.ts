@@ -89,6 +89,14 @@ describe('a kit for a class with lab 3', () => {
     await expect(run('lab', '3.1')).rejects.toMatchObject({ stdout: expect.stringContaining('SchedulingQueue.pop') })
   })
 
+  it('begins the first lesson with the start file, and offers no checkpoint', async () => {
+    const child = promisify(execFile)(process.execPath, ['kit/workshop/cli/start.mjs', 'lesson'], { cwd: folder })
+    child.child.stdin!.end()
+    const { stdout } = await child.catch((failure: { stdout: string }) => failure)
+    expect(stdout).toContain('Each save runs it')
+    expect(stdout).not.toContain('take the checkpoint')
+  })
+
   it('refuses commands that it does not have', async () => {
     await expect(run('solution', '3.1')).rejects.toMatchObject({
       stderr: expect.stringContaining('not part of this edition'),

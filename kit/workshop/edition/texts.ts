@@ -14,12 +14,19 @@ export function template(name: string): string {
   return readFileSync(join(import.meta.dirname, 'files', name), 'utf8')
 }
 
-export function readmeFor(offered: readonly Lab[]): string {
+const WITH_CHECKPOINTS = 'If you are stuck, take a hint, look at the lines, or take the checkpoint.'
+const WITHOUT_CHECKPOINTS =
+  'If you are stuck, take a hint. This edition has no checkpoints, so take the lessons of a chapter in their order.'
+
+export function readmeFor(offered: readonly Lab[], withCheckpoints: boolean): string {
   const rows = offered.map(
     ({ number, title, name }) => `| ${number} | ${title} | [labs/${name}](labs/${name}/README.md) |`,
   )
   const table = ['| lab | component | guide |', '|---|---|---|', ...rows].join('\n')
-  return template('README.md').replace('<!-- labs -->', table).replaceAll(/\bN\b/g, String(offered[0]!.number))
+  return template('README.md')
+    .replace('<!-- labs -->', table)
+    .replace('<!-- help -->', withCheckpoints ? WITH_CHECKPOINTS : WITHOUT_CHECKPOINTS)
+    .replaceAll(/\bN\b/g, String(offered[0]!.number))
 }
 
 /**

@@ -31,7 +31,7 @@ export function workshopFiles(root: string): EditionFiles {
   for (const folder of FOLDERS) copyFolder(folder)
   for (const name of labNames(root)) {
     for (const part of PARTS_OF_LABS) copy(`labs/${name}/${part}`)
-    for (const part of ['given', 'tests']) copyFolder(`labs/${name}/${part}`, true)
+    for (const part of ['given', 'lessons', 'tests']) copyFolder(`labs/${name}/${part}`, true)
     for (const [path, text] of generateStubTree(root, name).files) {
       files.set(`labs/${name}/${STUBS}/${path}`, text)
       files.set(`labs/${name}/src/${path}`, text)

@@ -3,9 +3,10 @@
  * merged with the new edition as `npm run update` does it in a clone.
  */
 import { createHash } from 'node:crypto'
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync } from 'node:fs'
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, statSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import type { Exports } from '#course/carry/homes.ts'
+import { RECORD_FILE } from '#course/lessons/record.ts'
 import { backupFolder, labNames, listFiles, STUBS, writeFiles } from '#course/stubs/stub-tree.ts'
 import { mergeVersions } from '../update/merge-versions.ts'
 import type { Tree } from '../update/repository.ts'
@@ -14,6 +15,7 @@ const REPLACED = ['checker', 'kit', 'labs', 'solutions']
 /** Hashes of the files as they were handed out: where one differs, somebody has changed it. */
 const HANDED_OUT = '.handed-out.json'
 
+type Hashes = Readonly<Record<string, string>>
 type Files = ReadonlyMap<string, string | Buffer>
 
 export interface Written {
@@ -44,8 +46,9 @@ export function writeEdition(
   const treeOf = (files: Files): Tree => new Map([...files].map(([path, text]) => [path, { mode: '', id: keep(text) }]))
   const target = treeOf(new Map([...edition].filter(([path]) => path !== HANDED_OUT)))
   const isOld = hasEdition(folder)
-  const { base, mine } = isOld ? readWork(folder, treeOf) : { base: new Map(), mine: new Map() }
   const notes: string[] = []
+  const hashes = isOld ? readHashes(folder, notes) : undefined
+  const { base, mine } = isOld ? readWork(folder, hashes, treeOf) : { base: new Map(), mine: new Map() }
   for (const lab of isOld ? labNames(folder) : []) {
     const own = [...mine.keys()].filter((path) => path.startsWith(`labs/${lab}/src/`))
     if ([...target.keys()].some((path) => path.startsWith(`labs/${lab}/src/`))) continue
@@ -65,24 +68,44 @@ export function writeEdition(
   )
   const previous = isOld ? setAside(folder, [...target.keys()], backups) : undefined
   const files = [...merged.tree].map(([path, { id }]) => [path, texts.get(id)!] as const)
-  const hashes = Object.fromEntries([...target].map(([path, { id }]) => [path, id]))
-  writeFiles(folder, [...files, [HANDED_OUT, JSON.stringify(hashes)]])
+  const newHashes = Object.fromEntries([...target].map(([path, { id }]) => [path, id]))
+  writeFiles(folder, [...files, [HANDED_OUT, JSON.stringify(newHashes)]])
   const carried = new Set(merged.carried.map((path) => path.split('/')[1]!))
   return { previous, carried: [...carried], notes: [...notes, ...merged.notes] }
 }
 
-/** The files as they were handed out, and as they are now. One that was deleted comes back. */
-function readWork(folder: string, treeOf: (files: Files) => Tree) {
+/** Returns undefined if the file is missing or damaged. A damaged one is set aside, with a note. */
+function readHashes(folder: string, notes: string[]): Hashes | undefined {
   const file = join(folder, HANDED_OUT)
-  const hashes = existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as Record<string, string>) : {}
+  if (!existsSync(file)) return undefined
+  try {
+    const hashes: unknown = JSON.parse(readFileSync(file, 'utf8'))
+    const isFile = (path: string) => statSync(join(folder, path), { throwIfNoEntry: false })?.isFile() ?? true
+    const isEntry = ([path, hash]: [string, unknown]) => typeof hash === 'string' && isFile(path)
+    const isObject = typeof hashes === 'object' && hashes !== null && !Array.isArray(hashes)
+    if (isObject && Object.entries(hashes).every(isEntry)) return hashes as Hashes
+  } catch {
+    // It is set aside below.
+  }
+  renameSync(file, `${file}.damaged`)
+  notes.push(
+    `${HANDED_OUT} was damaged, and is now ${HANDED_OUT}.damaged. Your work in labs/*/src and your record of lessons ` +
+      'are kept. If you have changed or added other files, take them from the previous version.',
+  )
+  return undefined
+}
+
+/** The files as they were handed out, and as they are now. One that was deleted comes back. */
+function readWork(folder: string, hashes: Hashes | undefined, treeOf: (files: Files) => Tree) {
   const present = REPLACED.flatMap((each) => listFiles(join(folder, each), true).map((path) => `${each}/${path}`))
-  const paths = [...Object.keys(hashes), ...present].filter((path) => existsSync(join(folder, path)))
+  const paths = [...Object.keys(hashes ?? {}), ...present].filter((path) => existsSync(join(folder, path)))
   const now = treeOf(new Map(paths.map((path) => [path, readFileSync(join(folder, path))])))
-  const base = new Map(Object.entries(hashes).map(([path, id]) => [path, { mode: '', id }]))
+  const base = new Map(Object.entries(hashes ?? {}).map(([path, id]) => [path, { mode: '', id }]))
   for (const [path, entry] of now) {
     if (path.includes(`/${STUBS}/`)) base.set(path.replace(`/${STUBS}/`, '/src/'), entry)
-    // The first editions have no hashes: there, only changes of the labs' sources are known.
-    if (!existsSync(file) && !/^labs\/[^/]+\/src\//.test(path)) base.set(path, entry)
+    // Without hashes, as in the first editions, only the labs' sources and the record are known to be somebody's work.
+    const isWork = /^labs\/[^/]+\/src\//.test(path) || path === RECORD_FILE
+    if (!hashes && !isWork) base.set(path, entry)
   }
   return { base, mine: new Map([...base, ...now]) }
 }

@@ -1,0 +1,34 @@
+/**
+ * The lessons of an edition. Checkpoints are solutions, so an edition has only the start file of each chapter, unless
+ * the teacher asks for them.
+ */
+import { readFileSync } from 'node:fs'
+import { join, posix } from 'node:path'
+import { diffFiles, diffText, lastDiffFile, readCheckpoints } from '#course/lessons/checkpoints.ts'
+import type { Chapter } from '#course/lessons/lesson.ts'
+import { folderOf } from '#course/lessons/read-chapters.ts'
+import { listFiles } from '#course/stubs/stub-tree.ts'
+
+/** A Markdown link to a file: its text, and its path without the anchor. */
+const LINK = /\[([^[\]]*)\]\(((?!\w+:)[^)#\s]+)[^)\s]*\)/g
+
+/** Returns the texts by path from the root. */
+export function chapterFiles(root: string, chapter: Chapter, withCheckpoints: boolean): Map<string, string> {
+  const folder = folderOf(chapter)
+  const [start] = diffFiles(root, chapter)
+  const paths = listFiles(join(root, folder))
+    .map((name) => `${folder}/${name}`)
+    .filter((path) => withCheckpoints || path === start || !path.endsWith('.diff'))
+  const files = new Map(paths.map((path) => [path, readFileSync(join(root, path), 'utf8')]))
+  if (!withCheckpoints) return files
+  // The last checkpoint is the solution, which is packed in an edition.
+  const checkpoints = readCheckpoints(root, chapter)
+  return files.set(lastDiffFile(root, chapter), diffText(chapter, checkpoints.at(-2)!, checkpoints.at(-1)!))
+}
+
+/** A link to a file that the edition does not have, such as the guide of another lab, becomes plain text. */
+export function withoutBrokenLinks(path: string, page: string, exists: (path: string) => boolean): string {
+  return page.replace(LINK, (link, text: string, target: string) =>
+    exists(posix.join(posix.dirname(path), target)) ? link : text,
+  )
+}
