@@ -26,6 +26,7 @@ const slow = [
   'kit/cluster/{engine-restart,examples,dual-stack,public-apps,stop}.docker.test.ts',
   'kit/cluster/small/*.docker.test.ts',
   'checker/incidents/replay.test.ts',
+  'checker/lessons/in-sandbox.test.ts',
   'kit/pages/incidents/page.wire.test.ts',
   'kit/workshop/cli/incident.wire.test.ts',
   'kit/incidents/causes.test.ts',

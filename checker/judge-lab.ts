@@ -8,12 +8,14 @@
 
 import { writeSync } from 'node:fs'
 import { join } from 'node:path'
+import type { Chapter } from '#course/lessons/lesson.ts'
+import { readChapters } from '#course/lessons/read-chapters.ts'
 import { readCatalog, type Step } from '#course/runner/catalog.ts'
 import { wasNotRun } from '#course/runner/collect-outcomes.ts'
 import { reportFailure } from '#course/runner/failure-report.ts'
 import { judgeStep, ranOutOfTime, type StepRun, type TestFailure, timeLimitOf } from '#course/runner/outcome.ts'
 import { readLabParts } from '#course/runner/parts.ts'
-import { createLabRunner } from '#course/runner/run-labs.ts'
+import { createLabRunner, type LabRunner } from '#course/runner/run-labs.ts'
 import { partsOfStep } from '#course/runner/written-parts.ts'
 import { createPaint } from '#course/terminal/paint.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
@@ -24,9 +26,17 @@ import { completeLab } from './complete-lab.ts'
 import { findMinified } from './copies/minified.ts'
 import { hiddenTestsOf, withHiddenTests } from './hidden-tests.ts'
 import { isolationNamed } from './isolate.ts'
-import type { JudgedStep } from './judge.ts'
+import type { GradeStatus, JudgedStep } from './judge.ts'
+import {
+  highestLesson,
+  type LessonProgress,
+  type SceneResults,
+  sceneResults,
+  writeSceneTests,
+} from './lessons/highest-lesson.ts'
 import { findReaches } from './reaches.ts'
 import { NoSandbox } from './sandbox/sandbox.ts'
+import type { Ending } from './sandbox/watched-sandbox.ts'
 
 const REPORT = 3
 const REPORT_WIDTH = 80
@@ -64,10 +74,15 @@ const answerWithinMs = Number(answerWithin)
 const parts = readLabParts(repositoryRoot, lab)
 const isFinished = (step: Step) => partsOfStep(parts, lab, step).every(({ written }) => written)
 let apart: Apart | undefined
+/** What is known about each whole component that has been judged. */
+const wholeSteps = new Map<Step, { readonly status: GradeStatus; readonly scenes: SceneResults }>()
 await judgeRound(begun.filter((step) => !step.whole && isFinished(step)))
 // Their unfinished files are no help to others.
 await judgeRound(begun.filter((step) => !step.whole && !isFinished(step)))
 for (const step of begun) if (step.whole) await judgeRound([step])
+tellTime()
+// Lessons come last, so that they take no time from a step with points. A failure here costs only the lessons.
+await judgeLessons().catch(console.error)
 tellTime()
 // Whoever started this process group ends what a submission may have left running in it.
 process.exit(0)
@@ -84,14 +99,20 @@ function tellNoSandbox(error: Error): never {
  */
 async function judgeRound(round: readonly Step[]): Promise<void> {
   if (round.length === 0) return
+  await withSandboxes(round, async () => {
+    for (const step of await judgeTogether(round)) await judgeTogether([step])
+  }).catch(tellNoSandbox)
+}
+
+async function withSandboxes(round: readonly Step[], judge: () => Promise<unknown>): Promise<void> {
   const putBack = completeLab(repositoryRoot, lab, parts, round)
   if (isJudgedApart()) {
     process.env.JUDGED_APART = '1'
     const isolated = isolationNamed(isolation)
     const only = round.find(({ whole }) => whole)?.files
-    apart = await setApart(repositoryRoot, lab.name, isolated, answerWithinMs, only).catch(tellNoSandbox)
+    apart = await setApart(repositoryRoot, lab.name, isolated, answerWithinMs, only)
   }
-  for (const step of await judgeTogether(round)) await judgeTogether([step])
+  await judge()
   await apart?.close()
   putBack()
 }
@@ -101,15 +122,11 @@ async function judgeRound(round: readonly Step[]): Promise<void> {
  * came that no test waited for.
  */
 async function judgeTogether(together: readonly Step[]): Promise<Step[]> {
-  const runner = await createLabRunner([{ lab, steps: together }], {
-    stuckAfterMs: answerWithinMs,
-    maxWorkers: TEST_FILES_AT_ONCE,
-    ...apart?.runnerOptions,
-  })
+  const runner = await createRunner(together)
   const again: Step[] = []
   const take = (run: StepRun) => {
     if (together.length > 1 && wasNotRun(run.problem)) again.push(run.step)
-    else tell(describe(run))
+    else tellStep(run)
   }
   await runner.run({
     stepEnded(run) {
@@ -123,6 +140,57 @@ async function judgeTogether(together: readonly Step[]): Promise<Step[]> {
   })
   await runner.close()
   return again
+}
+
+function createRunner(together: readonly Step[]): Promise<LabRunner> {
+  return createLabRunner([{ lab, steps: together }], {
+    stuckAfterMs: answerWithinMs,
+    maxWorkers: TEST_FILES_AT_ONCE,
+    ...apart?.runnerOptions,
+  })
+}
+
+function tellStep(run: StepRun): void {
+  const judged = describe(run)
+  tell(judged)
+  if (!run.step.whole || 'noSandbox' in judged) return
+  // After its sandbox has ended, a scene fails whatever the code would do.
+  const tests = endingOf(run.step) ? run.tests.filter(({ state }) => state === 'passed') : run.tests
+  wholeSteps.set(run.step, { status: judged.status, scenes: sceneResults(tests) })
+}
+
+/** Tells the highest lesson of each chapter whose file is begun. */
+async function judgeLessons(): Promise<void> {
+  const lessons: Record<string, LessonProgress> = {}
+  for (const [step, { status, scenes }] of wholeSteps) {
+    const chapter = readChapters(repositoryRoot).find((each) => each.step === step.id)
+    if (!chapter || status === 'not begun') continue
+    const count = chapter.lessons.length
+    const play = (titles: readonly string[]) => playScenes(step, chapter, titles)
+    lessons[step.id] = { highest: status === 'passed' ? count : await highestLesson(chapter, scenes, play), count }
+    tell({ lessons })
+  }
+}
+
+async function playScenes(step: Step, chapter: Chapter, titles: readonly string[]): Promise<SceneResults> {
+  const scenes = { ...step, tests: [writeSceneTests(repositoryRoot, chapter, titles)] }
+  let results: SceneResults = new Map()
+  await withSandboxes([step], async () => {
+    const runner = await createRunner([scenes])
+    await runner.run({
+      stepEnded({ tests }) {
+        results = sceneResults(tests)
+      },
+    })
+    await runner.close()
+    const ending = endingOf(scenes)
+    if (ending?.status === 'error') throw new NoSandbox(ending.detail)
+  })
+  return results
+}
+
+function endingOf({ tests }: Step): Ending | undefined {
+  return apart?.endOf(tests.map((test) => join(lab.name, test)))
 }
 
 /**
@@ -150,7 +218,7 @@ function notBegun(step: string): JudgedStep {
 function describe(run: StepRun): JudgedStep | { readonly noSandbox: string } {
   const outcome = judgeStep(run, (each) => partsOfStep(parts, lab, each))
   const { step, tests, shown, problem } = outcome
-  const ending = apart?.endOf(step.tests.map((test) => join(run.lab.name, test)))
+  const ending = endingOf(step)
   // Code that has answered every call, and ends after that, has done what was asked.
   const end = outcome.status === 'passed' && !ending?.unanswered ? undefined : ending
   if (end?.status === 'error') return { noSandbox: end.detail }

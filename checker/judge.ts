@@ -9,6 +9,7 @@ import { isJudgedApart } from './apart/labs.ts'
 import type { Bounds, Isolation } from './isolate.ts'
 import { type Execution, runJudge } from './judge-process.ts'
 import { JUDGE } from './judge-program.ts'
+import type { LessonProgress } from './lessons/highest-lesson.ts'
 import { ownerOf } from './sandbox/sandbox.ts'
 
 export interface JudgedStep {
@@ -31,6 +32,8 @@ export interface StepGrade extends JudgedStep {
   readonly maxPoints: number
   /** Why the judge leaves the points to the instructor. */
   readonly doubt?: string
+  /** Only the step of a chapter has it, if its file is begun. It gives no points. */
+  readonly lessons?: LessonProgress
 }
 
 export interface LabGrade {
@@ -93,7 +96,8 @@ export function gradeLab(lab: Lab, report?: Report, execution?: Execution): LabG
     if (!judged) return { ...nothing, ...explainSilence(execution) }
     const points = judged.status === 'passed' && judged.passed > 0 ? step.points : 0
     const texts = { detail: judged.detail.slice(0, MAX_DETAIL), report: judged.report.slice(0, MAX_REPORT) }
-    return { ...judged, ...texts, ...shape, points }
+    const lessons = report.lessons?.[step.id]
+    return { ...judged, ...texts, ...shape, points, ...(lessons && { lessons }) }
   })
   const { reaches = [], processorMs = 0 } = report ?? {}
   return {
@@ -120,6 +124,8 @@ export interface Report {
   readonly steps: readonly JudgedStep[]
   readonly processorMs?: number
   readonly reaches?: readonly string[]
+  /** By the id of a chapter's step. */
+  readonly lessons?: Readonly<Record<string, LessonProgress>>
   /** Why no sandbox could be started. */
   readonly noSandbox?: string
 }

@@ -2,6 +2,8 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { readCheckpoints } from '#course/lessons/checkpoints.ts'
+import { readChapters } from '#course/lessons/read-chapters.ts'
 import { readCatalog } from '#course/runner/catalog.ts'
 import { generateStubTree } from '#course/stubs/stub-tree.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
@@ -25,7 +27,7 @@ const pairs = (...authors: Author[]) => findCopies(root, [lab], authors).map(({ 
 
 describe('code that is alike', () => {
   it('is found under other names and in another format', () => {
-    const copies = findCopies(root, [lab], [author('ann', new Map(renamed))])
+    const copies = findCopies(root, [lab], [author('ann', new Map(renamed))]).filter((pair) => !pair.isCheckpoint)
     expect(copies.map(({ names }) => names)).toEqual([['ann', SOLUTION]])
     const [first] = copies
     expect(first?.share).toBeGreaterThan(0.9)
@@ -60,6 +62,30 @@ describe('code that is alike', () => {
 
   it('is not what was given', () => {
     expect(pairs(author('ann', stubs), author('bob', stubs))).toEqual([])
+  })
+})
+
+describe('the file of a chapter', () => {
+  const checkpoints = readCheckpoints(root, readChapters(root).find(({ id }) => id === 'scheduler')!)
+  const withFile = (name: string, text: string) => author(name, new Map([['small-scheduler.ts', text]]))
+
+  it('is marked if it is like a checkpoint, and pairs no students who took the same one', () => {
+    const renamed = checkpoints[10]!.replaceAll(/\bnode\b/g, 'machine')
+    const authors = [withFile('ann', checkpoints[10]!), withFile('bob', renamed), withFile('cid', checkpoints.at(-1)!)]
+    expect(findCopies(root, [lab], authors).map(({ names, isCheckpoint }) => [...names, isCheckpoint])).toEqual([
+      ['ann', 'checkpoint 10 of "scheduler"', true],
+      ['bob', 'checkpoint 10 of "scheduler"', true],
+      ['cid', 'the last checkpoint of "scheduler", which is its solution', true],
+    ])
+  })
+
+  it('is like nothing while it is the start file', () => {
+    expect(pairs(withFile('ann', checkpoints[0]!), withFile('bob', checkpoints[0]!))).toEqual([])
+  })
+
+  it('still pairs students who share code of their own', () => {
+    const text = `${checkpoints[10]}\n${OWN}`
+    expect(pairs(withFile('ann', text), withFile('bob', text))).toContain('ann and bob')
   })
 })
 

@@ -1,11 +1,16 @@
 /**
- * Finds submissions with the same structure as another one, or as the solution. The pairs are for the instructor to
- * compare, and no proof: short steps have few good answers, and the last hint is nearly the code.
+ * Finds submissions with the same structure as another one, as the solution, or as a checkpoint. The pairs are for the
+ * instructor to compare, and no proof: short steps have few good answers, and the last hint is nearly the code.
+ *
+ * Lessons hand out their checkpoints. So what students share with a checkpoint does not count as shared between them.
  */
 import { existsSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { readReleasedStubs } from '#course/carry/released-stubs.ts'
 import { RECORDED_STUBS } from '#course/carry/releases.ts'
+import { readCheckpoints } from '#course/lessons/checkpoints.ts'
+import type { Chapter } from '#course/lessons/lesson.ts'
+import { readChapters } from '#course/lessons/read-chapters.ts'
 import type { Lab } from '#course/runner/catalog.ts'
 import { generateStubTree, listFiles } from '#course/stubs/stub-tree.ts'
 import { type Delivery, groupByWork } from '../delivery/deliveries.ts'
@@ -22,6 +27,8 @@ export interface Author {
 export interface CopiedPair {
   readonly lab: Lab
   readonly names: readonly [string, string]
+  /** The second name is that of a checkpoint. */
+  readonly isCheckpoint?: true
   /** Of the smaller of the two, from 0 to 1. */
   readonly share: number
   /** The functions that are most alike, beside each other. */
@@ -74,7 +81,48 @@ interface Work {
 }
 
 function findInLab(root: string, lab: Lab, authors: readonly Author[]): CopiedPair[] {
-  const given = new Set(readGiven(root, lab).flatMap((text) => shapesOf(text).flatMap((shape) => [...shape.runs])))
+  const chapters = readChapters(root)
+    .filter((chapter) => chapter.lab === lab.name)
+    .map((chapter) => ({ ...chapter, checkpoints: readCheckpoints(root, chapter) }))
+  const given = runsIn([...readGiven(root, lab), ...chapters.map(({ checkpoints }) => checkpoints[0]!)])
+  const handedOut = new Set([...given, ...runsIn(chapters.flatMap(({ checkpoints }) => checkpoints))])
+  return [
+    ...compareAuthors(root, lab, authors, handedOut),
+    ...chapters.flatMap((chapter) => compareWithCheckpoints(lab, chapter, authors, given)),
+  ]
+}
+
+/** Pairs each author with the checkpoint that is closest to their file, if the two are alike. */
+function compareWithCheckpoints(
+  lab: Lab,
+  { id, file, checkpoints: texts }: Chapter & { readonly checkpoints: readonly string[] },
+  authors: readonly Author[],
+  given: ReadonlySet<string>,
+): CopiedPair[] {
+  const checkpoints = texts.map((text, number) => {
+    const name =
+      number === texts.length - 1
+        ? `the last checkpoint of "${id}", which is its solution`
+        : `checkpoint ${number} of "${id}"`
+    return readWork(name, [text], given)
+  })
+  // The code may have moved into files that the student has added.
+  const ofOtherSteps = new Set(lab.steps.flatMap((step) => step.files).filter((path) => path !== basename(file)))
+  return authors.flatMap(({ name, labs }) => {
+    const files = [...(labs.get(lab.name) ?? [])].flatMap(([path, text]) => (ofOtherSteps.has(path) ? [] : [text]))
+    const own = readWork(name, files, given)
+    const [closest] = checkpoints
+      .map((checkpoint) => {
+        const shared = checkpoint.runs.size - difference(checkpoint.runs, own.runs).size
+        return { checkpoint, shared, distance: checkpoint.runs.size + own.runs.size - 2 * shared }
+      })
+      .sort((a, b) => a.distance - b.distance)
+    return pairIfAlike(lab, own, closest!.checkpoint, closest!.shared).map((pair) => ({ ...pair, isCheckpoint: true }))
+  })
+}
+
+/** Compares the authors with each other, and with the solution. */
+function compareAuthors(root: string, lab: Lab, authors: readonly Author[], given: ReadonlySet<string>): CopiedPair[] {
   const solutions = join(root, 'solutions', lab.name)
   const solution = listFiles(solutions).map((path) => readFileSync(join(solutions, path), 'utf8'))
   const students = authors.map(({ name, labs }) => readWork(name, [...(labs.get(lab.name)?.values() ?? [])], given))
@@ -101,11 +149,19 @@ function findInLab(root: string, lab: Lab, authors: readonly Author[]): CopiedPa
   }
   return [...shared].flatMap(([key, count]) => {
     const [first, second] = key.split(' ').map((index) => works[Number(index)]!) as [Work, Work]
-    const size = Math.min(first.runs.size, second.runs.size)
-    const share = count / size
-    if (size < MIN_RUNS || share < MIN_SHARE) return []
-    return [{ lab, names: [first.name, second.name] as const, share, functions: pairFunctions(first, second) }]
+    return pairIfAlike(lab, first, second, count)
   })
+}
+
+function pairIfAlike(lab: Lab, first: Work, second: Work, sharedRuns: number): CopiedPair[] {
+  const size = Math.min(first.runs.size, second.runs.size)
+  const share = sharedRuns / size
+  if (size < MIN_RUNS || share < MIN_SHARE) return []
+  return [{ lab, names: [first.name, second.name], share, functions: pairFunctions(first, second) }]
+}
+
+function runsIn(texts: readonly string[]): Set<string> {
+  return new Set(texts.flatMap((text) => shapesOf(text).flatMap((shape) => [...shape.runs])))
 }
 
 function readWork(name: string, texts: readonly string[], given: ReadonlySet<string>): Work {

@@ -6,6 +6,7 @@
  */
 import { basename } from 'node:path'
 import type { Lab } from '#course/runner/catalog.ts'
+import { readSubmittedRecords, type SubmittedRecord } from '../lessons/submitted-record.ts'
 import { copyNumber } from './copy-names.ts'
 import { labNamed } from './find-code.ts'
 import { type FoundSubmission, findSubmissions, type Search } from './find-submissions.ts'
@@ -13,7 +14,9 @@ import { readTime } from './platform-time.ts'
 import { type Course, identify, nameOf, type Student } from './students.ts'
 import { type AmbiguousFile, chooseFiles } from './versions.ts'
 
-export interface Delivery extends Pick<FoundSubmission, 'source' | 'work' | 'problem'> {
+export interface Delivery
+  extends Pick<FoundSubmission, 'source' | 'work' | 'problem'>,
+    Pick<SubmittedRecord, 'lessonRecords'> {
   readonly student: Student
   /** Earlier submissions of the same student, which do not count. */
   readonly replaced: readonly string[]
@@ -89,6 +92,7 @@ function putTogether(uploads: readonly Upload[], labs: readonly Lab[]): Delivery
     replaced: replaced.reverse(),
     ...(problem !== undefined && { problem }),
     ...(ambiguous.length > 0 && { ambiguous }),
+    ...readSubmittedRecords(theirs.flatMap(({ recordFile }) => recordFile ?? [])),
   }
 }
 

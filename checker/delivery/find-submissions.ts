@@ -8,6 +8,7 @@ import { lstatSync, mkdirSync, mkdtempSync, readdirSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import type { Lab } from '#course/runner/catalog.ts'
 import { NO_CODE, RejectedSubmission, readNote, type Work } from '../intake.ts'
+import { findRecordFile } from '../lessons/submitted-record.ts'
 import { Allowance } from './allowance.ts'
 import { ARCHIVE, CODE, JSON_FILE } from './copy-names.ts'
 import { arrange, findCode, findLabsFolder, holdsWork, labNamed, type SubmittedFile } from './find-code.ts'
@@ -30,6 +31,8 @@ export interface FoundSubmission {
   readonly problem?: string
   /** The first line of the `student.txt` in it. */
   readonly ownId?: string | undefined
+  /** Where its record of lessons lies on this machine. */
+  readonly recordFile?: string | undefined
   /** The time of its newest file. Of several submissions of a student, the latest counts. */
   readonly modifiedMs: number
 }
@@ -230,7 +233,8 @@ class Finder {
   #found(path: string, place: Place): FoundSubmission[] {
     if (this.#wantsHandIns) return found(arrangeHandIns(handInsBelow(path)), place, readOwnId(path))
     const within = labNamed(basename(path), this.#labs) ?? place.lab
-    return found(findCode(path, this.#labs, within), place, readOwnId(path))
+    const recordFile = findRecordFile(findLabsFolder(path, this.#labs) ?? path)
+    return found(findCode(path, this.#labs, within), place, readOwnId(path)).map((each) => ({ ...each, recordFile }))
   }
 }
 

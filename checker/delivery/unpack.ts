@@ -8,6 +8,7 @@
 import {
   closeSync,
   createReadStream,
+  lstatSync,
   mkdirSync,
   openSync,
   readSync,
@@ -17,11 +18,13 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { open } from 'node:fs/promises'
-import { dirname, join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
+import { buffer } from 'node:stream/consumers'
 import { createGunzip } from 'node:zlib'
 import { extract } from 'tar-stream'
 import { type Entry, openPromise, validateFileName } from 'yauzl'
 import { RejectedSubmission } from '../intake.ts'
+import { MAX_RECORD_BYTES, RECORD_NAME } from '../lessons/submitted-record.ts'
 import { Allowance } from './allowance.ts'
 import { ARCHIVE, CODE } from './copy-names.ts'
 
@@ -82,6 +85,7 @@ async function unpackZip(archive: string, target: Target): Promise<void> {
     const type = (entry.externalFileAttributes >>> 16) & 0o170000
     if (path.endsWith('/')) target.folder(path)
     else if (type !== 0 && type !== 0o100000) target.deadLink(path)
+    else if (isRecord(path)) await target.record(path, entry.uncompressedSize, () => zip.openReadStreamPromise(entry))
     else if (!target.wants(path)) target.skip(path)
     else if (entry.isEncrypted()) throw new RejectedSubmission('the zip is protected with a password')
     else {
@@ -116,9 +120,10 @@ async function unpackTar(archive: string, kind: ArchiveKind, target: Target): Pr
   unzipped.pipe(tar)
   try {
     for await (const entry of tar) {
-      const { name, type, mtime } = entry.header
+      const { name, type, mtime, size = 0 } = entry.header
       if (type === 'directory') target.folder(name)
       else if (type !== 'file' && type !== 'contiguous-file') target.deadLink(name)
+      else if (isRecord(name)) await target.record(name, size, async () => entry as AsyncIterable<Buffer>)
       else if (target.wants(name)) await target.file(name, entry as AsyncIterable<Buffer>, mtime ?? new Date(0))
       else target.skip(name)
       entry.resume()
@@ -126,6 +131,10 @@ async function unpackTar(archive: string, kind: ArchiveKind, target: Target): Pr
   } finally {
     file.destroy()
   }
+}
+
+function isRecord(path: string): boolean {
+  return basename(path) === RECORD_NAME && !IGNORED.test(path)
 }
 
 class Target {
@@ -178,6 +187,22 @@ class Target {
       await file.close()
     }
     utimesSync(place, modified, modified)
+  }
+
+  /** A record of lessons that is too large or cannot be unpacked becomes an empty file, and costs nothing else. */
+  async record(path: string, bytes: number, read: () => Promise<AsyncIterable<Buffer>>): Promise<void> {
+    const place = this.#place(path)
+    if (lstatSync(place, { throwIfNoEntry: false })) return
+    const content =
+      bytes > MAX_RECORD_BYTES
+        ? ''
+        : await read()
+            .then(buffer)
+            .catch(() => '')
+    const problem = this.allowance.countWritten(content.length)
+    if (problem) throw problem
+    mkdirSync(dirname(place), { recursive: true })
+    writeFileSync(place, content, { flag: 'wx' })
   }
 
   #place(path: string): string {

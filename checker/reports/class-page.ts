@@ -3,6 +3,7 @@ import type { FinalGrade } from '../final-grade.ts'
 import type { SubmissionGrade } from '../grade.ts'
 import type { StepGrade } from '../judge.ts'
 import { fileNameOf } from '../store.ts'
+import { type ClassLessons, lessonsSection } from './lessons-section.ts'
 import { pageOf } from './page.ts'
 import { escapeMarkup } from './plain-text.ts'
 import { sandboxNote } from './sandbox-note.ts'
@@ -13,17 +14,26 @@ export interface ClassRow {
   readonly final: FinalGrade
 }
 
+export interface CopyCounts {
+  /** Groups of submissions with similar code. */
+  readonly groups: number
+  /** Files of chapters that are like a checkpoint. */
+  readonly checkpoints: number
+}
+
 const STUCK_STEPS = 10
 const HOW_TO_ANSWER =
   '<p><small>Answer in your file of decisions, such as <code>students: { "4711": { late_days: 1 } }</code> in overrides.yaml, and run the same command again.</small></p>'
 const LEGEND =
   'One bar for each step, lab by lab: green passed, red did not pass, grey is not finished. Point at a bar to read its step.'
 
-/**
- * @param copies the number of groups with similar code
- * @param remarks sentences about the whole class, such as who got no points
- */
-export function classPage(rows: readonly ClassRow[], copies: number, remarks: readonly string[] = []): string {
+/** @param remarks sentences about the whole class, such as who got no points */
+export function classPage(
+  rows: readonly ClassRow[],
+  copies: CopyCounts,
+  remarks: readonly string[] = [],
+  lessons: ClassLessons = { chapters: [], records: [] },
+): string {
   const questions = rows.flatMap(({ grade, final }) => final.questions.map((each) => [link(grade), escapeMarkup(each)]))
   const look = rows.flatMap((row) => concerns(row).map((concern) => [link(row.grade), escapeMarkup(concern)]))
   const stuck = hardestSteps(rows).map(({ step, wrong, reached }) => [
@@ -42,8 +52,13 @@ export function classPage(rows: readonly ClassRow[], copies: number, remarks: re
     questions.length > 0 ? section('Questions to you', questions, '') + HOW_TO_ANSWER : '',
     section('Who needs a look', look, questions.length + remarks.length > 0 ? '' : 'Nobody.'),
     ...remarks.map((sentence) => `<p>${escapeMarkup(sentence)}</p>`),
-    copies > 0 ? `<p><a href="copies.html">Similar code: ${counted(copies, 'group')}</a></p>` : '',
+    copies.groups > 0 ? copiesLink(`Similar code: ${counted(copies.groups, 'group')}`) : '',
+    copies.checkpoints > 0 ? copiesLink(`Like a checkpoint: ${counted(copies.checkpoints, 'file')}`) : '',
     section('Where many are stuck', stuck, 'Nowhere.'),
+    lessonsSection(
+      lessons,
+      rows.map(({ grade }) => grade),
+    ),
     section('Points', students, 'No submission has been graded.'),
     students.length > 0 ? `<p><small>${LEGEND}</small></p>` : '',
   ]
@@ -86,6 +101,10 @@ function hardestSteps(rows: readonly ClassRow[]): { step: StepGrade; wrong: numb
     .filter(({ wrong }) => wrong > 0)
     .sort((a, b) => b.wrong - a.wrong)
     .slice(0, STUCK_STEPS)
+}
+
+function copiesLink(text: string): string {
+  return `<p><a href="copies.html">${text}</a></p>`
 }
 
 function counted(number: number, what: string): string {

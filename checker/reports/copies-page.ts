@@ -8,7 +8,12 @@ import { escapeMarkup } from './plain-text.ts'
 const MAX_GROUPS = 100
 const MAX_PAIRS = 30
 
-export function copiesPage(groups: readonly CopyGroup[]): string {
+const MAX_CHECKPOINTS = 500
+const ABOUT_CHECKPOINTS = `<p>Lessons offer their checkpoints as help, and code that follows a lesson's text closely is like its checkpoint,
+too. So this is no sign of copying. What students share with a checkpoint does not count as shared between them.</p>`
+
+/** @param checkpoints pairs of a student and a checkpoint */
+export function copiesPage(groups: readonly CopyGroup[], checkpoints: readonly CopiedPair[]): string {
   const about = `<p>Names, comments and formatting are ignored, and given code does not count. Short steps have few good answers, and the last
 hint of a step contains most of its code. So look at the functions before you decide.</p>`
   const shown = groups.slice(0, MAX_GROUPS).map(({ lab, names, pairs }) => {
@@ -17,7 +22,14 @@ hint of a step contains most of its code. So look at the functions before you de
     return `<section>${parts.join('\n')}</section>`
   })
   const end = groups.length === 0 ? '<p>None.</p>' : more(groups.length - MAX_GROUPS, 'groups')
-  return pageOf('Similar code', [about, ...shown, end].join('\n'))
+  return pageOf('Similar code', [about, ...shown, end, checkpointSection(checkpoints)].join('\n'))
+}
+
+function checkpointSection(pairs: readonly CopiedPair[]): string {
+  if (pairs.length === 0) return ''
+  const shown = pairs.slice(0, MAX_CHECKPOINTS).map(pairSection)
+  const parts = ['<h2>Like a checkpoint</h2>', ABOUT_CHECKPOINTS, ...shown, more(pairs.length - shown.length, 'files')]
+  return `<section>${parts.join('\n')}</section>`
 }
 
 function pairSection({ names, share, functions }: CopiedPair): string {

@@ -91,7 +91,13 @@ describe('reports', () => {
       const row = { grade, final: finalGrade(grade) }
       const platforms = [gradescopeOf(row), prairieLearnOf(row)]
       const table = tableOf([grade], createPaint(false))
-      return [studentPage(grade, row.final), classPage([row], 0), junitOf([grade]), table, JSON.stringify(platforms)]
+      return [
+        studentPage(grade, row.final),
+        classPage([row], { groups: 0, checkpoints: 0 }),
+        junitOf([grade]),
+        table,
+        JSON.stringify(platforms),
+      ]
     }
     for (const text of texts('docker')) expect(text).toContain('Sandbox: docker')
     for (const text of texts('process')) expect(text).toContain('Provisional: the code ran without a sandbox')

@@ -5,6 +5,7 @@ import type { SubmissionGrade } from '../grade.ts'
 import { isHidden } from '../hidden-tests.ts'
 import { INCIDENTS_FOLDER, isIncident } from '../incidents/steps.ts'
 import type { LabGrade, StepGrade } from '../judge.ts'
+import { describeProgress } from '../lessons/highest-lesson.ts'
 import { pageOf } from './page.ts'
 import { escapeMarkup, plainLine, plainText } from './plain-text.ts'
 import { sandboxNote } from './sandbox-note.ts'
@@ -74,9 +75,9 @@ function titleOf({ title, star }: StepGrade): string {
   return `${title}${star ? ' ★' : ''}`
 }
 
-export function summaryOf({ status, points, maxPoints, passed, total }: StepGrade): string {
+export function summaryOf({ status, points, maxPoints, passed, total, lessons }: StepGrade): string {
   const tests = status === 'wrong' && total > 0 ? `${passed} of ${total} tests pass` : status
-  return `${tests}, ${points} of ${maxPoints} points`
+  return `${tests}, ${points} of ${maxPoints} points${lessons ? `; ${describeProgress(lessons)}` : ''}`
 }
 
 /** The report of an incident has the commands, which are of interest whatever the result. */

@@ -18,6 +18,7 @@ import { type ClassRow, classPage } from './class-page.ts'
 import { copiesPage } from './copies-page.ts'
 import { jsonOf, junitOf } from './formats.ts'
 import { type FilledGradebook, fillGradebook, gradesTable, hasGrade } from './gradebook.ts'
+import type { ClassLessons } from './lessons-section.ts'
 import { plainJson, plainLine } from './plain-text.ts'
 import { studentPage, studentText } from './student-page.ts'
 
@@ -28,6 +29,7 @@ export interface ReportOptions {
   /** Its column for these points. */
   readonly column?: string | undefined
   readonly copies?: readonly CopiedPair[] | undefined
+  readonly lessons?: ClassLessons | undefined
   readonly roster?: Roster | undefined
   /** Students who have handed in, but whose work was left out of the run. */
   readonly unjudged?: readonly Student[]
@@ -42,7 +44,7 @@ export function writeReports(
   isolation: Isolation,
   options: ReportOptions = {},
 ): string[] {
-  const { decisions, gradebook, column, copies = [], roster, remarks = [] } = options
+  const { decisions, gradebook, column, copies = [], lessons, roster, remarks = [] } = options
   const byName = grades.toSorted((a, b) => a.name.localeCompare(b.name))
   const rows: ClassRow[] = byName.map((grade) => ({ grade, final: finalGrade(grade, decisions) }))
   const write = (name: string, text: string) => writeWhole(join(folder, name), text)
@@ -61,9 +63,11 @@ export function writeReports(
 
   const filled = gradebook ? fillGradebook(gradebook, rows, column, roster) : undefined
   const sentences = [...aboutPeople(rows, [...kept.values()], options), ...(filled ? aboutGradebook(filled) : [])]
-  const groups = groupCopies(copies)
-  write('class.html', classPage(rows, groups.length, [...sentences, ...remarks]))
-  write('copies.html', copiesPage(groups))
+  const groups = groupCopies(copies.filter(({ isCheckpoint }) => !isCheckpoint))
+  const checkpoints = copies.filter(({ isCheckpoint }) => isCheckpoint)
+  const counts = { groups: groups.length, checkpoints: checkpoints.length }
+  write('class.html', classPage(rows, counts, [...sentences, ...remarks], lessons))
+  write('copies.html', copiesPage(groups, checkpoints))
   write('grades.csv', gradesTable(rows))
   if (filled) write('gradebook.csv', filled.text)
   write('junit.xml', junitOf(all))

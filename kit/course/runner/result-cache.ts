@@ -53,7 +53,7 @@ function dependsOnMachine({ state, failure }: TestOutcome): boolean {
 
 /** Of everything that a grade depends on besides the learner's files. */
 export function hashKit(root: string): string {
-  const labs = labNames(root).flatMap((name) => [`labs/${name}/given`, `labs/${name}/tests`])
+  const labs = labNames(root).flatMap((name) => ['given', 'lessons', 'tests'].map((part) => `labs/${name}/${part}`))
   return hashTrees(root, ['kit', 'solutions', ...labs], ['package-lock.json', 'package.json'])
 }
 

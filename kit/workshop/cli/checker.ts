@@ -12,6 +12,7 @@
  *
  * `--only ID`, `--lab 3`, `--step 3.2`, `--step 3.1-3.3`: grade only these, and keep all other results. Each may be given more than once.
  * Reports and the gradebook have only the steps that you name. Small components count only if you name their steps, or `--lab small`.
+ * For these, the reports also tell the highest lesson that the code passes. Lessons give no points.
  *
  * `--star-bonus`: optional steps (★) count on top of the maximum. Without it, they count like all others.
  *
@@ -51,6 +52,7 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
+import { readChapters } from '#course/lessons/read-chapters.ts'
 import { courseSteps, type Lab, readCatalog } from '#course/runner/catalog.ts'
 import { hashKit } from '#course/runner/result-cache.ts'
 import { stepFilter } from '#course/runner/selection.ts'
@@ -239,7 +241,9 @@ export async function main(
       const others = all.filter((delivery) => !chosen.includes(delivery))
       const reported = [...grades, ...(await recallAll(others, run)).map((grade) => limitTo(grade, labs))]
       const unjudged = others.map(({ student }) => student).filter(({ id }) => !reported.some((each) => each.id === id))
-      const reports = { decisions, gradebook, column: values.column, copies, roster, unjudged, remarks }
+      const records = groupByWork(all).flatMap(([{ lessonRecords }]) => (lessonRecords ? [lessonRecords] : []))
+      const lessons = { chapters: readChapters(root), records }
+      const reports = { decisions, gradebook, column: values.column, copies, lessons, roster, unjudged, remarks }
       sentences.push(...writeReports(resolve(values.out), reported, isolation, reports))
       if (incidents) sentences.push(incidents.write(resolve(values.out), rowsOf(reported), roster))
       const graded = incidents ? incidents.lab.steps.map(({ id }) => id) : asked

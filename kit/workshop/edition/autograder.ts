@@ -15,7 +15,7 @@ const EXECUTABLE = 0o100755
 
 /** @param graded as the checker's `--lab` takes it */
 export function autograderFor(root: string, graded: readonly string[]): Buffer {
-  const parts = labNames(root).flatMap((name) => [`labs/${name}/given`, `labs/${name}/tests`])
+  const parts = labNames(root).flatMap((name) => ['given', 'lessons', 'tests'].map((part) => `labs/${name}/${part}`))
   const kit = [...FOLDERS, ...parts].flatMap((folder) =>
     listFiles(join(root, folder), folder.endsWith('/tests')).map((path) => `${folder}/${path}`),
   )
