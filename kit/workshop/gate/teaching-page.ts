@@ -1,12 +1,13 @@
 /**
- * Fills in the tables for teachers: the hours of each week in `docs/teaching.md`, and in `docs/likely-mistakes.md` the hours of each step, and
- * its likely mistakes with the hint that helps.
+ * Fills in the tables for teachers: in `docs/teaching.md` the minutes of each chapter and the hours of each week, and in
+ * `docs/likely-mistakes.md` the hours of each step, and its likely mistakes with the hint that helps.
  *
  * Hours are estimated from the length of the guide, the code to write, and the rules that the tests check. `docs/teaching.md` says how.
  * The mistakes are the mutants with a hint.
  */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { readChapters } from '#course/lessons/read-chapters.ts'
 import { readMutants } from '#course/mutants.ts'
 import { type Lab, readCatalog, type Step } from '#course/runner/catalog.ts'
 import { readSolution } from '#course/stubs/solution-text.ts'
@@ -19,6 +20,8 @@ const RULES_PER_HOUR = 12
 const STEPS = /(<!-- steps -->\n)[\s\S]*?(<!-- \/steps -->)/
 /** `| 3 | 1.4–1.6, 1.8 | 12 |` */
 const WEEK = /^(\| [\d–]+ \| ((?:\d\.\d+[–, ]*)+) \| )\d+ \|/gm
+/** The end of a row of a workshop: the command that opens a chapter, and its minutes. */
+const CHAPTER = /(`npm run lesson ([a-z-]+)` \| )\d+ \|/g
 
 /** Returns the pages that have changed. */
 export function writeTeachingPages(root: string): string[] {
@@ -41,6 +44,9 @@ export function fillTeachingPage(page: string, root: string): string {
     [...text.matchAll(/([\d.]+)(?:–([\d.]+))?/g)]
       .flatMap(([, first, last = first]) => order.slice(order.indexOf(first!), order.indexOf(last!) + 1))
       .reduce((total, step) => total + hours.get(step)!, 0)
+  const chapters = readChapters(root)
+  const minutesOf = (id: string) =>
+    chapters.find((chapter) => chapter.id === id)!.lessons.reduce((total, { minutes }) => total + minutes, 0)
   const { mutants } = readMutants(root, labs)
   const sections = labs.map((lab) => {
     const rows = lab.steps.flatMap((step) => {
@@ -61,6 +67,7 @@ export function fillTeachingPage(page: string, root: string): string {
   })
   return page
     .replace(STEPS, (_, begin: string, end: string) => `${begin}\n${sections.join('\n')}\n${end}`)
+    .replace(CHAPTER, (_, before: string, id: string) => `${before}${minutesOf(id)} |`)
     .replace(WEEK, (_, before: string, steps: string) => `${before}${Math.round(sum(steps))} |`)
 }
 
@@ -78,7 +85,7 @@ function hoursOf(root: string, lab: Lab): Map<string, number> {
     return (
       count(guide, /\S+/g) / WORDS_PER_HOUR +
       count(code, /^\s*[^\s/*]/gm) / LINES_PER_HOUR +
-      count(tests, /\blesson\(/g) / RULES_PER_HOUR
+      count(tests, /\blabTest\(/g) / RULES_PER_HOUR
     )
   }
   return new Map(lab.steps.map((step) => [step.id, estimate(step)]))
