@@ -21,11 +21,12 @@ export type SceneResults = ReadonlyMap<string, boolean>
 
 /** From the lab's folder in a pristine tree. */
 const TEST_FILE = 'tests/lesson-scenes.test.ts'
-/** `testScenes` puts this before the title of a scene. */
+/** The title of a scene's test is this prefix, the title of the scene, and its source in brackets. */
 const STAGE = /^Stage \d+ of \d+, [^:]*: /
 
 export function sceneResults(tests: readonly TestOutcome[]): SceneResults {
-  return new Map(tests.map(({ title, state }) => [title.replace(STAGE, ''), state === 'passed']))
+  const sceneOf = ({ title, texts }: TestOutcome) => title.replace(STAGE, '').replace(` (${texts?.source})`, '')
+  return new Map(tests.map((test) => [sceneOf(test), test.state === 'passed']))
 }
 
 /**
