@@ -74,7 +74,7 @@ const answerWithinMs = Number(answerWithin)
 const parts = readLabParts(repositoryRoot, lab)
 const isFinished = (step: Step) => partsOfStep(parts, lab, step).every(({ written }) => written)
 let apart: Apart | undefined
-/** What is known about each whole component that has been judged. */
+/** What is known about each small component that has been judged. */
 const wholeSteps = new Map<Step, { readonly status: GradeStatus; readonly scenes: SceneResults }>()
 await judgeRound(begun.filter((step) => !step.whole && isFinished(step)))
 // Their unfinished files are no help to others.
