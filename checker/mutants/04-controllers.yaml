@@ -1678,3 +1678,54 @@
   file: operator.ts
   find: "if (hasFields(child, fields)) return child"
   replace: "if (hasFields(child, resource === resources.deployments ? { spec: { replicas: website.spec.replicas } } : fields)) return child"
+- step: "4.20"
+  name: counts-pods-that-are-not-ready
+  hint: 2
+  mistake: New pods replace old ones before they are ready.
+  file: small-deployments.ts
+  find: "wanted - readyOf(current))"
+  replace: "wanted - (current.status?.replicas ?? 0))"
+- step: "4.20"
+  name: rolls-by-its-cache
+  hint: 2
+  mistake: Ready pods are counted in a cache that lags, so a rollback leaves a gap.
+  file: small-deployments.ts
+  find: "return list.items.filter("
+  replace: "return replicaSets().filter("
+- step: "4.20"
+  name: each-old-set-keeps-all
+  hint: 2
+  mistake: Each old ReplicaSet keeps all that the current one lacks, so two of them leave no room.
+  file: small-deployments.ts
+  find: "missing - kept)"
+  replace: "missing)"
+- step: "4.20"
+  name: keeps-broken-pods
+  mistake: An old ReplicaSet keeps pods that are not ready.
+  file: small-deployments.ts
+  find: "Math.min(readyOf(set), missing"
+  replace: "Math.min(set.spec?.replicas ?? 0, missing"
+- step: "4.20"
+  name: two-extra-pods
+  mistake: An update uses two extra pods.
+  file: small-deployments.ts
+  find: "const MAX_SURGE = 1"
+  replace: "const MAX_SURGE = 2"
+- step: "4.20"
+  name: deployment-by-name
+  mistake: A new Deployment with an old name is taken for the owner of the old ReplicaSets.
+  file: small-deployments.ts
+  find: "if (stored?.metadata.uid === owner.uid) return"
+  replace: "if (stored) return"
+- step: "4.20"
+  name: all-pods-are-updated
+  mistake: The status counts the pods of old templates as updated.
+  file: small-deployments.ts
+  find: "updatedReplicas: current.status?.replicas ?? 0"
+  replace: "updatedReplicas: ready"
+- step: "4.20"
+  name: status-at-rest
+  mistake: The status is written in every pass.
+  file: small-deployments.ts
+  find: "if (hasFields(deployment.status, status)) return"
+  replace: "if (hasFields(deployment.status, { status })) return"

@@ -370,3 +370,24 @@ steps:
         of your fields differs → patch. Finalizers: patch the whole list together with metadata.resourceVersion, and go on with the
         Website that the patch returns. Record: find; create one if none has the Service's clusterIP; delete all others. Status:
         compare, then update(WEBSITES, { ...website, status }, 'status').
+  - id: "4.20"
+    title: A whole Deployment controller
+    points: 15
+    star: true
+    whole: true
+    encore: true
+    files: [small-deployments.ts]
+    tests: [tests/step-20-small-deployments.test.ts]
+    hints:
+      - >-
+        Do not think of an update as a sequence of steps. Look at the ReplicaSets of one Deployment as they are now. How
+        many pods should each of them want at this moment?
+      - >-
+        The old ReplicaSets keep only as many ready pods as the current one still lacks. The current one gets the room
+        that they leave. Scale the old ones first, and count in a fresh list: a cache may still show pods that you have
+        given up.
+      - >-
+        List the ReplicaSets, and keep those with the Deployment's uid. If none `isCurrent`, create `replicaSetFor` and
+        return. missing = max(0, wanted − readyOf(current)). Each old one: keep = min(readyOf(set), missing − kept).
+        The current one: min(wanted, wanted + 1 − kept). Then update the status, unless `hasFields`. Garbage: if no cached
+        Deployment has the owner's uid, `get` it, and delete the ReplicaSet unless it has that uid.

@@ -1,6 +1,6 @@
-/** The application of the finale: three pods that serve a page, and their Service. */
+/** The application of the finale: a Deployment of three pods that serve a page, and their Service. */
 import { readFileSync } from 'node:fs'
-import type { PodSpec, ReplicaSet, Service } from '#kit/api/objects.ts'
+import type { Deployment, PodSpec, Service } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { ApiClient } from '#kit/contracts/api-client.ts'
 import { DEMO_IMAGE } from '../images/recipes.ts'
@@ -12,7 +12,7 @@ export const REPLICAS = 3
 export async function createApp(client: ApiClient): Promise<string> {
   const labels = { app: APP.name }
   const template = { metadata: { labels }, spec: podSpec() }
-  await client.create<ReplicaSet>(resources.replicaSets, {
+  await client.create<Deployment>(resources.deployments, {
     metadata: APP,
     spec: { replicas: REPLICAS, selector: { matchLabels: labels }, template },
   })
@@ -21,6 +21,17 @@ export async function createApp(client: ApiClient): Promise<string> {
     spec: { selector: labels, ports: [{ port: 80, targetPort: 8080 }] },
   })
   return service.spec!.clusterIP!
+}
+
+/** Gives the Deployment a new template, which starts a rolling update. Returns the new version. */
+export async function releaseNextVersion(client: ApiClient): Promise<number> {
+  const { spec } = await client.get<Deployment>(resources.deployments, APP)
+  const present = spec?.template.spec?.containers[0]?.env?.find(({ name }) => name === 'VERSION')?.value
+  const version = (Number(present) || 0) + 1
+  const container = { name: APP.name, env: [{ name: 'VERSION', value: String(version) }] }
+  const patch = { spec: { template: { spec: { containers: [container] } } } }
+  await client.patch(resources.deployments, APP, 'application/strategic-merge-patch+json', patch)
+  return version
 }
 
 /** The command that runs a program of `in-containers`. The image needs no file for it. */

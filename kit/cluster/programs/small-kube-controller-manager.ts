@@ -1,6 +1,7 @@
-/** Process entry: the small controllers of step 4.18. */
+/** Process entry: the small controllers of steps 4.18 and 4.20. */
 import { clientForBigCluster } from '#controllers/given/small-client.ts'
 import { runControllers } from '#controllers/small-controllers.ts'
+import { runDeployments } from '#controllers/small-deployments.ts'
 import { REPLACED_CONTROLLERS } from '../component-list.ts'
 import { REQUIRED, runAsProgram, type StartProgram } from './program.ts'
 import { parseSmallFlags, startSmall } from './small-program.ts'
@@ -10,11 +11,14 @@ const WITH_BIG = '--with-big=true'
 export const start: StartProgram = async (argv) => {
   const others = argv.filter((arg) => arg !== WITH_BIG)
   const isWithBig = others.length < argv.length
-  const description = `Keeps the pods of ReplicaSets and the EndpointSlices of Services, and deletes the pods of dead nodes. With ${WITH_BIG}, the other controllers of kube-controller-manager run, too, and take its flags.`
+  const description = `Keeps the ReplicaSets of Deployments, the pods of ReplicaSets and the EndpointSlices of Services, and deletes the pods of dead nodes. With ${WITH_BIG}, the other controllers of kube-controller-manager run, too, and take its flags.`
   const table = { 'kubeconfig <path>': ['kubeconfig for the API server', REQUIRED] } as const
   const { kubeconfig } = parseSmallFlags(others, 'small-kube-controller-manager', description, table, isWithBig)
   const small = await startSmall('kube-controller-manager', kubeconfig, (context) =>
-    runControllers(isWithBig ? { ...context, client: clientForBigCluster(context.client) } : context),
+    // The big cluster has a Deployment controller of its own.
+    isWithBig
+      ? runControllers({ ...context, client: clientForBigCluster(context.client) })
+      : Promise.race([runControllers(context), runDeployments(context)]),
   )
   if (!isWithBig) return small
   const { startFromFlags } = await import('./controller-manager-flags.ts')

@@ -21,7 +21,7 @@ describeWith(['docker', 'kubectl'], 'the finale', () => {
     cluster.forget()
   })
 
-  it("serves a page through the proxy's rules, has logs, and leaves nothing behind", async () => {
+  it("serves a page through the proxy's rules, has logs, rolls, and leaves nothing behind", async () => {
     const docker = new Dockerode()
     const finale = spawn(process.execPath, ['kit/workshop/cli/start.mjs', 'finale', '--name', cluster.directory.name])
     let output = ''
@@ -43,6 +43,9 @@ describeWith(['docker', 'kubectl'], 'the finale', () => {
     }, WITHIN_MS)
     process.kill(proxy, 'SIGCONT')
     await eventually(who, WITHIN_MS)
+
+    finale.stdin.write('r\n')
+    await eventually(async () => expect((await who()).version).toBe('2'), WITHIN_MS)
 
     finale.stdin.write('e\n')
     await eventually(async () => expect(output).toMatch(/Done, as with: npm run cluster -- kill etcd-\d/), WITHIN_MS)

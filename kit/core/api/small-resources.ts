@@ -6,6 +6,7 @@ export const SMALL_RESOURCES: readonly Resource[] = [
   resources.pods,
   resources.services,
   resources.replicaSets,
+  resources.deployments,
   resources.endpointSlices,
   resources.leases,
   resources.coreEvents,

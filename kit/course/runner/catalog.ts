@@ -15,6 +15,8 @@ export interface Step {
   readonly star: boolean
   /** The learner writes a whole component from an empty file. It needs no other step, and counts only when it is asked for. */
   readonly whole?: boolean
+  /** A whole step after the short path. It counts only when it is named, so the points of the short path stay. */
+  readonly encore?: boolean
   /** What the learner edits, under `labs/NN/src`. */
   readonly files: readonly string[]
   /** The parts in the order in which to write them, where it is not the one in which they stand in the files. */
@@ -74,6 +76,7 @@ export function parseLab(name: string, yaml: string): Lab {
       points: step.points,
       star: step.star === true,
       ...(step.whole === true && { whole: true }),
+      ...(step.encore === true && { encore: true }),
       files: strings('files'),
       order: step.order === undefined ? undefined : strings('order'),
       tests: strings('tests'),
@@ -91,10 +94,10 @@ export function courseSteps(lab: Lab): Step[] {
 /** From the easiest component to the hardest. */
 const SHORT_PATH = [3, 4, 6, 5, 2, 1]
 
-/** The whole components, in the order in which to write them. Optional ones come last. */
+/** The whole components, in the order in which to write them. Optional ones come last, and encores are left out. */
 export function shortPath(labs: readonly Lab[]): Step[] {
   const ordered = labs.toSorted((a, b) => SHORT_PATH.indexOf(a.number) - SHORT_PATH.indexOf(b.number))
-  const steps = ordered.flatMap((lab) => lab.steps.filter((step) => step.whole))
+  const steps = ordered.flatMap((lab) => lab.steps.filter((step) => step.whole && !step.encore))
   return steps.toSorted((a, b) => Number(a.star) - Number(b.star))
 }
 

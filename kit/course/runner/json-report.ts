@@ -10,7 +10,9 @@ export function jsonReport(outcomes: readonly StepOutcome[]): object {
     ok: outcomes.every((outcome) => outcome.status === 'passed'),
     labs: labs.map((lab) => {
       const own = outcomes.filter((outcome) => outcome.lab === lab)
-      const counted = lab.steps.filter((step) => step.whole === own[0]!.step.whole)
+      const counted = lab.steps.filter(
+        (step) => step.whole === own[0]!.step.whole && step.encore === own[0]!.step.encore,
+      )
       return {
         lab: lab.number,
         name: lab.name,

@@ -119,6 +119,11 @@ export async function runLabOnce(prepare: () => Promise<LabRunner>, options: Ses
         `${paint.link(`npm start -- --mine ${lab.number}`)} starts a cluster that runs your code of this lab.`,
       ]
     }
+    if (steps[0]!.encore) {
+      return [
+        `${paint.good(`Step ${steps[0]!.id} passes.`)}   ${paint.link('npm run finale')} runs it with real containers.`,
+      ]
+    }
     if (steps[0]!.whole) {
       const start = `${paint.link(`npm start -- --small --mine ${lab.number}`)} starts a cluster that runs it.`
       return [

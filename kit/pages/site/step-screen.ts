@@ -25,7 +25,7 @@ ${nextLink(labs, lab, step)}
 /** It is shown when the step passes. The whole components are a path of their own, and not what remains of a lab. */
 function nextLink(labs: readonly Lab[], lab: Lab, step: Step): string {
   const path = step.whole ? shortPath(labs) : courseSteps(lab)
-  const next = path[path.findIndex(({ id }) => id === step.id) + 1]
+  const next = step.encore ? undefined : path[path.findIndex(({ id }) => id === step.id) + 1]
   const last = step.whole ? ['map', 'the map'] : [`lab-${lab.number}-questions`, `the end of lab ${lab.number}`]
   const [file, title] = next ? [`lab-${next.id}`, `${next.id} ${escapeHtml(next.title)}`] : last
   return `<template><a href="${file}.html">Next: ${title}</a></template>`

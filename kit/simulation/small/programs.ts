@@ -1,5 +1,6 @@
 /** How the small scheduler, controllers, kubelet and proxy start in a simulated cluster. They run in the small cluster, and in the big one. */
 import { runControllers } from '#controllers/small-controllers.ts'
+import { runDeployments } from '#controllers/small-deployments.ts'
 import { canonicalQuantity } from '#kit/api/quantity.ts'
 import { mustNotReturn } from '#kit/contracts/component-end.ts'
 import { kubeletClient } from '#kubelet/given/small/kubelet-client.ts'
@@ -13,7 +14,8 @@ import type { StartComponent } from '../programs.ts'
 export const SMALL_PROGRAMS = {
   'kube-scheduler': (context) => mustNotReturn(runScheduler(context)),
 
-  'kube-controller-manager': (context) => mustNotReturn(runControllers(context)),
+  'kube-controller-manager': (context) =>
+    mustNotReturn(Promise.race([runControllers(context), runDeployments(context)])),
 
   kubelet: kubeletProgram(runKubelet),
 

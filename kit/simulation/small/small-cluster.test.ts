@@ -66,6 +66,25 @@ it('keeps its pods when all components crash, and works without its leader of et
   }
 })
 
+it('rolls out a new template of a Deployment', async () => {
+  const cluster = await createCluster({ small: true, etcd: 'quick', nodes: 1 })
+  const labels = { app: 'web' }
+  const metadata = { namespace: 'default', name: 'web' }
+  const templateOf = (version: string) => ({
+    metadata: { labels: { ...labels, version } },
+    spec: { containers: [{ name: 'web', image: 'brain-and-muscle/demo:1' }] },
+  })
+  const spec = { replicas: 2, selector: { matchLabels: labels }, template: templateOf('1') }
+  await cluster.client.create(resources.deployments, { metadata, spec })
+  await cluster.run(10_000)
+  const patch = { spec: { template: templateOf('2') } }
+  await cluster.client.patch(resources.deployments, metadata, 'application/merge-patch+json', patch)
+  await cluster.run(20_000)
+  expect(cluster.list(resources.pods).map((pod) => pod.metadata.labels?.version)).toEqual(['2', '2'])
+  expect(cluster.get(resources.deployments, 'web')).toMatchObject({ status: { updatedReplicas: 2, readyReplicas: 2 } })
+  expect(cluster.errors).toEqual([])
+})
+
 it('makes the same writes when its moves are played again', async () => {
   const first = await withExample({ nodes: 2 })
   const second = await createCluster({ small: true, nodes: 2 })
@@ -89,7 +108,7 @@ it('obeys kubectl, and says what it cannot do', async () => {
   const [pod] = running(cluster)
   expect(await type(`kubectl describe pod ${pod}`)).toContain('node-1')
   expect(await type(`kubectl logs ${pod}`)).toContain('the small cluster has no pods/log')
-  expect(await type('kubectl get deployments')).toContain('the small cluster has no deployments')
+  expect(await type('kubectl get jobs')).toContain('the small cluster has no jobs')
   expect(await type('kubectl delete replicaset web --cascade=orphan')).toContain('--cascade=background')
   expect(await type('kubectl expose replicaset web --name open --port 80 --type NodePort')).toContain(
     'spec.type NodePort has no effect',

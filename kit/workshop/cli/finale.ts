@@ -2,7 +2,7 @@
  * `npm run finale [-- --name NAME]`: runs your finished chapters with real containers, and serves a page to your browser.
  *
  * A component is yours if its chapter's step passes. Ours stand in for the others. Letters that you type then kill a pod,
- * etcd's leader or a node. Ctrl-C stops everything. It needs Docker.
+ * etcd's leader or a node, or roll out a new version. Ctrl-C stops everything. It needs Docker.
  *
  * `--name NAME`: the name of its cluster. The default is "finale". Each finale begins with an empty cluster.
  */

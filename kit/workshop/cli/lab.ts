@@ -36,7 +36,7 @@ export async function main(args: string[]): Promise<number> {
     if (watch) throw new UsageError('Which lab or step? For instance: npm run lab 3 -- --watch')
     const outcomes = await judgeAll(root, labs)
     const course = outcomes.filter(({ step }) => !step.whole)
-    const whole = outcomes.filter(({ step }) => step.whole)
+    const whole = outcomes.filter(({ step }) => step.whole && !step.encore)
     if (json) printJson(word ? jsonReport(whole) : { ...jsonReport(course), small: jsonReport(whole) })
     else if (word) printShortPath(labs, whole, placesInChapters(root))
     else printOverview(labs, outcomes, placesInChapters(root))

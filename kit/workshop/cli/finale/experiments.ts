@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import type Dockerode from 'dockerode'
 import { type ClusterDirectory, nameFlag } from '#cluster/cluster-directory.ts'
-import { APP } from '#cluster/finale/app.ts'
+import { APP, releaseNextVersion } from '#cluster/finale/app.ts'
 import { killComponent } from '#cluster/kill-component.ts'
 import type { ClusterLayout } from '#cluster/layout.ts'
 import { nodeContainerName } from '#cluster/network/node-container.ts'
@@ -44,9 +44,14 @@ export const EXPERIMENTS: ReadonlyMap<string, Experiment> = new Map(
       title: `Switch ${VICTIM} off, or on again`,
       effect: [
         'Requests for its pods fail at once, and go on failing: a silent node may only be slow.',
-        'After 40 seconds without a heartbeat, the controllers give it up, and its pods are replaced.',
+        'After about 40 seconds without a heartbeat, the controllers give it up, and its pods are replaced.',
       ],
       run: switchNode,
+    },
+    r: {
+      title: 'Roll out a new version',
+      effect: ['The Deployment replaces one pod after the other. Watch the versions, and the count of failures.'],
+      run: rollOut,
     },
   }),
 )
@@ -67,6 +72,10 @@ async function killLeader({ directory, layout }: Finale): Promise<string> {
   if (!leader) throw new Error('No member has logged a leader yet.')
   await killComponent(directory, leader)
   return `npm run cluster -- kill ${leader}${nameFlag(directory.name)}`
+}
+
+async function rollOut({ client }: Finale): Promise<string> {
+  return `kubectl set env deployment/${APP.name} VERSION=${await releaseNextVersion(client)}`
 }
 
 async function switchNode({ docker, directory, layout }: Finale): Promise<string> {

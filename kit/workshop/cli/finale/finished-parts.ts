@@ -14,7 +14,8 @@ export interface ClusterPart {
 
 export async function judgeParts(root: string): Promise<ClusterPart[]> {
   const labs = readCatalog(root)
-  const steps = shortPath(labs).filter(({ files }) => files[0]!.startsWith('small-'))
+  const encores = labs.flatMap((lab) => lab.steps.filter(({ encore }) => encore))
+  const steps = [...shortPath(labs), ...encores].filter(({ files }) => files[0]!.startsWith('small-'))
   const labOf = (step: Step) => labs.find((lab) => lab.steps.includes(step))!
   const partsOf = (step: Step) => readParts(root, labOf(step), step)
   const begun = steps.filter((step) => partsOf(step).some(({ written }) => written))

@@ -1,5 +1,5 @@
 /** Fields that the small API server stores, and that no small component acts on. Who writes one gets a warning. */
-import type { ApiObject, Node, Pod, ReplicaSet, Service } from '#kit/api/objects.ts'
+import type { ApiObject, Deployment, Node, Pod, ReplicaSet, Service } from '#kit/api/objects.ts'
 
 const OF_POD = [
   'volumes',
@@ -22,6 +22,7 @@ export function fieldsWithoutEffect(object: ApiObject): string[] {
   if (object.kind === 'Pod') return [...fields, ...ofPod(object as Pod, 'spec')]
   if (object.kind === 'ReplicaSet')
     return [...fields, ...ofPod((object as ReplicaSet).spec?.template ?? {}, 'spec.template.spec')]
+  if (object.kind === 'Deployment') return [...fields, ...ofDeployment(object as Deployment)]
   if (object.kind === 'Node')
     return [...fields, ...setAmong((object as Node).spec, ['taints']).map(() => 'spec.taints')]
   if (object.kind !== 'Service') return fields
@@ -32,6 +33,14 @@ export function fieldsWithoutEffect(object: ApiObject): string[] {
     ...(sessionAffinity === 'ClientIP' ? ['spec.sessionAffinity'] : []),
     ...(externalIPs?.length ? ['spec.externalIPs'] : []),
   ]
+}
+
+/** The small controller always rolls with one extra pod. The default limits, 25% each, get no warning. */
+function ofDeployment({ spec }: Deployment): string[] {
+  const { maxSurge, maxUnavailable } = spec?.strategy?.rollingUpdate ?? {}
+  const isUsual = ['25% 25%', '1 0'].includes(`${maxSurge} ${maxUnavailable}`)
+  const fields = [...setAmong(spec, ['paused', 'minReadySeconds']), ...(isUsual ? [] : ['strategy'])]
+  return [...fields.map((field) => `spec.${field}`), ...ofPod(spec?.template ?? {}, 'spec.template.spec')]
 }
 
 function ofPod({ spec }: Pick<Pod, 'spec'>, path: string): string[] {

@@ -1,0 +1,67 @@
+/** The rest of the cluster in the scenes. It gives each ReplicaSet its pods and its status. The pods are no objects. */
+import { objectKey, type ReplicaSet } from '#kit/api/objects.ts'
+import { resources } from '#kit/api/resources.ts'
+import type { FakeCluster } from '#simulation/judge/fake-cluster.ts'
+
+export interface PlayedPod {
+  readonly number: number
+  readonly setUid: string
+  isReady: boolean
+}
+
+/** Pods with this image never become ready. */
+export const BROKEN = 'web:broken'
+const REACTION_MS = 300
+const POD_START_MS = 2_000
+
+export function imageOf({ spec }: Pick<ReplicaSet, 'spec'>): string | undefined {
+  return spec?.template?.spec?.containers?.[0]?.image
+}
+
+export class PlayedReplicaSets {
+  readonly #world: FakeCluster
+  #pods: PlayedPod[] = []
+  #lastNumber = 0
+
+  constructor(world: FakeCluster) {
+    this.#world = world
+    world.onChange<ReplicaSet>(resources.replicaSets, ({ before, after }) => {
+      if (after && before?.spec?.replicas === after.spec?.replicas) return
+      world.clock.setTimer(REACTION_MS, () => this.#sync((after ?? before)!.metadata.uid))
+    })
+  }
+
+  podsOf(setUid: string): PlayedPod[] {
+    return this.#pods.filter((pod) => pod.setUid === setUid)
+  }
+
+  #sync(setUid: string): void {
+    const set = this.#find(setUid)
+    const wanted = set?.spec?.replicas ?? 0
+    // The oldest pods stay, and they are the first to be ready.
+    const surplus = this.podsOf(setUid).slice(wanted)
+    this.#pods = this.#pods.filter((pod) => !surplus.includes(pod))
+    for (let count = this.podsOf(setUid).length; count < wanted; count++) {
+      const pod = { number: ++this.#lastNumber, setUid, isReady: false }
+      this.#pods.push(pod)
+      if (imageOf(set!) === BROKEN) continue
+      this.#world.clock.setTimer(POD_START_MS, () => {
+        pod.isReady = true
+        this.#writeStatus(setUid)
+      })
+    }
+    this.#writeStatus(setUid)
+  }
+
+  #writeStatus(setUid: string): void {
+    const set = this.#find(setUid)
+    if (!set) return
+    const pods = this.podsOf(setUid)
+    const status = { replicas: pods.length, readyReplicas: pods.filter(({ isReady }) => isReady).length }
+    this.#world.change<ReplicaSet>(resources.replicaSets, objectKey(set), (stored) => Object.assign(stored, { status }))
+  }
+
+  #find(uid: string) {
+    return this.#world.list<ReplicaSet>(resources.replicaSets).find(({ metadata }) => metadata.uid === uid)
+  }
+}

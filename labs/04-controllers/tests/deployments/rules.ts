@@ -1,0 +1,64 @@
+/** What a Deployment controller must never do. Each write of a ReplicaSet is judged at once. */
+import { hasFields } from '#kit/api/has-fields.ts'
+import { controllerOf, type Deployment, type ReplicaSet, type Stored } from '#kit/api/objects.ts'
+import { resources } from '#kit/api/resources.ts'
+import type { Change } from '#simulation/judge/fake-cluster.ts'
+import { imageOf } from './replica-sets.ts'
+import type { DeploymentsWorld } from './world.ts'
+
+export type Limit = 'no gap' | 'one extra pod'
+
+export function writeProblem(world: DeploymentsWorld, { before, after }: Change<ReplicaSet>): string | undefined {
+  const set = (after ?? before)!
+  const owner = controllerOf(set)
+  if (owner?.kind !== 'Deployment') {
+    return `You have written the ReplicaSet ${set.metadata.name}, whose owner is no Deployment.`
+  }
+  const deployment = world.list<Deployment>(resources.deployments).find(({ metadata }) => metadata.uid === owner.uid)
+  // Its ReplicaSets are garbage now.
+  if (!deployment) return undefined
+  if (!after)
+    return `You have deleted the ReplicaSet for ${imageOf(set)}. Its Deployment exists, and may need it again.`
+  const replicas = after.spec?.replicas
+  if (!Number.isInteger(replicas) || replicas! < 0) return `You have set spec.replicas of a ReplicaSet to ${replicas}.`
+  if (before && !hasFields(after.spec?.template, before.spec?.template)) {
+    return 'You have changed the template of a ReplicaSet. Its pods stay as they are, so a new template needs a new one.'
+  }
+  return (
+    (before ? undefined : creationProblem(world, deployment, after)) ?? limitProblem(world, deployment, after, before)
+  )
+}
+
+function creationProblem(world: DeploymentsWorld, deployment: Stored<Deployment>, set: Stored<ReplicaSet>) {
+  const { namespace } = deployment.metadata
+  const labels = deployment.spec!.template.metadata!.labels
+  if (set.metadata.namespace !== namespace) return `Your new ReplicaSet is not in the namespace ${namespace}.`
+  if (!imageOf(set) || !hasFields(set.spec?.template?.metadata?.labels, labels)) {
+    return "Your new ReplicaSet lacks the labels or the spec of the Deployment's template."
+  }
+  const twins = world.setsOf(deployment).filter((other) => imageOf(other) === imageOf(set))
+  return twins.length > 1 ? `You have created a second ReplicaSet for ${imageOf(set)}.` : undefined
+}
+
+function limitProblem(
+  world: DeploymentsWorld,
+  deployment: Stored<Deployment>,
+  after: Stored<ReplicaSet>,
+  before: Stored<ReplicaSet> | undefined,
+): string | undefined {
+  const wishOf = (set: Stored<ReplicaSet> | undefined) => set?.spec?.replicas ?? 0
+  const stayingOf = (set: Stored<ReplicaSet>) =>
+    Math.min(wishOf(set), world.replicaSets.podsOf(set.metadata.uid).filter(({ isReady }) => isReady).length)
+  const total = (count: (set: Stored<ReplicaSet>) => number) =>
+    world.setsOf(deployment).reduce((sum, set) => sum + count(set), 0)
+  const wanted = deployment.spec!.replicas!
+  const scaled = `You have scaled the ReplicaSet for ${imageOf(after)} to ${wishOf(after)}.`
+  const losesReadyPods = before && stayingOf(after) < stayingOf(before)
+  if (world.limits.includes('no gap') && losesReadyPods && total(stayingOf) < wanted) {
+    return `${scaled} That leaves ${total(stayingOf)} ready pods, and the Deployment wants ${wanted}.`
+  }
+  if (world.limits.includes('one extra pod') && wishOf(after) > wishOf(before) && total(wishOf) > wanted + 1) {
+    return `${scaled} Now the ReplicaSets want ${total(wishOf)} pods together, and there is room for ${wanted + 1}.`
+  }
+  return undefined
+}

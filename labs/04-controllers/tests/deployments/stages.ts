@@ -1,0 +1,181 @@
+/** The scenes of step 4.20. In all of them, every write of a ReplicaSet is checked at once: see `rules.ts`. */
+import type { ReplicaSet } from '#kit/api/objects.ts'
+import { resources } from '#kit/api/resources.ts'
+import { type Scene, type Stages, scenesIn } from '#simulation/judge/scenes.ts'
+import { BROKEN } from './replica-sets.ts'
+import { type DeploymentController, DeploymentsWorld } from './world.ts'
+
+type DefineScene = ReturnType<typeof scenesIn<DeploymentsWorld>>
+
+const SOURCE = 'Kubernetes documentation "Deployments"'
+
+export function stagesOf(controller: DeploymentController): Stages {
+  const scene = scenesIn((judge) => new DeploymentsWorld(judge, controller))
+  return {
+    ReplicaSets: replicaSetScenes(scene),
+    'rolling updates': rollingScenes(scene),
+    'status and faults': lastScenes(scene),
+  }
+}
+
+function replicaSetScenes(scene: DefineScene): Scene[] {
+  return [
+    scene('a Deployment gets a ReplicaSet', SOURCE, {
+      scenario: 'The Deployment web wants 3 pods. Later, a user scales it to 4, and then to 2.',
+      rule: 'A Deployment owns a ReplicaSet with its template, and passes the number of pods on.',
+      async play(world) {
+        await world.startWithWeb()
+        for (const replicas of [4, 2]) {
+          world.scale(replicas)
+          await world.rolledOut()
+        }
+      },
+    }),
+    scene('one Deployment that fails does not stop the others', SOURCE, {
+      scenario: 'There is a Deployment web in three namespaces. For a while, one of them refuses new ReplicaSets.',
+      rule: 'Each Deployment has ReplicaSets of its own. One that fails is tried again.',
+      async play(world) {
+        const keys = ['blog/web', 'web', 'shop/web']
+        for (const key of keys) world.addDeployment(key, 2)
+        world.server.refuses = ({ verb, namespace }) => verb === 'create' && namespace === 'blog'
+        world.start()
+        for (const key of keys.slice(1)) await world.rolledOut(key)
+        world.server.refuses = () => false
+        await world.rolledOut('blog/web')
+      },
+    }),
+    scene('ReplicaSets go with their Deployment', SOURCE, {
+      scenario: 'A user deletes the Deployment web, and creates a new one with this name. A ReplicaSet has no owner.',
+      rule: 'Delete a ReplicaSet if its owner is a Deployment, and no Deployment has that uid. Leave others alone.',
+      async play(world) {
+        world.create<ReplicaSet>(resources.replicaSets, 'by-hand', { spec: { replicas: 1, selector: {} } })
+        await world.startWithWeb()
+        const { uid } = world.setsOf(world.deployment())[0]!.metadata
+        world.delete(resources.deployments, 'web')
+        world.addDeployment('web', 2)
+        await world.until(() => {
+          const isLeft = world.list(resources.replicaSets).some(({ metadata }) => metadata.uid === uid)
+          return isLeft ? 'The first Deployment web is gone, but its ReplicaSet is still there.' : undefined
+        })
+        await world.rolledOut()
+      },
+    }),
+    scene('a new template gets a new ReplicaSet', SOURCE, {
+      scenario: 'A user changes the image from web:1 to web:2, and later back.',
+      rule: 'Each template has one ReplicaSet. The current one gets all pods, and the others stay, with 0 pods.',
+      async play(world) {
+        world.limits = []
+        await world.startWithWeb()
+        for (const image of ['web:2', 'web:1']) {
+          world.setImage(image)
+          await world.rolledOut()
+        }
+      },
+    }),
+  ]
+}
+
+function rollingScenes(scene: DefineScene): Scene[] {
+  async function update(world: DeploymentsWorld): Promise<void> {
+    await world.startWithWeb()
+    world.setImage('web:2')
+    await world.rolledOut()
+  }
+
+  return [
+    scene('an update leaves no gap', SOURCE, {
+      scenario: 'web has 3 ready pods, and gets a new image. A new pod needs two seconds until it is ready.',
+      rule: 'Give up a ready pod only if as many ready pods remain as the Deployment wants.',
+      play(world) {
+        world.limits = ['no gap']
+        return update(world)
+      },
+    }),
+    scene('a broken version takes no ready pod away', SOURCE, {
+      scenario: 'web gets an image whose pods never become ready. Half a minute later, the user goes back to web:1.',
+      rule: 'Only ready pods can replace old ones. Pods of an old template that are not ready can go at once.',
+      async play(world, judge) {
+        world.limits = ['no gap']
+        await world.startWithWeb()
+        world.setImage(BROKEN)
+        await judge.run(30_000)
+        world.setImage('web:1')
+        await world.rolledOut()
+      },
+    }),
+    scene('an update needs only one extra pod', SOURCE, {
+      scenario: 'web has 3 ready pods, and gets a new image. There is room for 4.',
+      rule: 'Together, the ReplicaSets never want more than one pod above the number of the Deployment.',
+      play: update,
+    }),
+    scene('the template changes in the middle of an update', SOURCE, {
+      scenario: 'While web:2 rolls out, the user sets a broken image, and then web:3.',
+      rule: 'There can be several old ReplicaSets. Both limits hold for all of them together.',
+      async play(world, judge) {
+        await world.startWithWeb()
+        world.setImage('web:2')
+        await world.until(() => {
+          const withReadyPods = world.setsOf(world.deployment()).filter(({ status }) => status?.readyReplicas)
+          return withReadyPods.length === 2 ? undefined : 'No pod of web:2 is ready beside those of web:1.'
+        })
+        world.setImage(BROKEN)
+        await judge.run(10_000)
+        world.setImage('web:3')
+        await world.rolledOut()
+      },
+    }),
+  ]
+}
+
+function lastScenes(scene: DefineScene): Scene[] {
+  return [
+    scene('the status tells that an update is stuck', SOURCE, {
+      scenario: 'web gets an image whose pods never become ready. Later, the user goes back to web:1.',
+      rule: 'The status counts all pods, those of the current template, and the ready ones. At rest, write nothing.',
+      async play(world, judge) {
+        await world.startWithWeb()
+        world.setImage(BROKEN)
+        await judge.run(3_000)
+        await world.rightStatus({ replicas: 4, updatedReplicas: 1, readyReplicas: 3, availableReplicas: 3 })
+        world.setImage('web:1')
+        await world.rolledOut()
+        await world.rightStatus({ replicas: 3, updatedReplicas: 3, readyReplicas: 3, availableReplicas: 3 })
+        await judge.run(3_000)
+        await world.expectRest(5_000)
+      },
+    }),
+    scene('a rollback while events are late', SOURCE, {
+      scenario: 'Events of ReplicaSets are 10 seconds late. Just after web:1 has lost a pod, the user goes back to it.',
+      rule: 'A cache may still count pods that you have given up. Ask the API server before you give up more.',
+      async play(world) {
+        await world.startWithWeb()
+        const { name } = world.setsOf(world.deployment())[0]!.metadata
+        world.lag(resources.replicaSets, 10_000)
+        world.setImage('web:2')
+        const wish = () => world.get<ReplicaSet>(resources.replicaSets, name)?.spec?.replicas
+        await world.until(() => (wish() === 3 ? 'The ReplicaSet for web:1 still wants all 3 pods.' : undefined))
+        world.setImage('web:1')
+        await world.rolledOut('web', 120_000)
+      },
+    }),
+    scene('updates with crashes and a bad network', SOURCE, {
+      scenario:
+        'The image changes at random. Messages are late or lost, and your controller is killed after some writes.',
+      rule: 'Both limits always hold. When the faults are over, the last template rolls out.',
+      seeds: 4,
+      async play(world, judge) {
+        const { random } = world
+        await world.startWithWeb()
+        world.onChange(resources.replicaSets, ({ isYours }) => isYours && random.chance(0.2) && world.crash())
+        world.disturb({ delayMs: 100, watchLagMs: 2_000, lostRequests: 0.05, lostAnswers: 0.1 })
+        for (let round = 0; round < 8; round++) {
+          world.setImage(random.pick(['web:1', 'web:2', 'web:3', BROKEN]))
+          await judge.run(random.below(8_000))
+        }
+        world.disturb({})
+        world.setImage('web:4')
+        await world.rolledOut('web', 120_000)
+      },
+    }),
+  ]
+}

@@ -1,0 +1,109 @@
+/** The world of the small Deployment controller: a user who changes Deployments, and ReplicaSets that get their pods. */
+import { hasFields } from '#kit/api/has-fields.ts'
+import { controllerOf, type Deployment, objectKey, type ReplicaSet, type Stored } from '#kit/api/objects.ts'
+import { resources } from '#kit/api/resources.ts'
+import type { Context } from '#kit/contracts/component-context.ts'
+import { FakeCluster } from '#simulation/judge/fake-cluster.ts'
+import type { Judge } from '#simulation/judge/judge.ts'
+import { imageOf, PlayedReplicaSets } from './replica-sets.ts'
+import { type Limit, writeProblem } from './rules.ts'
+
+export type DeploymentController = (context: Context) => Promise<void>
+
+/** The guide gives a rollout of a few pods this time. */
+const ROLLOUT_MS = 60_000
+/** The scene goes on for so long after a wrong write, to show where it leads. */
+const AFTERMATH_MS = 1_000
+
+export class DeploymentsWorld extends FakeCluster {
+  readonly replicaSets = new PlayedReplicaSets(this)
+  /** The limits of a rolling update that this scene checks. */
+  limits: readonly Limit[] = ['no gap', 'one extra pod']
+  /** The first write that has broken a rule. */
+  wrong: { readonly uid: string; readonly problem: string } | undefined
+
+  constructor(judge: Judge, controller: DeploymentController) {
+    super(judge, (context) => judge.start(controller, context))
+    this.onChange<ReplicaSet>(resources.replicaSets, (change) => {
+      const problem = change.isYours && !this.wrong && writeProblem(this, change)
+      if (!problem) return
+      this.wrong = { uid: (change.after ?? change.before)!.metadata.uid, problem }
+      this.server.onServed = ({ caller }) => {
+        this.server.onServed = () => {}
+        this.clock.setTimer(AFTERMATH_MS, () => judge.report(problem, caller))
+      }
+    })
+  }
+
+  addDeployment(key: string, replicas: number): void {
+    const labels = { app: key.split('/').at(-1)! }
+    const template = { metadata: { labels }, spec: { containers: [{ name: 'web', image: 'web:1' }] } }
+    this.create<Deployment>(resources.deployments, key, {
+      spec: { replicas, selector: { matchLabels: labels }, template },
+    })
+  }
+
+  /** Starts the controller, and waits until the Deployment `web` has three ready pods of the image web:1. */
+  async startWithWeb(): Promise<void> {
+    this.addDeployment('web', 3)
+    this.start()
+    await this.rolledOut()
+    await this.judge.run(1_000)
+  }
+
+  setImage(image: string): void {
+    this.judge.note(`a user sets the image of web to ${image}`)
+    this.change<Deployment>(resources.deployments, 'web', ({ spec }) => {
+      spec!.template.spec!.containers[0]!.image = image
+    })
+  }
+
+  scale(replicas: number): void {
+    this.judge.note(`a user scales web to ${replicas}`)
+    this.change<Deployment>(resources.deployments, 'web', ({ spec }) => Object.assign(spec!, { replicas }))
+  }
+
+  deployment(key = 'web'): Stored<Deployment> {
+    return this.get<Deployment>(resources.deployments, key)!
+  }
+
+  setsOf({ metadata }: Stored<Deployment>): Stored<ReplicaSet>[] {
+    return this.list<ReplicaSet>(resources.replicaSets).filter((set) => controllerOf(set)?.uid === metadata.uid)
+  }
+
+  /** As `judge.eventually`, but it never ends between a wrong write and its report. */
+  until(check: () => string | undefined, withinMs = ROLLOUT_MS): Promise<void> {
+    return this.judge.eventually(() => this.wrong?.problem ?? check(), withinMs)
+  }
+
+  /** Waits until the Deployment has as many pods as it wants, and all are ready and of its template. */
+  rolledOut(key = 'web', withinMs = ROLLOUT_MS): Promise<void> {
+    return this.until(() => this.#whyNotRolledOut(this.deployment(key)), withinMs)
+  }
+
+  /** Waits until the status of `web` has these numbers. */
+  rightStatus(wanted: Readonly<Record<string, number>>): Promise<void> {
+    return this.until(() => {
+      const status: Record<string, unknown> = { ...this.deployment().status }
+      const field = Object.keys(wanted).find((name) => !hasFields(status[name], wanted[name]))
+      return field && `The status of web has ${field} ${status[field] ?? 0}. The right number is ${wanted[field]}.`
+    }, 30_000)
+  }
+
+  #whyNotRolledOut(deployment: Stored<Deployment>): string | undefined {
+    const name = `The Deployment ${objectKey(deployment)}`
+    const sets = this.setsOf(deployment)
+    if (sets.length === 0) return `${name} owns no ReplicaSet, so it has no pods.`
+    const image = imageOf(deployment)
+    const current = sets.find((set) => imageOf(set) === image)
+    if (!current) return `${name} wants the image ${image}, but none of its ReplicaSets has it.`
+    for (const set of sets) {
+      const wanted = set === current ? deployment.spec!.replicas : 0
+      const about = `The ReplicaSet for ${imageOf(set)}`
+      if (set.spec?.replicas !== wanted) return `${about} wants ${set.spec?.replicas} pods. It should want ${wanted}.`
+      const pods = this.replicaSets.podsOf(set.metadata.uid)
+      if (pods.length !== wanted || !pods.every(({ isReady }) => isReady)) return `${about} has not come to rest.`
+    }
+    return undefined
+  }
+}
