@@ -1687,6 +1687,7 @@
   replace: "wanted - (current.status?.replicas ?? 0))"
 - step: "4.20"
   name: rolls-by-its-cache
+  caughtBy: a rollback while events are late
   hint: 2
   mistake: Ready pods are counted in a cache that lags, so a rollback leaves a gap.
   file: small-deployments.ts
@@ -1701,6 +1702,7 @@
   replace: "missing)"
 - step: "4.20"
   name: keeps-broken-pods
+  caughtBy: a broken version takes no ready pod away
   mistake: An old ReplicaSet keeps pods that are not ready.
   file: small-deployments.ts
   find: "Math.min(readyOf(set), missing"

@@ -9,7 +9,7 @@ export interface PlayedPod {
   isReady: boolean
 }
 
-/** Pods with this image never become ready. */
+/** Pods whose image begins like this never become ready. */
 export const BROKEN = 'web:broken'
 const REACTION_MS = 300
 const POD_START_MS = 2_000
@@ -44,7 +44,7 @@ export class PlayedReplicaSets {
     for (let count = this.podsOf(setUid).length; count < wanted; count++) {
       const pod = { number: ++this.#lastNumber, setUid, isReady: false }
       this.#pods.push(pod)
-      if (imageOf(set!) === BROKEN) continue
+      if (imageOf(set!)?.startsWith(BROKEN)) continue
       this.#world.clock.setTimer(POD_START_MS, () => {
         pod.isReady = true
         this.#writeStatus(setUid)

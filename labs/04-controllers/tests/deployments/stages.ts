@@ -92,13 +92,15 @@ function rollingScenes(scene: DefineScene): Scene[] {
       },
     }),
     scene('a broken version takes no ready pod away', SOURCE, {
-      scenario: 'web gets an image whose pods never become ready. Half a minute later, the user goes back to web:1.',
+      scenario: 'web gets three images in a row whose pods never become ready. Then the user goes back to web:1.',
       rule: 'Only ready pods can replace old ones. Pods of an old template that are not ready can go at once.',
       async play(world, judge) {
         world.limits = ['no gap']
         await world.startWithWeb()
-        world.setImage(BROKEN)
-        await judge.run(30_000)
+        for (const image of [BROKEN, `${BROKEN}-2`, `${BROKEN}-3`]) {
+          world.setImage(image)
+          await judge.run(10_000)
+        }
         world.setImage('web:1')
         await world.rolledOut()
       },
@@ -145,16 +147,21 @@ function lastScenes(scene: DefineScene): Scene[] {
       },
     }),
     scene('a rollback while events are late', SOURCE, {
-      scenario: 'Events of ReplicaSets are 10 seconds late. Just after web:1 has lost a pod, the user goes back to it.',
+      scenario:
+        'Events of ReplicaSets are 10 seconds late. When web:1 has lost a pod, ' +
+        'updates are refused for a moment, and the user goes back to web:1.',
       rule: 'A cache may still count pods that you have given up. Ask the API server before you give up more.',
-      async play(world) {
+      async play(world, judge) {
         await world.startWithWeb()
         const { name } = world.setsOf(world.deployment())[0]!.metadata
         world.lag(resources.replicaSets, 10_000)
         world.setImage('web:2')
         const wish = () => world.get<ReplicaSet>(resources.replicaSets, name)?.spec?.replicas
+        world.server.refuses = ({ verb }) => verb === 'update' && wish() !== 3
         await world.until(() => (wish() === 3 ? 'The ReplicaSet for web:1 still wants all 3 pods.' : undefined))
         world.setImage('web:1')
+        await judge.run(1_000)
+        world.server.refuses = () => false
         await world.rolledOut('web', 120_000)
       },
     }),
