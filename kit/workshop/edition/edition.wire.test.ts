@@ -89,7 +89,12 @@ describe('a kit for a class with lab 3', () => {
     await expect(run('lab', '3.1')).rejects.toMatchObject({ stdout: expect.stringContaining('SchedulingQueue.pop') })
   })
 
-  it('begins the first lesson with the start file, and offers no checkpoint', async () => {
+  it('begins the first lesson with the start file, and offers no checkpoint', async ({ onTestFinished }) => {
+    onTestFinished(() => {
+      const file = 'labs/03-scheduler/src/small-scheduler.ts'
+      writeFileSync(join(folder, file), files.get(file)!)
+      rmSync(join(folder, 'labs/lesson-record.json'), { force: true })
+    })
     const child = promisify(execFile)(process.execPath, ['kit/workshop/cli/start.mjs', 'lesson'], { cwd: folder })
     child.child.stdin!.end()
     const { stdout } = await child.catch((failure: { stdout: string }) => failure)
