@@ -6,7 +6,7 @@
  * goes to DIR-backups.
  *
  * `--labs 1,3`: the labs that students work on. Finished components replace the others. The default is all labs. `--labs small`
- * offers all labs, too, and makes the autograder grade the short path.
+ * offers all labs, too, and makes the autograder grade the small components.
  *
  * `--checkpoints`: include the checkpoints of the lessons. Then nobody is stuck, but students can read the solution of
  * each chapter.
