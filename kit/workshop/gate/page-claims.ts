@@ -3,6 +3,7 @@
  */
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { RECORD_FILE } from '#course/lessons/record.ts'
 import { anchorOf, type Lab } from '#course/runner/catalog.ts'
 import { LAB_OF } from '#loading/component-sources.ts'
 
@@ -30,7 +31,9 @@ function checkPaths(path: string, page: string, { root }: PageWorld): string[] {
   const paths = codeSpans(withoutCode(page)).filter((span) =>
     /^(src|tests|kit|labs|solutions|checker|docs|#kit|#\w+\/given|\.\.?)\/[\w./-]+$/.test(span),
   )
+  // The record exists only once a learner has begun a lesson.
   return paths
+    .filter((span) => span !== RECORD_FILE)
     .filter((span) => ![root, join(root, dirname(path))].some((place) => existsSync(join(place, fileOf(span)))))
     .map((span) => `there is no ${span}`)
 }
