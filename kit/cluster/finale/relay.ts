@@ -2,8 +2,8 @@
  * Leads a browser to a Service. A cluster IP exists only in the packet rules of the nodes, so each request is made from
  * inside a node. A port-forward would go around these rules.
  *
- * Guarantees: it listens only on 127.0.0.1, and reaches only this one Service. Each request gets one new connection, and
- * is never repeated.
+ * Guarantees: it listens only on 127.0.0.1, and reaches only this one Service. Each request gets one new connection,
+ * and is never repeated.
  */
 import { once } from 'node:events'
 import { createServer } from 'node:http'
@@ -30,7 +30,7 @@ const LIFETIME_SECONDS = 365 * 24 * 3600
 const MAX_CONNECTIONS = 64
 const ENDED: Answer = { status: 502, body: `The relay's container in ${RELAY_NODE} has ended.` }
 
-/** Starts a container in the network of the node. It has the label of the cluster, so it is removed with the cluster. */
+/** Starts a container in the network of the node. It has the cluster's label, so it is removed with the cluster. */
 export async function enterNode(docker: Dockerode, clusterName: string, clusterIp: string): Promise<AskService> {
   const container = await docker.createContainer({
     name: `bm-${clusterName}-relay`,

@@ -1,8 +1,8 @@
 /**
- * `npm run finale [-- --name NAME]`: runs your finished chapters with real containers, and serves a page to your browser.
+ * `npm run finale [-- --name NAME]`: runs your finished chapters with real containers, and serves you a page.
  *
- * A component is yours if its chapter's step passes. Ours stand in for the others. Letters that you type then kill a pod,
- * etcd's leader or a node, or roll out a new version. Ctrl-C stops everything. It needs Docker.
+ * A component is yours if its chapter's step passes. Ours stand in for the others. Letters that you type then kill a
+ * pod, etcd's leader or a node, or roll out a new version. Ctrl-C stops everything. It needs Docker.
  *
  * `--name NAME`: the name of its cluster. The default is "finale". Each finale begins with an empty cluster.
  */
@@ -109,7 +109,7 @@ async function present(cluster: Cluster, flags: UpFlags, docker: Dockerode): Pro
   return undefined
 }
 
-/** Returns a line that says how it went. A cluster whose pods do not answer stays, so that the learner can look into it. */
+/** Returns a line that says how it went. If pods do not answer, the cluster stays, so that one can look into it. */
 async function waitForPods(ask: AskService): Promise<string> {
   const deadlineMs = performance.now() + PODS_TIMEOUT_MS
   const answers = new Set<string>()

@@ -1,4 +1,4 @@
-/** Which of the learner's small components are finished. Only their tests say so: the record of lessons is not trusted. */
+/** Which of the learner's small components are finished. Their tests decide, and not the record of lessons. */
 import { readCatalog, type Step, shortPath } from '#course/runner/catalog.ts'
 import { judgeStep } from '#course/runner/outcome.ts'
 import { readParts } from '#course/runner/parts.ts'

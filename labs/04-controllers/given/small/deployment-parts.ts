@@ -30,7 +30,7 @@ export function isCurrent(set: ReplicaSet, deployment: Deployment): boolean {
   return set.metadata?.labels?.[HASH_LABEL] === hashOf(deployment.spec?.template)
 }
 
-/** How many ready pods the ReplicaSet has and will keep. Just after it was scaled down, its status still counts more. */
+/** How many ready pods the ReplicaSet has and will keep. Just after a scale-down, its status still counts more. */
 export function readyOf({ spec, status }: ReplicaSet): number {
   return Math.min(status?.readyReplicas ?? 0, spec?.replicas ?? 0)
 }

@@ -22,7 +22,7 @@ export function writeProblem(world: DeploymentsWorld, { before, after }: Change<
   const replicas = after.spec?.replicas
   if (!Number.isInteger(replicas) || replicas! < 0) return `You have set spec.replicas of a ReplicaSet to ${replicas}.`
   if (before && !hasFields(after.spec?.template, before.spec?.template)) {
-    return 'You have changed the template of a ReplicaSet. Its pods stay as they are, so a new template needs a new one.'
+    return 'You have changed the template of a ReplicaSet. That replaces no pod: create a new ReplicaSet.'
   }
   return (
     (before ? undefined : creationProblem(world, deployment, after)) ?? limitProblem(world, deployment, after, before)

@@ -1,4 +1,4 @@
-/** The world of the small Deployment controller: a user who changes Deployments, and ReplicaSets that get their pods. */
+/** The world of the Deployment controller: a user who changes Deployments, and ReplicaSets that get their pods. */
 import { hasFields } from '#kit/api/has-fields.ts'
 import { controllerOf, type Deployment, objectKey, type ReplicaSet, type Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'

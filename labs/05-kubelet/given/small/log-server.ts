@@ -1,4 +1,4 @@
-/** `kubectl logs` in a cluster with the small kubelet. The server of the big kubelet runs beside it, on the same runtime. */
+/** `kubectl logs` for the small kubelet. The server of the big kubelet runs beside it, on the same runtime. */
 import type { Node, Pod } from '#kit/api/objects.ts'
 import { type Resource, resources } from '#kit/api/resources.ts'
 import { startListWatch } from '#kit/client/list-watch.ts'
