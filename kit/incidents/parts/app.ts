@@ -4,15 +4,15 @@ import type { Handler, PretendContainer, PretendImage, Reply } from '#simulation
 export interface AppOptions {
   /** Default: 8080. */
   readonly port?: number
-  /** Until it listens. Default: 1. */
+  /** How long the server needs before it listens. Default: 1 second. */
   readonly startSeconds?: number
-  /** What it uses once it has started. Default: 40. */
+  /** The memory that the server uses once it has started. Default: 40 MiB. */
   readonly memoryMi?: number
-  /** What it logs while it starts. */
+  /** A line that the server logs while it starts. */
   readonly starting?: string
   /** Called at the start. If it returns a message, the program logs it and ends. */
   whyNotStart?(container: PretendContainer): string | undefined
-  /** The variable with the address of a server that it asks for each request. */
+  /** The environment variable with the URL of a backend. The server calls this backend for each request. */
   readonly calls?: string
   /** Called when it begins to listen. Its result answers in the place of the ordinary handler. */
   serve?(container: PretendContainer, ordinary: Handler): Handler
@@ -20,7 +20,7 @@ export interface AppOptions {
 
 export const PORT = 8080
 const MI = 2 ** 20
-/** The same line is logged no more often. */
+/** A line is not logged again within this time. */
 const REPEAT_MS = 10_000
 
 export function app(options: AppOptions = {}): PretendImage {

@@ -1,4 +1,7 @@
-/** A write or a fault in one sentence, with the function of a lab that decides it. */
+/**
+ * Describes a write or a fault as a mark on the picture's timeline. A mark has a short label, a sentence such as "The
+ * scheduler bound pod web to node-1", and a symbol: the name of the function in a lab that makes this decision.
+ */
 import { type ApiObject, controllerOf, type Node, type Pod, type Stored } from '#kit/api/objects.ts'
 import type { Write } from '#simulation/journal.ts'
 import type { Fault, NetworkFaults } from '#simulation/moves.ts'
@@ -19,7 +22,7 @@ export type MarkText = Pick<Mark, 'kind' | 'label' | 'sentence' | 'about' | 'sym
 /** What a write has changed. `did` is the sentence without its subject. */
 type Change = Pick<Mark, 'label' | 'symbol'> & { readonly did: string; readonly isMinor?: boolean }
 
-/** By the name in the journal. */
+/** For each controller's name in the journal: its title in a sentence, and the function that makes its decisions. */
 const CONTROLLERS: Readonly<Record<string, readonly [title: string, symbol: string]>> = {
   deployment: ['Deployment controller', 'newReplicaSetSize'],
   replicaset: ['ReplicaSet controller', 'reconcileReplicaSet'],
@@ -68,52 +71,59 @@ export function markOfWrite(write: Write): MarkText | undefined {
   }
 }
 
+/** Picks the most important thing that the write has changed: the first case that matches decides. */
 function changeOf({ resource, before, after, by, controller }: Write): Change | undefined {
   if (resource === 'events' || resource === 'leases') return undefined
-  const it = nameOf((after ?? before)!)
+  const target = nameOf((after ?? before)!)
   const isMinor = resource === 'endpoints'
-  const ofKubelet = (symbol: string) => (by.startsWith('kubelet-') ? symbol : undefined)
-  if (!after) return { label: 'remove', did: `removed ${it}`, isMinor, symbol: ofKubelet('mayBeDeleted') }
+  const ifByKubelet = (symbol: string) => (by.startsWith('kubelet-') ? symbol : undefined)
+  if (!after) return { label: 'remove', did: `removed ${target}`, isMinor, symbol: ifByKubelet('mayBeDeleted') }
   if (!before) {
     const owner = resource === 'pods' ? controllerOf(after) : undefined
-    return { label: 'create', did: `created ${it}${owner ? ` for its ${owner.kind}` : ''}`, isMinor }
+    return { label: 'create', did: `created ${target}${owner ? ` for its ${owner.kind}` : ''}`, isMinor }
   }
   if (after.metadata.deletionTimestamp && !before.metadata.deletionTimestamp) {
     return controller === 'tainteviction'
-      ? { label: 'evict', did: `evicted ${it}` }
-      : { label: 'delete', did: `deleted ${it}` }
+      ? { label: 'evict', did: `evicted ${target}` }
+      : { label: 'delete', did: `deleted ${target}` }
   }
   if (resource === 'nodes') return nodeChange(before as Node, after as Stored<Node>, by !== USER)
-  const ofPod = resource === 'pods' && podChange(before as Pod, after as Pod, it, ofKubelet)
-  if (ofPod) return ofPod
-  const [from, to] = [before, after].map((object) => (object as { spec?: { replicas?: number } }).spec?.replicas)
-  if (from !== to) return { label: 'scale', did: `scaled ${it} from ${from} to ${to}` }
-  if (resource === 'endpointslices') return { label: 'endpoints', did: `updated ${it}`, isMinor: true }
+  const changeOfPod = resource === 'pods' && podChange(before as Pod, after as Pod, target, ifByKubelet)
+  if (changeOfPod) return changeOfPod
+  const from = replicasOf(before)
+  const to = replicasOf(after)
+  if (from !== to) return { label: 'scale', did: `scaled ${target} from ${from} to ${to}` }
+  if (resource === 'endpointslices') return { label: 'endpoints', did: `updated ${target}`, isMinor: true }
   if (differ(before, after, (object) => (object as { status?: unknown }).status))
-    return { label: 'status', did: `reported the status of ${it}`, isMinor: true, symbol: ofKubelet('containerStatus') }
+    return {
+      label: 'status',
+      did: `reported the status of ${target}`,
+      isMinor: true,
+      symbol: ifByKubelet('containerStatus'),
+    }
   // A controller that only keeps notes in annotations, such as the revision of a Deployment, has decided nothing.
   const isNote = !differ(before, after, ({ metadata, ...rest }) => [rest, metadata?.labels, metadata?.ownerReferences])
-  return { label: 'update', did: `changed ${it}`, isMinor: isMinor || isNote }
+  return { label: 'update', did: `changed ${target}`, isMinor: isMinor || isNote }
 }
 
 function podChange(
   before: Pod,
   after: Pod,
-  it: string,
-  ofKubelet: (symbol: string) => string | undefined,
+  target: string,
+  ifByKubelet: (symbol: string) => string | undefined,
 ): Change | undefined {
   const node = after.spec?.nodeName
-  if (node && !before.spec?.nodeName) return { label: 'bind', did: `bound ${it} to ${node}`, symbol: 'schedulePod' }
+  if (node && !before.spec?.nodeName) return { label: 'bind', did: `bound ${target} to ${node}`, symbol: 'schedulePod' }
   if (!node && conditionOf(after, 'PodScheduled') === 'False' && !conditionOf(before, 'PodScheduled'))
-    return { label: 'no node', did: `found no node for ${it}`, symbol: 'findFeasibleNodes' }
+    return { label: 'no node', did: `found no node for ${target}`, symbol: 'findFeasibleNodes' }
   const phase = after.status?.phase
   if (phase !== before.status?.phase && (phase === 'Succeeded' || phase === 'Failed'))
-    return { label: 'ended', did: `reported that ${it} has ended: ${phase}`, symbol: ofKubelet('podPhase') }
+    return { label: 'ended', did: `reported that ${target} has ended: ${phase}`, symbol: ifByKubelet('podPhase') }
   const isReady = (pod: Pod) => conditionOf(pod, 'Ready') === 'True'
   if (isReady(before) === isReady(after)) return undefined
   return isReady(after)
-    ? { label: 'ready', did: `reported that ${it} runs and is ready`, symbol: ofKubelet('computePodActions') }
-    : { label: 'not ready', did: `reported that ${it} is not ready`, symbol: ofKubelet('containersReady') }
+    ? { label: 'ready', did: `reported that ${target} runs and is ready`, symbol: ifByKubelet('computePodActions') }
+    : { label: 'not ready', did: `reported that ${target} is not ready`, symbol: ifByKubelet('containersReady') }
 }
 
 function nodeChange(before: Node, after: Stored<Node>, isComponent: boolean): Change | undefined {
@@ -135,18 +145,18 @@ function nodeChange(before: Node, after: Stored<Node>, isComponent: boolean): Ch
 }
 
 export function markOfFault(fault: Fault): MarkText {
-  const said = (label: string, did: string, about: string): MarkText => ({
+  const faultMark = (label: string, did: string, about: string): MarkText => ({
     kind: 'fault',
     label,
     sentence: `You ${did}`,
     about,
   })
-  if (fault.type === 'heal') return said('heal', 'ended all faults', CLUSTER)
+  if (fault.type === 'heal') return faultMark('heal', 'ended all faults', CLUSTER)
   if (fault.type === 'exit-container') {
     const did = `ended a container of pod ${shortPodName(fault.pod)} with exit code ${fault.exitCode}`
-    return said('exit', did, objectId('pods', fault.namespace, fault.pod))
+    return faultMark('exit', did, objectId('pods', fault.namespace, fault.pod))
   }
-  if (fault.type === 'action') return said(fault.name, `ran the action ${fault.name}`, 'cluster')
+  if (fault.type === 'action') return faultMark(fault.name, `ran the action ${fault.name}`, 'cluster')
   if ('node' in fault) {
     const { type, node } = fault
     const did = {
@@ -154,20 +164,20 @@ export function markOfFault(fault: Fault): MarkText {
       'power-off': `switched ${node} off`,
       'restore-node': `restored ${node}`,
     }
-    return said(type.replace('-node', '').replace('-', ' '), did[type], nodeId(node))
+    return faultMark(type.replace('-node', '').replace('-', ' '), did[type], nodeId(node))
   }
   const { type, component } = fault
-  const it =
+  const target =
     component === '*' ? 'all components' : `${component.startsWith('etcd') ? '' : 'the '}${inSentence(component)}`
   const did = {
-    crash: 'afterWrites' in fault && fault.afterWrites ? `set ${it} to crash after a write` : `crashed ${it}`,
-    stop: `stopped ${it}`,
-    start: `started ${it}`,
-    pause: `paused ${it}`,
-    network: `gave ${it} ${'faults' in fault ? networkWith(fault.faults) : ''}`,
-    'break-watches': `broke the watches of ${it}`,
+    crash: 'afterWrites' in fault && fault.afterWrites ? `set ${target} to crash after a write` : `crashed ${target}`,
+    stop: `stopped ${target}`,
+    start: `started ${target}`,
+    pause: `paused ${target}`,
+    network: `gave ${target} ${'faults' in fault ? networkWith(fault.faults) : ''}`,
+    'break-watches': `broke the watches of ${target}`,
   }
-  return said(type.replace('-', ' '), did[type], component === '*' ? CLUSTER : componentId(component))
+  return faultMark(type.replace('-', ' '), did[type], component === '*' ? CLUSTER : componentId(component))
 }
 
 const NETWORK_FAULTS: Readonly<Record<keyof NetworkFaults, string>> = {
@@ -183,12 +193,17 @@ function networkWith(faults: NetworkFaults): string {
   return `a network with ${names.join(', ') || 'no faults'}`
 }
 
+/** The component's title as a sentence needs it, such as "kubelet of node-1". */
 function inSentence(component: string): string {
   return componentTitle(component).replace(' node-', ' of node-')
 }
 
 function nameOf({ kind, metadata: { name } }: Stored<ApiObject>): string {
   return kind === 'Pod' ? `pod ${shortPodName(name)}` : `${kind} ${name}`
+}
+
+function replicasOf(object: ApiObject): number | undefined {
+  return (object.spec as { replicas?: number } | undefined)?.replicas
 }
 
 function differ<T>(before: T, after: T, part: (object: T) => unknown): boolean {

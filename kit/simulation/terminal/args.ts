@@ -6,45 +6,39 @@
  */
 import { parseDuration } from '#kit/go-duration.ts'
 
+interface Flag {
+  readonly name: string
+  /** Such as "-o" and "--output". */
+  readonly spellings: readonly string[]
+  readonly takesValue: boolean
+}
+
 export class Args {
-  /** Without the flags, and up to "--". */
+  /** The arguments before "--" that are no flags. */
   readonly words: string[] = []
-  /** After "--". */
+  /** The arguments after "--". */
   readonly rest: string[] = []
+  readonly #program: string
+  readonly #flags: readonly Flag[]
+  readonly #unread: string[]
+  /** By the flag's name. */
   readonly #values = new Map<string, string[]>()
 
+  /** @param declared is undefined for a program that reads no flags: then all its arguments are words */
   constructor(program: string, given: readonly string[], declared: string | undefined) {
-    const left = [...given]
-    if (declared === undefined) this.words = left.splice(0)
-    const flags = flagsOf(`${declared ?? ''} h|help`)
-    const take = (spelling: string, attached: string | undefined): boolean => {
-      const flag = flags.find(({ spellings }) => spellings.includes(spelling))
-      if (!flag)
-        throw new Error(
-          `${program} has no flag ${spelling} in this terminal. ` +
-            `Check the spelling, or use the real ${program.split(' ')[0]}.`,
-        )
-      const value = attached ?? (flag.takesValue ? left.shift() : 'true')
-      if (value === undefined) throw new Error(`${program}: flag needs an argument: ${spelling}`)
-      this.#values.set(flag.name, [...this.all(flag.name), value])
-      return flag.takesValue
-    }
-    for (let word = left.shift(); word !== undefined; word = left.shift()) {
-      const long = /^(--[^=]+)(?:=(.*))?$/s.exec(word)
-      if (word === '--') this.rest = left.splice(0)
-      else if (long) take(long[1]!, long[2])
-      else if (/^-\d+$/.test(word) && flags.some(({ name }) => name === 'lines')) take('--lines', word.slice(1))
-      else if (!/^-./.test(word)) this.words.push(word)
-      else {
-        for (let at = 1; at < word.length; at++) {
-          const spelling = `-${word[at]}`
-          const tail = word.slice(at + 1)
-          const isValue =
-            tail.startsWith('=') || flags.some((flag) => flag.takesValue && flag.spellings.includes(spelling))
-          take(spelling, isValue && tail ? tail.replace(/^=/, '') : undefined)
-          if (isValue) break
-        }
-      }
+    this.#program = program
+    this.#flags = flagsOf(`${declared ?? ''} h|help`)
+    this.#unread = [...given]
+    if (declared === undefined) this.words = this.#unread.splice(0)
+    for (let word = this.#unread.shift(); word !== undefined; word = this.#unread.shift()) {
+      const longFlag = /^(--[^=]+)(?:=(.*))?$/s.exec(word)
+      // `head -5` means `head --lines 5`.
+      const isLineCount = /^-\d+$/.test(word) && this.#flagOf('--lines') !== undefined
+      if (word === '--') this.rest = this.#unread.splice(0)
+      else if (longFlag) this.#readFlag(longFlag[1]!, longFlag[2])
+      else if (isLineCount) this.#readFlag('--lines', word.slice(1))
+      else if (/^-./.test(word)) this.#readShortFlags(word)
+      else this.words.push(word)
     }
   }
 
@@ -52,7 +46,7 @@ export class Args {
     return this.#values.get(name) ?? []
   }
 
-  /** Of a flag that may be repeated, or have values with commas between them. */
+  /** Returns the values of a flag that may be repeated, or have values with commas between them. */
   list(name: string): string[] {
     return this.all(name).flatMap((value) => value.split(','))
   }
@@ -84,9 +78,36 @@ export class Args {
     if ('problem' in parsed) throw new Error(`--${name} needs a time such as 30s or 2m, not "${value}"`)
     return parsed.ms
   }
+
+  /** Reads a word such as `-it`, `-nshop` or `-n=shop`. A flag with a value takes the rest of the word. */
+  #readShortFlags(word: string): void {
+    for (let at = 1; at < word.length; at++) {
+      const spelling = `-${word[at]}`
+      const tail = word.slice(at + 1)
+      const hasValue = tail.startsWith('=') || this.#flagOf(spelling)?.takesValue
+      this.#readFlag(spelling, hasValue && tail ? tail.replace(/^=/, '') : undefined)
+      if (hasValue) return
+    }
+  }
+
+  /** @param attached the value, if it is in the same word. Otherwise, a flag with a value takes the next word. */
+  #readFlag(spelling: string, attached: string | undefined): void {
+    const flag = this.#flagOf(spelling)
+    if (!flag) {
+      const advice = `Check the spelling, or use the real ${this.#program.split(' ')[0]}.`
+      throw new Error(`${this.#program} has no flag ${spelling} in this terminal. ${advice}`)
+    }
+    const value = attached ?? (flag.takesValue ? this.#unread.shift() : 'true')
+    if (value === undefined) throw new Error(`${this.#program}: flag needs an argument: ${spelling}`)
+    this.#values.set(flag.name, [...this.all(flag.name), value])
+  }
+
+  #flagOf(spelling: string): Flag | undefined {
+    return this.#flags.find(({ spellings }) => spellings.includes(spelling))
+  }
 }
 
-export function flagsOf(declared: string): { name: string; spellings: string[]; takesValue: boolean }[] {
+export function flagsOf(declared: string): Flag[] {
   return (declared.match(/\S+/g) ?? []).map((flag) => {
     const names = flag.replace('=', '').split('|')
     const spellings = names.map((name) => (name.length === 1 ? `-${name}` : `--${name}`))
