@@ -1,5 +1,5 @@
 /** The scenes of step 3.13. In all of them, every binding is checked when it happens: see `small-world.ts`. */
-import type { Pod } from '#kit/api/objects.ts'
+import type { Node, Pod } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { SeenRequest } from '#simulation/judge/fake-api-server.ts'
 import { type Stages, scenesIn } from '#simulation/judge/scenes.ts'
@@ -59,6 +59,25 @@ export function stagesOf(scheduler: Scheduler): Stages {
           await judge.run(5_000)
         },
       }),
+      scene('a node needs the condition Ready, and every label of the nodeSelector', SCHEDULER, {
+        scenario:
+          'A pod asks for two labels. node-1 has only one of them. node-2 has both, but has not reported the ' +
+          'condition Ready yet. Later it does.',
+        rule: 'A node without the condition Ready is not ready. A node must have all labels of the nodeSelector.',
+        isStricter: true,
+        async play(world, judge) {
+          const labels = { disk: 'ssd', zone: 'a' }
+          world.addNode('node-1', {}, { metadata: { labels: { ...labels, zone: 'b' } } })
+          world.addNode('node-2', {}, { metadata: { labels }, status: { conditions: [] } })
+          world.addPod('web', ONE_CPU, { nodeSelector: labels })
+          world.start()
+          await judge.run(15_000)
+          world.change<Node>(resources.nodes, 'node-2', ({ status }) => {
+            status!.conditions = [{ type: 'Ready', status: 'True' }]
+          })
+          await world.allBound()
+        },
+      }),
       scene('the requests of all pods on a node fit into its allocatable', SCHEDULER, {
         scenario:
           'Three nodes are short of cpu, of memory, and of places for pods. Each has a pod already. ' +
@@ -77,6 +96,24 @@ export function stagesOf(scheduler: Scheduler): Stages {
           world.start()
           await world.allBound()
           await judge.run(5_000)
+        },
+      }),
+      scene('every pod on a node takes room', SCHEDULER, {
+        scenario:
+          'A node allows three pods. It has one of another namespace, and one of another scheduler. Two pods ' +
+          'without requests wait.',
+        rule:
+          'All pods on a node count, whatever their namespace and their scheduler are. A pod without requests ' +
+          'still takes one of the node’s places.',
+        isStricter: true,
+        async play(world, judge) {
+          world.addNode('node-1', { pods: '3' })
+          world.addPod('shop/web', [{}], { nodeName: 'node-1' })
+          world.addPod('foreign', [{}], { nodeName: 'node-1', schedulerName: 'another-scheduler' })
+          for (const name of ['a', 'b']) world.addPod(name)
+          world.start()
+          await world.allBound()
+          await judge.run(15_000)
         },
       }),
       scene('a pod waits until there is room', SCHEDULER, {
@@ -225,6 +262,27 @@ export function stagesOf(scheduler: Scheduler): Stages {
           await judge.run(20_000)
           reconnect()
           await world.allBound(60_000)
+        },
+      }),
+      scene('it forgets a node that was deleted during an outage', WATCH, {
+        scenario:
+          'The API server does not answer for 20 seconds. Meanwhile, the only node is deleted. Later, a pod is ' +
+          'created, and then a new node.',
+        rule: 'A new list replaces the cache of nodes, too. A pod is bound only to a node that exists.',
+        isStricter: true,
+        async play(world, judge) {
+          world.addNode('node-1')
+          world.start()
+          await judge.run(5_000)
+          const reconnect = world.disconnect()
+          world.delete(resources.nodes, 'node-1')
+          await judge.run(20_000)
+          reconnect()
+          await judge.run(60_000)
+          world.addPod('web')
+          await judge.run(15_000)
+          world.addNode('node-2')
+          await world.allBound()
         },
       }),
     ],

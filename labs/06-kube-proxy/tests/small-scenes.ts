@@ -387,6 +387,19 @@ export function stagesOf(proxy: KubeProxy): Stages {
           }
         },
       }),
+      scene('a single lost jump comes back', PROXIER, {
+        scenario: 'Another program removes your rules from the chain OUTPUT of nat. Later, it does so in PREROUTING.',
+        rule: 'A jump in one of the kernel’s chains says nothing about the others. Each is back within a minute.',
+        isStricter: true,
+        async play(world) {
+          await serve(world, [A])
+          const checks = [world.leadsTo(WEB, at(A)), world.leadsTo({ ...WEB, from: 'node' }, at(A))]
+          for (const chain of ['OUTPUT', 'PREROUTING']) {
+            world.loseRulesOfChain('nat', chain)
+            await world.expect(checks, MINUTE_MS + CHANGE_MS)
+          }
+        },
+      }),
     ],
 
     'a Service that makes no sense': [

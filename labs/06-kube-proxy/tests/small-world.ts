@@ -111,6 +111,13 @@ export class ProxyWorld extends FakeCluster {
     this.#kernel.rules = rules
   }
 
+  /** Only one of the kernel's chains loses the proxy's rules. */
+  loseRulesOfChain(table: keyof Rules, chain: string): void {
+    this.judge.note(`the node loses your rules in the chain ${chain} of the table ${table}`)
+    const chains = { ...this.rules[table], [chain]: FIRST_RULES[table][chain] ?? [] }
+    this.#kernel.rules = { ...this.rules, [table]: chains }
+  }
+
   /** @param wanted "address:port" of each pod, which get equal shares; "untouched" if no rule should match */
   leadsTo(connection: Connection, wanted: readonly string[] | 'rejected' | 'untouched'): Check {
     const { destination, port = 80, protocol = 'tcp', from } = connection

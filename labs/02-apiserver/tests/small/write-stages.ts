@@ -82,6 +82,20 @@ export const WRITE_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
       },
     },
     {
+      title: 'replaces a status as a whole',
+      scenario: 'A controller writes a status with readyReplicas. Its next status leaves that field out.',
+      rule: 'An update of the status replaces the status: what it leaves out is gone.',
+      source: 'API conventions, Spec and Status',
+      isStricter: true,
+      async play(world) {
+        await world.ask(create('replicasets', replicaSet('web', 1)))
+        for (const status of [{ replicas: 1, readyReplicas: 1 }, { replicas: 1 }]) {
+          await world.ask(update('replicasets/web/status', { ...replicaSet('web', 1), status }))
+          world.expectSame('the status', (await world.ask(get('replicasets/web'))).status, status)
+        }
+      },
+    },
+    {
       title: 'lets no update write what only the server sets',
       scenario: 'An update of web has another creationTimestamp, a deletionTimestamp and a deletionGracePeriodSeconds.',
       rule: 'These fields stay as the server has set them. If it has not set them, they stay missing.',

@@ -32,6 +32,20 @@ export function childrenScenes(start: StartOperator): Scene[] {
       },
     },
     {
+      title: 'writes an empty page, too',
+      scenario: 'A user sets the html of a Website to the empty text.',
+      rule: 'An empty page is a page, too. The ConfigMap has spec.html, whatever it is.',
+      source: 'Kubernetes documentation, "Controllers"',
+      isStricter: true,
+      async play(judge) {
+        const world = await startWorld(judge, start)
+        await world.create(SHOP, 'open')
+        await world.expect(hasChildren, SHOP)
+        await world.change(SHOP, { spec: { html: '' } })
+        await world.expect(hasChildren, SHOP)
+      },
+    },
+    {
       title: 'repairs children that somebody deletes or changes',
       scenario: 'The Website stays as it is. A user deletes each of its children in turn, and then edits each of them.',
       rule:

@@ -1,4 +1,5 @@
 /** Stage 3: a node without heartbeats is dead, and no other one is. */
+import { objectKey } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { Scene } from '#simulation/judge/scenes.ts'
 import { NODES } from './sources.ts'
@@ -21,6 +22,20 @@ export function nodeScenes(scene: DefineScene): Scene[] {
         world.kubelets.kill('node-2')
         await world.evacuated('node-2')
         await world.rightPods()
+      },
+    }),
+    scene('a dead node also loses its pods that are not ready', NODES, {
+      scenario: 'The pods of a ReplicaSet run on two nodes, and are not ready. Then node-2 dies.',
+      rule: 'All active pods of a dead node are deleted. One that is not ready still counts for its ReplicaSet.',
+      isStricter: true,
+      async play(world) {
+        world.addNode('node-2')
+        const set = world.addReplicaSet('web', 2)
+        world.start()
+        await world.rightPods()
+        for (const pod of world.podsOf(set)) world.setStatus(objectKey(pod), 'Running', 'False')
+        world.kubelets.kill('node-2')
+        await world.evacuated('node-2', 90_000 + REACTION_MS)
       },
     }),
     scene('a node can die before its first heartbeat', NODES, {

@@ -115,6 +115,24 @@ export function replicaSetScenes(scene: DefineScene): Scene[] {
         )
       },
     }),
+    scene('a pod that has ended goes with its ReplicaSet, too', GARBAGE, {
+      scenario: 'The pod of a ReplicaSet fails, and is replaced. Then the ReplicaSet is deleted.',
+      rule: 'A pod whose owner is gone is deleted, whatever its phase is. Otherwise, its object would stay forever.',
+      isStricter: true,
+      async play(world, judge) {
+        const set = world.addReplicaSet('web', 1)
+        world.start()
+        await world.rightPods()
+        const key = objectKey(world.podsOf(set)[0]!)
+        world.setStatus(key, 'Failed', 'False')
+        await world.rightPods()
+        world.delete(resources.replicaSets, 'web')
+        await judge.eventually(() => {
+          const pod = world.get(resources.pods, key)
+          return pod && !pod.metadata.deletionTimestamp ? `The deleted ReplicaSet still has the pod ${key}.` : undefined
+        }, REACTION_MS)
+      },
+    }),
     scene('a pod with an owner of another kind stays', GARBAGE, {
       scenario:
         'The owner of a pod is no ReplicaSet, but a Node. In a real cluster, Jobs and DaemonSets own pods, too.',

@@ -2,7 +2,7 @@
 import { resources } from '#kit/api/resources.ts'
 import type { SeenRequest } from '#simulation/judge/fake-api-server.ts'
 import type { Scene } from '#simulation/judge/scenes.ts'
-import { EXPECTATIONS, REPLICA_SET, SLICES } from './sources.ts'
+import { EXPECTATIONS, GARBAGE, REPLICA_SET, SLICES } from './sources.ts'
 import { type DefineScene, REACTION_MS } from './world.ts'
 
 export function requestScenes(scene: DefineScene): Scene[] {
@@ -38,6 +38,24 @@ export function requestScenes(scene: DefineScene): Scene[] {
         world.server.refuses = () => false
         await world.rightPods(60_000)
         await world.rightSlices(60_000)
+      },
+    }),
+    scene('a read that fails does not mean that the owner is gone', GARBAGE, {
+      scenario:
+        'A ReplicaSet and its pod are created together. Watch events of ReplicaSets are 10 seconds late. Meanwhile, ' +
+        'the API server refuses to get or list ReplicaSets.',
+      rule: 'Only NotFound says that an object is gone. After any other error, you know nothing, and ask again later.',
+      isStricter: true,
+      async play(world, judge) {
+        world.start()
+        await judge.run(2_000)
+        world.lag(resources.replicaSets, 10_000)
+        world.server.refuses = ({ verb, resource }) => resource === resources.replicaSets && /get|list/.test(verb)
+        world.addPod('web-1', 'web', world.addReplicaSet('web', 1))
+        await judge.run(10_000)
+        judge.note('the API server answers all requests again')
+        world.server.refuses = () => false
+        await judge.run(10_000)
       },
     }),
     scene('a creation without an answer may or may not have happened', EXPECTATIONS, {

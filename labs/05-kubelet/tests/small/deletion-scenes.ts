@@ -1,4 +1,5 @@
 /** Stage 4: pods are deleted, gracefully or by force. */
+import type { Pod } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { Scene } from '#simulation/judge/scenes.ts'
 import { CLEANUP, TERMINATION } from './sources.ts'
@@ -61,6 +62,22 @@ export function deletionScenes(scene: DefineScene): Scene[] {
         await world.unready(job, 'Succeeded')
         world.deletePod(job, 30)
         await world.gone(job)
+      },
+    }),
+    scene('a pod that has ended may still wait for its kubelet', TERMINATION, {
+      scenario: 'When your kubelet starts again, a pod has the phase Succeeded, and also a deletionTimestamp.',
+      rule: 'Look at the deletionTimestamp before the phase. Only the kubelet removes the object of a marked pod.',
+      isStricter: true,
+      async play(world) {
+        const job = world.addPod('job', ['demo'], { restartPolicy: 'Never' })
+        world.start()
+        await world.running([job])
+        world.crash()
+        world.exit(job, 0)
+        // This API server would remove a pod at once that had Succeeded before its deletion. The small one marks it.
+        world.deletePod(job, 30)
+        world.change<Pod>(resources.pods, 'job', ({ status }) => Object.assign(status!, { phase: 'Succeeded' }))
+        await world.gone(job, 30_000)
       },
     }),
     scene('a new pod with an old name is another pod', TERMINATION, {

@@ -106,6 +106,20 @@ export function restartScenes(scene: DefineScene): Scene[] {
         await world.unready(job, 'Succeeded')
       },
     }),
+    scene('a stopped sandbox can be an orphan, too', CLEANUP, {
+      scenario: 'The machine restarts. While it is down, its pod is removed by force.',
+      rule: 'Nothing of a pod that is gone stays in the runtime, not even a sandbox that has stopped.',
+      isStricter: true,
+      async play(world) {
+        const pod = world.addPod('web')
+        world.start()
+        await world.running([pod])
+        world.crash()
+        world.runtime.reboot()
+        world.deletePod(pod, 0)
+        await world.gone(pod, DEFAULT_GRACE_MS)
+      },
+    }),
     scene('a container that has finished stays so in a new sandbox', SYNC, {
       scenario:
         'A pod has the restartPolicy OnFailure. One of its two containers has exited with 0. Then the machine ' +
