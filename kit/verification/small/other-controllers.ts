@@ -17,19 +17,18 @@ export async function runControllers({ client, clock, log, signal }: Context): P
   const report = (error: unknown) => log.error('failed', error)
   const remove = (resource: Resource, { metadata }: Stored<object>) =>
     client.delete(resource, metadata, { preconditions: { uid: metadata.uid } }).catch(report)
-  const activePods = async () =>
-    (await all<Pod>(resources.pods)).filter(
-      ({ metadata, status }) => !metadata.deletionTimestamp && /Pending|Running/.test(status!.phase!),
-    )
+  const unmarkedPods = async () => (await all<Pod>(resources.pods)).filter((pod) => !pod.metadata.deletionTimestamp)
+  const hasNotEnded = ({ status }: Pod) => /Pending|Running/.test(status!.phase!)
+  const activePods = async () => (await unmarkedPods()).filter(hasNotEnded)
 
   async function replicaSets(): Promise<void> {
     // Dependents first: then an owner that the second list lacks is gone.
-    const pods = await activePods()
+    const pods = await unmarkedPods()
     const sets = await all<ReplicaSet>(resources.replicaSets)
     for (const pod of orphans(pods, 'ReplicaSet', sets)) await remove(resources.pods, pod)
     for (const set of sets) {
       const { replicas = 1, template } = set.spec!
-      const own = pods.filter((pod) => controllerOf(pod)?.uid === set.metadata.uid)
+      const own = pods.filter((pod) => controllerOf(pod)?.uid === set.metadata.uid && hasNotEnded(pod))
       const pod = { ...template, metadata: { ...template?.metadata, ...childOf(resources.replicaSets, set) } }
       const status = { replicas: own.length, readyReplicas: own.filter(isReady).length }
       const isCurrent = set.status?.replicas === status.replicas && set.status.readyReplicas === status.readyReplicas
