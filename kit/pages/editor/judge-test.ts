@@ -25,17 +25,21 @@ export interface JudgedTest extends Pick<NamedTest, 'file' | 'names'> {
 /** The list shows the stages of a whole component as it shows suites. */
 const STAGE = /^(Stage \d+ of \d+, .+?): (.+)$/
 
+/** How a terminal gets to the recorded run of a scenario of lab 1. */
+const WAYS_TO_TRACE = / To look at it: .*\n {2}To replay it: .*/
+
 export function judgeTest(outcome: StepOutcome, test: NamedTest, width: number): JudgedTest {
   const paint = createPaint(true)
   const missing = readNotImplemented(test.failure)
   const allNames = test.names.flatMap((name) => STAGE.exec(name)?.slice(1) ?? name)
   // The page has its own ways to show the output and the trace.
+  const failure = test.failure && { ...test.failure, message: test.failure.message.replace(WAYS_TO_TRACE, '') }
   const shown = {
     ...test,
     title: allNames.at(-1)!,
     output: [],
     trace: undefined,
-    failure: missing ? undefined : test.failure,
+    failure: missing ? undefined : failure,
   }
   const blocks = failureBlocks({ ...outcome, status: 'wrong', shown, tests: [shown], parts: [] }, paint, width)
   const report = blocks.map(withRuleFirst)

@@ -149,7 +149,8 @@ function relink(token: Token, { source }: GuidePage, places: ReadonlyMap<string,
   const [path = '', anchor] = String(token.attrGet('href')).split('#')
   if (/^[a-z]+:/.test(path)) return
   const target = path === '' ? source : posix.join(posix.dirname(source), path)
-  const place = places.get(anchor ? `${target}#${anchor}` : target)
+  // GitHub's anchor of a heading that ends with a star ends with a hyphen.
+  const place = places.get(anchor ? `${target}#${anchor.replace(/-$/, '')}` : target)
   if (place !== undefined) token.attrSet('href', place)
 }
 
