@@ -64,7 +64,8 @@ function deletionProblem(world: ControllersWorld, pod: Stored<Pod>): string | un
   const count = world.podsOf(set).length
   const wanted = set.spec!.replicas!
   if (count >= wanted) return undefined
-  return `${deleted}. Its owner ${objectKey(set)} exists, wants ${wanted} active pods, and now has ${count}.${alive}`
+  const pods = wanted === 1 ? '1 active pod' : `${wanted} active pods`
+  return `${deleted}. Its owner ${objectKey(set)} exists, wants ${pods}, and now has ${count}.${alive}`
 }
 
 function replicaSetOf(world: ControllersWorld, pod: Stored<Pod>): Stored<ReplicaSet> | undefined {
