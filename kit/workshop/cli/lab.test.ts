@@ -259,7 +259,7 @@ describe('a server', () => {
     const catalog = readFileSync(join(small.root, 'labs/03-scheduler/lab.yaml'), 'utf8')
     const typo = await runCommand(['guide', '9'], small.root)
     writeFiles(small.root, { 'labs/03-scheduler/lab.yaml': 'steps: [' })
-const failure = await runCommand(['guide', '3'], small.root)
+    const failure = await runCommand(['guide', '3'], small.root)
     writeFiles(small.root, { 'package.json': settings, 'labs/03-scheduler/lab.yaml': catalog })
     expect(failure.stderr).toContain('please report it: https://example.org/kit/issues')
     expect(typo.stderr).not.toContain('report it')
