@@ -17,7 +17,8 @@ export function questionsAbout(grade: SubmissionGrade, decisions: Decisions): st
     ...(question ? [`Unknown student: ${question}. Whose is it? Write owners: { "${id}": ID }`] : []),
     ...reused.map(
       ({ field, steps }) =>
-        `${field} was written for ${steps.join(', ')}. Give each assignment its own file of decisions, with --overrides`,
+        `${field} was written for ${steps.join(', ')}. ` +
+        'Give each assignment its own file of decisions, with --overrides',
     ),
     ...[latenessOf(grade, decisions).question ?? []].flat(),
     ...(confirmed

@@ -1,4 +1,7 @@
-/** What a watch is made of, on its way between judge and submission: an async iterable, and the signal that ends it. Both cross as calls. */
+/**
+ * What a watch is made of, on its way between judge and submission: an async iterable, and the signal that ends it.
+ * Both cross as calls.
+ */
 import { membersOf } from './members.ts'
 
 const ITERATOR_METHODS = ['next', 'return', 'throw']

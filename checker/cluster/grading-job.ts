@@ -98,7 +98,10 @@ function jobChanged({ status }: Job, tasks: TaskQueue): void {
   if (failed) tasks.stop(new Error(`the Job on the cluster has failed: ${failed.message}`))
 }
 
-/** A Job says only in its events that its pods are refused. A quota may have room later, but Pod Security will refuse them again. */
+/**
+ * A Job says only in its events that its pods are refused. A quota may have room later, but Pod Security will refuse
+ * them again.
+ */
 function eventSeen({ reason, message = '' }: CoreEvent, { tasks, watchdog }: RunParts): void {
   if (reason !== 'FailedCreate') return
   if (message.includes('violates PodSecurity')) {

@@ -1,4 +1,7 @@
-/** For tests: an API server with faults from a seed, a Job controller and workers, in virtual time. A worker answers each step with the text that it was sent. */
+/**
+ * For tests: an API server with faults from a seed, a Job controller and workers, in virtual time. A worker answers
+ * each step with the text that it was sent.
+ */
 import type { ApiObject, Job, Pod } from '#kit/api/objects.ts'
 import { StatusError } from '#kit/api/status-error.ts'
 import type { ApiCall, Transport } from '#kit/client/rest-client.ts'

@@ -1,4 +1,7 @@
-/** Gives each index of the Job one submission to judge. A pod that replaces a lost one has the same index, and so gets the same task. */
+/**
+ * Gives each index of the Job one submission to judge. A pod that replaces a lost one has the same index, and so gets
+ * the same task.
+ */
 import type { KeptLab } from '../grade.ts'
 import type { JudgeRequest } from './worker.ts'
 
@@ -54,7 +57,10 @@ export class TaskQueue {
     return this.#byIndex.has(index) && !this.#byIndex.get(index)
   }
 
-  /** An index that fails before it has a task takes one with it. Otherwise, the last task would wait for an index for ever. */
+  /**
+   * An index that fails before it has a task takes one with it. Otherwise, the last task would wait for an index for
+   * ever.
+   */
   async end(index: number, error?: Error): Promise<void> {
     const task = await this.of(index)
     this.#byIndex.set(index, undefined)

@@ -1,6 +1,6 @@
 /**
- * Makes sure that a run never waits in silence. A problem is printed when it first appears. While no pod works, a line says so every minute.
- * After a quarter of an hour, the run ends with the last problem as its reason.
+ * Makes sure that a run never waits in silence. A problem is printed when it first appears. While no pod works, a line
+ * says so every minute. After a quarter of an hour, the run ends with the last problem as its reason.
  */
 import type { Clock, Timer } from '#kit/contracts/clock.ts'
 

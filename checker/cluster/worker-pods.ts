@@ -1,7 +1,8 @@
 /**
  * Starts a worker in each pod of the Job that runs, and carries on the conversation of `worker.ts` with it.
  *
- * Guarantee: a pod whose worker is lost is deleted, so that the Job replaces it. If even that fails, the run ends with the reason.
+ * Guarantee: a pod whose worker is lost is deleted, so that the Job replaces it. If even that fails, the run ends with
+ * the reason.
  */
 import type { Pod, Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
@@ -75,7 +76,9 @@ export class WorkerPods {
   #crashed(pod: Stored<Pod>): void {
     const { tasks, watchdog, image } = this.#options
     this.#sessions.set(pod.metadata.uid, new AbortController())
-    const problem = `The containers of ${image} end at once on the node ${pod.spec?.nodeName}. If the image is for another architecture, choose nodes that fit: --node-selector kubernetes.io/arch=amd64`
+    const problem =
+      `The containers of ${image} end at once on the node ${pod.spec?.nodeName}. ` +
+      'If the image is for another architecture, choose nodes that fit: --node-selector kubernetes.io/arch=amd64'
     watchdog.report(problem)
     if (++this.#crashedPods >= MAX_CRASHED_PODS) tasks.stop(new Error(problem))
     else void this.#remove(pod)
@@ -98,7 +101,9 @@ export class WorkerPods {
     }
   }
 
-  /** A refused `exec` is not the pod's fault, and each lost pod uses up one of the Job's retries. So it is tried again. */
+  /**
+   * A refused `exec` is not the pod's fault, and each lost pod uses up one of the Job's retries. So it is tried again.
+   */
   async #connect({ metadata }: Stored<Pod>, signal: AbortSignal): Promise<RemoteProgram> {
     const { startWorker, clock, tasks, watchdog } = this.#options
     for (let attempt = 1; ; attempt++) {

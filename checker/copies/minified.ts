@@ -1,6 +1,7 @@
 /**
- * Finds minified code in a submission. An edition has the solutions in that form, and anybody can print its functions. A minifier changes the
- * structure of code, so the comparison with the readable solution may miss them. But it leaves marks that nobody writes by hand.
+ * Finds minified code in a submission. An edition has the solutions in that form, and anybody can print its functions.
+ * A minifier changes the structure of code, so the comparison with the readable solution may miss them. But it leaves
+ * marks that nobody writes by hand.
  */
 import { parseSync, Visitor } from 'oxc-parser'
 

@@ -1,8 +1,10 @@
 /**
- * Chooses among the versions of each file, if a student has handed in more than one: in several archives, or as `queue.ts` and `queue (1).ts`.
+ * Chooses among the versions of each file, if a student has handed in more than one: in several archives, or as
+ * `queue.ts` and `queue (1).ts`.
  *
- * The latest version counts, unless an earlier one has more parts written. So two archives with different steps of a lab add up, also if each
- * contains the stubs of the other steps. If the choice could be wrong, the file is reported as ambiguous.
+ * The latest version counts, unless an earlier one has more parts written. So two archives with different steps of a
+ * lab add up, also if each contains the stubs of the other steps. If the choice could be wrong, the file is reported as
+ * ambiguous.
  */
 import type { Lab } from '#course/runner/catalog.ts'
 import { unwrittenParts } from '#loading/stand-ins.ts'

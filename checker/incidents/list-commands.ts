@@ -1,4 +1,7 @@
-/** What a player has done, in the words of kubectl. It is read from the moves that were replayed, so a hand-in cannot claim other commands. */
+/**
+ * What a player has done, in the words of kubectl. It is read from the moves that were replayed, so a hand-in cannot
+ * claim other commands.
+ */
 import { parseRequestInfo } from '#apiserver/request-info.ts'
 import type { Move, Request } from '#simulation/moves.ts'
 

@@ -1,7 +1,9 @@
 /**
- * Replays hand-ins, each in a sandbox of its own. Moves are data, but they can ask for a million pods, so they get the limits of code.
+ * Replays hand-ins, each in a sandbox of its own. Moves are data, but they can ask for a million pods, so they get the
+ * limits of code.
  *
- * The sandbox has the modules of the page, and compiles a hand-in's code itself. Nothing here parses or imports that code.
+ * The sandbox has the modules of the page, and compiles a hand-in's code itself. Nothing here parses or imports that
+ * code.
  */
 import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'

@@ -1,7 +1,8 @@
 /**
  * Finds a small change in one of a student's own functions that makes the tests fail.
  *
- * Guarantee: the step passed without the change, and failed with it. The changed code is judged like any submission, in the sandbox.
+ * Guarantee: the step passed without the change, and failed with it. The changed code is judged like any submission, in
+ * the sandbox.
  */
 import type { Lab } from '#course/runner/catalog.ts'
 import { type Change, smallChangesOf } from '#course/small-changes.ts'
@@ -73,7 +74,9 @@ export async function findCaughtChange(
   return undefined
 }
 
-/** The functions of the lab's steps that the student had to write, and helpers that the student added to their files. */
+/**
+ * The functions of the lab's steps that the student had to write, and helpers that the student added to their files.
+ */
 function functionsOf(submission: Submission, lab: Lab, stubs: KitParts['stubs']): Candidate[] {
   const tree = stubs.get(lab.name)
   return lab.steps.flatMap(({ id: step, files }) =>
@@ -99,7 +102,8 @@ function functionsOf(submission: Submission, lab: Lab, stubs: KitParts['stubs'])
 
 function declarationsOf(path: string, source: string): readonly Declaration[] {
   try {
-    // A student may have moved a comment with a tag, which `parseFile` would refuse. The replacement keeps all positions.
+    // A student may have moved a comment with a tag, which `parseFile` would refuse. The replacement keeps all
+    // positions.
     return parseFile(path, source.replace(/@(?=lab|solution-only)/g, ' ')).declarations
   } catch {
     return []

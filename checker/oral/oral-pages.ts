@@ -23,8 +23,11 @@ export function keyPage(exams: readonly Exam[], guideOf: (step: string) => strin
   const keyOf = (exam: Exam) => {
     const { change, questions } = exam
     const failure = change
-      ? `${changeOf(change)}<p>The tests then say this. For the effect on a cluster, see ${link(change.step)} in the guide.</p><pre>${escapeMarkup(change.report)}</pre>`
-      : '<p>No step has passed, or the tests caught none of the changes that were tried. Let the student explain a function of your choice.</p>'
+      ? `${changeOf(change)}<p>The tests then say this. ` +
+        `For the effect on a cluster, see ${link(change.step)} in the ` +
+        `guide.</p><pre>${escapeMarkup(change.report)}</pre>`
+      : '<p>No step has passed, or the tests caught none of the changes that were tried. ' +
+        'Let the student explain a function of your choice.</p>'
     const answers = questions.map(
       ({ step, text, answer }) => `<li>${escapeMarkup(text)}<br><b>${escapeMarkup(answer)}</b> (${link(step)})</li>`,
     )
@@ -50,5 +53,8 @@ function changeOf({ step, path, symbol, code, replacement }: CaughtChange): stri
   const [before, replaced, after] = code.map(escapeMarkup)
   const where = `<code>${escapeMarkup(symbol)}</code> in <code>${escapeMarkup(path)}</code> (step ${escapeMarkup(step)})`
   const what = replacement === '' ? 'is removed' : `becomes <code><mark>${escapeMarkup(replacement)}</mark></code>`
-  return `<p>In ${where}, the marked <code><mark>${replaced}</mark></code> ${what}.</p><pre>${before}<mark><u>${replaced}</u></mark>${after}</pre>`
+  return (
+    `<p>In ${where}, the marked <code><mark>${replaced}</mark></code> ` +
+    `${what}.</p><pre>${before}<mark><u>${replaced}</u></mark>${after}</pre>`
+  )
 }

@@ -1,4 +1,7 @@
-/** Questions for a minute each, with fresh numbers. Where a solution has the formula, it computes the answer, so that the key agrees with what the labs teach. */
+/**
+ * Questions for a minute each, with fresh numbers. Where a solution has the formula, it computes the answer, so that
+ * the key agrees with what the labs teach.
+ */
 import { applyMergePatch } from '#apiserver/patch/merge-patch.ts'
 import { staticBandSize } from '#apiserver/services/free-offset.ts'
 import { firstAfter } from '#apiserver/storage/watch-cache.ts'

@@ -1,8 +1,9 @@
 /**
  * Finds each student's row in a gradebook.
  *
- * The roster may be from another platform than the gradebook, so that its ids are those of another column, such as "SIS User ID". One column is
- * chosen for the whole class, because one student's number in one column can be another student's number in the next.
+ * The roster may be from another platform than the gradebook, so that its ids are those of another column, such as "SIS
+ * User ID". One column is chosen for the whole class, because one student's number in one column can be another
+ * student's number in the next.
  */
 import { columnsOf } from '../delivery/columns.ts'
 import { idIn, keyOf, mentions, type Person, peopleIn, type Roster } from '../delivery/roster.ts'

@@ -1,8 +1,9 @@
 /**
- * The sandbox of one test file, with a watchdog: it ends code that does not answer, and knows why the sandbox ended before its tests did.
+ * The sandbox of one test file, with a watchdog: it ends code that does not answer, and knows why the sandbox ended
+ * before its tests did.
  *
- * A test file that waits for an answer is blocked in a read, and cannot check the time. So the judge's main thread does that here. The two share
- * a few flags (`CALL`), which say whether a call is going on.
+ * A test file that waits for an answer is blocked in a read, and cannot check the time. So the judge's main thread does
+ * that here. The two share a few flags (`CALL`), which say whether a call is going on.
  */
 import { wakeJudge } from '../apart/pipe.ts'
 import { CALL, type SandboxRequest } from '../apart/requests.ts'
@@ -13,7 +14,10 @@ const CHECK_EVERY_MS = 100
 const MIN_PROCESSOR_SHARE = 0.25
 
 export interface Ending {
-  /** `broken`: the code ends its process or loops for ever. `timeout`: it waits for something. `error`: the sandbox never started. */
+  /**
+   * `broken`: the code ends its process or loops for ever. `timeout`: it waits for something. `error`: the sandbox
+   * never started.
+   */
   readonly status: 'broken' | 'timeout' | 'error' | Exclude<EndedBy, 'exit'>
   readonly detail: string
   /** A call was going on. To a test that expects an error, this end would look like one. */

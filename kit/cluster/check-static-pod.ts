@@ -1,4 +1,6 @@
-/** Checks a static pod as the API server checks a new pod. Upstream's kubelet uses the API server's code for this, too. */
+/**
+ * Checks a static pod as the API server checks a new pod. Upstream's kubelet uses the API server's code for this, too.
+ */
 import { decodeObject } from '#apiserver/given/encoding/decode-object.ts'
 import { invalid } from '#apiserver/given/errors.ts'
 import { applyDefaults } from '#apiserver/given/kinds/defaults.ts'

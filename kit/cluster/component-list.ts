@@ -1,6 +1,6 @@
 /**
- * Which components a cluster has, and as whom each of them talks to the API server. `npm start` makes a process of each, and the simulated
- * cluster runs the same list in memory.
+ * Which components a cluster has, and as whom each of them talks to the API server. `npm start` makes a process of
+ * each, and the simulated cluster runs the same list in memory.
  */
 export const PROGRAMS = [
   'etcd',
@@ -45,7 +45,10 @@ export const SMALL_PROGRAM_NAMES: readonly Program[] = PROGRAMS.filter(
   (program) => program !== 'cloud-controller-manager' && program !== 'cluster-dns',
 )
 
-/** In the big cluster, the small controllers replace these. The others still run: without them, no pod would even be admitted. */
+/**
+ * In the big cluster, the small controllers replace these. The others still run: without them, no pod would even be
+ * admitted.
+ */
 export const REPLACED_CONTROLLERS: readonly string[] = ['replicaset', 'endpointslice']
 
 /** The subject of a client certificate: the user, and its groups. */

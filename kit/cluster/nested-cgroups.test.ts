@@ -1,4 +1,6 @@
-/** An ordinary folder stands in for /sys/fs/cgroup, so these tests show what is written, not what a kernel makes of it. */
+/**
+ * An ordinary folder stands in for /sys/fs/cgroup, so these tests show what is written, not what a kernel makes of it.
+ */
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'

@@ -1,9 +1,10 @@
 /**
  * Prepares the control groups of a container, such as the dev container, for a Docker engine inside it.
  *
- * Under cgroup v2, a group either has processes or hands controllers (cpu, memory) to its children. Only the machine's root group may do
- * both. A container's top group looks like the root, but is not, and it holds all the container's processes. An engine that starts there
- * cannot run a container with limits: "cannot enter cgroupv2 … threaded mode". So the processes move into a child group first.
+ * Under cgroup v2, a group either has processes or hands controllers (cpu, memory) to its children. Only the machine's
+ * root group may do both. A container's top group looks like the root, but is not, and it holds all the container's
+ * processes. An engine that starts there cannot run a container with limits: "cannot enter cgroupv2 … threaded mode".
+ * So the processes move into a child group first.
  *
  * Source: Linux `Documentation/admin-guide/cgroup-v2.rst`, "No Internal Process Constraint"; moby `hack/dind`.
  */

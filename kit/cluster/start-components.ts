@@ -1,6 +1,6 @@
 /**
- * Starts the components of a cluster: as supervised processes, or all in this process. There is no order among them, because each
- * waits for what it needs by itself.
+ * Starts the components of a cluster: as supervised processes, or all in this process. There is no order among them,
+ * because each waits for what it needs by itself.
  */
 import type { Boot } from './boot.ts'
 import { programFile } from './bundle-programs.ts'

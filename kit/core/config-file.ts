@@ -1,8 +1,9 @@
 /**
  * Reads the files that people write for a component: kubeconfigs, configurations, policies, static pods.
  *
- * They are read as upstream reads them, which is YAML 1.1: `yes` and `off` are booleans, `0644` is octal, and `<<` merges maps. A file may
- * be UTF-16, as Windows PowerShell writes it, and may end with `---`. A key without a value counts as not set.
+ * They are read as upstream reads them, which is YAML 1.1: `yes` and `off` are booleans, `0644` is octal, and `<<`
+ * merges maps. A file may be UTF-16, as Windows PowerShell writes it, and may end with `---`. A key without a value
+ * counts as not set.
  *
  * Source: `sigs.k8s.io/yaml` (YAMLToJSON); `go-yaml/yaml` v2 (resolve.go, readerc.go).
  */

@@ -1,4 +1,7 @@
-/** All changes of one operator or constant in a file: for random mutants of the solutions, and for oral exams about a student's code. */
+/**
+ * All changes of one operator or constant in a file: for random mutants of the solutions, and for oral exams about a
+ * student's code.
+ */
 import { parseSync, Visitor } from 'oxc-parser'
 import type { Span } from './stubs/declarations.ts'
 

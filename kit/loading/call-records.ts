@@ -1,8 +1,10 @@
 /**
- * Makes a learner's functions and methods note when they are called. So the runner knows which tests belong to which part.
+ * Makes a learner's functions and methods note when they are called. So the runner knows which tests belong to which
+ * part.
  *
- * A test cannot tell the difference. Each function becomes a Proxy that only looks at a call: its handler notes that it was asked for a
- * trap, and has none. So the name, `this`, and the frames of a stack stay as they are. One line is added, after the last.
+ * A test cannot tell the difference. Each function becomes a Proxy that only looks at a call: its handler notes that it
+ * was asked for a trap, and has none. So the name, `this`, and the frames of a stack stay as they are. One line is
+ * added, after the last.
  */
 
 const EXPORTED = /^export (?:async )?(function|class)[ *]+(\w+)/gm

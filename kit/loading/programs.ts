@@ -1,8 +1,9 @@
 /**
- * Bundles the programs of a cluster. Eleven processes that each compile TypeScript would take the first seconds of a cluster's life.
+ * Bundles the programs of a cluster. Eleven processes that each compile TypeScript would take the first seconds of a
+ * cluster's life.
  *
- * A bundle is a script that consists of one function, because Node 20 can keep the compiled code of a script, but not that of a module.
- * `launcher.mjs` calls the function.
+ * A bundle is a script that consists of one function, because Node 20 can keep the compiled code of a script, but not
+ * that of a module. `launcher.mjs` calls the function.
  */
 import { readdirSync, readFileSync } from 'node:fs'
 import { isBuiltin } from 'node:module'
@@ -27,7 +28,10 @@ export interface BundleOptions {
 
 const PROGRAM_SOURCES = join(root, 'kit/cluster/programs')
 
-/** Makes the bundles only if the directory has none of the same sources. Throws with the file and line of a syntax error. */
+/**
+ * Makes the bundles only if the directory has none of the same sources. Throws with the file and line of a syntax
+ * error.
+ */
 export async function ensurePrograms({ programs, directory, mine, only, replaced }: BundleOptions): Promise<void> {
   const variant = JSON.stringify([programs, mine, only, [...(replaced ?? [])]])
   await ensureCurrent({ record: join(directory, 'sources.json'), root, variant }, async () => {
@@ -51,7 +55,8 @@ export async function ensurePrograms({ programs, directory, mine, only, replaced
     for (const { path, contents } of files) replaceFile(path, contents)
     const launcher = readFileSync(join(import.meta.dirname, 'launcher.mjs'))
     for (const program of programs) replaceFile(join(directory, `${program}.mjs`), launcher)
-    // The schemas are computed from files that the bundler does not see, and a new file of a learner may replace a solution's.
+    // The schemas are computed from files that the bundler does not see, and a new file of a learner may replace a
+    // solution's.
     return [...sources, ...entriesOf('kit/core/api/schemas'), ...(mine ? entriesOf('labs') : [])]
   })
 }

@@ -17,7 +17,8 @@ const OF_SOLUTION = /^solutions\/([^/]+)\//
 const OF_LEARNER = /^labs\/([^/]+)\/src\//
 
 /**
- * The learner's file if there is one, otherwise the solution's. So a solution that stands in works with the learner's other files.
+ * The learner's file if there is one, otherwise the solution's. So a solution that stands in works with the learner's
+ * other files.
  *
  * @param hasWritten whether the learner has this file, and wants it used
  */

@@ -1,6 +1,6 @@
 /**
- * The API server of a simulated cluster: the core of lab 2, and what its HTTP shell adds to it. That is discovery, the version, tables, and
- * the way to kubelets for logs and metrics.
+ * The API server of a simulated cluster: the core of lab 2, and what its HTTP shell adds to it. That is discovery, the
+ * version, tables, and the way to kubelets for logs and metrics.
  */
 import type { ClusterView } from '#apiserver/given/admission/plugin.ts'
 import type { TokenKeys } from '#apiserver/given/auth/json-web-token.ts'

@@ -1,5 +1,6 @@
 /**
- * A whole cluster in memory, on simulated time. It runs the components of `npm start`, each with its own connection, identity and clock.
+ * A whole cluster in memory, on simulated time. It runs the components of `npm start`, each with its own connection,
+ * identity and clock.
  *
  * Guarantee: the same options and the same moves give the same writes. Time passes only during a move.
  */
@@ -168,8 +169,8 @@ export class SimulatedCluster {
   }
 
   /**
-   * In Node: puts each promise that is rejected and never handled into `errors`, until the returned function has resolved. Such a promise
-   * does not say whose it is, so call this only if nothing else runs in the process.
+   * In Node: puts each promise that is rejected and never handled into `errors`, until the returned function has
+   * resolved. Such a promise does not say whose it is, so call this only if nothing else runs in the process.
    */
   recordUnhandledRejections(): () => Promise<void> {
     const record = (error: unknown) => this.#parts.logs.logOf('a component').error('unhandled rejection', error)
@@ -191,7 +192,10 @@ export class SimulatedCluster {
     return this.#parts.etcd.raftStatus()
   }
 
-  /** The only way to change the cluster. A request that is refused is a result; a move that makes no sense throws, and is not recorded. */
+  /**
+   * The only way to change the cluster. A request that is refused is a result; a move that makes no sense throws, and
+   * is not recorded.
+   */
   play(given: Move): Promise<MoveResult> {
     const move = copy(given)
     if (move.type === 'wait') return this.run(move.ms).then(() => undefined)
@@ -213,7 +217,10 @@ export class SimulatedCluster {
     await this.runUntil(() => false, ms)
   }
 
-  /** Stops at the end of the first millisecond in which `isDone`. It is recorded as a wait. Returns false after the timeout. */
+  /**
+   * Stops at the end of the first millisecond in which `isDone`. It is recorded as a wait. Returns false after the
+   * timeout.
+   */
   runUntil(isDone: () => boolean, timeoutMs = 600_000): Promise<boolean> {
     return this.#inTurn(async () => {
       if (!(timeoutMs >= 0 && Number.isFinite(timeoutMs)))

@@ -1,4 +1,7 @@
-/** A component over all its lives: it is started, crashes, and is started again, as the supervisor of `npm start` does it. */
+/**
+ * A component over all its lives: it is started, crashes, and is started again, as the supervisor of `npm start` does
+ * it.
+ */
 import type { Timer } from '#kit/contracts/clock.ts'
 import { logStack } from '#kit/contracts/component-end.ts'
 import { describeError, type Log } from '#kit/contracts/log.ts'

@@ -1,6 +1,7 @@
 /**
- * Where a connection inside a simulated cluster ends. No packet is sent. The name is asked of the cluster's name server, and the first
- * packet walks through the rules that kube-proxy has written: on the client's node, and then on the server's.
+ * Where a connection inside a simulated cluster ends. No packet is sent. The name is asked of the cluster's name
+ * server, and the first packet walks through the rules that kube-proxy has written: on the client's node, and then on
+ * the server's.
  *
  * It changes nothing in the run: it takes no time, and has random numbers of its own.
  */
@@ -122,7 +123,10 @@ export function createConnect(parts: Parts, purpose = 'connections'): Connect {
   }
 }
 
-/** The kit's demo server listens on $PORT, or on 8080. Any other program listens on the ports that it declares, or on all if it declares none. */
+/**
+ * The kit's demo server listens on $PORT, or on 8080. Any other program listens on the ports that it declares, or on
+ * all if it declares none.
+ */
 function listensOn({ spec }: Pod, port: number): boolean {
   return (spec?.containers ?? []).some(({ image, command, env, ports = [] }) => {
     if (image?.startsWith('brain-and-muscle/demo:') && !command)

@@ -1,6 +1,6 @@
 /**
- * Where a simulated cluster stores its objects: on three members that run lab 1, or in a quick store that only answers as etcd does.
- * Both keep their data when a member crashes.
+ * Where a simulated cluster stores its objects: on three members that run lab 1, or in a quick store that only answers
+ * as etcd does. Both keep their data when a member crashes.
  */
 import { createEtcdKeyValueStore } from '#apiserver/given/storage/etcd-key-value-store.ts'
 import type { RaftStatus } from '#etcd/given/raft/messages.ts'

@@ -1,9 +1,9 @@
 /**
- * The time of a simulated cluster. All that happens is an event in one queue: a timer fires, or a message arrives. The loop takes the next
- * event, and lets all promise callbacks that follow from it run before it takes another.
+ * The time of a simulated cluster. All that happens is an event in one queue: a timer fires, or a message arrives. The
+ * loop takes the next event, and lets all promise callbacks that follow from it run before it takes another.
  *
- * Guarantee: the order of events depends only on their times and on the order in which they were planned. So it is the same on each
- * machine, at each speed, and however a run is divided into pieces.
+ * Guarantee: the order of events depends only on their times and on the order in which they were planned. So it is the
+ * same on each machine, at each speed, and however a run is divided into pieces.
  *
  * Source: FoundationDB's simulator; TigerBeetle's VOPR.
  */
@@ -76,7 +76,8 @@ export class EventLoop {
   }
 
   /**
-   * Runs events for `ms`, or until `isDone`. It stops only between two milliseconds, so the time alone says where it has stopped.
+   * Runs events for `ms`, or until `isDone`. It stops only between two milliseconds, so the time alone says where it
+   * has stopped.
    *
    * @returns whether it was done
    */
@@ -119,7 +120,10 @@ export function afterOtherEvents(): Promise<void> {
   return new Promise((resolve) => setImmediate(resolve))
 }
 
-/** Node runs a tick as soon as no promise callback is left, without a round of its own event loop. A browser has nothing like it. */
+/**
+ * Node runs a tick as soon as no promise callback is left, without a round of its own event loop. A browser has nothing
+ * like it.
+ */
 const afterOwnPromises: () => Promise<void> =
   process.release?.name === 'node' ? () => new Promise((resolve) => process.nextTick(resolve)) : afterOtherEvents
 

@@ -17,7 +17,10 @@ export class Faults {
     this.#parts = parts
   }
 
-  /** Throws if the fault is unknown, or names something that the cluster does not have. Otherwise returns how to begin it. */
+  /**
+   * Throws if the fault is unknown, or names something that the cluster does not have. Otherwise returns how to begin
+   * it.
+   */
   prepare(fault: Fault): () => unknown {
     checkFields(fault)
     switch (fault.type) {

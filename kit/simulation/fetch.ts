@@ -1,4 +1,7 @@
-/** An HTTP request inside a simulated cluster: `connect` finds the pod, and its pretend image answers. It takes no simulated time. */
+/**
+ * An HTTP request inside a simulated cluster: `connect` finds the pod, and its pretend image answers. It takes no
+ * simulated time.
+ */
 import type { ClusterView } from '#apiserver/given/admission/plugin.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { Client, Connection } from './connect.ts'

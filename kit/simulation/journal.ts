@@ -1,8 +1,8 @@
 /**
  * Every write to the cluster: who made it, when, what it changed, and which change it answered.
  *
- * Guarantee: the journal has what etcd has committed, in the order of revisions, also if the writer never got an answer. It follows etcd
- * with a watch of its own, and so also knows what is stored now.
+ * Guarantee: the journal has what etcd has committed, in the order of revisions, also if the writer never got an
+ * answer. It follows etcd with a watch of its own, and so also knows what is stored now.
  */
 import { createHash } from 'node:crypto'
 import type { ApiObject, Stored } from '#kit/api/objects.ts'
@@ -29,7 +29,10 @@ export interface Write {
   readonly name: string
   readonly before?: Stored<ApiObject> | undefined
   readonly after?: Stored<ApiObject> | undefined
-  /** The revision of the change that woke the writer. Absent for a user's request, and for periodic work such as heartbeats. */
+  /**
+   * The revision of the change that woke the writer. Absent for a user's request, and for periodic work such as
+   * heartbeats.
+   */
   readonly cause?: number | undefined
 }
 
@@ -42,7 +45,10 @@ export interface Journal {
   readonly count: number
   /** A hash of all writes, with their times and writers. It is the same for the same run. */
   readonly digest: string
-  /** The listener sees the cluster as it is after the write. What it throws ends the present move. Returns a function that removes it. */
+  /**
+   * The listener sees the cluster as it is after the write. What it throws ends the present move. Returns a function
+   * that removes it.
+   */
   onWrite(listener: (write: Write) => void): () => void
   /** The writes that led to this one, oldest first, and the write itself. */
   why(write: Write): Write[]
@@ -187,8 +193,8 @@ export class Recorder implements Journal {
   }
 
   /**
-   * One change wakes a component, which then works through its whole queue. If the change was to a sibling of the written object or of its
-   * owner, the write rather answers the last change of the object or the owner itself.
+   * One change wakes a component, which then works through its whole queue. If the change was to a sibling of the
+   * written object or of its owner, the write rather answers the last change of the object or the owner itself.
    */
   #causeOf({ kind, metadata }: Stored<ApiObject>, intent: Intent | undefined): number | undefined {
     const { after, before } = this.#byRevision.get(intent?.cause ?? 0) ?? {}

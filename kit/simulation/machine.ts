@@ -1,6 +1,6 @@
 /**
- * The machine of a simulated node: a container runtime, the packet rules of a kernel, and a host without a disk. They outlive the kubelet and
- * the proxy that use them.
+ * The machine of a simulated node: a container runtime, the packet rules of a kernel, and a host without a disk. They
+ * outlive the kubelet and the proxy that use them.
  */
 import { badRequest } from '#apiserver/given/errors.ts'
 import type { Pod } from '#kit/api/objects.ts'

@@ -1,5 +1,6 @@
 /**
- * All that can be done to a simulated cluster. A move is plain JSON, so a run can be stored, sent, shortened and played again.
+ * All that can be done to a simulated cluster. A move is plain JSON, so a run can be stored, sent, shortened and played
+ * again.
  *
  * Only `wait` and `request` take time. A fault with `ms` ends by itself; without it, the fault lasts until `heal`.
  */
@@ -26,7 +27,10 @@ export interface Request {
 }
 
 export type Fault =
-  /** With `afterWrites`, it crashes directly after so many more of its writes, before it gets the answer. Default `downMs`: 1,000. */
+  /**
+   * With `afterWrites`, it crashes directly after so many more of its writes, before it gets the answer. Default
+   * `downMs`: 1,000.
+   */
   | { readonly type: 'crash'; readonly component: string; readonly afterWrites?: number; readonly downMs?: number }
   /** `stop` is a crash after which the component stays down. */
   | { readonly type: 'stop' | 'start'; readonly component: string }

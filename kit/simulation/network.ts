@@ -1,8 +1,9 @@
 /**
- * The way from a component to the API server and back. Each message takes a few milliseconds and travels as JSON. A fault makes messages
- * late, loses them, or repeats them.
+ * The way from a component to the API server and back. Each message takes a few milliseconds and travels as JSON. A
+ * fault makes messages late, loses them, or repeats them.
  *
- * Guarantee: the events of one watch arrive in order and without gaps, as on a TCP connection. A watch can only lag or end.
+ * Guarantee: the events of one watch arrive in order and without gaps, as on a TCP connection. A watch can only lag or
+ * end.
  */
 import { expired } from '#apiserver/given/errors.ts'
 import type { Identity } from '#cluster/component-list.ts'
@@ -177,8 +178,8 @@ function bodyOf(answer: Answer): unknown {
 }
 
 /**
- * What is left of a value after a way through JSON, made faster. Neither side can change what the other one has, except for the sets in
- * `managedFields`. They are half of an object, and no component looks into them.
+ * What is left of a value after a way through JSON, made faster. Neither side can change what the other one has, except
+ * for the sets in `managedFields`. They are half of an object, and no component looks into them.
  */
 export function copy<T>(value: T): T {
   if (typeof value !== 'object' || value === null) return value

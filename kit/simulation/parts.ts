@@ -1,4 +1,7 @@
-/** The composition root: makes etcd, the API server, the machines and a component for each entry of the cluster's list. Nothing runs yet. */
+/**
+ * The composition root: makes etcd, the API server, the machines and a component for each entry of the cluster's list.
+ * Nothing runs yet.
+ */
 import { CLUSTER_DOMAIN } from '#cluster/cluster-services.ts'
 import {
   IDENTITIES,
@@ -43,17 +46,23 @@ export interface ClusterOptions {
   readonly machine?: MachineSize
   /** The small cluster: the six components that learners write whole, and no others. */
   readonly small?: boolean
-  /** Three members that run lab 1, or one that only answers as etcd does. Default: "quick", and "raft" in a small cluster. */
+  /**
+   * Three members that run lab 1, or one that only answers as etcd does. Default: "quick", and "raft" in a small
+   * cluster.
+   */
   readonly etcd?: 'quick' | 'raft'
-  /** Without it, the scheduler and the controller managers renew no Leases, which are most of the work of a quiet cluster. Default: true. */
+  /**
+   * Without it, the scheduler and the controller managers renew no Leases, which are most of the work of a quiet
+   * cluster. Default: true.
+   */
   readonly leaderElection?: boolean
   /** At least so many of the newest writes are kept. Default: all. */
   readonly journalLimit?: number
   /** The API server keeps so many changes of each kind, for watches that resume. Default: 10,000. */
   readonly watchHistory?: number
   /**
-   * By the name of a component ("kubelet-node-2") or a program ("kubelet"): another implementation, or "down" for one that does not start.
-   * Any other name adds a component, such as an operator.
+   * By the name of a component ("kubelet-node-2") or a program ("kubelet"): another implementation, or "down" for one
+   * that does not start. Any other name adds a component, such as an operator.
    */
   readonly components?: Readonly<Record<string, StartComponent | 'down'>>
   /** As whom an added component talks to the API server. Default: an administrator. */

@@ -1,8 +1,9 @@
 /**
- * One life of a component, from its start to its crash. Whatever wakes its code goes through here: timers, answers, watch events.
+ * One life of a component, from its start to its crash. Whatever wakes its code goes through here: timers, answers,
+ * watch events.
  *
- * So a crash needs no help from the component. It is never woken again, and cleans nothing up, as after `kill -9`. A paused process is
- * woken late, and finds that the time has moved on, as after `kill -STOP`.
+ * So a crash needs no help from the component. It is never woken again, and cleans nothing up, as after `kill -9`. A
+ * paused process is woken late, and finds that the time has moved on, as after `kill -STOP`.
  */
 import type { Clock, Timer } from '#kit/contracts/clock.ts'
 import type { Log } from '#kit/contracts/log.ts'
@@ -77,7 +78,10 @@ export class Process {
     }
   }
 
-  /** For what the operating system does when a process ends: it closes the connections. Returns a function that withdraws the call. */
+  /**
+   * For what the operating system does when a process ends: it closes the connections. Returns a function that
+   * withdraws the call.
+   */
   onEnd(close: () => void): () => void {
     this.#onEnd.add(close)
     return () => this.#onEnd.delete(close)

@@ -1,4 +1,7 @@
-/** How the clients of the API server start in a simulated cluster. `kit/cluster/programs/` starts the same code as processes. */
+/**
+ * How the clients of the API server start in a simulated cluster. `kit/cluster/programs/` starts the same code as
+ * processes.
+ */
 import { CLUSTER_DNS_IP, CLUSTER_DOMAIN } from '#cluster/cluster-services.ts'
 import type { Program } from '#cluster/component-list.ts'
 import { startCloudControllerManager } from '#controllers/given/cloud-controller-manager.ts'

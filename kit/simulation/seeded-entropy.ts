@@ -1,6 +1,6 @@
 /**
- * Randomness from a run's seed. Each user has a sequence of its own, so a move that is left out of a run changes as little as possible
- * in the others.
+ * Randomness from a run's seed. Each user has a sequence of its own, so a move that is left out of a run changes as
+ * little as possible in the others.
  */
 import type { Entropy } from '#kit/contracts/entropy.ts'
 import { createRandom, type Random } from '#testing/simulators/random.ts'

@@ -1,8 +1,8 @@
 /**
  * A test that teaches when it fails.
  *
- * `labTest` is Vitest's `it` with the texts that the lab runner prints on failure: the scenario, the rule that was broken
- * and its source. The actual and the expected result come from the failed assertion itself.
+ * `labTest` is Vitest's `it` with the texts that the lab runner prints on failure: the scenario, the rule that was
+ * broken and its source. The actual and the expected result come from the failed assertion itself.
  */
 import { it } from 'vitest'
 import { isNotImplemented } from '#kit/contracts/not-implemented.ts'
@@ -19,7 +19,10 @@ export interface TestTexts {
   readonly isStricter?: boolean
   /** Milliseconds before the test is given up; only tests over real sockets or containers need it. */
   readonly timeoutMs?: number
-  /** The test watches given code that the learner's calls. The checker runs both in a sandbox, and leaves such a test out. */
+  /**
+   * The test watches given code that the learner's calls. The checker runs both in a sandbox, and leaves such a test
+   * out.
+   */
   readonly watchesGivenCode?: boolean
 }
 

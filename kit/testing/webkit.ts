@@ -1,6 +1,6 @@
 /**
- * WebKit, the engine of Safari, for tests of pages. Puppeteer cannot drive it, so this file speaks the few commands of W3C WebDriver that
- * the tests need. WebKitGTK has no headless mode: it gets a virtual display of its own.
+ * WebKit, the engine of Safari, for tests of pages. Puppeteer cannot drive it, so this file speaks the few commands of
+ * W3C WebDriver that the tests need. WebKitGTK has no headless mode: it gets a virtual display of its own.
  */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'

@@ -1,6 +1,6 @@
 /**
- * A simulated cluster for the test of one component: etcd, the API server, and only the components that the test names. Nobody else
- * repairs what the component under test does wrong, and a quiet minute costs little.
+ * A simulated cluster for the test of one component: etcd, the API server, and only the components that the test names.
+ * Nobody else repairs what the component under test does wrong, and a quiet minute costs little.
  *
  * It has no machines. The test creates Node objects, and `standInNodes` may run their pods.
  */
@@ -40,13 +40,17 @@ export function managerOf(starters: Starters): StartComponent {
   return (context) => runControllers(context.name, starters, context)
 }
 
-/** The node has only its own taints: the API server adds `not-ready`, and there may be no node controller to remove it. */
+/**
+ * The node has only its own taints: the API server adds `not-ready`, and there may be no node controller to remove it.
+ */
 export async function addNode({ client }: SimulatedCluster, node: Node): Promise<void> {
   const { metadata } = await client.create<Node>(resources.nodes, node)
   await client.patch(resources.nodes, metadata, MERGE, { spec: { taints: node.spec?.taints ?? null } })
 }
 
-/** Lets time pass until `find` gives something, and returns that. The test fails after `timeoutMs` of simulated time. */
+/**
+ * Lets time pass until `find` gives something, and returns that. The test fails after `timeoutMs` of simulated time.
+ */
 export async function waitFor<T>(
   cluster: SimulatedCluster,
   find: () => T | false | undefined,

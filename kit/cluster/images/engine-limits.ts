@@ -1,6 +1,6 @@
 /**
- * Whether the engine can apply limits for CPU and memory. Every container of a pod has at least CPU shares, so an engine that fails at
- * them runs no pod.
+ * Whether the engine can apply limits for CPU and memory. Every container of a pod has at least CPU shares, so an
+ * engine that fails at them runs no pod.
  */
 import type Dockerode from 'dockerode'
 import { describeError } from '#kit/contracts/log.ts'
@@ -27,11 +27,17 @@ export async function runWithLimits(docker: Dockerode, command: ContainerCommand
 
 type EngineInfo = Readonly<Partial<Record<'MemoryLimit' | 'CpuCfsQuota', boolean>>>
 
-/** On a kernel without a controller, the engine drops the limit and starts the container. Returns a warning for that case. */
+/**
+ * On a kernel without a controller, the engine drops the limit and starts the container. Returns a warning for that
+ * case.
+ */
 export function ignoredLimitsWarning({ MemoryLimit, CpuCfsQuota }: EngineInfo): string | undefined {
   const ignored = [...(CpuCfsQuota === false ? ['cpu'] : []), ...(MemoryLimit === false ? ['memory'] : [])].join(
     ' and ',
   )
   if (!ignored) return undefined
-  return `The ${ignored} limits of pods have no effect, because the Docker engine finds no control group for them. "docker info" lists what the kernel lacks.`
+  return (
+    `The ${ignored} limits of pods have no effect, because the Docker engine finds no control group for them. ` +
+    '"docker info" lists what the kernel lacks.'
+  )
 }

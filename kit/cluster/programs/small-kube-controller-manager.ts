@@ -11,7 +11,10 @@ const WITH_BIG = '--with-big=true'
 export const start: StartProgram = async (argv) => {
   const others = argv.filter((arg) => arg !== WITH_BIG)
   const isWithBig = others.length < argv.length
-  const description = `Keeps the ReplicaSets of Deployments, the pods of ReplicaSets and the EndpointSlices of Services, and deletes the pods of dead nodes. With ${WITH_BIG}, the other controllers of kube-controller-manager run, too, and take its flags.`
+  const description =
+    'Keeps the ReplicaSets of Deployments, the pods of ReplicaSets and the EndpointSlices of Services, and ' +
+    `deletes the pods of dead nodes. With ${WITH_BIG}, the other controllers of kube-controller-manager ` +
+    'run, too, and take its flags.'
   const table = { 'kubeconfig <path>': ['kubeconfig for the API server', REQUIRED] } as const
   const { kubeconfig } = parseSmallFlags(others, 'small-kube-controller-manager', description, table, isWithBig)
   const small = await startSmall('kube-controller-manager', kubeconfig, (context) =>

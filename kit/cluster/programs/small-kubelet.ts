@@ -58,7 +58,8 @@ export const start: StartProgram = async (argv) => {
       const server = kubeletServer({ address: flags.address, port, tls: { cert, key, clientCa } })
       serveLogs(context, server, name, cri).catch((error: unknown) => context.log.error('no logs are served', error))
     }
-    // A node's container leads the usual port to the server. Simulated nodes share one address, and their pods have no ports.
+    // A node's container leads the usual port to the server. Simulated nodes share one address, and their pods have no
+    // ports.
     const client =
       flags.runtime === 'fake'
         ? withKubeletPort(context.client, port)

@@ -1,4 +1,7 @@
-/** Shared by the programs of the small scheduler, controllers, kubelet and proxy. Each takes the flags of its big one, and uses a few. */
+/**
+ * Shared by the programs of the small scheduler, controllers, kubelet and proxy. Each takes the flags of its big one,
+ * and uses a few.
+ */
 import { setMaxListeners } from 'node:events'
 import { createApiClient } from '#kit/client/api-client.ts'
 import { systemClock } from '#kit/contracts/clock.ts'

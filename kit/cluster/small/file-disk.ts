@@ -26,7 +26,8 @@ export async function openFileDisk(
     } catch {
       await file.close()
       throw new Error(
-        `Line ${records.length + 1} of ${path} is damaged. "npm run cluster -- down --delete-data" with this cluster's --name deletes all its data.`,
+        `Line ${records.length + 1} of ${path} is damaged. ` +
+          `"npm run cluster -- down --delete-data" with this cluster's --name deletes all its data.`,
       )
     }
     at = end + 1

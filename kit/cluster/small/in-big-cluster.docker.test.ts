@@ -1,4 +1,7 @@
-/** `npm start -- --small 3,4,5,6`: the four small clients run a Deployment of the big cluster, with real containers and rules. */
+/**
+ * `npm start -- --small 3,4,5,6`: the four small clients run a Deployment of the big cluster, with real containers and
+ * rules.
+ */
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, expect, it } from 'vitest'

@@ -1,4 +1,7 @@
-/** How the members of the small etcd and their clients talk: lines of JSON over TLS. Both ends must show a certificate of the same authority. */
+/**
+ * How the members of the small etcd and their clients talk: lines of JSON over TLS. Both ends must show a certificate
+ * of the same authority.
+ */
 import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
 import { createInterface } from 'node:readline'

@@ -1,4 +1,7 @@
-/** The network between the members of the small etcd. A message to a member that does not run is lost, which Raft expects. */
+/**
+ * The network between the members of the small etcd. A message to a member that does not run is lost, which Raft
+ * expects.
+ */
 import type { Message } from '#etcd/given/raft/messages.ts'
 import type { Network } from '#etcd/given/small/member.ts'
 import { dialer, listen, type TlsFiles } from './json-socket.ts'

@@ -20,7 +20,10 @@ export function hasSmallData({ root }: ClusterDirectory): boolean {
   return existsSync(join(root, 'small'))
 }
 
-/** A cluster is small or big for good: neither can read the other's data, and its kubelets would remove the other's containers. */
+/**
+ * A cluster is small or big for good: neither can read the other's data, and its kubelets would remove the other's
+ * containers.
+ */
 export function claimDirectory(directory: ClusterDirectory, isSmall: boolean): void {
   const { name, root, layoutFile } = directory
   if (!isSmall && hasSmallData(directory)) {

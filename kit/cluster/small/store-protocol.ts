@@ -1,4 +1,7 @@
-/** Both ends of the connection between the small API server and a member of the small etcd. Each answer has the id of its request. */
+/**
+ * Both ends of the connection between the small API server and a member of the small etcd. Each answer has the id of
+ * its request.
+ */
 import { type MemberConnection, NotSentError } from '#apiserver/given/small/store-client.ts'
 import { describeError } from '#kit/contracts/log.ts'
 import type { Change, Store } from '#kit/contracts/small-store.ts'
@@ -52,7 +55,10 @@ export function connectToMember(url: string, tls: TlsFiles): MemberConnection {
   let known: JsonSocket<Request, Answer> | undefined
   let lastId = 0
 
-  /** Rejects if nothing was sent. If the connection closes later, the listener gets an error. Returns a function that stops listening. */
+  /**
+   * Rejects if nothing was sent. If the connection closes later, the listener gets an error. Returns a function that
+   * stops listening.
+   */
   async function send(call: Call, listener: (answer: Answer) => void): Promise<() => void> {
     const socket = await dial().catch((error: unknown) => Promise.reject(new NotSentError(describeError(error))))
     if (socket !== known) {

@@ -1,8 +1,9 @@
 /** Whether a write would change anything. A loop that writes without asking this wakes itself for ever. */
 
 /**
- * True if `stored` has every field of `wanted`, with the same value, at any depth. Other fields and the order of fields do not matter.
- * Lists must have the same length and order. A missing field counts as 0, false, '' or [], because an API server may leave these out.
+ * True if `stored` has every field of `wanted`, with the same value, at any depth. Other fields and the order of fields
+ * do not matter. Lists must have the same length and order. A missing field counts as 0, false, '' or [], because an
+ * API server may leave these out.
  */
 export function hasFields(stored: unknown, wanted: unknown): boolean {
   if (Array.isArray(wanted)) {

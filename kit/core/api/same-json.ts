@@ -1,4 +1,7 @@
-/** Whether two values mean the same as JSON: the order of fields does not count, and a field that is undefined does not exist. */
+/**
+ * Whether two values mean the same as JSON: the order of fields does not count, and a field that is undefined does not
+ * exist.
+ */
 export function isSameJson(a: unknown, b: unknown): boolean {
   if (!isComposite(a) || !isComposite(b)) return a === b
   if (Array.isArray(a) !== Array.isArray(b)) return false

@@ -1,6 +1,7 @@
 /**
- * The loop of a small component: keep a cache of some objects, and whenever one has changed, compare what is with what should be.
- * An event only says "look again". So a missed event, a failed request and a restart all have the same cure: the next pass.
+ * The loop of a small component: keep a cache of some objects, and whenever one has changed, compare what is with what
+ * should be. An event only says "look again". So a missed event, a failed request and a restart all have the same cure:
+ * the next pass.
  *
  * The small scheduler of lab 3 has such a loop of its own. The small components of labs 4 to 6 may use this one.
  */
@@ -15,11 +16,14 @@ import { startListWatch } from './list-watch.ts'
 
 export interface ControlLoop {
   /**
-   * Lists and watches. Resolves after the first list, with a function that returns the cached objects. Do not change them.
-   * The cache lags behind the API server, also behind your own writes, and each cache lags by another time.
+   * Lists and watches. Resolves after the first list, with a function that returns the cached objects. Do not change
+   * them. The cache lags behind the API server, also behind your own writes, and each cache lags by another time.
    */
   cache<T>(resource: Resource, selection?: ListOptions): Promise<() => Stored<T>[]>
-  /** Calls `pass` now, after each change in a cache, and once a second, until the signal aborts. Two passes never overlap. */
+  /**
+   * Calls `pass` now, after each change in a cache, and once a second, until the signal aborts. Two passes never
+   * overlap.
+   */
   run(pass: () => Promise<void>): Promise<void>
   /** Does the work, and logs a failure instead of throwing it. Returns whether the work has succeeded. */
   attempt(what: string, work: () => Promise<unknown>): Promise<boolean>

@@ -7,7 +7,8 @@
  * | the connection was reset | a read only: a write may have happened |
  * | another connection error or server error | only for a caller that says `idempotent` |
  *
- * The pause doubles, has a random part so that clients do not all return at once, and is never shorter than `Retry-After`.
+ * The pause doubles, has a random part so that clients do not all return at once, and is never shorter than
+ * `Retry-After`.
  * Source: client-go `rest/with_retry.go`.
  */
 import { StatusError } from '../api/status-error.ts'

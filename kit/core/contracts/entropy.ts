@@ -1,4 +1,7 @@
-/** Randomness as a dependency, as a `Clock` is time. A simulated cluster gives each component numbers that follow from its seed. */
+/**
+ * Randomness as a dependency, as a `Clock` is time. A simulated cluster gives each component numbers that follow from
+ * its seed.
+ */
 import { randomBytes, randomUUID } from 'node:crypto'
 
 export interface Entropy {

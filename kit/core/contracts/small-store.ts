@@ -1,23 +1,29 @@
 /**
- * The store of the small cluster: the three things that an API server needs from etcd. Step 1.14 provides it, and step 2.19 uses it.
+ * The store of the small cluster: the three things that an API server needs from etcd. Step 1.14 provides it, and step
+ * 2.19 uses it.
  *
- * Every change has a *revision*: a number above 0 that is higher than that of all earlier changes, and the same on every member.
+ * Every change has a *revision*: a number above 0 that is higher than that of all earlier changes, and the same on
+ * every member.
  */
 export interface Store {
   /**
-   * Changes the key only if its last change has this revision. A `modRevision` of 0 means: only if the key does not exist.
-   * The value `undefined` deletes the key.
+   * Changes the key only if its last change has this revision. A `modRevision` of 0 means: only if the key does not
+   * exist. The value `undefined` deletes the key.
    *
    * If the promise rejects, the outcome is unknown: the write may still happen.
    */
   compareAndPut(key: string, modRevision: number, value: string | undefined): Promise<Outcome>
 
-  /** All keys that begin with `prefix`, in any order. The list has every write that was confirmed before this call, by any member. */
+  /**
+   * All keys that begin with `prefix`, in any order. The list has every write that was confirmed before this call, by
+   * any member.
+   */
   list(prefix: string): Promise<Listing>
 
   /**
-   * Reports every change after `revision` of a key that begins with `prefix`: in order and each once, first the past ones and then
-   * the new ones. `onChange` may be called before `watch` returns. The result is a function that stops the watch.
+   * Reports every change after `revision` of a key that begins with `prefix`: in order and each once, first the past
+   * ones and then the new ones. `onChange` may be called before `watch` returns. The result is a function that stops
+   * the watch.
    */
   watch(prefix: string, revision: number, onChange: (change: Change) => void): () => void
 }

@@ -1,8 +1,8 @@
 /**
  * `npm run lab`: all labs and steps with their progress, which always comes from the tests.
  *
- * A step all of whose parts still are as the stubs have them has not been begun; the gate proves that its tests fail then, so
- * running them would say nothing new.
+ * A step all of whose parts still are as the stubs have them has not been begun; the gate proves that its tests fail
+ * then, so running them would say nothing new.
  */
 import { countSolved } from '#incidents/progress.ts'
 import { readChapters } from '../lessons/read-chapters.ts'

@@ -1,7 +1,9 @@
 /**
- * The Events of a real cluster as marks of the timeline. Such a cluster has no journal, but each Event names the component that reports it.
+ * The Events of a real cluster as marks of the timeline. Such a cluster has no journal, but each Event names the
+ * component that reports it.
  *
- * The cause of a mark is the Event before it about the same object. For an object's first Event, it is the owner's Event that names it.
+ * The cause of a mark is the Event before it about the same object. For an object's first Event, it is the owner's
+ * Event that names it.
  */
 import type { CoreEvent, Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'

@@ -1,6 +1,6 @@
 /**
- * Modules as a script: a page that was opened as a file may load scripts, but no other data. The texts are compressed, so the site fits on
- * any stick, and a search in its files finds no answers.
+ * Modules as a script: a page that was opened as a file may load scripts, but no other data. The texts are compressed,
+ * so the site fits on any stick, and a search in its files finds no answers.
  */
 
 /** The reverse of `packChunk`: texts by name. */

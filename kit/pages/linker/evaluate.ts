@@ -1,8 +1,8 @@
 /**
  * Runs the text of a module, so that error stacks name its file and its lines.
  *
- * Chromium and Firefox take the name from a `sourceURL` comment. WebKit gives evaluated code no name and no lines at all. There, the files that
- * reports point to are loaded as scripts from `data:` addresses, which begin with the name.
+ * Chromium and Firefox take the name from a `sourceURL` comment. WebKit gives evaluated code no name and no lines at
+ * all. There, the files that reports point to are loaded as scripts from `data:` addresses, which begin with the name.
  */
 
 declare const importScripts: ((address: string) => void) | undefined

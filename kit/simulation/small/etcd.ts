@@ -1,4 +1,6 @@
-/** Where a small simulated cluster stores its objects: on three members that run step 1.14, or in one store in memory. */
+/**
+ * Where a small simulated cluster stores its objects: on three members that run step 1.14, or in one store in memory.
+ */
 import { connectToMembers, type MemberConnection, NotSentError } from '#apiserver/given/small/store-client.ts'
 import type { RaftStatus } from '#etcd/given/raft/messages.ts'
 import { startMember } from '#etcd/small-etcd.ts'

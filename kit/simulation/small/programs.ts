@@ -1,4 +1,7 @@
-/** How the small scheduler, controllers, kubelet and proxy start in a simulated cluster. They run in the small cluster, and in the big one. */
+/**
+ * How the small scheduler, controllers, kubelet and proxy start in a simulated cluster. They run in the small cluster,
+ * and in the big one.
+ */
 import { runControllers } from '#controllers/small-controllers.ts'
 import { runDeployments } from '#controllers/small-deployments.ts'
 import { canonicalQuantity } from '#kit/api/quantity.ts'

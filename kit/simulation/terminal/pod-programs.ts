@@ -1,4 +1,6 @@
-/** The programs of a simulated container. Its connections walk through the cluster's names, policies and proxy rules. */
+/**
+ * The programs of a simulated container. Its connections walk through the cluster's names, policies and proxy rules.
+ */
 import { CLUSTER_DNS_IP } from '#cluster/cluster-services.ts'
 import type { Pod } from '#kit/api/objects.ts'
 import { parseUrl } from '../fetch.ts'

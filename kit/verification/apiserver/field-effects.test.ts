@@ -1,7 +1,8 @@
 /**
- * Whatever is accepted is acted on, or says that it is not. This goes through all fields of the kinds that docs/compatibility.md
- * lists as working. Each field gets a warning, or only describes its object, or is named in the code that is responsible for its type.
- * The last check finds forgotten fields. That the code does the right thing with a field is up to the tests of its component.
+ * Whatever is accepted is acted on, or says that it is not. This goes through all fields of the kinds that
+ * docs/compatibility.md lists as working. Each field gets a warning, or only describes its object, or is named in the
+ * code that is responsible for its type. The last check finds forgotten fields. That the code does the right thing with
+ * a field is up to the tests of its component.
  */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -19,7 +20,10 @@ const SCHEDULER = '03-scheduler'
 const KUBELET = '05-kubelet'
 const PROXY = '06-kube-proxy'
 
-/** The first match decides. Paths are below `labs/…/given`, `solutions` and `kit/core`; a path also stands for all that begin with it. */
+/**
+ * The first match decides. Paths are below `labs/…/given`, `solutions` and `kit/core`; a path also stands for all that
+ * begin with it.
+ */
 const RESPONSIBLE: readonly (readonly [types: RegExp, paths: readonly string[]])[] = [
   [/LabelSelector/, ['api/selectors']],
   [/Deployment/, controllers('deployment')],

@@ -1,4 +1,7 @@
-/** Whether the kit's own HTTP/2 is worth its code: the processor time of its client and of Node's, for the same small calls to etcd. */
+/**
+ * Whether the kit's own HTTP/2 is worth its code: the processor time of its client and of Node's, for the same small
+ * calls to etcd.
+ */
 import { once } from 'node:events'
 import { connect } from 'node:http2'
 import { serviceDefinition } from '#kit/etcd-api/services.ts'

@@ -10,7 +10,8 @@ const TIMEOUT_MS = 60_000
 export const stepPage: Benchmark = {
   name: 'step-page',
   about:
-    'The page of a step in Chromium: from its opening to its text, to its judged tests, and to its first error of types',
+    'The page of a step in Chromium: from its opening to its text, to its judged tests, and ' +
+    'to its first error of types',
 
   async run({ quick, signal, progress, row, measured, cleanup }) {
     progress('building the site')

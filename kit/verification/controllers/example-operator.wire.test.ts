@@ -1,4 +1,6 @@
-/** The command of the example operator, against an API server over TLS. Its rules are judged by the tests of its step. */
+/**
+ * The command of the example operator, against an API server over TLS. Its rules are judged by the tests of its step.
+ */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'

@@ -1,4 +1,7 @@
-/** The annotation `node.alpha.kubernetes.io/ttl`: the time for which kubelets may cache objects (kubernetes pkg/controller/ttl). */
+/**
+ * The annotation `node.alpha.kubernetes.io/ttl`: the time for which kubelets may cache objects (kubernetes
+ * pkg/controller/ttl).
+ */
 import { expect, it } from 'vitest'
 import { sizeOf, startTtlController } from '#controllers/given/nodes/ttl.ts'
 import { resources } from '#kit/api/resources.ts'

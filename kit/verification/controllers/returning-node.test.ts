@@ -1,4 +1,7 @@
-/** A kubelet that is back can report its pods before its node. Meanwhile, the node controller must not answer each of its reports. */
+/**
+ * A kubelet that is back can report its pods before its node. Meanwhile, the node controller must not answer each of
+ * its reports.
+ */
 import { expect, it } from 'vitest'
 import { startNodeLifecycleController } from '#controllers/given/nodes/controllers.ts'
 import { isReady } from '#controllers/given/pods.ts'

@@ -1,4 +1,7 @@
-/** The guides' blocks of commands for a cluster, in the terminal of the page. A block that gets a button must end, and print no error but the one that the guide is about. */
+/**
+ * The guides' blocks of commands for a cluster, in the terminal of the page. A block that gets a button must end, and
+ * print no error but the one that the guide is about.
+ */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'

@@ -1,4 +1,7 @@
-/** All that a release has exported can still be imported. `exports.txt` has a line for each name: the module, then the name. */
+/**
+ * All that a release has exported can still be imported. `exports.txt` has a line for each name: the module, then the
+ * name.
+ */
 import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { pathToFileURL } from 'node:url'

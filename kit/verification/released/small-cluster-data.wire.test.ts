@@ -1,8 +1,8 @@
 /**
  * This version opens all data of a released small cluster.
  *
- * `small-cluster-data-df213787.tar.gz` is the folder of a small cluster of that commit, without logs and programs. It has
- * two nodes, and a Service and a ReplicaSet with three pods. The keys in it belong to nothing else.
+ * `small-cluster-data-df213787.tar.gz` is the folder of a small cluster of that commit, without logs and programs. It
+ * has two nodes, and a Service and a ReplicaSet with three pods. The keys in it belong to nothing else.
  */
 import { execFileSync } from 'node:child_process'
 import { mkdirSync, readFileSync } from 'node:fs'

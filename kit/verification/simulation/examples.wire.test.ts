@@ -1,4 +1,6 @@
-/** Every example ends in the same state in the simulated cluster as in the processes of `npm start -- --runtime fake`. */
+/**
+ * Every example ends in the same state in the simulated cluster as in the processes of `npm start -- --runtime fake`.
+ */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
@@ -54,7 +56,10 @@ function describe(object: Stored<ApiObject>): string {
   const { phase, readyReplicas, numberReady, succeeded } = (object.status ?? {}) as Record<string, unknown>
   const volumes = object.kind === 'Pod' ? (object as Pod).spec?.volumes?.length : undefined
   const endpoints = (object.endpoints as unknown[] | undefined)?.length
-  return `${object.kind} ${generateName ?? name} ${JSON.stringify({ phase, readyReplicas, numberReady, succeeded, volumes, endpoints })}`
+  return (
+    `${object.kind} ${generateName ?? name} ` +
+    `${JSON.stringify({ phase, readyReplicas, numberReady, succeeded, volumes, endpoints })}`
+  )
 }
 
 describeWith(['kubectl'], 'the examples', () => {

@@ -1,4 +1,7 @@
-/** One run with several workloads and every kind of fault, to be played in several engines. It is also the program of a Worker. */
+/**
+ * One run with several workloads and every kind of fault, to be played in several engines. It is also the program of a
+ * Worker.
+ */
 import { applyManifest } from '#simulation/apply-manifest.ts'
 import { createCluster } from '#simulation/cluster.ts'
 import type { Move } from '#simulation/moves.ts'

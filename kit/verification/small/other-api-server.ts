@@ -1,6 +1,7 @@
 /**
- * Step 2.19 in another shape, which shows that its tests demand no design. It is a class that changes its drafts in place. The writes of
- * one server take turns, all cluster IPs are in one key, objects are stored with their old version, and all clients share one watch of the store.
+ * Step 2.19 in another shape, which shows that its tests demand no design. It is a class that changes its drafts in
+ * place. The writes of one server take turns, all cluster IPs are in one key, objects are stored with their old
+ * version, and all clients share one watch of the store.
  */
 import type {
   Api,

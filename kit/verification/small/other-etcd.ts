@@ -1,6 +1,7 @@
 /**
- * Step 1.14 in another shape, which shows that its tests demand no design. It works only once in each tick. Lists go through the log, too.
- * A revision is the index of an entry, the history is the only state, and without a leader a request fails at once.
+ * Step 1.14 in another shape, which shows that its tests demand no design. It works only once in each tick. Lists go
+ * through the log, too. A revision is the index of an entry, the history is the only state, and without a leader a
+ * request fails at once.
  */
 import { type Member, TICK_MS } from '#etcd/given/small/member.ts'
 import type { Change, KeyValue, Listing, Outcome, Store } from '#kit/contracts/small-store.ts'

@@ -1,4 +1,7 @@
-/** A scheduler of another shape, which the scenes of step 3.13 must accept. It has no cache, and assumes nothing: it lists after each event. */
+/**
+ * A scheduler of another shape, which the scenes of step 3.13 must accept. It has no cache, and assumes nothing: it
+ * lists after each event.
+ */
 import type { Node, Pod } from '#kit/api/objects.ts'
 import { cpuMillicores, memoryBytes } from '#kit/api/quantity.ts'
 import { resources } from '#kit/api/resources.ts'

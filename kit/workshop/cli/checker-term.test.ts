@@ -204,7 +204,9 @@ it.each([
     platform: 'Classroom 50',
     folder: (name: string) => `${name}_submissions_2026_12_01_T_10_00_00`,
     roster:
-      'username,first_name,last_name,email,section,github_id,role\nann,Ann,Lee,ann@uni.example,Section 1,2,student\nbob,Bob,Ray,bob@uni.example,Section 2,1,student\nida,Ida,Krug,ida@uni.example,Section 3,7,student\nlee,Ann,Lee,ann2@uni.example,Section 4,8,student\n',
+      'username,first_name,last_name,email,section,github_id,role\nann,Ann,Lee,ann@uni.example,Section ' +
+      '1,2,student\nbob,Bob,Ray,bob@uni.example,Section 2,1,student\nida,Ida,Krug,ida@uni.example,Section ' +
+      '3,7,student\nlee,Ann,Lee,ann2@uni.example,Section 4,8,student\n',
     decisions: 'groups: [[ann, ida]]\nowners: { k8s-3-who: lee }\nstudents: { lee: { late_days: 1 } }',
     team: 'ann',
   },
@@ -212,7 +214,8 @@ it.each([
     platform: 'GitHub Classroom',
     folder: (name: string) => `${name}-submissions`,
     roster:
-      'identifier,github_username,github_id,name,group_name\n2,ann,5,Ann Lee,Team Rocket\n1,Bob,6,Bob Ray,\ns3,ida,7,Ida Krug,Team Rocket\ns4,lee,8,Ann Lee,\n',
+      'identifier,github_username,github_id,name,group_name\n2,ann,5,Ann Lee,Team Rocket\n1,Bob,6,Bob ' +
+      'Ray,\ns3,ida,7,Ida Krug,Team Rocket\ns4,lee,8,Ann Lee,\n',
     decisions: 'owners: { k8s-3-who: s4 }\nstudents: { s4: { late_days: 1 } }',
     team: 'team-rocket',
   },
@@ -284,7 +287,9 @@ it('Blackboard', async () => {
 it('Gradescope, with optional steps', async () => {
   const gradebook = put('list.csv', 'First Name,Last Name,SID,Points\nAnn,Lee,s1,\nBob,Ray,s2,\nIda,Krug,s3,\n')
   const week = (steps: readonly string[], time: string, ...more: string[]) => {
-    const metadata = `submission_7:\n  :submitters: [{ ":name": Ann Lee, ":sid": s1 }, { ":name": Bob Ray, ":sid": s2 }]\n  :created_at: ${time} Z\n`
+    const metadata =
+      'submission_7:\n  :submitters: [{ ":name": Ann Lee, ":sid": s1 }, { ":name": Bob Ray, ":sid": ' +
+      `s2 }]\n  :created_at: ${time} Z\n`
     const file = download('all.zip', {
       'submission_metadata.yml': metadata,
       'submission_7/a.zip': work(RIGHT, ...steps),

@@ -1,6 +1,6 @@
 /**
- * The gate: code that a simulated cluster loads takes time, randomness and files from what it is handed, and waits for `import()` with
- * `whenLoaded`. Otherwise, the same seed would not give the same run.
+ * The gate: code that a simulated cluster loads takes time, randomness and files from what it is handed, and waits for
+ * `import()` with `whenLoaded`. Otherwise, the same seed would not give the same run.
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'

@@ -1,4 +1,7 @@
-/** Plays random scenarios of the simulated cluster with a mutant in the place of the solution. The tests of its step take no part. */
+/**
+ * Plays random scenarios of the simulated cluster with a mutant in the place of the solution. The tests of its step
+ * take no part.
+ */
 import { execFile } from 'node:child_process'
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'

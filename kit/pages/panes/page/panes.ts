@@ -1,8 +1,10 @@
 /**
- * Panes that fill one screen. On a wide screen they stand side by side and can be resized. On a narrow one, tabs show one at a time.
+ * Panes that fill one screen. On a wide screen they stand side by side and can be resized. On a narrow one, tabs show
+ * one at a time.
  *
  * The page brings the markup, so it has its layout before any script runs:
- * - `.split` puts its children in a row, and `.split.down` in a column. Splits can be nested. The style `--share` is a child's share.
+ * - `.split` puts its children in a row, and `.split.down` in a column. Splits can be nested. The style `--share` is a
+ *   child's share.
  * - `.pane` is a leaf. Its `aria-label` names its tab. A pane with `data-stays` has no tab, and is always shown.
  */
 import { html } from '../../elements.ts'

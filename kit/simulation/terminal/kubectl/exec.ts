@@ -1,6 +1,6 @@
 /**
- * `kubectl exec`. The API server checks the request and asks the kubelet for the container's environment. The command then runs in this
- * terminal's shell, with the pod's variables, files and place in the network.
+ * `kubectl exec`. The API server checks the request and asks the kubelet for the container's environment. The command
+ * then runs in this terminal's shell, with the pod's variables, files and place in the network.
  */
 import type { Pod } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'

@@ -1,8 +1,10 @@
 /**
- * Gives the same commands to bash with the real kubectl and to the terminal of the page, and compares output and exit code.
+ * Gives the same commands to bash with the real kubectl and to the terminal of the page, and compares output and exit
+ * code.
  *
- * Each works on a simulated cluster of its own. Both have the same seed, so they have the same names, addresses and UIDs for as long as both
- * kubectls make the same writes. The real kubectl computes some ages by the machine's clock, so those are left out.
+ * Each works on a simulated cluster of its own. Both have the same seed, so they have the same names, addresses and
+ * UIDs for as long as both kubectls make the same writes. The real kubectl computes some ages by the machine's clock,
+ * so those are left out.
  */
 import { execFile } from 'node:child_process'
 import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'

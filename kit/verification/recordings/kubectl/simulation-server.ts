@@ -1,4 +1,7 @@
-/** Serves a simulated cluster over HTTP on loopback, so that the real kubectl can talk to it. It has no watches, and no time passes. */
+/**
+ * Serves a simulated cluster over HTTP on loopback, so that the real kubectl can talk to it. It has no watches, and no
+ * time passes.
+ */
 import { once } from 'node:events'
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'

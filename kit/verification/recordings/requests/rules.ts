@@ -1,9 +1,9 @@
 /**
- * One request for each rule of upstream's validation, also for the rules about pairs of fields and about updates. A few requests
- * are just inside a rule, and must be accepted.
+ * One request for each rule of upstream's validation, also for the rules about pairs of fields and about updates. A few
+ * requests are just inside a rule, and must be accepted.
  *
- * A file in `rules/` is a list of groups. A group has a valid `object`, and changes of the part `at`: each change in `create` is sent
- * as a new object, and each one in `update` as an update of the stored object.
+ * A file in `rules/` is a list of groups. A group has a valid `object`, and changes of the part `at`: each change in
+ * `create` is sent as a new object, and each one in `update` as an update of the stored object.
  */
 import type { ApiObject } from '#kit/api/objects.ts'
 import { type Change, withChange } from './changes.ts'

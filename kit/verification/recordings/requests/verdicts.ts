@@ -1,4 +1,7 @@
-/** What a server says to the requests in `rules/`. Those of kube-apiserver 1.32 are recorded, so that a test needs no second server. */
+/**
+ * What a server says to the requests in `rules/`. Those of kube-apiserver 1.32 are recorded, so that a test needs no
+ * second server.
+ */
 import { recordedLines, writeRecordedLines } from '../files.ts'
 import { answersOf, type OtherServer } from './compare-servers.ts'
 import { causesOf } from './differences.ts'

@@ -1,4 +1,7 @@
-/** Which document of discovery belongs to `/api`, `/apis` and the paths below them. It needs no HTTP, so a server in memory answers, too. */
+/**
+ * Which document of discovery belongs to `/api`, `/apis` and the paths below them. It needs no HTTP, so a server in
+ * memory answers, too.
+ */
 import type { KindRow } from '#kit/contracts/kinds.ts'
 import { negotiateDiscovery } from '../http/negotiation.ts'
 import {

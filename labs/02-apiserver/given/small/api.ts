@@ -1,9 +1,9 @@
 /**
  * What the small API server is handed, and the eight verbs that it offers.
  *
- * Given code turns each HTTP request into a call of a verb (`handle-request.ts`). It has checked the types of the fields, and filled in
- * `kind`, `apiVersion`, the namespace and the defaults. A verb refuses a request by throwing an error from `errors.ts`.
- * If the store rejects, let its error pass: the client must learn that the outcome is unknown.
+ * Given code turns each HTTP request into a call of a verb (`handle-request.ts`). It has checked the types of the
+ * fields, and filled in `kind`, `apiVersion`, the namespace and the defaults. A verb refuses a request by throwing an
+ * error from `errors.ts`. If the store rejects, let its error pass: the client must learn that the outcome is unknown.
  */
 import type { ApiObject, Binding, Stored } from '#kit/api/objects.ts'
 import type { Store } from '#kit/contracts/small-store.ts'
@@ -61,13 +61,17 @@ export interface DeleteOptions {
   readonly preconditions?: Preconditions | undefined
 }
 
-/** A verb that gets a `Ref` throws `notFound` if there is no such object, and `conflict` if a precondition does not hold. */
+/**
+ * A verb that gets a `Ref` throws `notFound` if there is no such object, and `conflict` if a precondition does not
+ * hold.
+ */
 export interface Api {
   /**
-   * Stores a new object, with a `uid` and a `creationTimestamp` in its metadata. Throws `alreadyExists` if the name is taken.
-   * An object without a `name` has a `generateName`, which a random suffix completes.
+   * Stores a new object, with a `uid` and a `creationTimestamp` in its metadata. Throws `alreadyExists` if the name is
+   * taken. An object without a `name` has a `generateName`, which a random suffix completes.
    *
-   * A new pod has the status `{ phase: 'Pending' }`. A Service without a `spec.clusterIP` gets one that no other Service has.
+   * A new pod has the status `{ phase: 'Pending' }`. A Service without a `spec.clusterIP` gets one that no other
+   * Service has.
    */
   create(collection: Collection, object: ApiObject): Promise<Item>
 
@@ -77,16 +81,18 @@ export interface Api {
   list(selection: Selection): Promise<{ readonly resourceVersion: string; readonly items: readonly Item[] }>
 
   /**
-   * Sends an event for each change after `resourceVersion`, so that the client can keep a copy of the list. It may resume from the
-   * `resourceVersion` of any event. The result is a function that stops the watch.
+   * Sends an event for each change after `resourceVersion`, so that the client can keep a copy of the list. It may
+   * resume from the `resourceVersion` of any event. The result is a function that stops the watch.
    */
   watch(selection: Selection, resourceVersion: string, send: (event: WatchEvent) => void): () => void
 
   /**
-   * Replaces an object. The `uid` and `resourceVersion` of `object` are preconditions. If nothing changes, nothing is written.
+   * Replaces an object. The `uid` and `resourceVersion` of `object` are preconditions. If nothing changes, nothing is
+   * written.
    *
    * With `ref.isStatus`, only the status changes. Without it, all else changes, except what the server has set: `uid`,
-   * `creationTimestamp`, `deletionTimestamp`, `deletionGracePeriodSeconds` and a Service's `clusterIP`. Another `spec` for a pod is `invalid`.
+   * `creationTimestamp`, `deletionTimestamp`, `deletionGracePeriodSeconds` and a Service's `clusterIP`. Another `spec`
+   * for a pod is `invalid`.
    */
   update(ref: Ref, object: ApiObject): Promise<Item>
 
@@ -94,12 +100,15 @@ export interface Api {
   patch(ref: Ref, applyPatch: (present: Item) => ApiObject): Promise<Item>
 
   /**
-   * Removes an object, and returns it. But a pod with a `spec.nodeName` and a grace period above 0 stays: the first deletion gives it a
-   * `deletionTimestamp`, and the period as `deletionGracePeriodSeconds`. The period is that of the request, or else the pod's
-   * `spec.terminationGracePeriodSeconds`.
+   * Removes an object, and returns it. But a pod with a `spec.nodeName` and a grace period above 0 stays: the first
+   * deletion gives it a `deletionTimestamp`, and the period as `deletionGracePeriodSeconds`. The period is that of the
+   * request, or else the pod's `spec.terminationGracePeriodSeconds`.
    */
   delete(ref: Ref, options: DeleteOptions): Promise<Item>
 
-  /** Sets a pod's `spec.nodeName` to `binding.target.name`. The binding's metadata are preconditions. A second binding is a `conflict`. */
+  /**
+   * Sets a pod's `spec.nodeName` to `binding.target.name`. The binding's metadata are preconditions. A second binding
+   * is a `conflict`.
+   */
   bind(ref: Ref, binding: Binding): Promise<void>
 }

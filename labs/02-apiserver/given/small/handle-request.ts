@@ -1,5 +1,6 @@
 /**
- * Turns a request into a call of one of the small API server's verbs, and its result into an answer. It decides nothing about objects.
+ * Turns a request into a call of one of the small API server's verbs, and its result into an answer. It decides nothing
+ * about objects.
  *
  * Guarantee: the handler never rejects. What the small server cannot do is refused in words that say so.
  */

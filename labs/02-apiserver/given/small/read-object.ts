@@ -1,4 +1,7 @@
-/** Turns the body of a request into an object that a verb can trust: its fields have the right types, and its name fits into a key. */
+/**
+ * Turns the body of a request into an object that a verb can trust: its fields have the right types, and its name fits
+ * into a key.
+ */
 import type { ApiObject, Service } from '#kit/api/objects.ts'
 import type { KindRow } from '#kit/contracts/kinds.ts'
 import { decodeObject } from '../encoding/decode-object.ts'

@@ -1,8 +1,9 @@
 /**
  * Makes one store of the members of the small etcd, so that the API server need not know which of them run.
  *
- * A read goes to one member after the other. A write is sent only once: if its answer is lost, a second one would fail on the first.
- * A watch listens to all members, and passes each revision on once. So it never has to find out that a member is stuck.
+ * A read goes to one member after the other. A write is sent only once: if its answer is lost, a second one would fail
+ * on the first. A watch listens to all members, and passes each revision on once. So it never has to find out that a
+ * member is stuck.
  */
 import { StatusError } from '#kit/api/status-error.ts'
 import type { Clock } from '#kit/contracts/clock.ts'

@@ -1,6 +1,6 @@
 /**
- * Fields and values that came after Kubernetes 1.32. This server treats them as 1.32 does: like a typing mistake. So a warning
- * names the first version that has them. In that version, most of them still need a feature gate.
+ * Fields and values that came after Kubernetes 1.32. This server treats them as 1.32 does: like a typing mistake. So a
+ * warning names the first version that has them. In that version, most of them still need a feature gate.
  *
  * Source: the types of k8s.io/api, from release to release.
  */

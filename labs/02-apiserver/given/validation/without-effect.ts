@@ -1,6 +1,6 @@
 /**
- * Fields that this cluster stores and does not act on. Their writers get a warning. Otherwise, a pod might seem to be isolated, and
- * would not be.
+ * Fields that this cluster stores and does not act on. Their writers get a warning. Otherwise, a pod might seem to be
+ * isolated, and would not be.
  *
  * Guarantee: every other field of the kinds that work is read by a component, or only describes its object.
  * `kit/verification/apiserver/field-effects.test.ts` goes through all of them.
@@ -27,7 +27,8 @@ const security = {
 }
 
 const DRIVERS =
-  'awsElasticBlockStore azureDisk azureFile cephfs cinder csi fc flexVolume flocker gcePersistentDisk glusterfs iscsi nfs photonPersistentDisk portworxVolume quobyte rbd scaleIO storageos vsphereVolume'
+  'awsElasticBlockStore azureDisk azureFile cephfs cinder csi fc flexVolume flocker gcePersistentDisk ' +
+  'glusterfs iscsi nfs photonPersistentDisk portworxVolume quobyte rbd scaleIO storageos vsphereVolume'
 
 const DEFINITION = 'io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinition'
 

@@ -1,6 +1,6 @@
 /**
- * Only one pod in the whole cluster may use a claim with the access mode ReadWriteOncePod. While a pod has it, every node rejects
- * all others. Preemption can help, on the node of that pod.
+ * Only one pod in the whole cluster may use a claim with the access mode ReadWriteOncePod. While a pod has it, every
+ * node rejects all others. Preemption can help, on the node of that pod.
  *
  * Source: kube-scheduler `plugins/volumerestrictions/volume_restrictions.go`; KEP-2485.
  */

@@ -5,7 +5,9 @@ import type { ApiClient } from '#kit/contracts/api-client.ts'
 import type { Clock } from '#kit/contracts/clock.ts'
 import type { Log } from '#kit/contracts/log.ts'
 
-/** For the client and for informers: the group `example.com`, the version `v1`, the plural `websites`, in namespaces. */
+/**
+ * For the client and for informers: the group `example.com`, the version `v1`, the plural `websites`, in namespaces.
+ */
 export const WEBSITES = customResource('example.com/v1', 'Website')
 
 export interface Website {
@@ -54,8 +56,8 @@ export function hostOf({ metadata }: Pick<Website, 'metadata'>): string {
 }
 
 /**
- * For `node -e`, which needs no imports. It reads the page for each visitor, so a changed ConfigMap needs no new pods. Without the last
- * line, it would end only after 30 seconds.
+ * For `node -e`, which needs no imports. It reads the page for each visitor, so a changed ConfigMap needs no new pods.
+ * Without the last line, it would end only after 30 seconds.
  */
 const WEB_SERVER = `
   const answer = (_request, response) => {

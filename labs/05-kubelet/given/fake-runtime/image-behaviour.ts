@@ -1,4 +1,6 @@
-/** How the fake runtime learns what some images do. A simulated cluster has such images: see `kit/simulation/images/`. */
+/**
+ * How the fake runtime learns what some images do. A simulated cluster has such images: see `kit/simulation/images/`.
+ */
 import type { ContainerConfig, PodSandboxConfig, RuntimeService, Usage } from '#kit/contracts/cri.ts'
 
 export interface ImageBehaviour {

@@ -1,6 +1,6 @@
 /**
- * All that the kubelet asks of the machine it runs on, apart from containers: facts about it, and the files of pods. A simulated cluster
- * has a host without a disk.
+ * All that the kubelet asks of the machine it runs on, apart from containers: facts about it, and the files of pods. A
+ * simulated cluster has a host without a disk.
  */
 import { chmodSync, existsSync, mkdirSync } from 'node:fs'
 import { chmod, mkdir } from 'node:fs/promises'

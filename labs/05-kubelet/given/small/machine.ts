@@ -21,7 +21,10 @@ export interface Runtime {
   runSandbox(pod: Stored<Pod>): Promise<string>
   /** Kills its containers at once, and removes them, too. */
   removeSandbox(id: string): Promise<void>
-  /** Pulls the image, and creates a new container, also if there is one with this name. It does not run yet. Returns its id. */
+  /**
+   * Pulls the image, and creates a new container, also if there is one with this name. It does not run yet. Returns its
+   * id.
+   */
   createContainer(sandboxId: string, spec: Container): Promise<string>
   /** Only for a container in the state `created`. One that has exited never runs again. */
   startContainer(id: string): Promise<void>
@@ -47,7 +50,9 @@ export interface RuntimeContainer {
   readonly id: string
   /** As in the pod's spec. */
   readonly name: string
-  /** One more than that of the pod's newest container with this name, when this one was created. 0 if there was none. */
+  /**
+   * One more than that of the pod's newest container with this name, when this one was created. 0 if there was none.
+   */
   readonly restartCount: number
   readonly state: 'created' | 'running' | 'exited'
   /** 0 until it has exited. */

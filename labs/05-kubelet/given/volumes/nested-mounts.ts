@@ -1,6 +1,6 @@
 /**
- * A volume can be mounted inside another one: a Secret at `/etc/app/private`, inside a ConfigMap at `/etc/app`. The runtime cannot create
- * the inner mount point if the outer volume is read-only, so the kubelet creates it first.
+ * A volume can be mounted inside another one: a Secret at `/etc/app/private`, inside a ConfigMap at `/etc/app`. The
+ * runtime cannot create the inner mount point if the outer volume is read-only, so the kubelet creates it first.
  *
  * Source: kubernetes `pkg/volume/util/nested_volumes.go` (MakeNestedMountpoints).
  */

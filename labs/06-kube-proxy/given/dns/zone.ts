@@ -1,4 +1,6 @@
-/** The names of a cluster: follows Services and EndpointSlices, and makes the zone anew when one of them has changed. */
+/**
+ * The names of a cluster: follows Services and EndpointSlices, and makes the zone anew when one of them has changed.
+ */
 import {
   type EndpointSlice,
   type EndpointSubset,
@@ -104,7 +106,9 @@ function withEachAddress(service: Service): Service[] {
   return [service, ...others.map((clusterIP) => ({ ...service, spec: { ...spec, clusterIP } }))]
 }
 
-/** The steps write records as for IPv4. Those of an IPv6 address have another type, and a name cannot have its colons. */
+/**
+ * The steps write records as for IPv4. Those of an IPv6 address have another type, and a name cannot have its colons.
+ */
 function inItsFamily(record: DnsRecord): DnsRecord {
   const name = withoutColons(record.name)
   if (record.type === 'SRV')

@@ -1,6 +1,7 @@
 /**
- * A named port means a port of the pod to which the traffic goes. For ingress that is one pod. For egress, each peer can have another
- * number for the name, or none. So an egress rule with names is replaced by rules with numbers, each for the pods that have this number.
+ * A named port means a port of the pod to which the traffic goes. For ingress that is one pod. For egress, each peer
+ * can have another number for the name, or none. So an egress rule with names is replaced by rules with numbers, each
+ * for the pods that have this number.
  */
 import type { NetworkPolicy } from '#kit/api/objects.ts'
 import type { NamespaceLabels, PodInfo } from '#kit/contracts/network-policy.ts'

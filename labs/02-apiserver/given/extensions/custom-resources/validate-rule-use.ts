@@ -2,8 +2,8 @@
  * Refuses rules that compile, but cannot work where they stand: a rule with `oldSelf` on a value that has no old value,
  * and a rule that the schema's own default breaks.
  *
- * Source: apiextensions-apiserver `pkg/apis/apiextensions/validation/validation.go` (uncorrelatableOldSelfValidationPath),
- * `pkg/apiserver/schema/defaulting/validation.go`.
+ * Source: apiextensions-apiserver `pkg/apis/apiextensions/validation/validation.go`
+ * (uncorrelatableOldSelfValidationPath), `pkg/apiserver/schema/defaulting/validation.go`.
  */
 import type { FieldError } from '#kit/contracts/apiserver.ts'
 import { invalidValue } from '../../validation/field-errors.ts'

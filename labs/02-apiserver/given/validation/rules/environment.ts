@@ -1,4 +1,7 @@
-/** Environment variables, and the fields that variables and files can refer to. Source: kubernetes `pkg/apis/core/validation/validation.go`. */
+/**
+ * Environment variables, and the fields that variables and files can refer to. Source: kubernetes
+ * `pkg/apis/core/validation/validation.go`.
+ */
 import type { EnvVar } from '#kit/api/objects.ts'
 import {
   all,

@@ -1,4 +1,7 @@
-/** Jobs whose pods have indexes, and the fields that only these Jobs have. Source: kubernetes `pkg/apis/batch/validation/validation.go`. */
+/**
+ * Jobs whose pods have indexes, and the fields that only these Jobs have. Source: kubernetes
+ * `pkg/apis/batch/validation/validation.go`.
+ */
 import type { Job } from '#kit/api/objects.ts'
 import type { FieldError } from '#kit/contracts/apiserver.ts'
 import { all, anyOf, type FieldCheck, type FieldChecks, needed, notBelowZero } from '../checks.ts'
@@ -70,7 +73,9 @@ function countIndexes(text: string, completions: number): { count: number } | { 
     const ends = interval.split('-')
     if (ends.length > 2)
       return {
-        problem: `the fragment "${interval}" violates the requirement that an index interval can have at most two parts separated by '-'`,
+        problem:
+          `the fragment "${interval}" violates the requirement that an index interval can have at most ` +
+          `two parts separated by '-'`,
       }
     for (const [position, end] of ends.entries()) {
       const index = Number(end)

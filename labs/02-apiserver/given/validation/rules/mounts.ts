@@ -1,4 +1,7 @@
-/** How containers use the volumes of their pod. Source: kubernetes `pkg/apis/core/validation/validation.go` (ValidateVolumeMounts, ValidateVolumeDevices). */
+/**
+ * How containers use the volumes of their pod. Source: kubernetes `pkg/apis/core/validation/validation.go`
+ * (ValidateVolumeMounts, ValidateVolumeDevices).
+ */
 import type { Container, PodSpec } from '#kit/api/objects.ts'
 import {
   all,

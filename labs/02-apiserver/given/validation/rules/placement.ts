@@ -1,4 +1,7 @@
-/** What a pod says about its node: affinity, tolerations, topology spread, gates. Source: kubernetes `pkg/apis/core/validation/validation.go`. */
+/**
+ * What a pod says about its node: affinity, tolerations, topology spread, gates. Source: kubernetes
+ * `pkg/apis/core/validation/validation.go`.
+ */
 import type { LabelSelector, PodSpec } from '#kit/api/objects.ts'
 import type { FieldError } from '#kit/contracts/apiserver.ts'
 import {

@@ -1,4 +1,7 @@
-/** Security contexts, and the namespaces that a pod shares with its node. Source: kubernetes `pkg/apis/core/validation/validation.go`. */
+/**
+ * Security contexts, and the namespaces that a pod shares with its node. Source: kubernetes
+ * `pkg/apis/core/validation/validation.go`.
+ */
 import type { Container, PodSpec } from '#kit/api/objects.ts'
 import {
   all,

@@ -1,4 +1,7 @@
-/** Services. Their ports and addresses are in ../service.ts. Source: kubernetes `pkg/apis/core/validation/validation.go`. */
+/**
+ * Services. Their ports and addresses are in ../service.ts. Source: kubernetes
+ * `pkg/apis/core/validation/validation.go`.
+ */
 import { parseCidr, parseIp } from '#kit/api/ip-address.ts'
 import type { Service, ServiceSpec } from '#kit/api/objects.ts'
 import {
