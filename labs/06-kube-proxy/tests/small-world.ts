@@ -184,7 +184,7 @@ export class ProxyWorld extends FakeCluster {
     }
     this.#refusal = undefined
     this.writes++
-    this.judge.record(`you wrote rules: the kernel now has ${this.ruleCount}`)
+    this.judge.record(`you wrote rules: the kernel now has ${this.ruleCount}, counting jumps and foreign rules`)
     const { NODE, PREROUTING } = this.rules.nat
     if (NODE?.[0] !== FOREIGN_RULE || !PREROUTING?.includes(FOREIGN_JUMP)) {
       this.judge.report(
