@@ -87,3 +87,9 @@ export function failsAsTold(
 export const STUCK =
   'It does not come back, so it was stopped. Is there a loop that never waits? Each round of a loop needs an ' +
   '`await` of something that takes time, such as `pause` with a signal that is not aborted.'
+
+/** What a pass means. The last lesson plays the scenes of the step, and not those that only earlier lessons use. */
+export function describePass({ isLast }: Lesson, sceneCount: number): string {
+  if (isLast) return 'The scene goes well, and so does the full test of your component.'
+  return sceneCount === 1 ? 'The scene goes well.' : `All ${sceneCount} scenes go well.`
+}

@@ -93,7 +93,8 @@ function parseLesson(
 }
 
 function parseQuestion(fields: Fields): Question {
-  const answers = texts(fields, 'answers')
+  // Markdown would take the answer "103." for a list.
+  const answers = texts(fields, 'answers').map((answer) => answer.replace(/^(\d+)\./, '$1\\.'))
   const right = Number(fields.right) - 1
   if (answers[right] === undefined) throw new Error('right must be the number of an answer, counted from 1')
   return { text: text(fields, 'text'), answers, right }

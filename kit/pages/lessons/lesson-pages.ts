@@ -102,8 +102,7 @@ function opening(chapter: Chapter, render: Render): string {
 ${questions.length > 0 ? `<h2>First, two questions about what you have built</h2>\n${questions.join('\n')}` : ''}
 <p><a class="begin" id="go-on" href="${lessonPage(lessons[0]!)}">Start: ${escapeHtml(lessons[0]!.title)}</a></p>
 ${lessonTable(chapter)}
-<p>You can also write this file without lessons, from an empty one: <a href="lab-${chapter.step}.html">step
-${chapter.step}</a>.</p>
+<p>If you prefer the hard way, <a href="lab-${chapter.step}.html">write this component from an empty file</a>.</p>
 </article>
 <script src="chapter.js" defer></script>`
 }

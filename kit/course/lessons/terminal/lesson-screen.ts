@@ -4,7 +4,7 @@ import { renderMarkdown } from '../../guides/render-markdown.ts'
 import { indent, pageWidth, spread, wrap } from '../../terminal/layout.ts'
 import { createPaint, wantsColours } from '../../terminal/paint.ts'
 import { changedPassages } from '../changed-lines.ts'
-import { type Chapter, type Lesson, placeOf, type Question } from '../lesson.ts'
+import { type Chapter, describePass, type Lesson, placeOf, type Question } from '../lesson.ts'
 import { pictureLines } from '../picture.ts'
 import { describeRecord, type LessonRecords, lessonRecordOf } from '../record.ts'
 import type { Played } from './play-program.ts'
@@ -48,8 +48,7 @@ export function printRun(played: Played, lesson: Lesson, file: string | undefine
   print(wrapped(lastLines(timeline)).map(paint.quiet))
   print(wrapped(pictureLines(frames.at(-1)?.picture ?? [])))
   if (!failure) {
-    const scenes = sceneCount === 1 ? 'The scene goes well.' : `All ${sceneCount} scenes go well.`
-    print([`${paint.good(file ? 'Passed.' : 'The checkpoint passes.')} ${scenes}`])
+    print([`${paint.good(file ? 'Passed.' : 'The checkpoint passes.')} ${describePass(lesson, sceneCount)}`])
     return
   }
   print(

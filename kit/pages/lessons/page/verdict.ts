@@ -1,5 +1,5 @@
 /** The verdict about a run, in words. */
-import type { Lesson } from '#course/lessons/lesson.ts'
+import { describePass, type Lesson } from '#course/lessons/lesson.ts'
 import { withInlineCode } from '../../editor/page/inline-code.ts'
 import { html } from '../../elements.ts'
 import type { PlayedCode } from '../run-lesson.ts'
@@ -17,11 +17,7 @@ export function describeRun(played: PlayedCode, lesson: Lesson, isOwn: boolean):
   const printed =
     played.printed.length > 0 ? [folded('Your code has printed', html('pre', {}, played.printed.join('\n')))] : []
   if (!failure) {
-    const others = sceneCount === 2 ? ', and so does one more' : `, and so do ${sceneCount - 1} more`
-    return [
-      sentence(isOwn ? 'Passed.' : 'The checkpoint passes.', `The scene goes well${sceneCount > 1 ? others : ''}.`),
-      ...printed,
-    ]
+    return [sentence(isOwn ? 'Passed.' : 'The checkpoint passes.', describePass(lesson, sceneCount)), ...printed]
   }
   const isOtherScene = title !== lesson.scene
   return [
