@@ -26,15 +26,15 @@ export function printQuestion({ text, answers }: Question): void {
 }
 
 export function printReply({ answers, right }: Question, answer: number | undefined): void {
-  const lead = answer === undefined ? '' : '**Not quite.** '
-  printText(answer === right ? '**Right.**' : `${lead}The answer is: ${answers[right]}`)
+  const lead = answer === undefined ? '' : '**Your prediction was not right.** '
+  printText(answer === right ? '**Your prediction was right.**' : `${lead}The answer is: ${answers[right]}`)
 }
 
 /** @param keys what can be typed, each with its meaning */
 export function printKeys(keys: readonly (readonly [key: string, meaning: string])[]): void {
   // A key and its meaning stay in one line.
   const texts = keys.map(([key, meaning]) => `${paint.link(key)} ${paint.quiet(meaning)}`.replaceAll(' ', '\u00a0'))
-  print(wrap(texts.join('\u00a0\u00a0 '), width()))
+  print(wrap(['Type a letter, and press Enter:', ...texts].join('\u00a0\u00a0 '), width()))
 }
 
 /** @param file the learner's file, if their code has run. Otherwise, a checkpoint has. */

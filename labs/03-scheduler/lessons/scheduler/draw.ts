@@ -42,7 +42,7 @@ function drawObjects(objects: Pick<SchedulerWorld, 'list'>, showsRoom: boolean, 
       chips: chipsOf(own),
     }
   })
-  return [{ title: 'no node yet', chips: chipsOf(pods.filter(({ spec }) => !spec?.nodeName)) }, ...nodes]
+  return [{ title: 'waiting pods', chips: chipsOf(pods.filter(({ spec }) => !spec?.nodeName)) }, ...nodes]
 }
 
 function drawPod({ metadata, spec, status }: Stored<Pod>, isWrong: boolean): Chip {
