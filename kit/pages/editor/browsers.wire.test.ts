@@ -81,7 +81,7 @@ for (const [name, tools, open] of BROWSERS) {
     it('runs a cluster with this code', async () => {
       await editor.waitForText('#calls', /^Your code ran: .*decideVote \d+×/)
       await tab.click('#to-cluster')
-      await expect.poll(() => tab.evaluate('document.readyState + location.pathname')).toMatch(/^complete.*index/)
+      await expect.poll(() => tab.evaluate('document.readyState + location.pathname')).toMatch(/^complete.*playground/)
       // A browser whose pages share no storage gets the code in the link, and asks first.
       if (await tab.evaluate("location.hash !== '#run'")) await tab.click('#start-cluster')
       await editor.waitForText('#own-files', /lab 1.*election\.ts/)
