@@ -14,7 +14,7 @@ import type { StartComponent } from '#simulation/programs.ts'
 import { CHILDREN, find, type WebsiteCheck } from './checks.ts'
 import { SimulatedDns } from './dns.ts'
 import { observeClient } from './observe-client.ts'
-import { createWriteRules, describeWrite, OTHER_FINALIZER } from './write-rules.ts'
+import { createWriteRules, describeWebsiteWrite, OTHER_FINALIZER } from './write-rules.ts'
 
 export type StartOperator = (context: OperatorContext) => Promise<void>
 
@@ -168,9 +168,9 @@ export class OperatorWorld {
     const problemOf = createWriteRules(this.dns)
     cluster.journal.onWrite((write) => {
       const isChild = CHILDREN.some(({ plural }) => plural === write.resource)
-      if (write.by === 'operator') this.#wrote(describeWrite(write))
+      if (write.by === 'operator') this.#wrote(describeWebsiteWrite(write))
       else if (isChild && write.controller === 'garbagecollector')
-        this.#judge.record(`the garbage collector ${describeWrite(write)}`)
+        this.#judge.record(`the garbage collector ${describeWebsiteWrite(write)}`)
       const problem = problemOf(write)
       if (problem) this.#judge.report(problem)
     })

@@ -53,7 +53,7 @@ export function createWriteRules(dns: SimulatedDns): (write: Write) => string | 
 }
 
 /** "updates Website default/shop: finalizers are ["example.com/dns"]" */
-export function describeWrite({ verb, before, after }: Write): string {
+export function describeWebsiteWrite({ verb, before, after }: Write): string {
   const object = (after ?? before)!
   const action = `${verb}s ${object.kind} ${objectKey(object)}`
   if (!before || !after) return action
