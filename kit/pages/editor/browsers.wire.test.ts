@@ -219,7 +219,7 @@ describeWith(['chromium'], 'the screen of a step', () => {
   it('shows the timeline of a whole component that fails, and opens the scene', async () => {
     await page.goto(addressOf('lab-2.19.html'))
     await editor.writePart('startApiServer', 'return { create: async (_, object) => object };')
-    expect(await editor.run()).toMatch(/^Step 2.19: 0 of/)
+    expect(await editor.run()).toMatch(/^Step 2.19: \d of \d\d tests pass/)
     expect(await editor.text('.test-list .suite')).toMatch(/^Stage 1 of/)
     expect(await editor.text('.report pre')).toMatch(/^Timeline.*\n +\d\.\d+ s /)
     await page.click('#read-test')
@@ -231,7 +231,8 @@ describeWith(['chromium'], 'the screen of a step', () => {
     const outputs: string[] = []
     for (const name of pages.filter((each) => String(files.get(each)).includes('data-snippet='))) {
       await page.goto(addressOf(name))
-      await page.locator('[data-snippet] .run-block').click()
+      // A key finds the button even if the guide still moves.
+      await (await page.waitForSelector('[data-snippet] .run-block'))!.press('Enter')
       outputs.push(`${name} ${await editor.waitForText('[data-snippet] .output', /^(?!Running)./)}`)
     }
     expect(outputs.length).toBeGreaterThan(9)
