@@ -18,6 +18,9 @@ import { editorIn, solutionToType } from '#verification/testing/editor-in-browse
 import { ELECTION } from '#verification/testing/step-1-1.ts'
 import type { SiteFiles } from '../site/site-files.ts'
 
+/** Each key takes the browser a moment, and a solution has thousands. */
+const TYPING_MS = 600_000
+
 let folder: string
 let files: SiteFiles
 beforeAll(async () => {
@@ -67,7 +70,7 @@ for (const [name, tools, open] of BROWSERS) {
       expect(await editor.texts('.parts .good')).toEqual(['isUpToDate'])
     })
 
-    it('is green with a solution that is typed key by key, also after a reload', async () => {
+    it('is green with a solution that is typed key by key, also after a reload', { timeout: TYPING_MS }, async () => {
       for (const [symbol, body] of Object.entries(ELECTION).slice(1)) await editor.writePart(symbol, body)
       expect(await editor.run()).toMatch(/^Step 1.1 passes/)
       expect(await editor.texts('.parts .good')).toHaveLength(8)
