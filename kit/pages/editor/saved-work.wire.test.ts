@@ -144,8 +144,11 @@ describeWith(['chromium'], 'work in a page', () => {
     await editor.showWork()
     await page.click('#copy-link')
     await editor.waitForText('#message', 'link')
-    await page.goto((await page.evaluate("document.querySelector('#message input').value")) as string)
-    await editor.waitForText('#linked pre', '// shared')
+    const link = (await page.evaluate("document.querySelector('#message input').value")) as string
+    await editor.append(', and changed since')
+    await page.goto(link)
+    await editor.waitForText('#linked ins', '// shared')
+    expect(await editor.text('#linked del')).toContain('and changed since')
     await page.click('#close-link')
     expect(page.url()).not.toContain('#code')
   })
