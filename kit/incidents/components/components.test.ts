@@ -89,10 +89,10 @@ describe.each(causes)('$incident.id, $cause', ({ incident, cause }) => {
     const { run, judge } = await startWith(bug.path, bug.source, incident.id, seed)
     for (const { command, shows } of debrief.path) expect((await run.attempt(command)).output, command).toContain(shows)
     // Elections must leave a trace in the log.
-    if (cause === 'steps-down')
-      expect(['1', '2', '3'].flatMap((id) => run.cluster.logOf(`etcd-${id}`)).join('\n')).toMatch(
-        /is leader in term \d\d/,
-      )
+    if (cause === 'steps-down') {
+      const log = ['1', '2', '3'].flatMap((id) => run.cluster.logOf(`etcd-${id}`))
+      expect(log.filter((line) => line.includes('is leader in term')).length).toBeGreaterThan(5)
+    }
     expect(run.traffic.failures).toBeGreaterThan(0)
     expect((await judge()).solved).toBe(false)
     const solution = readSolution(root, bug.path)

@@ -45,7 +45,7 @@ export async function runKubelet(
   }
   const pods = startListWatch<Pod>({ client, clock, resource: resources.pods })
   await pods.synced
-  void repeat(2_000, async () => {
+  await repeat(2_000, async () => {
     for (const { metadata, spec } of pods.list()) if (spec?.nodeName === name) follow(metadata.uid)
     for (const { podUid } of await runtime.listSandboxes()) follow(podUid)
   })
