@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { readCatalog } from '#course/runner/catalog.ts'
 import { builtSite } from '#verification/testing/built-site.ts'
@@ -5,6 +6,7 @@ import { parseSourceAddress } from '../editor/source-address.ts'
 import { unseenSteps } from '../editor/unseen-steps.ts'
 import { unpackChunk } from '../linker/chunk.ts'
 import { findSections } from './find-sections.ts'
+import { movedAddress } from './moved-headings.ts'
 import type { SiteFiles } from './site-files.ts'
 
 let files: SiteFiles
@@ -40,6 +42,24 @@ describe('the site', () => {
     })
     expect(links.length).toBeGreaterThan(1_000)
     expect(broken).toEqual([])
+  })
+
+  it('has each page and heading of a release, or knows its new place (if not: moved-headings.ts)', () => {
+    // Each line has a page, and then the anchors of its headings.
+    const list = readFileSync(new URL('../../verification/released/site-addresses.txt', import.meta.url), 'utf8')
+    const released = list
+      .trim()
+      .split(/\r?\n/)
+      .map((line) => line.split(' '))
+      .flatMap(([file = '', ...anchors]) => [file, ...anchors.map((anchor) => `${file}#${anchor}`)])
+    const exists = (address: string) => {
+      const [file = '', anchor] = address.split('#')
+      return files.has(file) && (anchor === undefined || String(files.get(file)).includes(`id="${anchor}"`))
+    }
+    expect(released.length).toBeGreaterThan(1_000)
+    expect(released.filter((address) => !exists(movedAddress(address) ?? address))).toEqual([])
+    // Otherwise, nobody could link to a new heading that has an old name.
+    expect(released.filter((address) => movedAddress(address) && exists(address))).toEqual([])
   })
 
   it('links every file that a guide names', () => {

@@ -1,6 +1,7 @@
 /** What all pages can do beyond HTML: search, progress, copy buttons, and a choice between light and dark. Without this, one can still read all. */
 import { dockGuideTerminal } from '../../editor/page/guide-terminal.ts'
 import { onStorageChange } from '../../editor/page/storage.ts'
+import { movedAddress } from '../moved-headings.ts'
 import { markProgress } from './progress.ts'
 import { offerSearch } from './search.ts'
 
@@ -11,8 +12,8 @@ const WIDE = '(min-width: 70rem)'
 // At once, so that the page never appears in the other colours.
 root.style.colorScheme = chosenColours()
 
-followLinkToPlayground()
-addEventListener('hashchange', followLinkToPlayground)
+followReleasedLink()
+addEventListener('hashchange', followReleasedLink)
 
 document.addEventListener('DOMContentLoaded', () => {
   const contents = document.querySelector<HTMLDetailsElement>('#contents')!
@@ -28,10 +29,13 @@ document.addEventListener('DOMContentLoaded', () => {
 
 addEventListener('load', keepOfflineCopy)
 
-/** Released links lead to the playground by the address of the front page: `index.html#moment=…`. */
-function followLinkToPlayground(): void {
+/** A released link may name a heading that has moved, or the cluster of the old front page: `index.html#moment=…`. */
+function followReleasedLink(): void {
   const { pathname, hash } = location
-  if (/\/(index\.html)?$/.test(pathname) && hash !== '' && hash !== '#main') location.replace(`playground.html${hash}`)
+  const file = pathname.split('/').at(-1) || 'index.html'
+  const isForPlayground = file === 'index.html' && hash !== '' && hash !== '#main'
+  const address = isForPlayground ? `playground.html${hash}` : movedAddress(`${file}${hash}`)
+  if (address) location.replace(address)
 }
 
 /** Where the table of contents lies over the page, Escape and a click outside close it. */
