@@ -13,6 +13,13 @@ declare module 'vitest' {
   }
 }
 
+declare global {
+  /** Ends the signs of the test file that this worker has run before. */
+  var endHeartbeat: (() => void) | undefined
+}
+
+// Every open channel gets every message. In a worker that runs hundreds of files, old channels would take most of the time.
+globalThis.endHeartbeat?.()
 const channel = new BroadcastChannel(SIGNS_CHANNEL)
 channel.unref()
 const file = expect.getState().testPath ?? ''
@@ -29,7 +36,11 @@ afterEach(() => {
   test = undefined
 })
 post()
-setInterval(post, HEARTBEAT_MS).unref()
+const timer = setInterval(post, HEARTBEAT_MS).unref()
+globalThis.endHeartbeat = () => {
+  clearInterval(timer)
+  channel.close()
+}
 
 /** What the test is about and what it says, without the source at the end of a test's title. */
 function titleOf(task: RunnerTask): string {
