@@ -2,6 +2,7 @@
 import { clientForBigCluster } from '#controllers/given/small-client.ts'
 import { runControllers } from '#controllers/small-controllers.ts'
 import { runDeployments } from '#controllers/small-deployments.ts'
+import { runComponent } from '#kit/contracts/component-end.ts'
 import { REPLACED_CONTROLLERS } from '../component-list.ts'
 import { REQUIRED, runAsProgram, type StartProgram } from './program.ts'
 import { parseSmallFlags, startSmall } from './small-program.ts'
@@ -20,8 +21,8 @@ export const start: StartProgram = async (argv) => {
   const small = await startSmall('kube-controller-manager', kubeconfig, (context) =>
     // The big cluster has a Deployment controller of its own.
     isWithBig
-      ? runControllers({ ...context, client: clientForBigCluster(context.client) })
-      : Promise.race([runControllers(context), runDeployments(context)]),
+      ? runComponent(runControllers, { ...context, client: clientForBigCluster(context.client) })
+      : Promise.race([runComponent(runControllers, context), runComponent(runDeployments, context)]),
   )
   if (!isWithBig) return small
   const { startFromFlags } = await import('./controller-manager-flags.ts')

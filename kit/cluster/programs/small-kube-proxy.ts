@@ -1,5 +1,6 @@
 /** Process entry: the small proxy of step 6.14. */
 import Dockerode from 'dockerode'
+import { runComponent } from '#kit/contracts/component-end.ts'
 import { MemoryIptables } from '#proxy/given/memory-iptables.ts'
 import { simulatedIptables } from '#proxy/given/small/simulated-iptables.ts'
 import { runProxy } from '#proxy/small-proxy.ts'
@@ -23,7 +24,7 @@ export const start: StartProgram = async (argv) => {
     const node = flags.nodeContainer
       ? createNodeIptables(new Dockerode(), flags.nodeContainer)
       : simulatedIptables(memory)
-    return runProxy(context, { save: () => node.save(), restore: (text) => node.restore(text) })
+    return runComponent(runProxy, context, { save: () => node.save(), restore: (text) => node.restore(text) })
   })
 }
 

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs'
 import { BlockList, connect, isIPv4 } from 'node:net'
 import { availableParallelism, totalmem } from 'node:os'
 import { canonicalQuantity } from '#kit/api/quantity.ts'
+import { runComponent } from '#kit/contracts/component-end.ts'
 import { createDockerRuntime } from '#kubelet/docker-runtime.ts'
 import { connectDocker } from '#kubelet/given/docker/docker-engine.ts'
 import { createFakeRuntime } from '#kubelet/given/fake-runtime/fake-runtime.ts'
@@ -64,7 +65,7 @@ export const start: StartProgram = async (argv) => {
       flags.runtime === 'fake'
         ? withKubeletPort(context.client, port)
         : readyWhenListening(context.client, probeWithin(podCidr))
-    return runKubelet({ ...context, client: kubeletClient(client, machine) }, machine)
+    return runComponent(runKubelet, { ...context, client: kubeletClient(client, machine) }, machine)
   })
 }
 

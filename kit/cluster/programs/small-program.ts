@@ -6,7 +6,7 @@ import { setMaxListeners } from 'node:events'
 import { createApiClient } from '#kit/client/api-client.ts'
 import { systemClock } from '#kit/contracts/clock.ts'
 import type { Context } from '#kit/contracts/component-context.ts'
-import { logStack, mustNotReturn } from '#kit/contracts/component-end.ts'
+import { logStack } from '#kit/contracts/component-end.ts'
 import { createLog, type Log } from '#kit/contracts/log.ts'
 import type { RunningComponent } from '#kit/contracts/running-component.ts'
 import { connectionOf } from './api-server-connection.ts'
@@ -49,7 +49,7 @@ export function endAtAnyError(log: Log): (error: unknown) => never {
   return end
 }
 
-/** If `run` throws or returns before it is told to stop, the process ends. */
+/** If `run` throws before it is told to stop, the process ends. `run` calls its component through `runComponent`. */
 export async function startSmall(
   name: string,
   kubeconfig: string,
@@ -61,7 +61,7 @@ export async function startSmall(
   setMaxListeners(0, stopping.signal)
   const end = endAtAnyError(log)
   const running = async () => run({ client, clock: systemClock, log, signal: stopping.signal })
-  mustNotReturn(running()).catch((error: unknown) => {
+  running().catch((error: unknown) => {
     if (!stopping.signal.aborted) end(error)
   })
   return {

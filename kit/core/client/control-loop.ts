@@ -11,6 +11,7 @@ import { hasReason } from '../api/status-error.ts'
 import type { ListOptions } from '../contracts/api-client.ts'
 import { pause } from '../contracts/clock.ts'
 import type { Context } from '../contracts/component-context.ts'
+import { withUncountedWatches } from '../contracts/component-end.ts'
 import { describeError } from '../contracts/log.ts'
 import { startListWatch } from './list-watch.ts'
 
@@ -42,7 +43,9 @@ export function createControlLoop({ client, clock, log, signal }: Context): Cont
 
   async function cache<T>(resource: Resource, selection: ListOptions = {}): Promise<() => Stored<T>[]> {
     const handlers = { added: wake, updated: wake, deleted: wake }
-    const copy = startListWatch<T>({ client, clock, log, resource, handlers, ...selection })
+    // Without `run`, a cache only fills itself.
+    const watcher = withUncountedWatches(client)
+    const copy = startListWatch<T>({ client: watcher, clock, log, resource, handlers, ...selection })
     signal.addEventListener('abort', () => copy.stop())
     await copy.synced
     return () => [...copy.list()]

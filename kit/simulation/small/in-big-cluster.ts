@@ -2,7 +2,7 @@
 import { REPLACED_CONTROLLERS } from '#cluster/component-list.ts'
 import { clientForBigCluster } from '#controllers/given/small-client.ts'
 import { runControllers } from '#controllers/small-controllers.ts'
-import { mustNotReturn } from '#kit/contracts/component-end.ts'
+import { runComponent } from '#kit/contracts/component-end.ts'
 import { CLIENT_PROGRAMS, type StartComponent } from '../programs.ts'
 import { SMALL_PROGRAMS } from './programs.ts'
 
@@ -23,7 +23,7 @@ export function amongBigControllers(run: typeof runControllers): StartComponent 
     const others = { ...context, disabled: REPLACED_CONTROLLERS }
     return Promise.all([
       CLIENT_PROGRAMS['kube-controller-manager'](others),
-      mustNotReturn(run({ ...context, client: clientForBigCluster(context.client) })),
+      runComponent(run, { ...context, client: clientForBigCluster(context.client) }),
     ])
   }
 }

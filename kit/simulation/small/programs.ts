@@ -5,7 +5,7 @@
 import { runControllers } from '#controllers/small-controllers.ts'
 import { runDeployments } from '#controllers/small-deployments.ts'
 import { canonicalQuantity } from '#kit/api/quantity.ts'
-import { mustNotReturn } from '#kit/contracts/component-end.ts'
+import { runComponent } from '#kit/contracts/component-end.ts'
 import { kubeletClient } from '#kubelet/given/small/kubelet-client.ts'
 import { smallRuntime } from '#kubelet/given/small/small-runtime.ts'
 import { runKubelet } from '#kubelet/small-kubelet.ts'
@@ -15,14 +15,14 @@ import { runScheduler } from '#scheduler/small-scheduler.ts'
 import type { StartComponent } from '../programs.ts'
 
 export const SMALL_PROGRAMS = {
-  'kube-scheduler': (context) => mustNotReturn(runScheduler(context)),
+  'kube-scheduler': (context) => runComponent(runScheduler, context),
 
   'kube-controller-manager': (context) =>
-    mustNotReturn(Promise.race([runControllers(context), runDeployments(context)])),
+    Promise.all([runComponent(runControllers, context), runComponent(runDeployments, context)]),
 
   kubelet: kubeletProgram(runKubelet),
 
-  'kube-proxy': (context) => mustNotReturn(runProxy(context, simulatedIptables(context.node!.iptables))),
+  'kube-proxy': (context) => runComponent(runProxy, context, simulatedIptables(context.node!.iptables)),
 } satisfies Record<string, StartComponent>
 
 export function kubeletProgram(run: typeof runKubelet): StartComponent {
@@ -31,6 +31,6 @@ export function kubeletProgram(run: typeof runKubelet): StartComponent {
     const { cpus, memoryBytes } = host.machine({ name, ip, podCidr, kubeletPort: 0, containerRuntimeVersion: '' })
     const allocatable = { cpu: String(cpus), memory: canonicalQuantity(`${memoryBytes / 1024}Ki`), pods: '110' }
     const machine = { name, ip, allocatable, runtime: smallRuntime(runtime, podCidr, context.clock) }
-    return mustNotReturn(run({ ...context, client: kubeletClient(context.client, machine) }, machine))
+    return runComponent(run, { ...context, client: kubeletClient(context.client, machine) }, machine)
   }
 }

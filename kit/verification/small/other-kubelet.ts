@@ -1,7 +1,7 @@
 /**
  * A kubelet of another shape, which the scenes of step 5.15 must accept. It has no pass over all pods: each pod has a
  * loop of its own, which takes one step at a time. It patches, keeps old containers, and its pause doubles from 100 ms.
- * It writes only the fields that the guide names.
+ * It writes only the fields that the guide names, and its function returns when its loops have started.
  */
 import { hasFields } from '#kit/api/has-fields.ts'
 import type { Pod, Stored } from '#kit/api/objects.ts'
@@ -45,7 +45,7 @@ export async function runKubelet(
   }
   const pods = startListWatch<Pod>({ client, clock, resource: resources.pods })
   await pods.synced
-  await repeat(2_000, async () => {
+  void repeat(2_000, async () => {
     for (const { metadata, spec } of pods.list()) if (spec?.nodeName === name) follow(metadata.uid)
     for (const { podUid } of await runtime.listSandboxes()) follow(podUid)
   })
