@@ -4,6 +4,7 @@
  */
 import type { Step } from '#course/runner/catalog.ts'
 import { type HandIn, parseHandIn } from '#incidents/hand-in.ts'
+import { kitVersion } from '#incidents/kit-version.ts'
 import { INCIDENTS } from '#incidents/list.ts'
 import { MAX_HAND_IN_BYTES } from '../delivery/find-hand-ins.ts'
 import type { GradingOptions } from '../grade.ts'
@@ -20,6 +21,7 @@ export function judgingOfIncidents(
   standIn?: Grader,
 ): Pick<GradingOptions, 'judgeSubmission' | 'intakeLimits'> {
   const count = INCIDENTS.length
+  const version = kitVersion(root)
   let prepared: Promise<Grader> | undefined
   return {
     intakeLimits: {
@@ -41,7 +43,7 @@ export function judgingOfIncidents(
           const handIn = parseHandIn(JSON.parse(text))
           prepared ??= standIn ? Promise.resolve(standIn) : createGrader(root, isolation, bounds)
           const grader = await prepared
-          const result = resultOf(step, handIn, await limit(() => grader(incident, handIn)))
+          const result = resultOf(step, handIn, await limit(() => grader(incident, handIn)), version)
           judged({ ...nothing, steps: [{ ...nothing.steps[0]!, ...result }], sandbox: isolation.name })
         }
       }
@@ -49,7 +51,8 @@ export function judgingOfIncidents(
   }
 }
 
-function resultOf(step: Step, handIn: HandIn, { status, reasons }: Judged): Partial<StepGrade> {
+/** @param version of this kit */
+function resultOf(step: Step, handIn: HandIn, { status, reasons }: Judged, version: string): Partial<StepGrade> {
   const report = [
     ...reasons,
     `Seed ${handIn.seed}. Commands, as the API server got them:\n${listCommands(handIn.moves).join('\n') || 'none'}`,
@@ -60,9 +63,11 @@ function resultOf(step: Step, handIn: HandIn, { status, reasons }: Judged): Part
   if (status === 'solved') return { ...texts, status: 'passed', points: step.points }
   const reason = detail.replace(/\.$/, '')
   if (status === 'needs a look') return { ...texts, status: 'error', doubt: reason }
-  // A hand-in does not name its version, and may have passed the check of the version on which it was played.
-  const doubt = `It does not pass here, and may be from another version of the kit: ${reason}`
-  return { ...texts, status: 'wrong', ...(changesSomething(handIn) && { doubt }) }
+  if (handIn.kitVersion === version || !changesSomething(handIn)) return { ...texts, status: 'wrong' }
+  // It may have passed the check of the version on which it was played.
+  const origin = handIn.kitVersion === undefined ? 'may be' : 'is'
+  const doubt = `It does not pass here, and ${origin} from another version of the kit: ${reason}`
+  return { ...texts, status: 'wrong', doubt }
 }
 
 function changesSomething({ moves, code = {} }: HandIn): boolean {

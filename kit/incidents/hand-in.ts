@@ -12,6 +12,8 @@ export interface HandIn {
   readonly moves: readonly Move[]
   /** In an incident of a component: the files that the player has changed, by paths such as `03-scheduler/cache.ts`. */
   readonly code?: Readonly<Record<string, string>>
+  /** Of the kit that has made it: see `kit-version.ts`. Hand-ins of earlier releases name none. */
+  readonly kitVersion?: string
 }
 
 const MAX_SEED = 2 ** 31 - 1
@@ -32,14 +34,20 @@ export function isSeed(value: unknown): value is number {
 
 /** Throws with the reason if the value is no hand-in. The moves themselves are checked when they are replayed. */
 export function parseHandIn(value: unknown): HandIn {
-  const { incident, seed, moves, code = {} } = (value ?? {}) as Record<keyof HandIn, unknown>
+  const { incident, seed, moves, code = {}, kitVersion } = (value ?? {}) as Record<keyof HandIn, unknown>
   if (typeof incident !== 'string') throw new Error('it names no incident')
   if (!isSeed(seed)) throw new Error('it has no valid seed')
   if (!Array.isArray(moves)) throw new Error('it has no list of moves')
   const files = Object.entries(code ?? {})
   if (files.some(([path, text]) => !CODE_PATH.test(path) || typeof text !== 'string'))
     throw new Error('its code is not made of files of a component')
-  return { incident, seed, moves, code: Object.fromEntries(files) }
+  return {
+    incident,
+    seed,
+    moves,
+    code: Object.fromEntries(files),
+    ...(typeof kitVersion === 'string' && { kitVersion }),
+  }
 }
 
 /**

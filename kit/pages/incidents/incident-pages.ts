@@ -2,6 +2,7 @@
 import { type Bug, CODE_FOLDERS, needsCode, WHY_NO_CODE } from '#incidents/components/bug.ts'
 import { hasBugs, listCode, readBug, readSolution } from '#incidents/components/read-bug.ts'
 import type { Incident } from '#incidents/incident.ts'
+import { kitVersion } from '#incidents/kit-version.ts'
 import { INCIDENTS } from '#incidents/list.ts'
 import { scenarioOf, seedFor } from '#incidents/start.ts'
 import { screenMarkup } from '../cluster/screen-markup.ts'
@@ -27,11 +28,12 @@ export interface IncidentPage {
 export const INCIDENT_MODULES = ['kit/pages/incidents/scenario.ts', 'kit/pages/incidents/check-hand-in.ts']
 
 export function incidentPages(root: string): IncidentPage[] {
+  const version = kitVersion(root)
   return INCIDENTS.map((incident, at) => {
     const title = `${at + 1}. ${incident.title}`
     const isScreen = !needsCode(incident) || hasBugs(root)
     const html = isScreen
-      ? screenOf(incident, at + 1, nextOf(at, root))
+      ? screenOf(incident, at + 1, nextOf(at, root), version)
       : `<article><h1>${escapeHtml(title)}</h1><p>${WHY_NO_CODE}</p></article>`
     return { file: `incident-${at + 1}.html`, title, chapter: 'Incidents', incident: incident.id, html, isScreen }
   })
@@ -65,9 +67,9 @@ function nextOf(at: number, root: string): string {
   return `<a href="incident-${at + 2}.html">Next incident: ${escapeHtml(next.title)}</a>`
 }
 
-function screenOf(incident: Incident, number: number, nextLink: string): string {
+function screenOf(incident: Incident, number: number, nextLink: string, version: string): string {
   const { id, kind, title, minutes } = incident
-  const html = `<div id="incident" data-id="${id}" data-kind="${kind}">
+  const html = `<div id="incident" data-id="${id}" data-kind="${kind}" data-kit-version="${version}">
 <p class="progress">Incident ${number} · about ${minutes} minutes ·
 <a href="finding-faults.html">Finding faults</a></p>
 <h1>${escapeHtml(title)}</h1>

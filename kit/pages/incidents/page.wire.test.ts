@@ -6,6 +6,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import { check } from '#incidents/check.ts'
 import { readSolution } from '#incidents/components/read-bug.ts'
 import { type HandIn, parseHandIn, seedOf } from '#incidents/hand-in.ts'
+import { kitVersion } from '#incidents/kit-version.ts'
 import { INCIDENTS } from '#incidents/list.ts'
 import { scenarioOf, seedFor } from '#incidents/start.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
@@ -65,7 +66,8 @@ describeWith(['chromium'], 'the page of an incident', () => {
     await page.waitForSelector('#verdict a[href="incident-2.html"]')
     await page.waitForSelector('#contents a.passed[href="incident-1.html"]')
 
-    const { seed, moves } = await download(incident.id)
+    const { seed, moves, kitVersion: version } = await download(incident.id)
+    expect(version).toBe(kitVersion(root))
     expect(seed).toBe(seedOf('anna'))
     expect(await check(incident, seed, moves)).toEqual({ solved: true, problems: [] })
     await site.open('incidents.html')

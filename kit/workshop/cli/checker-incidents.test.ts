@@ -8,6 +8,7 @@ import { dirname, join } from 'node:path'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { readSolution } from '#incidents/components/read-bug.ts'
 import { parseHandIn, seedOf } from '#incidents/hand-in.ts'
+import { kitVersion } from '#incidents/kit-version.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { readTable } from '../../../checker/delivery/spreadsheet.ts'
 import { zipOf } from '../../../checker/delivery/zip-of.ts'
@@ -124,6 +125,15 @@ it('asks about a damaged hand-in, and grades the others', async () => {
     'no incident',
   ]
   for (const [at, reason] of reasons.entries()) expect(printed).toMatch(new RegExp(`^  ${101 + at}: .*${reason}`, 'm'))
+})
+
+it('gives a failing hand-in of this version its result, and asks about one of another version', async () => {
+  const failing = (id: number, version: string) =>
+    JSON.stringify({ ...JSON.parse(handIn(id, [request('DELETE', id)])), kitVersion: version })
+  put(`101/${NAME}`, failing(101, kitVersion(repositoryRoot)))
+  put(`102/${NAME}`, failing(102, '0123456789abcdef'))
+  expect(await grade(['101', '102'])).toMatchObject({ 101: '0', 102: '' })
+  expect(printed).toMatch(/^ {2}102: .*and is from another version of the kit/m)
 })
 
 it('asks about a hand-in that no longer replays, until the decisions answer', async () => {

@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { readSolution } from '#incidents/components/read-bug.ts'
+import { kitVersion } from '#incidents/kit-version.ts'
 import { INCIDENTS } from '#incidents/list.ts'
 import { scenarioOf, seedFor } from '#incidents/start.ts'
 import { loadKubeconfig } from '#kit/client/kubeconfig.ts'
@@ -160,7 +161,8 @@ describeWith(['kubectl'], 'npm run incident', () => {
     await succeed('incident stop')
     writeFileSync(join(folder, '.lab/incidents/room-to-spare/moves.json'), '')
     expect(await succeed('incident check')).toMatch(/Solved[\s\S]*begin to fail[\s\S]*\+ effect === 'NoSchedule'/)
-    const { code } = JSON.parse(readFileSync(join(folder, '.lab/incidents/solved/incident-room-to-spare.json'), 'utf8'))
-    expect(Object.keys(code)).toEqual(['03-scheduler/filters/taints.ts'])
+    const handIn = JSON.parse(readFileSync(join(folder, '.lab/incidents/solved/incident-room-to-spare.json'), 'utf8'))
+    expect(Object.keys(handIn.code)).toEqual(['03-scheduler/filters/taints.ts'])
+    expect(handIn.kitVersion).toBe(kitVersion(root))
   })
 })

@@ -10,6 +10,7 @@ import { join } from 'node:path'
 import { readChapters } from '#course/lessons/read-chapters.ts'
 import type { Lab } from '#course/runner/catalog.ts'
 import { generateStubTree, labNames, listFiles, STUBS } from '#course/stubs/stub-tree.ts'
+import { kitVersion, VERSION_FILE } from '#incidents/kit-version.ts'
 import { createImportGraph } from './import-graph.ts'
 import { chapterFiles, withoutBrokenLinks } from './lesson-files.ts'
 import { packSolution } from './pack-solutions.ts'
@@ -96,6 +97,7 @@ export async function editionFiles(
   const read = (path: string) => String(files.get(path) ?? readFileSync(join(root, path)))
   for (const path of createImportGraph(read).loadedBy(files.keys(), true)) if (!files.has(path)) copy(path)
 
+  files.set(VERSION_FILE, `${kitVersion(root)}\n`)
   files.set('.gitignore', IGNORED)
   files.set('.gitattributes', ATTRIBUTES)
   files.set('README.md', readmeFor(offered, withCheckpoints))

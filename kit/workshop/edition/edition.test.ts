@@ -8,6 +8,7 @@ import { readChapters } from '#course/lessons/read-chapters.ts'
 import { RECORD_FILE } from '#course/lessons/record.ts'
 import { readCatalog } from '#course/runner/catalog.ts'
 import { generateStubTree, listFiles, writeFiles } from '#course/stubs/stub-tree.ts'
+import { kitVersion, VERSION_FILE } from '#incidents/kit-version.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { parseYaml } from '#kit/yaml.ts'
 import { describeWith } from '#testing/tools.ts'
@@ -47,6 +48,10 @@ describe('the kit for a class', () => {
     expect(telling.map(([path]) => path)).toEqual([])
     const paths = [...files.keys()]
     expect(paths.filter((path) => /mutants|released-stubs|\.map$|^checker|^kit.*\.test\.ts$/.test(path))).toEqual([])
+  })
+
+  it('names the version of the kit, so that the checker knows its hand-ins', () => {
+    expect(files.get(VERSION_FILE)).toBe(`${kitVersion(root)}\n`)
   })
 
   it('has some of the labs, and the components of the others', () => {

@@ -31,6 +31,7 @@ const REFRESH_MS = 1_000
 const TIMEOUT_MINUTES = { withCode: 2, withMoves: 10 }
 
 const { id: incident, kind } = part('incident').dataset as Pick<Incident, 'id' | 'kind'>
+const { kitVersion } = part('incident').dataset
 const seedText =
   new URLSearchParams(location.hash.slice(1)).get('seed') ||
   lastSeed(incident) ||
@@ -122,7 +123,7 @@ async function handIn(): Promise<HandIn> {
     () => {},
   )
   const { moves, code } = saved()
-  return { incident, seed, moves, ...(code && { code }) }
+  return { incident, seed, moves, ...(code && { code }), kitVersion }
 }
 
 async function check(): Promise<void> {

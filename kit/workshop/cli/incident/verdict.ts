@@ -1,8 +1,10 @@
 /** The commands `check` and `give-up`. `check` demands all that the checker demands of the hand-in. */
 import { describeBug, describeFailedStep } from '#incidents/components/bug.ts'
 import { movesToCheck } from '#incidents/hand-in.ts'
+import { kitVersion } from '#incidents/kit-version.ts'
 import { INCIDENTS } from '#incidents/list.ts'
 import { keepHandIn } from '#incidents/progress.ts'
+import { repositoryRoot } from '#kit/repository-root.ts'
 import { changedCode } from './code-copy.ts'
 import { codeToRun, type Game, ownCommands } from './game.ts'
 import { isUnsolved, numberOf, paint, printMarkdown, printProblems, whileShowing } from './messages.ts'
@@ -22,7 +24,7 @@ export async function check(game: Game): Promise<number> {
     printProblems(allProblems)
     return 1
   }
-  const file = keepHandIn('.', handIn)
+  const file = keepHandIn('.', { ...handIn, kitVersion: kitVersion(repositoryRoot) })
   console.log(`\n${paint.good('Solved.')}`)
   if (bug) await giveUp(game)
   else printMarkdown(debrief, ownCommands(game))
