@@ -55,6 +55,7 @@ const slow = [
 ]
 /** Slow tests that run simulated clusters. Without Vite, and in a warm process, they take less than half the time. */
 const slowSimulations = [
+  'kit/pages/cluster/released-links.test.ts',
   'kit/pages/cluster/session.test.ts',
   'kit/simulation/small/in-big-cluster.test.ts',
   'kit/verification/small/other-shapes-nodes.test.ts',

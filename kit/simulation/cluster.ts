@@ -129,6 +129,11 @@ export class SimulatedCluster {
     return this.#parts.isSmall
   }
 
+  /** As the option of this name says. */
+  get spreadsByDefault(): boolean {
+    return this.#parts.spreadsByDefault
+  }
+
   /** What the API server serves, for discovery and OpenAPI. */
   get kinds(): readonly KindRow[] {
     return this.#parts.server?.kinds?.() ?? builtInKinds()

@@ -30,7 +30,12 @@ import { Logs } from './logs.ts'
 import { MAX_NODES, Machine, type MachineSize } from './machine.ts'
 import { Link } from './network.ts'
 import { Process } from './process.ts'
-import { CLIENT_PROGRAMS, type ComponentContext, type StartComponent } from './programs.ts'
+import {
+  CLIENT_PROGRAMS,
+  type ComponentContext,
+  type StartComponent,
+  startSchedulerWithoutSpreading,
+} from './programs.ts'
 import { Refusals } from './refusals.ts'
 import { seededEntropy, seededRandom } from './seeded-entropy.ts'
 import { startSmallApiServer } from './small/api-server.ts'
@@ -56,6 +61,11 @@ export interface ClusterOptions {
    * cluster. Default: true.
    */
   readonly leaderElection?: boolean
+  /**
+   * Whether the scheduler spreads the pods of a workload that has no constraints of its own. Moves that were recorded
+   * without it need the same choice, because it also changes the generated names. Default: true.
+   */
+  readonly spreadsByDefault?: boolean
   /** At least so many of the newest writes are kept. Default: all. */
   readonly journalLimit?: number
   /** The API server keeps so many changes of each kind, for watches that resume. Default: 10,000. */
@@ -148,6 +158,10 @@ export class Parts {
     return this.etcd instanceof SmallEtcd
   }
 
+  get spreadsByDefault(): boolean {
+    return this.#options.spreadsByDefault ?? true
+  }
+
   /** What the options say about this component. */
   choiceFor({ name, program }: Entry): StartComponent | 'down' | undefined {
     return this.#options.components?.[name] ?? this.#options.components?.[program]
@@ -187,6 +201,8 @@ export class Parts {
       }
       if (typeof choice === 'function') return choice(context)
       if (program === 'cluster-dns') return this.#startNameServer(process, context)
+      if (program === 'kube-scheduler' && !this.isSmall && !this.spreadsByDefault)
+        return startSchedulerWithoutSpreading(context)
       const startProgram: Partial<Record<string, StartComponent>> = this.isSmall ? SMALL_PROGRAMS : CLIENT_PROGRAMS
       if (!startProgram[program])
         throw new Error(`There is no program for ${name}. Give one in the option "components".`)

@@ -13,6 +13,7 @@ import type { Entropy } from '#kit/contracts/entropy.ts'
 import { startKubelet } from '#kubelet/given/kubelet.ts'
 import type { Host } from '#kubelet/given/node/host.ts'
 import { startKubeProxy } from '#proxy/given/proxier.ts'
+import { DEFAULT_PROFILE, type Profile } from '#scheduler/given/configuration/profile.ts'
 import { startScheduler } from '#scheduler/given/scheduler.ts'
 import { UNSIGNED_TOKENS } from './api-server.ts'
 import { POD_CIDR, type SimulatedNode } from './machine.ts'
@@ -40,13 +41,22 @@ const KUBELET_PORT = 10_250
 /** Each start is a new candidate. */
 const candidate = (context: ComponentContext) => ({ ...context, identity: `${context.name}_${context.entropy.uuid()}` })
 
+function schedulerWith(profile: Profile): StartComponent {
+  return (context) => {
+    const lead = () => startScheduler({ ...context, profiles: [profile], random: context.entropy.random })
+    return context.leaderElect ? runAsLeader({ ...candidate(context), component: 'kube-scheduler', lead }) : lead()
+  }
+}
+
+export const startSchedulerWithoutSpreading: StartComponent = schedulerWith({
+  ...DEFAULT_PROFILE,
+  args: { ...DEFAULT_PROFILE.args, PodTopologySpread: { defaultingType: 'List' } },
+})
+
 export const CLIENT_PROGRAMS: Readonly<
   Record<Exclude<Program, 'etcd' | 'kube-apiserver' | 'cluster-dns'>, StartComponent>
 > = {
-  'kube-scheduler'(context) {
-    const lead = () => startScheduler({ ...context, random: context.entropy.random })
-    return context.leaderElect ? runAsLeader({ ...candidate(context), component: 'kube-scheduler', lead }) : lead()
-  },
+  'kube-scheduler': schedulerWith(DEFAULT_PROFILE),
 
   'kube-controller-manager': (context) =>
     startControllerManager({

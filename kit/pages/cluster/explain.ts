@@ -88,18 +88,16 @@ function objectDetails(id: string, { nodes, pods }: Overview, session: Session):
   }
 }
 
-function schedulingDetails(id: string, pod: Stored<Pod>, { state, markLog }: Session): Details {
+function schedulingDetails(id: string, pod: Stored<Pod>, { state, cluster, markLog }: Session): Details {
   const scheduler = state.components.find(({ program }) => program === 'kube-scheduler')
   const hasNode = Boolean(pod.spec?.nodeName)
   if (!hasNode && scheduler && scheduler.state !== 'running') {
     return { now: `It has no node, because the scheduler is ${scheduler.state}.` }
   }
   if (state.isSmall) return {}
-  return {
-    verdicts: verdictsOf(pod, (hasNode && markLog.placements.get(id)) || placementNow(state), (resource) =>
-      state.list(resource),
-    ),
-  }
+  const placement = (hasNode && markLog.placements.get(id)) || placementNow(state)
+  const workloads: Workloads = (resource) => (cluster.spreadsByDefault ? state.list(resource) : [])
+  return { verdicts: verdictsOf(pod, placement, workloads) }
 }
 
 function placementNow(state: ClusterState): Placement {

@@ -9,7 +9,10 @@ export interface Moment {
   readonly moves: readonly Move[]
   /** Whether it is the small cluster. */
   readonly small?: boolean | undefined
-  /** Whether only the images of `registry.ts` can be pulled. Without it, every image runs. */
+  /**
+   * Whether only the images of `registry.ts` can be pulled. Only the links of the first version lack it: their cluster
+   * runs every image, and its scheduler does not spread pods by default.
+   */
   readonly hasRegistry?: boolean | undefined
   /** Of the journal after these moves. */
   readonly digest?: string | undefined
@@ -26,7 +29,8 @@ export interface ClusterToRun {
   readonly nodes?: number | undefined
   /** The six components that learners write whole. */
   readonly small?: boolean | undefined
-  readonly hasRegistry?: Moment['hasRegistry']
+  /** Whether only the images of `registry.ts` can be pulled. Without it, every image runs. */
+  readonly hasRegistry?: boolean | undefined
   /** For another cluster: a module that exports `createScenario` (see `scenario.ts`), and the script that has it. */
   readonly scenario?: { readonly chunk: string; readonly module: string; readonly input: unknown } | undefined
   /** The path of a manifest that runs when the page first shows the cluster. */

@@ -4,6 +4,7 @@ import { resources } from '#kit/api/resources.ts'
 import { describeError } from '#kit/contracts/log.ts'
 import { applyManifest } from '#simulation/apply-manifest.ts'
 import { createCluster, type SimulatedCluster } from '#simulation/cluster.ts'
+import type { ClusterOptions } from '#simulation/parts.ts'
 import type { Io } from '#simulation/terminal/program.ts'
 import { createTerminal, type Terminal } from '#simulation/terminal/terminal.ts'
 import type { Host } from '../linker/program.ts'
@@ -28,6 +29,15 @@ const NEED_CLUSTER: readonly ClusterRequest['do'][] = ['play', 'run', 'request',
 const OTHER_STATE = {
   title: 'This is not the state that was shared',
   text: 'The link was made with other code, or with another version of this site. Its moves were played all the same.',
+}
+/** The names of field managers have changed since the first version, so the digests of its links never match. */
+const FIRST_VERSION = {
+  title: 'This link was made by an earlier version of this site',
+  text: 'Its moves were played with the scheduler settings of that version. Details may differ from what was shared.',
+}
+const FIRST_VERSION_SMALL = {
+  ...FIRST_VERSION,
+  text: 'The small components have changed since. Its moves were played all the same, but pods may be on other nodes.',
 }
 
 /** Where a replay ends, and how fast time runs afterwards. */
@@ -65,7 +75,7 @@ export async function serveCluster(
     try {
       if (played) await session.replay(untilMs, (replayedMs) => say({ replayedMs }), moveCount)
       else if (opening) await open(cluster, manifests[opening]!)
-      if (played?.digest && played.digest !== cluster.journal.digest) player.notice = OTHER_STATE
+      if (played?.digest && played.digest !== cluster.journal.digest) player.notice = whyStateDiffers(played)
     } catch (error) {
       player.notice = {
         title: played ? 'The replay has ended early' : `${opening} was not applied`,
@@ -165,12 +175,23 @@ export async function serveCluster(
   await ready
 }
 
-export function plainScenario(options: Pick<ClusterToRun, 'nodes' | 'small' | 'hasRegistry'>): Scenario {
-  const { nodes, small, hasRegistry } = options
+export function plainScenario(options: Pick<ClusterToRun, 'nodes' | 'small' | 'hasRegistry' | 'moment'>): Scenario {
+  const { nodes, small, hasRegistry, moment } = options
+  const spreadsByDefault = !moment || !isOfFirstVersion(moment)
+  const settings: ClusterOptions = { nodes, small, spreadsByDefault, etcd: 'raft', ...LIMITS }
   return {
     hasRegistry,
-    create: (seed) => createCluster({ seed, nodes, small, etcd: 'raft', ...LIMITS, ...(hasRegistry && REGISTRY) }),
+    create: (seed) => createCluster({ ...settings, ...(hasRegistry && REGISTRY), seed }),
   }
+}
+
+function isOfFirstVersion({ hasRegistry }: Moment): boolean {
+  return !hasRegistry
+}
+
+function whyStateDiffers(moment: Moment): Problem {
+  if (!isOfFirstVersion(moment)) return OTHER_STATE
+  return moment.small ? FIRST_VERSION_SMALL : FIRST_VERSION
 }
 
 async function open(cluster: SimulatedCluster, manifest: string): Promise<void> {

@@ -45,7 +45,7 @@ export const CLUSTER_COMMANDS: Record<string, Program> = {
   'npm run cluster -- explain': {
     usage: 'POD',
     flags: 'n|namespace=',
-    async run(args, { cluster: { client, isSmall }, out }) {
+    async run(args, { cluster: { client, isSmall, spreadsByDefault }, out }) {
       if (isSmall) fail('The small scheduler cannot explain its choice. "explain" needs the big cluster.')
       const name = args.words[0]?.replace(/^(pods?|po)\//, '') ?? fail('Name a pod, such as pod/web-1.')
       const pod = await client.get<Pod>(resources.pods, { namespace: args.get('namespace') ?? 'default', name })
@@ -57,7 +57,7 @@ export const CLUSTER_COMMANDS: Record<string, Program> = {
       if (scheduler !== 'default-scheduler')
         fail(`Pod ${name} is not for this scheduler: no profile has the name ${scheduler}.`)
       const workloads = await readWorkloads(client, pod.metadata.namespace ?? 'default')
-      const scored = withDefaultSpread(pod, nodes.items, workloads)
+      const scored = spreadsByDefault ? withDefaultSpread(pod, nodes.items, workloads) : pod
       out(`${describeDecision(scored, nodes.items, pods.items)}\n`)
     },
   },

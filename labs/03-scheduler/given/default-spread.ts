@@ -52,9 +52,14 @@ export function withDefaultSpread(pod: Pod, nodes: readonly Node[], workloads: W
   return { ...pod, spec: { ...pod.spec, topologySpreadConstraints } }
 }
 
-/** Keeps the workloads of the cluster up to date, for a running scheduler. */
-export function watchWorkloads(api: Pick<ListWatchOptions<ApiObject>, 'client' | 'clock' | 'log'>) {
-  const watches = new Map(WORKLOADS.map((resource) => [resource, startListWatch({ ...api, resource })]))
+/**
+ * Keeps the workloads of the cluster up to date, for a running scheduler.
+ *
+ * @param isNeeded whether a profile has default constraints. Otherwise, nothing is watched
+ */
+export function watchWorkloads(api: Pick<ListWatchOptions<ApiObject>, 'client' | 'clock' | 'log'>, isNeeded: boolean) {
+  const watched = isNeeded ? WORKLOADS : []
+  const watches = new Map(watched.map((resource) => [resource, startListWatch({ ...api, resource })]))
   const list: Workloads = (resource) => watches.get(resource)?.list() ?? []
   return {
     list,

@@ -64,7 +64,8 @@ export async function startScheduler(options: SchedulerOptions): Promise<Running
   const { nodes, pods } = watchNodesAndPods({ ...watched, wake: () => loop.wake() })
   const budgets = startListWatch<PodDisruptionBudget>({ ...api, resource: resources.podDisruptionBudgets })
   const volumes = watchVolumes({ ...api, changed: () => moves.movePodsWithClaims() })
-  const workloads = watchWorkloads(api)
+  const spreadsByDefault = profiles.some(({ args }) => args.PodTopologySpread.defaultingType === 'System')
+  const workloads = watchWorkloads(api, spreadsByDefault)
 
   // Reactions to changes in the cluster.
   const moveAllPods = () => moves.moveAllPods()

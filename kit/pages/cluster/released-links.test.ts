@@ -1,0 +1,27 @@
+/** Links that the playground of a release has made, with the pods that it showed for them. */
+import { readFileSync } from 'node:fs'
+import { expect, it } from 'vitest'
+import type { Pod } from '#kit/api/objects.ts'
+import { resources } from '#kit/api/resources.ts'
+import { momentIn } from './moment-link.ts'
+import { plainScenario } from './serve-cluster.ts'
+import { Session } from './session.ts'
+
+interface ReleasedLink {
+  readonly what: string
+  readonly hash: string
+  readonly pods: readonly string[]
+}
+
+const LINKS: ReleasedLink[] = JSON.parse(readFileSync(new URL('links-df213787.fixture.json', import.meta.url), 'utf8'))
+
+function describePod({ metadata, spec, status }: Pod): string {
+  return `${metadata?.name} ${spec?.nodeName} ${status?.phase}${metadata?.deletionTimestamp ? ' leaving' : ''}`
+}
+
+it.each(LINKS)('shows the same pods on the same nodes for a link that $what', async ({ hash, pods }) => {
+  const moment = await momentIn(hash)
+  const session = await Session.start(plainScenario({ moment }), moment, false)
+  await session.replay(Number.POSITIVE_INFINITY, () => {})
+  expect(session.cluster.list<Pod>(resources.pods).map(describePod).sort()).toEqual(pods)
+})
