@@ -135,6 +135,9 @@ describe('the playground', () => {
     await type(session, 'kubectl run bad --image=ngnix:nosuchtag; kubectl run good --image=nginx:1.27; sleep 3')
     expect(await type(session, 'kubectl get pod bad good')).toMatch(/bad .*(ErrImagePull|ImagePullBackOff).*Running/s)
     expect(explain('pods/default/bad', session).facts?.[0]).toContain('This cluster can pull')
+    expect(await type(session, 'timeout 5 kubectl run once --rm -it --image=ngnix -- curl hello')).toMatch(
+      /the pod once cannot start: (ErrImagePull|ImagePullBackOff)/,
+    )
     expect(await type(session, 'kubectl logs deploy/hello')).toMatch(/hello-\S+ listens on port 8080\n$/)
     expect(await type(session, 'kubectl exec client -- curl hello')).toMatch(/^hello-\S+\n$/)
   })
@@ -146,7 +149,7 @@ describe('the playground', () => {
       { type: 'wait', ms: 2_000 },
     ]
     const moment = parseMoment(JSON.stringify({ seed: 1, moves }))
-    const session = await Session.start(plainScenario(moment), moment, false)
+    const session = await Session.start(plainScenario({ moment }), moment, false)
     await session.replay(Number.POSITIVE_INFINITY, () => {})
     expect(describeOverview(session.state).pods).toMatchObject([{ status: 'Running' }])
   })

@@ -42,6 +42,7 @@ describe('the shell', () => {
     ['echo a; while true; do echo b; done', expect.stringMatching(/^"while .*" needs a real shell.*\n\[2\]$/)],
     ['vim', expect.stringMatching(/^vim: command not found.*\n\[127\]$/)],
     ['kubectl port-forward web 80', expect.stringContaining('"kubectl port-forward" needs the real kubectl')],
+    ['kubectl debug -it client --image=busybox', expect.stringMatching(/needs the real kubectl.*kubectl exec POD/)],
     ['kubectl get pods --chunk-size=1', expect.stringContaining('has no flag --chunk-size')],
     ['k get po client -o name', 'pod/client\n'],
     ['kubectl gt pods', 'error: unknown command "gt" for "kubectl"\n\nDid you mean this?\n\tget\n[127]'],
@@ -66,7 +67,8 @@ describe('the shell', () => {
     `kubectl exec client -- sh -c 'A="sh -c \\"\\$A\\""; sh -c "$A"'`,
   ])('lets Ctrl-C end %j', async (script) => {
     const interrupt = new AbortController()
-    setTimeout(() => interrupt.abort(), 20)
+    // Ctrl-C is an event, so it arrives only if the script yields to the event loop.
+    setImmediate(() => interrupt.abort())
     expect(await terminal.run(script, { write() {}, signal: interrupt.signal })).toBe(130)
   })
 
@@ -158,9 +160,11 @@ describe('kubectl', () => {
 
 it("has the kit's commands, and etcdctl", async () => {
   expect(await type('npm run cluster -- explain pod/client')).toContain('is not feasible')
+  expect(await type('kubectl get cs')).toMatch(/scheduler +Healthy.*controller-manager +Healthy.*etcd-0 +Healthy/s)
   expect(await type('npm run cluster -- kill kube-scheduler; npm run cluster -- status')).toMatch(
     /kube-scheduler +down/,
   )
+  expect(await type('kubectl get cs')).toMatch(/scheduler +Unhealthy.*controller-manager +Healthy/s)
   expect(await type('etcdctl get /registry/pods/default/cl --prefix --keys-only')).toBe(
     '/registry/pods/default/client\n\n',
   )

@@ -13,6 +13,10 @@ const REAL_WORDS: Readonly<Record<string, string>> = {
   'kubectl top': 'node pod',
 }
 const NETWORK_TOOLS = ['curl', 'wget', 'nslookup', 'nc']
+/** For commands of the real kubectl whose job another command does here. */
+const ALTERNATIVES: Readonly<Record<string, string>> = {
+  'kubectl debug': 'Here, use kubectl exec POD -- COMMAND, or kubectl run test --rm -it --image=busybox -- COMMAND.',
+}
 const MAX_TYPOS = 2
 
 /**
@@ -28,7 +32,7 @@ export function whyMissing(name: string, rest: readonly string[], known: readonl
   if (next.startsWith('-')) return `Put ${next} after the command. ${here}`
   const real = Object.hasOwn(REAL_WORDS, name) ? REAL_WORDS[name]!.split(/\s+/) : undefined
   if (!real) return `This terminal has no "${name} ${next}". ${here}`
-  if (real.includes(next)) return `"${name} ${next}" needs the real kubectl. ${here}`
+  if (real.includes(next)) return `"${name} ${next}" needs the real kubectl. ${ALTERNATIVES[`${name} ${next}`] ?? here}`
   const meant = nearest(next, real)
   return `error: unknown command "${next}" for "${name}"\n\n${meant ? `Did you mean this?\n\t${meant}` : here}`
 }

@@ -56,8 +56,10 @@ async function runAttached(kubectl: Kubectl, body: ApiObject, words: readonly st
   const name = body.metadata!.name!
   try {
     const isRunning = () => kubectl.peek<Pod>(target)?.status?.phase === 'Running'
-    if (!(await waitUntil(kubectl.io, isRunning, START_TIMEOUT_MS)))
+    const failedPull = () => failedPullOf(kubectl.peek<Pod>(target))
+    if (!(await waitUntil(kubectl.io, () => isRunning() || failedPull() !== undefined, START_TIMEOUT_MS)))
       fail(`timed out waiting for the pod ${name} to run`)
+    if (!isRunning()) fail(`the pod ${name} cannot start: ${failedPull()}`)
     return await runInPod(kubectl, kubectl.peek<Pod>(target)!, name, words)
   } finally {
     if (kubectl.args.has('rm')) {
@@ -65,4 +67,10 @@ async function runAttached(kubectl: Kubectl, body: ApiObject, words: readonly st
       kubectl.io.out(`pod "${name}" deleted\n`)
     }
   }
+}
+
+/** Undefined unless the kubelet has failed to pull the pod's image. The real kubectl would wait for a minute. */
+function failedPullOf(pod: Pod | undefined): string | undefined {
+  const { reason = '', message } = pod?.status?.containerStatuses?.[0]?.state?.waiting ?? {}
+  return /ImagePull/.test(reason) ? `${reason}: ${message}` : undefined
 }

@@ -4,7 +4,18 @@ import { type Resource, resources } from '#kit/api/resources.ts'
 import type { SimulatedCluster } from '../../cluster.ts'
 import { fail } from '../program.ts'
 
-const BUILT_IN: readonly Resource[] = Object.values(resources)
+/** No component reads or writes it, so `resources` lacks it. */
+const COMPONENT_STATUSES: Resource = {
+  group: '',
+  version: 'v1',
+  kind: 'ComponentStatus',
+  plural: 'componentstatuses',
+  singular: 'componentstatus',
+  namespaced: false,
+  shortNames: ['cs'],
+  categories: [],
+}
+const BUILT_IN: readonly Resource[] = [...Object.values(resources), COMPONENT_STATUSES]
 
 /** The built-in types, and each version that a definition serves. */
 export function servedResources(cluster: SimulatedCluster): Resource[] {

@@ -31,6 +31,7 @@ kubectl get pods -l app=hello --sort-by=.status.podIP --no-headers
 kubectl get pod/client svc/hello -o name
 kubectl get pods client nosuch
 kubectl get jobs
+kubectl get cs
 kubectl get nosuch
 kubectl get pods --as=anna
 kubectl get svc hello -o yaml
