@@ -5,7 +5,7 @@ import type { Pod } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { check, replay } from './check.ts'
 import { debriefText } from './debrief.ts'
-import { parseHandIn } from './hand-in.ts'
+import { type HandIn, parseHandIn } from './hand-in.ts'
 import type { Incident } from './incident.ts'
 import { INCIDENTS } from './list.ts'
 import { app } from './parts/app.ts'
@@ -155,5 +155,16 @@ describe.each(INCIDENTS.filter(({ kind }) => kind !== 'component'))('the inciden
       expect(Object.keys(scenario.repairs)).not.toEqual([])
       expect(Object.keys(scenario.wrongRepairs)).not.toEqual([])
     }
+  })
+})
+
+describe('a save of release df213787 that deletes a pod by its name', () => {
+  const text = readFileSync(new URL('saves-df213787.fixture.json', import.meta.url), 'utf8')
+  const saves: (HandIn & { readonly pods: readonly string[] })[] = JSON.parse(text)
+
+  it.each(saves)('has the same pods on the same nodes in $incident', async ({ incident, seed, moves, pods }) => {
+    const { cluster } = await replay(INCIDENTS.find(({ id }) => id === incident)!, seed, moves)
+    const describePod = ({ metadata, spec, status }: Pod) => `${metadata?.name} ${spec?.nodeName} ${status?.phase}`
+    expect(cluster.list<Pod>(resources.pods).map(describePod).sort()).toEqual(pods)
   })
 })

@@ -17,7 +17,8 @@ import { Timeline } from './timeline.ts'
 import { Traffic } from './traffic.ts'
 import { trafficCommand } from './traffic-command.ts'
 
-const DEFAULTS: ClusterOptions = { leaderElection: false, journalLimit: 5_000 }
+/** Saved moves name pods and nodes, and were first recorded with a scheduler that did not spread pods by default. */
+const DEFAULTS: ClusterOptions = { leaderElection: false, journalLimit: 5_000, spreadsByDefault: false }
 
 /** What this seed makes of the incident. No cluster is started. */
 export function scenarioOf(incident: Incident, seed: number): { cause: string; scenario: Scenario } {
