@@ -6,7 +6,7 @@
  */
 
 /** Of rates more is better, of everything else less. */
-export type Unit = 'per second' | 'ms' | 's' | 'MB'
+export type Unit = 'per second' | 'ms' | 's' | 'MB' | 'times'
 
 export interface Measured {
   /** In the figure's unit. */

@@ -4,103 +4,78 @@
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Page } from 'puppeteer-core'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import type { BenchContext, Benchmark } from './benchmark.ts'
+import { type Answer, Playground } from './playground.ts'
 
-const PLAYGROUND = 'playground.html'
-const TIMEOUT_MS = 60 * 60_000
 const MINUTE_MS = 60_000
-const CLICKS = 7
+/** The page should never answer more slowly than at the start by more than this factor. */
+const MAX_FACTOR = 3
+const AT_START = 'at the start'
 
 export const frontPage: Benchmark = {
   name: 'front-page',
   about: 'The playground: its start, a click and Back with 200 pods and after an hour, and the memory of its cluster',
 
   async run(context) {
-    await context.row('the page in Chromium', () => measurePage(context))
+    await measurePage(context)
     if (!context.quick) await context.row('memory', () => measureMemory(context))
   },
 }
 
-async function measurePage({ quick, signal, measured, progress, cleanup }: BenchContext): Promise<void> {
-  const { siteFiles } = await import('#pages/site/site-files.ts')
-  const { openSite } = await import('../testing/site-in-browser.ts')
-  const site = await openSite(await siteFiles(repositoryRoot))
-  cleanup(site.close)
-  const { page } = site
-  page.setDefaultTimeout(TIMEOUT_MS)
-  await page.setViewport({ width: 1366, height: 768 })
-  const waitFor = (expression: string) => page.waitForFunction(expression, { polling: 500, signal })
-  async function open(): Promise<void> {
-    await page.goto('about:blank')
-    await site.open(PLAYGROUND)
-    await page.waitForSelector('.pod.ready', { signal })
-  }
-  async function measureClicks(when: string): Promise<void> {
-    for (let round = 0; round < CLICKS; round++) {
-      const node = (await page.evaluate(HEADING)) === 'node-1' ? 'node-2' : 'node-1'
-      const value = await timeOfClick(page, `.title[data-id="nodes//${node}"]`, HEADING)
-      measured({ what: `a click ${when}`, unit: 'ms', value })
-    }
-  }
-  async function measureBack(when: string): Promise<void> {
-    await page.click('#pause')
-    await page.waitForSelector('.is-paused', { signal })
-    for (let round = 0; round < CLICKS; round++) {
-      measured({ what: `Back ${when}`, unit: 'ms', value: await timeOfClick(page, '#back', LAST_MARK) })
-    }
-  }
+async function measurePage(context: BenchContext): Promise<void> {
+  const { quick, measured, progress } = context
+  progress('building the site')
+  const playground = await Playground.create(context)
+  const measure = createMeasure(playground, context)
 
-  for (let round = 0; round < (quick ? 2 : 9); round++) {
-    await open()
-    const textMs = await page.evaluate("performance.getEntriesByName('first-contentful-paint')[0].startTime")
-    const podsMs = await page.evaluate('performance.now()')
-    measured({ what: 'text', unit: 's', value: Number(textMs) / 1000 })
-    measured({ what: 'running pods are in the picture', unit: 's', value: Number(podsMs) / 1000 })
+  progress('the start')
+  for (let round = 0; round < (quick ? 1 : 3); round++) {
+    const { textMs, podsMs } = await playground.open()
+    measured({ what: 'text', unit: 's', value: textMs / 1000 })
+    measured({ what: 'running pods are in the picture', unit: 's', value: podsMs / 1000 })
   }
-  await measureClicks('at the start')
-  await measureBack('at the start')
+  await measure('a click', AT_START)
+  await measure('Back', AT_START)
 
   progress('200 pods')
-  await open()
-  await page.type('#terminal textarea', 'kubectl scale deployment hello --replicas=200\n')
-  await page.waitForSelector('.dot, .sum', { signal })
-  await measureClicks('while 200 pods start')
-  await waitFor("document.querySelector('#picture').textContent.includes('200 of 200 ready')")
-  await measureClicks('with 200 pods')
-  await measureBack('with 200 pods')
+  await playground.open()
+  await playground.type('kubectl scale deployment hello --replicas=200')
+  await playground.waitForManyPods()
+  await measure('a click', 'while 200 pods start')
+  await playground.waitForReplicas(200)
+  await measure('a click', 'with 200 pods')
+  await measure('Back', 'with 200 pods')
 
-  progress('an hour of the cluster')
-  await open()
-  await page.click('[data-speed="60"]')
-  await waitFor("/^1:..:..$/.test(document.querySelector('#time').textContent)")
-  await page.click('[data-speed="1"]')
-  await page.type('#terminal textarea', 'kubectl scale deployment hello --replicas=6\n')
-  await waitFor("document.querySelector('#picture').textContent.includes('6 of 6 ready')")
-  await measureClicks('after an hour')
-  await measureBack('after an hour')
-  await page.goto('about:blank')
+  await playground.open()
+  // Its pods come and go all the time, so the hour fills the timeline.
+  await playground.type('kubectl apply -f cron-job.yaml')
+  await playground.setSpeed(60)
+  for (const minutes of [10, 20, 30, 40, 50, 60]) {
+    progress(`the cluster runs until minute ${minutes} of 60`)
+    await playground.waitForMinute(minutes)
+  }
+  await playground.setSpeed(1)
+  await measure('a click', 'after an hour')
+  await measure('Back', 'after an hour')
+  await playground.leave()
 }
 
-const HEADING = "document.querySelector('#explanation h2')?.textContent"
-const LAST_MARK = "document.querySelector('#timeline .mark:last-child').dataset.id"
-
-/**
- * From the press of the mouse button to the frame that shows the answer, in milliseconds.
- *
- * @param answer an expression of the page, whose value the click changes
- */
-async function timeOfClick(page: Page, selector: string, answer: string): Promise<number> {
-  await page.evaluate(`void (globalThis.answerMs = new Promise((resolve) => {
-    const before = ${answer}
-    addEventListener('pointerdown', ({ timeStamp }) => {
-      const look = () => ${answer} === before ? requestAnimationFrame(look) : resolve(performance.now() - timeStamp)
-      requestAnimationFrame(look)
-    }, { once: true })
-  }))`)
-  await page.click(selector)
-  return Number(await page.evaluate('answerMs'))
+/** Returns a function that reports the median time of an answer, and how many times as long it is as at the start. */
+function createMeasure(
+  playground: Playground,
+  { measured, note }: BenchContext,
+): (answer: Answer, when: string) => Promise<void> {
+  const atStartMs = new Map<Answer, number>()
+  return async (answer, when) => {
+    const what = `${answer} ${when}`
+    const ms = await playground.medianMs(answer)
+    measured({ what, unit: 'ms', value: ms })
+    if (when === AT_START) return void atStartMs.set(answer, ms)
+    const factor = ms / atStartMs.get(answer)!
+    measured({ what: `${what}, compared with the start`, unit: 'times', value: factor })
+    if (factor > MAX_FACTOR) note(`**Too slow:** ${what} takes more than ${MAX_FACTOR} times as long as at the start.`)
+  }
 }
 
 /** With a CronJob, pods come and go all the time. The first hours fill the journal, the logs and the Events. */

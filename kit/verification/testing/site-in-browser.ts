@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import type { Page } from 'puppeteer-core'
+import type { LaunchOptions, Page } from 'puppeteer-core'
 import type { SiteFiles } from '#pages/site/site-files.ts'
 import { openBrowser } from '#testing/open-browser.ts'
 
@@ -18,7 +18,7 @@ export interface OpenSite {
   close(): Promise<void>
 }
 
-export async function openSite(files: SiteFiles): Promise<OpenSite> {
+export async function openSite(files: SiteFiles, options: LaunchOptions = {}): Promise<OpenSite> {
   const folder = mkdtempSync(join(tmpdir(), 'site-'))
   for (const [name, content] of files) {
     mkdirSync(dirname(join(folder, name)), { recursive: true })
@@ -26,6 +26,7 @@ export async function openSite(files: SiteFiles): Promise<OpenSite> {
   }
   const downloads = join(folder, 'downloads')
   const { browser, page, problems } = await openBrowser(join(folder, 'profile'), {
+    ...options,
     downloadBehavior: { policy: 'allow', downloadPath: downloads },
   })
   return {
