@@ -5,25 +5,29 @@
  *
  * `--out DIR`: keep results and reports in DIR. After Ctrl-C, the same command continues the run.
  *
- * `--roster FILE`: the ids of the students, as CSV from Canvas, Moodle, Classroom 50, Gradescope or Blackboard. The default is the
- * gradebook. `--id-column NAME` names the column with the ids, if it is not clear.
+ * `--roster FILE`: the ids of the students, as CSV from Canvas, Moodle, Classroom 50, Gradescope or Blackboard. The
+ * default is the gradebook. `--id-column NAME` names the column with the ids, if it is not clear.
  *
- * `--assignment NAME`: the prefix in the names of repositories. It is known if they lie in the folder that `gh teacher download` makes.
+ * `--assignment NAME`: the prefix in the names of repositories. It is known if they lie in the folder that
+ * `gh teacher download` makes.
  *
- * `--only ID`, `--lab 3`, `--step 3.2`, `--step 3.1-3.3`: grade only these, and keep all other results. Each may be given more than once.
- * Reports and the gradebook have only the steps that you name. Small components count only if you name their steps, or `--lab small`.
- * For these, the reports also tell the highest lesson that the code passes. Lessons give no points.
+ * `--only ID`, `--lab 3`, `--step 3.2`, `--step 3.1-3.3`: grade only these, and keep all other results. Each may be
+ * given more than once. Reports and the gradebook have only the steps that you name. Small components count only if you
+ * name their steps, or `--lab small`. For these, the reports also tell the highest lesson that the code passes. Lessons
+ * give no points.
  *
  * `--star-bonus`: optional steps (★) count on top of the maximum. Without it, they count like all others.
  *
  * `--again`: judge all submissions again, also those that have not changed since the last run.
  *
- * `--timeout SECONDS`: the time limit for one lab of one submission. The default is 120, and 300 for the replay of an incident.
+ * `--timeout SECONDS`: the time limit for one lab of one submission. The default is 120, and 300 for the replay of an
+ * incident.
  *
- * `--format FORMAT`: what to print: table, json, junit, tap or nbgrader; for one submission also gradescope, prairielearn, autolab, check50,
- * classroom50 or exercism.
+ * `--format FORMAT`: what to print: table, json, junit, tap or nbgrader; for one submission also gradescope,
+ * prairielearn, autolab, check50, classroom50 or exercism.
  *
- * `--gradebook FILE`: fill in the points in an export of Canvas, Moodle or Blackboard. `--column NAME` is the column for the points.
+ * `--gradebook FILE`: fill in the points in an export of Canvas, Moodle or Blackboard. `--column NAME` is the column
+ * for the points.
  *
  * `--feedback`: also write zips with all reports of this run, as Moodle and Canvas take them back.
  *
@@ -31,142 +35,63 @@
  *
  * `--hidden DIR`: also run tests of your own. Those in DIR/3.2 belong to step 3.2.
  *
- * `--overrides FILE`: your decisions, such as extra points and late days. The default is overrides.yaml in the folder of results.
+ * `--overrides FILE`: your decisions, such as extra points and late days. The default is overrides.yaml in the folder
+ * of results.
  *
- * `--trust`: run the submitted code without a sandbox, as your user. Use it only for people whom you trust. By default, the code runs in
- * Docker containers, or in Linux namespaces if there is no Docker engine.
+ * `--trust`: run the submitted code without a sandbox, as your user. Use it only for people whom you trust. By default,
+ * the code runs in Docker containers, or in Linux namespaces if there is no Docker engine.
  *
- * `--on-cluster`: let the pods of a Kubernetes cluster judge the submissions. `--kubeconfig FILE` names the cluster; the default is $KUBECONFIG, or
- * the cluster of `npm start`. `--workers 10` is the number of pods at a time. `--image NAME` is the image that they run, if the cluster is not one
- * of `npm start`. `--namespace NAME` uses a namespace that exists. `--node-selector kubernetes.io/arch=amd64` chooses the nodes.
+ * `--on-cluster`: let the pods of a Kubernetes cluster judge the submissions. `--kubeconfig FILE` names the cluster;
+ * the default is $KUBECONFIG, or the cluster of `npm start`. `--workers 10` is the number of pods at a time.
+ * `--image NAME` is the image that they run, if the cluster is not one of `npm start`. `--namespace NAME` uses a
+ * namespace that exists. `--node-selector kubernetes.io/arch=amd64` chooses the nodes.
  *
- * `--incident 3,7`: grade hand-ins of these incidents, and no labs. With `--own-seeds`, each student's id must be the seed.
+ * `--incident 3,7`: grade hand-ins of these incidents, and no labs. With `--own-seeds`, each student's id must be the
+ * seed.
  *
  * docs/grading.md explains all of this.
  *
- * Exit code: 0 when all submissions were graded, whatever their points; 1 when one could not be graded; 2 for a wrong command line; 130
- * after Ctrl-C.
+ * Exit code: 0 when all submissions were graded, whatever their points; 1 when one could not be graded; 2 for a wrong
+ * command line; 130 after Ctrl-C.
  */
 
-import { existsSync, mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
-import { parseArgs } from 'node:util'
-import { readChapters } from '#course/lessons/read-chapters.ts'
-import { courseSteps, type Lab, readCatalog } from '#course/runner/catalog.ts'
 import { hashKit } from '#course/runner/result-cache.ts'
-import { stepFilter } from '#course/runner/selection.ts'
 import { createProgressLine } from '#course/terminal/progress-line.ts'
-import { UsageError, wholeNumber } from '#course/terminal/usage-error.ts'
+import { UsageError } from '#course/terminal/usage-error.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { strongestIsolation, whyNoSandbox } from '../../../checker/choose-isolation.ts'
 import type { GradingCluster } from '../../../checker/cluster/grade-on-cluster.ts'
-import { authorsOf, findCopies } from '../../../checker/copies/find-copies.ts'
-import { type Decisions, readDecisions } from '../../../checker/decisions.ts'
 import { setAsideDeepFiles } from '../../../checker/deep-files.ts'
 import { type Delivery, groupByWork, receive } from '../../../checker/delivery/deliveries.ts'
-import { type Roster, readRoster } from '../../../checker/delivery/roster.ts'
-import { finalGrade } from '../../../checker/final-grade.ts'
-import { hashOfHidden, withHiddenTests } from '../../../checker/hidden-tests.ts'
+import { hashOfHidden } from '../../../checker/hidden-tests.ts'
 import type { Grader } from '../../../checker/incidents/grade-hand-in.ts'
-import { ALL_INCIDENTS, isIncident } from '../../../checker/incidents/steps.ts'
 import { type Isolation, podIsolation, processIsolation } from '../../../checker/isolate.ts'
-import { limitTo, onlySteps } from '../../../checker/merge.ts'
-import { writeFeedback } from '../../../checker/reports/feedback.ts'
+import { limitTo } from '../../../checker/merge.ts'
 import { FORMATS } from '../../../checker/reports/formats.ts'
-import { fillGradebook } from '../../../checker/reports/gradebook.ts'
 import { plainLine, plainText } from '../../../checker/reports/plain-text.ts'
-import { writeReports } from '../../../checker/reports/write-reports.ts'
-import { findReused } from '../../../checker/reused-decisions.ts'
-import { gradeAll, type RunOptions, recallAll } from '../../../checker/run.ts'
-import { warnAboutStars, withStarBonus } from '../../../checker/star-steps.ts'
+import { gradeAll, type RunOptions } from '../../../checker/run.ts'
+import { warnAboutStars } from '../../../checker/star-steps.ts'
 import { openStore } from '../../../checker/store.ts'
+import { readFlags } from './checker/flags.ts'
+import { readTask } from './checker/task.ts'
+import { rowsOf, writeResults } from './checker/write-results.ts'
 
 const OUTPUT_BYTES = 16 * 1024 * 1024
 /** Shorter than for a learner, who may use a debugger. No honest test is silent for so long. */
 const STUCK_AFTER_MS = 20_000
 const INTERRUPTED = 130
-const LAB_SECONDS = 120
-const REPLAY_SECONDS = 300
-const ONLY_FOR_LABS = ['lab', 'step', 'hidden', 'oral', 'on-cluster', 'star-bonus'] as const
 
 /** @param standIns for tests, which need no real judge */
 export async function main(
   args: string[],
   { grader, ...standIns }: Pick<RunOptions, 'judgeSubmission' | 'parts' | 'kit'> & { readonly grader?: Grader } = {},
 ): Promise<number> {
-  const { values, positionals } = parseArgs({
-    args,
-    allowPositionals: true,
-    options: {
-      format: { type: 'string', default: 'table' },
-      out: { type: 'string' },
-      timeout: { type: 'string' },
-      roster: { type: 'string' },
-      only: { type: 'string', multiple: true, default: [] },
-      lab: { type: 'string', multiple: true, default: [] },
-      step: { type: 'string', multiple: true, default: [] },
-      again: { type: 'boolean', default: false },
-      'star-bonus': { type: 'boolean', default: false },
-      trust: { type: 'boolean', default: false },
-      overrides: { type: 'string' },
-      gradebook: { type: 'string' },
-      column: { type: 'string' },
-      feedback: { type: 'boolean', default: false },
-      'id-column': { type: 'string' },
-      assignment: { type: 'string' },
-      hidden: { type: 'string' },
-      'on-cluster': { type: 'boolean', default: false },
-      kubeconfig: { type: 'string' },
-      workers: { type: 'string', default: '10' },
-      image: { type: 'string' },
-      namespace: { type: 'string' },
-      'node-selector': { type: 'string' },
-      oral: { type: 'boolean', default: false },
-      incident: { type: 'string', multiple: true, default: [] },
-      'own-seeds': { type: 'boolean', default: false },
-    },
-  })
-  if (positionals.length === 0) {
-    throw new UsageError('Name the submissions to grade, for example: npm run checker -- ../submissions/*')
-  }
-  const format = FORMATS[values.format]
-  if (!format) throw new UsageError(`--format must be one of ${Object.keys(FORMATS).join(', ')}`)
-  if (values.gradebook && !values.out) throw new UsageError('--gradebook needs --out DIR for the filled copy')
-  if (values.column && !values.gradebook) throw new UsageError('--column needs --gradebook FILE')
-  if (values.feedback && !values.out) throw new UsageError('--feedback needs --out DIR for the zips')
-  if (values.oral && !values.out) throw new UsageError('--oral needs --out DIR for the sheets')
-  if (values.oral && values['on-cluster']) {
-    throw new UsageError('--oral runs on this machine. Grade with --on-cluster first, and then run --oral without it.')
-  }
-  for (const option of ['namespace', 'node-selector'] as const) {
-    if (values[option] && !values['on-cluster']) throw new UsageError(`--${option} needs --on-cluster`)
-  }
-  const incidents = values.incident.length > 0 ? await assignIncidents(values, positionals, grader) : undefined
-  if (values['own-seeds'] && !incidents) throw new UsageError('--own-seeds needs --incident')
-  const seconds = Number(values.timeout ?? (incidents ? REPLAY_SECONDS : LAB_SECONDS))
-  if (!(seconds > 0))
-    throw new UsageError('--timeout must be a number of seconds greater than 0, for each lab of a submission')
-  const workers = wholeNumber('--workers', values.workers, 1)
-  const asked = [...values.lab, ...values.step].flatMap((word) => word.split(',')).map((word) => word.trim())
-  const hidden = values.hidden && resolve(values.hidden)
-  if (hidden && !existsSync(hidden)) throw new UsageError(`--hidden: there is no folder ${hidden}`)
-  const catalog = incidents ? [incidents.lab] : readCatalog()
-  const labs = incidents
-    ? catalog
-    : onlySteps(catalog, stepFilter(catalog, asked, courseSteps)).map((lab) => withHiddenTests(lab, hidden))
-
-  // Before anything is graded: a mistake in these files should not show at the end of a long run.
-  const { roster, decided } = readOrExplain(() => {
-    if (values.gradebook) fillGradebook(resolve(values.gradebook), [], values.column)
-    const people = values.roster ?? values.gradebook
-    const roster = people ? readRoster(resolve(people), values['id-column']) : undefined
-    return { roster, decided: findDecisions(values.overrides, values.out, labs, roster) }
-  })
-  const decisions = values['star-bonus'] ? withStarBonus(decided, labs) : decided
-  if (values['star-bonus'] && labs.every((lab) => lab.steps.every(({ star }) => star))) {
-    throw new UsageError('With --star-bonus, these steps have no maximum, because all are optional. Leave it out.')
-  }
+  const { values, positionals } = readFlags(args)
+  const task = await readTask(values, positionals, grader)
+  const { incidents, catalog, labs, hidden, seconds, workers, roster, decisions } = task
 
   const interrupt = new AbortController()
   const stop = () => interrupt.abort()
@@ -233,35 +158,16 @@ export async function main(
     const grades = (await gradeAll(chosen, run)).map((grade) => limitTo(grade, labs))
     progressLine.clear()
     const remarks = warnAboutStars(labs, decisions)
-    const sentences = [...remarks]
-    const rowsOf = (some: typeof grades) => some.map((grade) => ({ grade, final: finalGrade(grade, decisions) }))
-    if (values.out) {
-      const gradebook = values.gradebook && resolve(values.gradebook)
-      const copies = incidents ? [] : findCopies(root, labs, authorsOf(all, labs))
-      const others = all.filter((delivery) => !chosen.includes(delivery))
-      const reported = [...grades, ...(await recallAll(others, run)).map((grade) => limitTo(grade, labs))]
-      const unjudged = others.map(({ student }) => student).filter(({ id }) => !reported.some((each) => each.id === id))
-      const records = groupByWork(all).flatMap(([{ lessonRecords }]) => (lessonRecords ? [lessonRecords] : []))
-      const lessons = { chapters: readChapters(root), records }
-      const reports = { decisions, gradebook, column: values.column, copies, lessons, roster, unjudged, remarks }
-      sentences.push(...writeReports(resolve(values.out), reported, isolation, reports))
-      if (incidents) sentences.push(incidents.write(resolve(values.out), rowsOf(reported), roster))
-      const graded = incidents ? incidents.lab.steps.map(({ id }) => id) : asked
-      if (gradebook) sentences.push(`To import, with ${describeSteps(graded)}: ${resolve(values.out, 'gradebook.csv')}`)
-      if (values.oral) {
-        const { writeOral } = await import('../../../checker/oral/write-oral.ts')
-        sentences.push(...(await writeOral(resolve(values.out), chosen, grades, run)))
-        progressLine.clear()
-      }
-      if (values.feedback) sentences.push(...(await writeFeedback(resolve(values.out), grades, decisions)))
-    }
+    const results = { run, all, chosen, grades, remarks }
+    const written = values.out ? await writeResults(resolve(values.out), values, task, results) : []
+    progressLine.clear()
     const text =
       incidents && values.format === 'table'
-        ? incidents.table(rowsOf(grades), values.only.length > 0 ? [] : roster)
-        : format({ grades, decisions, isolation })
+        ? incidents.table(rowsOf(grades, decisions), values.only.length > 0 ? [] : roster)
+        : FORMATS[values.format]!({ grades, decisions, isolation })
     if (text !== undefined) console.log(text)
     // After the table, which can be longer than the screen.
-    for (const sentence of sentences) console.error(plainText(sentence))
+    for (const sentence of [...remarks, ...written]) console.error(plainText(sentence))
     // For incidents, an upload without a hand-in has always been a result like any other.
     return grades.every(({ status }) => status === 'graded' || (incidents && status === 'rejected')) ? 0 : 1
   } catch (error) {
@@ -276,19 +182,6 @@ export async function main(
   }
 }
 
-async function assignIncidents(
-  values: { readonly incident: readonly string[]; readonly 'own-seeds': boolean } & Readonly<Record<string, unknown>>,
-  paths: readonly string[],
-  grader: Grader | undefined,
-) {
-  const other = ONLY_FOR_LABS.find((option) => [values[option]].flat().some(Boolean))
-  if (other) throw new UsageError(`--${other} is only for labs, so it cannot be used with --incident.`)
-  const missing = paths.find((path) => !existsSync(path))
-  if (missing !== undefined) throw new UsageError(`There is no file or folder ${plainLine(missing)}.`)
-  const assignment = await import('../../../checker/incidents/assignment.ts')
-  return assignment.assignIncidents(root, values.incident, values['own-seeds'], grader)
-}
-
 function howToContinue({ out, again }: { readonly out?: string | undefined; readonly again: boolean }): string {
   if (!out) return 'With --out DIR, a run can be continued later.'
   return again
@@ -301,36 +194,9 @@ async function isolationFor(isOneSubmission: boolean): Promise<Isolation> {
   const isolation = await strongestIsolation()
   if (isolation !== processIsolation || isOneSubmission) return isolation
   throw new UsageError(
-    `No sandbox is available, so the submitted code could read and change your files. ${whyNoSandbox()} If you trust the submitted code, add --trust.`,
+    `No sandbox is available, so the submitted code could read and change your files. ${whyNoSandbox()} ` +
+      'If you trust the submitted code, add --trust.',
   )
-}
-
-function readOrExplain<Result>(read: () => Result): Result {
-  try {
-    return read()
-  } catch (error) {
-    throw new UsageError((error as Error).message)
-  }
-}
-
-/** `overrides.yaml` in the folder of results, unless another one is named. */
-function findDecisions(
-  named: string | undefined,
-  out: string | undefined,
-  labs: readonly Lab[],
-  roster: Roster | undefined,
-): Decisions {
-  const file = named ? resolve(named) : out && resolve(out, 'overrides.yaml')
-  if (!file || (!named && !existsSync(file))) return {}
-  const steps = new Set(readCatalog().flatMap((lab) => [String(lab.number), ...lab.steps.map(({ id }) => id)]))
-  const known = { has: (name: string) => steps.has(name) || name === ALL_INCIDENTS || isIncident(name) }
-  const decisions = readDecisions(file, known, roster && new Set(roster.map(({ id }) => id)))
-  const asked = labs.flatMap((lab) => lab.steps.map(({ id }) => id))
-  return out ? { ...decisions, reused: findReused(resolve(out), file, decisions, asked) } : decisions
-}
-
-function describeSteps(asked: readonly string[]): string {
-  return `the points of ${asked.length > 0 ? asked.join(', ') : 'all labs'}`
 }
 
 /** @param words ids or names. The other members of a group are chosen, too, so that all keep the same result */

@@ -54,7 +54,7 @@ const KIT_FOLDERS = [
 const COMMANDS_LEFT_OUT = 'bench|checker|checkpoints|compat|edition|green|mutants|new|red|soak|solution|stubs|test'
 const LEFT_OUT = [
   /\.test\.ts$/,
-  new RegExp(`^kit/workshop/cli/(${COMMANDS_LEFT_OUT})\\.ts$`),
+  new RegExp(`^kit/workshop/cli/(${COMMANDS_LEFT_OUT})(\\.ts$|/)`),
   /^kit\/workshop\/(edition|gate)\//,
   /^kit\/course\/mutants\.ts$/,
   // In the first release, the code of some of today's steps was given.

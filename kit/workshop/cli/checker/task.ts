@@ -1,0 +1,101 @@
+/** What the checker is asked to grade, and by which decisions. Every mistake in it shows before anything is graded. */
+import { existsSync } from 'node:fs'
+import { resolve } from 'node:path'
+import { courseSteps, type Lab, readCatalog } from '#course/runner/catalog.ts'
+import { stepFilter } from '#course/runner/selection.ts'
+import { UsageError, wholeNumber } from '#course/terminal/usage-error.ts'
+import { repositoryRoot as root } from '#kit/repository-root.ts'
+import { type Decisions, readDecisions } from '../../../../checker/decisions.ts'
+import { type Roster, readRoster } from '../../../../checker/delivery/roster.ts'
+import { withHiddenTests } from '../../../../checker/hidden-tests.ts'
+import type { Grader } from '../../../../checker/incidents/grade-hand-in.ts'
+import { ALL_INCIDENTS, isIncident } from '../../../../checker/incidents/steps.ts'
+import { onlySteps } from '../../../../checker/merge.ts'
+import { fillGradebook } from '../../../../checker/reports/gradebook.ts'
+import { plainLine } from '../../../../checker/reports/plain-text.ts'
+import { findReused } from '../../../../checker/reused-decisions.ts'
+import { withStarBonus } from '../../../../checker/star-steps.ts'
+import type { Flags } from './flags.ts'
+
+const LAB_SECONDS = 120
+const REPLAY_SECONDS = 300
+const ONLY_FOR_LABS = ['lab', 'step', 'hidden', 'oral', 'on-cluster', 'star-bonus'] as const
+
+export interface Task {
+  /** Undefined if labs are graded. */
+  readonly incidents: Awaited<ReturnType<typeof assignIncidents>> | undefined
+  /** All labs that a submission can contain. */
+  readonly catalog: readonly Lab[]
+  /** The labs with only the steps that are graded. */
+  readonly labs: readonly Lab[]
+  /** The labs and steps as the command line names them. */
+  readonly asked: readonly string[]
+  /** The folder of hidden tests. */
+  readonly hidden: string | undefined
+  /** The time limit for one lab of one submission. */
+  readonly seconds: number
+  readonly workers: number
+  readonly roster: Roster | undefined
+  readonly decisions: Decisions
+}
+
+export async function readTask(values: Flags, paths: readonly string[], grader: Grader | undefined): Promise<Task> {
+  const incidents = values.incident.length > 0 ? await assignIncidents(values, paths, grader) : undefined
+  if (values['own-seeds'] && !incidents) throw new UsageError('--own-seeds needs --incident')
+  const seconds = Number(values.timeout ?? (incidents ? REPLAY_SECONDS : LAB_SECONDS))
+  if (!(seconds > 0))
+    throw new UsageError('--timeout must be a number of seconds greater than 0, for each lab of a submission')
+  const workers = wholeNumber('--workers', values.workers, 1)
+  const asked = [...values.lab, ...values.step].flatMap((word) => word.split(',')).map((word) => word.trim())
+  const hidden = values.hidden && resolve(values.hidden)
+  if (hidden && !existsSync(hidden)) throw new UsageError(`--hidden: there is no folder ${hidden}`)
+  const catalog = incidents ? [incidents.lab] : readCatalog()
+  const labs = incidents
+    ? catalog
+    : onlySteps(catalog, stepFilter(catalog, asked, courseSteps)).map((lab) => withHiddenTests(lab, hidden))
+
+  const { roster, decided } = readOrExplain(() => {
+    if (values.gradebook) fillGradebook(resolve(values.gradebook), [], values.column)
+    const people = values.roster ?? values.gradebook
+    const roster = people ? readRoster(resolve(people), values['id-column']) : undefined
+    return { roster, decided: findDecisions(values.overrides, values.out, labs, roster) }
+  })
+  const decisions = values['star-bonus'] ? withStarBonus(decided, labs) : decided
+  if (values['star-bonus'] && labs.every((lab) => lab.steps.every(({ star }) => star))) {
+    throw new UsageError('With --star-bonus, these steps have no maximum, because all are optional. Leave it out.')
+  }
+  return { incidents, catalog, labs, asked, hidden, seconds, workers, roster, decisions }
+}
+
+async function assignIncidents(values: Flags, paths: readonly string[], grader: Grader | undefined) {
+  const other = ONLY_FOR_LABS.find((option) => [values[option]].flat().some(Boolean))
+  if (other) throw new UsageError(`--${other} is only for labs, so it cannot be used with --incident.`)
+  const missing = paths.find((path) => !existsSync(path))
+  if (missing !== undefined) throw new UsageError(`There is no file or folder ${plainLine(missing)}.`)
+  const assignment = await import('../../../../checker/incidents/assignment.ts')
+  return assignment.assignIncidents(root, values.incident, values['own-seeds'], grader)
+}
+
+function readOrExplain<Result>(read: () => Result): Result {
+  try {
+    return read()
+  } catch (error) {
+    throw new UsageError((error as Error).message)
+  }
+}
+
+/** `overrides.yaml` in the folder of results, unless another one is named. */
+function findDecisions(
+  named: string | undefined,
+  out: string | undefined,
+  labs: readonly Lab[],
+  roster: Roster | undefined,
+): Decisions {
+  const file = named ? resolve(named) : out && resolve(out, 'overrides.yaml')
+  if (!file || (!named && !existsSync(file))) return {}
+  const steps = new Set(readCatalog().flatMap((lab) => [String(lab.number), ...lab.steps.map(({ id }) => id)]))
+  const known = { has: (name: string) => steps.has(name) || name === ALL_INCIDENTS || isIncident(name) }
+  const decisions = readDecisions(file, known, roster && new Set(roster.map(({ id }) => id)))
+  const asked = labs.flatMap((lab) => lab.steps.map(({ id }) => id))
+  return out ? { ...decisions, reused: findReused(resolve(out), file, decisions, asked) } : decisions
+}

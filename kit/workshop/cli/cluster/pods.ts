@@ -1,0 +1,54 @@
+/** `npm run cluster -- explain` and `journey`: the subcommands about one pod. */
+import { writeFileSync } from 'node:fs'
+import { clusterDirectory } from '#cluster/cluster-directory.ts'
+import { runningState } from '#cluster/running-state.ts'
+import { hasSmallData, startCommand } from '#cluster/small/small-cluster.ts'
+import { createApiClient } from '#kit/client/api-client.ts'
+import { loadKubeconfig } from '#kit/client/kubeconfig.ts'
+import { registerHook } from '#loading/hook.mjs'
+
+export async function explain(pod: string, { name, namespace }: { name: string; namespace: string }): Promise<void> {
+  const directory = clusterDirectory(name)
+  const state = runningState(directory)
+  if (!state)
+    throw new Error(`The cluster "${name}" is not running. Start it with "${startCommand(clusterDirectory(name))}".`)
+  if (state.small?.includes(3))
+    throw new Error(
+      'The small scheduler cannot explain its choice. "explain" needs the big one: start without --small.',
+    )
+  const podName = podNameOf(pod)
+  if (state.mine && !process.env.LAB_MINE) {
+    // The learner's scheduler decides, so its code has to explain.
+    await registerHook(state.mine)
+  }
+  const { explainPod } = await import('../explain-pod.ts')
+  const client = createApiClient(loadKubeconfig(directory.kubeconfig), 'explain')
+  try {
+    console.log(await explainPod(client, podName, namespace, state.schedulerConfig))
+  } finally {
+    client.close()
+  }
+}
+
+export async function journey(
+  pod: string,
+  { name, namespace, output }: { name: string; namespace: string; output?: string },
+): Promise<void> {
+  if (hasSmallData(clusterDirectory(name)))
+    throw new Error('The small components record no journey. It needs the big ones: npm start -- --trace')
+  const podName = podNameOf(pod)
+  const { journeyOf } = await import('#pages/journey/journey-of.ts')
+  const { renderJourney } = await import('#pages/journey/render-journey.ts')
+  const story = journeyOf(clusterDirectory(name), namespace, podName)
+  const file = output ?? `journey-${podName}.html`
+  writeFileSync(file, renderJourney(`${namespace}/${podName}`, story))
+  console.log(`Open this page in a browser, keep it, or send it: ${file}`)
+}
+
+function podNameOf(pod: string): string {
+  const [, name] = /^(?:pods?\/)?([^/]+)$/.exec(pod) ?? []
+  if (name) return name
+  throw new Error(
+    `"${pod}" is not the name of a pod. Write it as pod/web-1, and add --namespace if it is not in default.`,
+  )
+}

@@ -1,0 +1,101 @@
+/** `npm run cluster -- status` and `kubeconfig`: whether a cluster runs, and how to reach it. */
+import { existsSync } from 'node:fs'
+import { relative } from 'node:path'
+import chalk from 'chalk'
+import { type ClusterDirectory, clusterDirectory, nameFlag } from '#cluster/cluster-directory.ts'
+import { orphanedComponents, runningState } from '#cluster/running-state.ts'
+import { startCommand } from '#cluster/small/small-cluster.ts'
+import type { ClusterState } from '#cluster/supervisor.ts'
+import { alignColumns } from '#course/terminal/layout.ts'
+import type { Node } from '#kit/api/objects.ts'
+import { resources } from '#kit/api/resources.ts'
+import { createApiClient } from '#kit/client/api-client.ts'
+import { loadKubeconfig } from '#kit/client/kubeconfig.ts'
+
+const ANSWER_TIMEOUT_MS = 5_000
+
+export async function status({ name, json }: { name: string; json?: boolean }): Promise<void> {
+  const directory = clusterDirectory(name)
+  const state = runningState(directory)
+  const orphans = orphanedComponents(directory)
+  const nodes = state && (await nodesOf(directory))
+  if (json)
+    console.log(
+      JSON.stringify({ name, running: state !== undefined, ...state, nodes, ...(!state && { orphans }) }, null, 2),
+    )
+  else if (state) console.log(`${statusTable(name, state)}\n\n${nodeTable(nodes)}`)
+  else if (orphans.length > 0) console.log(orphanTable(name, orphans))
+  else console.log(`The cluster "${name}" is not running. Start it with "${startCommand(clusterDirectory(name))}".`)
+  if (!state) process.exitCode = 1
+}
+
+function orphanTable(name: string, orphans: readonly { readonly name: string; readonly pid: number }[]): string {
+  return [
+    `The process that manages the cluster "${name}" was killed. ${orphans.length} components are still running:`,
+    ...orphans.map((component) => `    ${component.name} (process ${component.pid})`),
+    'If one of them stops, nothing starts it again.',
+    `"${startCommand(clusterDirectory(name))}" continues with this cluster, its data and its pods; ` +
+      `"npm run cluster -- down${nameFlag(name)}" stops it.`,
+  ].join('\n')
+}
+
+interface NodeState {
+  readonly name: string
+  /** "Ready", "NotReady" */
+  readonly status: string
+  readonly address: string | undefined
+}
+
+/** Undefined if the API server does not answer. */
+async function nodesOf({ kubeconfig }: ClusterDirectory): Promise<NodeState[] | undefined> {
+  const client = createApiClient(loadKubeconfig(kubeconfig), 'status')
+  const deadline = setTimeout(() => client.close(), ANSWER_TIMEOUT_MS)
+  try {
+    const { items } = await client.list<Node>(resources.nodes)
+    return items.map(({ metadata, status }) => ({
+      name: metadata.name,
+      status: status?.conditions?.find(({ type }) => type === 'Ready')?.status === 'True' ? 'Ready' : 'NotReady',
+      address: status?.addresses?.find(({ type }) => type === 'InternalIP')?.address,
+    }))
+  } catch {
+    return undefined
+  } finally {
+    clearTimeout(deadline)
+    client.close()
+  }
+}
+
+function nodeTable(nodes: readonly NodeState[] | undefined): string {
+  if (!nodes) return chalk.yellow('The API server does not answer, so the state of the nodes is unknown.')
+  const rows = nodes.map(({ name, status, address = '' }) => {
+    return [name, status === 'Ready' ? status : chalk.yellow(status), address]
+  })
+  return alignColumns([['NODE', 'STATUS', 'ADDRESS'], ...rows])
+}
+
+function statusTable(name: string, state: ClusterState): string {
+  const rows = Object.entries(state.components).map(([component, { pid, restarts }]) => {
+    return [component, pid === undefined ? chalk.yellow('starting again') : String(pid), String(restarts)]
+  })
+  const table = alignColumns([['COMPONENT', 'PROCESS', 'RESTARTS'], ...rows])
+  const source = state.mine ? `labs ${state.mine} from labs/, the others from solutions/` : 'all labs from solutions/'
+  const small = state.small ? `small components of labs ${state.small.join(',')}, ` : ''
+  const heading = `Cluster "${name}", running since ${state.startedAt}, ${small}${source}`
+  return `${heading}\n\n${table}${restartNote(name, state)}`
+}
+
+/** A component that ends again and again has a process most of the time, so the table alone would look healthy. */
+function restartNote(name: string, { components }: ClusterState): string {
+  const lines = Object.entries(components).flatMap(([component, { restarts }]) => {
+    if (restarts === 0) return []
+    const times = restarts === 1 ? 'once' : `${restarts} times`
+    return [`${component} has ended ${times}. Its log says why: npm run cluster -- logs ${component}${nameFlag(name)}`]
+  })
+  return lines.length === 0 ? '' : `\n\n${chalk.yellow(lines.join('\n'))}`
+}
+
+export function kubeconfig({ name }: { name: string }): void {
+  const { kubeconfig } = clusterDirectory(name)
+  if (!existsSync(kubeconfig)) throw new Error(`The cluster "${name}" has never been started, so it has no kubeconfig.`)
+  console.log(relative(process.cwd(), kubeconfig))
+}
