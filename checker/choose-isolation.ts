@@ -8,7 +8,8 @@ import { whyNoNamespaces } from './sandbox/namespace.ts'
 const PING_MS = 10_000
 
 export async function strongestIsolation(platform = process.platform): Promise<Isolation> {
-  // The image is made of this machine's programs, and named pipes do not reach into the virtual machine of Docker on a Mac.
+  // The image is made of this machine's programs, and named pipes do not reach into the virtual machine of Docker on a
+  // Mac.
   if (platform !== 'linux') return processIsolation
   try {
     await (await connectEngine(PING_MS)).ping()
@@ -25,5 +26,8 @@ export async function strongestIsolation(platform = process.platform): Promise<I
 export function whyNoSandbox(platform = process.platform): string {
   if (platform === 'linux')
     return `No Docker engine answers, and ${whyNoNamespaces()}. docs/grading.md says what to do.`
-  return 'The sandboxes need Linux, also where Docker runs. Open this folder in its dev container (.devcontainer), and run the same command there. Or let a cluster judge: --on-cluster --image NAME.'
+  return (
+    'The sandboxes need Linux, also where Docker runs. Open this folder in its dev container (.devcontainer), and ' +
+    'run the same command there. Or let a cluster judge: --on-cluster --image NAME.'
+  )
 }

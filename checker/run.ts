@@ -39,7 +39,8 @@ export function defaultLabsAtOnce(): number {
 }
 
 /**
- * Returns each grade with all steps that the store has for the student. A group's work is judged once, so that its members get the same result.
+ * Returns each grade with all steps that the store has for the student. A group's work is judged once, so that its
+ * members get the same result.
  *
  * Rejects when the signal of the bounds aborts it; what was known by then is in the store.
  */
@@ -109,7 +110,10 @@ export async function gradeAll(deliveries: readonly Delivery[], run: RunOptions)
   return deliveries.map(({ student }) => grades.get(student.id)!)
 }
 
-/** The grades that the store has for exactly these files and steps. Judges nothing, and leaves out who has no such grade. */
+/**
+ * The grades that the store has for exactly these files and steps. Judges nothing, and leaves out who has no such
+ * grade.
+ */
 export async function recallAll(deliveries: readonly Delivery[], run: RunOptions): Promise<SubmissionGrade[]> {
   if (deliveries.length === 0) return []
   const judgeSubmission = () => Promise.reject(new Error('not judged yet'))
@@ -158,7 +162,8 @@ function problemOf({ status, reason }: SubmissionGrade): Partial<SubmissionGrade
 
 function progressLine(result: SubmissionGrade, done: number, all: number, elapsedMs: number): string {
   const left = Math.ceil(((elapsedMs / done) * (all - done)) / 60_000)
-  return `${done} of ${all}: ${result.group ?? result.name}: ${summarize(result)}${done < all ? `   about ${left} min left` : ''}`
+  const estimate = done < all ? `   about ${left} min left` : ''
+  return `${done} of ${all}: ${result.group ?? result.name}: ${summarize(result)}${estimate}`
 }
 
 function summarize({ status, reason, points, maxPoints }: SubmissionGrade): string {

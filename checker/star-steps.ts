@@ -21,6 +21,7 @@ export function warnAboutStars(labs: readonly Lab[], { bonus = [], weights = {} 
   const total = (some: typeof steps) => some.reduce((sum, { points, weight }) => sum + points * weight, 0)
   const percent = Math.round((100 * total(required)) / total(steps))
   return [
-    `Optional steps (★) count in the maximum, so all required steps give ${percent} %. With --star-bonus, they count on top.`,
+    `Optional steps (★) count in the maximum, so all required steps give ${percent} %. With --star-bonus, they ` +
+      'count on top.',
   ]
 }

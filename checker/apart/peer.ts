@@ -4,8 +4,8 @@
  *
  * Promises are not copied. Each message also lists those that have settled since the last one.
  *
- * A simulation must know when the other side has nothing left to do, so it asks with `runPromises`. From then on, the other side runs its
- * promise callbacks only when it is asked to. That keeps their order the same in each run.
+ * A simulation must know when the other side has nothing left to do, so it asks with `runPromises`. From then on, the
+ * other side runs its promise callbacks only when it is asked to. That keeps their order the same in each run.
  */
 import { isUnchanged } from './changes.ts'
 import { decode, encode, type Lending, type Met, type Wire } from './inert.ts'

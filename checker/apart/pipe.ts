@@ -83,7 +83,10 @@ export function openPipe(folder: string, side: 'judge' | 'submission', maxBytes 
   }
 }
 
-/** Wakes a test file that waits for a sandbox that has ended. It also empties the other pipe, in case the test file is blocked in a write. */
+/**
+ * Wakes a test file that waits for a sandbox that has ended. It also empties the other pipe, in case the test file is
+ * blocked in a write.
+ */
 export function wakeJudge(folder: string): void {
   const input = openSync(join(folder, TO_SUBMISSION), constants.O_RDONLY | constants.O_NONBLOCK)
   const output = openSync(join(folder, TO_JUDGE), constants.O_RDWR | constants.O_NONBLOCK)

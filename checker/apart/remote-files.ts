@@ -61,7 +61,8 @@ function moduleFor(path: string, exported: readonly Export[], pipesFolder: strin
   ]
   return [
     `import { component } from ${JSON.stringify(join(APART, 'component.ts'))}`,
-    `const file = await component(${JSON.stringify(pipesFolder)}, ${JSON.stringify(methods)}).load(${JSON.stringify(path)})`,
+    `const file = await component(${JSON.stringify(pipesFolder)}, ${JSON.stringify(methods)})` +
+      `.load(${JSON.stringify(path)})`,
     ...(path === RAFT ? raft : []),
     ...exported.map(({ name, kind }) => `export const ${name} = file.${kind}(${JSON.stringify(name)})`),
   ].join('\n')

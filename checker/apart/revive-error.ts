@@ -17,7 +17,10 @@ type ErrorClass = { readonly prototype: Error }
 
 const classes = new Map<string, ErrorClass>()
 
-/** Registers classes: errors with these names become instances of them. A class's own name will not do, because a bundler can change it. */
+/**
+ * Registers classes: errors with these names become instances of them. A class's own name will not do, because a
+ * bundler can change it.
+ */
 export function knowErrors(known: Readonly<Record<string, ErrorClass>>): void {
   for (const [name, each] of Object.entries(known)) classes.set(name, each)
 }

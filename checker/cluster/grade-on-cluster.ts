@@ -2,8 +2,8 @@
  * Has submissions judged by the pods of a Job, one for each. When a pod runs, the checker starts the judge in it by `exec`, sends it a submission, and
  * reads the results from there. So pods need no network and no volumes, and all that a cluster learns is code under a number.
  *
- * Guarantees: a step is judged until its result has arrived, and not again. The Job replaces a pod that is lost, and its successor gets what is left
- * of the submission. Each submission ends with its grade or with a reason.
+ * Guarantees: a step is judged until its result has arrived, and not again. The Job replaces a pod that is lost, and
+ * its successor gets what is left of the submission. Each submission ends with its grade or with a reason.
  */
 import { readFiles } from '#course/stubs/stub-tree.ts'
 import type { RetryOptions } from '#kit/client/retry.ts'

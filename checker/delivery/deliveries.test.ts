@@ -65,7 +65,8 @@ async function rows(paths: string[], roster?: string): Promise<string[]> {
   return deliveries.map(({ student, work, problem }) => {
     if (!work) return `${student.id}: ${problem}`
     const labs = [...takeIn(work, labNames).labs]
-    return `${student.id}: ${labs.flatMap(([lab, files]) => [...files.keys()].sort().map((path) => `${lab}/${path}`)).join(' ')}`
+    const paths = labs.flatMap(([lab, files]) => [...files.keys()].sort().map((path) => `${lab}/${path}`))
+    return `${student.id}: ${paths.join(' ')}`
   })
 }
 

@@ -2,7 +2,8 @@
  * Finds the code in a submitted folder, and its places in a checkout, `labs/NN-name/src`. Files stay where they are.
  *
  * Students submit their code in many forms: only `src`, only the changed files, a folder `lab3`. The lab of a file follows from its folder, or
- * otherwise from its name. Where two files of the labs have the same name, its exports decide. A file that matches no lab is ignored.
+ * otherwise from its name. Where two files of the labs have the same name, its exports decide. A file that matches no
+ * lab is ignored.
  */
 import { lstatSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
@@ -95,7 +96,10 @@ function filesBelow(
     })
 }
 
-/** Finds the places of single files. Of several for one place, the latest gets it, and the others are named as its copies. */
+/**
+ * Finds the places of single files. Of several for one place, the latest gets it, and the others are named as its
+ * copies.
+ */
 export function arrange(files: readonly SubmittedFile[], labs: readonly Lab[], within: Lab | undefined): Work {
   const code = files
     .filter(({ from }) => CODE.test(from.at(-1)!))

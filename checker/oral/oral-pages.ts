@@ -51,7 +51,8 @@ function headingOf({ id, name }: Exam): string {
 
 function changeOf({ step, path, symbol, code, replacement }: CaughtChange): string {
   const [before, replaced, after] = code.map(escapeMarkup)
-  const where = `<code>${escapeMarkup(symbol)}</code> in <code>${escapeMarkup(path)}</code> (step ${escapeMarkup(step)})`
+  const where =
+    `<code>${escapeMarkup(symbol)}</code> in <code>${escapeMarkup(path)}</code> ` + `(step ${escapeMarkup(step)})`
   const what = replacement === '' ? 'is removed' : `becomes <code><mark>${escapeMarkup(replacement)}</mark></code>`
   return (
     `<p>In ${where}, the marked <code><mark>${replaced}</mark></code> ` +

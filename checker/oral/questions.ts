@@ -46,7 +46,8 @@ export const QUESTIONS: readonly (readonly [step: string, make: MakeQuestion])[]
     (draw) => {
       const matched = several(draw(4, 7), () => draw(10, 40))
       return [
-        `The logs of all members match the leader's up to the indexes ${matched.join(', ')}. All entries are of the leader's term. What is the commit index?`,
+        `The logs of all members match the leader's up to the indexes ${matched.join(', ')}. All entries are of ` +
+          `the leader's term. What is the commit index?`,
         `${quorumIndex(matched)}: the highest index that a majority has.`,
       ]
     },
@@ -58,8 +59,10 @@ export const QUESTIONS: readonly (readonly [step: string, make: MakeQuestion])[]
       const leader = draw(18, 40)
       const confirmed = draw(15, 35)
       return [
-        `A follower has 45 entries and the commit index ${own}. The leader's message confirms its log up to ${confirmed}, and has the commit index ${leader}. What is the follower's commit index now?`,
-        `${followerCommitIndex(own, leader, confirmed)}: the smaller of the two numbers in the message, but it never decreases.`,
+        `A follower has 45 entries and the commit index ${own}. The leader's message confirms its log up to ` +
+          `${confirmed}, and has the commit index ${leader}. What is the follower's commit index now?`,
+        `${followerCommitIndex(own, leader, confirmed)}: the smaller of the two numbers in the message, but it ` +
+          'never decreases.',
       ]
     },
   ],
@@ -70,7 +73,8 @@ export const QUESTIONS: readonly (readonly [step: string, make: MakeQuestion])[]
       const from = history[draw(0, 3)]!.revision
       const listed = (changes: typeof history) => changes.map(({ revision }) => revision).join(', ')
       return [
-        `The watch cache has changes at the revisions ${listed(history)}. A client watches from resourceVersion ${from}. Which changes does it get?`,
+        `The watch cache has changes at the revisions ${listed(history)}. A client watches from resourceVersion ` +
+          `${from}. Which changes does it get?`,
         `${listed(history.slice(firstAfter(history, from)))}: those after its version.`,
       ]
     },
@@ -91,8 +95,10 @@ export const QUESTIONS: readonly (readonly [step: string, make: MakeQuestion])[]
     (draw) => {
       const size = 2 ** draw(6, 14)
       return [
-        `The static band is a 16th of the range of cluster IPs, at least 16 and at most 256. How large is it in a range of ${size}, and what is it for?`,
-        `${staticBandSize(size)}. The server picks from the rest first, so that addresses that users choose rarely collide with its own.`,
+        'The static band is a 16th of the range of cluster IPs, at least 16 and at most 256. How large is it in a ' +
+          `range of ${size}, and what is it for?`,
+        `${staticBandSize(size)}. The server picks from the rest first, so that addresses that users choose ` +
+          'rarely collide with its own.',
       ]
     },
   ],
@@ -102,7 +108,8 @@ export const QUESTIONS: readonly (readonly [step: string, make: MakeQuestion])[]
       const attempts = draw(3, 8)
       const delays = several(attempts, (index) => backoffMs(index + 1) / 1000)
       return [
-        `The back-off of the scheduling queue starts at 1 s, and is at most 10 s. A pod fails ${attempts} times. How long is it in back-off, in all?`,
+        `The back-off of the scheduling queue starts at 1 s, and is at most 10 s. A pod fails ${attempts} times. ` +
+          'How long is it in back-off, in all?',
         `${delays.join(' + ')} = ${delays.reduce((sum, delay) => sum + delay)} s: it doubles each time.`,
       ]
     },
@@ -115,7 +122,8 @@ export const QUESTIONS: readonly (readonly [step: string, make: MakeQuestion])[]
       const used = draw(1, 7) * 100
       const wanted = draw(3, 7) * 100
       return [
-        `A node has ${cpus} allocatable CPUs. Its pods request ${requested}m, and use ${used}m. How many more pods fit that request ${wanted}m each?`,
+        `A node has ${cpus} allocatable CPUs. Its pods request ${requested}m, and use ${used}m. How many more ` +
+          `pods fit that request ${wanted}m each?`,
         `${Math.floor((cpus * 1000 - requested) / wanted)}: only requests count, not usage.`,
       ]
     },
@@ -125,8 +133,10 @@ export const QUESTIONS: readonly (readonly [step: string, make: MakeQuestion])[]
     (draw) => {
       const weights = several(3, () => draw(1, 9) * 10)
       return [
-        `Three nodes match a pod's preferred node affinity with the total weights ${weights.join(', ')}. What are their normalized scores, and why are scores normalized?`,
-        `${normalizeScores(weights).join(', ')}: the highest becomes 100, so that the scores of different plugins can be added.`,
+        `Three nodes match a pod's preferred node affinity with the total weights ${weights.join(', ')}. What are ` +
+          'their normalized scores, and why are scores normalized?',
+        `${normalizeScores(weights).join(', ')}: the highest becomes 100, so that the scores of different plugins ` +
+          'can be added.',
       ]
     },
   ],
@@ -148,8 +158,10 @@ export const QUESTIONS: readonly (readonly [step: string, make: MakeQuestion])[]
       const unavailable = `${draw(1, 4) * 10}%`
       const { maxSurge, maxUnavailable } = resolveFenceposts(surge, unavailable, replicas)
       return [
-        `A Deployment has ${replicas} replicas, maxSurge ${surge} and maxUnavailable ${unavailable}. During a rollout, how many pods may exist, and how many must be available?`,
-        `At most ${replicas + maxSurge}, and at least ${replicas - maxUnavailable}: maxSurge is rounded up, and maxUnavailable down.`,
+        `A Deployment has ${replicas} replicas, maxSurge ${surge} and maxUnavailable ${unavailable}. During a ` +
+          'rollout, how many pods may exist, and how many must be available?',
+        `At most ${replicas + maxSurge}, and at least ${replicas - maxUnavailable}: maxSurge is rounded up, and ` +
+          'maxUnavailable down.',
       ]
     },
   ],
@@ -161,8 +173,11 @@ export const QUESTIONS: readonly (readonly [step: string, make: MakeQuestion])[]
       const backoff = new Backoff()
       for (let restart = 0; restart < restarts; restart++) backoff.next('main', 0, 0)
       return [
-        `A container always crashes at once. Its first restart is immediate, and the second comes after 10 s. It has been restarted ${restarts} times, and crashed again ${waitedSeconds} s ago. How much longer does it wait?`,
-        `${backoff.remainingMs('main', 0, waitedSeconds * 1000) / 1000} s: the delay doubles, up to 300 s, and counts from the crash.`,
+        'A container always crashes at once. Its first restart is immediate, and the second comes after 10 s. It ' +
+          `has been restarted ${restarts} times, and crashed again ${waitedSeconds} s ago. How much longer does it ` +
+          'wait?',
+        `${backoff.remainingMs('main', 0, waitedSeconds * 1000) / 1000} s: the delay doubles, up to 300 s, and ` +
+          'counts from the crash.',
       ]
     },
   ],
@@ -175,7 +190,8 @@ export const QUESTIONS: readonly (readonly [step: string, make: MakeQuestion])[]
       const metadata = { deletionTimestamp: 'now', deletionGracePeriodSeconds: inDeletion }
       const seconds = gracePeriodSeconds({ metadata, spec: { containers: [], terminationGracePeriodSeconds: inSpec } })
       return [
-        `A pod with terminationGracePeriodSeconds ${inSpec} is deleted with --grace-period=${inDeletion}. Its preStop hook takes ${hookSeconds} s. How long is it from SIGTERM to SIGKILL?`,
+        `A pod with terminationGracePeriodSeconds ${inSpec} is deleted with --grace-period=${inDeletion}. Its ` +
+          `preStop hook takes ${hookSeconds} s. How long is it from SIGTERM to SIGKILL?`,
         `${seconds - hookSeconds} s: the deletion's period counts, and the hook is part of it.`,
       ]
     },
@@ -195,7 +211,8 @@ export const QUESTIONS: readonly (readonly [step: string, make: MakeQuestion])[]
         terminating: index >= ready,
       }))
       return [
-        `A Service has ${ready} ready endpoints, ${serving} that are terminating and serving, and ${stopped} that are terminating and not serving. How many get new connections?`,
+        `A Service has ${ready} ready endpoints, ${serving} that are terminating and serving, and ${stopped} that ` +
+          'are terminating and not serving. How many get new connections?',
         `${usableEndpoints(endpoints).length}: the ready ones, or if there are none, those that still serve.`,
       ]
     },
@@ -206,7 +223,8 @@ export const QUESTIONS: readonly (readonly [step: string, make: MakeQuestion])[]
       const endpoints = draw(4, 12)
       const rule = draw(2, endpoints - 1)
       return [
-        `A Service has ${endpoints} endpoints, and a rule for each. Which probability does rule number ${rule} have, and which share of all connections does it get?`,
+        `A Service has ${endpoints} endpoints, and a rule for each. Which probability does rule number ${rule} ` +
+          'have, and which share of all connections does it get?',
         `1/${endpoints - rule + 1}, because it sees only what the rules before it left. It gets 1/${endpoints}.`,
       ]
     },

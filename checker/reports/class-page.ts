@@ -23,7 +23,8 @@ export interface CopyCounts {
 
 const STUCK_STEPS = 10
 const HOW_TO_ANSWER =
-  '<p><small>Answer in your file of decisions, such as <code>students: { "4711": { late_days: 1 } }</code> in overrides.yaml, and run the same command again.</small></p>'
+  '<p><small>Answer in your file of decisions, such as <code>students: { "4711": { late_days: 1 } }</code> in ' +
+  'overrides.yaml, and run the same command again.</small></p>'
 const LEGEND =
   'One bar for each step, lab by lab: green passed, red did not pass, grey is not finished. Point at a bar to read its step.'
 
@@ -116,7 +117,8 @@ function square(step: StepGrade): string {
 }
 
 function link({ id, name }: SubmissionGrade): string {
-  return `<a href="${encodeURIComponent(fileNameOf(id))}.html">${escapeMarkup(name)}</a>${id === name ? '' : ` <small>${escapeMarkup(id)}</small>`}`
+  const shownId = id === name ? '' : ` <small>${escapeMarkup(id)}</small>`
+  return `<a href="${encodeURIComponent(fileNameOf(id))}.html">${escapeMarkup(name)}</a>${shownId}`
 }
 
 /** @param rows cells as HTML */

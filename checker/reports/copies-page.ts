@@ -9,8 +9,9 @@ const MAX_GROUPS = 100
 const MAX_PAIRS = 30
 
 const MAX_CHECKPOINTS = 500
-const ABOUT_CHECKPOINTS = `<p>Lessons offer their checkpoints as help, and code that follows a lesson's text closely is like its checkpoint,
-too. So this is no sign of copying. What students share with a checkpoint does not count as shared between them.</p>`
+const ABOUT_CHECKPOINTS = `<p>Lessons offer their checkpoints as help, and code that follows a lesson's text
+closely is like its checkpoint, too. So this is no sign of copying. What students share with a checkpoint does not count
+as shared between them.</p>`
 
 /** @param checkpoints pairs of a student and a checkpoint */
 export function copiesPage(groups: readonly CopyGroup[], checkpoints: readonly CopiedPair[]): string {

@@ -52,7 +52,8 @@ export interface FilledGradebook {
 }
 
 /**
- * The export with the points filled in, and everything else as it was. A student without a grade keeps the value of the export.
+ * The export with the points filled in, and everything else as it was. A student without a grade keeps the value of the
+ * export.
  *
  * @param column the title of the one for the points, if the export leaves a doubt or has several assignments
  */
@@ -138,7 +139,8 @@ function targetIn(table: Table, column: string | undefined): Target {
     const assignments = table.columns.filter((each) => /\(\d+\)$/.test(each))
     if (column && assignments.length > 0) {
       throw new Error(
-        `no single assignment is named "${column}". There are: ${assignments.join(', ')}. For a new one, create it on the platform and export again, or leave out --column.`,
+        `no single assignment is named "${column}". There are: ${assignments.join(', ')}. For a new one, create ` +
+          'it on the platform and export again, or leave out --column.',
       )
     }
     if (column && /\(\d+\)$/.test(column)) named(table, column)

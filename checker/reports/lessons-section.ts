@@ -21,11 +21,11 @@ const COLUMNS = [
   'predicted right',
   'code ends here',
 ]
-const LEGEND = `<b>Code ends here</b> counts the students whose code passes this lesson and no later one: the checker has
-played it. The other columns come from the students' own records, in which a group counts once. Students can edit
+const LEGEND = `<b>Code ends here</b> counts the students whose code passes this lesson and no later one: the checker
+has played it. The other columns come from the students' own records, in which a group counts once. Students can edit
 these, and they give no points. <b>Minutes</b> and <b>runs</b> are medians of all who arrived; the lesson's estimate is
-in brackets. <b>Hints</b>, <b>lines</b> and <b>checkpoint</b> are the shares who took that help. The marked lesson is the
-one that the most people began and did not pass.`
+in brackets. <b>Hints</b>, <b>lines</b> and <b>checkpoint</b> are the shares who took that help. The marked lesson is
+the one that the most people began and did not pass.`
 
 /** Returns HTML, which is empty if nobody has begun a chapter. */
 export function lessonsSection({ chapters, records }: ClassLessons, grades: readonly SubmissionGrade[]): string {

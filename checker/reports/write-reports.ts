@@ -1,7 +1,8 @@
 /**
  * Everything that a run leaves for people and platforms, beside the results that it has kept.
  *
- * Reports and the gradebook have only the submissions and steps of this run. `results.json` and `junit.xml` have all that the folder knows.
+ * Reports and the gradebook have only the submissions and steps of this run. `results.json` and `junit.xml` have all
+ * that the folder knows.
  */
 import { join } from 'node:path'
 import type { CopiedPair } from '../copies/find-copies.ts'

@@ -1,4 +1,7 @@
-/** Test files run in threads of the judge. Each asks the main thread for a sandbox of its own, so that no step can affect another one. */
+/**
+ * Test files run in threads of the judge. Each asks the main thread for a sandbox of its own, so that no step can
+ * affect another one.
+ */
 import { BroadcastChannel } from 'node:worker_threads'
 import { REQUESTS, type SandboxRequest } from '../apart/requests.ts'
 import type { Sandbox, SandboxPlace } from './sandbox.ts'

@@ -1,5 +1,6 @@
 /**
- * The processes of the components in `component-list.ts`, with their flags. Pure, so that it can be read and tested as a table.
+ * The processes of the components in `component-list.ts`, with their flags. Pure, so that it can be read and tested as
+ * a table.
  *
  * Flags have upstream's names: each line here could start the real component.
  */

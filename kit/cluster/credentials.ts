@@ -173,7 +173,11 @@ function setAsideIfDamaged(directory: ClusterDirectory, file: string): boolean {
   return true
 }
 
-/** Throws if the file cannot be opened, which is no damage. @param parse throws, or returns false, for a damaged text */
+/**
+ * Throws if the file cannot be opened, which is no damage.
+ *
+ * @param parse throws, or returns false, for a damaged text
+ */
 function isSound(path: string, parse: (text: string) => unknown): boolean {
   const text = readFileSync(path, 'utf8')
   try {

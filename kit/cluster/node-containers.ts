@@ -18,7 +18,8 @@ import { ensureNodeContainer } from './network/node-container.ts'
 type Addresses = Pick<NodeLayout, 'ip' | 'podCidr'>
 
 const NO_NC =
-  'This machine has no busybox, so "kubectl port-forward" does not reach servers that listen only on the loopback address of their pod. ' +
+  'This machine has no busybox, so "kubectl port-forward" does not reach servers that listen only on the ' +
+  'loopback address of their pod. ' +
   'On Debian or Ubuntu: sudo apt-get install busybox-static, then start again.'
 
 /** Makes the images of nodes and pods, if the engine is one that a cluster can use. */

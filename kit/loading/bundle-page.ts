@@ -1,4 +1,7 @@
-/** The code of a page as one text, to be written into the page. It does not wait, because a test that fails writes its page at once. */
+/**
+ * The code of a page as one text, to be written into the page. It does not wait, because a test that fails writes its
+ * page at once.
+ */
 import { fileURLToPath } from 'node:url'
 import { buildSync } from 'esbuild'
 import { SETTINGS } from './bundle.mjs'

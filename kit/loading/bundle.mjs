@@ -1,8 +1,9 @@
 /**
- * Bundles modules with esbuild, for Node or for a page. Plain JavaScript, because commands are bundled before TypeScript can be loaded.
+ * Bundles modules with esbuild, for Node or for a page. Plain JavaScript, because commands are bundled before
+ * TypeScript can be loaded.
  *
- * esbuild is loaded only when something is bundled. It works in a process of its own, which keeps some 190 MB: that process ends with
- * the last bundle.
+ * esbuild is loaded only when something is bundled. It works in a process of its own, which keeps some 190 MB: that
+ * process ends with the last bundle.
  */
 
 /** @typedef {import('esbuild').Plugin} Plugin */
@@ -38,8 +39,8 @@ let running = 0
  * Writes nothing. Throws with the file and line of a syntax error.
  *
  * @param {Sources & import('esbuild').BuildOptions} options
- * @returns {Promise<{ text: string, files: import('esbuild').OutputFile[], sources: string[] }>} `text` is that of the first script.
- * `sources` are relative to `absWorkingDir`.
+ * @returns {Promise<{ text: string, files: import('esbuild').OutputFile[], sources: string[] }>} `text` is that of the
+ * first script. `sources` are relative to `absWorkingDir`.
  */
 export async function bundle({ runsIn, mine, only, replaced, plugins = [], ...options }) {
   const { build, stop } = await import('esbuild')

@@ -5,7 +5,10 @@
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 
-/** npm writes its record anew whenever it changes a package. If the kit is a package itself, the record is in the folder above. */
+/**
+ * npm writes its record anew whenever it changes a package. If the kit is a package itself, the record is in the folder
+ * above.
+ */
 const PACKAGES = ['package.json', 'node_modules/.package-lock.json', '../.package-lock.json']
 
 /**
@@ -13,7 +16,8 @@ const PACKAGES = ['package.json', 'node_modules/.package-lock.json', '../.packag
  *
  * @param {object} cached
  * @param {string} cached.record the file of the record
- * @param {string} cached.root the folder with package.json. A copy of this folder must not run the code of the original.
+ * @param {string} cached.root the folder with package.json. A copy of this folder must not run the code of the
+ * original.
  * @param {string} [cached.variant] what else decides about the result
  * @param {() => Promise<readonly string[]>} make writes the files, and returns their sources, absolute or from the root
  */
@@ -36,7 +40,12 @@ export async function ensureCurrent({ record, root, variant = '' }, make) {
   replaceFile(record, JSON.stringify({ key, stamps }))
 }
 
-/** In one step, because other processes may be loading the file. @param {string} file @param {string | Uint8Array} contents */
+/**
+ * In one step, because other processes may be loading the file.
+ *
+ * @param {string} file
+ * @param {string | Uint8Array} contents
+ */
 export function replaceFile(file, contents) {
   mkdirSync(dirname(file), { recursive: true })
   const draft = `${file}.${process.pid}`

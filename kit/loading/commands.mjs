@@ -7,14 +7,17 @@ import { ownPlaces } from './plugins/own-places.mjs'
 import { smallDockerClient } from './plugins/small-docker-client.mjs'
 
 const KEPT_MS = 24 * 60 * 60 * 1000
-/** Packages that consist of many small files, and use no other file of their own. Node takes a second to load them one by one. */
+/**
+ * Packages that consist of many small files, and use no other file of their own. Node takes a second to load them one
+ * by one.
+ */
 const BUNDLED_PACKAGES =
   /^(@noble|@peculiar|chalk|dockerode|ip-address|js-yaml|protobufjs|reflect-metadata|tar-stream)(\/|$)/
 const NOT_WRITABLE = ['EACCES', 'EPERM', 'EROFS', 'ENOTDIR', 'ENOSPC']
 
 /**
- * The file to run. Undefined if the command must run from its sources: this folder is not writable, or lacks files that only some
- * options of the command need.
+ * The file to run. Undefined if the command must run from its sources: this folder is not writable, or lacks files that
+ * only some options of the command need.
  *
  * @param {string} root the folder with package.json
  * @param {string} source the command's own file

@@ -1,6 +1,6 @@
 /**
- * Lets Node import TypeScript, and the learner's labs in the place of the solutions. Types are removed, not checked. Lines stay where
- * they are, so stack traces need no source maps.
+ * Lets Node import TypeScript, and the learner's labs in the place of the solutions. Types are removed, not checked.
+ * Lines stay where they are, so stack traces need no source maps.
  */
 import { readFileSync } from 'node:fs'
 import modules from 'node:module'

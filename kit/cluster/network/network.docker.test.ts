@@ -76,7 +76,8 @@ describeWith(['docker'], 'the network of a cluster', () => {
     await shell(node, 'iptables -A FORWARD -d 10.96.6.1 -j REJECT')
     const before = Number(await icmpCounter(node, 'OutDestUnreachs'))
     // More than the burst that the kernel's rate limit allows.
-    const script = `for (let i = 0; i < 12; i++) net.connect(80, '10.96.6.1').on('error', ({ code }) => console.log(code))`
+    const connect = "net.connect(80, '10.96.6.1').on('error', ({ code }) => console.log(code))"
+    const script = `for (let i = 0; i < 12; i++) ${connect}`
     const said = await shell(`${cluster}-client`, `node -e "${script}"`)
     expect(said.match(/ECONNREFUSED/g)).toHaveLength(12)
     const [, rejected] = /-c (\d+) \d+ -j REJECT/.exec(await shell(node, 'iptables -v -S FORWARD')) ?? []

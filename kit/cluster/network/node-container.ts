@@ -40,8 +40,8 @@ const SYSCTLS = {
   'net.ipv4.ip_forward': '1',
   // Node ports also answer on 127.0.0.1.
   'net.ipv4.conf.all.route_localnet': '1',
-  // A rejected connection ends with an ICMP error. The kernel limits these for each receiver, and counts the redirects that it makes
-  // for forwarded packets, too. With the limit, the error is often not sent, and the connection hangs.
+  // A rejected connection ends with an ICMP error. The kernel limits these for each receiver, and counts the redirects
+  // that it makes for forwarded packets, too. With the limit, the error is often not sent, and the connection hangs.
   'net.ipv4.icmp_ratelimit': '0',
 }
 const SYSCTLS_V6 = { 'net.ipv6.conf.all.forwarding': '1', 'net.ipv6.icmp.ratelimit': '0' }

@@ -2,8 +2,8 @@
  * Kubernetes REST with JSON, over one pool of kept-alive connections.
  *
  * Guarantees: a `Status` answer becomes a StatusError with the server's reason; a connection that breaks before the answer
- * becomes a ConnectionError (the write may have happened); a watch that the server ends, ends. `retry.ts` gives requests their
- * deadline, and repeats them.
+ * becomes a ConnectionError (the write may have happened); a watch that the server ends, ends. `retry.ts` gives
+ * requests their deadline, and repeats them.
  */
 
 import http from 'node:http'

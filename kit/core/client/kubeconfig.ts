@@ -50,8 +50,8 @@ const UNSUPPORTED = {
 }
 
 /**
- * @param path of a file, or a list of paths as in `$KUBECONFIG`. The files of a list are merged: missing ones are skipped, and the first
- * one that has a name, or a current context, wins.
+ * @param path of a file, or a list of paths as in `$KUBECONFIG`. The files of a list are merged: missing ones are
+ * skipped, and the first one that has a name, or a current context, wins.
  */
 export function loadKubeconfig(path: string): Connection {
   const files = (existsSync(path) ? [path] : path.split(delimiter)).filter((file) => existsSync(file))

@@ -22,7 +22,10 @@ export interface ApiCall {
 }
 
 export interface Transport {
-  /** Resolves with the answer. Rejects with a StatusError if the server refuses the request. The signal drops the connection. */
+  /**
+   * Resolves with the answer. Rejects with a StatusError if the server refuses the request. The signal drops the
+   * connection.
+   */
   call<T>(call: ApiCall, signal?: AbortSignal): Promise<T>
   /** The events of a watch, until the signal. */
   watch(call: ApiCall, signal: AbortSignal): AsyncIterable<{ readonly type: string; readonly object: unknown }>

@@ -3,8 +3,9 @@
  * Kubernetes REST, so a component can be pointed at a real cluster with `--kubeconfig`.
  *
  * Errors: a definite "no" from the server is thrown as StatusError with the server's reason. A request whose outcome is
- * unknown (connection lost, or no answer before the deadline) is thrown as ConnectionError; the write may or may not have happened.
- * A request that the server is too busy for (429) is repeated until its deadline: kit/core/client/retry.ts.
+ * unknown (connection lost, or no answer before the deadline) is thrown as ConnectionError; the write may or may not
+ * have happened. A request that the server is too busy for (429) is repeated until its deadline:
+ * kit/core/client/retry.ts.
  */
 import type { ApiObject, Stored } from '../api/objects.ts'
 import type { Resource } from '../api/resources.ts'
@@ -42,7 +43,9 @@ export type PatchType =
   | 'application/merge-patch+json'
   | 'application/strategic-merge-patch+json'
 
-/** Server-side apply. The patch is an object with `apiVersion`, `kind`, and all fields that its manager wants to own. */
+/**
+ * Server-side apply. The patch is an object with `apiVersion`, `kind`, and all fields that its manager wants to own.
+ */
 export type ApplyPatchType = 'application/apply-patch+yaml'
 
 export interface PatchOptions {

@@ -30,7 +30,9 @@ export function defer(clock: Clock, callback: () => void): void {
   else setImmediate(callback)
 }
 
-/** For `import()`, which takes real time. A simulated clock stands still meanwhile, so that this time decides nothing. */
+/**
+ * For `import()`, which takes real time. A simulated clock stands still meanwhile, so that this time decides nothing.
+ */
 export async function whenLoaded<T>(clock: Clock, module: Promise<T>): Promise<T> {
   await clock.standStillFor?.(module)
   return module

@@ -24,7 +24,8 @@ export function playgroundPage(): string {
     terminalControls:
       '<select id="manifests" aria-label="Apply an example"><option value="">Apply an example</option></select>',
     notices: `<div id="linked" role="status"></div>
-<div id="own-code" class="actions" hidden><span id="own-files"></span><button type="button" id="stop-cluster">Stop</button></div>`,
+<div id="own-code" class="actions" hidden><span id="own-files"></span>
+<button type="button" id="stop-cluster">Stop</button></div>`,
   })
   // The welcome and its heading are hidden during the tour.
   return `${screen}<h1 class="skip">A simulated cluster</h1>`

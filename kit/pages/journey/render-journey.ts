@@ -16,11 +16,13 @@ export function renderJourney(pod: string, story: Story): string {
     return `<li data-step="${number}" data-choose="${markId(number)}">
 <button type="button" class="when">${duration(step.startNs - startNs)} ${took}</button>
 <div><b>${escapeHtml(step.title)}</b>${step.byLearner ? ' <strong class="mine">your code</strong>' : ''}
-<span class="share"><i style="left:${share(step.startNs - startNs)};width:${share(step.endNs - step.startNs)}"></i></span>
+<span class="share"><i style="left:${share(step.startNs - startNs)};
+width:${share(step.endNs - step.startNs)}"></i></span>
 ${step.text ? `<p>${escapeHtml(step.text)}</p>` : ''}${tableOf(step)}</div></li>`
   })
   const [day, time] = new Date(Number(startNs / 1_000_000n)).toISOString().split(/[T.]/)
-  const html = `<p>From the first request to the last rule it took ${duration(total)}. All times were measured in the running components, on ${day} at ${time} UTC.</p>
+  const html = `<p>From the first request to the last rule it took ${duration(total)}. All times were measured
+in the running components, on ${day} at ${time} UTC.</p>
 <ol id="steps" class="story">
 ${items.join('\n')}
 </ol>`
@@ -36,6 +38,10 @@ function tableOf({ table, title }: Step): string {
         (cell, place) => `<${place ? others : first}>${escapeHtml(cell)}</${(place ? others : first).split(' ')[0]}>`,
       )
       .join('')
-  return `<div class="table" role="region" tabindex="0" aria-label="${escapeHtml(title)}"><table><thead><tr>${cells(head, 'th scope="col"', 'th scope="col"')}</tr></thead>
-<tbody>${rows.map((row) => `<tr${row[0] === TOTAL ? ' class="total"' : ''}>${cells(row, 'th scope="row"', 'td')}</tr>`).join('\n')}</tbody></table></div>`
+  const body = rows.map(
+    (row) => `<tr${row[0] === TOTAL ? ' class="total"' : ''}>${cells(row, 'th scope="row"', 'td')}</tr>`,
+  )
+  return `<div class="table" role="region" tabindex="0" aria-label="${escapeHtml(title)}"><table>
+<thead><tr>${cells(head, 'th scope="col"', 'th scope="col"')}</tr></thead>
+<tbody>${body.join('\n')}</tbody></table></div>`
 }

@@ -95,7 +95,10 @@ function withoutComments(source: string): string {
   return [...kept, source.slice(at)].join('')
 }
 
-/** Only the compiler of this package, as it is: bundling it would take seconds. Without `process`, it looks for no file system. */
+/**
+ * Only the compiler of this package, as it is: bundling it would take seconds. Without `process`, it looks for no file
+ * system.
+ */
 function typeScriptCompiler(): string {
   const file = createRequire(import.meta.url).resolve('@ts-morph/common/dist/typescript.js')
   return `const process = undefined; ${readFileSync(file, 'utf8')}\n;module.exports = { ts }`

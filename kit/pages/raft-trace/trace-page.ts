@@ -16,7 +16,8 @@ export function renderTracePage(trace: RaftTrace): string {
   const { title, seed, replay, failure } = trace
   const cause = failure?.cause ? `\n<span id="cause">Why: ${escapeHtml(failure.cause.sentence)}</span>` : ''
   const broken = failure
-    ? `<div class="broken" id="broken"><strong>${escapeHtml(failure.rule)}</strong>\n${escapeHtml(failure.message)}${cause}</div>`
+    ? `<div class="broken" id="broken"><strong>${escapeHtml(failure.rule)}</strong>\n` +
+      `${escapeHtml(failure.message)}${cause}</div>`
     : ''
   return `<!doctype html>
 <html lang="en">

@@ -1,16 +1,18 @@
 /**
- * A small API server in memory, over real HTTP. Only the tests of labs 3 to 6 use it. All other tests use the simulated cluster
- * (`kit/simulation`) or the real API server.
+ * A small API server in memory, over real HTTP. Only the tests of labs 3 to 6 use it. All other tests use the simulated
+ * cluster (`kit/simulation`) or the real API server.
  *
  * The real core cannot take its place in those tests:
- * - Their steps are released, and must stay green with the same code. The core would default, validate and admit their objects, so a
- *   learner's code would get other inputs, and some of its writes would be refused.
- * - They need what only a test double offers: an error for a chosen request, a list of all requests, and writes directly into the store.
- * - Each run of a step loads it. It has only lab 2's rules for single objects, and the whole core takes seconds to load.
+ * - Their steps are released, and must stay green with the same code. The core would default, validate and admit their
+ *   objects, so a learner's code would get other inputs, and some of its writes would be refused.
+ * - They need what only a test double offers: an error for a chosen request, a list of all requests, and writes
+ *   directly into the store.
+ * - Each run of a step loads it. It has only lab 2's rules for single objects, and the whole core takes seconds to
+ *   load.
  *
  * It supports: CRUD for any resource, resourceVersion conflicts, status as a subresource, bindings, patches, selectors, watches that
- * resume, bookmark and expire, graceful deletion and finalizers; a terminating namespace takes no new objects. It does not support:
- * defaulting, validation, TLS, authorization.
+ * resume, bookmark and expire, graceful deletion and finalizers; a terminating namespace takes no new objects. It does
+ * not support: defaulting, validation, TLS, authorization.
  */
 import http from 'node:http'
 import type { AddressInfo } from 'node:net'

@@ -1,6 +1,6 @@
 /**
- * The official JavaScript client, unchanged, against our API server: requests, patches of each type, objects of any kind, watches and
- * informers. All in one file, because the client takes long to load.
+ * The official JavaScript client, unchanged, against our API server: requests, patches of each type, objects of any
+ * kind, watches and informers. All in one file, because the client takes long to load.
  */
 import { readFileSync } from 'node:fs'
 import { PassThrough } from 'node:stream'

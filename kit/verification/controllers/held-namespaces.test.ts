@@ -1,4 +1,7 @@
-/** Namespaces whose deletion waits: for a pod, or for an API server or a webhook that is unavailable. Their status has upstream's conditions. */
+/**
+ * Namespaces whose deletion waits: for a pod, or for an API server or a webhook that is unavailable. Their status has
+ * upstream's conditions.
+ */
 import { beforeEach, expect, it } from 'vitest'
 import type { ControllerContext } from '#controllers/given/framework/controller.ts'
 import { startNamespaceController } from '#controllers/given/namespaces/controller.ts'

@@ -41,8 +41,8 @@ describe('three members that take a snapshot every 500 entries', () => {
 
   /** Rejects unless all members have the same data at the same revision, with all that is committed. */
   const oneHash = async () => {
-    // A member hashes what it has applied. After a restart, that may be less than before: it learns from the next leader that the last
-    // entries of its log are committed. A linearizable read waits for that.
+    // A member hashes what it has applied. After a restart, that may be less than before: it learns from the next
+    // leader that the last entries of its log are committed. A linearizable read waits for that.
     await client.range({ key: 'ready' })
     const answers = await Promise.all(members.endpoints.map((endpoint) => client.hashKV({}, endpoint)))
     const distinct = new Set(answers.map(({ hash, header }) => `${hash} at ${header?.revision}`))

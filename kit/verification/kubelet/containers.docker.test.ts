@@ -34,7 +34,10 @@ describeWith(['docker'], 'containers of a real engine', () => {
     })
   })
 
-  /** What the kernel enforces: bytes of memory, and microseconds of CPU in each period. The files of cgroup v2 come first. */
+  /**
+   * What the kernel enforces: bytes of memory, and microseconds of CPU in each period. The files of cgroup v2 come
+   * first.
+   */
   async function kernelLimits(id: string): Promise<{ memory: string | undefined; quota: string | undefined }> {
     const read = async (v2: string, v1: string) => {
       const { stdout } = await runtime.execSync(

@@ -77,7 +77,8 @@ describeWith(['kubectl'], 'a static pod', () => {
 
   it('is checked, and appears whatever is wrong with the files before it', async () => {
     const manifest = (metadata: string, fields = '') =>
-      `{kind: Pod, metadata: {${metadata}}, spec: {containers: [{name: c, image: 'demo:1', command: [sleep, '600'], ${fields}}]}}\n`
+      `{kind: Pod, metadata: {${metadata}}, ` +
+      `spec: {containers: [{name: c, image: 'demo:1', command: [sleep, '600'], ${fields}}]}}\n`
     const files = {
       'a.yaml': manifest('name: number', 'env: [{name: PORT, value: 8080}]'),
       'b.yaml': manifest('name: Not_A_Name'),

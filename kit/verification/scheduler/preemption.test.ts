@@ -88,7 +88,8 @@ it('while a victim terminates, no other pod is evicted', async () => {
   })
   const isExplained = (one: Pod) => messageOf(one).includes('terminating pod on the nominated node')
   expect(messageOf(await until('important', isExplained, AFTER_BACKOFF_MS))).toBe(
-    '0/2 nodes are available: 2 Insufficient cpu. preemption: not eligible due to a terminating pod on the nominated node.',
+    '0/2 nodes are available: 2 Insufficient cpu. preemption: not eligible due to a terminating pod on the ' +
+      'nominated node.',
   )
   expect([isLeaving(get('victim')), isLeaving(get('other'))]).toEqual([true, false])
 })

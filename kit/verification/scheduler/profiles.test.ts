@@ -34,7 +34,7 @@ async function schedule(name: string, spec: Partial<PodSpec>, cpu = '1'): Promis
 }
 const refusalOf = ({ status }: Pod) => status?.conditions?.[0]?.message
 
-it('a pod gets the filters, the preemption and the events of its profile; one of another scheduler is left alone', async () => {
+it('a pod gets the filters, preemption and events of its profile; other pods are left alone', async () => {
   await schedule('stranger', { schedulerName: 'another-scheduler' })
   expect(refusalOf(await schedule('careful', {}))).toContain('untolerated taint {dedicated: db}. preemption: ')
   expect(await schedule('careless', { schedulerName: 'careless' })).toHaveProperty('spec.nodeName', 'n1')

@@ -31,7 +31,8 @@ describeWith(['chromium', 'firefox-esr'], 'a run', () => {
         const worker = new Worker(URL.createObjectURL(new Blob([${JSON.stringify(worker.text)}])))
         worker.onmessage = ({ data }) => resolve(data)
         worker.onerror = ({ message }) => resolve({ error: message })
-        worker.postMessage({ chunks: [kitChunks.run], moved: {}, program: '${PROGRAM}', input: ${JSON.stringify(manifests)} })
+        const input = ${JSON.stringify(manifests)}
+        worker.postMessage({ chunks: [kitChunks.run], moved: {}, program: '${PROGRAM}', input })
       })`
   })
 

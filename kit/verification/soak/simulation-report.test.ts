@@ -9,7 +9,7 @@ import { trySimulation } from './simulation.ts'
 
 vi.mock('#controllers/replicaset/slow-start.ts', { spy: true })
 
-it('a ReplicaSet that creates a pod too many is told with one command, the rule, the writes and the function', async () => {
+it('reports a surplus pod of a ReplicaSet with one command, the rule, the writes and the function', async () => {
   vi.mocked(slowStartBatches).mockImplementation((count) => (count > 0 ? [count + 1] : []))
   vi.stubEnv('LAB_MINE', '4')
   onTestFinished(() => {

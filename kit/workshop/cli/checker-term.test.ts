@@ -125,7 +125,9 @@ it('Canvas', async () => {
 
   const groups = put(
     'groups.csv',
-    'name,canvas_user_id,user_id,login_id,sections,group_name\n"Lee, Ann",1,2,a,A 1,Team 1\n"Ray, Bob",2,1,b,A 2,Team 2\n"Krug, Ida",3,s3,i,A 3,Team 1\n"Lee, Ann",4,s4,l,A 4,Team 2\n',
+    'name,canvas_user_id,user_id,login_id,sections,group_name\n' +
+      '"Lee, Ann",1,2,a,A 1,Team 1\n"Ray, Bob",2,1,b,A 2,Team 2\n' +
+      '"Krug, Ida",3,s3,i,A 3,Team 1\n"Lee, Ann",4,s4,l,A 4,Team 2\n',
   )
   const third = download('3.zip', { 'team1_3_31_a.zip': work(RIGHT, '3.4'), 'team2_2_32_a.zip': work(WRONG, '3.4') })
   const decisions = ['--overrides', put('3.yaml', '')]
@@ -242,7 +244,9 @@ it.each([
 it('Blackboard', async () => {
   const gradebook = put(
     'blackboard.csv',
-    `Last Name,First Name,Username,Student ID,${[1, 2, 3].map((week) => `Week ${week} [Total Pts: 50 Score] |${week}`)}\nLee,Ann,ann,s1,,,\nRay,Bob,bob,s2,,,\nKrug,Ida,ida,s3,,Exempt,\n`,
+    `Last Name,First Name,Username,Student ID,` +
+      `${[1, 2, 3].map((week) => `Week ${week} [Total Pts: 50 Score] |${week}`)}\n` +
+      'Lee,Ann,ann,s1,,,\nRay,Bob,bob,s2,,,\nKrug,Ida,ida,s3,,Exempt,\n',
   )
   const week = (
     number: number,
@@ -337,7 +341,8 @@ Participant 102,Bo Kim,Submitted,,"Sunday, 1 March 2026, 11:59 PM",,,100.00,Yes,
     what: 'an extension in the status',
     cells: ['80', '60'],
     sheet: `Identifier,Full name,Status,${ENGLISH}
-Participant 101,Ann Lee,"Submitted - Extension granted until: Tuesday, 3 March 2026, 11:59 PM",,100.00,Yes,"Thursday, 5 March 2026, 8:14 PM",-
+Participant 101,Ann Lee,"Submitted - Extension granted until: Tuesday, 3 March 2026, 11:59 PM",,100.00,Yes,\
+"Thursday, 5 March 2026, 8:14 PM",-
 Participant 102,Bo Kim,Submitted - 3 days 20 hours late,,100.00,Yes,"Thursday, 5 March 2026, 8:14 PM",-`,
   },
   {

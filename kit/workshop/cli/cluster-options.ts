@@ -74,7 +74,8 @@ function smallLabs(text: string): SmallLabs {
   if (text === 'all') return ALL_SMALL
   if (/^[3-6](,[3-6])*$/.test(text)) return ALL_SMALL.filter((lab) => text.includes(String(lab)))
   throw new UsageError(
-    `--small takes labs from 3 to 6, such as 3,5, and not "${text}". The small etcd and API server run only with all the others: use --small alone.`,
+    `--small takes labs from 3 to 6, such as 3,5, and not "${text}". The small etcd and API server run only with ` +
+      'all the others: use --small alone.',
   )
 }
 
@@ -104,7 +105,8 @@ function checkSmall(small: SmallLabs, values: Readonly<Record<string, string | b
 function memberCount(text: string): number {
   if (['1', '3', '5'].includes(text)) return Number(text)
   throw new UsageError(
-    '--etcd-members must be 1, 3 or 5. An even number does not help: four members survive only one failure, as three do.',
+    '--etcd-members must be 1, 3 or 5. An even number does not help: four members survive only one failure, as ' +
+      'three do.',
   )
 }
 

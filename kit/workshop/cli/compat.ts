@@ -10,11 +10,12 @@
  * differences, with their reasons. --only compares only these lines of the file (the commands before them run, too). --verbose shows all differences,
  * also the accepted ones; --json prints them as JSON.
  *
- * `npm run compat -- --server URL --token TOKEN [--only Deployment] [--verbose] [--record]`: our API server compared with another one that runs on this machine. Both
- * get the requests of kit/verification/recordings/requests, and their objects are deleted afterwards. --verbose shows each difference. --only takes words
- * in the names of scenarios: "Pod,Deployment", "refuse", "change", "read", "patches", or "rules": one request for each rule of
- * upstream's validation, also for pairs of fields and for updates. --record compares nothing, and stores the other server's answers to "rules" as the
- * recording for the tests.
+ * `npm run compat -- --server URL --token TOKEN [--only Deployment] [--verbose] [--record]`: our API server compared
+ * with another one that runs on this machine. Both get the requests of kit/verification/recordings/requests, and their
+ * objects are deleted afterwards. --verbose shows each difference. --only takes words in the names of scenarios:
+ * "Pod,Deployment", "refuse", "change", "read", "patches", or "rules": one request for each rule of upstream's
+ * validation, also for pairs of fields and for updates. --record compares nothing, and stores the other server's
+ * answers to "rules" as the recording for the tests.
  *
  * Exit code: 0 when nothing unexpected differs, 1 when something does, 2 for a wrong command line, 130
  * after Ctrl-C.

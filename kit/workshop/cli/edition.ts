@@ -2,11 +2,11 @@
  * `npm run edition -- --out DIR [--labs 1,3] [--checkpoints] [--gradescope FILE.zip]`: writes a kit to hand out to a
  * class, without solutions, mutants and the kit's own tests.
  *
- * `--out DIR`: the folder to write to. If it has an edition already, the work of students in it is kept, and the previous version
- * goes to DIR-backups.
+ * `--out DIR`: the folder to write to. If it has an edition already, the work of students in it is kept, and the
+ * previous version goes to DIR-backups.
  *
- * `--labs 1,3`: the labs that students work on. Finished components replace the others. The default is all labs. `--labs small`
- * offers all labs, too, and makes the autograder grade the small components.
+ * `--labs 1,3`: the labs that students work on. Finished components replace the others. The default is all labs.
+ * `--labs small` offers all labs, too, and makes the autograder grade the small components.
  *
  * `--checkpoints`: include the checkpoints of the lessons. Then nobody is stuck, but students can read the solution of
  * each chapter.

@@ -7,7 +7,8 @@
  *
  * `--data-dir DIR`: the next start uses the data again. The default is .cluster/etcd-alone.
  *
- * `--cert-file FILE`, `--key-file FILE`: serve clients over TLS. With `--trusted-ca-file FILE`, clients need a certificate signed by this CA.
+ * `--cert-file FILE`, `--key-file FILE`: serve clients over TLS. With `--trusted-ca-file FILE`, clients need a
+ * certificate signed by this CA.
  *
  * `--peer-cert-file FILE`, `--peer-key-file FILE`, `--peer-trusted-ca-file FILE`: the same between members.
  *

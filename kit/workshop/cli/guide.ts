@@ -37,7 +37,9 @@ export async function main(args: string[]): Promise<number> {
   }
   const path = join(repositoryRoot, file)
   const guide = picturesAsText(readFileSync(path, 'utf8').replaceAll('\r\n', '\n'), path)
-  const folders = `Paths are written as you import them. \`#kit/\` is the folder \`kit/core/\`, and given code is in \`labs/${lab.name}/given/\`.`
+  const folders =
+    `Paths are written as you import them. \`#kit/\` is the folder \`kit/core/\`, ` +
+    `and given code is in \`labs/${lab.name}/given/\`.`
   const text = `${step ? sectionOf(guide, step.id) : guide}\n\n${folders}\n`
   const lines = renderMarkdown(text, createPaint(wantsColours(process.stdout)), pageWidth(process.stdout) - 4)
   await show(`${indent(['', ...lines, ''], 2).join('\n')}\n`)

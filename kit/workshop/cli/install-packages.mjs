@@ -108,7 +108,8 @@ function causeOf(output) {
 }
 
 /**
- * By npm's own record. Undefined if there are none that run here: a dev container shares its folder with a host of another platform.
+ * By npm's own record. Undefined if there are none that run here: a dev container shares its folder with a host of
+ * another platform.
  *
  * @param {string} root
  * @returns {Packages | undefined}

@@ -45,7 +45,8 @@ installPackages(process.cwd())`
 it('a command uses the installed packages if new ones cannot be downloaded', () => {
   have({ 'node_modules/@some/tool': { version: '1.0.0' } })
   const stderr = expect.stringContaining(
-    'cannot reach https://registry.invalid/@some/tool/-/tool-2.0.0.tgz\n\nThe installation failed (see above). The command continues with the packages that were installed before.',
+    'cannot reach https://registry.invalid/@some/tool/-/tool-2.0.0.tgz\n\nThe installation failed (see above). ' +
+      'The command continues with the packages that were installed before.',
   )
   expect(install('offline')).toEqual({ status: 0, stderr, hasEarlier: true })
 })

@@ -1,4 +1,7 @@
-/** The versions of Node that the kit runs on. Its packages need `require` of ES modules, which 21 and early versions of 22 lack. */
+/**
+ * The versions of Node that the kit runs on. Its packages need `require` of ES modules, which 21 and early versions of
+ * 22 lack.
+ */
 
 export const SUPPORTED = '24, or another version from 22.12 on (20.19 and later versions of 20 also work)'
 

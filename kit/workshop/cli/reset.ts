@@ -1,7 +1,8 @@
 /**
  * `npm run reset 3`: starts a lab over. Your version of the files is saved first, and the command prints where.
  *
- * A small component stays. To start it over, name its step or its chapter: `npm run reset scheduler`. Its lessons then begin again.
+ * A small component stays. To start it over, name its step or its chapter: `npm run reset scheduler`. Its lessons then
+ * begin again.
  */
 
 import { parseArgs } from 'node:util'

@@ -4,7 +4,8 @@
  * It ends at the first seed that breaks a rule, with the seed, the violation, a page that shows it and the command that repeats it. The same seed is
  * the same run, always.
  *
- * `npm run soak -- simulation [--seeds 100] [--from N] [--jobs 2] [--json] [--mine LABS] [--steps 1,4,9]`: the same with whole clusters.
+ * `npm run soak -- simulation [--seeds 100] [--from N] [--jobs 2] [--json] [--mine LABS] [--steps 1,4,9]`: the same
+ * with whole clusters.
  *
  * A run that breaks a rule is made short, and told as kubectl commands and faults. `--steps` repeats such a short run.
  * If all seeds go well, it ends by saying how many writes each rule has judged.

@@ -1,4 +1,7 @@
-/** `npm run solution 3.2`: shows the solution of a step, each function below your own version. Of a small component, it shows the file. */
+/**
+ * `npm run solution 3.2`: shows the solution of a step, each function below your own version. Of a small component, it
+ * shows the file.
+ */
 
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'

@@ -9,9 +9,11 @@
  *
  * `--mine LABS`: the labs whose components run your code instead of the solution: "3", "1,4" or "all".
  *
- * `--small`: the small cluster: six components of one file each. With --mine, your own. Its name is "small", and it has data of its own.
+ * `--small`: the small cluster: six components of one file each. With --mine, your own. Its name is "small", and it has
+ * data of its own.
  *
- * `--small LABS`: the big cluster, with the small components of these labs in the place of their big ones: "3", or "3,4,5,6".
+ * `--small LABS`: the big cluster, with the small components of these labs in the place of their big ones: "3", or
+ * "3,4,5,6".
  *
  * `--runtime docker|fake`: docker runs real containers, fake only simulates them. The default is docker.
  *

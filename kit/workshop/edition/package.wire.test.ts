@@ -1,5 +1,6 @@
 /**
- * The kit as a package, installed by npm in a clean folder: from a packed tarball, and with npm 12 from a git URL, which has the last commit.
+ * The kit as a package, installed by npm in a clean folder: from a packed tarball, and with npm 12 from a git URL,
+ * which has the last commit.
  *
  * Needs npm's registry, as the installation of the kit itself does.
  */

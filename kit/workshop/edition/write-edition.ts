@@ -29,7 +29,8 @@ export interface Written {
 
 /**
  * @param exports of the version that the edition is made of
- * @param backups the place for the previous version: `beside` a folder that will be handed out, so that students do not get it
+ * @param backups the place for the previous version: `beside` a folder that will be handed out, so that students do not
+ * get it
  */
 export function writeEdition(
   folder: string,

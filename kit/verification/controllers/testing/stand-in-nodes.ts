@@ -1,6 +1,6 @@
 /**
- * Nodes like those of the recordings: a pod runs 0.3 s after its creation, and stops 0.2 s after its deletion. Unlike a kubelet, they leave
- * the status of a running pod alone, so a test can end the pod by writing its phase.
+ * Nodes like those of the recordings: a pod runs 0.3 s after its creation, and stops 0.2 s after its deletion. Unlike a
+ * kubelet, they leave the status of a running pod alone, so a test can end the pod by writing its phase.
  */
 import type { Node, Pod, Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'

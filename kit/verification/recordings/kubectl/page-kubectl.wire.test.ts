@@ -20,10 +20,19 @@ import { serveSimulation } from './simulation-server.ts'
 
 /** The simulation has no OpenAPI, so the real kubectl cannot validate. */
 const APPLY = 'kubectl apply --validate=false'
-const CONTAINER = `{"name":"c","image":"web","envFrom":[{"configMapRef":{"name":"settings"}}],"env":[{"name":"P","valueFrom":{"secretKeyRef":{"name":"login","key":"password"}}}],"readinessProbe":{"httpGet":{"port":80,"path":"/ready"}}}`
+const CONTAINER = JSON.stringify({
+  name: 'c',
+  image: 'web',
+  envFrom: [{ configMapRef: { name: 'settings' } }],
+  env: [{ name: 'P', valueFrom: { secretKeyRef: { name: 'login', key: 'password' } } }],
+  readinessProbe: { httpGet: { port: 80, path: '/ready' } },
+})
+const BACKUP = '{"apiVersion":"example.com/v1","kind":"Backup","metadata":{"name":"a"},"spec":{"schedule":"@daily"}}'
+const EXAMPLES = ['hello', 'stateful-set', 'daemon-set', 'backup-definition'].map((name) => `kit/examples/${name}.yaml`)
+const READY = '{.status.conditions[?(@.type=="Ready")].status}'
 
 const COMMANDS = `
-${APPLY} -f kit/examples/hello.yaml -f kit/examples/stateful-set.yaml -f kit/examples/daemon-set.yaml -f kit/examples/backup-definition.yaml
+${APPLY} -f ${EXAMPLES.join(' -f ')}
 ${APPLY} -f kit/examples/hello.yaml
 kubectl get all -o wide
 kubectl get svc -A --show-labels -L component
@@ -36,7 +45,7 @@ kubectl get nosuch
 kubectl get pods --as=anna
 kubectl get svc hello -o yaml
 kubectl get deploy -o json
-kubectl get pods -o jsonpath='{range .items[*]}{.metadata.name}{"\\t"}{.status.conditions[?(@.type=="Ready")].status} {.metadata.labels}{"\\n"}{end}'
+kubectl get pods -o jsonpath='{range .items[*]}{.metadata.name}{"\\t"}${READY} {.metadata.labels}{"\\n"}{end}'
 kubectl get pods -o custom-columns=NAME:.metadata.name,PORTS:.spec.containers[*].ports[*].containerPort
 kubectl create namespace shop
 kubectl create configmap settings --from-literal=a=1 --from-literal=b=two
@@ -54,7 +63,7 @@ kubectl autoscale deployment hello --min=2 --max=5 --cpu-percent=50
 kubectl run crash --image=web --env=A=b -- sh -c 'echo boom; exit 3'
 kubectl run probed --image=web --overrides='{"spec":{"containers":[${CONTAINER}]}}'
 kubectl run big --image=web --overrides='{"spec":{"nodeSelector":{"disk":"ssd"}}}'
-echo '{"apiVersion":"example.com/v1","kind":"Backup","metadata":{"name":"a"},"spec":{"schedule":"@daily"}}' | kubectl create --validate=false -f -
+echo '${BACKUP}' | kubectl create --validate=false -f -
 kubectl get role/reader rolebinding/anna svc/front job/once pdb/hello secret/login -o json
 kubectl auth can-i get pods --as=anna
 kubectl auth can-i delete pods --as=anna
