@@ -27,7 +27,7 @@ export const incident: Incident<Cause> = {
 }
 
 function describeScenario(details: Details): Scenario {
-  const { cause, namespace, front, requests, image, route, name, pod, node, path, disk, rule } = details
+  const { cause, namespace, front, requests, image, route, name, pod, node, path, disk, whyNotReplaced } = details
   const story = storyOf(details)
   const machines = machineConsole(cause === 'no-power' ? node : undefined)
   return {
@@ -41,7 +41,7 @@ recent backup. The provider's console is the command \`machine\`.`,
       `Look at ${pod} and at its node. What has Kubernetes done already, and whom is it waiting for?`,
       'A silent node may be dead, or alive and writing. The API cannot tell you which, but `machine console` ' +
         'can. What happens to a database when two servers write to its volume?',
-      `${rule} ${story.state}`,
+      `${whyNotReplaced} ${story.state}`,
     ],
     cluster: {
       images: { [image(front)]: app({ calls: 'DATABASE_URL' }), [image(name)]: ledger(new Map([[path, disk]])) },
@@ -65,9 +65,9 @@ function drawDetails(cause: Cause, random: Random) {
   const path = `/mnt/san/lun-${10 + random.below(90)}`
   const disk: Disk = { entries: 10_000 + random.below(90_000), isCorrupt: false }
   const forceDelete = `kubectl delete pod ${pod} --force --grace-period=0`
-  const rule =
-    'A StatefulSet never runs two pods of the same name, ' + `and only the kubelet can confirm that ${pod} has ended.`
-  return { ...company, cause, name, pod, node, path, disk, forceDelete, rule }
+  const rule = 'A StatefulSet never runs two pods of the same name'
+  const whyNotReplaced = `${rule}, and only the kubelet can confirm that ${pod} has ended.`
+  return { ...company, cause, name, pod, node, path, disk, forceDelete, whyNotReplaced }
 }
 
 /** Returns all that differs from cause to cause. */
@@ -175,10 +175,10 @@ async function check(stage: Stage, details: Details): Promise<void> {
 }
 
 function debriefOf(details: Details): Explanation {
-  const { pod, node, rule } = details
+  const { pod, node, whyNotReplaced } = details
   const story = storyOf(details)
   return {
-    cause: `${rule} ${story.state}`,
+    cause: `${whyNotReplaced} ${story.state}`,
     path: [
       {
         command: 'kubectl get pods -o wide',
