@@ -136,7 +136,7 @@ export function serveInMemory(
   }
 
   async function answer(call: Omit<Request, 'type'>, certificate: Identity, userAgent?: string): Promise<Answer> {
-    const response = await handle({ ...requestOf(call, { certificate, impersonate: call.impersonate }), userAgent })
+    const response = await handle({ userAgent, ...requestOf(call, { certificate, impersonate: call.impersonate }) })
     if (response.kind === 'document') return found(documentAt(call))
     if (response.kind === 'stream' && response.operation === 'log') {
       return found(await reach(response.node.address).containerLog(response, options.journal.objectsOf(resources.pods)))

@@ -96,7 +96,7 @@ export function createConnect(parts: Parts, purpose = 'connections'): Connect {
     const found =
       question.outcome === 'forwarded' && !machine.isCutOff && parts.zone ? resolve(host, namespace) : 'no-answer'
     if (!found || found === 'no-answer') return { outcome: 'unknown-host', found, walks: [question] }
-    return { ...send(machine, { source, destination: random.pick(found.addresses), port, protocol }), found }
+    return { found, ...send(machine, { source, destination: random.pick(found.addresses), port, protocol }) }
   }
 
   function send(machine: Machine, first: Packet): Connection {

@@ -77,7 +77,7 @@ export class Link {
         process.plan(delayMs, origin, () => reject(new ConnectionError(`${call.method} ${call.path}: ${why}`)))
       const reply = (answer: Answer | undefined) => {
         if (!answer) return fail('the API server does not run', this.#latency())
-        refusals?.note({ ...request, name }, answer)
+        refusals?.note({ name, ...request }, answer)
         const isLost = this.isCut || this.#happens(this.faults.lostAnswers) || process.state === 'down'
         if (!isLost) return process.plan(this.#latency(), origin, () => resolve(answer))
         if (answer.kind === 'watch') answer.stop()

@@ -10,6 +10,7 @@
  * `allWalks` follows both outcomes of each random rule, and returns the probability of each result.
  */
 import type { Rules, TableName } from '#kit/contracts/proxy-rules.ts'
+import { memoize } from '#kit/memoize.ts'
 import { type Match, type ParsedRule, parseRule, type Translation } from '#proxy/given/iptables-rule.ts'
 
 export interface Packet {
@@ -95,7 +96,7 @@ export function walkPacket(rules: Rules, packet: Packet, options: WalkOptions = 
     for (const text of rules[table][chain] ?? []) {
       const rule = parsed(text)
       if (!rule.matches.every(matches)) continue
-      met.push({ ...rule, text: `-t ${table} -A ${chain} ${text}` })
+      met.push({ text: `-t ${table} -A ${chain} ${text}`, ...rule })
       const verdict = apply(table, rule, text, depth)
       if (verdict === 'return') return undefined
       if (verdict) return verdict
@@ -193,6 +194,7 @@ export function walkPacket(rules: Rules, packet: Packet, options: WalkOptions = 
 
 /** All possible results for a packet, each with its probability. Recent clients are not remembered. */
 export function allWalks(rules: Rules, packet: Packet, options: WalkOptions = {}): WalkWithProbability[] {
+  const { recent, choose: _ownChoices, ...others } = options
   const ends = new Map<string, WalkWithProbability>()
   const pending: boolean[][] = [[]]
   for (let answers = pending.pop(); answers; answers = pending.pop()) {
@@ -200,8 +202,7 @@ export function allWalks(rules: Rules, packet: Packet, options: WalkOptions = {}
     let asked = 0
     const given = answers
     const walk = walkPacket(rules, packet, {
-      ...options,
-      recent: structuredClone(options.recent ?? new Map()),
+      recent: recent ? structuredClone(recent) : new Map(),
       choose(share) {
         const answer = given[asked] ?? false
         if (asked === given.length) {
@@ -212,10 +213,11 @@ export function allWalks(rules: Rules, packet: Packet, options: WalkOptions = {}
         probability *= answer ? share : 1 - share
         return answer
       },
+      ...others,
     })
     if (probability <= 0) continue
     const end = `${walk.outcome} ${walk.source} ${walk.destination}:${walk.port}`
-    ends.set(end, { ...walk, probability: probability + (ends.get(end)?.probability ?? 0) })
+    ends.set(end, { probability: probability + (ends.get(end)?.probability ?? 0), ...walk })
   }
   return [...ends.values()]
 }
@@ -231,11 +233,15 @@ function parsed(text: string): ParsedRule {
 }
 
 export function isIn(address: string, cidr: string): boolean {
-  const [network = '', length = '32'] = cidr.split('/')
-  const shift = 2 ** (32 - Number(length))
-  return Math.floor(toNumber(address) / shift) === Math.floor(toNumber(network) / shift)
+  const { first, size } = rangeOf(cidr)
+  const number = toNumber(address)
+  return number >= first && number < first + size
 }
 
-function toNumber(address: string): number {
-  return address.split('.').reduce((number, octet) => number * 256 + Number(octet), 0)
-}
+const rangeOf = memoize((cidr) => {
+  const [network = '', length = '32'] = cidr.split('/')
+  const size = 2 ** (32 - Number(length))
+  return { first: Math.floor(toNumber(network) / size) * size, size }
+})
+
+const toNumber = memoize((address) => address.split('.').reduce((number, octet) => number * 256 + Number(octet), 0))

@@ -96,7 +96,7 @@ export function createRequestHandler(options: RequestHandlerOptions): RequestHan
     const row = kinds.find(name)
     if (!row) throw unknownResource()
     const authorizeCreation = () => authorize(user, { ...info, verb: 'create' }, sources)
-    const options = { ...writeOptionsOf(request, user), authorizeCreation, warn, annotate: annotator(sent) }
+    const options = { authorizeCreation, warn, annotate: annotator(sent), ...writeOptionsOf(request, user) }
     const call: Call = { context, request, info, target: targetOf(row, info), user, options }
     if (row.virtual) return answerVirtual(call, sources)
     const response = await answerStored(call)

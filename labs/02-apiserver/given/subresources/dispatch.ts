@@ -55,7 +55,7 @@ export function handleSubresource(call: Call): Promise<ApiResponse> {
   // HTTP has more methods than there are verbs, and all of them may be forwarded.
   const isAllowed = info.subresource === 'proxy' || subresource.verbs.some((verb) => verb === info.verb)
   if (!isAllowed) throw methodNotAllowed()
-  return handler({ ...call, subresource })
+  return handler({ subresource, ...call })
 }
 
 /**

@@ -68,7 +68,7 @@ export async function createDraft(
   prepareForCreate(row, draft, options)
   const sentName = draft.metadata?.name ?? ''
   const place = { operation: 'CREATE', row, subresource: '', namespace, name: sentName } as const
-  const review = { ...place, ...admissionOptions(options), draft }
+  const review = { draft, ...place, ...admissionOptions(options) }
   // A webhook may have added fields that no client may set, or parts without their defaults.
   if (await admit(review, context.cluster)) prepareForCreate(row, draft, options)
   chooseServiceFamilies(context, row, draft)

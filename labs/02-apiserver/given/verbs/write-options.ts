@@ -6,6 +6,7 @@
 import { isTrue } from '#apiserver/request-info.ts'
 import type { ApiRequest, FieldError, UserInfo } from '#kit/contracts/apiserver.ts'
 import { definedOnly } from '#kit/defined-only.ts'
+import { memoize } from '#kit/memoize.ts'
 import { invalid } from '../errors.ts'
 import {
   dryRunErrors,
@@ -108,7 +109,10 @@ const UNPRINTABLE = /[^\p{L}\p{M}\p{N}\p{P}\p{S} ]/u
 /** "kubectl" of "kubectl/v1.32.0 (linux/amd64) kubernetes/70d3cc9"; "" when nothing is known. */
 export function managerOf({ query, userAgent = '' }: Pick<ApiRequest, 'query' | 'userAgent'>): string {
   const named = query.fieldManager?.[0]
-  if (named) return named
+  return named || managerOfAgent(userAgent)
+}
+
+const managerOfAgent = memoize((userAgent) => {
   let name = ''
   for (const character of userAgent.split('/')[0] ?? '') {
     if (UNPRINTABLE.test(character)) continue
@@ -116,7 +120,7 @@ export function managerOf({ query, userAgent = '' }: Pick<ApiRequest, 'query' | 
     name += character
   }
   return name
-}
+})
 
 /** The error in `?fieldManager=…`, if there is one. */
 export function validateManager(name: string): FieldError[] {

@@ -49,7 +49,7 @@ export function createPlegLoop(options: PlegLoopOptions) {
     const machineIsOn = conditions.every(({ type, status }) => type !== 'MachineRunning' || status)
     if (machineIsOn !== machineWasOn) options.machineSwitched(machineIsOn)
     machineWasOn = machineIsOn
-    const withPod = containers.map((container) => ({ ...container, podUid: container.labels[criLabels.podUid] ?? '' }))
+    const withPod = containers.map((container) => ({ podUid: container.labels[criLabels.podUid] ?? '', ...container }))
     const before = records
     records = plegRecords(withPod, sandboxes)
     options.listed(sandboxes, containers)
