@@ -6,10 +6,14 @@
  * `npm run mutants -- --random 3.2 [--count 30] [--seed 7]` changes one operator or constant at a time in the learners' parts, and
  * lists the changes that no test notices. Read them: either the change makes no difference, or a test is missing.
  *
- * `npm run mutants -- --simulation 3 4 5 6 [--count 30] [--seed 7] [--scenarios 20]` draws a sample of these mutants, and says which of
- * them break a rule in the first scenarios of `npm run soak -- simulation`.
+ * `npm run mutants -- --simulation 3 4 5 6 [--count 30] [--seed 7] [--scenarios 20] [--jobs 2] [--list]` draws a sample
+ * of these mutants, and says which of them break a rule in the first scenarios of `npm run soak -- simulation`.
+ * `--list` shows the sample with each change, and plays nothing. `4.3/steals-pods` names one mutant of one step.
  */
 
+import { readFileSync } from 'node:fs'
+import { availableParallelism } from 'node:os'
+import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { type Mutant, readMutants } from '#course/mutants.ts'
 import { readCatalog } from '#course/runner/catalog.ts'
@@ -19,7 +23,9 @@ import { repositoryRoot } from '#kit/repository-root.ts'
 import { createRandom } from '#testing/simulators/random.ts'
 import { randomMutants } from '../gate/random-mutants.ts'
 import { type MutantResult, runMutants, testsFor } from '../gate/run-mutants.ts'
-import { simulateMutant } from '../gate/simulate-mutant.ts'
+import { changedLines, simulateMutant } from '../gate/simulate-mutant.ts'
+
+const DEFAULT_COUNT = 30
 
 export async function main(args: string[]): Promise<number> {
   const { values, positionals } = parseArgs({
@@ -30,12 +36,15 @@ export async function main(args: string[]): Promise<number> {
       random: { type: 'boolean', default: false },
       simulation: { type: 'boolean', default: false },
       scenarios: { type: 'string', default: '20' },
-      count: { type: 'string', default: '30' },
+      jobs: { type: 'string' },
+      list: { type: 'boolean', default: false },
+      count: { type: 'string' },
       seed: { type: 'string' },
     },
   })
   const seed = wholeNumber('--seed', values.seed ?? `${Date.now() % 100_000}`)
-  const count = wholeNumber('--count', values.count, 1)
+  const count = wholeNumber('--count', values.count ?? `${Math.max(DEFAULT_COUNT, positionals.length)}`, 1)
+  if (values.list && !values.simulation) throw new UsageError('--list needs --simulation.')
   if (values.random) return runRandom(positionals, count, seed)
 
   const all = readCatalog()
@@ -52,7 +61,12 @@ export async function main(args: string[]): Promise<number> {
   if (unknown !== undefined && problems.length === 0) {
     throw new UsageError(`"${unknown}" names no mutant. Name a lab (3), a step (3.2), or a mutant in checker/mutants.`)
   }
-  if (values.simulation) return runSimulations(chosen, count, seed, wholeNumber('--scenarios', values.scenarios, 1))
+  if (values.simulation) {
+    const scenarios = wholeNumber('--scenarios', values.scenarios, 1)
+    const jobs = wholeNumber('--jobs', values.jobs ?? String(availableParallelism()), 1)
+    const sample = drawSample(chosen, count, seed)
+    return values.list ? listMutants(sample) : runSimulations(sample, scenarios, jobs)
+  }
   const results: MutantResult[] = []
   const say = (line: string) => {
     if (!values.json) console.log(line)
@@ -77,7 +91,7 @@ export async function main(args: string[]): Promise<number> {
 }
 
 function isNamed({ lab, step, name }: Mutant, word: string): boolean {
-  return [String(lab.number), step.id, name].includes(word)
+  return [String(lab.number), step.id, name, `${step.id}/${name}`].includes(word)
 }
 
 /** Survivors do not change the exit code, because only a person can decide whether a surviving change makes a difference. */
@@ -103,31 +117,38 @@ async function runRandom(words: readonly string[], count: number, seed: number):
   return 0
 }
 
-/** Survivors do not change the exit code: many mutants do no harm to a cluster. */
-async function runSimulations(
-  mutants: readonly Mutant[],
-  count: number,
-  seed: number,
-  scenarios: number,
-): Promise<number> {
+/** The small components are not part of the scenarios, so their mutants are not drawn. */
+function drawSample(mutants: readonly Mutant[], count: number, seed: number): Mutant[] {
   const random = createRandom(seed)
-  // The small components are not part of the scenarios.
   const left = mutants.filter(({ step }) => !step.whole)
-  const sample = Array.from(
-    { length: Math.min(count, left.length) },
-    () => left.splice(random.below(left.length), 1)[0]!,
-  )
-  console.log(
-    `Seed ${seed}: ${sample.length} of ${sample.length + left.length} mutants, with up to ${scenarios} scenarios each.`,
-  )
-  let caught = 0
-  for (const mutant of sample) {
-    const finding = await simulateMutant(repositoryRoot, mutant, scenarios)
-    if (finding) caught++
-    console.log(
-      `${(finding ? 'caught' : 'survived').padEnd(10)} ${mutant.step.id.padEnd(5)} ${mutant.name}: ${finding ?? mutant.mistake}`,
-    )
+  const size = Math.min(count, left.length)
+  console.log(`Seed ${seed}: ${size} of ${left.length} mutants.`)
+  return Array.from({ length: size }, () => left.splice(random.below(left.length), 1)[0]!)
+}
+
+function listMutants(mutants: readonly Mutant[]): number {
+  for (const { step, name, mistake, file, source } of mutants) {
+    const change = changedLines(readFileSync(join(repositoryRoot, file), 'utf8'), source)
+    console.log(`\n${step.id}/${name}: ${mistake}`)
+    for (const line of [file, ...change]) console.log(`  ${line}`)
   }
-  console.log(`${caught} of ${sample.length} mutants caught`)
+  return 0
+}
+
+/** Survivors do not change the exit code: many mutants do no harm to a cluster. */
+async function runSimulations(mutants: readonly Mutant[], scenarios: number, jobs: number): Promise<number> {
+  console.log(`Each mutant plays up to ${scenarios} scenarios.`)
+  const waiting = [...mutants]
+  let caught = 0
+  async function playInTurn(): Promise<void> {
+    for (let mutant = waiting.shift(); mutant; mutant = waiting.shift()) {
+      const finding = await simulateMutant(repositoryRoot, mutant, scenarios)
+      if (finding) caught++
+      const verdict = finding ? 'caught' : 'survived'
+      console.log(`${verdict.padEnd(10)} ${mutant.step.id.padEnd(5)} ${mutant.name}: ${finding ?? mutant.mistake}`)
+    }
+  }
+  await Promise.all(Array.from({ length: jobs }, playInTurn))
+  console.log(`${caught} of ${mutants.length} mutants caught`)
   return 0
 }

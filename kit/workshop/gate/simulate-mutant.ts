@@ -32,7 +32,7 @@ export async function simulateMutant(root: string, mutant: Mutant, seeds: number
     plugins: [embedSchemas],
     banner: { js: REQUIRE },
   })
-  const file = join(root, '.lab', 'mutants', `${process.pid}.mjs`)
+  const file = join(root, '.lab', 'mutants', `${process.pid}-${mutant.step.id}-${mutant.name}.mjs`)
   mkdirSync(dirname(file), { recursive: true })
   writeFileSync(file, text)
   const limited = ['-c', `ulimit -t ${60 + seeds * MAX_SECONDS_PER_SEED}; exec "$@"`, 'sh']
@@ -48,4 +48,19 @@ export async function simulateMutant(root: string, mutant: Mutant, seeds: number
   } finally {
     rmSync(file)
   }
+}
+
+/** The lines in which a mutant differs from the original, as in a diff. A mutant changes only one place. */
+export function changedLines(original: string, changed: string): string[] {
+  const removed = original.split(/\r?\n/)
+  const added = changed.split('\n')
+  while (removed.length > 0 && removed[0] === added[0]) {
+    removed.shift()
+    added.shift()
+  }
+  while (removed.length > 0 && removed.at(-1) === added.at(-1)) {
+    removed.pop()
+    added.pop()
+  }
+  return [...removed.map((line) => `- ${line}`), ...added.map((line) => `+ ${line}`)]
 }
