@@ -1,5 +1,5 @@
 /** Operators with the usual slips, and slips in their tests. Each gets a short message that names it. */
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished } from 'vitest'
 import type { ApiObject } from '#kit/api/objects.ts'
 import { customResource, resources } from '#kit/api/resources.ts'
 import type { ApiClient } from '#kit/contracts/api-client.ts'
@@ -63,6 +63,23 @@ describe('expectSettled', () => {
   it('fails for an operator that lists a kind that is not served', async () => {
     const cluster = await start(retrying((client) => client.list(customResource('example.com/v1', 'Crew'))))
     expect(await failureOf(cluster)).toContain('operator is still refused: GET /apis/example.com/v1/crews')
+  })
+
+  it('fails for an operator whose loop throws while nobody awaits it', async () => {
+    // Vitest would report the rejection as an error of this file.
+    const listeners = process.listeners('unhandledRejection')
+    process.removeAllListeners('unhandledRejection')
+    onTestFinished(() => {
+      for (const listener of listeners) process.on('unhandledRejection', listener)
+    })
+    const cluster = await start(({ clock }) => {
+      async function loop(): Promise<void> {
+        await new Promise<void>((resolve) => clock.setTimer(30_000, resolve))
+        throw new Error('the loop has ended')
+      }
+      void loop()
+    })
+    expect(await failureOf(cluster)).toContain('nobody awaited it: the loop has ended')
   })
 
   it('finds a hot loop after few writes', async () => {

@@ -1,5 +1,7 @@
 /** The verdict on a cluster with an operator, in one call that works with any test runner. */
+import { describeError } from '#kit/contracts/log.ts'
 import type { SimulatedCluster } from '../cluster.ts'
+import { withUnhandledRejections } from '../judge/unhandled-rejections.ts'
 import type { Violation } from './rule.ts'
 import type { SettleLimits } from './settle.ts'
 import { watcherOf, watchRules } from './watch-rules.ts'
@@ -15,15 +17,23 @@ const MAX_COLUMNS = 400
 /**
  * Lets simulated time pass until the cluster is at rest. Throws if a rule is broken, or if an added component is down,
  * is still being refused, or writes without end. If `watchRules` runs on the cluster, its earlier violations count,
- * too.
+ * too. It also throws if any promise of the process is rejected in the meantime, and nobody handles it.
  */
 export async function expectSettled(cluster: SimulatedCluster, limits: SettleLimits = {}): Promise<void> {
   const { timeoutMs, maxWrites = MAX_WRITES } = limits
   const rules = watcherOf(cluster) ?? watchRules(cluster)
-  const violations = await rules.settle(timeoutMs, maxWrites)
-  if (violations.length === 0) return
+  let violations: readonly Violation[] = []
+  const rejections = new Set<string>()
+  await withUnhandledRejections(
+    async () => {
+      violations = await rules.settle(timeoutMs, maxWrites)
+    },
+    (error) => rejections.add(`- A promise was rejected, and nobody awaited it: ${describeError(error)}`),
+  )
+  if (violations.length === 0 && rejections.size === 0) return
   const logs = cluster.addedComponents.flatMap((name) => describeLog(cluster, name))
-  const lines = ['The cluster has not settled.', ...describeViolations(violations), ...logs]
+  const findings = [...describeViolations(violations), ...[...rejections].slice(0, MAX_VIOLATIONS)]
+  const lines = ['The cluster has not settled.', ...findings, ...logs]
   throw new Error(lines.map((line) => line.slice(0, MAX_COLUMNS)).join('\n'))
 }
 
