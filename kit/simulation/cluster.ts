@@ -16,6 +16,7 @@ import type { WatchStreamEvent } from '#kit/contracts/apiserver.ts'
 import type { Clock } from '#kit/contracts/clock.ts'
 import type { KindRow } from '#kit/contracts/kinds.ts'
 import { describeError } from '#kit/contracts/log.ts'
+import type { Question, ZoneAnswer } from '#proxy/given/dns/records.ts'
 import { builtInKinds } from './api-server.ts'
 import type { ComponentStatus } from './component.ts'
 import { type Client, type Connect, createConnect } from './connect.ts'
@@ -166,6 +167,11 @@ export class SimulatedCluster {
     // Without a timeout, the API server would draw one from its random numbers.
     const query = { ...(!request.path.includes('timeoutSeconds=') && { timeoutSeconds: '3600' }), ...request.query }
     return this.#user.link.watch(this.#user.process, { ...request, query }, signal)
+  }
+
+  /** The answer of the name server, unless it is down. It takes no time and is no move. */
+  lookUp(question: Question): ZoneAnswer | undefined {
+    return this.#parts.zone?.answer(question)
   }
 
   /** The newest lines of a component's log. */

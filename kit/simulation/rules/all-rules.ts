@@ -4,19 +4,22 @@
 import { replicasFollowLoad } from './autoscalers.ts'
 import { concurrencyPolicy, oneJobPerTime, scheduleIsKept } from './cron-jobs.ts'
 import { daemonSetsAreComplete, daemonsStayAvailable, oneDaemonPerNode } from './daemon-sets.ts'
-import { maxSurge, maxUnavailable, rolloutsEnd } from './deployments.ts'
+import { maxSurge, maxUnavailable, rolloutStatus, rolloutsEnd } from './deployments.ts'
 import { disruptionBudget, nodesRecover, silentNodes, taintEviction, taintsOfUsers } from './disruptions.ts'
-import { collectsOnlyGarbage, dependentsFirst, nothingIsLeft } from './garbage.ts'
+import { collectsOnlyGarbage, dependentsFirst, namespaceGoesLast, nothingIsLeft } from './garbage.ts'
 import { countedBeforeReleased, jobsEnd, parallelism, podsCountOnce } from './jobs.ts'
 import { names } from './names.ts'
 import { networkPolicies } from './network-policies.ts'
 import { adoption, deletesOnlyOwn, ownersShareNamespace } from './ownership.ts'
 import { podLifecycle } from './pod-lifecycle.ts'
 import { containersStopFirst, gracefulTermination, podsRun, uniqueAddresses } from './pods.ts'
+import { preemption } from './preemption.ts'
+import { preferences } from './preferences.ts'
 import { replicaCount, replicaSetsAreComplete } from './replica-sets.ts'
+import { restartBackOff } from './restarts.ts'
 import { onlyServiceRules, servicesLeadToPods } from './routes.ts'
 import type { EndRule, WriteRule } from './rule.ts'
-import { nodeCapacity, nodeMatches, podAffinity, podsAreScheduled, preemption } from './scheduling.ts'
+import { nodeCapacity, nodeMatches, podAffinity, podsAreScheduled } from './scheduling.ts'
 import { endpointsAreReadyPods, loadBalancers, uniqueServiceAddresses } from './services.ts'
 import { orderedPods, ordinalRunsOnce, ownClaims, statefulSetsAreComplete, updateStrategy } from './stateful-sets.ts'
 import { oneLeader, quota, writesStay, writesStop } from './storage.ts'
@@ -26,15 +29,18 @@ export const WRITE_RULES: readonly WriteRule[] = [
   nodeCapacity,
   nodeMatches,
   podAffinity,
+  preferences,
   preemption,
   ownersShareNamespace,
   deletesOnlyOwn,
   adoption,
   collectsOnlyGarbage,
   dependentsFirst,
+  namespaceGoesLast,
   replicaCount,
   maxSurge,
   maxUnavailable,
+  rolloutStatus,
   ordinalRunsOnce,
   orderedPods,
   updateStrategy,
@@ -51,6 +57,7 @@ export const WRITE_RULES: readonly WriteRule[] = [
   taintEviction,
   taintsOfUsers,
   podLifecycle,
+  restartBackOff,
   containersStopFirst,
   gracefulTermination,
   uniqueAddresses,

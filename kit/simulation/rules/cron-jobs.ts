@@ -41,7 +41,7 @@ export const oneJobPerTime: WriteRule<Job> = {
   name: 'one-job-per-time',
   statement:
     'A CronJob names a Job after its minute, so that no minute gets two, and starts only the last one that is due',
-  exception: 'A late request can start a Job when the next one is already due.',
+  exception: 'A late request can start a Job after its deadline, or when the next one is already due.',
   keptBy: [
     '04-controllers/workloads/cron-job.ts#cronStep',
     '04-controllers/workloads/cron-job.ts#nextTime',
@@ -63,8 +63,11 @@ export const oneJobPerTime: WriteRule<Job> = {
       if (isScheduled(cronJob, scheduledMs) === false)
         return `${nameOf(job)} is for ${time}, which is not in its schedule`
       const nextMs = scheduledMs + MINUTE_MS
-      if (nextMs >= nowMs - START_MS || !isScheduled(cronJob, nextMs)) return undefined
-      return evidence.faults.mayBeLate(write.by) ? EXCUSED : `${nameOf(job)} was started when a later time was due`
+      const isOvertaken = nextMs < nowMs - START_MS && isScheduled(cronJob, nextMs)
+      const deadlineMs = scheduledMs + 1000 * (cronJob.spec?.startingDeadlineSeconds ?? Number.POSITIVE_INFINITY)
+      if (!isOvertaken && deadlineMs >= nowMs - START_MS) return undefined
+      if (evidence.faults.mayBeLate(write.by)) return EXCUSED
+      return `${nameOf(job)} was started ${isOvertaken ? 'when a later time was due' : 'after its deadline'}`
     })
   },
 }
@@ -80,7 +83,8 @@ export const scheduleIsKept: EndRule = {
     for (const cronJob of cluster.list<CronJob>(resources.cronJobs)) {
       const { spec, status, metadata } = cronJob
       const mustWait = spec?.concurrencyPolicy === 'Forbid' && status?.active?.length
-      if (spec?.suspend || mustWait || metadata.deletionTimestamp || spec?.startingDeadlineSeconds) continue
+      const hasDeadline = spec?.startingDeadlineSeconds !== undefined
+      if (spec?.suspend || mustWait || metadata.deletionTimestamp || hasDeadline) continue
       const lastMs = Date.parse(status?.lastScheduleTime ?? metadata.creationTimestamp)
       if (lastMs < dueMs && isScheduled(cronJob, dueMs)) {
         yield problem(cronJob, `has started no Job for ${new Date(dueMs).toISOString()}`)

@@ -8,6 +8,10 @@ import { IMPOSSIBLE, judgeByViews, type View } from './views.ts'
 
 /** On a ReplicaSet: the replicas that its Deployment had when it last scaled the ReplicaSet. */
 const DESIRED_REPLICAS = 'deployment.kubernetes.io/desired-replicas'
+const REVISION = 'deployment.kubernetes.io/revision'
+const CHANGE_CAUSE = 'kubernetes.io/change-cause'
+/** The reason of the condition Progressing after a rollout. */
+const COMPLETE = 'NewReplicaSetAvailable'
 const DEFAULT_HISTORY_LIMIT = 10
 const SCALING = 'A change of the replicas during a rollout is spread over the ReplicaSets, whatever the limits are.'
 
@@ -105,14 +109,40 @@ function rolloutOf(write: WriteOf<ReplicaSet>, view: View): Rollout | undefined 
   }
 }
 
+const progressOf = (deployment: Deployment | undefined) =>
+  deployment?.status?.conditions?.find(({ type }) => type === 'Progressing')
+
+export const rolloutStatus: WriteRule<Deployment> = {
+  name: 'rollout-status',
+  statement: 'A rollout counts as complete only without old pods, and as timed out only after its own deadline',
+  keptBy: ['04-controllers/deployment/status.ts#progress'],
+  resource: 'deployments',
+  appliesTo: ({ controller, before, after }) =>
+    controller === 'deployment' && !!after && progressOf(before)?.reason !== progressOf(after)?.reason,
+  check({ before, after }, { cluster }) {
+    const deployment = after!
+    const { replicas = 0, updatedReplicas = 0 } = deployment.status ?? {}
+    const { reason } = progressOf(deployment) ?? {}
+    if (reason === COMPLETE && replicas > updatedReplicas) {
+      return `${nameOf(deployment)} calls its rollout complete, with ${replicas - updatedReplicas} old pods`
+    }
+    if (reason !== 'ProgressDeadlineExceeded') return undefined
+    const last = progressOf(before)
+    const deadlineMs = Date.parse(last?.lastUpdateTime ?? '') + (deployment.spec?.progressDeadlineSeconds ?? 0) * 1000
+    const isEarly = last?.reason === COMPLETE || cluster.clock.now() < deadlineMs
+    return isEarly ? `${nameOf(deployment)} calls its rollout timed out before the deadline` : undefined
+  },
+}
+
 export const rolloutsEnd: EndRule = {
   name: 'rollouts-end',
-  statement: 'A Deployment has the pods of its template and no others',
+  statement: 'A Deployment has the pods of its template and no others, and its history ends with them',
   exception: 'A rollout stops while it is paused, a new pod is not ready, or the API server refuses its pods.',
   keptBy: [
     '04-controllers/deployment/rollout.ts#findNewReplicaSet',
     '04-controllers/deployment/rolling-update.ts#rollingUpdateStep',
     '04-controllers/deployment/recreate.ts#recreateStep',
+    '04-controllers/deployment/revisions.ts#revisionAnnotations',
     '04-controllers/deployment/history.ts#obsoleteReplicaSets',
   ],
   *check({ cluster, history }) {
@@ -134,7 +164,22 @@ export const rolloutsEnd: EndRule = {
         yield problem(deployment, `wants ${replicas} pods, and ${facts}`)
       } else if (sets.length - 1 > (spec?.revisionHistoryLimit ?? DEFAULT_HISTORY_LIMIT)) {
         yield problem(deployment, `keeps ${sets.length - 1} old ReplicaSets, above its revisionHistoryLimit`)
+      } else {
+        const wrong = wrongHistory(deployment, sets)
+        if (wrong) yield problem(deployment, wrong)
       }
     }
   },
+}
+
+/** `kubectl rollout history` and `kubectl rollout undo` read these annotations. */
+function wrongHistory({ metadata }: Stored<Deployment>, sets: readonly Stored<ReplicaSet>[]): string | undefined {
+  const current = sets.find(replicasOf)
+  if (!current) return undefined
+  const revisionOf = (set: Stored<ReplicaSet>) => Number(set.metadata.annotations?.[REVISION] ?? 0)
+  const later = sets.find((set) => set !== current && revisionOf(set) >= revisionOf(current))
+  if (later) return `runs revision ${revisionOf(current)}, and an old ReplicaSet has revision ${revisionOf(later)}`
+  const cause = metadata.annotations?.[CHANGE_CAUSE]
+  const isPassedOn = cause === undefined || cause === current.metadata.annotations?.[CHANGE_CAUSE]
+  return isPassedOn ? undefined : `has not passed its change cause on to ${current.metadata.name}`
 }

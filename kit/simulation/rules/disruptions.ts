@@ -60,18 +60,20 @@ export const disruptionBudget: WriteRule<Pod> = {
 export const silentNodes: WriteRule<Node> = {
   name: 'silent-nodes',
   statement: 'A node is marked as unreachable only when its heartbeats have stopped',
-  exception: 'A controller whose copy is behind does not see the heartbeats.',
+  exception: 'A controller whose copy is behind by about the grace period does not see the heartbeats.',
   keptBy: ['04-controllers/nodes/heartbeat.ts#observeHeartbeat', '05-kubelet/node-status.ts#renewedLease'],
   resource: 'nodes',
   appliesTo: ({ before, after }) => readyOf(before) === 'True' && readyOf(after) === 'Unknown',
   check(write, { cluster, faults }) {
-    if (faults.wasHit(write.by)) return EXCUSED
+    const informedUntilMs = faults.informedUntilMs(write.by)
+    const behindMs = write.atMs - informedUntilMs
+    if (behindMs >= GRACE_MS - HEARTBEAT_MS) return EXCUSED
     const node = nameOf(write.after!)
-    if (!faults.wasHit(`kubelet-${write.name}`)) return `${node} was marked, although its kubelet runs`
+    if (!faults.wasHit(`kubelet-${write.name}`, informedUntilMs)) return `${node} was marked, although its kubelet runs`
     const lease = cluster.get<Lease>(resources.leases, write.name, 'kube-node-lease')
     const silentMs = cluster.clock.now() - Date.parse(lease?.spec?.renewTime ?? '')
-    // A heartbeat of the last second may have crossed the write.
-    const isTooEarly = silentMs > DELIVERY_MS && silentMs < GRACE_MS - HEARTBEAT_MS
+    // The controller may not have seen the latest heartbeat.
+    const isTooEarly = silentMs > behindMs && silentMs < GRACE_MS - HEARTBEAT_MS
     return isTooEarly ? `${node} was marked ${Math.round(silentMs / 1000)} s after its last heartbeat` : undefined
   },
 }

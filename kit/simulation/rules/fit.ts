@@ -26,7 +26,7 @@ export function lackOfRoom(placement: Placement): string | undefined {
   const scarce = scarceFor(pod, here, node)
   if (scarce) {
     const requested = requestsOf([pod, ...here])[scarce]
-    return `its pods request ${requested} of ${scarce}, and it has ${node.status?.allocatable?.[scarce]}`
+    return `its pods request ${requested} of ${scarce}, and it has ${node.status?.allocatable?.[scarce] ?? 0}`
   }
   const port = here.map((other) => sharedHostPort(pod, other)).find(Boolean)
   return port ? `another pod has the host port ${port}` : undefined
@@ -56,7 +56,10 @@ export function tolerates({ key, operator, value = '', effect }: Toleration, tai
 /** A resource that the pod requests, and of which the node has too little for it and the others together. */
 export function scarceFor(pod: Pod, others: readonly Pod[], node: Node): string | undefined {
   const own = requestsOf([pod])
-  return namesAbove(requestsOf([pod, ...others]), node.status?.allocatable ?? {}).find((name) => name in own)
+  // A node has nothing of a resource that it does not list.
+  const none = Object.fromEntries(Object.keys(own).map((name) => [name, '0']))
+  const allocatable = { ...none, ...node.status?.allocatable }
+  return namesAbove(requestsOf([pod, ...others]), allocatable).find((name) => name in own && own[name] !== '0')
 }
 
 /** A host port that keeps the two pods from running on the same node. */

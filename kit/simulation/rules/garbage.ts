@@ -73,6 +73,19 @@ export const dependentsFirst: WriteRule = {
   },
 }
 
+export const namespaceGoesLast: WriteRule = {
+  name: 'namespace-goes-last',
+  statement: 'The namespace controller lets a namespace go only when its pods are gone',
+  keptBy: ['04-controllers/namespaces/reconcile.ts#reconcileNamespace'],
+  resource: 'namespaces',
+  appliesTo: ({ after, by }) => !after && by === 'kube-controller-manager',
+  check: (write, evidence) =>
+    judgeByViews(write, evidence, (view) => {
+      const pod = view.list<Pod>('Pod').find(({ metadata }) => metadata.namespace === write.name)
+      return pod && `${nameOf(write.before!)} was let go before ${nameOf(pod)}`
+    }),
+}
+
 export const nothingIsLeft: EndRule = {
   name: 'nothing-is-left',
   statement: 'Every deletion ends, and nothing stays without its owner or its namespace',

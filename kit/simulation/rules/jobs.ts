@@ -17,6 +17,7 @@ import { expectationsOf, IMPOSSIBLE, judgeByViews, type View } from './views.ts'
 const EXTRA_POD = 'A request that is repeated, or whose answer is lost, can create a pod too many.'
 const DEFAULT_BACKOFF_LIMIT = 6
 const DEFAULT_HISTORY_LIMIT = 3
+const DEADLINE_SLACK_MS = 2_000
 
 const has = (job: Job | undefined, condition: string) =>
   job?.status?.conditions?.some(({ type, status }) => type === condition && status === 'True') ?? false
@@ -27,7 +28,7 @@ const hasSucceeded = ({ status }: Pod) => status?.phase === 'Succeeded'
 export const podsCountOnce: WriteRule<Job> = {
   name: 'pods-count-once',
   statement: 'A Job counts each pod once, and ends only when its counts say so',
-  exception: EXTRA_POD,
+  exception: `${EXTRA_POD} A late request can report a success after the deadline.`,
   keptBy: ['04-controllers/workloads/job.ts#countFinished', '04-controllers/workloads/job.ts#jobVerdict'],
   resource: 'jobs',
   appliesTo: ({ after, controller }) => controller === 'job' && !!after?.status,
@@ -48,7 +49,7 @@ function wrongCount({ status }: Job, pods: readonly Pod[]): string | undefined {
   return all > pods.length ? `counts ${all} finished pods, and has had ${pods.length} pods` : undefined
 }
 
-function wrongEnd({ before, after }: WriteOf<Job>, { cluster }: Evidence): string | undefined {
+function wrongEnd({ before, after, by }: WriteOf<Job>, { cluster, faults }: Evidence): string | undefined {
   const job = after!
   const { succeeded = 0, failed = 0, startTime = '', conditions } = job.status!
   const { completions = 1, successPolicy, backoffLimit = DEFAULT_BACKOFF_LIMIT, template } = job.spec!
@@ -63,6 +64,9 @@ function wrongEnd({ before, after }: WriteOf<Job>, { cluster }: Evidence): strin
   }
   // The stored time has no fractions of a second, so it is early rather than late.
   const deadlineMs = Date.parse(startTime) + (job.spec?.activeDeadlineSeconds ?? 0) * 1000
+  const succeeds = has(job, 'SuccessCriteriaMet') && !has(before, 'SuccessCriteriaMet')
+  const isLate = job.spec?.activeDeadlineSeconds !== undefined && cluster.clock.now() > deadlineMs + DEADLINE_SLACK_MS
+  if (succeeds && isLate && !job.spec?.suspend && !faults.mayBeLate(by)) return 'has succeeded after its deadline'
   const hasTimeLeft = job.spec?.suspend || cluster.clock.now() < deadlineMs
   return gets('FailureTarget', 'DeadlineExceeded') && hasTimeLeft ? 'gave up before its deadline' : undefined
 }

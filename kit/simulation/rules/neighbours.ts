@@ -98,7 +98,7 @@ function counts({ labelSelector, matchLabelKeys = [] }: TopologySpreadConstraint
 }
 
 /** As in this kit's scheduler, a `namespaceSelector` selects all namespaces if it is empty, and otherwise none. */
-function selects(term: PodAffinityTerm, owner: Pod, { metadata }: Pod): boolean {
+export function selects(term: PodAffinityTerm, owner: Pod, { metadata }: Pod): boolean {
   const { labelSelector, namespaces = [], namespaceSelector } = term
   const isInScope =
     namespaces.length > 0 || namespaceSelector
@@ -111,7 +111,7 @@ function isEmpty(selector: PodAffinityTerm['namespaceSelector']): boolean {
   return !!selector && !selector.matchExpressions?.length && Object.keys(selector.matchLabels ?? {}).length === 0
 }
 
-function isNear(other: Pod, topologyKey: string, { node, nodes }: Placement): boolean {
+export function isNear(other: Pod, topologyKey: string, { node, nodes }: Placement): boolean {
   const domain = domainOf(node, topologyKey)
   return domain !== undefined && domainOf(nodeOf(other, nodes), topologyKey) === domain
 }

@@ -67,7 +67,8 @@ export const deletesOnlyOwn: WriteRule = {
 
 export const adoption: WriteRule = {
   name: 'adoption',
-  statement: 'An owner adopts only what its selector matches and nobody controls, and nothing once it is being deleted',
+  statement:
+    'An owner adopts only what its selector matches and nobody controls, and nothing once either is being deleted',
   exception: 'The owner is read once more before an adoption, and can be deleted between the two requests.',
   keptBy: ['04-controllers/claims.ts#claim'],
   appliesTo({ before, after, controller = '', resource }) {
@@ -82,14 +83,15 @@ export const adoption: WriteRule = {
     const reference = controllerOf(write.after!)!
     const ownerName = `${reference.kind} ${reference.name}`
 
-    const wrongLabels = judgeByViews(write, evidence, (view) => {
+    const wrongObject = judgeByViews(write, evidence, (view) => {
       const owner = view.get(reference)
       const object = view.versionOf(adopted)
       if (!owner || !object) return IMPOSSIBLE
+      if (object.metadata.deletionTimestamp) return `${nameOf(adopted)} was adopted while it was being deleted`
       if (ownerSelects(owner, object)) return undefined
       return `${nameOf(adopted)} was adopted by the ${ownerName}, which does not select it`
     })
-    if (typeof wrongLabels === 'string') return wrongLabels
+    if (typeof wrongObject === 'string') return wrongObject
 
     const judgeOwner = (view: View) => {
       const owner = view.get(reference)

@@ -50,11 +50,25 @@ function wrongPhase(before: Pod, pod: Stored<Pod>): string | undefined {
   if (isFinished(before) && phase !== before.status?.phase) return `went from ${before.status?.phase} to ${phase}`
   const failed = containers.find((container) => statusOf(pod, container)?.state?.terminated?.exitCode !== 0)
   if (phase === 'Succeeded' && failed) return `has succeeded, although its container ${failed.name} has not`
+  if (phase === 'Pending' && haveAllBegun(pod)) return 'is Pending, although all its containers have run'
+  const unborn = containers.find((container) => !statusOf(pod, container)?.containerID)
+  if (phase === 'Succeeded' && unborn) return `has succeeded, although its container ${unborn.name} has never run`
   const isEndedByOthers = pod.metadata.deletionTimestamp || reason || isFinished(before)
   if (!isFinished(pod) || isEndedByOthers) return undefined
   if (restartPolicy === 'Always') return `is ${phase}, with the restart policy Always`
   const running = containers.find((container) => statusOf(pod, container)?.state?.running)
   return running && `is ${phase}, although its container ${running.name} runs`
+}
+
+/** In a new sandbox, the init containers run again, and the pod is Pending again. */
+function haveAllBegun(pod: Pod): boolean {
+  const { containers, initContainers = [] } = pod.spec!
+  const hasRun = (container: Container) => {
+    const { state, lastState } = statusOf(pod, container) ?? {}
+    return state?.running ?? state?.terminated ?? lastState?.terminated
+  }
+  const isDone = (container: Container) => statusOf(pod, container)?.state?.terminated?.exitCode === 0
+  return containers.every(hasRun) && initContainers.every((one) => isSidecar(one) || isDone(one))
 }
 
 function wrongReadiness(pod: Pod, nowMs: number): string | undefined {
@@ -73,9 +87,12 @@ function wrongReadiness(pod: Pod, nowMs: number): string | undefined {
 function wrongRestart(before: Pod, pod: Stored<Pod>, history: History): string | undefined {
   const { containers, restartPolicy } = pod.spec!
   for (const [index, container] of containers.entries()) {
-    const { restartCount = 0, lastState } = statusOf(pod, container) ?? {}
+    const { restartCount = 0, state, lastState } = statusOf(pod, container) ?? {}
     const earlierCount = statusOf(before, container)?.restartCount ?? 0
     if (restartCount < earlierCount) return `forgot restarts of ${container.name}`
+    if (state?.waiting?.reason === 'CrashLoopBackOff' && !lastState?.terminated) {
+      return `has ${container.name} in a crash loop, and does not say how it has ended`
+    }
     if (restartCount === 0 || restartPolicy === 'Always') continue
     const canBeKilled = container.livenessProbe || container.startupProbe || container.lifecycle?.postStart
     if (restartPolicy === 'OnFailure' && (lastState?.terminated?.exitCode !== 0 || canBeKilled)) continue

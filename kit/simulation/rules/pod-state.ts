@@ -1,11 +1,16 @@
 /** Questions about a pod that several rules ask. */
+import { isActive, isFinished, isReady } from '#controllers/given/pods.ts'
 import type { Container, ContainerStatus, Pod, Stored } from '#kit/api/objects.ts'
 import type { SimulatedCluster } from '../cluster.ts'
 import { MAX_BACKOFF_MS } from './added-components.ts'
 
-export { isActive, isFinished, isReady } from '#controllers/given/pods.ts'
+export { isActive, isFinished, isReady }
 
 export const namesOf = (pods: readonly Stored<Pod>[]) => pods.map(({ metadata }) => metadata.name).join(', ') || 'none'
+
+export const priorityOf = ({ spec }: Pod): number => spec?.priority ?? 0
+
+export const isWaiting = (pod: Pod): boolean => !pod.spec?.nodeName && isActive(pod)
 
 export const isSidecar = ({ restartPolicy }: Container) => restartPolicy === 'Always'
 

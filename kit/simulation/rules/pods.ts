@@ -3,8 +3,11 @@ import type { Container, Pod, Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { criLabels } from '#kit/contracts/cri.ts'
 import type { SimulatedCluster } from '../cluster.ts'
+import type { Write } from '../journal.ts'
+import type { SimulatedNode } from '../machine.ts'
 import { closedGateOf } from './pod-lifecycle.ts'
 import { isActive, isFinished, isReady, isSidecar, statusOf } from './pod-state.ts'
+import { LONGEST_PAUSE_MS } from './restarts.ts'
 import { changes, type EndRule, EXCUSED, nameOf, objectOf, problem, type WriteRule } from './rule.ts'
 
 /** The exit code of a process that got SIGKILL. */
@@ -14,8 +17,11 @@ const KILLED = 137
  */
 const GRACE_SLACK_MS = 3_500
 /** A container that waits for one of these reasons needs a change by its user. */
-const USER_ERRORS = /^(ErrImage|ImagePullBackOff|InvalidImageName|CreateContainerConfigError)/
+const USER_ERRORS = /^(InvalidImageName|CreateContainerConfigError)/
+const IMAGE_ERRORS = /^(ErrImage|ImagePullBackOff)/
 const CRASH_LOOP_RESTARTS = 2
+/** No container waits longer than this for its restart. */
+const MAX_WAIT_MS = LONGEST_PAUSE_MS + 10_000
 /** The types of volumes that the kubelet can always make. */
 const LOCAL_VOLUMES = ['emptyDir', 'downwardAPI', 'persistentVolumeClaim', 'ephemeral'] as const
 
@@ -53,10 +59,12 @@ export const containersStopFirst: WriteRule<Pod> = {
 
 export const gracefulTermination: WriteRule<Pod> = {
   name: 'graceful-termination',
-  statement: 'A container that ignores SIGTERM is killed at the end of its grace period, and sidecars stop after it',
+  statement:
+    'A container that ignores SIGTERM is killed at the end of its grace period, ' +
+    'and sidecars stop after it, the last one first',
   exception:
-    'The rule does not judge a pod that was not ready, was deleted twice, had a ' +
-    'container crash, or whose kubelet had a fault.',
+    'The rule does not judge a pod that was deleted twice, had a container crash, or whose kubelet had a fault, ' +
+    'nor a container that a probe can have stopped.',
   keptBy: [
     '05-kubelet/termination.ts#gracePeriodSeconds',
     '05-kubelet/termination.ts#graceAfterHook',
@@ -72,36 +80,42 @@ export const gracefulTermination: WriteRule<Pod> = {
     const [deletion, secondDeletion] = history
       .writesOf(pod)
       .filter((other) => other.before && changes<Pod>(other, ({ metadata }) => metadata.deletionGracePeriodSeconds))
-    // A container of a pod that was not ready may have been stopped for a failed probe.
-    if (!deletion || secondDeletion || !isReady(deletion.before!)) return EXCUSED
+    if (!deletion || secondDeletion) return EXCUSED
+    const killed = killedContainerOf(pod)!
+    if (!isReady(deletion.before!) && (killed.livenessProbe || killed.startupProbe)) return EXCUSED
     const hasCrashed = cluster.moves.some((move) => move.type === 'exit-container' && move.pod === write.name)
     if (hasCrashed || faults.wasHit(write.by, deletion.atMs)) return EXCUSED
 
-    const killed = killedContainerOf(pod)!
     const endOf = (container: Container) => Date.parse(statusOf(pod, container)?.state?.terminated?.finishedAt ?? '')
     const lateMs = endOf(killed) - Date.parse(pod.metadata.deletionTimestamp!)
     if (Math.abs(lateMs) > GRACE_SLACK_MS) {
       const distance = `${Math.abs(lateMs) / 1000} s ${lateMs < 0 ? 'before' : 'after'}`
       return `${nameOf(pod)} was killed ${distance} the end of its grace period`
     }
-    const early = pod.spec!.initContainers?.find((one) => isSidecar(one) && endOf(one) < endOf(killed))
-    return early && `${nameOf(pod)} lost its sidecar ${early.name} while ${killed.name} still ran`
+    const inStartOrder = [...(pod.spec!.initContainers ?? []).filter(isSidecar), killed]
+    for (const [index, sidecar] of inStartOrder.entries()) {
+      const user = inStartOrder.slice(index + 1).find((later) => endOf(sidecar) < endOf(later))
+      if (user) return `${nameOf(pod)} lost its sidecar ${sidecar.name} while ${user.name} still ran`
+    }
+    return undefined
   },
 }
 
 function killedContainerOf(pod: Pod): Container | undefined {
   return pod.spec?.containers.find((container) => {
     const { exitCode, reason } = statusOf(pod, container)?.state?.terminated ?? {}
-    return exitCode === KILLED && reason !== 'OOMKilled'
+    // A container that has never run gets this exit code, too.
+    return exitCode === KILLED && reason !== 'OOMKilled' && reason !== 'ContainerStatusUnknown'
   })
 }
 
 export const podsRun: EndRule = {
   name: 'pods-run',
-  statement: 'A pod with a node runs each container once and says so, and no container runs without its pod',
+  statement: 'A pod with a node runs each container once and says so, and no container or sandbox runs without its pod',
   exception:
     'The rule does not judge a pod that lacks an image, a volume or a setting, or whose init container still runs. ' +
-    'A container may crash or have ended for good, and a readiness probe or gate may keep the pod from being ready.',
+    'A container may be in its back-off or have ended for good, ' +
+    'and a readiness probe or gate may keep the pod from being ready.',
   keptBy: [
     '05-kubelet/pod-actions.ts#computePodActions',
     '05-kubelet/pod-worker.ts#nextStep',
@@ -113,36 +127,55 @@ export const podsRun: EndRule = {
       const running = (await node.runtime.listContainers({})).filter(({ state }) => state === 'CONTAINER_RUNNING')
       for (const { labels, metadata } of running) {
         const last = history.lastWrite(labels[criLabels.podUid] ?? '')
-        if (last && (!last.after || isFinished(objectOf<Pod>(last)))) {
+        if (last && hasEnded(last)) {
           yield problem(objectOf(last), `has ended, but its container ${metadata.name} runs`)
         }
       }
+      for (const { state, metadata } of await node.runtime.listPodSandbox({})) {
+        const last = history.lastWrite(metadata.uid)
+        if (state === 'SANDBOX_READY' && last && hasEnded(last)) {
+          yield problem(objectOf(last), 'has ended, but keeps its sandbox and its address')
+        }
+      }
       for (const pod of cluster.list<Pod>(resources.pods).filter(isActive)) {
-        if (pod.spec?.nodeName !== node.name || lacksVolume(pod, cluster)) continue
+        if (pod.spec?.nodeName !== node.name || lacksVolume(pod, cluster) || (await lacksImage(pod, node))) continue
         const own = running.filter(({ labels }) => labels[criLabels.podUid] === pod.metadata.uid)
-        const wrong = wrongContainers(
-          pod,
-          own.map(({ metadata }) => metadata),
-        )
+        const attempts = own.map(({ metadata }) => metadata)
+        const wrong = wrongContainers(pod, attempts, cluster.clock.now())
         if (wrong) yield problem(pod, wrong)
       }
     }
   },
 }
 
+const hasEnded = (last: Write) => !last.after || isFinished(objectOf<Pod>(last))
+
+/** Whether a container waits for an image that the node really does not have. */
+async function lacksImage(pod: Pod, { runtime }: SimulatedNode): Promise<boolean> {
+  for (const container of [...(pod.spec!.initContainers ?? []), ...pod.spec!.containers]) {
+    const isWaiting = IMAGE_ERRORS.test(statusOf(pod, container)?.state?.waiting?.reason ?? '')
+    if (isWaiting && !(await runtime.imageStatus(container.image ?? ''))) return true
+  }
+  return false
+}
+
 /** @param running the pod's containers that the runtime runs */
-function wrongContainers(pod: Pod, running: readonly { name: string; attempt: number }[]): string | undefined {
+function wrongContainers(
+  pod: Pod,
+  running: readonly { name: string; attempt: number }[],
+  nowMs: number,
+): string | undefined {
   const { containers, initContainers = [] } = pod.spec!
   const attemptsOf = (container: Container) => running.filter(({ name }) => name === container.name)
   const waitsForUser = (container: Container) =>
     USER_ERRORS.test(statusOf(pod, container)?.state?.waiting?.reason ?? '')
   const isInitializing = initContainers.some((container) => !isSidecar(container) && attemptsOf(container).length > 0)
   const all = [...initContainers, ...containers]
-  if (isInitializing || all.some(waitsForUser) || all.some((one) => keepsCrashing(pod, one))) return undefined
+  if (isInitializing || all.some(waitsForUser) || all.some((one) => keepsCrashing(pod, one, nowMs))) return undefined
 
   const lasting = [...containers.filter((one) => !hasEndedForGood(pod, one)), ...initContainers.filter(isSidecar)]
-  const hasEnded = containers.every((container) => hasEndedForGood(pod, container))
-  if (hasEnded) return `is ${pod.status?.phase}, although all its containers have ended`
+  const isOver = containers.every((container) => hasEndedForGood(pod, container))
+  if (isOver) return `is ${pod.status?.phase}, although all its containers have ended`
   for (const container of lasting) {
     const [first, second] = attemptsOf(container)
     const { state, restartCount } = statusOf(pod, container) ?? {}
@@ -154,11 +187,12 @@ function wrongContainers(pod: Pod, running: readonly { name: string; attempt: nu
 }
 
 /** Whether the container ends again and again, and a kubelet that misreads its probes cannot be the reason. */
-function keepsCrashing(pod: Pod, container: Container): boolean {
-  const { state, restartCount = 0 } = statusOf(pod, container) ?? {}
+function keepsCrashing(pod: Pod, container: Container, nowMs: number): boolean {
+  const { state, lastState, restartCount = 0 } = statusOf(pod, container) ?? {}
   const probes = [container.livenessProbe, container.startupProbe].flatMap((probe) => probe ?? [])
   const endsByItself = probes.length === 0 || probes.some(({ exec }) => exec?.command?.join() === 'false')
-  return endsByItself && restartCount >= CRASH_LOOP_RESTARTS && !state?.running
+  const waitedMs = nowMs - Date.parse((state?.terminated ?? lastState?.terminated)?.finishedAt ?? '')
+  return endsByItself && restartCount >= CRASH_LOOP_RESTARTS && !state?.running && waitedMs < MAX_WAIT_MS
 }
 
 function hasEndedForGood(pod: Pod, container: Container): boolean {

@@ -43,6 +43,7 @@ export const replicaCount: WriteRule<Pod> = {
       const pod = write.before ? view.versionOf(write.before) : objectOf(write)
       const set = view.controllerOf<ReplicaSet>(pod, KINDS[write.controller!]!)
       if (!pod || !set) return IMPOSSIBLE
+      if (set.metadata.deletionTimestamp) return `${nameOf(set)} is being deleted, and still changed its pods`
       const others = podsToCount(set, view).filter((other) => other !== pod)
       return write.before ? wrongDeletion(set, pod, others) : wrongCreation(set, others)
     }

@@ -5,7 +5,7 @@
 import type { NetworkPolicy, Pod, Service, ServicePort, Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { matchesLabelSelector } from '#kit/api/selectors.ts'
-import { allWalks, isIn, type Packet, walkPacket } from '#testing/simulators/packet-walk.ts'
+import { allWalks, isIn, type Packet, type RecentClients, walkPacket } from '#testing/simulators/packet-walk.ts'
 import type { SimulatedNode } from '../machine.ts'
 import { POLICY_SYNC_MS } from './network-policies.ts'
 import { type EndRule, type Evidence, type Part, problem } from './rule.ts'
@@ -18,6 +18,9 @@ const OTHER_OUTSIDE = '198.51.100.7'
 const SHARE_TOLERANCE = 0.01
 /** A Service with this label belongs to another proxy. */
 const OTHER_PROXY = 'service.kubernetes.io/service-proxy-name'
+/** A mark that another program has set on a packet. */
+const OTHER_MARK = 0x1
+const DEFAULT_AFFINITY_SECONDS = 10_800
 const PROXIES: Part = {
   resources: ['services', 'endpointslices', 'networkpolicies'],
   components: ['kube-proxy'],
@@ -36,13 +39,16 @@ interface Route {
   readonly hasHints: boolean
   /** Whether the node puts its own address as the source, so that the answer comes back through it. */
   readonly masquerades: boolean
+  /** What must happen to a packet without a target. Undefined if a firewall may decide. */
+  readonly refusal: 'rejected' | 'dropped' | undefined
 }
 
 export const servicesLeadToPods: EndRule = {
   name: 'services-lead-to-pods',
   statement:
     'On every node, all addresses of a Service lead to its usable endpoints, ' +
-    'in equal shares, with the right source, and with affinity',
+    'in equal shares, with the right source, and with affinity. Without one, a client is rejected; ' +
+    'if only other nodes have one, its packets are dropped',
   exception:
     'With trafficDistribution or topology hints, the rule does not judge ' +
     'which of the usable endpoints a node prefers. ' +
@@ -61,7 +67,8 @@ export const servicesLeadToPods: EndRule = {
     const isolated = isolatedAddresses(evidence)
     const services = cluster.list<Service>(resources.services)
     for (const service of services) {
-      const { clusterIP = 'None', ports = [], sessionAffinity } = service.spec!
+      const { clusterIP = 'None', ports = [], sessionAffinity, sessionAffinityConfig } = service.spec!
+      const affinitySeconds = sessionAffinityConfig?.clientIP?.timeoutSeconds ?? DEFAULT_AFFINITY_SECONDS
       if (clusterIP === 'None' || service.metadata.labels?.[OTHER_PROXY] !== undefined) continue
       const endpoints = endpointsOf(service, cluster)
       const isShared = ({ destination, port }: Packet) =>
@@ -76,7 +83,8 @@ export const servicesLeadToPods: EndRule = {
           const { source, destination, port, protocol } = route.packet
           if (isShared(route.packet)) continue
           const wrong =
-            wrongArrival(route, node, isolated) ?? (sessionAffinity === 'ClientIP' && lostAffinity(route, node))
+            wrongArrival(route, node, isolated) ??
+            (sessionAffinity === 'ClientIP' && wrongAffinity(route, node, affinitySeconds))
           if (!wrong) continue
           yield problem(service, `${wrong}: on ${node.name}, ${protocol} from ${source} to ${destination}:${port}`)
         }
@@ -87,7 +95,7 @@ export const servicesLeadToPods: EndRule = {
 
 export const onlyServiceRules: EndRule = {
   name: 'only-service-rules',
-  statement: 'The packet rules of a node leave other traffic alone, and have no chain of a Service that is gone',
+  statement: 'The packet rules of a node leave other traffic alone, and have no chain or jump that is left over',
   keptBy: ['06-kube-proxy/minimal-update.ts#changesBetween', '06-kube-proxy/external.ts#externalCaptureRules'],
   part: PROXIES,
   *check({ cluster }) {
@@ -100,6 +108,8 @@ export const onlyServiceRules: EndRule = {
       const words = new Set(Object.values(nat).flatMap((rules) => rules.flatMap((rule) => rule.split(' '))))
       const unused = Object.keys(nat).find((chain) => /^KUBE-(SVC|SVL|SEP|EXT|FW)-/.test(chain) && !words.has(chain))
       if (unused) yield problem(node, `keeps the chain ${unused}, to which no rule leads`)
+      const { PREROUTING = [] } = nat
+      if (new Set(PREROUTING).size < PREROUTING.length) yield problem(node, 'has a rule twice in the chain PREROUTING')
       for (const port of new Set(ports)) {
         const packet = { source: somePodIn(podCidr), destination: OUTSIDE, protocol: 'tcp', port } as const
         const walks = allWalks(iptables.rules, packet, { nodeAddresses: [nodeIp] })
@@ -131,6 +141,11 @@ function externalAddressesOf({ spec, status }: Service): string[] {
   return [...(spec?.externalIPs ?? []), ...(status?.loadBalancer?.ingress?.flatMap(({ ip }) => ip ?? []) ?? [])]
 }
 
+function usableOf<T extends Record<'ready' | 'serving' | 'terminating', boolean>>(endpoints: readonly T[]): T[] {
+  const ready = endpoints.filter(({ ready }) => ready)
+  return ready.length > 0 ? ready : endpoints.filter(({ serving, terminating }) => serving && terminating)
+}
+
 function routesTo(
   service: Stored<Service>,
   { name = '', port, nodePort, protocol = 'TCP' }: ServicePort,
@@ -152,32 +167,43 @@ function routesTo(
     among: typeof endpoints,
     masquerades: boolean,
   ): Route {
-    const ready = among.filter(({ ready }) => ready)
-    const usable = ready.length > 0 ? ready : among.filter(({ serving, terminating }) => serving && terminating)
-    const packet = { source, destination, port, protocol: protocol.toLowerCase() as Packet['protocol'] }
-    return { packet, targets: usable.map(({ target }) => target), hasHints, masquerades }
+    const packet = {
+      source,
+      destination,
+      port,
+      protocol: protocol.toLowerCase() as Packet['protocol'],
+      mark: OTHER_MARK,
+    }
+    const refusal = usableOf(endpoints).length > 0 ? 'dropped' : 'rejected'
+    const targets = usableOf(among).map(({ target }) => target)
+    return { packet, targets, hasHints, masquerades, refusal: ranges?.length ? undefined : refusal }
   }
   // A pod in the network of its node sends packets as the node does.
   const pod = local.find(({ ip }) => ip !== node.nodeIp)?.ip ?? somePodIn(node.podCidr)
   const staysHere = spec.externalTrafficPolicy === 'Local'
   const forOutside = staysHere ? local : endpoints
-  const fromOutside = (source: string, destination: string, port: number, isAdmitted = true) =>
-    route(source, destination, port, isAdmitted ? forOutside : [], !staysHere)
+  const fromOutside = (source: string, destination: string, port: number, mayPass = true) =>
+    route(source, destination, port, mayPass ? forOutside : [], !staysHere)
   const balancer = externalAddressesOf(service).find((address) => address === node.nodeIp)
+  // A packet from another address of the load balancer comes from a node, and passes if this node may.
+  const otherBalancer = service.status?.loadBalancer?.ingress?.find(({ ip }) => ip !== balancer)?.ip
+  const isInRanges = (source: string) => !ranges?.length || ranges.some((range) => isIn(source, range))
+  const isAdmitted = (source: string) => isInRanges(source) || (source === otherBalancer && isInRanges(node.nodeIp))
+  const clients = [OUTSIDE, OTHER_OUTSIDE, ...(otherBalancer && ranges?.length ? [otherBalancer] : [])]
   return [
     route(pod, clusterIP, port, spec.internalTrafficPolicy === 'Local' ? local : endpoints, false),
     ...(nodePort
       ? [fromOutside(OUTSIDE, node.nodeIp, nodePort), route(pod, node.nodeIp, nodePort, endpoints, !staysHere)]
       : []),
     ...externalIPs.map((address) => fromOutside(OTHER_OUTSIDE, address, port)),
-    ...(balancer && spec.type === 'LoadBalancer' ? [OUTSIDE, OTHER_OUTSIDE] : []).map((source) =>
-      fromOutside(source, balancer!, port, ranges?.some((range) => isIn(source, range)) ?? true),
+    ...(balancer && spec.type === 'LoadBalancer' ? clients : []).map((source) =>
+      fromOutside(source, balancer!, port, isAdmitted(source)),
     ),
   ]
 }
 
 function wrongArrival(
-  { packet, targets, hasHints, masquerades }: Route,
+  { packet, targets, hasHints, masquerades, refusal }: Route,
   node: SimulatedNode,
   isolated: ReadonlySet<string | undefined>,
 ): string | undefined {
@@ -191,7 +217,12 @@ function wrongArrival(
   if (listed(reached) !== listed(targets) && !isPreference) {
     return `leads to ${listed(reached)}, and its usable endpoints are ${listed(targets)}`
   }
-  if (targets.length === 0) return walks.some(passes) ? 'has no endpoint for a packet, and lets it pass' : undefined
+  if (targets.length === 0) {
+    if (walks.some(passes)) return 'has no endpoint for a packet, and lets it pass'
+    const isWrong = refusal && !isolated.has(packet.source) && walks.some(({ outcome }) => outcome !== refusal)
+    return isWrong ? `has no endpoint for a packet, which must be ${refusal}, and is not` : undefined
+  }
+  if (arrivals.some(({ mark }) => (mark & OTHER_MARK) === 0)) return 'clears the mark that another program has set'
   if (arrivals.some(({ probability }) => Math.abs(probability * arrivals.length - 1) > SHARE_TOLERANCE)) {
     return 'does not share its connections equally'
   }
@@ -203,11 +234,16 @@ function wrongArrival(
   return wrong && `${wrong.masqueraded ? 'hides' : 'keeps'} the address of its client`
 }
 
-/** The first packet goes to the last endpoint. By chance alone, the second one would go to the first. */
-function lostAffinity({ packet }: Route, { iptables, nodeIp }: SimulatedNode): string | undefined {
-  const options = { nodeAddresses: [nodeIp], recent: new Map() }
-  const [first, second] = [false, true].map(
-    (answer) => walkPacket(iptables.rules, packet, { ...options, choose: () => answer }).destination,
-  )
-  return first === second ? undefined : `sends a client to ${first}, and then to ${second}`
+/** The first packet goes to the last endpoint. By chance alone, the later ones would go to the first. */
+function wrongAffinity({ packet }: Route, { iptables, nodeIp }: SimulatedNode, seconds: number): string | undefined {
+  function send(recent: RecentClients, nowSeconds: number, takesFirst: boolean): string {
+    const options = { nodeAddresses: [nodeIp], recent, nowSeconds, choose: () => takesFirst }
+    return walkPacket(iptables.rules, packet, options).destination
+  }
+  const recent: RecentClients = new Map()
+  const first = send(recent, 0, false)
+  const second = send(recent, 0, true)
+  if (first !== second) return `sends a client to ${first}, and then to ${second}`
+  const isForgotten = send(recent, seconds + 1, true) === send(new Map(), 0, true)
+  return isForgotten ? undefined : `keeps a client at ${first} for more than ${seconds} s`
 }

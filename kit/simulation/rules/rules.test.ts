@@ -51,6 +51,14 @@ class Script extends ScriptedCluster {
 }
 
 const overbook = (cluster: Script) => [cluster.node('1'), cluster.runningPod('old'), cluster.bind()]
+/** The container has ended at the second 0, and starts again. */
+const restartAt = (second: number, restartCount: number) => (cluster: Script) => {
+  const timeOf = (seconds: number) => new Date(seconds * 1000).toISOString()
+  const state = { running: { startedAt: timeOf(second) } }
+  const lastState = { terminated: { exitCode: 1, finishedAt: timeOf(0) } }
+  const containerStatuses = [{ name: 'main', restartCount, state, lastState }]
+  cluster.update(cluster.runningPod('web'), { status: { phase: 'Running', containerStatuses } }, KUBELET)
+}
 const withOwner =
   (kind: string, spec: object, then: (cluster: Script, metadata: object) => unknown) => (cluster: Script) =>
     then(cluster, ownedBy(cluster.create(kind, 'web', { spec })))
@@ -64,6 +72,11 @@ const MISTAKES: Record<string, (cluster: Script) => unknown> = {
     cluster.node()
     cluster.runningPod('web', WEB)
     cluster.bind({ affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term] } } })
+  },
+  preferences(cluster) {
+    const preference = { matchExpressions: [{ key: 'host', operator: 'In', values: ['2'] }] }
+    cluster.create('Node', 'node-2', { metadata: { labels: { host: '2' } }, status: cluster.node().status })
+    cluster.bind({ affinity: { nodeAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [{ preference }] } } })
   },
   preemption: (cluster) => cluster.delete(cluster.runningPod('web'), SCHEDULER),
   'owners-share-namespace'(cluster) {
@@ -88,6 +101,16 @@ const MISTAKES: Record<string, (cluster: Script) => unknown> = {
     cluster.runningPod('web', ownedBy(owner))
     cluster.delete(owner, manager('garbagecollector'))
   },
+  'namespace-goes-last'(cluster) {
+    cluster.runningPod('web', { namespace: 'team' })
+    cluster.delete(cluster.create('Namespace', 'team'), manager('namespace'))
+  },
+  'rollout-status'(cluster) {
+    const conditions = [{ type: 'Progressing', reason: 'NewReplicaSetAvailable' }]
+    const status = { replicas: 3, updatedReplicas: 2, conditions }
+    cluster.update(cluster.create('Deployment', 'web'), { status }, manager('deployment'))
+  },
+  'restart-back-off': restartAt(0, 2),
   'replica-count': withOwner('ReplicaSet', { replicas: 0 }, (cluster, metadata) =>
     cluster.runningPod('web', metadata, manager('replicaset')),
   ),
@@ -333,6 +356,38 @@ it('a scheduler that ignores maxSkew is found, also if it binds many pods at onc
   // The bindings can arrive in another order than the decisions.
   expect(await rulesBrokenBy(bindingTo(['node-1', 'node-1', 'node-2']), [])).toEqual([])
   expect(await rulesBrokenBy(bindingTo(['node-1', 'node-1', 'node-1']), [])).toEqual(['pod-affinity'])
+})
+
+it('a container waits twice as long before each restart, and not before its first', async () => {
+  const brokenBy = async (second: number, count: number) =>
+    (await rulesBrokenBy(restartAt(second, count), [])).includes('restart-back-off')
+  expect([await brokenBy(0, 1), await brokenBy(10, 2), await brokenBy(40, 4)]).toEqual([false, false, false])
+  expect([await brokenBy(10, 1), await brokenBy(20, 2), await brokenBy(10, 4)]).toEqual([true, true, true])
+})
+
+it('the scheduler preempts the less important of two pods that would do', async () => {
+  const preempting = (victim: number) => (cluster: Script) => {
+    cluster.node('2')
+    const pods = [1, 2].map((priority) =>
+      cluster.create('Pod', `web-${priority}`, { spec: spec({ priority, nodeName: 'node-1' }) }),
+    )
+    cluster.create('Pod', 'urgent', { spec: spec({ priority: 9 }) })
+    cluster.delete(pods[victim]!, SCHEDULER)
+  }
+  expect(await rulesBrokenBy(preempting(0), [])).toEqual([])
+  expect(await rulesBrokenBy(preempting(1), [])).toEqual(['preemption'])
+})
+
+it('a short fault of the node controller is no excuse for marking a node that is alive', async () => {
+  const markedAfter = (waitMs: number) => (cluster: Script) => {
+    const node = cluster.node()
+    cluster.moves.push({ type: 'pause', component: 'kube-controller-manager' })
+    cluster.create('ConfigMap', 'any')
+    cluster.elapsedMs += waitMs
+    cluster.update(node, { status: { conditions: [{ type: 'Ready', status: 'Unknown' }] } }, manager('nodelifecycle'))
+  }
+  expect(await rulesBrokenBy(markedAfter(0), [])).toEqual(['silent-nodes'])
+  expect(await rulesBrokenBy(markedAfter(60_000), [])).toEqual([])
 })
 
 it('a StatefulSet that shrinks must wait for each pod to go', async () => {

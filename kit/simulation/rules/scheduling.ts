@@ -4,11 +4,10 @@ import type { Node, PersistentVolume, PersistentVolumeClaim, Pod, Stored } from 
 import { resources } from '#kit/api/resources.ts'
 import type { SimulatedCluster } from '../cluster.ts'
 import type { Write } from '../journal.ts'
-import { lackOfRoom, mismatch, type Placement, scarceFor, sharedHostPort } from './fit.ts'
-import { canRepel, spreadOf, wrongNeighbours } from './neighbours.ts'
-import { claimsOf, isActive } from './pod-state.ts'
+import { lackOfRoom, mismatch, type Placement } from './fit.ts'
+import { spreadOf, wrongNeighbours } from './neighbours.ts'
+import { claimsOf, isWaiting, priorityOf } from './pod-state.ts'
 import {
-  beginsDeletion,
   type EndRule,
   type Evidence,
   EXCUSED,
@@ -26,10 +25,7 @@ const RETRIED_MS = 12_000
 /** Its claims get a volume on the node of their first pod. */
 const DEFAULT_STORAGE_CLASS = 'standard'
 
-const priorityOf = ({ spec }: Pod) => spec?.priority ?? 0
-const isWaiting = (pod: Pod) => !pod.spec?.nodeName && isActive(pod)
-
-function isBinding({ by, before, after }: WriteOf<Pod>): boolean {
+export function isBinding({ by, before, after }: WriteOf<Pod>): boolean {
   return by === 'kube-scheduler' && !!before && !before.spec?.nodeName && !!after?.spec?.nodeName
 }
 
@@ -114,41 +110,6 @@ function judgeBinding(
   return judgeByViews(write, evidence, judge, { sinceMs, remembers })
 }
 
-export const preemption: WriteRule<Pod> = {
-  name: 'preemption',
-  statement: 'The scheduler deletes a pod only for a waiting pod with a higher priority, which it keeps from running',
-  keptBy: ['03-scheduler/preemption.ts#selectVictims'],
-  resource: 'pods',
-  appliesTo: (write) => write.by === 'kube-scheduler' && beginsDeletion(write),
-  check: (write, evidence) =>
-    judgeByViews(write, evidence, (view) => {
-      const victim = view.versionOf(write.before!)
-      if (!victim) return IMPOSSIBLE
-      const pods = view.list<Pod>('Pod')
-      const stronger = pods.filter((pod) => isWaiting(pod) && priorityOf(pod) > priorityOf(victim))
-      if (stronger.length === 0) return `${nameOf(victim)} was preempted, but no waiting pod has a higher priority`
-      // The victim's own binding is still on its way, so its node is not known.
-      if (!victim.spec?.nodeName) return undefined
-      const node = view.named<Node>('Node', victim.spec.nodeName)
-      if (!node) return IMPOSSIBLE
-      const preemptors = stronger.filter((pod) => {
-        const staying = pods.filter((other) => priorityOf(other) >= priorityOf(pod))
-        return !mismatch({ pod, node }) && !lackOfRoom({ pod, node, nodes: [], pods: staying })
-      })
-      if (preemptors.length === 0) return `${nameOf(victim)} was preempted in vain: no waiting pod fits there`
-      const rivals = pods.filter(
-        (pod) => pod !== victim && (pod.spec?.nodeName ?? node.metadata.name) === node.metadata.name,
-      )
-      if (scarceFor(victim, rivals, node) || preemptors.some((pod) => excludeEachOther(pod, victim))) return undefined
-      return `${nameOf(victim)} was preempted, although it holds nothing that is scarce`
-    }),
-}
-
-function excludeEachOther(pod: Pod, other: Pod): boolean {
-  const sharesClaim = claimsOf(pod).some((claim) => claimsOf(other).includes(claim))
-  return sharesClaim || canRepel(pod, other) || sharedHostPort(pod, other) !== undefined
-}
-
 export const podsAreScheduled: EndRule = {
   name: 'pods-are-scheduled',
   statement: 'A pod waits for a node only if it fits on none, even after preemption',
@@ -187,7 +148,8 @@ export const podsAreScheduled: EndRule = {
   },
 }
 
-const fits = (placement: Placement) => !mismatch(placement) && !lackOfRoom(placement) && !wrongNeighbours(placement)
+export const fits = (placement: Placement): boolean =>
+  !mismatch(placement) && !lackOfRoom(placement) && !wrongNeighbours(placement)
 
 /** The claim has a volume that all nodes reach, or will get a volume when its pod has a node. */
 function isUsableEverywhere(name: string, pod: Stored<Pod>, cluster: SimulatedCluster): boolean {

@@ -24,6 +24,7 @@ export class ScriptedCluster {
   readonly clock = { now: () => this.elapsedMs }
   readonly client = { list: async () => ({ items: [] }) }
   readonly connect = () => ({ outcome: 'unknown-host', walks: [] })
+  readonly lookUp = () => undefined
   readonly nodes = [
     {
       name: 'node-1',

@@ -61,6 +61,7 @@ const MANIFESTS: Readonly<Record<string, readonly object[]>> = {
       },
       IN_TEAM,
     ),
+    pod('no-device', { containers: [{ ...MAIN, resources: { limits: { 'example.com/gpu': '1' } } }] }),
     pod('gated', { schedulingGates: [{ name: 'example.com/wait' }] }),
     pod('no-class', {
       volumes: [

@@ -1,6 +1,6 @@
 /** The faults of a scenario. Each is told as a comment between the kubectl commands. */
 import type { Move } from '../moves.ts'
-import { type Command, pickAny, pickPod, type Step, type StepContext } from './step.ts'
+import { type Command, exitContainer, pickAny, pickPod, type Step, type StepContext } from './step.ts'
 
 export const FAULT_STEPS: Readonly<Record<string, Step>> = {
   crash(context) {
@@ -42,12 +42,7 @@ export const FAULT_STEPS: Readonly<Record<string, Step>> = {
 
   'exit container'(context) {
     const pod = pickPod(context)?.object
-    const exitCode = context.random.pick([0, 1, 137])
-    if (!pod) return undefined
-    const { name, namespace = '' } = pod.metadata
-    const container = context.random.pick([...pod.spec!.containers, ...(pod.spec!.initContainers ?? [])]).name
-    const move: Move = { type: 'exit-container', namespace, pod: name, container, exitCode }
-    return fault(`the container ${container} of ${name} exits with code ${exitCode}`, move)
+    return pod && exitContainer(pod, context.random)
   },
 
   'lose etcd member'({ cluster, random }) {

@@ -3,6 +3,7 @@
  * decides all.
  *
  * Each seed leaves most kinds of steps out, so that the others come often and meet each other (swarm testing).
+ * Some steps go to an application that is made for them, such as an update to a StatefulSet with a partition.
  */
 import { type CronJob, controllerOf, type Node, type Pod } from '#kit/api/objects.ts'
 import { memoryBytes } from '#kit/api/quantity.ts'
@@ -27,11 +28,13 @@ const SHARE_WITH_RAFT = 0.05
 const ELECTION_EVERY_SEEDS = 5
 const SHARE_WITHOUT_FAULTS = 0.2
 /** A scenario takes these shares of all applications, and of all kinds of steps. */
-const SHARE_OF_APPS = 0.2
+const SHARE_OF_APPS = 0.18
 const SHARE_OF_USER_STEPS = 0.4
 const SHARE_OF_FAULT_STEPS = 0.25
 /** In a scenario with faults, a step is a fault with this probability. */
 const FAULT_CHANCE = 0.3
+/** A step of the user is one of an application's own with this probability. */
+const OWN_STEP_CHANCE = 0.5
 const FIRST_WAITS_MS = [5, 200, 3_000, 20_000, 20_000]
 /** Pods leave a failed node only after five minutes, so some scenarios wait that long before their faults end. */
 const LAST_WAITS_MS = [0, 0, 0, 0, 0, 0, 70_000, 70_000, 70_000, 370_000]
@@ -107,14 +110,22 @@ export async function playScenario(seed: number, only?: readonly number[]): Prom
 
 function planScenario(random: Random, cluster: SimulatedCluster): { manifests: Manifest[]; plan: Step[] } {
   const [node] = cluster.list<Node>(resources.nodes)
-  const apps = some(random, APPS, SHARE_OF_APPS)
-  const manifests = apps.flatMap((app) => app(random, memoryBytes(node?.status?.allocatable?.memory ?? 1)))
-  const userSteps = some(random, Object.values(USER_STEPS), SHARE_OF_USER_STEPS)
+  const manifests: Manifest[] = []
+  const ownSteps: Step[] = []
+  for (const { app, steps } of some(random, APPS, SHARE_OF_APPS)) {
+    const own = app(random, memoryBytes(node?.status?.allocatable?.memory ?? 1))
+    manifests.push(...own)
+    for (const name of steps) ownSteps.push((context) => USER_STEPS[name]({ ...context, manifests: own }))
+  }
+  const userSteps = some<Step>(random, Object.values(USER_STEPS), SHARE_OF_USER_STEPS)
   const faults = random.chance(SHARE_WITHOUT_FAULTS)
     ? []
     : some(random, Object.values(FAULT_STEPS), SHARE_OF_FAULT_STEPS)
   const pause: Step = (context) => wait(context.random.pick(WAITS_MS))
-  const nextStep = () => random.pick(faults.length > 0 && random.chance(FAULT_CHANCE) ? faults : userSteps)
+  function nextStep(): Step {
+    if (faults.length > 0 && random.chance(FAULT_CHANCE)) return random.pick(faults)
+    return random.pick(random.chance(OWN_STEP_CHANCE) ? ownSteps : userSteps)
+  }
   const plan: Step[] = [
     () => cluster.nodes.map(({ name }, index) => labelNode(name, NODE_LABELS[index]!)),
     ...manifests.map((manifest) => () => [create(manifest), wait(AFTER_CREATION_MS)]),

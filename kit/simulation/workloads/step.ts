@@ -4,7 +4,7 @@ import { type Resource, resourcePath, resources } from '#kit/api/resources.ts'
 import type { Random } from '#testing/simulators/random.ts'
 import type { SimulatedCluster } from '../cluster.ts'
 import type { Move } from '../moves.ts'
-import type { Manifest } from './apps/manifest.ts'
+import { type Manifest, podSpecOf } from './apps/manifest.ts'
 
 export interface StepContext {
   readonly cluster: SimulatedCluster
@@ -39,7 +39,7 @@ export function pickPod({
   manifests,
 }: StepContext): { resource: Resource; object: Stored<Pod> } | undefined {
   const all = cluster.list<Pod>(resources.pods)
-  const app = random.pick(manifests).object.metadata.name
+  const app = pickAny(random, manifests.filter(podSpecOf))?.object.metadata.name ?? ''
   const own = all.filter(({ metadata }) => metadata.name.startsWith(app))
   const object = pickAny(random, own.length > 0 ? own : all)
   return object && { resource: resources.pods, object }
@@ -76,6 +76,17 @@ export function patch(target: Target, body: object, text?: string): Command {
 export function remove(target: Target, body: object, flags = ''): Command {
   const text = `kubectl delete ${argumentOf(target)} --wait=false ${flags}`.trimEnd()
   return { text, moves: [{ type: 'request', method: 'DELETE', path: pathOf(target), body }] }
+}
+
+/** Any one of the pod's containers ends. */
+export function exitContainer({ metadata, spec }: Stored<Pod>, random: Random): Command {
+  const { name, namespace = '' } = metadata
+  const exitCode = random.pick([0, 1, 137])
+  const container = random.pick([...spec!.containers, ...(spec!.initContainers ?? [])]).name
+  return {
+    text: `# the container ${container} of ${name} exits with code ${exitCode}`,
+    moves: [{ type: 'exit-container', namespace, pod: name, container, exitCode }],
+  }
 }
 
 export function wait(ms: number): Command {

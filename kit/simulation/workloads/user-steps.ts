@@ -4,11 +4,13 @@ import { resources } from '#kit/api/resources.ts'
 import type { Move } from '../moves.ts'
 import type { Manifest } from './apps/manifest.ts'
 import { WIDGETS } from './apps/owners.ts'
+import { LICENCE } from './apps/placement.ts'
 import { DEDICATED, GENERATION, MAINTENANCE, probe, ZONE } from './apps/pod-templates.ts'
 import {
   argumentOf,
   type Command,
   create,
+  exitContainer,
   patch,
   pathOf,
   pickAny,
@@ -22,7 +24,12 @@ import {
 const SCALABLE = ['Deployment', 'StatefulSet', 'ReplicaSet', 'ReplicationController']
 const UPDATABLE = ['Deployment', 'StatefulSet', 'DaemonSet']
 
-export const USER_STEPS: Readonly<Record<string, Step>> = {
+/** The scheduler tries a waiting pod again within this time. */
+const RETRY_MS = 13_000
+
+export type UserStepName = keyof typeof USER_STEPS
+
+export const USER_STEPS = {
   create: ({ random, manifests }) => create(random.pick(manifests)),
 
   scale: onKinds(SCALABLE, (target, { random }) => {
@@ -37,6 +44,7 @@ export const USER_STEPS: Readonly<Record<string, Step>> = {
       { name: 'main', readinessProbe: version === 1 ? null : probe(version === 4 ? 'false' : 'true') },
     ]
     return patch(target, {
+      metadata: { annotations: { 'kubernetes.io/change-cause': `ticket ${random.below(100)}` } },
       spec: { template: { metadata: { annotations: { version: `${version}` } }, spec: { containers } } },
     })
   }),
@@ -137,7 +145,27 @@ export const USER_STEPS: Readonly<Record<string, Step>> = {
   'label node': onNode(({ object }, { random }) =>
     labelNode(object.metadata.name, random.pick([{ [ZONE]: 'a' }, { [ZONE]: 'b' }, { [GENERATION]: '10' }])),
   ),
-}
+
+  /** A node gets its first licences, or more of them. */
+  advertise: onNode((node, { random }) => {
+    const amount = Number(node.object.status?.capacity?.[LICENCE] ?? 0) + random.pick([1, 1, 4, 9])
+    const body = { status: { capacity: { [LICENCE]: `${amount}` }, allocatable: { [LICENCE]: `${amount}` } } }
+    const contentType = 'application/merge-patch+json'
+    const command: Command = {
+      text: `kubectl patch ${argumentOf(node)} --subresource=status --type=merge -p '${JSON.stringify(body)}'`,
+      moves: [{ type: 'request', method: 'PATCH', path: `${pathOf(node)}/status`, body, contentType }],
+    }
+    return [command, wait(RETRY_MS)]
+  }),
+
+  /** The second restart of a container is the first one that must wait. */
+  'crash loop'(context) {
+    const pod = pickPod(context)?.object
+    if (!pod) return undefined
+    const crash = exitContainer(pod, context.random)
+    return [crash, wait(2_000), crash]
+  },
+} satisfies Record<string, Step>
 
 export function labelNode(name: string, labels: Readonly<Record<string, string | undefined>>): Command {
   const node = { resource: resources.nodes, object: { metadata: { name } } }
@@ -167,9 +195,13 @@ function onKinds(
   }
 }
 
+/** Most often, it picks the node of an application's pod. */
 function onNode(step: (node: Manifest & { object: Stored<Node> }, context: StepContext) => Command | Command[]): Step {
   return (context) => {
-    const object = pickAny(context.random, context.cluster.list<Node>(resources.nodes))
+    const { cluster, random } = context
+    const nodeName = random.chance(0.6) ? pickPod(context)?.object.spec?.nodeName : undefined
+    const nodes = cluster.list<Node>(resources.nodes)
+    const object = nodes.find(({ metadata }) => metadata.name === nodeName) ?? pickAny(random, nodes)
     return object && step({ resource: resources.nodes, object }, context)
   }
 }

@@ -1,6 +1,8 @@
 /** Random pods for the workloads: with or without probes, init containers, sidecars, tolerations and a slow stop. */
 import type { Container, PodSpec, PodTemplateSpec, Probe, Toleration } from '#kit/api/objects.ts'
+import { resources } from '#kit/api/resources.ts'
 import type { Random } from '#testing/simulators/random.ts'
+import { type Manifest, manifest } from './manifest.ts'
 
 export const IMAGE = 'brain-and-muscle/demo:1'
 /** The taints that the user sets on nodes. */
@@ -11,6 +13,8 @@ export const BRIEF_TOLERATION = { ...MAINTENANCE, operator: 'Exists', effect: 'N
 export const ZONE = 'topology.kubernetes.io/zone'
 export const HOST = 'kubernetes.io/hostname'
 export const GENERATION = 'generation'
+/** Every cluster has this namespace. */
+export const OTHER_NAMESPACE = 'kube-public'
 
 const TOLERATIONS: readonly (readonly Toleration[])[] = [
   [],
@@ -35,6 +39,13 @@ export function probe(command: 'true' | 'false', initialDelaySeconds = 0): Probe
 
 export function selectorOf(app: string): { matchLabels: { app: string } } {
   return { matchLabels: { app } }
+}
+
+/** A pod without an owner, which is only there for other pods to meet. Its label `app` is its name. */
+export function plainPod(name: string, spec: Partial<PodSpec> = {}, namespace?: string): Manifest {
+  const metadata = { labels: { app: name } }
+  const containers = [{ name: 'main', image: IMAGE }]
+  return manifest(resources.pods, name, { metadata, spec: { containers, ...spec } }, namespace)
 }
 
 /** The spec of a Deployment, a ReplicaSet or a StatefulSet. */
@@ -65,7 +76,9 @@ export function serverTemplate(
     ...(random.chance(0.4) && { readinessProbe: probe('true', random.pick([0, 3])) }),
     ...(random.chance(0.15) && { livenessProbe: probe('true') }),
     ...(random.chance(0.15) && { startupProbe: probe('true', 2) }),
-    ...(random.chance(0.15) && { lifecycle: { preStop: { exec: { command: shell('sleep 2') } } } }),
+    ...(random.chance(0.25) && {
+      lifecycle: { preStop: { exec: { command: shell(`sleep ${random.pick([2, 8])}`) } } },
+    }),
   }
   return podTemplate(random, app, spec, { ...main, ...container })
 }
@@ -82,6 +95,7 @@ export function podTemplate(
   const migrate = { ...usual, name: 'migrate', command: shell('sleep 1') }
   const sidecar = { ...usual, name: 'sidecar', restartPolicy: 'Always' }
   const slowSidecar = { ...sidecar, startupProbe: probe('true', 3) }
+  const stubbornSidecar = { ...sidecar, name: 'logs', command: shell('sleep 1000000') }
   const initContainers = random.pick<Container[]>([
     [],
     [],
@@ -95,6 +109,7 @@ export function podTemplate(
     [sidecar],
     [setup, sidecar],
     [slowSidecar, setup],
+    [sidecar, stubbornSidecar],
   ])
   return {
     metadata: { labels: { app }, annotations: { version: '1' } },

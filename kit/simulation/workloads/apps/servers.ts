@@ -3,7 +3,16 @@ import { resources } from '#kit/api/resources.ts'
 import type { PretendImage } from '../../images/pretend-image.ts'
 import { type App, manifest } from './manifest.ts'
 import { service } from './network.ts'
-import { IMAGE, podTemplate, replicated, selectorOf, serverTemplate, ZONE } from './pod-templates.ts'
+import {
+  DEDICATED,
+  IMAGE,
+  MAINTENANCE,
+  podTemplate,
+  replicated,
+  selectorOf,
+  serverTemplate,
+  ZONE,
+} from './pod-templates.ts'
 
 export const web: App = (random) => {
   const [maxSurge, maxUnavailable] = random.pick([
@@ -23,6 +32,7 @@ export const web: App = (random) => {
     strategy: { rollingUpdate: { maxSurge, maxUnavailable } },
     minReadySeconds: random.pick([0, 0, 5]),
     revisionHistoryLimit: random.pick([0, 1, 10]),
+    progressDeadlineSeconds: random.pick([15, 600]),
   }
   const budget = random.pick([{ minAvailable: 2 }, { maxUnavailable: 1 }, { minAvailable: '50%' }])
   return [
@@ -65,9 +75,17 @@ export const solo: App = (random) => {
   const volumes = [{ name: 'settings', configMap: { name: 'solo', optional: true } }]
   const restartPolicy = random.pick(['Always', 'OnFailure', 'Never'])
   const mounts = { volumeMounts: [{ name: 'settings', mountPath: '/settings' }] }
+  // A controller would replace a pod with these tolerations again and again.
+  const leaveSoon = [MAINTENANCE, DEDICATED].map(({ key }) => ({
+    key,
+    operator: 'Exists',
+    effect: 'NoExecute',
+    tolerationSeconds: random.pick([0, 5, 20]),
+  }))
+  const spec = { restartPolicy, volumes, ...(random.chance(0.4) && { tolerations: leaveSoon }) }
   return [
     manifest(resources.configMaps, 'solo', { data: { colour: 'blue' } }),
-    manifest(resources.pods, 'solo', { spec: serverTemplate(random, 'solo', { restartPolicy, volumes }, mounts).spec }),
+    manifest(resources.pods, 'solo', { spec: serverTemplate(random, 'solo', spec, mounts).spec }),
   ]
 }
 
@@ -79,7 +97,9 @@ export const probed: App = (random) => {
     { image: 'slow:1', livenessProbe: check, startupProbe: { ...check, failureThreshold: 10 } },
     { image: 'stuck:1', startupProbe: check },
   ])
-  const spec = { replicas: 1, selector: selectorOf('probed'), template: podTemplate(random, 'probed', {}, container) }
+  const imagePullPolicy = random.pick(['Always', 'IfNotPresent', 'Never'])
+  const template = podTemplate(random, 'probed', {}, { ...container, imagePullPolicy })
+  const spec = { replicas: 1, selector: selectorOf('probed'), template }
   return [manifest(resources.deployments, 'probed', { spec })]
 }
 

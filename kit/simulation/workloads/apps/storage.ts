@@ -22,7 +22,9 @@ export const db: App = (random) => {
   const headless = {
     clusterIP: 'None',
     selector: { app: 'db' },
-    ports: random.chance(0.7) ? [{ port: 8080 }] : [],
+    ports: random.chance(0.7)
+      ? [{ name: 'sql', port: 80, targetPort: 8080, protocol: random.pick(['TCP', 'UDP']) }]
+      : [],
     publishNotReadyAddresses: random.chance(0.3),
   }
   return [manifest(resources.statefulSets, 'db', { spec }), manifest(resources.services, 'db', { spec: headless })]
