@@ -20,6 +20,7 @@ import { mountFailure } from '#kubelet/given/volumes/volumes.ts'
 import { MemoryIptables } from '#proxy/given/memory-iptables.ts'
 import type { Random } from '#testing/simulators/random.ts'
 import type { EventLoop } from './event-loop.ts'
+import { MemoryFlows } from './flows.ts'
 import type { Process } from './process.ts'
 import { seededEntropy, seededRandom } from './seeded-entropy.ts'
 
@@ -42,6 +43,8 @@ export interface SimulatedNode {
   readonly podCidr: string
   readonly runtime: FakeRuntime
   readonly iptables: MemoryIptables
+  /** Only random scenarios open flows, and let kube-proxy clean them. */
+  readonly flows: MemoryFlows
   readonly state: 'on' | 'off' | 'cut-off'
 }
 
@@ -51,6 +54,7 @@ export class Machine implements SimulatedNode {
   readonly podCidr: string
   readonly runtime: FakeRuntime
   readonly iptables: MemoryIptables = new MemoryIptables(() => this.iptables.applied.splice(0))
+  readonly flows: MemoryFlows = new MemoryFlows()
   readonly host: Host
   isOff = false
   isCutOff = false
@@ -104,6 +108,7 @@ export class Machine implements SimulatedNode {
   async powerOff(): Promise<void> {
     this.isOff = true
     this.iptables.reset()
+    this.flows.reset()
     for (const { id } of await this.runtime.listPodSandbox()) await this.runtime.stopPodSandbox(id)
   }
 

@@ -10,9 +10,9 @@ import { runAsLeader } from '#controllers/given/leader-election/elector.ts'
 import type { ApiClient } from '#kit/contracts/api-client.ts'
 import type { Context } from '#kit/contracts/component-context.ts'
 import type { Entropy } from '#kit/contracts/entropy.ts'
-import { startKubelet } from '#kubelet/given/kubelet.ts'
+import { type KubeletOptions, startKubelet } from '#kubelet/given/kubelet.ts'
 import type { Host } from '#kubelet/given/node/host.ts'
-import { startKubeProxy } from '#proxy/given/proxier.ts'
+import { type KubeProxyOptions, startKubeProxy } from '#proxy/given/proxier.ts'
 import { DEFAULT_PROFILE, type Profile } from '#scheduler/given/configuration/profile.ts'
 import { startScheduler } from '#scheduler/given/scheduler.ts'
 import { UNSIGNED_TOKENS } from './api-server.ts'
@@ -70,26 +70,29 @@ export const CLIENT_PROGRAMS: Readonly<
 
   'cloud-controller-manager': (context) => startCloudControllerManager(candidate(context)),
 
-  kubelet({ client, clock, log, node }) {
-    const { name: nodeName, nodeIp, podCidr, runtime, host } = node!
-    const dns = { address: CLUSTER_DNS_IP, domain: CLUSTER_DOMAIN }
-    return startKubelet({
-      client,
-      clock,
-      log,
-      nodeName,
-      nodeIp,
-      podCidr,
-      runtime,
-      host,
-      dns,
-      rootDir: '/kubelet',
-      advertisedPort: KUBELET_PORT,
-    })
-  },
+  kubelet: (context) => startKubelet(kubeletOptions(context)),
 
-  'kube-proxy'({ client, clock, log, node }) {
-    const { name: nodeName, nodeIp, podCidr, iptables } = node!
-    return startKubeProxy({ client, clock, log, nodeName, config: { clusterCidr: podCidr, nodeIp }, applier: iptables })
-  },
+  'kube-proxy': (context) => startKubeProxy(proxyOptions(context)),
+}
+
+export function kubeletOptions({ client, clock, log, node }: ComponentContext): KubeletOptions {
+  const { name: nodeName, nodeIp, podCidr, runtime, host } = node!
+  return {
+    client,
+    clock,
+    log,
+    nodeName,
+    nodeIp,
+    podCidr,
+    runtime,
+    host,
+    dns: { address: CLUSTER_DNS_IP, domain: CLUSTER_DOMAIN },
+    rootDir: '/kubelet',
+    advertisedPort: KUBELET_PORT,
+  }
+}
+
+export function proxyOptions({ client, clock, log, node }: ComponentContext): KubeProxyOptions {
+  const { name: nodeName, nodeIp, podCidr, iptables } = node!
+  return { client, clock, log, nodeName, config: { clusterCidr: podCidr, nodeIp }, applier: iptables }
 }

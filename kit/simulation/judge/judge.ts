@@ -8,9 +8,9 @@ import { isNotImplemented } from '#kit/contracts/not-implemented.ts'
 import { createRandom } from '#testing/simulators/random.ts'
 import type { Write } from '../journal.ts'
 import { describeWrite } from '../rules/explain.ts'
+import { withUnhandledRejections } from '../unhandled-rejections.ts'
 import { type Message, Messages } from './messages.ts'
 import { seconds, Timeline } from './timeline.ts'
-import { withUnhandledRejections } from './unhandled-rejections.ts'
 
 export type Check = () => string | undefined
 

@@ -5,11 +5,20 @@ import { replicasFollowLoad } from './autoscalers.ts'
 import { concurrencyPolicy, oneJobPerTime, scheduleIsKept } from './cron-jobs.ts'
 import { daemonSetsAreComplete, daemonsStayAvailable, oneDaemonPerNode } from './daemon-sets.ts'
 import { maxSurge, maxUnavailable, rolloutStatus, rolloutsEnd } from './deployments.ts'
-import { disruptionBudget, nodesRecover, silentNodes, taintEviction, taintsOfUsers } from './disruptions.ts'
+import {
+  disruptionBudget,
+  evictingTaints,
+  nodesRecover,
+  silentNodes,
+  taintEviction,
+  taintsOfUsers,
+} from './disruptions.ts'
 import { collectsOnlyGarbage, dependentsFirst, namespaceGoesLast, nothingIsLeft } from './garbage.ts'
+import { pullPolicy } from './image-pulls.ts'
 import { countedBeforeReleased, jobsEnd, parallelism, podsCountOnce } from './jobs.ts'
 import { names } from './names.ts'
 import { networkPolicies } from './network-policies.ts'
+import { evictionOrder, pressureLasts } from './node-pressure.ts'
 import { adoption, deletesOnlyOwn, ownersShareNamespace } from './ownership.ts'
 import { podLifecycle } from './pod-lifecycle.ts'
 import { containersStopFirst, gracefulTermination, podsRun, uniqueAddresses } from './pods.ts'
@@ -23,6 +32,7 @@ import { nodeCapacity, nodeMatches, podAffinity, podsAreScheduled } from './sche
 import { endpointsAreReadyPods, loadBalancers, uniqueServiceAddresses } from './services.ts'
 import { orderedPods, ordinalRunsOnce, ownClaims, statefulSetsAreComplete, updateStrategy } from './stateful-sets.ts'
 import { oneLeader, quota, writesStay, writesStop } from './storage.ts'
+import { udpFlows } from './udp-flows.ts'
 import { claimsAreBound, dataStays, oneClaimPerVolume, volumesAreReclaimed } from './volumes.ts'
 
 export const WRITE_RULES: readonly WriteRule[] = [
@@ -56,8 +66,11 @@ export const WRITE_RULES: readonly WriteRule[] = [
   silentNodes,
   taintEviction,
   taintsOfUsers,
+  evictingTaints,
+  evictionOrder,
   podLifecycle,
   restartBackOff,
+  pullPolicy,
   containersStopFirst,
   gracefulTermination,
   uniqueAddresses,
@@ -71,6 +84,7 @@ export const WRITE_RULES: readonly WriteRule[] = [
 export const END_RULES: readonly EndRule[] = [
   writesStay,
   nodesRecover,
+  pressureLasts,
   nothingIsLeft,
   podsAreScheduled,
   podsRun,
@@ -85,6 +99,7 @@ export const END_RULES: readonly EndRule[] = [
   loadBalancers,
   servicesLeadToPods,
   onlyServiceRules,
+  udpFlows,
   names,
   networkPolicies,
   claimsAreBound,

@@ -24,6 +24,7 @@ const readyOf = (node: Node | undefined) => node?.status?.conditions?.find(({ ty
 const GRACE_MS = 50_000
 /** A kubelet renews its Lease so often. */
 const HEARTBEAT_MS = 10_000
+const FAILURE_TAINT = /\/(not-ready|unreachable)$/
 
 function evictsHealthyPod(write: WriteOf<Pod>): boolean {
   return !!write.request?.path.endsWith('/eviction') && beginsDeletion(write) && isHealthy(write.before)
@@ -123,6 +124,26 @@ export const taintsOfUsers: WriteRule<Node> = {
   },
 }
 
+export const evictingTaints: WriteRule<Node> = {
+  name: 'evicting-taints',
+  statement: 'The node controller drives pods only from a node that is not ready, and only if another one is',
+  keptBy: ['04-controllers/nodes/taints.ts#wantedTaints'],
+  resource: 'nodes',
+  appliesTo: (write) => write.controller === 'nodelifecycle' && addedEvictingTaint(write) !== undefined,
+  check(write, evidence) {
+    const { key } = addedEvictingTaint(write)!
+    const tainted = `${nameOf(write.after!)} got the taint ${key}:NoExecute`
+    if (!FAILURE_TAINT.test(key)) return `${tainted}, which is only meant to keep new pods away`
+    return judgeByViews(write, evidence, (view) =>
+      view.list<Node>('Node').some((node) => readyOf(node) === 'True') ? undefined : `${tainted}, and no node is ready`,
+    )
+  },
+}
+
+function addedEvictingTaint({ before, after }: WriteOf<Node>): Taint | undefined {
+  return evictingTaintsOf(after).find(({ key }) => !evictingTaintsOf(before).some((taint) => taint.key === key))
+}
+
 function userTaintsOf(node: Node | undefined): Taint[] {
   return node?.spec?.taints?.filter(({ key }) => !key.startsWith('node.kubernetes.io/')) ?? []
 }
@@ -138,8 +159,7 @@ export const nodesRecover: EndRule = {
   *check({ cluster }) {
     for (const node of cluster.list<Node>(resources.nodes)) {
       const stale = node.spec?.taints?.find(
-        ({ key }) =>
-          /\/(not-ready|unreachable)$/.test(key) || (key.endsWith('/unschedulable') && !node.spec?.unschedulable),
+        ({ key }) => FAILURE_TAINT.test(key) || (key.endsWith('/unschedulable') && !node.spec?.unschedulable),
       )
       if (readyOf(node) !== 'True') yield problem(node, 'is not ready')
       else if (stale) yield problem(node, `keeps the taint ${stale.key}`)

@@ -1,7 +1,7 @@
 /** The verdict on a cluster with an operator, in one call that works with any test runner. */
 import { describeError } from '#kit/contracts/log.ts'
 import type { SimulatedCluster } from '../cluster.ts'
-import { withUnhandledRejections } from '../judge/unhandled-rejections.ts'
+import { withUnhandledRejections } from '../unhandled-rejections.ts'
 import type { Violation } from './rule.ts'
 import type { SettleLimits } from './settle.ts'
 import { watcherOf, watchRules } from './watch-rules.ts'

@@ -12,7 +12,7 @@ import { type EndRule, type Evidence, type Part, problem } from './rule.ts'
 import { endpointsOf, listed } from './services.ts'
 
 /** Addresses outside the cluster (RFC 5737). No packet is really sent. */
-const OUTSIDE = '203.0.113.7'
+export const OUTSIDE = '203.0.113.7'
 const OTHER_OUTSIDE = '198.51.100.7'
 /** The shares of the endpoints may differ by so much, because the rules round their probabilities. */
 const SHARE_TOLERANCE = 0.01
@@ -21,14 +21,14 @@ const OTHER_PROXY = 'service.kubernetes.io/service-proxy-name'
 /** A mark that another program has set on a packet. */
 const OTHER_MARK = 0x1
 const DEFAULT_AFFINITY_SECONDS = 10_800
-const PROXIES: Part = {
+export const PROXIES: Part = {
   resources: ['services', 'endpointslices', 'networkpolicies'],
   components: ['kube-proxy'],
   quietMs: 2_500,
 }
 
 /** An address of the range that no pod has, because a node has at most 110 pods. */
-const somePodIn = (podCidr: string) => podCidr.replace(/\d+\/\d+$/, '250')
+export const somePodIn = (podCidr: string): string => podCidr.replace(/\d+\/\d+$/, '250')
 
 /** A route to a port of a Service, and what must happen on it. */
 interface Route {
@@ -137,7 +137,7 @@ function isolatedAddresses({ cluster, history }: Evidence): Set<string | undefin
   return new Set(pods.filter(isSelected).map(({ status }) => status?.podIP))
 }
 
-function externalAddressesOf({ spec, status }: Service): string[] {
+export function externalAddressesOf({ spec, status }: Service): string[] {
   return [...(spec?.externalIPs ?? []), ...(status?.loadBalancer?.ingress?.flatMap(({ ip }) => ip ?? []) ?? [])]
 }
 

@@ -17,6 +17,10 @@ const manager = (controller: string): Writer => ({ by: 'kube-controller-manager'
 
 const READY = { phase: 'Running', podIP: '10.244.1.2', conditions: [{ type: 'Ready', status: 'True' }] }
 const NO_EXECUTE = { taints: [{ key: 'broken', effect: 'NoExecute' }] }
+const EVICTED = {
+  phase: 'Failed',
+  message: 'The node was low on resource: memory. The pod was using 16Mi, request is 0.',
+}
 const WEB = { labels: { app: 'web' } }
 const spec = (more = {}) => ({ containers: [{ name: 'main', resources: { requests: { cpu: '1' } } }], ...more })
 const ownedBy = ({ kind, metadata: { name, uid } }: Stored<ApiObject>) => ({
@@ -167,6 +171,25 @@ const MISTAKES: Record<string, (cluster: Script) => unknown> = {
   'taint-eviction': (cluster) => [cluster.node(), cluster.delete(cluster.runningPod('web'), manager('tainteviction'))],
   'pod-lifecycle': (cluster) => cluster.update(cluster.runningPod('web'), { status: { phase: 'Succeeded' } }, KUBELET),
   'taints-of-users': (cluster) => cluster.update(cluster.node('4', NO_EXECUTE), { spec: {} }, manager('nodelifecycle')),
+  'evicting-taints': (cluster) => cluster.update(cluster.node(), { spec: NO_EXECUTE }, manager('nodelifecycle')),
+  'eviction-order'(cluster) {
+    const containerStatuses = [{ name: 'main', state: { running: { startedAt: new Date(0).toISOString() } } }]
+    const greedy = cluster.update(cluster.runningPod('greedy'), { status: { ...READY, containerStatuses } })
+    cluster.containers.push({ labels: { [criLabels.podUid]: greedy.metadata.uid }, workingSetBytes: 2 ** 30 })
+    cluster.update(cluster.runningPod('modest'), { status: EVICTED }, KUBELET)
+  },
+  'pressure-lasts'(cluster) {
+    cluster.create('Node', 'node-1', { status: { conditions: [{ type: 'MemoryPressure', status: 'False' }] } })
+    cluster.update(cluster.runningPod('web'), { status: EVICTED }, KUBELET)
+    cluster.elapsedMs += 20_000
+  },
+  'pull-policy'(cluster) {
+    const containers = [{ name: 'main', image: 'web:1', imagePullPolicy: 'Always' }]
+    const { uid } = cluster.create('Pod', 'web', { spec: { containers } }).metadata
+    const involvedObject = { uid, fieldPath: 'spec.containers{main}' }
+    const message = 'Container image "web:1" already present on machine'
+    cluster.create('Event', 'web.1', { reason: 'Pulled', message, involvedObject }, KUBELET)
+  },
   'containers-stop-first'(cluster) {
     const pod = cluster.runningPod('web')
     cluster.sandboxes.push({ state: 'SANDBOX_READY', metadata: pod.metadata })
@@ -227,6 +250,11 @@ const MISTAKES: Record<string, (cluster: Script) => unknown> = {
     cluster.node(),
     cluster.nodes[0]!.iptables.restore('*nat\n:KUBE-SVC-GONE - [0:0]\nCOMMIT\n'),
   ],
+  'udp-flows'(cluster) {
+    cluster.node()
+    const client = { protocol: 'UDP', source: '10.244.1.250', sourcePort: 40_000, openedMs: 0 } as const
+    cluster.nodes[0]!.flows.add({ ...client, destination: '10.96.0.9', port: 53, replySource: READY.podIP })
+  },
   'load-balancers': (cluster) => [cluster.node(), cluster.create('Service', 'web', { spec: { type: 'LoadBalancer' } })],
   names: serviceWithPod,
   'network-policies'(cluster) {

@@ -3,6 +3,7 @@ import type { ApiObject, ObjectMeta, Stored } from '#kit/api/objects.ts'
 import { type Resource, resources } from '#kit/api/resources.ts'
 import { MemoryIptables } from '#proxy/given/memory-iptables.ts'
 import type { SimulatedCluster } from '../cluster.ts'
+import { MemoryFlows } from '../flows.ts'
 import type { Write } from '../journal.ts'
 import type { Move } from '../moves.ts'
 
@@ -31,7 +32,12 @@ export class ScriptedCluster {
       nodeIp: '10.244.0.11',
       podCidr: '10.244.1.0/24',
       iptables: new MemoryIptables(() => {}),
-      runtime: { listContainers: async () => this.containers, listPodSandbox: async () => this.sandboxes },
+      flows: new MemoryFlows(),
+      runtime: {
+        listContainers: async () => this.containers,
+        listPodSandbox: async () => this.sandboxes,
+        usage: async () => ({ containers: this.containers }),
+      },
     },
   ]
   readonly journal = {

@@ -1,6 +1,6 @@
 /** The faults of a scenario. Each is told as a comment between the kubectl commands. */
 import type { Move } from '../moves.ts'
-import { type Command, exitContainer, pickAny, pickPod, type Step, type StepContext } from './step.ts'
+import { type Command, exitContainer, pickAny, pickPod, remove, type Step, type StepContext } from './step.ts'
 
 export const FAULT_STEPS: Readonly<Record<string, Step>> = {
   crash(context) {
@@ -37,7 +37,25 @@ export const FAULT_STEPS: Readonly<Record<string, Step>> = {
     })
   },
 
+  /** The controllers learn of a deletion only from a new list. */
+  'missed deletion'(context) {
+    const pod = pickPod(context)
+    if (!pod) return undefined
+    const component = 'kube-controller-manager'
+    const lag: Move = { type: 'network', component, ms: 3_000, faults: { watchLagMs: 5_000 } }
+    return [
+      fault(`for 3 s, the watches of ${component} lag by up to 5 s`, lag),
+      remove(pod, { gracePeriodSeconds: 0 }, '--force'),
+      fault(`the watches of ${component} expire`, { type: 'break-watches', component, expired: true }),
+    ]
+  },
+
   'cut off': nodeFault('cut-off', 'is cut off from the network'),
+  'cut off all'({ cluster }) {
+    const moves = cluster.nodes.map(({ name }): Move => ({ type: 'cut-off', node: name, ms: 70_000 }))
+    return { text: '# all nodes are cut off from the network for 70 s', moves }
+  },
+
   'power off': nodeFault('power-off', 'is switched off'),
 
   'exit container'(context) {
@@ -56,6 +74,12 @@ export const FAULT_STEPS: Readonly<Record<string, Step>> = {
       fault(`${member.name} is down for ${seconds(downMs)}`, { type: 'crash', component: member.name, downMs })
     )
   },
+}
+
+/** The component comes back as a new candidate, which must wait until the Lease has expired. */
+export const restartLeader: Step = ({ random }) => {
+  const component = random.pick(['cloud-controller-manager', 'kube-scheduler', 'kube-controller-manager'])
+  return fault(`${component} crashes, and is down for 1 s`, { type: 'crash', component })
 }
 
 const seconds = (ms: number) => `${ms / 1000} s`

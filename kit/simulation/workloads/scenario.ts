@@ -15,10 +15,12 @@ import type { Violation } from '../rules/rule.ts'
 import { type RuleWatcher, watchRules } from '../rules/watch-rules.ts'
 import type { WriteCounts } from '../rules/write-counts.ts'
 import { APPS } from './apps/all-apps.ts'
+import { HUNGRY_IMAGES } from './apps/hungry.ts'
 import { type Manifest, podSpecOf } from './apps/manifest.ts'
 import { BRIEF_TOLERATION, GENERATION, ZONE } from './apps/pod-templates.ts'
 import { PROBED_IMAGES } from './apps/servers.ts'
-import { FAULT_STEPS } from './fault-steps.ts'
+import { FAULT_STEPS, restartLeader } from './fault-steps.ts'
+import { MACHINE, NODE_PROGRAMS, sendDatagrams } from './nodes.ts'
 import { type Command, create, patch, remove, type Step, wait } from './step.ts'
 import { labelNode, removeTaint, USER_STEPS } from './user-steps.ts'
 
@@ -72,12 +74,14 @@ export async function playScenario(seed: number, only?: readonly number[]): Prom
     nodes: NODE_LABELS.length,
     etcd,
     leaderElection: seed % ELECTION_EVERY_SEEDS === 0,
-    images: PROBED_IMAGES,
+    machine: MACHINE,
+    components: NODE_PROGRAMS,
+    images: { ...PROBED_IMAGES, ...HUNGRY_IMAGES },
   }
   const cluster = await createCluster(options)
   const rules = watchRules(cluster)
   const stopRecording = cluster.recordUnhandledRejections()
-  const { manifests, plan } = planScenario(random, cluster)
+  const { manifests, plan } = planScenario(random, cluster, options)
   const commands: PlayedCommand[] = []
   const steps: number[] = []
   let violation: Violation | undefined
@@ -95,6 +99,7 @@ export async function playScenario(seed: number, only?: readonly number[]): Prom
       if (only && !only.includes(number)) continue
       steps.push(number)
       for (const command of [step(context) ?? []].flat()) await play(command)
+      sendDatagrams(cluster)
       await rules.checkSettledParts()
       if (rules.violations().length > 0) break
     }
@@ -108,7 +113,11 @@ export async function playScenario(seed: number, only?: readonly number[]): Prom
   return { seed, options, steps, commands, manifests, counts: rules.counts, violation, cluster }
 }
 
-function planScenario(random: Random, cluster: SimulatedCluster): { manifests: Manifest[]; plan: Step[] } {
+function planScenario(
+  random: Random,
+  cluster: SimulatedCluster,
+  { leaderElection }: ClusterOptions,
+): { manifests: Manifest[]; plan: Step[] } {
   const [node] = cluster.list<Node>(resources.nodes)
   const manifests: Manifest[] = []
   const ownSteps: Step[] = []
@@ -131,6 +140,7 @@ function planScenario(random: Random, cluster: SimulatedCluster): { manifests: M
     ...manifests.map((manifest) => () => [create(manifest), wait(AFTER_CREATION_MS)]),
     (context) => wait(context.random.pick(FIRST_WAITS_MS)),
     ...Array.from({ length: RANDOM_STEPS }, () => [nextStep(), pause]).flat(),
+    ...(leaderElection ? [restartLeader] : []),
     (context) => wait(context.random.pick(LAST_WAITS_MS)),
   ]
   return { manifests, plan }

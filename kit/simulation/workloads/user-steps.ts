@@ -66,6 +66,8 @@ export const USER_STEPS = {
 
   delete: (context) => deleteWithCascade(context.random.pick(context.manifests), context),
 
+  'delete namespace': onKinds(['Namespace'], (target) => remove(target, {})),
+
   recreate: onKinds([...SCALABLE, 'DaemonSet', 'Job', 'Pod', 'Service', 'PersistentVolumeClaim'], (target, context) => [
     deleteWithCascade(target, context),
     wait(context.random.pick([20, 500, 5_000])),

@@ -1,5 +1,6 @@
 /** The applications from which a scenario picks a few. */
 import type { UserStepName } from '../user-steps.ts'
+import { hungry } from './hungry.ts'
 import { batch, report } from './jobs.ts'
 import type { App } from './manifest.ts'
 import { firewall, legacy } from './network.ts'
@@ -26,11 +27,12 @@ export const APPS: readonly AppWithSteps[] = [
   { app: guest, steps: ['recreate'] },
   { app: crowd, steps: ['scale', 'recreate'] },
   { app: licensed, steps: ['advertise'] },
+  { app: hungry, steps: ['create'] },
   { app: db, steps: ['update', 'update', 'scale', 'delete pod'] },
   { app: archive, steps: ['recreate'] },
   { app: batch, steps: ['pause', 'parallelism', 'delete pod', 'recreate'] },
   { app: report, steps: ['pause'] },
-  { app: team, steps: ['scale', 'delete'] },
+  { app: team, steps: ['scale', 'change service', 'delete namespace'] },
   { app: twins, steps: ['scale', 'recreate'] },
   { app: widgets, steps: ['own', 'delete'] },
   { app: firewall, steps: ['create'] },

@@ -1,22 +1,26 @@
-/** Applications that end: a Job and a CronJob. */
+/** Applications that end: Jobs and CronJobs. */
 import type { Container } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { Random } from '#testing/simulators/random.ts'
-import { type App, manifest } from './manifest.ts'
+import { type App, type Manifest, manifest } from './manifest.ts'
 import { IMAGE, podTemplate, shell } from './pod-templates.ts'
 
+export const batch: App = (random, nodeBytes) => ['batch', 'import'].map((name) => job(random, name, nodeBytes))
+
+export const report: App = (random) => ['report', 'backup'].map((name) => cronJob(random, name))
+
 /** Its pods can be so large that each needs the room of one that has ended. */
-export const batch: App = (random, nodeBytes) => {
+function job(random: Random, name: string, nodeBytes: number): Manifest {
   const completions = random.pick([0, 1, 2, 2, 3, 3, 4, 4])
   // Without completions, the pods share a queue of work.
   const amount = random.pick([{ completions }, { completions }, { completions, completionMode: 'Indexed' }, {}])
   const size = random.chance(0.3) ? { resources: { requests: { memory: `${Math.floor(nodeBytes * 0.6)}` } } } : {}
-  const spec = { ...jobSpec(random, 'batch', size), ...amount, suspend: random.chance(0.2) }
-  return [manifest(resources.jobs, 'batch', { spec })]
+  const spec = { ...jobSpec(random, name, size), ...amount, suspend: random.chance(0.2) }
+  return manifest(resources.jobs, name, { spec })
 }
 
 /** A simulation begins at midnight UTC on the 1st of January, a Thursday. */
-export const report: App = (random) => {
+function cronJob(random: Random, name: string): Manifest {
   const schedule = random.pick([
     { schedule: '* * * * *' },
     { schedule: '* * * * *' },
@@ -30,13 +34,13 @@ export const report: App = (random) => {
     concurrencyPolicy: random.pick(['Allow', 'Forbid', 'Replace']),
     successfulJobsHistoryLimit: 1,
     ...(random.chance(0.3) && { startingDeadlineSeconds: random.pick([0, 10]) }),
-    jobTemplate: { spec: { ...jobSpec(random, 'report'), completions: 1 } },
+    jobTemplate: { spec: { ...jobSpec(random, name), completions: 1 } },
   }
-  return [manifest(resources.cronJobs, 'report', { spec })]
+  return manifest(resources.cronJobs, name, { spec })
 }
 
 function jobSpec(random: Random, app: string, container: Partial<Container> = {}): object {
-  const work = () => shell(`sleep ${random.pick([1, 5, 20, 70])}; exit ${random.pick([0, 0, 0, 1])}`)
+  const work = () => shell(`sleep ${random.pick([1, 1, 5, 20, 70])}; exit ${random.pick([0, 0, 0, 1])}`)
   const restartPolicy = random.pick(['Never', 'Never', 'OnFailure'])
   const containers = random.chance(0.3) ? [{ name: 'upload', image: IMAGE, command: work() }] : []
   const brokenSetup = { name: 'setup', image: IMAGE, command: shell('sleep 1; exit 1') }

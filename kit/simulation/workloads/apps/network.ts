@@ -7,11 +7,11 @@ import { OTHER_NAMESPACE, plainPod, replicated, selectorOf } from './pod-templat
 /** @param port all Services share their external addresses, so each needs a port of its own */
 export function service(random: Random, app: string, port: number, namespace?: string): Manifest {
   const type = random.pick(['ClusterIP', 'NodePort', 'LoadBalancer'])
-  const udp = { name: 'udp', port, targetPort: random.pick([8125, 'metrics', 'http']), protocol: 'UDP' }
+  const udp = { name: 'udp', port, targetPort: random.pick([8125, 8125, 'metrics', 'http']), protocol: 'UDP' }
   const spec = {
     type,
     selector: { app },
-    ports: [{ name: 'http', port, targetPort: random.pick([8080, 'http']) }, ...(random.chance(0.4) ? [udp] : [])],
+    ports: [{ name: 'http', port, targetPort: random.pick([8080, 'http']) }, ...(random.chance(0.5) ? [udp] : [])],
     sessionAffinity: random.pick(['None', 'None', 'ClientIP']),
     internalTrafficPolicy: random.pick(['Cluster', 'Cluster', 'Local']),
     publishNotReadyAddresses: random.chance(0.15),
