@@ -30,7 +30,7 @@ const SHARE_WITH_RAFT = 0.05
 const ELECTION_EVERY_SEEDS = 5
 const SHARE_WITHOUT_FAULTS = 0.2
 /** A scenario takes these shares of all applications, and of all kinds of steps. */
-const SHARE_OF_APPS = 0.18
+const SHARE_OF_APPS = 0.16
 const SHARE_OF_USER_STEPS = 0.4
 const SHARE_OF_FAULT_STEPS = 0.25
 /** In a scenario with faults, a step is a fault with this probability. */
