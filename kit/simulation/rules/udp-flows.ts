@@ -42,12 +42,12 @@ function wasAlwaysRight(flow: TrackedFlow, node: SimulatedNode, evidence: Eviden
   if (writes.some(({ resource }) => resource === 'services') || isStale(flow, node, evidence)) return false
   const service = targetOf(flow, node, evidence)?.service
   if (!service) return flow.replySource === flow.destination
-  const listsServer = (slice: EndpointSlice | undefined) =>
+  const listsServer = (slice: Partial<EndpointSlice> | undefined) =>
     slice?.endpoints?.some(({ addresses, conditions }) => addresses[0] === flow.replySource && conditions?.serving)
   return writes
     .filter(({ resource, namespace }) => resource === 'endpointslices' && namespace === service.metadata.namespace)
     .filter((write) => objectOf(write).metadata.labels?.['kubernetes.io/service-name'] === service.metadata.name)
-    .every(({ before, after }) => listsServer(before as EndpointSlice) && listsServer(after as EndpointSlice))
+    .every(({ before, after }) => [before, after].every((slice) => listsServer(slice as Partial<EndpointSlice>)))
 }
 
 /** The Service to which the client sends, and the addresses of the endpoints that serve this port. */
