@@ -60,6 +60,7 @@ const slowSimulations = [
   'kit/simulation/small/in-big-cluster.test.ts',
   'kit/verification/small/other-shapes-nodes.test.ts',
   'kit/verification/small/others-in-big-cluster.test.ts',
+  'kit/verification/small/released-designs.test.ts',
   'kit/incidents/components/components.test.ts',
   'kit/simulation/cluster.test.ts',
   'kit/simulation/rules/valid-manifests.test.ts',

@@ -1336,3 +1336,12 @@
   file: small-etcd.ts
   find: "revision: history.length, items"
   replace: "revision: Math.max(0, ...[...keys.values()].map((each) => each.modRevision)), items"
+- step: "1.14"
+  name: ids-from-a-counter-of-the-file
+  mistake: Counts its requests outside startMember. In a cluster, each process counts from the same start.
+  file: small-etcd.ts
+  find: "export function startMember({ raft, disk, network, clock, uniqueId }: Member): Store {"
+  replace: |-
+    let count = 0
+    const uniqueId = () => String(count++)
+    export function startMember({ raft, disk, network, clock }: Member): Store {

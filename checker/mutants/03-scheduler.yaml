@@ -939,3 +939,27 @@
   file: small-scheduler.ts
   find: "else if (type !== 'BOOKMARK')"
   replace: "else if (type === 'ADDED' || (type === 'MODIFIED' && resource === resources.pods))"
+- step: "3.13"
+  name: forgets-with-each-pass
+  mistake: A binding counts only until the end of its pass, so a later pass gives its room away.
+  file: small-scheduler.ts
+  find: "if (!uids.has(uid)) assumed"
+  replace: "if (uids.has(uid)) assumed"
+- step: "3.13"
+  name: binds-to-no-node
+  mistake: A pod that fits nowhere gets a Binding without a node, again and again.
+  file: small-scheduler.ts
+  find: "!node || assumed"
+  replace: "!node && assumed"
+- step: "3.13"
+  name: running-pod-frees-room
+  mistake: Only pods that are Pending count on their node.
+  file: small-scheduler.ts
+  find: "status?.phase === 'Succeeded' || status?.phase === 'Failed'"
+  replace: "status?.phase !== 'Pending'"
+- step: "3.13"
+  name: ready-by-any-condition
+  mistake: A node counts as ready if any of its conditions is True.
+  file: small-scheduler.ts
+  find: "({ type }) => type === 'Ready'"
+  replace: "({ status }) => status === 'True'"

@@ -1678,6 +1678,13 @@
   file: operator.ts
   find: "if (hasFields(child, fields)) return child"
   replace: "if (hasFields(child, resource === resources.deployments ? { spec: { replicas: website.spec.replicas } } : fields)) return child"
+- step: "4.19"
+  name: patches-without-comparing
+  mistake: Each reconcile patches the children, also if they are right.
+  file: operator.ts
+  find: "if (hasFields(child, fields)) return child"
+  replace: ""
+  caughtBy: sends no write for an event
 - step: "4.20"
   name: counts-pods-that-are-not-ready
   hint: 2
@@ -1731,3 +1738,21 @@
   file: small-deployments.ts
   find: "if (hasFields(deployment.status, status)) return"
   replace: "if (hasFields(deployment.status, { status })) return"
+- step: "4.20"
+  name: keeps-sets-of-the-last-deployment
+  mistake: No ReplicaSet is deleted when no Deployment is left.
+  file: small-deployments.ts
+  find: "deployments().some("
+  replace: "deployments().every("
+- step: "4.20"
+  name: collects-by-its-cache
+  mistake: A ReplicaSet is deleted because the cache does not have its new Deployment yet.
+  file: small-deployments.ts
+  find: "if (stored?.metadata.uid === owner.uid) return"
+  replace: ""
+- step: "4.20"
+  name: zero-means-one
+  mistake: A Deployment that is scaled to 0 keeps a pod.
+  file: small-deployments.ts
+  find: "deployment.spec?.replicas ?? 1"
+  replace: "deployment.spec?.replicas || 1"

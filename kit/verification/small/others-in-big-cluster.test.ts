@@ -79,3 +79,22 @@ it('a kubelet sends no heartbeat while its runtime does not answer', async () =>
     await judge.run(30_000)
   })
 })
+
+it('an old Node gets the address and the size of the machine, also if the kubelet only sends heartbeats', async () => {
+  const judge = Judge.ofSeed(1)
+  const world = new KubeletWorld(judge, async (context, machine) => {
+    const metadata = { namespace: 'kube-node-lease', name: machine.name }
+    await kubeletClient(context.client, machine).create(resources.leases, { metadata })
+  })
+  const conditions = [{ type: 'Ready', status: 'True' }]
+  const status = { allocatable: { cpu: '64' }, addresses: [{ type: 'InternalIP', address: '192.0.2.1' }], conditions }
+  world.create<Node>(resources.nodes, 'node-1', { status })
+  await judge.oversee(async () => {
+    world.start()
+    await world.registered()
+  })
+  expect(world.get<Node>(resources.nodes, 'node-1')?.status).toMatchObject({
+    allocatable: world.machine.allocatable,
+    addresses: [{ address: world.machine.ip }],
+  })
+})

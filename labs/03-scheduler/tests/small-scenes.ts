@@ -9,6 +9,7 @@ const ONE_CPU = [{ cpu: '1' }]
 const isBinding = ({ subresource }: SeenRequest) => subresource === 'binding'
 const SCHEDULER = 'Kubernetes documentation "Kubernetes Scheduler"'
 const WATCH = 'Kubernetes documentation "API Concepts" (Efficient detection of changes)'
+const UIDS = 'Kubernetes documentation "Object Names and IDs" (UIDs)'
 const ASSUME = 'kube-scheduler backend/cache/interface.go (AssumePod)'
 
 export function stagesOf(scheduler: Scheduler): Stages {
@@ -75,6 +76,26 @@ export function stagesOf(scheduler: Scheduler): Stages {
           world.change<Node>(resources.nodes, 'node-2', ({ status }) => {
             status!.conditions = [{ type: 'Ready', status: 'True' }]
           })
+          await world.allBound()
+        },
+      }),
+      scene('other conditions and other labels of a node do not matter', SCHEDULER, {
+        scenario:
+          'node-1 is not ready, and another of its conditions is True. Later, node-2 comes. It has two labels. One ' +
+          'pod asks for one of them, and one pod for none.',
+        rule: 'Only the condition Ready says whether a node works. A node may have more labels than a pod asks for.',
+        isStricter: true,
+        async play(world, judge) {
+          const conditions = [
+            { type: 'DiskPressure', status: 'True' },
+            { type: 'Ready', status: 'False' },
+          ]
+          world.addNode('node-1', {}, { status: { conditions } })
+          world.addPod('any')
+          world.addPod('picky', [{}], { nodeSelector: { disk: 'ssd' } })
+          world.start()
+          await judge.run(15_000)
+          world.addNode('node-2', {}, { metadata: { labels: { disk: 'ssd', zone: 'a' } } })
           await world.allBound()
         },
       }),
@@ -152,6 +173,57 @@ export function stagesOf(scheduler: Scheduler): Stages {
           await judge.run(5_000)
           world.change<Pod>(resources.pods, 'job', (pod) => Object.assign(pod, { status: { phase: 'Failed' } }))
           await world.allBound()
+        },
+      }),
+      scene('a pod that runs keeps its room', SCHEDULER, {
+        scenario: 'The only node is full, and a pod waits. Then the pod on the node gets the phase Running.',
+        rule: 'A pod takes its room while it is Pending, and while it is Running.',
+        isStricter: true,
+        async play(world, judge) {
+          world.addNode('node-1', { cpu: '1' })
+          world.addPod('old', ONE_CPU, { nodeName: 'node-1' })
+          world.addPod('web', ONE_CPU)
+          world.start()
+          await judge.run(5_000)
+          world.change<Pod>(resources.pods, 'old', (pod) => Object.assign(pod, { status: { phase: 'Running' } }))
+          await judge.run(30_000)
+        },
+      }),
+      scene('any change of a node can let a pod in', SCHEDULER, {
+        scenario:
+          'Three pods wait. The only node becomes schedulable, then it gets a label, and then it gets more cpu. ' +
+          'Each change lets one pod in.',
+        rule: 'A pod that fits nowhere is tried again, whatever it is that has changed.',
+        isStricter: true,
+        async play(world, judge) {
+          const changes: ((node: Node) => void)[] = [
+            (node) => Object.assign(node, { spec: { unschedulable: false } }),
+            (node) => Object.assign(node.metadata!, { labels: { disk: 'ssd' } }),
+            (node) => Object.assign(node.status!.allocatable!, { cpu: '4' }),
+          ]
+          world.addNode('node-1', { cpu: '1' }, { spec: { unschedulable: true } })
+          world.addPod('any')
+          world.addPod('picky', [{}], { nodeSelector: { disk: 'ssd' } })
+          world.addPod('large', [{ cpu: '2' }])
+          world.start()
+          for (const change of changes) {
+            await judge.run(5_000)
+            world.change<Node>(resources.nodes, 'node-1', change)
+            await world.allBound()
+          }
+        },
+      }),
+      scene('a pod that fits nowhere gets no Binding', SCHEDULER, {
+        scenario: 'A pod requests more cpu than the only node has.',
+        rule: 'If no node fits, the scheduler sends no Binding. The pod waits.',
+        isStricter: true,
+        async play(world, judge) {
+          world.addNode('node-1', { cpu: '1' })
+          world.addPod('large', [{ cpu: '2' }])
+          world.start()
+          await judge.run(30_000)
+          const binding = world.requests.find(isBinding)
+          if (binding) judge.fail('The pod large fits nowhere, but you have sent a Binding for it.', binding.caller)
         },
       }),
       scene('nodes change and leave', SCHEDULER, {
@@ -309,7 +381,48 @@ export function stagesOf(scheduler: Scheduler): Stages {
           await world.allBound(60_000)
         },
       }),
-      scene('a new pod with an old name is another pod', 'Kubernetes documentation "Object Names and IDs" (UIDs)', {
+      scene('a binding counts in every later pass', ASSUME, {
+        scenario:
+          'A node has 2 cpu, and a pod with 1. A pod with 2 waits. Watch events of pods are 10 seconds late. A pod ' +
+          'with 1 cpu is created, and three seconds later the pod on the node is deleted.',
+        rule: 'A binding takes its room until the cache shows it, however many passes and seconds that takes.',
+        isStricter: true,
+        async play(world, judge) {
+          world.addNode('node-1', { cpu: '2' })
+          world.addPod('old', ONE_CPU, { nodeName: 'node-1' })
+          world.addPod('large', [{ cpu: '2' }])
+          world.start()
+          await judge.run(2_000)
+          world.lag(resources.pods, 10_000)
+          world.addPod('small', ONE_CPU)
+          await judge.run(3_000)
+          world.removePod('old')
+          await world.allBound(60_000)
+          await judge.run(25_000)
+        },
+      }),
+      scene('a new pod does not inherit the binding of an old one', UIDS, {
+        scenario:
+          'You bind a pod. Before its event arrives, the API server stops answering. Meanwhile, the pod is deleted, ' +
+          'and a new one gets its name.',
+        rule: 'Remember a binding by the uid of its pod. A new pod with the same name still needs a node.',
+        isStricter: true,
+        async play(world, judge) {
+          world.addNode('node-1')
+          world.addPod('web')
+          world.lag(resources.pods, 10_000)
+          world.start()
+          await world.allBound()
+          await judge.run(1_000)
+          const reconnect = world.disconnect()
+          world.removePod('web')
+          world.addPod('web')
+          await judge.run(5_000)
+          reconnect()
+          await world.allBound(60_000)
+        },
+      }),
+      scene('a new pod with an old name is another pod', UIDS, {
         scenario:
           'A pod for zone a is deleted, and a pod for zone b gets its name. ' +
           'Watch events are late, so you still see the first one.',

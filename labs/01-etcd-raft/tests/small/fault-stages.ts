@@ -3,6 +3,7 @@ import { MEMBERS } from '#simulation/small/members.ts'
 import { expectChanges, expectItems, expectList, item } from './expectations.ts'
 import type { MemberScene } from './member-scene.ts'
 import { playRandomRun } from './random-run.ts'
+import { expectNoSharedCounter } from './shared-counter.ts'
 import { DEADLINE_MS, type EtcdWorld, type Request } from './world.ts'
 
 export const FAULT_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
@@ -92,6 +93,16 @@ export const FAULT_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
         if (request.answer?.succeeded)
           await expectList(world, leader, '/', [item('/a', 'second', request.answer.revision)])
       },
+    },
+    {
+      title: 'takes no ids from a counter outside startMember',
+      scenario: 'A new cluster gets its first write. Then another new cluster gets the same write.',
+      rule:
+        'In a cluster, each member is a process. A counter in your file then has the same values on all members, ' +
+        'and again after each restart. Take each id from uniqueId().',
+      source: "Ongaro's thesis §6.3",
+      isStricter: true,
+      play: (world, { leader }) => expectNoSharedCounter(world, leader),
     },
     {
       title: 'loses no confirmed write',

@@ -9,6 +9,8 @@ const NO_CALLS = { tick: 0, ready: 0, advance: 0, send: 0, step: 0, propose: 0, 
 export class RaftMonitor {
   /** From now on, a member may promise only what is on its disk. */
   checksDisks = false
+  /** The data that the members have proposed, the oldest first. */
+  readonly proposals: string[] = []
   readonly #judge: Judge
   readonly #members: Members
   readonly #calls = { ...NO_CALLS }
@@ -44,7 +46,10 @@ export class RaftMonitor {
       raft: {
         tick: counted('tick', () => raft.tick()),
         step: counted('step', (message: Message) => raft.step(message)),
-        propose: counted('propose', (data: string) => raft.propose(data)),
+        propose: counted('propose', (data: string) => {
+          this.proposals.push(data)
+          return raft.propose(data)
+        }),
         readIndex: counted('readIndex', (id: string) => raft.readIndex(id)),
         hasReady: () => raft.hasReady(),
         status: () => raft.status(),

@@ -74,6 +74,11 @@ export class EtcdWorld implements SimulatedTime {
     return MEMBERS.filter((name) => this.#running.has(name))
   }
 
+  /** Another world with the same code and the same seed. From now on, the judge follows that one. */
+  createTwin(): EtcdWorld {
+    return new EtcdWorld(this.judge, this.#startMember, this.members.voters)
+  }
+
   start(...names: readonly string[]): void {
     for (const name of names) {
       const process = new Process(this.loop, this.judge.log)

@@ -1,4 +1,5 @@
 /** The scenes of step 4.20. In all of them, every write of a ReplicaSet is checked at once: see `rules.ts`. */
+import { replicaSetFor } from '#controllers/given/small/deployment-parts.ts'
 import type { ReplicaSet } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { type Scene, type Stages, scenesIn } from '#simulation/judge/scenes.ts'
@@ -21,11 +22,11 @@ export function stagesOf(controller: DeploymentController): Stages {
 function replicaSetScenes(scene: DefineScene): Scene[] {
   return [
     scene('a Deployment gets a ReplicaSet', SOURCE, {
-      scenario: 'The Deployment web wants 3 pods. Later, a user scales it to 4, and then to 2.',
+      scenario: 'The Deployment web wants 3 pods. Later, a user scales it to 4, to 2, and then to 0.',
       rule: 'A Deployment owns a ReplicaSet with its template, and passes the number of pods on.',
       async play(world) {
         await world.startWithWeb()
-        for (const replicas of [4, 2]) {
+        for (const replicas of [4, 2, 0]) {
           world.scale(replicas)
           await world.rolledOut()
         }
@@ -58,6 +59,23 @@ function replicaSetScenes(scene: DefineScene): Scene[] {
           return isLeft ? 'The first Deployment web is gone, but its ReplicaSet is still there.' : undefined
         })
         await world.rolledOut()
+      },
+    }),
+    scene('the ReplicaSets of the last Deployment go, too', SOURCE, {
+      scenario: 'A user deletes the only Deployment. One ReplicaSet has an owner of another kind.',
+      rule: 'Delete the ReplicaSets of a Deployment also if it was the last one. Leave those of other owners alone.',
+      async play(world, judge) {
+        const owner = { apiVersion: 'example.com/v1', kind: 'Rollout', name: 'blog', uid: 'blog', controller: true }
+        world.create<ReplicaSet>(resources.replicaSets, 'foreign', {
+          metadata: { ownerReferences: [owner] },
+          spec: { replicas: 1, selector: {} },
+        })
+        await world.startWithWeb()
+        const web = world.deployment()
+        world.delete(resources.deployments, 'web')
+        const left = 'The Deployment web is gone, but its ReplicaSet is still there.'
+        await world.until(() => (world.setsOf(web).length > 0 ? left : undefined))
+        await judge.run(5_000)
       },
     }),
     scene('a new template gets a new ReplicaSet', SOURCE, {
@@ -163,6 +181,23 @@ function lastScenes(scene: DefineScene): Scene[] {
         await judge.run(1_000)
         world.server.refuses = () => false
         await world.rolledOut('web', 120_000)
+      },
+    }),
+    scene('a ReplicaSet stays if its Deployment is only late', SOURCE, {
+      scenario:
+        'Events of Deployments are 10 seconds late. A user restores the Deployment web from a backup, together with ' +
+        'the ReplicaSet of an old template.',
+      rule: 'An owner that the cache lacks may just be new. Ask the API server before you delete its ReplicaSet.',
+      async play(world, judge) {
+        world.start()
+        await judge.run(2_000)
+        world.lag(resources.deployments, 10_000)
+        world.addDeployment('web', 3)
+        const old = structuredClone(world.deployment())
+        old.spec!.template.spec!.containers[0]!.image = 'web:0'
+        const set = replicaSetFor(old)
+        world.create<ReplicaSet>(resources.replicaSets, set.metadata!.name!, set)
+        await world.rolledOut()
       },
     }),
     scene('updates with crashes and a bad network', SOURCE, {

@@ -29,5 +29,23 @@ export function restScenes(start: StartOperator): Scene[] {
         if (write) judge.fail(`Everything was right, and after its restart the operator ${write}.`)
       },
     },
+    {
+      title: 'sends no write for an event that changes nothing',
+      scenario: 'A Website is complete. Then a user adds an annotation to it.',
+      rule: 'An event only says "look again". The operator compares first, and writes only what differs.',
+      source: 'Kubernetes documentation, "Controllers"',
+      isStricter: true,
+      async play(judge) {
+        const world = await startWorld(judge, start)
+        await world.create(SHOP, 'open')
+        await world.expect(isComplete, SHOP)
+        await judge.run(15_000)
+        const requests = world.requests.length
+        await world.change(SHOP, { metadata: { annotations: { 'example.org/note': 'looks fine' } } })
+        await judge.run(15_000)
+        const request = world.requests[requests]
+        if (request) judge.fail(`Everything is right, and the operator still sends a request: ${request}.`)
+      },
+    },
   ]
 }

@@ -4,19 +4,36 @@
  * - A machine whose runtime does not answer must not count as alive. So no write of its Node or Lease goes out then.
  * - A kubelet may read only its own Node and the pods of that node. So its lists and watches ask for no others.
  * - Pods choose their node, and spread over nodes, by the label `kubernetes.io/hostname`. So a new Node gets it.
+ * - A machine can come back with another address or size. So an old Node is corrected before the first heartbeat.
  */
+import { hasFields } from '#kit/api/has-fields.ts'
 import type { Node } from '#kit/api/objects.ts'
 import { type Resource, resources } from '#kit/api/resources.ts'
 import { type ApiClient, ConnectionError, type ListOptions } from '#kit/contracts/api-client.ts'
 import { describeError } from '#kit/contracts/log.ts'
 import type { Machine } from './machine.ts'
 
-export function kubeletClient(client: ApiClient, { name, runtime }: Machine): ApiClient {
-  async function checkRuntime(resource: Resource): Promise<void> {
+export function kubeletClient(client: ApiClient, { name, ip, allocatable, runtime }: Machine): ApiClient {
+  let isNodeCorrect = false
+
+  async function beforeWrite(resource: Resource): Promise<void> {
     if (resource !== resources.leases && resource !== resources.nodes) return
     await runtime.listSandboxes().catch((error: unknown) => {
       throw new ConnectionError(`the ${resource.kind} was not written: ${describeError(error)}`)
     })
+    // A failure must not cost the heartbeat. The next one tries again.
+    if (resource === resources.leases && !isNodeCorrect) await correctNode().catch(() => {})
+  }
+
+  async function correctNode(): Promise<void> {
+    const node = await client.get<Node>(resources.nodes, { name })
+    const address = { type: 'InternalIP', address: ip }
+    const hasAddress = node.status?.addresses?.some((each) => hasFields(each, address))
+    if (!hasAddress || !hasFields(node.status?.allocatable, allocatable)) {
+      const status = { ...node.status, capacity: allocatable, allocatable, addresses: [address] }
+      await client.update(resources.nodes, { ...node, status }, 'status')
+    }
+    isNodeCorrect = true
   }
 
   function onlyOwn<Options extends ListOptions>(resource: Resource, options: Options): Options {
@@ -36,15 +53,15 @@ export function kubeletClient(client: ApiClient, { name, runtime }: Machine): Ap
     list: (resource, options = {}) => client.list(resource, onlyOwn(resource, options)),
     watch: (resource, options, signal) => client.watch(resource, onlyOwn(resource, options), signal),
     async create(resource, object, ref) {
-      await checkRuntime(resource)
+      await beforeWrite(resource)
       return client.create(resource, resource === resources.nodes ? withHostname(object) : object, ref)
     },
     async update(resource, object, subresource) {
-      await checkRuntime(resource)
+      await beforeWrite(resource)
       return client.update(resource, object, subresource)
     },
     async patch(resource, ref, type, patch) {
-      await checkRuntime(resource)
+      await beforeWrite(resource)
       return client.patch(resource, ref, type, patch)
     },
   }

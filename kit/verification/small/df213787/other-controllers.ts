@@ -1,0 +1,102 @@
+/**
+ * Controllers of another shape for step 4.18, as released. They watch nothing: three loops poll. They patch, their
+ * slices have generated names and only ready endpoints, and they time a node's silence with the clock.
+ */
+import type { EndpointSlice, Lease, Pod, ReplicaSet, Service, Stored } from '#kit/api/objects.ts'
+import { controllerOf } from '#kit/api/objects.ts'
+import { apiVersionOf, type Resource, resources } from '#kit/api/resources.ts'
+import { matchesLabels } from '#kit/api/selectors.ts'
+import { pause } from '#kit/contracts/clock.ts'
+import type { Context } from '#kit/contracts/component-context.ts'
+
+const MERGE = 'application/merge-patch+json'
+
+export async function runControllers({ client, clock, log, signal }: Context): Promise<void> {
+  const all = async <T>(resource: Resource) => (await client.list<T>(resource)).items
+  const report = (error: unknown) => log.error('failed', error)
+  const activePods = async () =>
+    (await all<Pod>(resources.pods)).filter(
+      ({ metadata, status }) => !metadata.deletionTimestamp && /Pending|Running/.test(status!.phase!),
+    )
+
+  async function replicaSets(): Promise<void> {
+    // Dependents first: then an owner that the second list lacks is gone.
+    const pods = await activePods()
+    const sets = await all<ReplicaSet>(resources.replicaSets)
+    for (const pod of orphans(pods, sets)) await client.delete(resources.pods, pod.metadata).catch(report)
+    for (const set of sets) {
+      const { replicas = 1, template } = set.spec!
+      const own = pods.filter((pod) => controllerOf(pod)?.uid === set.metadata.uid)
+      const pod = { ...template, metadata: { ...template?.metadata, ...childOf(resources.replicaSets, set) } }
+      const status = { replicas: own.length, readyReplicas: own.filter(isReady).length }
+      const isCurrent = set.status?.replicas === status.replicas && set.status.readyReplicas === status.readyReplicas
+      const writes = [
+        ...Array.from({ length: replicas - own.length }, () => client.create(resources.pods, pod)),
+        ...own.slice(replicas).map(({ metadata }) => client.delete(resources.pods, metadata)),
+        isCurrent || client.patch(resources.replicaSets, { ...set.metadata, subresource: 'status' }, MERGE, { status }),
+      ]
+      await Promise.allSettled(writes)
+    }
+  }
+
+  async function endpointSlices(): Promise<void> {
+    const slices = await all<EndpointSlice>(resources.endpointSlices)
+    const services = await all<Service>(resources.services)
+    const ready = (await activePods()).filter(isReady)
+    for (const slice of orphans(slices, services)) await client.delete(resources.endpointSlices, slice.metadata)
+    for (const service of services.filter(({ spec }) => spec?.selector)) {
+      const { namespace, name, uid } = service.metadata
+      const pods = ready.filter(
+        ({ metadata }) => metadata.namespace === namespace && matchesLabels(service.spec!.selector!, metadata.labels),
+      )
+      const named = (target: unknown) =>
+        pods[0]?.spec?.containers[0]?.ports?.find(({ name }) => name === target)?.containerPort
+      const ports = service.spec!.ports!.map(({ name, protocol, targetPort }) => ({
+        name,
+        protocol,
+        port: Number(targetPort) || named(targetPort),
+      }))
+      const wanted = { endpoints: pods.map(({ status }) => ({ addresses: [status!.podIP!] })), ports }
+      const slice = slices.find((each) => controllerOf(each)?.uid === uid)
+      const metadata = { ...childOf(resources.services, service), labels: { 'kubernetes.io/service-name': name } }
+      if (!slice) await client.create(resources.endpointSlices, { metadata, addressType: 'IPv4', ...wanted })
+      else if (JSON.stringify({ endpoints: slice.endpoints, ports: slice.ports }) !== JSON.stringify(wanted)) {
+        await client.patch(resources.endpointSlices, slice.metadata, MERGE, wanted)
+      }
+    }
+  }
+
+  const firstSeenMs = new Map<string, number>()
+  async function nodes(): Promise<void> {
+    for (const { metadata, spec } of await all<Lease>(resources.leases)) {
+      const heartbeat = `${metadata.name} ${spec?.renewTime}`
+      if (!firstSeenMs.has(heartbeat)) firstSeenMs.set(heartbeat, clock.now())
+      if (clock.now() - firstSeenMs.get(heartbeat)! < 60_000) continue
+      const status = { conditions: [{ type: 'Ready', status: 'Unknown' }] }
+      await client.patch(resources.nodes, { name: metadata.name, subresource: 'status' }, MERGE, { status })
+      for (const pod of await activePods())
+        if (pod.spec?.nodeName === metadata.name) await client.delete(resources.pods, pod.metadata)
+    }
+  }
+
+  await Promise.all(
+    [replicaSets, endpointSlices, nodes].map(async (poll) => {
+      for (; !signal.aborted; await pause(clock, 2_000, signal)) await poll().catch(report)
+    }),
+  )
+}
+
+function childOf(resource: Resource, { metadata: { namespace, name, uid } }: Stored<object>) {
+  const owner = { apiVersion: apiVersionOf(resource), kind: resource.kind, name, uid, controller: true }
+  return { namespace, generateName: `${name}-`, ownerReferences: [owner] }
+}
+
+function orphans(dependents: readonly Stored<object>[], owners: readonly Stored<object>[]): Stored<object>[] {
+  return dependents.filter(
+    (each) => controllerOf(each) && !owners.some(({ metadata }) => metadata.uid === controllerOf(each)?.uid),
+  )
+}
+
+function isReady({ status }: Pod): boolean {
+  return status?.conditions?.find(({ type }) => type === 'Ready')?.status === 'True'
+}

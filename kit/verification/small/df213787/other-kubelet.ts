@@ -1,0 +1,101 @@
+/**
+ * A kubelet of another shape for step 5.15, as released. It has no pass over all pods: each pod has a loop of its own,
+ * which takes one step at a time. It patches, keeps old containers, stops them one after the other, and its pause grows
+ * linearly.
+ */
+import { hasFields } from '#kit/api/has-fields.ts'
+import type { Pod, Stored } from '#kit/api/objects.ts'
+import { resources } from '#kit/api/resources.ts'
+import { startListWatch } from '#kit/client/list-watch.ts'
+import { pause } from '#kit/contracts/clock.ts'
+import type { Context } from '#kit/contracts/component-context.ts'
+import type { Machine, RuntimeContainer } from '#kubelet/given/small/machine.ts'
+
+const MERGE = 'application/merge-patch+json'
+
+export async function runKubelet(
+  { client, clock, signal }: Context,
+  { name, ip, allocatable, runtime }: Machine,
+): Promise<void> {
+  const ignore = () => {}
+  const repeat = async (ms: number, step: () => Promise<unknown>) => {
+    while ((await step().catch(ignore)) !== 'done') await pause(clock, ms, signal)
+  }
+
+  void repeat(5_000, async () => {
+    const lease = { namespace: 'kube-node-lease', name }
+    const spec = { renewTime: new Date(clock.now()).toISOString().replace('Z', '000Z') }
+    await client
+      .patch(resources.leases, lease, MERGE, { spec })
+      .catch(() => client.create(resources.leases, { metadata: lease, spec }))
+    const status = {
+      allocatable,
+      addresses: [{ type: 'InternalIP', address: ip }],
+      conditions: [{ type: 'Ready', status: 'True' }],
+    }
+    await client
+      .patch(resources.nodes, { name, subresource: 'status' }, MERGE, { status })
+      .catch(() => client.create(resources.nodes, { metadata: { name }, status }))
+  })
+
+  const followed = new Set<string>()
+  const follow = (uid: string) => {
+    if (!followed.has(uid)) void repeat(700, () => step(uid))
+    followed.add(uid)
+  }
+  const pods = startListWatch<Pod>({ client, clock, resource: resources.pods })
+  await pods.synced
+  void repeat(2_000, async () => {
+    for (const { metadata, spec } of pods.list()) if (spec?.nodeName === name) follow(metadata.uid)
+    for (const { podUid } of await runtime.listSandboxes()) follow(podUid)
+  })
+
+  async function step(uid: string): Promise<unknown> {
+    const pod = pods.list().find(({ metadata }) => metadata.uid === uid)
+    const sandboxes = await runtime.listSandboxes(uid)
+    const containers = sandboxes.flatMap((each) => each.containers)
+    if (!pod || pod.metadata.deletionTimestamp) {
+      for (const { id } of pod ? containers : [])
+        await runtime.stopContainer(id, pod!.metadata.deletionGracePeriodSeconds!)
+      for (const { id } of sandboxes) await runtime.removeSandbox(id)
+      return pod
+        ? client.delete(resources.pods, pod.metadata, { gracePeriodSeconds: 0, preconditions: { uid } })
+        : 'done'
+    }
+    const sandbox = sandboxes.find(({ isRunning }) => isRunning)
+    const runs = pod.spec!.containers.map((spec) => ({
+      spec,
+      last: containers.findLast((each) => each.name === spec.name),
+    }))
+    const isOver = runs.every(({ last }) => isFinished(pod, last))
+    const isGood = runs.every(({ last }) => last?.exitCode === 0)
+    const status = {
+      phase: isOver ? (isGood ? 'Succeeded' : 'Failed') : runs.every(({ last }) => last) ? 'Running' : 'Pending',
+      podIP: sandbox?.ip ?? pod.status?.podIP,
+      conditions: [{ type: 'Ready', status: runs.every(({ last }) => last?.state === 'running') ? 'True' : 'False' }],
+      containerStatuses: runs.map(({ spec, last }) => ({
+        name: spec.name,
+        ready: last?.state === 'running',
+        restartCount: last?.restartCount ?? 0,
+      })),
+    }
+    const ref = { ...pod.metadata, subresource: 'status' }
+    if (!hasFields(pod.status, status))
+      await client.patch(resources.pods, ref, MERGE, { metadata: { uid }, status }).catch(ignore)
+    if (!sandbox) return isOver || runtime.runSandbox(pod)
+    for (const { spec, last } of runs) {
+      if (last?.state === 'created') return runtime.startContainer(last.id)
+      const hasWaited = last?.state === 'exited' && clock.now() > last.finishedAtMs + 8_000 * (last.restartCount + 1)
+      if (!last || (hasWaited && !isFinished(pod, last))) return runtime.createContainer(sandbox.id, spec)
+    }
+    return undefined
+  }
+}
+
+function isFinished({ spec }: Stored<Pod>, last: RuntimeContainer | undefined): boolean {
+  return (
+    last?.state === 'exited' &&
+    spec?.restartPolicy !== 'Always' &&
+    (spec?.restartPolicy === 'Never' || last.exitCode === 0)
+  )
+}
