@@ -1685,6 +1685,27 @@
   find: "if (hasFields(child, fields)) return child"
   replace: ""
   caughtBy: sends no write for an event
+- step: "4.19"
+  name: repairs-from-a-stale-copy
+  mistake: A repair names no resourceVersion, so it hits a child that a user has taken over.
+  file: operator.ts
+  find: "{ ...fields, metadata: { resourceVersion } }"
+  replace: "fields"
+  caughtBy: no longer its own
+- step: "4.19"
+  name: checks-only-one-owner
+  mistake: Only the owner of the ConfigMap is checked, so the Service of a user is overwritten.
+  file: operator.ts
+  find: "if (controllerOf(child)?.uid !== uid)"
+  replace: "if (resource === resources.configMaps && controllerOf(child)?.uid !== uid)"
+  caughtBy: the Service of a user
+- step: "4.19"
+  name: keeps-equal-records
+  mistake: Only records with a wrong address are deleted, so two equal ones stay.
+  file: operator.ts
+  find: "if (record !== right)"
+  replace: "if (record.address !== address)"
+  caughtBy: a second record with the right address
 - step: "4.20"
   name: counts-pods-that-are-not-ready
   hint: 2

@@ -1,9 +1,9 @@
 /** Stage 2: each Website has its ConfigMap, its Deployment and its Service. */
 import { WEBSITES, webServer } from '#controllers/given/operator/website.ts'
-import type { ConfigMap, Service } from '#kit/api/objects.ts'
+import type { ConfigMap, Deployment, Service } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { Scene } from '#simulation/judge/scenes.ts'
-import { CHILDREN, find, hasChildren, hasWebServers, isGone } from './checks.ts'
+import { CHILDREN, find, hasChildren, hasWebServers, isGone, staysUnchanged } from './checks.ts'
 import { type StartOperator, startWorld, TIMEOUT_MS } from './world.ts'
 
 const SHOP = 'default/shop'
@@ -144,6 +144,32 @@ export function childrenScenes(start: StartOperator): Scene[] {
         await world.expect(hasChildren, BLOG)
         await world.delete('default/1st')
         await world.expect(isGone, 'default/1st')
+      },
+    },
+    {
+      title: 'leaves the Deployment and the Service of a user alone',
+      scenario: 'A user has a Deployment "blog" and a Service "shop". Then Websites with these names are created.',
+      rule: 'An operator changes only objects that its Website controls, whatever their kind is.',
+      source: 'kubernetes sample-controller, syncHandler',
+      isStricter: true,
+      async play(judge) {
+        const world = await startWorld(judge, start)
+        const { client } = world.cluster
+        const labels = { app: 'private' }
+        const template = { metadata: { labels }, spec: webServer('private') }
+        judge.note(`a user creates Deployment ${BLOG} and Service ${SHOP}, without an owner`)
+        await client.create<Deployment>(resources.deployments, {
+          metadata: { name: 'blog' },
+          spec: { replicas: 0, selector: { matchLabels: labels }, template },
+        })
+        await client.create<Service>(resources.services, {
+          metadata: { name: 'shop' },
+          spec: { selector: labels, ports: [{ port: 443 }] },
+        })
+        judge.always(staysUnchanged(world, resources.deployments, BLOG))
+        judge.always(staysUnchanged(world, resources.services, SHOP))
+        for (const key of [BLOG, SHOP]) await world.create(key, 'open')
+        await judge.run(15_000)
       },
     },
   ]

@@ -88,5 +88,23 @@ export function finalizerScenes(start: StartOperator): Scene[] {
         await world.expect(isGone, SHOP)
       },
     },
+    {
+      title: 'deletes a second record with the right address',
+      scenario: 'While the operator is down, somebody adds a record that equals the one of a Website.',
+      rule: 'A host has exactly one record. Of two equal records, one is too many.',
+      source: FINALIZERS,
+      isStricter: true,
+      async play(judge) {
+        const world = await startWorld(judge, start)
+        await world.create(SHOP, 'open')
+        await world.expect(isComplete, SHOP)
+        await world.fault('the operator stops', { type: 'stop', component: 'operator' })
+        const { host, address } = world.dns.recordsOf(hostOf({ metadata: splitKey(SHOP) }))[0]!
+        judge.note(`somebody adds a second DNS record ${host} → ${address}`)
+        world.dns.add(host, address)
+        await world.fault('the operator starts again', { type: 'start', component: 'operator' })
+        await world.expect(hasRecord, SHOP)
+      },
+    },
   ]
 }

@@ -3,7 +3,7 @@ import { WEBSITES } from '#controllers/given/operator/website.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { Judge } from '#simulation/judge/judge.ts'
 import type { Scene } from '#simulation/judge/scenes.ts'
-import { find, hasNoRecord, isComplete, isGone } from './checks.ts'
+import { find, hasNoRecord, isComplete, isGone, staysUnchanged } from './checks.ts'
 import { type OperatorWorld, type StartOperator, startWorld, TIMEOUT_MS } from './world.ts'
 
 const SHOP = 'default/shop'
@@ -60,6 +60,26 @@ export function staleScenes(start: StartOperator): Scene[] {
         await judge.eventually(() => find(world, WEBSITES, SHOP) && isGone(world, SHOP), TIMEOUT_MS)
         await world.create(SHOP, 'under new management')
         await world.expect(isComplete, SHOP)
+      },
+    },
+    {
+      title: 'does not repair a child that is no longer its own',
+      scenario:
+        'All watch events arrive three seconds late. A user edits the ConfigMap, and a second later removes its ' +
+        'owner reference.',
+      rule: 'A copy can show an owner that a child no longer has. So a repair names the resourceVersion of the copy.',
+      source: SIEVE,
+      isStricter: true,
+      async play(judge) {
+        const world = await startLagging(judge, start)
+        await world.create(SHOP, 'open')
+        await world.expect(isComplete, SHOP)
+        const data = { 'index.html': 'private notes' }
+        await world.change(SHOP, { data }, resources.configMaps)
+        await judge.run(1_000)
+        await world.change(SHOP, { metadata: { ownerReferences: null }, data }, resources.configMaps)
+        judge.always(staysUnchanged(world, resources.configMaps, SHOP))
+        await judge.run(15_000)
       },
     },
   ]
