@@ -10,6 +10,20 @@ export interface OpenBrowser {
   readonly problems: string[]
 }
 
+/** Work that a test does not need, and that takes much of the processor time of loading a page. */
+const LEAN_CHROMIUM = [
+  '--disable-gpu',
+  '--disable-software-rasterizer',
+  '--disable-smooth-scrolling',
+  // The browser's own toolbar is drawn even without a window, and parts of it are pages with processes of their own.
+  '--kiosk',
+  '--disable-features=InitialWebUI,WebUIOmniboxPopup,WebUIOmniboxAimPopup',
+  // The next page uses the process of the previous one, which ends with its Workers.
+  '--disable-features=BackForwardCache,ProactivelySwapBrowsingInstance,RenderDocument,SpareRendererForSitePerProcess',
+]
+/** Without a graphics card, the processor draws each frame. */
+const LEAN_FIREFOX = { 'layout.frame_rate': 15, 'dom.ipc.processPrelaunch.enabled': false }
+
 /** @param profile a folder that the browser may fill */
 export async function openBrowser(profile: string, options: LaunchOptions = {}): Promise<OpenBrowser> {
   // Chromium does not start its sandbox as root.
@@ -19,8 +33,8 @@ export async function openBrowser(profile: string, options: LaunchOptions = {}):
     timeout: 0,
     protocolTimeout: 0,
     ...(options.browser === 'firefox'
-      ? { executablePath: pathOf('firefox-esr') }
-      : { executablePath: pathOf('chromium'), args: ['--disable-gpu', ...(isRoot ? ['--no-sandbox'] : [])] }),
+      ? { executablePath: pathOf('firefox-esr'), extraPrefsFirefox: { ...LEAN_FIREFOX } }
+      : { executablePath: pathOf('chromium'), args: [...LEAN_CHROMIUM, ...(isRoot ? ['--no-sandbox'] : [])] }),
     userDataDir: profile,
   })
   const page = await browser.newPage()
