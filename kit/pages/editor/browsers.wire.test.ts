@@ -14,12 +14,9 @@ import { type OpenBrowser, openBrowser } from '#testing/open-browser.ts'
 import { puppeteerTab, type Tab } from '#testing/tab.ts'
 import { describeWith } from '#testing/tools.ts'
 import { builtSite } from '#verification/testing/built-site.ts'
-import { editorIn, solutionToType } from '#verification/testing/editor-in-browser.ts'
+import { editorIn, solutionText } from '#verification/testing/editor-in-browser.ts'
 import { ELECTION } from '#verification/testing/step-1-1.ts'
 import type { SiteFiles } from '../site/site-files.ts'
-
-/** Each key takes the browser a moment, and a solution has thousands. */
-const TYPING_MS = 600_000
 
 let folder: string
 let files: SiteFiles
@@ -52,8 +49,9 @@ for (const [name, tools, open] of BROWSERS) {
       await editor.writePart('isUpToDate', 'throw new RangeError(6 / 3)')
       await editor.waitForText('.cm-lintRange-error', '6')
       const line = await editor.text('.cm-lineNumbers .cm-activeLineGutter')
-      expect(await editor.run()).not.toContain('passes')
-      expect(await editor.text('.report')).toContain('RangeError: 2')
+      await tab.press('Control', 'Enter')
+      await editor.waitForText('.report', 'RangeError: 2')
+      expect(await editor.verdict()).not.toContain('passes')
       expect(await editor.text('.report')).toContain(`labs/01-etcd-raft/src/raft/election.ts:${line}:`)
       expect(await editor.texts('.parts .good')).toEqual([])
       await tab.click('.report a[href*="/tests/"]')
@@ -64,14 +62,17 @@ for (const [name, tools, open] of BROWSERS) {
       await tab.click('.report a[href*="/src/"]')
       await editor.waitForText('.cm-activeLine', 'RangeError')
       await tab.press('Shift', 'End')
-      await tab.type(ELECTION.isUpToDate!)
+      await editor.insert(ELECTION.isUpToDate!)
       expect(await editor.texts('.parts .good')).toEqual([])
       expect(await editor.run()).toBe('Step 1.1: 1 of 8 parts written.')
       expect(await editor.texts('.parts .good')).toEqual(['isUpToDate'])
     })
 
-    it('is green with a solution that is typed key by key, also after a reload', { timeout: TYPING_MS }, async () => {
-      for (const [symbol, body] of Object.entries(ELECTION).slice(1)) await editor.writePart(symbol, body)
+    it('is green with a solution that is typed, completed and pasted, also after a reload', async () => {
+      // This part has quotes and brackets, which the editor closes while one types.
+      const { isUpToDate: _written, becomeFollower, ...others } = ELECTION
+      await editor.typePart('becomeFollower', becomeFollower!)
+      for (const [symbol, body] of Object.entries(others)) await editor.writePart(symbol, body)
       expect(await editor.run()).toMatch(/^Step 1.1 passes/)
       expect(await editor.texts('.parts .good')).toHaveLength(8)
       await tab.reload()
@@ -101,6 +102,7 @@ describeWith(['chromium'], 'the screen of a step', () => {
   beforeAll(async () => {
     opened = await openBrowser(join(folder, 'screen'), { defaultViewport: LAPTOP })
     page = opened.page
+    await page.emulateMediaFeatures([{ name: 'prefers-reduced-motion', value: 'reduce' }])
     editor = editorIn(puppeteerTab(page))
     await page.goto(addressOf('lab-1.1.html'))
     await page.waitForSelector('.cm-content')
@@ -180,8 +182,6 @@ describeWith(['chromium'], 'the screen of a step', () => {
   })
 
   it('keeps the contract in view, and names an error of types and an endless loop', async () => {
-    await page.evaluate('localStorage.clear()')
-    await page.reload()
     await editor.writePart('tolerationCovers', 'return toleration.kye === taint.key;')
     expect(await editor.text('#contract')).toMatch(/^The contract of tolerationCovers/)
     await editor.run()
@@ -196,7 +196,7 @@ describeWith(['chromium'], 'the screen of a step', () => {
   it("plays the guide's commands after a pass, and marks what the written code decides", async () => {
     for (const file of ['tolerations.ts', 'filters/taints.ts', 'filters/unschedulable.ts']) {
       const path = `labs/03-scheduler/src/${file}`
-      const text = JSON.stringify(solutionToType(`03-scheduler/${file}`))
+      const text = JSON.stringify(solutionText(`03-scheduler/${file}`))
       const saved = `JSON.stringify({ text: ${text}, stub: kitLab.stubs['${path}'] })`
       await page.evaluate(`localStorage.setItem('kit.file.${path}', ${saved})`)
     }
@@ -236,6 +236,7 @@ describeWith(['chromium'], 'the screen of a step', () => {
       await page.goto(addressOf(name))
       // A key finds the button even if the guide still moves.
       await (await page.waitForSelector('[data-snippet] .run-block'))!.press('Enter')
+      expect(await editor.text('[data-snippet] .output'), `the snippet of ${name} has begun`).not.toBe('')
       outputs.push(`${name} ${await editor.waitForText('[data-snippet] .output', /^(?!Running)./)}`)
     }
     expect(outputs.length).toBeGreaterThan(9)

@@ -14,7 +14,7 @@ import { repositoryRoot } from '#kit/repository-root.ts'
 import { puppeteerTab } from '#testing/tab.ts'
 import { describeWith } from '#testing/tools.ts'
 import { builtSite } from '#verification/testing/built-site.ts'
-import { editorIn, solutionToType } from '#verification/testing/editor-in-browser.ts'
+import { editorIn, solutionText } from '#verification/testing/editor-in-browser.ts'
 import { type OpenSite, openSite } from '#verification/testing/site-in-browser.ts'
 import { serveSite } from '../site/serve-site.ts'
 import type { SiteFiles } from '../site/site-files.ts'
@@ -39,6 +39,7 @@ describeWith(['chromium'], 'work in a page', () => {
     site = await openSite(new Map(files).set('language-service.js', ''))
     page = site.page
     await page.setViewport({ width: 1280, height: 720 })
+    await page.emulateMediaFeatures([{ name: 'prefers-reduced-motion', value: 'reduce' }])
     page.on('dialog', (dialog) => dialog.accept())
     editor = editorIn(puppeteerTab(page))
   })
@@ -73,10 +74,10 @@ describeWith(['chromium'], 'work in a page', () => {
     `lab-3.5.html#code=${encodeURIComponent(gzipSync(JSON.stringify(texts)).toString('base64'))}`
   const clusterWith = (code: string) => `index.html#run=${encodeURIComponent(JSON.stringify({ [SELECTOR]: code }))}`
 
-  it('can be a whole solution, typed key by key', async () => {
+  it('can be a whole solution', async () => {
     await site.open('lab-3.12.html')
     // This step runs the whole scheduler, of which nothing else is written.
-    await editor.write(solutionToType('03-scheduler/own-plugin.ts'))
+    await editor.write(solutionText('03-scheduler/own-plugin.ts'))
     await page.reload()
     expect(await editor.run()).toMatch(/^Step 3.12 passes/)
     expect(await editor.text('.contents .passed')).toMatch(/^3.12 /)

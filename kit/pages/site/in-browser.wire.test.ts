@@ -4,10 +4,8 @@ import type { AddressInfo } from 'node:net'
 import type axe from 'axe-core'
 import type { Page } from 'puppeteer-core'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { puppeteerTab } from '#testing/tab.ts'
 import { describeWith } from '#testing/tools.ts'
 import { builtSite } from '#verification/testing/built-site.ts'
-import { editorIn } from '#verification/testing/editor-in-browser.ts'
 import { type OpenSite, openSite } from '#verification/testing/site-in-browser.ts'
 import { serveSite } from './serve-site.ts'
 import type { SiteFiles } from './site-files.ts'
@@ -70,20 +68,6 @@ describeWith(['chromium'], 'the site in a browser', () => {
     await page.click('h1')
     await page.keyboard.type('/pod')
     expect(await page.evaluate("document.querySelector('#query').value")).toBe('pod')
-  })
-
-  it('judges what is typed on the page of a step, and keeps it', async () => {
-    const editor = editorIn(puppeteerTab(page))
-    await open('lab-3.12.html')
-    await editor.write('// a\nthrow Error(6 / 3)')
-    await page.reload()
-    expect(await editor.run()).toMatch(/^Step 3.12:/)
-    expect(await editor.text('.cm-content')).toBe('// athrow Error(6 / 3)')
-    expect(await editor.text('.report')).toContain('labs/03-scheduler/src/own-plugin.ts:2')
-    // The playground would run this code.
-    await open('index.html')
-    await page.evaluate('localStorage.clear()')
-    expect(site.problems).toEqual([])
   })
 
   it('has pages that fit a phone', async () => {

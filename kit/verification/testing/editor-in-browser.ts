@@ -20,6 +20,19 @@ export function editorIn(tab: Tab) {
     await showPane(2)
     await tab.click('.code-frame')
   }
+  /**
+   * Enters the text at once, as a paste does. Each real key would make the browser check and draw the code again.
+   * The editor takes a single character for a key, so it closes a bracket that comes alone.
+   */
+  const insert = async (code: string) => {
+    if (code !== '') await tab.evaluate(`document.execCommand('insertText', false, ${JSON.stringify(code)})`)
+  }
+  const selectStub = async (symbol: string) => {
+    await focus()
+    await tab.click(`[data-part="${symbol}"]`)
+    await waitForText('.cm-activeLine', 'NotImplemented')
+  }
+  const verdict = () => waitForText('.verdict', /^(Step|The tests could not run)/)
   /** A narrow window shows one pane at a time. */
   const showPane = async (position: number) => {
     if (await tab.evaluate("document.querySelector('.pane-tabs').offsetHeight > 0")) {
@@ -35,36 +48,32 @@ export function editorIn(tab: Tab) {
       await tab.click('#saved')
     },
     waitForText,
-    /** Types over the whole file, key by key. The editor indents. */
+    insert,
+    /** Replaces the whole file. */
     async write(code: string) {
       await focus()
       await tab.press('Control', 'a')
       await tab.press('Delete')
-      const lines = code.trim().split('\n')
-      for (const [index, line] of lines.entries()) {
-        // Enter would accept a completion.
-        if (/[\w.]$/.test(lines[index - 1] ?? '')) await tab.press('Escape')
-        if (index > 0) await tab.press('Enter')
-        await tab.type(line.trim())
-        // The editor has closed the brackets that this line leaves open.
-        await tab.press('Control', 'Shift', 'End')
-        await tab.press('Delete')
-      }
+      await insert(code)
     },
-    /** Types over the stub of a part. At each `^`, it chooses the first completion, and waits for its import. */
+    /** Types over the stub of a part, key by key. */
+    async typePart(symbol: string, body: string) {
+      await selectStub(symbol)
+      await tab.type(body)
+    },
+    /** Replaces the stub of a part. It types the word before each `^`, and takes its completion with the import. */
     async writePart(symbol: string, body: string) {
-      await focus()
-      await tab.click(`[data-part="${symbol}"]`)
-      await waitForText('.cm-activeLine', 'NotImplemented')
+      await selectStub(symbol)
       const pieces = body.split('^')
       for (const piece of pieces.slice(0, -1)) {
-        await tab.type(piece)
         const start = /\w+$/.exec(piece)![0]
+        await insert(piece.slice(0, -start.length))
+        await tab.type(start)
         await waitForText('.cm-tooltip-autocomplete [aria-selected]', new RegExp(`^${start}\\w*#`))
         await tab.click('.cm-tooltip-autocomplete [aria-selected]')
         await expect.poll(saved).toMatch(new RegExp(`import \\{[^}]*\\b${start}`))
       }
-      await tab.type(pieces.at(-1)!)
+      await insert(pieces.at(-1)!)
     },
     saved,
     /** The texts of all these elements. */
@@ -78,16 +87,20 @@ export function editorIn(tab: Tab) {
       await tab.press('Control', 'End')
       await tab.type(code)
     },
-    /** Resolves with the verdict. */
+    /** Waits until a run has ended. */
+    verdict,
+    /** Resolves with the verdict. It leaves the editor alone, which would load the compiler when it gets the focus. */
     async run() {
-      await focus()
-      await tab.press('Control', 'Enter')
-      return waitForText('.verdict', /^(Step|The tests could not run)/)
+      await waitForText('.parts', 'To write')
+      await showPane(2)
+      await tab.evaluate("document.querySelector('#run').focus()")
+      await tab.press('Enter')
+      return verdict()
     },
   }
 }
 
-/** A solution without its long comments, which would take most of the time to type. @param path under `solutions` */
-export function solutionToType(path: string): string {
-  return readFileSync(join(repositoryRoot, 'solutions', path), 'utf8').replace(/\/\*\*[\s\S]*?\*\/\n/g, '')
+/** @param path under `solutions` */
+export function solutionText(path: string): string {
+  return readFileSync(join(repositoryRoot, 'solutions', path), 'utf8')
 }

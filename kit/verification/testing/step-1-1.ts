@@ -1,4 +1,4 @@
-/** Step 1.1 as it is typed into the editor. It is as short as it gets: WebKit draws the page after each key. */
+/** Step 1.1 as it is written into the editor, with each body on one line. */
 
 /** The bodies by part. A `^` stands where a completion is accepted, which adds an import. */
 export const ELECTION: Readonly<Record<string, string>> = {
@@ -16,7 +16,7 @@ export const ELECTION: Readonly<Record<string, string>> = {
     "const r = raft; becomeFollower(r, r.term + 1, null); r.role = 'candidate'; r.votes[r.votedFor = r.id] = true;",
   becomeLeader:
     "const r = raft; becomeFollower(r, r.term, r.id); r.role = 'leader'; " +
-    'for (const id of everyMem^(r)) r.progress[id] = freshProg^(lastInd^(r.log) + 1); ' +
+    'const next = lastInd^(r.log) + 1; for (const id of everyMem^(r)) r.progress[id] = freshProg^(next); ' +
     'r.progress[r.id]!.matchIndex = r.stableIndex;',
   handleVoteRequest:
     'const r = raft, granted = decideVote({ ...r, lastLogIndex: lastIndex(r.log), lastLogTerm: ' +
