@@ -1,9 +1,8 @@
-/** The programs of the site's pages in a real browser: the cluster of the playground, and the tests of all steps. */
-import { existsSync, readFileSync } from 'node:fs'
+/** The cluster of the playground in a real browser. */
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from 'puppeteer-core'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { readCatalog } from '#course/runner/catalog.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { describeWith } from '#testing/tools.ts'
 import { builtSite } from '#verification/testing/built-site.ts'
@@ -305,28 +304,4 @@ describeWith(['chromium'], 'a page', () => {
     await waitForText('#problem', 'A rule was broken')
     expect(await textOf('#problem')).toContain('node-1')
   })
-
-  it.each(readCatalog().flatMap((lab) => lab.steps.map(({ id }) => [id, lab] as const)))(
-    'passes step %s with the solution',
-    async (id, lab) => {
-      await page.setViewport({ width: 1280, height: 720 })
-      await site.open(`lab-${id}.html`)
-      const run = async () => {
-        await page.locator('#workbench .tools .begin').click()
-        await page.waitForFunction("document.querySelector('.verdict').textContent.startsWith('Step')")
-        return page.$eval('.verdict', (verdict) => verdict.textContent)
-      }
-      // The gate shows that all stubs fail. Here, it is enough that each lab's page runs the stubs and not the solutions.
-      if (id.endsWith('.1')) expect(await run()).toBe(`Step ${id}: not begun.`)
-      const paths = (await page.evaluate('Object.keys(kitLab.stubs)')) as string[]
-      for (const path of paths) {
-        const solution = join(repositoryRoot, path.replace(`labs/${lab.name}/src`, `solutions/${lab.name}`))
-        const text = existsSync(solution) ? readFileSync(solution, 'utf8') : ''
-        const saved = `{ text: ${JSON.stringify(text)}, stub: kitLab.stubs['${path}'] }`
-        await page.evaluate(`localStorage.setItem('kit.file.${path}', JSON.stringify(${saved}))`)
-      }
-      expect(await run()).toContain(`Step ${id} passes`)
-      await page.evaluate('localStorage.clear()')
-    },
-  )
 })

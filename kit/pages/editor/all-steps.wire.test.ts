@@ -1,0 +1,71 @@
+/** The page of each step runs the step's tests in a real browser, and the solution passes them. */
+import { existsSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { readCatalog } from '#course/runner/catalog.ts'
+import { repositoryRoot } from '#kit/repository-root.ts'
+import { describeWith } from '#testing/tools.ts'
+import { builtSite } from '#verification/testing/built-site.ts'
+import { type OpenSite, openSite } from '#verification/testing/site-in-browser.ts'
+
+/**
+ * Runs the tests as soon as the page has its button, and stops the page at the verdict. Otherwise, each page would first
+ * list its tests and afterwards start a cluster. That takes as long as the run, and `browsers.wire.test.ts` tests both.
+ */
+const RUN_AT_ONCE = `globalThis.verdict = new Promise((resolve) => {
+  let hasBegun = false
+  new MutationObserver(() => {
+    const text = document.querySelector('.verdict')?.textContent
+    if (text === undefined) return
+    if (!hasBegun) {
+      hasBegun = true
+      document.querySelector('#run').click()
+    } else if (/^(Step|The tests could not run)/.test(text)) {
+      stop()
+      resolve(text)
+    }
+  }).observe(document, { childList: true, subtree: true })
+})`
+
+describeWith(['chromium'], 'the page of a step', () => {
+  let site: OpenSite
+  beforeAll(async () => {
+    site = await openSite(await builtSite())
+    await site.page.setViewport({ width: 1280, height: 720 })
+    await site.page.evaluateOnNewDocument(RUN_AT_ONCE)
+  })
+  afterAll(() => site?.close())
+
+  async function verdictOf(step: string): Promise<unknown> {
+    await site.open(`lab-${step}.html`)
+    return site.page.evaluate('globalThis.verdict')
+  }
+
+  /** Stores the solutions of the open page's lab as the reader's work. */
+  async function storeSolutions(lab: string): Promise<void> {
+    const stubs = (await site.page.evaluate('kitLab.stubs')) as Record<string, string>
+    const entries = Object.entries(stubs).map(([path, stub]) => {
+      const solution = join(repositoryRoot, path.replace(`labs/${lab}/src`, `solutions/${lab}`))
+      const text = existsSync(solution) ? readFileSync(solution, 'utf8') : ''
+      return [`kit.file.${path}`, JSON.stringify({ text, stub })]
+    })
+    await site.page.evaluate(`void Object.assign(localStorage, ${JSON.stringify(Object.fromEntries(entries))})`)
+  }
+
+  describe.each(readCatalog())('of lab $number', ({ name, steps }) => {
+    const ids = steps.map(({ id }) => id)
+    let verdictOfStubs: unknown
+    beforeAll(async () => {
+      verdictOfStubs = await verdictOf(ids[0]!)
+      await storeSolutions(name)
+    })
+    afterAll(() => site.page.evaluate('localStorage.clear()'))
+
+    // The gate shows that all stubs fail. Here, it is enough that a page runs the stubs and not the solutions.
+    it('is red with the stubs', () => expect(verdictOfStubs).toBe(`Step ${ids[0]}: not begun.`))
+
+    it.each(ids)('passes step %s with the solution', async (id) => {
+      expect(await verdictOf(id)).toContain(`Step ${id} passes`)
+    })
+  })
+})
