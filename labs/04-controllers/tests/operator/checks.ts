@@ -1,15 +1,7 @@
 /** What must become true for a Website. Each check looks at the cluster or the DNS records, and says what is wrong. */
 import { hostOf, WEBSITES, type Website, webServer } from '#controllers/given/operator/website.ts'
 import { hasFields } from '#kit/api/has-fields.ts'
-import {
-  type ApiObject,
-  type ConfigMap,
-  controllerOf,
-  type Deployment,
-  type Service,
-  type Stored,
-  splitKey,
-} from '#kit/api/objects.ts'
+import { type ConfigMap, controllerOf, type Deployment, type Service, type Stored, splitKey } from '#kit/api/objects.ts'
 import { apiVersionOf, type Resource, resources } from '#kit/api/resources.ts'
 import type { SimulatedCluster } from '#simulation/cluster.ts'
 import type { SimulatedDns } from './dns.ts'
@@ -121,8 +113,8 @@ export const isGone: WebsiteCheck = (observed, key) => {
 /** Returns a check that this object, which no Website owns, stays as it is now. Its status may change. */
 export function staysUnchanged(observed: Observed, resource: Resource, key: string): () => string | undefined {
   const contentOf = () => {
-    const { metadata, data, spec } = find<ApiObject>(observed, resource, key) ?? {}
-    return JSON.stringify([metadata?.uid, metadata?.ownerReferences, data, spec])
+    const object = find<{ data?: unknown; spec?: unknown }>(observed, resource, key)
+    return JSON.stringify([object?.metadata.uid, object?.metadata.ownerReferences, object?.data, object?.spec])
   }
   const before = contentOf()
   const problem = `The operator has changed the ${resource.kind} ${key}, which no Website owns.`
