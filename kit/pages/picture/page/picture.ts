@@ -45,8 +45,9 @@ export class Picture {
     const moving = bound.slice(0, MAX_TRAVELLERS).map(({ id }) => ({ id, from: this.#centre(this.#find(id)) }))
     this.#overview = overview
     this.#draw()
-    for (const { id, from } of moving) {
-      const to = this.#centre(this.#find(id))
+    // All places are measured first: after a change of the page, each measurement would need a new layout.
+    const moves = moving.map(({ id, from }) => ({ id, from, to: this.#centre(this.#find(id)) }))
+    for (const { id, from, to } of moves) {
       if (from && to)
         this.#animate(this.#find(id), { translate: [`${from.x - to.x}px ${from.y - to.y}px`, '0 0'] }, MOVE_MS)
     }
@@ -73,8 +74,11 @@ export class Picture {
     if (!told) return
     if (told.kind !== 'minor' || !keepsDecision) this.#setCaption(told.sentence)
     if (this.#reducedMotion.matches) return
-    for (const { by, kind, label, about } of marks.length > MAX_WRITES_AT_ONCE ? [told] : marks) {
-      const way = kind === 'fault' || kind === 'work' ? [] : this.#wayOf(by)
+    const shown = marks.length > MAX_WRITES_AT_ONCE ? [told] : marks
+    // As in `show`, all ways are measured before the page changes.
+    const ways = shown.map(({ kind, by }) => (kind === 'fault' || kind === 'work' ? [] : this.#wayOf(by)))
+    for (const [at, { by, kind, label, about }] of shown.entries()) {
+      const way = ways[at]!
       this.#send(
         html('i', { class: kind }, html('span', {}, label)),
         kind === 'watch' ? way.reverse() : way,
