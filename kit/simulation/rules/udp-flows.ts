@@ -12,7 +12,7 @@ export const udpFlows: EndRule = {
   statement: 'A UDP flow to a Service ends when its endpoint stops serving, and kube-proxy deletes no other flow',
   exception:
     'A flow to a node port stays when its Service goes. The rule does not judge a proxy that has had a fault, ' +
-    'nor the deletion of a flow after any Service has changed.',
+    'nor the deletion of a flow after a Service at its address has changed.',
   keptBy: ['06-kube-proxy/stale-flows.ts#staleFlows'],
   part: PROXIES,
   *check(evidence) {
@@ -39,7 +39,13 @@ function isStale(flow: TrackedFlow, node: SimulatedNode, evidence: Evidence): bo
 
 function wasAlwaysRight(flow: TrackedFlow, node: SimulatedNode, evidence: Evidence): boolean {
   const writes = evidence.history.since(flow.openedMs - PROXIES.quietMs)
-  if (writes.some(({ resource }) => resource === 'services') || isStale(flow, node, evidence)) return false
+  const isAddressed = (service: Service | undefined) =>
+    !!service && [node.nodeIp, service.spec?.clusterIP, ...externalAddressesOf(service)].includes(flow.destination)
+  const hasChanged = writes.some(
+    ({ resource, before, after }) =>
+      resource === 'services' && [before, after].some((one) => isAddressed(one as Service)),
+  )
+  if (hasChanged || isStale(flow, node, evidence)) return false
   const service = targetOf(flow, node, evidence)?.service
   if (!service) return flow.replySource === flow.destination
   const listsServer = (slice: Partial<EndpointSlice> | undefined) =>

@@ -11,6 +11,7 @@ import { resources } from '#kit/api/resources.ts'
 import { createRandom, type Random } from '#testing/simulators/random.ts'
 import { createCluster, type SimulatedCluster } from '../cluster.ts'
 import type { ClusterOptions } from '../parts.ts'
+import { DELIVERY_MS } from '../rules/fault-log.ts'
 import type { Violation } from '../rules/rule.ts'
 import { type RuleWatcher, watchRules } from '../rules/watch-rules.ts'
 import type { WriteCounts } from '../rules/write-counts.ts'
@@ -40,7 +41,9 @@ const OWN_STEP_CHANCE = 0.5
 const FIRST_WAITS_MS = [5, 200, 3_000, 20_000, 20_000]
 /** Pods leave a failed node only after five minutes, so some scenarios wait that long before their faults end. */
 const LAST_WAITS_MS = [0, 0, 0, 0, 0, 0, 70_000, 70_000, 70_000, 370_000]
-const AFTER_CREATION_MS = 100
+/** The rules accept a decision that overlooks the changes of the last second. After this time, they no longer do. */
+const SEEN_MS = DELIVERY_MS + 200
+const AFTER_CREATION_MS = [100, SEEN_MS, SEEN_MS]
 const AFTER_HEALING_MS = 20_000
 const WAITS_MS = [5, 30, 200, 1_000, 1_000, 3_000, 10_000, 30_000]
 const NODE_LABELS = [{ [ZONE]: 'a', [GENERATION]: '9' }, { [ZONE]: 'b', [GENERATION]: '10' }, { [ZONE]: 'b' }]
@@ -135,9 +138,10 @@ function planScenario(
     if (faults.length > 0 && random.chance(FAULT_CHANCE)) return random.pick(faults)
     return random.pick(random.chance(OWN_STEP_CHANCE) ? ownSteps : userSteps)
   }
+  const afterCreationMs = random.pick(AFTER_CREATION_MS)
   const plan: Step[] = [
-    () => cluster.nodes.map(({ name }, index) => labelNode(name, NODE_LABELS[index]!)),
-    ...manifests.map((manifest) => () => [create(manifest), wait(AFTER_CREATION_MS)]),
+    () => [...cluster.nodes.map(({ name }, index) => labelNode(name, NODE_LABELS[index]!)), wait(SEEN_MS)],
+    ...manifests.map((manifest) => () => [create(manifest), wait(afterCreationMs)]),
     (context) => wait(context.random.pick(FIRST_WAITS_MS)),
     ...Array.from({ length: RANDOM_STEPS }, () => [nextStep(), pause]).flat(),
     ...(leaderElection ? [restartLeader] : []),
