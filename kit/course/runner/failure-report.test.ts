@@ -91,7 +91,7 @@ describe('the report for a learner', () => {
         ✔ fitsResources  Write fitsResources
         ○ freePorts      Write freePorts
 
-      Tests       1 pass. The others wait for the next parts.
+      Tests       1 passes. The others wait for the next parts.
       Write next  freePorts
                   labs/03-scheduler/src/filters/resources.ts:40
       Guide       npm run guide 3.3

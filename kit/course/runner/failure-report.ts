@@ -143,7 +143,7 @@ function progress({ status, parts, tests }: StepOutcome, paint: Paint): Row[] {
   const passed = tests.filter((test) => test.state === 'passed').length
   const verdict =
     passed > 0
-      ? `${passed} pass. The others wait for the next parts.`
+      ? `${passed} ${passed === 1 ? 'passes' : 'pass'}. The others wait for the next parts.`
       : 'They need the next part, too, before they can judge.'
   const place = next.line === undefined ? next.file : `${next.file}:${next.line}`
   return [...(written > 0 ? [['Tests', verdict] as const] : []), ['Write next', [next.symbol, paint.link(place)]]]

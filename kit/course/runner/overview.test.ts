@@ -1,7 +1,8 @@
-import { describe, expect, it } from 'vitest'
-import type { Lab, Step } from './catalog.ts'
+import { describe, expect, it, vi } from 'vitest'
+import { stripAnsi } from '../terminal/layout.ts'
+import { type Lab, readCatalog, type Step } from './catalog.ts'
 import type { StepOutcome, StepStatus } from './outcome.ts'
-import { nextStep } from './overview.ts'
+import { nextStep, printOverview } from './overview.ts'
 
 /** One lab whose steps have these statuses; the last step goes deeper. */
 function outcomesOf(number: number, ...statuses: StepStatus[]): StepOutcome[] {
@@ -29,5 +30,37 @@ describe('the next command in the overview', () => {
     ['nothing, when every step passes', [outcomesOf(1, 'passed', 'passed')], undefined],
   ])('%s', (_, labs, expected) => {
     expect(nextStep(labs.flat())?.step.id).toBe(expected)
+  })
+})
+
+describe('the overview', () => {
+  function overviewWith(...passed: string[]): string {
+    const labs = readCatalog()
+    const outcomes = labs.flatMap((lab) =>
+      lab.steps.map((step): StepOutcome => {
+        const status = passed.includes(step.id) ? 'passed' : 'not begun'
+        return { lab, step, status, tests: [], parts: [] }
+      }),
+    )
+    const write = vi.spyOn(process.stdout, 'write').mockReturnValue(true)
+    printOverview(labs, outcomes, new Map())
+    const text = write.mock.calls.map(([each]) => each).join('')
+    write.mockRestore()
+    return stripAnsi(text)
+  }
+
+  it('fits on a screen for a newcomer, points to the lessons, and names the encore', () => {
+    const text = overviewWith()
+    expect(text.split('\n').length).toBeLessThan(24)
+    expect(text).toMatch(/Start +npm run lesson/)
+    expect(text).toMatch(/Encore +npm run lab 4\.20 +0 of 15 points/)
+  })
+
+  it('lists the steps only of what is begun', () => {
+    const text = overviewWith('3.1', '4.20')
+    expect(text).toContain('○ 3.2 ')
+    expect(text).toContain('✔ 4.20 ')
+    expect(text).not.toContain('○ 4.1 ')
+    expect(text).toMatch(/Next +npm run lab 3\.2/)
   })
 })

@@ -1,5 +1,6 @@
 /**
- * `npm run lab`: all labs and steps with their progress, which always comes from the tests.
+ * `npm run lab`: all labs with their progress, which always comes from the tests. Only a lab that is begun lists its
+ * steps.
  *
  * A step all of whose parts still are as the stubs have them has not been begun; the gate proves that its tests fail
  * then, so running them would say nothing new.
@@ -15,6 +16,7 @@ import { judgeStep, type StepOutcome, type StepRun } from './outcome.ts'
 import { findNotBegun, readParts } from './parts.ts'
 import { createResultCache } from './result-cache.ts'
 import { createLabRunner, type LabSteps } from './run-labs.ts'
+import { SMALL } from './selection.ts'
 
 /** Judges every step of every lab. */
 export async function judgeAll(root: string, labs: readonly Lab[]): Promise<StepOutcome[]> {
@@ -58,33 +60,50 @@ function inOrder(lab: Lab, outcomes: readonly StepOutcome[]): StepOutcome[] {
 /** By the id of a step: "lesson 4 of 11", for each chapter that is under way. */
 type LessonPlaces = ReadonlyMap<string, string>
 
+/** Steps whose points are added up: a lab, the small components, or an encore. */
+interface Group {
+  readonly heading: string
+  /** The word after `npm run lab` that stands for these steps. */
+  readonly word: string
+  readonly outcomes: readonly StepOutcome[]
+}
+
+/** The room for a heading, in front of its command. */
+const HEADING_WIDTH = 28
+
 export function printOverview(labs: readonly Lab[], outcomes: readonly StepOutcome[], places: LessonPlaces): void {
   const paint = createPaint(wantsColours(process.stdout))
   const course = outcomes.filter(({ step }) => !step.whole)
   const whole = onShortPath(labs, outcomes)
-  const sectionOf = (lab: Lab) => course.filter((outcome) => outcome.lab === lab)
+  const isBegun = ({ status, step }: StepOutcome) => status !== 'not begun' || places.has(step.id)
+  const labGroups = labs.map((lab) => ({
+    heading: labHeading(lab, paint),
+    word: String(lab.number),
+    outcomes: course.filter((outcome) => outcome.lab === lab),
+  }))
+  const groups = [...labGroups, ...smallGroups(labs, outcomes, paint)]
+  const begun = groups.filter((group) => group.outcomes.some(isBegun))
+  const others = groups.filter((group) => !begun.includes(group))
+  const isNewcomer = begun.length === 0 && readChapters().length > 0
   // Whoever has begun only one path is led along that one.
-  const [isOnCourse, isOnShortPath] = [course, whole].map((path) => path.some(({ status }) => status !== 'not begun'))
-  const offer = `  Or     ${padEnd(paint.link('npm run lab small'), 20)} the small components, each from an empty file`
+  const isOnlyOnShortPath = whole.some(isBegun) && !course.some(isBegun)
   print([
-    ...labs.flatMap((lab) => section(labHeading(lab, paint), sectionOf(lab), paint)),
-    ...(isOnShortPath ? section(shortPathHeading(paint), whole, paint, places) : []),
-    ...(isOnShortPath || isOnCourse || readChapters().length === 0
-      ? []
-      : [lessonLine('New?', 'start here: lessons of a few minutes', paint)]),
-    ...(isOnShortPath && !isOnCourse ? nextOnShortPath(whole, places, paint) : nextLines(course, '--mine all', paint)),
-    ...(whole.length > 0 && !isOnShortPath ? [offer] : []),
-    `  Also   ${padEnd(paint.link('npm run incident'), 20)} find out why a cluster is broken: ${countSolved('.')} solved`,
-    `  ${paint.quiet(STAR)}`,
+    ...begun.flatMap((group) => section(group, paint, places)),
+    ...others.map((group) => groupLine(group, paint)),
+    ...(others.length > 0 ? [''] : []),
+    ...(isNewcomer ? newcomerLines(course, paint) : []),
+    ...(isOnlyOnShortPath ? nextOnShortPath(whole, places, paint) : []),
+    ...(isNewcomer || isOnlyOnShortPath ? [] : nextLines(course, '--mine all', paint)),
+    commandLine('Also', 'npm run incident', `find out why a cluster is broken: ${countSolved('.')} solved`, paint),
+    ...(begun.length > 0 ? [`  ${paint.quiet(STAR)}`] : []),
   ])
 }
 
 export function printShortPath(labs: readonly Lab[], outcomes: readonly StepOutcome[], places: LessonPlaces): void {
   const paint = createPaint(wantsColours(process.stdout))
-  const whole = onShortPath(labs, outcomes)
   print([
-    ...section(shortPathHeading(paint), whole, paint, places),
-    ...nextOnShortPath(whole, places, paint),
+    ...smallGroups(labs, outcomes, paint).flatMap((group) => section(group, paint, places)),
+    ...nextOnShortPath(onShortPath(labs, outcomes), places, paint),
     `  ${paint.quiet(STAR)}`,
   ])
 }
@@ -93,20 +112,33 @@ function onShortPath(labs: readonly Lab[], outcomes: readonly StepOutcome[]): St
   return shortPath(labs).flatMap((step) => outcomes.filter((outcome) => outcome.step === step))
 }
 
-function shortPathHeading(paint: Paint): string {
-  return `  ${paint.strong('Small components')}`
+function smallGroups(labs: readonly Lab[], outcomes: readonly StepOutcome[], paint: Paint): Group[] {
+  const small = { heading: `  ${paint.strong('Small components')}`, word: SMALL, outcomes: onShortPath(labs, outcomes) }
+  const encores = outcomes
+    .filter(({ step }) => step.encore)
+    .map((outcome) => ({ heading: `  ${paint.strong('Encore')}`, word: outcome.step.id, outcomes: [outcome] }))
+  return [small, ...encores].filter((group) => group.outcomes.length > 0)
 }
 
-function section(heading: string, outcomes: readonly StepOutcome[], paint: Paint, places?: LessonPlaces): string[] {
-  const width = pageWidth(process.stdout)
+/** A group in one line, with the command that lists its steps. */
+function groupLine({ heading, word, outcomes }: Group, paint: Paint): string {
+  return withPoints(`${padEnd(heading, HEADING_WIDTH)} ${paint.link(`npm run lab ${word}`)}`, outcomes, paint)
+}
+
+function withPoints(left: string, outcomes: readonly StepOutcome[], paint: Paint): string {
   const maximum = outcomes.reduce((sum, { step }) => sum + step.points, 0)
+  return spread(left, paint.quiet(`${earned(outcomes)} of ${points(maximum)}`), pageWidth(process.stdout) - 2)
+}
+
+function section({ heading, outcomes }: Group, paint: Paint, places: LessonPlaces): string[] {
+  const width = pageWidth(process.stdout)
   const lines = outcomes.map((outcome) => {
-    const place = outcome.status !== 'passed' && places?.get(outcome.step.id)
+    const place = outcome.status !== 'passed' && places.get(outcome.step.id)
     if (place) return outcomeLine({ ...outcome, status: 'begun' }, place, paint, width)
     const right = outcome.status === 'passed' ? points(outcome.step.points) : summary(outcome)
     return outcomeLine(outcome, outcome.status === 'not begun' ? '' : right, paint, width)
   })
-  return [spread(heading, paint.quiet(`${earned(outcomes)} of ${points(maximum)}`), width - 2), ...lines, '']
+  return [withPoints(heading, outcomes, paint), ...lines, '']
 }
 
 function print(lines: readonly string[]): void {
@@ -116,11 +148,19 @@ function print(lines: readonly string[]): void {
 function nextOnShortPath(outcomes: readonly StepOutcome[], places: LessonPlaces, paint: Paint): string[] {
   const inLesson = outcomes.find(({ step, status }) => status !== 'passed' && places.has(step.id))?.step
   if (!inLesson) return nextLines(outcomes, '--small --mine all', paint)
-  return [lessonLine('Next', `${inLesson.title}, ${places.get(inLesson.id)}`, paint)]
+  return [commandLine('Next', 'npm run lesson', `${inLesson.title}, ${places.get(inLesson.id)}`, paint)]
 }
 
-function lessonLine(label: string, text: string, paint: Paint): string {
-  return `  ${label.padEnd(6)} ${padEnd(paint.link('npm run lesson'), 20)} ${text}`
+function newcomerLines(course: readonly StepOutcome[], paint: Paint): string[] {
+  const first = nextStep(course)?.step
+  return [
+    commandLine('Start', 'npm run lesson', 'the first lesson: one line of code', paint),
+    ...(first ? [commandLine('Or', `npm run lab ${first.id}`, `go deeper at once: ${first.title}`, paint)] : []),
+  ]
+}
+
+function commandLine(label: string, command: string, text: string, paint: Paint): string {
+  return `  ${label.padEnd(6)} ${padEnd(paint.link(command), 20)} ${text}`
 }
 
 /** @param flags of `npm start`, for the cluster of this path */
@@ -131,9 +171,10 @@ function nextLines(outcomes: readonly StepOutcome[], flags: string, paint: Paint
       `  ${paint.good('Every step passes.')} ${paint.link(`npm start -- ${flags}`)} starts the cluster that you built.`,
     ]
   }
-  const commands = [`npm run lab ${next.step.id}`, `npm run guide ${next.step.id}`]
-  const [lab, guide] = commands.map((command) => padEnd(paint.link(command), 20))
-  return [`  Next   ${lab} ${next.step.title}`, `         ${guide} to read about it`]
+  return [
+    commandLine('Next', `npm run lab ${next.step.id}`, next.step.title, paint),
+    commandLine('', `npm run guide ${next.step.id}`, 'to read about it', paint),
+  ]
 }
 
 /** The next step: the first open one of a lab that is begun, or else of the first lab. Optional steps do not count. */

@@ -1,8 +1,8 @@
 /**
  * `npm run lab [3 | 3.2 | small] [-- --watch | --json]`: runs the tests of a lab or a step.
  *
- * Without a number, it lists all labs and steps, and shows how far you are. `small` lists the steps in which
- * you write a small component. `--watch` runs the tests again each time you save a file.
+ * Without a number, it shows how far you are: all labs, and the steps of those that you have begun. `small` lists the
+ * steps in which you write a small component. `--watch` runs the tests again each time you save a file.
  * `--json` prints the result for scripts.
  *
  * Exit code: 0 if all steps pass that you asked for, 1 if not, 2 for a mistake on the command line. The list always ends with 0.
@@ -38,7 +38,7 @@ export async function main(args: string[]): Promise<number> {
     const course = outcomes.filter(({ step }) => !step.whole)
     const whole = outcomes.filter(({ step }) => step.whole && !step.encore)
     if (json) printJson(word ? jsonReport(whole) : { ...jsonReport(course), small: jsonReport(whole) })
-    else if (word) printShortPath(labs, whole, placesInChapters(root))
+    else if (word) printShortPath(labs, outcomes, placesInChapters(root))
     else printOverview(labs, outcomes, placesInChapters(root))
     return !word || whole.every(({ status }) => status === 'passed') ? 0 : 1
   }
