@@ -1,18 +1,27 @@
 /** The common part of `bench`, `soak` and `compat`. Each runs in a separate process, which loads the learner's labs from `--mine`. */
 
+import { offerReport } from '#course/terminal/offer-report.ts'
 import { isUsageError, UsageError } from '#course/terminal/usage-error.ts'
+import { repositoryRoot } from '#kit/repository-root.ts'
 import { parseMine } from '#loading/component-sources.ts'
 
-/** A wrong command line gets a sentence instead of a stack trace, and exit code 2. */
+/**
+ * A wrong command line gets a sentence instead of a stack trace, and exit code 2. An error ends with the link to
+ * report it, and so does a bad result of the solutions.
+ */
 export async function runCommand(main: (args: string[]) => Promise<number>): Promise<void> {
   try {
     checkMine()
     process.exitCode = await main(process.argv.slice(2))
   } catch (error) {
-    if (!isUsageError(error)) throw error
-    console.error(error.message)
-    process.exitCode = 2
+    console.error(isUsageError(error) ? error.message : error)
+    process.exitCode = isUsageError(error) ? 2 : 1
+    if (isUsageError(error)) return
+    offerReport(repositoryRoot)
+    // What the command has started may still run, and would keep this process alive.
+    process.exit()
   }
+  if (process.exitCode === 1 && !process.env.LAB_MINE) offerReport(repositoryRoot)
 }
 
 function checkMine(): void {
