@@ -57,6 +57,7 @@ const slow = [
 const slowSimulations = [
   'kit/pages/cluster/released-links.test.ts',
   'kit/pages/cluster/session.test.ts',
+  'kit/pages/editor/situations.test.ts',
   'kit/simulation/small/in-big-cluster.test.ts',
   'kit/verification/small/other-shapes-nodes.test.ts',
   'kit/verification/small/others-in-big-cluster.test.ts',

@@ -46,6 +46,8 @@ export interface SimulatedNode {
   /** Only random scenarios open flows, and let kube-proxy clean them. */
   readonly flows: MemoryFlows
   readonly state: 'on' | 'off' | 'cut-off'
+  /** Calls the listener after each write of packet rules. */
+  onRulesWritten(listener: () => void): void
 }
 
 export class Machine implements SimulatedNode {
@@ -53,13 +55,17 @@ export class Machine implements SimulatedNode {
   readonly nodeIp: string
   readonly podCidr: string
   readonly runtime: FakeRuntime
-  readonly iptables: MemoryIptables = new MemoryIptables(() => this.iptables.applied.splice(0))
+  readonly iptables: MemoryIptables = new MemoryIptables(() => {
+    this.iptables.applied.splice(0)
+    for (const listener of this.#rulesListeners) listener()
+  })
   readonly flows: MemoryFlows = new MemoryFlows()
   readonly host: Host
   isOff = false
   isCutOff = false
   readonly #usage = new NodeUsage()
   readonly #random: Random
+  readonly #rulesListeners: (() => void)[] = []
 
   /** @param ordinal from 1 */
   constructor(loop: EventLoop, seed: number, ordinal: number, size: MachineSize, behaviour?: ImageBehaviour) {
@@ -77,6 +83,10 @@ export class Machine implements SimulatedNode {
 
   get state(): SimulatedNode['state'] {
     return this.isOff ? 'off' : this.isCutOff ? 'cut-off' : 'on'
+  }
+
+  onRulesWritten(listener: () => void): void {
+    this.#rulesListeners.push(listener)
   }
 
   /** The runtime as one life of a kubelet sees it. Starts take time, and a crashed kubelet hears nothing more. */

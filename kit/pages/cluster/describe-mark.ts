@@ -38,6 +38,7 @@ const CONTROLLERS: Readonly<Record<string, readonly [title: string, symbol: stri
   tainteviction: ['taint eviction controller', 'evictionTimeMs'],
   garbagecollector: ['garbage collector', 'collect'],
   namespace: ['namespace controller', 'reconcileNamespace'],
+  persistentvolumebinder: ['volume binder', 'bindingStep'],
   service: ['cloud controller', 'reconcileLoadBalancer'],
 }
 

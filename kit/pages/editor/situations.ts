@@ -22,6 +22,10 @@ const KILL_MEMBERS = `kubectl run first --image=web
 for member in 1 2 3; do npm run cluster -- kill etcd-$member; sleep 5; done
 kubectl run second --image=web
 kubectl get pods`
+const END_CONTAINERS = `kubectl run always --image=web --restart=Always -- sh -c 'sleep 3; exit 1'
+kubectl run never --image=web --restart=Never -- sh -c 'sleep 3; exit 1'
+sleep 5
+kubectl get pods`
 const SMALL = `kubectl apply -f kit/examples/small/web.yaml
 sleep 5
 kubectl delete pods --all
@@ -31,6 +35,8 @@ kubectl get pods -o wide`
 const BY_LAB: Readonly<Record<string, string>> = { 1: KILL_MEMBERS, 6: `${HELLO}\n${THREE_REQUESTS}` }
 
 const BY_STEP: Readonly<Record<string, string>> = {
+  '2.4': `kubectl create deployment web --image=web
+kubectl get deployment web -o jsonpath='{.spec.strategy}'`,
   '2.10': `${DEPLOY}\nkubectl scale deployment web --replicas=1`,
   '3.1': FREE_A_NODE,
   '3.5': FREE_A_NODE,
@@ -39,20 +45,35 @@ const BY_STEP: Readonly<Record<string, string>> = {
   "whenUnsatisfiable": "DoNotSchedule", "labelSelector": {"matchLabels": {"app": "web"}}}]}}'; done
 kubectl get pods -o wide`,
   '3.11': FREE_A_NODE,
+  '4.1': REPLACE_PODS,
   '4.6': `${DEPLOY}
 kubectl taint node node-1 repair=now:NoExecute
 sleep 5
 kubectl get pods -o wide`,
   '4.7': HELLO,
   '4.10': `npm run cluster -- kill kube-controller-manager\n${DEPLOY}`,
+  '4.17': `kubectl apply -f kit/examples/stateful-set.yaml
+sleep 5
+kubectl get persistentvolumeclaims`,
+  '5.1': `kubectl delete node node-2
+npm run cluster -- kill kubelet-node-2
+sleep 5
+kubectl get nodes`,
+  '5.2': END_CONTAINERS,
+  '5.5': END_CONTAINERS,
+  '5.6': END_CONTAINERS,
   '5.9': `kubectl run web --image=web --overrides='{"spec": {"containers": [{"name": "web", "image": "web",
   "readinessProbe": {"httpGet": {"port": 80}, "initialDelaySeconds": 5, "periodSeconds": 2}}]}}'
 kubectl get pods
 sleep 10
 kubectl get pods`,
-  '6.3': `${HELLO}\n${serviceWith('"type": "NodePort"')}`,
+  '6.3': `${HELLO}
+kubectl patch service hello -p '{"spec": {"type": "NodePort", "ports": [{"port": 80, "nodePort": 30080}]}}'
+sleep 2
+kubectl exec client -- wget -qO- http://10.244.0.11:30080     # the address of node-1`,
   '6.4': `${HELLO}\n${serviceWith('"sessionAffinity": "ClientIP"')}`,
-  '6.5': `${HELLO}\n${serviceWith('"internalTrafficPolicy": "Local"')}`,
+  '6.5': `${HELLO}
+${serviceWith('"type": "NodePort", "internalTrafficPolicy": "Local", "externalTrafficPolicy": "Local"')}`,
   '6.10': `${HELLO}
 kubectl apply -f kit/examples/deny-all.yaml
 sleep 2

@@ -6,6 +6,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { repositoryRoot } from '#kit/repository-root.ts'
+import { REGISTRY } from '#pages/cluster/registry.ts'
 import { createCluster } from '#simulation/cluster.ts'
 import { scriptOf, whyNotRunnable } from '#simulation/terminal/can-run.ts'
 import { exampleFiles } from '#simulation/terminal/example-files.ts'
@@ -47,7 +48,7 @@ it('runs at least nine in ten of the blocks that use kubectl', () => {
 describe.each(guides.filter(({ blocks }) => blocks.length > 0))('$lab', ({ blocks }) => {
   const steps = [...new Set(blocks.filter(canRun).map(({ step }) => step))]
   it.each(steps)('%s', async (step) => {
-    const cluster = await createCluster({ nodes: 2, leaderElection: false })
+    const cluster = await createCluster({ nodes: 2, leaderElection: false, ...REGISTRY })
     let [output, errors] = ['', [] as string[]]
     const write = (text: string, stream: string) => {
       output += text

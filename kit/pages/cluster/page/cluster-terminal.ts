@@ -22,7 +22,7 @@ const mount: MountTerminal = (element, { withOwnCode }) => {
     () =>
       new Connection(
         // The guides' commands are written for two nodes.
-        { files: withOwnCode ? Object.fromEntries(ownFiles()) : {}, nodes: 2, isWatched: false },
+        { files: withOwnCode ? Object.fromEntries(ownFiles()) : {}, nodes: 2, hasRegistry: true, isWatched: false },
         {
           onEnd: (reason) => terminal.print(`${reason}\n`, 'stderr'),
           onSign(sign) {

@@ -20,6 +20,7 @@ const SPEED_OF_COMMANDS = 5
 
 /** @param writtenSymbols those of the step's parts that are written now */
 export function createStepCluster({ lab }: LabData, step: Step, writtenSymbols: () => string[]) {
+  const stepPaths = step.files.map((file) => `labs/${lab.name}/src/${file}`)
   const isSmall = step.whole === true
   const lack = unseenSteps[step.id]
   const withMine = html('input', { type: 'checkbox', id: 'with-my-code' }) as HTMLInputElement
@@ -41,7 +42,9 @@ export function createStepCluster({ lab }: LabData, step: Step, writtenSymbols: 
   function ownFiles(): Texts {
     const files = Object.entries(withMine.checked ? writtenTexts() : {})
     const chosen = files.filter(([path]) => isSmallFile(path) === isSmall)
-    return Object.fromEntries(chosen.map(([path, text]) => [path, withCallRecords(text)]))
+    // Another step may have a function with the same name as one of these parts.
+    const noted = chosen.map(([path, text]) => [path, stepPaths.includes(path) ? withCallRecords(text) : text])
+    return Object.fromEntries(noted)
   }
 
   function start(): NonNullable<typeof running> {
