@@ -10,7 +10,7 @@ const DOORS = [
     'Labs',
     'Go deeper. Six labs rebuild each component as it really is: Raft, preemption, rolling updates.',
   ],
-  ['incidents.html', 'Incidents', "Find the fault. You get a broken cluster, a colleague's report, and kubectl."],
+  ['map.html#incidents', 'Incidents', "Find the fault. You get a broken cluster, a colleague's report, and kubectl."],
   ['playground.html', 'Playground', 'Just look. Break a running cluster, wind it back, and ask why.'],
   ['teaching.html', 'Teachers', 'Teach it: a workshop of three hours or two days, or a term with grades.'],
 ] as const

@@ -31,6 +31,9 @@ component.</p>
 </section>
 <section id="incidents" data-counts="incidents">
 <h2>Incidents <span class="count"></span></h2>
+<p>A cluster is broken, and you find out why, with kubectl in your browser. You need no finished lab.
+<a href="finding-faults.html">Finding faults</a> has the method, and <a href="incidents.html">Incidents</a> has the
+rules.</p>
 <ul class="groups">${incidentLinks.join('')}</ul>
 </section>
 </div>`
@@ -47,7 +50,7 @@ function chapterGroup(chapter: Chapter): string {
 
 function labGroup({ number, title, steps }: Lab): string {
   const links = steps.map(({ id, title, star, points }) => {
-    const name = `${id} ${escapeHtml(title)}${star ? ' ★' : ''}`
+    const name = `${id} ${escapeHtml(title)}${star ? '&nbsp;★' : ''}`
     return `<li><a href="lab-${id}.html" data-points="${points}">${name}</a></li>`
   })
   return group(`<a href="lab-${number}.html">Lab ${number}: ${escapeHtml(title)}</a>`, 'points', links)

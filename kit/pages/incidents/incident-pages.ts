@@ -63,7 +63,7 @@ export function linkIncidents(html: string): string {
 /** A link to the incident after the one at this index. After the last one, it leads to the list. */
 function nextOf(at: number, root: string): string {
   const next = INCIDENTS[at + 1]
-  if (!next || (needsCode(next) && !hasBugs(root))) return '<a href="incidents.html">All incidents</a>'
+  if (!next || (needsCode(next) && !hasBugs(root))) return '<a href="map.html#incidents">All incidents</a>'
   return `<a href="incident-${at + 2}.html">Next incident: ${escapeHtml(next.title)}</a>`
 }
 

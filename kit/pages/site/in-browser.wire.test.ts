@@ -119,6 +119,36 @@ describeWith(['chromium'], 'the site in a browser', () => {
     expect(violations).toEqual([])
   })
 
+  it('has one title for screen readers on each tab of a phone', async () => {
+    await page.setViewport({ width: 390, height: 800 })
+    await open('lab-3.4.html')
+    for (const tab of await page.$$('.pane-tabs button')) {
+      await tab.click()
+      const titles = await page.$$eval('h1', (all) => all.filter((h1) => h1.offsetHeight > 0).map((h1) => h1.innerText))
+      expect(titles).toEqual(['3.4 Taints and tolerations'])
+    }
+  })
+
+  it.each([
+    ['task', '#idea blockquote', { width: 1366, height: 768 }],
+    ['verdict', '#verdict', { width: 390, height: 844 }],
+  ])("shows a lesson's %s after the answer", async (_, selector, viewport) => {
+    await page.setViewport(viewport)
+    await open('lesson-scheduler-14.html')
+    const { waitForText } = editorIn(puppeteerTab(page))
+    await waitForText('#verdict', 'Answer the question')
+    await page.click('.answer')
+    await waitForText('#verdict', 'Not yet')
+    const boxOf = async (selector: string) => (await (await page.$(selector))!.boundingBox())!
+    const isAboveFooter = async () => {
+      const { y, height } = await boxOf(selector)
+      return y > 0 && y + height <= (await boxOf('#text-pane footer')).y
+    }
+    await expect.poll(isAboveFooter).toBe(true)
+    await open('glossary.html')
+    await page.evaluate('localStorage.clear()')
+  })
+
   it('is served to this machine', async () => {
     const server = await serveSite(files, 0)
     const address = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
@@ -126,7 +156,7 @@ describeWith(['chromium'], 'the site in a browser', () => {
     expect(answers.map(({ status, headers }) => [status, headers.get('content-type')])).toEqual([
       [200, 'text/html; charset=utf-8'],
       [200, 'text/css; charset=utf-8'],
-      [404, 'text/plain'],
+      [404, 'text/html; charset=utf-8'],
     ])
     // A link can bring somebody else's code, which runs in a Worker. It must not use what the reader may do on this server.
     await page.goto(`${address}/lab-3.4.html`)

@@ -34,7 +34,7 @@ const DESCRIPTION =
 const SECTIONS = [
   ['map.html#lessons', 'Lessons'],
   ['map.html#labs', 'Labs'],
-  ['incidents.html', 'Incidents'],
+  ['map.html#incidents', 'Incidents'],
   ['playground.html', 'Playground'],
 ] as const
 
@@ -69,6 +69,7 @@ export function framePage(page: FramedPage, pages: readonly ListedPage[], addres
 <section id="found" aria-label="Search results" hidden><p role="status"></p><ul></ul></section>
 <div class="columns">
 <nav class="contents" aria-label="Contents"><details id="contents"><summary>Contents</summary>
+<ul><li><a href="map.html">The map</a></li><li><a href="playground.html">Playground</a></li></ul>
 ${contents(file, pages)}
 </details></nav>
 <main id="main">

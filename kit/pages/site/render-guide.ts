@@ -84,7 +84,9 @@ export async function createRenderer(
     const sections = sectionsOf(tokens, page)
     if (links) linkCode(tokens, links)
     if (isLab) replaceCommands(tokens, step, kitNote(addresses))
-    return { html: markdown.renderer.render(tokens, markdown.options, {}), sections }
+    // An empty corner of a table is no header: a screen reader would announce nothing for its column.
+    const html = markdown.renderer.render(tokens, markdown.options, {}).replaceAll('<th></th>', '<td></td>')
+    return { html, sections }
   }
 }
 

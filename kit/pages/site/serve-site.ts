@@ -9,7 +9,7 @@ export function serveSite(files: SiteFiles, port: number): Promise<Server> {
     const name = (request.url ?? '').split('?')[0]!.slice(1) || 'index.html'
     const content = files.get(name)
     if (content === undefined)
-      response.writeHead(404, { 'content-type': 'text/plain' }).end(`There is no page ${name}\n`)
+      response.writeHead(404, { 'content-type': contentType('404.html') }).end(files.get('404.html'))
     else response.writeHead(200, { 'content-type': contentType(name) }).end(content)
   })
   return new Promise((resolve, reject) => {

@@ -27,6 +27,13 @@ import { stepScreen } from './step-screen.ts'
 
 export type SiteFiles = ReadonlyMap<string, string | Buffer>
 
+/** Most hosts of static files answer with `404.html` for an address that they do not know. */
+const NO_SUCH_PAGE = `<article>
+<h1>No such page</h1>
+<p>This site has no page at this address. The work that you have saved in this browser is not affected.</p>
+<p><a class="begin" href="map.html">Open the map</a></p>
+</article>`
+
 export async function siteFiles(root: string): Promise<SiteFiles> {
   const pages = readGuidePages(root)
   const addresses = readAddresses(root)
@@ -63,6 +70,7 @@ export async function siteFiles(root: string): Promise<SiteFiles> {
   for (const [name, text] of await editorFiles(root, labs, sources)) files.set(name, text)
   add({ file: 'playground.html', title: 'Playground', html: playgroundPage(), isScreen: true })
   add({ file: 'map.html', title: 'The map', html: mapPage(chapters, catalog, incidents), isWide: true })
+  add({ file: '404.html', title: 'No such page', html: NO_SUCH_PAGE })
   const front = frontPage(chapters, (file) => files.has(file))
   add({ file: 'index.html', title: 'Build Kubernetes yourself', html: front, isWide: true })
   const styles = [

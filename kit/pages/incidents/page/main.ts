@@ -166,6 +166,10 @@ async function showDebrief(text: string): Promise<void> {
   part('debrief').innerHTML = markdown.render(
     text.replace(/step (\d+\.\d+): `npm run guide \1`/, '[step $1](lab-$1.html)'),
   )
+  // Each line of a block is an element, so that it can continue with an indentation.
+  for (const code of part('debrief').querySelectorAll('pre code')) {
+    code.replaceChildren(...code.textContent.split(/^/m).map((line) => html('span', {}, line)))
+  }
   await askScenario('reveal').catch(() => {})
 }
 

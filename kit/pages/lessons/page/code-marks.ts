@@ -26,7 +26,10 @@ export function markLines(view: EditorView, lines: readonly number[], label: str
       attributes: { 'data-label': at === 0 ? label : 'called from here' },
     }).range(start),
   )
-  const scroll = starts.length > 0 ? [EditorView.scrollIntoView(starts[0]!, { y: 'nearest', yMargin: 80 })] : []
+  // On a phone, the editor comes after the text, and the page would scroll away from the verdict.
+  const isOnScreen = view.dom.getBoundingClientRect().top < innerHeight
+  const scroll =
+    starts.length > 0 && isOnScreen ? [EditorView.scrollIntoView(starts[0]!, { y: 'nearest', yMargin: 80 })] : []
   view.dispatch({ effects: [setMarks.of(Decoration.set(marks, true)), ...scroll] })
 }
 

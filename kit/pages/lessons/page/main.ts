@@ -102,6 +102,7 @@ async function start(data: ChapterData, updateNotes: readonly string[]): Promise
     if (picture.isBesideText()) question.element.scrollIntoView({ block: 'start', behavior: 'smooth' })
     if (request !== requests) return
     await tell(whose, shown, text)
+    picture.reveal()
     if (whose === 'own' || outcomeOf(own) === 'failed') return
     picture.tell('passed', [
       html('p', {}, html('b', {}, 'Your code passes already.'), ' The picture shows code that does not.'),

@@ -30,6 +30,8 @@ export function arrangePanes(root: HTMLElement): Panes {
   const tabs = createTabs([...root.querySelectorAll<HTMLElement>('.pane:not([data-stays])')], 'Panes')
   tabs.bar.classList.add('pane-tabs')
   root.prepend(tabs.bar)
+  // The page keeps a title for screen readers while the pane with its h1 is hidden.
+  root.append(html('h1', { class: 'title-for-tabs' }, root.querySelector('h1')?.textContent ?? document.title))
   root.classList.add('arranged')
   return { reveal: (element) => tabs.choose(element.closest('.pane')!) }
 }

@@ -18,6 +18,7 @@ addEventListener('hashchange', followReleasedLink)
 document.addEventListener('DOMContentLoaded', () => {
   const contents = document.querySelector<HTMLDetailsElement>('#contents')!
   contents.open = matchMedia(WIDE).matches && !document.body.matches('.menu')
+  if (contents.open) scrollToCurrentPage(contents.parentElement!)
   closeLikeMenu(contents)
   offerColours(document.querySelector('#colours')!)
   offerSearch()
@@ -36,6 +37,12 @@ function followReleasedLink(): void {
   const isForPlayground = file === 'index.html' && hash !== '' && hash !== '#main'
   const address = isForPlayground ? `playground.html${hash}` : movedAddress(`${file}${hash}`)
   if (address) location.replace(address)
+}
+
+/** Scrolls only the column of the contents, and not the page. */
+function scrollToCurrentPage(column: HTMLElement): void {
+  const current = column.querySelector<HTMLElement>('[aria-current]')
+  if (current) column.scrollTop = current.offsetTop - column.clientHeight / 2
 }
 
 /** Where the table of contents lies over the page, Escape and a click outside close it. */

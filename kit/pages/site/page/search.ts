@@ -70,7 +70,8 @@ function entry({ page, heading, link, text }: Section, query: string): HTMLEleme
   // The excerpt begins and ends between two words.
   const from = text.lastIndexOf(' ', start) + 1
   const excerpt = text.slice(from, text.indexOf(' ', Math.min(from + EXCERPT, text.length - 1)))
-  item.append(title, from > 0 ? ' … ' : ' ', ...withMarks(excerpt, query.split(/\s+/)))
+  const goesOn = from + excerpt.length < text.trimEnd().length
+  item.append(title, from > 0 ? ' … ' : ' ', ...withMarks(excerpt, query.split(/\s+/)), goesOn ? ' …' : '')
   return item
 }
 
