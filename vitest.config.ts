@@ -28,7 +28,7 @@ const slow = [
   'checker/incidents/replay.test.ts',
   'checker/lessons/in-sandbox.test.ts',
   'kit/pages/incidents/page.wire.test.ts',
-  'kit/pages/site/in-browser.wire.test.ts',
+  'kit/pages/site/{in-browser,update}.wire.test.ts',
   'kit/workshop/cli/incident.wire.test.ts',
   'kit/incidents/causes.test.ts',
   'kit/pages/dashboard/dashboard.wire.test.ts',

@@ -1,5 +1,6 @@
 /**
- * All files of the site by name, in one folder and with relative links: it can be served, or opened from a USB stick without a network.
+ * All files of the site by name, in one folder and with relative links: it can be served, or opened from a USB stick
+ * without a network.
  */
 import { createHash } from 'node:crypto'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
@@ -102,7 +103,7 @@ export async function siteFiles(root: string): Promise<SiteFiles> {
 }
 
 /** It lists all other files. So it changes with any of them, and browsers then renew their offline copy. */
-function serviceWorker(files: SiteFiles): string {
+export function serviceWorker(files: SiteFiles): string {
   const digest = (content: string | Buffer) => createHash('sha256').update(content).digest('base64')
   const digests = JSON.stringify(Object.fromEntries([...files].map(([name, content]) => [name, digest(content)])))
   const code = bundlePage(new URL('./page/service-worker.ts', import.meta.url))

@@ -1,8 +1,8 @@
 /**
  * Keeps a copy of a hosted site, so that it works offline after the first visit.
  *
- * The network always comes first, so a reader who is online sees the newest pages. Code that runs in the editor's Worker can write to the
- * same cache, so a copy is used only if it has the digest that the build computed.
+ * The network always comes first, so a reader who is online sees the newest pages. Code that runs in the editor's
+ * Worker can write to the same cache, so a copy is used only if it has the digest that the build computed.
  */
 
 import { contentType } from '../content-type.ts'
@@ -34,7 +34,8 @@ worker.addEventListener('fetch', (event) => {
   const { url, method } = event.request
   const name = url.slice(scope.length).split(/[?#]/, 1)[0] || 'index.html'
   if (method !== 'GET' || !url.startsWith(scope) || !Object.hasOwn(DIGESTS, name)) return
-  event.respondWith(fetch(event.request).catch(() => readCopy(name)))
+  // The browser's own cache could answer with pages and scripts of different versions of the site.
+  event.respondWith(fetch(event.request, { cache: 'no-cache' }).catch(() => readCopy(name)))
 })
 
 async function copySite(): Promise<void> {
