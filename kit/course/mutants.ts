@@ -1,6 +1,6 @@
 /**
- * Mutants: plausible wrong solutions, stored as find-and-replace entries in `checker/mutants/NN-name.yaml`. The tests of a step
- * must catch all of its mutants.
+ * Mutants: plausible wrong solutions, stored as find-and-replace entries in `checker/mutants/NN-name.yaml`. The tests
+ * of a step must catch all of its mutants.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -14,7 +14,10 @@ export interface Mutant {
   readonly name: string
   /** The mistake, in a sentence. */
   readonly mistake: string
-  /** Learners are likely to make this mistake, and this hint of the step helps: 1 is the first. `docs/likely-mistakes.md` lists them. */
+  /**
+   * Learners are likely to make this mistake, and this hint of the step helps: 1 is the first.
+   * `docs/likely-mistakes.md` lists them.
+   */
   readonly hint?: number
   /** The mistake causes an endless wait, so a test's timeout catches it. */
   readonly hangs: boolean

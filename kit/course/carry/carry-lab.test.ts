@@ -170,7 +170,10 @@ describe('the code of a learner', () => {
   })
 
   it('is also kept in files that the learner has added', () => {
-    const own = `import { entryOf } from './entry.ts'\nimport { take } from './queue.ts'\nexport const all = [take, entryOf]\n`
+    const own = `import { entryOf } from './entry.ts'
+import { take } from './queue.ts'
+export const all = [take, entryOf]
+`
     expect(carry({ 'deep/own.ts': own.replaceAll("'./", "'../") }).files.get('deep/own.ts')).toBe(
       own.replace('./entry.ts', '#scheduler/given/entry.ts').replace('./queue.ts', '../queue.ts'),
     )

@@ -1,9 +1,10 @@
 /**
- * Carries a learner's lab into this version: new stubs, the learner's files, and the stubs that the learner began with go in, the
- * files of `labs/NN/src` come out. It reads and writes nothing, so `npm run update` and the checker give the same result.
+ * Carries a learner's lab into this version: new stubs, the learner's files, and the stubs that the learner began with
+ * go in, the files of `labs/NN/src` come out. It reads and writes nothing, so `npm run update` and the checker give the
+ * same result.
  *
- * In the first release (7e68a58) `src` held a whole component. Given files have moved to `given/`. The files that learners write are still
- * in `src`.
+ * In the first release (7e68a58) `src` held a whole component. Given files have moved to `given/`. The files that
+ * learners write are still in `src`.
  */
 
 import { memoize } from '#kit/memoize.ts'
@@ -31,7 +32,9 @@ export interface LabToCarry {
 
 export interface CarriedLab {
   readonly files: Files
-  /** Files that are given now and that the learner had changed: as the learner had them, by path under the old `src`. */
+  /**
+   * Files that are given now and that the learner had changed: as the learner had them, by path under the old `src`.
+   */
   readonly changedGiven: Files
   /** One sentence for each thing that a learner should look at, by path under `src`. */
   readonly notes: readonly { readonly path: string; readonly text: string }[]
@@ -92,8 +95,8 @@ export function carryLab({ lab, mine, released, stubs, exports }: LabToCarry): C
   }
 
   /**
-   * A given file is no longer the learner's to change. What the learner's other files import from it and it does not have,
-   * such as a helper that the learner added, stays in `src` under the file's name.
+   * A given file is no longer the learner's to change. What the learner's other files import from it and it does not
+   * have, such as a helper that the learner added, stays in `src` under the file's name.
    */
   const extractFromGiven = (path: string, text: string): Draft | undefined => {
     const home = `#${component}/given/${path}`

@@ -1,8 +1,8 @@
 /**
  * Where each export of the kit lives in this version, so that imports of files that have moved can follow them.
  *
- * Nothing here is a list of moves that somebody has to keep: a file is looked for at its old place, then under the same path in `given/`,
- * then by the name that is imported from it.
+ * Nothing here is a list of moves that somebody has to keep: a file is looked for at its old place, then under the same
+ * path in `given/`, then by the name that is imported from it.
  */
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -16,7 +16,10 @@ export interface Export {
   readonly isType: boolean
 }
 
-/** What can be imported from where: by specifier, such as `#scheduler/given/node-info.ts`, or by path under a lab's `src`. */
+/**
+ * What can be imported from where: by specifier, such as `#scheduler/given/node-info.ts`, or by path under a lab's
+ * `src`.
+ */
 export type Exports = ReadonlyMap<string, readonly Export[]>
 
 /** The component that a lab builds, as imports call it: `scheduler` for `03-scheduler`. */

@@ -1,5 +1,6 @@
 /**
- * A learner's file and a new stub become one file: the learner's text stays, and what only we changed is replaced in it.
+ * A learner's file and a new stub become one file: the learner's text stays, and what only we changed is replaced in
+ * it.
  *
  * | the learner's part | the new version's part | result |
  * |---|---|---|

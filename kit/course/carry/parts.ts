@@ -1,8 +1,8 @@
 /**
  * A source file as a list of parts: its top-level declarations, and the members of its classes.
  *
- * Two parts are equal if their code and comments are equal. Format, quotes, semicolons and line endings do not count. So a file that a
- * learner's formatter has gone over is not a file that the learner has changed.
+ * Two parts are equal if their code and comments are equal. Format, quotes, semicolons and line endings do not count.
+ * So a file that a learner's formatter has gone over is not a file that the learner has changed.
  */
 import { type Comment, type ParseResult, parseSync } from 'oxc-parser'
 import type { Span } from '../stubs/declarations.ts'
@@ -14,7 +14,9 @@ interface Node extends Span {
 }
 
 export interface Part extends Span {
-  /** What it declares, such as `function pop`, `Queue` or `get size`; the n-th of a name has ` 2` and so on at its end. */
+  /**
+   * What it declares, such as `function pop`, `Queue` or `get size`; the n-th of a name has ` 2` and so on at its end.
+   */
   readonly key: string
   readonly isImport: boolean
   /** Its content, without its format. */

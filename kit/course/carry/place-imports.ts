@@ -1,4 +1,7 @@
-/** Makes the imports of a learner's file point to where things live in this version, and imports what new text in it uses. */
+/**
+ * Makes the imports of a learner's file point to where things live in this version, and imports what new text in it
+ * uses.
+ */
 import { posix } from 'node:path'
 import MagicString from 'magic-string'
 import type { StaticImport } from 'oxc-parser'

@@ -1,4 +1,6 @@
-/** `record-stubs.mjs <commit>` writes the stubs of a release for `released-stubs.ts`. Needs the repository's history. */
+/**
+ * `record-stubs.mjs <commit>` writes the stubs of a release for `released-stubs.ts`. Needs the repository's history.
+ */
 import { execFileSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'

@@ -1,8 +1,8 @@
 /**
  * The stubs of each release, for those who have no git history to look them up in: the checker.
  *
- * `stubs-dbe8a5c.json.br` holds all files of `labs/NN/src` at that commit, by path under `labs`. To record another release:
- * `node kit/course/carry/record-stubs.mjs <commit>`, and add it to `releases.ts`.
+ * `stubs-dbe8a5c.json.br` holds all files of `labs/NN/src` at that commit, by path under `labs`. To record another
+ * release: `node kit/course/carry/record-stubs.mjs <commit>`, and add it to `releases.ts`.
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -33,7 +33,8 @@ function readRecord(release: RecordedCommit): Record<string, string> {
 }
 
 /**
- * The stubs that a learner began with: those of this version or of a release, whichever has most in common with the learner's files.
+ * The stubs that a learner began with: those of this version or of a release, whichever has most in common with the
+ * learner's files.
  *
  * @param stubs of this version
  */
@@ -43,7 +44,10 @@ export function findBeginning(lab: string, mine: Files, stubs: Files): Files {
   return candidates[likeness.indexOf(Math.max(...likeness))]!
 }
 
-/** Counts the lines that both have, less those that only the stubs have. Files that the learner has not handed in say nothing. */
+/**
+ * Counts the lines that both have, less those that only the stubs have. Files that the learner has not handed in say
+ * nothing.
+ */
 function likenessOf(mine: Files, stubs: Files): number {
   let likeness = 0
   for (const [path, text] of mine) {

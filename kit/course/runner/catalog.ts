@@ -13,7 +13,10 @@ export interface Step {
   readonly points: number
   /** Goes deeper, and is optional. */
   readonly star: boolean
-  /** The learner writes a whole component from an empty file. It needs no other step, and counts only when it is asked for. */
+  /**
+   * The learner writes a whole component from an empty file. It needs no other step, and counts only when it is asked
+   * for.
+   */
   readonly whole?: boolean
   /** A whole step after the short path. It counts only when it is named, so the points of the short path stay. */
   readonly encore?: boolean

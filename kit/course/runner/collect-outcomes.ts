@@ -1,8 +1,8 @@
 /**
  * Listens to Vitest and keeps what it says as plain outcomes, by test file.
  *
- * Everything that is not a clean end becomes a problem of the step it belongs to: a file that does not load, an error that
- * no test waited for, a process that died, code that never comes back. Silence is never a pass.
+ * Everything that is not a clean end becomes a problem of the step it belongs to: a file that does not load, an error
+ * that no test waited for, a process that died, code that never comes back. Silence is never a pass.
  */
 import type { TestCase, TestModule, TestSuite } from 'vitest/node'
 import { stripAnsi } from '../terminal/layout.ts'
@@ -78,7 +78,8 @@ export function createCollector(root: string, order: ReadonlyMap<string, { lab: 
         if (!file || !item || file.problem) continue
         const failure = describeError(root, item.lab, error)
         if (readNotImplemented(failure)) continue
-        const message = `an error outside of any test: ${failure.name}: ${failure.message}\nPerhaps an "await" is missing.`
+        const thrown = `${failure.name}: ${failure.message}`
+        const message = `an error outside of any test: ${thrown}\nPerhaps an "await" is missing.`
         file.problem = { ...failure, message }
         changedSteps.add(item)
       }
@@ -106,8 +107,8 @@ export function wasNotRun(problem: TestFailure | undefined): boolean {
 }
 
 /**
- * Why the `beforeAll` of a suite has failed. Vitest then calls the suite's tests skipped, which is no pass. Those that only wait for
- * parts of other steps are skipped indeed.
+ * Why the `beforeAll` of a suite has failed. Vitest then calls the suite's tests skipped, which is no pass. Those that
+ * only wait for parts of other steps are skipped indeed.
  */
 function failedPreparation(root: string, lab: Lab, module: TestModule): TestFailure | undefined {
   const suites = [...module.children.allSuites()].filter((suite) =>

@@ -13,7 +13,10 @@ function print(value: unknown): string {
 
 function shown(actual: unknown, expected: unknown): string {
   const rows = showDifference(print(actual), print(expected), createPaint(false), 60)
-  return `\n${rows.flatMap(([label, text]) => [text].flat().map((line, index) => `${(index === 0 ? label : '').padEnd(12)}${line}`)).join('\n')}\n`
+  const labelled = rows.flatMap(([label, text]) =>
+    [text].flat().map((line, index) => `${(index === 0 ? label : '').padEnd(12)}${line}`),
+  )
+  return `\n${labelled.join('\n')}\n`
 }
 
 describe('the difference between two values', () => {

@@ -1,5 +1,6 @@
 /**
- * What the code returned and what was expected, so that the place where they differ is always in view, with what stands around it.
+ * What the code returned and what was expected, so that the place where they differ is always in view, with what stands
+ * around it.
  */
 import type { Paint } from '../terminal/paint.ts'
 import { type ComparedLine, compareLines } from './compare-lines.ts'
@@ -124,7 +125,9 @@ function printLine(lines: readonly ComparedLine[], index: number, paint: Paint, 
   return shown.map((line) => (side === 'old' ? paint.good(`- ${line}`) : paint.bad(`+ ${line}`)))
 }
 
-/** The line on the other side that this one stands for: the first expected line for the first of the code's, and so on. */
+/**
+ * The line on the other side that this one stands for: the first expected line for the first of the code's, and so on.
+ */
 function counterpart(lines: readonly ComparedLine[], index: number): string | undefined {
   let start = index
   while (start > 0 && lines[start - 1]!.in !== 'both') start--

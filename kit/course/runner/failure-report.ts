@@ -1,6 +1,7 @@
 /**
- * The page that a learner reads when a step does not pass: the story, what the code did, what was expected, the rule and
- * its source, the seed, where to look, what to type next. Symptoms only, never the fix; hints come closer rung by rung.
+ * The page that a learner reads when a step does not pass: the story, what the code did, what was expected, the rule
+ * and its source, the seed, where to look, what to type next. Symptoms only, never the fix; hints come closer rung by
+ * rung.
  */
 import { indent, padEnd, visibleWidth, wrap } from '../terminal/layout.ts'
 import type { Paint } from '../terminal/paint.ts'

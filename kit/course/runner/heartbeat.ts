@@ -1,6 +1,6 @@
 /**
- * Vitest loads this in the worker before every test file of a lab. It posts which test begins, and every second that the worker's
- * event loop still turns: code in an endless loop cannot say that it is in one, but falls silent.
+ * Vitest loads this in the worker before every test file of a lab. It posts which test begins, and every second that
+ * the worker's event loop still turns: code in an endless loop cannot say that it is in one, but falls silent.
  */
 import { BroadcastChannel } from 'node:worker_threads'
 import { afterEach, beforeEach, expect, inject, type RunnerTask } from 'vitest'
@@ -18,7 +18,8 @@ declare global {
   var endHeartbeat: (() => void) | undefined
 }
 
-// Every open channel gets every message. In a worker that runs hundreds of files, old channels would take most of the time.
+// Every open channel gets every message. In a worker that runs hundreds of files, old channels would take most of the
+// time.
 globalThis.endHeartbeat?.()
 const channel = new BroadcastChannel(SIGNS_CHANNEL)
 channel.unref()

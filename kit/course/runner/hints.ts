@@ -1,6 +1,6 @@
 /**
- * A step has three hints: a nudge, the idea, and nearly the code. Each call shows one more. The number of hints shown is
- * stored in `.lab/hints.json`, and `npm run hint 3.2 -- --again` starts with the first one again.
+ * A step has three hints: a nudge, the idea, and nearly the code. Each call shows one more. The number of hints shown
+ * is stored in `.lab/hints.json`, and `npm run hint 3.2 -- --again` starts with the first one again.
  */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'

@@ -68,9 +68,8 @@ export function silenceReport(
 ): string[] {
   const seconds = (ms: number) => `${Math.round(ms / 1000)} s`
   const what = test === undefined ? 'The test file has been loading' : `"${test}" has been running`
-  const wayOut = watching
-    ? 'Save a file to start again, or press q to quit.'
-    : `Press Ctrl-C to stop.${Number.isFinite(STUCK_AFTER_MS) ? ` After ${seconds(STUCK_AFTER_MS)}, the runner gives up.` : ''}`
+  const limit = Number.isFinite(STUCK_AFTER_MS) ? ` After ${seconds(STUCK_AFTER_MS)}, the runner gives up.` : ''
+  const wayOut = watching ? 'Save a file to start again, or press q to quit.' : `Press Ctrl-C to stop.${limit}`
   const text = `${what} for ${seconds(silentMs)}. Is there an endless loop in your code? ${wayOut}`
   return ['', ...indent(wrap(text, width - 8), 6).map(paint.open), '']
 }

@@ -1,5 +1,6 @@
 /**
- * One run of a lab as learners see it: a line for each step, in order, and what there is to say about the first that does not pass.
+ * One run of a lab as learners see it: a line for each step, in order, and what there is to say about the first that
+ * does not pass.
  */
 import { pageWidth, wrap } from '../terminal/layout.ts'
 import { createPaint, wantsColours } from '../terminal/paint.ts'

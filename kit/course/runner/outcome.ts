@@ -124,8 +124,8 @@ export function mistakesOf(tests: readonly TestOutcome[]): TestOutcome[] {
 }
 
 /**
- * What a failure says is missing, wherever in its message that stands. `expect(…).toThrow('gone')` shortens the message of what was
- * thrown instead; that is the failure's actual value then.
+ * What a failure says is missing, wherever in its message that stands. `expect(…).toThrow('gone')` shortens the message
+ * of what was thrown instead; that is the failure's actual value then.
  */
 export function readNotImplemented(
   failure: { readonly message: string; readonly actual?: unknown } | undefined,
@@ -136,8 +136,8 @@ export function readNotImplemented(
 }
 
 /**
- * Whether all that went wrong is that time was short: on a busy machine, this happens to right code, too. A hook that is given up is no failure
- * of a test, but a problem of the file.
+ * Whether all that went wrong is that time was short: on a busy machine, this happens to right code, too. A hook that
+ * is given up is no failure of a test, but a problem of the file.
  */
 export function ranOutOfTime(
   { status, tests, problem }: Pick<StepOutcome, 'status' | 'tests' | 'problem'>,

@@ -19,7 +19,10 @@ export function readLabParts(root: string, lab: Lab): LabPart[] {
   })
 }
 
-/** The outcomes of the steps of which nothing is written yet. The gate proves that their tests fail, so nobody need run them. */
+/**
+ * The outcomes of the steps of which nothing is written yet. The gate proves that their tests fail, so nobody need run
+ * them.
+ */
 export function findNotBegun(root: string, lab: Lab): StepOutcome[] {
   const all = readLabParts(root, lab)
   return lab.steps.flatMap((step) => {

@@ -1,7 +1,7 @@
 /**
- * Remembers what the tests said about a lab, so that the overview is quick. It cannot lie: the key is a hash of everything
- * the tests could depend on, from the learner's files to the Node version. Runs in which a test was skipped or given up are not
- * kept, since a tool may have been installed, or the machine have more time.
+ * Remembers what the tests said about a lab, so that the overview is quick. It cannot lie: the key is a hash of
+ * everything the tests could depend on, from the learner's files to the Node version. Runs in which a test was skipped
+ * or given up are not kept, since a tool may have been installed, or the machine have more time.
  */
 import { createHash } from 'node:crypto'
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'

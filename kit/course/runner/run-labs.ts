@@ -2,8 +2,8 @@
  * Runs the tests of labs in this process's Vitest and hands back plain outcomes, step by step, in the labs' order.
  *
  * Each lab is a project of its own, in which that lab is the learner's and all others are solutions. So is each whole
- * component, in which only its own file is the learner's. Test files run in parallel; a step is reported once all earlier ones have been,
- * so the order never depends on which was faster.
+ * component, in which only its own file is the learner's. Test files run in parallel; a step is reported once all
+ * earlier ones have been, so the order never depends on which was faster.
  */
 
 import { availableParallelism } from 'node:os'
@@ -32,8 +32,8 @@ export interface RunEvents {
   /** All test files of this step have ended. */
   stepEnded(run: StepRun): void
   /**
-   * After the step had ended, there was an unhandled error, so the result of the step is wrong. NotImplemented does not count, because
-   * given code may call parts of later steps.
+   * After the step had ended, there was an unhandled error, so the result of the step is wrong. NotImplemented does not
+   * count, because given code may call parts of later steps.
    */
   errorEscaped?(run: StepRun): void
   /** A test has begun or ended. */
@@ -52,7 +52,10 @@ export interface LabRunner {
   close(): Promise<void>
 }
 
-/** A test that waits for something that never happens should not keep a learner waiting. No correct one comes near this limit. */
+/**
+ * A test that waits for something that never happens should not keep a learner waiting. No correct one comes near this
+ * limit.
+ */
 const TEST_TIMEOUT_MS = 10_000
 const LOOK_EVERY_MS = 250
 
@@ -61,11 +64,16 @@ export interface RunnerOptions {
   /** Gives test files other texts than the disk has. */
   readonly plugins?: readonly Plugin[]
   readonly testTimeoutMs?: number
-  /** A learner's endless loop blocks its process, and no timer in there can end it: the runner gives up after this long. */
+  /**
+   * A learner's endless loop blocks its process, and no timer in there can end it: the runner gives up after this long.
+   */
   readonly stuckAfterMs?: number
   /** Test files that run at the same time. */
   readonly maxWorkers?: number
-  /** Test files take turns in the same threads. This module is loaded before each, and has to clean up after the one before. */
+  /**
+   * Test files take turns in the same threads. This module is loaded before each, and has to clean up after the one
+   * before.
+   */
   readonly cleanUp?: string
 }
 

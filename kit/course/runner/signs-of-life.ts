@@ -1,9 +1,10 @@
 /**
  * Which test files are running, in which test each of them is, and how long each has been silent.
  *
- * Workers report this on a separate channel (see `heartbeat.ts`). Vitest's messages come in batches that a blocked worker never sends,
- * while what is posted here arrives even when the next statement loops for ever. A worker whose event loop turns posts every second, so
- * silence means blocked: code that merely waits, for a socket or a container, is not silent.
+ * Workers report this on a separate channel (see `heartbeat.ts`). Vitest's messages come in batches that a blocked
+ * worker never sends, while what is posted here arrives even when the next statement loops for ever. A worker whose
+ * event loop turns posts every second, so silence means blocked: code that merely waits, for a socket or a container,
+ * is not silent.
  */
 import { url as inspectorUrl } from 'node:inspector'
 import { BroadcastChannel } from 'node:worker_threads'
@@ -22,8 +23,8 @@ export const STUCK_AFTER_MS = inspectorUrl() ? Number.POSITIVE_INFINITY : 30_000
 const TIMEOUT_FACTOR = 5
 
 /**
- * A clock that goes slower while other programs take the processor from this one. It begins at 0, and its milliseconds are those in
- * which the code could have done something.
+ * A clock that goes slower while other programs take the processor from this one. It begins at 0, and its milliseconds
+ * are those in which the code could have done something.
  */
 export class WorkClock {
   #nowMs = 0

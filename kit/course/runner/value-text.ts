@@ -1,5 +1,6 @@
 /**
- * Values as Vitest prints them, one field a line, made as short as a person would write them: `{ majority: 5, reached: [9, 2, 5] }`.
+ * Values as Vitest prints them, one field a line, made as short as a person would write them: `{ majority: 5, reached:
+ * [9, 2, 5] }`.
  */
 
 /** Small objects and lists get one line, if it has at most `width` characters. Other text stays as it is. */
@@ -29,7 +30,10 @@ function readNodes(lines: readonly string[]): Node[] {
   return nodes
 }
 
-/** Where the object or list ends that begins in this line. Vitest writes a comma after its last field; JSON, which is only text here, has none. */
+/**
+ * Where the object or list ends that begins in this line. Vitest writes a comma after its last field; JSON, which is
+ * only text here, has none.
+ */
 function endOf(lines: readonly string[], at: number): number | undefined {
   const [, indentation, opening] = /^( *)(?:.* )?([[{])$/.exec(lines[at]!) ?? []
   if (indentation === undefined) return undefined

@@ -14,8 +14,8 @@ import type { StepOutcome } from './outcome.ts'
 import { createLabRunner, type LabRunner } from './run-labs.ts'
 
 /**
- * Looking at the files' times finds every change, on every system, however an editor writes: notifications of the file system
- * get lost when a file is replaced by another of its name.
+ * Looking at the files' times finds every change, on every system, however an editor writes: notifications of the file
+ * system get lost when a file is replaced by another of its name.
  */
 const LOOK_EVERY_MS = 250
 

@@ -46,7 +46,10 @@ export interface ParsedFile {
   readonly declarations: readonly Declaration[]
   /** The comment at the head of the file says that the whole file is `@solution-only`. */
   readonly solutionOnly: boolean
-  /** The comment at the head of the file, if it says `@whole`: learners design the file, so all but its exports is `@solution-only`. */
+  /**
+   * The comment at the head of the file, if it says `@whole`: learners design the file, so all but its exports is
+   * `@solution-only`.
+   */
   readonly wholeHead: Span | undefined
 }
 

@@ -3,8 +3,8 @@
  *
  * `@lab 3.2 What to do` replaces the body by `throw new NotImplemented(…)`; JSDoc and signature stay word for word.
  * `@solution-only` leaves a declaration (or, in the comment at the head of a file, the file) out. Imports that only the
- * removed code used go too. `@whole`, in the comment at the head of a file, keeps only that comment's first paragraph and the
- * exports. Everything else is copied verbatim, so text and stub cannot drift apart.
+ * removed code used go too. `@whole`, in the comment at the head of a file, keeps only that comment's first paragraph
+ * and the exports. Everything else is copied verbatim, so text and stub cannot drift apart.
  */
 import MagicString from 'magic-string'
 import { parseSync } from 'oxc-parser'
@@ -27,7 +27,8 @@ export interface Stub {
 /**
  * @param solutionFile where the source comes from, for messages
  * @param stubFile where the stub will lie: `labs/03-scheduler/src/queue.ts`
- * @param isWritten which parts keep the solution's code. Code with `@solution-only` then stays, too, because they may need it.
+ * @param isWritten which parts keep the solution's code. Code with `@solution-only` then stays, too, because they may
+ * need it.
  */
 export function generateStub(
   source: string,

@@ -7,8 +7,8 @@
  *     …
  *     <!-- /include -->
  *
- * The text between the markers is generated. Code below `labs/NN/src` is shown as the stub, never as a learner has it; the
- * solution of a part that learners write is refused.
+ * The text between the markers is generated. Code below `labs/NN/src` is shown as the stub, never as a learner has it;
+ * the solution of a part that learners write is refused.
  */
 import { existsSync, readFileSync } from 'node:fs'
 import { extname, join } from 'node:path'

@@ -1,5 +1,6 @@
 /**
- * The solution's text of some symbols, together with the `@solution-only` helpers that they call. Learners' files do not have these helpers.
+ * The solution's text of some symbols, together with the `@solution-only` helpers that they call. Learners' files do
+ * not have these helpers.
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'

@@ -1,8 +1,8 @@
 /**
  * All stubs of a lab: generates them, compares them with the disk, and writes them without losing a learner's work.
  *
- * `labs/NN/.stubs.json` (committed) keeps the hash of each stub as generated. A file whose content is neither that nor the
- * new stub has been edited by a learner, and is overwritten only on request, after a copy was kept.
+ * `labs/NN/.stubs.json` (committed) keeps the hash of each stub as generated. A file whose content is neither that nor
+ * the new stub has been edited by a learner, and is overwritten only on request, after a copy was kept.
  */
 import { createHash } from 'node:crypto'
 import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
@@ -27,8 +27,8 @@ export interface StubState {
 }
 
 /**
- * The folder beside a lab's `src` in which an edition for the classroom has the stubs, in place of the solutions. The stub
- * of a stub is the same stub.
+ * The folder beside a lab's `src` in which an edition for the classroom has the stubs, in place of the solutions. The
+ * stub of a stub is the same stub.
  */
 export const STUBS = '.stubs'
 

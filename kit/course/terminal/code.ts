@@ -1,8 +1,8 @@
 /**
  * Code for reading in a terminal: lines that are too long break between words, never within one.
  *
- * The comment sign is repeated on every line. A comment at the end of a line moves above it. Other code continues with four more columns
- * of indentation.
+ * The comment sign is repeated on every line. A comment at the end of a line moves above it. Other code continues with
+ * four more columns of indentation.
  */
 export function wrapCode(code: string, width: number): string[] {
   return code.split('\n').flatMap((line) => (line.length <= width ? [line] : wrapLine(line, width)))

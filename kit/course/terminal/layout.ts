@@ -36,8 +36,8 @@ export function spread(left: string, right: string, width: number): string {
 const TIME_COLUMN = /^ *\d+\.\d+ s {2}/
 
 /**
- * Breaks text at spaces. Line ends and indentation in the text stay; a word longer than the line stays whole. A line of a timeline
- * continues beside its time.
+ * Breaks text at spaces. Line ends and indentation in the text stay; a word longer than the line stays whole. A line of
+ * a timeline continues beside its time.
  */
 export function wrap(text: string, width: number): string[] {
   return text.split('\n').flatMap((paragraph) => {

@@ -1,4 +1,6 @@
-/** The program of a Worker: carries work that began on other stubs into this version, with the code of `npm run update`. */
+/**
+ * The program of a Worker: carries work that began on other stubs into this version, with the code of `npm run update`.
+ */
 import { carryLab } from '#course/carry/carry-lab.ts'
 import type { Export } from '#course/carry/homes.ts'
 import { readParts } from '#course/carry/parts.ts'

@@ -1,8 +1,10 @@
 /**
- * What TypeScript knows about a lab's code: errors, completions, types and definitions. It runs in a page's Worker, on texts in memory.
+ * What TypeScript knows about a lab's code: errors, completions, types and definitions. It runs in a page's Worker, on
+ * texts in memory.
  *
- * TypeScript 7 has no compiler in JavaScript. `@ts-morph/common` has version 6, and unlike the package `typescript` it brings no `tsc`
- * command that would replace ours. An import such as `#etcd/raft/log.ts` leads to the learner's file: no solution is ever seen here.
+ * TypeScript 7 has no compiler in JavaScript. `@ts-morph/common` has version 6, and unlike the package `typescript` it
+ * brings no `tsc` command that would replace ours. An import such as `#etcd/raft/log.ts` leads to the learner's file:
+ * no solution is ever seen here.
  */
 import { ts } from '@ts-morph/common'
 import { unpackChunk } from '../linker/chunk.ts'

@@ -1,4 +1,6 @@
-/** Runs the code of a guide's `npx tsx -e "…"` in a page's Worker. As in a terminal, its imports lead to the solutions. */
+/**
+ * Runs the code of a guide's `npx tsx -e "…"` in a page's Worker. As in a terminal, its imports lead to the solutions.
+ */
 import { compileModule } from '#loading/compile-module.ts'
 import type { Host } from '../linker/program.ts'
 import { captureConsole } from './capture-console.ts'

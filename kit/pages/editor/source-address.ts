@@ -1,4 +1,7 @@
-/** How a link names a place in the code: `#open=labs/01-etcd-raft/given/raft/state.ts:send`, or with the number of a line. */
+/**
+ * How a link names a place in the code: `#open=labs/01-etcd-raft/given/raft/state.ts:send`, or with the number of a
+ * line.
+ */
 
 export interface SourcePlace {
   /** From the repository's root. */

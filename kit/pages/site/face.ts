@@ -1,4 +1,6 @@
-/** The face of the site: its mark, its type, and the picture for shared links. All of it is in the site's own folder. */
+/**
+ * The face of the site: its mark, its type, and the picture for shared links. All of it is in the site's own folder.
+ */
 import { existsSync, readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { join } from 'node:path'

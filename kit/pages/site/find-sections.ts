@@ -4,7 +4,10 @@ import type { Section } from './render-guide.ts'
 /** Further sections of a page come after those of all other pages. */
 const MAX_PER_PAGE = 2
 
-/** The sections that contain all words. First come those with the words in their headings, or side by side in their text. */
+/**
+ * The sections that contain all words. First come those with the words in their headings, or side by side in their
+ * text.
+ */
 export function findSections(all: readonly Section[], query: string): Section[] {
   const phrase = query.trim().toLowerCase()
   const words = phrase.split(/\s+/).filter(Boolean)

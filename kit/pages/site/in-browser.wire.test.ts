@@ -158,7 +158,8 @@ describeWith(['chromium'], 'the site in a browser', () => {
       [200, 'text/css; charset=utf-8'],
       [404, 'text/html; charset=utf-8'],
     ])
-    // A link can bring somebody else's code, which runs in a Worker. It must not use what the reader may do on this server.
+    // A link can bring somebody else's code, which runs in a Worker. It must not use what the reader may do on this
+    // server.
     await page.goto(`${address}/lab-3.4.html`)
     const request = `fetch('${address}/').then(() => postMessage('answered'), () => postMessage('refused'))`
     const fromWorker = `new Promise((resolve) => {

@@ -51,7 +51,8 @@ function stepList({ number, steps }: Lab, words: string): string {
     return `<li><a href="lab-${id}.html" ${marks}>${id} ${escapeHtml(title)}${star ? ' ★' : ''}</a></li>`
   })
   return `<section class="lab-progress" data-counts="points">
-<h2><span class="unless-finished">The steps of lab ${number}</span><span class="if-finished">You have finished lab ${number}</span>
+<h2><span class="unless-finished">The steps of lab ${number}</span>
+<span class="if-finished">You have finished lab ${number}</span>
 <span class="count"></span></h2>
 <p class="unless-finished"><a class="begin" href="lab-${steps[0]!.id}.html">Start with step ${steps[0]!.id}</a></p>
 ${words}

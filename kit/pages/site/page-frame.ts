@@ -1,4 +1,6 @@
-/** What all pages of the site share: the header with the search, the table of contents, and the way to the next page. */
+/**
+ * What all pages of the site share: the header with the search, the table of contents, and the way to the next page.
+ */
 import type { Addresses } from '#course/addresses.ts'
 import { escapeHtml } from '../escape-html.ts'
 import type { GuidePage } from './guide-pages.ts'
@@ -14,8 +16,9 @@ export interface FramedPage {
 }
 
 /**
- * A link can bring somebody else's code, which runs in a Worker. The Worker inherits this policy, so the code can send no request, and
- * load nothing from another site. `file:` is for a site in a folder. Workers start from `blob:`, and evaluate the learner's code.
+ * A link can bring somebody else's code, which runs in a Worker. The Worker inherits this policy, so the code can send
+ * no request, and load nothing from another site. `file:` is for a site in a folder. Workers start from `blob:`, and
+ * evaluate the learner's code.
  */
 const POLICY = [
   "default-src 'self' file: data: blob: 'unsafe-inline'",
@@ -98,7 +101,8 @@ function contents(current: string, pages: readonly ListedPage[]): string {
         const id = incident ? ` data-incident="${incident}"` : lesson ? ` data-lesson-id="${lesson}"` : ''
         return `<li><a href="${file}"${here}${id}>${escapeHtml(title === chapter ? 'Introduction' : title)}</a></li>`
       })
-      return `<details${isOpen ? ' open' : ''}><summary>${escapeHtml(chapter)}</summary><ul>${items.join('')}</ul></details>`
+      const summary = `<summary>${escapeHtml(chapter)}</summary>`
+      return `<details${isOpen ? ' open' : ''}>${summary}<ul>${items.join('')}</ul></details>`
     })
     .join('\n')
 }

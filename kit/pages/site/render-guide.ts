@@ -128,7 +128,8 @@ function linkCode(tokens: readonly Token[], { find, editorPage }: CodeLinks): vo
     const link = links.get(span.content)
     if (!link) continue
     span.type = 'html_inline'
-    span.content = `<a class="source" href="${editorPage}${sourceAddress(link)}"><code>${escapeHtml(span.content)}</code></a>`
+    const code = `<code>${escapeHtml(span.content)}</code>`
+    span.content = `<a class="source" href="${editorPage}${sourceAddress(link)}">${code}</a>`
   }
 }
 

@@ -1,4 +1,7 @@
-/** The code that pages show and check types against. It never has a solution: a lab's `src` is its stubs, or what the reader has written. */
+/**
+ * The code that pages show and check types against. It never has a solution: a lab's `src` is its stubs, or what the
+ * reader has written.
+ */
 import { existsSync, readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'

@@ -35,7 +35,8 @@ function stepBar(lab: Lab, current: Step): string {
   const links = lab.steps.map(({ id, title, whole }) => {
     const here = id === current.id ? ' aria-current="page"' : ''
     const name = escapeHtml(`${id} ${title}`)
-    return `<a href="lab-${id}.html" title="${name}" aria-label="${name}"${whole ? ' class="whole"' : ''}${here}>${id.split('.')[1]}</a>`
+    const marks = `${whole ? ' class="whole"' : ''}${here}`
+    return `<a href="lab-${id}.html" title="${name}" aria-label="${name}"${marks}>${id.split('.')[1]}</a>`
   })
   const home = `<a class="lab" href="lab-${lab.number}.html" title="${escapeHtml(lab.title)}">Lab ${lab.number}</a>`
   const task = '<a class="task" href="#task">Task</a>'

@@ -5,7 +5,8 @@
  * steps in which you write a small component. `--watch` runs the tests again each time you save a file.
  * `--json` prints the result for scripts.
  *
- * Exit code: 0 if all steps pass that you asked for, 1 if not, 2 for a mistake on the command line. The list always ends with 0.
+ * Exit code: 0 if all steps pass that you asked for, 1 if not, 2 for a mistake on the command line. The list always
+ * ends with 0.
  */
 
 import { parseArgs } from 'node:util'

@@ -1,4 +1,7 @@
-/** What was written, as files that fit into a checkout: `labs/03-scheduler/src/queue.ts` in a ZIP file, which the checker takes, too. */
+/**
+ * What was written, as files that fit into a checkout: `labs/03-scheduler/src/queue.ts` in a ZIP file, which the
+ * checker takes, too.
+ */
 import { strToU8, zipSync } from 'fflate'
 import { RECORD_FILE, recordText } from '#course/lessons/record.ts'
 import { readRecords } from './saved-lessons.ts'

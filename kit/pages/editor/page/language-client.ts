@@ -1,4 +1,6 @@
-/** Asks the language service, which starts in a Worker of its own with the first question. The editor works without it. */
+/**
+ * Asks the language service, which starts in a Worker of its own with the first question. The editor works without it.
+ */
 import type { Lab, Step } from '#course/runner/catalog.ts'
 import type { LabData, Texts } from '../lab-data.ts'
 import type { LanguageInput, LanguageRequest, LanguageService } from '../language-service.ts'

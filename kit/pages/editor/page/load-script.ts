@@ -1,4 +1,6 @@
-/** Loads a script of the site when it is needed. A page that was opened as a file may load scripts, but no other data. */
+/**
+ * Loads a script of the site when it is needed. A page that was opened as a file may load scripts, but no other data.
+ */
 
 const loading = new Map<string, Promise<void>>()
 

@@ -1,4 +1,6 @@
-/** The record of lessons, kept in the browser. Each lesson has a key of its own, so tabs cannot overwrite each other's. */
+/**
+ * The record of lessons, kept in the browser. Each lesson has a key of its own, so tabs cannot overwrite each other's.
+ */
 import {
   type LessonRecord,
   type LessonRecords,

@@ -1,8 +1,9 @@
 /**
- * What somebody has written on these pages, kept in the browser. Only typing overwrites a file: all else leaves an earlier version.
+ * What somebody has written on these pages, kept in the browser. Only typing overwrites a file: all else leaves an
+ * earlier version.
  *
- * A file is kept with the stub from which it began, so that a later version of the site can carry it over. The keys `kit.file.<path>` and
- * `kit.step.<id>` are released data.
+ * A file is kept with the stub from which it began, so that a later version of the site can carry it over. The keys
+ * `kit.file.<path>` and `kit.step.<id>` are released data.
  */
 import type { StepStatus } from '#course/runner/outcome.ts'
 import { crc32 } from '../../linker/node/zlib.ts'
@@ -31,7 +32,10 @@ export function setAsideDamagedFiles(): string[] {
   )
 }
 
-/** @param previous the text that was edited. If another tab has stored a different one meanwhile, that is kept as a version. */
+/**
+ * @param previous the text that was edited. If another tab has stored a different one meanwhile, that is kept as a
+ * version.
+ */
 export function saveEdit(path: string, previous: string, edited: SavedFile): void {
   const saved = readFile(path)
   if (saved && saved.text !== previous) keepVersion(path, saved, 'another tab')

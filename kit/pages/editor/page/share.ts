@@ -25,7 +25,10 @@ export function whyUnreadable(error: unknown): string {
 /** A link that is whole, but that these pages have not made. */
 class ForeignLink extends Error {}
 
-/** The address of the playground that runs a cluster with the written code. It contains the code if pages do not share what they store. */
+/**
+ * The address of the playground that runs a cluster with the written code. It contains the code if pages do not share
+ * what they store.
+ */
 export function clusterAddress(isSmall = false): string {
   const files = Object.entries(writtenTexts()).filter(([path]) => isSmallFile(path) === isSmall)
   const withCode = `${RUN}=${encodeURIComponent(JSON.stringify(Object.fromEntries(files)))}`

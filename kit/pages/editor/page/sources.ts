@@ -1,4 +1,7 @@
-/** The texts that can be read but not changed: given code, tests, the kit, and the types of packages. Solutions are not among them. */
+/**
+ * The texts that can be read but not changed: given code, tests, the kit, and the types of packages. Solutions are not
+ * among them.
+ */
 import type { Texts } from '../lab-data.ts'
 import { sourceChunkOf } from '../source-address.ts'
 import { loadJson } from './start-worker.ts'

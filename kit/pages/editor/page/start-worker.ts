@@ -1,4 +1,7 @@
-/** Runs a program of the kit in a Worker, which can be ended at any time: an endless loop in there does not stop the page. */
+/**
+ * Runs a program of the kit in a Worker, which can be ended at any time: an endless loop in there does not stop the
+ * page.
+ */
 
 import { unpackText } from '../../linker/chunk.ts'
 import type { WorkerAnswer, WorkerQuestion, WorkerRequest } from '../../linker/program.ts'

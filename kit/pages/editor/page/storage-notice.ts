@@ -5,7 +5,9 @@ import { onStorageChange, type StorageProblem, storageProblem } from './storage.
 
 const PROBLEMS: Readonly<Record<StorageProblem, string>> = {
   denied: 'This browser does not store data for these pages. Download your work before you close this one.',
-  full: 'The storage of this browser is full, so your latest changes are not saved. Download your work, or delete earlier versions.',
+  full:
+    'The storage of this browser is full, so your latest changes are not saved. ' +
+    'Download your work, or delete earlier versions.',
 }
 
 export function createStorageNotice(): HTMLElement {
@@ -45,5 +47,8 @@ export function createSavedMark(showNotice: () => void): HTMLElement {
 
 function withoutCopy(count: number): string {
   const files = count === 1 ? 'One changed file has' : `${count} changed files have`
-  return `${files} no copy outside this browser. A browser may delete what it stores, Safari after seven days without a visit. Download makes a copy.`
+  return (
+    `${files} no copy outside this browser. ` +
+    'A browser may delete what it stores, Safari after seven days without a visit. Download makes a copy.'
+  )
 }

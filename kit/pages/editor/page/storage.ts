@@ -2,7 +2,8 @@
  * The browser's storage, with a queue in front of it.
  *
  * - What the browser refuses stays in the queue, and can be read as long as the page is open.
- * - Writes reach the browser in order, and none passes a refused one. So a file is never overwritten before its earlier version is stored.
+ * - Writes reach the browser in order, and none passes a refused one. So a file is never overwritten before its earlier
+ * version is stored.
  */
 
 export type StorageProblem = 'denied' | 'full'

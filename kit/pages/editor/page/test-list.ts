@@ -83,7 +83,10 @@ function listItem({ names, state, hasPrinted }: JudgedTest, onChoose: () => void
   return html('li', {}, item)
 }
 
-/** A scene may stand in a file that the test file imports. A title that is computed stands nowhere, but the name of its suite does. */
+/**
+ * A scene may stand in a file that the test file imports. A title that is computed stands nowhere, but the name of its
+ * suite does.
+ */
 async function placeOf({ file, names }: JudgedTest): Promise<SourcePlace> {
   const texts = await readSourcesAround(file)
   const helpers = Object.keys(texts).filter((path) => path.includes('/tests/') && !path.endsWith('.test.ts'))

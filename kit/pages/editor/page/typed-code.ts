@@ -1,4 +1,7 @@
-/** Connects CodeMirror with the language service: errors with their fixes, completion, types on hover, and go to definition. */
+/**
+ * Connects CodeMirror with the language service: errors with their fixes, completion, types on hover, and go to
+ * definition.
+ */
 import {
   autocompletion,
   type Completion,

@@ -54,6 +54,8 @@ async function carryInto(stubs: Texts): Promise<readonly string[]> {
     carryResults(path, files[path]!.text, text)
   }
   const changed = carried.filter(([path, text]) => text !== files[path]!.text).map(([path]) => path)
-  const summary = `The stubs have changed. Your code is merged with them in ${changed.join(', ')}. "Earlier versions" has it as it was.`
+  const summary =
+    `The stubs have changed. Your code is merged with them in ${changed.join(', ')}. ` +
+    '"Earlier versions" has it as it was.'
   return [...(changed.length > 0 ? [summary] : []), ...notes]
 }

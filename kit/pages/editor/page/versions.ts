@@ -1,4 +1,7 @@
-/** Earlier versions of files. Each stays until its owner deletes it, and has a key of its own, so tabs cannot overwrite each other's. */
+/**
+ * Earlier versions of files. Each stays until its owner deletes it, and has a key of its own, so tabs cannot overwrite
+ * each other's.
+ */
 import type { SavedFile } from '../lab-data.ts'
 import { discard, keysWith, read, write } from './storage.ts'
 

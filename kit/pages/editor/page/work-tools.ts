@@ -10,7 +10,9 @@ import { linkTo } from './share.ts'
 import { importWork, loadStubs } from './update-work.ts'
 
 const MAX_NAMED_FILES = 10
-const WITH_RECORD = `The download also has ${RECORD_FILE}: your minutes, runs, help and first answer in each lesson. You can delete that file.`
+const WITH_RECORD =
+  `The download also has ${RECORD_FILE}: your minutes, runs, help and first answer in each lesson. ` +
+  'You can delete that file.'
 
 /** Shows the result of an action. */
 export type Say = (...sentences: (string | HTMLElement)[]) => void

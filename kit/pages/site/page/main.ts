@@ -1,4 +1,7 @@
-/** What all pages can do beyond HTML: search, progress, copy buttons, and a choice between light and dark. Without this, one can still read all. */
+/**
+ * What all pages can do beyond HTML: search, progress, copy buttons, and a choice between light and dark. Without this,
+ * one can still read all.
+ */
 import { dockGuideTerminal } from '../../editor/page/guide-terminal.ts'
 import { onStorageChange } from '../../editor/page/storage.ts'
 import { movedAddress } from '../moved-headings.ts'

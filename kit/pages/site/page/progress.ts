@@ -1,4 +1,6 @@
-/** Marks the lessons, steps and incidents that are passed in this browser, wherever a page lists them, and counts them. */
+/**
+ * Marks the lessons, steps and incidents that are passed in this browser, wherever a page lists them, and counts them.
+ */
 import { markPassedLessons } from '../../editor/page/saved-lessons.ts'
 import { stepStatus } from '../../editor/page/saved-work.ts'
 import { isIncidentSolved } from '../../incidents/page/saved-game.ts'
