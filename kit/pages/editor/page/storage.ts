@@ -3,7 +3,7 @@
  *
  * - What the browser refuses stays in the queue, and can be read as long as the page is open.
  * - Writes reach the browser in order, and none passes a refused one. So a file is never overwritten before its earlier
- * version is stored.
+ *   version is stored.
  */
 
 export type StorageProblem = 'denied' | 'full'
