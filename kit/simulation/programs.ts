@@ -30,7 +30,7 @@ export interface ComponentContext extends Context {
   /** The cluster's option `leaderElection`. */
   readonly leaderElect: boolean
   /** The machine of a kubelet or a proxy. */
-  readonly node?: (Omit<SimulatedNode, 'state'> & { readonly host: Host }) | undefined
+  readonly node?: (Omit<SimulatedNode, 'state' | 'onRulesWritten'> & { readonly host: Host }) | undefined
 }
 
 /** Called for each start. Nothing is called to stop a component: it is simply not woken again. */

@@ -119,6 +119,14 @@ describeWith(['chromium'], 'the site in a browser', () => {
     expect(violations).toEqual([])
   })
 
+  it('leads somebody who has only worked on steps back to the labs', async () => {
+    await open('glossary.html')
+    await page.evaluate("localStorage.setItem('kit.step.3.4', 'passed')")
+    await open('index.html')
+    await editorIn(puppeteerTab(page)).waitForText('#start', 'Continue with the labs')
+    await page.evaluate('localStorage.clear()')
+  })
+
   it('has one title for screen readers on each tab of a phone', async () => {
     await page.setViewport({ width: 390, height: 800 })
     await open('lab-3.4.html')

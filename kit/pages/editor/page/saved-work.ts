@@ -85,6 +85,10 @@ export function stepStatus(step: string): StepStatus | undefined {
   return read(STEP + step) as StepStatus | undefined
 }
 
+export function hasRunSteps(): boolean {
+  return keysWith(STEP).length > 0
+}
+
 export function saveStepStatus(step: string, status: StepStatus): void {
   write(STEP + step, status)
 }

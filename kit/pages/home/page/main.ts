@@ -1,6 +1,7 @@
 /** The script of the front page, and of each chapter's ending: the reader's progress, and the living cluster. */
 import { currentLesson, nextLesson } from '#course/lessons/record.ts'
 import { readRecords } from '../../editor/page/saved-lessons.ts'
+import { hasRunSteps } from '../../editor/page/saved-work.ts'
 import { onStorageChange } from '../../editor/page/storage.ts'
 import { lessonPage, openingPage } from '../../lessons/chapter-data.ts'
 import type { ChapterOutline } from '../living-cluster-markup.ts'
@@ -25,8 +26,9 @@ function showProgress(): void {
     const progress = done === 0 ? `${lessons.length} lessons` : `lesson ${done + 1} of ${lessons.length}`
     card.querySelector('small')!.textContent = next ? progress : 'finished ✔'
   }
-  if (!start || chapters.length === 0 || Object.keys(records).length === 0) return
-  const lesson = currentLesson(chapters, records)
+  const hasTakenLessons = chapters.length > 0 && Object.keys(records).length > 0
+  if (!start || !(hasTakenLessons || hasRunSteps())) return
+  const lesson = hasTakenLessons ? currentLesson(chapters, records) : undefined
   const opened = chapters.slice(1).find(({ lessons }) => lessons[0] === lesson && !(lessons[0]!.id in records))
   start.textContent = lesson ? `Continue: ${opened?.title ?? lesson.title}` : 'Continue with the labs'
   start.setAttribute('href', opened ? openingPage(opened) : lesson ? lessonPage(lesson) : 'map.html#labs')

@@ -22,12 +22,23 @@ import { createPicturePane, type Whose } from './picture-pane.ts'
 import { askQuestion } from './question.ts'
 import { describeRun, marksOf, outcomeOf } from './verdict.ts'
 
+/** About four lines of text. */
+const IDEA_PIXELS = 110
+
 const screen = document.getElementById('lesson')!
 arrangePanes(screen)
 Promise.all([loadJson<ChapterData>(chunksOf(screen.dataset.chapter!).data), updateWork()]).then(
   ([data, notes]) => start(data, notes),
   (error) => document.getElementById('code-pane')!.append(html('p', { role: 'alert' }, error.message)),
 )
+
+/** The question stays in view, unless a long task leaves no room for the beginning of the idea. */
+function scrollToIdea(question: HTMLElement): void {
+  const taskHeight = screen.querySelector<HTMLElement>('#idea > blockquote')?.offsetHeight ?? 0
+  const room = question.closest('article')!.clientHeight - question.offsetHeight - taskHeight
+  const first = room >= IDEA_PIXELS ? question : question.querySelector('.right')!
+  first.scrollIntoView({ block: 'start', behavior: 'smooth' })
+}
 
 async function start(data: ChapterData, updateNotes: readonly string[]): Promise<void> {
   const { chapter, checkpoints, stub } = data
@@ -99,7 +110,7 @@ async function start(data: ChapterData, updateNotes: readonly string[]): Promise
     picture.tell(undefined, [html('p', {}, 'Watch what happens.')])
     await picture.play(whose, shown)
     showProgress()
-    if (picture.isBesideText()) question.element.scrollIntoView({ block: 'start', behavior: 'smooth' })
+    if (picture.isBesideText()) scrollToIdea(question.element)
     if (request !== requests) return
     await tell(whose, shown, text)
     picture.reveal()
