@@ -29,6 +29,8 @@ describeWith(['chromium'], 'the site in a browser', () => {
   afterAll(() => site?.close())
 
   const open = (name: string) => site.open(name)
+  const waitForText = (selector: string, words: string) =>
+    page.waitForFunction(`document.querySelector('${selector}')?.textContent.includes('${words}')`)
 
   it('tells about a component that the keyboard chooses in the picture', async () => {
     await open('playground.html')
@@ -123,7 +125,7 @@ describeWith(['chromium'], 'the site in a browser', () => {
     await open('glossary.html')
     await page.evaluate("localStorage.setItem('kit.step.3.4', 'passed')")
     await open('index.html')
-    await editorIn(puppeteerTab(page)).waitForText('#start', 'Continue with the labs')
+    await waitForText('#start', 'Continue with the labs')
     await page.evaluate('localStorage.clear()')
   })
 
@@ -143,7 +145,6 @@ describeWith(['chromium'], 'the site in a browser', () => {
   ])("shows a lesson's %s after the answer", async (_, selector, viewport) => {
     await page.setViewport(viewport)
     await open('lesson-scheduler-14.html')
-    const { waitForText } = editorIn(puppeteerTab(page))
     await waitForText('#verdict', 'Answer the question')
     await page.click('.answer')
     await waitForText('#verdict', 'Not yet')
