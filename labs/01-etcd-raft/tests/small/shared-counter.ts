@@ -11,6 +11,8 @@ import type { EtcdWorld } from './world.ts'
 const MAX_COUNT = 100_000
 /** A write may take several numbers. */
 const MAX_STEP = 10
+/** A random text can have no digit but 0. Any longer word may be one, unless it is the name of a field. */
+const MAYBE_RANDOM = /[a-z0]{6,}(?![a-z0]*":)/i
 
 export async function expectNoSharedCounter(world: EtcdWorld, leader: string): Promise<void> {
   const first = await firstProposal(world, leader)
@@ -18,7 +20,7 @@ export async function expectNoSharedCounter(world: EtcdWorld, leader: string): P
   const next = world.createTwin()
   next.start(...MEMBERS)
   const second = await firstProposal(next, (await next.elect()).leader)
-  if (!differOnlyByCounter(first, second)) return
+  if (MAYBE_RANDOM.test(first) || !differOnlyByCounter(first, second)) return
   world.judge.fail(
     `The first write of a new cluster was proposed as ${first}. In the next new cluster, it was ${second}. ` +
       'So a counter outside startMember is all that tells your requests apart.',
