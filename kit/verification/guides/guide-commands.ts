@@ -4,10 +4,12 @@
  * Each block runs on the cluster that its step names: the last `npm start` or `npm run etcd` above it, or that of "Before you begin".
  * What a guide says about commands is obeyed: one that watches ends when it has shown what it should, and one "in a terminal of its own"
  * stays open.
+ *
+ * CI runs the test files that a guide names anyway. Here they only have to exist, unless an output is expected of them.
  */
 import { spawnSync } from 'node:child_process'
 import { readdirSync, readFileSync, symlinkSync } from 'node:fs'
-import { join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, expect, it } from 'vitest'
 import { freePort } from '#kit/etcd-api/real-etcd.ts'
@@ -43,6 +45,7 @@ const ANSWER_WITHIN_MS = 3 * 60_000
 const TEST_LIMIT_MS = 30 * 60_000
 /** In the meantime, what stays open has connected. */
 const GO_TO_ANOTHER_TERMINAL_MS = 2000
+const RUNS_TESTS = /^LAB_MINE=\d npx vitest run /
 const STARTS = /npm (?:start|run etcd)(?: [^\s`#]+)*/g
 
 export function testGuideCommands(lab: number, tools: readonly Tool[], outputs: Outputs): void {
@@ -121,6 +124,7 @@ function createTerminal(cluster: string) {
           open.push([run(typed), command, shows ?? /^/])
           await sleep(GO_TO_ANOTHER_TERMINAL_MS)
         } else if (WATCHES.test(command)) await watch(run(typed), command, shows ?? /./)
+        else if (shows === undefined && RUNS_TESTS.test(command)) expectTestsToExist(command)
         else if (shows === undefined) await succeed(typed)
         else await eventually(() => ask(run(typed), command, shows), ASKS.test(command) ? ANSWER_WITHIN_MS : 0)
         if (command.startsWith('npm run cluster -- down')) running = undefined
@@ -133,6 +137,12 @@ function createTerminal(cluster: string) {
       await stop()
       folder.remove()
     },
+  }
+}
+
+function expectTestsToExist(command: string): void {
+  for (const path of command.replace(RUNS_TESTS, '').split(' ')) {
+    expect(readdirSync(join(repositoryRoot, dirname(path))), command).toContain(basename(path))
   }
 }
 

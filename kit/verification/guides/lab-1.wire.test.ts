@@ -16,5 +16,6 @@ testGuideCommands(1, ['etcd', 'etcdctl'], {
   '1.10 Check your work': { 'etcdctl get lock': /^$/ },
   '1.11 Predict': { 'npm run trace': played },
   '1.12 Predict': { 'npm run trace': played },
+  '1.12 Check your work': { 'LAB_MINE=1 npx vitest': /Test Files +1 passed \(1\)(?!.*Errors)/s },
   '1.13 Predict': { 'etcdctl put': /deadline exceeded|timed out/ },
 })
