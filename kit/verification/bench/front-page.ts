@@ -1,26 +1,15 @@
-/**
- * The playground, as a newcomer opens it: from a folder, in Chromium. The memory of its cluster is measured in this
- * process, where time can run faster.
- */
-import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
-import { repositoryRoot } from '#kit/repository-root.ts'
+/** The playground, as a newcomer opens it: from a folder, in Chromium. */
 import type { BenchContext, Benchmark } from './benchmark.ts'
 import { type Answer, Playground } from './playground.ts'
 
-const MINUTE_MS = 60_000
 /** The page should never answer more slowly than at the start by more than this factor. */
 const MAX_FACTOR = 3
 const AT_START = 'at the start'
 
 export const frontPage: Benchmark = {
   name: 'front-page',
-  about: 'The playground: its start, a click and Back with 200 pods and after an hour, and the memory of its cluster',
-
-  async run(context) {
-    await measurePage(context)
-    if (!context.quick) await context.row('memory', () => measureMemory(context))
-  },
+  about: 'The playground: its start, and a click and Back with 200 pods and after an hour',
+  run: measurePage,
 }
 
 async function measurePage(context: BenchContext): Promise<void> {
@@ -50,12 +39,15 @@ async function measurePage(context: BenchContext): Promise<void> {
   await playground.open()
   // Its pods come and go all the time, so the hour fills the timeline.
   await playground.type('kubectl apply -f cron-job.yaml')
+  // Without a graphics card, an hour of moving dots takes much processor time. Nothing is measured meanwhile.
+  await playground.allowMotion(false)
   await playground.setSpeed(60)
   for (const minutes of [10, 20, 30, 40, 50, 60]) {
     progress(`the cluster runs until minute ${minutes} of 60`)
     await playground.waitForMinute(minutes)
   }
   await playground.setSpeed(1)
+  await playground.allowMotion(true)
   await measure('a click', 'after an hour')
   await measure('Back', 'after an hour')
   await playground.leave()
@@ -75,26 +67,5 @@ function createMeasure(
     const factor = ms / atStartMs.get(answer)!
     measured({ what: `${what}, compared with the start`, unit: 'times', value: factor })
     if (factor > MAX_FACTOR) note(`**Too slow:** ${what} takes more than ${MAX_FACTOR} times as long as at the start.`)
-  }
-}
-
-/** With a CronJob, pods come and go all the time. The first hours fill the journal, the logs and the Events. */
-async function measureMemory({ signal, measured, progress }: BenchContext): Promise<void> {
-  const { plainScenario } = await import('#pages/cluster/serve-cluster.ts')
-  const { Session } = await import('#pages/cluster/session.ts')
-  const { applyManifest } = await import('#simulation/apply-manifest.ts')
-  const { collectGarbage } = await import('../testing/collect-garbage.ts')
-  const session = await Session.start(plainScenario({}), { seed: 1, moves: [] }, false)
-  for (const name of ['hello.yaml', 'cron-job.yaml'])
-    await applyManifest(session.cluster, readFileSync(join(repositoryRoot, 'kit/examples', name), 'utf8'))
-  for (const hours of [1, 2, 3]) {
-    progress(`memory after ${hours} simulated hours`)
-    while (session.cluster.elapsedMs < hours * 60 * MINUTE_MS) {
-      signal.throwIfAborted()
-      await session.advance(MINUTE_MS, () => false)
-    }
-    await collectGarbage()
-    const { heapUsed, arrayBuffers } = process.memoryUsage()
-    measured({ what: `memory at simulated hour ${hours}`, unit: 'MB', value: (heapUsed + arrayBuffers) / 1e6 })
   }
 }

@@ -62,6 +62,11 @@ export class Playground {
     await this.#page.click(`[data-speed="${speed}"]`)
   }
 
+  async allowMotion(isAllowed: boolean): Promise<void> {
+    const value = isAllowed ? 'no-preference' : 'reduce'
+    await this.#page.emulateMediaFeatures([{ name: 'prefers-reduced-motion', value }])
+  }
+
   /** Waits until the picture has no room for the names of pods. */
   async waitForManyPods(): Promise<void> {
     await this.#waitFor("document.querySelector('#picture :is(.dot, .sum)') !== null")

@@ -16,6 +16,7 @@ import { etcd } from '#verification/bench/etcd.ts'
 import { frontPage } from '#verification/bench/front-page.ts'
 import { http2 } from '#verification/bench/http2.ts'
 import { lab } from '#verification/bench/lab.ts'
+import { pageMemory } from '#verification/bench/page-memory.ts'
 import { proxy } from '#verification/bench/proxy.ts'
 import { describeMachine, markdownOf } from '#verification/bench/report.ts'
 import { scheduler } from '#verification/bench/scheduler.ts'
@@ -38,6 +39,7 @@ const benchmarks: readonly Benchmark[] = [
   lab,
   stepPage,
   frontPage,
+  pageMemory,
 ]
 
 await runCommand(async (args) => {
