@@ -94,7 +94,7 @@ function isNamed({ lab, step, name }: Mutant, word: string): boolean {
   return [String(lab.number), step.id, name, `${step.id}/${name}`].includes(word)
 }
 
-/** Survivors do not change the exit code, because only a person can decide whether a surviving change makes a difference. */
+/** Survivors do not change the exit code, because only a person can decide whether they make a difference. */
 async function runRandom(words: readonly string[], count: number, seed: number): Promise<number> {
   const labs = readCatalog()
   const isChosen = stepFilter(labs, words)
