@@ -1345,3 +1345,17 @@
     let count = 0
     const uniqueId = () => String(count++)
     export function startMember({ raft, disk, network, clock }: Member): Store {
+- step: "1.14"
+  name: same-value-skips-the-comparison
+  mistake: A write with an old revision succeeds if the key has its value already.
+  caughtBy: compares also if the value is the same
+  file: small-etcd.ts
+  find: "const old = keys.get(key)"
+  replace: "const old = keys.get(key)\n    if (old && old.value === value) return { succeeded: true, revision: old.modRevision }"
+- step: "1.14"
+  name: one-watch-for-each-prefix
+  mistake: A new watch replaces an earlier one with the same prefix.
+  caughtBy: to every watch of its prefix
+  file: small-etcd.ts
+  find: "watchers.add(watcher)"
+  replace: "for (const other of watchers) if (other.prefix === prefix) watchers.delete(other)\n    watchers.add(Object.assign(watcher, { prefix }))"

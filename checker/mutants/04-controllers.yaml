@@ -1777,3 +1777,24 @@
   file: small-deployments.ts
   find: "deployment.spec?.replicas ?? 1"
   replace: "deployment.spec?.replicas || 1"
+- step: "4.20"
+  name: trusts-the-status-after-a-scale-down
+  mistake: After a rollback, pods that are about to go count as ready.
+  caughtBy: before the status has followed
+  file: small-deployments.ts
+  find: "wanted - readyOf(current)"
+  replace: "wanted - (current.status?.readyReplicas ?? 0)"
+- step: "4.20"
+  name: deletes-a-set-by-its-name
+  mistake: The deletion of an old ReplicaSet hits a new one with its name.
+  caughtBy: with an old name stays
+  file: small-deployments.ts
+  find: "{ preconditions: { uid } }"
+  replace: "{}"
+- step: "4.20"
+  name: finds-sets-by-the-owners-name
+  mistake: A Deployment counts the ReplicaSets of an earlier one with its name.
+  caughtBy: of an earlier Deployment do not count
+  file: small-deployments.ts
+  find: "controllerOf(set)?.uid === uid)"
+  replace: "controllerOf(set)?.name === deployment.metadata.name)"

@@ -96,6 +96,19 @@ export const CALM_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
       },
     },
     {
+      title: 'compares also if the value is the same',
+      scenario: 'Two clients create a key with the same value. Then both change it to the same value.',
+      rule: 'Of several writes with the same key and revision, at most one succeeds. Their values do not matter.',
+      source: 'etcd Txn, Compare.MOD',
+      isStricter: true,
+      async play(world, { leader }) {
+        const created = await world.write(leader, '/lock', 0, 'free')
+        await expectRefusal(world, 'the key exists', leader, '/lock', 0, 'free')
+        const taken = await world.write(leader, '/lock', created, 'taken')
+        await expectRefusal(world, `its last change has revision ${taken}`, leader, '/lock', created, 'taken')
+      },
+    },
+    {
       title: 'takes any text as a key or a value',
       scenario:
         'A client writes a key and a value with spaces, colons, quotes and a line break. ' +
@@ -202,6 +215,19 @@ export const CALM_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
           { revision: created, key, value: '' },
           { revision: await world.write(leader, key, created, 'two'), key, previous: '', value: 'two' },
         ])
+      },
+    },
+    {
+      title: 'reports a change to every watch of its prefix',
+      scenario: 'Two clients watch the same prefix on one member. Then a key is created.',
+      rule: 'Each watch gets each change. A new watch does not replace an earlier one.',
+      source: 'etcd API guarantees, Watch',
+      isStricter: true,
+      async play(world, { leader }) {
+        const key = '/pods/web'
+        const watches = [world.watch(leader, '/pods/', 0), world.watch(leader, '/pods/', 0)]
+        const revision = await world.write(leader, key, 0, 'one')
+        for (const watch of watches) await expectChanges(world, watch, [{ revision, key, value: 'one' }])
       },
     },
     {

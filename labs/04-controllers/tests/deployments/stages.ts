@@ -183,6 +183,50 @@ function lastScenes(scene: DefineScene): Scene[] {
         await world.rolledOut('web', 120_000)
       },
     }),
+    scene('a rollback before the status has followed', SOURCE, {
+      scenario: 'In the moment in which you scale down the ReplicaSet for web:1, the user goes back to web:1.',
+      rule: 'Just after a scale-down, the status still counts pods that will go. They cannot replace other pods.',
+      async play(world) {
+        await world.startWithWeb()
+        const { name } = world.setsOf(world.deployment())[0]!.metadata
+        world.setImage('web:2')
+        const wish = () => world.get<ReplicaSet>(resources.replicaSets, name)?.spec?.replicas
+        await world.until(() => (wish() === 3 ? 'The ReplicaSet for web:1 still wants all 3 pods.' : undefined))
+        world.setImage('web:1')
+        await world.rolledOut()
+      },
+    }),
+    scene('a new ReplicaSet with an old name stays', SOURCE, {
+      scenario: 'Events of ReplicaSets are 10 seconds late. A user deletes the Deployment web, and creates it again.',
+      rule: 'A ReplicaSet stays while its owner exists. Delete the old one by its uid: the new one may have its name.',
+      async play(world, judge) {
+        await world.startWithWeb()
+        world.lag(resources.replicaSets, 10_000)
+        world.delete(resources.deployments, 'web')
+        world.addDeployment('web', 3)
+        await judge.run(15_000)
+        await world.rolledOut()
+      },
+    }),
+    scene('the pods of an earlier Deployment do not count', SOURCE, {
+      scenario:
+        'A user replaces the Deployment web by a new one, whose pods never become ready. ' +
+        'For a while, deletions are refused.',
+      rule: 'A ReplicaSet belongs to the Deployment with the uid of its owner, not to a later one with that name.',
+      async play(world, judge) {
+        await world.startWithWeb()
+        world.server.refuses = ({ verb }) => verb === 'delete'
+        world.delete(resources.deployments, 'web')
+        world.addDeployment('web', 2, BROKEN)
+        judge.always(() => {
+          const ready = world.deployment().status?.readyReplicas
+          return ready ? `The status of the new web has readyReplicas ${ready}. None of its pods is ready.` : undefined
+        })
+        await judge.run(10_000)
+        world.server.refuses = () => false
+        await world.rightStatus({ replicas: 2, updatedReplicas: 2 })
+      },
+    }),
     scene('a ReplicaSet stays if its Deployment is only late', SOURCE, {
       scenario:
         'Events of Deployments are 10 seconds late. A user restores the Deployment web from a backup, together with ' +

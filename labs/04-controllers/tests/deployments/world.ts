@@ -35,9 +35,9 @@ export class DeploymentsWorld extends FakeCluster {
     })
   }
 
-  addDeployment(key: string, replicas: number): void {
+  addDeployment(key: string, replicas: number, image = 'web:1'): void {
     const labels = { app: key.split('/').at(-1)! }
-    const template = { metadata: { labels }, spec: { containers: [{ name: 'web', image: 'web:1' }] } }
+    const template = { metadata: { labels }, spec: { containers: [{ name: 'web', image }] } }
     this.create<Deployment>(resources.deployments, key, {
       spec: { replicas, selector: { matchLabels: labels }, template },
     })
