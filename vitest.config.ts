@@ -74,16 +74,17 @@ const docker = ['{labs,kit,checker}/**/*.docker.test.ts']
 const LONGEST = [
   'soak/simulation.test.ts',
   'guides/lab-4.docker.test.ts',
+  'editor/all-steps.wire.test.ts',
+  'grade-on-cluster.docker.test.ts',
   'editor/browsers.wire.test.ts',
   'cluster/page.wire.test.ts',
-  'grade-on-cluster.docker.test.ts',
-  'gate/mutants.test.ts',
   'edition/package.wire.test.ts',
   'guides/lab-1.wire.test.ts',
   'incidents/causes.test.ts',
   'guides/lab-3.docker.test.ts',
   'checker/full-points.test.ts',
   'guides/lab-5.docker.test.ts',
+  'gate/mutants.test.ts',
 ]
 /** These start processes of their own. */
 const LONG =
