@@ -249,14 +249,15 @@ describe('a StatefulSet', () => {
     expect(get<StatefulSet>('statefulSets', 's')).toMatchObject({ status: { updatedReplicas: 1 } })
   })
 
-  /** The pods that one look deletes. `readiness` is that of s-0, s-1, … */
-  function deleted(spec: object, readiness: readonly string[]): string[] {
+  /** The pods that one look deletes. `readiness` is that of s-0, s-1, … The pod with the ordinal `leaving` stops. */
+  function deleted(spec: object, readiness: readonly string[], leaving?: number): string[] {
     const stored = { name: 's', uid: 'set', namespace: 'default', resourceVersion: '1', creationTimestamp: '' }
     const owner = { apiVersion: 'apps/v1', kind: 'StatefulSet', name: 's', uid: 'set', controller: true }
     const pods = readiness.map((status, ordinal): Stored<Pod> => {
       const own = { name: `s-${ordinal}`, uid: `s-${ordinal}`, labels: { app: 'a' }, ownerReferences: [owner] }
       const conditions = [{ type: 'Ready', status, lastTransitionTime: '2026-01-01T00:00:00Z' }]
-      return { metadata: { ...stored, ...own }, status: { phase: 'Running', conditions } }
+      const deletion = ordinal === leaving && { deletionTimestamp: '2026-01-02T00:00:00Z' }
+      return { metadata: { ...stored, ...own, ...deletion }, status: { phase: 'Running', conditions } }
     })
     const whole = { replicas: pods.length, serviceName: 's', selector, template: template(), ...spec }
     const state = { set: { metadata: stored, spec: whole }, pods, claims: [], revisions: [], nowMs: Date.UTC(2026, 1) }
@@ -268,6 +269,10 @@ describe('a StatefulSet', () => {
     expect(deleted({}, ['True', 'True'])).toEqual(['s-1'])
     expect(deleted({}, ['True', 'False'])).toEqual([])
     expect(deleted({ podManagementPolicy: 'Parallel' }, ['True', 'False'])).toEqual(['s-1'])
+  })
+
+  it('updates no pod while a lower one is being deleted, although that one is still ready', () => {
+    expect(deleted({}, ['True', 'True', 'True'], 1)).toEqual([])
   })
 
   it.each([

@@ -65,7 +65,9 @@ export function reconcileStatefulSet(world: StatefulSetWorld): Decision {
   const wanted = members.filter((member) => isWanted(set, member.ordinal))
   const isComplete = wanted.length === (spec.replicas ?? 1) && members.length === wanted.length
   // With the policy OrderedReady, a pod that does not become ready also stops the update that would repair it.
-  const isWaiting = spec.podManagementPolicy !== 'Parallel' && wanted.some((member) => !member.isAvailable)
+  // So does a pod that is being deleted: it stays ready while it stops.
+  const isMissing = ({ pod, isAvailable }: Member) => !isAvailable || pod.metadata.deletionTimestamp !== undefined
+  const isWaiting = spec.podManagementPolicy !== 'Parallel' && wanted.some(isMissing)
   const replaced = isBusy || !isComplete || isWaiting ? undefined : nextToReplace(set, members)
 
   /** Below the partition, new pods have the old template. */
