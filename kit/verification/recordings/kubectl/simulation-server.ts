@@ -22,7 +22,7 @@ async function answer(cluster: SimulatedCluster, request: IncomingMessage, respo
   const { accept, 'content-type': type = 'application/json', 'impersonate-user': user } = request.headers
   const bytes = await buffer(request)
   const isProtobuf = type.includes('protobuf')
-  const { code, object } = (await cluster.play({
+  const answered = await cluster.play({
     type: 'request',
     method: request.method!,
     path,
@@ -32,7 +32,11 @@ async function answer(cluster: SimulatedCluster, request: IncomingMessage, respo
     body: bytes.length === 0 ? undefined : isProtobuf ? decodeProtobuf(bytes) : JSON.parse(bytes.toString()),
     contentType: isProtobuf ? 'application/json' : type,
     impersonate: user ? { user: String(user), groups: [], extra: {} } : undefined,
-  }))!
-  response.writeHead(code, { 'content-type': typeof object === 'string' ? 'text/plain' : 'application/json' })
+  })
+  const { code, object, warnings = [] } = answered!
+  response.writeHead(code, {
+    'content-type': typeof object === 'string' ? 'text/plain' : 'application/json',
+    warning: warnings.map((text) => `299 - ${JSON.stringify(text)}`),
+  })
   response.end(typeof object === 'string' ? object : JSON.stringify(object))
 }
