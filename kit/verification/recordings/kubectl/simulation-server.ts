@@ -36,7 +36,7 @@ async function answer(cluster: SimulatedCluster, request: IncomingMessage, respo
   const { code, object, warnings = [] } = answered!
   response.writeHead(code, {
     'content-type': typeof object === 'string' ? 'text/plain' : 'application/json',
-    warning: warnings.map((text) => `299 - ${JSON.stringify(text)}`),
+    Warning: warnings.map((text) => `299 - ${JSON.stringify(text)}`),
   })
   response.end(typeof object === 'string' ? object : JSON.stringify(object))
 }
