@@ -5,6 +5,7 @@ import { expect } from 'vitest'
 import { hashVersions } from '#kit/etcd-api/key-bucket.ts'
 import type { AlarmRequest, SnapshotResponse, Sparse, StatusResponse } from '#kit/etcd-api/messages.ts'
 import { readSnapshotFile } from '#kit/etcd-api/snapshot-file.ts'
+import { askUntil } from '#testing/eventually.ts'
 import { labTest } from '#testing/lab-test.ts'
 import { describeApi, freshPrefix, refusalOf, story } from './targets.ts'
 
@@ -23,7 +24,11 @@ describeApi('Maintenance', (target) => {
       const { client } = target
       const before = await client.status()
       const { header } = await client.put({ key: `${freshPrefix('status').prefix}k` })
-      const after = await client.status()
+      // etcd answers a put before it notes that the entry is applied.
+      const after = await askUntil(
+        () => client.status(),
+        ({ raftIndex, raftAppliedIndex }) => raftAppliedIndex === raftIndex,
+      )
       expect(after).toMatchObject({
         header,
         leader: header!.memberId,
@@ -32,8 +37,9 @@ describeApi('Maintenance', (target) => {
         isLearner: false,
         version: expect.stringMatching(/^3\.\d+\.\d+$/),
       } satisfies Sparse<StatusResponse>)
-      expect(after.raftIndex).toBe(before.raftIndex + 1)
-      expect(after.raftAppliedIndex).toBe(after.raftIndex)
+      expect(after.raftIndex).toBeGreaterThan(before.raftIndex)
+      // Soon after its start, the real etcd adds an entry of its own, with the version of the cluster.
+      if (target.isOurs) expect(after.raftIndex).toBe(before.raftIndex + 1)
       expect(after.dbSize).toBeGreaterThan(0)
       expect(after.dbSizeInUse).toBeGreaterThan(0)
     },
