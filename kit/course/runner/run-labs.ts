@@ -11,6 +11,7 @@ import type { Plugin } from 'vite'
 import type { TestSpecification, Vitest } from 'vitest/node'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { learnersFiles, withSlashes } from '#loading/component-sources.ts'
+import { optimizeLate } from '#loading/node-flags.ts'
 import type { Lab, Step } from './catalog.ts'
 import { type Collector, createCollector } from './collect-outcomes.ts'
 import type { StepRun } from './outcome.ts'
@@ -90,6 +91,7 @@ export async function createLabRunner(
 ): Promise<LabRunner> {
   // Loading it takes longer than everything else in a command that has no tests to run.
   const { BaseSequencer, createVitest } = await import('vitest/node')
+  if (cleanUp) optimizeLate()
   const root = withSlashes(folder)
   const order = new Map<string, { lab: Lab; step: Step }>()
   for (const { lab, steps } of selection) {

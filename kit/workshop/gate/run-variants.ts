@@ -8,12 +8,14 @@
  *
  * A mistake can cause an endless loop. A worker that is blocked by one is ended, and its other tests run again.
  */
+
 import { readFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { dirname, join, relative } from 'node:path'
 import { type Plugin, type Rollup, transformWithOxc } from 'vite'
 import { createVitest, type TestModule } from 'vitest/node'
 import { listenForSigns, SignsOfLife, WorkClock } from '#course/runner/signs-of-life.ts'
+import { optimizeLate } from '#loading/node-flags.ts'
 import { createImportGraph } from '../edition/import-graph.ts'
 
 /** One test file on a changed source. */
@@ -49,6 +51,7 @@ export async function createVariantRunner<Test extends VariantTest>(
   root: string,
   { setupFile, timeoutFactor, seedShare }: VariantOptions,
 ): Promise<VariantRunner<Test>> {
+  optimizeLate()
   const all: Test[] = []
   let report: (module: TestModule) => void = () => {}
   const vitest = await createVitest(
