@@ -10,7 +10,7 @@ export async function unpackChunk(packed: string): Promise<ReadonlyMap<string, s
 
 /** Rejects with a RangeError as soon as the text is longer than `maxBytes`. */
 export async function unpackText(packed: string, maxBytes = Number.POSITIVE_INFINITY): Promise<string> {
-  const bytes = Uint8Array.from(atob(packed), (character) => character.charCodeAt(0))
+  const bytes = decodeBase64(packed)
   let size = 0
   const limit = new TransformStream<Uint8Array, Uint8Array>({
     transform(piece, output) {
@@ -25,6 +25,14 @@ export async function unpackText(packed: string, maxBytes = Number.POSITIVE_INFI
     // Browsers replace the error of a stream by one of their own.
     throw size > maxBytes ? new RangeError(`The text is longer than ${maxBytes} bytes.`) : error
   })
+}
+
+/** `Uint8Array.from` takes many times as long, and every run of a step's tests waits for this. */
+function decodeBase64(text: string): Uint8Array<ArrayBuffer> {
+  const characters = atob(text)
+  const bytes = new Uint8Array(characters.length)
+  for (let at = 0; at < bytes.length; at++) bytes[at] = characters.charCodeAt(at)
+  return bytes
 }
 
 /** For the browser; a build uses zlib. */
