@@ -22,16 +22,19 @@ const npm = (...args: string[]) => run('npm', [...args, ...QUIET], { cwd: root }
 // npm decides itself when to give up.
 vi.setConfig({ testTimeout: 0, hookTimeout: 0 })
 
+interface Tarball {
+  readonly filename: string
+  readonly files: readonly { readonly path: string }[]
+}
+
 let folder: string
-beforeAll(() => {
+let tarball: Tarball
+beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'package-'))
+  const { stdout } = await npm('pack', '--json', '--pack-destination', folder)
+  tarball = (JSON.parse(stdout) as Tarball[])[0]!
 })
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
-
-async function pack(): Promise<string> {
-  const { stdout } = await npm('pack', '--json', '--pack-destination', folder)
-  return join(folder, (JSON.parse(stdout) as { filename: string }[])[0]!.filename)
-}
 
 /** It needs a newer Node than the kit does. */
 async function npm12(...args: string[]): Promise<unknown> {
@@ -42,14 +45,12 @@ async function npm12(...args: string[]): Promise<unknown> {
   return run(join(tools, 'node_modules/.bin/npm'), [...args, ...QUIET], { cwd: folder, env })
 }
 
-it('npm packs the files whose imports `npm test` looks at', async () => {
-  const { stdout } = await npm('pack', '--dry-run', '--json')
-  const [{ files }] = JSON.parse(stdout) as [{ files: readonly { path: string }[] }]
-  expect(files.map(({ path }) => path).sort()).toEqual(packedFiles(root))
+it('npm packs the files whose imports `npm test` looks at', () => {
+  expect(tarball.files.map(({ path }) => path).sort()).toEqual(packedFiles(root))
 })
 
 describe.each([
-  { form: 'a tarball', install: async (...args: string[]) => npm(...args, await pack()) },
+  { form: 'a tarball', install: (...args: string[]) => npm(...args, join(folder, tarball.filename)) },
   {
     form: 'a git URL',
     install: (...args: string[]) => npm12(...args, '--allow-git=all', `git+${pathToFileURL(root)}`),
