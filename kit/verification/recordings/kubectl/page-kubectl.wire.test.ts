@@ -31,6 +31,7 @@ const BACKUP = '{"apiVersion":"example.com/v1","kind":"Backup","metadata":{"name
 const EXAMPLES = ['hello', 'stateful-set', 'daemon-set', 'backup-definition'].map((name) => `kit/examples/${name}.yaml`)
 const READY = '{.status.conditions[?(@.type=="Ready")].status}'
 
+/** The real kubectl describes the keys of a ConfigMap or a Secret in a random order, so these have only one. */
 const COMMANDS = `
 ${APPLY} -f ${EXAMPLES.join(' -f ')}
 ${APPLY} -f kit/examples/hello.yaml
@@ -49,6 +50,7 @@ kubectl get pods -o jsonpath='{range .items[*]}{.metadata.name}{"\\t"}${READY} {
 kubectl get pods -o custom-columns=NAME:.metadata.name,PORTS:.spec.containers[*].ports[*].containerPort
 kubectl create namespace shop
 kubectl create configmap settings --from-literal=a=1 --from-literal=b=two
+kubectl create configmap one-key --from-literal=b=two
 kubectl create secret generic login --from-literal=password=x
 kubectl create namespace shop
 kubectl create quota q --hard=pods=2 -n shop
@@ -70,7 +72,7 @@ kubectl auth can-i delete pods --as=anna
 kubectl describe pod crash probed big
 kubectl describe deploy,rs,svc,quota -n shop
 kubectl describe sts,ds,job,pvc,hpa,pdb
-kubectl describe cm/settings secret/login backup/a svc/front ns/default
+kubectl describe cm/one-key secret/login backup/a svc/front ns/default
 kubectl describe node node-1
 kubectl logs crash --previous
 kubectl logs -l app=hello --prefix | sort
