@@ -70,7 +70,9 @@ const slowSimulations = [
   'kit/verification/soak/simulation.test.ts',
 ]
 const docker = ['{labs,kit,checker}/**/*.docker.test.ts']
-/** Files that take minutes, in the order in which they begin. Those that mostly wait stand between those that compute. */
+/**
+ * Files that take minutes, in the order in which they begin. Those that mostly wait stand between those that compute.
+ */
 const LONGEST = [
   'soak/simulation.test.ts',
   'guides/lab-4.docker.test.ts',

@@ -9,8 +9,9 @@ import { builtSite } from '#verification/testing/built-site.ts'
 import { type OpenSite, openSite } from '#verification/testing/site-in-browser.ts'
 
 /**
- * Runs the tests as soon as the page has its button, and stops the page at the verdict. Otherwise, each page would first
- * list its tests and afterwards start a cluster. That takes as long as the run, and `browsers.wire.test.ts` tests both.
+ * Runs the tests as soon as the page has its button, and stops the page at the verdict. Otherwise, each page would
+ * first list its tests and afterwards start a cluster. That takes as long as the run, and `browsers.wire.test.ts` tests
+ * both.
  */
 const RUN_AT_ONCE = `globalThis.verdict = new Promise((resolve) => {
   let hasBegun = false

@@ -1,5 +1,6 @@
 /**
- * Types the commands that a guide gives under "Predict" and "Check your work", in order, and holds what they print against the guide.
+ * Types the commands that a guide gives under "Predict" and "Check your work", in order, and holds what they print
+ * against the guide.
  *
  * Each block runs on the cluster that its step names: the last `npm start` or `npm run etcd` above it, or that of "Before you begin".
  * What a guide says about commands is obeyed: one that watches ends when it has shown what it should, and one "in a terminal of its own"

@@ -26,7 +26,10 @@ export function checkPage(path: string, page: string, world: PageWorld): string[
   ]
 }
 
-/** `src/queue.ts`, `kit/testing/simulators/random.ts`, `labs/03-scheduler/`: below the root, or beside the page. Or an import: `#kit/api/objects.ts`. */
+/**
+ * `src/queue.ts`, `kit/testing/simulators/random.ts`, `labs/03-scheduler/`: below the root, or beside the page. Or an
+ * import: `#kit/api/objects.ts`.
+ */
 function checkPaths(path: string, page: string, { root }: PageWorld): string[] {
   const paths = codeSpans(withoutCode(page)).filter((span) =>
     /^(src|tests|kit|labs|solutions|checker|docs|#kit|#\w+\/given|\.\.?)\/[\w./-]+$/.test(span),

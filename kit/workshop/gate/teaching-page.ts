@@ -1,9 +1,9 @@
 /**
- * Fills in the tables for teachers: in `docs/teaching.md` the minutes of each chapter and the hours of each week, and in
- * `docs/likely-mistakes.md` the hours of each step, and its likely mistakes with the hint that helps.
+ * Fills in the tables for teachers: in `docs/teaching.md` the minutes of each chapter and the hours of each week, and
+ * in `docs/likely-mistakes.md` the hours of each step, and its likely mistakes with the hint that helps.
  *
- * Hours are estimated from the length of the guide, the code to write, and the rules that the tests check. `docs/teaching.md` says how.
- * The mistakes are the mutants with a hint.
+ * Hours are estimated from the length of the guide, the code to write, and the rules that the tests check.
+ * `docs/teaching.md` says how. The mistakes are the mutants with a hint.
  */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'

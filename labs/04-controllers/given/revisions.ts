@@ -49,7 +49,8 @@ export function currentRevision(
   const own = claims.claimed
   const adoption = claimPatches('controllerRevisions', owner, claims)
   const newest = Math.max(0, ...own.map(({ revision }) => revision))
-  // After an adoption, two revisions can have the same template. Always take the same one, or they would be renumbered in turn.
+  // After an adoption, two revisions can have the same template. Always take the same one, or they would be renumbered
+  // in turn.
   const [found] = own
     .filter((revision) => isDeepStrictEqual(revision.data, data))
     .sort((a, b) => b.revision - a.revision || (a.metadata.name < b.metadata.name ? -1 : 1))

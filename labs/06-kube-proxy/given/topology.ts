@@ -3,8 +3,8 @@
  *
  * Guarantee: hints never cut off a Service. If one ready endpoint has no hint, or none is for this zone, all hints are ignored.
  *
- * With `trafficDistribution: PreferSameNode`, endpoints on the node itself come first. Upstream has hints for that, too. The
- * EndpointSlices of 1.32 have no field for them, so here the `nodeName` of an endpoint decides.
+ * With `trafficDistribution: PreferSameNode`, endpoints on the node itself come first. Upstream has hints for that,
+ * too. The EndpointSlices of 1.32 have no field for them, so here the `nodeName` of an endpoint decides.
  *
  * Source: kubernetes `pkg/proxy/topology.go` (canUseTopology), KEP-2433, KEP-4444, KEP-3015.
  */

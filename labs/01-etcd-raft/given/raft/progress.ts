@@ -119,7 +119,9 @@ export function awaitSnapshot(progress: Progress, index: number): void {
   progress.nextIndex = index + 1
 }
 
-/** One tick has passed. After `timeoutTicks` ticks without an accepted request, everything that was sent counts as lost. */
+/**
+ * One tick has passed. After `timeoutTicks` ticks without an accepted request, everything that was sent counts as lost.
+ */
 export function tickProgress(progress: Progress, timeoutTicks: number): void {
   progress.silentTicks += 1
   if (progress.mode === 'probe' || progress.silentTicks < timeoutTicks) return

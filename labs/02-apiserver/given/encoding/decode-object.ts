@@ -116,7 +116,9 @@ interface StructField {
   readonly keepsEmpty: boolean
 }
 
-/** What the schema and the Go type say about each field of a struct. Undefined for a type whose values can be anything. */
+/**
+ * What the schema and the Go type say about each field of a struct. Undefined for a type whose values can be anything.
+ */
 const fieldsOf = memoize((struct): ReadonlyMap<string, StructField> | undefined => {
   const schema = schemaNamed(struct)
   if (!schema || schema.type === 'any') return undefined

@@ -73,8 +73,8 @@ const RESIZABLE = ['cpu', 'memory']
  * Validates the resize of a running pod.
  *
  * The quality-of-service class of a pod must not change, because its containers were started with it. Requests and
- * limits cannot be removed: this could change the class, and a running container does not support it. Of the init containers, only
- * sidecars can be resized (since Kubernetes 1.33).
+ * limits cannot be removed: this could change the class, and a running container does not support it. Of the init
+ * containers, only sidecars can be resized (since Kubernetes 1.33).
  *
  * Source: kubernetes `pkg/apis/core/validation/validation.go` (ValidatePodResize); KEP-1287.
  */

@@ -76,7 +76,10 @@ export function checkFields(object: ApiObject): FieldError[] {
   return errors
 }
 
-/** An adoption adds an owner without looking at the others. If two controllers adopt the same object, this refuses the second. */
+/**
+ * An adoption adds an owner without looking at the others. If two controllers adopt the same object, this refuses the
+ * second.
+ */
 function controllerErrors(owners: readonly OwnerReference[]): FieldError[] {
   const [first, second] = owners.filter(({ controller }) => controller).map(({ kind, name }) => `${kind}/${name}`)
   const problem = `Only one reference can have Controller set to true. Found "true" in references for ${first} and ${second}`

@@ -1,7 +1,8 @@
 /**
  * The scheduler's picture: pods, and the nodes that they are on.
  *
- * A lesson can also show the `room` on the nodes, the count of `lists`, the `messages`, and what the scheduler was `told`.
+ * A lesson can also show the `room` on the nodes, the count of `lists`, the `messages`, and what the scheduler was
+ * `told`.
  */
 import { type Box, type Chip, messagesPanel, type Panel, type Picture } from '#course/lessons/picture.ts'
 import type { Node, Pod, Stored } from '#kit/api/objects.ts'

@@ -28,7 +28,10 @@ export interface EndpointSliceWorld {
   readonly pods: readonly Stored<Pod>[]
   /** Of this Service and ours. */
   readonly slices: readonly Stored<EndpointSlice>[]
-  /** Slices of an earlier Service of this name, which was deleted with `--cascade=orphan`. Their endpoints are out of date. */
+  /**
+   * Slices of an earlier Service of this name, which was deleted with `--cascade=orphan`. Their endpoints are out of
+   * date.
+   */
   readonly orphans?: readonly Stored<EndpointSlice>[]
   /** The zone of each node that has one, by the node's name. */
   readonly zones?: ReadonlyMap<string, string>
@@ -128,7 +131,10 @@ function portGroups(service: Service, pods: readonly Stored<Pod>[], zones?: Read
   return groups.size > 0 ? [...groups.values()] : [{ ports: [], endpoints: [] }]
 }
 
-/** With any `trafficDistribution`, a hint tells every kube-proxy that this endpoint is for its own zone (KEP-4444, KEP-3015). */
+/**
+ * With any `trafficDistribution`, a hint tells every kube-proxy that this endpoint is for its own zone (KEP-4444,
+ * KEP-3015).
+ */
 function zoneOf({ spec }: Service, { nodeName, conditions }: Endpoint, zones?: ReadonlyMap<string, string>) {
   const zone = zones?.get(nodeName ?? '')
   if (!zone) return {}

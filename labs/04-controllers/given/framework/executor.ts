@@ -67,7 +67,8 @@ function adopterIn(action: Action): Adopter | undefined {
 
 /**
  * The copy may show the orphans of an owner before it shows the owner's deletion. If that owner adopted them again, the
- * garbage collector would delete them. So the server is asked. Source: kubernetes `controller_ref_manager.go` (CanAdopt).
+ * garbage collector would delete them. So the server is asked. Source: kubernetes `controller_ref_manager.go`
+ * (CanAdopt).
  */
 async function confirmExistence(client: ApiClient, { apiVersion, kind, namespace, name, uid }: Adopter): Promise<void> {
   const resource = Object.values(resources).find((one) => one.kind === kind && apiVersionOf(one) === apiVersion)

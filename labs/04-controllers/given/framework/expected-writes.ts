@@ -39,8 +39,8 @@ export async function performExpecting(
 const RECHECK_MS = 60_000
 
 /**
- * When to reconcile again. A pod can come and go while a watch is broken. Then no event meets the expectation, and no event says that it
- * has expired, so the controller must ask again by itself.
+ * When to reconcile again. A pod can come and go while a watch is broken. Then no event meets the expectation, and no
+ * event says that it has expired, so the controller must ask again by itself.
  */
 export function requeueWhileExpecting(isMet: boolean, requeueAfterMs?: number): number | undefined {
   return isMet ? requeueAfterMs : Math.min(requeueAfterMs ?? RECHECK_MS, RECHECK_MS)

@@ -49,7 +49,10 @@ export function formatIndexes(indexes: readonly number[]): string {
   return rows.map((row) => (row.length > 2 ? `${row[0]}-${row.at(-1)}` : row.join(','))).join(',')
 }
 
-/** Those in the status, and those of pods that have succeeded since. A pod without its finalizer was counted already, perhaps as failed. */
+/**
+ * Those in the status, and those of pods that have succeeded since. A pod without its finalizer was counted already,
+ * perhaps as failed.
+ */
 export function completedIndexes(job: Job, pods: readonly Pod[]): number[] {
   const { completions = 0 } = job.spec ?? {}
   const fresh = pods.filter(isTracked).filter(hasSucceeded).map(indexOf)

@@ -83,8 +83,8 @@ export function startNodeLifecycleController(context: ControllerContext, options
     // Whether none is ready concerns all of them.
     enqueueAll()
   })
-  // Only pods that are new on their node, as upstream. A kubelet that is back reports its pods as ready before its node: if each report
-  // were answered at once, the two would overwrite each other as fast as they can.
+  // Only pods that are new on their node, as upstream. A kubelet that is back reports its pods as ready before its
+  // node: if each report were answered at once, the two would overwrite each other as fast as they can.
   pods.subscribe(({ object: { spec }, ...delta }) => {
     if (!spec?.nodeName || ('previous' in delta && delta.previous.spec?.nodeName)) return
     const node = nodes.get(spec.nodeName)

@@ -15,8 +15,8 @@ const OUT_OF_SERVICE = 'node.kubernetes.io/out-of-service'
  * Deletes the pods of nodes that no longer exist. No kubelet can stop them, so they are marked as failed and deleted by
  * force. The node must be missing for 40 s, because nodes are sometimes deleted and registered again immediately.
  *
- * The same happens to the terminating pods of a node that is not ready and has the taint `out-of-service`. With that taint, an
- * administrator says that the machine is off (KEP-2268).
+ * The same happens to the terminating pods of a node that is not ready and has the taint `out-of-service`. With that
+ * taint, an administrator says that the machine is off (KEP-2268).
  */
 export function startPodGarbageCollector(context: ControllerContext): Controller {
   const { client, clock } = context
@@ -102,8 +102,8 @@ export function startTerminatedPodCollector(context: ControllerContext, threshol
 }
 
 /**
- * A pod that is deleted before it has a node has no kubelet that could end it. If a finalizer keeps it, it is marked as failed:
- * a Job may wait for that.
+ * A pod that is deleted before it has a node has no kubelet that could end it. If a finalizer keeps it, it is marked as
+ * failed: a Job may wait for that.
  */
 export function startUnscheduledPodCollector(context: ControllerContext): Controller {
   const pods = context.informers.of('pods')

@@ -97,8 +97,8 @@ export function reconcileStatefulSet(world: StatefulSetWorld): Decision {
 }
 
 /**
- * `orderedStep` may list all wanted ordinals, and a user may ask for two billion. So it sees only the lowest ones, among
- * which at least `MAX_AT_ONCE` pods are missing. The higher ones get their turn when those pods exist.
+ * `orderedStep` may list all wanted ordinals, and a user may ask for two billion. So it sees only the lowest ones,
+ * among which at least `MAX_AT_ONCE` pods are missing. The higher ones get their turn when those pods exist.
  */
 function nextStep(set: Stored<StatefulSet>, members: readonly Member[]): OrderedStep {
   const replicas = members.length + MAX_AT_ONCE
@@ -191,7 +191,8 @@ function updateOwners(
     .flatMap((claim): UpdateAction[] => {
       const { ownerReferences: before = [], ...metadata } = claim.metadata
       const others = before.filter(({ uid }) => !ours.has(uid))
-      // A claim has only one controller. That of a deleted StatefulSet or pod with the same name stays, and the claim is collected.
+      // A claim has only one controller. That of a deleted StatefulSet or pod with the same name stays, and the claim
+      // is collected.
       if (others.some(({ controller }) => controller)) return []
       const wanted: OwnerReference[] = owner ? [...others, referenceTo(owner)] : others
       if (isDeepStrictEqual(wanted, before)) return []

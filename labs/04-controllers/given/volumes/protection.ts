@@ -36,7 +36,10 @@ export function startClaimProtection(context: ControllerContext): Controller {
 /** The kubelet has stopped its containers, and only a finalizer keeps the object. */
 const isShutDown = ({ metadata }: Pod) => metadata?.deletionGracePeriodSeconds === 0
 
-/** A pod that is deleted in the foreground waits for the claims that it owns. If they waited for the pod, neither would ever go. */
+/**
+ * A pod that is deleted in the foreground waits for the claims that it owns. If they waited for the pod, neither would
+ * ever go.
+ */
 function waitsFor(pod: Stored<Pod>, { metadata }: AnyObject): boolean {
   return isShutDown(pod) && (metadata?.ownerReferences ?? []).some(({ uid }) => uid === pod.metadata.uid)
 }

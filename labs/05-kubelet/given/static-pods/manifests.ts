@@ -14,7 +14,10 @@ const CONFIG = 'kubernetes.io/config'
 /** The `resourceVersion` of a static pod as it comes from its file. */
 export const NOT_IN_API = '0'
 
-/** Returns the pod with its defaults, or rejects with what is wrong. These rules are the API server's, so the kubelet is given them. */
+/**
+ * Returns the pod with its defaults, or rejects with what is wrong. These rules are the API server's, so the kubelet is
+ * given them.
+ */
 export type CheckPod = (manifest: Pod) => Promise<{ readonly pod: Pod; readonly warnings: readonly string[] }>
 
 export interface ManifestOptions {

@@ -75,7 +75,10 @@ export async function syncPod(parts: SyncParts, pod: Stored<Pod>, memory: PodMem
   return soonest(askAfterMs, resizeAfterMs, retryAfterMs, volumesAfterMs)
 }
 
-/** With the restart policy Never, a pod ends with its sandbox. If a container has not had its turn, the pod would wait for it for ever. */
+/**
+ * With the restart policy Never, a pod ends with its sandbox. If a container has not had its turn, the pod would wait
+ * for it for ever.
+ */
 function isCutShort(parts: SyncParts, pod: Stored<Pod>, runtime: RuntimePodStatus): boolean {
   const input = { ...parts, pod, runtime, waiting: {}, probes: {}, nowMs: parts.clock.now(), isTerminal: false }
   return pod.spec?.restartPolicy === 'Never' && !isTerminalPhase(generatePodStatus(input).phase)

@@ -101,7 +101,10 @@ export async function applyResizes(
   return retryAfterMs
 }
 
-/** Under cgroup v1, the kernel refuses a limit below the memory in use. Under v2, it accepts the limit and kills the container. */
+/**
+ * Under cgroup v1, the kernel refuses a limit below the memory in use. Under v2, it accepts the limit and kills the
+ * container.
+ */
 async function checkMemoryInUse(
   runtime: SyncParts['runtime'],
   id: string,

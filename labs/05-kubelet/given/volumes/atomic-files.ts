@@ -49,8 +49,9 @@ export async function writeAtomically(directory: string, files: VolumeFiles, asR
 }
 
 /**
- * Makes folders for the mounts of other volumes, beside the links to the files. Updates leave them alone, and they hide a file of the
- * same name, as upstream's do. No pod can write to the directory, so all links in it are the kubelet's own.
+ * Makes folders for the mounts of other volumes, beside the links to the files. Updates leave them alone, and they hide
+ * a file of the same name, as upstream's do. No pod can write to the directory, so all links in it are the kubelet's
+ * own.
  */
 export async function makeMountPoints(directory: string, paths: readonly string[], files: VolumeFiles): Promise<void> {
   const folders = new Set(Object.keys(files).map(dirname))

@@ -25,7 +25,10 @@ export const metricsRows: readonly KindRow[] = [
 /** The text of a kubelet's `/metrics/resource`. */
 type AskKubelet = (kubelet: Kubelet) => Promise<string>
 
-/** @param kubelet the options for connections to kubelets, or another way to ask them. Without either, nothing is measured */
+/**
+ * @param kubelet the options for connections to kubelets, or another way to ask them. Without either, nothing is
+ * measured
+ */
 export function usage(kubelet: KubeletClientOptions | AskKubelet | undefined): Extension {
   const agent = typeof kubelet === 'object' ? kubeletAgent(kubelet) : undefined
   const ask = typeof kubelet === 'function' ? kubelet : agent && ((one: Kubelet) => askKubelet(one, agent))
