@@ -64,8 +64,8 @@ const LOOP_LIMIT_MS = 3_000
 const TURNS_PER_LOOK = 64
 /** As in the terminal. */
 const TEST_TIMEOUT_MS = 10_000
-/** Characters of a line in which two values are compared. */
-const WIDTH = 76
+/** A line of the report has so many characters. They fit its pane on a screen that is 1280 pixels wide. */
+const WIDTH = 62
 /** Of one test. A loop can print millions. */
 const MAX_PRINTED_LINES = 1000
 
