@@ -89,6 +89,19 @@ describeWith(['chromium'], 'the site in a browser', () => {
     expect(wide).toEqual([])
   })
 
+  it('shows the whole diagram and the whole report of a step on a laptop', async () => {
+    await page.setViewport({ width: 1440, height: 900 })
+    await open('lab-3.1.html')
+    await page.waitForSelector('.cm-content')
+    await page.click('#run')
+    await waitForText('.verdict', 'not begun')
+    await page.evaluate('document.fonts.ready.then(() => true)')
+    for (const selector of ['.diagram pre', '.report pre']) {
+      expect(await page.$eval(selector, (box) => box.scrollWidth - box.clientWidth), selector).toBe(0)
+    }
+    await page.evaluate('localStorage.clear()')
+  })
+
   it('shows the title of a step first, although the editor opens a file', async () => {
     await page.setViewport({ width: 390, height: 800 })
     await open('lab-3.4.html')
