@@ -22,6 +22,8 @@ export async function withUnhandledRejections(run: () => Promise<void>, onReject
   } finally {
     // They are told only when the real event loop gets a turn.
     await new Promise((resolve) => setImmediate(resolve))
+    // A browser has only queued its event by now.
+    if (page.addEventListener) await new Promise((resolve) => setTimeout(resolve))
     page.removeEventListener?.('unhandledrejection', inPage)
     process.off?.('unhandledRejection', onRejection)
   }
