@@ -78,6 +78,8 @@ export interface ServiceAnswer {
 
 export type ClusterSign =
   | { readonly frame: Frame }
+  /** The cluster has no frame yet, but no code blocks its Worker. */
+  | { readonly isStarting: true }
   | { readonly replayedMs: number }
   | { readonly news: unknown }
   | { readonly output: string; readonly stream: 'stdout' | 'stderr' }

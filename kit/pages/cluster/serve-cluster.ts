@@ -22,6 +22,7 @@ import { Session } from './session.ts'
 /** Without limits, these two lists would fill the memory of a tab. */
 const LIMITS = { journalLimit: 1_000, watchHistory: 300 }
 const OPENING_MS = 5_000
+const STARTING_SIGN_EVERY_MS = 1_000
 /** A command that waits looks so often whether its time has passed. */
 const POLL_MS = 20
 /** A recorded state cannot answer these requests. If the reader looks at the past, the cluster must go back first. */
@@ -67,7 +68,13 @@ export async function serveCluster(
     say({ frame: { ...frame, problems: [...shown, ...frame.problems] } })
   }
 
-  async function begin(played: Moment | undefined, end: ReplayEnd = {}): Promise<void> {
+  /** A start takes long on a busy machine. Without signs, the page would take it for an endless loop. */
+  function begin(played: Moment | undefined, end: ReplayEnd = {}): Promise<void> {
+    const timer = setInterval(() => say({ isStarting: true }), STARTING_SIGN_EVERY_MS)
+    return startSession(played, end).finally(() => clearInterval(timer))
+  }
+
+  async function startSession(played: Moment | undefined, end: ReplayEnd): Promise<void> {
     const { untilMs = Number.POSITIVE_INFINITY, moveCount, speed = played ? 0 : 1 } = end
     const session = await Session.start(scenario, played ?? { seed, moves: [] }, Object.keys(files).length > 0)
     const { cluster } = session

@@ -300,14 +300,45 @@ describeWith(['chromium'], 'work in a page', () => {
     await expect.poll(() => page.workers().length).toBe(0)
   })
 
-  it('calls a syntax error in the cluster a syntax error, however long the page stays open', async () => {
-    await site.open(clusterWith('export function ('))
+  /** The page's seconds pass only with `passSeconds`. Its variable `signs` counts the messages of the new Worker. */
+  const startClusterWithFakeTime = async (code: string) => {
+    await site.open(clusterWith(code))
+    await editor.waitForText('#picture', 'node-2')
     await page.evaluate(`ticks = new Map()
       setInterval = (tick) => ticks.set(ticks.size + 1, tick).size
-      clearInterval = (id) => ticks.delete(id)`)
+      clearInterval = (id) => ticks.delete(id)
+      Worker = class extends Worker {
+        constructor(address) {
+          super(address)
+          window.signs = 0
+          this.addEventListener('message', () => signs++)
+        }
+      }`)
     await page.click('#start-cluster')
+    await page.waitForFunction('window.signs >= 0')
+  }
+  const passSeconds = (seconds: number) =>
+    page.evaluate(`for (let second = 0; second < ${seconds}; second++) for (const tick of ticks.values()) tick()`)
+
+  it('ends a cluster that is blocked for 30 seconds', async () => {
+    await startClusterWithFakeTime('for (;;);')
+    await passSeconds(30)
+    expect(await editor.text('#problem')).toContain('endless loop')
+  })
+
+  it('does not take a slow start of the cluster for an endless loop', async () => {
+    await startClusterWithFakeTime('globalThis.setImmediate = (run) => setTimeout(run, 1000)')
+    await passSeconds(20)
+    await page.evaluate('signs = 0')
+    await page.waitForFunction('signs > 0')
+    await passSeconds(20)
+    expect(await editor.text('#problem')).toBe('')
+  })
+
+  it('calls a syntax error in the cluster a syntax error, however long the page stays open', async () => {
+    await startClusterWithFakeTime('export function (')
     const problem = await editor.waitForText('#problem', /node-selector\.ts.*Unexpected token/)
-    await page.evaluate('for (let second = 0; second < 60; second++) for (const tick of ticks.values()) tick()')
+    await passSeconds(60)
     expect(await editor.text('#problem')).toBe(problem)
   })
 

@@ -8,7 +8,7 @@ declare const MANIFESTS: Texts
 
 export const manifestPaths = Object.keys(MANIFESTS)
 
-/** A cluster may be silent for some seconds while it starts. */
+/** A Worker is silent for some seconds while it loads its modules. */
 const STUCK_AFTER_SECONDS = 30
 
 export interface Listener {
