@@ -77,6 +77,22 @@ describe('the report for a learner', () => {
 `)
   })
 
+  it("about a part that still has the stub's throw", () => {
+    const parts = [{ ...part('fitsResources', false), hasLeftoverThrow: true }]
+    const advice = `
+      To remove   The stub's "throw new NotImplemented(…)" is still in
+                  fitsResources. Delete this statement, even if it is in a
+                  comment. Only then does the part count as written.
+                  labs/03-scheduler/src/filters/resources.ts:40
+`
+    const ofRightCode = printed([passed], parts)
+    expect(ofRightCode).toContain('0 of 1 parts written')
+    expect(ofRightCode).toContain(advice)
+    const ofWrongCode = printed([failing({ expected: '1', actual: '2' })], parts)
+    expect(ofWrongCode).toMatch(/1 test fails.*Expected +1/s)
+    expect(ofWrongCode).toContain(advice)
+  })
+
   it('about a step with some written parts', () => {
     const missing = failing({
       name: 'NotImplemented',

@@ -8,6 +8,7 @@ import type { Paint } from '../terminal/paint.ts'
 import { guideSection } from './catalog.ts'
 import { type Row, showDifference } from './difference.ts'
 import {
+  isNotBegun,
   mistakesOf,
   type Part,
   passedParts,
@@ -23,6 +24,7 @@ const LABEL_WIDTH = 12
 /** More than this is no longer read; the whole is one `npm run lab 3.2 -- --json` away. */
 const MAX_LINES = 40
 const MAX_OTHERS = 3
+const THROW_MUST_GO = 'Delete this statement, even if it is in a comment. Only then does the part count as written.'
 const STRICTER = 'Earlier versions of the kit tested less here. A step that passed there can fail now.'
 
 /** A heading, rows with their labels, or lines to print as they are. */
@@ -120,7 +122,7 @@ function unwritten(outcome: StepOutcome, paint: Paint, width: number): string[] 
   const symbolWidth = Math.max(0, ...outcome.parts.map((part) => visibleWidth(part.symbol)))
   return files.flatMap((file) => {
     const parts = outcome.parts.filter((part) => part.file === file)
-    const heading = parts.some((part) => part.written) ? '' : 'not implemented yet: '
+    const heading = isNotBegun(parts) ? 'not implemented yet: ' : ''
     return [
       `${heading}${paint.link(file)}`,
       ...parts.flatMap((part) => partLines(part, markOf(part), symbolWidth, paint, width)),
@@ -138,6 +140,8 @@ function partLines(part: Part, mark: string, symbolWidth: number, paint: Paint, 
 function progress({ status, parts, tests }: StepOutcome, paint: Paint): Row[] {
   const next = parts.find((part) => !part.written)
   if (!next || status === 'broken') return []
+  const withThrow = parts.filter((part) => part.hasLeftoverThrow)
+  if (withThrow.length > 0) return leftoverThrowRows(withThrow, paint)
   const written = parts.filter((part) => part.written).length
   if (status === 'wrong')
     return [['Parts', `${written} of ${parts.length} are written. Tests that need the others wait.`]]
@@ -148,6 +152,13 @@ function progress({ status, parts, tests }: StepOutcome, paint: Paint): Row[] {
       : 'They need the next part, too, before they can judge.'
   const place = next.line === undefined ? next.file : `${next.file}:${next.line}`
   return [...(written > 0 ? [['Tests', verdict] as const] : []), ['Write next', [next.symbol, paint.link(place)]]]
+}
+
+function leftoverThrowRows(parts: readonly Part[], paint: Paint): Row[] {
+  return parts.flatMap(({ symbol, file, line }): Row[] => [
+    ['To remove', `The stub's "throw new NotImplemented(…)" is still in ${symbol}. ${THROW_MUST_GO}`],
+    ['', [paint.link(`${file}:${line}`)]],
+  ])
 }
 
 function nextRows(outcome: StepOutcome, paint: Paint, watching: boolean): Row[] {

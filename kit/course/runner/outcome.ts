@@ -58,15 +58,17 @@ export interface Part {
   readonly task: string
   readonly file: string
   readonly written: boolean
+  /** The learner has begun the part, but has left the stub's `throw` in it. So it does not count as written. */
+  readonly hasLeftoverThrow?: boolean
   /** Where in the file it is to be written. */
   readonly line?: number | undefined
 }
 
 export type StepStatus =
   | 'passed'
-  /** No part of it has been written. */
+  /** All its parts are as the stub left them. */
   | 'not begun'
-  /** Some parts are written, and the tests only miss the others. */
+  /** Some parts are begun or written, and the tests find no mistake in them. */
   | 'begun'
   | 'wrong'
   /** The code does not load, or no test was found. */
@@ -88,7 +90,7 @@ export function judgeStep(run: StepRun, partsOf: (step: Step) => readonly Part[]
   const passed = run.tests.filter((test) => test.state === 'passed')
   const parts = partsOf(run.step)
   const unwritten = parts.filter((part) => !part.written)
-  if (unwritten.length > 0 && unwritten.length === parts.length) return { ...run, status: 'not begun', parts }
+  if (isNotBegun(parts)) return { ...run, status: 'not begun', parts }
   if (failed.length === 0 && !run.problem) {
     if (unwritten.length > 0) return { ...run, status: 'begun', parts }
     if (passed.length > 0) return { ...run, status: 'passed', parts: [] }
@@ -103,6 +105,10 @@ export function judgeStep(run: StepRun, partsOf: (step: Step) => readonly Part[]
   if (wrong) return { ...run, status: 'wrong', parts, shown: wrong }
   if (run.problem && !readNotImplemented(run.problem)) return { ...run, status: 'broken', parts }
   return { ...run, status: 'begun', parts, shown: failed[0] }
+}
+
+export function isNotBegun(parts: readonly Part[]): boolean {
+  return parts.length > 0 && parts.every((part) => !part.written && !part.hasLeftoverThrow)
 }
 
 /** The parts whose tests pass: a test that passes has called the part, and no test that finds a mistake has. */

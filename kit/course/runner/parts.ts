@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import type { Task } from '../stubs/generate-stub.ts'
 import { generateStubTree } from '../stubs/stub-tree.ts'
 import type { Lab, Step } from './catalog.ts'
-import type { Part, StepOutcome } from './outcome.ts'
+import { isNotBegun, type Part, type StepOutcome } from './outcome.ts'
 import { type LabPart, partsOfStep, writtenParts } from './written-parts.ts'
 
 /** The tagged symbols of a step, in the order in which to write them. */
@@ -27,7 +27,7 @@ export function findNotBegun(root: string, lab: Lab): StepOutcome[] {
   const all = readLabParts(root, lab)
   return lab.steps.flatMap((step) => {
     const parts = partsOfStep(all, lab, step)
-    if (parts.length === 0 || parts.some((part) => part.written)) return []
+    if (!isNotBegun(parts)) return []
     return [{ lab, step, tests: [], status: 'not begun' as const, parts }]
   })
 }

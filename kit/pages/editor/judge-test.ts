@@ -41,7 +41,8 @@ export function judgeTest(outcome: StepOutcome, test: NamedTest, width: number):
     trace: undefined,
     failure: missing ? undefined : failure,
   }
-  const blocks = failureBlocks({ ...outcome, status: 'wrong', shown, tests: [shown], parts: [] }, paint, width)
+  const parts = outcome.parts.filter((part) => part.hasLeftoverThrow)
+  const blocks = failureBlocks({ ...outcome, status: 'wrong', shown, tests: [shown], parts }, paint, width)
   const report = blocks.map(withRuleFirst)
   if (missing) report.splice(1, 0, { rows: [['Waits for', `${missing.symbol} in ${missing.file}`]] })
   if (test.output.length > 0) report.push({ rows: [['Printed', [...test.output]]] })

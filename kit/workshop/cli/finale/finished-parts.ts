@@ -1,6 +1,6 @@
 /** Which of the learner's small components are finished. Their tests decide, and not the record of lessons. */
 import { readCatalog, type Step, shortPath } from '#course/runner/catalog.ts'
-import { judgeStep } from '#course/runner/outcome.ts'
+import { isNotBegun, judgeStep } from '#course/runner/outcome.ts'
 import { readParts } from '#course/runner/parts.ts'
 import { createLabRunner } from '#course/runner/run-labs.ts'
 
@@ -18,7 +18,7 @@ export async function judgeParts(root: string): Promise<ClusterPart[]> {
   const steps = [...shortPath(labs), ...encores].filter(({ files }) => files[0]!.startsWith('small-'))
   const labOf = (step: Step) => labs.find((lab) => lab.steps.includes(step))!
   const partsOf = (step: Step) => readParts(root, labOf(step), step)
-  const begun = steps.filter((step) => partsOf(step).some(({ written }) => written))
+  const begun = steps.filter((step) => !isNotBegun(partsOf(step)))
   const finished = new Set<Step>()
   if (begun.length > 0) {
     console.log(`Testing your components: ${begun.map(({ id }) => id).join(', ')} …`)
