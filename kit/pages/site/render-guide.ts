@@ -11,6 +11,7 @@ import { anchorOf } from '#course/runner/catalog.ts'
 import { type SourcePlace, sourceAddress } from '../editor/source-address.ts'
 import { unseenSteps } from '../editor/unseen-steps.ts'
 import { escapeHtml } from '../escape-html.ts'
+import { isDiagram, renderDiagram } from './diagram.ts'
 import type { GuidePage } from './guide-pages.ts'
 import { renderBlock } from './runnable-blocks.ts'
 import { controlFor, kitNote, needsMachine, withoutShellPhrases } from './without-shell.ts'
@@ -66,11 +67,13 @@ export async function createRenderer(
     const isLab = page.file.startsWith('lab-')
     const step = /^lab-(\d+\.\d+)\.html$/.exec(page.file)?.[1]
     markdown.renderer.rules.fence = (tokens, at, ...rest) => {
+      const text = tokens[at]!.content
+      const language = tokens[at]!.info.split(' ')[0]!
+      if (['', 'text'].includes(language) && isDiagram(text)) return renderDiagram(text)
       if (!RUNS_IN_PAGE.test(page.source)) return fence!(tokens, at, ...rest)
       const heading = tokens.findLast((_, index) => index < at && tokens[index - 1]?.type === 'heading_open')
       const isMine = step !== undefined && !unseenSteps[step] && ABOUT_OWN_CODE.test(heading?.content ?? '')
-      const block = { text: tokens[at]!.content, language: tokens[at]!.info.split(' ')[0]!, isMine }
-      return renderBlock(block, { files: terminalFiles, addresses, highlight })
+      return renderBlock({ text, language, isMine }, { files: terminalFiles, addresses, highlight })
     }
     const text = isLab ? withoutShellPhrases(page.markdown, step) : page.markdown
     const tokens = markdown.parse(text, {}).filter((token) => !isComment(token))

@@ -4,7 +4,6 @@
 import type { Addresses } from '#course/addresses.ts'
 import { scriptOf, whyNotRunnable } from '#simulation/terminal/can-run.ts'
 import { escapeHtml } from '../escape-html.ts'
-import { isDiagram, renderDiagram } from './diagram.ts'
 import { kitNote, needsMachine } from './without-shell.ts'
 
 const SNIPPET = /^npx tsx -e "((?:[^"\\]|\\.)*)"(?: +#.*)?$/
@@ -32,7 +31,6 @@ export interface BlockContext {
 
 export function renderBlock({ text, language, isMine }: CodeBlock, context: BlockContext): string {
   const { files, addresses, highlight } = context
-  if (language === 'text' && isDiagram(text)) return renderDiagram(text)
   // As the shell would pass it on.
   const snippet = SNIPPET.exec(text.trim())?.[1]?.replace(/\\(["$`\\])/g, '$1')
   if (snippet !== undefined) {
