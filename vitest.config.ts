@@ -49,8 +49,7 @@ const slow = [
   'kit/verification/released/later-day.wire.test.ts',
   'kit/verification/simulation/{engines,examples}.wire.test.ts',
   'kit/verification/soak/{cluster.wire,simulation-report,soak}.test.ts',
-  'kit/workshop/cli/{green-parts.test,node-versions.wire.test}.ts',
-  'kit/workshop/edition/*.wire.test.ts',
+  'kit/workshop/cli/green-parts.test.ts',
   'kit/workshop/gate/{mutants,green-run,released-steps,released-work}.test.ts',
 ]
 /** Slow tests that run simulated clusters. Without Vite, and in a warm process, they take less than half the time. */
@@ -69,6 +68,8 @@ const slowSimulations = [
   'kit/verification/controllers/polling-operator.test.ts',
   'kit/verification/soak/simulation.test.ts',
 ]
+/** These slow tests install packages, perhaps through a proxy with a certificate authority of its own. */
+const slowInstalls = ['kit/workshop/cli/node-versions.wire.test.ts', 'kit/workshop/edition/*.wire.test.ts']
 const docker = ['{labs,kit,checker}/**/*.docker.test.ts']
 /**
  * Files that take minutes, in the order in which they begin. Those that mostly wait stand between those that compute.
@@ -134,7 +135,7 @@ export default defineConfig({
     testTimeout: 12_000 * TIMEOUT_FACTOR,
     hookTimeout: 12_000 * TIMEOUT_FACTOR,
     expect: { poll: { timeout: 10_000 * TIMEOUT_FACTOR } },
-    // Only slow tests use the network. To read more certificate authorities would double the start of each process.
+    // Only `slowInstalls` use the network. More certificate authorities would double the start of each process.
     env: { TEST_TIMEOUT_FACTOR: `${TIMEOUT_FACTOR}`, NODE_EXTRA_CA_CERTS: '' },
     projects: [
       {
@@ -153,7 +154,7 @@ export default defineConfig({
           ...byNode,
           name: 'shared',
           include: everything,
-          exclude: [...alone, ...docker, ...slow, ...slowSimulations],
+          exclude: [...alone, ...docker, ...slow, ...slowSimulations, ...slowInstalls],
           isolate: false,
           maxWorkers,
           sequence: { groupOrder: 0 },
@@ -164,7 +165,15 @@ export default defineConfig({
         test: {
           name: 'slow',
           include: slow,
-          // Some install packages, perhaps through a proxy with an authority of its own.
+          maxWorkers: slowWorkers,
+          sequence: { groupOrder: 2 },
+        },
+      },
+      {
+        extends: true,
+        test: {
+          name: 'slow-installs',
+          include: slowInstalls,
           env: { NODE_EXTRA_CA_CERTS: process.env.NODE_EXTRA_CA_CERTS ?? '' },
           maxWorkers: slowWorkers,
           sequence: { groupOrder: 2 },
