@@ -31,7 +31,7 @@ function progressOf(text: string | undefined, step: string, symbol: string): Pro
   return isAloneInBlock(text, call.index) ? { written: false, line } : { written: false, line, hasLeftoverThrow: true }
 }
 
-/** The last argument of the stub's call is the path of its file. The group is the first character after the statement. */
+/** The stub's call ends with the path of its file. The group is the first character after the statement. */
 const END_OF_THROW = /\.ts['"][\s,]*\)[\s;]*(.)/
 
 /** Whether the `throw` that begins at this offset is all that stands between two braces, as in the stub. */
