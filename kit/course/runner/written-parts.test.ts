@@ -42,3 +42,8 @@ it.each(readCatalog())('takes the present and the released stubs of lab $number 
   })
   expect(isNotBegun(parts)).toBe(true)
 })
+
+it('finds the throw after megabytes of calls that never end', () => {
+  const unfinishedCalls = "new NotImplemented('".repeat(200_000)
+  expect(partsWith(`// ${unfinishedCalls}\n  ${THROW}`)).toMatchObject([{ written: false, line: 3 }])
+})

@@ -24,7 +24,7 @@ type Progress = Pick<Part, 'written' | 'line' | 'hasLeftoverThrow'>
 /** A part is written once the stub's `throw new NotImplemented('3.2', 'symbol', …)` is gone. */
 function progressOf(text: string | undefined, step: string, symbol: string): Progress {
   if (text === undefined) return { written: false, line: 1 }
-  const calls = text.matchAll(/(?:throw )?new NotImplemented\(\s*(['"])(.+?)\1,\s*(['"])(.+?)\3/g)
+  const calls = text.matchAll(/(?:throw )?new NotImplemented\(\s*(['"])(.{1,20}?)\1,\s*(['"])(.{1,200}?)\3/g)
   const call = [...calls].find((each) => each[2] === step && each[4] === symbol)
   if (!call) return { written: true }
   const line = text.slice(0, call.index).split('\n').length
