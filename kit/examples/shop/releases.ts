@@ -1,0 +1,33 @@
+/**
+ * The shop that runs on the learner's cluster, as plain data. Its pretend images in the simulation and its real ones in
+ * Docker are both made from this file, so they have the same names and behave alike.
+ */
+
+export interface ShopRelease {
+  /** The tag of its image. */
+  readonly version: number
+  /** How long the program runs before it listens. */
+  readonly startMs: number
+  /** Without this environment variable, the program logs `missingVariableLine` and exits with code 1. */
+  readonly needsVariable?: string
+}
+
+export const SHOP_PORT = 8080
+/** The learner's manifest, from the folder of the kit. */
+export const SHOP_MANIFEST = 'labs/shop.yaml'
+/** The manifest that stands in for the learner's. */
+export const OUR_SHOP_MANIFEST = 'kit/examples/shop/shop.yaml'
+
+export const SHOP_RELEASES: readonly ShopRelease[] = [
+  { version: 1, startMs: 0 },
+  { version: 2, startMs: 8_000 },
+  { version: 3, startMs: 0, needsVariable: 'CURRENCY' },
+]
+
+export function shopImage(version: number): string {
+  return `brain-and-muscle/shop:${version}`
+}
+
+export function missingVariableLine(name: string): string {
+  return `Error: the environment variable ${name} is not set. Set it, for example to EUR.`
+}
