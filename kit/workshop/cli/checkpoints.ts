@@ -17,6 +17,7 @@ import { runLines } from '#course/lessons/run-text.ts'
 import { UsageError } from '#course/terminal/usage-error.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { solutionFile } from '#loading/whose-file.ts'
+import { checkVariants } from '../gate/lesson-variants.ts'
 import { checkLesson, checkpointFile, unpackCheckpoints } from '../gate/lessons.ts'
 
 export async function main(args: string[]): Promise<number> {
@@ -44,7 +45,8 @@ async function check(chapter: Chapter, only: string | undefined): Promise<number
   unpackCheckpoints(root, chapter, folder)
   let exitCode = 0
   for (const lesson of chapter.lessons.filter(({ number }) => !only || number === Number(only))) {
-    const { summary, problems, before, after } = await checkLesson(root, chapter, lesson, folder)
+    const { summary, before, after, ...checked } = await checkLesson(root, chapter, lesson, folder)
+    const problems = [...checked.problems, ...(await checkVariants(root, chapter, lesson, folder))]
     if (only) console.log(['BEFORE', ...runLines(before), '', 'AFTER', ...runLines(after), ''].join('\n'))
     console.log([summary, ...problems.map((problem) => `    ${problem}`)].join('\n'))
     if (problems.length > 0) exitCode = 1

@@ -1,0 +1,19 @@
+/** What a task demands, its own lesson checks. */
+import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
+import { afterAll, describe, expect, it } from 'vitest'
+import { readChapters } from '#course/lessons/read-chapters.ts'
+import { repositoryRoot as root } from '#kit/repository-root.ts'
+import { checkVariants } from './lesson-variants.ts'
+
+// Only inside the kit do imports such as `#kit/…` work.
+mkdirSync(join(root, '.lab'), { recursive: true })
+
+describe.each(readChapters(root))('the chapter $id', (chapter) => {
+  const folder = mkdtempSync(join(root, '.lab', 'variants-'))
+  afterAll(() => rmSync(folder, { recursive: true, force: true }))
+
+  it.each(chapter.lessons)('lesson $number fails its sloppy variants, and passes the right ones', async (lesson) => {
+    expect(await checkVariants(root, chapter, lesson, folder)).toEqual([])
+  })
+})

@@ -1,0 +1,73 @@
+/**
+ * Tries a lesson's scenes from both sides. A variant is a small edit of the lesson's checkpoint. A sloppy one must fail
+ * that very lesson, and a right one of another design must pass it.
+ *
+ * The variants of a chapter are in `kit/verification/lessons/<chapter>.yaml`, under the names of its lessons.
+ */
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { readCheckpoints } from '#course/lessons/checkpoints.ts'
+import type { Chapter, Lesson } from '#course/lessons/lesson.ts'
+import { loadComponent, loadProgram } from '#course/lessons/load-in-node.ts'
+import { type LessonRun, playLesson } from '#course/lessons/play-lesson.ts'
+import { lessonFiles } from '#course/lessons/read-chapters.ts'
+import { parseYaml } from '#kit/yaml.ts'
+
+interface Variant {
+  /** A variant has one of these two. They say in a few words what it does. */
+  readonly wrong?: string
+  readonly right?: string
+  /** Each text of the checkpoint, which must occur exactly once, with the text that replaces it. */
+  readonly edits: readonly (readonly [string, string])[]
+  /** A regular expression for the message with which a wrong variant fails. */
+  readonly fails?: string
+}
+
+/**
+ * Returns the problems with the variants of one lesson.
+ *
+ * @param folder a folder of the kit, for the variants' files
+ */
+export async function checkVariants(root: string, chapter: Chapter, lesson: Lesson, folder: string): Promise<string[]> {
+  const program = await loadProgram(root, chapter)
+  const checkpoint = readCheckpoints(root, chapter)[lesson.number]!
+  const problems: string[] = []
+  for (const [at, variant] of readVariants(root, chapter)[lesson.number - 1]!.entries()) {
+    const about = `The variant "${variant.wrong ?? variant.right}"`
+    const misfit = variant.edits.find(([from]) => checkpoint.split(from).length !== 2)
+    if (misfit) {
+      problems.push(`${about} needs this text exactly once in the checkpoint: ${misfit[0]}`)
+      continue
+    }
+    const file = join(folder, `variant-${lesson.number}-${at + 1}.ts`)
+    writeFileSync(file, edited(checkpoint, variant))
+    const problem = problemOf(variant, await playLesson(program, lesson, await loadComponent(file)))
+    if (problem) problems.push(`${about} ${problem}`)
+  }
+  return problems
+}
+
+/** A list for each lesson, in the order of the lessons. */
+function readVariants(root: string, chapter: Chapter): Variant[][] {
+  const path = `kit/verification/lessons/${chapter.id}.yaml`
+  const text = existsSync(join(root, path)) ? readFileSync(join(root, path), 'utf8') : '{}'
+  const byName = parseYaml(text) as Record<string, Variant[]>
+  const names = lessonFiles(root, chapter).map((file) => file.replace(/^\d+-|\.md$/g, ''))
+  const unknown = Object.keys(byName).find((name) => !names.includes(name))
+  if (unknown) throw new Error(`${path}: there is no lesson "${unknown}". The lessons are ${names.join(', ')}.`)
+  return names.map((name) => byName[name] ?? [])
+}
+
+function edited(checkpoint: string, { edits }: Variant): string {
+  // With a function, a `$` in the new text has no special meaning.
+  return edits.reduce((text, [from, to]) => text.replace(from, () => to), checkpoint)
+}
+
+function problemOf({ wrong, fails = '' }: Variant, { title, failure }: LessonRun): string | undefined {
+  if (!failure) return wrong ? 'passes the lesson.' : undefined
+  const message = `${failure.message} ${failure.thrown ?? ''}`.trim()
+  if (!wrong) return `is right, and fails "${title}": ${message}`
+  // A misspelt name in an edit would fail, too, and prove nothing.
+  const isAsTold = new RegExp(fails).test(message) && !failure.thrown?.startsWith('ReferenceError')
+  return isAsTold ? undefined : `fails "${title}" in another way: ${message}`
+}
