@@ -15,6 +15,8 @@ export interface Chapter {
   readonly file: string
   /** An encore is optional, and comes after the six components. */
   readonly isEncore: boolean
+  /** Markdown. A few sentences that open the chapter. */
+  readonly opening: string
   /** Questions about earlier chapters, which come before the first lesson. */
   readonly review: readonly ReviewQuestion[]
   readonly lessons: readonly Lesson[]
@@ -22,10 +24,17 @@ export interface Chapter {
   readonly ending: string
 }
 
-export interface Question {
-  /** This text and the answers are Markdown. */
+/** Both texts are Markdown. */
+export interface Answer {
   readonly text: string
-  readonly answers: readonly string[]
+  /** It answers this very choice, whether right or wrong. */
+  readonly reply?: string | undefined
+}
+
+export interface Question {
+  /** Markdown. */
+  readonly text: string
+  readonly answers: readonly Answer[]
   /** The index of the right answer. The files count from 1. */
   readonly right: number
 }
@@ -35,10 +44,16 @@ export interface ReviewQuestion extends Question {
 }
 
 export interface Lesson {
-  /** "scheduler-4" */
+  /** It never changes, because records and addresses have it: "scheduler-10". Most newer lessons have their name. */
   readonly id: string
-  /** Counts from 1 in each chapter. */
+  /** What a learner types: "scheduler-assume". */
+  readonly name: string
+  /** Its position in the chapter, from 1. It changes when a lesson is inserted. */
   readonly number: number
+  /** In a hunt, the learner repairs a copy of our version, in which a colleague has changed a line. */
+  readonly kind: 'write' | 'hunt'
+  /** Given code that the lesson adds to the learner's file: names of declarations in its checkpoint, or outlines. */
+  readonly brings: readonly string[]
   readonly title: string
   readonly minutes: number
   /** The title of the scene that the lesson is about. */

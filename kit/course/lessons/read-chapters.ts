@@ -4,11 +4,14 @@ import { join } from 'node:path'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { parseYaml } from '#kit/yaml.ts'
 import { type Lab, readCatalog } from '../runner/catalog.ts'
-import type { Chapter, Lesson, Question } from './lesson.ts'
+import type { Answer, Chapter, Lesson, Question } from './lesson.ts'
+import { LESSON_ID } from './record.ts'
 
 /** From the easiest component to the hardest. */
 const ORDER = ['scheduler', 'controllers', 'kubelet', 'proxy', 'api-server', 'etcd', 'deployments']
-const LESSON_FILE = /^\d\d-[\w-]+\.md$/
+/** The number is only the lesson's position. A name begins with a letter, so it is never taken for a released id. */
+const LESSON_FILE = /^\d\d-([a-z][a-z\d-]{0,39})\.md$/
+const LESSON_FIELDS = 'id kind title minutes scene also breaks shows brings fails question hints'.split(' ')
 const PARTS = /^<!-- (?:question|passed) -->$/m
 
 type Fields = Readonly<Record<string, unknown>>
@@ -29,20 +32,20 @@ export function folderOf({ lab, id }: Pick<Chapter, 'lab' | 'id'>): string {
 
 /** The names of the lessons' files, in order. */
 export function lessonFiles(root: string, chapter: Pick<Chapter, 'lab' | 'id'>): string[] {
-  return readdirSync(join(root, folderOf(chapter)))
-    .filter((name) => LESSON_FILE.test(name))
-    .sort()
+  const names = readdirSync(join(root, folderOf(chapter))).filter((name) => /^\d.*\.md$/.test(name))
+  const odd = names.find((name) => !LESSON_FILE.test(name))
+  if (odd) throw new Error(`${folderOf(chapter)}/${odd}: name a lesson's file like 04-small-letters.md`)
+  return names.sort()
 }
 
 function readChapter(root: string, lab: Lab, id: string): Chapter {
   const folder = folderOf({ lab: lab.name, id })
   const files = lessonFiles(root, { lab: lab.name, id })
   const lessons: Lesson[] = []
-  for (const name of files) {
-    const place = { id: `${id}-${lessons.length + 1}`, number: lessons.length + 1, isLast: name === files.at(-1) }
-    lessons.push(
-      readPage(root, `${folder}/${name}`, (fields, body) => parseLesson(fields, body, place, lessons.at(-1))),
-    )
+  for (const file of files) {
+    const name = `${id}-${LESSON_FILE.exec(file)![1]}`
+    const place = { name, number: lessons.length + 1, isLast: file === files.at(-1) }
+    lessons.push(readPage(root, `${folder}/${file}`, (fields, body) => parseLesson(fields, body, place, lessons)))
   }
   return readPage(root, `${folder}/chapter.md`, (fields, ending) => {
     const step = lab.steps.find((each) => each.id === fields.step)
@@ -55,6 +58,7 @@ function readChapter(root: string, lab: Lab, id: string): Chapter {
       step: step.id,
       file: `labs/${lab.name}/src/${step.files[0]}`,
       isEncore: step.star,
+      opening: optionalText(fields, 'opening') ?? '',
       review: ((fields.review ?? []) as Fields[]).map((each) => ({ ...parseQuestion(each), why: text(each, 'why') })),
       lessons,
       ending,
@@ -65,18 +69,31 @@ function readChapter(root: string, lab: Lab, id: string): Chapter {
 function parseLesson(
   fields: Fields,
   body: string,
-  place: Pick<Lesson, 'id' | 'number' | 'isLast'>,
-  previous: Lesson | undefined,
+  place: Pick<Lesson, 'name' | 'number' | 'isLast'>,
+  earlierLessons: readonly Lesson[],
 ): Lesson {
+  refuseUnknown(fields, LESSON_FIELDS)
+  const id = optionalText(fields, 'id') ?? place.name
+  if (!LESSON_ID.test(id)) throw new Error('id must consist of small letters, digits and hyphens')
+  const twin = earlierLessons.find((each) => [each.id, each.name].some((word) => word === id || word === place.name))
+  if (twin) throw new Error(`lesson ${twin.number} has the same id or name`)
+  const kind = fields.kind ?? 'write'
+  if (kind !== 'write' && kind !== 'hunt') throw new Error('kind must be hunt, or be left out')
+  if (kind === 'hunt' && (place.isLast || place.number === 1)) throw new Error('a hunt cannot be first or last')
   const [situation, idea, afterwards] = body.split(PARTS).map((part) => part.trim())
   if (!situation || !idea || !afterwards) throw new Error('the text needs <!-- question --> and <!-- passed -->')
   const scene = text(fields, 'scene')
   const breaks = texts(fields, 'breaks')
+  // A hunt demands nothing of the learner's own file, so later lessons do not inherit its scenes.
+  const previous = earlierLessons.findLast((each) => each.kind === 'write')
   const earlier = previous ? [...previous.alsoPasses, previous.scene] : []
   const named = new Set([...earlier, ...texts(fields, 'also')])
   const question = (fields.question ?? {}) as Fields
   return {
     ...place,
+    id,
+    kind,
+    brings: texts(fields, 'brings'),
     title: text(fields, 'title'),
     minutes: Number(fields.minutes),
     scene,
@@ -93,11 +110,23 @@ function parseLesson(
 }
 
 function parseQuestion(fields: Fields): Question {
-  // Markdown would take the answer "103." for a list.
-  const answers = texts(fields, 'answers').map((answer) => answer.replace(/^(\d+)\./, '$1\\.'))
+  if (!Array.isArray(fields.answers)) throw new Error('answers must be a list')
+  const answers = fields.answers.map(parseAnswer)
   const right = Number(fields.right) - 1
   if (answers[right] === undefined) throw new Error('right must be the number of an answer, counted from 1')
   return { text: text(fields, 'text'), answers, right }
+}
+
+function parseAnswer(value: unknown): Answer {
+  const fields = (typeof value === 'object' && value !== null ? value : { text: value }) as Fields
+  refuseUnknown(fields, ['text', 'reply'])
+  // Markdown would take the answer "103." for a list.
+  return { text: text(fields, 'text').replace(/^(\d+)\./, '$1\\.'), reply: optionalText(fields, 'reply') }
+}
+
+function refuseUnknown(fields: Fields, known: readonly string[]): void {
+  const unknown = Object.keys(fields).find((name) => !known.includes(name))
+  if (unknown) throw new Error(`"${unknown}" is not one of the fields ${known.join(', ')}`)
 }
 
 /** A page is YAML between two lines of `---`, and then Markdown. */
@@ -116,6 +145,10 @@ function text(fields: Fields, name: string): string {
   const value = fields[name]
   if (typeof value !== 'string') throw new Error(`${name} must be a text`)
   return value.trim()
+}
+
+function optionalText(fields: Fields, name: string): string | undefined {
+  return fields[name] === undefined ? undefined : text(fields, name)
 }
 
 function texts(fields: Fields, name: string): string[] {

@@ -27,8 +27,10 @@ export const RECORD_FILE = 'labs/lesson-record.json'
 /** A longer time without a key, a click or a save counts as a pause. */
 export const PAUSE_SECONDS = 180
 
+/** "scheduler-10", "scheduler-outline" or "shop-open" */
+export const LESSON_ID = /^[a-z]{1,30}-[a-z\d-]{1,60}$/
+
 const VERSION = 1
-const LESSON_ID = /^[a-z-]{1,30}-\d{1,2}$/
 const MAX_COUNT = 1_000_000
 
 export function recordText(lessons: LessonRecords): string {

@@ -88,7 +88,7 @@ function progressBar(chapter: Chapter, current: Lesson): string {
 function questionMarkup({ text, answers, right }: Question, render: Render, why?: string): string {
   const inline = (markdown: string) => render(markdown).replace(/^<p>|<\/p>\s*$/g, '')
   return `<fieldset class="question" data-right="${right}"><legend>${inline(text)}</legend>
-${answers.map((answer) => `<button type="button" class="answer">${inline(answer)}</button>`).join('\n')}
+${answers.map((answer) => `<button type="button" class="answer">${inline(answer.text)}</button>`).join('\n')}
 <p class="reply" role="status"></p>${why ? `<div class="why">${render(why)}</div>` : ''}
 </fieldset>`
 }

@@ -1,8 +1,8 @@
 /**
- * `npm run lesson [17 | kubelet | kubelet-3] [-- --list]`: shows the lesson where you are, runs it at each save, and
+ * `npm run lesson [kubelet | kubelet-restart] [-- --list]`: shows the lesson where you are, runs it at each save, and
  * goes on.
  *
- * A number or a name chooses another lesson. `--list` lists all lessons, with your record. The record is in
+ * The name of a chapter or a lesson chooses another one. `--list` lists all lessons, with your record. The record is in
  * `labs/lesson-record.json`, and is sent nowhere.
  *
  * Exit code: 0 if the last lesson that was shown is passed, 1 if not, 2 for a mistake on the command line.
@@ -12,6 +12,7 @@ import type { Chapter, Lesson } from '#course/lessons/lesson.ts'
 import { readChapters } from '#course/lessons/read-chapters.ts'
 import { currentLesson, type LessonRecords, nextLesson } from '#course/lessons/record.ts'
 import { readRecord, readRecords } from '#course/lessons/record-file.ts'
+import { releasedId } from '#course/lessons/released-ids.ts'
 import { createInputs } from '#course/lessons/terminal/inputs.ts'
 import { printList, printReply, printText } from '#course/lessons/terminal/lesson-screen.ts'
 import { createLessonPlayer } from '#course/lessons/terminal/play-apart.ts'
@@ -25,7 +26,7 @@ export async function main(args: string[]): Promise<number> {
   const { values, positionals } = parseArgs({ args, allowPositionals: true, options: { list: { type: 'boolean' } } })
   const chapters = readChapters(root)
   if (chapters.length === 0) throw new UsageError('This edition of the kit has no lessons. Try: npm run lab')
-  if (positionals.length > 1) throw new UsageError('One lesson at a time: npm run lesson 4')
+  if (positionals.length > 1) throw new UsageError('One lesson at a time: npm run lesson scheduler-loop')
   const records = readRecords(root)
   const [word] = positionals
   const first = word ? select(chapters, word, records) : currentLesson(chapters, records)
@@ -34,7 +35,7 @@ export async function main(args: string[]): Promise<number> {
     printList(chapters, records, first)
     printText(
       first
-        ? '`npm run lesson` goes on, and `npm run lesson 4` opens any lesson.'
+        ? '`npm run lesson` goes on, and `npm run lesson scheduler-loop` opens a lesson by its name.'
         : `You have finished all chapters. ${FINALE}`,
     )
     return 0
@@ -63,8 +64,9 @@ async function takeLessonsFrom(first: Lesson, chapters: readonly Chapter[], term
   return all.at(-1)!.lesson
 }
 
-async function review({ title, subtitle, review }: Chapter, { inputs }: Terminal): Promise<void> {
-  printText(`# ${title}: ${subtitle}${review.length > 0 ? '\n\nFirst, two questions about what you have built.' : ''}`)
+async function review({ title, subtitle, opening, review }: Chapter, { inputs }: Terminal): Promise<void> {
+  printText(`# ${title}: ${subtitle}\n\n${opening}`)
+  if (review.length > 0) printText('First, two questions about what you have built.')
   for (const question of review) {
     printReply(question, await ask(inputs, question))
     printText(question.why)
@@ -76,10 +78,10 @@ function select(chapters: readonly Chapter[], word: string, records: LessonRecor
   const chapter = chapters.find(({ id }) => id === word)
   const lesson = chapter
     ? (nextLesson(chapter, records) ?? chapter.lessons[0])
-    : all.find(({ id }, at) => id === word || String(at + 1) === word)
+    : all.find(({ id, name }) => [id, name].includes(releasedId(word) ?? word))
   if (lesson) return lesson
   const names = chapters.map(({ id }) => id).join(', ')
   throw new UsageError(
-    `There is no lesson "${word}". Lessons have the numbers 1 to ${all.length}, and the chapters are ${names}.`,
+    `There is no lesson "${word}". The chapters are ${names}. This lists all lessons: npm run lesson -- --list`,
   )
 }

@@ -22,12 +22,14 @@ export function printHeading(chapter: Chapter, lesson: Lesson): void {
 }
 
 export function printQuestion({ text, answers }: Question): void {
-  printText([`**${text}**`, '', ...answers.map((answer, at) => `${at + 1}. ${answer}`)].join('\n'))
+  printText([`**${text}**`, '', ...answers.map((answer, at) => `${at + 1}. ${answer.text}`)].join('\n'))
 }
 
 export function printReply({ answers, right }: Question, answer: number | undefined): void {
   const lead = answer === undefined ? '' : '**Your prediction was not right.** '
-  printText(answer === right ? '**Your prediction was right.**' : `${lead}The answer is: ${answers[right]}`)
+  printText(answer === right ? '**Your prediction was right.**' : `${lead}The answer is: ${answers[right]!.text}`)
+  const reply = answers[answer ?? right]?.reply
+  if (reply) printText(reply)
 }
 
 /** @param keys what can be typed, each with its meaning */
@@ -74,14 +76,14 @@ export function printChangedLines(before: string, after: string): void {
   for (const passage of changedPassages(before, after)) print(passage.map(({ change, text }) => painted[change](text)))
 }
 
-/** Lessons are numbered through all chapters. */
+/** Each lesson has the name that opens it. */
 export function printList(chapters: readonly Chapter[], records: LessonRecords, current: Lesson | undefined): void {
-  const all = chapters.flatMap(({ lessons }) => lessons)
+  const nameWidth = Math.max(...chapters.flatMap(({ lessons }) => lessons.map(({ name }) => name.length)))
   for (const { title, subtitle, lessons } of chapters) {
     const lines = lessons.map((lesson) => {
       const record = lessonRecordOf(records[lesson.id])
       const mark = record.passed ? paint.good('✔') : lesson === current ? paint.link('▶') : ' '
-      const name = `${mark} ${String(all.indexOf(lesson) + 1).padStart(2)}  ${lesson.title}`
+      const name = `${mark} ${paint.link(lesson.name.padEnd(nameWidth))}  ${lesson.title}`
       return spread(name, paint.quiet(describeRecord(record, lesson.question.right)), width())
     })
     print([`${paint.strong(title)} · ${subtitle}`, ...lines])

@@ -55,7 +55,7 @@ export async function takeLesson(terminal: Terminal, chapter: Chapter, lesson: L
     if (action === 'ask') {
       const start = lesson.number === 1 ? 'the start file' : `the checkpoint of lesson ${lesson.number - 1}`
       const text = `This lesson begins with ${start}, but \`${chapter.file}\` has other work of yours.`
-      const answers = [`Take ${start}, and keep a copy of my code.`, 'Go on with my code.']
+      const answers = [`Take ${start}, and keep a copy of my code.`, 'Go on with my code.'].map((text) => ({ text }))
       if ((await ask(inputs, { text, answers, right: 0 })) === 0) replaceFile(before!)
     }
     if (action === 'replace') replaceFile(before!)
