@@ -51,6 +51,13 @@ export function describeCall({ method, path, query, caller }: JudgedCall): SeenR
   return { verb, resource: served, namespace, name, subresource, caller }
 }
 
+/** "create the binding of Pod web-1" */
+export function sentenceOf({ verb, resource, name, subresource }: SeenRequest): string {
+  const kind = String(resource?.kind)
+  const object = name ? `${kind} ${name}` : `${/^[AEIOU]/.test(kind) ? 'an' : 'a'} ${kind}`
+  return subresource ? `${verb} the ${subresource} of ${object}` : `${verb} ${object}`
+}
+
 export function queryOf({ query = {} }: ApiCall): URLSearchParams {
   return new URLSearchParams(Object.entries(query).filter((entry): entry is [string, string] => entry[1] !== undefined))
 }
@@ -107,13 +114,17 @@ export class FakeApiServer implements ApiServer {
         return answer
       })
     } catch (error) {
-      const what = `${call.method} ${call.path}`
-      if (error instanceof StatusError) this.#judge.record(`refused, ${error.reason}: ${what}: ${error.message}`)
-      else
+      if (error instanceof StatusError) {
+        this.#judge.record(
+          `the API server refuses to ${sentenceOf(describeCall(call))}. ${error.reason}: ${error.message}`,
+        )
+      } else {
+        const request = `${call.method} ${call.path}`
         this.#judge.report(
-          `The small API server cannot answer your request ${what}. ${describeError(error)}`,
+          `The small API server cannot answer your request ${request}. ${describeError(error)}`,
           call.caller,
         )
+      }
       const status = error instanceof StatusError ? error : new StatusError(400, 'BadRequest', describeError(error))
       return { kind: 'object', code: status.code, object: { ...status.toStatus() } }
     }

@@ -4,7 +4,7 @@
  * other component.
  */
 import { IDENTITIES } from '#cluster/component-list.ts'
-import { type ApiObject, type Pod, type Stored, splitKey } from '#kit/api/objects.ts'
+import { type ApiObject, type Stored, splitKey } from '#kit/api/objects.ts'
 import { apiVersionOf, type Resource, resources } from '#kit/api/resources.ts'
 import type { DeleteOptions } from '#kit/contracts/api-client.ts'
 import type { Clock } from '#kit/contracts/clock.ts'
@@ -16,10 +16,10 @@ import type { Write } from '../journal.ts'
 import type { NetworkFaults } from '../moves.ts'
 import { copy, Link } from '../network.ts'
 import { Process } from '../process.ts'
-import { describeWrite } from '../rules/explain.ts'
 import { seededEntropy, seededRandom } from '../seeded-entropy.ts'
-import { FakeApiServer, type SeenRequest } from './fake-api-server.ts'
-import { FakeConnection, isWrite, sentenceOf } from './fake-connection.ts'
+import { describeChange } from './describe-change.ts'
+import { FakeApiServer, type SeenRequest, sentenceOf } from './fake-api-server.ts'
+import { FakeConnection, isWrite } from './fake-connection.ts'
 import type { Judge, SimulatedTime } from './judge.ts'
 import type { ToldObjects } from './told-objects.ts'
 
@@ -226,7 +226,7 @@ export class FakeCluster implements SimulatedTime {
 
   /** The timeline's sentence for a write. A world can shorten those that its component often makes. */
   protected describe(write: Write): string {
-    return describeWrite(write)
+    return describeChange(write)
   }
 
   #record({ resource, type, object, previous: before, revision }: HistoryEntry): void {
@@ -236,10 +236,8 @@ export class FakeCluster implements SimulatedTime {
     const after = type === 'DELETED' ? undefined : object
     const verb = after ? (before ? 'update' : 'create') : 'delete'
     const { name } = object.metadata
-    const node = (after as Pod | undefined)?.spec?.nodeName
-    const isBinding = before && node && !(before as Pod).spec?.nodeName
     const write = { revision, atMs: this.elapsedMs, by, verb, resource, name, before, after } as const
-    this.judge.record(isBinding ? `${by} bound the pod ${name} to ${node}` : this.describe(write))
+    this.judge.record(this.describe(write))
   }
 }
 

@@ -11,7 +11,7 @@ import type { WatchStreamEvent } from '#kit/contracts/apiserver.ts'
 import { isSelected } from '#testing/simulators/api-server/answer.ts'
 import { copy, type Link } from '../network.ts'
 import type { Process } from '../process.ts'
-import { describeCall, type JudgedCall, queryOf, type SeenRequest } from './fake-api-server.ts'
+import { describeCall, type JudgedCall, queryOf, type SeenRequest, sentenceOf } from './fake-api-server.ts'
 import type { Judge } from './judge.ts'
 import { type SentMessage, YOU } from './messages.ts'
 import { ToldObjects } from './told-objects.ts'
@@ -129,13 +129,6 @@ export class FakeConnection {
 
 export function isWrite({ verb }: SeenRequest): boolean {
   return !READS.includes(verb)
-}
-
-/** "create the binding of Pod web-1" */
-export function sentenceOf({ verb, resource, name, subresource }: SeenRequest): string {
-  const kind = String(resource?.kind)
-  const object = name ? `${kind} ${name}` : `${/^[AEIOU]/.test(kind) ? 'an' : 'a'} ${kind}`
-  return subresource ? `${verb} the ${subresource} of ${object}` : `${verb} ${object}`
 }
 
 function describeRequest(request: SeenRequest, body: unknown): string {
