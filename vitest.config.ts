@@ -2,7 +2,8 @@
  * Which tree the tests judge: all solutions, or the learner's labs named in LAB_MINE ("3", "1,4", "all").
  *
  * Test files share a few processes, each of which loads a module only once. Exceptions are files that replace modules, and the gate,
- * which runs tools and tests of its own. Tests that need Docker run one file at a time.
+ * which runs tools and tests of its own. The tests with Docker of `npm test` run one file at a time; the slow ones run
+ * beside other slow tests. `kit/testing/samples.ts` lists the slow tests of which CI runs only a sample.
  */
 
 import { availableParallelism } from 'node:os'
@@ -76,12 +77,12 @@ const docker = ['{labs,kit,checker}/**/*.docker.test.ts']
  */
 const LONGEST = [
   'soak/simulation.test.ts',
+  'edition/package.wire.test.ts',
   'guides/lab-4.docker.test.ts',
   'editor/all-steps.wire.test.ts',
   'grade-on-cluster.docker.test.ts',
   'editor/browsers.wire.test.ts',
   'cluster/page.wire.test.ts',
-  'edition/package.wire.test.ts',
   'guides/lab-1.wire.test.ts',
   'incidents/causes.test.ts',
   'guides/lab-3.docker.test.ts',

@@ -1,10 +1,12 @@
 /** Whoever has solved a lab gets all its points here, too: the boundary between tests and code must not get in the way of right code. */
+
 import { cpSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
 import { readCatalog } from '#course/runner/catalog.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
+import { sample } from '#testing/sampling.ts'
 import { gradeOne } from './grade.ts'
 import { namespaceIsolation, processIsolation } from './isolate.ts'
 import { whyNoNamespaces } from './sandbox/namespace.ts'
@@ -15,11 +17,18 @@ const isolation = !whyNoNamespaces() ? namespaceIsolation : processIsolation
 const place = mkdtempSync(join(tmpdir(), 'full-points-'))
 afterAll(() => rmSync(place, { recursive: true, force: true }))
 
-it.each(readCatalog(root))('lab $number', { timeout: BOUNDS.timeoutMs }, async (lab) => {
+const catalog = readCatalog(root)
+const all = catalog.flatMap(({ steps }) => steps)
+const chosen = sample('full-points', all, ({ id }) => id)
+const chosenLabs = catalog.map((lab) => ({ ...lab, steps: lab.steps.filter((step) => chosen.includes(step)) }))
+
+it.each(chosenLabs)('lab $number', { timeout: BOUNDS.timeoutMs }, async (lab) => {
   const checkout = join(place, lab.name)
   cpSync(join(root, 'solutions', lab.name), join(checkout, 'labs', lab.name, 'src'), { recursive: true })
   const { labs, reason } = await gradeOne(checkout, { root, labs: [lab], isolation, bounds: BOUNDS })
   expect(reason).toBeUndefined()
-  const lost = labs.flatMap(({ steps }) => steps).filter(({ points, maxPoints }) => points < maxPoints)
+  const graded = labs.flatMap(({ steps }) => steps)
+  expect(graded).toHaveLength(lab.steps.length)
+  const lost = graded.filter(({ points, maxPoints }) => points < maxPoints)
   expect(lost.map(({ step, status, detail }) => `${step} ${status}: ${detail}`)).toEqual([])
 })

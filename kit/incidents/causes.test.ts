@@ -3,6 +3,7 @@
  *
  * These are well over a hundred clusters. They run from a bundle, which is several times quicker than under Vite.
  */
+
 import { once } from 'node:events'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -12,6 +13,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { bundle, REQUIRE } from '#loading/bundle.mjs'
 import { embedSchemas } from '#loading/plugins/embed-schemas.ts'
+import { sample } from '#testing/sampling.ts'
 import { INCIDENTS } from './list.ts'
 import { ATTEMPTS } from './test-attempts.ts'
 
@@ -43,12 +45,14 @@ afterAll(async () => {
 // An incident of a component needs other code for that component, and so a bundle of its own.
 for (const { id, causes } of INCIDENTS.filter(({ kind }) => kind !== 'component')) {
   describe(id, () => {
-    it.each(causes)('with the cause %s is solved by its repairs, and by nothing else that is tried', async (cause) => {
+    const chosen = sample('incidents/causes', causes, (cause) => `${id} ${cause}`)
+    it.each(chosen)('with the cause %s is solved by its repairs, and by nothing else that is tried', async (cause) => {
       worker.postMessage([id, cause])
       expect(await once(worker, 'message')).toEqual([[]])
     })
 
-    for (const attempt of ATTEMPTS.filter(({ incident }) => incident === id)) {
+    const attempts = ATTEMPTS.filter(({ incident }) => incident === id)
+    for (const attempt of sample('incidents/causes', attempts, ({ name }) => name)) {
       it(`${attempt.problem ? 'refuses' : 'accepts'} the attempt to ${attempt.name}`, async () => {
         worker.postMessage([id, attempt])
         expect(await once(worker, 'message')).toEqual([[]])

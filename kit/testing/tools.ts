@@ -14,6 +14,7 @@ export type Tool =
   | 'kubectl'
   | 'etcd'
   | 'etcdctl'
+  | 'ip'
   | 'iptables'
   | 'nft'
   | 'chromium'
@@ -34,6 +35,7 @@ const probes: Record<Tool, readonly [string, ...string[]]> = {
   kubectl: ['kubectl', 'version', '--client'],
   etcd: ['etcd', '--version'],
   etcdctl: ['etcdctl', 'version'],
+  ip: ['ip', '-Version'],
   iptables: ['iptables', '--version'],
   nft: ['nft', '--version'],
   chromium: ['chromium', '--version'],

@@ -2,12 +2,14 @@
  * For each cause of each incident of a component: with the bug, the check fails and the debrief's way shows what it
  * says. The solution passes. A tempting wrong repair fails.
  */
+
 import { beforeAll, describe, expect, it } from 'vitest'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { compileModule } from '#loading/compile-module.ts'
 import { createCollector, type ModuleTexts } from '#pages/linker/collect-modules.ts'
 import { computedModules } from '#pages/linker/computed-modules.ts'
 import { createLinker } from '#pages/linker/linker.ts'
+import { sample } from '#testing/sampling.ts'
 import { check } from '../check.ts'
 import { INCIDENTS } from '../list.ts'
 import { scenarioOf, seedFor } from '../start.ts'
@@ -70,7 +72,9 @@ async function startWith(path: string, source: string, id: string, seed: number)
   return { run, judge: () => judge(run) }
 }
 
-const causes = INCIDENTS.filter(needsCode).flatMap((incident) => incident.causes.map((cause) => ({ incident, cause })))
+const causes = INCIDENTS.filter(needsCode).flatMap((incident) =>
+  sample('incidents/components/components', incident.causes).map((cause) => ({ incident, cause })),
+)
 
 it('has an incident of a component for each lab', () => {
   expect(

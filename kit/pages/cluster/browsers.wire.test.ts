@@ -2,6 +2,7 @@
  * The playground in Chromium, Firefox and WebKit, with real keys and clicks: a guide's commands, and a link that
  * replays them.
  */
+
 import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -10,6 +11,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import { writeFiles } from '#course/stubs/stub-tree.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { BROWSERS } from '#testing/browsers.ts'
+import { sample } from '#testing/sampling.ts'
 import type { Tab } from '#testing/tab.ts'
 import { describeWith } from '#testing/tools.ts'
 import { builtSite } from '#verification/testing/built-site.ts'
@@ -27,7 +29,7 @@ beforeAll(async () => {
 })
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
-for (const [name, tools, openTab] of BROWSERS) {
+for (const [name, tools, openTab] of sample('pages/cluster/browsers', BROWSERS, ([name]) => name)) {
   describeWith(tools, name, () => {
     let tab: Tab
     beforeAll(async () => {

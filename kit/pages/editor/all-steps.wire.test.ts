@@ -1,9 +1,11 @@
 /** The page of each step runs the step's tests in a real browser, and the solution passes them. */
+
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { readCatalog } from '#course/runner/catalog.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
+import { sample } from '#testing/sampling.ts'
 import { describeWith } from '#testing/tools.ts'
 import { builtSite } from '#verification/testing/built-site.ts'
 import { type OpenSite, openSite } from '#verification/testing/site-in-browser.ts'
@@ -27,6 +29,9 @@ const RUN_AT_ONCE = `globalThis.verdict = new Promise((resolve) => {
     }
   }).observe(document, { childList: true, subtree: true })
 })`
+
+const all = readCatalog().flatMap(({ steps }) => steps.map(({ id }) => id))
+const chosen = sample('editor/all-steps', all)
 
 describeWith(['chromium'], 'the page of a step', () => {
   let site: OpenSite
@@ -65,7 +70,7 @@ describeWith(['chromium'], 'the page of a step', () => {
     // The gate shows that all stubs fail. Here, it is enough that a page runs the stubs and not the solutions.
     it('is red with the stubs', () => expect(verdictOfStubs).toBe(`Step ${ids[0]}: not begun.`))
 
-    it.each(ids)('passes step %s with the solution', async (id) => {
+    it.each(ids.filter((id) => chosen.includes(id)))('passes step %s with the solution', async (id) => {
       expect(await verdictOf(id)).toContain(`Step ${id} passes`)
     })
   })

@@ -2,6 +2,7 @@
  * A newcomer needs nothing but the page. From a folder and with real keys, step 1.1 is solved in Chromium, Firefox and
  * WebKit.
  */
+
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -11,6 +12,7 @@ import { afterAll, afterEach, beforeAll, expect, it } from 'vitest'
 import { writeFiles } from '#course/stubs/stub-tree.ts'
 import { BROWSERS, LAPTOP } from '#testing/browsers.ts'
 import { type OpenBrowser, openBrowser } from '#testing/open-browser.ts'
+import { sample } from '#testing/sampling.ts'
 import { puppeteerTab, type Tab } from '#testing/tab.ts'
 import { describeWith } from '#testing/tools.ts'
 import { builtSite } from '#verification/testing/built-site.ts'
@@ -29,7 +31,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
 const addressOf = (page: string) => pathToFileURL(join(folder, 'site', page)).href
 
-for (const [name, tools, open] of BROWSERS) {
+for (const [name, tools, open] of sample('editor/browsers', BROWSERS, ([name]) => name)) {
   describeWith(tools, name, () => {
     let tab: Tab
     let editor: ReturnType<typeof editorIn>

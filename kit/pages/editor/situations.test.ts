@@ -1,6 +1,7 @@
 /**
  * Plays the situation of each step, as its page does after a pass. The solutions take the place of the learner's code.
  */
+
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -15,6 +16,7 @@ import { withCallRecords } from '#loading/call-records.ts'
 import { embedSchemas } from '#loading/plugins/embed-schemas.ts'
 import { exampleFiles } from '#simulation/terminal/example-files.ts'
 import type { createTerminal } from '#simulation/terminal/terminal.ts'
+import { sample } from '#testing/sampling.ts'
 import { readGuidePages } from '../site/guide-pages.ts'
 import { scriptOfBlock } from '../site/runnable-blocks.ts'
 import { situationOf } from './situations.ts'
@@ -62,7 +64,9 @@ beforeAll(async () => {
 })
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
-it.each(steps.filter(({ id }) => !unseenSteps[id]))('shows the code of step $id at work', async ({ lab, step }) => {
+const chosen = sample('editor/situations', steps, ({ id }) => id)
+
+it.each(chosen.filter(({ id }) => !unseenSteps[id]))('shows the code of step $id at work', async ({ lab, step }) => {
   const { marked, output, hasFailed, errors } = await play(lab, step)
   expect(errors).toEqual([])
   expect(hasFailed, output).toBe(REFUSED.includes(step.id))

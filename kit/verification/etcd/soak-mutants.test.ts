@@ -5,6 +5,7 @@ import { readCatalog } from '#course/runner/catalog.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { createCore } from '#pages/raft-trace/scenario-test.ts'
 import { labTest } from '#testing/lab-test.ts'
+import { sample } from '#testing/sampling.ts'
 import { loadCore } from '#testing/simulators/raft/load-core.ts'
 import { LAST_FEW } from '#testing/simulators/raft/recorder.ts'
 import { type CreateCore, playScenario } from '#testing/simulators/raft/scenario.ts'
@@ -42,7 +43,7 @@ describe('a soak', () => {
     readCatalog().filter(({ number }) => number === 1),
   )
 
-  for (const [name, limit] of Object.entries(FOUND_WITHIN)) {
+  for (const [name, limit] of sample('etcd/soak-mutants', Object.entries(FOUND_WITHIN), ([name]) => name)) {
     const mutant = mutants.find((each) => each.name === name)
     labTest(`finds the mutant ${name}`, { ...words, scenario: mutant?.mistake ?? 'It is gone.' }, async () => {
       expect(mutant, `a mutant of the name ${name}`).toBeDefined()

@@ -3,6 +3,7 @@ import { repositoryRoot } from '#kit/repository-root.ts'
 import { playOrThrow } from '#pages/raft-trace/play-or-throw.ts'
 import { createCore } from '#pages/raft-trace/scenario-test.ts'
 import { labTest } from '#testing/lab-test.ts'
+import { sample } from '#testing/sampling.ts'
 import { playScenario } from '#testing/simulators/raft/scenario.ts'
 import { soakScenario } from '#testing/simulators/raft/scenarios/soak.ts'
 import { seeds } from '#testing/simulators/random.ts'
@@ -13,7 +14,8 @@ const PARTS = 10
 
 describe('all faults together', () => {
   const { title, scenario, rule, source } = soakScenario
-  for (const from of seeds(PARTS).map((part) => 1 + (part - 1) * PART)) {
+  const firstSeeds = seeds(PARTS).map((part) => 1 + (part - 1) * PART)
+  for (const from of sample('etcd/soak.test', firstSeeds)) {
     const about = `${title}: seeds ${from} to ${from + PART - 1}`
     labTest(about, { scenario, rule, source, timeoutMs: 120_000 }, ({ seed, trace }) => {
       for (const number of seeds(PART, from)) {

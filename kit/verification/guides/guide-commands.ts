@@ -8,6 +8,7 @@
  *
  * CI runs the test files that a guide names anyway. Here they only have to exist, unless an output is expected of them.
  */
+
 import { spawnSync } from 'node:child_process'
 import { readdirSync, readFileSync, symlinkSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
@@ -16,6 +17,7 @@ import { afterAll, expect, it } from 'vitest'
 import { freePort } from '#kit/etcd-api/real-etcd.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { eventually } from '#testing/eventually.ts'
+import { sample } from '#testing/sampling.ts'
 import { describeWith, type Tool } from '#testing/tools.ts'
 import { type CommandRun, createKitFolder } from '#verification/testing/kit-folder.ts'
 
@@ -49,7 +51,7 @@ const GO_TO_ANOTHER_TERMINAL_MS = 2000
 const RUNS_TESTS = /^LAB_MINE=\d npx vitest run /
 const STARTS = /npm (?:start|run etcd)(?: [^\s`#]+)*/g
 
-export function testGuideCommands(lab: number, tools: readonly Tool[], outputs: Outputs): void {
+export function testGuideCommands(lab: 1 | 2 | 3 | 4 | 5 | 6, tools: readonly Tool[], outputs: Outputs): void {
   const blocks = commandBlocks(lab)
   const clusterAt = (place: string) => blocks.findLast((block) => block.place === place)?.cluster ?? ''
   /** Those with the same cluster follow each other, because each start takes time. */
@@ -58,7 +60,7 @@ export function testGuideCommands(lab: number, tools: readonly Tool[], outputs: 
     const terminal = createTerminal(`guide${lab}-${process.pid}`)
     afterAll(() => terminal.close())
 
-    it.each(places)('%s', { timeout: TEST_LIMIT_MS }, async (place) => {
+    it.each(sample(`guides/lab-${lab}`, places))('%s', { timeout: TEST_LIMIT_MS }, async (place) => {
       const expected: Expected = Object.entries(outputs[place] ?? {}).flatMap(([start, shows]) =>
         [shows].flat().map((each): Expected[number] => [start, each]),
       )

@@ -2,6 +2,7 @@
  * The guides' blocks of commands for a cluster, in the terminal of the page. A block that gets a button must end, and
  * print no error but the one that the guide is about.
  */
+
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
@@ -11,6 +12,7 @@ import { createCluster } from '#simulation/cluster.ts'
 import { scriptOf, whyNotRunnable } from '#simulation/terminal/can-run.ts'
 import { exampleFiles } from '#simulation/terminal/example-files.ts'
 import { createTerminal } from '#simulation/terminal/terminal.ts'
+import { sample } from '#testing/sampling.ts'
 
 /** The errors that the guides are about. Any other one fails its block. */
 const INTENDED: Readonly<Record<string, RegExp>> = {
@@ -47,7 +49,7 @@ it('runs at least nine in ten of the blocks that use kubectl', () => {
 
 describe.each(guides.filter(({ blocks }) => blocks.length > 0))('$lab', ({ blocks }) => {
   const steps = [...new Set(blocks.filter(canRun).map(({ step }) => step))]
-  it.each(steps)('%s', async (step) => {
+  it.each(sample('guides/page-terminal', steps))('%s', async (step) => {
     const cluster = await createCluster({ nodes: 2, leaderElection: false, ...REGISTRY })
     let [output, errors] = ['', [] as string[]]
     const write = (text: string, stream: string) => {

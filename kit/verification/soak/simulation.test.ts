@@ -1,7 +1,9 @@
 /** Whole simulated clusters: the solutions break no rule. */
+
 import { expect, it } from 'vitest'
 import { addCounts, type WriteCounts } from '#simulation/rules/write-counts.ts'
 import { playScenario } from '#simulation/workloads/scenario.ts'
+import { sample } from '#testing/sampling.ts'
 import { describeFailure } from './simulation.ts'
 
 const SEEDS = Array.from({ length: 200 }, (_, index) => 1 + index)
@@ -12,7 +14,7 @@ const MIN_SHARE = 0.1
 let counts: WriteCounts = {}
 let played = 0
 
-it.each(SEEDS)('the solutions break no rule with seed %i', async (seed) => {
+it.each(sample('soak/simulation.test', SEEDS))('the solutions break no rule with seed %i', async (seed) => {
   const run = await playScenario(seed)
   counts = addCounts(counts, run.counts)
   played++

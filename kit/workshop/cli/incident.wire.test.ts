@@ -1,4 +1,5 @@
 /** Plays incidents as a person does: with the command, bash and the real kubectl, in a folder of its own. */
+
 import { execFile, execFileSync } from 'node:child_process'
 import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { get } from 'node:https'
@@ -11,6 +12,7 @@ import { INCIDENTS } from '#incidents/list.ts'
 import { scenarioOf, seedFor } from '#incidents/start.ts'
 import { loadKubeconfig } from '#kit/client/kubeconfig.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
+import { sample } from '#testing/sampling.ts'
 import { describeWith } from '#testing/tools.ts'
 
 const FUNCTIONS = `incident() { "$NODE" "$START" incident "$@"; }
@@ -133,7 +135,7 @@ describeWith(['kubectl'], 'npm run incident', () => {
     expect(await succeed('incident check')).toMatch(/Solved.*incident-pending-pods-seed-5\.json/s)
   })
 
-  it.each(['endless-drain', 'frozen-cluster'])('plays %s', async (id) => {
+  it.each(sample('cli/incident.wire', ['endless-drain', 'frozen-cluster']))('plays %s', async (id) => {
     const { repair } = await open(id)
     // People need longer between two commands than a script does.
     await succeed(repair.replaceAll('\n', '\nsleep 1\n'))

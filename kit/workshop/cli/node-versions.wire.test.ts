@@ -1,4 +1,5 @@
 /** The kit on the Node versions that it supports, beside the one that runs this test. npm installs them in a folder of their own. */
+
 import { execFile } from 'node:child_process'
 import { cpSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -6,6 +7,7 @@ import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
+import { sample } from '#testing/sampling.ts'
 import { itWith } from '#testing/tools.ts'
 
 const run = promisify(execFile)
@@ -15,7 +17,7 @@ const program = `node-${process.platform}-${process.arch}`
 // npm decides itself when to give up.
 vi.setConfig({ testTimeout: 0, hookTimeout: 0 })
 
-describe.each([22, 24, 26])('Node %i', (version) => {
+describe.each(sample('cli/node-versions', [22, 24, 26]))('Node %i', (version) => {
   const name = `node-${version}`
   let folder: string
   const start = (...args: string[]) =>

@@ -18,6 +18,7 @@ const PACKAGES: Readonly<Record<DebianTool, string>> = {
   etcd: 'etcd-server',
   etcdctl: 'etcd-client',
   busybox: 'busybox-static',
+  ip: 'iproute2',
   iptables: 'iptables',
   nft: 'nftables',
   chromium: 'chromium',

@@ -1,12 +1,15 @@
 /**
- * `npm test [-- [--quick | --all] <file or word> …]`: all labs on the solutions, the kit, the gate, and the cluster
+ * `npm test [-- [--quick | --sampled | --all] <file or word> …]`: all labs on the solutions, the kit, the gate, and the cluster
  * with Docker.
  *
  * With --quick it takes less than a minute and needs nothing but Node.js: the tests of all labs that only compute, and
  * whether stubs and guides are in order.
  *
- * With --all, the slow tests follow, as in CI, and then a list of the slowest files. The slow tests run alone with
+ * With --all, the slow tests follow, and then a list of the slowest files. The slow tests run alone with
  * `npm run soak -- tests`, or when you name one of them.
+ *
+ * With --sampled, it runs the same files as with --all, or those that you name. A test with many cases then runs only
+ * the sample that `kit/testing/samples.ts` lists, and the run says what it has left out. CI does this.
  *
  * The last line is always `N passed, N failed, N skipped`, and the exit code is 0 only when something passed and
  * nothing failed. A test file that does not load, and an error that no test waited for, count as failed.
@@ -18,7 +21,9 @@ import { join } from 'node:path'
 import { Writable } from 'node:stream'
 import { type InlineConfig, parseCLI, startVitest, type TestModule, type Vitest } from 'vitest/node'
 import { listFiles } from '#course/stubs/stub-tree.ts'
+import { UsageError } from '#course/terminal/usage-error.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
+import { beginSampling, describeLeftOut } from '#testing/sampling.ts'
 import { prepareTools } from './prepare-tools.ts'
 import { describeSlowest, reportFailuresAtOnce } from './test-reports.ts'
 
@@ -28,11 +33,18 @@ export async function main(args: string[]): Promise<number> {
   process.env.TEST_RUN_FOLDER = runFolder
   process.once('exit', () => rmSync(runFolder, { recursive: true, force: true }))
 
-  const withSlow = args.length === 1 && args[0] === '--all'
-  const runs = args.length === 0 || withSlow ? await runUsual() : [await runChosen(args)]
+  const isSampled = args.includes('--sampled')
+  if (isSampled && args.includes('--all')) throw new UsageError('Choose one of --all and --sampled.')
+  const samplesLog = join(runFolder, 'samples')
+  if (isSampled) beginSampling(samplesLog)
+
+  const withSlow = args.length === 1 && (args[0] === '--all' || isSampled)
+  const chosen = args.filter((arg) => arg !== '--sampled')
+  const runs = args.length === 0 || withSlow ? await runUsual() : [await runChosen(chosen)]
   if (withSlow) runs.push(await runProject('slow*'))
   const modules = runs.flatMap((vitest) => vitest.state.getTestModules())
   if (withSlow) console.log(describeSlowest(modules))
+  if (isSampled) console.log(describeLeftOut(samplesLog))
   const counts = count(modules)
   const failed = counts.failed + runs.flatMap((vitest) => vitest.state.getUnhandledErrors()).length
   console.log(`${counts.passed} passed, ${failed} failed, ${counts.skipped} skipped`)

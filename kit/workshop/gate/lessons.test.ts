@@ -42,7 +42,8 @@ describe.each(chapters)('the chapter $id', (chapter) => {
 
 it('no checkpoint has an error of types', () => {
   writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify({ extends: '../../tsconfig.json', include: ['.'] }))
-  const tsc = join(root, 'node_modules/.bin/tsc')
-  const { status, stdout } = spawnSync(tsc, ['-p', folder], { encoding: 'utf8' })
+  // On Windows, the programs in node_modules/.bin start only in a shell.
+  const tsc = join(root, 'node_modules/typescript/bin/tsc')
+  const { status, stdout } = spawnSync(process.execPath, [tsc, '-p', folder], { encoding: 'utf8' })
   expect({ status, stdout }).toEqual({ status: 0, stdout: '' })
 })

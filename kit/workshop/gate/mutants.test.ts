@@ -1,9 +1,10 @@
 /** The gate, part four: the tests of every step catch all of its mutants. */
 
 import { beforeAll, describe, expect, it } from 'vitest'
-import { readMutants } from '#course/mutants.ts'
+import { type Mutant, readMutants } from '#course/mutants.ts'
 import { readCatalog } from '#course/runner/catalog.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
+import { sample } from '#testing/sampling.ts'
 import { runForResults } from './command-line.ts'
 
 interface Verdict {
@@ -15,27 +16,30 @@ interface Verdict {
 
 const labs = readCatalog()
 const { mutants } = readMutants(root, labs)
+const nameOf = ({ step, name }: Mutant) => `${step.id}/${name}`
+const ofStep = (id: string) => mutants.filter((mutant) => mutant.step.id === id)
+const chosen = labs.flatMap(({ steps }) => steps).flatMap(({ id }) => sample('gate/mutants', ofStep(id), nameOf))
 
 describe('the mutants', () => {
   let run: { results: Verdict[]; stderr: string }
 
   beforeAll(async () => {
-    run = await runForResults('mutants')
+    run = await runForResults('mutants', ...(chosen.length < mutants.length ? chosen.map(nameOf) : []))
   }, 0)
 
   it('all have a result', () => {
-    expect(run.results.length, run.stderr).toBe(mutants.length)
+    expect(run.results.length, run.stderr).toBe(chosen.length)
   })
 
   for (const lab of labs) {
     it.each(lab.steps.map(({ id, title }) => ({ id, title })))('of step $id ($title) are caught', ({ id }) => {
-      const names = mutants.filter((mutant) => mutant.step.id === id).map((mutant) => mutant.name)
+      const names = ofStep(id).map((mutant) => mutant.name)
       expect(names.length, `step ${id} needs two mutants`).toBeGreaterThanOrEqual(2)
       expect(new Set(names).size, 'their names are unique').toBe(names.length)
       const verdicts = run.results.filter((each) => each.step === id)
       const escaped = verdicts.filter((each) => each.verdict !== 'caught')
       expect(escaped.map((each) => `${each.name} ${each.verdict}: ${each.detail}`)).toEqual([])
-      expect(verdicts).toHaveLength(names.length)
+      expect(verdicts).toHaveLength(chosen.filter(({ step }) => step.id === id).length)
     })
   }
 })

@@ -1,0 +1,39 @@
+# Runs all tests each night, with every sweep whole.
+#
+# The tests want root and Debian's packages: on Ubuntu, chromium is a snap, and there is no firefox-esr. So they run in
+# a Debian container, in which `npm test` starts a Docker engine of its own. The key `container` of a job cannot do
+# this, because it hands the runner's engine to the container, and that engine would not find the container's files.
+name: Nightly
+on:
+  schedule:
+    - cron: '17 2 * * *'
+  workflow_dispatch:
+permissions:
+  contents: read
+jobs:
+  all:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          # The solutions of earlier releases come from the history.
+          fetch-depth: 0
+          persist-credentials: false
+      # The runner's own kubectl has another version than the recordings.
+      - id: kubectl
+        uses: azure/setup-kubectl@v4
+        with:
+          version: v1.32.4
+      - name: Allow the user namespaces of the checker's sandbox
+        run: sudo sysctl --write kernel.apparmor_restrict_unprivileged_userns=0
+      # The checkout is copied, because git refuses a folder of another user. The engines get volumes, because an
+      # overlay file system cannot lie on another one.
+      - name: Run all tests
+        env:
+          KUBECTL: ${{ steps.kubectl.outputs.kubectl-path }}
+        run: >-
+          docker run --rm --init --privileged
+          --volume /var/lib/docker --volume /var/lib/containerd --volume /tmp
+          --volume "$GITHUB_WORKSPACE:/checkout:ro" --volume "$KUBECTL:/usr/local/bin/kubectl:ro"
+          node:20-bookworm bash -c 'cp -r /checkout /kit && /kit/.ci/run --all'

@@ -1,0 +1,69 @@
+# Checks each push on three systems, and publishes the site on GitHub Pages if the check on Linux has passed.
+# It names no owner and no repository, so it works in any fork.
+# Turn the site on once: Settings > Pages > Source: GitHub Actions. docs/browser.md has the details.
+name: Check and publish
+on: [push, workflow_dispatch]
+permissions:
+  contents: read
+defaults:
+  run:
+    # On Windows, this is Git's bash.
+    shell: bash
+jobs:
+  linux:
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 24
+          cache: npm
+      - run: .ci/portable
+  # A job of its own, because the site can wait only for a whole job, and not for one entry of a matrix.
+  other-systems:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [macos-latest, windows-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 24
+          cache: npm
+      - run: .ci/portable
+  build:
+    needs: linux
+    # A fork without Pages gets no failed run for each push.
+    if: >-
+      github.event_name == 'workflow_dispatch' ||
+      (github.event.repository.has_pages && github.ref_name == github.event.repository.default_branch)
+    runs-on: ubuntu-latest
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 24
+          cache: npm
+      - run: npm ci
+      - run: npm run site -- --out "$RUNNER_TEMP/site"
+      - uses: actions/upload-pages-artifact@v5
+        with:
+          path: ${{ runner.temp }}/site
+  deploy:
+    needs: build
+    runs-on: ubuntu-latest
+    concurrency: pages
+    permissions:
+      pages: write
+      id-token: write
+    environment:
+      name: github-pages
+      url: ${{ steps.deployment.outputs.page_url }}
+    steps:
+      - id: deployment
+        uses: actions/deploy-pages@v5

@@ -1,0 +1,44 @@
+/**
+ * The one list of what `npm test -- --sampled` leaves out, and with it CI.
+ *
+ * A sweep is a test that repeats one check for many cases. With `--sampled`, it runs the fixed sample below. Otherwise,
+ * it runs whole: `npm test -- <its name in this list>`. A test that is not listed here always runs whole.
+ */
+
+export type Sample = { readonly cases: string } & (
+  | { /** So many cases from the beginning, of each group if the sweep has groups. */ readonly first: number }
+  | { /** The cases with these names. */ readonly only: readonly string[] }
+)
+
+/** The steps in which the lessons' chapters end. */
+const SMALL_COMPONENTS = ['1.14', '2.19', '3.13', '4.18', '4.20', '5.15', '6.14']
+const ONE_STEP_OF_EACH_LAB = ['1.2', '2.4', '3.4', '4.3', '5.2', '6.2']
+
+export const SAMPLES = {
+  'soak/simulation.test': { cases: 'seeds', first: 12 },
+  'etcd/soak.test': { cases: 'ranges of seeds', first: 2 },
+  'etcd/soak-mutants': { cases: 'mutants', first: 4 },
+  'gate/mutants': { cases: 'mutants', first: 1 },
+  'gate/green-run': { cases: 'steps', only: ONE_STEP_OF_EACH_LAB },
+  'gate/released-steps': { cases: 'steps', only: [...ONE_STEP_OF_EACH_LAB, ...SMALL_COMPONENTS] },
+  'cli/green-parts': { cases: 'steps', only: ONE_STEP_OF_EACH_LAB },
+  'full-points': { cases: 'steps', only: [...ONE_STEP_OF_EACH_LAB, '3.13', '4.19'] },
+  'editor/all-steps': { cases: 'steps', only: [...ONE_STEP_OF_EACH_LAB, '3.13'] },
+  'editor/situations': { cases: 'steps', only: [...ONE_STEP_OF_EACH_LAB, ...SMALL_COMPONENTS] },
+  // The lessons and the simulation run in all three browsers.
+  'editor/browsers': { cases: 'browsers', only: ['Chromium'] },
+  'pages/cluster/browsers': { cases: 'browsers', only: ['Firefox'] },
+  'guides/lab-1': { cases: 'sections', only: ['1.1 Predict', '1.6 Predict'] },
+  'guides/lab-2': { cases: 'sections', only: ['2.4 Predict', '2.10 Predict'] },
+  'guides/lab-3': { cases: 'sections', only: ['3.2 Predict', '3.4 Predict'] },
+  'guides/lab-4': { cases: 'sections', only: ['4.3 Predict', '4.19 Predict'] },
+  'guides/lab-5': { cases: 'sections', only: ['5.4 Predict', '5.6 Predict'] },
+  'guides/lab-6': { cases: 'sections', only: ['6.6 Check your work', '6.8 Check your work'] },
+  'guides/page-terminal': { cases: 'sections', first: 3 },
+  'incidents/causes': { cases: 'causes and attempts', first: 1 },
+  'incidents/components/components': { cases: 'causes', first: 1 },
+  'cli/incident.wire': { cases: 'further incidents', only: ['endless-drain'] },
+  'cli/node-versions': { cases: 'versions of Node.js', only: ['24'] },
+} as const satisfies Record<string, Sample>
+
+export type Sweep = keyof typeof SAMPLES

@@ -1,0 +1,48 @@
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { listFiles } from '#course/stubs/stub-tree.ts'
+import { repositoryRoot as root } from '#kit/repository-root.ts'
+import { SAMPLES } from './samples.ts'
+import { beginSampling, describeLeftOut, sample } from './sampling.ts'
+
+const folder = mkdtempSync(join(tmpdir(), 'sampling-'))
+const log = join(folder, 'log')
+
+// The run that this test is part of may be sampled itself.
+beforeEach(() => void vi.stubEnv('TEST_SAMPLES_LOG', undefined))
+afterEach(() => void vi.unstubAllEnvs())
+afterAll(() => rmSync(folder, { recursive: true }))
+
+it('keeps all cases unless the run is sampled', () => {
+  expect(sample('cli/node-versions', [22, 24, 26])).toEqual([22, 24, 26])
+})
+
+it('keeps the named cases, or the first of each group, and says what it has left out', () => {
+  beginSampling(log)
+  expect(sample('cli/node-versions', [22, 24, 26])).toEqual([24])
+  expect(sample('gate/mutants', ['a', 'b', 'c', 'd'])).toEqual(['a'])
+  expect(sample('gate/mutants', ['e', 'f', 'g'])).toEqual(['e'])
+  expect(describeLeftOut(log).split('\n').slice(1)).toEqual([
+    '  gate/mutants: 5 of 7 mutants (b, c, d, …, g)',
+    '  cli/node-versions: 2 of 3 versions of Node.js (22, 26)',
+  ])
+})
+
+it('refuses a sample that names a case that is gone', () => {
+  beginSampling(log)
+  expect(() => sample('cli/node-versions', [22, 26])).toThrow('has no case "24"')
+})
+
+it('calls each sweep by a word that selects its one test file, which takes the sample', () => {
+  const tests = ['kit', 'checker']
+    .flatMap((top) => listFiles(join(root, top), true).map((path) => `${top}/${path}`))
+    .filter((path) => path.endsWith('.test.ts'))
+  for (const sweep of Object.keys(SAMPLES)) {
+    const files = tests.filter((path) => path.includes(sweep))
+    expect(files, sweep).toHaveLength(1)
+    const call = sweep.startsWith('guides/lab-') ? 'testGuideCommands(' : `'${sweep}'`
+    expect(readFileSync(join(root, files[0]!), 'utf8'), sweep).toContain(call)
+  }
+})
