@@ -3,7 +3,8 @@
  * and this client adds it:
  *
  * - A Deployment rolls by the `availableReplicas` of its ReplicaSets, and removes old ones by `observedGeneration`.
- * - A ReplicaSet that is being deleted in the foreground waits until it has no pods. So it must get no new ones.
+ * - A ReplicaSet that is being deleted in the foreground waits until it has no pods. So its pods must block its deletion,
+ *   and it must get no new ones.
  */
 import { controllerOf, type Pod, type ReplicaSet } from '#kit/api/objects.ts'
 import { type Resource, resources } from '#kit/api/resources.ts'
@@ -21,9 +22,11 @@ export function clientForBigCluster(client: ApiClient): ApiClient {
   return {
     ...client,
     async create(resource, object, ref) {
-      const pod = object as Pod
-      if (resource === resources.pods) await refuseIfOwnerIsDeleted(pod, ref?.namespace ?? pod.metadata?.namespace)
-      return client.create(resource, object, ref)
+      if (resource !== resources.pods) return client.create(resource, object, ref)
+      const { metadata } = object as Pod
+      await refuseIfOwnerIsDeleted({ metadata }, ref?.namespace ?? metadata?.namespace)
+      const ownerReferences = metadata?.ownerReferences?.map((owner) => ({ blockOwnerDeletion: true, ...owner }))
+      return client.create(resource, { ...object, metadata: { ...metadata, ownerReferences } }, ref)
     },
     async update(resource, object, subresource) {
       if (!isStatusOfReplicaSet(resource, subresource)) return client.update(resource, object, subresource)
