@@ -13,8 +13,8 @@ export interface ComponentError {
 
 /** Of each log, and of the errors, at least this many of the newest are kept. */
 const KEPT = 500
-/** Refusals and lost connections. Every component meets them, and tries again. */
-const EXPECTED = new Set(['StatusError', 'ConnectionError', 'EtcdError', 'GrpcError', 'CompactedError'])
+/** Refusals, lost connections, and containers that cannot start. Every component meets them, and tries again. */
+const EXPECTED = new Set(['StatusError', 'ConnectionError', 'EtcdError', 'GrpcError', 'CompactedError', 'StartError'])
 
 export class Logs {
   readonly errors: ComponentError[] = []

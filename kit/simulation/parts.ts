@@ -16,6 +16,7 @@ import type { Resource } from '#kit/api/resources.ts'
 import { StatusError } from '#kit/api/status-error.ts'
 import type { Entropy } from '#kit/contracts/entropy.ts'
 import { type KeyValueStore, prefixRange } from '#kit/contracts/key-value-store.ts'
+import { definedOnly } from '#kit/defined-only.ts'
 import { type FollowedZone, followZone } from '#proxy/given/dns/zone.ts'
 import { type ApiServer, builtInKinds, startApiServer } from './api-server.ts'
 import { Component } from './component.ts'
@@ -40,7 +41,7 @@ import { Refusals } from './refusals.ts'
 import { seededEntropy, seededRandom } from './seeded-entropy.ts'
 import { startSmallApiServer } from './small/api-server.ts'
 import { SmallEtcd } from './small/etcd.ts'
-import { SMALL_PROGRAMS } from './small/programs.ts'
+import { SMALL_CODE, type SmallCode, smallPrograms } from './small/programs.ts'
 
 export interface ClusterOptions {
   /** Default: 1. */
@@ -51,6 +52,8 @@ export interface ClusterOptions {
   readonly machine?: MachineSize
   /** The small cluster: the six components that learners write whole, and no others. */
   readonly small?: boolean
+  /** For the small cluster: functions that run in the place of the solutions, such as a learner's `runScheduler`. */
+  readonly smallCode?: Partial<SmallCode>
   /**
    * Three members that run lab 1, or one that only answers as etcd does. Default: "quick", and "raft" in a small
    * cluster.
@@ -114,6 +117,8 @@ export class Parts {
   zone: FollowedZone | undefined
   readonly seed: number
   readonly #options: ClusterOptions
+  readonly #smallCode: SmallCode
+  readonly #eventEntropy: Entropy
   #isRecording = false
 
   constructor(options: ClusterOptions) {
@@ -129,7 +134,10 @@ export class Parts {
     this.#options = options
     this.seed = seed
     this.journal = new Recorder(this.loop, builtInKinds(), journalLimit)
-    if (options.small) this.etcd = new SmallEtcd(this.loop, seed, this.journal, options.etcd === 'quick')
+    this.#smallCode = { ...SMALL_CODE, ...definedOnly(options.smallCode ?? {}) }
+    this.#eventEntropy = seededEntropy(seed, 'events')
+    const { startMember } = this.#smallCode
+    if (options.small) this.etcd = new SmallEtcd(this.loop, seed, this.journal, options.etcd === 'quick', startMember)
     else this.etcd = options.etcd === 'raft' ? createRaftEtcd(this.loop, seed) : createQuickEtcd(this.loop)
     this.images = new Images({
       images: options.images ?? {},
@@ -203,7 +211,9 @@ export class Parts {
       if (program === 'cluster-dns') return this.#startNameServer(process, context)
       if (program === 'kube-scheduler' && !this.isSmall && !this.spreadsByDefault)
         return startSchedulerWithoutSpreading(context)
-      const startProgram: Partial<Record<string, StartComponent>> = this.isSmall ? SMALL_PROGRAMS : CLIENT_PROGRAMS
+      const startProgram: Partial<Record<string, StartComponent>> = this.isSmall
+        ? smallPrograms(this.#smallCode)
+        : CLIENT_PROGRAMS
       if (!startProgram[program])
         throw new Error(`There is no program for ${name}. Give one in the option "components".`)
       return startProgram[program](context)
@@ -221,7 +231,12 @@ export class Parts {
       this.server = undefined
     })
     if (etcd instanceof SmallEtcd) {
-      this.server = await startSmallApiServer(options, etcd.storeFor(process))
+      this.server = await startSmallApiServer({
+        ...options,
+        store: etcd.storeFor(process),
+        start: this.#smallCode.startApiServer,
+        eventEntropy: this.#eventEntropy,
+      })
       return
     }
     const store = await process.receive(etcd.connect())

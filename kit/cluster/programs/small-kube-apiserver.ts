@@ -5,9 +5,8 @@ import { forwarding } from '#apiserver/given/extensions/forwarding/extension.ts'
 import { sendOpenApi } from '#apiserver/given/extensions/openapi/extension.ts'
 import { protobuf } from '#apiserver/given/extensions/protobuf/extension.ts'
 import { startHttpServer } from '#apiserver/given/http/http-server.ts'
-import { createSmallHandler } from '#apiserver/given/small/handle-request.ts'
+import { apiServerInCluster } from '#apiserver/given/small/in-cluster.ts'
 import { SMALL_KINDS as kinds } from '#apiserver/given/small/kinds.ts'
-import { withPodLogs } from '#apiserver/given/small/pod-logs.ts'
 import { serverOf } from '#apiserver/given/small/server-of.ts'
 import { connectToMembers, untilAnswering } from '#apiserver/given/small/store-client.ts'
 import { startApiServer } from '#apiserver/small-api-server.ts'
@@ -43,7 +42,7 @@ export const start: StartProgram = async (argv) => {
     clock,
   )
   await untilAnswering(store, clock, log)
-  const handle = createSmallHandler(startApiServer(serverOf(store, clock, systemEntropy)), clock, log)
+  const api = startApiServer(serverOf(store, clock, systemEntropy))
   const read = (path: string | undefined) => (path ? readFileSync(path, 'utf8') : undefined)
   const kubeletTls = {
     certificateAuthority: read(flags.kubeletCertificateAuthority),
@@ -53,7 +52,7 @@ export const start: StartProgram = async (argv) => {
   const server = await startHttpServer({
     kinds,
     log,
-    handle: forCertificateHolders(withPodLogs(handle, log)),
+    handle: forCertificateHolders(apiServerInCluster(() => api, clock, log)),
     extensions: [protobuf, forwarding(kubeletTls)],
     bindAddresses: flags.bindAddress.split(','),
     port: Number(flags.securePort),

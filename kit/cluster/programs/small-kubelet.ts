@@ -3,15 +3,13 @@ import { readFileSync } from 'node:fs'
 import { BlockList, connect, isIPv4 } from 'node:net'
 import { availableParallelism, totalmem } from 'node:os'
 import { canonicalQuantity } from '#kit/api/quantity.ts'
-import { runComponent } from '#kit/contracts/component-end.ts'
 import { createDockerRuntime } from '#kubelet/docker-runtime.ts'
 import { connectDocker } from '#kubelet/given/docker/docker-engine.ts'
 import { createFakeRuntime } from '#kubelet/given/fake-runtime/fake-runtime.ts'
 import { kubeletServer } from '#kubelet/given/server/kubelet-server.ts'
-import { kubeletClient } from '#kubelet/given/small/kubelet-client.ts'
+import { kubeletInCluster } from '#kubelet/given/small/in-cluster.ts'
 import { serveLogs, withKubeletPort } from '#kubelet/given/small/log-server.ts'
-import { type IsListening, readyWhenListening } from '#kubelet/given/small/ready-when-listening.ts'
-import { smallRuntime } from '#kubelet/given/small/small-runtime.ts'
+import type { Dial } from '#kubelet/given/small/readiness.ts'
 import { runKubelet } from '#kubelet/small-kubelet.ts'
 import { nodeContainerName } from '../network/node-container.ts'
 import { REQUIRED, runAsProgram, type StartProgram } from './program.ts'
@@ -54,36 +52,37 @@ export const start: StartProgram = async (argv) => {
   const [cert, key, clientCa] = tlsFiles.map((path) => path && readFileSync(path, 'utf8'))
   const port = Number(flags.port)
   return startSmall(`kubelet ${name}`, flags.kubeconfig, (context) => {
-    const machine = { name, ip, allocatable, runtime: smallRuntime(cri, podCidr, context.clock) }
     if (cert && key && clientCa) {
       const server = kubeletServer({ address: flags.address, port, tls: { cert, key, clientCa } })
       serveLogs(context, server, name, cri).catch((error: unknown) => context.log.error('no logs are served', error))
     }
     // A node's container leads the usual port to the server. Simulated nodes share one address, and their pods have no
     // ports.
-    const client =
-      flags.runtime === 'fake'
-        ? withKubeletPort(context.client, port)
-        : readyWhenListening(context.client, probeWithin(podCidr))
-    return runComponent(runKubelet, { ...context, client: kubeletClient(client, machine) }, machine)
+    const isFake = flags.runtime === 'fake'
+    const client = isFake ? withKubeletPort(context.client, port) : context.client
+    const dial = isFake ? undefined : dialWithin(podCidr)
+    return kubeletInCluster(runKubelet, { ...context, client }, { name, ip, allocatable, podCidr, cri, dial })
   })
 }
 
 /** The address comes from the status of a pod, so it is checked: only pods of this node are probed. */
-function probeWithin(podCidr: string): IsListening {
+function dialWithin(podCidr: string): Dial {
   const [network, prefix] = podCidr.split('/')
   const pods = new BlockList()
   pods.addSubnet(network!, Number(prefix))
-  return (host, port) =>
+  return (_containerId, host, port) =>
     new Promise((resolve) => {
-      if (!isIPv4(host) || !pods.check(host)) return resolve(false)
+      if (!isIPv4(host) || !pods.check(host)) return resolve(`${host} is not the address of a pod of this node`)
       const socket = connect({ host, port, timeout: PROBE_TIMEOUT_MS })
-      for (const event of ['connect', 'timeout', 'error']) {
-        socket.on(event, () => {
-          resolve(event === 'connect')
-          socket.destroy()
-        })
+      const end = (problem?: string) => {
+        resolve(problem && `dial tcp ${host}:${port}: ${problem}`)
+        socket.destroy()
       }
+      socket.on('connect', () => end())
+      socket.on('timeout', () => end('i/o timeout'))
+      socket.on('error', ({ code, message }: NodeJS.ErrnoException) =>
+        end(code === 'ECONNREFUSED' ? 'connect: connection refused' : message),
+      )
     })
 }
 

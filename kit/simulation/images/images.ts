@@ -14,6 +14,7 @@ import type { ContainerShell, Handler, PretendImage, Reply } from './pretend-ima
 
 /** A command begins this long after its container. By then, the pod has its address and its NetworkPolicies. */
 const COMMAND_DELAY_MS = 2_000
+const KIT_IMAGES = 'brain-and-muscle/'
 
 export interface ImagesOptions {
   /** By name and tag. */
@@ -46,7 +47,9 @@ export class Images implements ImageBehaviour {
 
   createProcess(surroundings: ProcessSurroundings): ImageProcess | undefined {
     const { id, config, sandbox } = surroundings
-    const ownProgram = config.command?.length ? undefined : this.#images.get(config.image)
+    // The kit's real images have a CMD and no ENTRYPOINT. So `args` replace their program, as `command` does.
+    const isReplaced = config.command?.length || (config.args?.length && config.image.startsWith(KIT_IMAGES))
+    const ownProgram = isReplaced ? undefined : this.#images.get(config.image)
     const image = ownProgram ?? this.#commandOf(surroundings)
     if (!image) return undefined
     const { objects, shell, createProcess, clientFor } = this.#options

@@ -3,22 +3,30 @@
  */
 import { connectToMembers, type MemberConnection, NotSentError } from '#apiserver/given/small/store-client.ts'
 import type { RaftStatus } from '#etcd/given/raft/messages.ts'
-import { startMember } from '#etcd/small-etcd.ts'
 import type { Change, Store } from '#kit/contracts/small-store.ts'
 import { MemoryStore } from '#testing/simulators/small-store.ts'
 import type { EventLoop } from '../event-loop.ts'
 import { REGISTRY, type Recorder } from '../journal.ts'
 import type { Process } from '../process.ts'
 import { MEMBERS, Members } from './members.ts'
+import type { SmallCode } from './programs.ts'
 
 export class SmallEtcd {
   readonly members: readonly string[]
   readonly #replicas: Members | MemoryStore
   readonly #journal: Recorder
   readonly #running = new Map<string, { readonly process: Process; readonly store: Store }>()
+  readonly #startMember: SmallCode['startMember']
   #recorded = 0
 
-  constructor(loop: EventLoop, seed: number, journal: Recorder, isQuick: boolean) {
+  constructor(
+    loop: EventLoop,
+    seed: number,
+    journal: Recorder,
+    isQuick: boolean,
+    startMember: SmallCode['startMember'],
+  ) {
+    this.#startMember = startMember
     this.members = isQuick ? MEMBERS.slice(0, 1) : MEMBERS
     this.#replicas = isQuick ? new MemoryStore() : new Members(loop, seed)
     this.#journal = journal
@@ -26,7 +34,7 @@ export class SmallEtcd {
 
   async start(name: string, process: Process): Promise<void> {
     const replicas = this.#replicas
-    const store = replicas instanceof Members ? startMember(replicas.handTo(name, process)) : replicas
+    const store = replicas instanceof Members ? this.#startMember(replicas.handTo(name, process)) : replicas
     this.#running.set(name, { process, store })
     process.onEnd(() => this.#running.delete(name))
     // The journal hears of a change from the first member that applies it.

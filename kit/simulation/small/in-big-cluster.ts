@@ -4,8 +4,9 @@ import { clientForBigCluster } from '#controllers/given/small-client.ts'
 import { runControllers } from '#controllers/small-controllers.ts'
 import { runComponent } from '#kit/contracts/component-end.ts'
 import { CLIENT_PROGRAMS, type StartComponent } from '../programs.ts'
-import { SMALL_PROGRAMS } from './programs.ts'
+import { smallPrograms } from './programs.ts'
 
+const SMALL_PROGRAMS = smallPrograms()
 const BY_LAB = {
   3: { 'kube-scheduler': SMALL_PROGRAMS['kube-scheduler'] },
   4: { 'kube-controller-manager': amongBigControllers(runControllers) },

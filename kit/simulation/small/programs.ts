@@ -1,36 +1,57 @@
 /**
- * How the small scheduler, controllers, kubelet and proxy start in a simulated cluster. They run in the small cluster,
- * and in the big one.
+ * How the small scheduler, controllers, kubelet and proxy start in a simulated cluster, with the given code around them.
+ * They run in the small cluster, and in the big one.
  */
+import { startApiServer } from '#apiserver/small-api-server.ts'
+import { deploymentsInCluster } from '#controllers/given/small/in-cluster.ts'
 import { runControllers } from '#controllers/small-controllers.ts'
 import { runDeployments } from '#controllers/small-deployments.ts'
+import { startMember } from '#etcd/small-etcd.ts'
 import { canonicalQuantity } from '#kit/api/quantity.ts'
 import { runComponent } from '#kit/contracts/component-end.ts'
-import { kubeletClient } from '#kubelet/given/small/kubelet-client.ts'
-import { smallRuntime } from '#kubelet/given/small/small-runtime.ts'
+import { kubeletInCluster } from '#kubelet/given/small/in-cluster.ts'
 import { runKubelet } from '#kubelet/small-kubelet.ts'
 import { simulatedIptables } from '#proxy/given/small/simulated-iptables.ts'
 import { runProxy } from '#proxy/small-proxy.ts'
+import { schedulerInCluster } from '#scheduler/given/small/in-cluster.ts'
 import { runScheduler } from '#scheduler/small-scheduler.ts'
 import type { StartComponent } from '../programs.ts'
 
-export const SMALL_PROGRAMS = {
-  'kube-scheduler': (context) => runComponent(runScheduler, context),
+/** The function that each of the files `small-*.ts` exports. */
+export const SMALL_CODE = {
+  startMember,
+  startApiServer,
+  runScheduler,
+  runControllers,
+  runDeployments,
+  runKubelet,
+  runProxy,
+}
 
-  'kube-controller-manager': (context) =>
-    Promise.all([runComponent(runControllers, context), runComponent(runDeployments, context)]),
+export type SmallCode = typeof SMALL_CODE
 
-  kubelet: kubeletProgram(runKubelet),
+export function smallPrograms(code: SmallCode = SMALL_CODE) {
+  return {
+    'kube-scheduler': (context) => schedulerInCluster(code.runScheduler, context),
 
-  'kube-proxy': (context) => runComponent(runProxy, context, simulatedIptables(context.node!.iptables)),
-} satisfies Record<string, StartComponent>
+    'kube-controller-manager': (context) =>
+      Promise.all([
+        runComponent(code.runControllers, context),
+        // Node warns of a signal with more than ten listeners, and each cache is one.
+        deploymentsInCluster(code.runDeployments, { ...context, signal: AbortSignal.any([context.signal]) }),
+      ]),
+
+    kubelet: kubeletProgram(code.runKubelet),
+
+    'kube-proxy': (context) => runComponent(code.runProxy, context, simulatedIptables(context.node!.iptables)),
+  } satisfies Record<string, StartComponent>
+}
 
 export function kubeletProgram(run: typeof runKubelet): StartComponent {
   return (context) => {
-    const { name, nodeIp: ip, podCidr, runtime, host } = context.node!
+    const { name, nodeIp: ip, podCidr, runtime: cri, host } = context.node!
     const { cpus, memoryBytes } = host.machine({ name, ip, podCidr, kubeletPort: 0, containerRuntimeVersion: '' })
     const allocatable = { cpu: String(cpus), memory: canonicalQuantity(`${memoryBytes / 1024}Ki`), pods: '110' }
-    const machine = { name, ip, allocatable, runtime: smallRuntime(runtime, podCidr, context.clock) }
-    return runComponent(run, { ...context, client: kubeletClient(context.client, machine) }, machine)
+    return kubeletInCluster(run, context, { name, ip, allocatable, podCidr, cri })
   }
 }

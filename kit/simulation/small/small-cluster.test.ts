@@ -107,7 +107,7 @@ it('obeys kubectl, and says what it cannot do', async () => {
   expect(await type('kubectl get replicasets')).toMatch(/web +1 +1 +1 /)
   const [pod] = running(cluster)
   expect(await type(`kubectl describe pod ${pod}`)).toContain('node-1')
-  expect(await type(`kubectl logs ${pod}`)).toContain('the small cluster has no pods/log')
+  expect(await type(`kubectl logs ${pod}`)).toContain('pretending to run')
   expect(await type('kubectl get jobs')).toContain('the small cluster has no jobs')
   expect(await type('kubectl delete replicaset web --cascade=orphan')).toContain('--cascade=background')
   expect(await type('kubectl expose replicaset web --name open --port 80 --type NodePort')).toContain(

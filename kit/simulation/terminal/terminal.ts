@@ -7,6 +7,7 @@
 import type { SimulatedCluster } from '../cluster.ts'
 import { type Completion, complete } from './complete.ts'
 import { NAMESPACE_VARIABLE } from './kubectl/kubectl.ts'
+import { NODE_PROGRAMS } from './node-programs.ts'
 import type { Io, Program } from './program.ts'
 import { programsWith } from './programs.ts'
 import { isManifest } from './shell/parse.ts'
@@ -60,7 +61,7 @@ export function createTerminal(options: TerminalOptions): Terminal {
     name,
     { usage: '', run: ({ words }, io) => command(words, io) },
   ])
-  const programs = programsWith(added)
+  const programs = programsWith([...(cluster.isSmall ? NODE_PROGRAMS : []), ...added])
   const shell = new Shell(programs, LINE_PAUSE_MS)
   return {
     async run(script, { write, signal = new AbortController().signal }) {

@@ -29,7 +29,7 @@ import { Tour } from './tour.ts'
 const OPENINGS: Texts = { full: 'kit/examples/hello.yaml', small: 'kit/examples/small/web.yaml' }
 const ABOUT_SMALL =
   'This is the small cluster: six components that you can write whole. ' +
-  'It has pods, ReplicaSets and Services, but no Deployments and no DNS.'
+  'It has pods, ReplicaSets, Deployments and Services, but no DNS. For all else, choose Size: Full.'
 const TYPE = '#type='
 const YOUR_CODE = 'Your code'
 

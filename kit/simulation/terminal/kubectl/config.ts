@@ -3,7 +3,7 @@ import { serverVersion } from '#apiserver/given/documents/server-version.ts'
 import { apiVersionOf, resources } from '#kit/api/resources.ts'
 import { table } from '../columns.ts'
 import { command, defaultNamespace, type Kubectl, NAMESPACE_VARIABLE } from './kubectl.ts'
-import { servedResources } from './types.ts'
+import { isServed, servedResources } from './types.ts'
 
 const CONTEXT = 'simulation'
 
@@ -11,9 +11,9 @@ export const apiResources = command({
   usage: '',
   flags: 'namespaced',
   async run({ args, io }) {
-    const wanted = servedResources(io.cluster).filter(
-      ({ namespaced }) => (args.get('namespaced') ?? `${namespaced}`) === `${namespaced}`,
-    )
+    const wanted = servedResources(io.cluster)
+      .filter((resource) => isServed(io.cluster, resource))
+      .filter(({ namespaced }) => (args.get('namespaced') ?? `${namespaced}`) === `${namespaced}`)
     const rows = wanted
       .sort((a, b) => a.group.localeCompare(b.group) || a.plural.localeCompare(b.plural))
       .map((each) => [each.plural, each.shortNames.join(','), apiVersionOf(each), each.namespaced, each.kind])

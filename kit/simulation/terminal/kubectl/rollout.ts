@@ -15,6 +15,8 @@ import { rolloutStatus } from './rollout-status.ts'
 import { podSelectorOf, select } from './select.ts'
 import { nameOf, type Target } from './types.ts'
 
+const CHANGE_CAUSE = 'kubernetes.io/change-cause'
+
 export const ROLLOUT: Record<string, Program> = {
   status: rollout('w|watch timeout=', async (kubectl, target) => {
     const { args, io } = kubectl
@@ -56,7 +58,11 @@ export const ROLLOUT: Record<string, Program> = {
     const template = { metadata: { ...found.template.metadata, labels }, spec: found.template.spec }
     if (toJson(template) === toJson(spec?.template))
       return kubectl.report(target, `skipped rollback (current template already matches revision ${found.number})`)
-    const body = [{ op: 'replace', path: '/spec/template', value: template }]
+    const body: object[] = [{ op: 'replace', path: '/spec/template', value: template }]
+    // The old revision gets its own cause back, and not that of the change which is undone.
+    const annotations = { ...target.object.metadata?.annotations, [CHANGE_CAUSE]: found.cause }
+    if (target.resource.kind === 'Deployment')
+      body.push({ op: 'add', path: '/metadata/annotations', value: annotations })
     await kubectl.request('PATCH', kubectl.pathOf(target), { body, contentType: 'application/json-patch+json' })
     kubectl.report(target, 'rolled back')
   }),
@@ -107,7 +113,7 @@ async function revisionsOf(
     .filter(({ metadata }) => metadata?.ownerReferences?.some(({ uid }) => uid === owner.metadata?.uid))
     .map(({ metadata, spec, revision, data }) => ({
       number: revision ?? Number(metadata?.annotations?.['deployment.kubernetes.io/revision']),
-      cause: metadata?.annotations?.['kubernetes.io/change-cause'],
+      cause: metadata?.annotations?.[CHANGE_CAUSE],
       template: (spec ?? (data as ReplicaSet).spec)!.template!,
     }))
     .sort((a, b) => a.number - b.number)

@@ -1,6 +1,7 @@
 /** The types that kubectl knows, and how they are named on the command line and in its output. */
 import type { ApiObject, CustomResourceDefinition } from '#kit/api/objects.ts'
 import { type Resource, resources } from '#kit/api/resources.ts'
+import { SMALL_RESOURCES } from '#kit/api/small-resources.ts'
 import type { SimulatedCluster } from '../../cluster.ts'
 import { fail } from '../program.ts'
 
@@ -51,10 +52,13 @@ const ALL = 'po rc svc ds deploy rs sts hpa cj job'.split(' ')
 
 /** @param types "pods,services", "all" */
 export function findResources(cluster: SimulatedCluster, types: string): Resource[] {
-  return types
-    .split(',')
-    .flatMap((type) => (type === 'all' ? ALL : [type]))
-    .map((type) => findResource(cluster, type))
+  const all = () => ALL.map((type) => findResource(cluster, type)).filter((resource) => isServed(cluster, resource))
+  return types.split(',').flatMap((type) => (type === 'all' ? all() : [findResource(cluster, type)]))
+}
+
+/** kubectl also knows the types that the small cluster lacks, so that its API server can say where to find them. */
+export function isServed(cluster: SimulatedCluster, resource: Resource): boolean {
+  return !cluster.isSmall || SMALL_RESOURCES.includes(resource)
 }
 
 export function isCustom(resource: Resource): boolean {

@@ -30,21 +30,25 @@ const CODES = { BadRequest: 400, NotFound: 404, UnsupportedMediaType: 415 }
 const BINDING = { group: '', version: 'v1', kind: 'Binding' }
 const SCALE = { group: 'autoscaling', version: 'v1', kind: 'Scale' }
 
-export function createSmallHandler(api: Api, clock: Clock, log: Log): RequestHandler {
+/** @param verbs of the server, or a function that chooses them for each request */
+export function createSmallHandler(verbs: Api | ((target: Target) => Api), clock: Clock, log: Log): RequestHandler {
   async function answer(sent: ApiRequest): Promise<ApiResponse> {
     const { isResourceRequest, verb, apiGroup, apiVersion, resource, subresource, ...path } = parseRequestInfo(sent)
     if (!isResourceRequest) return { kind: 'document' }
     const row = SMALL_KINDS.find(
       ({ resource: { group, version, plural } }) => group === apiGroup && version === apiVersion && plural === resource,
     )
-    // After a NotFound, kubectl asks for the namespace. A second NotFound would hide the first.
-    if (!row) throw notSupported(resource, resource === 'namespaces' ? 'BadRequest' : 'NotFound')
+    if (!row) throw notServed(apiGroup, resource)
     const request = sent.readBody ? { ...sent, ...(await sent.readBody()) } : sent
     checkSupported(request, row, subresource)
     const { kind, plural, namespaced } = row.resource
     const namespace = namespaced ? path.namespace : ''
     if (namespace && dnsLabelProblem(namespace)) throw badRequest(`"${namespace}" is not the name of a namespace`)
     const collection = { kind, plural, prefix: storageKey(row, namespace, '') }
+    const warnings = new Set<string>()
+    const warn = (warning: string) => void warnings.add(warning)
+    const target = { row, namespace, name: path.name, options: { ...writeOptionsOf(request, ANYBODY), warn } }
+    const api = typeof verbs === 'function' ? verbs(target) : verbs
 
     if (verb === 'list' || verb === 'watch') {
       const options = parseListOptions(request, row)
@@ -56,17 +60,16 @@ export function createSmallHandler(api: Api, clock: Clock, log: Log): RequestHan
     }
 
     if (namespaced && !namespace) throw methodNotAllowed()
-    const warnings = new Set<string>()
-    const options = { ...writeOptionsOf(request, ANYBODY), warn: (warning: string) => void warnings.add(warning) }
-    const target = { row, namespace, name: path.name, options }
-    const object = await callVerb(`${verb} ${subresource}`.trim(), { ...collection, name: path.name }, target, request)
+    const ref = { ...collection, name: path.name }
+    const object = await callVerb(api, `${verb} ${subresource}`.trim(), ref, target, request)
     if (verb !== 'get' && verb !== 'delete' && !subresource) {
-      for (const field of fieldsWithoutEffect(object)) warnings.add(`${field} has no effect in the small cluster`)
+      for (const field of fieldsWithoutEffect(object)) warn(`${field} has no effect in the small cluster`)
     }
     return { kind: 'object', code: verb === 'create' ? 201 : 200, row, object, warnings: [...warnings] }
   }
 
   async function callVerb(
+    api: Api,
     verb: string,
     ref: Ref,
     target: Target,
@@ -108,8 +111,17 @@ export function createSmallHandler(api: Api, clock: Clock, log: Log): RequestHan
   return (request) => answer(request).catch((error: unknown) => failure(error, request, log))
 }
 
+/** The reader may be in a lesson, in the playground or in a terminal. The advice is true in each of them. */
 function notSupported(what: string, reason: keyof typeof CODES = 'BadRequest'): StatusError {
-  return new StatusError(CODES[reason], reason, `the small cluster has no ${what}: use the big one, without --small`)
+  const advice = 'For the full cluster, choose "Size: Full" in the playground, or run "npm start"'
+  return new StatusError(CODES[reason], reason, `the small cluster has no ${what}. ${advice}`)
+}
+
+function notServed(group: string, plural: string): StatusError {
+  // After a NotFound, kubectl asks for the namespace. A second NotFound would hide the first.
+  if (plural === 'namespaces') return notSupported('Namespace objects, and any name works without one')
+  if (plural === 'endpoints') return notSupported('Endpoints objects, only endpointslices', 'NotFound')
+  return notSupported(group === 'metrics.k8s.io' ? 'metrics' : plural, 'NotFound')
 }
 
 function checkSupported({ query, contentType, credentials }: ApiRequest, row: KindRow, subresource: string): void {

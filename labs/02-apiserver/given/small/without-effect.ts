@@ -16,6 +16,8 @@ const OF_POD = [
   'imagePullSecrets',
 ]
 const OF_CONTAINER = ['livenessProbe', 'startupProbe', 'lifecycle', 'volumeMounts', 'envFrom', 'securityContext']
+/** No old ReplicaSet is ever removed. */
+const DEFAULT_HISTORY = 10
 
 export function fieldsWithoutEffect(object: ApiObject): string[] {
   const fields = setAmong(object.metadata, ['finalizers']).map((field) => `metadata.${field}`)
@@ -39,7 +41,11 @@ export function fieldsWithoutEffect(object: ApiObject): string[] {
 function ofDeployment({ spec }: Deployment): string[] {
   const { maxSurge, maxUnavailable } = spec?.strategy?.rollingUpdate ?? {}
   const isUsual = ['25% 25%', '1 0'].includes(`${maxSurge} ${maxUnavailable}`)
-  const fields = [...setAmong(spec, ['paused', 'minReadySeconds']), ...(isUsual ? [] : ['strategy'])]
+  const fields = [
+    ...setAmong(spec, ['paused', 'minReadySeconds']),
+    ...(isUsual ? [] : ['strategy']),
+    ...(spec?.revisionHistoryLimit === DEFAULT_HISTORY ? [] : ['revisionHistoryLimit']),
+  ]
   return [...fields.map((field) => `spec.${field}`), ...ofPod(spec?.template ?? {}, 'spec.template.spec')]
 }
 
@@ -48,6 +54,7 @@ function ofPod({ spec }: Pick<Pod, 'spec'>, path: string): string[] {
     [
       ...setAmong(container, OF_CONTAINER),
       ...(container.readinessProbe && !container.readinessProbe.tcpSocket ? ['readinessProbe'] : []),
+      ...setAmong(container.readinessProbe?.tcpSocket, ['host']).map((field) => `readinessProbe.tcpSocket.${field}`),
       ...setAmong(container.resources, ['limits']).map((field) => `resources.${field}`),
       ...(container.env?.some(({ valueFrom }) => valueFrom) ? ['env.valueFrom'] : []),
       ...(container.ports?.some(({ hostPort }) => hostPort) ? ['ports.hostPort'] : []),

@@ -1,19 +1,32 @@
 /**
  * The seven calls of the small kubelet, on a runtime with the whole CRI. It fills in configurations, and chooses
  * addresses as a network plugin does.
+ *
+ * It also keeps what users will ask for: why a start has failed, and the run before a container's newest one, for
+ * `kubectl logs --previous`. If the kubelet removes that run, it only disappears from the kubelet's lists.
  */
 import { formatIp, parseCidr } from '#kit/api/ip-address.ts'
 import type { Clock } from '#kit/contracts/clock.ts'
 import type { Container, ImageService, PodSandbox, PodSandboxConfig, RuntimeService } from '#kit/contracts/cri.ts'
 import { criLabels } from '#kit/contracts/cri.ts'
+import { describeError } from '#kit/contracts/log.ts'
+import type { ContainerFacts } from './container-status.ts'
+import { createImagePuller, StartError } from './image-pulls.ts'
 import type { Runtime, RuntimeContainer } from './machine.ts'
 
-/** A registry is not asked again so soon for an image that it has refused. */
-const PULL_PAUSE_MS = 30_000
 const KILLED = 137
 
-export function smallRuntime(cri: RuntimeService & ImageService, podCidr: string, clock: Clock): Runtime {
-  const refused = new Map<string, unknown>()
+export interface SmallRuntime extends Runtime {
+  /** For the given code around the kubelet. */
+  factsOf(podUid: string, containerName: string): Promise<ContainerFacts>
+}
+
+export function smallRuntime(cri: RuntimeService & ImageService, podCidr: string, clock: Clock): SmallRuntime {
+  const ensureImage = createImagePuller(cri, clock)
+  /** By the uid of the pod and the name of the container. */
+  const failures = new Map<string, StartError>()
+  /** The runs that the kubelet has removed, and that are kept for their logs. By id: the id of the sandbox. */
+  const hidden = new Map<string, string>()
   let lastHost = 1n
 
   /** Goes round through the range, so that an address is not used again at once. */
@@ -44,14 +57,16 @@ export function smallRuntime(cri: RuntimeService & ImageService, podCidr: string
     return { ...known, ...end, state: 'exited' }
   }
 
-  async function ensureImage(image: string): Promise<void> {
-    if (await cri.imageStatus(image)) return
-    if (refused.has(image)) throw refused.get(image)
-    await cri.pullImage(image).catch((error: unknown) => {
-      refused.set(image, error)
-      clock.setTimer(PULL_PAUSE_MS, () => refused.delete(image))
-      throw error
-    })
+  /** The runs of one container of a pod, the newest first. */
+  async function runsOf(podUid: string, name: string): Promise<Container[]> {
+    const all = await cri.listContainers({ podUid })
+    return oldestFirst(all.filter(({ metadata }) => metadata.name === name)).reverse()
+  }
+
+  function noteFailure(key: string, reason: StartError['reason'], error: unknown): never {
+    const failure = error instanceof StartError ? error : new StartError(reason, `Error: ${describeError(error)}`)
+    failures.set(key, failure)
+    throw failure
   }
 
   return {
@@ -63,7 +78,7 @@ export function smallRuntime(cri: RuntimeService & ImageService, podCidr: string
       return Promise.all(
         oldestFirst(sandboxes).map(async ({ id, metadata, ip = '', state }) => {
           const isRunning = state === 'SANDBOX_READY'
-          const own = oldestFirst(containers.filter(({ podSandboxId }) => podSandboxId === id))
+          const own = oldestFirst(containers.filter((run) => run.podSandboxId === id && !hidden.has(run.id)))
           const described = await Promise.all(own.map((container) => describe(container, !isRunning)))
           return { id, podUid: metadata.uid, ip, isRunning, containers: described }
         }),
@@ -75,25 +90,50 @@ export function smallRuntime(cri: RuntimeService & ImageService, podCidr: string
       return cri.runPodSandbox(configOf({ metadata: { name, namespace, uid, attempt }, ip: freeAddress(all) }))
     },
     async removeSandbox(id) {
+      const uid = (await cri.podSandboxStatus(id))?.metadata.uid
       await cri.stopPodSandbox(id)
       await cri.removePodSandbox(id)
+      for (const key of failures.keys()) if (key.startsWith(`${uid}/`)) failures.delete(key)
+      for (const [runId, sandboxId] of hidden) if (sandboxId === id) hidden.delete(runId)
     },
-    async createContainer(sandboxId, { name, image = '', command, args, workingDir, env = [] }) {
+    async createContainer(sandboxId, spec) {
+      const { name, image = '', command, args, workingDir, env = [] } = spec
       const found = await cri.podSandboxStatus(sandboxId)
       if (!found) throw new Error(`no such sandbox: ${sandboxId}`)
-      await ensureImage(image)
+      const fail = (error: unknown) => noteFailure(`${found.metadata.uid}/${name}`, 'CreateContainerError', error)
+      await ensureImage(spec).catch(fail)
       const sandbox = configOf(found)
-      const others = await cri.listContainers({ podUid: found.metadata.uid })
-      const attempt = nextAttempt(others.filter(({ metadata }) => metadata.name === name))
+      const attempt = nextAttempt(await runsOf(found.metadata.uid, name))
       const envs = env.map(({ name: key, value = '' }) => ({ key, value }))
       const labels = { ...sandbox.labels, [criLabels.containerName]: name }
       const unused = { mounts: [], annotations: {}, resources: {}, stdin: false, stdinOnce: false, tty: false }
       const config = { metadata: { name, attempt }, image, command, args, workingDir, envs, labels, ...unused }
-      return cri.createContainer(sandboxId, config, sandbox)
+      return cri.createContainer(sandboxId, config, sandbox).catch(fail)
     },
-    startContainer: (id) => cri.startContainer(id),
+    async startContainer(id) {
+      const run = await cri.containerStatus(id)
+      if (!run) throw new Error(`no such container: ${id}`)
+      const key = `${run.labels[criLabels.podUid]}/${run.metadata.name}`
+      await cri.startContainer(id).catch((error: unknown) => noteFailure(key, 'RunContainerError', error))
+      failures.delete(key)
+    },
     stopContainer: (id, graceSeconds) => cri.stopContainer(id, graceSeconds),
-    removeContainer: (id) => cri.removeContainer(id),
+    async removeContainer(id) {
+      const run = await cri.containerStatus(id)
+      if (!run || hidden.has(id)) return
+      const runs = await runsOf(run.labels[criLabels.podUid] ?? '', run.metadata.name)
+      if (runs[1]?.id === id && run.state === 'CONTAINER_EXITED') hidden.set(id, run.podSandboxId)
+      else await cri.removeContainer(id)
+      for (const older of runs.filter((each) => each.metadata.attempt < run.metadata.attempt && hidden.has(each.id))) {
+        await cri.removeContainer(older.id)
+        hidden.delete(older.id)
+      }
+    },
+    async factsOf(podUid, name) {
+      const started = (await runsOf(podUid, name)).filter(({ state }) => state !== 'CONTAINER_CREATED')
+      const runs = await Promise.all(started.slice(0, 2).map(({ id }) => cri.containerStatus(id)))
+      return { runs: runs.filter((run) => run !== undefined), failure: failures.get(`${podUid}/${name}`) }
+    },
   }
 }
 

@@ -27,7 +27,7 @@ export async function describeNode({ metadata = {}, spec = {}, status = {} }: No
     `${each.status} `,
     `${time(each.lastHeartbeatTime) ?? ''} `,
     `${time(each.lastTransitionTime) ?? ''} `,
-    `${each.reason} `,
+    `${each.reason ?? ''} `,
     each.message,
   ])
   const info = status.nodeInfo

@@ -1,0 +1,119 @@
+/**
+ * What users need to know about their pods, and step 5.15 does not ask for: readiness by a probe, the reason why a
+ * container does not run, and the Events of `kubectl describe`.
+ *
+ * The small kubelet calls a pod ready when its containers run. Until each `readinessProbe.tcpSocket` passes, the pod
+ * gets all of that report but the word "ready".
+ */
+import type { Container, ContainerStatus, Pod, PodCondition, PodStatus, Stored } from '#kit/api/objects.ts'
+import { resources } from '#kit/api/resources.ts'
+import { createStatusCompleter } from '#kit/client/complete-status.ts'
+import { createControlLoop } from '#kit/client/control-loop.ts'
+import { createEventRecorder, type EventRecorder, eventSubjectOf } from '#kit/client/event-recorder.ts'
+import { startListWatch } from '#kit/client/list-watch.ts'
+import type { ApiClient } from '#kit/contracts/api-client.ts'
+import type { Context } from '#kit/contracts/component-context.ts'
+import type { ContainerStatus as Run } from '#kit/contracts/cri.ts'
+import { completeContainer } from './container-status.ts'
+import { type Dial, Readiness } from './readiness.ts'
+import type { SmallRuntime } from './small-runtime.ts'
+
+/** Returns the client for the kubelet. It works until the signal of the context aborts. */
+export function reportOnPods(context: Context, nodeName: string, runtime: SmallRuntime, dial: Dial): ApiClient {
+  const events = createEventRecorder({ ...context, component: 'kubelet', host: nodeName })
+  const completer = createStatusCompleter<Pod>(context.client, resources.pods, complete)
+  /** By the uid of the pod and the name of the container. */
+  const probes = new Map<string, { readonly runId: string; readonly readiness: Readiness }>()
+
+  async function complete(pod: Stored<Pod>, report: PodStatus = {}): Promise<PodStatus> {
+    const statuses: ContainerStatus[] = []
+    const unready: string[] = []
+    for (const spec of pod.spec?.containers ?? []) {
+      const { name, image = '' } = spec
+      const facts = await runtime.factsOf(pod.metadata.uid, name)
+      const passes = !spec.readinessProbe?.tcpSocket || (await passesProbe(pod, spec, facts.runs[0], report.podIP))
+      if (!passes) unready.push(name)
+      const reported = report.containerStatuses?.find((status) => status.name === name)
+      if (!reported && !facts.failure) continue
+      const status = { name, image, imageID: '', ready: false, restartCount: 0, ...reported }
+      statuses.push(completeContainer(pod, { ...status, ready: status.ready && passes }, facts))
+    }
+    // The kubelet may have copied the scheduler's complaint, which is out of date for a pod with a node.
+    const conditions = report.conditions?.filter(({ reason }) => reason !== 'Unschedulable')
+    return {
+      ...report,
+      conditions: conditions?.map((condition) => withReadiness(condition, unready)),
+      containerStatuses: statuses.length > 0 ? statuses : report.containerStatuses,
+    }
+  }
+
+  async function passesProbe(pod: Stored<Pod>, spec: Container, run?: Run, podIp?: string): Promise<boolean> {
+    if (run?.state !== 'CONTAINER_RUNNING' || !podIp) return false
+    const key = `${pod.metadata.uid}/${spec.name}`
+    if (probes.get(key)?.runId !== run.id) {
+      probes.set(key, { runId: run.id, readiness: new Readiness(spec, run, context.clock) })
+    }
+    const { readiness } = probes.get(key)!
+    const error = await readiness.probe((port) => dial(run.id, podIp, port))
+    if (error) events.record(subjectOf(pod), 'Warning', 'Unhealthy', `Readiness probe failed: ${error}`)
+    return readiness.isReady
+  }
+
+  const pods = startListWatch<Pod>({
+    ...context,
+    resource: resources.pods,
+    fieldSelector: `spec.nodeName=${nodeName}`,
+    handlers: {
+      updated: (pod, old) => recordChanges(events, pod, old),
+      deleted({ metadata, spec }) {
+        for (const { name } of spec?.containers ?? []) probes.delete(`${metadata.uid}/${name}`)
+      },
+    },
+  })
+  context.signal.addEventListener('abort', () => pods.stop())
+
+  const loop = createControlLoop(context)
+  const refresh = (pod: Stored<Pod>) => loop.attempt(`pod ${pod.metadata.name}`, () => completer.refresh(pod))
+  void loop.run(async () => {
+    completer.keepOnly(pods.list())
+    await Promise.all(pods.list().filter(mayChange).map(refresh))
+  })
+  return completer.client
+}
+
+/** Whether the completed status can change without a new report of the kubelet. */
+function mayChange({ metadata, spec, status }: Pod): boolean {
+  if (metadata?.deletionTimestamp || status?.phase === 'Succeeded' || status?.phase === 'Failed') return false
+  const isReady = status?.conditions?.some((condition) => condition.type === 'Ready' && condition.status === 'True')
+  return !isReady || (spec?.containers ?? []).some(({ readinessProbe }) => readinessProbe?.tcpSocket)
+}
+
+function withReadiness(condition: PodCondition, unready: readonly string[]): PodCondition {
+  if (unready.length === 0 || !['Ready', 'ContainersReady'].includes(condition.type)) return condition
+  const message = `containers with unready status: [${unready.join(' ')}]`
+  return { reason: 'ContainersNotReady', message, ...condition, status: 'False' }
+}
+
+/** In the words of the real kubelet. */
+function recordChanges(events: EventRecorder, pod: Stored<Pod>, old: Pod): void {
+  const subject = subjectOf(pod)
+  for (const { name, containerID, state } of pod.status?.containerStatuses ?? []) {
+    const before = old.status?.containerStatuses?.find((status) => status.name === name)
+    const { reason, message } = state?.waiting ?? {}
+    const isNewRun = containerID !== undefined && containerID !== before?.containerID
+    if (isNewRun && !message) events.record(subject, 'Normal', 'Started', `Started container ${name}`)
+    if (!isNewRun && reason === before?.state?.waiting?.reason) continue
+    if (reason === 'CrashLoopBackOff') {
+      const where = `${pod.metadata.name}_${pod.metadata.namespace}(${pod.metadata.uid})`
+      events.record(subject, 'Warning', 'BackOff', `Back-off restarting failed container ${name} in pod ${where}`)
+    } else if (message && reason === 'ImagePullBackOff') {
+      events.record(subject, 'Normal', 'BackOff', message)
+    } else if (message) {
+      events.record(subject, 'Warning', reason === 'ErrImageNeverPull' ? reason : 'Failed', message)
+    }
+  }
+}
+
+function subjectOf({ metadata }: Pod) {
+  return eventSubjectOf({ apiVersion: 'v1', kind: 'Pod', metadata })
+}
