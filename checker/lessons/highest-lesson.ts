@@ -40,7 +40,8 @@ export async function highestLesson(
   play: (titles: readonly string[]) => Promise<SceneResults>,
 ): Promise<number> {
   const possible = lessons.filter(
-    (lesson) => !lesson.isLast && scenesOf(lesson).every((title) => known.get(title) !== false),
+    (lesson) =>
+      !lesson.isLast && lesson.kind !== 'hunt' && scenesOf(lesson).every((title) => known.get(title) !== false),
   )
   // The scenes of early lessons come first, so an endless loop in a later one does not cost them.
   const unknown = [...new Set(possible.flatMap(scenesOf))].filter((title) => !known.has(title))

@@ -10,7 +10,7 @@ import { LESSON_ID } from './record.ts'
 /** From the easiest component to the hardest. */
 const ORDER = ['scheduler', 'controllers', 'kubelet', 'proxy', 'api-server', 'etcd', 'deployments']
 /** The number is only the lesson's position. A name begins with a letter, so it is never taken for a released id. */
-const LESSON_FILE = /^\d\d-([a-z][a-z\d-]{0,39})\.md$/
+export const LESSON_FILE = /^\d\d-([a-z][a-z\d-]{0,39})\.md$/
 const LESSON_FIELDS = 'id kind title minutes scene also breaks shows brings fails question hints'.split(' ')
 const PARTS = /^<!-- (?:question|passed) -->$/m
 

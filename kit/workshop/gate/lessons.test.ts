@@ -6,7 +6,7 @@ import { afterAll, describe, expect, it } from 'vitest'
 import { loadComponent, loadProgram } from '#course/lessons/load-in-node.ts'
 import { readChapters } from '#course/lessons/read-chapters.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
-import { checkLesson, checkpointFile, unpackCheckpoints } from './lessons.ts'
+import { checkLesson, checkpointFile, checkQuestions, unpackCheckpoints } from './lessons.ts'
 
 const chapters = readChapters(root)
 // Only inside the kit do imports such as `#kit/…` work.
@@ -21,7 +21,7 @@ afterAll(() => {
 })
 
 describe.each(chapters)('the chapter $id', (chapter) => {
-  it.each(chapter.lessons)('lesson $number does what its text says', async (lesson) => {
+  it.each(chapter.lessons)('lesson $name does what its text says', async (lesson) => {
     const { problems, summary } = await checkLesson(root, chapter, lesson, join(folder, chapter.id))
     summaries.push(summary)
     expect(problems).toEqual([])
@@ -35,9 +35,26 @@ describe.each(chapters)('the chapter $id', (chapter) => {
     expect(titles.filter((title, at) => titles.indexOf(title) !== at)).toEqual([])
   })
 
+  it('has a reply to each answer, and no blind rule wins its questions', () => {
+    expect(checkQuestions(chapter)).toEqual([])
+  })
+
   it('begins with two questions about earlier chapters, unless it is the first', () => {
     expect(chapter.review).toHaveLength(chapter === chapters[0] ? 0 : 2)
   })
+})
+
+it('finds a blind rule that wins, and an answer without a reply', () => {
+  const answers = [
+    { text: 'Short.', reply: 'No.' },
+    { text: 'The longest one.', reply: 'Yes.' },
+    { text: 'Not as long.' },
+  ]
+  const lesson = { ...chapters[0]!.lessons[0]!, name: 'a-b', question: { text: '', answers, right: 1, evidence: '' } }
+  expect(checkQuestions({ opening: 'Hello.', lessons: [lesson] })).toEqual([
+    'An answer of a-b has no reply.',
+    'The longest answer is right in 1 of 1 lessons: a-b.',
+  ])
 })
 
 it('no checkpoint has an error of types', () => {

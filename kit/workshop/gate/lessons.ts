@@ -1,28 +1,39 @@
 /**
  * Checks a chapter: each checkpoint passes its lesson, and the one before it does what the text and the question say.
  */
-import { rmSync } from 'node:fs'
+import { rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { countNewLines } from '#course/lessons/changed-lines.ts'
 import { readCheckpoints } from '#course/lessons/checkpoints.ts'
-import { type Chapter, failsAsTold, type Lesson } from '#course/lessons/lesson.ts'
+import { type Answer, type Chapter, failsAsTold, type Lesson } from '#course/lessons/lesson.ts'
+import { codeOf } from '#course/lessons/lesson-code.ts'
 import { loadComponent, loadProgram } from '#course/lessons/load-in-node.ts'
 import { failingSeed, findScene, type LessonRun, playLesson } from '#course/lessons/play-lesson.ts'
+import { readChapterCode } from '#course/lessons/read-chapter-code.ts'
 import { runLines } from '#course/lessons/run-text.ts'
 import { writeFiles } from '#course/stubs/stub-tree.ts'
 
 export interface CheckedLesson {
   readonly problems: readonly string[]
-  /** "scheduler-4  183 words  6 new lines  Requests, not usage" */
+  /** "4 scheduler-requests  183 words  6 new lines  Requests, not usage" */
   readonly summary: string
   readonly before: LessonRun
   readonly after: LessonRun
 }
 
 const MAX_NEW_LINES = 20
-const MAX_NEW_LINES_OF_FIRST_LESSON = 3
+/** The first lesson of the course, and the repair in a hunt. */
+const MAX_NEW_LINES_OF_SHORT_LESSON = 3
 /** The aim is 200 words. Code does not count. */
 const MAX_WORDS = 300
+const MAX_BLIND_SHARE = 0.45
+/** Ways to choose without reading. Each gives an answer a score, and takes the highest. */
+const BLIND_RULES: Readonly<Record<string, (answer: Answer, at: number) => number>> = {
+  first: (_, at) => -at,
+  last: (_, at) => at,
+  shortest: ({ text }) => -text.length,
+  longest: ({ text }) => text.length,
+}
 
 /** `00.ts` is the start file. */
 export function checkpointFile(folder: string, number: number): string {
@@ -47,12 +58,14 @@ export async function checkLesson(
 ): Promise<CheckedLesson> {
   const { number, question } = lesson
   const program = await loadProgram(root, chapter)
-  const earlier = await loadComponent(checkpointFile(folder, number - 1))
+  const code = codeOf(readChapterCode(root, chapter), lesson)
+  const startFile = join(folder, `before-${number}.ts`)
+  writeFileSync(startFile, code.before!)
+  const earlier = await loadComponent(startFile)
   const own = await loadComponent(checkpointFile(folder, number))
   const before = await playLesson(program, lesson, earlier)
   const after = await playLesson(program, lesson, own)
-  const texts = readCheckpoints(root, chapter)
-  const newLines = countNewLines(texts[number - 1]!, texts[number]!)
+  const newLines = countNewLines(code.before!, code.after!)
   const words = countWords(lesson)
 
   const problems: string[] = []
@@ -69,14 +82,40 @@ export async function checkLesson(
     if (await failingSeed(findScene(program, own, title))) hasBroken = true
   }
   demand(hasBroken || lesson.breaks.length === 0, 'It breaks none of the scenes that it names.')
-  const maxLines = lesson.id === 'scheduler-1' ? MAX_NEW_LINES_OF_FIRST_LESSON : MAX_NEW_LINES
+  const isHunt = lesson.kind === 'hunt'
+  demand(!isHunt || lesson.brings.length + lesson.breaks.length === 0, 'A hunt brings and breaks nothing.')
+  const maxLines = lesson.id === 'scheduler-1' || isHunt ? MAX_NEW_LINES_OF_SHORT_LESSON : MAX_NEW_LINES
   demand(newLines <= maxLines, `It has more than ${maxLines} new lines.`)
   demand(words <= MAX_WORDS, `It has more than ${MAX_WORDS} words.`)
   demand(lesson.hints.length > 0, 'It has no hint.')
   demand(lesson.minutes >= 2 && lesson.minutes <= 15, 'It must take 2 to 15 minutes.')
 
   const sizes = `${String(words).padStart(3)} words  ${String(newLines).padStart(2)} new lines`
-  return { problems, summary: `${lesson.id.padEnd(15)} ${sizes}  ${lesson.title}`, before, after }
+  return {
+    problems,
+    summary: `${String(number).padStart(2)} ${lesson.name.padEnd(30)} ${sizes}  ${lesson.title}`,
+    before,
+    after,
+  }
+}
+
+/** Each answer has a reply, and a prediction needs thought: no blind rule wins often. */
+export function checkQuestions({ opening, lessons }: Pick<Chapter, 'opening' | 'lessons'>): string[] {
+  if (!opening) return []
+  const problems = lessons
+    .filter(({ question }) => question.answers.some(({ reply }) => !reply))
+    .map(({ name }) => `An answer of ${name} has no reply.`)
+  for (const [rule, score] of Object.entries(BLIND_RULES)) {
+    // A tie counts as a win.
+    const won = lessons.filter(({ question: { answers, right } }) => {
+      const scores = answers.map(score)
+      return scores[right] === Math.max(...scores)
+    })
+    if (won.length <= MAX_BLIND_SHARE * lessons.length) continue
+    const names = won.map(({ name }) => name).join(', ')
+    problems.push(`The ${rule} answer is right in ${won.length} of ${lessons.length} lessons: ${names}.`)
+  }
+  return problems
 }
 
 function countWords({ situation, idea, afterwards }: Lesson): number {
