@@ -10,7 +10,7 @@ import type { Scene } from '#simulation/judge/scenes.ts'
 import type { TimelineEntry } from '#simulation/judge/timeline.ts'
 import { seeds } from '#testing/simulators/random.ts'
 import type { Lesson } from './lesson.ts'
-import type { Picture } from './picture.ts'
+import { lookOf, type Picture } from './picture.ts'
 
 /** What a chapter's `chapter.ts` exports. `Exports` are those of the learner's file. */
 export interface ChapterProgram<Exports = never, World = never> {
@@ -136,8 +136,8 @@ async function recordScene(
   judge.onMoment = (world) => {
     lastWorld = world
     const picture = program.draw(world as never, shows)
-    // What the scene does is worth a frame, even if the picture does not show it.
-    const text = JSON.stringify([picture, judge.timeline.lastNote])
+    // Each event is worth a frame, even if the picture does not show it.
+    const text = `${judge.timeline.entries.length} ${lookOf(picture)}`
     if (text === lastText) return
     lastText = text
     if (frames.length >= MAX_FRAMES) frames = frames.filter((_, at) => at % 2 === 0)

@@ -19,7 +19,7 @@ import { Process } from '../process.ts'
 import { seededEntropy, seededRandom } from '../seeded-entropy.ts'
 import { describeChange } from './describe-change.ts'
 import { FakeApiServer, type SeenRequest, sentenceOf } from './fake-api-server.ts'
-import { FakeConnection, isWrite } from './fake-connection.ts'
+import { FakeConnection, isWrite, type Refusal } from './fake-connection.ts'
 import type { Judge, SimulatedTime } from './judge.ts'
 import type { ToldObjects } from './told-objects.ts'
 
@@ -86,6 +86,15 @@ export class FakeCluster implements SimulatedTime {
   /** What the learner's component has been told by the API server. */
   get told(): ToldObjects {
     return this.#connection.told
+  }
+
+  get openWatches(): number {
+    return this.#connection.openWatches.size
+  }
+
+  /** If the last write of the learner's code was refused. */
+  get refusal(): Refusal | undefined {
+    return this.#connection.refusal
   }
 
   runUntil(isDone: () => boolean, timeoutMs: number): Promise<boolean> {

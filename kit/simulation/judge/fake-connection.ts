@@ -13,7 +13,7 @@ import { copy, type Link } from '../network.ts'
 import type { Process } from '../process.ts'
 import { describeCall, type JudgedCall, queryOf, type SeenRequest, sentenceOf } from './fake-api-server.ts'
 import type { Judge } from './judge.ts'
-import { type SentMessage, YOU } from './messages.ts'
+import { SERVER, type SentMessage, YOU } from './messages.ts'
 import { ToldObjects } from './told-objects.ts'
 
 export interface Loss {
@@ -21,7 +21,12 @@ export interface Loss {
   readonly matches: (request: SeenRequest) => boolean
 }
 
-const SERVER = 'API server'
+/** A write that the API server has refused. */
+export interface Refusal {
+  readonly request: string
+  readonly reason: string
+}
+
 /** After this time, a client gives up on a request that the scene has lost. */
 const LOST_AFTER_MS = 1_000
 const READS: readonly SeenRequest['verb'][] = ['get', 'list', 'watch']
@@ -32,6 +37,10 @@ export class FakeConnection {
   readonly told = new ToldObjects()
   /** Each of them happens once. */
   readonly losses = new Set<Loss>()
+  /** The numbers of their requests. */
+  readonly openWatches = new Set<number>()
+  /** Of the last write that was answered. */
+  refusal: Refusal | undefined
   readonly #judge: Judge
   readonly #link: Link
   readonly #onCall: () => void
@@ -50,6 +59,8 @@ export class FakeConnection {
   clientFor(process: Process): ApiClient {
     process.onEnd(() => {
       this.told.clear()
+      this.openWatches.clear()
+      this.refusal = undefined
       for (const number of this.#underWay.keys()) this.#loseMessagesOf(number)
     })
     return createRestClient({
@@ -94,7 +105,9 @@ export class FakeConnection {
       await process.sleep(LOST_AFTER_MS)
       throw new ConnectionError(`${call.method} ${call.path}: no answer`)
     }
-    if (answer.code >= 400) throw StatusError.from(answer.object as unknown as Status)
+    const error = answer.code >= 400 ? StatusError.from(answer.object as unknown as Status) : undefined
+    if (isWrite(request)) this.refusal = error && { request: text, reason: error.reason }
+    if (error) throw error
     if (request.verb === 'list') {
       const { resource, namespace } = request
       const isCovered = (object: Stored<object>) =>
@@ -108,6 +121,7 @@ export class FakeConnection {
     const resource = this.requests[call.number]!.resource as Resource
     const events: SentMessage[] = []
     this.#underWay.set(call.number, events)
+    this.openWatches.add(call.number)
     try {
       for await (const event of this.#link.watch(process, call, signal)) {
         if (isChange(event.type)) {
@@ -117,6 +131,7 @@ export class FakeConnection {
         yield event
       }
     } finally {
+      this.openWatches.delete(call.number)
       this.#loseMessagesOf(call.number)
     }
   }

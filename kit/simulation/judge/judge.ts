@@ -9,7 +9,7 @@ import { createRandom } from '#testing/simulators/random.ts'
 import type { Write } from '../journal.ts'
 import { describeWrite } from '../rules/explain.ts'
 import { withUnhandledRejections } from '../unhandled-rejections.ts'
-import { type Message, Messages } from './messages.ts'
+import { LATE_MS, type Message, Messages } from './messages.ts'
 import { seconds, Timeline } from './timeline.ts'
 
 export type Check = () => string | undefined
@@ -42,8 +42,6 @@ const SILENT =
   'In this time, your code has made no call. Does it wait for something that never comes? ' +
   'Time is simulated here, so a timer of setTimeout is such a thing.'
 const RETURNED = 'Your function has returned. A component never ends by itself, so it needs a loop.'
-/** A message that takes longer than this is late, and the timeline says so. */
-const LATE_MS = 900
 /** Errors of JavaScript itself. The others are refusals and lost connections, which every component meets. */
 const BUG = /^(Type|Range|Reference|Syntax)Error$/
 

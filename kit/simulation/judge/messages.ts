@@ -27,6 +27,9 @@ export interface SentMessage {
 
 /** The learner's component, as a sender or a receiver. */
 export const YOU = 'you'
+export const SERVER = 'API server'
+/** A message that takes longer than this is late. */
+export const LATE_MS = 900
 /** For this time, a picture still shows a message that was lost. */
 const LOST_SHOWN_MS = 1_000
 
@@ -55,11 +58,11 @@ export class Messages {
   }
 
   /** The messages that are on their way, and those that have just been lost. The oldest comes first. */
-  current(): Message[] {
-    return [...this.#onTheirWay.values(), ...this.#recentlyLost()].sort((a, b) => a.id - b.id)
+  current(lostShownMs?: number): Message[] {
+    return [...this.#onTheirWay.values(), ...this.#recentlyLost(lostShownMs)].sort((a, b) => a.id - b.id)
   }
 
-  #recentlyLost(): Message[] {
-    return this.#lost.filter(({ endMs }) => this.#now() - endMs! <= LOST_SHOWN_MS)
+  #recentlyLost(withinMs = LOST_SHOWN_MS): Message[] {
+    return this.#lost.filter(({ endMs }) => this.#now() - endMs! <= withinMs)
   }
 }

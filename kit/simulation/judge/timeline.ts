@@ -18,11 +18,9 @@ const MAX_TEXT_LENGTH = 240
 
 export class Timeline {
   readonly entries: TimelineEntry[] = []
-  lastNote: string | undefined
 
   add(atMs: number, whole: string, kind: TimelineEntry['kind'] = 'happening'): void {
     const text = whole.length > MAX_TEXT_LENGTH ? `${whole.slice(0, MAX_TEXT_LENGTH)}…` : whole
-    if (kind === 'note') this.lastNote = text
     // A loop that fails repeats a few lines. Two rounds show it.
     const last = this.entries.at(-1)
     const same = last?.text === text ? last : this.entries.slice(-8).filter((entry) => entry.text === text)[1]

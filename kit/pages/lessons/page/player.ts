@@ -1,7 +1,7 @@
 /** Plays the frames of a run, with the timeline up to each frame. It can be paused and wound back. */
 import type { LessonRun } from '#course/lessons/play-lesson.ts'
 import { button, html } from '../../elements.ts'
-import { drawPicture } from './draw-picture.ts'
+import { createStage } from './draw-picture.ts'
 
 export interface Player {
   readonly controls: readonly HTMLElement[]
@@ -28,7 +28,7 @@ export function createPlayer(): Player {
     'aria-label': 'Time in the scene',
   }) as HTMLInputElement
   const time = html('span', { class: 'time' })
-  const stage = html('div', { class: 'lesson-picture', tabindex: 0, role: 'group', 'aria-label': 'The scene' })
+  const stage = createStage()
   const timeline = html('ol', { class: 'lesson-timeline', tabindex: 0, 'aria-label': 'What has happened' })
   const wantsNoMotion = matchMedia('(prefers-reduced-motion: reduce)')
   let run: LessonRun | undefined
@@ -41,7 +41,7 @@ export function createPlayer(): Player {
     slider.valueAsNumber = at
     time.textContent = secondsOf(frame.atMs)
     slider.setAttribute('aria-valuetext', time.textContent)
-    drawPicture(stage, frame.picture, wantsNoMotion.matches || glideMs < MIN_GLIDE_MS ? 0 : glideMs)
+    stage.draw(frame.picture, wantsNoMotion.matches || glideMs < MIN_GLIDE_MS ? 0 : glideMs)
     const entries = run.timeline.filter(({ atMs }) => atMs <= frame.atMs)
     timeline.replaceChildren(
       ...entries.map(({ atMs, text, kind }) => html('li', { class: kind }, html('span', {}, secondsOf(atMs)), text)),
@@ -91,7 +91,7 @@ export function createPlayer(): Player {
   })
   return {
     controls: [toggle, slider, time],
-    stage,
+    stage: stage.element,
     timeline,
     preview: (next) => load(next, true),
     async play(next) {
