@@ -66,21 +66,21 @@ export function createStage(): Stage {
     if (before) glide(sheet, before, placesOfChips(sheet, routes), glideMs)
   }
 
-  function fit(): void {
+  function refit(): void {
     sheet.style.fontSize = ''
     element.classList.toggle('narrow', element.offsetWidth < NARROW_PIXELS)
     for (const picture of samples) layOut(picture)
     draw(shown, 0)
   }
 
-  new ResizeObserver(fit).observe(element)
-  void document.fonts.ready.then(fit)
+  new ResizeObserver(refit).observe(element)
+  void document.fonts.ready.then(refit)
   return {
     element,
     draw,
     fitTo(pictures) {
       samples = pictures
-      fit()
+      refit()
     },
     objectOf: (key) => objects.get(key),
   }

@@ -83,6 +83,12 @@ function drawObjects(world: SchedulerWorld, view: 'true' | 'told', showsRoom: bo
       json: jsonOfNode(node),
     }
   })
+  const unknownNames = new Set(pods.flatMap(({ spec }) => spec?.nodeName ?? []))
+  for (const { title } of nodes) unknownNames.delete(title!)
+  for (const name of unknownNames) {
+    const chips = pods.filter(({ spec }) => spec?.nodeName === name).map((pod) => chipOf(pod, undefined))
+    nodes.push({ title: name, note: view === 'true' ? 'no such node' : 'unknown', look: 'plain', state: 'off', chips })
+  }
   const waiting = pods.filter(({ spec }) => !spec?.nodeName).map((pod) => chipOf(pod, showsRoom ? CPU : undefined))
   return [{ title: 'waiting pods', chips: waiting }, ...(nodes.length > 0 ? inColumns(nodes) : [{ title: 'no nodes' }])]
 }
