@@ -13,8 +13,8 @@ export interface Chapter {
   readonly step: string
   /** The file that grows, from the repository's root. */
   readonly file: string
-  /** An encore is optional, and comes after the six components. */
-  readonly isEncore: boolean
+  /** Part one has what runs a user's pods, and part two what stores the objects. */
+  readonly part: 1 | 2
   /** Markdown. A few sentences that open the chapter. */
   readonly opening: string
   /** Questions about earlier chapters, which come before the first lesson. */
@@ -76,6 +76,11 @@ export interface Lesson {
   readonly afterwards: string
   readonly hints: readonly string[]
 }
+
+export const PART_TITLES = {
+  1: 'Part one: a cluster that runs your shop',
+  2: 'Part two: a Brain that survives failures',
+} as const
 
 /** "The scheduler, lesson 4 of 11" */
 export function placeOf(chapter: Chapter, lesson: Lesson): string {

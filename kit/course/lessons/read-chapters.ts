@@ -7,8 +7,9 @@ import { type Lab, readCatalog } from '../runner/catalog.ts'
 import type { Answer, Chapter, Lesson, Question } from './lesson.ts'
 import { LESSON_ID } from './record.ts'
 
-/** From the easiest component to the hardest. */
-const ORDER = ['scheduler', 'controllers', 'kubelet', 'proxy', 'api-server', 'etcd', 'deployments']
+/** The chapters of the course, in order. */
+const PART_ONE = ['scheduler', 'controllers', 'kubelet', 'proxy', 'deployments']
+const PART_TWO = ['api-server', 'etcd']
 /** The number is only the lesson's position. A name begins with a letter, so it is never taken for a released id. */
 export const LESSON_FILE = /^\d\d-([a-z][a-z\d-]{0,39})\.md$/
 const LESSON_FIELDS = 'id kind title minutes scene also breaks shows brings fails question hints'.split(' ')
@@ -19,7 +20,7 @@ type Fields = Readonly<Record<string, unknown>>
 /** All chapters, in the order of the course. Throws an error that names the file if one is malformed. */
 export function readChapters(root = repositoryRoot): Chapter[] {
   const labs = readCatalog(root)
-  return ORDER.flatMap((id) => {
+  return [...PART_ONE, ...PART_TWO].flatMap((id) => {
     const lab = labs.find(({ name }) => existsSync(join(root, folderOf({ lab: name, id }), 'chapter.md')))
     return lab ? [readChapter(root, lab, id)] : []
   })
@@ -57,7 +58,7 @@ function readChapter(root: string, lab: Lab, id: string): Chapter {
       lab: lab.name,
       step: step.id,
       file: `labs/${lab.name}/src/${step.files[0]}`,
-      isEncore: step.star,
+      part: PART_ONE.includes(id) ? 1 : 2,
       opening: optionalText(fields, 'opening') ?? '',
       review: ((fields.review ?? []) as Fields[]).map((each) => ({ ...parseQuestion(each), why: text(each, 'why') })),
       lessons,

@@ -1,5 +1,5 @@
 /** The front page: one sentence, one button, a living cluster, the chapters, and four doors to all else. */
-import type { Chapter } from '#course/lessons/lesson.ts'
+import { type Chapter, PART_TITLES } from '#course/lessons/lesson.ts'
 import { escapeHtml } from '../escape-html.ts'
 import { lessonPage, openingPage } from '../lessons/chapter-data.ts'
 import { livingClusterMarkup } from './living-cluster-markup.ts'
@@ -39,13 +39,16 @@ ${chapters.length > 0 ? chapterCards(chapters) : ''}
 }
 
 function chapterCards(chapters: readonly Chapter[]): string {
-  const cards = chapters
-    .filter(({ isEncore }) => !isEncore)
-    .map((chapter) => {
-      const { id, title, subtitle, lessons } = chapter
-      return `<li><a href="${openingPage(chapter)}" data-chapter-card="${id}"><b>${escapeHtml(title)}</b>
+  const parts = [...new Set(chapters.map(({ part }) => part))].map((part) => {
+    const cards = chapters.filter((chapter) => chapter.part === part).map(chapterCard)
+    return `<h2>${PART_TITLES[part]}</h2>\n<ul class="cards chapters">${cards.join('\n')}</ul>`
+  })
+  return parts.join('\n')
+}
+
+function chapterCard(chapter: Chapter): string {
+  const { id, title, subtitle, lessons } = chapter
+  return `<li><a href="${openingPage(chapter)}" data-chapter-card="${id}"><b>${escapeHtml(title)}</b>
 <span>${escapeHtml(subtitle)}</span>
 <small>${lessons.length} lessons</small><i></i></a></li>`
-    })
-  return `<h2>The components, in lessons of a few minutes</h2>\n<ul class="cards chapters">${cards.join('\n')}</ul>`
 }

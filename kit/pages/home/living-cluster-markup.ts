@@ -2,13 +2,13 @@
 import type { Chapter } from '#course/lessons/lesson.ts'
 import { escapeHtml } from '../escape-html.ts'
 
-export interface ChapterOutline extends Pick<Chapter, 'id' | 'title' | 'lab' | 'step' | 'file' | 'isEncore'> {
+export interface ChapterOutline extends Pick<Chapter, 'id' | 'title' | 'lab' | 'step' | 'file'> {
   readonly lessons: readonly { readonly id: string; readonly title: string }[]
 }
 
 export function livingClusterMarkup(chapters: readonly Chapter[]): string {
-  const outlines = chapters.map(({ id, title, lab, step, file, isEncore, lessons }): ChapterOutline => {
-    return { id, title, lab, step, file, isEncore, lessons: lessons.map(({ id, title }) => ({ id, title })) }
+  const outlines = chapters.map(({ id, title, lab, step, file, lessons }): ChapterOutline => {
+    return { id, title, lab, step, file, lessons: lessons.map(({ id, title }) => ({ id, title })) }
   })
   return `<section id="living-cluster" aria-label="A running cluster"
 data-chapters="${escapeHtml(JSON.stringify(outlines))}">

@@ -109,8 +109,7 @@ ${lessonTable(chapter)}
 
 function ending(chapter: Chapter, next: Chapter | undefined, all: readonly Chapter[], render: Render): string {
   const onward = next
-    ? `<a class="begin" href="${openingPage(next)}">${next.isEncore ? 'An encore' : 'Next chapter'}: ` +
-      `${escapeHtml(next.title)}</a>`
+    ? `<a class="begin" href="${openingPage(next)}">Next chapter: ` + `${escapeHtml(next.title)}</a>`
     : '<a class="begin" href="index.html">See your cluster</a>'
   return `<article class="chapter" data-chapter="${chapter.id}">
 <h1>${escapeHtml(chapter.title)}: the end</h1>

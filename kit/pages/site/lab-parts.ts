@@ -20,7 +20,7 @@ export function withLabParts(html: string, file: string, { lab, labs, chapters }
 }
 
 function labOpening(lab: Lab, chapters: readonly Chapter[]): string {
-  const chapter = chapters.find((each) => each.lab === lab.name && !each.isEncore)
+  const chapter = chapters.find((each) => each.lab === lab.name)
   return stepList(
     lab,
     `${lessonsFirst(chapter)}

@@ -23,13 +23,12 @@ export function startLivingCluster(chapters: readonly ChapterOutline[]): void {
   const root = document.getElementById('living-picture')!
   const hold = document.getElementById('hold')!
   const tell = (...words: (string | Node)[]) => document.getElementById('story')!.replaceChildren(...words)
-  const components = chapters.filter(({ isEncore }) => !isEncore)
-  const chapterOf = (program: string) => components.find(({ lab }) => Number.parseInt(lab, 10) === labOf(program))
+  const chapterOf = (program: string) => chapters.find(({ lab }) => Number.parseInt(lab, 10) === labOf(program))
   const picture: Picture = new Picture(root, (id) => {
     picture.choose(id)
     tell(...storyOf(id))
   })
-  let own = components.filter(isFinished)
+  let own = chapters.filter(isFinished)
   let overview: Overview | undefined
   let isPaused = false
   let deletions = 0
