@@ -1,5 +1,7 @@
 /** YAML as Kubernetes uses it: plain data. Dates stay texts, and nothing is said by reference to another place. */
+
 import { CORE_SCHEMA, dump, load } from 'js-yaml'
+import { WRITING_SCHEMA } from './upstream-yaml.ts'
 
 /**
  * Throws an error that names the line and shows it.
@@ -13,5 +15,5 @@ export function parseYaml(text: string, maxDepth?: number, lastKeyCounts = false
 
 /** Texts that other readers could take for something else ("yes", "1e3", a date) are quoted. Fields that are undefined are left out. */
 export function yamlText(value: unknown): string {
-  return dump(value, { skipInvalid: true, noRefs: true, lineWidth: -1 })
+  return dump(value, { schema: WRITING_SCHEMA, skipInvalid: true, noRefs: true, lineWidth: -1 })
 }

@@ -1,10 +1,13 @@
 /** The right values are those of kubectl 1.32: `kubectl patch --local -o json`. */
+
 import { beforeAll, describe, expect, it } from 'vitest'
 import type { Service } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
+import { yamlText } from '#kit/yaml.ts'
 import { applyManifest } from './apply-manifest.ts'
 import { createCluster, type SimulatedCluster } from './cluster.ts'
 import { readManifest, readPatch } from './read-manifest.ts'
+import { toYaml } from './terminal/kubectl/output.ts'
 import { createTerminal } from './terminal/terminal.ts'
 
 const HEAD = 'apiVersion: v1\nkind: ConfigMap\n'
@@ -21,6 +24,11 @@ it.each([
   ['1_000', 1000],
   ['1e3', 1000],
   ['-.5', -0.5],
+  ['[12e4567, -12e4567, 1e309, .5e999, 1e308]', ['12e4567', '-12e4567', '1e309', '.5e999', 1e308]],
+  ['[12345e6, 0e12345, 0123456, 0123489, 0b12345]', [12345e6, 0, 42798, 123489, '0b12345']],
+  ['[0x_, 0b_, _1, ._5, .5_0, 1_0e1_0, -_1, 0_x1F]', ['0x_', '0b_', '_1', '._5', 0.5, 1e11, -1, 31]],
+  ['[0xFFFFFFFFFFFFFFFFFF, -0xFFFFFFFFFFFFFFFF]', ['0xFFFFFFFFFFFFFFFFFF', '-0xFFFFFFFFFFFFFFFF']],
+  ['0777777777777777777777777777', 7.777777777777778e26],
   ['[yes, Off, n, "yes", yEs]', [true, false, false, 'yes', 'yEs']],
   ['[12:30, 2026-01-01, 1.2.3, ~]', ['12:30', '2026-01-01', '1.2.3', null]],
   ['{ a: x, a: z }', { a: 'z' }],
@@ -31,6 +39,11 @@ it.each([
 ])('reads %s as kubectl does', (text, value) => {
   expect(readManifest(`${HEAD}value: ${text}`, 'f')[0]!.value).toEqual(value)
   expect(readPatch(`value: ${text}`)).toEqual({ value })
+})
+
+it.each([toYaml, yamlText])('reads the strings that %o writes as strings', (write) => {
+  const value = ['12e4567', '1234e56', '0123489', '1_000', '0X1F', '+.5', 'y', 7, 0.5, true]
+  expect(readPatch(write({ value }))).toEqual({ value })
 })
 
 it.each([

@@ -1,7 +1,9 @@
 /** The formats of `-o`, apart from the server's tables. */
+
 import { dump } from 'js-yaml'
 import { jsonPath } from '#apiserver/given/extensions/custom-resources/json-path.ts'
 import type { ApiObject } from '#kit/api/objects.ts'
+import { WRITING_SCHEMA } from '#kit/upstream-yaml.ts'
 import type { Args } from '../args.ts'
 import { table } from '../columns.ts'
 import { fail } from '../program.ts'
@@ -42,6 +44,7 @@ export function withoutManagedFields(object: ApiObject): ApiObject {
 
 export function toYaml(value: unknown): string {
   return dump(value, {
+    schema: WRITING_SCHEMA,
     sortKeys: true,
     noArrayIndent: true,
     noRefs: true,
