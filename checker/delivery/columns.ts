@@ -103,10 +103,10 @@ export function participantNumber(cell: string): string | undefined {
 }
 
 /**
- * The columns of a grading worksheet, in their order (`mod/assign/gradingtable.php`): participant, name, address,
- * status, [from, due, cut-off], [group], grade, maximum grade, [state of the marking workflow], "can be changed", time
- * of the submission. Those in brackets depend on the assignment. If the columns were moved, their English names are
- * used.
+ * The columns of a grading worksheet, in their order (`mod/assign/gradingtable.php`): participant, name, [address,
+ * phone, department and the like], status, [from, due, cut-off], [group], grade, maximum grade, [state of the marking
+ * workflow], "can be changed", time of the submission. Those in brackets depend on the site and the assignment. If the
+ * columns were moved, their English names are used.
  */
 function moodleColumns(table: Table, known: Columns): Columns | undefined {
   // In the tables of other platforms, `Section 1` or `Team 2` looks like a participant.
@@ -127,13 +127,18 @@ function moodleColumns(table: Table, known: Columns): Columns | undefined {
   const hasTimes = (index: number) => cellsOf(index).some((cell) => readTime(cell) !== undefined)
   const emails = places.filter((index) => cellsOf(index).some((cell) => /^\S+@\S+$/.test(cell)))
   const isName = new Set(cellsOf(id + 1)).size > rows.length / 2 && !emails.includes(id + 1)
-  const isDate = (index: number) => cellsOf(index).every((cell) => /^-?$|\p{Nd}{4}/u.test(cell))
+  // A status can have a date, too, after a dash.
+  const isDate = (index: number) =>
+    cellsOf(index).every((cell) => /^-?$|\p{Nd}{4}/u.test(cell) && !cell.includes(' - '))
+  const hasClock = (index: number) => hasTimes(index) || cellsOf(index).some((cell) => /\p{Nd}:\p{Nd}{2}/u.test(cell))
   const isFilled = (index: number) => cellsOf(index).every((cell) => /\p{L}/u.test(cell))
   const afterGrade = found === undefined ? undefined : found + (isDate(found + 3) ? 3 : 4)
   const beforeGrade = places.filter((index) => index > id + 1 && index < grade)
-  const from = beforeGrade.find(
-    (index) => index + 2 < grade && isFilled(index - 1) && [index, index + 1, index + 2].every(isDate),
-  )
+  // Columns that are empty, or have phone numbers, are not the three dates: at least one of these has a time of day.
+  const from = beforeGrade.find((index) => {
+    const three = [index, index + 1, index + 2]
+    return index + 2 < grade && isFilled(index - 1) && three.every(isDate) && three.some(hasClock)
+  })
   const due = table.indexOf('Due date') >= 0 ? [table.indexOf('Due date')] : from === undefined ? [] : [from + 1]
   return {
     ...known,
