@@ -290,6 +290,7 @@ export interface RuntimeService {
 
   usage(): Promise<RuntimeUsage>
 
+  /** Throws `CommandTimedOut` after the timeout, and another error if the command cannot be started. */
   execSync(id: string, command: readonly string[], timeoutSeconds: number): Promise<ExecSyncResponse>
   exec(id: string, command: readonly string[], options: StreamOptions): Promise<ProcessStreams>
   attach(id: string, options: StreamOptions): Promise<ProcessStreams>
@@ -337,4 +338,13 @@ export interface ImageService {
   listImages(): Promise<readonly Image[]>
   /** Also succeeds if the image is gone, or if a container still needs it. */
   removeImage?(image: string): Promise<void>
+}
+
+/** A command of `execSync` has run for too long. Upstream: `ErrCommandTimedOut`. */
+export class CommandTimedOut extends Error {
+  override readonly name = 'CommandTimedOut'
+
+  constructor(command: readonly string[], options?: ErrorOptions) {
+    super(`command ${JSON.stringify(command.join(' '))} timed out`, options)
+  }
 }

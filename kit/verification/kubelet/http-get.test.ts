@@ -15,9 +15,9 @@ const REDIRECTS: Readonly<Record<string, string>> = {
   '/loop': '/loop',
   '/elsewhere': 'http://localhost/',
 }
-const asked: { url: string | undefined; headers: IncomingHttpHeaders }[] = []
-const server = createServer(({ url, headers }, response) => {
-  asked.push({ url, headers })
+const asked: { url: string | undefined; headers: IncomingHttpHeaders; rawHeaders: string[] }[] = []
+const server = createServer(({ url, headers, rawHeaders }, response) => {
+  asked.push({ url, headers, rawHeaders })
   const location = REDIRECTS[url ?? '']
   if (location) response.writeHead(302, { location }).end()
   else if (url !== '/silent') response.writeHead(url === '/ready' ? 204 : 500).end()
@@ -40,6 +40,20 @@ it('finds a port by its name, and sends the headers that are given', async () =>
     headers: { 'user-agent': 'kube-lifecycle/1.32', 'x-from': 'me', accept: '*/*' },
   })
   expect(await httpGet({ ...about, action: { port }, container: container() })).toBe(500)
+})
+
+it.each([
+  ['all values of a name', ['X-Tag: a', 'x-tag: b', 'X-Tag: a'], 'X-Tag', ['a', 'b', 'a']],
+  ['all values of Accept, and not the default', ['accept: a/b', 'Accept: c/d'], 'Accept', ['a/b', 'c/d']],
+  ['no Accept if it is empty', ['Accept: '], 'Accept', []],
+  ['no User-Agent if it is empty', ['User-Agent: '], 'User-Agent', []],
+  ['the first User-Agent', ['user-agent: one', 'User-Agent: two'], 'User-Agent', ['one']],
+  ['the first Host', ['Host: one.example', 'Host: two.example'], 'Host', ['one.example']],
+])('sends %s', async (_what, lines, name, values) => {
+  const httpHeaders = lines.map((line) => line.split(': ')).map(([name = '', value = '']) => ({ name, value }))
+  await httpGet({ ...about, action: { port, httpHeaders }, container: container() })
+  const { rawHeaders } = asked.at(-1)!
+  expect(rawHeaders.filter((_, index) => rawHeaders[index - 1] === name)).toEqual(values)
 })
 
 it('fails with the address that did not answer', async () => {

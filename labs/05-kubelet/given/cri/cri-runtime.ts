@@ -9,9 +9,11 @@
  *
  * Source: k8s.io/cri-api `pkg/apis/runtime/v1/api.proto`; kubernetes `pkg/kubelet/kuberuntime`.
  */
+
 import { mkdir, rm } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import {
+  CommandTimedOut,
   criLabels,
   type ImageService,
   type PodSandboxMetadata,
@@ -185,7 +187,7 @@ export function createCriRuntime(cri: CriClient, place: CriPlace): CriRuntime {
         return { stdout: stdout.toString('utf8'), stderr: stderr.toString('utf8'), exitCode }
       } catch (error) {
         if (!(error instanceof GrpcError && error.code === 'DEADLINE_EXCEEDED')) throw error
-        throw new Error(`command ${JSON.stringify(cmd.join(' '))} timed out`, { cause: error })
+        throw new CommandTimedOut(cmd, { cause: error })
       }
     },
     async exec(containerId, cmd, options) {

@@ -5,8 +5,10 @@
  * command kills all processes with this variable, including children. It needs a shell in the container; without one,
  * the first command continues to run.
  */
+
 import { randomUUID } from 'node:crypto'
 import type { ExecSyncResponse } from '#kit/contracts/cri.ts'
+import { CommandTimedOut } from '#kit/contracts/cri.ts'
 import type { DockerEngine } from './docker-engine.ts'
 
 const MARK = 'BRAIN_AND_MUSCLE_EXEC'
@@ -42,7 +44,7 @@ export async function execSync(
   } finally {
     clearTimeout(timer)
   }
-  throw new Error(`command ${JSON.stringify(command.join(' '))} timed out`)
+  throw new CommandTimedOut(command)
 }
 
 async function killMarked(docker: DockerEngine, id: string, mark: string): Promise<void> {

@@ -2,9 +2,10 @@
  * A container runtime that keeps everything in memory and runs nothing. It keeps CRI's promises, and passes the same suite
  * as the Docker runtime, so a kubelet that works with it works with Docker; and it works where no engine is.
  */
+
 import { type Clock, systemClock } from '#kit/contracts/clock.ts'
 import type { ContainerUsage, Image, ImageService, RuntimeService } from '#kit/contracts/cri.ts'
-import { criLabels } from '#kit/contracts/cri.ts'
+import { CommandTimedOut, criLabels } from '#kit/contracts/cri.ts'
 import { type Entropy, systemEntropy } from '#kit/contracts/entropy.ts'
 import { Channel } from './channel.ts'
 import { FakeContainer, type FakeSandbox } from './fake-container.ts'
@@ -171,7 +172,7 @@ export function createFakeRuntime(options: FakeRuntimeOptions = {}): FakeRuntime
       const texts = { stdout: '', stderr: '' }
       for await (const { stream, bytes } of streams.output) texts[stream] += Buffer.from(bytes).toString('utf8')
       timer.cancel()
-      if (timedOut) throw new Error(`command ${JSON.stringify(command.join(' '))} timed out`)
+      if (timedOut) throw new CommandTimedOut(command)
       return { ...texts, exitCode: await streams.exitCode() }
     },
     exec: async (id, command, { stdin }) => find(id).exec(command, stdin),

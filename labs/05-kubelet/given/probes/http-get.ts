@@ -19,12 +19,16 @@ export interface HttpQuestion {
   readonly timeoutMs: number
 }
 
+type Header = NonNullable<HttpQuestion['action']['httpHeaders']>[number]
+
 /** The container has no port with this name. So the request cannot be made, which says nothing about its health. */
 export class UnknownPort extends Error {
   override readonly name = 'UnknownPort'
 }
 
 const REDIRECTS: readonly number[] = [301, 302, 303, 307, 308]
+/** Of these headers, Go's client sends only the first value. */
+const SENT_ONCE: readonly string[] = ['host', 'user-agent']
 const MAX_REQUESTS = 10
 const LONGEST_TIMER_MS = 2 ** 31 - 1
 
@@ -36,8 +40,7 @@ export async function httpGet({ action, container, podIp, userAgent, timeoutMs }
   const { scheme = 'HTTP', path = '/', httpHeaders = [] } = action
   const host = action.host || podIp
   const address = joinHostPort(host, portNumber(container, action.port))
-  const given = Object.fromEntries(httpHeaders.map(({ name, value }) => [name, value]))
-  const headers = { 'User-Agent': `${userAgent}/1.32`, Accept: '*/*', ...given }
+  const headers = headersOf(httpHeaders, userAgent)
   const signal = AbortSignal.timeout(Math.min(timeoutMs, LONGEST_TIMER_MS))
   let url = `${scheme.toLowerCase()}://${address}${path.startsWith('/') ? path : `/${path}`}`
   for (let requests = 0; requests < MAX_REQUESTS; requests++) {
@@ -55,6 +58,28 @@ export function portNumber(container: Container, port: number | string): number 
   const number = container.ports?.find(({ name }) => name === port)?.containerPort ?? Number(port)
   if (!Number.isInteger(number)) throw new UnknownPort(`strconv.Atoi: parsing "${port}": invalid syntax`)
   return number
+}
+
+/** A name may repeat, also with other capitals, and all its values are sent. */
+function headersOf(given: readonly Header[], userAgent: string): http.OutgoingHttpHeaders {
+  const headers = new Map<string, string[]>()
+  for (const { name, value } of given) {
+    const values = headers.get(name.toLowerCase()) ?? []
+    values.push(value)
+    headers.set(name.toLowerCase(), values)
+  }
+  if (!headers.has('user-agent')) headers.set('user-agent', [`${userAgent}/1.32`])
+  if (!headers.has('accept')) headers.set('accept', ['*/*'])
+  // An empty value switches off the default.
+  for (const name of ['user-agent', 'accept', 'host']) if (!headers.get(name)?.[0]) headers.delete(name)
+  return Object.fromEntries(
+    [...headers].map(([name, values]) => [withCapitals(name), SENT_ONCE.includes(name) ? values[0] : values]),
+  )
+}
+
+/** `X-Forwarded-For`, as Go writes it. */
+function withCapitals(name: string): string {
+  return name.replace(/(?<=^|-)[a-z]/g, (letter) => letter.toUpperCase())
 }
 
 function request(url: string, host: string, options: http.RequestOptions): Promise<http.IncomingMessage> {

@@ -9,13 +9,19 @@ import net from 'node:net'
 import { joinHostPort } from '#kit/api/ip-address.ts'
 import type { Container, Probe } from '#kit/api/objects.ts'
 import { dialProblem } from '#kit/client/connect-problem.ts'
-import type { RuntimeService } from '#kit/contracts/cri.ts'
+import { CommandTimedOut, type RuntimeService } from '#kit/contracts/cri.ts'
 import { describeError } from '#kit/contracts/log.ts'
 import { isHttpSuccess } from '#kubelet/probes.ts'
 import { httpGet, portNumber, UnknownPort } from './http-get.ts'
 
+/** A probe could not be run, which says nothing about the container's health. */
+export class ProbeError extends Error {
+  override readonly name = 'ProbeError'
+}
+
 /**
- * Returns undefined if the probe succeeds, and otherwise why it has failed. Throws `UnknownPort` if it cannot be run.
+ * Returns undefined if the probe succeeds, and otherwise why it has failed. Throws `ProbeError` if it cannot be run: its
+ * command does not start, or the container has no port of that name.
  *
  * @param warn is called if the probe succeeds with a redirect that was not followed
  */
@@ -28,11 +34,8 @@ export async function askOnce(
   warn: (message: string) => void = () => {},
 ): Promise<string | undefined> {
   const timeoutSeconds = probe.timeoutSeconds ?? 1
+  if (probe.exec) return runCommand(runtime, containerId, probe.exec.command ?? [], timeoutSeconds)
   try {
-    if (probe.exec) {
-      const { exitCode, stdout, stderr } = await runtime.execSync(containerId, probe.exec.command ?? [], timeoutSeconds)
-      return exitCode === 0 ? undefined : stdout + stderr
-    }
     if (runtime.hasNoNetwork) {
       const port = portNumber(container, (probe.httpGet ?? probe.tcpSocket ?? probe.grpc)?.port ?? 0)
       const path = probe.httpGet && (probe.httpGet.path ?? '/').replace(/^\/?/, '/')
@@ -57,8 +60,24 @@ export async function askOnce(
     }
     return undefined
   } catch (error) {
-    if (error instanceof UnknownPort) throw error
+    if (error instanceof UnknownPort) throw new ProbeError(error.message, { cause: error })
     return describeError(error)
+  }
+}
+
+/** Only an exit code or a timeout is an answer of the container. */
+async function runCommand(
+  runtime: RuntimeService,
+  containerId: string,
+  command: readonly string[],
+  timeoutSeconds: number,
+): Promise<string | undefined> {
+  try {
+    const { exitCode, stdout, stderr } = await runtime.execSync(containerId, command, timeoutSeconds)
+    return exitCode === 0 ? undefined : stdout + stderr
+  } catch (error) {
+    if (error instanceof CommandTimedOut) return error.message
+    throw new ProbeError(describeError(error), { cause: error })
   }
 }
 

@@ -14,8 +14,7 @@ import type { FailedProbes } from '#kubelet/pod-actions.ts'
 import { initialProbeState, isProbeDue, observeAnswer, type ProbeKind, type ProbeState } from '#kubelet/probes.ts'
 import type { ProbeVerdict } from '#kubelet/status/container-statuses.ts'
 import { sidecarsOf } from '../sync/pod-containers.ts'
-import { UnknownPort } from './http-get.ts'
-import { askOnce } from './probe-questions.ts'
+import { askOnce, ProbeError } from './probe-questions.ts'
 
 export interface ProberParts {
   readonly runtime: RuntimeService
@@ -78,9 +77,8 @@ export function createProber({ runtime, clock, log, warn }: ProberParts) {
     }
     // A probe that cannot be run has no result, so the container's state stays as it is.
     const reportError = (error: unknown) => {
-      if (error instanceof UnknownPort)
-        warn(pod, container, 'Unhealthy', `${titles[kind]} probe errored: ${error.message}`)
-      else log.error(`${kind} probe of ${pod.metadata.name}/${container.name}`, error)
+      if (!(error instanceof ProbeError)) log.error(`${kind} probe of ${pod.metadata.name}/${container.name}`, error)
+      else if (!worker.isStopped) warn(pod, container, 'Unhealthy', `${titles[kind]} probe errored: ${error.message}`)
     }
     const again = () => {
       ask()
