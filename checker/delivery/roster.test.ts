@@ -30,7 +30,7 @@ function readOnePerson(cells: Readonly<Record<string, string>>) {
   return readRoster(join(folder, 'sheet.csv'))[0]!
 }
 
-const ABOUT_PEOPLE = [
+const ABOUT_PEOPLE: Record<string, string>[] = [
   {},
   { Telefon: '', Abteilung: '', Institution: '' },
   { Telefon: '030.123456', Abteilung: '', Institution: '' },
