@@ -103,10 +103,12 @@ export function failsAsTold(
   )
 }
 
-/** For code that was stopped from outside. */
-export const STUCK =
-  'It does not come back, so it was stopped. Is there a loop that never waits? Each round of a loop needs an ' +
-  '`await` of something that takes time, such as `pause` with a signal that is not aborted.'
+/** A few sentences about the learner's code. They can have code in backticks. */
+export interface Remark {
+  readonly text: string
+  /** The lines that it is about, the innermost first. Some of them may be given code. */
+  readonly lines: readonly number[]
+}
 
 /** What a pass means. The last lesson plays the scenes of the step, and not those that only earlier lessons use. */
 export function describePass({ isLast }: Lesson, sceneCount: number): string {

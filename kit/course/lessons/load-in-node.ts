@@ -1,8 +1,10 @@
 /** Loads a chapter's program, and a component from a file, into this process. */
-import { basename, join } from 'node:path'
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
+import { basename, dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { Chapter } from './lesson.ts'
 import { type ChapterProgram, type Component, linesOfFile } from './play-lesson.ts'
+import type { Loader } from './play-text.ts'
 import { folderOf } from './read-chapters.ts'
 
 export async function loadProgram(root: string, chapter: Chapter): Promise<ChapterProgram> {
@@ -15,4 +17,25 @@ let loads = 0
 /** Reads the file anew each time. */
 export async function loadComponent(path: string): Promise<Component> {
   return { exports: await import(`${pathToFileURL(path).href}?load=${++loads}`), linesIn: linesOfFile(basename(path)) }
+}
+
+/** Loads a text as if it were this file. Node imports only files, and only inside the kit does `#kit/…` work. */
+export function createLoader(root: string, file: string): Loader {
+  const folder = pathToFileURL(dirname(join(root, file))).href
+  const copy = join(root, '.lab/lesson', `${process.pid}-${basename(file)}`)
+  return {
+    linesIn: linesOfFile(basename(file)),
+    async load(code) {
+      mkdirSync(dirname(copy), { recursive: true })
+      writeFileSync(
+        copy,
+        code.replace(/(?<=\b(?:from|import) ['"])(?=\.\.?\/)/g, () => `${folder}/`),
+      )
+      try {
+        return (await loadComponent(copy)).exports
+      } finally {
+        rmSync(copy, { force: true })
+      }
+    },
+  }
 }

@@ -9,8 +9,10 @@ import { Judge, type SimulatedTime } from '#simulation/judge/judge.ts'
 import type { Scene } from '#simulation/judge/scenes.ts'
 import type { TimelineEntry } from '#simulation/judge/timeline.ts'
 import { seeds } from '#testing/simulators/random.ts'
-import type { Lesson } from './lesson.ts'
+import type { Lesson, Remark } from './lesson.ts'
 import { lookOf, type Picture } from './picture.ts'
+import type { Probe } from './slips/probe.ts'
+import { whatHappenedInstead } from './slips/what-happened.ts'
 
 /** What a chapter's `chapter.ts` exports. `Exports` are those of the learner's file. */
 export interface ChapterProgram<Exports = never, World = never> {
@@ -40,6 +42,8 @@ export interface Failure {
   readonly lines: readonly number[]
   /** The lines are those of the thrown error. */
   readonly isThrownThere?: boolean
+  /** If no line is to blame: what the code has done. */
+  readonly instead?: readonly Remark[]
 }
 
 export interface LessonRun extends Pick<Scene, 'title' | 'scenario' | 'rule'> {
@@ -56,16 +60,17 @@ export interface Component {
   readonly exports: Readonly<Record<string, unknown>>
   /** The lines of a stack that lie in the learner's file. */
   linesIn(stack: string): number[]
+  /** There is one if the file was instrumented. */
+  readonly probe?: Probe
 }
 
 /** With more frames, every second one is dropped. */
 const MAX_FRAMES = 400
 const MAX_TIMELINE_ENTRIES = 1_000
-const MAX_MARKED_LINES = 2
 /** The learner's frames lie below those of the client. */
 const STACK_DEPTH = 30
 
-/** @param onScene is called before each further scene, as a sign of life */
+/** @param onScene is called before each scene, as a sign of life */
 export async function playLesson(
   program: ChapterProgram,
   lesson: Lesson,
@@ -80,19 +85,22 @@ export async function playLesson(
     ...(await recordScene(program, lesson, component, scene, seed)),
     sceneCount: others.length + 1,
   })
+  onScene?.(own!.title)
   const run = await record(own!, 1)
   if (run.failure) return run
   for (const scene of own!.seeds ? [own!, ...others] : others) {
     onScene?.(scene.title)
-    const seed = await failingSeed(scene)
-    if (seed !== undefined) return record(scene, seed)
+    const seed = await failingSeed(scene, component.probe)
+    if (seed === undefined) continue
+    onScene?.(scene.title)
+    return record(scene, seed)
   }
   return run
 }
 
 /** The first seed with which the scene fails. */
-export async function failingSeed(scene: Scene): Promise<number | undefined> {
-  for (const seed of seeds(scene.seeds ?? 1)) if (await errorOf(scene, Judge.ofSeed(seed))) return seed
+export async function failingSeed(scene: Scene, probe?: Probe): Promise<number | undefined> {
+  for (const seed of seeds(scene.seeds ?? 1)) if (await errorOf(scene, Judge.ofSeed(seed), probe)) return seed
   return undefined
 }
 
@@ -133,8 +141,7 @@ async function recordScene(
   let frames: Frame[] = []
   let lastText = ''
   let lastWorld: SimulatedTime | undefined
-  judge.onMoment = (world) => {
-    lastWorld = world
+  const drawFrame = (world: SimulatedTime) => {
     const picture = program.draw(world as never, shows)
     // Each event is worth a frame, even if the picture does not show it.
     const text = `${judge.timeline.entries.length} ${lookOf(picture)}`
@@ -143,17 +150,24 @@ async function recordScene(
     if (frames.length >= MAX_FRAMES) frames = frames.filter((_, at) => at % 2 === 0)
     frames.push({ atMs: judge.nowMs, picture })
   }
+  judge.onMoment = (world) => {
+    lastWorld = world
+    // To draw each of thousands of writes would take many seconds.
+    const isSkipped = judge.activity.writesWithoutEnd && judge.nowMs < (frames.at(-1)?.atMs ?? 0) + 1_000
+    if (!isSkipped) drawFrame(world)
+  }
   Error.stackTraceLimit = Math.max(Error.stackTraceLimit ?? 0, STACK_DEPTH)
-  const error = await errorOf(scene, judge)
+  const error = await errorOf(scene, judge, component.probe)
   // The last frame shows the end, also if nothing has changed for a while.
   if (frames.at(-1)?.atMs !== judge.nowMs) lastText = ''
-  if (lastWorld) judge.onMoment(lastWorld)
+  if (lastWorld) drawFrame(lastWorld)
   const { title, scenario, rule } = scene
   const timeline = judge.timeline.entries.slice(-MAX_TIMELINE_ENTRIES)
   return { title, scenario, rule, frames, timeline, failure: error && failureOf(judge, error, component) }
 }
 
-async function errorOf(scene: Scene, judge: Judge): Promise<Error | undefined> {
+async function errorOf(scene: Scene, judge: Judge, probe: Probe | undefined): Promise<Error | undefined> {
+  probe?.follow(judge)
   try {
     await judge.oversee(() => scene.play(judge))
     return undefined
@@ -162,13 +176,19 @@ async function errorOf(scene: Scene, judge: Judge): Promise<Error | undefined> {
   }
 }
 
-function failureOf({ problem, thrown }: Judge, error: Error, { linesIn }: Component): Failure {
+function failureOf(judge: Judge, error: Error, component: Component): Failure {
   if (isNotImplemented(error)) return { message: 'Your file is still the stub.', lines: [] }
+  const { problem, thrown } = judge
+  const message = problem?.message ?? error.message
+  const endlessLine = component.probe?.endlessLine
+  if (endlessLine !== undefined) return { message, lines: [endlessLine] }
   const stack = problem?.caller ?? (thrown instanceof Error ? thrown.stack : problem ? '' : error.stack)
+  const lines = [...new Set(component.linesIn(stack ?? ''))]
   return {
-    message: problem?.message ?? error.message,
+    message,
     thrown: thrown === undefined ? undefined : String(thrown),
-    lines: [...new Set(linesIn(stack ?? ''))].slice(0, MAX_MARKED_LINES),
+    lines,
     isThrownThere: !problem?.caller,
+    instead: lines.length > 0 ? [] : whatHappenedInstead(judge, component),
   }
 }

@@ -1,6 +1,7 @@
 /** The record of lessons in a folder of the kit. It is the same file as in the download of a page. */
 import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { printable } from '../terminal/layout.ts'
 import type { Chapter } from './lesson.ts'
 import { readChapters } from './read-chapters.ts'
 import {
@@ -23,7 +24,7 @@ export function readRecords(root: string): LessonRecords {
   } catch (error) {
     renameSync(path, `${path}.damaged`)
     console.error(
-      `${RECORD_FILE} cannot be read: ${(error as Error).message}. It is now ${RECORD_FILE}.damaged. ` +
+      `${RECORD_FILE} cannot be read: ${printable((error as Error).message)}. It is now ${RECORD_FILE}.damaged. ` +
         'Your code is unchanged.',
     )
     return {}

@@ -7,6 +7,8 @@
  * no solution is ever seen here.
  */
 import { ts } from '@ts-morph/common'
+import type { Remark } from '#course/lessons/lesson.ts'
+import { findSlips } from '#course/lessons/slips/find-slips.ts'
 import { unpackChunk } from '../linker/chunk.ts'
 import type { Host } from '../linker/program.ts'
 import type { ImportPatterns } from '../linker/resolve-import.ts'
@@ -110,6 +112,10 @@ export function createLanguageService(sources: ReadonlyMap<string, string>, root
         message: ts.flattenDiagnosticMessageText(each.messageText, '\n'),
         fixes: index < MAX_PROBLEMS_WITH_FIXES && UNKNOWN_NAME_CODES.includes(each.code) ? fixesOf(name, each) : [],
       }))
+    },
+    slips(path: string, hasFailed: boolean): Remark[] {
+      const name = include(path)
+      return findSlips(service.getProgram()!, name, hasFailed)
     },
     completions(path: string, offset: number): ts.CompletionEntry[] {
       return service.getCompletionsAtPosition(include(path), offset, PREFERENCES)?.entries ?? []

@@ -230,7 +230,10 @@ export class FakeCluster implements SimulatedTime {
   countCall(): void {
     if (this.elapsedMs >= this.#calls.sinceMs + 10_000) this.#calls = { sinceMs: this.elapsedMs, count: 0 }
     if (++this.#calls.count <= MAX_CALLS) return
-    this.judge.report(`Your code has made ${MAX_CALLS} calls within 10 seconds. Is there a loop without a pause?`)
+    this.judge.report(
+      `Your code has made ${MAX_CALLS} calls within 10 seconds. Is there a loop without a pause?`,
+      this.judge.caller(),
+    )
   }
 
   /** The timeline's sentence for a write. A world can shorten those that its component often makes. */

@@ -2,7 +2,7 @@
  * The client that a fake cluster hands to the learner's component. It loses the requests that the scene asks for, and
  * it records what is on its way and what the component has been told.
  */
-import type { Binding, Pod, Stored } from '#kit/api/objects.ts'
+import type { ApiObject, Binding, Pod, Stored } from '#kit/api/objects.ts'
 import type { Resource } from '#kit/api/resources.ts'
 import { type Status, StatusError } from '#kit/api/status-error.ts'
 import { type ApiCall, createRestClient } from '#kit/client/rest-client.ts'
@@ -11,6 +11,7 @@ import type { WatchStreamEvent } from '#kit/contracts/apiserver.ts'
 import { isSelected } from '#testing/simulators/api-server/answer.ts'
 import { copy, type Link } from '../network.ts'
 import type { Process } from '../process.ts'
+import { titleOf } from './describe-change.ts'
 import { describeCall, type JudgedCall, queryOf, type SeenRequest, sentenceOf } from './fake-api-server.ts'
 import type { Judge } from './judge.ts'
 import { SERVER, type SentMessage, YOU } from './messages.ts'
@@ -112,7 +113,9 @@ export class FakeConnection {
       const { resource, namespace } = request
       const isCovered = (object: Stored<object>) =>
         (!namespace || object.metadata.namespace === namespace) && isSelected(object, queryOf(call))
-      this.told.hearList(resource!, answer.object.items as Stored<object>[], isCovered)
+      const items = answer.object.items as Stored<object>[]
+      this.told.hearList(resource!, items, isCovered)
+      if (items.length > 0) this.#judge.activity.hear(resource!.plural, describeList(resource!, items))
     }
     return copy(answer.object) as T
   }
@@ -127,6 +130,8 @@ export class FakeConnection {
         if (isChange(event.type)) {
           events.shift()?.deliver()
           this.told.hearEvent(resource, event.type, copy(event.object) as Stored<object>)
+          const news = `the event ${event.type} for ${titleOf(event.object as Stored<ApiObject>)}`
+          this.#judge.activity.hear(resource.plural, news)
         }
         yield event
       }
@@ -149,6 +154,11 @@ export function isWrite({ verb }: SeenRequest): boolean {
 function describeRequest(request: SeenRequest, body: unknown): string {
   if (request.subresource !== 'binding') return sentenceOf(request)
   return `bind ${request.name} to ${(body as Binding | undefined)?.target?.name}`
+}
+
+/** "a list of pods, with web and 2 more" */
+function describeList({ plural }: Resource, [first, ...others]: readonly Stored<object>[]): string {
+  return `a list of ${plural}, with ${first!.metadata.name}${others.length > 0 ? ` and ${others.length} more` : ''}`
 }
 
 function isChange(type: string): boolean {

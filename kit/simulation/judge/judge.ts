@@ -9,13 +9,13 @@ import { createRandom } from '#testing/simulators/random.ts'
 import type { Write } from '../journal.ts'
 import { describeWrite } from '../rules/explain.ts'
 import { withUnhandledRejections } from '../unhandled-rejections.ts'
+import { Activity, type Caller, NEVER_WAITS } from './activity.ts'
 import { LATE_MS, type Message, Messages } from './messages.ts'
 import { seconds, Timeline } from './timeline.ts'
 
 export type Check = () => string | undefined
 
-/** The stack of a call that the learner's code has made. It is taken only while a lesson watches the scene. */
-export type Caller = string | undefined
+export type { Caller }
 
 /** Why a scene has failed. */
 export interface Problem {
@@ -23,6 +23,8 @@ export interface Problem {
   readonly atMs: number
   /** The call that was wrong. There is none if something is missing. */
   readonly caller: Caller
+  /** If the scene has waited in vain: since when. */
+  readonly missingSinceMs?: number
 }
 
 /** A simulated cluster is one. */
@@ -33,11 +35,6 @@ export interface SimulatedTime {
   readonly journal?: { onWrite(listener: (write: Write) => void): unknown }
 }
 
-/** Code that makes so many calls while the time stands still never waits. */
-const MAX_CALLS_AT_ONCE = 20_000
-const NEVER_WAITS =
-  `Your code has made ${MAX_CALLS_AT_ONCE} calls while no time has passed. Is there a loop that never waits? ` +
-  'Time passes only while your code waits for an answer, an event, or a timer of the clock that it is handed.'
 const SILENT =
   'In this time, your code has made no call. Does it wait for something that never comes? ' +
   'Time is simulated here, so a timer of setTimeout is such a thing.'
@@ -50,6 +47,7 @@ export class Judge {
   /** For the learner's code. It writes into the timeline. */
   readonly log: Log
   readonly timeline = new Timeline()
+  readonly activity = new Activity(this)
   readonly messages = new Messages(
     () => this.nowMs,
     (message) => this.#recordIfLate(message),
@@ -62,9 +60,7 @@ export class Judge {
   #problem: Problem | undefined
   /** The call whose effect is happening right now. */
   #actingFor: Caller
-  #hasReturned = false
   #thrown: unknown
-  #calls = { atMs: 0, count: 0 }
 
   constructor(seed: number) {
     this.seed = seed
@@ -135,13 +131,11 @@ export class Judge {
       this.#thrown = error
       this.report('An error has ended your component. A component must keep running, whatever fails.')
     }
-    this.#calls = { atMs: this.nowMs, count: 1 }
     try {
-      const result = component(...(seams.map((seam) => this.#counted(seam)) as Seams))
-      this.#hasReturned = false
+      const result = this.activity.start(component, seams)
       if (result instanceof Promise) {
         result.then(() => {
-          this.#hasReturned = true
+          this.activity.returnedMs = this.nowMs
         }, end)
       }
       return result
@@ -159,11 +153,12 @@ export class Judge {
 
   /** Waits until the check finds nothing wrong. */
   async eventually(check: Check, withinMs: number): Promise<void> {
+    const missingSinceMs = this.nowMs
+    this.activity.writes.clear()
     if (await this.#runUntil(() => check() === undefined, withinMs)) return
-    const isSilent = this.#calls.count > 0 && this.nowMs - this.#calls.atMs >= withinMs
-    this.fail(
-      `After ${withinMs / 1000} seconds: ${check()}${isSilent ? `\n\n${this.#hasReturned ? RETURNED : SILENT}` : ''}`,
-    )
+    const message = `After ${withinMs / 1000} seconds: ${check()}`
+    this.#problem ??= { message, atMs: this.nowMs, caller: undefined, missingSinceMs }
+    throw this.#failure()
   }
 
   async run(ms: number): Promise<void> {
@@ -215,30 +210,17 @@ export class Judge {
     return isOver
   }
 
-  /** A copy of a plain object whose functions count their calls. */
-  #counted(seam: unknown): unknown {
-    if (typeof seam === 'function') {
-      return (...args: unknown[]) => {
-        if (this.#calls.atMs !== this.nowMs) this.#calls = { atMs: this.nowMs, count: 0 }
-        if (++this.#calls.count <= MAX_CALLS_AT_ONCE) return seam(...args)
-        this.report(NEVER_WAITS, this.caller())
-        // An error ends most loops. One that catches it has to wait for the answer to its next call.
-        if (this.#calls.count % 2 === 1) throw new Error('The scene is over.')
-        return new Promise(() => {})
-      }
-    }
-    if (typeof seam !== 'object' || seam === null || Object.getPrototypeOf(seam) !== Object.prototype) return seam
-    return Object.fromEntries(Object.entries(seam).map(([name, member]) => [name, this.#counted(member)]))
-  }
-
   #failure(): Error {
     const thrown = this.#thrown
     if (isNotImplemented(thrown)) return thrown
-    const { message, atMs } = this.#problem!
+    const { message, atMs, missingSinceMs = -1 } = this.#problem!
+    const { startedMs, lastCallMs, returnedMs } = this.activity
+    const isSilent = startedMs !== undefined && lastCallMs <= missingSinceMs
     const threw = thrown instanceof Error ? `${thrown.name}: ${thrown.message}` : String(thrown)
     const timeline = this.timeline.lines()
     const parts = [
       message,
+      ...(isSilent ? [returnedMs === undefined ? SILENT : RETURNED] : []),
       ...(thrown === undefined ? [] : [`Your code threw ${threw}`]),
       ...(timeline.length === 0 ? [] : [[`Timeline, until ${seconds(atMs)}:`, ...timeline].join('\n')]),
     ]

@@ -1,16 +1,18 @@
 /** How a lesson looks in a terminal. */
 import { lastLines } from '#simulation/judge/timeline.ts'
 import { renderMarkdown } from '../../guides/render-markdown.ts'
-import { indent, pageWidth, spread, wrap } from '../../terminal/layout.ts'
+import { indent, pageWidth, printable, spread, wrap } from '../../terminal/layout.ts'
 import { createPaint, wantsColours } from '../../terminal/paint.ts'
 import { changedPassages } from '../changed-lines.ts'
-import { type Chapter, describePass, type Lesson, placeOf, type Question } from '../lesson.ts'
+import { type Chapter, type Lesson, placeOf, type Question } from '../lesson.ts'
 import { pictureLines } from '../picture.ts'
+import type { Played } from '../played.ts'
 import { describeRecord, type LessonRecords, lessonRecordOf } from '../record.ts'
-import type { Played } from './play-program.ts'
+import { type Paragraph, verdictOf } from '../verdict.ts'
 
 const paint = createPaint(wantsColours(process.stdout))
 const width = () => pageWidth(process.stdout) - 2
+const wrapped = (lines: readonly string[]) => lines.flatMap((line) => wrap(line, width()))
 
 export function printText(markdown: string): void {
   print(renderMarkdown(markdown, paint, width()))
@@ -41,30 +43,24 @@ export function printKeys(keys: readonly (readonly [key: string, meaning: string
 
 /** @param file the learner's file, if their code has run. Otherwise, a checkpoint has. */
 export function printRun(played: Played, lesson: Lesson, file: string | undefined): void {
-  if ('problem' in played) {
-    print(wrap(`${paint.bad('Your code cannot run.')} ${played.problem}`, width()))
-    return
+  if ('run' in played) {
+    const { timeline, frames } = played.run
+    print(wrapped(lastLines(timeline).map(printable)).map(paint.quiet))
+    print(wrapped(pictureLines(frames.at(-1)?.picture ?? []).map(printable)))
   }
-  const { title, scenario, rule, timeline, frames, failure, sceneCount } = played.run
-  const wrapped = (lines: readonly string[]) => lines.flatMap((line) => wrap(line, width()))
-  print(wrapped(lastLines(timeline)).map(paint.quiet))
-  print(wrapped(pictureLines(frames.at(-1)?.picture ?? [])))
-  if (!failure) {
-    print([`${paint.good(file ? 'Passed.' : 'The checkpoint passes.')} ${describePass(lesson, sceneCount)}`])
-    return
-  }
-  print(
-    wrapped([
-      `${paint.bad(file ? 'Not yet.' : 'The checkpoint before this lesson fails.')} ${failure.message}`,
-      ...(failure.thrown ? [`It threw ${failure.thrown}`] : []),
-      ...(title === lesson.scene
-        ? []
-        : [`The scene of this lesson goes well. This is another one. ${scenario}`, `The rule: ${rule}`]),
-      ...(file
-        ? failure.lines.map((line, at) => `${at === 0 ? 'at' : 'called from'} ${paint.link(`${file}:${line}`)}`)
-        : []),
+  printParagraphs(verdictOf(played, lesson, file !== undefined).paragraphs, file ?? '')
+}
+
+/** @param file the file that their places are in */
+export function printParagraphs(paragraphs: readonly Paragraph[], file: string): void {
+  const lines = paragraphs.flatMap(({ lead, text, places = [] }) => [
+    ...wrap(lead ? `${paint[lead.tone](lead.text)} ${printable(text)}` : printable(text), width()),
+    ...places.flatMap(({ line, code }, at) => [
+      `  ${at === 0 ? 'at' : 'called from'} ${paint.link(`${file}:${line}`)}`,
+      `    ${paint.quiet(printable(code))}`,
     ]),
-  )
+  ])
+  print(lines)
 }
 
 export function printChangedLines(before: string, after: string): void {

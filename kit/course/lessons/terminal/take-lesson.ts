@@ -6,9 +6,11 @@
  */
 import { existsSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
+import { decodeText } from '#kit/decode-text.ts'
 import { generateStubTree, keepCopies, writeFiles } from '../../stubs/stub-tree.ts'
 import { readCheckpoints } from '../checkpoints.ts'
 import { type Chapter, failsAsTold, type Lesson, type Question } from '../lesson.ts'
+import type { Played } from '../played.ts'
 import { type LessonRecord, PAUSE_SECONDS, prepareFile } from '../record.ts'
 import { changeRecord, readRecord, readRecords } from '../record-file.ts'
 import type { Input, Inputs } from './inputs.ts'
@@ -22,7 +24,7 @@ import {
   printText,
 } from './lesson-screen.ts'
 import type { LessonPlayer } from './play-apart.ts'
-import type { Played } from './play-program.ts'
+import { printNotes, writeForHelper } from './slip-notes.ts'
 
 export interface Terminal {
   readonly root: string
@@ -37,7 +39,7 @@ export async function takeLesson(terminal: Terminal, chapter: Chapter, lesson: L
   const before = checkpoints[lesson.number - 1]
   const after = checkpoints[lesson.number]
   const stub = generateStubTree(root, chapter.lab).files.get(basename(chapter.file))!
-  const ownText = () => (existsSync(path) ? readFileSync(path, 'utf8').replaceAll('\r\n', '\n') : stub)
+  const ownText = () => (existsSync(path) ? decodeText(readFileSync(path)).replaceAll('\r\n', '\n') : stub)
   const record = () => readRecord(root, lesson.id)
   const note = (change: Partial<LessonRecord>) => changeRecord(root, lesson.id, change)
   let lastInputMs = Date.now()
@@ -80,7 +82,9 @@ export async function takeLesson(terminal: Terminal, chapter: Chapter, lesson: L
 
   async function run(): Promise<void> {
     note({ runs: record().runs + 1 })
-    tell(await player.play({ chapter, lesson, path }))
+    const played = await player.play({ chapter, lesson, path })
+    tell(played)
+    if (!checkpoints.includes(played.source.text)) await printNotes(root, played)
   }
 
   /**
@@ -100,6 +104,7 @@ export async function takeLesson(terminal: Terminal, chapter: Chapter, lesson: L
     printText(lesson.idea)
     if (isPassed(own)) printText('**Your code passes already.**')
     if (isPassed(own) || !showsOwn) tell(own)
+    if (!checkpoints.includes(own.source.text)) await printNotes(root, own)
     if (!isPassed(own)) printText(`Write in \`${chapter.file}\`. Each save runs it.`)
   }
 
@@ -107,6 +112,10 @@ export async function takeLesson(terminal: Terminal, chapter: Chapter, lesson: L
     r: ['run', run],
     t: ['text', () => printText(`${lesson.situation}\n\n${lesson.idea}`)],
     h: ['hint', showHint],
+    a: [
+      'ask a helper',
+      async () => writeForHelper(root, chapter, lesson, await player.play({ chapter, lesson, path })),
+    ],
     ...(before !== undefined &&
       after !== undefined && {
         l: ['show the lines', showLines],

@@ -4,6 +4,8 @@
  */
 import { EditorView } from '@codemirror/view'
 import { changedPassages } from '#course/lessons/changed-lines.ts'
+import { hasPassed, type Played } from '#course/lessons/played.ts'
+import { noteOf, type Paragraph } from '#course/lessons/verdict.ts'
 import { createFileTabs } from '../../editor/page/file-tabs.ts'
 import { createLanguageClient } from '../../editor/page/language-client.ts'
 import { keepEditsOfOtherTabs, readFile, replaceFile, saveEdit } from '../../editor/page/saved-work.ts'
@@ -12,7 +14,6 @@ import { createSavedMark, createStorageNotice } from '../../editor/page/storage-
 import { typedCode } from '../../editor/page/typed-code.ts'
 import { createVersionList } from '../../editor/page/version-list.ts'
 import { type Say, transferTools } from '../../editor/page/work-tools.ts'
-import { lineAt } from '../../editor/source-address.ts'
 import { button, html } from '../../elements.ts'
 import type { ChapterData } from '../chapter-data.ts'
 import { foldImports, lineMarks, markLines, scrollToOneOf, selectPlaceholder } from './code-marks.ts'
@@ -24,8 +25,8 @@ export interface LessonEditor {
   /** Brings the place into view where the checkpoint after the lesson differs from the one before. */
   showPlace(before: string, after: string): void
   mark(lines: readonly number[], label: string): void
-  /** The first error of types, as a sentence. Undefined if there is none, or if TypeScript is not loaded yet. */
-  typeError(): Promise<string | undefined>
+  /** The slips in the code of a run, which TypeScript finds. There are none if the code has been edited since. */
+  notesOn(played: Played): Promise<Paragraph[]>
   /** Shows a notice above the code. */
   readonly say: Say
 }
@@ -103,12 +104,12 @@ export async function createLessonEditor(pane: HTMLElement, data: ChapterData, r
     mark(lines, label) {
       if (files.shown() === file) markLines(view, lines, label)
     },
-    async typeError() {
-      const asked = text()
-      const [problem] = (frame.matches('.used') && (await askTypes('problems', file))) || []
-      return (
-        problem && `TypeScript finds an error in line ${lineAt(asked, problem.from)}: ${problem.message.split('\n')[0]}`
-      )
+    async notesOn(played) {
+      const { source } = played
+      // Somebody who only reads does not load the compiler.
+      if (source.text !== text() || data.checkpoints.includes(source.text)) return []
+      const slips = (await askTypes('slips', file, !hasPassed(played))) ?? []
+      return slips.map((slip) => noteOf(source, slip))
     },
   }
 }

@@ -77,5 +77,5 @@ function drawPassage(passage: readonly ChangedLine[]): HTMLElement {
     const code = isComment ? [html('i', {}, text.slice(indent))] : highlighted(text.slice(indent)).childNodes
     return html('div', { class: change }, html('span', { class: 'sign' }, SIGNS[change]), ...code)
   })
-  return html('div', { class: 'passage' }, ...lines)
+  return html('div', { class: 'passage', translate: 'no' }, ...lines)
 }

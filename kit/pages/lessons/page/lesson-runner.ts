@@ -1,16 +1,15 @@
 /** Hands code to the Worker that plays the lesson, and replaces a Worker whose code does not come back. */
-import { type Chapter, type Lesson, STUCK } from '#course/lessons/lesson.ts'
+import type { Lesson } from '#course/lessons/lesson.ts'
+import { mayLeaveTimers, type Outcome, type Played, STUCK_AFTER_MS, sourceOf, stuckIn } from '#course/lessons/played.ts'
 import { loadChunk, type RunningProgram, startProgram } from '../../editor/page/start-worker.ts'
-import { chunksOf } from '../chapter-data.ts'
-import type { ChapterToPlay, CodeToPlay, PlayedCode } from '../run-lesson.ts'
-
-/** A scene takes a fraction of a second. */
-const STUCK_AFTER_MS = 8_000
+import { type ChapterData, chunksOf } from '../chapter-data.ts'
+import type { ChapterToPlay, CodeToPlay } from '../run-lesson.ts'
 
 /** Runs take turns, in the order of the calls. */
-export function createLessonRunner(chapter: Chapter, lesson: Lesson): (text: string) => Promise<PlayedCode> {
+export function createLessonRunner(data: ChapterData, lesson: Lesson): (text: string) => Promise<Played> {
+  const { chapter } = data
   let started: Promise<RunningProgram<void>> | undefined
-  let onSign = () => {}
+  let onScene: (title?: string) => void = () => {}
   let previous: Promise<unknown> = Promise.resolve()
 
   async function start(): Promise<RunningProgram<void>> {
@@ -18,38 +17,50 @@ export function createLessonRunner(chapter: Chapter, lesson: Lesson): (text: str
     await loadChunk(scenes)
     const input: ChapterToPlay = { program: `labs/${chapter.lab}/lessons/${chapter.id}/chapter.ts`, file: chapter.file }
     const program = 'kit/pages/lessons/run-lesson.ts'
-    const worker = startProgram<void, unknown>({ chunks: [scenes], moved: {}, program, input, onSign: () => onSign() })
+    const worker = startProgram<void, string>({
+      chunks: [scenes],
+      moved: {},
+      program,
+      input,
+      onSign: (title) => onScene(title),
+    })
     await worker.result
     return worker
   }
 
-  async function play(text: string): Promise<PlayedCode> {
+  async function play(text: string): Promise<Outcome> {
     let timer: number | undefined
+    let isWorkerFit = false
+    let worker: RunningProgram<void> | undefined
     try {
       started ??= start()
-      const worker = await started
-      return await new Promise<PlayedCode>((resolve, reject) => {
-        onSign = () => {
-          clearTimeout(timer)
-          timer = window.setTimeout(() => {
-            worker.end()
-            reject(new Error(STUCK))
-          }, STUCK_AFTER_MS)
-        }
-        onSign()
-        worker.ask<PlayedCode>({ lesson, text } satisfies CodeToPlay).then(resolve, reject)
+      worker = await started
+      const answer = worker.ask<Outcome>({ lesson, text } satisfies CodeToPlay).then((outcome) => {
+        isWorkerFit = !mayLeaveTimers(text)
+        return outcome
       })
+      const stuck = new Promise<Outcome>((resolve) => {
+        onScene = (title) => {
+          clearTimeout(timer)
+          timer = window.setTimeout(() => resolve(stuckIn(title)), STUCK_AFTER_MS)
+        }
+        onScene()
+      })
+      return await Promise.race([answer, stuck])
     } catch (error) {
-      started = undefined
       return { problem: (error as Error).message, lines: [] }
     } finally {
       clearTimeout(timer)
+      if (!isWorkerFit) {
+        worker?.end()
+        started = undefined
+      }
     }
   }
 
-  return (text) => {
-    const played = previous.then(() => play(text))
-    previous = played
-    return played
+  return async (text) => {
+    const outcome = previous.then(() => play(text))
+    previous = outcome
+    return { ...(await outcome), source: sourceOf({ hunts: {}, given: {}, ...data }, chapter, lesson, text) }
   }
 }

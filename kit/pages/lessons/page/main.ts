@@ -6,6 +6,7 @@
  */
 import { failsAsTold } from '#course/lessons/lesson.ts'
 import { prepareFile } from '#course/lessons/record.ts'
+import { textForHelper, verdictOf } from '#course/lessons/verdict.ts'
 import { changeRecord, countTime, markPassedLessons, readRecord, readRecords } from '../../editor/page/saved-lessons.ts'
 import { saveStepStatus } from '../../editor/page/saved-work.ts'
 import { loadJson } from '../../editor/page/start-worker.ts'
@@ -15,12 +16,13 @@ import { button, html } from '../../elements.ts'
 import { arrangePanes } from '../../panes/page/panes.ts'
 import { type ChapterData, chunksOf } from '../chapter-data.ts'
 import type { PlayedCode } from '../run-lesson.ts'
+import { createHelperButton } from './copy-for-helper.ts'
 import { createLessonEditor } from './lesson-editor.ts'
 import { createLessonHelp } from './lesson-help.ts'
 import { createLessonRunner } from './lesson-runner.ts'
 import { createPicturePane, type Whose } from './picture-pane.ts'
 import { askQuestion } from './question.ts'
-import { describeRun, marksOf, outcomeOf } from './verdict.ts'
+import { describeRun, outcomeOf } from './verdict.ts'
 
 /** About four lines of text. */
 const IDEA_PIXELS = 110
@@ -44,7 +46,7 @@ async function start(data: ChapterData, updateNotes: readonly string[]): Promise
   const { chapter, checkpoints, stub } = data
   const lesson = chapter.lessons[Number(screen.dataset.lesson) - 1]!
   const before = checkpoints[lesson.number - 1]
-  const play = createLessonRunner(chapter, lesson)
+  const play = createLessonRunner(data, lesson)
   const editor = await createLessonEditor(document.getElementById('code-pane')!, data, run)
   const question = askQuestion(screen.querySelector('.question')!, playAnswer)
   const picture = createPicturePane(question.element, checkpoints.length > lesson.number, watch)
@@ -68,13 +70,12 @@ async function start(data: ChapterData, updateNotes: readonly string[]): Promise
     const outcome = outcomeOf(played)
     picture.tell(outcome, describeRun(played, lesson, whose === 'own'))
     if (whose !== 'own') return
-    const { lines, label } = marksOf(played)
+    const { lines, label } = verdictOf(played, lesson, true).marks
     if (text === editor.text()) editor.mark(lines, label)
     if (lesson.isLast) saveStepStatus(chapter.step, outcome === 'passed' ? 'passed' : 'wrong')
-    if (outcome === 'passed') return pass()
-    const typeError = await editor.typeError()
-    if (typeError && request === requests)
-      picture.tell(outcome, [html('p', {}, typeError), ...describeRun(played, lesson, true)])
+    if (outcome === 'passed') pass()
+    const notes = await editor.notesOn(played)
+    if (notes.length > 0 && request === requests) picture.tell(outcome, describeRun(played, lesson, true, notes))
   }
 
   function pass(): void {
@@ -169,7 +170,12 @@ async function start(data: ChapterData, updateNotes: readonly string[]): Promise
       run()
     },
   })
-  document.getElementById('help')!.append(...help)
+  const helperButton = createHelperButton(async () => {
+    const played = await play(editor.text())
+    const said = [...verdictOf(played, lesson, true).paragraphs, ...(await editor.notesOn(played))]
+    return textForHelper(chapter, lesson, played.source, said)
+  }, editor.say)
+  document.getElementById('help')!.append(...help, helperButton)
   prepare()
   showProgress()
   onStorageChange(markPassedLessons)

@@ -1,0 +1,52 @@
+/**
+ * Plays a lesson with the text of a learner's file. The page calls this in a Worker, and the terminal in a process of
+ * its own, so that both can end code that never comes back.
+ */
+import type { Lesson } from './lesson.ts'
+import { type ChapterProgram, type Component, playLesson } from './play-lesson.ts'
+import type { Outcome } from './played.ts'
+import { instrument } from './slips/instrument.ts'
+import { Probe } from './slips/probe.ts'
+import { findSyntaxError } from './slips/syntax-error.ts'
+
+/** How an end turns a text into a module. */
+export interface Loader {
+  load(code: string): Promise<Component['exports']>
+  readonly linesIn: Component['linesIn']
+}
+
+const LENT =
+  'This line changes an object of a cache, which is only lent to you. The cache then shows something that the API ' +
+  'server has never said. Change a copy: `{ ...pod, status }` copies one level, and `structuredClone(pod)` all.'
+
+/** @param onScene is called before each scene, as a sign of life */
+export async function playText(
+  program: ChapterProgram,
+  lesson: Lesson,
+  text: string,
+  { load, linesIn }: Loader,
+  onScene?: (title: string) => void,
+): Promise<Outcome> {
+  const probe = new Probe(text)
+  Object.assign(globalThis, { $probe: probe })
+  for (const level of ['log', 'info', 'debug', 'warn', 'error', 'dir', 'table'] as const) {
+    console[level] = (...values: unknown[]) => probe.print(values)
+  }
+  try {
+    const exports = await load(instrument(text))
+    const run = await playLesson(program, lesson, { exports, linesIn, probe }, onScene)
+    return { run, notes: [...probe.changingLines].map((line) => ({ text: LENT, lines: [line] })) }
+  } catch (error) {
+    const syntax = findSyntaxError(text)
+    if (syntax) return { problem: `Line ${syntax.line} has a syntax error. ${syntax.message}`, lines: [syntax.line] }
+    const { message = String(error), stack = '', loc } = Object(error) as Partial<Error> & { loc?: { line: number } }
+    const line = probe.endlessLine ?? loc?.line ?? linesIn(stack)[0] ?? lineOfImport(message, probe.lines)
+    return { problem: message.replace(/^(Error transforming )?\S+\.ts: /, ''), lines: line ? [line] : [] }
+  }
+}
+
+/** An import that fails has no line in its stack, but its message quotes the module. */
+function lineOfImport(message: string, lines: readonly string[]): number {
+  const name = /[\w.-]+(?=' (?:imported|does not))|[\w-]+\.ts(?=\.$)/.exec(message)?.[0]
+  return name ? lines.findIndex((line) => /\bfrom /.test(line) && line.includes(name)) + 1 : 0
+}

@@ -1,0 +1,46 @@
+/** What comes of playing a lesson with a text, and the rules for the Worker or process in which that happens. */
+import type { Chapter, Lesson, Remark } from './lesson.ts'
+import { type ChapterCode, fileOf } from './lesson-code.ts'
+import type { LessonRun } from './play-lesson.ts'
+
+export type Outcome =
+  /** The notes are about slips that the run has shown. They fail nothing. */
+  | { readonly run: LessonRun; readonly notes: readonly Remark[] }
+  /** The code could not be run. */
+  | { readonly problem: string; readonly lines: readonly number[] }
+
+export interface Source {
+  /** From the repository's root. */
+  readonly file: string
+  readonly text: string
+  /** The code that the learner was given. Lines of the text that are in it are never marked. */
+  readonly given: string
+}
+
+export type Played = Outcome & { readonly source: Source }
+
+export function sourceOf(code: ChapterCode, chapter: Chapter, lesson: Lesson, text: string): Source {
+  const brought = Object.values(code.given).flatMap((all) => all.map((each) => each.text))
+  return { file: fileOf(chapter, lesson), text, given: [code.checkpoints[0], ...brought].join('\n') }
+}
+
+export function hasPassed(outcome: Outcome): boolean {
+  return 'run' in outcome && !outcome.run.failure
+}
+
+/** A scene takes a fraction of a second. */
+export const STUCK_AFTER_MS = 8_000
+
+/** For code that was stopped from outside. An endless `while` or `for` never comes this far: the probe ends it. */
+export function stuckIn(scene: string | undefined): Outcome {
+  const where = scene ? `in the scene "${scene}"` : 'while the file was loaded'
+  return {
+    problem: `It was stopped, because it did not come back ${where}. Does a function call itself without end?`,
+    lines: [],
+  }
+}
+
+/** A real timer can fire long after its run, and throw or loop in a later one. So its Worker or process is replaced. */
+export function mayLeaveTimers(text: string): boolean {
+  return /set(Timeout|Interval|Immediate)|timers|\.timeout\(/.test(text)
+}

@@ -1,0 +1,126 @@
+/**
+ * Watches a learner's code from inside while a lesson plays. `instrument.ts` has put the calls into that code. Each
+ * method hands back what it was given, or something that behaves the same.
+ */
+import type { Judge } from '#simulation/judge/judge.ts'
+import { formatValues } from './format-values.ts'
+
+/** An `await` whose promise has not settled. */
+export interface Wait {
+  readonly line: number
+  readonly sinceMs: number
+}
+
+/** A loop that makes so many rounds while the time stands still never ends. */
+const MAX_ROUNDS_AT_ONCE = 200_000
+/** Formatting takes time, and a loop can print millions of lines. */
+const MAX_PRINTS = 300
+
+export class Probe {
+  /** The text of the file. */
+  readonly lines: readonly string[]
+  /** Of the present scene, the oldest first. */
+  pendingWaits = new Set<Wait>()
+  /** The lines that have changed an object of a cache, in any scene. */
+  readonly changingLines = new Set<number>()
+  /** The line of a loop that was stopped. */
+  endlessLine: number | undefined
+  readonly #lent = new WeakSet<object>()
+  /** What the file has printed while it was loaded. */
+  readonly #earlyPrints: string[] = []
+  #judge: Judge | undefined
+  #prints = 0
+
+  constructor(text: string) {
+    this.lines = text.split('\n')
+  }
+
+  /** A scene begins. */
+  follow(judge: Judge): void {
+    this.#judge = judge
+    this.pendingWaits = new Set()
+    this.endlessLine = undefined
+    this.#prints = 0
+    for (const text of this.#earlyPrints) judge.timeline.add(0, text, 'print')
+  }
+
+  /** Stands in for `console.log`. */
+  print(values: readonly unknown[]): void {
+    if (++this.#prints > MAX_PRINTS) return
+    const text = this.#prints < MAX_PRINTS ? formatValues(values) : 'Your code prints more, which is left out.'
+    if (this.#judge) this.#judge.timeline.add(this.#nowMs, text, 'print')
+    else this.#earlyPrints.push(text)
+  }
+
+  waits(line: number, value: unknown): unknown {
+    if (!(value instanceof Promise)) return value
+    const wait = { line, sinceMs: this.#nowMs }
+    const waits = this.pendingWaits.add(wait)
+    // With a second listener on the same promise, stacks would lose the async functions that wait for it.
+    return value.then(
+      (result) => {
+        waits.delete(wait)
+        return result
+      },
+      (error) => {
+        waits.delete(wait)
+        throw error
+      },
+    )
+  }
+
+  /** For `for await`, which waits for each item. */
+  iterates(line: number, items: Partial<AsyncIterable<unknown>> | undefined): unknown {
+    const iterator = items?.[Symbol.asyncIterator]?.()
+    if (!iterator) return items
+    const watched = { next: () => this.waits(line, iterator.next()), return: iterator.return?.bind(iterator) }
+    return { [Symbol.asyncIterator]: () => watched }
+  }
+
+  /** A loop begins. It calls the result in each round. */
+  loops(line: number): () => void {
+    let atMs = this.#nowMs
+    let rounds = 0
+    return () => {
+      if (atMs !== this.#nowMs) rounds = 0
+      atMs = this.#nowMs
+      if (++rounds > MAX_ROUNDS_AT_ONCE) this.endlessLine ??= line
+      // From then on, every loop throws, also one that has caught the error of another.
+      if (this.endlessLine === undefined) return
+      const message =
+        `The loop in line ${this.endlessLine} does not end, and no time passes. Is there a loop that never waits? ` +
+        'Its condition must become false, or each round must `await` something that takes time.'
+      this.#judge?.report(message)
+      throw new Error(message)
+    }
+  }
+
+  /** @param cache a function that returns the cached objects, or the promise of one */
+  lends(line: number, cache: unknown): unknown {
+    if (cache instanceof Promise) return cache.then((read) => this.lends(line, read))
+    if (typeof cache !== 'function') return cache
+    // A proxy keeps whatever else the function has.
+    return new Proxy(cache, {
+      apply: (read, self, inputs) => {
+        const objects = Reflect.apply(read, self, inputs)
+        if (Array.isArray(objects)) for (const object of objects) this.#lend(object)
+        return objects
+      },
+    })
+  }
+
+  changes<Value>(line: number, object: Value): Value {
+    if (this.#lent.has(object as object)) this.changingLines.add(line)
+    return object
+  }
+
+  get #nowMs(): number {
+    return this.#judge?.nowMs ?? 0
+  }
+
+  #lend(value: unknown): void {
+    if (typeof value !== 'object' || value === null || this.#lent.has(value)) return
+    this.#lent.add(value)
+    for (const part of Object.values(value)) this.#lend(part)
+  }
+}

@@ -1,0 +1,45 @@
+/** Reads a learner's file with TypeScript, for the terminal. The page has its editor's language service for that. */
+import { readFileSync, statSync } from 'node:fs'
+import { join } from 'node:path'
+import { getLibFiles, libFolderInMemoryPath, ts } from '@ts-morph/common'
+import type { Remark } from '../lesson.ts'
+import type { Source } from '../played.ts'
+import { findSlips } from '../slips/find-slips.ts'
+
+/** Node's own types are only a development package. A Worker has the same globals, as far as lessons use them. */
+const OPTIONS: ts.CompilerOptions = {
+  target: ts.ScriptTarget.ES2023,
+  module: ts.ModuleKind.ESNext,
+  moduleResolution: ts.ModuleResolutionKind.Bundler,
+  lib: ['lib.es2023.d.ts', 'lib.webworker.d.ts'],
+  types: [],
+  noEmit: true,
+  allowImportingTsExtensions: true,
+  strict: true,
+}
+const libs = new Map(getLibFiles().map(({ fileName, text }) => [`${libFolderInMemoryPath}/${fileName}`, text]))
+/** The kit's files are parsed once. */
+const parsed = new Map<string, ts.SourceFile>()
+
+export function readSlips(root: string, { file, text }: Pick<Source, 'file' | 'text'>, hasFailed: boolean): Remark[] {
+  const path = join(root, file).replaceAll('\\', '/')
+  const fileExists = (name: string) => libs.has(name) || statSync(name, { throwIfNoEntry: false })?.isFile() === true
+  const readFile = (name: string) => (fileExists(name) ? (libs.get(name) ?? readFileSync(name, 'utf8')) : undefined)
+  const host: ts.CompilerHost = {
+    fileExists,
+    readFile,
+    getSourceFile(name, options) {
+      if (name === path) return ts.createSourceFile(name, text, options)
+      if (!parsed.has(name) && fileExists(name)) parsed.set(name, ts.createSourceFile(name, readFile(name)!, options))
+      return parsed.get(name)
+    },
+    getDefaultLibFileName: () => `${libFolderInMemoryPath}/lib.es2023.d.ts`,
+    getCurrentDirectory: () => root,
+    getCanonicalFileName: (name) => name,
+    getNewLine: () => '\n',
+    useCaseSensitiveFileNames: () => true,
+    jsDocParsingMode: ts.JSDocParsingMode.ParseNone,
+    writeFile() {},
+  }
+  return findSlips(ts.createProgram([path], OPTIONS, host), path, hasFailed)
+}

@@ -1,0 +1,22 @@
+/** The button that copies all that somebody needs to give a hint. Nothing is sent anywhere. */
+import type { Say } from '../../editor/page/work-tools.ts'
+import { button, html } from '../../elements.ts'
+
+const CONTENT = 'the lesson, your code, the verdict, and a request for a hint'
+
+export function createHelperButton(textForHelper: () => Promise<string>, say: Say): HTMLElement {
+  async function copy(): Promise<void> {
+    const text = textForHelper()
+    try {
+      // A browser lets a page copy only during a click, so the clipboard gets the promise.
+      const blob = text.then((whole) => new Blob([whole], { type: 'text/plain' }))
+      await navigator.clipboard.write([new ClipboardItem({ 'text/plain': blob })])
+      say(`Copied: ${CONTENT}. Paste it for a neighbour, an assistant or a bug report. Nothing was sent anywhere.`)
+    } catch {
+      const field = html('textarea', { readonly: '', rows: 4, cols: 60, 'aria-label': 'For a helper' }, await text)
+      say(`This browser does not let the page copy. Please copy this text yourself. It has ${CONTENT}.`, field)
+      ;(field as HTMLTextAreaElement).select()
+    }
+  }
+  return button('Copy for a helper', copy, { id: 'copy-for-helper' })
+}
