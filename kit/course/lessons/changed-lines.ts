@@ -7,7 +7,7 @@ export interface ChangedLine {
 }
 
 const CHANGES: Readonly<Record<string, ChangedLine['change']>> = { '+': 'added', '-': 'removed', ' ': 'same' }
-const NO_CODE = /^\s*($|\/\/|\/\*|\*|import )/
+export const NO_CODE = /^\s*($|\/\/|\/\*|\*|import )/
 
 /** Each passage has changed lines, and a few lines around them. */
 export function changedPassages(before: string, after: string, ignoreWhitespace = false): ChangedLine[][] {

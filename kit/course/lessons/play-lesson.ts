@@ -29,6 +29,8 @@ export interface ChapterProgram<Exports = never, World = never> {
 export interface Frame {
   readonly atMs: number
   readonly picture: Picture
+  /** So many entries of the timeline have happened by then. */
+  readonly eventCount: number
 }
 
 export interface Failure {
@@ -148,7 +150,7 @@ async function recordScene(
     if (text === lastText) return
     lastText = text
     if (frames.length >= MAX_FRAMES) frames = frames.filter((_, at) => at % 2 === 0)
-    frames.push({ atMs: judge.nowMs, picture })
+    frames.push({ atMs: judge.nowMs, picture, eventCount: judge.timeline.entries.length })
   }
   judge.onMoment = (world) => {
     lastWorld = world
@@ -163,6 +165,8 @@ async function recordScene(
   if (lastWorld) drawFrame(lastWorld)
   const { title, scenario, rule } = scene
   const timeline = judge.timeline.entries.slice(-MAX_TIMELINE_ENTRIES)
+  const dropped = judge.timeline.entries.length - timeline.length
+  frames = frames.map((frame) => ({ ...frame, eventCount: Math.max(0, frame.eventCount - dropped) }))
   return { title, scenario, rule, frames, timeline, failure: error && failureOf(judge, error, component) }
 }
 

@@ -6,6 +6,8 @@ import { folderOf } from '#course/lessons/read-chapters.ts'
 import { escapeHtml } from '../escape-html.ts'
 import { livingClusterMarkup } from '../home/living-cluster-markup.ts'
 import { endingPage, lessonPage, openingPage } from './chapter-data.ts'
+import { clusterFigure } from './cluster-figure.ts'
+import { LOADING, progressBar, textPane } from './lesson-frame.ts'
 
 export interface ChapterPage {
   readonly file: string
@@ -16,6 +18,7 @@ export interface ChapterPage {
   readonly isScreen: boolean
   /** The id of its lesson. */
   readonly lesson?: string
+  readonly progress?: string
 }
 
 /** @param source the file that relative links start from */
@@ -36,6 +39,7 @@ export function lessonPages(chapters: readonly Chapter[], renderMarkdown: Render
       ...chapter.lessons.map((lesson) => ({
         ...page(lessonPage(lesson), lesson.title, screen(chapter, lesson, render), true),
         lesson: lesson.id,
+        progress: progressOf(chapter, lesson),
       })),
       page(endingPage(chapter), `${chapter.title}: the end`, ending(chapter, chapters[at + 1], chapters, render)),
     ]
@@ -49,47 +53,46 @@ type Render = (markdown: string) => string
 function screen(chapter: Chapter, lesson: Lesson, render: Render): string {
   const next = chapter.lessons[lesson.number]
   const breaks = lesson.breaks.map((title) => `<li>${escapeHtml(title)}</li>`).join('')
-  return `<div id="lesson" class="panes split" data-chapter="${chapter.id}" data-lesson="${lesson.number}">
-<section id="text-pane" class="pane" aria-label="Lesson" style="--share:28">
-${progressBar(chapter, lesson)}
-<article tabindex="0" aria-label="The text of the lesson">
-<h1>${escapeHtml(lesson.title)}</h1>
+  const article = `<h1>${escapeHtml(lesson.title)}</h1>
 ${render(lesson.situation)}
 ${questionMarkup(lesson.question, render)}
 <div id="idea">${render(lesson.idea)}
 <ol id="hints">${lesson.hints.map((hint) => `<li>${render(hint)}</li>`).join('')}</ol></div>
 <div id="afterwards">${render(lesson.afterwards)}
-${breaks && `<details><summary>${BREAKS}</summary><ul>${breaks}</ul></details>`}</div>
-</article>
-<footer><span id="help" class="tools"></span><a id="next" rel="next"
-href="${next ? lessonPage(next) : endingPage(chapter)}">Next</a></footer>
-</section>
-<section id="code-pane" class="pane" aria-label="Your code" style="--share:46"></section>
-<section id="picture-pane" class="pane" aria-label="Picture" style="--share:26"></section>
+${breaks && `<details><summary>${BREAKS}</summary><ul>${breaks}</ul></details>`}</div>`
+  return `<div id="lesson" class="panes split" data-chapter="${chapter.id}" data-lesson="${lesson.number}">
+${textPane(article, next ? lessonPage(next) : endingPage(chapter))}
+<div id="work-panes" class="split down" style="--share:64">
+<section id="picture-pane" class="pane" aria-label="Picture">${LOADING}</section>
+<section id="code-pane" class="pane" aria-label="Your code"></section>
+</div>
 </div>
 <script src="lesson.js" defer></script>`
 }
 
-function progressBar(chapter: Chapter, current: Lesson): string {
-  const links = chapter.lessons.map((lesson) => {
-    const name = escapeHtml(`Lesson ${lesson.number}: ${lesson.title}`)
-    const here = lesson === current ? ' aria-current="page"' : ''
-    return (
-      `<a href="${lessonPage(lesson)}" data-lesson-id="${lesson.id}" title="${name}" ` +
-      `aria-label="${name}"${here}></a>`
-    )
-  })
+function progressOf(chapter: Chapter, current: Lesson): string {
+  const stops = chapter.lessons.map((lesson) => ({
+    id: lesson.id,
+    title: `Lesson ${lesson.number}: ${lesson.title}`,
+    page: lessonPage(lesson),
+  }))
   const place = `lesson ${current.number} of ${chapter.lessons.length} · about ${current.minutes} minutes`
-  return `<nav class="lesson-progress" aria-label="Lessons of this chapter">
-<p><a href="${openingPage(chapter)}">${escapeHtml(chapter.title)}</a>, ${place}</p><div>${links.join('')}</div></nav>`
+  return progressBar(`<a href="${openingPage(chapter)}">${escapeHtml(chapter.title)}</a> · ${place}`, stops, current.id)
 }
 
-/** @param why is shown after the answer */
-function questionMarkup({ text, answers, right }: Question, render: Render, why?: string): string {
+/** The templates are the replies: one for each answer, and one for a reader without an answer. @param why follows them */
+function questionMarkup({ text, answers, right }: Question, render: Render, why = ''): string {
   const inline = (markdown: string) => render(markdown).replace(/^<p>|<\/p>\s*$/g, '')
+  const solution = `The answer is: <b>${inline(answers[right]!.text)}</b>`
+  const replies = answers.map(({ text, reply }, at) => {
+    const verdict = at === right ? '<b class="right">Right.</b>' : '<b class="wrong">Not quite.</b>'
+    const fallback = at === right ? '' : solution
+    return `${verdict} You said: <q>${inline(text)}</q> ${reply ? inline(reply) : fallback}`
+  })
   return `<fieldset class="question" data-right="${right}"><legend>${inline(text)}</legend>
 ${answers.map((answer) => `<button type="button" class="answer">${inline(answer.text)}</button>`).join('\n')}
-<p class="reply" role="status"></p>${why ? `<div class="why">${render(why)}</div>` : ''}
+${[...replies, solution].map((reply) => `<template>${reply}</template>`).join('\n')}
+<p class="reply" role="status" tabindex="-1"></p>${why && `<div class="why">${render(why)}</div>`}
 </fieldset>`
 }
 
@@ -99,6 +102,8 @@ function opening(chapter: Chapter, render: Render): string {
   return `<article class="chapter" data-chapter="${chapter.id}">
 <h1>${escapeHtml(title)}</h1>
 <p class="subtitle">${escapeHtml(subtitle)}</p>
+${render(chapter.opening)}
+${clusterFigure(chapter)}
 ${questions.length > 0 ? `<h2>First, two questions about what you have built</h2>\n${questions.join('\n')}` : ''}
 <p><a class="begin" id="go-on" href="${lessonPage(lessons[0]!)}">Start: ${escapeHtml(lessons[0]!.title)}</a></p>
 ${lessonTable(chapter)}

@@ -13,6 +13,8 @@ export interface FramedPage {
   readonly isScreen?: boolean
   /** The page has the whole width, and scrolls. Its table of contents is a menu, too. */
   readonly isWide?: boolean
+  /** A lesson's progress bar. It stands in the header, in the place of the links to the sections. */
+  readonly progress?: string
 }
 
 /**
@@ -42,7 +44,7 @@ const SECTIONS = [
 ] as const
 
 export function framePage(page: FramedPage, pages: readonly ListedPage[], addresses: Addresses): string {
-  const { file, title, html, isScreen, isWide } = page
+  const { file, title, html, isScreen, isWide, progress } = page
   const sections = SECTIONS.map(([link, name]) => `<a href="${link}">${name}</a>`)
   return `<!doctype html>
 <html lang="en">
@@ -65,7 +67,7 @@ export function framePage(page: FramedPage, pages: readonly ListedPage[], addres
 <a class="skip" href="#main">Skip to the text</a>
 <header>
 <a class="home" href="index.html"><img src="icon.svg" alt="" width="22" height="22">Brain &amp; Muscle</a>
-<nav class="sections" aria-label="Sections">${sections.join('')}</nav>
+${progress ?? `<nav class="sections" aria-label="Sections">${sections.join('')}</nav>`}
 <search hidden><input type="search" id="query" placeholder="Search" aria-label="Search the guides"></search>
 <button id="colours" type="button" aria-label="Light or dark colours" title="Light or dark colours" hidden>◐</button>
 </header>

@@ -88,6 +88,9 @@ export async function siteFiles(root: string): Promise<SiteFiles> {
     '../editor/page/step-cluster.css',
     '../home/page/home.css',
     '../lessons/page/lesson.css',
+    '../lessons/page/chapter.css',
+    '../lessons/page/lesson-code.css',
+    '../lessons/page/lesson-player.css',
     '../lessons/page/lesson-picture.css',
   ].map((path) => readFileSync(join(import.meta.dirname, path), 'utf8'))
   files.set('site.css', styles.join(''))

@@ -71,7 +71,7 @@ export function createCodeView(events: CodeEvents) {
     return true
   }
   const extensions: Extension = [
-    Prec.highest(keymap.of(['Mod-Enter', 'Ctrl-Enter'].map((key) => ({ key, run })))),
+    Prec.highest(keymap.of(['Mod-Enter', 'Ctrl-Enter', 'Mod-s'].map((key) => ({ key, run })))),
     basicSetup,
     keymap.of([{ key: 'Tab', run: acceptCompletion }, indentWithTab]),
     javascript({ typescript: true }),
@@ -89,6 +89,7 @@ export function createCodeView(events: CodeEvents) {
     return EditorState.create({ doc, extensions: [extensions, own] })
   }
   const view = new EditorView({ extensions })
+  view.dom.addEventListener('keydown', letAltGrType, { capture: true })
   const scrollPlaces = new Map<string, StateEffect<unknown>>()
   return {
     element: view.dom,
@@ -124,6 +125,11 @@ export function createCodeView(events: CodeEvents) {
     },
     focus: () => view.focus(),
   }
+}
+
+/** On Windows, Ctrl+Alt is AltGr, with which many keyboards type brackets. The editor must not take these for commands. */
+function letAltGrType(event: KeyboardEvent): void {
+  if (event.ctrlKey && event.altKey && /^[^a-z]$/i.test(event.key)) event.stopPropagation()
 }
 
 function endOfStatement(state: EditorState, start: number): number | undefined {

@@ -11,6 +11,7 @@ const lessons = [...document.querySelectorAll<HTMLElement>('table.lessons tbody 
 
 for (const element of document.querySelectorAll<HTMLElement>('.question')) {
   const question = askQuestion(element, () => question.reveal())
+  question.takeEarlyClick()
 }
 showProgress()
 onStorageChange(showProgress)

@@ -47,10 +47,3 @@ export function selectPlaceholder(view: EditorView): void {
   const found = /\/\/ Your .* here\.$/m.exec(view.state.doc.toString())
   if (found) view.dispatch({ selection: { anchor: found.index, head: found.index + found[0].length } })
 }
-
-/** Scrolls to the first of these lines that the file has exactly once. */
-export function scrollToOneOf(view: EditorView, lines: readonly string[]): void {
-  const text = view.state.doc.toString()
-  const line = lines.find((each) => text.split(each).length === 2)
-  if (line) view.dispatch({ effects: EditorView.scrollIntoView(text.indexOf(line), { y: 'center' }) })
-}

@@ -3,7 +3,7 @@
  * it.
  */
 import { EditorView } from '@codemirror/view'
-import { changedPassages } from '#course/lessons/changed-lines.ts'
+import { changedFunctions } from '#course/lessons/changed-functions.ts'
 import { hasPassed, type Played } from '#course/lessons/played.ts'
 import { noteOf, type Paragraph } from '#course/lessons/verdict.ts'
 import { createFileTabs } from '../../editor/page/file-tabs.ts'
@@ -16,13 +16,14 @@ import { createVersionList } from '../../editor/page/version-list.ts'
 import { type Say, transferTools } from '../../editor/page/work-tools.ts'
 import { button, html } from '../../elements.ts'
 import type { ChapterData } from '../chapter-data.ts'
-import { foldImports, lineMarks, markLines, scrollToOneOf, selectPlaceholder } from './code-marks.ts'
+import { showChangedPlaces } from './changed-places.ts'
+import { foldImports, lineMarks, markLines, selectPlaceholder } from './code-marks.ts'
 
 export interface LessonEditor {
   text(): string
   /** The learner's version is kept. @param replacedBy as the list of earlier versions names it */
   replace(text: string, replacedBy: string): void
-  /** Brings the place into view where the checkpoint after the lesson differs from the one before. */
+  /** Names and marks the functions in which the checkpoint after the lesson differs from the one before. */
   showPlace(before: string, after: string): void
   mark(lines: readonly number[], label: string): void
   /** The slips in the code of a run, which TypeScript finds. There are none if the code has been edited since. */
@@ -32,7 +33,7 @@ export interface LessonEditor {
 }
 
 const KEYS =
-  'Ctrl+Enter runs your code. Ctrl+Space completes a name, and F12 goes to its definition. ' +
+  'Ctrl+Enter or Ctrl+S runs your code. Ctrl+Space completes a name, and F12 goes to its definition. ' +
   'Escape, then Tab leaves the editor.'
 
 export async function createLessonEditor(pane: HTMLElement, data: ChapterData, run: () => void): Promise<LessonEditor> {
@@ -61,6 +62,11 @@ export async function createLessonEditor(pane: HTMLElement, data: ChapterData, r
   const frame = html('div', { class: 'code-frame' }, files.element)
   const runButton = button('Run', run, { id: 'run', class: 'begin' })
   runButton.append(html('kbd', {}, /Mac/.test(navigator.platform) ? '⌘ Enter' : 'Ctrl+Enter'))
+  const next = html(
+    'a',
+    { class: 'begin next', href: document.getElementById('next')!.getAttribute('href')! },
+    'Next →',
+  )
   const work = html(
     'div',
     { id: 'work', hidden: '' },
@@ -71,9 +77,10 @@ export async function createLessonEditor(pane: HTMLElement, data: ChapterData, r
   )
   const saved = createSavedMark(() => work.toggleAttribute('hidden'))
   pane.append(
-    html('div', { class: 'bar' }, files.bar, html('div', { class: 'tools' }, runButton)),
     notice,
     frame,
+    // It is drawn above the code. For the keyboard, it comes after the code.
+    html('div', { class: 'bar' }, files.bar, html('div', { class: 'tools' }, runButton, next)),
     work,
     html('div', { class: 'status-bar' }, files.caption, typesStatus, saved),
   )
@@ -94,13 +101,8 @@ export async function createLessonEditor(pane: HTMLElement, data: ChapterData, r
       replaceFile(file, { text: next, stub }, replacedBy)
       void showOwnFile()
     },
-    showPlace(before, after) {
-      const lines = changedPassages(before, after).flat()
-      scrollToOneOf(
-        view,
-        lines.flatMap(({ change, text }) => (change === 'added' || /^\s*(\/?\*|import|$)/.test(text) ? [] : text)),
-      )
-    },
+    showPlace: (before, after) =>
+      showChangedPlaces(view, changedFunctions(before, after), () => files.open({ path: file })),
     mark(lines, label) {
       if (files.shown() === file) markLines(view, lines, label)
     },

@@ -22,25 +22,17 @@ import { createLessonHelp } from './lesson-help.ts'
 import { createLessonRunner } from './lesson-runner.ts'
 import { createPicturePane, type Whose } from './picture-pane.ts'
 import { askQuestion } from './question.ts'
+import { scrollToIdea, watchText } from './text-pane.ts'
 import { describeRun, outcomeOf } from './verdict.ts'
-
-/** About four lines of text. */
-const IDEA_PIXELS = 110
+import { tellLoadFailure } from './while-loading.ts'
 
 const screen = document.getElementById('lesson')!
 arrangePanes(screen)
+watchText()
 Promise.all([loadJson<ChapterData>(chunksOf(screen.dataset.chapter!).data), updateWork()]).then(
   ([data, notes]) => start(data, notes),
-  (error) => document.getElementById('code-pane')!.append(html('p', { role: 'alert' }, error.message)),
+  (error) => tellLoadFailure(error.message),
 )
-
-/** The question stays in view, unless a long task leaves no room for the beginning of the idea. */
-function scrollToIdea(question: HTMLElement): void {
-  const taskHeight = screen.querySelector<HTMLElement>('#idea > blockquote')?.offsetHeight ?? 0
-  const room = question.closest('article')!.clientHeight - question.offsetHeight - taskHeight
-  const first = room >= IDEA_PIXELS ? question : question.querySelector('.right')!
-  first.scrollIntoView({ block: 'start', behavior: 'smooth' })
-}
 
 async function start(data: ChapterData, updateNotes: readonly string[]): Promise<void> {
   const { chapter, checkpoints, stub } = data
@@ -182,8 +174,9 @@ async function start(data: ChapterData, updateNotes: readonly string[]): Promise
   countTime(lesson.id)
   screen.classList.add('ready')
   const after = checkpoints[lesson.number]
-  if (before && after && picture.isBesideText()) editor.showPlace(before, after)
+  if (before && after && lesson.kind !== 'hunt') editor.showPlace(before, after)
   if (isAnswered()) return watch('own')
+  question.takeEarlyClick()
   const first = await play(before ?? editor.text())
   if (!isAnswered()) picture.preview(first)
 }

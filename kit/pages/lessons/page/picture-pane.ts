@@ -1,8 +1,8 @@
 /**
- * The pane with the player, the choice of whose code it shows, and the verdict. On a narrow screen, it stands in the
- * text.
+ * The pane with the player, the choice of whose code it shows, and the verdict. It is large while it plays, and makes room
+ * for the editor while the learner writes. On a narrow screen, it stands in the text.
  */
-import { button, html } from '../../elements.ts'
+import { html } from '../../elements.ts'
 import type { PlayedCode } from '../run-lesson.ts'
 import { createPlayer } from './player.ts'
 import type { Outcome } from './verdict.ts'
@@ -21,7 +21,7 @@ export interface PicturePane {
   reveal(): void
 }
 
-const CHOICES = { own: 'Your code', before: 'Checkpoint before', after: 'Checkpoint after' } as const
+const CHOICES = { own: 'Your code', before: 'Ours, before this lesson', after: 'Ours, after this lesson' } as const
 
 /** @param question on a narrow screen, the pane follows this element */
 export function createPicturePane(
@@ -32,28 +32,19 @@ export function createPicturePane(
   const pane = document.getElementById('picture-pane')!
   const home = pane.parentElement!
   const wide = matchMedia('(min-width: 60rem)')
-  const player = createPlayer()
+  const options = Object.entries(CHOICES).map(([whose, label]) => html('option', { value: whose }, label))
+  const choice = html('select', { id: 'whose', 'aria-label': 'Whose code plays' }, ...options) as HTMLSelectElement
+  const player = createPlayer(hasCheckpoints ? choice : '')
   const verdict = html('div', { id: 'verdict', role: 'status', tabindex: 0 })
-  const choices = Object.entries(CHOICES).map(([whose, label]) =>
-    button(label, () => watch(whose as Whose), { 'data-whose': whose }),
-  )
-  const choiceBar = html(
-    'div',
-    { class: 'whose', role: 'group', 'aria-label': 'Whose code the picture shows' },
-    ...choices,
-  )
-  pane.append(
-    html('div', { class: 'bar' }, ...player.controls),
-    hasCheckpoints ? choiceBar : '',
-    player.stage,
-    player.timeline,
-    verdict,
-  )
-  const place = () => (wide.matches ? home.append(pane) : question.after(pane))
+  choice.addEventListener('change', () => watch(choice.value as Whose))
+  pane.append(...player.elements, verdict)
+  const place = () => (wide.matches ? home.prepend(pane) : question.after(pane))
   wide.addEventListener('change', place)
   place()
+  makeRoomForWriting(pane)
 
   const tell: PicturePane['tell'] = (outcome, words) => {
+    pane.querySelector('.loading')?.remove()
     verdict.className = outcome ?? ''
     verdict.removeAttribute('aria-busy')
     verdict.replaceChildren(...words)
@@ -61,15 +52,16 @@ export function createPicturePane(
   return {
     tell,
     preview(played) {
+      const words = 'run' in played ? 'Answer the question, and the cluster plays what happens.' : played.problem
+      tell(undefined, [html('p', {}, words)])
       if ('run' in played) player.preview(played.run)
-      tell(undefined, [
-        html('p', {}, 'run' in played ? 'Answer the question, and the cluster plays what happens.' : played.problem),
-      ])
     },
     async play(whose, played) {
-      for (const choice of choices) choice.setAttribute('aria-pressed', String(choice.dataset.whose === whose))
+      choice.value = whose
       pane.classList.toggle('outdated', !('run' in played))
-      if ('run' in played) await player.play(played.run)
+      if (!('run' in played)) return
+      setWriting(pane, false)
+      await player.play(played.run)
     },
     setBusy: () => verdict.setAttribute('aria-busy', 'true'),
     isBesideText: () => wide.matches,
@@ -77,4 +69,27 @@ export function createPicturePane(
       if (!wide.matches) pane.scrollIntoView({ block: 'nearest' })
     },
   }
+}
+
+/** The panes change their sizes only after a click, so that nothing moves away under a pressed button of the mouse. */
+function makeRoomForWriting(pane: HTMLElement): void {
+  const editor = document.querySelector('#code-pane .code-frame')!
+  const scene = pane.querySelector('.scene')!
+  editor.addEventListener('click', () => setWriting(pane, true))
+  editor.addEventListener('keydown', (event) => {
+    const { ctrlKey, metaKey } = event as KeyboardEvent
+    if (!ctrlKey && !metaKey) setWriting(pane, true)
+  })
+  scene.addEventListener('click', () => setWriting(pane, false))
+  pane.addEventListener('keyup', () => setWriting(pane, false))
+}
+
+/** The lines of the editor stay where they are on the screen. */
+function setWriting(pane: HTMLElement, isWriting: boolean): void {
+  if (pane.matches('.small') === isWriting) return
+  const lines = document.querySelector('#code-pane .cm-scroller')!
+  const { scrollTop } = lines
+  const { top } = lines.getBoundingClientRect()
+  pane.classList.toggle('small', isWriting)
+  lines.scrollTop = scrollTop + lines.getBoundingClientRect().top - top
 }

@@ -1,16 +1,19 @@
-/** Plays the frames of a run, with the timeline up to each frame. It can be paused and wound back. */
+/** Plays the frames of a run. The reader can pause it, wind it back, and step from event to event. */
 import type { LessonRun } from '#course/lessons/play-lesson.ts'
-import { button, html } from '../../elements.ts'
+import { button, html, svg } from '../../elements.ts'
 import { createStage } from './draw-picture.ts'
+import { createEventLog, secondsOf } from './event-log.ts'
+import { createJsonView } from './json-view.ts'
+
+export type Recording = Pick<LessonRun, 'frames' | 'timeline' | 'failure'>
 
 export interface Player {
-  readonly controls: readonly HTMLElement[]
-  readonly stage: HTMLElement
-  readonly timeline: HTMLElement
+  /** The picture, the controls, and the log. */
+  readonly elements: readonly HTMLElement[]
   /** Shows the beginning of a run, and does not let the reader go further. */
-  preview(run: LessonRun): void
-  /** Resolves at the end, or as soon as the reader takes over. */
-  play(run: LessonRun): Promise<void>
+  preview(run: Recording): void
+  /** Resolves with true at the end, or with false as soon as the reader or another run takes over. */
+  play(run: Recording): Promise<boolean>
 }
 
 /** A run plays in about this time, however many frames it has. */
@@ -18,93 +21,125 @@ const PLAY_MS = 6_000
 const MAX_FRAME_MS = 700
 const MIN_GLIDE_MS = 120
 const MAX_GLIDE_MS = 450
+/** More marks on the slider would merge. */
+const MAX_MARKS = 40
+const ICONS = {
+  Play: 'M4 2l10 6-10 6z',
+  Pause: 'M3 2h4v12H3zM9 2h4v12H9z',
+  'Previous event': 'M3 3h2v10H3zM13 3v10L5 8z',
+  'Next event': 'M11 3h2v10h-2zM3 3v10l8-5z',
+}
 
-export function createPlayer(): Player {
-  const toggle = button('▶', () => (timer === undefined ? resume() : pause()), { id: 'play', 'aria-label': 'Play' })
-  const slider = html('input', {
-    type: 'range',
-    min: 0,
-    value: 0,
-    'aria-label': 'Time in the scene',
-  }) as HTMLInputElement
-  const time = html('span', { class: 'time' })
+/** @param choice stands among the controls */
+export function createPlayer(choice: HTMLElement | string): Player {
   const stage = createStage()
-  const timeline = html('ol', { class: 'lesson-timeline', tabindex: 0, 'aria-label': 'What has happened' })
+  const json = createJsonView(stage, pause)
+  const log = createEventLog((count) => goTo(frameOfEvent(count)))
+  const toggle = iconButton('Play', () => (timer === undefined ? resume() : pause()), 'play')
+  const back = iconButton('Previous event', () => goTo(stops.findLast((at) => at < slider.valueAsNumber) ?? 0), 'back')
+  const forward = iconButton('Next event', () => goTo(stops.find((at) => at > slider.valueAsNumber) ?? last()), 'step')
+  const slider = html('input', { type: 'range', value: 0, 'aria-label': 'Time in the scene' }) as HTMLInputElement
+  const marks = html('span', { class: 'marks' })
+  const track = html('span', { class: 'track' }, marks, slider)
   const wantsNoMotion = matchMedia('(prefers-reduced-motion: reduce)')
-  let run: LessonRun | undefined
+  let run: Recording = { frames: [], timeline: [], failure: undefined }
+  /** The frames in which an event has just happened. */
+  let stops: readonly number[] = []
   let timer: number | undefined
   let onPause = () => {}
+  const last = () => run.frames.length - 1
 
-  function show(at: number, glideMs: number): void {
-    const frame = run?.frames[at]
-    if (!run || !frame) return
-    slider.valueAsNumber = at
-    time.textContent = secondsOf(frame.atMs)
-    slider.setAttribute('aria-valuetext', time.textContent)
-    stage.draw(frame.picture, wantsNoMotion.matches || glideMs < MIN_GLIDE_MS ? 0 : glideMs)
-    const entries = run.timeline.filter(({ atMs }) => atMs <= frame.atMs)
-    timeline.replaceChildren(
-      ...entries.map(({ atMs, text, kind }) => html('li', { class: kind }, html('span', {}, secondsOf(atMs)), text)),
-    )
-    timeline.scrollTop = timeline.scrollHeight
+  function frameOfEvent(count: number): number {
+    return stops.find((at) => run.frames[at]!.eventCount >= count) ?? last()
   }
 
-  function load(next: LessonRun, isLocked: boolean): void {
+  function show(at: number, glideMs: number): void {
+    const frame = run.frames[at]
+    if (!frame) return
+    slider.valueAsNumber = at
+    track.style.setProperty('--played', String(at / (last() || 1)))
+    track.classList.toggle('failed', at === last() && run.failure !== undefined)
+    slider.setAttribute('aria-valuetext', `${secondsOf(frame.atMs)} ${run.timeline[frame.eventCount - 1]?.text ?? ''}`)
+    stage.draw(frame.picture, wantsNoMotion.matches || glideMs < MIN_GLIDE_MS ? 0 : glideMs)
+    log.show(frame.atMs, frame.eventCount)
+    json.refresh()
+  }
+
+  function goTo(at: number, glideMs = MAX_GLIDE_MS): void {
     pause()
+    log.latest.setAttribute('aria-live', 'polite')
+    show(at, glideMs)
+  }
+
+  function load(next: Recording, isLocked: boolean): void {
+    pause()
+    json.close()
     run = next
-    slider.max = String(next.frames.length - 1)
-    for (const control of [toggle, slider]) control.toggleAttribute('disabled', isLocked)
+    const { frames } = run
+    stops = [...frames.keys()].filter((at) => frames[at]!.eventCount > (frames[at - 1]?.eventCount ?? 0))
+    slider.max = String(last())
+    const marked = isLocked || stops.length > MAX_MARKS ? [] : stops
+    marks.replaceChildren(...marked.map((at) => html('i', { style: `left:${(100 * at) / (last() || 1)}%` })))
+    for (const control of [back, toggle, forward, slider, log.toggle]) control.toggleAttribute('disabled', isLocked)
+    log.load(isLocked ? run.timeline.slice(0, frames[0]?.eventCount) : run.timeline)
+    stage.fitTo([0.3, 0.6, 1].flatMap((share) => [frames[Math.round(share * last())]?.picture ?? []]))
     show(0, 0)
   }
 
   function resume(): void {
-    const last = Number(slider.max)
-    const frameMs = Math.min(MAX_FRAME_MS, PLAY_MS / (last + 1))
-    if (slider.valueAsNumber >= last) show(0, 0)
+    const frameMs = Math.min(MAX_FRAME_MS, PLAY_MS / run.frames.length)
+    // A screen reader should not read each event of a run that plays.
+    log.latest.removeAttribute('aria-live')
+    if (slider.valueAsNumber >= last()) show(0, 0)
     // The clock decides which frame is due, so a slow machine skips frames and takes no longer.
     const startMs = performance.now() - slider.valueAsNumber * frameMs
     timer = window.setInterval(() => {
-      const due = Math.min(last, Math.round((performance.now() - startMs) / frameMs))
+      const due = Math.min(last(), Math.round((performance.now() - startMs) / frameMs))
       show(due, Math.min(MAX_GLIDE_MS, frameMs))
-      if (due >= last) pause()
+      if (due >= last()) pause()
     }, frameMs)
-    label('❚❚', 'Pause')
+    setIcon(toggle, 'Pause')
   }
 
   function pause(): void {
     clearInterval(timer)
     timer = undefined
-    label('▶', 'Play')
+    setIcon(toggle, 'Play')
     onPause()
   }
 
-  function label(sign: string, name: string): void {
-    toggle.textContent = sign
-    toggle.setAttribute('aria-label', name)
-  }
-
-  // The verdict takes room from the timeline.
-  new ResizeObserver(() => timeline.scrollTo(0, timeline.scrollHeight)).observe(timeline)
-  slider.addEventListener('input', () => {
-    pause()
-    show(slider.valueAsNumber, MIN_GLIDE_MS)
-  })
+  slider.addEventListener('input', () => goTo(slider.valueAsNumber, MIN_GLIDE_MS))
   return {
-    controls: [toggle, slider, time],
-    stage: stage.element,
-    timeline,
+    elements: [
+      html('div', { class: 'scene' }, stage.element, json.element),
+      log.latest,
+      html('div', { class: 'controls' }, back, toggle, forward, track, choice, log.toggle),
+      log.list,
+    ],
     preview: (next) => load(next, true),
     async play(next) {
       load(next, false)
-      if (wantsNoMotion.matches) return show(next.frames.length - 1, 0)
-      resume()
-      await new Promise<void>((resolve) => {
-        onPause = resolve
-      })
+      if (wantsNoMotion.matches) show(last(), 0)
+      else {
+        resume()
+        await new Promise<void>((resolve) => {
+          onPause = resolve
+        })
+      }
+      return run === next && slider.valueAsNumber === last()
     },
   }
 }
 
-function secondsOf(ms: number): string {
-  return `${(ms / 1000).toFixed(2)} s`
+function iconButton(name: keyof typeof ICONS, onClick: () => void, id: string): HTMLElement {
+  const element = button('', onClick, { id, class: 'icon' })
+  element.append(svg('svg', { viewBox: '0 0 16 16', 'aria-hidden': 'true' }, svg('path')))
+  setIcon(element, name)
+  return element
+}
+
+function setIcon(element: HTMLElement, name: keyof typeof ICONS): void {
+  element.title = name
+  element.setAttribute('aria-label', name)
+  element.querySelector('path')!.setAttribute('d', ICONS[name])
 }

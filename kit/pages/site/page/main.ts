@@ -4,6 +4,7 @@
  */
 import { dockGuideTerminal } from '../../editor/page/guide-terminal.ts'
 import { onStorageChange } from '../../editor/page/storage.ts'
+import { standInWhileLoading } from '../../lessons/page/while-loading.ts'
 import { movedAddress } from '../moved-headings.ts'
 import { markProgress } from './progress.ts'
 import { offerSearch } from './search.ts'
@@ -15,6 +16,7 @@ const WIDE = '(min-width: 70rem)'
 // At once, so that the page never appears in the other colours.
 root.style.colorScheme = chosenColours()
 
+standInWhileLoading()
 followReleasedLink()
 addEventListener('hashchange', followReleasedLink)
 
