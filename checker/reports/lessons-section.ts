@@ -1,6 +1,6 @@
 /** The part of the class page that shows in which lessons people get stuck: a table for each chapter that is begun. */
 import type { Chapter, Lesson } from '#course/lessons/lesson.ts'
-import type { LessonRecord, LessonRecords } from '#course/lessons/record.ts'
+import { firstAnswerOf, type LessonRecord, type LessonRecords } from '#course/lessons/record.ts'
 import type { SubmissionGrade } from '../grade.ts'
 import { escapeMarkup } from './plain-text.ts'
 
@@ -65,7 +65,7 @@ function chapterTable(chapter: Chapter, visits: readonly LessonRecord[][], highe
 
 function recordCells({ minutes, question }: Lesson, records: readonly LessonRecord[]): string[] {
   if (records.length === 0) return ['0', '', '', '', '', '', '', '']
-  const answers = records.flatMap(({ firstAnswer }) => firstAnswer ?? [])
+  const answers = records.flatMap((record) => firstAnswerOf(record, question) ?? [])
   return [
     String(records.length),
     String(records.filter(({ passed }) => passed).length),

@@ -1,34 +1,36 @@
-/** The record of lessons in a folder of the kit. It is the same file as in the download of a page. */
-import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+/**
+ * The record of lessons in a folder of the kit. It is the same file as in the download of a page.
+ *
+ * Nothing in it is ever dropped: a change keeps the lessons and fields that this version does not know.
+ */
+import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { decodeText } from '#kit/decode-text.ts'
 import { printable } from '../terminal/layout.ts'
+import { UsageError } from '../terminal/usage-error.ts'
 import type { Chapter } from './lesson.ts'
+import { nextLesson } from './progress.ts'
 import { readChapters } from './read-chapters.ts'
 import {
   type LessonRecord,
   type LessonRecords,
   lessonRecordOf,
-  nextLesson,
+  mergeRecords,
+  NewerRecordError,
   parseRecord,
   RECORD_FILE,
   recordText,
 } from './record.ts'
 
-/** A damaged file is set aside, and the record begins again. */
+/** The file as it is, with all that this version does not know. */
+interface Content {
+  readonly name?: string | undefined
+  readonly lessons: Readonly<Record<string, object>>
+}
+
+/** A damaged file is set aside, and the record begins again. Throws a UsageError if a newer version has written it. */
 export function readRecords(root: string): LessonRecords {
-  const path = join(root, RECORD_FILE)
-  if (!existsSync(path)) return {}
-  const text = readFileSync(path, 'utf8').replace(/^\uFEFF/, '')
-  try {
-    return parseRecord(text)
-  } catch (error) {
-    renameSync(path, `${path}.damaged`)
-    console.error(
-      `${RECORD_FILE} cannot be read: ${printable((error as Error).message)}. It is now ${RECORD_FILE}.damaged. ` +
-        'Your code is unchanged.',
-    )
-    return {}
-  }
+  return parseRecord(readText(root))
 }
 
 export function readRecord(root: string, id: string): LessonRecord {
@@ -36,22 +38,36 @@ export function readRecord(root: string, id: string): LessonRecord {
 }
 
 export function changeRecord(root: string, id: string, change: Partial<LessonRecord>): void {
-  const records = readRecords(root)
-  writeRecords(root, { ...records, [id]: lessonRecordOf({ ...records[id], ...change }) })
+  changeContent(root, ({ lessons }) => ({
+    lessons: { ...lessons, [id]: withChange(lessons[id], (record) => ({ ...record, ...change })) },
+  }))
 }
 
-/** Returns whether there was something to forget. */
-export function forgetChapter(root: string, { lessons }: Chapter): boolean {
-  const entries = Object.entries(readRecords(root))
-  const kept = entries.filter(([id]) => lessons.every((lesson) => lesson.id !== id))
-  if (kept.length < entries.length) writeRecords(root, Object.fromEntries(kept))
-  return kept.length < entries.length
+/** For a record that comes from a download. */
+export function importRecords(root: string, records: LessonRecords, name: string): void {
+  changeContent(root, (own) => {
+    const merged = Object.entries(records).map(([id, other]) => [
+      id,
+      withChange(own.lessons[id], (record) => mergeRecords(record, other)),
+    ])
+    return { name: own.name || name || undefined, lessons: { ...own.lessons, ...Object.fromEntries(merged) } }
+  })
+}
+
+export function hasBegunChapter(root: string, { lessons }: Chapter): boolean {
+  const records = readRecords(root)
+  return lessons.some(({ id }) => id in records)
+}
+
+export function forgetChapter(root: string, chapter: Chapter): void {
+  const isKept = ([id]: [string, object]) => chapter.lessons.every((lesson) => lesson.id !== id)
+  changeContent(root, ({ lessons }) => ({ lessons: Object.fromEntries(Object.entries(lessons).filter(isKept)) }))
 }
 
 /** "lesson 4 of 11", by the step of each chapter that is begun and not finished. */
 export function placesInChapters(root: string): Map<string, string> {
-  const records = readRecords(root)
   const places = new Map<string, string>()
+  const records = readRecordsOrNone(root)
   for (const chapter of Object.keys(records).length > 0 ? readChapters(root) : []) {
     const next = nextLesson(chapter, records)
     const isBegun = chapter.lessons.some(({ id }) => id in records)
@@ -60,13 +76,49 @@ export function placesInChapters(root: string): Map<string, string> {
   return places
 }
 
-/** A crash in the middle leaves the old file. */
-function writeRecords(root: string, records: LessonRecords): void {
-  const path = join(root, RECORD_FILE)
-  if (Object.keys(records).length === 0) {
-    rmSync(path, { force: true })
-    return
+/** The labs can do without a record that this version cannot read. */
+function readRecordsOrNone(root: string): LessonRecords {
+  try {
+    return readRecords(root)
+  } catch (error) {
+    if (error instanceof UsageError) return {}
+    throw error
   }
-  writeFileSync(`${path}.${process.pid}`, recordText(records))
+}
+
+function withChange(entry: unknown, change: (record: LessonRecord) => LessonRecord): object {
+  return { ...(typeof entry === 'object' && entry), ...lessonRecordOf(change(lessonRecordOf(entry))) }
+}
+
+/** The text of a valid record. */
+function readText(root: string): string {
+  const path = join(root, RECORD_FILE)
+  if (!existsSync(path)) return recordText({})
+  const text = decodeText(readFileSync(path))
+  try {
+    parseRecord(text)
+    return text
+  } catch (error) {
+    if (error instanceof NewerRecordError) {
+      throw new UsageError(
+        `A newer version of the kit has written ${RECORD_FILE}, so this one leaves it alone. ` +
+          'Run npm run update, or move that file away to begin a new record.',
+      )
+    }
+    let aside = `${RECORD_FILE}.damaged`
+    for (let count = 2; existsSync(join(root, aside)); count++) aside = `${RECORD_FILE}.damaged-${count}`
+    renameSync(path, join(root, aside))
+    console.error(
+      `${RECORD_FILE} cannot be read: ${printable((error as Error).message)}. It is now ${aside}. Your code is unchanged.`,
+    )
+    return recordText({})
+  }
+}
+
+/** A crash in the middle leaves the old file. */
+function changeContent(root: string, change: (content: Content) => Content): void {
+  const path = join(root, RECORD_FILE)
+  const content: Content = JSON.parse(readText(root))
+  writeFileSync(`${path}.${process.pid}`, `${JSON.stringify({ ...content, ...change(content) }, null, 2)}\n`)
   renameSync(`${path}.${process.pid}`, path)
 }

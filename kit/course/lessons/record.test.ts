@@ -1,6 +1,15 @@
 import { describe, expect, it } from 'vitest'
 import type { Lesson } from './lesson.ts'
-import { currentLesson, lessonRecordOf, mergeRecords, parseRecord, prepareFile, recordText } from './record.ts'
+import {
+  answerRecord,
+  firstAnswerOf,
+  lessonRecordOf,
+  mergeRecords,
+  parseName,
+  parseRecord,
+  prepareFile,
+  recordText,
+} from './record.ts'
 
 const lessonsOf = (chapter: string) => [1, 2, 3, 4].map((number) => ({ id: `${chapter}-${number}`, number }) as Lesson)
 const passed = (...ids: string[]) => Object.fromEntries(ids.map((id) => [id, lessonRecordOf({ passed: true })]))
@@ -37,16 +46,19 @@ describe('the record of lessons', () => {
   })
 })
 
-it.each([
-  [[], 'a-1'],
-  [['a-2'], 'a-3'],
-  [['a-4'], 'b-1'],
-  [['a-1', 'b-1'], 'b-2'],
-  [['a-1', 'b-4'], 'a-2'],
-  [['a-4', 'b-4'], undefined],
-])('after the lessons %j, the learner is at %s', (ids, expected) => {
-  const chapters = [{ lessons: lessonsOf('a') }, { lessons: lessonsOf('b') }]
-  expect(currentLesson(chapters, passed(...ids))?.id).toBe(expected)
+it('drops a first answer when the answers change, and one that does not say what was asked', () => {
+  const question = { text: 'Why?', answers: [{ text: 'One.' }, { text: 'Two.' }], right: 0 }
+  const record = lessonRecordOf(answerRecord(question, 1))
+  expect(firstAnswerOf(record, question)).toBe(1)
+  expect(firstAnswerOf(record, { ...question, answers: question.answers.toReversed() })).toBeUndefined()
+  const older = lessonRecordOf({ firstAnswer: 0 })
+  expect(firstAnswerOf(older, question)).toBeUndefined()
+  expect(firstAnswerOf(mergeRecords(older, record), question)).toBe(1)
+})
+
+it('carries a name as one line', () => {
+  expect(parseName(recordText({}, ' Zoë\n\u001b Müller '))).toBe('Zoë Müller')
+  expect(parseName('{"name":7}')).toBe('')
 })
 
 it.each([

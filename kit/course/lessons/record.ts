@@ -4,7 +4,7 @@
  * It travels with the download, as one small file. Anybody can edit this file, so it is never trusted and gives no
  * points.
  */
-import type { Chapter, Lesson } from './lesson.ts'
+import type { Chapter, Lesson, Question } from './lesson.ts'
 
 export interface LessonRecord {
   /** The time at work. Pauses do not count. */
@@ -13,9 +13,16 @@ export interface LessonRecord {
   /** How many hints were shown. */
   readonly hints: number
   readonly sawLines: boolean
+  /** The learner has put our checkpoint of this lesson into their file, here or to begin the next lesson. */
   readonly tookCheckpoint: boolean
-  /** The index of the answer that was given first. */
+  /** The index of the answer that was given first. Read it with `firstAnswerOf`, because a question can change. */
   readonly firstAnswer?: number | undefined
+  /** The checksum of the question that was answered. */
+  readonly asked?: number | undefined
+  /** The learner has watched our lines pass. Without `passed`, they have only answered and watched. */
+  readonly watched?: boolean | undefined
+  /** When the learner last worked on it before it was passed, in milliseconds since 1970. */
+  readonly workedAt?: number | undefined
   readonly passed: boolean
 }
 
@@ -32,14 +39,20 @@ export const LESSON_ID = /^[a-z]{1,30}-[a-z\d-]{1,60}$/
 
 const VERSION = 1
 const MAX_COUNT = 1_000_000
+const MAX_NAME_LENGTH = 80
 
-export function recordText(lessons: LessonRecords): string {
-  return `${JSON.stringify({ version: VERSION, lessons }, null, 2)}\n`
+/** A later version of the kit has written the record. It is not damaged, and this version must leave it alone. */
+export class NewerRecordError extends Error {}
+
+/** @param name the learner's, if they have given it for a download */
+export function recordText(lessons: LessonRecords, name?: string): string {
+  return `${JSON.stringify({ version: VERSION, name: name || undefined, lessons }, null, 2)}\n`
 }
 
 /** Throws if the text is no record. A field that makes no sense counts as empty. */
 export function parseRecord(text: string): LessonRecords {
   const { version, lessons } = (JSON.parse(text) ?? {}) as { version?: unknown; lessons?: unknown }
+  if (typeof version === 'number' && version > VERSION) throw new NewerRecordError('a newer version has written it')
   if (version !== VERSION || typeof lessons !== 'object' || lessons === null) {
     throw new Error(`it is not a record of lessons in version ${VERSION}`)
   }
@@ -47,11 +60,25 @@ export function parseRecord(text: string): LessonRecords {
   return Object.fromEntries(entries.map(([id, value]) => [id, lessonRecordOf(value)]))
 }
 
+/** The learner's name in the text of a record, as one short line. It is empty if they have given none. */
+export function parseName(text: string): string {
+  return nameOf((JSON.parse(text) as { name?: unknown } | null)?.name)
+}
+
+export function nameOf(value: unknown): string {
+  if (typeof value !== 'string') return ''
+  return value
+    .replace(/[\p{Cc}\p{Bidi_Control}\s]+/gu, ' ')
+    .trim()
+    .slice(0, MAX_NAME_LENGTH)
+}
+
 /** Makes a record of any value. Of `undefined`, it makes that of a lesson that is not begun. */
 export function lessonRecordOf(value: unknown): LessonRecord {
   const fields = (value ?? {}) as Record<string, unknown>
   const count = (field: unknown) =>
     typeof field === 'number' && field >= 0 ? Math.min(Math.round(field), MAX_COUNT) : undefined
+  const integer = (field: unknown) => (Number.isSafeInteger(field) ? (field as number) : undefined)
   return {
     seconds: count(fields.seconds) ?? 0,
     runs: count(fields.runs) ?? 0,
@@ -59,45 +86,40 @@ export function lessonRecordOf(value: unknown): LessonRecord {
     sawLines: fields.sawLines === true,
     tookCheckpoint: fields.tookCheckpoint === true,
     firstAnswer: count(fields.firstAnswer),
+    asked: integer(fields.asked),
+    watched: fields.watched === true || undefined,
+    workedAt: integer(fields.workedAt),
     passed: fields.passed === true,
   }
 }
 
 /** For a record that comes from another place. Merging the same one twice changes nothing. */
 export function mergeRecords(own: LessonRecord, other: LessonRecord): LessonRecord {
+  const answered = [own, other].filter(({ firstAnswer }) => firstAnswer !== undefined)
+  const first = answered.find(({ asked }) => asked !== undefined) ?? answered[0]
   return {
     seconds: Math.max(own.seconds, other.seconds),
     runs: Math.max(own.runs, other.runs),
     hints: Math.max(own.hints, other.hints),
     sawLines: own.sawLines || other.sawLines,
     tookCheckpoint: own.tookCheckpoint || other.tookCheckpoint,
-    firstAnswer: own.firstAnswer ?? other.firstAnswer,
+    firstAnswer: first?.firstAnswer,
+    asked: first?.asked,
+    watched: own.watched || other.watched,
+    workedAt: Math.max(own.workedAt ?? 0, other.workedAt ?? 0) || undefined,
     passed: own.passed || other.passed,
   }
 }
 
-/** The lesson after the highest one that is passed. Undefined if the chapter is finished. */
-export function nextLesson<Each extends Pick<Lesson, 'id'>>(
-  { lessons }: { readonly lessons: readonly Each[] },
-  records: LessonRecords,
-): Each | undefined {
-  return lessons[lessons.findLastIndex(({ id }) => records[id]?.passed) + 1]
+/** What the record keeps of an answer. */
+export function answerRecord(question: Question, firstAnswer: number): Pick<LessonRecord, 'firstAnswer' | 'asked'> {
+  return { firstAnswer, asked: checksumOf(question) }
 }
 
-/**
- * Where the learner is: in the last chapter in which they have passed a lesson, or else in the next one that is not
- * finished.
- */
-export function currentLesson<Each extends Pick<Lesson, 'id'>>(
-  chapters: readonly { readonly lessons: readonly Each[] }[],
-  records: LessonRecords,
-): Each | undefined {
-  const last = Math.max(
-    0,
-    chapters.findLastIndex(({ lessons }) => lessons.some(({ id }) => records[id]?.passed)),
-  )
-  const inOrder = [...chapters.slice(last), ...chapters.slice(0, last)]
-  return inOrder.map((chapter) => nextLesson(chapter, records)).find((lesson) => lesson !== undefined)
+/** Undefined if the learner has not answered, or has answered the question when it had other words. */
+export function firstAnswerOf({ firstAnswer, asked }: LessonRecord, question: Question): number | undefined {
+  const isAnswer = firstAnswer !== undefined && firstAnswer < question.answers.length
+  return isAnswer && asked === checksumOf(question) ? firstAnswer : undefined
 }
 
 /**
@@ -122,16 +144,25 @@ export function prepareFile(
   return hasPassedFrom(number - 1) || (records[id]?.runs ?? 0) > 0 ? 'keep' : 'ask'
 }
 
-/** "6 minutes, 3 runs, 1 hint, predicted right". It is empty for a lesson that is not begun. */
-export function describeRecord(record: LessonRecord, rightAnswer: number): string {
-  const { seconds, runs, hints, sawLines, tookCheckpoint, firstAnswer } = record
+/** "6 minutes, 3 runs, 1 hint". It is empty for a lesson that is not begun. */
+export function describeRecord(record: LessonRecord): string {
+  const { seconds, runs, hints, sawLines, tookCheckpoint, watched, passed } = record
   const counted = (count: number, noun: string) => count > 0 && `${count} ${noun}${count === 1 ? '' : 's'}`
+  const sawOurs = watched && !passed ? 'watched' : sawLines && 'saw the lines'
   const words = [
     counted(Math.ceil(seconds / 60), 'minute'),
     counted(runs, 'run'),
     counted(hints, 'hint'),
-    tookCheckpoint ? 'took the checkpoint' : sawLines && 'saw the lines',
-    firstAnswer !== undefined && `predicted ${firstAnswer === rightAnswer ? 'right' : 'wrong'}`,
+    tookCheckpoint ? 'took the checkpoint' : sawOurs,
   ]
   return words.filter(Boolean).join(', ')
+}
+
+/** FNV-1a, of the words and the order of the answers. The replies do not count. */
+function checksumOf({ text, answers }: Question): number {
+  let hash = 0x811c9dc5
+  for (const character of [text, ...answers.map((answer) => answer.text)].join('\n')) {
+    hash = Math.imul(hash ^ character.charCodeAt(0), 0x01000193)
+  }
+  return hash >>> 0
 }

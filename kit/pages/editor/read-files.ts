@@ -16,6 +16,8 @@ interface ChosenFile extends Omit<ZippedFile, 'read'> {
   read(): Uint8Array | Promise<Uint8Array>
 }
 
+/** The reason for a file that does not belong to the kit. */
+export const NOT_OURS = 'no lab has such a file'
 const MAX_FILE_BYTES = 1_000_000
 
 /**
@@ -34,7 +36,7 @@ export async function readFiles(
     // A ZIP file may have a folder around the labs, and a single file has no folder at all.
     const fitting = known.filter((path) => `/${name}`.endsWith(`/${path}`) || path.endsWith(`/${name}`))
     const [path, other] = fitting.length > 1 ? fitting.filter((each) => preferred.includes(each)) : fitting
-    if (fitting.length === 0) throw new Error('no lab has such a file')
+    if (fitting.length === 0) throw new Error(NOT_OURS)
     if (!path || other) throw new Error('several files have this name: open it on the page of its step')
     if (bytes > MAX_FILE_BYTES) throw new Error('larger than 1 MB')
     if (path in texts) throw new Error('chosen twice')

@@ -5,12 +5,13 @@ import { solutionFile } from '#loading/whose-file.ts'
 import type { Texts } from '../editor/lab-data.ts'
 import { type Collector, packChunk, packedScript } from '../linker/collect-modules.ts'
 import { type ChapterData, chunksOf } from './chapter-data.ts'
+import { readChapterFiles } from './chapter-files.ts'
 
 const PLAYER = ['kit/pages/lessons/run-lesson.ts', 'kit/pages/linker/node/globals.ts']
 
 /** @param stubs of all labs, by path */
 export async function lessonScripts(root: string, collector: Collector, stubs: Texts): Promise<Map<string, string>> {
-  const scripts = new Map<string, string>()
+  const scripts = new Map([['chapter-files.js', packedScript('chapter-files', JSON.stringify(readChapterFiles(root)))]])
   for (const chapter of readChapters(root)) {
     // The solution brings the given code that the checkpoints import.
     const entries = [...PLAYER, `${folderOf(chapter)}/chapter.ts`, solutionFile(chapter.file)]

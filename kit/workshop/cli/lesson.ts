@@ -9,8 +9,9 @@
  */
 import { parseArgs } from 'node:util'
 import type { Chapter, Lesson } from '#course/lessons/lesson.ts'
+import { currentLesson, nextLesson } from '#course/lessons/progress.ts'
 import { readChapters } from '#course/lessons/read-chapters.ts'
-import { currentLesson, type LessonRecords, nextLesson } from '#course/lessons/record.ts'
+import type { LessonRecords } from '#course/lessons/record.ts'
 import { readRecord, readRecords } from '#course/lessons/record-file.ts'
 import { releasedId } from '#course/lessons/released-ids.ts'
 import { createInputs } from '#course/lessons/terminal/inputs.ts'

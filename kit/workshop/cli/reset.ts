@@ -5,12 +5,15 @@
  * begin again.
  */
 
+import { cpSync } from 'node:fs'
+import { basename, join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { readChapters } from '#course/lessons/read-chapters.ts'
-import { forgetChapter } from '#course/lessons/record-file.ts'
+import { RECORD_FILE } from '#course/lessons/record.ts'
+import { forgetChapter, hasBegunChapter } from '#course/lessons/record-file.ts'
 import { readCatalog } from '#course/runner/catalog.ts'
 import { selectLab } from '#course/runner/selection.ts'
-import { compareStubs, generateStubTree, keepCopies, writeStubs } from '#course/stubs/stub-tree.ts'
+import { backupFolder, compareStubs, generateStubTree, keepCopies, writeStubs } from '#course/stubs/stub-tree.ts'
 import { UsageError } from '#course/terminal/usage-error.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 
@@ -28,7 +31,7 @@ export async function main(args: string[]): Promise<number> {
   const isReset = (path: string) => (step ? step.files.includes(path) : !wholeFiles.includes(path))
   const state = compareStubs(root, tree)
   const edited = state.edited.filter(isReset)
-  const hadLessons = chapter !== undefined && forgetChapter(root, chapter)
+  const hadLessons = chapter !== undefined && hasBegunChapter(root, chapter)
   if (!hadLessons && edited.length === 0 && !state.outdated.some(isReset)) {
     console.log(`Nothing to reset: you have not changed ${step ? `step ${step.id}` : `lab ${lab.number}`}.`)
     return 0
@@ -37,6 +40,12 @@ export async function main(args: string[]): Promise<number> {
     const folder = keepCopies(root, lab.name, edited)
     console.log(`Your version of ${edited.length === 1 ? edited[0] : `${edited.length} files`} is saved\nin ${folder}/`)
     console.log(`To get it back: cp -r ${folder}/. labs/${lab.name}/src/`)
+  }
+  if (hadLessons) {
+    const copy = `${backupFolder(root, 'record', new Date())}/${basename(RECORD_FILE)}`
+    cpSync(join(root, RECORD_FILE), join(root, copy))
+    forgetChapter(root, chapter)
+    console.log(`Your record of the lessons is saved. To get it back: npm run import ${copy}`)
   }
   writeStubs(
     root,

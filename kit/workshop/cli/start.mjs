@@ -35,6 +35,7 @@ const commands = {
   hint: 'plain',
   incident: 'plain',
   reset: 'plain',
+  import: 'plain',
   update: 'bare',
   solution: 'plain',
   guide: 'plain',
@@ -59,7 +60,7 @@ const COMPILED = ['up', 'etcd', 'test', 'lab', 'hint', 'incident', 'reset', 'sol
 /** Of `cluster`: the other subcommands do run such TypeScript. */
 const COMPILED_SUBCOMMANDS = ['down', 'status', 'kubeconfig', 'logs', 'kill']
 /** They need labs to work on, which the installed package does not have. */
-const FOR_LEARNERS = ['lesson', 'finale', 'lab', 'hint', 'reset', 'solution', 'test', 'update']
+const FOR_LEARNERS = ['lesson', 'finale', 'lab', 'hint', 'reset', 'import', 'solution', 'test', 'update']
 /** As a shell reports a process that SIGPIPE has ended. */
 const NOBODY_READS = 141
 

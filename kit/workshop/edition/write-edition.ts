@@ -8,6 +8,7 @@ import { basename, join } from 'node:path'
 import type { Exports } from '#course/carry/homes.ts'
 import { RECORD_FILE } from '#course/lessons/record.ts'
 import { backupFolder, labNames, listFiles, STUBS, writeFiles } from '#course/stubs/stub-tree.ts'
+import { SHOP_MANIFEST } from '../../examples/shop/releases.ts'
 import { mergeVersions } from '../update/merge-versions.ts'
 import type { Tree } from '../update/repository.ts'
 
@@ -105,7 +106,7 @@ function readWork(folder: string, hashes: Hashes | undefined, treeOf: (files: Fi
   for (const [path, entry] of now) {
     if (path.includes(`/${STUBS}/`)) base.set(path.replace(`/${STUBS}/`, '/src/'), entry)
     // Without hashes, as in the first editions, only the labs' sources and the record are known to be somebody's work.
-    const isWork = /^labs\/[^/]+\/src\//.test(path) || path === RECORD_FILE
+    const isWork = /^labs\/[^/]+\/src\//.test(path) || [RECORD_FILE, SHOP_MANIFEST].includes(path)
     if (!hashes && !isWork) base.set(path, entry)
   }
   return { base, mine: new Map([...base, ...now]) }

@@ -80,7 +80,7 @@ export function printList(chapters: readonly Chapter[], records: LessonRecords, 
       const record = lessonRecordOf(records[lesson.id])
       const mark = record.passed ? paint.good('✔') : lesson === current ? paint.link('▶') : ' '
       const name = `${mark} ${paint.link(lesson.name.padEnd(nameWidth))}  ${lesson.title}`
-      return spread(name, paint.quiet(describeRecord(record, lesson.question.right)), width())
+      return spread(name, paint.quiet(describeRecord(record)), width())
     })
     print([`${paint.strong(title)} · ${subtitle}`, ...lines])
   }

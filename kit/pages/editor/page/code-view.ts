@@ -1,9 +1,9 @@
 /** The editor, in the colours of the site. */
 import { acceptCompletion } from '@codemirror/autocomplete'
-import { indentWithTab } from '@codemirror/commands'
+import { historyField, indentWithTab } from '@codemirror/commands'
 import { javascript, typescriptLanguage } from '@codemirror/lang-javascript'
 import { ensureSyntaxTree, HighlightStyle, syntaxHighlighting } from '@codemirror/language'
-import { EditorState, type Extension, Prec, type StateEffect, Transaction } from '@codemirror/state'
+import { Compartment, EditorState, type Extension, Prec, type StateEffect, Transaction } from '@codemirror/state'
 import { EditorView, keymap } from '@codemirror/view'
 import { highlightCode, tags } from '@lezer/highlight'
 import { basicSetup } from 'codemirror'
@@ -18,6 +18,10 @@ export interface CodeEvents {
 }
 
 const PARSE_LIMIT_MS = 5_000
+
+const NO_HISTORY = EditorState.create({ extensions: historyField }).field(historyField)
+/** Each time that it is configured anew, the editor forgets what there is to undo. */
+const historyStart = new Compartment()
 
 const colours = HighlightStyle.define([
   { tag: tags.comment, color: 'var(--code-token-comment)' },
@@ -73,6 +77,7 @@ export function createCodeView(events: CodeEvents) {
   const extensions: Extension = [
     Prec.highest(keymap.of(['Mod-Enter', 'Ctrl-Enter', 'Mod-s'].map((key) => ({ key, run })))),
     basicSetup,
+    historyStart.of([]),
     keymap.of([{ key: 'Tab', run: acceptCompletion }, indentWithTab]),
     javascript({ typescript: true }),
     syntaxHighlighting(colours),
@@ -104,9 +109,10 @@ export function createCodeView(events: CodeEvents) {
       }
       const current = view.state.doc.toString()
       if (current === text) return
-      // Undo takes back the reader's own typing only, never what another tab has written.
+      // Undo takes back the reader's own typing only. In a text from elsewhere, it would make a mixture of the two.
       const annotations = [Transaction.remote.of(true), Transaction.addToHistory.of(false)]
       view.dispatch({ changes: difference(current, text), annotations })
+      view.dispatch({ effects: historyStart.reconfigure(historyField.init(() => NO_HISTORY)) })
     },
     /**
      * A stub's `throw` in this line is selected, so that typing replaces it, and the comment above it comes into view.

@@ -4,26 +4,29 @@
  */
 import { strToU8, zipSync } from 'fflate'
 import { RECORD_FILE, recordText } from '#course/lessons/record.ts'
-import { readRecords } from './saved-lessons.ts'
-import { markCopied, writtenTexts } from './saved-work.ts'
+import { readName, readRecords } from './saved-lessons.ts'
+import { markCopied, workTexts } from './saved-work.ts'
 
-/** Of all labs. Returns the number of files; without any, nothing is downloaded. */
-export function downloadWork(): number {
-  const texts = writtenTexts()
-  const files = Object.entries(texts).map(([path, text]) => [path, strToU8(text)])
-  if (files.length === 0) return 0
+/** Of all labs, with the record. If there are no paths, nothing is downloaded. */
+export function downloadWork(): { readonly fileName: string; readonly paths: readonly string[] } {
+  const texts = workTexts()
   const records = readRecords()
-  const record = Object.keys(records).length > 0 ? [[RECORD_FILE, strToU8(recordText(records))]] : []
+  const name = readName()
+  const fileName = `${['my-labs', ...(name.match(/[\p{L}\p{M}\p{N}]+/gu) ?? [])].join('-')}.zip`
+  const files = Object.entries(texts)
+  // The record carries the name, too.
+  if (Object.keys(records).length > 0 || (name && files.length > 0))
+    files.push([RECORD_FILE, recordText(records, name)])
+  if (files.length === 0) return { fileName, paths: [] }
+  const zip = zipSync(Object.fromEntries(files.map(([path, text]) => [path, strToU8(text)])))
   const link = document.createElement('a')
-  link.href = URL.createObjectURL(
-    new Blob([zipSync(Object.fromEntries([...files, ...record]))], { type: 'application/zip' }),
-  )
-  link.download = 'my-labs.zip'
+  link.href = URL.createObjectURL(new Blob([zip], { type: 'application/zip' }))
+  link.download = fileName
   link.click()
   // Some browsers read it only after this function has ended.
   setTimeout(() => URL.revokeObjectURL(link.href), 60_000)
   markCopied(Object.keys(texts))
-  return files.length
+  return { fileName, paths: files.map(([path]) => path) }
 }
 
 /** Lets somebody choose such a ZIP file, or single files. */
@@ -31,7 +34,7 @@ export function chooseFiles(): Promise<File[]> {
   const input = document.createElement('input')
   input.type = 'file'
   input.multiple = true
-  input.accept = '.ts,.zip'
+  input.accept = '.ts,.yaml,.json,.zip'
   return new Promise((resolve) => {
     input.addEventListener('change', () => resolve([...input.files!]))
     input.click()

@@ -6,20 +6,18 @@ import {
   type LessonRecords,
   lessonRecordOf,
   mergeRecords,
+  nameOf,
   PAUSE_SECONDS,
 } from '#course/lessons/record.ts'
 import { keysWith, read, write } from './storage.ts'
 
 const LESSON = 'kit.lesson.'
+const NAME = 'kit.name'
 const SAVE_TIME_AFTER_SECONDS = 5
 
 /** A damaged entry counts as a lesson that is not begun. */
 export function readRecord(id: string): LessonRecord {
-  try {
-    return lessonRecordOf(JSON.parse(read(LESSON + id) ?? 'null'))
-  } catch {
-    return lessonRecordOf(undefined)
-  }
+  return lessonRecordOf(readEntry(id))
 }
 
 export function readRecords(): LessonRecords {
@@ -27,8 +25,18 @@ export function readRecords(): LessonRecords {
   return Object.fromEntries(ids.map((id) => [id, readRecord(id)]))
 }
 
+/** It keeps the fields that only a newer version knows. */
 export function changeRecord(id: string, change: Partial<LessonRecord>): void {
-  write(LESSON + id, JSON.stringify({ ...readRecord(id), ...change }))
+  write(LESSON + id, JSON.stringify({ ...readEntry(id), ...readRecord(id), ...change }))
+}
+
+/** The name that the learner has given for their download. It is empty if they have given none. */
+export function readName(): string {
+  return nameOf(read(NAME))
+}
+
+export function saveName(name: string): void {
+  write(NAME, name || undefined)
 }
 
 /** For a record that comes in a file. */
@@ -36,15 +44,16 @@ export function importRecords(records: LessonRecords): void {
   for (const [id, record] of Object.entries(records)) changeRecord(id, mergeRecords(readRecord(id), record))
 }
 
-/** Adds up the time between keys and clicks, until the lesson is passed. */
+/** Adds up the time between keys and clicks, until the lesson is passed. A look at a lesson leaves no record. */
 export function countTime(id: string): void {
   let lastMs = Date.now()
   const count = () => {
     const seconds = (Date.now() - lastMs) / 1000
-    if (seconds < SAVE_TIME_AFTER_SECONDS) return
+    const isBegun = read(LESSON + id) !== undefined
+    if (seconds < (isBegun ? SAVE_TIME_AFTER_SECONDS : PAUSE_SECONDS)) return
     lastMs = Date.now()
     const record = readRecord(id)
-    if (seconds <= PAUSE_SECONDS && !record.passed) changeRecord(id, { seconds: record.seconds + seconds })
+    if (seconds < PAUSE_SECONDS && !record.passed) changeRecord(id, { seconds: record.seconds + seconds })
   }
   for (const event of ['keydown', 'pointerdown']) addEventListener(event, count, { capture: true })
 }
@@ -54,5 +63,14 @@ export function markPassedLessons(): void {
   for (const link of document.querySelectorAll<HTMLElement>('[data-lesson-id]')) {
     const isPassed = link.classList.toggle('passed', readRecord(link.dataset.lessonId!).passed)
     link.setAttribute('aria-description', isPassed ? 'Passed' : '')
+  }
+}
+
+function readEntry(id: string): object {
+  try {
+    const entry: unknown = JSON.parse(read(LESSON + id) ?? 'null')
+    return (typeof entry === 'object' && entry) || {}
+  } catch {
+    return {}
   }
 }

@@ -64,8 +64,15 @@ export function allFiles(): Record<string, SavedFile> {
   return Object.fromEntries(files.filter(([, file]) => file !== undefined))
 }
 
+/** The code of the labs. */
 export function writtenTexts(): Texts {
-  return Object.fromEntries(Object.entries(allFiles()).map(([path, { text }]) => [path, text]))
+  return Object.fromEntries(Object.entries(workTexts()).filter(([path]) => path.includes('/src/')))
+}
+
+/** What a download has: the code of the labs, and the shop's manifest. The copy of a hunt is not part of it. */
+export function workTexts(): Texts {
+  const files = Object.entries(allFiles()).filter(([path]) => path.startsWith('labs/'))
+  return Object.fromEntries(files.map(([path, { text }]) => [path, text]))
 }
 
 /** Notes that these files, as they are now, are on a disk, too. */
@@ -77,7 +84,7 @@ export function markCopied(paths: readonly string[]): void {
 }
 
 export function filesWithoutCopy(): string[] {
-  const files = Object.entries(writtenTexts())
+  const files = Object.entries(workTexts())
   return files.filter(([path, text]) => read(COPY + path) !== String(crc32(text))).map(([path]) => path)
 }
 

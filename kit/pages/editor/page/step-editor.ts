@@ -24,9 +24,10 @@ import { chunksOf } from './step-run.ts'
 import { onStorageChange, pagesShareStorage, storageProblem } from './storage.ts'
 import { createSavedMark, createStorageNotice } from './storage-notice.ts'
 import { typedCode } from './typed-code.ts'
+import { prepareUndo } from './undo.ts'
 import { importWork, updateWork } from './update-work.ts'
 import { createVersionList } from './version-list.ts'
-import { type Say, workTools } from './work-tools.ts'
+import { type Say, UNDONE, workTools } from './work-tools.ts'
 
 const KEYS =
   'Ctrl+Enter runs the tests. Ctrl+Space completes, F12 or Ctrl+click goes to a definition, and Ctrl+Shift+M lists ' +
@@ -211,16 +212,18 @@ function resetFile(): void {
     return
   }
   const hint = readFile(path) ? ' "Earlier versions" has your code.' : ''
+  const undoButtons = prepareUndo([path], () => say(UNDONE))
   replaceFile(path, { text: data.stubs[path]!, stub: data.stubs[path]! }, 'a reset')
-  say(`${name} is the stub again.${hint}`)
+  say(`${name} is the stub again.${hint}`, ...undoButtons())
 }
 
 async function acceptLink(texts: Texts): Promise<void> {
   const hadWork = Object.entries(texts).some(([path, text]) => (readFile(path)?.text ?? text) !== text)
+  const undoButtons = prepareUndo(Object.keys(texts), () => say(UNDONE))
   try {
     const updateNotes = await importWork(texts, 'a link')
     const yours = hadWork ? ' Yours is under "Your work", "Earlier versions".' : ''
-    say(`The editor has the code of the link now.${yours}`, ...updateNotes)
+    say(`The editor has the code of the link now.${yours}`, ...updateNotes, ...undoButtons())
   } catch (error) {
     say(`Your code is unchanged. ${(error as Error).message}`)
   }

@@ -38,7 +38,9 @@ export function createSavedMark(showNotice: () => void): HTMLElement {
   const refresh = () => {
     mark.className = storageProblem() ? 'link bad' : 'link'
     if (storageProblem()) mark.textContent = 'Not saved: download your work'
-    else mark.textContent = filesWithoutCopy().length > 0 ? 'Saved in this browser only' : 'Your work'
+    else
+      mark.textContent =
+        filesWithoutCopy().length > 0 ? 'Saved in this browser only · Download…' : 'Your work · Download…'
   }
   onStorageChange(refresh)
   refresh()

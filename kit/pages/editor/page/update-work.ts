@@ -30,23 +30,28 @@ export async function importWork(texts: Texts, source: string): Promise<readonly
   const stubs = await loadStubs()
   for (const [path, text] of Object.entries(texts)) {
     // Such a file does not say from which stub it began. If it lacks a part to write, it was an older one.
-    const hasAllParts = unwrittenParts(stubs[path]!).every(({ symbol }) => text.includes(symbol.split('.').at(-1)!))
-    replaceFile(path, { text, stub: hasAllParts ? stubs[path]! : '' }, source)
+    const stub = stubs[path] ?? ''
+    const hasAllParts = unwrittenParts(stub).every(({ symbol }) => text.includes(symbol.split('.').at(-1)!))
+    replaceFile(path, { text, stub: hasAllParts ? stub : '' }, source)
   }
   return updateWork()
+}
+
+export function carryInWorker(input: WorkToCarry): Promise<CarriedWork> {
+  const program = startProgram<CarriedWork, never>({
+    chunks: ['carry-work'],
+    moved: {},
+    program: 'kit/pages/editor/carry-work.ts',
+    input,
+    onSign() {},
+  })
+  return program.result.finally(program.end)
 }
 
 async function carryInto(stubs: Texts): Promise<readonly string[]> {
   const files = Object.fromEntries(Object.entries(allFiles()).filter(([path]) => path in stubs))
   if (Object.entries(files).every(([path, { stub }]) => stub === stubs[path])) return []
-  const program = startProgram<CarriedWork, never>({
-    chunks: ['carry-work'],
-    moved: {},
-    program: 'kit/pages/editor/carry-work.ts',
-    input: { files, stubs, exports: await loadJson('exports') } satisfies WorkToCarry,
-    onSign() {},
-  })
-  const { texts, notes } = await program.result.finally(program.end)
+  const { texts, notes } = await carryInWorker({ files, stubs, exports: await loadJson('exports') })
   // Another tab may have changed a file meanwhile.
   const carried = Object.entries(texts).filter(([path]) => readFile(path)?.text === files[path]!.text)
   for (const [path, text] of carried) {

@@ -1,18 +1,16 @@
 /** The buttons that move work in and out of the page: link, download and files. */
-import { parseRecord, RECORD_FILE } from '#course/lessons/record.ts'
+import { RECORD_FILE } from '#course/lessons/record.ts'
 import { button, html } from '../../elements.ts'
 import type { Texts } from '../lab-data.ts'
-import { readFiles } from '../read-files.ts'
 import { chooseFiles, downloadWork } from './files.ts'
-import { importRecords, readRecords } from './saved-lessons.ts'
-import { markCopied, writtenTexts } from './saved-work.ts'
+import { countFiles, openFiles } from './open-files.ts'
+import { readName, saveName } from './saved-lessons.ts'
+import { writtenTexts } from './saved-work.ts'
 import { linkTo } from './share.ts'
-import { importWork, loadStubs } from './update-work.ts'
+import { onStorageChange } from './storage.ts'
 
-const MAX_NAMED_FILES = 10
-const WITH_RECORD =
-  `The download also has ${RECORD_FILE}: your minutes, runs, help and first answer in each lesson. ` +
-  'You can delete that file.'
+export const UNDONE = 'Your code is as it was before.'
+const WITH_RECORD = `${RECORD_FILE} has your minutes, runs, help and first answer in each lesson. You can delete it.`
 
 /** Shows the result of an action. */
 export type Say = (...sentences: (string | HTMLElement)[]) => void
@@ -24,9 +22,20 @@ export function workTools(paths: readonly string[], say: Say): HTMLElement[] {
 
 /** The way between the page and a folder. */
 export function transferTools(paths: readonly string[], say: Say): HTMLElement[] {
+  const name = html('input', {
+    id: 'learner-name',
+    value: readName(),
+    autocomplete: 'name',
+    size: 18,
+  }) as HTMLInputElement
+  name.addEventListener('input', () => saveName(name.value))
+  onStorageChange(() => {
+    if (document.activeElement !== name) name.value = readName()
+  })
   return [
+    html('label', {}, 'Your name, if you hand it in: ', name),
     button('Download', () => download(say), { id: 'download' }),
-    button('Open files', () => openFiles(paths, say), { id: 'open-files' }),
+    button('Open files', () => open(paths, say), { id: 'open-files' }),
   ]
 }
 
@@ -45,40 +54,21 @@ async function copyLink(paths: readonly string[], say: Say): Promise<void> {
 }
 
 function download(say: Say): void {
-  const count = downloadWork()
-  const hasRecord = count > 0 && Object.keys(readRecords()).length > 0
+  const { fileName, paths } = downloadWork()
+  if (paths.length === 0) {
+    say('There is nothing to download yet: all files are as they were.')
+    return
+  }
   say(
-    count === 0 ? 'There is nothing to download yet: all files are as they were.' : `Downloaded ${files(count)}.`,
-    ...(hasRecord ? [WITH_RECORD] : []),
+    `Downloaded ${countFiles(paths.length)}. To take the download into a folder of the kit: npm run import ${fileName}`,
+    ...(paths.includes(RECORD_FILE) ? [WITH_RECORD] : []),
   )
 }
 
-async function openFiles(paths: readonly string[], say: Say): Promise<void> {
+async function open(paths: readonly string[], say: Say): Promise<void> {
   try {
-    const chosen = await chooseFiles()
-    const { texts: opened, skipped } = await readFiles(chosen, [...Object.keys(await loadStubs()), RECORD_FILE], paths)
-    const { [RECORD_FILE]: record, ...texts } = opened
-    const notes = [...(await importWork(texts, 'an opened file')), ...(record ? [openRecord(record)] : [])]
-    markCopied(Object.keys(texts))
-    const labs = [...new Set(Object.keys(texts).map((path) => Number.parseInt(path.split('/')[1]!, 10)))].sort()
-    const where = labs.length === 0 ? '' : ` of lab${labs.length > 1 ? 's' : ''} ${labs.join(', ')}`
-    const more = skipped.length > MAX_NAMED_FILES ? `, and ${skipped.length - MAX_NAMED_FILES} more` : ''
-    const left = skipped.length === 0 ? [] : [`Not opened: ${skipped.slice(0, MAX_NAMED_FILES).join(', ')}${more}.`]
-    say(`Opened ${files(Object.keys(texts).length)}${where}.`, ...left, ...notes)
+    say(...(await openFiles(await chooseFiles(), paths, () => say(UNDONE))))
   } catch (error) {
     say(`This file cannot be read: ${error instanceof Error ? error.message : error}`)
   }
-}
-
-function openRecord(text: string): string {
-  try {
-    importRecords(parseRecord(text))
-    return 'Your progress in the lessons is taken over.'
-  } catch (error) {
-    return `Not opened: ${RECORD_FILE} (${(error as Error).message}).`
-  }
-}
-
-function files(count: number): string {
-  return count === 1 ? 'one file' : `${count} files`
 }

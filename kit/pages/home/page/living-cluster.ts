@@ -4,8 +4,9 @@
  *
  * Now and then it deletes a pod, so that there is something to see.
  */
+import { isFinished as hasFinishedLessons } from '#course/lessons/progress.ts'
 import { Connection } from '../../cluster/page/connection.ts'
-import { readRecord } from '../../editor/page/saved-lessons.ts'
+import { readRecord, readRecords } from '../../editor/page/saved-lessons.ts'
 import { readFile, stepStatus } from '../../editor/page/saved-work.ts'
 import { html } from '../../elements.ts'
 import { openingPage } from '../../lessons/chapter-data.ts'
@@ -111,5 +112,6 @@ function isFinished({ step, file, lessons }: ChapterOutline): boolean {
   const status = stepStatus(step)
   // A record that came in a file has no status of the step with it.
   const hasPassed = status === undefined ? readRecord(lessons.at(-1)!.id).passed : status === 'passed'
-  return hasPassed && readFile(file) !== undefined
+  const isOurs = readRecord(lessons.at(-1)!.id).tookCheckpoint && !hasFinishedLessons({ lessons }, readRecords())
+  return hasPassed && !isOurs && readFile(file) !== undefined
 }

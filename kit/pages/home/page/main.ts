@@ -1,5 +1,5 @@
 /** The script of the front page, and of each chapter's ending: the reader's progress, and the living cluster. */
-import { currentLesson, nextLesson } from '#course/lessons/record.ts'
+import { currentLesson, isFinished, nextLesson } from '#course/lessons/progress.ts'
 import { readRecords } from '../../editor/page/saved-lessons.ts'
 import { hasRunSteps } from '../../editor/page/saved-work.ts'
 import { onStorageChange } from '../../editor/page/storage.ts'
@@ -21,10 +21,12 @@ function showProgress(): void {
     if (!card) continue
     const { lessons } = chapter
     const next = nextLesson(chapter, records)
-    const done = next ? lessons.indexOf(next) : lessons.length
-    card.style.setProperty('--done', `${(100 * done) / lessons.length}%`)
-    const progress = done === 0 ? `${lessons.length} lessons` : `lesson ${done + 1} of ${lessons.length}`
-    card.querySelector('small')!.textContent = next ? progress : 'finished ✔'
+    const passed = lessons.filter(({ id }) => records[id]?.passed).length
+    const hasFinished = isFinished(chapter, records)
+    card.style.setProperty('--done', `${hasFinished ? 100 : (100 * passed) / lessons.length}%`)
+    const isBegun = passed > 0 || next !== lessons[0]
+    const progress = isBegun ? `${passed} of ${lessons.length} passed` : `${lessons.length} lessons`
+    card.querySelector('small')!.textContent = hasFinished ? 'finished ✔' : progress
   }
   const hasTakenLessons = chapters.length > 0 && Object.keys(records).length > 0
   if (!start || !(hasTakenLessons || hasRunSteps())) return

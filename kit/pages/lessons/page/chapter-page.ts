@@ -1,5 +1,6 @@
 /** The opening and the ending of a chapter: the questions about earlier chapters, the record, and the way to go on. */
-import { describeRecord, nextLesson } from '#course/lessons/record.ts'
+import { nextLesson } from '#course/lessons/progress.ts'
+import { describeRecord } from '#course/lessons/record.ts'
 import { markPassedLessons, readRecord, readRecords } from '../../editor/page/saved-lessons.ts'
 import { onStorageChange } from '../../editor/page/storage.ts'
 import { askQuestion } from './question.ts'
@@ -19,7 +20,7 @@ onStorageChange(showProgress)
 function showProgress(): void {
   markPassedLessons()
   for (const { id, row } of lessons) {
-    row.querySelector('.record')!.textContent = describeRecord(readRecord(id), Number(row.dataset.right))
+    row.querySelector('.record')!.textContent = describeRecord(readRecord(id))
   }
   const next = nextLesson({ lessons }, readRecords())
   document.getElementById('unfinished')?.toggleAttribute('hidden', next === undefined)

@@ -1,0 +1,98 @@
+/**
+ * Decides what becomes of the files of a download when they meet the learner's own, in a page or in a folder.
+ *
+ * The incoming file wins, unless that would throw the learner back: a stub never replaces work, neither as a whole file
+ * nor as a single function, and a chapter's file does not replace one that has passed more lessons.
+ */
+import type { LessonRecords } from '#course/lessons/record.ts'
+import { unwrittenParts } from '#loading/stand-ins.ts'
+import type { CarriedWork, WorkToCarry } from './carry-work.ts'
+import type { Texts } from './lab-data.ts'
+
+export interface Work {
+  readonly texts: Texts
+  /** Undefined for single files, which come without a record. */
+  readonly records: LessonRecords | undefined
+}
+
+/** What is known about the file of a chapter. */
+export interface ChapterFile {
+  readonly file: string
+  readonly startFile: string
+  readonly lessonIds: readonly string[]
+}
+
+export interface Surroundings {
+  readonly stubs: Texts
+  readonly chapters: readonly ChapterFile[]
+  /** Merges function by function. It needs a parser, so a page runs it in a Worker. */
+  carry(work: WorkToCarry): Promise<CarriedWork>
+}
+
+export interface MergedWork {
+  /** The texts to write. */
+  readonly taken: Texts
+  /** The paths at which the learner's own file stays. */
+  readonly refused: readonly string[]
+  /** A sentence about each file that is not simply taken. */
+  readonly notes: readonly string[]
+}
+
+export async function mergeWork(own: Work, incoming: Work, around: Surroundings): Promise<MergedWork> {
+  const taken: Record<string, string> = {}
+  const refused: string[] = []
+  const notes: string[] = []
+  for (const [path, text] of Object.entries(incoming.texts)) {
+    const mine = own.texts[path]
+    const stub = around.stubs[path]
+    if (mine === undefined || mine === stub || mine === text) {
+      taken[path] = text
+      continue
+    }
+    const chapter = around.chapters.find(({ file }) => file === path)
+    const reason = whyOwnStays(mine, text, stub, chapter) ?? whyOwnIsFurther(own, incoming, chapter)
+    const merged = reason ? undefined : await withOwnParts(path, mine, text, around)
+    if (merged === undefined) {
+      refused.push(path)
+      notes.push(`${path} stays as it is, because ${reason ?? 'it has functions that the other version lacks'}.`)
+      continue
+    }
+    taken[path] = merged
+    if (merged !== text) notes.push(`${path} is merged: it keeps what the other version has not written.`)
+  }
+  return { taken, refused, notes }
+}
+
+function whyOwnStays(mine: string, text: string, stub?: string, chapter?: ChapterFile): string | undefined {
+  const isEmpty = stub !== undefined && lostParts(mine, text).length > 0 && lostParts(text, stub).length === 0
+  if (text === stub || isEmpty) return 'the other version is only a stub'
+  return text === chapter?.startFile ? 'the other version is only the start file' : undefined
+}
+
+function whyOwnIsFurther(own: Work, incoming: Work, chapter: ChapterFile | undefined): string | undefined {
+  if (!chapter || !incoming.records) return undefined
+  const furthest = ({ records }: Work) => chapter.lessonIds.findLastIndex((id) => records?.[id]?.passed)
+  return furthest(own) > furthest(incoming) ? 'it is further on in its chapter' : undefined
+}
+
+/** The incoming text, with the parts that only the learner's own has written. Undefined if they cannot be merged. */
+async function withOwnParts(
+  path: string,
+  mine: string,
+  text: string,
+  around: Surroundings,
+): Promise<string | undefined> {
+  const stub = around.stubs[path]
+  if (stub === undefined || lostParts(mine, text).length === 0) return text
+  // To the merge, the learner's own version is a newer stub, which has these parts written.
+  const work = { files: { [path]: { text, stub } }, stubs: { [path]: mine }, exports: [] }
+  // It throws if that version has a syntax error.
+  const merged = (await around.carry(work).catch(() => undefined))?.texts[path]
+  return merged !== undefined && lostParts(mine, merged).length === 0 ? merged : undefined
+}
+
+/** The parts that are written in one text, and not in the one that would replace it. */
+function lostParts(text: string, replacement: string): string[] {
+  const unwritten = new Set(unwrittenParts(text).map(({ symbol }) => symbol))
+  return unwrittenParts(replacement).flatMap(({ symbol }) => (unwritten.has(symbol) ? [] : [symbol]))
+}

@@ -1,0 +1,75 @@
+/** Takes a download, or single files, into the saved work. */
+import { type LessonRecords, parseName, parseRecord, RECORD_FILE } from '#course/lessons/record.ts'
+import { SHOP_MANIFEST } from '../../../examples/shop/releases.ts'
+import { type ChapterFile, mergeWork } from '../incoming-work.ts'
+import { readFiles } from '../read-files.ts'
+import { importRecords, readName, readRecords, saveName } from './saved-lessons.ts'
+import { markCopied, workTexts } from './saved-work.ts'
+import { loadJson } from './start-worker.ts'
+import { prepareUndo } from './undo.ts'
+import { carryInWorker, importWork, loadStubs } from './update-work.ts'
+import { keepVersion } from './versions.ts'
+
+const MAX_NAMED_FILES = 10
+
+/**
+ * Resolves with what to tell the learner.
+ *
+ * @param preferred the paths that a bare name means
+ * @param onUndo is called after the learner has undone it
+ */
+export async function openFiles(
+  chosen: readonly File[],
+  preferred: readonly string[],
+  onUndo: () => void,
+): Promise<(string | HTMLElement)[]> {
+  const [stubs, chapters] = await Promise.all([loadStubs(), loadJson<ChapterFile[]>('chapter-files')])
+  const opened = await readFiles(chosen, [...Object.keys(stubs), SHOP_MANIFEST, RECORD_FILE], preferred)
+  const { [RECORD_FILE]: recordText, ...texts } = opened.texts
+  const skipped = [...opened.skipped]
+  const records = recordText === undefined ? undefined : recordsIn(recordText, skipped)
+
+  const own = { texts: workTexts(), records: readRecords() }
+  const { taken, refused, notes } = await mergeWork(own, { texts, records }, { stubs, chapters, carry: carryInWorker })
+  for (const path of refused) keepVersion(path, { text: texts[path]!, stub: stubs[path] ?? '' }, 'your own version')
+  const undoButtons = prepareUndo(Object.keys(taken), onUndo)
+  const updateNotes = await importWork(taken, 'an opened file')
+  markCopied(Object.keys(taken).filter((path) => taken[path] === texts[path]))
+  if (records) {
+    importRecords(records)
+    saveName(readName() || parseName(recordText!))
+  }
+  return [
+    describeOpened(Object.keys(taken)),
+    ...describeSkipped(skipped),
+    ...notes,
+    ...(refused.length > 0 ? ['"Earlier versions", under "Your work", has the code that was not taken.'] : []),
+    ...updateNotes,
+    ...(records ? ['Your progress in the lessons is taken over.'] : []),
+    ...undoButtons(),
+  ]
+}
+
+export function countFiles(count: number): string {
+  return count === 1 ? 'one file' : `${count} files`
+}
+
+function recordsIn(text: string, skipped: string[]): LessonRecords | undefined {
+  try {
+    return parseRecord(text)
+  } catch (error) {
+    skipped.unshift(`${RECORD_FILE} (${(error as Error).message})`)
+    return undefined
+  }
+}
+
+function describeOpened(paths: readonly string[]): string {
+  const labs = [...new Set(paths.flatMap((path) => Number.parseInt(path.split('/')[1]!, 10) || []))].sort()
+  const where = labs.length === 0 ? '' : ` of lab${labs.length > 1 ? 's' : ''} ${labs.join(', ')}`
+  return `Opened ${countFiles(paths.length)}${where}.`
+}
+
+function describeSkipped(skipped: readonly string[]): string[] {
+  const more = skipped.length > MAX_NAMED_FILES ? `, and ${skipped.length - MAX_NAMED_FILES} more` : ''
+  return skipped.length === 0 ? [] : [`Not opened: ${skipped.slice(0, MAX_NAMED_FILES).join(', ')}${more}.`]
+}

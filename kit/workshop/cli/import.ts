@@ -1,0 +1,100 @@
+/**
+ * `npm run import my-labs.zip`: takes what you have downloaded from the pages into this folder: your code, the shop's
+ * manifest, and your record of the lessons. If your browser has unpacked the download, name that folder.
+ *
+ * It merges, and keeps a copy of each file that it changes. A stub never replaces your work, and a chapter's file stays
+ * if it is further on. With `-- --replace`, it takes each file as it is.
+ *
+ * Exit code: 0 if all that belongs to the kit could be read, 1 if not, 2 for a mistake on the command line.
+ */
+import { existsSync, readFileSync, statSync } from 'node:fs'
+import { basename, join, resolve } from 'node:path'
+import { parseArgs } from 'node:util'
+import { type LessonRecords, parseName, parseRecord, RECORD_FILE } from '#course/lessons/record.ts'
+import { importRecords, readRecords } from '#course/lessons/record-file.ts'
+import { backupFolder, generateStubTree, labNames, writeFiles } from '#course/stubs/stub-tree.ts'
+import { printable } from '#course/terminal/layout.ts'
+import { UsageError } from '#course/terminal/usage-error.ts'
+import { decodeText } from '#kit/decode-text.ts'
+import { repositoryRoot as root } from '#kit/repository-root.ts'
+import { run as carry } from '#pages/editor/carry-work.ts'
+import { mergeWork } from '#pages/editor/incoming-work.ts'
+import type { Texts } from '#pages/editor/lab-data.ts'
+import { NOT_OURS, readFiles } from '#pages/editor/read-files.ts'
+import { readChapterFiles } from '#pages/lessons/chapter-files.ts'
+import { SHOP_MANIFEST } from '../../examples/shop/releases.ts'
+
+export async function main(args: string[]): Promise<number> {
+  const { values, positionals } = parseArgs({ args, allowPositionals: true, options: { replace: { type: 'boolean' } } })
+  if (positionals.length !== 1) throw new UsageError('Name one download: npm run import my-labs.zip')
+  const stubs = readStubs()
+  const known = [...Object.keys(stubs), SHOP_MANIFEST, RECORD_FILE]
+  const opened = await readFiles(filesAt(positionals[0]!, known), known, [])
+  const { [RECORD_FILE]: recordText, ...texts } = opened.texts
+  const skipped = [...opened.skipped]
+  const records = recordText === undefined ? undefined : recordsIn(recordText, skipped)
+
+  const own = { texts: ownTexts(Object.keys(texts)), records: readRecords(root) }
+  const { taken, refused, notes } = values.replace
+    ? { taken: texts, refused: [], notes: [] }
+    : await mergeWork(own, { texts, records }, { stubs, chapters: readChapterFiles(root), carry })
+  const changed = Object.entries(taken).filter(([path, text]) => text !== own.texts[path])
+  const replaced = changed.map(([path]) => path).filter((path) => path in own.texts && own.texts[path] !== stubs[path])
+  const copies = backupFolder(root, 'import', new Date())
+  writeFiles(
+    join(root, copies),
+    replaced.map((path) => [path, readFileSync(join(root, path))]),
+  )
+  writeFiles(root, changed)
+  if (records) importRecords(root, records, parseName(recordText!))
+
+  const lines = [
+    ...(changed.length === 0 ? ['No file has changed.'] : changed.map(([path]) => `Took ${path}`)),
+    ...notes,
+    ...(records ? ['Your progress in the lessons is merged.'] : []),
+    ...skipped.map((each) => `Not taken: ${each}`),
+  ]
+  if (replaced.length > 0) {
+    lines.push(`\nYour own versions are kept in ${copies}/`, `To get them back: npm run import -- --replace ${copies}`)
+  }
+  if (refused.length > 0) lines.push('\nTo take each file as it is, repeat the command with: -- --replace')
+  for (const line of lines) console.log(line.split('\n').map(printable).join('\n'))
+  const hasFoundWork = Object.keys(opened.texts).length > 0
+  return hasFoundWork && skipped.every((each) => each.includes(NOT_OURS)) ? 0 : 1
+}
+
+/** A ZIP file, a single file, or a folder: `labs` under any name, or the one around it. */
+function filesAt(typed: string, known: readonly string[]): File[] {
+  // npm runs a script in the kit's folder, and tells where the command was typed.
+  const path = [process.env.INIT_CWD ?? '.', root].map((folder) => resolve(folder, typed)).find(existsSync)
+  if (!path) throw new UsageError(`There is no ${typed}. Name the download with its folder: ~/Downloads/my-labs.zip`)
+  if (!statSync(path).isDirectory()) return [new File([readFileSync(path)], basename(path))]
+  const files = known.flatMap((name) => {
+    const places = [join(path, name), join(path, name.slice('labs/'.length))]
+    const found = places.find((place) => statSync(place, { throwIfNoEntry: false })?.isFile())
+    return found ? [new File([readFileSync(found)], name)] : []
+  })
+  if (files.length === 0) throw new UsageError(`${typed} has no file of the labs.`)
+  return files
+}
+
+function recordsIn(text: string, skipped: string[]): LessonRecords | undefined {
+  try {
+    return parseRecord(text)
+  } catch (error) {
+    skipped.push(`${RECORD_FILE} (${(error as Error).message})`)
+    return undefined
+  }
+}
+
+function readStubs(): Texts {
+  const stubsOf = (lab: string) =>
+    [...generateStubTree(root, lab).files].map(([name, text]) => [`labs/${lab}/src/${name}`, text])
+  return Object.fromEntries(labNames(root).flatMap(stubsOf))
+}
+
+function ownTexts(paths: readonly string[]): Texts {
+  const present = paths.filter((path) => existsSync(join(root, path)))
+  const read = (path: string) => decodeText(readFileSync(join(root, path))).replaceAll('\r\n', '\n')
+  return Object.fromEntries(present.map((path) => [path, read(path)]))
+}
