@@ -34,6 +34,20 @@ const admit = (peer: object) =>
   })
 const notIn = (key: string, ...values: string[]) => ({ matchExpressions: [{ key, operator: 'NotIn', values }] })
 
+const ROLLED_OUT = 'deployment catalog'
+const ANTI_AFFINITY = `${POD}/affinity/podAntiAffinity/requiredDuringSchedulingIgnoredDuringExecution`
+/** The anti-affinity of the old pods keeps new ones away, too. */
+const replaceOldPods = [0, 3].map((replicas) => `kubectl scale ${ROLLED_OUT} --replicas=${replicas} && sleep 10`)
+const strictSpread = {
+  maxSkew: 1,
+  topologyKey: 'kubernetes.io/hostname',
+  whenUnsatisfiable: 'DoNotSchedule',
+  labelSelector: { matchLabels: { app: 'catalog' } },
+  matchLabelKeys: ['pod-template-hash'],
+}
+
+const drainWithSpare = ['kubectl scale deployment checkout --replicas=2', 'kubectl drain node-2 --ignore-daemonsets']
+
 const patchProbe = (path: string, value?: unknown) => patch('deployment portal', `${CONTAINER}/${path}`, value)
 const execProbe = (timeoutSeconds: number, ...command: string[]) =>
   patchProbe('livenessProbe', { exec: { command }, timeoutSeconds, initialDelaySeconds: 6 })
@@ -115,6 +129,37 @@ export const ATTEMPTS: readonly Attempt[] = [
       problem: /never starts to listen/,
     },
   }),
+  ...attempts('stuck-rollout', 'no-node', {
+    'delete the anti-affinity': {
+      commands: [patch(ROLLED_OUT, `${POD}/affinity`), ...replaceOldPods],
+      problem: /share a node/,
+    },
+    'keep only the pods of one release apart': {
+      commands: [patch(ROLLED_OUT, `${ANTI_AFFINITY}/0/matchLabelKeys`, ['pod-template-hash']), ...replaceOldPods],
+    },
+    'spread the pods in the place of the anti-affinity': {
+      commands: [
+        patch(ROLLED_OUT, `${POD}/affinity`),
+        patch(ROLLED_OUT, `${POD}/topologySpreadConstraints`, [strictSpread]),
+        ...replaceOldPods,
+      ],
+    },
+  }),
+  ...attempts('endless-drain', 'one-replica', {
+    'delete the budget of the other application, too': {
+      commands: ['kubectl delete pdb storefront', ...drainWithSpare],
+      problem: /takes all pods of storefront/,
+    },
+    'keep a budget that allows everything': {
+      commands: [patch('pdb storefront', '/spec/minAvailable', 0), ...drainWithSpare],
+      problem: /takes all pods of storefront/,
+    },
+  }),
+  ...attempts('endless-drain', 'two-budgets', {
+    'keep the other one of two budgets for the same pods': {
+      commands: ['kubectl delete pdb checkout', 'kubectl drain node-1 --ignore-daemonsets'],
+    },
+  }),
   ...attempts('terminating-namespace', 'scaled-down', {
     'remove the finalizer, and mend the operator later': {
       commands: [
@@ -177,6 +222,14 @@ export const ATTEMPTS: readonly Attempt[] = [
       commands: [useClassBatch, patchCronJob(`${JOB}/template/spec/containers/0/command`, ['true'])],
       problem: /only 0 of its 6 results/,
     },
+  }),
+  ...attempts('nightly-outage', 'default-class', {
+    'delete the class of monitoring': { commands: ['kubectl delete priorityclass platform'], problem: /is refused/ },
+    'lower the class of monitoring': {
+      commands: ['kubectl delete priorityclass platform', 'kubectl create priorityclass platform --value=1'],
+      problem: /gets the priority 1\./,
+    },
+    'end the global default': { commands: [patch('priorityclass platform', '/globalDefault', false)] },
   }),
   ...attempts('frozen-cluster', ANN, {
     'save every two minutes': { commands: [...makeRoom, saveEvery(120)] },

@@ -1,9 +1,12 @@
 /** A batch job has a higher priority than production, and the scheduler preempts production for it. */
+import type { Pod } from '#kit/api/objects.ts'
+import { resources } from '#kit/api/resources.ts'
 import type { Random } from '#testing/simulators/random.ts'
 import { demand, type Explanation, type Incident, type Scenario, type Stage } from '../../incident.ts'
 import { app } from '../../parts/app.ts'
 import { drawCompany } from '../../parts/companies.ts'
 import { demandReplicas, demandTraffic, isReady, openForCustomers, podsOf } from '../../parts/demands.ts'
+import { tryToCreate } from '../../parts/guards.ts'
 import { deployment, namespaceNamed, POD, patchCommand, service } from '../../parts/manifests.ts'
 import { BatchWork, PARTS } from './batch-work.ts'
 
@@ -43,7 +46,7 @@ brand-new pods and no restarts. Nobody has released it for weeks, and its logs s
 
 End these outages: ${front} must keep its ${REPLICAS} pods. The cluster is shared with other teams. Their work must
 still start as often as it does now, and all ${PARTS} parts of it must be done within three minutes of its start.
-There is no money for more machines.`,
+Logging and monitoring must keep their priority. There is no money for more machines.`,
     hints: [
       `The pods are new, so somebody deleted the old ones. Events outlive their pods: \`kubectl events\`.`,
       'Who needed the room, and why was it allowed to take it? Compare the pods in `kubectl get pods -A -o ' +
@@ -71,10 +74,11 @@ function drawDetails(cause: Cause, random: Random) {
     ['research', 'training'],
   ] as const)
   const production = random.pick([10_000, 100_000])
+  const platform = 5 * production
   const cronJob = `cronjob ${job} -n ${team}`
   const setClassOfJob = (name: string) => patchCommand(cronJob, `/spec/jobTemplate${POD}/priorityClassName`, name)
   const work = new BatchWork(team, job)
-  return { ...company, cause, team, job, production, cronJob, setClassOfJob, work }
+  return { ...company, cause, team, job, production, platform, cronJob, setClassOfJob, work }
 }
 
 /** Returns all that differs from cause to cause. */
@@ -113,13 +117,13 @@ function storyOf(details: Details) {
 }
 
 async function setUp(stage: Stage, details: Details): Promise<void> {
-  const { cause, front, image, team, job, production, work } = details
+  const { cause, front, image, team, job, production, platform, work } = details
   const story = storyOf(details)
   await stage.apply(
     namespaceNamed(team),
     priorityClass('production', production, 'What customers wait for.'),
     priorityClass('batch', cause === 'wrong-value' ? 10 * production : 100, 'Work that can wait.'),
-    priorityClass('platform', 5 * production, 'Logging and monitoring.', cause === 'default-class'),
+    priorityClass('platform', platform, 'Logging and monitoring.', cause === 'default-class'),
   )
   const pod = cause === 'no-class' ? {} : { priorityClassName: 'production' }
   const container = { resources: { requests: { cpu: '1', memory: '256Mi' } } }
@@ -131,7 +135,7 @@ async function setUp(stage: Stage, details: Details): Promise<void> {
 }
 
 async function check(stage: Stage, details: Details): Promise<void> {
-  const { front, team, work } = details
+  const { front, team, platform, work } = details
   work.demandSchedule(stage)
   await stage.attempt(`kubectl delete jobs --all -n ${team}; sleep 3`)
   await demandReplicas(stage, front, REPLICAS)
@@ -146,6 +150,15 @@ async function check(stage: Stage, details: Details): Promise<void> {
     before.every((uid) => after.includes(uid)),
     `At the next scheduled time, ${front} still loses pods.`,
   )
+  await demandPriorityOfMonitoring(stage, platform)
+}
+
+async function demandPriorityOfMonitoring(stage: Stage, priority: number): Promise<void> {
+  const monitor = { namespace: 'default', name: 'monitoring', spec: { priorityClassName: 'platform' } }
+  const refusal = await tryToCreate(stage, monitor)
+  demand(!refusal, `A pod for monitoring, with the class platform, is refused: ${refusal}`)
+  const given = stage.cluster.get<Pod>(resources.pods, monitor.name, monitor.namespace)?.spec?.priority ?? 0
+  demand(given >= priority, `A pod for monitoring gets the priority ${given}. It had ${priority}.`)
 }
 
 function debriefOf(details: Details): Explanation {

@@ -42,7 +42,7 @@ ${node} --ignore-daemonsets\` does not get through, and I gave up.
 
 Please empty ${node}, and leave it cordoned. The drains of the other nodes must then empty them without you, in half
 a minute each. At no moment may a request for ${requests} fail, and a careless drain must never take all pods of
-${back} at once.`,
+${back} at once, or all pods of ${front}.`,
     hints: [
       'Run the drain yourself, with `--timeout=20s`, and read which pod stays, and what the API server answers.',
       'A drain asks for evictions, and disruption budgets decide about them. Look at `kubectl get pdb`. How many ' +
@@ -151,9 +151,11 @@ async function check(stage: Stage, details: Details): Promise<void> {
     }
     await demandTraffic(stage, maintain, `In the drain of ${name}`)
   }
-  await demandReplicas(stage, back, 1)
-  await stage.attempt(`kubectl drain -l kubernetes.io/hostname --pod-selector=app=${back} --timeout=3s`)
-  demand(podsOf(stage, back).some(isReady), `A drain of all nodes takes all pods of ${back} at once.`)
+  for (const name of [front, back]) await demandReplicas(stage, name, 1)
+  for (const name of [back, front]) {
+    await stage.attempt(`kubectl drain -l kubernetes.io/hostname --pod-selector=app=${name} --timeout=3s`)
+    demand(podsOf(stage, name).some(isReady), `A drain of all nodes takes all pods of ${name} at once.`)
+  }
 }
 
 function debriefOf(details: Details): Explanation {

@@ -7,7 +7,14 @@ import type { Random } from '#testing/simulators/random.ts'
 import { demand, type Explanation, type Incident, type Scenario, type Stage } from '../../incident.ts'
 import { app, PORT } from '../../parts/app.ts'
 import { drawCompany } from '../../parts/companies.ts'
-import { demandCommand, demandReplicas, demandTraffic, openForCustomers } from '../../parts/demands.ts'
+import {
+  deletePods,
+  demandCommand,
+  demandReplicas,
+  demandTraffic,
+  openForCustomers,
+  podsOf,
+} from '../../parts/demands.ts'
 import { tryToCreate } from '../../parts/guards.ts'
 import { CONTAINER, deployment, httpProbe, patchCommand, service } from '../../parts/manifests.ts'
 
@@ -51,8 +58,8 @@ function describeScenario(details: Details): Scenario {
 page is still "not found", and the pipeline just waits. Its log is in build.log.
 
 Finish the rollout, with all ${REPLICAS} replicas. The next release must get through by itself within a minute,
-without a failed request. And the guards must still work: a release that never starts to listen costs no request, and
-a quota keeps the namespace from requesting more than six processors.`,
+without a failed request. And the guards must still work: a release that never starts to listen costs no request, a
+quota keeps the namespace from requesting more than six processors, and pods that must not share a node never do.`,
     hints: [
       'A Deployment makes a ReplicaSet, which makes pods, which get a node, an image, and at last become ready. ' +
         'How far did the new version get?',
@@ -154,7 +161,7 @@ async function setUp(stage: Stage, details: Details): Promise<void> {
 }
 
 async function check(stage: Stage, details: Details): Promise<void> {
-  const { front, target, newRelease } = details
+  const { cause, front, target, newRelease } = details
   await demandReplicas(stage, front, REPLICAS)
   await demandTraffic(stage, 5_000)
   const nextRelease = async () => {
@@ -166,6 +173,7 @@ async function check(stage: Stage, details: Details): Promise<void> {
   newRelease.isBroken = true
   await demandCommand(stage, `kubectl rollout restart ${target}`, 'The next release does not start')
   await demandTraffic(stage, BROKEN_RELEASE_MS, 'In a release that never starts to listen')
+  if (cause === 'no-node') await demandSeparateNodes(stage, front)
 }
 
 function debriefOf(details: Details): Explanation {
@@ -223,4 +231,15 @@ async function demandQuota(stage: Stage): Promise<void> {
   const containers = [{ name: 'greedy', image: 'busybox', resources: { requests: amounts, limits: amounts } }]
   const refusal = await tryToCreate(stage, { namespace: stage.namespace, name: 'greedy', spec: { containers } })
   demand(refusal?.includes('exceeded quota'), 'No quota refuses a pod that requests six more processors.')
+}
+
+/** All pods are replaced while only one node takes pods. Pods of different releases may share it. */
+async function demandSeparateNodes(stage: Stage, workload: string): Promise<void> {
+  await stage.attempt('kubectl cordon -l kubernetes.io/hostname!=node-1')
+  await deletePods(stage, podsOf(stage, workload))
+  await stage.cluster.run(5_000)
+  const places = podsOf(stage, workload)
+    .filter(({ metadata, spec }) => spec?.nodeName && !metadata.deletionTimestamp)
+    .map(({ metadata, spec }) => `${spec?.nodeName} ${metadata.labels?.['pod-template-hash']}`)
+  demand(new Set(places).size === places.length, `When other nodes take no pods, two pods of ${workload} share a node.`)
 }
