@@ -17,11 +17,15 @@ interface Variant {
   /** A variant has one of these two. They say in a few words what it does. */
   readonly wrong?: string
   readonly right?: string
+  /** A file of `kit/verification/small` that takes the place of the checkpoint. */
+  readonly design?: string
   /** Each text of the checkpoint, which must occur exactly once, with the text that replaces it. */
   readonly edits: readonly (readonly [string, string])[]
   /** A regular expression for the message with which a wrong variant fails. */
   readonly fails?: string
 }
+
+const DESIGNS = 'kit/verification/small'
 
 /**
  * Returns the problems with the variants of one lesson.
@@ -34,13 +38,14 @@ export async function checkVariants(root: string, chapter: Chapter, lesson: Less
   const problems: string[] = []
   for (const [at, variant] of readVariants(root, chapter)[lesson.number - 1]!.entries()) {
     const about = `The variant "${variant.wrong ?? variant.right}"`
-    const misfit = variant.edits.find(([from]) => checkpoint.split(from).length !== 2)
+    const original = variant.design ? readFileSync(join(root, DESIGNS, variant.design), 'utf8') : checkpoint
+    const misfit = variant.edits.find(([from]) => original.split(from).length !== 2)
     if (misfit) {
-      problems.push(`${about} needs this text exactly once in the checkpoint: ${misfit[0]}`)
+      problems.push(`${about} needs this text exactly once in ${variant.design ?? 'the checkpoint'}: ${misfit[0]}`)
       continue
     }
     const file = join(folder, `variant-${lesson.number}-${at + 1}.ts`)
-    writeFileSync(file, edited(checkpoint, variant))
+    writeFileSync(file, edited(original, variant))
     const problem = problemOf(variant, await playLesson(program, lesson, await loadComponent(file)))
     if (problem) problems.push(`${about} ${problem}`)
   }
@@ -58,9 +63,9 @@ function readVariants(root: string, chapter: Chapter): Variant[][] {
   return names.map((name) => byName[name] ?? [])
 }
 
-function edited(checkpoint: string, { edits }: Variant): string {
+function edited(original: string, { edits }: Variant): string {
   // With a function, a `$` in the new text has no special meaning.
-  return edits.reduce((text, [from, to]) => text.replace(from, () => to), checkpoint)
+  return edits.reduce((text, [from, to]) => text.replace(from, () => to), original)
 }
 
 function problemOf({ wrong, fails = '' }: Variant, { title, failure }: LessonRun): string | undefined {
