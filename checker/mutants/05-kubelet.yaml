@@ -786,8 +786,8 @@
   name: exited-container-is-ready
   mistake: A container that has exited is reported as ready.
   file: small-kubelet.ts
-  find: "ready: runs[at]?.state === 'running'"
-  replace: "ready: runs[at] !== undefined"
+  find: "ready: last?.state === 'running'"
+  replace: "ready: last !== undefined"
 - step: "5.15"
   name: back-off-without-limit
   mistake: The pause before a restart doubles for ever.
@@ -810,5 +810,5 @@
   name: replaces-the-node
   mistake: The whole Node is written, so it loses its labels and its cordon.
   file: small-kubelet.ts
-  find: "await client.update(resources.nodes, { ...node, status }, 'status')"
-  replace: "await client.update(resources.nodes, { ...(await client.update(resources.nodes, { metadata: { name } })), status }, 'status')"
+  find: "await context.client.update(resources.nodes, { ...node, status }, 'status')"
+  replace: "await context.client.update(resources.nodes, { ...(await context.client.update(resources.nodes, { metadata: { name: machine.name } })), status }, 'status')"

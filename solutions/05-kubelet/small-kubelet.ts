@@ -1,6 +1,6 @@
 /**
- * A whole kubelet. It registers its node, makes the containers of its machine match the pods that are bound to the node, and reports
- * what runs.
+ * A whole kubelet. It registers its node, makes the containers of its machine match
+ * the pods that are bound to the node, and reports what runs.
  *
  * It remembers nothing that matters. It asks the API server what should run, and the
  * runtime what does run. So a restart of the kubelet is only one more pass, and
@@ -38,8 +38,8 @@ const RETRY_MS = 1_000
 const ORPHAN_GRACE_SECONDS = 2
 
 /**
- * Runs the pods of the node `machine.name`, and reports on them and on the node, until `context.signal` aborts. The guide has the rules
- * and the stages.
+ * Runs the pods of the node `machine.name`, and reports on them and on the node, until
+ * `context.signal` aborts. The guide has the rules and the stages.
  *
  * @lab 5.15 Register the node, run its pods, report their status
  */
@@ -74,7 +74,7 @@ export async function runKubelet(context: Context, machine: Machine): Promise<vo
     if (pod.metadata.deletionTimestamp) return terminatePod(pod)
     if (pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed') return
     const sandboxes = await startContainers(pod)
-    await removeLeftovers(sandboxes)
+    await removeLeftovers(machine, sandboxes)
     await writeStatus(pod, statusOf(pod, sandboxes))
   }
 
@@ -99,27 +99,12 @@ export async function runKubelet(context: Context, machine: Machine): Promise<vo
     return runtime.listSandboxes(pod.metadata.uid)
   }
 
-  /**
-   * The newest run of a container stays, even if it has exited. It is our only memory
-   * of the exit code and the restart count.
-   */
-  async function removeLeftovers(sandboxes: Sandbox[]): Promise<void> {
-    const isReplaced = (run: RuntimeContainer) => run !== newest(sandboxes, run.name)
-    for (const sandbox of sandboxes) {
-      const replaced = sandbox.containers.filter(isReplaced)
-      for (const { id } of replaced) await runtime.removeContainer(id)
-      const isEmpty = replaced.length === sandbox.containers.length
-      if (isEmpty && !sandbox.isRunning) await runtime.removeSandbox(sandbox.id)
-    }
-  }
-
-  async function terminatePod({ metadata }: Stored<Pod>): Promise<void> {
-    const { namespace, name, uid, deletionGracePeriodSeconds = 30 } = metadata
+  async function terminatePod(pod: Stored<Pod>): Promise<void> {
+    const { uid, deletionGracePeriodSeconds = 30 } = pod.metadata
     await killPod(uid, deletionGracePeriodSeconds)
     // The object goes last: while it exists, everybody knows that its containers may
     // still run.
-    const options = { gracePeriodSeconds: 0, preconditions: { uid } }
-    await unlessMissing(client.delete(resources.pods, { namespace, name }, options))
+    await deleteForGood(context, pod)
   }
 
   async function killPod(uid: string, graceSeconds: number): Promise<void> {
@@ -164,25 +149,30 @@ export async function runKubelet(context: Context, machine: Machine): Promise<vo
 }
 
 /** The Node says what the machine has, and changes rarely. */
-async function reportNode({ client }: Context, machine: Machine): Promise<void> {
-  const { name, ip, allocatable } = machine
-  const node =
-    (await unlessMissing(client.get<Node>(resources.nodes, { name }))) ??
-    (await client.create<Node>(resources.nodes, { metadata: { name } }))
-  const status = {
+async function reportNode(context: Context, machine: Machine): Promise<void> {
+  const node = await getOrCreateNode(context, machine.name)
+  const status = nodeStatusOf(machine)
+  if (hasFields(node.status, status)) return
+  await context.client.update(resources.nodes, { ...node, status }, 'status')
+}
+
+/** A Node that exists is never replaced, because its labels and spec are the users'. */
+async function getOrCreateNode({ client }: Context, name: string): Promise<Node> {
+  const node = await unlessMissing(client.get<Node>(resources.nodes, { name }))
+  return node ?? client.create<Node>(resources.nodes, { metadata: { name } })
+}
+
+/** `capacity` is all that a machine has, and `allocatable` what is left for pods. */
+function nodeStatusOf({ ip, allocatable }: Machine) {
+  return {
     capacity: allocatable,
     allocatable,
     addresses: [{ type: 'InternalIP', address: ip }],
     conditions: [{ type: 'Ready', status: 'True' }],
   }
-  if (hasFields(node.status, status)) return
-  await client.update(resources.nodes, { ...node, status }, 'status')
 }
 
-/**
- * The Lease is small, and only says "still alive". A machine whose runtime does not
- * answer must not count as alive, so in a cluster, our client asks the runtime first.
- */
+/** Sends one heartbeat. The Lease is small, and only says "still alive". */
 async function renewLease({ client, clock }: Context, name: string): Promise<void> {
   const metadata = { namespace: 'kube-node-lease', name }
   // A Lease has its times in microseconds.
@@ -193,10 +183,34 @@ async function renewLease({ client, clock }: Context, name: string): Promise<voi
   else await client.create(resources.leases, { metadata, spec })
 }
 
+/** Removes the pod's object at once. The uid protects a new pod with the same name. */
+async function deleteForGood({ client }: Context, pod: Stored<Pod>): Promise<void> {
+  const { namespace, name, uid } = pod.metadata
+  const options = { gracePeriodSeconds: 0, preconditions: { uid } }
+  await unlessMissing(client.delete(resources.pods, { namespace, name }, options))
+}
+
 /** The latest container with this name in the sandboxes of a pod. */
 function newest(sandboxes: Sandbox[], name: string): RuntimeContainer | undefined {
   const all = sandboxes.flatMap(({ containers }) => containers)
   return all.findLast((container) => container.name === name)
+}
+
+/**
+ * Removes the containers that have been replaced. The newest run of each stays, even
+ * if it has exited. It is our only memory of the exit code and the restart count.
+ */
+async function removeLeftovers(
+  { runtime }: Machine,
+  sandboxes: Sandbox[],
+): Promise<void> {
+  const isReplaced = (run: RuntimeContainer) => run !== newest(sandboxes, run.name)
+  for (const sandbox of sandboxes) {
+    const replaced = sandbox.containers.filter(isReplaced)
+    for (const { id } of replaced) await runtime.removeContainer(id)
+    const isEmpty = replaced.length === sandbox.containers.length
+    if (isEmpty && !sandbox.isRunning) await runtime.removeSandbox(sandbox.id)
+  }
 }
 
 function isDue(pod: Pod, last: RuntimeContainer | undefined, nowMs: number): boolean {
@@ -229,14 +243,21 @@ function statusOf(pod: Pod, sandboxes: Sandbox[]): PodStatus {
     phase: phaseOf(pod, runs),
     podIP: sandboxes.findLast(({ isRunning }) => isRunning)?.ip,
     conditions: [{ type: 'Ready', status: isReady ? 'True' : 'False' }],
-    containerStatuses: pod.spec!.containers.map(({ name, image = '' }, at) => ({
-      name,
-      image,
-      imageID: '',
-      ready: runs[at]?.state === 'running',
-      restartCount: runs[at]?.restartCount ?? 0,
-      state: stateOf(pod, runs[at]),
-    })),
+    containerStatuses: pod.spec!.containers.map(({ name }) =>
+      containerStatusOf(pod, name, newest(sandboxes, name)),
+    ),
+  }
+}
+
+/** An entry of `containerStatuses`. `last` is undefined if nothing was created yet. */
+function containerStatusOf(pod: Pod, name: string, last: RuntimeContainer | undefined) {
+  return {
+    name,
+    image: pod.spec!.containers.find((spec) => spec.name === name)?.image ?? '',
+    imageID: '',
+    ready: last?.state === 'running',
+    restartCount: last?.restartCount ?? 0,
+    state: stateOf(pod, last),
   }
 }
 

@@ -3,16 +3,21 @@ import type { ChapterProgram } from '#course/lessons/play-lesson.ts'
 import { scenesIn } from '#simulation/judge/scenes.ts'
 import { stagesOf } from '../../tests/small/stages.ts'
 import { type Kubelet, KubeletWorld } from '../../tests/small/world.ts'
-import { containerScenes } from './container-scenes.ts'
 import { draw } from './draw.ts'
-import { machineScenes } from './machine-scenes.ts'
+import { backOffScenes } from './scenes/back-off-scenes.ts'
+import { machineScenes } from './scenes/machine-scenes.ts'
+import { podEndScenes } from './scenes/pod-end-scenes.ts'
+import { startScenes } from './scenes/start-scenes.ts'
+import { statusScenes } from './scenes/status-scenes.ts'
+import { workerScenes } from './scenes/worker-scenes.ts'
 
 export const program: ChapterProgram<{ runKubelet: Kubelet }, KubeletWorld> = {
   entry: 'runKubelet',
   stepScenes: ({ runKubelet }) => Object.values(stagesOf(runKubelet)).flat(),
   lessonScenes({ runKubelet }) {
     const scene = scenesIn((judge) => new KubeletWorld(judge, runKubelet))
-    return [...containerScenes(scene), ...machineScenes(scene)]
+    const groups = [startScenes, statusScenes, backOffScenes, podEndScenes, workerScenes, machineScenes]
+    return groups.flatMap((scenesOf) => scenesOf(scene))
   },
   draw,
 }

@@ -1,97 +1,172 @@
 /**
- * The kubelet's picture: the pods as the API server has them, beside the sandboxes and containers on the machine.
+ * The kubelet's picture: the learner's kubelet between its two worlds. On the left are the pods as the API server has
+ * them, and on the right the sandboxes and containers that the runtime has.
  *
  * A lesson can also show the `containers` in the status of a pod, the `node`, and its `lease`.
  */
-import type { Box, Chip, Picture } from '#course/lessons/picture.ts'
-import type { Lease, Node, Pod, PodStatus, Stored } from '#kit/api/objects.ts'
+import type { Box, Chip, Picture, Wire, WireMessage } from '#course/lessons/picture.ts'
+import { apiWires, jsonFinder } from '#course/lessons/picture-parts.ts'
+import type { Lease, Node, Pod, Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
+import { SERVER, YOU } from '#simulation/judge/messages.ts'
 import { readyOf } from '../../tests/small/checks.ts'
 import type { SceneContainer, SceneSandbox } from '../../tests/small/runtime.ts'
 import type { KubeletWorld } from '../../tests/small/world.ts'
+import { type Blame, blameOf } from './blame.ts'
+import type { ContainerStatus } from './scenes/moves.ts'
 
-type ContainerStatus = NonNullable<PodStatus['containerStatuses']>[number]
+const RUNTIME = 'runtime'
+/** A kubelet tries again in each pass, so a call that keeps failing stays in the picture. */
+const REFUSAL_SHOWN_MS = 2_000
+/** The bar of a Lease is full when a controller would take the node for dead. */
+const MAX_SILENCE_SECONDS = 40
 
 export function draw(world: KubeletWorld, shows: readonly string[]): Picture {
-  const pods = world.list<Pod>(resources.pods)
-  const objects = [
-    ...(shows.includes('node') ? [drawNode(world)] : []),
-    ...(shows.includes('lease') ? [drawLease(world)] : []),
-    ...pods.map((pod) => drawPod(world, pod, shows.includes('containers'))),
+  const blame = blameOf(world)
+  const machineObjects = [
+    ...(shows.includes('node') || blame?.id === 'Node' ? [drawNode(world)] : []),
+    ...(shows.includes('lease') || blame?.id === 'Lease' ? [drawLease(world)] : []),
   ]
-  const kubelet: Chip = world.isKubeletUp
-    ? { id: 'kubelet', label: 'your kubelet', state: 'ready' }
-    : { id: 'kubelet', label: 'your kubelet', note: 'down', state: 'failing' }
+  const pods = world.list<Pod>(resources.pods).map((pod) => drawPod(world, pod, shows.includes('containers')))
   const sandboxes = world.runtime.sandboxes.map((sandbox) => drawSandbox(world, sandbox))
-  const sides: Box[] = [
-    { title: 'API server', look: 'brain', boxes: objects },
-    { title: 'machine', look: 'node', chips: [kubelet], boxes: sandboxes },
-  ]
-  return [{ title: 'What is stored, and what really runs', boxes: [{ isRow: true, boxes: sides }] }]
+  const marked = (box: Box) => withBlame(box, blame)
+  const server: Box = {
+    id: SERVER,
+    title: 'API server',
+    note: 'what should run',
+    look: 'brain',
+    grow: 2.4,
+    boxes: [...machineObjects, ...pods].map(marked),
+  }
+  const runtime: Box = {
+    id: RUNTIME,
+    title: 'Container runtime',
+    note: 'what does run',
+    look: 'node',
+    grow: 2.6,
+    state: world.runtime.isDown ? 'off' : undefined,
+    caption: sandboxes.length === 0 ? 'It is empty.' : undefined,
+    boxes: sandboxes.map(marked),
+  }
+  return [server, ...apiWires(world), drawKubelet(world), drawCalls(world), runtime]
 }
 
-function drawPod({ wrongId }: KubeletWorld, pod: Stored<Pod>, showsContainers: boolean): Box {
-  const { name, uid } = pod.metadata
-  const containers = showsContainers ? (pod.status?.containerStatuses ?? []) : []
+/** What is blamed has nothing green in it. */
+function withBlame(box: Box, blame: Blame | undefined): Box {
+  if (!blame || box.id !== blame.id) return box
+  const chips = box.chips?.map((chip): Chip => (chip.state === 'ready' ? { ...chip, state: 'wrong' } : chip))
+  return { ...box, chips, state: 'wrong', caption: blame.caption ?? box.caption }
+}
+
+function drawKubelet({ isKubeletUp, kubeletKills, judge }: KubeletWorld): Box {
+  const box: Box = { id: YOU, title: 'Your kubelet', look: 'yours', grow: 1.1 }
+  if (judge.problem && judge.thrown) return { ...box, state: 'wrong', caption: 'It has thrown an error.' }
+  if (kubeletKills === 0) return box
+  if (!isKubeletUp) return { ...box, state: 'off', caption: 'It was killed.' }
+  return { ...box, caption: 'It was killed, and has started again.' }
+}
+
+/** Most calls are over at once. The wire has those that take long, and the one that has just failed. */
+function drawCalls({ runtime, judge }: KubeletWorld): Wire {
+  const messages = [...runtime.slowWork].map(
+    ([id, work]): WireMessage => ({ id, label: work === 'pulling' ? 'pull an image' : 'SIGTERM', state: 'late' }),
+  )
+  const { refusal } = runtime
+  if (refusal && judge.nowMs - refusal.atMs < REFUSAL_SHOWN_MS) {
+    messages.push({ id: 'refused-call', label: refusal.message, state: 'failing' })
+  }
+  return { from: YOU, to: RUNTIME, label: 'your calls', messages, grow: 1.1 }
+}
+
+function drawPod(world: KubeletWorld, pod: Stored<Pod>, showsContainers: boolean): Box {
+  const { metadata, spec, status } = pod
+  const entries = showsContainers ? (status?.containerStatuses ?? []) : []
+  const policy = spec?.restartPolicy === 'Never' ? 'restart: Never' : undefined
   return {
-    title: `pod ${name}`,
-    note: pod.status?.podIP,
+    id: metadata.uid,
+    title: `pod ${metadata.namespace === 'default' ? '' : `${metadata.namespace}/`}${metadata.name}`,
+    note: spec?.nodeName ? (policy ?? status?.podIP) : 'has no node',
     look: 'plain',
-    state: uid === wrongId ? 'wrong' : undefined,
-    chips: [...drawPhase(pod), ...containers.map((status) => drawRestarts(uid, status))],
-    boxes: containers.flatMap(({ state }) => (state?.waiting ? [{ title: state.waiting.reason }] : [])),
+    chips: [drawPhase(pod), ...entries.flatMap((entry) => drawEntry(metadata.uid, entry))],
+    json: jsonFinder(world, resources.pods)(pod),
   }
 }
 
-function drawPhase(pod: Stored<Pod>): Chip[] {
+function drawPhase(pod: Stored<Pod>): Chip {
   const phase = pod.status?.phase ?? 'Pending'
   const chip = { id: pod.metadata.uid, label: phase }
-  if (pod.metadata.deletionTimestamp) return [{ ...chip, label: 'being deleted', state: 'leaving' }]
-  if (phase === 'Pending') return [{ ...chip, state: 'waiting' }]
-  if (phase !== 'Running') return [{ ...chip, state: 'done' }]
-  if (readyOf(pod) === 'True') return [{ ...chip, note: 'ready', state: 'ready' }]
-  return [chip, { id: `${chip.id}/ready`, label: 'not ready', state: 'failing' }]
+  if (pod.metadata.deletionTimestamp) return { ...chip, label: 'being deleted', state: 'leaving' }
+  if (phase === 'Pending') return { ...chip, state: 'waiting' }
+  if (phase !== 'Running') return { ...chip, state: phase === 'Succeeded' ? 'done' : 'failing' }
+  if (readyOf(pod) !== 'True') return { ...chip, note: 'not ready', state: 'failing' }
+  return { ...chip, note: 'ready', state: pod.spec!.containers.some(keepsCrashing) ? 'failing' : 'ready' }
 }
 
-function drawRestarts(podUid: string, { name, restartCount }: ContainerStatus): Chip {
-  return { id: `${podUid}/${name}`, label: `${restartCount} ${restartCount === 1 ? 'restart' : 'restarts'}` }
+/** Only what is worth a look: restarts, and the reason for which a container waits. */
+function drawEntry(podUid: string, { name, restartCount, state }: ContainerStatus): Chip[] {
+  const id = `${podUid}/${name}`
+  const restarts = `${restartCount} ${restartCount === 1 ? 'restart' : 'restarts'}`
+  return [
+    ...(restartCount > 0 ? [{ id: `${id}/restarts`, label: restarts }] : []),
+    ...(state?.waiting ? [{ id, label: state.waiting.reason ?? 'waiting', state: 'waiting' as const }] : []),
+  ]
 }
 
-function drawSandbox(world: KubeletWorld, { id, podName, ip, isRunning, containers }: SceneSandbox): Box {
-  const hasOneName = containers.every(({ name }) => name === containers[0]?.name)
-  const chips = containers.map((container) => drawContainer(world, container, hasOneName))
-  if (world.runtime.slowWork.has(id)) chips.push({ id: `${id}/pull`, label: 'pulling image', state: 'waiting' })
-  const state = isRunning ? undefined : 'off'
+function drawSandbox(world: KubeletWorld, sandbox: SceneSandbox): Box {
+  const { id, podUid, podName, ip, isRunning, containers } = sandbox
+  const chips = containers.map((container) => drawContainer(world, container))
+  if (world.runtime.slowWork.has(id)) chips.push({ id: `${id}/pull`, label: 'pulling its image', state: 'late' })
+  const kept = world.runtime.containersOf(podUid)
+  const removed = isRunning ? world.runsOf(podUid).filter((run) => !kept.includes(run)) : []
   return {
+    id,
     title: `sandbox of ${podName}`,
-    note: isRunning ? ip : 'stopped',
+    note: isRunning ? ip : `${id}, stopped`,
     look: 'plain',
-    state: id === world.wrongId ? 'wrong' : state,
+    state: isRunning ? undefined : 'off',
     chips,
+    boxes: removed.length > 0 ? [{ title: 'earlier runs', chips: removed.map(drawEndedRun) }] : [],
+    json: { now: { id, podUid, ip, isRunning, containers: containers.map(({ image, startedAtMs, ...rest }) => rest) } },
   }
 }
 
-function drawContainer({ wrongId, runtime }: KubeletWorld, container: SceneContainer, hasOneName: boolean): Chip {
-  const { id, name, restartCount, state, exitCode } = container
-  const label = hasOneName && restartCount > 0 ? `run ${restartCount + 1}` : name
-  const chip = { id, label, note: state === 'exited' ? `exit ${exitCode}` : state }
-  if (id === wrongId) return { ...chip, state: 'wrong' }
-  if (state === 'exited') return { ...chip, state: exitCode === 0 ? 'done' : 'failing' }
+function drawContainer({ runtime }: KubeletWorld, container: SceneContainer): Chip {
+  const { id, name, state } = container
+  if (state === 'exited') return { ...drawEndedRun(container), label: name, note: `exit ${container.exitCode}` }
+  const chip = { id, label: name, note: state }
+  if (state === 'created') return { ...chip, state: 'waiting' }
   if (runtime.slowWork.has(id)) return { ...chip, note: 'stopping', state: 'leaving' }
-  return { ...chip, state: state === 'running' ? 'ready' : 'waiting' }
+  return { ...chip, state: keepsCrashing(container) ? 'failing' : 'ready' }
+}
+
+function drawEndedRun({ id, exitCode }: SceneContainer): Chip {
+  return { id, label: `exit ${exitCode}`, state: exitCode === 0 ? 'done' : 'failing' }
+}
+
+/** Such a container serves nobody, so it is not green in the second for which it runs. */
+function keepsCrashing({ image }: { readonly image?: string | undefined }): boolean {
+  return image === 'crashing'
 }
 
 function drawNode(world: KubeletWorld): Box {
   const node = world.get<Node>(resources.nodes, world.machine.name)
-  if (!node) return { title: 'no Node', look: 'plain', state: 'off' }
+  const box: Box = { id: 'Node', title: `Node ${world.machine.name}`, look: 'plain' }
+  if (!node) return { ...box, note: 'does not exist', state: 'off' }
   const ready = readyOf(node)
   const chip: Chip = { id: 'node', label: 'Ready', note: ready, state: ready === 'True' ? 'ready' : 'failing' }
-  return { title: `Node ${node.metadata.name}`, look: 'plain', chips: [chip] }
+  return { ...box, chips: [chip], json: { now: node } }
 }
 
 function drawLease(world: KubeletWorld): Box {
   const lease = world.get<Lease>(resources.leases, `kube-node-lease/${world.machine.name}`)
-  if (!lease) return { title: 'no Lease', look: 'plain', state: 'off' }
-  const ageSeconds = Math.floor((world.clock.now() - Date.parse(String(lease.spec?.renewTime))) / 1000)
-  return { title: 'Lease', note: Number.isNaN(ageSeconds) ? 'no time' : `${ageSeconds} s old`, look: 'plain' }
+  const ageMs = world.clock.now() - Date.parse(String(lease?.spec?.renewTime))
+  const seconds = Math.floor((Number.isNaN(ageMs) ? world.elapsedMs : ageMs) / 1000)
+  return {
+    id: 'Lease',
+    title: 'Lease',
+    note: `no heartbeat for ${seconds} s`,
+    look: 'plain',
+    share: Math.min(1, seconds / MAX_SILENCE_SECONDS),
+    json: { now: lease ?? null },
+  }
 }

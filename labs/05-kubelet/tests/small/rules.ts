@@ -11,8 +11,8 @@ export function sandboxProblem(world: KubeletWorld, { podUid, podName }: SceneSa
   }
   const other = world.runtime.sandboxes.find((each) => each.podUid === podUid && each.isRunning)
   if (!other) return undefined
-  const isUnused = other.containers.every(({ state }) => state === 'created')
-  const unused = isUnused ? ' You have started no container in it.' : ''
+  const missing = pod?.spec?.containers.find(({ name }) => world.runsOf(podUid, name).length === 0)
+  const unused = missing ? ` You have not started the container "${missing.name}" in it.` : ''
   return `You run a second sandbox for the pod ${podName}. Its ${other.id} still runs.${unused}`
 }
 

@@ -33,6 +33,10 @@ export class SceneRuntime {
   sandboxes: SceneSandbox[] = []
   /** The share of calls that fail, before or after their work. */
   failures = 0
+  /** Meanwhile, each call fails. */
+  isDown = false
+  /** The latest call that has failed. */
+  refusal: { readonly message: string; readonly atMs: number } | undefined
   /** The runtime calls this after each call that has changed something. */
   onChange: () => void = () => {}
   /** The slow work that is going on, by the id of its sandbox or container. */
@@ -81,7 +85,8 @@ export class SceneRuntime {
       this.#world.countCall()
       const caller = judge.caller()
       const maybeFail = () => {
-        if (this.failures > 0 && random.chance(this.failures / 2)) throw new Error('the runtime does not answer')
+        const isFailing = this.isDown || (this.failures > 0 && random.chance(this.failures / 2))
+        if (isFailing) throw new Error('the runtime does not answer')
       }
       const perform = async () => {
         await sleep(1 + random.below(maxMs))
@@ -90,7 +95,11 @@ export class SceneRuntime {
         maybeFail()
         return result
       }
-      return process.receive(perform())
+      const remember = (error: Error): never => {
+        this.refusal = { message: error.message, atMs: judge.nowMs }
+        throw error
+      }
+      return process.receive(perform().catch(remember))
     }
     const recordChange = (what: string) => {
       judge.record(`you ${what}`)

@@ -29,6 +29,9 @@ export class KubeletWorld extends FakeCluster {
   /** The id of the sandbox or container, or the uid of the pod, with which the kubelet has broken a rule. */
   wrongId: string | undefined
   isKubeletUp = false
+  kubeletKills = 0
+  /** The seconds that the kubelet gave each container to end, by its id. They are 0 if it was killed at once. */
+  readonly graceGiven = new Map<string, number>()
   /** Each container that was ever started, by "uid/name", oldest first. */
   readonly #runs = new Map<string, SceneContainer[]>()
 
@@ -48,8 +51,10 @@ export class KubeletWorld extends FakeCluster {
         const earlier = this.runsOf(sandbox.podUid, container.name)
         this.#runs.set(`${sandbox.podUid}/${container.name}`, [...earlier, container])
       },
-      stops: (sandbox, container, graceSeconds) =>
-        report(container.id, stopProblem(this, sandbox, container, graceSeconds)),
+      stops: (sandbox, container, graceSeconds) => {
+        this.graceGiven.set(container.id, graceSeconds)
+        report(container.id, stopProblem(this, sandbox, container, graceSeconds))
+      },
     })
     this.onChange<Pod>(resources.pods, (change) => {
       if (change.isYours) report(change.before?.metadata.uid, deletionProblem(this, change))
@@ -63,6 +68,7 @@ export class KubeletWorld extends FakeCluster {
 
   override kill(): void {
     this.isKubeletUp = false
+    this.kubeletKills++
     super.kill()
   }
 

@@ -1,0 +1,250 @@
+# Edits of the kubelet's checkpoints. kit/course/lessons/README.md describes the format.
+start:
+  - wrong: starts only the first container
+    edits: [["of pod.spec!.containers", "of pod.spec!.containers.slice(0, 1)"]]
+    fails: side-1
+  - wrong: runs a sandbox for each container
+    edits:
+      - ["    const sandboxId = await runtime.runSandbox(pod)\n", ""]
+      - ["createContainer(sandboxId,", "createContainer(await runtime.runSandbox(pod),"]
+    fails: second sandbox
+  - wrong: creates, and does not start
+    edits: [["await runtime.startContainer(id)", ""]]
+    fails: have not started
+look-first:
+  - wrong: takes a sandbox for a pod that is complete
+    edits: [["if (due.length === 0) return", "if (sandboxes.length > 0) return"]]
+    fails: side-1
+  - wrong: looks only at the first container
+    edits: [["pod.spec!.containers.filter", "pod.spec!.containers.slice(0, 1).filter"]]
+    fails: side-1
+  - wrong: starts all containers if one is missing
+    edits: [["for (const spec of due)", "for (const spec of pod.spec!.containers)"]]
+    fails: still runs
+  - wrong: runs a new sandbox for a missing container
+    edits: [["sandbox?.id ?? ", ""]]
+    fails: second sandbox
+  - wrong: trusts its own memory
+    edits:
+      - ["const { runtime } = machine", "const { runtime } = machine\n  const seen = new Set<string>()"]
+      - ["await runtime.listSandboxes(pod.metadata.uid)", "seen.has(pod.metadata.uid) ? await runtime.listSandboxes(pod.metadata.uid) : []\n    seen.add(pod.metadata.uid)"]
+    fails: second sandbox
+status:
+  - wrong: is ready if some container runs
+    edits: [["runs.every(", "runs.some("]]
+    fails: is Ready, but not all
+  - wrong: is ready if all containers exist
+    edits: [["run?.state === 'running'", "run"]]
+    fails: is Ready, but not all
+  - wrong: goes back to Pending after an exit
+    edits: [["runs.includes(undefined) ? 'Pending'", "!isReady ? 'Pending'"]]
+    fails: should be Running
+  - wrong: reports the address of the machine
+    edits: [["sandboxes[0]?.ip", "'10.244.0.11'"]]
+    fails: podIP
+  - right: reports the list from before the start, and the truth in the next pass
+    edits: [["return runtime.listSandboxes(pod.metadata.uid)", "return sandboxes"]]
+restart:
+  - wrong: keeps the old containers
+    edits: [["await removeLeftovers(machine, sandboxes)", ""]]
+    fails: still has the old one
+  - wrong: restarts only after an error
+    edits: [["return last.state === 'exited'", "return last.state === 'exited' && last.exitCode !== 0"]]
+    fails: side-1
+  - wrong: removes the old container first
+    edits: [["    for (const spec of due) {", "    for (const spec of due) {\n      const old = newest(sandboxes, spec.name)\n      if (old) await runtime.removeContainer(old.id)"]]
+    fails: restart count is lost
+restart-count:
+  - wrong: describes only the first container
+    edits: [["containerStatuses: pod.spec!.containers", "containerStatuses: pod.spec!.containers.slice(0, 1)"]]
+    fails: side-1.* has no entry
+  - wrong: describes each container by the first one of the sandbox
+    edits: [["containerStatusOf(pod, name, newest(sandboxes, name))", "containerStatusOf(pod, name, sandboxes[0]?.containers[0])"]]
+    fails: restartCount
+bad-image:
+  - right: tries no further container after an error
+    edits: [["      await loop.attempt(`starting", "      const isStarted = await loop.attempt(`starting"], ["      })\n    }\n    return runtime", "      })\n      if (!isStarted) break\n    }\n    return runtime"]]
+  - wrong: has entries only for containers that exist
+    edits: [["containerStatuses: pod.spec!.containers", "containerStatuses: pod.spec!.containers.filter(({ name }) => newest(sandboxes, name))"]]
+    fails: does not say that it is waiting
+  - wrong: calls each container ready
+    edits: [["ready: last?.state === 'running'", "ready: true"]]
+    fails: "ready: true"
+  - wrong: calls each exit an error
+    edits: [["last.exitCode === 0 ? 'Completed' : 'Error'", "'Error'"]]
+    fails: Completed
+  - wrong: is Running as soon as one container exists
+    edits: [["runs.includes(undefined) ? 'Pending'", "!runs.some(Boolean) ? 'Pending'"]]
+    fails: should be Pending
+policy:
+  - wrong: takes OnFailure for Always
+    edits: [[" || (policy === 'OnFailure' && exitCode === 0)", ""]]
+    fails: restartPolicy is OnFailure
+  - wrong: takes OnFailure for Never
+    edits: [["(policy === 'OnFailure' && exitCode === 0)", "policy === 'OnFailure'"]]
+    fails: retried
+  - wrong: has no default policy
+    edits: [["policy === 'Never' ||", "!policy || policy === 'Never' ||"]]
+    fails: does not run
+  - wrong: ends the pod with its first container
+    edits: [["!runs.every((run) => isFinished(pod, run))", "!runs.some((run) => isFinished(pod, run))"]]
+    fails: should be Running
+  - wrong: succeeds if one container does
+    edits: [["runs.every(({ exitCode })", "runs.some(({ exitCode })"]]
+    fails: should be Failed
+final-phase:
+  - wrong: forgets the pods that have failed
+    edits: [[" || pod.status?.phase === 'Failed'", ""]]
+    fails: pod bad
+  - wrong: starts nothing, but reports Pending
+    edits: [["'Failed') return\n", "'Failed') return writeStatus(pod, statusOf(pod, await runtime.listSandboxes(pod.metadata.uid)))\n"]]
+    fails: has the phase Pending
+back-off:
+  - wrong: adds ten seconds each time
+    edits: [["10_000 * 2 ** (restartCount - 1)", "10_000 * restartCount"]]
+    fails: should double
+  - wrong: has no limit
+    edits: [["300_000", "Infinity"]]
+    fails: more than five minutes
+  - wrong: stops doubling at one minute
+    edits: [["300_000", "60_000"]]
+    fails: should double
+  - wrong: waits before the first restart
+    edits: [["if (restartCount === 0) return 0", ""], ["(restartCount - 1)", "restartCount"]]
+    fails: first restart comes at once
+  - wrong: lets one pause hold up the whole pod
+    edits: [["if (due.length === 0) return sandboxes", "const waits = ({ name }: { name: string }) => newest(sandboxes, name)?.state === 'exited' && !due.some((each) => each.name === name)\n    if (due.length === 0 || pod.spec!.containers.some(waits)) return sandboxes"]]
+    fails: waits for the pause
+  - wrong: does not report the pause
+    edits: [["reason: 'CrashLoopBackOff'", "reason: 'ContainerCreating'"]]
+    fails: CrashLoopBackOff
+  - wrong: reports a pause for a container that is finished
+    edits: [["if (!isFinished(pod, last)) return { waiting", "return { waiting"]]
+    fails: should be terminated
+deletion:
+  - wrong: looks at the phase before the mark
+    edits: [["if (pod.metadata.deletionTimestamp)", "if (pod.metadata.deletionTimestamp && pod.status?.phase !== 'Succeeded')"]]
+    fails: still has
+  - wrong: deletes by name
+    edits: [[", preconditions: { uid }", ""]]
+    fails: nobody wanted to delete
+  - wrong: stops one container after the other
+    edits: [["await Promise.all(sandbox.containers.map(stop))", "for (const each of sandbox.containers) await stop(each)"]]
+    fails: grace period of 60 seconds is over
+  - wrong: always gives 30 seconds
+    edits: [["killPod(uid, deletionGracePeriodSeconds)", "killPod(uid, 30)"]]
+    fails: 30 seconds to end
+  - wrong: removes the object first
+    edits: [["    await killPod(uid,", "    await deleteForGood(context, pod)\n    await killPod(uid,"]]
+    fails: its containers still run
+  - wrong: leaves the sandbox
+    edits: [["await runtime.removeSandbox(sandbox.id)", ""]]
+    fails: still has
+  - wrong: starts a pod before it ends it
+    edits: [["    const { uid, deletionGracePeriodSeconds", "    await startContainers(pod)\n    const { uid, deletionGracePeriodSeconds"]]
+    fails: which is being deleted
+orphans:
+  - wrong: removes an orphan without stopping it
+    edits: [["for (const { podUid } of", "for (const { id, podUid } of"], ["await killPod(podUid, ORPHAN_GRACE_SECONDS)", "await runtime.removeSandbox(id)"]]
+    fails: without SIGTERM
+  - wrong: looks for orphans only if the node has no pod
+    edits: [["pods().some(({ metadata }) => metadata.uid === podUid)", "pods().length > 0"]]
+    fails: still has
+  - wrong: gives an orphan 30 seconds
+    edits: [["SECONDS = 2", "SECONDS = 30"]]
+    fails: 30 seconds
+  - wrong: knows only the pods that it has seen go
+    edits:
+      - ["const { runtime } = machine", "const { runtime } = machine\n  const seen = new Set<string>()"]
+      - ["if (!isWanted) await", "if (isWanted) seen.add(podUid)\n      else if (seen.has(podUid)) await"]
+    fails: still has
+workers:
+  - wrong: never forgets a worker that has failed
+    edits: [[".then(() => busy.delete(uid))", ".then((isDone) => isDone && busy.delete(uid))"]]
+    fails: does not run
+  - wrong: lets a pod have two workers
+    edits: [["if (busy.has(uid)) return", ""]]
+  - wrong: waits for all pods together
+    edits: [["for (const pod of pods()) work(pod.metadata.uid, () => syncPod(pod))", "await Promise.allSettled(pods().map(syncPod))"]]
+    fails: has waited for
+  - wrong: waits for each orphan
+    edits: [["work(podUid, () => killPod(podUid, ORPHAN_GRACE_SECONDS))", "await killPod(podUid, ORPHAN_GRACE_SECONDS)"]]
+    fails: has waited for
+  - wrong: waits for a pod that is being deleted
+    edits: [["for (const pod of pods()) work(", "for (const pod of pods()) if (pod.metadata.deletionTimestamp) await terminatePod(pod); else work("]]
+    fails: has waited for
+register:
+  - wrong: writes the status without comparing
+    edits: [["if (hasFields(node.status, status)) return", ""]]
+    fails: Nothing has changed
+  - wrong: writes the status only into a new Node
+    edits: [["hasFields(node.status, status)", "node.status?.allocatable"]]
+    fails: Unknown
+  - wrong: writes the Node, and not its status
+    edits: [["{ ...node, status }, 'status')", "{ ...node, status })"]]
+    fails: Ready
+  - right: reports the Node in each pass
+    edits: [["  async function pass(): Promise<void> {", "  async function pass(): Promise<void> {\n    await loop.attempt('node', () => reportNode(context, machine))"]]
+heartbeat:
+  - wrong: sends only one heartbeat
+    edits: [["while (!signal.aborted) {", "{"]]
+    fails: evicted
+  - wrong: sends one each second
+    edits: [["HEARTBEAT_MS = 10_000", "HEARTBEAT_MS = 1_000"]]
+    fails: times in a minute
+  - wrong: sends one each 30 seconds
+    edits: [["HEARTBEAT_MS = 10_000", "HEARTBEAT_MS = 30_000"]]
+    fails: has not got a new
+  - wrong: ends at the first error
+    edits: [["      await pause(clock, isSent", "      if (!isSent) return\n      await pause(clock, isSent"]]
+    fails: has not got a new
+  - wrong: reports the Node only at its start
+    edits: [["        await reportNode(context, machine)\n", ""], ["  void sendHeartbeats()", "  await reportNode(context, machine)\n  void sendHeartbeats()"]]
+    fails: Unknown
+  - right: waits ten seconds after an error, too
+    edits: [["isSent ? HEARTBEAT_MS : RETRY_MS", "HEARTBEAT_MS"]]
+two-teams:
+  - wrong: lets a pod have two workers, so that none is skipped
+    edits: [["work(pod.metadata.uid,", "work(pod.metadata.name,"], ["if (busy.has(uid)) return", ""]]
+half-done:
+  - wrong: replaces the container that was only created
+    edits: [["if (last?.state === 'created') return runtime.startContainer(last.id)", ""]]
+    fails: created a second container
+  # That design passes the step. These edits add what only the lessons ask for: states, removal of old containers,
+  # the default policy, grace for orphans, and a Node that is compared before it is written.
+  - right: has a loop for each pod, and patches
+    design: other-kubelet.ts
+    edits: &lessons-demands
+      - - "restartCount: last?.restartCount ?? 0,"
+        - |
+          restartCount: last?.restartCount ?? 0,
+          state: {
+            running: last?.state === 'running' ? {} : undefined,
+            terminated: isFinished(pod, last) ? { exitCode: last!.exitCode, reason: last!.exitCode ? 'Error' : 'Completed' } : undefined,
+            waiting: last?.state === 'running' || isFinished(pod, last) ? undefined : { reason: last?.state === 'exited' ? 'CrashLoopBackOff' : 'ContainerCreating' },
+          },
+      - - "    if (!sandbox) return isOver"
+        - |-
+          for (const old of containers) if (!runs.some(({ last }) => last === old)) await runtime.removeContainer(old.id)
+          for (const old of sandboxes) if (!old.isRunning && old.containers.length === 0) await runtime.removeSandbox(old.id)
+          if (!sandbox) return isOver
+      - ["return runtime.createContainer(sandbox.id, spec)", "await runtime.createContainer(sandbox.id, spec).then(runtime.startContainer, ignore)"]
+      - ["spec?.restartPolicy !== 'Always'", "(spec?.restartPolicy ?? 'Always') !== 'Always'"]
+      - ["pod?.metadata.deletionGracePeriodSeconds", "pod?.metadata.deletionGracePeriodSeconds ?? 2"]
+      - - "    await client\n      .patch(resources.nodes"
+        - |-
+          const node = await client.get<{ status?: object }>(resources.nodes, { name }).catch(ignore)
+          if (!hasFields(node?.status, status)) await client.patch(resources.nodes
+reboot:
+  - wrong: never removes a stopped sandbox
+    edits: [["if (isEmpty && !sandbox.isRunning) await runtime.removeSandbox(sandbox.id)", ""]]
+    fails: have been replaced, but the runtime still has it
+  - wrong: removes each stopped sandbox
+    edits: [["isEmpty && !sandbox.isRunning", "!sandbox.isRunning"]]
+    fails: restartPolicy is OnFailure
+  - wrong: reports the address of the first sandbox
+    edits: [["sandboxes.findLast(({ isRunning }) => isRunning)?.ip", "sandboxes[0]?.ip"]]
+    fails: Its running sandbox has
+  - right: has a loop for each pod, and patches
+    design: other-kubelet.ts
+    edits: *lessons-demands

@@ -1,0 +1,56 @@
+/** Scenes of the lessons in which pods are deleted, gracefully or by force. */
+import type { Scene } from '#simulation/judge/scenes.ts'
+import { CLEANUP, TERMINATION } from '../../../tests/small/sources.ts'
+import { DEFAULT_GRACE_MS, type DefineScene } from '../../../tests/small/world.ts'
+
+const ORPHAN_GRACE_SECONDS = 2
+
+export function podEndScenes(scene: DefineScene): Scene[] {
+  return [
+    scene('a pod that is deleted before its start never runs', TERMINATION, {
+      scenario: 'While your kubelet is down, a pod is bound to your node, and deleted.',
+      rule: 'Start nothing for a pod that is marked. Its object still waits for you.',
+      async play(world, judge) {
+        const pod = world.addPod('web')
+        world.deletePod(pod, 12)
+        judge.always(() => {
+          const hasSandbox = world.runtime.sandboxes.length > 0
+          return hasSandbox ? 'You have run a sandbox for the pod web, which is being deleted.' : undefined
+        })
+        world.start()
+        await world.gone(pod)
+      },
+    }),
+    scene('one of two pods is removed by force', CLEANUP, {
+      scenario: 'The pods api and web run. A user removes the object of web at once, without a grace period.',
+      rule: 'A sandbox whose pod is gone is an orphan. Stop its containers, with 2 seconds of grace, and remove it.',
+      async play(world, judge) {
+        const api = world.addPod('api')
+        const web = world.addPod('web')
+        world.start()
+        await world.running([api, web])
+        await judge.run(2_000)
+        world.deletePod(web, 0)
+        await world.gone(web, DEFAULT_GRACE_MS)
+        const seconds = world.graceGiven.get(world.runsOf(web.metadata.uid).at(-1)!.id)
+        if (seconds === ORPHAN_GRACE_SECONDS) return
+        const given = seconds ? `You gave the orphan ${seconds} seconds` : 'You killed the orphan without SIGTERM'
+        judge.fail(`${given}. Stop its containers with ${ORPHAN_GRACE_SECONDS} seconds of grace, and remove it then.`)
+      },
+    }),
+    scene('an orphan is known by its uid', CLEANUP, {
+      scenario: 'While your kubelet is down, its pod is removed by force, and a new pod gets the same name.',
+      rule: 'No event tells you about the old pod. Compare the podUid of each sandbox with the uids of your pods.',
+      async play(world) {
+        const old = world.addPod('web')
+        world.start()
+        await world.running([old])
+        world.crash()
+        world.deletePod(old, 0)
+        const pod = world.addPod('web')
+        await world.gone(old, DEFAULT_GRACE_MS)
+        await world.running([pod])
+      },
+    }),
+  ]
+}
