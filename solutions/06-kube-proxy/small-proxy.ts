@@ -1,5 +1,6 @@
 /**
- * A whole kube-proxy. No packet passes through it: it tells the kernel to replace the address of a Service by that of a ready pod.
+ * A whole kube-proxy. No packet passes through it: it tells the kernel to replace the
+ * address of a Service by that of a ready pod.
  *
  * No machine has a Service's address. It exists only in these rules, on every node.
  * They are a function of the Services and their EndpointSlices, so each pass computes
@@ -41,8 +42,9 @@ const CHAINS = [
 ]
 
 /**
- * Keeps the packet rules of this node so that the cluster IP of each Service leads to its ready pods, until `context.signal` aborts.
- * The guide has the rules and the stages.
+ * Keeps the packet rules of this node so that the cluster IP of each Service leads to
+ * its ready pods, until `context.signal` aborts. The guide has the rules and the
+ * stages.
  *
  * @lab 6.14 Turn Services and EndpointSlices into packet rules
  */
@@ -151,15 +153,15 @@ async function write(rules: Rules, iptables: Iptables): Promise<void> {
 }
 
 /**
- * Users write these values, and they become part of a text that runs as root. One
+ * Users write these values, and they become part of a script that runs as root. One
  * line that the kernel refuses would stop all Services.
  */
-function checkedIp(ip: string): string {
+function checkedIp(ip = ''): string {
   if (parseIp(ip) && !ip.includes(':')) return ip
   throw new Error(`${JSON.stringify(ip)} is no IPv4 address`)
 }
 
-function checkedPort(port: number): number {
+function checkedPort(port = 0): number {
   if (Number.isInteger(port) && port >= 1 && port <= 65_535) return port
   throw new Error(`${port} is no port`)
 }

@@ -47,7 +47,6 @@ export class ProxyWorld extends FakeCluster {
   writes = 0
   readonly #kernel = new MemoryIptables()
   readonly #iptables = simulatedIptables(this.#kernel)
-  /** Why the kernel has refused the latest text. Undefined if it has accepted it. */
   #refusal: string | undefined
 
   constructor(judge: Judge, proxy: KubeProxy) {
@@ -57,6 +56,11 @@ export class ProxyWorld extends FakeCluster {
 
   get rules(): Rules {
     return this.#kernel.rules
+  }
+
+  /** Why the kernel has refused the latest text. Undefined if it has accepted it. */
+  get kernelRefusal(): string | undefined {
+    return this.#refusal
   }
 
   get ruleCount(): number {

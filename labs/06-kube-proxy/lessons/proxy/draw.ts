@@ -1,54 +1,97 @@
 /**
- * The proxy's picture: packets on their way through the learner's rules, to the pods.
+ * The proxy's picture: a packet falls through the learner's rules until one takes it, and goes where that rule leads.
  *
- * A lesson can also show the `sender` of each packet, and the count of `writes`.
+ * A lesson can also show the `sender` of each packet, and the `writes` of the proxy.
  */
-import type { Box, Chip, Panel, Picture } from '#course/lessons/picture.ts'
-import type { EndpointSlice } from '#kit/api/objects.ts'
+import type { Box, Chip, Picture, Wire } from '#course/lessons/picture.ts'
+import { jsonFinder } from '#course/lessons/picture-parts.ts'
+import type { EndpointSlice, Service } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
-import { TABLE_NAMES } from '#kit/contracts/proxy-rules.ts'
 import type { ProxyWorld } from '../../tests/small-world.ts'
-import { PacketWorld, type SentPacket } from './packet-world.ts'
+import { NO_RULE, REFUSED, serviceNameOf } from './packet-fate.ts'
+import { hasMet, type ListedRule, listedRules, PacketWorld, type SentPacket, targetOf } from './packet-world.ts'
 
 const MAX_RULES = 6
-const ENDS_WITH_EFFECT = /-j (DNAT|REJECT|MASQUERADE|DROP)\b/
-/** The rule of another program, which each scene begins with. */
-const FOREIGN_CHAIN = 'NODE'
+const PROXY = 'your proxy'
+const KERNEL = 'kernel'
+const CHIP_STATES = { served: 'ready', harmless: 'done', lost: 'lost', misled: 'failing' } as const
 
 export function draw(world: ProxyWorld, shows: readonly string[]): Picture {
   const packets = world instanceof PacketWorld ? world.packets : []
-  const chipOf = (packet: SentPacket) => drawPacket(packet, shows.includes('sender'))
-  const inRules = packets.find(({ place }) => place === 'rules')
-  const sender: Box = { title: 'A pod sends', chips: packets.filter(({ place }) => place === 'sender').map(chipOf) }
+  const showsSender = shows.includes('sender')
+  // The way of the latest packet stays in the picture after it has arrived.
+  const latest = packets.at(-1)
+  const all = listedRules(world, showsSender || latest?.walk.masqueraded === true)
+  const rules = all.slice(0, MAX_RULES).map((rule, at) => drawRule(rule, at, latest))
   const kernel: Box = {
+    id: KERNEL,
     title: 'Your rules in the kernel',
     look: 'node',
-    chips: inRules ? [chipOf(inRules)] : [],
-    boxes: drawRules(world, inRules),
+    grow: 4.4,
+    caption: all.length === 0 ? 'There are none.' : undefined,
+    boxes: [
+      ...(latest ? [drawSender(latest, showsSender)] : []),
+      ...rules,
+      ...(all.length > MAX_RULES ? [{ title: `and ${all.length - MAX_RULES} more` }] : []),
+    ],
   }
   const arrived = packets.filter(({ place }) => place === 'end')
-  const panels: Panel[] = [{ title: 'What is true', boxes: [sender, kernel, ...drawEnds(world, arrived, chipOf)] }]
-  if (shows.includes('writes')) {
-    panels.push({
-      title: 'Your work',
-      boxes: [{ title: 'writes of all rules', note: String(world.writes), look: 'brain' }],
-    })
-  }
-  return panels
+  const ends = drawEnds(world, all, arrived).map((end) => withPackets(world, end, arrived, showsSender))
+  const wires = rules.flatMap(({ id, state }, at): Wire[] => {
+    const to = endOf(all[at]!)
+    return to ? [{ from: id!, to, state: state === 'active' ? state : undefined, grow: 0.4 }] : []
+  })
+  if (ends.some(({ id }) => id === NO_RULE)) wires.push({ from: KERNEL, to: NO_RULE, state: 'cut', grow: 0.4 })
+  return [
+    { grow: 1.9, boxes: [drawServices(world), drawProxy(world, shows.includes('writes'))] },
+    { from: PROXY, to: KERNEL, state: world.kernelRefusal ? 'cut' : undefined, grow: 0.35 },
+    kernel,
+    ...wires,
+    { grow: 2.3, boxes: ends },
+  ]
 }
 
-function drawRules({ rules }: ProxyWorld, packet: SentPacket | undefined): Box[] {
-  const all = TABLE_NAMES.flatMap((table) =>
-    Object.entries(rules[table])
-      .filter(([chain]) => chain !== FOREIGN_CHAIN)
-      .flatMap(([chain, texts]) => texts.map((text) => ({ text, whole: `-t ${table} -A ${chain} ${text}` }))),
-  ).filter(({ text }) => ENDS_WITH_EFFECT.test(text))
-  const boxes = all.slice(0, MAX_RULES).map(({ text, whole }): Box => {
-    const isMet = packet?.walk.rules.some((rule) => rule.text === whole)
-    return { look: 'plain', state: isMet ? 'active' : undefined, code: [shortened(text)] }
+function drawServices(world: ProxyWorld): Box {
+  const jsonOf = jsonFinder(world, resources.services)
+  const boxes = world.list<Service>(resources.services).map((service): Box => {
+    const { clusterIP, ports } = service.spec ?? {}
+    const code = (ports ?? []).map(({ port, protocol }) => `${clusterIP}:${port}${protocol === 'UDP' ? '/udp' : ''}`)
+    return { title: `Service ${service.metadata.name}`, look: 'plain', code, json: jsonOf(service) }
   })
-  if (all.length === 0) return [{ title: 'none' }]
-  return all.length > MAX_RULES ? [...boxes, { title: `and ${all.length - MAX_RULES} more` }] : boxes
+  return { title: 'API server', look: 'brain', boxes }
+}
+
+/** A chip for each write, so that needless ones pile up. */
+function drawProxy({ judge, writes, kernelRefusal }: ProxyWorld, showsWrites: boolean): Box {
+  const box: Box = { id: PROXY, title: 'Your proxy', look: 'yours' }
+  if (judge.problem && judge.thrown) return { ...box, state: 'wrong', caption: 'It has thrown an error.' }
+  if (kernelRefusal) {
+    return {
+      ...box,
+      state: judge.problem && 'wrong',
+      caption: 'The kernel refuses its write, and keeps the old rules.',
+    }
+  }
+  if (!showsWrites) return box
+  const state = judge.problem?.message.includes('written all rules') ? 'wrong' : undefined
+  const chips = Array.from({ length: writes }, (_, at): Chip => ({ id: `write-${at}`, label: 'write', state }))
+  return { ...box, state, chips, caption: state && 'It writes the same rules again and again.' }
+}
+
+function drawSender(packet: SentPacket, showsSender: boolean): Box {
+  const { connection, place } = packet
+  const title = `${showsSender && connection.source ? connection.source : 'A pod'} connects to ${targetOf(connection)}`
+  return { title, chips: place === 'sender' ? [drawPacket(packet, false)] : [] }
+}
+
+function drawRule(rule: ListedRule, at: number, packet: SentPacket | undefined): Box {
+  const box: Box = { id: `rule-${at}`, look: 'rule', code: [shortened(rule.text)] }
+  if (!packet || packet.place === 'sender') return box
+  const { place, walk, hops } = packet
+  const isMet = hasMet(walk, rule)
+  if (place === at) return { ...box, state: isMet ? 'active' : undefined, chips: [drawPacket(packet, false)] }
+  const hasPassed = at < (place === 'end' ? hops : place)
+  return hasPassed ? { ...box, state: isMet ? 'active' : 'skipped' } : box
 }
 
 /** "10.96.0.10:80 33% DNAT 10.244.1.2:8080" */
@@ -62,38 +105,49 @@ function shortened(rule: string): string {
     .replace(/-j |--to-destination | --reject-with \S+/g, '')
 }
 
-/** A box for each pod of the slices, and rows for the packets that have reached none. */
-function drawEnds(world: ProxyWorld, packets: readonly SentPacket[], chipOf: (packet: SentPacket) => Chip): Box[] {
-  const slices = world.list<EndpointSlice>(resources.endpointSlices)
-  const endpoints = new Map(slices.flatMap((slice) => slice.endpoints ?? []).map((each) => [each.addresses[0], each]))
-  const listensAt = (ip: string, port: number) =>
-    slices.some(
-      (slice) =>
-        slice.endpoints?.some(({ addresses }) => addresses[0] === ip) &&
-        slice.ports?.some((each) => each.port === port),
-    )
-  const endOf = ({ walk }: SentPacket) => {
-    if (walk.outcome === 'rejected') return 'refused at once'
-    return listensAt(walk.destination, walk.port) ? walk.destination : 'nobody answers'
-  }
-  const chipsAt = (end: string | undefined) => packets.filter((packet) => endOf(packet) === end).map(chipOf)
-  const pods = [...endpoints].map(([ip, { conditions }]): Box => {
-    const isReady = conditions?.ready !== false
-    return {
-      title: ip,
-      note: isReady ? undefined : 'not ready',
-      look: 'brain',
-      state: isReady ? undefined : 'off',
-      chips: chipsAt(ip),
-    }
-  })
-  const others = ['refused at once', 'nobody answers'].map((title) => ({ title, chips: chipsAt(title) }))
-  return [{ title: 'Pods', boxes: pods, isRow: true }, ...others.filter(({ chips }) => chips.length > 0)]
+/** The id of the box to which a rule leads. */
+function endOf({ text }: ListedRule): string | undefined {
+  return text.includes('-j REJECT') ? REFUSED : /--to-destination ([^\s:]+)/.exec(text)?.[1]
 }
 
-function drawPacket({ number, connection, walk, place }: SentPacket, showsSender: boolean): Chip {
+/** A box for each pod of the slices, and for each other place to which a rule leads, or a packet has come. */
+function drawEnds(world: ProxyWorld, rules: readonly ListedRule[], arrived: readonly SentPacket[]): Box[] {
+  const jsonOf = jsonFinder(world, resources.endpointSlices)
+  const ends = new Map<string, Box>()
+  for (const slice of world.list<EndpointSlice>(resources.endpointSlices)) {
+    for (const { addresses, conditions } of slice.endpoints ?? []) {
+      const id = String(addresses[0])
+      const isReady = conditions?.ready !== false
+      const note = isReady ? `pod of ${serviceNameOf(slice)}` : 'not ready'
+      ends.set(id, { id, title: id, note, look: 'node', state: isReady ? undefined : 'off', json: jsonOf(slice) })
+    }
+  }
+  for (const id of [...rules.map(endOf), ...arrived.map(({ fate }) => fate.end)]) {
+    if (!id || ends.has(id)) continue
+    const note = id === REFUSED || id === NO_RULE ? undefined : 'no pod is here'
+    ends.set(id, { id, title: id, note, look: 'plain', state: id === REFUSED ? undefined : 'off' })
+  }
+  return [...ends.values()].sort((a, b) => a.id!.localeCompare(b.id!))
+}
+
+function withPackets({ judge }: ProxyWorld, end: Box, arrived: readonly SentPacket[], showsSender: boolean): Box {
+  const own = arrived.filter(({ fate }) => fate.end === end.id)
+  const box = { ...end, chips: own.map((packet) => drawPacket(packet, showsSender)) }
+  if (!judge.problem) return box
+  const caption = own.find(({ fate }) => fate.caption)?.fate.caption
+  if (caption) return { ...box, state: 'wrong', caption }
+  // The verdict ends with the shares that were expected: "Expected: 50% at 10.244.1.2:8080, …".
+  const expected = judge.problem.message.split('Expected: ')[1]?.split(', ')
+  const percent = Number.parseInt(expected?.find((each) => each.includes(` at ${end.id}:`)) ?? '', 10)
+  const areAllServed = arrived.length > 1 && arrived.every(({ fate }) => fate.outcome === 'served')
+  if (!areAllServed || Number.isNaN(percent) || own.length <= Math.round((arrived.length * percent) / 100)) return box
+  const chips = box.chips.map((chip): Chip => ({ ...chip, state: 'wrong' }))
+  return { ...box, chips, state: 'wrong', caption: `It gets ${own.length} of ${arrived.length} connections.` }
+}
+
+function drawPacket({ number, connection, walk, fate, place }: SentPacket, showsSender: boolean): Chip {
   const id = `packet-${number}`
-  if (showsSender) return { id, label: `from ${place === 'end' ? walk.source : connection.source}`, state: 'ready' }
-  if (place === 'end') return { id, label: `:${walk.port}`, state: 'ready' }
-  return { id, label: `to ${connection.destination}:${connection.port ?? 80}`, state: 'waiting' }
+  if (place !== 'end') return { id, label: `:${connection.port ?? 80}` }
+  const label = showsSender ? `from ${walk.masqueraded ? 'the node' : walk.source}` : `:${walk.port}`
+  return { id, label, note: fate.outcome === 'lost' ? 'lost' : undefined, state: CHIP_STATES[fate.outcome] }
 }
