@@ -51,6 +51,12 @@ describeWith(['docker'], 'the images that the kit makes from programs of this ma
     expect(result).toEqual({ exitCode: 0, output: '' })
   })
 
+  it('node has a wget that takes a timeout', async () => {
+    const result = await run(NODE_IMAGE, 'wget -T 3 -qO- http://127.0.0.1:30080 2>&1')
+    expect(result.exitCode).toBe(1)
+    expect(result.output).toContain('Connection refused')
+  })
+
   it('pause stops at once after SIGTERM', async () => {
     const container = await docker.createContainer({ Image: PAUSE_IMAGE, Labels: label })
     await container.start()

@@ -47,6 +47,9 @@ export async function nodeRecipe(): Promise<ImageRecipe> {
   for (const name of programs) await addProgram(files, name)
   const extensions = await addIptablesExtensions(files, iptables)
   files.set('/node-init', await script('node-init.sh'))
+  // As in the demo image, for `wget -T`.
+  if (files.has('/bin/busybox')) files.set('/usr/local/bin/wget', await script('wget.sh'))
+  await addHostShell(files)
   return {
     reference: NODE_IMAGE,
     files,
