@@ -59,6 +59,7 @@ const slowSimulations = [
   'kit/pages/cluster/session.test.ts',
   'kit/pages/editor/situations.test.ts',
   'kit/simulation/small/in-big-cluster.test.ts',
+  'kit/verification/small/first-week.test.ts',
   'kit/verification/small/other-shapes-nodes.test.ts',
   'kit/verification/small/others-in-big-cluster.test.ts',
   'kit/verification/small/released-designs.test.ts',

@@ -12,7 +12,8 @@ const START_TIMEOUT_MS = 60_000
 
 export const run = command({
   usage: 'NAME --image=IMAGE [-- COMMAND…]',
-  flags: `image= l|labels= env= port= restart= command overrides= override-type= i|stdin t|tty rm ${WRITE_FLAGS}`,
+  flags: `image= image-pull-policy= l|labels= env= port= restart= command overrides=
+    override-type= i|stdin t|tty rm ${WRITE_FLAGS}`,
   manager: 'kubectl-run',
   check(args) {
     if (args.has('stdin')) checkPodCommand([...args.words.slice(1), ...args.rest])
@@ -25,6 +26,7 @@ export const run = command({
     const container = {
       name,
       image: args.required('image'),
+      ...(args.has('image-pull-policy') && { imagePullPolicy: args.get('image-pull-policy') }),
       ...(words.length > 0 && !isAttached && { [args.has('command') ? 'command' : 'args']: words }),
       ...(args.has('env') && {
         env: Object.entries(pairsOf(args.all('env'))).map(([name, value]) => ({ name, value })),

@@ -85,7 +85,7 @@ export async function select<T = ApiObject>(
 /** The objects of `-f`, each with its namespace. */
 export async function readManifests(kubectl: Kubectl): Promise<Target[]> {
   const { args, io } = kubectl
-  args.required('filename')
+  if (!args.has('filename')) fail(`name the file with -f, as in: -f ${args.words[0] ?? 'web.yaml'}`)
   const targets: Target[] = []
   for (const given of args.list('filename')) {
     const path = given.replace(/^\.\/|\/$/g, '')

@@ -44,8 +44,9 @@ export function readNewObject(target: Target, body: unknown): ApiObject {
   const { resourceVersion, deletionTimestamp, deletionGracePeriodSeconds, ...metadata } = object.metadata!
   const { name = metadata.generateName && `${metadata.generateName}xxxxx` } = metadata
   const ref = { ...target.row.resource, prefix: '', name: metadata.name ?? '' }
-  const problem = name ? nameProblem(name, target.row.nameFormat) : 'name or generateName is required'
-  if (problem) throw invalid(ref, 'metadata.name', problem)
+  if (!name) throw invalid(ref, 'metadata.name', 'Required value: name or generateName is required')
+  const problem = nameProblem(name, target.row.nameFormat)
+  if (problem) throw invalid(ref, 'metadata.name', `Invalid value: ${JSON.stringify(name)}: ${problem}`)
   const clusterIp = ref.kind === 'Service' && (object as Service).spec?.clusterIP
   if (clusterIp && clusterIp !== 'None')
     throw invalid(ref, 'spec.clusterIP', 'the small API server chooses the address: leave the field out')

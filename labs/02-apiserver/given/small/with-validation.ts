@@ -1,6 +1,6 @@
 /**
- * What the small API server does in a cluster, and step 2.19 does not ask for. It refuses the pods, Services, ReplicaSets
- * and Deployments that the big one refuses, in the same words, and it counts the `generation` of their specs.
+ * What the small API server does in a cluster, and step 2.19 does not ask for. It refuses the pods, Services, ReplicaSets,
+ * Deployments and Nodes that the big one refuses, in the same words, and it counts the `generation` of their specs.
  *
  * An object that was stored with errors can still be changed: only a new error is refused, and an old one gets a warning.
  */
@@ -16,11 +16,14 @@ import type { Api, Item, Ref } from './api.ts'
 import type { Target } from './read-object.ts'
 
 /** The kinds that users write. The others come from components, which their scenes have tested. */
-const VALIDATED = ['Pod', 'Service', 'ReplicaSet', 'Deployment']
+const VALIDATED = ['Node', 'Pod', 'Service', 'ReplicaSet', 'Deployment']
 
 /** The verbs for one request. */
 export function withValidation(api: Api, { row, options }: Target): Api {
   if (!VALIDATED.includes(row.resource.kind)) return api
+
+  /** Of the version that this request has sent to the API server. */
+  let sentGeneration: number | undefined
 
   function errorsOf(object: ApiObject): readonly FieldError[] {
     const metadata = { ...object.metadata, name: object.metadata?.name ?? `${object.metadata?.generateName}xxxxx` }
@@ -43,6 +46,7 @@ export function withValidation(api: Api, { row, options }: Target): Api {
     // A wrong selector can only be repaired if it may change.
     const fixed = storedErrors.size > 0 ? [] : immutableErrors(sent, old)
     const generation = (old.metadata.generation ?? 1) + (isSameJson(sent.spec, old.spec) ? 0 : 1)
+    if (!isSameJson(sent.spec, old.spec)) sentGeneration = generation
     return accept(sent, [...added, ...fixed], generation)
   }
 
@@ -55,8 +59,20 @@ export function withValidation(api: Api, { row, options }: Target): Api {
     return isKept ? [] : [invalidValue('spec.clusterIPs[0]', goValue([address]), 'may not change once set')]
   }
 
-  function patch(ref: Ref, applyPatch: (present: Item) => ApiObject): Promise<Item> {
-    return api.patch(ref, ref.isStatus ? applyPatch : (old) => checkChange(applyPatch(old), old))
+  /**
+   * An API server may keep the old generation, as it keeps the uid. Then the status is set back instead. Otherwise,
+   * `kubectl rollout status` would take the counts of the old template for those of the new one.
+   */
+  async function markUnobserved(ref: Ref, written: Item): Promise<Item> {
+    const { generation = 0 } = written.metadata
+    if (ref.kind !== 'Deployment' || (sentGeneration ?? generation) === generation) return written
+    const setBack = (old: Item) => ({ ...old, status: { ...Object(old.status), observedGeneration: generation - 1 } })
+    return api.patch({ ...ref, isStatus: true }, setBack)
+  }
+
+  async function patch(ref: Ref, applyPatch: (present: Item) => ApiObject): Promise<Item> {
+    if (ref.isStatus) return api.patch(ref, applyPatch)
+    return markUnobserved(ref, await api.patch(ref, (old) => checkChange(applyPatch(old), old)))
   }
 
   return {
@@ -74,7 +90,9 @@ export function withValidation(api: Api, { row, options }: Target): Api {
       const version = sent.metadata?.resourceVersion
       if (!version) return patch(ref, () => sent)
       const old = await api.get(ref)
-      return api.update(ref, old.metadata.resourceVersion === version ? checkChange(sent, old) : sent)
+      // The API server refuses another version as a conflict.
+      const checked = old.metadata.resourceVersion === version ? checkChange(sent, old) : sent
+      return markUnobserved(ref, await api.update(ref, checked))
     },
   }
 }

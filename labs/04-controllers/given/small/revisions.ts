@@ -2,7 +2,8 @@
  * The revisions of a Deployment, for `kubectl rollout history` and `undo`. Each of its ReplicaSets has a number in an
  * annotation, and that of the present template has the highest. kubectl does the rest: an undo copies an old template back.
  */
-import type { Deployment, ReplicaSet, Stored } from '#kit/api/objects.ts'
+import { hasFields } from '#kit/api/has-fields.ts'
+import type { Deployment, ObjectMeta, ReplicaSet, Stored } from '#kit/api/objects.ts'
 import { type Resource, resources } from '#kit/api/resources.ts'
 import { isSameJson } from '#kit/api/same-json.ts'
 import { unlessMissing } from '#kit/api/status-error.ts'
@@ -33,27 +34,37 @@ export async function numberRevisions(
   // These were replaced before they got a number.
   const unnumbered = old.filter((set) => revisionOf(set) === 0)
   unnumbered.sort((a, b) => Date.parse(a.metadata.creationTimestamp) - Date.parse(b.metadata.creationTimestamp))
-  for (const set of unnumbered) await annotate(client, resources.replicaSets, set, { [REVISION]: String(++highest) })
+  for (const set of unnumbered) await annotateSet(client, set, { [REVISION]: String(++highest) })
 
   const revision = { [REVISION]: String(Math.max(revisionOf(current), highest + 1)) }
   const cause = deployment.metadata.annotations?.[CHANGE_CAUSE]
-  await annotate(client, resources.replicaSets, current, { ...revision, ...(cause && { [CHANGE_CAUSE]: cause }) })
-  await annotate(client, resources.deployments, deployment, revision)
+  await annotateSet(client, current, { ...revision, ...(cause && { [CHANGE_CAUSE]: cause }) })
+  await addMetadata(client, resources.deployments, deployment, { annotations: revision })
 }
 
 function revisionOf({ metadata }: ReplicaSet): number {
   return Number(metadata?.annotations?.[REVISION]) || 0
 }
 
+/** kubectl finds the ReplicaSets of a Deployment by its selector. So they need the labels of their pods, too. */
+function annotateSet(
+  client: ApiClient,
+  set: Stored<ReplicaSet>,
+  annotations: ObjectMeta['annotations'],
+): Promise<void> {
+  const labels = { ...set.spec?.template?.metadata?.labels, ...set.metadata.labels }
+  return addMetadata(client, resources.replicaSets, set, { labels, annotations })
+}
+
 /** The version is a precondition, so a cache that lags cannot give out a wrong number. */
-async function annotate(
+async function addMetadata(
   client: ApiClient,
   resource: Resource,
   { metadata }: Stored<object>,
-  annotations: Readonly<Record<string, string>>,
+  added: ObjectMeta,
 ): Promise<void> {
-  if (Object.entries(annotations).every(([key, value]) => metadata.annotations?.[key] === value)) return
+  if (hasFields({ labels: {}, ...metadata }, added)) return
   const { namespace, name, resourceVersion } = metadata
-  const patch = { metadata: { resourceVersion, annotations } }
+  const patch = { metadata: { resourceVersion, ...added } }
   await unlessMissing(client.patch(resource, { namespace, name }, 'application/merge-patch+json', patch))
 }
