@@ -1,5 +1,6 @@
 /**
- * A whole scheduler. It gives each pod that has no node the name of one, and starts nothing.
+ * A whole scheduler. It gives each pod that has no node the name of one, and starts
+ * nothing.
  *
  * Every component of Kubernetes has the shape of this file: keep a cache of some
  * objects, compare what is with what should be, and write the difference to the API
@@ -19,6 +20,7 @@ import { matchesLabels } from '#kit/api/selectors.ts'
 import { pause } from '#kit/contracts/clock.ts'
 import type { Context } from '#kit/contracts/component-context.ts'
 import { allocatableOf, requestedBy } from '#scheduler/given/small/amounts.ts'
+import { createSleeper } from '#scheduler/given/small/sleeper.ts'
 
 /**
  * Binds each waiting pod to a node where it fits, until `context.signal` aborts. The guide has the rules and the stages.
@@ -26,10 +28,10 @@ import { allocatableOf, requestedBy } from '#scheduler/given/small/amounts.ts'
  * @lab 3.13 List and watch, choose a node, bind
  */
 export async function runScheduler(context: Context): Promise<void> {
-  const { client, clock, log, signal } = context
-  let changed = new AbortController()
-  const pods = cache<Pod>(context, resources.pods, () => changed.abort())
-  const nodes = cache<Node>(context, resources.nodes, () => changed.abort())
+  const { client, log, signal } = context
+  const { sleep, wake } = createSleeper(context)
+  const pods = cache<Pod>(context, resources.pods, wake)
+  const nodes = cache<Node>(context, resources.nodes, wake)
 
   /**
    * The cache lags behind our own bindings. Until it shows one, we *assume* the pod
@@ -64,7 +66,7 @@ export async function runScheduler(context: Context): Promise<void> {
     assumed.set(uid, { node, isBound: true })
   }
 
-  /** Filter, then score: of the nodes where the pod fits, the one with the fewest pods. */
+  /** Filter, then score: of the nodes where the pod fits, take the emptiest. */
   function choose(pod: Stored<Pod>): string | undefined {
     const running = pods().filter((other) => !hasEnded(other))
     const podsOn = (node: Stored<Node>) =>
@@ -89,10 +91,8 @@ export async function runScheduler(context: Context): Promise<void> {
   }
 
   while (!signal.aborted) {
-    // This comes before the pass, so that a change during the pass is not missed.
-    changed = new AbortController()
     await pass()
-    await pause(clock, 1_000, changed.signal)
+    await sleep(1_000)
   }
 }
 
@@ -136,6 +136,7 @@ function cache<T>(
     }
   }
 
+  // It runs in the background. `void` says that we do not wait for it, on purpose.
   void keepWatching()
   return () => [...objects.values()]
 }

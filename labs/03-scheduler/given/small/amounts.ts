@@ -1,12 +1,12 @@
 /**
- * Kubernetes writes amounts as texts, such as `500m` and `1Gi`. These functions turn them into numbers that can be
+ * Kubernetes writes amounts as strings, such as `500m` and `1Gi`. These functions turn them into numbers that can be
  * compared.
  */
 import type { Node, Pod } from '#kit/api/objects.ts'
 import { cpuMillicores, memoryBytes } from '#kit/api/quantity.ts'
 
 export interface Amounts {
-  /** Thousandths of a processor. */
+  /** Thousandths of a CPU. */
   readonly cpuMillicores: number
   readonly memoryBytes: number
   /** A number of pods. */
