@@ -2,6 +2,7 @@
  * Grades what one student has handed in: judges what is not known yet, and says what it is when there is nothing to
  * judge.
  */
+
 import { createHash } from 'node:crypto'
 import { basename } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -10,9 +11,10 @@ import type { Delivery, Doubt } from './delivery/deliveries.ts'
 import { findCode } from './delivery/find-code.ts'
 import type { Student } from './delivery/students.ts'
 import type { AmbiguousFile } from './delivery/versions.ts'
-import { type IntakeLimits, RejectedSubmission, type Submission, takeIn } from './intake.ts'
+import { type IntakeLimits, NO_CODE, RejectedSubmission, type Submission, takeIn } from './intake.ts'
 import { gradeLab, type LabGrade, type StepGrade } from './judge.ts'
 import { type JudgingOptions, judgeSubmission, type Limit } from './judge-submission.ts'
+import type { LessonHistory } from './lessons/submitted-record.ts'
 import { mergeLab, onlySteps, sum } from './merge.ts'
 import { type KitParts, readKitParts } from './pristine-tree.ts'
 
@@ -41,6 +43,7 @@ export interface SubmissionGrade extends Omit<Student, 'claimed'> {
   readonly ambiguous?: readonly AmbiguousFile[]
   readonly doubts?: readonly Doubt[]
   readonly remarks?: readonly string[]
+  readonly lessonHistory?: LessonHistory
 }
 
 export interface GradingOptions extends Omit<JudgingOptions, 'parts'> {
@@ -110,6 +113,9 @@ export async function gradeDelivery(
     const nothing = { ...about, points: 0, maxPoints, labs: [] }
     const { message } = error as Error
     if (error instanceof RejectedSubmission) {
+      if (message === NO_CODE && isWatcher(delivery) && known.every(hasNoPoints)) {
+        return { ...nothing, status: 'graded', labs: labs.map(notJudged) }
+      }
       // The instructor may give points for these steps all the same.
       return { ...nothing, status: 'rejected', reason: message, labs: labs.map(notJudged) }
     }
@@ -125,6 +131,7 @@ export function describeDelivery({
   ambiguous,
   doubts = [],
   remarks = [],
+  lessonHistory,
 }: Delivery): Omit<SubmissionGrade, 'status' | 'points' | 'maxPoints' | 'labs'> {
   const { claimed: _, ...who } = student
   return {
@@ -134,7 +141,17 @@ export function describeDelivery({
     ...(ambiguous && { ambiguous }),
     ...(doubts.length > 0 && { doubts }),
     ...(remarks.length > 0 && { remarks }),
+    ...(lessonHistory && { lessonHistory }),
   }
+}
+
+/** Somebody who has only answered and watched has no code to hand in. */
+function isWatcher({ lessonHistory }: Delivery): boolean {
+  return lessonHistory !== undefined && Object.values(lessonHistory).every(({ written }) => written === 0)
+}
+
+function hasNoPoints({ steps }: KeptLab): boolean {
+  return steps.every(({ points }) => points === 0)
 }
 
 function notJudged(lab: Lab): KeptLab {

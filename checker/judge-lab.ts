@@ -167,7 +167,8 @@ async function judgeLessons(): Promise<void> {
     if (!chapter || status === 'not begun') continue
     const count = chapter.lessons.length
     const play = (titles: readonly string[]) => playScenes(step, chapter, titles)
-    lessons[step.id] = { highest: status === 'passed' ? count : await highestLesson(chapter, scenes, play), count }
+    const highest = status === 'passed' ? count : await highestLesson(chapter, scenes, play)
+    lessons[step.id] = { highest, name: chapter.lessons[highest - 1]?.name, count }
     tell({ lessons })
   }
 }

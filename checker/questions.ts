@@ -2,10 +2,12 @@
  * A grade that is in doubt is a question to the instructor, never a number: it reaches no gradebook and no student
  * until the decisions answer it. Each question names the field that does.
  */
+
 import type { Decisions } from './decisions.ts'
 import type { SubmissionGrade } from './grade.ts'
 import type { StepGrade } from './judge.ts'
 import { latenessOf } from './late-days.ts'
+import { isInChapter } from './lessons/progress.ts'
 import { hasRenamedFile } from './missing-files.ts'
 
 export function questionsAbout(grade: SubmissionGrade, decisions: Decisions): string[] {
@@ -48,7 +50,10 @@ function doubtsAboutPoints(grade: SubmissionGrade, decisions: Decisions): string
     ...open.flatMap((step) => doubtsAboutStep(grade, step).map((doubt) => `${step.step}: ${doubt}`)),
   ]
   const isEmpty = open.length === all.length && all.length > 0 && all.every((step) => step.status === 'not begun')
-  return isEmpty && doubts.length === 0 ? ['Files were handed in, but none of these steps is begun in them'] : doubts
+  const isWatcher = all.some((step) => isInChapter(grade, step))
+  return isEmpty && !isWatcher && doubts.length === 0
+    ? ['Files were handed in, but none of these steps is begun in them']
+    : doubts
 }
 
 /** Those that the judge has, and those that the files raise. */

@@ -6,18 +6,20 @@
  */
 import { basename } from 'node:path'
 import type { Lab } from '#course/runner/catalog.ts'
-import { readSubmittedRecords, type SubmittedRecord } from '../lessons/submitted-record.ts'
+import { type LessonHistory, type MergedRecords, mergeSubmittedRecords } from '../lessons/submitted-record.ts'
 import { copyNumber } from './copy-names.ts'
+import { asOriginal, findNamesakes, nameOf } from './download-names.ts'
 import { labNamed } from './find-code.ts'
 import { type FoundSubmission, findSubmissions, type Search } from './find-submissions.ts'
 import { readTime } from './platform-time.ts'
-import { type Course, identify, nameOf, type Student } from './students.ts'
+import { type Course, identify, type Student } from './students.ts'
 import { type AmbiguousFile, chooseFiles } from './versions.ts'
 
 export interface Delivery
   extends Pick<FoundSubmission, 'source' | 'work' | 'problem'>,
-    Pick<SubmittedRecord, 'lessonRecords'> {
+    Pick<MergedRecords, 'lessonRecords'> {
   readonly student: Student
+  readonly lessonHistory?: LessonHistory
   /** Earlier submissions of the same student, which do not count. */
   readonly replaced: readonly string[]
   readonly ambiguous?: readonly AmbiguousFile[]
@@ -38,8 +40,10 @@ type Upload = FoundSubmission & { readonly student: Student }
 
 export async function receive(paths: readonly string[], options: Search & Course): Promise<Delivery[]> {
   const uploads = new Map<string, Upload[]>()
-  for (const found of await findSubmissions(paths, options)) {
-    for (const student of identify(found, options)) {
+  const all = await findSubmissions(paths, options)
+  const namesakes = options.isOneStudent ? undefined : findNamesakes(all)
+  for (const found of options.isOneStudent ? all.map(asOriginal) : all) {
+    for (const student of identify(found, options, namesakes?.get(found))) {
       uploads.set(student.id, [...(uploads.get(student.id) ?? []), { ...found, student }])
     }
   }
@@ -92,7 +96,7 @@ function putTogether(uploads: readonly Upload[], labs: readonly Lab[]): Delivery
     replaced: replaced.reverse(),
     ...(problem !== undefined && { problem }),
     ...(ambiguous.length > 0 && { ambiguous }),
-    ...readSubmittedRecords(theirs.flatMap(({ recordFile }) => recordFile ?? [])),
+    ...mergeSubmittedRecords(theirs.flatMap(({ record }) => record ?? [])),
   }
 }
 

@@ -8,13 +8,13 @@ import { lstatSync, mkdirSync, mkdtempSync, readdirSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import type { Lab } from '#course/runner/catalog.ts'
 import { NO_CODE, RejectedSubmission, readNote, type Work } from '../intake.ts'
-import { findRecordFile } from '../lessons/submitted-record.ts'
+import { findRecordFile, readSubmittedRecord, type SubmittedRecord } from '../lessons/submitted-record.ts'
 import { Allowance } from './allowance.ts'
 import { ARCHIVE, CODE, JSON_FILE } from './copy-names.ts'
+import { isCommonName } from './download-names.ts'
 import { arrange, findCode, findLabsFolder, holdsWork, labNamed, type SubmittedFile } from './find-code.ts'
 import { arrangeHandIns, handInsBelow, hasOriginalName, holdsHandIns, NO_HAND_IN } from './find-hand-ins.ts'
 import { assignmentOf, hasOwners, type Owner, ownerOf } from './owners.ts'
-import { isCommonName } from './students.ts'
 import { archiveKind, unpack } from './unpack.ts'
 
 export interface FoundSubmission {
@@ -31,8 +31,8 @@ export interface FoundSubmission {
   readonly problem?: string
   /** The first line of the `student.txt` in it. */
   readonly ownId?: string | undefined
-  /** Where its record of lessons lies on this machine. */
-  readonly recordFile?: string | undefined
+  /** Its record of lessons. Somebody who only answers and watches has a record, and no work. */
+  readonly record?: SubmittedRecord | undefined
   /** The time of its newest file. Of several submissions of a student, the latest counts. */
   readonly modifiedMs: number
 }
@@ -75,7 +75,7 @@ export async function findSubmissions(paths: readonly string[], search: Search):
     }
     const inside = await new Finder(search).search(path, place, 0, run)
     // A single folder or archive without labs is one refused submission.
-    const any = inside.some((each) => each.work || each.owner.id !== undefined)
+    const any = inside.some((each) => each.work || each.record || each.owner.id !== undefined)
     const several = inside.map((each) =>
       paths.length > 1 && each.owner.name !== name ? { ...each, claimed: true } : each,
     )
@@ -126,7 +126,9 @@ class Finder {
   }
 
   #holdsWork(path: string, isOfOneStudent: boolean): boolean {
-    return this.#wantsHandIns ? holdsHandIns(path, isOfOneStudent) : holdsWork(path, this.#labs)
+    return this.#wantsHandIns
+      ? holdsHandIns(path, isOfOneStudent)
+      : holdsWork(path, this.#labs) || findRecordFile(path) !== undefined
   }
 
   async #search(path: string, place: Place, depth: number, allowance: Allowance): Promise<FoundSubmission[]> {
@@ -152,7 +154,7 @@ class Finder {
     ) {
       const others: FoundSubmission[] = []
       for (const name of archives) others.push(...(await this.search(join(path, name), place, depth + 1, allowance)))
-      return [...this.#found(path, place), ...others.filter(({ work }) => work)]
+      return [...this.#found(path, place), ...others.filter(hasContent)]
     }
 
     const folders = entries.flatMap((entry) => (entry.isDirectory() ? [entry.name] : []))
@@ -166,7 +168,7 @@ class Finder {
     }
     if (!place.known) return inside
     // Other files of a student, such as a report or a picture, get no row of their own.
-    const withLabs = inside.filter(({ work }) => work)
+    const withLabs = inside.filter(hasContent)
     return withLabs.length > 0 ? withLabs : [inside[0]!]
   }
 
@@ -233,9 +235,14 @@ class Finder {
   #found(path: string, place: Place): FoundSubmission[] {
     if (this.#wantsHandIns) return found(arrangeHandIns(handInsBelow(path)), place, readOwnId(path))
     const within = labNamed(basename(path), this.#labs) ?? place.lab
-    const recordFile = findRecordFile(findLabsFolder(path, this.#labs) ?? path)
-    return found(findCode(path, this.#labs, within), place, readOwnId(path)).map((each) => ({ ...each, recordFile }))
+    const recordFile = findRecordFile(path)
+    const record = recordFile === undefined ? undefined : readSubmittedRecord(recordFile)
+    return found(findCode(path, this.#labs, within), place, readOwnId(path)).map((each) => ({ ...each, record }))
   }
+}
+
+function hasContent({ work, record }: FoundSubmission): boolean {
+  return work !== undefined || record !== undefined
 }
 
 function found(work: Work, place: Place, ownId?: string): FoundSubmission[] {

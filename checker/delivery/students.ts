@@ -1,12 +1,14 @@
 /**
  * Finds the students of a submission: one, or the members of a group. Every result is stored under a stable id: the one
- * in the download of the course platform, the one that the roster has for the name, or the one in the submission's
- * `student.txt`. Otherwise, the name is the id.
+ * in the download of the course platform, the one that the roster has for the name, or the one that the submission
+ * gives itself. Otherwise, the name is the id.
  *
  * A wrong guess would give one student the points of another. So a submission that matches no student, or two, keeps
  * its own name, and the instructor is asked. The answer, `owners` in the decisions, comes before all rules here.
  */
+
 import type { Decisions } from '../decisions.ts'
+import { claimedName, isUnnamed, nameOf } from './download-names.ts'
 import type { FoundSubmission } from './find-submissions.ts'
 import { canvasReadings, isFromMoodle, type Owner } from './owners.ts'
 import { keyOf, mentions, type Person, type Roster, slugOf } from './roster.ts'
@@ -31,28 +33,21 @@ export interface Course extends Pick<Decisions, 'owners' | 'groups'> {
   readonly roster?: Roster | undefined
   /** The name with which repositories begin, if their folder does not tell it. */
   readonly assignment?: string | undefined
+  /** True in an autograder, where `my-labs (1).zip` is a second upload of the same student. */
+  readonly isOneStudent?: boolean
 }
 
 /** The reason for a missing match. */
 type Doubt = { readonly doubt: string }
 
-/** Folder names in every clone, which do not name the owner. */
-const COMMON_NAME =
-  /^(brain-and-muscle|labs|src|repo|repository|checkout|submission|project|kit)(-(main|master|[0-9a-f]{7,40}))*$/i
-
-export function isCommonName(name: string): boolean {
-  return COMMON_NAME.test(name)
-}
-
-/** "alice (1)" is a second download. */
-export function nameOf({ name }: Owner): string {
-  return name.replace(/ ?\(\d+\)$/, '')
-}
-
-export function identify(found: FoundSubmission, course: Course): Student[] {
+/** @param namesakeId its own id, if other submissions have the same name and may be those of other people */
+export function identify(found: FoundSubmission, course: Course, namesakeId?: string): Student[] {
   const { roster = [], groups = [] } = course
   const owner = likeliestReading(found.owner, roster)
-  const matched = byDecision(owner, course) ?? byRules({ ...found, owner }, course)
+  const keys = namesakeId ? [namesakeId] : [`${owner.name}_${owner.id}`, owner.id, nameOf(owner)]
+  const matched =
+    byDecision(owner, keys, course) ??
+    (namesakeId ? [namesake(found, namesakeId)] : byRules({ ...found, owner }, course))
   const students = matched.map((student): Student => (found.claimed ? { ...student, claimed: true } : student))
   const partners = students.flatMap(({ id, question, submitted, late, claimed }) => {
     const group = question ? [] : (groups.find((members) => members.includes(id)) ?? [])
@@ -77,17 +72,24 @@ function likeliestReading(owner: Owner, roster: Roster): Owner {
   return readings.find(fits) ?? owner
 }
 
-function byDecision(owner: Owner, { owners = {}, roster = [] }: Course): Student[] | undefined {
-  const decidedAs = [`${owner.name}_${owner.id}`, owner.id, nameOf(owner)].find(
-    (key) => key !== undefined && Object.hasOwn(owners, key),
-  )
+function namesake(found: FoundSubmission, id: string): Student {
+  const name = claimedName(found)
+  const doubt = name ? `several submissions have the name "${name}"` : 'the file does not name its student'
+  return { id, name: name ?? id, question: doubt }
+}
+
+/** @param keys those by which the decisions may name the submission */
+function byDecision(owner: Owner, keys: readonly (string | undefined)[], course: Course): Student[] | undefined {
+  const { owners = {}, roster = [] } = course
+  const decidedAs = keys.find((key) => key !== undefined && Object.hasOwn(owners, key))
   if (decidedAs === undefined) return undefined
   const ids = owners[decidedAs]!
   return ids.map((id) => ({ ...owner, ...withId(roster, id), decidedAs, ...(ids.length > 1 && { group: owner.name }) }))
 }
 
 function byRules(found: FoundSubmission, { roster = [], assignment = found.assignment }: Course): Student[] {
-  const { owner, ownId } = found
+  const { owner } = found
+  const ownId = claimedName(found)
   if (owner.id !== undefined) return byPlatformId({ ...owner, id: owner.id }, roster)
   const name = nameOf(owner)
   const isRepository = assignment !== undefined && name.startsWith(`${assignment}-`)
@@ -96,7 +98,7 @@ function byRules(found: FoundSubmission, { roster = [], assignment = found.assig
   // Only if the name has no match, so that nobody can take the row of another.
   const claimant = ownId === undefined ? undefined : personWith(roster, [ownId])
   if (claimant && 'id' in claimant) return [{ ...studentOf(claimant), claimed: true }]
-  if (ownId && roster.length === 0 && isCommonName(name)) return [{ id: ownId, name: ownId, claimed: true }]
+  if (ownId && roster.length === 0 && isUnnamed(found)) return [{ id: ownId, name: ownId, claimed: true }]
   return [{ id: name, name, ...(roster.length > 0 && { question: known.doubt }) }]
 }
 

@@ -10,8 +10,10 @@ import type { Chapter, Lesson } from '#course/lessons/lesson.ts'
 import type { TestOutcome } from '#course/runner/outcome.ts'
 
 export interface LessonProgress {
-  /** The number of the highest lesson that passes, or 0. */
+  /** The position of the highest lesson that passes, or 0. */
   readonly highest: number
+  /** Its name, which stays when a later version inserts a lesson. */
+  readonly name?: string | undefined
   /** How many lessons the chapter has. */
   readonly count: number
 }
@@ -61,11 +63,6 @@ testScenes({ lessons: titles.map((title) => findScene(program, { exports: own, l
 `
   writeFileSync(join(root, 'labs', lab, TEST_FILE), text)
   return TEST_FILE
-}
-
-/** "passes lesson 4 of 11" */
-export function describeProgress({ highest, count }: LessonProgress): string {
-  return highest === 0 ? 'passes no lesson yet' : `passes lesson ${highest} of ${count}`
 }
 
 function scenesOf({ scene, alsoPasses }: Lesson): string[] {

@@ -7,7 +7,7 @@ import { pack } from 'tar-stream'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import type { Lesson } from '#course/lessons/lesson.ts'
 import { readChapters } from '#course/lessons/read-chapters.ts'
-import { type LessonRecord, lessonRecordOf, RECORD_FILE, recordText } from '#course/lessons/record.ts'
+import { answerRecord, type LessonRecord, lessonRecordOf, RECORD_FILE, recordText } from '#course/lessons/record.ts'
 import { readCatalog } from '#course/runner/catalog.ts'
 import { writeFiles } from '#course/stubs/stub-tree.ts'
 import { receive } from '../delivery/deliveries.ts'
@@ -132,20 +132,29 @@ describe('the class page', () => {
   it('has the numbers of each lesson, and marks where the most people are stuck', () => {
     const { right } = first!.question
     const records = [
-      { ...recordOf({ seconds: 60, runs: 1, firstAnswer: right, passed: true }), ...recordOf({}, 'scheduler-2') },
+      {
+        ...recordOf({ seconds: 60, runs: 1, ...answerRecord(first!.question, right), passed: true }),
+        ...recordOf({}, 'scheduler-2'),
+      },
       {
         ...recordOf({ seconds: 240, runs: 2, hints: 2, sawLines: true, passed: true }),
         ...recordOf({}, 'scheduler-2'),
       },
-      recordOf({ seconds: 999_999, runs: 90, hints: 1, firstAnswer: right + 1 }),
+      recordOf({ seconds: 999_999, runs: 90, hints: 1, ...answerRecord(first!.question, right === 0 ? 1 : 0) }),
     ]
     const grade = { labs: [{ steps: [{ step: '3.13', lessons: { highest: 1 } }] }] } as unknown as SubmissionGrade
 
     const rows = rowsOf(lessonsSection({ chapters, records }, [grade, grade]))
 
-    expect(rows[0]?.cells).toEqual(['3', '2', `4 (${first!.minutes})`, '2', '67 %', '33 %', '0 %', '50 %', '2'])
+    expect(rows[0]?.cells).toEqual(['3', '2', '0', `4 (${first!.minutes})`, '2', '67 %', '33 %', '0 %', '50 %', '2'])
     expect(rows.flatMap(({ isMarked }, at) => (isMarked ? [at + 1] : []))).toEqual([2])
     expect(rows).toHaveLength(chapters[0]!.lessons.length)
+  })
+
+  it('does not take watchers for stuck, or those who began the next lesson from a checkpoint', () => {
+    const records = [recordOf({ watched: true }), recordOf({ firstAnswer: 0 }), recordOf({ tookCheckpoint: true })]
+    const [row] = rowsOf(lessonsSection({ chapters, records }, []))
+    expect([row?.isMarked, row?.cells.slice(0, 3)]).toEqual([false, ['3', '0', '2']])
   })
 
   it('says nothing about lessons that the kit does not have', () => {

@@ -1,7 +1,9 @@
 /** The class on one page: who has which steps, who needs a look, and where many are stuck. */
+
 import type { FinalGrade } from '../final-grade.ts'
 import type { SubmissionGrade } from '../grade.ts'
 import type { StepGrade } from '../judge.ts'
+import { describeCode, describeWork, isInChapter, progressOf } from '../lessons/progress.ts'
 import { fileNameOf } from '../store.ts'
 import { type ClassLessons, lessonsSection } from './lessons-section.ts'
 import { pageOf } from './page.ts'
@@ -25,6 +27,9 @@ const STUCK_STEPS = 10
 const HOW_TO_ANSWER =
   '<p><small>Answer in your file of decisions, such as <code>students: { "4711": { late_days: 1 } }</code> in ' +
   'overrides.yaml, and run the same command again.</small></p>'
+const ABOUT_PROGRESS =
+  'The checker has played the lessons with the code. What was written, watched or taken from a checkpoint is mostly ' +
+  "from the student's own record, which students can edit."
 const LEGEND =
   'One bar for each step, lab by lab: green passed, red did not pass, grey is not finished. Point at a bar to read its step.'
 
@@ -46,8 +51,9 @@ export function classPage(
     escapeMarkup(grade.group ?? ''),
     final.isExcused ? 'excused' : `${final.questions.length > 0 ? '?' : final.points} of ${final.maxPoints}`,
     final.lateDays > 0 ? `${counted(final.lateDays, 'day')} late` : '',
-    `<span class="steps">${grade.labs.map((lab) => lab.steps.map(square).join('')).join(' ')}</span>`,
+    `<span class="steps">${grade.labs.map((lab) => lab.steps.map((step) => square(grade, step)).join('')).join(' ')}</span>`,
   ])
+  const progress = progressSection(rows)
   const parts = [
     `<p>${[counted(rows.length, 'student'), ...sandboxNote(rows.flatMap(({ grade }) => grade.labs))].join('. ')}</p>`,
     questions.length > 0 ? section('Questions to you', questions, '') + HOW_TO_ANSWER : '',
@@ -55,7 +61,8 @@ export function classPage(
     ...remarks.map((sentence) => `<p>${escapeMarkup(sentence)}</p>`),
     copies.groups > 0 ? copiesLink(`Similar code: ${counted(copies.groups, 'group')}`) : '',
     copies.checkpoints > 0 ? copiesLink(`Like a checkpoint: ${counted(copies.checkpoints, 'file')}`) : '',
-    section('Where many are stuck', stuck, 'Nowhere.'),
+    progress,
+    stuck.length > 0 || progress === '' ? section('Where many are stuck', stuck, 'Nowhere.') : '',
     lessonsSection(
       lessons,
       rows.map(({ grade }) => grade),
@@ -87,11 +94,26 @@ function concerns({ grade, final }: ClassRow): string[] {
   ]
 }
 
-/** Of those who began a step, how many does it not pass for? */
+/** Returns HTML, which is empty if nobody has begun a chapter. */
+function progressSection(rows: readonly ClassRow[]): string {
+  const lines = rows.flatMap(({ grade }) =>
+    progressOf(grade).map((progress) => {
+      const { step, title } = progress.step
+      return [link(grade), ...[`${step} ${title}`, describeCode(progress), describeWork(progress)].map(escapeMarkup)]
+    }),
+  )
+  if (lines.length === 0) return ''
+  return `${section('Who has come how far', lines, '')}<p><small>${ABOUT_PROGRESS}</small></p>`
+}
+
+/** Of those who began a step, how many does it not pass for? The table of lessons tells that for a chapter. */
 function hardestSteps(rows: readonly ClassRow[]): { step: StepGrade; wrong: number; reached: number }[] {
   const steps = new Map<string, StepGrade[]>()
-  for (const step of rows.flatMap(({ grade }) => grade.labs.flatMap((lab) => lab.steps))) {
-    if (step.status !== 'not begun') steps.set(step.step, [...(steps.get(step.step) ?? []), step])
+  for (const { grade } of rows) {
+    for (const step of grade.labs.flatMap((lab) => lab.steps)) {
+      const isMeant = step.status !== 'not begun' && !isInChapter(grade, step)
+      if (isMeant) steps.set(step.step, [...(steps.get(step.step) ?? []), step])
+    }
   }
   return [...steps.values()]
     .map((all) => ({
@@ -112,8 +134,9 @@ function counted(number: number, what: string): string {
   return `${number} ${what}${number === 1 ? '' : 's'}`
 }
 
-function square(step: StepGrade): string {
-  return `<span class="${kindOf(step)}" title="${escapeMarkup(`${step.step} ${step.title}: ${summaryOf(step)}`)}"></span>`
+function square(grade: SubmissionGrade, step: StepGrade): string {
+  const title = escapeMarkup(`${step.step} ${step.title}: ${summaryOf(grade, step)}`)
+  return `<span class="${isInChapter(grade, step) ? 'open' : kindOf(step)}" title="${title}"></span>`
 }
 
 function link({ id, name }: SubmissionGrade): string {

@@ -39,13 +39,8 @@ const NBGRADER_COLUMNS = [
   'max_score',
 ]
 
-/** Undefined when there is nothing to print. */
-export const FORMATS: Readonly<Record<string, (printed: Printed) => string | undefined>> = {
-  table: ({ grades, decisions }) => tableOf(grades, createPaint(wantsColours(process.stdout)), decisions),
-  json: ({ grades, isolation }) => plainJson(jsonOf(grades, isolation)),
-  junit: ({ grades }) => junitOf(grades),
-  tap: (printed) => tapOf(rowsOf(printed)),
-  nbgrader: (printed) => nbgraderOf(rowsOf(printed)),
+/** Those of autograders, which ask about one submission at a time. */
+export const FORMATS_OF_ONE = {
   gradescope: ofOne(gradescopeOf, true),
   autolab: ofOne(autolabOf, true),
   check50: ofOne(check50Of, true),
@@ -54,11 +49,17 @@ export const FORMATS: Readonly<Record<string, (printed: Printed) => string | und
   exercism: ofOne(exercismOf, false),
 }
 
-/**
- * Autograders ask about one submission at a time.
- *
- * @param needsGrade the platform has no word for "grade again": without a result, the student keeps the earlier points
- */
+/** Undefined when there is nothing to print. */
+export const FORMATS: Readonly<Record<string, (printed: Printed) => string | undefined>> = {
+  table: ({ grades, decisions }) => tableOf(grades, createPaint(wantsColours(process.stdout)), decisions),
+  json: ({ grades, isolation }) => plainJson(jsonOf(grades, isolation)),
+  junit: ({ grades }) => junitOf(grades),
+  tap: (printed) => tapOf(rowsOf(printed)),
+  nbgrader: (printed) => nbgraderOf(rowsOf(printed)),
+  ...FORMATS_OF_ONE,
+}
+
+/** @param needsGrade the platform has no word for "grade again": without a result, the student keeps the earlier points */
 function ofOne(write: (row: ClassRow) => unknown, needsGrade: boolean) {
   return (printed: Printed) => {
     const row = rowsOf(printed)[0]!
@@ -202,7 +203,7 @@ function check50Of(row: ClassRow): unknown {
     description: step.title,
     passed: { good: true, open: null, bad: false }[kindOf(step)],
     log: step.text.split('\n').filter(Boolean),
-    cause: step.status === 'passed' ? null : { rationale: summaryOf(step), help: null },
+    cause: step.status === 'passed' ? null : { rationale: summaryOf(row.grade, step), help: null },
     data: {},
     dependency: null,
   }))

@@ -1,8 +1,10 @@
 /** Points for the gradebook: into the platform's own export, which it then takes back, or as a table of our own. */
+
 import { columnsOf, isBlackboardTitle, named, numberIn } from '../delivery/columns.ts'
 import { createNamer, type Roster } from '../delivery/roster.ts'
 import { plainTitle, readTable, type Table, writeTable } from '../delivery/spreadsheet.ts'
 import type { FinalStep } from '../final-grade.ts'
+import { type Progress, progressOf } from '../lessons/progress.ts'
 import type { ClassRow } from './class-page.ts'
 import { matchRows } from './gradebook-rows.ts'
 import { plainLine } from './plain-text.ts'
@@ -25,8 +27,22 @@ export function gradesTable(rows: readonly ClassRow[]): string {
     maximum: String(final.maxPoints),
     'days late': String(final.lateDays),
     ...Object.fromEntries(final.steps.map((step) => [titleOf(step), String(step.points)])),
+    ...Object.fromEntries(progressOf(grade).flatMap(progressCells)),
   }))
-  return writeTable(['id', 'name', 'status', 'points', 'maximum', 'days late', ...steps, 'question'], lines)
+  const begun = rows.flatMap(({ grade }) => progressOf(grade))
+  const inOrder = begun.toSorted((a, b) => a.step.step.localeCompare(b.step.step, 'en', { numeric: true }))
+  const lessons = new Set(inOrder.flatMap(progressCells).map(([title]) => title))
+  return writeTable(['id', 'name', 'status', 'points', 'maximum', 'days late', ...steps, ...lessons, 'question'], lines)
+}
+
+function progressCells({ step: { step }, passes, checkpoint, written, watched }: Progress): [string, string][] {
+  return [
+    [`${step} lesson`, String(passes?.highest ?? '')],
+    [`${step} lesson name`, passes?.name ?? ''],
+    [`${step} checkpoint`, String(checkpoint || '')],
+    [`${step} written`, String(written ?? '')],
+    [`${step} only watched`, String(watched ?? '')],
+  ]
 }
 
 /** False for points that must reach no gradebook: those in doubt, and those of an earlier run if judging has failed. */

@@ -1,7 +1,9 @@
 /** The part of the class page that shows in which lessons people get stuck: a table for each chapter that is begun. */
+
 import type { Chapter, Lesson } from '#course/lessons/lesson.ts'
 import { firstAnswerOf, type LessonRecord, type LessonRecords } from '#course/lessons/record.ts'
 import type { SubmissionGrade } from '../grade.ts'
+import { hasOnlyWatched } from '../lessons/history.ts'
 import { escapeMarkup } from './plain-text.ts'
 
 export interface ClassLessons {
@@ -13,6 +15,7 @@ export interface ClassLessons {
 const COLUMNS = [
   'arrived',
   'passed',
+  'only watched',
   'minutes',
   'runs',
   'hints',
@@ -24,8 +27,9 @@ const COLUMNS = [
 const LEGEND = `<b>Code ends here</b> counts the students whose code passes this lesson and no later one: the checker
 has played it. The other columns come from the students' own records, in which a group counts once. Students can edit
 these, and they give no points. <b>Minutes</b> and <b>runs</b> are medians of all who arrived; the lesson's estimate is
-in brackets. <b>Hints</b>, <b>lines</b> and <b>checkpoint</b> are the shares who took that help. The marked lesson is
-the one that the most people began and did not pass.`
+in brackets. <b>Hints</b>, <b>lines</b> and <b>checkpoint</b> are the shares who took that help. <b>Only watched</b>
+counts those who answered or watched our lines, and wrote none. The marked lesson is the one that the most people began
+to write and did not pass.`
 
 /** Returns HTML, which is empty if nobody has begun a chapter. */
 export function lessonsSection({ chapters, records }: ClassLessons, grades: readonly SubmissionGrade[]): string {
@@ -45,7 +49,7 @@ export function lessonsSection({ chapters, records }: ClassLessons, grades: read
  * @param highest for each student whose code was judged, the highest lesson that it passes
  */
 function chapterTable(chapter: Chapter, visits: readonly LessonRecord[][], highest: readonly number[]): string {
-  const stuck = visits.map((records) => records.filter(({ passed }) => !passed).length)
+  const stuck = visits.map((records) => records.filter(isStuck).length)
   const mostStuck = Math.max(1, ...stuck)
   const rows = chapter.lessons.map((lesson, at) => {
     const endHere = highest.filter((number) => number === lesson.number).length
@@ -63,12 +67,17 @@ function chapterTable(chapter: Chapter, visits: readonly LessonRecord[][], highe
   ].join('\n')
 }
 
+function isStuck(record: LessonRecord): boolean {
+  return !record.passed && !record.tookCheckpoint && !hasOnlyWatched(record)
+}
+
 function recordCells({ minutes, question }: Lesson, records: readonly LessonRecord[]): string[] {
-  if (records.length === 0) return ['0', '', '', '', '', '', '', '']
+  if (records.length === 0) return ['0', '', '', '', '', '', '', '', '']
   const answers = records.flatMap((record) => firstAnswerOf(record, question) ?? [])
   return [
     String(records.length),
     String(records.filter(({ passed }) => passed).length),
+    String(records.filter(hasOnlyWatched).length),
     `${Math.round(median(records.map(({ seconds }) => seconds)) / 60)} <small>(${minutes})</small>`,
     String(median(records.map(({ runs }) => runs))),
     share(records, ({ hints }) => hints > 0),

@@ -5,7 +5,7 @@ import type { SubmissionGrade } from '../grade.ts'
 import { isHidden } from '../hidden-tests.ts'
 import { INCIDENTS_FOLDER, isIncident } from '../incidents/steps.ts'
 import type { LabGrade, StepGrade } from '../judge.ts'
-import { describeProgress } from '../lessons/highest-lesson.ts'
+import { describeProgress, progressIn } from '../lessons/progress.ts'
 import { pageOf } from './page.ts'
 import { escapeMarkup, plainLine, plainText } from './plain-text.ts'
 import { sandboxNote } from './sandbox-note.ts'
@@ -15,7 +15,7 @@ export function studentText(grade: SubmissionGrade, final: FinalGrade): string {
   for (const lab of grade.labs) {
     lines.push(headingOf(lab), '')
     for (const step of toldSteps(lab, final)) {
-      lines.push(`${MARKS[kindOf(step)]} ${step.step.padEnd(4)} ${titleOf(step)}: ${summaryOf(step)}`)
+      lines.push(`${MARKS[kindOf(step)]} ${step.step.padEnd(4)} ${titleOf(step)}: ${summaryOf(grade, step)}`)
       const report = reportOf(step)
       if (report !== '') lines.push('', ...indent(report.split('\n'), 6), '')
     }
@@ -26,7 +26,7 @@ export function studentText(grade: SubmissionGrade, final: FinalGrade): string {
 
 export function studentPage(grade: SubmissionGrade, final: FinalGrade): string {
   const about = remarks(grade, final).map((line) => `<p>${escapeMarkup(line)}</p>`)
-  return pageOf(grade.name, [...about, ...grade.labs.map((lab) => labSection(lab, final))].join('\n'))
+  return pageOf(grade.name, [...about, ...grade.labs.map((lab) => labSection(grade, lab, final))].join('\n'))
 }
 
 function remarks({ status, reason, group, labs, replaced = [] }: SubmissionGrade, final: FinalGrade): string[] {
@@ -40,10 +40,10 @@ function remarks({ status, reason, group, labs, replaced = [] }: SubmissionGrade
   ]
 }
 
-function labSection(lab: LabGrade, final: FinalGrade): string {
+function labSection(grade: SubmissionGrade, lab: LabGrade, final: FinalGrade): string {
   const steps = toldSteps(lab, final).map((step) => {
     const title = `<span class="${kindOf(step)}">${MARKS[kindOf(step)]}</span> ${step.step} ${escapeMarkup(titleOf(step))}`
-    const line = `${title} <small>${escapeMarkup(summaryOf(step))}</small>`
+    const line = `${title} <small>${escapeMarkup(summaryOf(grade, step))}</small>`
     const report = reportOf(step)
     if (report === '') return `<p class="step">${line}</p>`
     const open = kindOf(step) === 'bad' ? ' open' : ''
@@ -75,9 +75,11 @@ function titleOf({ title, star }: StepGrade): string {
   return `${title}${star ? ' ★' : ''}`
 }
 
-export function summaryOf({ status, points, maxPoints, passed, total, lessons }: StepGrade): string {
+export function summaryOf(grade: SubmissionGrade, step: StepGrade): string {
+  const { status, points, maxPoints, passed, total } = step
+  const progress = progressIn(grade, step)
   const tests = status === 'wrong' && total > 0 ? `${passed} of ${total} tests pass` : status
-  return `${tests}, ${points} of ${maxPoints} points${lessons ? `; ${describeProgress(lessons)}` : ''}`
+  return `${tests}, ${points} of ${maxPoints} points${progress ? `; ${describeProgress(progress)}` : ''}`
 }
 
 /** The report of an incident has the commands, which are of interest whatever the result. */

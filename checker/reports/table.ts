@@ -6,7 +6,7 @@ import { createNamer } from '../delivery/roster.ts'
 import { type FinalGrade, finalGrade, round } from '../final-grade.ts'
 import type { SubmissionGrade } from '../grade.ts'
 import type { LabGrade, StepGrade } from '../judge.ts'
-import { describeProgress } from '../lessons/highest-lesson.ts'
+import { describeProgress, progressOf } from '../lessons/progress.ts'
 import { plainLine, plainText } from './plain-text.ts'
 import { sandboxNote } from './sandbox-note.ts'
 
@@ -54,9 +54,7 @@ export function tableOf(grades: readonly SubmissionGrade[], paint: Paint, decisi
     }
     lines.push(`  ${padEnd(paint.strong(name), titleWidth - 2 + steps.length * CELL)}   ${paint.strong(total)}`)
     for (const lab of grade.labs) lines.push(labRow(withFinalPoints(lab, final), titleWidth, steps, paint))
-    for (const { step, lessons } of grade.labs.flatMap((lab) => lab.steps)) {
-      if (lessons) lines.push(`    ${step} ${describeProgress(lessons)}`)
-    }
+    for (const each of progressOf(grade)) lines.push(`    ${each.step.step} ${describeProgress(each)}`)
     lines.push(...remarks)
     for (const source of grade.replaced ?? [])
       lines.push(`    does not count, replaced by a later submission: ${plainLine(source)}`)

@@ -4,6 +4,7 @@
  * Reports and the gradebook have only the submissions and steps of this run. `results.json` and `junit.xml` have all
  * that the folder knows.
  */
+
 import { join } from 'node:path'
 import type { CopiedPair } from '../copies/find-copies.ts'
 import { groupCopies } from '../copies/group-copies.ts'
@@ -14,6 +15,7 @@ import type { Student } from '../delivery/students.ts'
 import { finalGrade } from '../final-grade.ts'
 import type { SubmissionGrade } from '../grade.ts'
 import type { Isolation } from '../isolate.ts'
+import { isInChapter } from '../lessons/progress.ts'
 import { fileNameOf, openStore, writeWhole } from '../store.ts'
 import { type ClassRow, classPage } from './class-page.ts'
 import { copiesPage } from './copies-page.ts'
@@ -91,7 +93,7 @@ function aboutPeople(rows: readonly ClassRow[], earlier: readonly SubmissionGrad
     const isFromCanvas = entry !== undefined && !isFromMoodle(grade)
     return (own?.late_days ?? own?.submitted ?? submitted) === undefined && !isFromCanvas && !grade.late
   }
-  const isZero = (row: ClassRow) => hasGrade(row) && row.final.points === 0
+  const isZero = (row: ClassRow) => hasGrade(row) && row.final.points === 0 && !isOnlyInChapters(row.grade)
   const unused = [
     ...Object.keys(decisions.students ?? {}).filter((id) => !ids.has(id)),
     ...Object.keys(decisions.owners ?? {}).filter((key) => !students.some(({ decidedAs }) => decidedAs === key)),
@@ -108,6 +110,13 @@ function aboutPeople(rows: readonly ClassRow[], earlier: readonly SubmissionGrad
     ...sentence('Only in earlier runs, and not counted here', roster.length > 0 ? [] : earlier.map(nameOf)),
     ...sentence('Without a time of submission, so counted as on time', decisions.due ? namesOf(hasNoTime) : []),
   ]
+}
+
+/** A chapter gives its points at the end, so 0 points are usual in the middle of one. */
+function isOnlyInChapters(grade: SubmissionGrade): boolean {
+  const steps = grade.labs.flatMap((lab) => lab.steps)
+  const others = steps.filter((step) => !isInChapter(grade, step))
+  return others.length < steps.length && others.every(({ status }) => status === 'not begun')
 }
 
 function aboutGradebook(filled: FilledGradebook): string[] {

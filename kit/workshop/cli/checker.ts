@@ -69,8 +69,9 @@ import { type Delivery, groupByWork, receive } from '../../../checker/delivery/d
 import { hashOfHidden } from '../../../checker/hidden-tests.ts'
 import type { Grader } from '../../../checker/incidents/grade-hand-in.ts'
 import { type Isolation, podIsolation, processIsolation } from '../../../checker/isolate.ts'
+import { withLessonHistory } from '../../../checker/lessons/history.ts'
 import { limitTo } from '../../../checker/merge.ts'
-import { FORMATS } from '../../../checker/reports/formats.ts'
+import { FORMATS, FORMATS_OF_ONE } from '../../../checker/reports/formats.ts'
 import { plainLine, plainText } from '../../../checker/reports/plain-text.ts'
 import { gradeAll, type RunOptions } from '../../../checker/run.ts'
 import { warnAboutStars } from '../../../checker/star-steps.ts'
@@ -105,8 +106,11 @@ export async function main(
     const paths = positionals.map((path) => resolve(path))
     const { owners, groups } = decisions
     const search = { labs: catalog, wantsHandIns: incidents !== undefined, scratch, assignment: values.assignment }
-    const received = await receive(paths, { ...search, roster, owners, groups })
-    const all = incidents ? incidents.choose(received, roster) : setAsideDeepFiles(received, labs)
+    const isOneStudent = values.format in FORMATS_OF_ONE
+    const received = await receive(paths, { ...search, isOneStudent, roster, owners, groups })
+    const all = incidents
+      ? incidents.choose(received, roster)
+      : withLessonHistory(root, setAsideDeepFiles(received, labs), labs)
     const chosen = chooseStudents(all, values.only)
     const progress = (message: string) => {
       progressLine.clear()
