@@ -71,7 +71,9 @@ export async function siteFiles(root: string): Promise<SiteFiles> {
   for (const [name, text] of await editorFiles(root, labs, sources)) files.set(name, text)
   add({ file: 'playground.html', title: 'Playground', html: playgroundPage(), isScreen: true })
   add({ file: 'map.html', title: 'The map', html: mapPage(chapters, catalog, incidents), isWide: true })
-  add({ file: '404.html', title: 'No such page', html: NO_SUCH_PAGE })
+  // In a deeper path, the page could not load a script by its name.
+  const findSite = `<script type="module">${bundlePage(new URL('./page/find-site.ts', import.meta.url))}</script>`
+  add({ file: '404.html', title: 'No such page', html: NO_SUCH_PAGE + findSite })
   const front = frontPage(chapters, (file) => files.has(file))
   add({ file: 'index.html', title: 'Build Kubernetes yourself', html: front, isWide: true })
   const styles = [

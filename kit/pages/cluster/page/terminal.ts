@@ -20,9 +20,10 @@ const KEPT_COMMANDS = 200
 export class TerminalView {
   readonly #ask: Ask
   readonly #root: HTMLElement
-  readonly #output = html('div', { class: 'output', role: 'log', 'aria-label': 'Output' })
+  readonly #output = html('div', { class: 'output', role: 'log', 'aria-label': 'Output', translate: 'no' })
   readonly #input = html('textarea', {
     rows: 1,
+    translate: 'no',
     'aria-label': 'Command',
     placeholder: 'kubectl get pods',
     spellcheck: 'false',
@@ -121,7 +122,9 @@ export class TerminalView {
   }
 
   /** Returns whether the key was used. */
-  #onKey({ key, ctrlKey, shiftKey, isComposing }: KeyboardEvent): boolean {
+  #onKey(event: KeyboardEvent): boolean {
+    const { key, shiftKey, isComposing } = event
+    const control = controlLetterOf(event)
     const { value, selectionStart, selectionEnd } = this.#input
     if (isComposing || shiftKey) return false
     if (key === 'Enter' && isComplete(value)) {
@@ -131,10 +134,10 @@ export class TerminalView {
     } else if (key === 'Tab' && value !== '') this.#complete().catch(() => {})
     else if (key === 'ArrowUp' && !value.slice(0, selectionStart).includes('\n')) this.#recall(-1)
     else if (key === 'ArrowDown' && !value.slice(selectionEnd).includes('\n')) this.#recall(1)
-    else if (ctrlKey && key === 'c' && selectionStart === selectionEnd && !String(getSelection())) this.#interrupt()
-    else if (ctrlKey && key === 'l') this.#clear()
-    else if (ctrlKey && key === 'u') this.#deleteToCursor()
-    else if (ctrlKey && key === 'r') this.#searchHistory()
+    else if (control === 'c' && selectionStart === selectionEnd && !String(getSelection())) this.#interrupt()
+    else if (control === 'l') this.#clear()
+    else if (control === 'u') this.#deleteToCursor()
+    else if (control === 'r') this.#searchHistory()
     else return false
     return true
   }
@@ -191,7 +194,11 @@ export class TerminalView {
 
   /** The editor of `kubectl edit`. */
   #edit(text: string, name: string): void {
-    const area = html('textarea', { 'aria-label': name, spellcheck: 'false', wrap: 'off' }, text) as HTMLTextAreaElement
+    const area = html(
+      'textarea',
+      { 'aria-label': name, spellcheck: 'false', translate: 'no', wrap: 'off' },
+      text,
+    ) as HTMLTextAreaElement
     const buttons = [html('button', { value: 'save', class: 'begin' }, 'Save'), html('button', {}, 'Cancel')]
     const form = html('form', { method: 'dialog' }, html('h2', {}, `Edit ${name}`), area, html('p', {}, ...buttons))
     const dialog = html('dialog', { class: 'edit', 'aria-label': `Edit ${name}` }, form) as HTMLDialogElement
@@ -202,6 +209,13 @@ export class TerminalView {
     document.body.append(dialog)
     dialog.showModal()
   }
+}
+
+/** "c" for Ctrl-C, also with Caps Lock. In a layout without Latin letters, the place of the key counts. */
+function controlLetterOf({ key, code, ctrlKey, altKey }: KeyboardEvent): string | undefined {
+  // On Windows, Ctrl and Alt together are AltGr, which types a character.
+  if (!ctrlKey || altKey) return undefined
+  return (/^[ -~]$/.test(key) ? key : code.replace(/^Key/, '')).toLowerCase()
 }
 
 function storedHistory(): string[] {

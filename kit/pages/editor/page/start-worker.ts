@@ -11,6 +11,10 @@ import { loadScript } from './load-script.ts'
 /** The bundled worker.ts. */
 declare const WORKER_CODE: string
 
+const FORBIDDEN =
+  'This page may not start the Worker that runs code. Probably, the Content-Security-Policy of its host forbids ' +
+  "that: it must allow `blob:` and `'unsafe-eval'`. Please tell whoever hosts this site."
+
 const site = globalThis as SiteData
 
 export interface RunningProgram<Result> {
@@ -37,7 +41,8 @@ export function startProgram<Result, Sign>({
   const questions = new Map<number, { resolve: (answer: never) => void; reject: (error: Error) => void }>()
   let asked = 0
   const result = new Promise<Result>((resolve, reject) => {
-    worker.onerror = (event) => reject(new Error(event.message))
+    // A Worker that may not start at all has no message.
+    worker.onerror = ({ message }) => reject(new Error(!message || /EvalError/.test(message) ? FORBIDDEN : message))
     worker.onmessage = ({ data }: MessageEvent<WorkerAnswer>) => {
       if ('answer' in data) questions.get(data.question)!.resolve(data.answer as never)
       else if ('refusal' in data) questions.get(data.question)!.reject(new Error(data.refusal))
