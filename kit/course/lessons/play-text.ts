@@ -15,6 +15,7 @@ export interface Loader {
   readonly linesIn: Component['linesIn']
 }
 
+const LEVELS = ['log', 'info', 'debug', 'warn', 'error', 'dir', 'table'] as const
 const LENT =
   'This line changes an object of a cache, which is only lent to you. The cache then shows something that the API ' +
   'server has never said. Change a copy: `{ ...pod, status }` copies one level, and `structuredClone(pod)` all.'
@@ -29,9 +30,8 @@ export async function playText(
 ): Promise<Outcome> {
   const probe = new Probe(text)
   Object.assign(globalThis, { $probe: probe })
-  for (const level of ['log', 'info', 'debug', 'warn', 'error', 'dir', 'table'] as const) {
-    console[level] = (...values: unknown[]) => probe.print(values)
-  }
+  const realConsole = { ...console }
+  for (const level of LEVELS) console[level] = (...values: unknown[]) => probe.print(values)
   try {
     const exports = await load(instrument(text))
     const run = await playLesson(program, lesson, { exports, linesIn, probe }, onScene)
@@ -42,6 +42,8 @@ export async function playText(
     const { message = String(error), stack = '', loc } = Object(error) as Partial<Error> & { loc?: { line: number } }
     const line = probe.endlessLine ?? loc?.line ?? linesIn(stack)[0] ?? lineOfImport(message, probe.lines)
     return { problem: message.replace(/^(Error transforming )?\S+\.ts: /, ''), lines: line ? [line] : [] }
+  } finally {
+    Object.assign(console, realConsole)
   }
 }
 

@@ -89,6 +89,17 @@ describeWith(['chromium'], 'a page', () => {
     expect(await textOf('#side .verdicts .rejected b')).toBe(failed)
   })
 
+  it.each(['C', 'с'])('interrupts with Ctrl and the key of C, also if that types %s', async (key) => {
+    await openCluster()
+    await type('kubectl get pods --watch\n')
+    await waitForText('#terminal .output', 'READY')
+    const event = JSON.stringify({ key, code: 'KeyC', ctrlKey: true })
+    await page.evaluate(
+      `document.querySelector('#terminal textarea').dispatchEvent(new KeyboardEvent('keydown', ${event}))`,
+    )
+    await page.waitForSelector('#terminal:not(.busy) .output[translate=no]')
+  })
+
   it('keeps the cluster and the history over a reload, until the reader asks for a new cluster', async () => {
     await openCluster()
     await type('k delete pod client --wait=false && k apply -f cron-job.yaml\n')

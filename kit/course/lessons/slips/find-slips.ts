@@ -11,7 +11,14 @@ import { typeErrorsThatMatter } from './type-errors.ts'
 
 type Rule = (node: ts.Node, checker: ts.TypeChecker) => string | undefined
 
-const RULES: readonly Rule[] = [droppedPromise, promiseAsValue, asyncCallback, realTime, invisibleInString]
+const RULES: readonly Rule[] = [
+  droppedPromise,
+  promiseAsValue,
+  asyncCallback,
+  realTime,
+  statusAsBoolean,
+  invisibleInString,
+]
 const MAX_SLIPS = 3
 const MAX_TYPE_ERRORS = 2
 /** These methods of arrays do not wait for their callback. */
@@ -32,7 +39,11 @@ export function findSlips(program: ts.Program, path: string, hasFailed: boolean)
     node.forEachChild(visit)
   }
   visit(file)
-  const errors = (hasFailed ? typeErrorsThatMatter(program, file) : []).map(({ text, at }) => remark(text, at))
+  // A promise that is used as a value causes errors of types wherever it goes. The slip has said all.
+  const isExplained = (text: string) => slips.length > 0 && text.includes('Promise<')
+  const errors = (hasFailed ? typeErrorsThatMatter(program, file) : [])
+    .filter(({ text }) => !isExplained(text))
+    .map(({ text, at }) => remark(text, at))
   const all = [...slips.slice(0, MAX_SLIPS), ...errors.slice(0, MAX_TYPE_ERRORS)]
   // One slip often causes an error of types in its line.
   return all.filter((each, at) => all.findIndex(({ lines }) => lines[0] === each.lines[0]) === at)
@@ -95,6 +106,14 @@ function realTime(node: ts.Node, checker: ts.TypeChecker): string | undefined {
   if (isClock) return `${lead} Take the time from \`clock.now()\`.`
   const timer = /\bpause\b/.test(text) ? '`await pause(clock, ms, signal)`' : '`clock.setTimer(ms, callback)`'
   return `${lead} So this timer never fires in time. Use ${timer}${name === 'setInterval' ? ', again and again' : ''}.`
+}
+
+/** TypeScript finds this, too, but only where the types are written. */
+function statusAsBoolean(node: ts.Node): string | undefined {
+  if (!ts.isBinaryExpression(node) || !/^[=!]==?$/.test(node.operatorToken.getText())) return undefined
+  if (!/\bstatus$/.test(node.left.getText()) || !/^(true|false|'true'|"true")$/.test(node.right.getText()))
+    return undefined
+  return `The \`status\` of a condition is one of the strings 'True', 'False' and 'Unknown'. It is never ${node.right.getText()}.`
 }
 
 function invisibleInString(node: ts.Node): string | undefined {

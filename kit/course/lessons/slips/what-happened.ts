@@ -52,7 +52,7 @@ function describeWaits({ activity, problem, nowMs }: Judge, { probe }: Component
   }
   const byLine = new Map(waits.map((wait) => [wait.line, wait]))
   return [...byLine.values()].slice(0, MAX_WAITS).map(({ line, sinceMs }, at) => ({
-    text: `${at === 0 ? `Since ${time(sinceMs)}, your code waits` : 'It also waits'} at line ${line}.`,
+    text: `${at === 0 ? 'Your code has been' : 'It has also been'} waiting at line ${line} since ${time(sinceMs)}.`,
     lines: [line],
   }))
 }
