@@ -55,6 +55,8 @@ export interface LessonRun extends Pick<Scene, 'title' | 'scenario' | 'rule'> {
   readonly sceneCount: number
   readonly frames: readonly Frame[]
   readonly timeline: readonly TimelineEntry[]
+  /** When a chapter's last lesson is passed: its scene with random faults, in which everything goes wrong at once. */
+  readonly finale?: LessonRun
 }
 
 export interface Component {
@@ -97,7 +99,10 @@ export async function playLesson(
     onScene?.(scene.title)
     return record(scene, seed)
   }
-  return run
+  const finale = lesson.isLast ? others.findLast((scene) => scene.seeds) : undefined
+  if (!finale) return run
+  onScene?.(finale.title)
+  return { ...run, finale: await record(finale, 1) }
 }
 
 /** The first seed with which the scene fails. */

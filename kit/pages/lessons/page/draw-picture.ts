@@ -30,7 +30,7 @@ const MIN_FONT_PIXELS = 9
 const NARROW_PIXELS = 540
 const FONT_STEP_PIXELS = 0.5
 /** The width of the size 1, in em, if there is room. */
-const MAX_UNIT = 5.6
+const MAX_UNIT = 6.5
 /** What a box with a capacity needs beside its chips, in em. */
 const BOX_PADDING = 1.2
 

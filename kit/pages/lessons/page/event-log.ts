@@ -53,7 +53,7 @@ export function createEventLog(goTo: (count: number) => void): EventLog {
     },
     show(atMs, count) {
       const entry = entries[count - 1]
-      const since = entry && atMs - entry.atMs >= 1_000 ? `nothing new since ${secondsOf(entry.atMs)}: ` : ''
+      const since = entry && atMs - entry.atMs >= 1_000 ? `The last event was at ${secondsOf(entry.atMs)}: ` : ''
       shownCount = count
       latest.replaceChildren(drawTime(atMs), html('span', {}, since + (entry?.text ?? '')))
       markPresent()

@@ -84,6 +84,9 @@ function drawLane(wire: Wire, isForward: boolean, scope: Scope): HTMLElement {
     .filter((message) => first.includes(message))
     .map((message) => {
       const chip = drawChip(message, scope)
+      // A line must not break in "node-1".
+      const words = message.label.split(' ').flatMap((word) => [' ', html('span', { class: 'word' }, word)])
+      chip.firstElementChild!.replaceChildren(...words.slice(1))
       if (isBothWays) chip.dataset.way = message.isBack ? 'back' : 'forth'
       return chip
     })
