@@ -2,7 +2,8 @@
  * The pane with the player, the choice of whose code it shows, and the verdict. It is large while it plays, and makes room
  * for the editor while the learner writes. On a narrow screen, it stands in the text.
  */
-import { html } from '../../elements.ts'
+import type { LessonRun } from '#course/lessons/play-lesson.ts'
+import { button, html } from '../../elements.ts'
 import type { PlayedCode } from '../run-lesson.ts'
 import { createPlayer } from './player.ts'
 import type { Outcome } from './verdict.ts'
@@ -22,6 +23,7 @@ export interface PicturePane {
 }
 
 const CHOICES = { own: 'Your code', before: 'Ours, before this lesson', after: 'Ours, after this lesson' } as const
+const FINALE_MS = 25_000
 
 /** @param question on a narrow screen, the pane follows this element */
 export function createPicturePane(
@@ -37,11 +39,28 @@ export function createPicturePane(
   const player = createPlayer(hasCheckpoints ? choice : '')
   const verdict = html('div', { id: 'verdict', role: 'status', tabindex: 0 })
   choice.addEventListener('change', () => watch(choice.value as Whose))
-  pane.append(...player.elements, verdict)
+  const banner = html('p', { id: 'finale' })
+  pane.append(banner, ...player.elements, verdict)
   const place = () => (wide.matches ? home.prepend(pane) : question.after(pane))
   wide.addEventListener('change', place)
   place()
   makeRoomForWriting(pane)
+
+  /** The reader can go back and forth between the lesson's own scene and the one with all faults. */
+  function playFinale(own: LessonRun, finale: LessonRun): Promise<void> {
+    let isFinale = false
+    const words = html('span')
+    const change = () => {
+      isFinale = !isFinale
+      const lead = isFinale ? 'Everything goes wrong at once.' : 'The scene of this lesson.'
+      words.replaceChildren(html('b', {}, lead), ' ', (isFinale ? finale : own).scenario)
+      toggle.textContent = isFinale ? "This lesson's scene" : 'All faults at once'
+      return isFinale ? player.play(finale, FINALE_MS) : player.play(own)
+    }
+    const toggle = button('', change, { class: 'link' })
+    banner.replaceChildren(words, ' ', toggle)
+    return change()
+  }
 
   const tell: PicturePane['tell'] = (outcome, words) => {
     pane.querySelector('.loading')?.remove()
@@ -61,7 +80,8 @@ export function createPicturePane(
       pane.classList.toggle('outdated', !('run' in played))
       if (!('run' in played)) return
       setWriting(pane, false)
-      await player.play(played.run)
+      banner.replaceChildren()
+      await (played.run.finale ? playFinale(played.run, played.run.finale) : player.play(played.run))
     },
     setBusy: () => verdict.setAttribute('aria-busy', 'true'),
     isBesideText: () => wide.matches,

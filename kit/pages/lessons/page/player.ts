@@ -5,15 +5,15 @@ import { createStage } from './draw-picture.ts'
 import { createEventLog, secondsOf } from './event-log.ts'
 import { createJsonView } from './json-view.ts'
 
-export type Recording = Pick<LessonRun, 'frames' | 'timeline' | 'failure'>
+type Recording = Pick<LessonRun, 'frames' | 'timeline' | 'failure'>
 
 export interface Player {
   /** The picture, the controls, and the log. */
   readonly elements: readonly HTMLElement[]
   /** Shows the beginning of a run, and does not let the reader go further. */
   preview(run: Recording): void
-  /** Resolves with true at the end, or with false as soon as the reader or another run takes over. */
-  play(run: Recording): Promise<boolean>
+  /** Resolves at the end, or as soon as the reader takes over. */
+  play(run: Recording, durationMs?: number): Promise<void>
 }
 
 /** A run plays in about this time, however many frames it has. */
@@ -45,6 +45,7 @@ export function createPlayer(choice: HTMLElement | string): Player {
   let run: Recording = { frames: [], timeline: [], failure: undefined }
   /** The frames in which an event has just happened. */
   let stops: readonly number[] = []
+  let playMs = PLAY_MS
   let timer: number | undefined
   let onPause = () => {}
   const last = () => run.frames.length - 1
@@ -87,7 +88,7 @@ export function createPlayer(choice: HTMLElement | string): Player {
   }
 
   function resume(): void {
-    const frameMs = Math.min(MAX_FRAME_MS, PLAY_MS / run.frames.length)
+    const frameMs = Math.min(MAX_FRAME_MS, playMs / run.frames.length)
     // A screen reader should not read each event of a run that plays.
     log.latest.removeAttribute('aria-live')
     if (slider.valueAsNumber >= last()) show(0, 0)
@@ -117,16 +118,14 @@ export function createPlayer(choice: HTMLElement | string): Player {
       log.list,
     ],
     preview: (next) => load(next, true),
-    async play(next) {
+    async play(next, durationMs = PLAY_MS) {
+      playMs = durationMs
       load(next, false)
-      if (wantsNoMotion.matches) show(last(), 0)
-      else {
-        resume()
-        await new Promise<void>((resolve) => {
-          onPause = resolve
-        })
-      }
-      return run === next && slider.valueAsNumber === last()
+      if (wantsNoMotion.matches) return show(last(), 0)
+      resume()
+      await new Promise<void>((resolve) => {
+        onPause = resolve
+      })
     },
   }
 }
