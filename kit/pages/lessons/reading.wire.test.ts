@@ -15,7 +15,10 @@ const PAGE = `lesson-${ASSUME.id}.html`
 describeWith(['chromium'], 'the page of a lesson', () => {
   let site: OpenSite
   const tools = () => editorIn(puppeteerTab(site.page))
-  const text = (selector: string) => site.page.$eval(selector, (element) => (element as HTMLElement).innerText)
+  /** @param code an expression about `element` */
+  const ask = <T>(selector: string, code: string) =>
+    puppeteerTab(site.page).evaluate<T>(`((element) => ${code})(document.querySelector('${selector}'))`)
+  const text = (selector: string) => ask<string>(selector, 'element.innerText')
   const boxOf = async (selector: string) => (await (await site.page.$(selector))!.boundingBox())!
 
   async function answer(page = PAGE, number = 1): Promise<void> {
@@ -68,7 +71,7 @@ describeWith(['chromium'], 'the page of a lesson', () => {
 
   it('says when the text goes on', async () => {
     await answer()
-    const isShown = () => site.page.$eval('#more-text', (more) => getComputedStyle(more).visibility === 'visible')
+    const isShown = () => ask<boolean>('#more-text', 'element.checkVisibility({ visibilityProperty: true })')
     await site.page.setViewport({ width: 1366, height: 500 })
     await expect.poll(isShown).toBe(true)
     await expect
@@ -102,7 +105,7 @@ describeWith(['chromium'], 'the page of a lesson', () => {
     )
     expect(columns.map(({ spec }) => spec.nodeName)).toEqual(['node-1', undefined])
     await site.page.keyboard.press('Escape')
-    expect(await site.page.evaluate('document.activeElement.innerText')).toBe('b')
+    expect(await text(':focus')).toBe('b')
 
     await site.page.click('#events')
     expect(await text('.lesson-timeline [aria-current]')).toContain('you bound the pod b to node-1')
@@ -111,22 +114,17 @@ describeWith(['chromium'], 'the page of a lesson', () => {
   it('shows 20 lines of at least 13 pixels while the learner writes', async () => {
     await answer()
     await site.page.click('.cm-scroller')
-    const font = await site.page.$eval('.cm-scroller', (lines) => {
-      const { fontSize, lineHeight } = getComputedStyle(lines)
-      return { size: Number.parseFloat(fontSize), lines: lines.clientHeight / Number.parseFloat(lineHeight) }
-    })
-    expect(font.size).toBeGreaterThanOrEqual(13)
-    expect(font.lines).toBeGreaterThanOrEqual(20)
+    const pixels = (name: string) => ask<number>('.cm-scroller', `parseFloat(getComputedStyle(element).${name})`)
+    expect(await pixels('fontSize')).toBeGreaterThanOrEqual(13)
+    expect((await pixels('height')) / (await pixels('lineHeight'))).toBeGreaterThanOrEqual(20)
   })
 
   it('runs on Ctrl+S, and leaves Ctrl+Alt+[ to keyboards that type brackets with it', async () => {
     await answer()
-    const isTaken = (init: KeyboardEventInit) =>
-      site.page.$eval(
-        '.cm-content',
-        (code, init) => !code.dispatchEvent(new KeyboardEvent('keydown', { ...init, bubbles: true, cancelable: true })),
-        init,
-      )
+    const isTaken = (keys: object) => {
+      const init = JSON.stringify({ ...keys, bubbles: true, cancelable: true })
+      return ask<boolean>('.cm-content', `!element.dispatchEvent(new KeyboardEvent('keydown', ${init}))`)
+    }
     for (const key of ['[', ']', '\\']) expect(await isTaken({ key, ctrlKey: true, altKey: true }), key).toBe(false)
     expect(await isTaken({ key: 's', [process.platform === 'darwin' ? 'metaKey' : 'ctrlKey']: true })).toBe(true)
   })
@@ -134,13 +132,13 @@ describeWith(['chromium'], 'the page of a lesson', () => {
   it('plays the scene with all faults when the last lesson is passed, and has Next after Run', async () => {
     await answer(`lesson-${lessons.at(-1)!.id}.html`)
     await site.page.click('#show-lines')
-    expect(await site.page.$eval('.passage', (code) => (code as HTMLElement).translate)).toBe(false)
+    expect(await ask('.passage', 'element.translate')).toBe(false)
     await site.page.click('#take-checkpoint')
     await tools().waitForText('#finale', 'Everything goes wrong at once.')
     await site.page.click('#events')
     expect(await text('.lesson-timeline')).toContain('killed')
     await site.page.focus('#run')
     await site.page.keyboard.press('Tab')
-    expect(await site.page.evaluate('document.activeElement.innerText')).toMatch(/^Next/)
+    expect(await text(':focus')).toMatch(/^Next/)
   })
 })

@@ -16,6 +16,8 @@ export interface Stage {
   fitTo(pictures: readonly Picture[]): void
   /** @param key the `data-id` of a button in the present picture */
   objectOf(key: string): NamedJson | undefined
+  /** Gives the focus to that button, or else to the stage. */
+  focus(key: string): void
 }
 
 interface Place extends Point {
@@ -69,8 +71,16 @@ export function createStage(): Stage {
   function refit(): void {
     sheet.style.fontSize = ''
     element.classList.toggle('narrow', element.offsetWidth < NARROW_PIXELS)
+    // The other pictures replace the button that has the focus.
+    const focused = content.querySelector<HTMLElement>(':focus')?.dataset.id
     for (const picture of samples) layOut(picture)
     draw(shown, 0)
+    if (focused !== undefined) focus(focused)
+  }
+
+  function focus(key: string): void {
+    const target = content.querySelector<HTMLElement>(`button[data-id="${CSS.escape(key)}"]`) ?? element
+    target.focus({ preventScroll: true })
   }
 
   new ResizeObserver(refit).observe(element)
@@ -78,6 +88,7 @@ export function createStage(): Stage {
   return {
     element,
     draw,
+    focus,
     fitTo(pictures) {
       samples = pictures
       refit()

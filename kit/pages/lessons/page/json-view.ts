@@ -32,8 +32,7 @@ export function createJsonView(stage: Stage, onOpen: () => void): JsonView {
     const hadFocus = element.contains(document.activeElement)
     element.hidden = true
     stage.element.inert = false
-    const opener = stage.element.querySelector<HTMLElement>(`[data-id="${CSS.escape(key ?? '')}"]`)
-    if (hadFocus) (opener ?? stage.element).focus()
+    if (hadFocus) stage.focus(key!)
     key = undefined
   }
 
