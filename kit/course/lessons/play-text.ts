@@ -16,9 +16,6 @@ export interface Loader {
 }
 
 const LEVELS = ['log', 'info', 'debug', 'warn', 'error', 'dir', 'table'] as const
-const LENT =
-  'This line changes an object of a cache, which is only lent to you. The cache then shows something that the API ' +
-  'server has never said. Change a copy: `{ ...pod, status }` copies one level, and `structuredClone(pod)` all.'
 
 /** @param onScene is called before each scene, as a sign of life */
 export async function playText(
@@ -35,7 +32,7 @@ export async function playText(
   try {
     const exports = await load(instrument(text))
     const run = await playLesson(program, lesson, { exports, linesIn, probe }, onScene)
-    return { run, notes: [...probe.changingLines].map((line) => ({ text: LENT, lines: [line] })) }
+    return { run, notes: [...probe.changingLines].map(([line, note]) => ({ text: note, lines: [line] })) }
   } catch (error) {
     const syntax = findSyntaxError(text)
     if (syntax) return { problem: `Line ${syntax.line} has a syntax error. ${syntax.message}`, lines: [syntax.line] }

@@ -20,13 +20,14 @@ export interface Paragraph {
 export interface Verdict {
   /** The first one says whether the code passes. */
   readonly paragraphs: readonly Paragraph[]
-  /** About the lesson's own scene, which its text has told already. The page folds them. */
+  /** More about the scene. The page folds it. */
   readonly background: readonly Paragraph[]
   /** The lines to mark in the editor, and what to write beside the first one. */
   readonly marks: { readonly lines: readonly number[]; readonly label: string }
 }
 
 const MAX_PLACES = 2
+const MAX_ERROR_LENGTH = 500
 const MAX_CODE_LENGTH = 160
 const CANNOT_RUN = { text: 'Your code cannot run.', tone: 'bad' } as const
 const NO_MARKS = { lines: [], label: '' }
@@ -52,24 +53,20 @@ export function verdictOf(played: Played, lesson: Lesson, isOwn: boolean): Verdi
   const places = lines.map((line) => placeAt(source, line))
   const lead = { text: isOwn ? 'Not yet.' : 'The checkpoint before this lesson fails.', tone: 'bad' } as const
   // The instrumented code has the probe's name in places that the learner has never seen.
-  const thrown = failure.thrown?.replace(/\$probe\.\w+(\(\.\.\.\))?/g, '(…)')
+  const thrown = failure.thrown?.slice(0, MAX_ERROR_LENGTH).replace(/\$probe\.\w+(\(\.\.\.\))?/g, '(…)')
   const instead = isOwn ? (failure.instead ?? []).map((remark) => paragraphOf(source, remark)) : []
   const isOtherScene = title !== lesson.scene
-  const scene = [
-    { text: isOtherScene ? `The scene of this lesson goes well. This is another one. ${scenario}` : scenario },
-    // Every scene checks all rules of its world. So its own rule is the broken one only if it fails as it was meant to.
-    ...(failsAsTold(lesson, played.run) ? [{ text: `The rule: ${rule}` }] : []),
-  ]
-  const purpose = failsAsTold(lesson, played.run) ? [] : [{ text: `What the scene was made to test: ${rule}` }]
+  // Every scene checks all rules of its world. So its own rule is the broken one only if it fails as it was meant to.
+  const purpose = `${failsAsTold(lesson, played.run) ? 'The rule' : 'The scene was made to test this'}: ${rule}`
   return {
     paragraphs: [
       { lead, text: failure.message, places: thrown && failure.isThrownThere ? [] : places },
       ...(thrown ? [{ text: `It threw ${thrown}`, places: failure.isThrownThere ? places : [] }] : []),
       ...instead,
       ...notes,
-      ...(isOtherScene ? scene : []),
+      ...(isOtherScene ? [{ text: `The scene of this lesson goes well. This is another one. ${scenario}` }] : []),
     ],
-    background: [...(isOtherScene ? [] : scene), ...purpose],
+    background: [...(isOtherScene ? [] : [{ text: scenario }]), { text: purpose }],
     marks: { lines, label: failure.isThrownThere ? 'the error came from here' : 'this broke the rule' },
   }
 }

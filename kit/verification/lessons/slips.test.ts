@@ -1,5 +1,6 @@
 /** A beginner's slips, each as an edit of a small component, and what the learner is told about them. */
 import { describe, expect, it } from 'vitest'
+import { readCheckpoints } from '#course/lessons/checkpoints.ts'
 import type { Lesson } from '#course/lessons/lesson.ts'
 import { readChapters } from '#course/lessons/read-chapters.ts'
 import { readSlips } from '#course/lessons/terminal/read-slips.ts'
@@ -86,11 +87,7 @@ describe('a slip in code that passes is a note', () => {
     ['a missing await', ['await bind', 'bind'], /`await` is missing before `bind\(…\)`.* @ if \(node\) bind/],
     ['forEach(async …)', ['await bind(pod, node)', '[pod].forEach(async () => bind(pod, node))'], /`forEach` does not/],
     ['map(async …)', ['await bind(pod, node)', '[pod].map(() => bind(pod, node))'], /Promise\.all/],
-    [
-      'a promise as a condition',
-      ['if (node) await', 'if (node && !!bind(pod, node)) await (async () => {})(); //'],
-      /you get a promise/,
-    ],
+    ['a promise as a condition', ['if (node) await', 'if (node && bind(pod, node)) continue //'], /you get a promise/],
     ['the real clock', ['const node =', 'Date.now(); const node ='], /`Date.now` uses real time.*`clock.now\(\)`/],
     ['a changed object', ['const node =', 'pod.status!.phase = "x"\nconst node ='], /only lent.* @ pod.status!.phase/],
     ['a changed list', ['const node =', 'pod.spec?.containers?.reverse()\nconst node ='], /only lent.* @ pod.spec/],
@@ -99,6 +96,14 @@ describe('a slip in code that passes is a note', () => {
     const [verdict, ...notes] = (await saidAbout(edit)).split('\n')
     expect(verdict).toMatch(/^Passed/)
     expect(notes).toEqual([expect.stringMatching(note)])
+  })
+
+  it('a changed `old` in an edit of the API server', async () => {
+    const chapter = chapterOf('api-server')
+    const solution = readCheckpoints(root, chapter).at(-1)!
+    const text = solution.replace(/return \{ \.\.\.old, status: (.*) \}/, 'return Object.assign(old, { status: $1 })')
+    const { said } = await playAndRead(chapter, chapter.lessons.at(-1)!, text)
+    expect(textOf(said)).toMatch(/changes `old`, which is only lent.* @ .*Object.assign/)
   })
 
   it('but a copy may be changed', async () => {

@@ -102,7 +102,8 @@ function realTime(node: ts.Node, checker: ts.TypeChecker): string | undefined {
   const { text } = node.getSourceFile()
   const lead = `\`${name}\` uses real time, but the time in a scene is simulated: a minute passes in an instant.`
   // Each chapter hands over its time in its own way.
-  if (!/\bclock\b|Context|Member/.test(text)) return `${lead} Take the time from \`timestamp()\`.`
+  if (text.includes('startApiServer'))
+    return `${lead} An API server needs no timer, and takes the time from \`timestamp()\`.`
   if (isClock) return `${lead} Take the time from \`clock.now()\`.`
   const timer = /\bpause\b/.test(text) ? '`await pause(clock, ms, signal)`' : '`clock.setTimer(ms, callback)`'
   return `${lead} So this timer never fires in time. Use ${timer}${name === 'setInterval' ? ', again and again' : ''}.`
@@ -128,7 +129,13 @@ function isUsedAsValue(node: ts.Node): boolean {
     return parent.expression === node
   }
   if (ts.isConditionalExpression(parent)) return parent.condition === node
-  if (ts.isBinaryExpression(parent)) return parent.left === node && parent.operatorToken.getText() !== '='
+  if (ts.isParenthesizedExpression(parent)) return isUsedAsValue(parent)
+  if (ts.isBinaryExpression(parent)) {
+    const operator = parent.operatorToken.getText()
+    // The right side of `a && b` is the result. It may well be awaited.
+    if (/^(&&|\|\||\?\?)$/.test(operator)) return parent.left === node || isUsedAsValue(parent)
+    return !/^(\?\?|\|\||&&)?=$|^,$/.test(operator)
+  }
   return (
     ts.isPrefixUnaryExpression(parent) ||
     ts.isSpreadAssignment(parent) ||

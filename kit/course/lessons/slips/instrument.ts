@@ -1,6 +1,7 @@
 /**
  * Adds calls of the probe (`probe.ts`) to a learner's file, so that a run can tell at which line the code waits, loops,
- * or changes an object of a cache. The code does the same as before, and all lines stay where they are.
+ * or changes an object that is only lent. The code does the same as before, and all lines stay where they are.
+ * Lent objects are known by the names that the lessons give: those of a `cache`, and the `old` of `edit(old)`.
  *
  *     await pass()           await $probe.waits(12, pass())
  *     pod.spec.nodeName = x  $probe.changes(13, pod.spec).nodeName = x
@@ -53,6 +54,9 @@ export function instrument(text: string): string {
     if (node.type === 'ForOfStatement' && node.await) probe(node.right!, 'iterates')
     if (node.type === 'AwaitExpression') probe(node.argument!, 'waits')
     if (nameOf(node.callee) === 'cache') probe(node, 'lends')
+    if (node.callee?.name === 'edit' && node.arguments?.[0]?.name === 'old') {
+      wrap(node, '$probe.lendsToEdit(old, () => ', ')')
+    }
     const changed = changedObject(node)
     if (changed && changed.type !== 'Super' && changed.type !== 'SpreadElement') probe(changed, 'changes')
     for (const child of Object.values(node).flat() as (Node | null)[]) {

@@ -15,17 +15,25 @@ export interface Wait {
 const MAX_ROUNDS_AT_ONCE = 200_000
 /** Formatting takes time, and a loop can print millions of lines. */
 const MAX_PRINTS = 300
+const COPY = 'Change a copy: `{ ...object, status }` copies one level, and `structuredClone(object)` copies all.'
+const CHANGES_CACHED =
+  'This line changes an object of a cache, which is only lent to you. The cache then shows something that the API ' +
+  `server has never said. ${COPY}`
+const CHANGES_OLD =
+  'This line changes `old`, which is only lent to the edit. Afterwards, `change` cannot tell what was stored ' +
+  `before. ${COPY}`
 
 export class Probe {
   /** The text of the file. */
   readonly lines: readonly string[]
   /** Of the present scene, the oldest first. */
   pendingWaits = new Set<Wait>()
-  /** The lines that have changed an object of a cache, in any scene. */
-  readonly changingLines = new Set<number>()
+  /** The notes for lines that have changed a lent object, in any scene. */
+  readonly changingLines = new Map<number, string>()
   /** The line of a loop that was stopped. */
   endlessLine: number | undefined
-  readonly #lent = new WeakSet<object>()
+  readonly #cached = new WeakSet<object>()
+  #edited: WeakSet<object> | undefined
   /** What the file has printed while it was loaded. */
   readonly #earlyPrints: string[] = []
   #judge: Judge | undefined
@@ -103,24 +111,35 @@ export class Probe {
     return new Proxy(cache, {
       apply: (read, self, inputs) => {
         const objects = Reflect.apply(read, self, inputs)
-        if (Array.isArray(objects)) for (const object of objects) this.#lend(object)
+        if (Array.isArray(objects)) for (const object of objects) addDeeply(this.#cached, object)
         return objects
       },
     })
   }
 
+  lendsToEdit(old: unknown, callEdit: () => unknown): unknown {
+    this.#edited = addDeeply(new WeakSet(), old)
+    try {
+      return callEdit()
+    } finally {
+      this.#edited = undefined
+    }
+  }
+
   changes<Value>(line: number, object: Value): Value {
-    if (this.#lent.has(object as object)) this.changingLines.add(line)
+    if (this.#cached.has(object as object)) this.changingLines.set(line, CHANGES_CACHED)
+    if (this.#edited?.has(object as object)) this.changingLines.set(line, CHANGES_OLD)
     return object
   }
 
   get #nowMs(): number {
     return this.#judge?.nowMs ?? 0
   }
+}
 
-  #lend(value: unknown): void {
-    if (typeof value !== 'object' || value === null || this.#lent.has(value)) return
-    this.#lent.add(value)
-    for (const part of Object.values(value)) this.#lend(part)
-  }
+function addDeeply(objects: WeakSet<object>, value: unknown): WeakSet<object> {
+  if (typeof value !== 'object' || value === null || objects.has(value)) return objects
+  objects.add(value)
+  for (const part of Object.values(value)) addDeeply(objects, part)
+  return objects
 }

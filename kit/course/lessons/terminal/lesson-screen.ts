@@ -28,10 +28,11 @@ export function printQuestion({ text, answers }: Question): void {
 }
 
 export function printReply({ answers, right }: Question, answer: number | undefined): void {
-  const lead = answer === undefined ? '' : '**Your prediction was not right.** '
-  printText(answer === right ? '**Your prediction was right.**' : `${lead}The answer is: ${answers[right]!.text}`)
-  const reply = answers[answer ?? right]?.reply
-  if (reply) printText(reply)
+  const chosen = answer === undefined ? undefined : answers[answer]
+  if (chosen) printText(`**${answer === right ? 'Right.' : 'Not quite.'}** You said: ${chosen.text}`)
+  if (chosen?.reply) printText(chosen.reply)
+  if (answer !== right) printText(`The right answer is: ${answers[right]!.text}`)
+  if (!chosen && answers[right]!.reply) printText(answers[right]!.reply)
 }
 
 /** @param keys what can be typed, each with its meaning */
@@ -48,7 +49,10 @@ export function printRun(played: Played, lesson: Lesson, file: string | undefine
     print(wrapped(lastLines(timeline).map(printable)).map(paint.quiet))
     print(wrapped(pictureLines(frames.at(-1)?.picture ?? []).map(printable)))
   }
-  printParagraphs(verdictOf(played, lesson, file !== undefined).paragraphs, file ?? '')
+  const { paragraphs, background } = verdictOf(played, lesson, file !== undefined)
+  // The lesson's text has told its own scene.
+  const isOtherScene = 'run' in played && played.run.title !== lesson.scene
+  printParagraphs(isOtherScene ? [...paragraphs, ...background] : paragraphs, played.source.file)
 }
 
 /** @param file the file that their places are in */

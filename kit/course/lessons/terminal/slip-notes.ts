@@ -23,5 +23,9 @@ export async function writeForHelper(root: string, chapter: Chapter, lesson: Les
 async function notesOn(root: string, played: Played): Promise<Paragraph[]> {
   // TypeScript takes a moment to load, so the verdict does not wait for it.
   const { readSlips } = await import('./read-slips.ts')
-  return readSlips(root, played.source, !hasPassed(played)).map((note) => noteOf(played.source, note))
+  try {
+    return readSlips(root, played.source, !hasPassed(played)).map((note) => noteOf(played.source, note))
+  } catch (error) {
+    return [noteOf(played.source, { text: `TypeScript could not read your file for slips: ${error}`, lines: [] })]
+  }
 }
