@@ -25,7 +25,7 @@ const slow = [
   'kit/pages/{cluster,lessons}/*.wire.test.ts',
   'kit/cluster/{real-components.wire,real-etcd.wire,sleep.wire,stubs.wire}.test.ts',
   'kit/cluster/{engine-restart,examples,dual-stack,public-apps,stop}.docker.test.ts',
-  'kit/cluster/small/*.docker.test.ts',
+  'kit/cluster/{small,host}/*.docker.test.ts',
   'checker/incidents/replay.test.ts',
   'checker/lessons/in-sandbox.test.ts',
   'kit/pages/incidents/page.wire.test.ts',

@@ -64,7 +64,10 @@ function logEnd(file: string): number {
 function readLogSince(file: string, offset: number): string {
   const end = logEnd(file)
   const start = Math.max(offset, end - 1_048_576)
-  if (end <= start) return ''
+  return end <= start ? '' : readPart(file, start, end).toString('utf8')
+}
+
+export function readPart(file: string, start: number, end: number): Buffer {
   const bytes = Buffer.alloc(end - start)
   const handle = openSync(file, 'r')
   try {
@@ -72,5 +75,5 @@ function readLogSince(file: string, offset: number): string {
   } finally {
     closeSync(handle)
   }
-  return bytes.toString('utf8')
+  return bytes
 }

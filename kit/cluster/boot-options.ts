@@ -41,7 +41,8 @@ export interface BootOptions {
 }
 
 /** Errors in the user's files, and programs that an option needs, are found before anything is started. */
-export async function checkOptions(options: BootOptions): Promise<void> {
+export async function checkOptions(options: BootOptions, inContainer = false): Promise<void> {
+  if (inContainer) checkForContainer(options)
   if (options.etcdEndpoints) await checkEtcdEndpoints(options.etcdEndpoints)
   if (options.schedulerConfig) {
     const { loadSchedulerConfiguration } = await import('#scheduler/given/configuration/scheduler-configuration.ts')
@@ -55,7 +56,14 @@ export async function checkOptions(options: BootOptions): Promise<void> {
     const { loadAuditPolicy } = await import('#apiserver/given/extensions/audit/policy.ts')
     loadAuditPolicy(options.auditPolicyFile)
   }
-  if (options.runtime === 'fake') return
+  if (options.runtime === 'fake' || inContainer) return
   if (options.proxyMode === 'nftables') await demandProgram('nft', 'nftables', '--proxy-mode nftables')
   if (options.ipFamily === 'dual') await demandProgram('ip6tables', 'iptables', '--ip-family dual')
+}
+
+function checkForContainer({ inProcess, etcdEndpoints = [] }: BootOptions): void {
+  const why = 'With this Docker engine, the components run in a container.'
+  if (inProcess) throw new Error(`${why} So --in-process works only with --runtime fake.`)
+  const local = etcdEndpoints.find((url) => /^(localhost|127\.[\d.]+|\[::1\])$/.test(new URL(url).hostname))
+  if (local) throw new Error(`${why} They cannot reach ${local}. Name another address, or add --runtime fake.`)
 }

@@ -18,6 +18,10 @@ import { LAB_OF_PROGRAM } from './components.ts'
 import { ensureCredentials } from './credentials.ts'
 import type { Diagnosis } from './diagnosis.ts'
 import { ensureDockerEngine } from './ensure-docker-engine.ts'
+import { isEngineHere } from './host/engine-place.ts'
+import { type HostContainer, startHostContainer } from './host/host-container.ts'
+import { ensureHostImage } from './host/host-image.ts'
+import { ensureShopImages } from './images/shop-images.ts'
 import type { ClusterLayout } from './layout.ts'
 import { isAddressHere } from './network/host-access.ts'
 import { removeClusterOf } from './network/ownership.ts'
@@ -30,7 +34,8 @@ import { startComponents } from './start-components.ts'
 import { StoppableSteps } from './stoppable-steps.ts'
 import { killLeftoverProcesses } from './teardown.ts'
 
-export type BootPhase = 'runtime' | 'files' | 'components' | 'nodes'
+/** `host` comes only where the components run in a container. */
+export type BootPhase = 'runtime' | 'files' | 'host' | 'components' | 'nodes'
 /** Called when a phase begins, and with a detail whenever there is news within it. */
 export type ReportProgress = (phase: BootPhase, detail?: string) => void
 
@@ -44,6 +49,8 @@ export interface Cluster {
   readonly directory: ClusterDirectory
   /** Rejects if the components cannot be started. */
   start(report?: ReportProgress): Promise<BootResult>
+  /** Resolves with the reason if the running cluster breaks for good. It must then be stopped. */
+  readonly broken: Promise<string>
   /** Ends all processes, and removes containers and network. The data stays. */
   stop(): Promise<void>
 }
@@ -58,6 +65,8 @@ export interface Boot {
   readonly report: ReportProgress
   /** Records a limitation that does not keep the cluster from running. */
   readonly warn: (limitation: string) => void
+  /** Says that the cluster cannot go on. */
+  readonly giveUp: (reason: string) => void
 }
 
 const READY_TIMEOUT_MS = 240_000
@@ -65,13 +74,18 @@ const READY_TIMEOUT_MS = 240_000
 export function createCluster(options: BootOptions): Cluster {
   const directory = clusterDirectory(options.name, options.base)
   const steps = new StoppableSteps()
+  let giveUp: Boot['giveUp']
+  const broken = new Promise<string>((resolve) => {
+    giveUp = (reason) => steps.stopped || resolve(reason)
+  })
   return {
     directory,
+    broken,
     async start(report = () => {}) {
       const journal = new BootJournal(directory)
       const limits: string[] = []
       const warn = (limitation: string) => void limits.push(limitation)
-      const ready = await runBoot({ options, directory, docker: new Dockerode(), steps, journal, report, warn })
+      const ready = await runBoot({ options, directory, docker: new Dockerode(), steps, journal, report, warn, giveUp })
       return ready ? { ready, limits } : { ready, diagnosis: journal.diagnose() }
     },
     async stop() {
@@ -88,9 +102,12 @@ async function runBoot(boot: Boot): Promise<boolean> {
 
   report('runtime')
   if (withDocker) await ensureDockerEngine((line) => report('runtime', line))
-  await checkOptions(options)
+  const inContainer = withDocker && !(await steps.run(() => isEngineHere(docker)))
+  await checkOptions(options, inContainer)
+  // Not a step: Ctrl-C must not wait for a download. The engine ends a build whose client is gone.
+  if (inContainer) await ensureHostImage(docker, (detail) => report('runtime', detail))
   // Before ports are chosen: the processes of a crashed predecessor would hold them.
-  await steps.run(() => killLeftoverProcesses(directory))
+  await steps.run(() => (inContainer ? removeClusterOf(docker, directory) : killLeftoverProcesses(directory)))
   const programs = options.inProcess
     ? undefined
     : steps.run(() => bundlePrograms(directory, options.mine, options.small, options.ownFiles))
@@ -99,23 +116,34 @@ async function runBoot(boot: Boot): Promise<boolean> {
     report('runtime', 'network')
     steps.onStop(() => removeClusterOf(docker, directory))
   }
-  const layout = await steps.run(() => chooseLayout(boot))
-  const credentials = steps.run(() => ensureCredentials(directory, layout))
+  const layout = await steps.run(() => chooseLayout(boot, inContainer))
+  const files = Promise.all([programs, steps.run(() => ensureCredentials(directory, layout))])
+  // Its error is thrown where it is awaited.
+  files.catch(() => {})
 
-  if (withDocker) {
-    await steps.run(() => prepareImages(boot, layout))
+  let host: HostContainer | undefined
+  if (inContainer) {
+    report('files')
+    await files
+    report('host')
+    host = await steps.run(() => startHostContainer(boot, layout))
+  } else if (withDocker) {
+    await steps.run(() => prepareImages(boot))
     report('runtime', 'node containers')
   }
-  const nodeContainers = steps.run(async () => (withDocker ? startNodeContainers(boot, layout) : []))
-  // The control plane listens on the bridge, which Podman makes only for the first container.
-  if (!(await isAddressHere(layout.network.gateway))) await nodeContainers
-
-  report('files')
-  await Promise.all([programs, credentials])
+  const nodeContainers = steps.run(async () => (withDocker ? startNodeContainers(boot, layout, inContainer) : []))
+  const shopImages = withDocker && steps.run(() => ensureShopImages(docker))
+  if (!inContainer) {
+    // The control plane listens on the bridge, which Podman makes only for the first container.
+    if (!(await isAddressHere(layout.network.gateway))) await nodeContainers
+    report('files')
+    await files
+  }
 
   report('components')
-  const startedMs = Date.now()
-  await steps.run(() => startComponents(boot, layout, nodeContainers))
+  const startedMs = await (host?.now() ?? Date.now())
+  await steps.run(() => startComponents(boot, layout, nodeContainers, host))
+  await shopImages
 
   report('nodes')
   if (!(await waitForNodes(boot, layout, startedMs))) return false

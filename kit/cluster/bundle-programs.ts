@@ -2,7 +2,7 @@
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { repositoryRoot } from '#kit/repository-root.ts'
-import { LAB_OF } from '#loading/component-sources.ts'
+import { LAB_OF, withSlashes } from '#loading/component-sources.ts'
 import { ensurePrograms } from '#loading/programs.ts'
 import type { ClusterDirectory } from './cluster-directory.ts'
 import { type Program, programsOf, sourceOf } from './components.ts'
@@ -29,6 +29,6 @@ function filesInUse(small: SmallLabs): string[] {
   return Object.values(LAB_OF).flatMap((lab) =>
     readdirSync(join(repositoryRoot, 'solutions', lab), { recursive: true, encoding: 'utf8' })
       .filter((file) => file.startsWith('small-') || !small.includes(Number.parseInt(lab, 10)))
-      .map((file) => `labs/${lab}/src/${file}`),
+      .map((file) => `labs/${lab}/src/${withSlashes(file)}`),
   )
 }

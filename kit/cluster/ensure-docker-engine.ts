@@ -22,6 +22,7 @@ const START_TIMEOUT_MS = 60_000
 export async function ensureDockerEngine(report: (message: string) => void = () => {}): Promise<Dockerode> {
   const docker = new Dockerode()
   const refusal = await refusalOf(docker)
+  if (!refusal && (await docker.version()).Os === 'windows') throw new Error(WINDOWS_CONTAINERS)
   if (!refusal) return docker
   const obstacle = await obstacleToInstalling(refusal)
   if (obstacle) throw new Error(`${REFUSALS[refusal]} ${obstacle} ${FAKE}`)
@@ -37,6 +38,8 @@ export async function ensureDockerEngine(report: (message: string) => void = () 
   return docker
 }
 
+export const WINDOWS_CONTAINERS =
+  'This engine runs Windows containers. In the menu of Docker Desktop, switch to Linux containers.'
 const FAKE = 'Or run the cluster with --runtime fake, which only simulates pods.'
 
 /** Why this process cannot help itself to an engine: what the reader can do instead. */
@@ -44,10 +47,10 @@ export async function obstacleToInstalling(refusal: EngineRefusal): Promise<stri
   const { DOCKER_HOST } = process.env
   if (refusal === 'forbidden') return 'Allow it: sudo usermod -aG docker $USER, then log in again.'
   if (DOCKER_HOST) {
-    return `DOCKER_HOST or your Docker context names ${DOCKER_HOST}: start that engine, or choose the local one ("unset DOCKER_HOST", "docker context use default").`
+    return `DOCKER_HOST or your Docker context names ${DOCKER_HOST}: start that engine, or choose another one ("docker context ls" lists them).`
   }
   if (process.platform !== 'linux') {
-    return 'The running cluster needs Linux, WSL2 or a dev container with Docker in it (see .devcontainer/).'
+    return 'Start Docker Desktop, or another Docker engine. If you have none: https://docs.docker.com/get-started/get-docker/.'
   }
   if (process.getuid?.() !== 0) {
     return existsSync('/var/run/docker.sock')

@@ -1,6 +1,8 @@
 /** Kills one process of a running cluster. Its supervisor starts it again. */
+import Dockerode from 'dockerode'
 import { bundlePrograms } from './bundle-programs.ts'
 import type { ClusterDirectory } from './cluster-directory.ts'
+import { execInContainer } from './network/container-exec.ts'
 import { noSuchComponent, runningState } from './running-state.ts'
 
 /**
@@ -15,6 +17,7 @@ export async function killComponent(directory: ClusterDirectory, component: stri
   if (!found) throw new Error(noSuchComponent(component, Object.keys(state.components)))
   if (found.pid === undefined) throw new Error(`${component} is not running at the moment. It restarts soon.`)
   if (state.mine) await bundlePrograms(directory, state.mine, state.small, state.ownFiles)
-  process.kill(found.pid, 'SIGKILL')
+  if (state.container) await execInContainer(new Dockerode(), state.container, ['sh', '-c', `kill -9 ${found.pid}`])
+  else process.kill(found.pid, 'SIGKILL')
   return `Killed ${component} (process ${found.pid}). It restarts now${state.mine ? ', with your newest code' : ''}.`
 }

@@ -6,13 +6,7 @@ import { ignoredLimitsWarning } from './images/engine-limits.ts'
 import { ensureImages } from './images/ensure-images.ts'
 import { findProgram } from './images/host-program.ts'
 import type { ClusterLayout, NodeLayout } from './layout.ts'
-import {
-  containerReachesHost,
-  ENGINE_ELSEWHERE,
-  firewallWarning,
-  isAddressHere,
-  makesBridgesLate,
-} from './network/host-access.ts'
+import { containerReachesHost, firewallWarning } from './network/host-access.ts'
 import { ensureNodeContainer } from './network/node-container.ts'
 
 type Addresses = Pick<NodeLayout, 'ip' | 'podCidr'>
@@ -22,27 +16,34 @@ const NO_NC =
   'loopback address of their pod. ' +
   'On Debian or Ubuntu: sudo apt-get install busybox-static, then start again.'
 
-/** Makes the images of nodes and pods, if the engine is one that a cluster can use. */
-export async function prepareImages({ docker, report, warn }: Boot, { network }: ClusterLayout): Promise<void> {
-  if (!(await isAddressHere(network.gateway)) && !(await makesBridgesLate(docker))) throw new Error(ENGINE_ELSEWHERE)
+/** Makes the images of nodes and pods from the programs of this machine. */
+export async function prepareImages({ docker, report, warn }: Boot): Promise<void> {
   await ensureImages(docker, ({ reference, step }) => report('runtime', `${step} ${reference}`))
   if (!(await findProgram('busybox')) && !(await findProgram('nc'))) warn(NO_NC)
 }
 
 /** Resolves with the containers' names when every node's network stack is ready. */
-export async function startNodeContainers(boot: Boot, layout: ClusterLayout): Promise<readonly string[]> {
+export async function startNodeContainers(
+  boot: Boot,
+  layout: ClusterLayout,
+  inContainer: boolean,
+): Promise<readonly string[]> {
   const { docker, warn } = boot
   const { gateway, subnet } = layout.network
-  const containers = await ensureNodeContainers(boot, layout)
-  if (!(await isAddressHere(gateway))) throw new Error(ENGINE_ELSEWHERE)
+  const containers = await ensureNodeContainers(boot, layout, inContainer || process.getuid?.() === 0)
   const [node] = containers
-  if (node && !(await containerReachesHost(docker, node, gateway))) warn(firewallWarning(subnet))
+  if (node && !inContainer && !(await containerReachesHost(docker, node, gateway))) warn(firewallWarning(subnet))
   const ignoredLimits = ignoredLimitsWarning(await docker.info())
   if (ignoredLimits) warn(ignoredLimits)
   return containers
 }
 
-async function ensureNodeContainers({ docker, directory, options }: Boot, layout: ClusterLayout): Promise<string[]> {
+/** @param isRoot whether the kubelets run as root */
+async function ensureNodeContainers(
+  { docker, directory, options }: Boot,
+  layout: ClusterLayout,
+  isRoot: boolean,
+): Promise<string[]> {
   const isDual = options.ipFamily === 'dual'
   const { network, nodes, dockerName } = layout
   if (dockerName === undefined) throw new Error('The cluster has no network yet.')
@@ -51,7 +52,6 @@ async function ensureNodeContainers({ docker, directory, options }: Boot, layout
       .filter((peer) => peer !== node)
       .map(addresses)
       .map(({ ip, podCidr }) => ({ nodeIp: ip, podCidr }))
-  const isRoot = process.getuid?.() === 0
   // The engine would make missing folders root's own.
   for (const { name } of isRoot ? [] : nodes) mkdirSync(directory.kubeletFolder(name), { recursive: true, mode: 0o700 })
   return Promise.all(

@@ -16,7 +16,7 @@ export function runningState(directory: ClusterDirectory): ClusterState | undefi
 /** Components that still run after their supervisor was killed. They are not restarted when they exit. */
 export function orphanedComponents(directory: ClusterDirectory): { readonly name: string; readonly pid: number }[] {
   const state = readState(directory)
-  if (!state || isSupervisor(state.supervisorPid)) return []
+  if (!state || state.container || isSupervisor(state.supervisorPid)) return []
   return Object.entries(state.components).flatMap(([name, { pid }]) =>
     pid !== undefined && commandLine(pid).includes(directory.root) ? [{ name, pid }] : [],
   )
@@ -34,7 +34,15 @@ export function commandLine(pid: number): string {
   try {
     // Small images of Linux have no `ps`.
     if (process.platform === 'linux') return readFileSync(`/proc/${pid}/cmdline`, 'utf8').replaceAll('\0', ' ')
-    return execFileSync('ps', ['-o', 'args=', '-p', String(pid)], { encoding: 'utf8' })
+    if (process.platform !== 'win32')
+      return execFileSync('ps', ['-ww', '-o', 'args=', '-p', String(pid)], { encoding: 'utf8' })
+    // It throws if the process is gone, and is much quicker than PowerShell.
+    process.kill(pid, 0)
+    const query = `[Console]::OutputEncoding = [Text.Encoding]::UTF8; (Get-CimInstance Win32_Process -Filter 'ProcessId=${pid}').CommandLine`
+    return execFileSync('powershell.exe', ['-NoProfile', '-Command', query], {
+      encoding: 'utf8',
+      windowsHide: true,
+    }).trim()
   } catch {
     return ''
   }

@@ -6,16 +6,21 @@ import type { Boot } from './boot.ts'
 import { programFile } from './bundle-programs.ts'
 import { writeJsonFile } from './cluster-directory.ts'
 import { type Component, isOfNode, nodeOptionsOf, planComponents } from './components.ts'
+import type { HostContainer } from './host/host-container.ts'
 import type { ClusterLayout } from './layout.ts'
 import { startRenewal } from './renewal.ts'
 import { type ClusterState, startSupervisor } from './supervisor.ts'
-import { tracingOf } from './tracing.ts'
+import { traceFileOf, tracingOf } from './tracing.ts'
 
-/** @param nodeContainers resolves when they run. Kubelets and kube-proxies need them. */
+/**
+ * @param nodeContainers resolves when they run. Kubelets and kube-proxies need them.
+ * @param host absent if the components run on this machine
+ */
 export async function startComponents(
   boot: Boot,
   layout: ClusterLayout,
   nodeContainers: Promise<unknown>,
+  host?: HostContainer,
 ): Promise<void> {
   const { options, directory, journal } = boot
   const planned = planComponents({ ...options, directory, layout })
@@ -29,13 +34,21 @@ export async function startComponents(
     boot,
     layout,
     components.filter((component) => !isOfNode(component)),
+    host,
   )
+  if (options.auditPolicyFile) await host?.follow(directory.logFile('audit'))
+  if (options.trace) for (const { name } of components) await host?.follow(traceFileOf(directory, name))
   await nodeContainers
   boot.steps.throwIfStopped()
   supervisor.add(components.filter(isOfNode))
 }
 
-function startProcesses({ options, directory, steps }: Boot, layout: ClusterLayout, components: readonly Component[]) {
+function startProcesses(
+  { options, directory, steps }: Boot,
+  layout: ClusterLayout,
+  components: readonly Component[],
+  host?: HostContainer,
+) {
   const tracing = options.trace ? tracingOf(directory, options.mine) : undefined
   const supervisor = startSupervisor({
     directory,
@@ -46,7 +59,8 @@ function startProcesses({ options, directory, steps }: Boot, layout: ClusterLayo
       programFile(directory, program, options.small),
     ],
     environmentFor: (component) => ({ ...nodeOptionsOf(component.program).environment, ...tracing?.(component) }),
-    about: recordedOptions(options),
+    about: { ...recordedOptions(options), ...(host && { container: host.name }) },
+    spawn: host?.spawn,
   })
   steps.onStop(() => supervisor.stop())
   const renewal = startRenewal(directory, layout, supervisor.restartOneByOne)

@@ -5,7 +5,8 @@
  * writes to its own log file; `stop` returns only when none is left; `state.json` always names every live process, so that
  * `cluster down` can clean up even after this process itself was killed.
  */
-import { type ChildProcess, spawn } from 'node:child_process'
+import { spawn } from 'node:child_process'
+import type { EventEmitter } from 'node:events'
 import { appendFileSync, closeSync, openSync, renameSync, statSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type ClusterDirectory, writeJsonFile } from './cluster-directory.ts'
@@ -28,8 +29,25 @@ export interface ClusterState {
   readonly small?: readonly number[]
   readonly schedulerConfig?: string
   readonly runtime: 'docker' | 'fake'
+  /** The name of the container in which the components run. Their process ids are then those in there. */
+  readonly container?: string
   readonly components: Readonly<Record<string, ComponentState>>
 }
+
+/** The part of a child process that the supervisor needs, with the events `spawn`, `error` and `exit`. */
+export interface ComponentProcess extends EventEmitter {
+  readonly pid?: number | undefined
+  readonly exitCode: number | null
+  readonly signalCode: NodeJS.Signals | null
+  kill(signal: NodeJS.Signals): unknown
+}
+
+/** @param environment changes to the usual one */
+export type SpawnComponent = (
+  command: readonly [string, ...string[]],
+  environment: NodeJS.ProcessEnv,
+  logFile: string,
+) => ComponentProcess
 
 export interface SupervisorOptions {
   readonly directory: Pick<ClusterDirectory, 'stateFile' | 'logFile'>
@@ -38,7 +56,9 @@ export interface SupervisorOptions {
   readonly commandFor: (component: Component) => readonly [string, ...string[]]
   /** Changes to the environment of this process. `undefined` removes a variable. */
   readonly environmentFor?: ((component: Component) => NodeJS.ProcessEnv) | undefined
-  readonly about: Pick<ClusterState, 'mine' | 'ownFiles' | 'small' | 'runtime' | 'schedulerConfig'>
+  readonly about: Pick<ClusterState, 'mine' | 'ownFiles' | 'small' | 'runtime' | 'schedulerConfig' | 'container'>
+  /** Default: on this machine. */
+  readonly spawn?: SpawnComponent | undefined
   /** A component has ended by itself, and is about to be started again. */
   readonly onExit?: (component: string, how: string) => void
 }
@@ -63,7 +83,7 @@ export function startSupervisor(options: SupervisorOptions) {
   const { directory, commandFor, environmentFor, about, onExit } = options
   const startedAt = new Date().toISOString()
   const components: Component[] = []
-  const running = new Map<string, { child?: ChildProcess | undefined; restarts: number }>()
+  const running = new Map<string, { child?: ComponentProcess | undefined; restarts: number }>()
   const pauses = new Set<NodeJS.Timeout>()
   let stopping = false
 
@@ -76,18 +96,17 @@ export function startSupervisor(options: SupervisorOptions) {
   }
 
   function start(component: Component, restarts: number, pauseMs: number): void {
-    const [command, ...args] = commandFor(component)
-    const log = openSync(directory.logFile(component.name), 'a')
-    // A process group of its own: Ctrl-C reaches only the supervisor, which then stops the components in order.
-    const child = spawn(command, [...args, ...component.args], {
-      stdio: ['ignore', log, log],
-      detached: true,
-      env: { ...process.env, ...environmentFor?.(component) },
-    })
-    closeSync(log)
+    const command = [...commandFor(component), ...component.args] as const
+    const child = (options.spawn ?? spawnHere)(
+      command,
+      environmentFor?.(component) ?? {},
+      directory.logFile(component.name),
+    )
     const startedMs = Date.now()
     running.set(component.name, { child, restarts })
     writeJsonFile(directory.stateFile, state())
+    // The id of a process in a container comes later.
+    if (child.pid === undefined) child.on('spawn', () => writeJsonFile(directory.stateFile, state()))
     child.on('error', (error) => note(directory, component.name, `could not be started: ${error.message}`))
     child.on('exit', (code, signal) => {
       if (stopping) return
@@ -138,8 +157,21 @@ export function startSupervisor(options: SupervisorOptions) {
   }
 }
 
+const spawnHere: SpawnComponent = ([program, ...args], environment, logFile) => {
+  const log = openSync(logFile, 'a')
+  // A process group of its own: Ctrl-C reaches only the supervisor, which then stops the components in order.
+  const child = spawn(program, args, {
+    stdio: ['ignore', log, log],
+    detached: true,
+    windowsHide: true,
+    env: { ...process.env, ...environment },
+  })
+  closeSync(log)
+  return child
+}
+
 /** SIGTERM, and SIGKILL for who does not listen. */
-function stopChild(child: ChildProcess): Promise<void> {
+function stopChild(child: ComponentProcess): Promise<void> {
   if (child.exitCode !== null || child.signalCode !== null) return Promise.resolve()
   return new Promise((resolve) => {
     const kill = setTimeout(() => child.kill('SIGKILL'), STOP_GRACE_MS)

@@ -5,6 +5,10 @@ import { parseMine } from '#loading/component-sources.ts'
 import type { ClusterDirectory } from './cluster-directory.ts'
 import { type Component, LAB_OF_PROGRAM } from './components.ts'
 
+export function traceFileOf({ traces }: ClusterDirectory, component: string): string {
+  return join(traces, `${component}.jsonl`)
+}
+
 export function tracingOf(
   directory: ClusterDirectory,
   mine: string | undefined,
@@ -12,7 +16,7 @@ export function tracingOf(
   mkdirSync(directory.traces, { recursive: true })
   const own = parseMine(mine)
   return ({ name, program }) => ({
-    TRACE_FILE: join(directory.traces, `${name}.jsonl`),
+    TRACE_FILE: traceFileOf(directory, name),
     OTEL_SERVICE_NAME: name,
     ...(own.includes(LAB_OF_PROGRAM[program]) && { TRACE_LEARNER: 'true' }),
   })

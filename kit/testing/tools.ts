@@ -5,6 +5,7 @@
 import { spawnSync } from 'node:child_process'
 import { describe, it } from 'vitest'
 import { searchPath } from '#cluster/images/host-program.ts'
+import { repositoryRoot } from '#kit/repository-root.ts'
 
 export type Tool =
   | 'bwrap'
@@ -27,9 +28,16 @@ export type Tool =
   | 'kube-controller-manager'
   | 'kube-scheduler'
 
+const LOADER = new URL('../loading/register.mjs', import.meta.url).href
+/** Tests reach containers directly, and mount folders of this machine. An engine such as Docker Desktop allows neither. */
+const ENGINE_PROBE = `
+  import Dockerode from 'dockerode'
+  import { isEngineHere } from '#cluster/host/engine-place.ts'
+  process.exit((await isEngineHere(new Dockerode())) ? 0 : 1)`
+
 const probes: Record<Tool, readonly [string, ...string[]]> = {
   bwrap: ['bwrap', '--version'],
-  docker: ['docker', 'version', '--format', '{{.Server.Version}}'],
+  docker: [process.execPath, '--import', LOADER, '--input-type=module', '--eval', ENGINE_PROBE],
   busybox: ['busybox', 'true'],
   containerd: ['containerd', '--version'],
   kubectl: ['kubectl', 'version', '--client'],
@@ -58,7 +66,7 @@ export function hasTool(tool: Tool): boolean {
   let answer = answers.get(tool)
   if (answer === undefined) {
     const [command, ...args] = probes[tool]
-    answer = spawnSync(command, args, { stdio: 'ignore', timeout: 20_000, env }).status === 0
+    answer = spawnSync(command, args, { stdio: 'ignore', timeout: 60_000, env, cwd: repositoryRoot }).status === 0
     answers.set(tool, answer)
   }
   return answer
@@ -66,7 +74,9 @@ export function hasTool(tool: Tool): boolean {
 
 /** `describe`, for tests that need these tools. */
 export function describeWith(tools: readonly Tool[], title: string, body: () => void): void {
-  const missing = tools.filter((tool) => !hasTool(tool))
+  const missing = tools
+    .filter((tool) => !hasTool(tool))
+    .map((tool) => (tool === 'docker' ? 'a Docker engine that runs directly on Linux' : tool))
   if (missing.length > 0 && !process.env.CI) {
     console.warn(
       `SKIPPED: "${title}" needs ${missing.join(' and ')}, which this machine lacks (npm run doctor says how to get it).`,

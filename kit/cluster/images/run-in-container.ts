@@ -6,6 +6,8 @@ export interface ContainerCommand {
   readonly command: readonly string[]
   readonly label: Readonly<Record<string, string>>
   readonly capabilities?: readonly string[]
+  /** What it may use of the engine's machine. */
+  readonly access?: Pick<Dockerode.HostConfig, 'Binds' | 'Mounts' | 'SecurityOpt'>
   readonly limits?: Pick<Dockerode.HostConfig, 'CpuShares' | 'CpuQuota' | 'CpuPeriod' | 'Memory' | 'MemorySwap'>
 }
 
@@ -21,7 +23,7 @@ export async function runInContainer(docker: Dockerode, options: ContainerComman
     Entrypoint: [...options.command],
     Labels: { ...options.label },
     Tty: true,
-    HostConfig: { ...options.limits, CapAdd: [...(options.capabilities ?? [])] },
+    HostConfig: { ...options.limits, ...options.access, CapAdd: [...(options.capabilities ?? [])] },
   })
   try {
     await container.start()

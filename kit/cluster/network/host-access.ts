@@ -1,20 +1,12 @@
 /**
  * Whether this machine and the cluster's containers can talk to each other over the bridge.
  *
- * The control plane runs on this machine and listens on the bridge's gateway. That needs an engine whose bridges are on this machine,
- * and a firewall that lets containers in. Both are found out here, before anything waits for the other side.
+ * The control plane runs on this machine and listens on the bridge's gateway. That needs a firewall that lets containers in.
+ * This is found out here, before anything waits for the other side.
  */
 import { createServer, type Server } from 'node:net'
 import type Dockerode from 'dockerode'
 import { execInContainer } from './container-exec.ts'
-
-export const ENGINE_ELSEWHERE = [
-  'The networks of this Docker engine are not on this machine: it is Docker Desktop, rootless or remote.',
-  'The cluster needs an engine that runs directly on this Linux. Three ways:',
-  '  - Linux or WSL2: install Docker Engine (Debian, Ubuntu: sudo apt-get install docker.io), then "docker context use default"',
-  '  - Docker Desktop: open this folder in the dev container (.devcontainer/), which has its own engine',
-  '  - without containers: npm start -- --runtime fake',
-].join('\n')
 
 /** Whether a program here can listen on the address. */
 export async function isAddressHere(address: string): Promise<boolean> {

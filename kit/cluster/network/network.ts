@@ -2,6 +2,7 @@
  * The network of a cluster: one Docker bridge that all nodes and pods of the cluster are on.
  *
  *   10.244.0.1      the host (gateway), where the control plane and the kubelets listen
+ *   10.244.0.2      the host, if that is a container (see host/host-container.ts)
  *   10.244.0.10+n   node n: a container with a network stack of its own
  *   10.244.n.0/24   the pods of node n
  *
@@ -21,12 +22,18 @@ export const FOLDER_LABEL = 'brain-and-muscle.folder'
 export interface ClusterNetwork {
   /** All nodes and pods: "10.244.0.0/16". */
   readonly subnet: string
-  /** The host's address on the bridge: "10.244.0.1". */
+  /** The host's address on the bridge: "10.244.0.1", or that of the host container. */
   readonly gateway: string
 }
 
 export function networkName(clusterName: string): string {
   return `bm-${clusterName}`
+}
+
+/** `pause.sh` knows this address, too. */
+export function hostContainerIpOf({ gateway }: ClusterNetwork): string {
+  const [a, b] = gateway.split('.')
+  return `${a}.${b}.0.2`
 }
 
 /** Address of node `ordinal`, counted from 1. */

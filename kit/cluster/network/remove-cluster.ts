@@ -11,12 +11,15 @@ import { CLUSTER_LABEL } from './network.ts'
 const LAST_LOOK_MS = 250
 const MAX_LOOKS = 20
 
-/** @returns how many containers and networks there were. */
-export async function removeCluster(docker: Dockerode, clusterName: string): Promise<number> {
+/**
+ * @param spared the name of a container that stays
+ * @returns how many containers and networks there were.
+ */
+export async function removeCluster(docker: Dockerode, clusterName: string, spared?: string): Promise<number> {
   const removed = new Set<string>()
   let looksInVain = 0
   for (let look = 1; look <= MAX_LOOKS; look++) {
-    const found = await removeOnce(docker, clusterName)
+    const found = await removeOnce(docker, clusterName, spared)
     for (const id of found) removed.add(id)
     looksInVain = found.length === 0 ? looksInVain + 1 : 0
     if (removed.size === 0 || looksInVain === 2) return removed.size
@@ -29,9 +32,10 @@ export async function removeCluster(docker: Dockerode, clusterName: string): Pro
 }
 
 /** @returns the ids of what was there. */
-async function removeOnce(docker: Dockerode, clusterName: string): Promise<string[]> {
+async function removeOnce(docker: Dockerode, clusterName: string, spared?: string): Promise<string[]> {
   const filters = { label: [`${CLUSTER_LABEL}=${clusterName}`] }
-  const containers = await docker.listContainers({ all: true, filters })
+  const listed = await docker.listContainers({ all: true, filters })
+  const containers = listed.filter(({ Names }) => !Names.includes(`/${spared}`))
   await Promise.all(
     containers.map(({ Id }) => docker.getContainer(Id).remove({ force: true, v: true }).catch(unlessGone)),
   )

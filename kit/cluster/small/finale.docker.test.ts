@@ -30,7 +30,7 @@ describeWith(['docker', 'kubectl'], 'the finale', () => {
     const url = /http:\/\/127\.0\.0\.1:\d+\//.exec(output)![0]
     const dockerName = readJsonFile<ClusterLayout>(cluster.directory.layoutFile)!.dockerName!
     const who = async () => (await (await fetch(`${url}who`)).json()) as { pod: string; version: string }
-    expect(await (await fetch(url)).text()).toContain('Served by your Kubernetes')
+    expect(await (await fetch(url)).text()).toContain('Socks &amp; Co.')
     expect(await cluster.kubectl('logs', (await who()).pod)).toContain('GET /who')
 
     // The proxy is frozen first, because it would write its rules again.
@@ -51,9 +51,10 @@ describeWith(['docker', 'kubectl'], 'the finale', () => {
     await eventually(async () => expect(output).toMatch(/Done, as with: npm run cluster -- kill etcd-\d/), WITHIN_MS)
 
     finale.kill('SIGINT')
-    expect((await once(finale, 'exit'))[0]).toBe(130)
+    expect((await once(finale, 'close'))[0]).toBe(130)
     const label = [`${CLUSTER_LABEL}=${dockerName}`]
     expect(await docker.listContainers({ all: true, filters: { label } })).toEqual([])
     await expect(fetch(url)).rejects.toThrow()
+    expect(output).toContain('Now run your own app.')
   })
 })

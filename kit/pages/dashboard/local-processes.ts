@@ -24,7 +24,11 @@ export function localProcesses(directory: ClusterDirectory): Processes {
       const labs = state()?.small
       return PROGRAMS.filter((program) => sourceOf(program, labs) !== program)
     },
-    isAlive,
+    isAlive(pid) {
+      // A process in a container lives as long as its supervisor lists it.
+      const { container, supervisorPid = pid } = state() ?? {}
+      return isAlive(container ? supervisorPid : pid)
+    },
     askMembers: async () => etcd?.ask(),
     kill: (component) => killComponent(directory, component),
     log(component) {

@@ -15,6 +15,9 @@
  *
  * `kill COMPONENT`: kills one component (SIGKILL). It is started again.
  *
+ * `open SERVICE[:PORT] [-n NAMESPACE] [--port PORT]`: shows a Service in your browser, through the rules of a node's
+ * proxy. --port is the port on this machine; the default is a free one.
+ *
  * `explain POD [-n NAMESPACE]`: says which node the scheduler chooses for a pod, such as pod/web-1, and why.
  *
  * `journey POD [-n NAMESPACE] [-o FILE]`: writes a page that follows a pod from "kubectl apply" to the rules of its
@@ -30,6 +33,7 @@ import { isUsageError, UsageError } from '#course/terminal/usage-error.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { kill, logs } from './cluster/components.ts'
 import { down } from './cluster/down.ts'
+import { open } from './cluster/open.ts'
 import { explain, journey } from './cluster/pods.ts'
 import { runComponent } from './cluster/run-component.ts'
 import { kubeconfig, status } from './cluster/status.ts'
@@ -40,6 +44,7 @@ const OPTIONS = {
   json: { type: 'boolean' },
   follow: { type: 'boolean', short: 'f' },
   namespace: { type: 'string', short: 'n' },
+  port: { type: 'string' },
   output: { type: 'string', short: 'o' },
 } as const
 
@@ -58,6 +63,7 @@ const SUBCOMMANDS = new Map<string, Subcommand>([
   ['kubeconfig', { run: kubeconfig }],
   ['logs', { operand: 'component', options: ['follow'], run: (flags, component) => logs(component, flags) }],
   ['kill', { operand: 'component', run: (flags, component) => kill(component, flags) }],
+  ['open', { operand: 'Service', options: ['namespace', 'port'], run: (flags, service) => open(service, flags) }],
   ['explain', { operand: 'pod', options: ['namespace'], run: (flags, pod) => explain(pod, flags) }],
   ['journey', { operand: 'pod', options: ['namespace', 'output'], run: (flags, pod) => journey(pod, flags) }],
 ])

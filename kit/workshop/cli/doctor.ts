@@ -50,7 +50,7 @@ function print(findings: readonly Finding[], paint: Paint, width: number): void 
     missing.length > 0
       ? 'You can do the labs on this machine. Before you start a cluster, solve the problems marked ✖.'
       : limited.length > 0
-        ? 'This machine has everything that you need. The lines marked ○ are optional.'
+        ? 'Nothing here stands in the way of a cluster. The lines marked ○ say what is optional, or not tried yet.'
         : paint.good('This machine has everything.')
   lines.push(...indent(wrap(summary, width - 4), 2))
   console.log(`${lines.join('\n')}\n`)

@@ -1,50 +1,52 @@
 /**
- * `npm run finale [-- --name NAME]`: runs your finished chapters with real containers, and serves you a page.
+ * `npm run finale [-- --name NAME]`: runs the shop on your finished chapters, with real containers.
  *
- * A component is yours if its chapter's step passes. Ours stand in for the others. Letters that you type then kill a
- * pod, etcd's leader or a node, or roll out a new version. Ctrl-C stops everything. It needs Docker.
+ * A component is yours if its chapter's step passes. Ours stand in for the others. The manifest is your labs/shop.yaml,
+ * or ours if you have none. Letters that you type then kill a pod, etcd's leader or a node, or roll out a new version.
+ * Ctrl-C stops everything. It needs Docker.
  *
  * `--name NAME`: the name of its cluster. The default is "finale". Each finale begins with an empty cluster.
  */
 import { existsSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
-import { setTimeout as sleep } from 'node:timers/promises'
 import { parseArgs } from 'node:util'
 import chalk from 'chalk'
 import Dockerode from 'dockerode'
 import { type Cluster, createCluster } from '#cluster/boot.ts'
 import { type ClusterDirectory, clusterDirectory, nameFlag, readJsonFile } from '#cluster/cluster-directory.ts'
 import { obstacleToInstalling, refusalOf } from '#cluster/ensure-docker-engine.ts'
-import { createApp, REPLICAS } from '#cluster/finale/app.ts'
-import { type AskService, enterNode, startRelay } from '#cluster/finale/relay.ts'
+import { removeVolume } from '#cluster/host/host-volume.ts'
 import type { ClusterLayout } from '#cluster/layout.ts'
 import { runningState } from '#cluster/running-state.ts'
 import { claimDirectory } from '#cluster/small/small-cluster.ts'
 import { tearDown } from '#cluster/teardown.ts'
-import { UsageError } from '#course/terminal/usage-error.ts'
+import { enterNode, startRelay } from '#cluster/tunnel/service-relay.ts'
+import { isUsageError, UsageError } from '#course/terminal/usage-error.ts'
+import type { Service } from '#kit/api/objects.ts'
+import { resources } from '#kit/api/resources.ts'
 import { createApiClient } from '#kit/client/api-client.ts'
 import { loadKubeconfig } from '#kit/client/kubeconfig.ts'
 import { describeError } from '#kit/contracts/log.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
+import { addressOf, showInBrowser } from './cluster/open.ts'
 import { readUpFlags, type UpFlags } from './cluster-options.ts'
 import { EXPERIMENTS, type Finale } from './finale/experiments.ts'
 import { judgeParts } from './finale/finished-parts.ts'
-import { howToPlay, whoseParts } from './finale/messages.ts'
+import { howToPlay, inviteOwnApp, whoseParts } from './finale/messages.ts'
+import { createShop, readShopManifest, SHOP, type ShopManifest } from './finale/shop-manifest.ts'
+import { waitForShop } from './finale/wait-for-shop.ts'
 import { stopOnSignal, surviveClosedTerminal } from './up/interruption.ts'
 import { explainThrown, failureOf } from './up/messages.ts'
 import { bootWithProgress } from './up/progress.ts'
 
-const PODS_TIMEOUT_MS = 120_000
-const LOOK_EVERY_MS = 250
-
 export async function main(args: string[]): Promise<number> {
   const { name } = parseArgs({ args, options: { name: { type: 'string', default: 'finale' } } }).values
-  const docker = new Dockerode()
-  await demandDocker(docker)
+  const manifest = readShopManifest(repositoryRoot)
+  await demandDocker(new Dockerode())
   await emptyDirectory(clusterDirectory(name))
   const parts = await judgeParts(repositoryRoot)
-  console.log(whoseParts(parts))
+  console.log(whoseParts(parts, manifest))
   const own = parts.filter(({ state }) => state === 'finished')
   const mine = [...new Set(own.map(({ lab }) => lab))].join()
   const flags = { ...readUpFlags(['--small', '--name', name, '--mine', mine]), ownFiles: own.map(({ file }) => file) }
@@ -53,7 +55,7 @@ export async function main(args: string[]): Promise<number> {
   const cluster = createCluster(flags)
   const interruption = stopOnSignal(cluster, 'Stopping the cluster …')
   const failure = await Promise.race([
-    present(cluster, flags, docker).catch(explainThrown),
+    present(cluster, flags, manifest).catch((error) => (isUsageError(error) ? error.message : explainThrown(error))),
     interruption.exitCode.then(() => undefined),
   ])
   if (failure !== undefined && !interruption.requested()) {
@@ -61,8 +63,10 @@ export async function main(args: string[]): Promise<number> {
     await cluster.stop()
     process.exit(1)
   }
+  const exitCode = await interruption.exitCode
+  console.log(inviteOwnApp(mine))
   // The relay and the terminal would keep this process alive.
-  process.exit(await interruption.exitCode)
+  process.exit(exitCode)
 }
 
 /** The boot installs or starts an engine where it can. */
@@ -88,38 +92,30 @@ async function emptyDirectory(directory: ClusterDirectory): Promise<void> {
     throw new UsageError(`You have another cluster named "${name}". Choose a new name: npm run finale -- --name show`)
   }
   await tearDown(directory)
+  await removeVolume(new Dockerode(), directory)
   rmSync(root, { recursive: true, force: true })
   claimDirectory(directory, true)
   writeFileSync(marker, 'The next "npm run finale" deletes the data of this cluster.\n')
 }
 
 /** Returns why there is no page, or undefined if there is one. */
-async function present(cluster: Cluster, flags: UpFlags, docker: Dockerode): Promise<string | undefined> {
+async function present(cluster: Cluster, flags: UpFlags, manifest: ShopManifest): Promise<string | undefined> {
   const { directory } = cluster
+  const docker = new Dockerode()
   const result = await bootWithProgress(cluster, flags)
   if (!result.ready) return failureOf(directory, result.diagnosis)
   for (const limit of result.limits) console.log(chalk.yellow(limit))
   const layout = readJsonFile<ClusterLayout>(directory.layoutFile)!
   const client = createApiClient(loadKubeconfig(directory.kubeconfig), 'finale')
-  const ask = await enterNode(docker, layout.dockerName ?? directory.name, await createApp(client))
-  console.log(await waitForPods(ask))
-  const { url } = await startRelay(ask)
-  console.log(howToPlay(url, directory))
+  await createShop(client, manifest)
+  const { ip, port } = addressOf(await client.get<Service>(resources.services, SHOP))
+  const tunnel = await enterNode(docker, layout)
+  const { url } = await startRelay(() => tunnel.connect(ip, port))
+  console.log(await waitForShop(client, url))
+  console.log(howToPlay(url, directory, manifest))
+  showInBrowser(url)
   void takeLetters({ directory, layout, client, docker })
   return undefined
-}
-
-/** Returns a line that says how it went. If pods do not answer, the cluster stays, so that one can look into it. */
-async function waitForPods(ask: AskService): Promise<string> {
-  const deadlineMs = performance.now() + PODS_TIMEOUT_MS
-  const answers = new Set<string>()
-  while (performance.now() < deadlineMs) {
-    const { status, body } = await ask('/who')
-    if (status === 200) answers.add(body)
-    if (answers.size >= REPLICAS) return `${chalk.green('✔')} ${REPLICAS} pods answer at the address of their Service`
-    await sleep(LOOK_EVERY_MS)
-  }
-  return chalk.yellow(`Only ${answers.size} of ${REPLICAS} pods have answered. "kubectl get pods" shows their state.`)
 }
 
 async function takeLetters(finale: Finale): Promise<void> {

@@ -1,11 +1,16 @@
 /**
- * Loaded first in the installed package: messages then name its command, `brain-and-muscle lab 3`, where those of a clone name the npm
- * script, `npm run lab 3`.
+ * Loaded first where commands are typed in another way than `npm run lab 3`. In the installed package, messages then name its
+ * command, `brain-and-muscle lab 3`. On Windows, they name `npm.cmd` where PowerShell needs that.
  */
+import { withNpmCmd } from './user-shell.mjs'
+
+const isPackage = new URL('../../../..', import.meta.url).pathname.endsWith('/node_modules/')
+const rename = isPackage ? withCommand : withNpmCmd
+
 for (const stream of [process.stdout, process.stderr]) {
   const write = /** @type {(...args: unknown[]) => boolean} */ (stream.write.bind(stream))
   stream.write = (/** @type {string | Uint8Array} */ text, /** @type {unknown[]} */ ...rest) =>
-    write(typeof text === 'string' ? withCommand(text) : text, ...rest)
+    write(typeof text === 'string' ? rename(text) : text, ...rest)
 }
 
 /** @param {string} text */

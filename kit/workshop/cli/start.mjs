@@ -14,6 +14,7 @@ import { helpOf } from './help.mjs'
 import { installPackages } from './install-packages.mjs'
 import { isSupported, SUPPORTED } from './node-version.mjs'
 import { useDockerContext } from './use-docker-context.mjs'
+import { isWindowsShell } from './user-shell.mjs'
 
 const here = dirname(fileURLToPath(import.meta.url))
 const root = join(here, '..', '..', '..')
@@ -58,7 +59,7 @@ const commands = {
 /** People wait for these every day. Others run some TypeScript by its path, or the learner's. */
 const COMPILED = ['up', 'etcd', 'test', 'lab', 'hint', 'incident', 'reset', 'solution', 'guide', 'site', 'checker']
 /** Of `cluster`: the other subcommands do run such TypeScript. */
-const COMPILED_SUBCOMMANDS = ['down', 'status', 'kubeconfig', 'logs', 'kill']
+const COMPILED_SUBCOMMANDS = ['down', 'status', 'kubeconfig', 'logs', 'kill', 'open']
 /** They need labs to work on, which the installed package does not have. */
 const FOR_LEARNERS = ['lesson', 'finale', 'lab', 'hint', 'reset', 'import', 'solution', 'test', 'update']
 /** As a shell reports a process that SIGPIPE has ended. */
@@ -68,7 +69,9 @@ const typed = process.argv.slice(2)
 const [command = '', ...args] = typed[0] === 'cluster' && typed[1] === 'up' ? typed.slice(1) : typed
 /** npm has installed this folder as a package, with all that it needs. */
 const isPackage = basename(dirname(root)) === 'node_modules'
-if (isPackage) await import('./name-commands.mjs')
+/** Messages name commands as they are typed in a clone on Linux. */
+const renamesCommands = isPackage || isWindowsShell()
+if (renamesCommands) await import('./name-commands.mjs')
 checkNode()
 const compiledCode = join(root, 'node_modules', '.cache', 'compiled')
 if (['', 'help', '--help', '-h'].includes(command)) {
@@ -217,7 +220,7 @@ async function runInOwnProcess() {
   const mine = learnersLabs()
   const compiled = await compiledFile()
   const hooks = compiled ? [] : [import.meta.resolve('#loading/register.mjs')]
-  if (isPackage) hooks.push(pathToFileURL(join(here, 'name-commands.mjs')).href)
+  if (renamesCommands) hooks.push(pathToFileURL(join(here, 'name-commands.mjs')).href)
   const child = spawn(
     process.execPath,
     [...hooks.flatMap((hook) => ['--import', hook]), compiled ?? fileOf(command), ...args],
@@ -229,7 +232,10 @@ async function runInOwnProcess() {
   // The terminal sends Ctrl-C to the child as well: wait until it has cleaned up.
   process.on('SIGINT', () => {})
   // A signal to this process alone must stop a cluster, too. SIGTERM never counts as a second Ctrl-C there.
-  if (command === 'up') for (const signal of ['SIGINT', 'SIGHUP']) process.on(signal, () => child.kill('SIGTERM'))
+  // On Windows, it would end the child before that has cleaned up.
+  if (command === 'up' && process.platform !== 'win32') {
+    for (const signal of ['SIGINT', 'SIGHUP']) process.on(signal, () => child.kill('SIGTERM'))
+  }
   process.on('SIGTERM', () => child.kill('SIGTERM'))
   child.on('error', (error) => {
     console.error(`Cannot start Node.js: ${error.message}`)

@@ -33,6 +33,7 @@ const ROOT_FILES = [
   'docs/incidents.md',
   'docs/finding-faults.md',
   'docs/cluster.md',
+  'docs/own-app.md',
   'docs/dashboard.md',
   'docs/compatibility.md',
   'docs/architecture.md',

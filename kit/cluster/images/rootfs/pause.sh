@@ -10,6 +10,8 @@ if [ -n "$NODE_IP" ]; then
   host=$(ip route | while read -r destination _ gateway _; do [ "$destination" = default ] && echo "$gateway"; done)
   ip route replace "$NODE_IP" dev eth0
   [ -n "$host" ] && ip route replace "$host" dev eth0
+  # The host is a container at this address, if the components cannot run on the machine of the engine.
+  ip route replace "${NODE_IP%.*}.2" dev eth0
   ip route replace default via "$NODE_IP"
   ip route show dev eth0 | while read -r destination _; do
     case $destination in */*) ip route del "$destination" dev eth0 ;; esac

@@ -1,18 +1,40 @@
 /** `npm run cluster -- logs` and `kill`: the subcommands about one component. */
-import { spawn } from 'node:child_process'
-import { existsSync, readdirSync } from 'node:fs'
+import { createReadStream, existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
+import { readPart } from '#cluster/boot-journal.ts'
 import { type ClusterDirectory, clusterDirectory, nameFlag } from '#cluster/cluster-directory.ts'
 import { noSuchComponent } from '#cluster/running-state.ts'
+
+const FOLLOWED_LINES = 100
+const FOLLOW_EVERY_MS = 200
 
 export function logs(component: string, { name, follow }: { name: string; follow?: boolean }): void {
   const directory = clusterDirectory(name)
   const file = directory.logFile(component)
   if (!existsSync(file)) throw new Error(noSuchComponent(component, loggedComponents(directory)))
-  const child = spawn('tail', follow ? ['-n', '100', '-F', file] : ['-n', '+1', file], { stdio: 'inherit' })
-  process.on('SIGINT', () => {})
-  child.on('exit', (code) => {
-    process.exitCode = code ?? 0
-  })
+  // A reader such as `head` may stop early.
+  process.stdout.on('error', () => process.exit())
+  if (follow) followLog(file)
+  else createReadStream(file).pipe(process.stdout)
+}
+
+/** Prints the last lines, and then what is added. A file that has become shorter is a new one. */
+function followLog(file: string): void {
+  const text = readFileSync(file)
+  process.stdout.write(
+    text
+      .toString()
+      .split('\n')
+      .slice(-FOLLOWED_LINES - 1)
+      .join('\n'),
+  )
+  let printed = text.length
+  setInterval(() => {
+    const size = statSync(file, { throwIfNoEntry: false })?.size ?? 0
+    if (size < printed) printed = 0
+    if (size > printed) process.stdout.write(readPart(file, printed, size))
+    printed = size
+  }, FOLLOW_EVERY_MS)
+  process.on('SIGINT', () => process.exit())
 }
 
 export async function kill(component: string, { name }: { name: string }): Promise<void> {

@@ -1,6 +1,9 @@
 /** `npm run cluster -- down`: stops a cluster, and removes what it has left. */
+
+import Dockerode from 'dockerode'
 import { clusterDirectory } from '#cluster/cluster-directory.ts'
 import { deleteFolderOfPods } from '#cluster/delete-data.ts'
+import { removeVolume } from '#cluster/host/host-volume.ts'
 import { runningState } from '#cluster/running-state.ts'
 import { startCommand } from '#cluster/small/small-cluster.ts'
 import { tearDown } from '#cluster/teardown.ts'
@@ -13,6 +16,7 @@ export async function down({ name, deleteData }: { name: string; deleteData?: bo
   const start = `"${startCommand(directory)}"`
   const { found, sameNameElsewhere } = await tearDown(directory)
   if (deleteData) {
+    await removeVolume(new Dockerode(), directory)
     // A kubelet that was killed may have left a folder of the host mounted there.
     await unmountBelow(directory.root)
     await deleteFolderOfPods(directory.root)

@@ -80,7 +80,8 @@ function statusTable(name: string, state: ClusterState): string {
   const table = alignColumns([['COMPONENT', 'PROCESS', 'RESTARTS'], ...rows])
   const source = state.mine ? `labs ${state.mine} from labs/, the others from solutions/` : 'all labs from solutions/'
   const small = state.small ? `small components of labs ${state.small.join(',')}, ` : ''
-  const heading = `Cluster "${name}", running since ${state.startedAt}, ${small}${source}`
+  const place = state.container ? `, in the container ${state.container}` : ''
+  const heading = `Cluster "${name}", running since ${state.startedAt}, ${small}${source}${place}`
   return `${heading}\n\n${table}${restartNote(name, state)}`
 }
 

@@ -1,27 +1,20 @@
-/** The Docker engine: whether it answers, runs on this machine, and lets containers reach what runs here. */
+/** The Docker engine: whether it answers, where the components will run, and what is in their way. */
 import { existsSync } from 'node:fs'
-import { platform } from 'node:os'
 import Dockerode from 'dockerode'
-import { obstacleToInstalling, refusalOf } from '#cluster/ensure-docker-engine.ts'
+import { obstacleToInstalling, refusalOf, WINDOWS_CONTAINERS } from '#cluster/ensure-docker-engine.ts'
+import { defaultGateway, isEngineHere } from '#cluster/host/engine-place.ts'
+import { accessToEngine, REFUSAL } from '#cluster/host/host-container.ts'
+import { baseImage, HOST_IMAGE, hasHostImage } from '#cluster/host/host-image.ts'
 import { NODE_IMAGE } from '#cluster/images/recipes.ts'
-import {
-  containerReachesHost,
-  ENGINE_ELSEWHERE,
-  firewallWarning,
-  isAddressHere,
-  makesBridgesLate,
-} from '#cluster/network/host-access.ts'
+import { runInContainer } from '#cluster/images/run-in-container.ts'
+import { containerReachesHost, firewallWarning } from '#cluster/network/host-access.ts'
+import { describeError } from '#kit/contracts/log.ts'
 import { disk, type Finding } from './machine.ts'
 
 const WHAT = 'Docker engine'
 const WITHOUT_ENGINE = 'You can also start a cluster without Docker: npm start -- --runtime fake'
 
 export async function engine(): Promise<Finding[]> {
-  if (platform() !== 'linux') {
-    const remedy =
-      'The cluster runs on Linux, WSL2 or in the dev container (.devcontainer/). You can do the labs here, too.'
-    return [{ what: WHAT, verdict: 'limited', found: `not checked on ${platform()}`, remedy }]
-  }
   const docker = new Dockerode()
   const refusal = await refusalOf(docker)
   if (refusal) {
@@ -38,35 +31,44 @@ export async function engine(): Promise<Finding[]> {
       ]
     return [{ what: WHAT, verdict: 'missing', found, remedy: `${obstacle} ${WITHOUT_ENGINE}` }]
   }
-  const info = await docker.info()
-  const { ServerVersion: version, DockerRootDir: storage } = info
-  const gateway = await defaultGateway(docker)
-  const hasNoBridge = gateway !== undefined && !(await isAddressHere(gateway)) && !(await makesBridgesLate(docker))
-  if (isElsewhere(info) || hasNoBridge) {
-    return [{ what: WHAT, verdict: 'missing', found: `${version}, not on this machine`, remedy: ENGINE_ELSEWHERE }]
+  const { ServerVersion: version, DockerRootDir: storage, OSType: system } = await docker.info()
+  if (system === 'windows') return [{ what: WHAT, verdict: 'missing', found: version, remedy: WINDOWS_CONTAINERS }]
+  if (!(await isEngineHere(docker))) {
+    return [
+      { what: WHAT, verdict: 'fine', found: `${version}; the components will run in a container` },
+      await hostContainer(docker),
+    ]
   }
-  const findings: Finding[] = [{ what: WHAT, verdict: 'fine', found: version }]
+  const findings: Finding[] = [
+    { what: WHAT, verdict: 'fine', found: `${version}; the components will run on this machine` },
+  ]
+  const gateway = await defaultGateway(docker)
   if (gateway) findings.push(await firewall(docker, gateway))
   // An ordinary user may not look into the engine's folder, but at the disk that it is on.
   if (existsSync(storage)) findings.push(disk("Docker's disk", storage))
   return findings
 }
 
-/** These keep their networks in a virtual machine, or in a namespace that only they see. */
-function isElsewhere(info: { OperatingSystem?: string; SecurityOptions?: string[] }): boolean {
-  return info.OperatingSystem === 'Docker Desktop' || (info.SecurityOptions ?? []).includes('name=rootless')
-}
-
-/** This machine's address on the engine's own network, on which a container is tried. */
-async function defaultGateway(docker: Dockerode): Promise<string | undefined> {
-  const network = (await docker.listNetworks()).find(({ Name }) => Name === 'bridge')
-  const { Subnet: subnet = '', Gateway: gateway = firstAddressOf(subnet) } = network?.IPAM?.Config?.[0] ?? {}
-  return gateway
-}
-
-/** The engine takes it for itself unless told otherwise: "172.17.0.0/16" → "172.17.0.1". */
-function firstAddressOf(subnet: string): string | undefined {
-  return /^\d+\.\d+\.\d+\.0\//.test(subnet) ? subnet.replace(/\.0\/\d+$/, '.1') : undefined
+/** Tries whether a container may use the engine's socket. It downloads nothing. */
+async function hostContainer(docker: Dockerode): Promise<Finding> {
+  const what = 'Their container'
+  if (!(await hasHostImage(docker))) {
+    const remedy = `The first npm start needs a network: it downloads ${baseImage()} and a few Debian packages. It also finds out whether this engine allows such a container.`
+    return { what, verdict: 'limited', found: 'not tried yet', remedy }
+  }
+  const command = [
+    'node',
+    '--eval',
+    "http.get({ socketPath: '/var/run/docker.sock', path: '/_ping' }, () => process.exit())",
+  ]
+  const problem = await runInContainer(docker, {
+    image: HOST_IMAGE,
+    command,
+    label: {},
+    access: await accessToEngine(docker),
+  }).then(({ exitCode }) => (exitCode === 0 ? undefined : 'The socket does not answer in a container.'), describeError)
+  if (!problem) return { what, verdict: 'fine', found: 'may use the engine' }
+  return { what, verdict: 'missing', found: 'may not use the engine', remedy: `${problem} ${REFUSAL}` }
 }
 
 async function firewall(docker: Dockerode, gateway: string): Promise<Finding> {

@@ -2,13 +2,14 @@
 import { readFileSync } from 'node:fs'
 import type Dockerode from 'dockerode'
 import { type ClusterDirectory, nameFlag } from '#cluster/cluster-directory.ts'
-import { APP, releaseNextVersion } from '#cluster/finale/app.ts'
 import { killComponent } from '#cluster/kill-component.ts'
 import type { ClusterLayout } from '#cluster/layout.ts'
 import { nodeContainerName } from '#cluster/network/node-container.ts'
-import type { Pod } from '#kit/api/objects.ts'
+import type { Container, Deployment, Pod } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { ApiClient } from '#kit/contracts/api-client.ts'
+import { SHOP_RELEASES, shopImage } from '../../../examples/shop/releases.ts'
+import { SHOP } from './shop-manifest.ts'
 
 export interface Finale {
   readonly directory: ClusterDirectory
@@ -57,10 +58,10 @@ export const EXPERIMENTS: ReadonlyMap<string, Experiment> = new Map(
 )
 
 async function deletePod({ client }: Finale): Promise<string> {
-  const { items } = await client.list<Pod>(resources.pods, { namespace: APP.namespace })
+  const { items } = await client.list<Pod>(resources.pods, { namespace: SHOP.namespace })
   const name = items.find(({ metadata }) => !metadata.deletionTimestamp)?.metadata.name
   if (!name) throw new Error('There is no pod to delete.')
-  await client.delete(resources.pods, { namespace: APP.namespace, name })
+  await client.delete(resources.pods, { namespace: SHOP.namespace, name })
   return `kubectl delete pod ${name}`
 }
 
@@ -74,8 +75,20 @@ async function killLeader({ directory, layout }: Finale): Promise<string> {
   return `npm run cluster -- kill ${leader}${nameFlag(directory.name)}`
 }
 
+/** The first release follows the last one. A release gets the variable that it needs. */
 async function rollOut({ client }: Finale): Promise<string> {
-  return `kubectl set env deployment/${APP.name} VERSION=${await releaseNextVersion(client)}`
+  const { spec } = await client.get<Deployment>(resources.deployments, SHOP)
+  const containers = spec?.template.spec?.containers ?? []
+  const releaseOf = ({ image }: Container) => SHOP_RELEASES.findIndex(({ version }) => shopImage(version) === image)
+  const container = containers.find((each) => releaseOf(each) >= 0) ?? containers[0]!
+  const { version, needsVariable } = SHOP_RELEASES[(releaseOf(container) + 1) % SHOP_RELEASES.length]!
+  const lacksVariable = needsVariable && !container.env?.some(({ name }) => name === needsVariable)
+  const env = lacksVariable ? [{ name: needsVariable, value: 'EUR' }] : undefined
+  const changed = { name: container.name, image: shopImage(version), env }
+  const patch = { spec: { template: { spec: { containers: [changed] } } } }
+  await client.patch(resources.deployments, SHOP, 'application/strategic-merge-patch+json', patch)
+  const setImage = `kubectl set image deployment/${SHOP.name} ${container.name}=${changed.image}`
+  return lacksVariable ? `kubectl set env deployment/${SHOP.name} ${needsVariable}=EUR; ${setImage}` : setImage
 }
 
 async function switchNode({ docker, directory, layout }: Finale): Promise<string> {

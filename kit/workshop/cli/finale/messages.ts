@@ -2,35 +2,60 @@
 import { relative } from 'node:path'
 import chalk from 'chalk'
 import type { ClusterDirectory } from '#cluster/cluster-directory.ts'
-import { APP } from '#cluster/finale/app.ts'
+import { SHOP_MANIFEST } from '../../../examples/shop/releases.ts'
+import { useKubeconfig } from '../user-shell.mjs'
 import { EXPERIMENTS } from './experiments.ts'
 import type { ClusterPart } from './finished-parts.ts'
+import { SHOP, type ShopManifest } from './shop-manifest.ts'
 
-export function whoseParts(parts: readonly ClusterPart[]): string {
+/** @param mine the labs of which the learner has finished a component */
+export function inviteOwnApp(mine: string): string {
+  return [
+    '',
+    `${chalk.bold('Now run your own app.')} Any image that you build runs on this Kubernetes:`,
+    `    npm start -- --small${mine ? ` --mine ${mine}` : ''} --detach`,
+    '    docker build --tag my-app:1 path/to/your/app',
+    '    kubectl apply -f my-app.yaml',
+    '    npm run cluster -- open my-app',
+    'docs/own-app.md has the manifest, and leads you from a Dockerfile to your page in the browser.',
+  ].join('\n')
+}
+
+export function whoseParts(parts: readonly ClusterPart[], { file }: ShopManifest): string {
   const lines = parts.map(({ step, state }) => {
     const why = state === 'not begun' ? 'you have not begun it' : `yours does not pass "npm run lab ${step.id}" yet`
     const whose = state === 'finished' ? chalk.green('yours') : `ours stands in: ${why}`
     return `    ${step.files[0]!.padEnd(22)} ${whose}`
   })
-  return ['', 'The components of this cluster:', ...lines, ''].join('\n')
+  const whose = file === SHOP_MANIFEST ? chalk.green('yours') : `ours stands in: you have none in ${SHOP_MANIFEST}`
+  return [
+    '',
+    'The components of this cluster:',
+    ...lines,
+    '',
+    'The manifest of the shop:',
+    `    ${file.padEnd(22)} ${whose}`,
+    '',
+  ].join('\n')
 }
 
-export function howToPlay(url: string, { kubeconfig }: ClusterDirectory): string {
+export function howToPlay(url: string, { kubeconfig }: ClusterDirectory, { file }: ShopManifest): string {
   const experiments = [...EXPERIMENTS].flatMap(([key, { title, effect }]) => [
     `    ${chalk.bold(key)}  ${title}`,
     ...effect.map((line) => chalk.dim(`       ${line}`)),
   ])
   return [
     '',
-    `Open this page in your browser: ${chalk.bold(url)}`,
+    `Open the shop in your browser: ${chalk.bold(url)}`,
     '',
     'Keep it in sight, and break something. Type a letter here, and press Enter:',
     ...experiments,
     '',
     'To look inside, in a second terminal:',
-    `    export KUBECONFIG=${relative(process.cwd(), kubeconfig)}`,
+    `    ${useKubeconfig(relative(process.cwd(), kubeconfig))}`,
     '    kubectl get pods -o wide --watch',
-    `    kubectl logs --selector app=${APP.name} --prefix`,
+    `    kubectl logs deployment/${SHOP.name}`,
+    `    kubectl apply -f ${file}`,
     '',
     'Ctrl-C stops everything.',
   ].join('\n')

@@ -1,4 +1,5 @@
 /** What `npm run incident` prints. */
+
 import { existsSync } from 'node:fs'
 import { relative } from 'node:path'
 import { renderMarkdown } from '#course/guides/render-markdown.ts'
@@ -11,8 +12,8 @@ import { type Incident, KIND_NAMES, type Scenario } from '#incidents/incident.ts
 import { INCIDENTS } from '#incidents/list.ts'
 import { isSolved } from '#incidents/progress.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
+import { useKubeconfig } from '../user-shell.mjs'
 import { KUBECONFIG, placesOf } from './places.ts'
-import { commandLine } from './serve-exec.ts'
 
 export const paint = createPaint(wantsColours(process.stdout))
 const width = pageWidth(process.stdout)
@@ -64,7 +65,7 @@ export function printReport(
   const lines = [
     `The cluster is running, with the seed ${seed}. In each terminal that you use:`,
     '',
-    paint.strong(`    export KUBECONFIG=${commandLine([KUBECONFIG])}`),
+    paint.strong(`    ${useKubeconfig(KUBECONFIG)}`),
     '',
     `Then kubectl works on this cluster, in the namespace ${namespace}.`,
     ...Object.keys(files).map((name) => `The file ${name} is in ${path}.`),

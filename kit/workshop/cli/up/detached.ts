@@ -31,6 +31,7 @@ export async function runDetached(
   const child = spawn(process.execPath, [...process.execArgv, program, ...args], {
     stdio: ['ignore', log, log, 'ipc'],
     detached: true,
+    windowsHide: true,
     env: { ...process.env, NO_COLOR: '1' },
   })
   let interrupted = false

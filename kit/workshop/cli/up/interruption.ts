@@ -19,10 +19,14 @@ export interface Interruption {
 
 const DATA_IS_KEPT = 'Stopping the cluster. Its data is kept for the next start …'
 
-export function stopOnSignal(cluster: Pick<Cluster, 'stop' | 'directory'>, farewell = DATA_IS_KEPT): Interruption {
+export function stopOnSignal(
+  cluster: Pick<Cluster, 'stop' | 'directory' | 'broken'>,
+  farewell = DATA_IS_KEPT,
+): Interruption {
   let requested = false
   const { name } = cluster.directory
   let wasCtrlC = false
+  let usualExitCode = 0
   let resolveExitCode: (code: number) => void
   const exitCode = new Promise<number>((resolve) => {
     resolveExitCode = resolve
@@ -36,7 +40,7 @@ export function stopOnSignal(cluster: Pick<Cluster, 'stop' | 'directory'>, farew
     try {
       await cluster.stop()
       console.error('Stopped: no container, network or process is left.')
-      resolveExitCode(wasCtrlC ? 130 : 0)
+      resolveExitCode(wasCtrlC ? 130 : usualExitCode)
     } catch (error) {
       console.error(`Some parts of the cluster could not be removed: ${describeError(error)}`)
       console.error(`"npm run cluster -- down${nameFlag(name)}" tries again.`)
@@ -44,6 +48,11 @@ export function stopOnSignal(cluster: Pick<Cluster, 'stop' | 'directory'>, farew
     }
   }
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => void request(signal))
+  void cluster.broken.then((reason) => {
+    console.error(`\n${reason}`)
+    usualExitCode = 1
+    return request('SIGTERM')
+  })
   return { requested: () => requested, exitCode, request: (signal) => void request(signal) }
 }
 

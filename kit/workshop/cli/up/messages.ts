@@ -1,12 +1,15 @@
 /** What `npm start` says at its end: how to use the cluster, or why there is none. */
 import { join, relative } from 'node:path'
 import chalk from 'chalk'
-import { type ClusterDirectory, nameFlag } from '#cluster/cluster-directory.ts'
+import { type ClusterDirectory, nameFlag, readJsonFile } from '#cluster/cluster-directory.ts'
 import { type Diagnosis, explained } from '#cluster/diagnosis.ts'
 import { isAllSmall } from '#cluster/small/small-cluster.ts'
+import type { ClusterState } from '#cluster/supervisor.ts'
 import { standIns } from '#course/runner/stand-in-report.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
+import { withSlashes } from '#loading/component-sources.ts'
 import type { UpFlags } from '../cluster-options.ts'
+import { useKubeconfig } from '../user-shell.mjs'
 
 export interface Outcome {
   readonly tookMs: number
@@ -17,25 +20,31 @@ export interface Outcome {
 export function sayHowToUse(directory: ClusterDirectory, flags: UpFlags, outcome: Outcome): void {
   const { tookMs, limits } = outcome
   const name = nameFlag(flags.name)
-  const example = relative(
-    process.cwd(),
-    join(repositoryRoot, 'kit/examples', isAllSmall(flags.small) ? 'small/web.yaml' : 'hello.yaml'),
-  )
+  const service = isAllSmall(flags.small) ? 'web' : 'hello'
+  const manifest = join(repositoryRoot, 'kit/examples', isAllSmall(flags.small) ? 'small/web.yaml' : 'hello.yaml')
+  const example = withSlashes(relative(process.cwd(), manifest))
   const lines = [
     '',
     `${chalk.green('Ready')} in ${(tookMs / 1000).toFixed(1)} s: ${flags.nodes} node${flags.nodes === 1 ? '' : 's'}. To use it with kubectl:`,
     '',
-    chalk.bold(`    export KUBECONFIG=${relative(process.cwd(), directory.kubeconfig)}`),
+    chalk.bold(`    ${useKubeconfig(relative(process.cwd(), directory.kubeconfig))}`),
     '',
     'Things to try:',
     '    kubectl get nodes -o wide',
-    `    kubectl apply -f ${example} && kubectl get pods -o wide -w`,
+    `    kubectl apply -f ${example}`,
+    '    kubectl get pods -o wide -w',
+    ...(flags.runtime === 'fake'
+      ? []
+      : [`    npm run cluster -- open ${service}${name}   (shows this Service in the browser)`]),
     `    npm run cluster -- kill kube-scheduler${name}${flags.mine ? '   (it restarts with your newest code)' : ''}`,
     `    npm run cluster -- status${name}   (it is running again)`,
     `    npm run dashboard${flags.name === 'default' ? '' : ` --${name}`}   (shows the cluster in the browser)`,
     '',
     `Logs: ${relative(process.cwd(), directory.logs)}/    Stop: ${flags.detach ? `npm run cluster -- down${name}` : 'Ctrl-C'}`,
   ]
+  const container = readJsonFile<ClusterState>(directory.stateFile)?.container
+  if (container)
+    lines.push('', `This Docker engine has its own network, so the components run in the container ${container}.`)
   if (flags.runtime === 'fake') lines.push('', chalk.yellow('Runtime "fake": containers are only simulated.'))
   for (const limit of limits) lines.push('', chalk.yellow(limit))
   for (const line of standIns(flags.mine, (lab) => flags.small?.includes(lab) ?? false))

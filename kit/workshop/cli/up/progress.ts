@@ -12,6 +12,7 @@ export async function bootWithProgress(cluster: Cluster, flags: UpFlags): Promis
         ? 'Containers are simulated, so no container engine is needed'
         : 'Docker engine and images',
     files: `Certificates and programs${flags.mine ? ` with lab ${flags.mine} from labs/` : ''}`,
+    host: 'The components run in a container',
     components: 'etcd, API server, scheduler, controllers, kubelets, kube-proxies',
     nodes: 'Nodes become ready',
   }

@@ -215,10 +215,14 @@ export function connectDocker(docker: Docker = new Docker()): DockerEngine {
       return images.map(({ Id, RepoTags, Size }) => ({ id: Id, repoTags: RepoTags ?? [], sizeBytes: Size }))
     },
     removeImage: (image) => tolerate([404, 409], () => docker.getImage(image).remove()),
-    pullImage: (image, credentials = []) =>
-      pullWithCredentials(docker, image, credentials, async (options) =>
+    async pullImage(image, credentials = []) {
+      // An image from `docker build` has no digest of a registry. With the tag "latest", a pod would wait for it for ever.
+      const present = await unlessMissing(() => docker.getImage(image).inspect())
+      if (present && !present.RepoDigests?.length) return
+      await pullWithCredentials(docker, image, credentials, async (options) =>
         untilDone(docker, await call(() => docker.pull(image, options ?? {}))),
-      ),
+      )
+    },
   }
 }
 

@@ -19,6 +19,9 @@ import { isMadeOfFiles } from './volume-files.ts'
 
 const run = promisify(execFile)
 
+const CANNOT_MOUNT =
+  'This kubelet cannot mount a folder as a subPath, for instance because it runs in a container. Mount the whole volume.'
+
 /** Names a file without opening it for reading: it needs no permission, and no pipe blocks. Node has no name for this flag. */
 const O_PATH = 0o10000000
 
@@ -124,8 +127,14 @@ async function place(
   const isFolder = (await file.stat()).isDirectory()
   if (mayMount) {
     await (isFolder ? mkdir(path) : writeFile(path, ''))
-    await run('mount', ['--no-canonicalize', '--bind', pathOf(file), path])
-    return {}
+    const failure = await run('mount', ['--no-canonicalize', '--bind', pathOf(file), path]).then(
+      () => undefined,
+      (error: Error) => error,
+    )
+    if (!failure) return {}
+    // In a container, root may not mount, and the runtime cannot see an open folder. A file can still get a second name.
+    if (isFolder) throw new ContainerConfigError(`${CANNOT_MOUNT} ${failure.message}`)
+    await rm(path)
   }
   if (isFolder) {
     await symlink(pathOf(file), path)

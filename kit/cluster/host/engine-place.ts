@@ -1,0 +1,51 @@
+/**
+ * Where the components of a cluster run. They must be on the bridge of its nodes and pods. If the engine makes its bridges
+ * on this machine, they run here. Otherwise, as with Docker Desktop, they run in a container: see host-container.ts.
+ */
+import { randomInt } from 'node:crypto'
+import type Dockerode from 'dockerode'
+import { isAddressHere, makesBridgesLate } from '../network/host-access.ts'
+
+/** Whether the engine's bridges are on this machine. */
+export async function isEngineHere(docker: Dockerode): Promise<boolean> {
+  if (process.platform !== 'linux') return false
+  const { DOCKER_HOST } = process.env
+  if (await makesBridgesLate(docker)) return (DOCKER_HOST ?? 'unix:').startsWith('unix:') && !(await isRootless(docker))
+  // Most engines have the same default gateway. So it proves nothing about another engine than this machine's usual one.
+  const gateway = DOCKER_HOST ? undefined : await defaultGateway(docker)
+  if (gateway && (await isAddressHere(gateway))) return true
+  return isNewBridgeHere(docker)
+}
+
+export async function isRootless(docker: Dockerode): Promise<boolean> {
+  const { SecurityOptions } = await docker.info()
+  return SecurityOptions?.includes('name=rootless') ?? false
+}
+
+/** The engine's address on its default network. */
+export async function defaultGateway(docker: Dockerode): Promise<string | undefined> {
+  const network = (await docker.listNetworks()).find(({ Name }) => Name === 'bridge')
+  const { Subnet: subnet = '', Gateway: gateway = firstAddressOf(subnet) } = network?.IPAM?.Config?.[0] ?? {}
+  return gateway
+}
+
+/** The engine takes it for itself unless told otherwise: "172.17.0.0/16" → "172.17.0.1". */
+function firstAddressOf(subnet: string): string | undefined {
+  return /^\d+\.\d+\.\d+\.0\//.test(subnet) ? subnet.replace(/\.0\/\d+$/, '.1') : undefined
+}
+
+/** Creates a network for a moment. Its addresses are random, and of a range that is reserved for tests (RFC 2544). */
+async function isNewBridgeHere(docker: Dockerode): Promise<boolean> {
+  const prefix = `198.19.${randomInt(256)}`
+  const first = 4 * randomInt(64)
+  const gateway = `${prefix}.${first + 1}`
+  const network = await docker.createNetwork({
+    Name: `bm-probe-${gateway}`,
+    IPAM: { Config: [{ Subnet: `${prefix}.${first}/30`, Gateway: gateway }] },
+  })
+  try {
+    return await isAddressHere(gateway)
+  } finally {
+    await network.remove()
+  }
+}

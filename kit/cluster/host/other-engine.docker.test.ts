@@ -1,0 +1,151 @@
+/** The usual commands, with an engine whose networks are not on this machine. The tests build on each other. */
+import { execFile, spawn } from 'node:child_process'
+import { existsSync } from 'node:fs'
+import { promisify } from 'node:util'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { untilDone } from '#kubelet/given/docker/docker-engine.ts'
+import { localProcesses } from '#pages/dashboard/local-processes.ts'
+import { eventually } from '#testing/eventually.ts'
+import { hasTool } from '#testing/tools.ts'
+import { makeBaseImage, mayStartEngine, startOtherEngine } from '#verification/testing/other-engine.ts'
+import { createTestCluster } from '#verification/testing/test-cluster.ts'
+import { DEMO_IMAGE } from '../images/recipes.ts'
+import { type ImageFile, tarStream } from '../images/root-filesystem.ts'
+
+const WITHIN_MS = 180_000
+const START = 'kit/workshop/cli/start.mjs'
+const BASE_IMAGE = 'test-base:1'
+const name = `other-${process.pid}`
+const cluster = createTestCluster(name, () => ['--nodes', '1', '--etcd-members', '1'])
+const npmRun = (...args: string[]) => promisify(execFile)(process.execPath, [START, ...args])
+
+/** It counts its requests in a file. */
+const APP = `
+  const { appendFileSync, statSync } = require('node:fs')
+  require('node:http').createServer((request, response) => {
+    appendFileSync('/data/visits', 'x')
+    console.log('a visit')
+    response.end('visit ' + statSync('/data/visits').size)
+  }).listen(3000)`
+/** The image has no tag, as most people's first one. */
+const MANIFEST = `
+apiVersion: v1
+kind: List
+items:
+  - apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata: { name: visits }
+    spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Mi } } }
+  - apiVersion: v1
+    kind: Service
+    metadata: { name: my-app }
+    spec: { selector: { app: my-app }, ports: [{ port: 80, targetPort: 3000 }] }
+  - apiVersion: v1
+    kind: Pod
+    metadata: { name: my-app, labels: { app: my-app } }
+    spec:
+      volumes: [{ name: data, persistentVolumeClaim: { claimName: visits } }]
+      containers:
+        - name: app
+          image: my-app
+          volumeMounts: [{ name: data, mountPath: /data }]
+          readinessProbe: { tcpSocket: { port: 3000 }, periodSeconds: 1 }`
+
+const canRun = Boolean(process.env.CI) || (mayStartEngine && hasTool('busybox') && hasTool('kubectl'))
+if (!canRun)
+  console.warn('SKIPPED: the test of another Docker engine needs root, dockerd, busybox and kubectl on this Linux.')
+
+describe.runIf(canRun)('a Docker engine that is somewhere else', () => {
+  let engine: Awaited<ReturnType<typeof startOtherEngine>>
+  beforeAll(async () => {
+    engine = await startOtherEngine()
+    vi.stubEnv('DOCKER_HOST', engine.address)
+  })
+  afterAll(async () => {
+    await cluster.down().finally(() => engine.stop())
+    cluster.forget()
+    vi.unstubAllEnvs()
+  })
+
+  /** Returns a function that waits for a text in the command's output. */
+  function startCommand(...args: string[]) {
+    const child = spawn(process.execPath, [START, ...args])
+    onTestFinished(() => void child.kill())
+    let output = ''
+    for (const stream of [child.stdout, child.stderr]) stream.on('data', (text) => (output += text))
+    return (pattern: RegExp) => eventually(async () => pattern.exec(output)![0], WITHIN_MS)
+  }
+
+  async function visit(): Promise<string> {
+    const url = await startCommand('cluster', 'open', 'my-app', '--name', name)(/http:\/\/127\.0\.0\.1:\d+\//)
+    return eventually(async () => {
+      const response = await fetch(url)
+      expect(response.status).toBe(200)
+      return response.text()
+    }, WITHIN_MS)
+  }
+
+  async function expectNothingLeft(): Promise<void> {
+    expect(await engine.docker.listContainers({ all: true })).toEqual([])
+    expect(await engine.docker.listNetworks({ filters: { type: ['custom'] } })).toEqual([])
+  }
+
+  it('says that the first start needs a network', async () => {
+    const { stdout } = await npmRun('doctor')
+    expect(stdout).toMatch(/will run in a container.*not tried yet/s)
+    await expect(cluster.up()).rejects.toThrow(/needs a network.*CLUSTER_BASE_IMAGE/s)
+    await expectNothingLeft()
+  })
+
+  it("runs an image of one's own with a volume, for kubectl and a browser on this machine", async () => {
+    await makeBaseImage(engine.docker, BASE_IMAGE)
+    vi.stubEnv('CLUSTER_BASE_IMAGE', BASE_IMAGE)
+    await cluster.up()
+    const text = (content: string): ImageFile => ({ kind: 'text', text: content, mode: 0o644 })
+    const dockerfile = `FROM ${DEMO_IMAGE}\nCOPY app.cjs /\nCMD ["node", "/app.cjs"]\n`
+    const context = tarStream(
+      new Map([
+        ['/Dockerfile', text(dockerfile)],
+        ['/app.cjs', text(APP)],
+      ]),
+    )
+    await untilDone(engine.docker, await engine.docker.buildImage(context as never, { t: 'my-app' }))
+    const apply = promisify(execFile)('kubectl', ['--kubeconfig', cluster.directory.kubeconfig, 'apply', '-f', '-'])
+    apply.child.stdin!.end(MANIFEST)
+    await apply
+
+    expect(await visit()).toBe('visit 1')
+    expect(await cluster.kubectl('logs', 'my-app')).toBe('a visit')
+    expect(await cluster.kubectl('exec', 'my-app', '--', 'cat', '/data/visits')).toBe('x')
+    expect((await npmRun('doctor')).stdout).toContain('may use the engine')
+  })
+
+  it('has logs here, shows etcd to the dashboard, and starts a killed component again', async () => {
+    const processes = localProcesses(cluster.directory)
+    onTestFinished(() => processes.close())
+    await eventually(async () => expect((await processes.askMembers())?.get('etcd-1')?.isLeader).toBe(true), WITHIN_MS)
+    const logSays = startCommand('cluster', 'logs', 'kube-scheduler', '--follow', '--name', name)
+    await logSays(/became leader/)
+    await cluster.npmScript('cluster', 'kill', 'kube-scheduler', '--name', name)
+    await logSays(/was killed by SIGKILL/)
+    const restarted = { pid: expect.any(Number), restarts: 1 }
+    await eventually(async () => expect(cluster.state().components['kube-scheduler']).toEqual(restarted), WITHIN_MS)
+  })
+
+  it('leaves nothing after a stop, and has the data at the next start', async () => {
+    await cluster.down()
+    await expectNothingLeft()
+    vi.stubEnv('CLUSTER_BASE_IMAGE', undefined)
+    await cluster.up()
+    expect(await visit()).toBe('visit 2')
+  })
+
+  it('leaves nothing if its starter is killed, and no data after --delete-data', async () => {
+    process.kill(cluster.state().supervisorPid, 'SIGKILL')
+    await eventually(expectNothingLeft, WITHIN_MS)
+    expect((await engine.docker.listVolumes()).Volumes).toHaveLength(1)
+    await cluster.npmScript('cluster', 'down', '--delete-data', '--name', name)
+    expect((await engine.docker.listVolumes()).Volumes).toEqual([])
+    expect(existsSync(cluster.directory.root)).toBe(false)
+  })
+})

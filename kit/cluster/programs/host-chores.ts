@@ -1,0 +1,72 @@
+/**
+ * Process entry: what only a program inside the host container can do (see host/host-container.ts).
+ *
+ * `prepare VOLUME` checks the engine, and makes the kit's images of this container's programs. `clean-up CLUSTER HOST` removes
+ * the cluster when its starter is gone.
+ */
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
+import Dockerode from 'dockerode'
+import { describeError } from '#kit/contracts/log.ts'
+import { ensureImages } from '../images/ensure-images.ts'
+import { runProgram } from '../images/host-program.ts'
+import { PAUSE_IMAGE } from '../images/recipes.ts'
+import { runInContainer } from '../images/run-in-container.ts'
+import { networkName } from '../network/network.ts'
+import { removeCluster } from '../network/remove-cluster.ts'
+
+/** It needs the parts of the kernel that the rule of a Service needs. No chain leads to it. */
+const TEST_RULE =
+  'iptables -t nat -N TEST && iptables -t nat -A TEST -p tcp -m statistic --mode random --probability 0.5 ' +
+  '-j DNAT --to-destination 127.0.0.1'
+
+const docker = new Dockerode()
+const [chore, ...args] = process.argv.slice(2) as [string, string, string]
+try {
+  await (chore === 'prepare' ? prepare(args[0]) : cleanUp(...args))
+} catch (error) {
+  console.error(describeError(error))
+  process.exitCode = 1
+}
+
+async function prepare(volume: string): Promise<void> {
+  await docker.ping().catch((error: unknown) => {
+    throw new Error(`A container may not use the socket of this Docker engine: ${describeError(error)}`)
+  })
+  await chooseIptables()
+  await ensureImages(docker, ({ reference, step }) => console.log(`progress: ${step} ${reference}`))
+  await checkMounts(volume)
+}
+
+/** iptables has two backends, and a kernel may have only one. The node image gets the one that is chosen here. */
+async function chooseIptables(): Promise<void> {
+  const tryRule = () => runProgram('sh', ['-c', TEST_RULE])
+  const usual = await tryRule()
+  if (usual.ok) return
+  const switched = await runProgram('update-alternatives', ['--set', 'iptables', '/usr/sbin/iptables-legacy'])
+  await runProgram('update-alternatives', ['--set', 'ip6tables', '/usr/sbin/ip6tables-legacy'])
+  if (switched.ok && (await tryRule()).ok) return
+  throw new Error(`The kernel of this Docker engine takes no iptables rule for a Service: ${usual.stderr.trim()}`)
+}
+
+/** Kubelets give pods their files by such paths. An engine that rewrites paths would give them empty folders. */
+async function checkMounts(volume: string): Promise<void> {
+  const folder = `${volume}/mount-check`
+  if (existsSync(`${folder}/passed`)) return
+  mkdirSync(folder, { recursive: true })
+  writeFileSync(`${folder}/file`, '')
+  const command = ['sh', '-c', 'test -e /check/file']
+  const { exitCode } = await runInContainer(docker, {
+    image: PAUSE_IMAGE,
+    command,
+    label: {},
+    access: { Binds: [`${folder}:/check`] },
+  })
+  if (exitCode !== 0) throw new Error(`This Docker engine cannot mount ${folder}, a folder of its own volume.`)
+  writeFileSync(`${folder}/passed`, '')
+}
+
+/** The engine removes the host container itself, when this program has ended. */
+async function cleanUp(dockerName: string, host: string): Promise<void> {
+  await docker.getNetwork(networkName(dockerName)).disconnect({ Container: host })
+  await removeCluster(docker, dockerName, host)
+}

@@ -1,0 +1,133 @@
+/**
+ * A way into a container that needs nothing but the Docker API, so it works wherever the engine is.
+ *
+ * The container runs `agent.mjs`. Its standard input and output carry HTTP/2, which lets many connections and programs
+ * share this one stream.
+ *
+ * Guarantee: the container ends, and is removed, when this process is gone. That holds also if the process is killed.
+ */
+import { once } from 'node:events'
+import { readFileSync } from 'node:fs'
+import { type ClientHttp2Stream, connect, type IncomingHttpHeaders } from 'node:http2'
+import { Duplex, PassThrough } from 'node:stream'
+import type Dockerode from 'dockerode'
+
+/** The exit code, or the signal that has ended the program. */
+export type ProgramEnd = readonly [code: number | null, signal: NodeJS.Signals | null]
+
+export interface RemoteProgram {
+  /** In the container. */
+  readonly pid: number
+  /** Standard output and standard error. Somebody must read it. */
+  readonly output: NodeJS.ReadableStream
+  readonly ended: Promise<ProgramEnd>
+  kill(signal: NodeJS.Signals): void
+}
+
+export interface Tunnel {
+  /** Opens a TCP connection from inside the container. Rejects if that fails. */
+  connect(host: string, port: number): Promise<Duplex>
+  /** @param environment changes to that of the container. `undefined` removes a variable. */
+  run(command: readonly string[], environment?: NodeJS.ProcessEnv): Promise<RemoteProgram>
+  /** Resolves when the tunnel has broken, with the errors that the container has printed. */
+  readonly broken: Promise<string>
+  /** Removes the container. */
+  close(): Promise<void>
+}
+
+const PING_EVERY_MS = 5_000
+const MAX_SESSION_MEMORY_MIB = 200
+const MAX_KEPT_ERRORS = 2_000
+
+/** @param options of a container whose image has `sh` and `node`. Its `Cmd` runs when the agent has ended. */
+export async function openTunnel(docker: Dockerode, options: Dockerode.ContainerCreateOptions): Promise<Tunnel> {
+  const agent = readFileSync(new URL('./agent.mjs', import.meta.url), 'utf8')
+  const container = await docker.createContainer({
+    ...options,
+    // "kill -1" ends all processes but the shell.
+    Entrypoint: ['sh', '-c', 'node --input-type=module --eval "$0"; kill -9 -1 2>/dev/null; exec "$@"', agent],
+    Cmd: options.Cmd ?? ['true'],
+    OpenStdin: true,
+    StdinOnce: true,
+    // A log would keep all traffic.
+    HostConfig: { ...options.HostConfig, AutoRemove: true, LogConfig: { Type: 'none', Config: {} } },
+  })
+  // It fails if the container has removed itself.
+  const remove = () => container.remove({ force: true }).catch(() => {})
+  try {
+    const socket = await attachTo(container)
+    await container.start()
+    return speakWithAgent(docker, socket, remove)
+  } catch (error) {
+    await remove()
+    throw error
+  }
+}
+
+/** `container.attach` would send its options also as a body, which the container may read as input. */
+function attachTo({ modem, id }: Dockerode.Container): Promise<Duplex> {
+  const request = {
+    method: 'POST',
+    // No sequence of bytes may mean "detach".
+    path: `/containers/${id}/attach?detachKeys=&stream=1&stdin=1&stdout=1&stderr=1`,
+    file: Buffer.alloc(0),
+    hijack: true,
+    isStream: true,
+    statusCodes: { 200: true },
+  }
+  return new Promise((resolve, reject) => {
+    modem.dial(request, (error: Error | null, socket: unknown) => (error ? reject(error) : resolve(socket as Duplex)))
+  })
+}
+
+function speakWithAgent(docker: Dockerode, socket: Duplex, remove: () => Promise<void>): Tunnel {
+  const output = new PassThrough()
+  let errors = ''
+  const errorOutput = new PassThrough().on('data', (text) => (errors = `${errors}${text}`.slice(-MAX_KEPT_ERRORS)))
+  docker.modem.demuxStream(socket, output, errorOutput)
+  const session = connect('http://agent', {
+    createConnection: () => Duplex.from({ readable: output, writable: socket }),
+    maxSessionMemory: MAX_SESSION_MEMORY_MIB,
+  })
+  session.on('error', () => {})
+  for (const event of ['end', 'close', 'error']) socket.on(event, () => session.destroy())
+  const pings = setInterval(() => session.destroyed || session.ping(() => {}), PING_EVERY_MS).unref()
+  const broken = new Promise<string>((resolve) => session.on('close', () => resolve(errors.trim())))
+
+  async function order(path: string, details: unknown): Promise<[ClientHttp2Stream, IncomingHttpHeaders]> {
+    const hasEnded = () => new Error(`its container has ended. ${errors}`.trim())
+    if (session.destroyed) throw hasEnded()
+    const text = JSON.stringify(details, (_, value) => value ?? null)
+    const stream = session.request({ ':method': 'POST', ':path': path, order: encodeURIComponent(text) })
+    stream.on('error', () => {})
+    const [headers] = await Promise.race([once(stream, 'response'), once(stream, 'close')]).catch(() => [])
+    if (headers?.[':status'] === 200) return [stream, headers]
+    stream.end().resume()
+    throw headers ? new Error(decodeURIComponent(headers.reason)) : hasEnded()
+  }
+
+  return {
+    broken,
+    async connect(host, port) {
+      const [stream] = await order('/connect', { host, port })
+      return stream
+    },
+    async run(command, environment = {}) {
+      const [stream, { pid }] = await order('/run', { command, environment })
+      let end: ProgramEnd = [null, 'SIGKILL']
+      stream.on('trailers', (trailers) => (end = JSON.parse(String(trailers.end))))
+      stream.on('end', () => stream.end())
+      return {
+        pid: Number(pid),
+        output: stream,
+        ended: new Promise((resolve) => stream.on('close', () => resolve(end))),
+        kill: (signal) => void stream.write(`${signal}\n`),
+      }
+    },
+    async close() {
+      clearInterval(pings)
+      await remove()
+      socket.destroy()
+    },
+  }
+}

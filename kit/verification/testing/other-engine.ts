@@ -1,0 +1,58 @@
+/**
+ * A second Docker engine, as Docker Desktop has it: its bridges are not on this machine, and it cannot see the kit's
+ * folder. It has no network either. It needs root, and changes nothing outside its own namespaces and folder.
+ */
+import { spawn, spawnSync } from 'node:child_process'
+import { once } from 'node:events'
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import Dockerode from 'dockerode'
+import { importImage } from '#cluster/images/ensure-images.ts'
+import { demandProgram, librariesOf } from '#cluster/images/host-program.ts'
+import { demoRecipe, nodeRecipe } from '#cluster/images/recipes.ts'
+import { repositoryRoot } from '#kit/repository-root.ts'
+import { eventually } from '#testing/eventually.ts'
+
+export const mayStartEngine = process.getuid?.() === 0 && spawnSync('dockerd', ['--version']).status === 0
+
+const START = `
+  mount --make-rprivate /
+  busybox ip link set lo up
+  mount -t tmpfs none /run
+  mount -t tmpfs none "$1"
+  mount --make-rshared /
+  exec dockerd --host "unix://$0/docker.sock" --host unix:///run/docker.sock \
+    --data-root "$0/data" --exec-root /run/engine --pidfile "$0/pid"`
+const START_TIMEOUT_MS = 60_000
+
+export async function startOtherEngine() {
+  const home = mkdtempSync(join(tmpdir(), 'engine-'))
+  const args = ['--net', '--mount', 'sh', '-ec', START, home, repositoryRoot]
+  const engine = spawn('unshare', args, { stdio: 'ignore', cwd: home })
+  const ended = once(engine, 'exit')
+  const docker = new Dockerode({ socketPath: join(home, 'docker.sock') })
+  await eventually(() => docker.ping(), START_TIMEOUT_MS)
+  return {
+    docker,
+    /** For DOCKER_HOST. */
+    address: `unix://${home}/docker.sock`,
+    async stop(): Promise<void> {
+      engine.kill()
+      await ended
+      rmSync(home, { recursive: true, force: true })
+    },
+  }
+}
+
+/** Stands in for the official image of Node. It is made of this machine's programs, and has iptables and busybox already. */
+export async function makeBaseImage(docker: Dockerode, reference: string): Promise<void> {
+  const demo = await demoRecipe()
+  const files = new Map([...(await nodeRecipe()).files, ...demo.files])
+  const bash = await demandProgram('bash', 'bash', 'This test')
+  for (const path of ['/bin/bash', '/usr/bin/bash']) files.set(path, { kind: 'host', source: bash })
+  for (const path of await librariesOf([bash])) files.set(path, { kind: 'host', source: path })
+  files.set('/usr/bin/ldd', { kind: 'host', source: await demandProgram('ldd', 'libc-bin', 'This test') })
+  const config = (await nodeRecipe()).config.filter((line) => line.startsWith('ENV'))
+  await importImage(docker, { reference, files, config, check: 'ldd /usr/bin/node' }, 'test')
+}
