@@ -40,7 +40,7 @@ const SILENT =
   'Time is simulated here, so a timer of setTimeout is such a thing.'
 const RETURNED = 'Your function has returned. A component never ends by itself, so it needs a loop.'
 /** Errors of JavaScript itself. The others are refusals and lost connections, which every component meets. */
-const BUG = /^(Type|Range|Reference|Syntax)Error$/
+const isBug = (error: unknown) => error instanceof Error && /^(Type|Range|Reference|Syntax)Error$/.test(error.name)
 
 export class Judge {
   readonly seed: number
@@ -65,7 +65,7 @@ export class Judge {
   constructor(seed: number) {
     this.seed = seed
     const write = (message: string, cause?: unknown) => {
-      if (cause instanceof Error && BUG.test(cause.name)) this.#thrown ??= cause
+      if (isBug(cause)) this.#thrown ??= cause
       const text = cause === undefined ? message : `${message}: ${describeError(cause)}`
       this.timeline.add(this.nowMs, `your log: ${text}`, 'log')
     }
@@ -129,7 +129,9 @@ export class Judge {
     const end = (error: unknown) => {
       if (this.#problem) return
       this.#thrown = error
-      this.report('An error has ended your component. A component must keep running, whatever fails.')
+      // A bug is to be fixed, not survived.
+      const rule = isBug(error) ? '' : ' A component must keep running, whatever fails.'
+      this.report(`An error has ended your component.${rule}`)
     }
     try {
       const result = this.activity.start(component, seams)

@@ -111,6 +111,23 @@ describe('a slip in code that passes is a note', () => {
   })
 })
 
+it.each<[string, Edit, RegExp]>([
+  ['for … in', ['pod of pods', 'pod in pods'], /`for … of` gives its items. @ for/],
+  ['a word in small letters', ["'True'", "'true'"], /the string 'True'.* never 'true'/],
+  [
+    'a callback without return',
+    ['=> spec?.nodeName !== name', '=> { spec?.nodeName !== name }'],
+    /give to `every` returns nothing/,
+  ],
+  ['a comparison without effect', ['const node =', 'pod.kind === "Pod"\nconst node ='], /Is a `return` missing/],
+  ['a function that is not called', ['void listAndWatch()', 'void listAndWatch'], /does not call it/],
+  ['= for ===', ["type === 'DELETED'", 'pods.length = 0'], /To compare, write `===`/],
+  ['quotes for backticks', ['bind(pod, node)', `bind(pod, '\${node}')`], /between backticks/],
+  ['a promise as an argument', ['bind(pod, node)', 'bind(pod, Promise.resolve(node))'], /you get a promise/],
+])('%s gets a note', async (_, edit, note) => {
+  expect(await saidAbout(edit)).toMatch(note)
+})
+
 describe('a real timer', () => {
   it('is named with the line at which the code waits for it', async () => {
     const said = await saidAbout([

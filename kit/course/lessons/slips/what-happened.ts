@@ -28,7 +28,10 @@ export function whatHappenedInstead(judge: Judge, component: Component): Remark[
   const news = [...activity.news.values()].sort((a, b) => a.atMs - b.atMs).slice(-MAX_NEWS)
   const told = news.map(({ text, atMs }) => `${text} (at ${time(atMs)})`).join(', and ')
   const text = `In this time, your code has ${isSilent ? 'made no call' : 'kept running, but it has written nothing'}.`
-  return [{ text: told ? `${text} The last things that it was told were ${told}.` : text, lines: [] }]
+  const input = told
+    ? `It has last received ${told}. With \`console.log\`, you can see what it makes of that.`
+    : 'No list and no watch has brought it an object.'
+  return [{ text: `${text} ${input}`, lines: [] }]
 }
 
 function describeWrites({ activity }: Judge, { linesIn }: Component): Remark[] {
