@@ -2,7 +2,7 @@
  * The network of a cluster: one Docker bridge that all nodes and pods of the cluster are on.
  *
  *   10.244.0.1      the host (gateway), where the control plane and the kubelets listen
- *   10.244.0.2      the host, if that is a container (see host/host-container.ts)
+ *   10.244.0.2      the host, if that is a container (see host-container.ts)
  *   10.244.0.10+n   node n: a container with a network stack of its own
  *   10.244.n.0/24   the pods of node n
  *

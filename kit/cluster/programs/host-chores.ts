@@ -1,5 +1,5 @@
 /**
- * Process entry: what only a program inside the host container can do (see host/host-container.ts).
+ * Process entry: what only a program inside the host container can do (see host-container.ts).
  *
  * `prepare VOLUME` checks the engine, and makes the kit's images of this container's programs. `clean-up CLUSTER HOST` removes
  * the cluster when its starter is gone.
