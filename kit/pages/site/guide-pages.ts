@@ -28,7 +28,7 @@ const BEFORE_LABS = {
 const AFTER_LABS = {
   Incidents: docs('incidents', 'finding-faults'),
   Teach: docs('teaching', 'likely-mistakes', 'editions', 'grading', 'grading-on-a-cluster'),
-  'Run a cluster': docs('cluster', 'dashboard', 'compatibility', 'security'),
+  'Run a cluster': docs('cluster', 'own-app', 'dashboard', 'compatibility', 'security'),
   'Test an operator': [...docs('operators', 'simulation', 'install'), 'kit/examples/operator/README.md'],
   Contribute: [...docs('architecture', 'checks', 'benchmarks'), 'kit/README.md', 'checker/README.md'],
 }

@@ -1,11 +1,13 @@
 /**
  * Checks that everything that a page names exists: files, links, headings, commands and their options.
  */
+
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { RECORD_FILE } from '#course/lessons/record.ts'
 import { anchorOf, type Lab } from '#course/runner/catalog.ts'
 import { LAB_OF } from '#loading/component-sources.ts'
+import { SHOP_MANIFEST } from '../../examples/shop/releases.ts'
 
 export interface PageWorld {
   readonly root: string
@@ -34,9 +36,9 @@ function checkPaths(path: string, page: string, { root }: PageWorld): string[] {
   const paths = codeSpans(withoutCode(page)).filter((span) =>
     /^(src|tests|kit|labs|solutions|checker|docs|#kit|#\w+\/given|\.\.?)\/[\w./-]+$/.test(span),
   )
-  // The record exists only once a learner has begun a lesson.
+  // The record and the shop's manifest exist only once a learner has begun a lesson.
   return paths
-    .filter((span) => span !== RECORD_FILE)
+    .filter((span) => span !== RECORD_FILE && span !== SHOP_MANIFEST)
     .filter((span) => ![root, join(root, dirname(path))].some((place) => existsSync(join(place, fileOf(span)))))
     .map((span) => `there is no ${span}`)
 }
