@@ -16,6 +16,8 @@ import { type Blame, blameOf } from './blame.ts'
 import type { ContainerStatus } from './scenes/moves.ts'
 
 const RUNTIME = 'runtime'
+/** More runs than this have no room for their exit codes. */
+const MAX_NAMED_RUNS = 3
 /** A kubelet tries again in each pass, so a call that keeps failing stays in the picture. */
 const REFUSAL_SHOWN_MS = 2_000
 /** The bar of a Lease is full when a controller would take the node for dead. */
@@ -41,9 +43,9 @@ export function draw(world: KubeletWorld, shows: readonly string[]): Picture {
   const runtime: Box = {
     id: RUNTIME,
     title: 'Container runtime',
-    note: 'what does run',
+    note: 'what runs',
     look: 'node',
-    grow: 2.6,
+    grow: 2.7,
     state: world.runtime.isDown ? 'off' : undefined,
     caption: sandboxes.length === 0 ? 'It is empty.' : undefined,
     boxes: sandboxes.map(marked),
@@ -58,12 +60,17 @@ function withBlame(box: Box, blame: Blame | undefined): Box {
   return { ...box, chips, state: 'wrong', caption: blame.caption ?? box.caption }
 }
 
-function drawKubelet({ isKubeletUp, kubeletKills, judge }: KubeletWorld): Box {
-  const box: Box = { id: YOU, title: 'Your kubelet', look: 'yours', grow: 1.1 }
+function drawKubelet(world: KubeletWorld): Box {
+  const { isKubeletUp, kubeletKills, judge, told } = world
+  const jsonOf = jsonFinder(world, resources.pods)
+  const known = isKubeletUp ? told.list<Pod>(resources.pods) : []
+  const chips = known.map((pod): Chip => ({ id: pod.metadata.uid, label: nameOf(pod), json: jsonOf(pod) }))
+  const boxes = chips.length > 0 ? [{ title: 'knows of', chips }] : []
+  const box: Box = { id: YOU, title: 'Your kubelet', look: 'yours', grow: 1.3, boxes }
   if (judge.problem && judge.thrown) return { ...box, state: 'wrong', caption: 'It has thrown an error.' }
   if (kubeletKills === 0) return box
   if (!isKubeletUp) return { ...box, state: 'off', caption: 'It was killed.' }
-  return { ...box, caption: 'It was killed, and has started again.' }
+  return { ...box, caption: 'It was killed, and is back.' }
 }
 
 /** Most calls are over at once. The wire has those that take long, and the one that has just failed. */
@@ -84,22 +91,27 @@ function drawPod(world: KubeletWorld, pod: Stored<Pod>, showsContainers: boolean
   const policy = spec?.restartPolicy === 'Never' ? 'restart: Never' : undefined
   return {
     id: metadata.uid,
-    title: `pod ${metadata.namespace === 'default' ? '' : `${metadata.namespace}/`}${metadata.name}`,
+    title: `pod ${nameOf(pod)}`,
     note: spec?.nodeName ? (policy ?? status?.podIP) : 'has no node',
     look: 'plain',
-    chips: [drawPhase(pod), ...entries.flatMap((entry) => drawEntry(metadata.uid, entry))],
+    chips: [drawPhase(world, pod), ...entries.flatMap((entry) => drawEntry(metadata.uid, entry))],
     json: jsonFinder(world, resources.pods)(pod),
   }
 }
 
-function drawPhase(pod: Stored<Pod>): Chip {
+function nameOf({ metadata: { namespace, name } }: Stored<Pod>): string {
+  return namespace === 'default' ? name : `${namespace}/${name}`
+}
+
+function drawPhase({ runtime, wrongId }: KubeletWorld, pod: Stored<Pod>): Chip {
   const phase = pod.status?.phase ?? 'Pending'
   const chip = { id: pod.metadata.uid, label: phase }
   if (pod.metadata.deletionTimestamp) return { ...chip, label: 'being deleted', state: 'leaving' }
   if (phase === 'Pending') return { ...chip, state: 'waiting' }
   if (phase !== 'Running') return { ...chip, state: phase === 'Succeeded' ? 'done' : 'failing' }
   if (readyOf(pod) !== 'True') return { ...chip, note: 'not ready', state: 'failing' }
-  return { ...chip, note: 'ready', state: pod.spec!.containers.some(keepsCrashing) ? 'failing' : 'ready' }
+  const isBad = runtime.containersOf(pod.metadata.uid).some((each) => keepsCrashing(each) || each.id === wrongId)
+  return { ...chip, note: 'ready', state: isBad ? 'failing' : 'ready' }
 }
 
 /** Only what is worth a look: restarts, and the reason for which a container waits. */
@@ -118,14 +130,18 @@ function drawSandbox(world: KubeletWorld, sandbox: SceneSandbox): Box {
   if (world.runtime.slowWork.has(id)) chips.push({ id: `${id}/pull`, label: 'pulling its image', state: 'late' })
   const kept = world.runtime.containersOf(podUid)
   const removed = isRunning ? world.runsOf(podUid).filter((run) => !kept.includes(run)) : []
+  const earlier = removed
+    .map(drawEndedRun)
+    .map((chip) => (removed.length > MAX_NAMED_RUNS ? { ...chip, label: '×' } : chip))
+  const pod = world.podOf(podUid)
   return {
     id,
-    title: `sandbox of ${podName}`,
-    note: isRunning ? ip : `${id}, stopped`,
+    title: `sandbox of ${pod ? nameOf(pod) : podName}`,
+    note: isRunning ? ip : 'stopped',
     look: 'plain',
     state: isRunning ? undefined : 'off',
     chips,
-    boxes: removed.length > 0 ? [{ title: 'earlier runs', chips: removed.map(drawEndedRun) }] : [],
+    boxes: earlier.length > 0 ? [{ title: 'earlier runs', chips: earlier }] : [],
     json: { now: { id, podUid, ip, isRunning, containers: containers.map(({ image, startedAtMs, ...rest }) => rest) } },
   }
 }
@@ -144,7 +160,7 @@ function drawEndedRun({ id, exitCode }: SceneContainer): Chip {
 }
 
 /** Such a container serves nobody, so it is not green in the second for which it runs. */
-function keepsCrashing({ image }: { readonly image?: string | undefined }): boolean {
+function keepsCrashing({ image }: SceneContainer): boolean {
   return image === 'crashing'
 }
 

@@ -27,7 +27,7 @@ export function draw(world: ProxyWorld, shows: readonly string[]): Picture {
     id: KERNEL,
     title: 'Your rules in the kernel',
     look: 'node',
-    grow: 4.4,
+    grow: 4.6,
     caption: all.length === 0 ? 'There are none.' : undefined,
     boxes: [
       ...(latest ? [drawSender(latest, showsSender)] : []),
@@ -55,7 +55,7 @@ function drawServices(world: ProxyWorld): Box {
   const jsonOf = jsonFinder(world, resources.services)
   const boxes = world.list<Service>(resources.services).map((service): Box => {
     const { clusterIP, ports } = service.spec ?? {}
-    const code = (ports ?? []).map(({ port, protocol }) => `${clusterIP}:${port}${protocol === 'UDP' ? '/udp' : ''}`)
+    const code = (ports ?? []).map(({ port, protocol }) => `${clusterIP}:${port}${protocol === 'UDP' ? ' UDP' : ''}`)
     return { title: `Service ${service.metadata.name}`, look: 'plain', code, json: jsonOf(service) }
   })
   return { title: 'API server', look: 'brain', boxes }
@@ -74,8 +74,13 @@ function drawProxy({ judge, writes, kernelRefusal }: ProxyWorld, showsWrites: bo
   }
   if (!showsWrites) return box
   const state = judge.problem?.message.includes('written all rules') ? 'wrong' : undefined
-  const chips = Array.from({ length: writes }, (_, at): Chip => ({ id: `write-${at}`, label: 'write', state }))
-  return { ...box, state, chips, caption: state && 'It writes the same rules again and again.' }
+  const chips = Array.from({ length: writes }, (_, at): Chip => ({ id: `write-${at}`, label: '✎', state }))
+  return {
+    ...box,
+    state,
+    boxes: [{ title: 'writes', chips }],
+    caption: state && 'It writes the same rules again and again.',
+  }
 }
 
 function drawSender(packet: SentPacket, showsSender: boolean): Box {
@@ -94,7 +99,7 @@ function drawRule(rule: ListedRule, at: number, packet: SentPacket | undefined):
   return hasPassed ? { ...box, state: isMet ? 'active' : 'skipped' } : box
 }
 
-/** "10.96.0.10:80 33% DNAT 10.244.1.2:8080" */
+/** "10.96.0.10:80 33% → 10.244.1.2:8080" */
 function shortened(rule: string): string {
   return rule
     .replace(
@@ -102,7 +107,8 @@ function shortened(rule: string): string {
       (_, ip, protocol, port) => `${ip}:${port}${protocol === 'tcp' ? '' : `/${protocol}`}`,
     )
     .replace(/-m statistic --mode random --probability (\S+)/, (_, share) => `${Math.round(100 * Number(share))}%`)
-    .replace(/-j |--to-destination | --reject-with \S+/g, '')
+    .replace('-j DNAT --to-destination', '→')
+    .replace(/-j | --reject-with \S+/g, '')
 }
 
 /** The id of the box to which a rule leads. */

@@ -39,7 +39,8 @@ export class PacketWorld extends ProxyWorld {
    * The packets are shared out as the rules' probabilities say, so a few of them show what many would.
    */
   tryOut(connection: Connection, count: number, check: Check, withinMs = CHANGE_MS): Promise<void> {
-    const shares = Array.from({ length: count }, (_, at) => (at + 0.5) / count)
+    // The walks begin with the last rule. The packets begin with the first.
+    const shares = Array.from({ length: count }, (_, at) => 1 - (at + 0.5) / count)
     const plans = shares.map((share) => ({ connection, share }))
     return this.#try(plans, check, withinMs)
   }
