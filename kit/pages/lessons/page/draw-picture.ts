@@ -31,8 +31,8 @@ const MIN_FONT_PIXELS = 9
 /** On a narrower stage, the outermost boxes stand under each other. */
 const NARROW_PIXELS = 540
 const FONT_STEP_PIXELS = 0.5
-/** The width of the size 1, in em, if there is room. */
-const MAX_UNIT = 6.5
+/** The width of the size 1, in em of the stage, if there is room. */
+const MAX_UNIT = 6
 /** What a box with a capacity needs beside its chips, in em. */
 const BOX_PADDING = 1.2
 
@@ -102,7 +102,8 @@ function setUnit(sheet: HTMLElement, fontPixels: number): void {
   const units = [...sheet.querySelectorAll<HTMLElement>('[data-span]')].map(
     ({ clientWidth, dataset }) => (clientWidth - BOX_PADDING * fontPixels) / Number(dataset.span),
   )
-  sheet.style.setProperty('--unit', `${Math.min(MAX_UNIT * fontPixels, ...units)}px`)
+  const largest = MAX_UNIT * Number.parseFloat(getComputedStyle(sheet.parentElement!).fontSize)
+  sheet.style.setProperty('--unit', `${Math.min(largest, ...units)}px`)
 }
 
 function placesOfChips(sheet: HTMLElement, routes: ReadonlyMap<Element, Route>): Map<string, Place> {

@@ -45,7 +45,8 @@ export function createJsonView(stage: Stage, onOpen: () => void): JsonView {
     element.hidden = false
     stage.element.inert = true
     scroller.focus()
-    const difference = table.querySelector<HTMLElement>('.differs')
+    // The first difference is nearly always the resourceVersion.
+    const difference = [...table.querySelectorAll<HTMLElement>('.differs')].at(-1)
     scroller.scrollTop = difference ? difference.offsetTop - scroller.clientHeight / 2 : 0
   })
   element.addEventListener('keydown', (event) => event.key === 'Escape' && close())

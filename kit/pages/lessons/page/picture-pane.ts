@@ -100,6 +100,9 @@ function makeRoomForWriting(pane: HTMLElement): void {
     const { ctrlKey, metaKey } = event as KeyboardEvent
     if (!ctrlKey && !metaKey) setWriting(pane, true)
   })
+  document.getElementById('help')!.addEventListener('click', ({ target }) => {
+    if ((target as Element).matches('#show-lines')) setWriting(pane, true)
+  })
   scene.addEventListener('click', () => setWriting(pane, false))
   pane.addEventListener('keyup', () => setWriting(pane, false))
 }

@@ -34,14 +34,15 @@ export function drawObjects(world: SchedulerWorld, view: 'true' | 'told', showsR
     size: measure && !hasEnded(pod) ? requestedBy([pod])[measure.field] / measure.unit || undefined : undefined,
     json: jsonOfPod(pod),
   })
-  const isUneven = world.judge.problem?.message.includes('Each should have')
-  const nodeCount = objects.list(resources.nodes).length
+  const isUneven = view === 'true' && world.judge.problem?.message.includes('Each should have')
+  const fairShare = pods.length / objects.list(resources.nodes).length
   const nodes = objects.list<Node>(resources.nodes).map((node): Box => {
     const own = pods.filter(({ spec }) => spec?.nodeName === node.metadata.name)
     const room = showsRoom ? roomOf(node, own) : undefined
     const hasMisplaced = own.some(({ metadata }) => metadata.uid === world.misplacedUid)
-    const isCrowded = isUneven && own.length > pods.length / nodeCount
-    const isWrong = view === 'true' && (hasMisplaced || isCrowded)
+    const isCrowded = isUneven && own.length > fairShare
+    const chips = own.map((pod) => chipOf(pod, room?.capacity ? room.measure : undefined))
+    const isWrong = isCrowded || (view === 'true' && hasMisplaced)
     const words = [
       !isReady(node) && 'not ready',
       node.spec?.unschedulable && 'cordoned',
@@ -54,7 +55,7 @@ export function drawObjects(world: SchedulerWorld, view: 'true' | 'told', showsR
       look: 'node',
       state: !isReady(node) ? 'off' : isWrong ? 'wrong' : undefined,
       capacity: room?.capacity,
-      chips: own.map((pod) => chipOf(pod, room?.capacity ? room.measure : undefined)),
+      chips: chips.map((chip, at) => (isCrowded && at >= fairShare ? { ...chip, state: 'wrong' } : chip)),
       json: jsonOfNode(node),
     }
   })
@@ -86,11 +87,12 @@ function describeWait(world: SchedulerWorld, pods: readonly Stored<Pod>[]): stri
   const { name, creationTimestamp } = pod.metadata
   const measured = /waited for (\d+ ms)/.exec(judge.problem!.message)?.[1]
   const seconds = Math.floor((clock.now() - Date.parse(String(creationTimestamp))) / 1000)
-  return `${name} has waited for ${measured ?? `${seconds} s`}, although it fits.`
+  return `${name} has waited for ${measured ?? `${seconds} s`}, and there is room.`
 }
 
 function drawPod({ metadata, spec, status }: Stored<Pod>): Chip {
-  const chip = { id: metadata.uid, label: metadata.name }
+  // A small pod has room only for its number.
+  const chip = { id: metadata.uid, label: metadata.name.replace(/^pod-/, '') }
   const note = spec?.schedulerName === 'default-scheduler' ? textOf(spec.nodeSelector) : spec?.schedulerName
   if (hasEnded({ status })) return { ...chip, note: status?.phase, state: 'done' }
   if (metadata.deletionTimestamp) return { ...chip, note: 'being deleted', state: 'leaving' }

@@ -24,7 +24,7 @@ export function draw(world: SchedulerWorld, shows: readonly string[]): Picture {
     title: 'API server',
     note: 'what is true',
     look: 'brain',
-    grow: hasTwoHalves ? 1 : 2.3,
+    grow: hasTwoHalves ? 1.05 : 2.3,
     boxes: drawObjects(world, 'true', showsRoom),
   }
   const lists = showsLists ? drawLists(world) : []
@@ -33,13 +33,14 @@ export function draw(world: SchedulerWorld, shows: readonly string[]): Picture {
     title: 'Your scheduler',
     note: showsTold ? 'what it has been told' : undefined,
     look: 'yours',
-    grow: hasTwoHalves ? 1 : 0.85,
+    grow: hasTwoHalves ? 1.15 : 0.85,
     ...endOfScheduler(world),
     boxes: showsTold ? drawObjects(world, 'told', showsRoom) : showsLists ? pilesOf(lists) : drawRequests(world),
   }
   const [toYou, toServer] = apiWires(world)
   const needless = lists.filter(({ state }) => state === 'wrong').slice(-LISTS_ON_THE_WIRE)
-  return [server, withMore(toYou, needless), withMore(toServer, drawWrongBinding(world)), scheduler]
+  const answers = needless.length > 0 ? { ...toYou, label: 'the same list, again and again' } : toYou
+  return [server, withMore(answers, needless), withMore(toServer, drawWrongBinding(world)), scheduler]
 }
 
 function withMore(wire: Wire, messages: readonly Chip[]): Wire {
@@ -84,7 +85,7 @@ function drawLists({ requests, judge }: SchedulerWorld): Chip[] {
 
 function pilesOf(lists: readonly Chip[]): Box[] {
   return [...new Set(lists.map(({ label }) => label))].map((label) => {
-    const chips = lists.filter((each) => each.label === label)
+    const chips = lists.filter((each) => each.label === label).map((chip, at) => ({ ...chip, label: String(at + 1) }))
     return { title: `lists of ${label}`, look: 'plain', state: chips[0]?.state && 'wrong', chips }
   })
 }
