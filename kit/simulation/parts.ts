@@ -118,7 +118,6 @@ export class Parts {
   readonly seed: number
   readonly #options: ClusterOptions
   readonly #smallCode: SmallCode
-  readonly #eventEntropy: Entropy
   #isRecording = false
 
   constructor(options: ClusterOptions) {
@@ -135,7 +134,6 @@ export class Parts {
     this.seed = seed
     this.journal = new Recorder(this.loop, builtInKinds(), journalLimit)
     this.#smallCode = { ...SMALL_CODE, ...definedOnly(options.smallCode ?? {}) }
-    this.#eventEntropy = seededEntropy(seed, 'events')
     const { startMember } = this.#smallCode
     if (options.small) this.etcd = new SmallEtcd(this.loop, seed, this.journal, options.etcd === 'quick', startMember)
     else this.etcd = options.etcd === 'raft' ? createRaftEtcd(this.loop, seed) : createQuickEtcd(this.loop)
@@ -201,7 +199,7 @@ export class Parts {
         entropy,
         clock: process.clock,
         log: process.log,
-        signal: new AbortController().signal,
+        signal: signalThatNeverAborts(),
         leaderElect: this.#options.leaderElection ?? true,
         client: link.clientFor(process),
         clientOf: (controller) => link.clientFor(process, controller),
@@ -231,12 +229,7 @@ export class Parts {
       this.server = undefined
     })
     if (etcd instanceof SmallEtcd) {
-      this.server = await startSmallApiServer({
-        ...options,
-        store: etcd.storeFor(process),
-        start: this.#smallCode.startApiServer,
-        eventEntropy: this.#eventEntropy,
-      })
+      this.server = await startSmallApiServer(options, etcd.storeFor(process), this.#smallCode.startApiServer)
       return
     }
     const store = await process.receive(etcd.connect())
@@ -277,6 +270,11 @@ export class Parts {
     if (machine?.state === 'on' && kubelet?.status.state === 'running') return machine
     throw new StatusError(503, 'ServiceUnavailable', `the kubelet at ${address} does not answer`)
   }
+}
+
+/** It keeps no listeners. Node would warn of more than ten, and each cache or pause of a component adds one. */
+function signalThatNeverAborts(): AbortSignal {
+  return Object.assign(new AbortController().signal, { addEventListener() {} })
 }
 
 interface Entry {

@@ -52,7 +52,7 @@ export const start: StartProgram = async (argv) => {
   const server = await startHttpServer({
     kinds,
     log,
-    handle: forCertificateHolders(apiServerInCluster(() => api, clock, log)),
+    handle: forCertificateHolders(apiServerInCluster(api, clock, log)),
     extensions: [protobuf, forwarding(kubeletTls)],
     bindAddresses: flags.bindAddress.split(','),
     port: Number(flags.securePort),

@@ -53,6 +53,33 @@ describeWith(['docker', 'kubectl'], 'the small cluster', () => {
     await expect(kubectl('get', 'pod', 'nope', '-n', 'shop')).rejects.toThrow('pods "nope" not found')
   })
 
+  it('waits for a probe, says why a release cannot start, and undoes it', async () => {
+    const image = 'brain-and-muscle/demo:1'
+    const slow = { name: 'slow', image, command: ['sh', '-c', 'sleep 2; exec node /demo/server.mjs'] }
+    const change = (container: object) =>
+      kubectl(
+        'patch',
+        'deployment',
+        'slow',
+        '--type=merge',
+        '-p',
+        JSON.stringify({ spec: { replicas: 1, template: { spec: { containers: [container] } } } }),
+      )
+    const pods = (verb: string) => kubectl(verb, 'pods', '-l', 'app=slow')
+    await kubectl('create', 'deployment', 'slow', `--image=${image}`, '--replicas=0')
+    await change({ ...slow, readinessProbe: { tcpSocket: { port: 8080 } } })
+    await kubectl('rollout', 'status', 'deployment/slow')
+    expect(await kubectl('logs', 'deployment/slow')).toContain('listens on port 8080')
+
+    await change({ ...slow, command: ['nosuchprogram'], readinessProbe: { tcpSocket: { port: 8080 } } })
+    await eventually(async () => expect(await pods('describe')).toMatch(/Failed .*nosuchprogram/), WITHIN_MS)
+    await expect(kubectl('rollout', 'status', 'deployment/slow', '--timeout=1s')).rejects.toThrow('timed out')
+    await kubectl('rollout', 'undo', 'deployment/slow')
+    expect(await kubectl('rollout', 'status', 'deployment/slow')).toContain('successfully rolled out')
+    await kubectl('delete', 'deployment', 'slow')
+    await eventually(async () => expect(await pods('get')).not.toContain('slow-'), WITHIN_MS)
+  })
+
   it('keeps its pods and containers when all its processes are killed, and goes on', async () => {
     const pods = await untilAllAnswer(3)
     const containers = () => docker('ps', '--quiet', '--filter', `name=${pods[0]}`)

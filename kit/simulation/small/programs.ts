@@ -35,11 +35,7 @@ export function smallPrograms(code: SmallCode = SMALL_CODE) {
     'kube-scheduler': (context) => schedulerInCluster(code.runScheduler, context),
 
     'kube-controller-manager': (context) =>
-      Promise.all([
-        runComponent(code.runControllers, context),
-        // Node warns of a signal with more than ten listeners, and each cache is one.
-        deploymentsInCluster(code.runDeployments, { ...context, signal: AbortSignal.any([context.signal]) }),
-      ]),
+      Promise.all([runComponent(code.runControllers, context), deploymentsInCluster(code.runDeployments, context)]),
 
     kubelet: kubeletProgram(code.runKubelet),
 

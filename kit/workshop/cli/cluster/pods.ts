@@ -14,7 +14,7 @@ export async function explain(pod: string, { name, namespace }: { name: string; 
     throw new Error(`The cluster "${name}" is not running. Start it with "${startCommand(clusterDirectory(name))}".`)
   if (state.small?.includes(3))
     throw new Error(
-      'The small scheduler cannot explain its choice. "explain" needs the big one: start without --small.',
+      'The small scheduler cannot explain its choice. "explain" needs the big one, which "npm start" runs.',
     )
   const podName = podNameOf(pod)
   if (state.mine && !process.env.LAB_MINE) {

@@ -30,8 +30,13 @@ const CODES = { BadRequest: 400, NotFound: 404, UnsupportedMediaType: 415 }
 const BINDING = { group: '', version: 'v1', kind: 'Binding' }
 const SCALE = { group: 'autoscaling', version: 'v1', kind: 'Scale' }
 
-/** @param verbs of the server, or a function that chooses them for each request */
-export function createSmallHandler(verbs: Api | ((target: Target) => Api), clock: Clock, log: Log): RequestHandler {
+/** @param wrap puts something around the verbs, for one request */
+export function createSmallHandler(
+  verbs: Api,
+  clock: Clock,
+  log: Log,
+  wrap?: (api: Api, target: Target) => Api,
+): RequestHandler {
   async function answer(sent: ApiRequest): Promise<ApiResponse> {
     const { isResourceRequest, verb, apiGroup, apiVersion, resource, subresource, ...path } = parseRequestInfo(sent)
     if (!isResourceRequest) return { kind: 'document' }
@@ -48,7 +53,7 @@ export function createSmallHandler(verbs: Api | ((target: Target) => Api), clock
     const warnings = new Set<string>()
     const warn = (warning: string) => void warnings.add(warning)
     const target = { row, namespace, name: path.name, options: { ...writeOptionsOf(request, ANYBODY), warn } }
-    const api = typeof verbs === 'function' ? verbs(target) : verbs
+    const api = wrap?.(verbs, target) ?? verbs
 
     if (verb === 'list' || verb === 'watch') {
       const options = parseListOptions(request, row)

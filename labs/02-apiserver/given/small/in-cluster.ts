@@ -7,8 +7,6 @@ import { createSmallHandler } from './handle-request.ts'
 import { withPodLogs } from './pod-logs.ts'
 import { withValidation } from './with-validation.ts'
 
-/** @param apiOf the server that gets the requests for a kind */
-export function apiServerInCluster(apiOf: (kind: string) => Api, clock: Clock, log: Log): RequestHandler {
-  const handle = createSmallHandler((target) => withValidation(apiOf(target.row.resource.kind), target), clock, log)
-  return withPodLogs(handle, log)
+export function apiServerInCluster(api: Api, clock: Clock, log: Log): RequestHandler {
+  return withPodLogs(createSmallHandler(api, clock, log, withValidation), log)
 }

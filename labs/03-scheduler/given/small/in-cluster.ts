@@ -41,6 +41,8 @@ async function explainWaitingPods(context: Context): Promise<void> {
     const { why, sinceMs, isTold } = verdict
     // The caches may disagree for a moment, so a verdict must last for a second pass.
     if (isTold || sinceMs === clock.now()) return
+    // After a restart, the pod may have this message already.
+    if (why && pod.status?.conditions?.some(({ message }) => message === why)) return
     if (why || isUnschedulable(pod)) await setCondition(pod, why)
     if (!why && clock.now() < sinceMs + OVERDUE_MS) return
     events.record(subjectOf(pod), 'Warning', why ? 'FailedScheduling' : 'NotScheduled', why ?? OVERDUE)
