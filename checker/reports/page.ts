@@ -19,7 +19,7 @@ table { border-collapse: collapse; font-size: .9rem }
 th, td { text-align: left; padding: .2rem .5rem; border-top: 1px solid var(--line); white-space: nowrap; vertical-align: top }
 td:last-child { white-space: normal } .steps { white-space: nowrap }
 .number { text-align: right; font-variant-numeric: tabular-nums }
-.lessons { width: 100% } .lessons th { white-space: normal; vertical-align: bottom }
+.lessons { width: 100% } .lessons th { vertical-align: bottom } .lessons th, .lessons td:first-child { white-space: normal }
 .stuck { background: #d2992233; font-weight: 600 }
 .steps span { display: inline-block; width: .5em; height: 1.1em; margin-right: 1px; vertical-align: middle; background: var(--line) }
 .steps .good { background: var(--good) } .steps .bad { background: var(--bad) } .steps .open { background: var(--line) }

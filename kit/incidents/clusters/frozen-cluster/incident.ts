@@ -97,7 +97,7 @@ function drawDetails(cause: Cause, random: Random) {
   return { ...company, cause, team, tool, space, target, release, makeRoom, deleteOld, snapshots, pile, pileUp }
 }
 
-/** Returns all that differs from cause to cause. */
+/** Returns what belongs to the drawn cause, such as its explanation. */
 function storyOf(details: Details) {
   const { cause, team, tool, target, makeRoom, deleteOld } = details
   return {

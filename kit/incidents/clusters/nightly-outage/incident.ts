@@ -81,7 +81,7 @@ function drawDetails(cause: Cause, random: Random) {
   return { ...company, cause, team, job, production, platform, cronJob, setClassOfJob, work }
 }
 
-/** Returns all that differs from cause to cause. */
+/** Returns what belongs to the drawn cause, such as its explanation. */
 function storyOf(details: Details) {
   const { cause, front, job, production, setClassOfJob } = details
   return {

@@ -71,7 +71,7 @@ function drawDetails(cause: Cause, random: Random) {
   return { ...company, cause, webhook, home, store, storeHome, configuration, hasStore, foreignImages }
 }
 
-/** Returns all that differs from cause to cause. */
+/** Returns what belongs to the drawn cause, such as its explanation. */
 function storyOf(details: Details) {
   const { cause, webhook, home, store, storeHome, configuration } = details
   const exempt = (...names: string[]) =>

@@ -73,7 +73,7 @@ function drawDetails(cause: Cause, random: Random) {
   return { ...company, cause, node, pool, target }
 }
 
-/** Returns all that differs from cause to cause. */
+/** Returns what belongs to the drawn cause, such as its explanation. */
 function storyOf(details: Details) {
   const { cause, front, back, node, pool, target } = details
   const labelSelector = { matchLabels: { app: back } }

@@ -70,7 +70,7 @@ function drawDetails(cause: Cause, random: Random) {
   return { ...company, cause, name, pod, node, path, disk, forceDelete, whyNotReplaced }
 }
 
-/** Returns all that differs from cause to cause. */
+/** Returns what belongs to the drawn cause, such as its explanation. */
 function storyOf(details: Details) {
   const { cause, pod, node, forceDelete } = details
   return {

@@ -69,7 +69,7 @@ function drawDetails(cause: Cause, random: Random) {
   return { ...company, cause, team, range, policy, allow }
 }
 
-/** Returns all that differs from cause to cause. */
+/** Returns what belongs to the drawn cause, such as its explanation. */
 function bugOf(details: Details) {
   const { cause, namespace, front, back, team, range, policy, allow } = details
   return {

@@ -72,7 +72,7 @@ function drawDetails(cause: Cause, random: Random) {
   return { ...company, cause, startSeconds, every, failureThreshold, container }
 }
 
-/** Returns all that differs from cause to cause. */
+/** Returns what belongs to the drawn cause, such as its explanation. */
 function bugOf(details: Details) {
   const { cause, front, startSeconds, every } = details
   const observe = { place: ['observeAnswer', 'probes.ts'] as const, shows: '503' }

@@ -66,7 +66,7 @@ function drawDetails(cause: Cause, random: Random) {
   return { ...company, cause, startSeconds, replicas, spec }
 }
 
-/** Returns all that differs from cause to cause. */
+/** Returns what belongs to the drawn cause, such as its explanation. */
 function bugOf(details: Details) {
   const { cause, startSeconds } = details
   return {

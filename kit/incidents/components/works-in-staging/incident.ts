@@ -79,7 +79,7 @@ function drawDetails(cause: Cause, random: Random) {
   return { ...company, cause, variable, timeoutSeconds, release, env, isVariable, next }
 }
 
-/** Returns all that differs from cause to cause. */
+/** Returns what belongs to the drawn cause, such as its explanation. */
 function bugOf(details: Details) {
   const { front, newTag, variable, timeoutSeconds, isVariable } = details
   return isVariable

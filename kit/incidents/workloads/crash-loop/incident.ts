@@ -102,7 +102,7 @@ function drawDetails(cause: Cause, random: Random) {
   return { ...company, cause, variable, database, folder, memoryMi, startSeconds, target, servers, schema }
 }
 
-/** Returns all that differs from cause to cause. */
+/** Returns what belongs to the drawn cause, such as its explanation. */
 function storyOf(details: Details) {
   const { cause, newTag, variable, database, folder, memoryMi, startSeconds, target } = details
   return {

@@ -66,7 +66,7 @@ function drawDetails(cause: Cause, random: Random) {
   return { ...company, cause, node, second }
 }
 
-/** Returns all that differs from cause to cause. */
+/** Returns what belongs to the drawn cause, such as its explanation. */
 function storyOf(details: Details) {
   const { cause, back, node, second } = details
   return {

@@ -74,7 +74,7 @@ spec:
   return { ...company, cause, wrongPort, suffix, stray, frontWith, policyFor }
 }
 
-/** Returns all that differs from cause to cause. */
+/** Returns what belongs to the drawn cause, such as its explanation. */
 function storyOf(details: Details) {
   const { cause, namespace, front, back, image, wrongPort, suffix, stray, frontWith, policyFor } = details
   const describeService = `kubectl describe service ${back}`

@@ -59,7 +59,7 @@ function drawDetails(cause: Cause, random: Random) {
   return { ...company, cause, replicas, reserved, others, millicores, label, taint }
 }
 
-/** Returns all that differs from cause to cause. */
+/** Returns what belongs to the drawn cause, such as its explanation. */
 function storyOf(details: Details) {
   const { cause, front, others, millicores, label, taint } = details
   return {

@@ -77,7 +77,7 @@ function drawDetails(cause: Cause, random: Random) {
   return { ...company, cause, healthMs, limit, target, probe, servers }
 }
 
-/** Returns all that differs from cause to cause. */
+/** Returns what belongs to the drawn cause, such as its explanation. */
 function storyOf(details: Details) {
   const { cause, front, healthMs, limit, target, probe } = details
   return {

@@ -98,7 +98,7 @@ function drawDetails(cause: Cause, random: Random) {
   return { ...company, cause, page, adminPort, millicores, pushed, target, newRelease }
 }
 
-/** Returns all that differs from cause to cause. */
+/** Returns what belongs to the drawn cause, such as its explanation. */
 function storyOf(details: Details) {
   const { cause, front, newTag, image, adminPort, pushed, target } = details
   const replaceInPlace = patchCommand(target, '/spec/strategy/rollingUpdate', { maxSurge: 0, maxUnavailable: 1 })

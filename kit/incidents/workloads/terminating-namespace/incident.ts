@@ -69,7 +69,7 @@ function drawDetails(cause: Cause, random: Random) {
   return { ...company, cause, preview, platform, name, server, target }
 }
 
-/** Returns all that differs from cause to cause. */
+/** Returns what belongs to the drawn cause, such as its explanation. */
 function storyOf(details: Details) {
   const { cause, platform, name, target } = details
   const setVerbs = (...verbs: string[]) => patchCommand(`clusterrole ${name}`, '/rules/0/verbs', verbs)
