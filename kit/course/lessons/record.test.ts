@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest'
-import type { Lesson } from './lesson.ts'
 import {
   answerRecord,
   firstAnswerOf,
@@ -7,12 +6,8 @@ import {
   mergeRecords,
   parseName,
   parseRecord,
-  prepareFile,
   recordText,
 } from './record.ts'
-
-const lessonsOf = (chapter: string) => [1, 2, 3, 4].map((number) => ({ id: `${chapter}-${number}`, number }) as Lesson)
-const passed = (...ids: string[]) => Object.fromEntries(ids.map((id) => [id, lessonRecordOf({ passed: true })]))
 
 describe('the record of lessons', () => {
   it('reads version 1', () => {
@@ -59,21 +54,4 @@ it('drops a first answer when the answers change, and one that does not say what
 it('carries a name as one line', () => {
   expect(parseName(recordText({}, ' Zoë\n\u001b Müller '))).toBe('Zoë Müller')
   expect(parseName('{"name":7}')).toBe('')
-})
-
-it.each([
-  [1, 'stub', [], 'replace'],
-  [1, 'own work', [], 'ask'],
-  [2, 'own work', ['a-1'], 'keep'],
-  [4, 'own work', ['a-1'], 'ask'],
-  [4, 'checkpoint 1', ['a-1'], 'replace'],
-  [1, 'checkpoint 3', [], 'replace'],
-  [1, 'checkpoint 3', ['a-3'], 'keep'],
-  [1, 'own work', ['a-3'], 'keep'],
-])('lesson %i with the %s, after %j: %s', (number, text, ids, expected) => {
-  const lessons = lessonsOf('a')
-  const checkpoints = [0, 1, 2, 3, 4].map((each) => `checkpoint ${each}`)
-  expect(prepareFile(lessons[number - 1]!, { text, stub: 'stub', checkpoints }, { lessons }, passed(...ids))).toBe(
-    expected,
-  )
 })

@@ -4,7 +4,7 @@
  * It travels with the download, as one small file. Anybody can edit this file, so it is never trusted and gives no
  * points.
  */
-import type { Chapter, Lesson, Question } from './lesson.ts'
+import type { Question } from './lesson.ts'
 
 export interface LessonRecord {
   /** The time at work. Pauses do not count. */
@@ -120,28 +120,6 @@ export function answerRecord(question: Question, firstAnswer: number): Pick<Less
 export function firstAnswerOf({ firstAnswer, asked }: LessonRecord, question: Question): number | undefined {
   const isAnswer = firstAnswer !== undefined && firstAnswer < question.answers.length
   return isAnswer && asked === checksumOf(question) ? firstAnswer : undefined
-}
-
-/**
- * What must happen to the learner's file before a lesson begins.
- *
- * `replace`: it has no work of theirs, so it becomes the checkpoint before the lesson. `ask`: it has work that has not
- * passed the lesson before this one. `keep`: they go on with it.
- */
-export function prepareFile(
-  { id, number }: Lesson,
-  file: { readonly text: string; readonly stub: string; readonly checkpoints: readonly string[] },
-  { lessons }: Pick<Chapter, 'lessons'>,
-  records: LessonRecords,
-): 'replace' | 'ask' | 'keep' {
-  const { text, stub, checkpoints } = file
-  const hasPassedFrom = (first: number) => lessons.some((each) => each.number >= first && records[each.id]?.passed)
-  const checkpoint = checkpoints.indexOf(text)
-  if (checkpoints[number - 1] === undefined || checkpoint === number - 1 || checkpoint === number) return 'keep'
-  // Somebody who has only looked at a later lesson has its checkpoint, too.
-  if (checkpoint > number && hasPassedFrom(number)) return 'keep'
-  if (checkpoint !== -1 || text === stub) return 'replace'
-  return hasPassedFrom(number - 1) || (records[id]?.runs ?? 0) > 0 ? 'keep' : 'ask'
 }
 
 /** "6 minutes, 3 runs, 1 hint". It is empty for a lesson that is not begun. */

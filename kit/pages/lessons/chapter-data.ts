@@ -1,11 +1,8 @@
 /** What the build hands to the pages of a chapter, and where these pages are. */
 import type { Chapter, Lesson } from '#course/lessons/lesson.ts'
+import type { ChapterWithCode } from '#course/lessons/lesson-file.ts'
 
-export interface ChapterData {
-  readonly chapter: Chapter
-  readonly stub: string
-  /** By the number of the lesson. An edition may have only the start file. */
-  readonly checkpoints: readonly string[]
+export interface ChapterData extends ChapterWithCode {
   /** The files of the kit and the given files that the learner's code can import. */
   readonly importable: readonly string[]
 }

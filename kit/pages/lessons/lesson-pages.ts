@@ -118,15 +118,16 @@ function ending(chapter: Chapter, next: Chapter | undefined, all: readonly Chapt
     : '<a class="begin" href="index.html">See your cluster</a>'
   return `<article class="chapter" data-chapter="${chapter.id}">
 <h1>${escapeHtml(chapter.title)}: the end</h1>
-<p id="unfinished" hidden>You have not passed the last lesson yet. <a id="go-on" href="${openingPage(chapter)}">Go
+<p id="unfinished" hidden>You have not finished this chapter yet. <a id="go-on" href="${openingPage(chapter)}">Go
 on</a></p>
 ${livingClusterMarkup(all)}
 ${render(chapter.ending)}
 <p>${onward}</p>
 <h2>With real containers</h2>
 <p>On a machine with Docker, your finished chapters run a real cluster, and serve a page to your browser. Download
-your work in any lesson,
-unpack it in the folder of the kit, and type <code>npm run finale</code>.</p>
+your work. In the folder of the kit, type <code>npm run import</code> with the path of the download, and then
+<code>npm run finale</code>.</p>
+<div id="transfer"></div>
 ${lessonTable(chapter)}
 </article>
 <script src="chapter.js" defer></script>`
@@ -136,11 +137,7 @@ ${lessonTable(chapter)}
 function lessonTable({ lessons }: Chapter): string {
   const rows = lessons.map((lesson) => {
     const link = `<a href="${lessonPage(lesson)}" data-lesson-id="${lesson.id}">${escapeHtml(lesson.title)}</a>`
-    return (
-      '<tr ' +
-      `data-right="${lesson.question.right}"><td>${lesson.number}</td><td>${link}</td><td ` +
-      'class="record"></td></tr>'
-    )
+    return `<tr><td>${lesson.number}</td><td>${link}</td><td class="record"></td></tr>`
   })
   return `<h2>Lessons</h2>
 <table class="lessons"><thead><tr><th>No.</th><th>Lesson</th><th>Your record</th></tr></thead>

@@ -1,5 +1,5 @@
 /** The scripts that bring each chapter's data and scenes into its pages. */
-import { readCheckpoints } from '#course/lessons/checkpoints.ts'
+import { readChapterCode } from '#course/lessons/read-chapter-code.ts'
 import { folderOf, readChapters } from '#course/lessons/read-chapters.ts'
 import { solutionFile } from '#loading/whose-file.ts'
 import type { Texts } from '../editor/lab-data.ts'
@@ -20,7 +20,7 @@ export async function lessonScripts(root: string, collector: Collector, stubs: T
     const data: ChapterData = {
       chapter,
       stub: stubs[chapter.file]!,
-      checkpoints: readCheckpoints(root, chapter),
+      ...readChapterCode(root, chapter),
       importable: [...modules.keys()].filter(isImportable),
     }
     const names = chunksOf(chapter.id)

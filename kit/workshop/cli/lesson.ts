@@ -5,19 +5,21 @@
  * The name of a chapter or a lesson chooses another one. `--list` lists all lessons, with your record. The record is in
  * `labs/lesson-record.json`, and is sent nowhere.
  *
- * Exit code: 0 if the last lesson that was shown is passed, 1 if not, 2 for a mistake on the command line.
+ * Exit code: 0 if your code has passed in its last run, 1 if not, 2 for a mistake on the command line.
  */
 import { parseArgs } from 'node:util'
 import type { Chapter, Lesson } from '#course/lessons/lesson.ts'
+import { asksQuestion } from '#course/lessons/lesson-flow.ts'
 import { currentLesson, nextLesson } from '#course/lessons/progress.ts'
 import { readChapters } from '#course/lessons/read-chapters.ts'
 import type { LessonRecords } from '#course/lessons/record.ts'
 import { readRecord, readRecords } from '#course/lessons/record-file.ts'
 import { releasedId } from '#course/lessons/released-ids.ts'
+import { ask } from '#course/lessons/terminal/ask.ts'
 import { createInputs } from '#course/lessons/terminal/inputs.ts'
 import { printList, printReply, printText } from '#course/lessons/terminal/lesson-screen.ts'
 import { createLessonPlayer } from '#course/lessons/terminal/play-apart.ts'
-import { ask, type Terminal, takeLesson } from '#course/lessons/terminal/take-lesson.ts'
+import { type Terminal, takeLesson } from '#course/lessons/terminal/take-lesson.ts'
 import { UsageError } from '#course/terminal/usage-error.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 
@@ -37,32 +39,35 @@ export async function main(args: string[]): Promise<number> {
     printText(
       first
         ? '`npm run lesson` goes on, and `npm run lesson scheduler-loop` opens a lesson by its name.'
-        : `You have finished all chapters. ${FINALE}`,
+        : `You have come to the end of all chapters. ${FINALE}`,
     )
     return 0
   }
-  const terminal = { root, inputs: createInputs(), player: createLessonPlayer(root) }
+  const isNamed = word !== undefined && chapters.every(({ id }) => id !== word)
+  const terminal = { root, inputs: createInputs(), player: createLessonPlayer(root), isNamed }
   try {
-    const last = await takeLessonsFrom(first, chapters, terminal)
-    return readRecord(root, last.id).passed ? 0 : 1
+    return (await takeLessonsFrom(first, chapters, terminal)) ? 0 : 1
   } finally {
     terminal.inputs.close()
     terminal.player.close()
   }
 }
 
-/** Returns the last lesson that was shown. */
-async function takeLessonsFrom(first: Lesson, chapters: readonly Chapter[], terminal: Terminal): Promise<Lesson> {
+/** Resolves with the verdict of the last run of the learner's code. */
+async function takeLessonsFrom(first: Lesson, chapters: readonly Chapter[], terminal: Terminal): Promise<boolean> {
   const all = chapters.flatMap((chapter) => chapter.lessons.map((lesson) => ({ chapter, lesson })))
+  let hasPassed = false
   for (const { chapter, lesson } of all.slice(all.findIndex((each) => each.lesson === first))) {
-    if (lesson.number === 1 && readRecord(root, lesson.id).firstAnswer === undefined) await review(chapter, terminal)
-    if ((await takeLesson(terminal, chapter, lesson)) === 'quit') return lesson
+    if (lesson.number === 1 && asksQuestion(lesson, readRecord(root, lesson.id))) await review(chapter, terminal)
+    const taken = await takeLesson(terminal, chapter, lesson)
+    hasPassed = taken.hasPassed
+    if (taken.leave === 'quit') break
     if (!lesson.isLast) continue
     printText(`# ${chapter.title}: the end\n\n${chapter.ending}\n\n${FINALE}\n\nPress Enter to go on, or type q.`)
     const input = await terminal.inputs.next()
-    if (typeof input === 'string' || input.line === 'q') return lesson
+    if (typeof input === 'string' || input.line === 'q') break
   }
-  return all.at(-1)!.lesson
+  return hasPassed
 }
 
 async function review({ title, subtitle, opening, review }: Chapter, { inputs }: Terminal): Promise<void> {

@@ -1,18 +1,21 @@
 /**
  * One lesson in a terminal: the situation, the question, the run that answers it, the idea, and then a run at each
- * save.
+ * save. `lesson-flow.ts` makes the decisions.
  *
  * Without a keyboard, it prints the whole lesson and runs the file once.
  */
-import { existsSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
-import { decodeText } from '#kit/decode-text.ts'
-import { generateStubTree, keepCopies, writeFiles } from '../../stubs/stub-tree.ts'
-import { readCheckpoints } from '../checkpoints.ts'
-import { type Chapter, failsAsTold, type Lesson, type Question } from '../lesson.ts'
-import type { Played } from '../played.ts'
-import { type LessonRecord, PAUSE_SECONDS, prepareFile } from '../record.ts'
-import { changeRecord, readRecord, readRecords } from '../record-file.ts'
+import { generateStubTree, writeFiles } from '../../stubs/stub-tree.ts'
+import type { Chapter, Lesson } from '../lesson.ts'
+import { fileOf } from '../lesson-code.ts'
+import type { Change, ChapterWithCode } from '../lesson-file.ts'
+import { LessonFlow } from '../lesson-flow.ts'
+import { hasPassed, type Played } from '../played.ts'
+import { readChapterCode } from '../read-chapter-code.ts'
+import { PAUSE_SECONDS } from '../record.ts'
+import { changeRecord } from '../record-file.ts'
+import { ask } from './ask.ts'
+import { folderWorkplace } from './folder-workplace.ts'
 import type { Input, Inputs } from './inputs.ts'
 import {
   printChangedLines,
@@ -30,160 +33,216 @@ export interface Terminal {
   readonly root: string
   readonly inputs: Inputs
   readonly player: LessonPlayer
+  /** The learner has named the lesson. Until they answer its question, they may only want to look at it. */
+  readonly isNamed: boolean
 }
 
-export async function takeLesson(terminal: Terminal, chapter: Chapter, lesson: Lesson): Promise<'next' | 'quit'> {
-  const { root, inputs, player } = terminal
-  const path = join(root, chapter.file)
-  const checkpoints = readCheckpoints(root, chapter)
-  const before = checkpoints[lesson.number - 1]
-  const after = checkpoints[lesson.number]
-  const stub = generateStubTree(root, chapter.lab).files.get(basename(chapter.file))!
-  const ownText = () => (existsSync(path) ? decodeText(readFileSync(path)).replaceAll('\r\n', '\n') : stub)
-  const record = () => readRecord(root, lesson.id)
-  const note = (change: Partial<LessonRecord>) => changeRecord(root, lesson.id, change)
-  let lastInputMs = Date.now()
+export interface TakenLesson {
+  readonly leave: 'next' | 'quit'
+  /** The verdict of the last run of the learner's code. */
+  readonly hasPassed: boolean
+}
 
-  function replaceFile(text: string): void {
-    if (ownText() !== stub && !checkpoints.includes(ownText())) {
-      printText(`Your own version is kept in \`${keepCopies(root, chapter.lab, [basename(chapter.file)])}/\`.`)
+type Command = readonly [key: string, meaning: string, act: () => unknown]
+
+export function takeLesson(terminal: Terminal, chapter: Chapter, lesson: Lesson): Promise<TakenLesson> {
+  return new TerminalLesson(terminal, chapter, lesson).take()
+}
+
+class TerminalLesson {
+  readonly #terminal: Terminal
+  readonly #data: ChapterWithCode
+  readonly #lesson: Lesson
+  readonly #flow: LessonFlow
+  /** The file in which the learner writes, from the folder of the kit. */
+  readonly #file: string
+  #hasPassed = false
+  #lastChange: Change | undefined
+  #lastInputMs = Date.now()
+
+  constructor(terminal: Terminal, chapter: Chapter, lesson: Lesson) {
+    const { root, inputs } = terminal
+    const stub = generateStubTree(root, chapter.lab).files.get(basename(chapter.file))!
+    this.#terminal = terminal
+    this.#data = { ...readChapterCode(root, chapter), chapter, stub }
+    this.#lesson = lesson
+    this.#file = fileOf(chapter, lesson)
+    const place = folderWorkplace(root, this.#data, lesson, (copies) => {
+      inputs.watch(join(root, this.#file))
+      if (copies) printText(`A copy of the file as it was is in \`${copies}/\`.`)
+    })
+    this.#flow = new LessonFlow(this.#data, lesson, place, (text) => this.#play(text))
+    inputs.watch(join(root, this.#file))
+  }
+
+  async take(): Promise<TakenLesson> {
+    await this.#begin()
+    for (;;) {
+      const commands = this.#commands()
+      const key = this.#keyOf(await this.#nextInput(commands))
+      if (key === 'q' || key === 'n') return { leave: key === 'n' ? 'next' : 'quit', hasPassed: this.#hasPassed }
+      const act = commands.find((command) => command[0] === key)?.[2]
+      if (act) await act()
+      else printText('Type one of these letters, and press Enter.')
     }
-    writeFiles(root, [[chapter.file, text]])
-    inputs.watch(path)
   }
 
-  async function prepare(): Promise<void> {
-    const action = prepareFile(lesson, { text: ownText(), stub, checkpoints }, chapter, readRecords(root))
-    if (action === 'ask') {
-      const start = lesson.number === 1 ? 'the start file' : `the checkpoint of lesson ${lesson.number - 1}`
-      const text = `This lesson begins with ${start}, but \`${chapter.file}\` has other work of yours.`
-      const answers = [`Take ${start}, and keep a copy of my code.`, 'Go on with my code.'].map((text) => ({ text }))
-      if ((await ask(inputs, { text, answers, right: 0 })) === 0) replaceFile(before!)
-    }
-    if (action === 'replace') replaceFile(before!)
-    note({})
-    inputs.watch(path)
-  }
-
-  function playCheckpoint(text: string): Promise<Played> {
-    const file = `.lab/lesson/${chapter.id}.ts`
-    writeFiles(root, [[file, text]])
-    return player.play({ chapter, lesson, path: join(root, file) })
-  }
-
-  function tell(played: Played): void {
-    printRun(played, lesson, chapter.file)
-    if (!isPassed(played)) return
-    note({ passed: true })
-    printText(lesson.afterwards)
-    if (lesson.breaks.length === 0) return
-    printText(`These scenes may fail now, until a later lesson mends them:\n\n- ${lesson.breaks.join('\n- ')}`)
-  }
-
-  async function run(): Promise<void> {
-    note({ runs: record().runs + 1 })
-    const played = await player.play({ chapter, lesson, path })
-    tell(played)
-    if (!checkpoints.includes(played.source.text)) await printNotes(root, played)
-  }
-
-  /**
-   * The learner's own code plays the answer, if it fails as the text says. Otherwise, the checkpoint before the lesson
-   * does.
-   */
-  async function begin(): Promise<void> {
+  async #begin(): Promise<void> {
+    const lesson = this.#lesson
+    const { file } = this.#flow
+    printHeading(this.#data.chapter, lesson)
     printText(lesson.situation)
-    const firstAnswer = record().firstAnswer ?? (await ask(inputs, lesson.question))
-    if (record().firstAnswer !== undefined) printQuestion(lesson.question)
-    note({ firstAnswer })
-    const own = await player.play({ chapter, lesson, path })
-    const showsOwn = before === undefined || ('run' in own && failsAsTold(lesson, own.run))
-    if (showsOwn) printRun(own, lesson, chapter.file)
-    else printRun(await playCheckpoint(before), lesson, undefined)
-    printReply(lesson.question, firstAnswer)
+    const isBeginning = await this.#askQuestion()
+    // Neither the start file in place of the stub, nor the copy of a hunt, can cost or give away anything.
+    const isHarmless = lesson.kind === 'hunt' || (isBeginning && lesson.number === 1)
+    const start = isHarmless && file.text() === this.#data.stub ? file.startOffer()?.accept() : undefined
+
+    const { own, whose, shown, change } = await this.#flow.playOpening(isBeginning)
+    const obstacle = file.obstacle()
+    if (!obstacle) printRun(shown, lesson, whose === 'own' ? this.#file : undefined)
+    printReply(lesson.question, this.#flow.firstAnswer())
     printText(lesson.idea)
-    if (isPassed(own)) printText('**Your code passes already.**')
-    if (isPassed(own) || !showsOwn) tell(own)
-    if (!checkpoints.includes(own.source.text)) await printNotes(root, own)
-    if (!isPassed(own)) printText(`Write in \`${chapter.file}\`. Each save runs it.`)
+    if (obstacle) return printText(`**${obstacle}**`)
+    if (hasPassed(own)) printText('**Your code passes already.**')
+    if (file.text() !== this.#data.stub) await this.#tell(own, whose === 'own' && !hasPassed(own))
+    if (start) printText(start.sentence)
+    if (change) this.#tellChange(change)
+    const offer = file.offer()
+    if (offer) printText(`**${offer.sentence}** ${offer.label} with \`s\`. Until then, your file does not change.`)
+    else if (!hasPassed(own)) printText(`Write in \`${this.#file}\`. Each save runs it.`)
   }
 
-  const commands: Record<string, readonly [meaning: string, act: () => unknown]> = {
-    r: ['run', run],
-    t: ['text', () => printText(`${lesson.situation}\n\n${lesson.idea}`)],
-    h: ['hint', showHint],
-    a: [
-      'ask a helper',
-      async () => writeForHelper(root, chapter, lesson, await player.play({ chapter, lesson, path })),
-    ],
-    ...(before !== undefined &&
-      after !== undefined && {
-        l: ['show the lines', showLines],
-        c: ['take the checkpoint', takeCheckpoint],
-        w: ['watch the checkpoint before', async () => printRun(await playCheckpoint(before), lesson, undefined)],
-      }),
+  /** Resolves with whether the learner begins the lesson now. */
+  async #askQuestion(): Promise<boolean> {
+    const { question } = this.#lesson
+    if (!this.#flow.asksQuestion()) {
+      printQuestion(question)
+      return false
+    }
+    const answer = await ask(this.#terminal.inputs, question)
+    if (answer !== undefined) this.#flow.answer(answer)
+    return answer !== undefined || !this.#terminal.isNamed
   }
 
-  function showHint(): void {
-    const hints = Math.min(lesson.hints.length, record().hints + 1)
-    note({ hints })
-    for (const [at, hint] of lesson.hints.slice(0, hints).entries())
-      printText(`**Hint ${at + 1} of ${lesson.hints.length}.** ${hint}`)
+  #commands(): Command[] {
+    const flow = this.#flow
+    const { situation, idea } = this.#lesson
+    const commands: Command[] = [
+      ['r', 'run', () => this.#run()],
+      ['t', 'text', () => printText(`${situation}\n\n${idea}`)],
+      ['h', 'hint', () => this.#showHint()],
+      ['a', 'ask a helper', () => this.#askHelper()],
+    ]
+    if (flow.hasCheckpoints()) {
+      commands.push(
+        ['l', 'show the lines', () => this.#showLines()],
+        ['v', 'watch these lines', () => this.#watchLines()],
+        ['c', 'take the checkpoint', () => this.#takeCheckpoint()],
+        ['w', 'watch the checkpoint before', async () => printRun(await flow.play('before'), this.#lesson, undefined)],
+      )
+    }
+    const offer = flow.file.offer()
+    if (offer) commands.push(['s', offer.label.toLowerCase(), () => this.#acceptOffer()])
+    if (this.#lastChange) commands.push(['u', 'undo the change of the file', () => this.#undo()])
+    return commands
   }
 
-  function showLines(): void {
-    note({ sawLines: true })
+  async #nextInput(commands: readonly Command[]): Promise<Input> {
+    const keys = commands.map(([key, meaning]) => [key, meaning] as const)
+    const { passed } = this.#flow.record()
+    printKeys(passed ? [['Enter', 'next lesson'], ...keys, ['q', 'quit']] : [...keys, ['n', 'skip'], ['q', 'quit']])
+    const input = await this.#terminal.inputs.next()
+    // A terminal does not see the typing in an editor, so the time between two saves counts, up to a limit.
+    const seconds = Math.min((Date.now() - this.#lastInputMs) / 1000, 2 * PAUSE_SECONDS)
+    this.#lastInputMs = Date.now()
+    const record = this.#flow.record()
+    if (!passed && record.workedAt) {
+      changeRecord(this.#terminal.root, this.#lesson.id, { seconds: record.seconds + seconds })
+    }
+    return input
+  }
+
+  #keyOf(input: Input): string {
+    if (input === 'end') return 'q'
+    if (input === 'saved') return 'r'
+    return input.line || (this.#flow.record().passed ? 'n' : 'r')
+  }
+
+  #play(text: string): Promise<Played> {
+    const { root, player } = this.#terminal
+    const { chapter, stub } = this.#data
+    // The player reads the learner's own file itself, so that it can tell them about its encoding.
+    const isOwn = text === this.#flow.file.text() && text !== stub
+    const file = isOwn ? this.#file : `.lab/lesson/${chapter.id}.ts`
+    if (!isOwn) writeFiles(root, [[file, text]])
+    return player.play({ chapter, lesson: this.#lesson, path: join(root, file) })
+  }
+
+  async #run(): Promise<void> {
+    await this.#tell(await this.#flow.run(), false)
+  }
+
+  /** @param isShown the run is on the screen already */
+  async #tell(own: Played, isShown: boolean): Promise<void> {
+    this.#hasPassed = hasPassed(own)
+    if (!isShown) printRun(own, this.#lesson, this.#file)
+    if (hasPassed(own)) this.#printAfterwards()
+    if (!this.#flow.file.isOurs(own.source.text)) await printNotes(this.#terminal.root, own)
+  }
+
+  #printAfterwards(): void {
+    const { afterwards, breaks } = this.#lesson
+    printText(afterwards)
+    if (breaks.length === 0) return
+    printText(`These scenes may fail now, until a later lesson fixes them:\n\n- ${breaks.join('\n- ')}`)
+  }
+
+  #showHint(): void {
+    const { hints } = this.#lesson
+    for (const [at, hint] of hints.slice(0, this.#flow.showHint()).entries()) {
+      printText(`**Hint ${at + 1} of ${hints.length}.** ${hint}`)
+    }
+  }
+
+  async #askHelper(): Promise<void> {
+    await writeForHelper(this.#terminal.root, this.#data.chapter, this.#lesson, await this.#flow.play('own'))
+  }
+
+  #showLines(): void {
+    const { before, after } = this.#flow.file.code
+    this.#flow.showLines()
     printText('This is one way to do it. Yours may look different.')
     printChangedLines(before!, after!)
   }
 
-  async function takeCheckpoint(): Promise<void> {
-    note({ tookCheckpoint: true })
-    replaceFile(after!)
-    await run()
+  async #watchLines(): Promise<void> {
+    printRun(await this.#flow.play('after'), this.#lesson, undefined)
+    this.#printAfterwards()
   }
 
-  async function nextInput(): Promise<Input> {
-    const keys = Object.entries(commands).map(([key, [meaning]]) => [key, meaning] as const)
-    printKeys(
-      record().passed ? [['Enter', 'next lesson'], ...keys, ['q', 'quit']] : [...keys, ['n', 'skip'], ['q', 'quit']],
-    )
-    const input = await inputs.next()
-    const seconds = (Date.now() - lastInputMs) / 1000
-    lastInputMs = Date.now()
-    // A terminal does not see the typing in an editor, so the time between two saves counts, up to a limit.
-    if (!record().passed) note({ seconds: record().seconds + Math.min(seconds, 2 * PAUSE_SECONDS) })
-    return input
+  async #takeCheckpoint(): Promise<void> {
+    this.#tellChange(this.#flow.file.takeCheckpoint())
+    await this.#run()
   }
 
-  printHeading(chapter, lesson)
-  await prepare()
-  await begin()
-  for (;;) {
-    const input = await nextInput()
-    if (input === 'end') return 'quit'
-    const key = input === 'saved' ? 'r' : input.line || (record().passed ? 'n' : 'r')
-    if (key === 'q') return 'quit'
-    if (key === 'n') return 'next'
-    if (Object.hasOwn(commands, key)) await commands[key]![1]()
-    else printText('Type one of these letters, and press Enter.')
+  #acceptOffer(): void {
+    const offer = this.#flow.file.offer()
+    if (!offer) return
+    this.#flow.noteWork()
+    this.#tellChange(offer.accept())
+    printText(`Write in \`${this.#file}\`. Each save runs it.`)
   }
-}
 
-/** Resolves with the index of the answer. Without a keyboard, there is none. */
-export async function ask(inputs: Inputs, question: Question): Promise<number | undefined> {
-  printQuestion(question)
-  for (;;) {
-    printText('Type the number of your answer, and press Enter.')
-    let input = await inputs.next()
-    while (input === 'saved') input = await inputs.next()
-    if (input === 'end') return undefined
-    if (input.line === 'q') process.exit(1)
-    const answer = Number(input.line) - 1
-    if (question.answers[answer] !== undefined) return answer
+  #tellChange(change: Change): void {
+    this.#lastChange = change
+    this.#hasPassed = false
+    printText(`${change.sentence} \`u\` undoes this.`)
   }
-}
 
-function isPassed(played: Played): boolean {
-  return 'run' in played && !played.run.failure
+  #undo(): void {
+    this.#lastChange!.undo()
+    this.#lastChange = undefined
+    this.#hasPassed = false
+    printText('Your file is as it was before.')
+  }
 }

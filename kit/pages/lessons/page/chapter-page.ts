@@ -3,6 +3,8 @@ import { nextLesson } from '#course/lessons/progress.ts'
 import { describeRecord } from '#course/lessons/record.ts'
 import { markPassedLessons, readRecord, readRecords } from '../../editor/page/saved-lessons.ts'
 import { onStorageChange } from '../../editor/page/storage.ts'
+import { type Say, transferTools } from '../../editor/page/work-tools.ts'
+import { html } from '../../elements.ts'
 import { askQuestion } from './question.ts'
 
 const lessons = [...document.querySelectorAll<HTMLElement>('table.lessons tbody tr')].map((row) => {
@@ -14,8 +16,16 @@ for (const element of document.querySelectorAll<HTMLElement>('.question')) {
   const question = askQuestion(element, () => question.reveal())
   question.takeEarlyClick()
 }
+addTransferTools()
 showProgress()
 onStorageChange(showProgress)
+
+/** An ending has a place for the download. */
+function addTransferTools(): void {
+  const notice = html('div', { id: 'notice', role: 'status' })
+  const say: Say = (...sentences) => notice.replaceChildren(...sentences.map((each) => html('p', {}, each)))
+  document.getElementById('transfer')?.append(html('p', { class: 'tools' }, ...transferTools([], say)), notice)
+}
 
 function showProgress(): void {
   markPassedLessons()

@@ -4,11 +4,13 @@
  */
 import { EditorView } from '@codemirror/view'
 import { changedFunctions } from '#course/lessons/changed-functions.ts'
+import { fileOf } from '#course/lessons/lesson-code.ts'
+import type { LessonFlow } from '#course/lessons/lesson-flow.ts'
 import { hasPassed, type Played } from '#course/lessons/played.ts'
 import { noteOf, type Paragraph } from '#course/lessons/verdict.ts'
 import { createFileTabs } from '../../editor/page/file-tabs.ts'
 import { createLanguageClient } from '../../editor/page/language-client.ts'
-import { keepEditsOfOtherTabs, readFile, replaceFile, saveEdit } from '../../editor/page/saved-work.ts'
+import { keepEditsOfOtherTabs } from '../../editor/page/saved-work.ts'
 import { onStorageChange } from '../../editor/page/storage.ts'
 import { createSavedMark, createStorageNotice } from '../../editor/page/storage-notice.ts'
 import { typedCode } from '../../editor/page/typed-code.ts'
@@ -20,9 +22,8 @@ import { showChangedPlaces } from './changed-places.ts'
 import { foldImports, lineMarks, markLines, selectPlaceholder } from './code-marks.ts'
 
 export interface LessonEditor {
-  text(): string
-  /** The learner's version is kept. @param replacedBy as the list of earlier versions names it */
-  replace(text: string, replacedBy: string): void
+  /** Brings the learner's file into the view, as it is now. */
+  showOwnFile(): Promise<void>
   /** Names and marks the functions in which the checkpoint after the lesson differs from the one before. */
   showPlace(before: string, after: string): void
   mark(lines: readonly number[], label: string): void
@@ -36,10 +37,20 @@ const KEYS =
   'Ctrl+Enter or Ctrl+S runs your code. Ctrl+Space completes a name, and F12 goes to its definition. ' +
   'Escape, then Tab leaves the editor.'
 
-export async function createLessonEditor(pane: HTMLElement, data: ChapterData, run: () => void): Promise<LessonEditor> {
-  const { chapter, stub, importable } = data
-  const { file } = chapter
-  const text = () => readFile(file)?.text ?? stub
+export interface EditorEvents {
+  edited(previous: string, text: string): void
+  run(): void
+}
+
+export function createLessonEditor(
+  pane: HTMLElement,
+  data: ChapterData,
+  flow: LessonFlow,
+  { edited, run }: EditorEvents,
+): LessonEditor {
+  const { chapter, importable } = data
+  const file = fileOf(chapter, flow.lesson)
+  const text = () => flow.file.text()
   const notice = html('div', { id: 'notice', role: 'status' })
   const say: Say = (...sentences) => notice.replaceChildren(...sentences.map((each) => html('p', {}, each)))
   const typesStatus = html('span', { id: 'types-status' })
@@ -51,7 +62,7 @@ export async function createLessonEditor(pane: HTMLElement, data: ChapterData, r
     (status) => typesStatus.replaceChildren(status),
   )
   const files = createFileTabs([file], (path) => (path === file ? text() : undefined), {
-    edited: (path, previous, edited) => saveEdit(path, previous, { text: edited, stub }),
+    edited: (_, previous, next) => edited(previous, next),
     run,
     extend: (path) => [
       lineMarks,
@@ -70,7 +81,7 @@ export async function createLessonEditor(pane: HTMLElement, data: ChapterData, r
   const work = html(
     'div',
     { id: 'work', hidden: '' },
-    html('p', { class: 'tools' }, ...transferTools([file], say)),
+    html('p', { class: 'tools' }, ...transferTools([chapter.file], say)),
     createStorageNotice(),
     createVersionList(() => say('The earlier version is restored.')),
     html('p', { class: 'notes' }, KEYS),
@@ -87,19 +98,13 @@ export async function createLessonEditor(pane: HTMLElement, data: ChapterData, r
   frame.addEventListener('focusin', () => frame.classList.add('used'), { once: true })
   keepEditsOfOtherTabs()
   onStorageChange(files.refresh)
-  const showOwnFile = async () => {
-    await files.open({ path: file })
-    foldImports(view)
-    selectPlaceholder(view)
-  }
-  await showOwnFile()
 
   return {
-    text,
     say,
-    replace(next, replacedBy) {
-      replaceFile(file, { text: next, stub }, replacedBy)
-      void showOwnFile()
+    async showOwnFile() {
+      await files.open({ path: file })
+      foldImports(view)
+      selectPlaceholder(view)
     },
     showPlace: (before, after) =>
       showChangedPlaces(view, changedFunctions(before, after), () => files.open({ path: file })),
@@ -109,7 +114,7 @@ export async function createLessonEditor(pane: HTMLElement, data: ChapterData, r
     async notesOn(played) {
       const { source } = played
       // Somebody who only reads does not load the compiler.
-      if (source.text !== text() || data.checkpoints.includes(source.text)) return []
+      if (source.text !== text() || flow.file.isOurs(source.text)) return []
       const slips = (await askTypes('slips', file, !hasPassed(played))) ?? []
       return slips.map((slip) => noteOf(source, slip))
     },

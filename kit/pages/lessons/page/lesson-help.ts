@@ -1,8 +1,7 @@
 /** Nobody is stuck: there are hints, the lines as a difference, and the checkpoint. */
 import { type ChangedLine, changedPassages } from '#course/lessons/changed-lines.ts'
-import type { Lesson } from '#course/lessons/lesson.ts'
+import type { LessonFlow } from '#course/lessons/lesson-flow.ts'
 import { highlighted } from '../../editor/page/code-view.ts'
-import { changeRecord, readRecord } from '../../editor/page/saved-lessons.ts'
 import { button, html } from '../../elements.ts'
 
 export interface HelpActions {
@@ -14,23 +13,22 @@ export interface HelpActions {
 const SIGNS = { added: '+', removed: '−', same: ' ' }
 
 /** Returns the buttons. */
-export function createLessonHelp(lesson: Lesson, checkpoints: readonly string[], actions: HelpActions): HTMLElement[] {
+export function createLessonHelp(flow: LessonFlow, actions: HelpActions): HTMLElement[] {
   const list = document.getElementById('hints')!
   const hints = [...list.children]
   const hintButton = button('Hint', () => {
-    changeRecord(lesson.id, { hints: Math.min(hints.length, readRecord(lesson.id).hints + 1) })
+    flow.showHint()
     showHints()?.scrollIntoView({ block: 'nearest' })
   })
   const showHints = () => {
-    const count = readRecord(lesson.id).hints
+    const count = flow.record().hints
     for (const [at, hint] of hints.entries()) hint.classList.toggle('shown', at < count)
     hintButton.setAttribute('aria-disabled', String(count >= hints.length))
     return hints[count - 1]
   }
   showHints()
 
-  const before = checkpoints[lesson.number - 1]
-  const after = checkpoints[lesson.number]
+  const { before, after } = flow.file.code
   if (before === undefined || after === undefined) return [hintButton]
   const hideLines = () => lines.setAttribute('hidden', '')
   const take = () => {
@@ -60,7 +58,7 @@ export function createLessonHelp(lesson: Lesson, checkpoints: readonly string[],
     ),
   )
   const showLines = () => {
-    changeRecord(lesson.id, { sawLines: true })
+    flow.showLines()
     // Beside the text, they stand above the editor, which has room for long lines.
     if (actions.isWide()) document.getElementById('notice')!.after(lines)
     else list.after(lines)

@@ -61,6 +61,6 @@ export function createLessonRunner(data: ChapterData, lesson: Lesson): (text: st
   return async (text) => {
     const outcome = previous.then(() => play(text))
     previous = outcome
-    return { ...(await outcome), source: sourceOf({ hunts: {}, given: {}, ...data }, chapter, lesson, text) }
+    return { ...(await outcome), source: sourceOf(data, chapter, lesson, text) }
   }
 }

@@ -2,14 +2,13 @@
  * The pane with the player, the choice of whose code it shows, and the verdict. It is large while it plays, and makes room
  * for the editor while the learner writes. On a narrow screen, it stands in the text.
  */
+
+import type { Whose } from '#course/lessons/lesson-flow.ts'
 import type { LessonRun } from '#course/lessons/play-lesson.ts'
 import { button, html } from '../../elements.ts'
 import type { PlayedCode } from '../run-lesson.ts'
 import { createPlayer } from './player.ts'
 import type { Outcome } from './verdict.ts'
-
-/** The learner's code, or the checkpoint before or after the lesson. */
-export type Whose = 'own' | 'before' | 'after'
 
 export interface PicturePane {
   preview(played: PlayedCode): void

@@ -1,0 +1,32 @@
+/** The learner's file and record in a folder of the kit, as the flow of a lesson needs them. */
+import { cpSync, existsSync, readFileSync } from 'node:fs'
+import { basename, join } from 'node:path'
+import { decodeText } from '#kit/decode-text.ts'
+import { backupFolder, writeFiles } from '../../stubs/stub-tree.ts'
+import type { Lesson } from '../lesson.ts'
+import { fileOf } from '../lesson-code.ts'
+import type { ChapterWithCode, Workplace } from '../lesson-file.ts'
+import { changeRecord, readRecords } from '../record-file.ts'
+
+/** @param onReplaced gets the folder of the copy, if there was something to keep */
+export function folderWorkplace(
+  root: string,
+  { chapter, stub }: ChapterWithCode,
+  lesson: Lesson,
+  onReplaced: (copies: string | undefined) => void,
+): Workplace {
+  const file = fileOf(chapter, lesson)
+  const path = join(root, file)
+  const text = () => (existsSync(path) ? decodeText(readFileSync(path)).replaceAll('\r\n', '\n') : stub)
+  return {
+    text,
+    replace(next) {
+      const copies = [stub, next].includes(text()) ? undefined : backupFolder(root, chapter.lab, new Date())
+      if (copies) cpSync(path, join(root, copies, basename(file)))
+      writeFiles(root, [[file, next]])
+      onReplaced(copies)
+    },
+    readRecords: () => readRecords(root),
+    changeRecord: (id, change) => changeRecord(root, id, change),
+  }
+}

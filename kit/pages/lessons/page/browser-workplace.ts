@@ -1,0 +1,37 @@
+/**
+ * The learner's file and record in the browser, as the flow of a lesson needs them.
+ *
+ * Somebody who has no file yet sees the code that the lesson begins with. It becomes their file only when they type.
+ */
+import type { Lesson } from '#course/lessons/lesson.ts'
+import { codeOf, fileOf } from '#course/lessons/lesson-code.ts'
+import type { Workplace } from '#course/lessons/lesson-file.ts'
+import { changeRecord, readRecords } from '../../editor/page/saved-lessons.ts'
+import { readFile, replaceFile, saveEdit } from '../../editor/page/saved-work.ts'
+import type { ChapterData } from '../chapter-data.ts'
+
+export interface BrowserWorkplace extends Workplace {
+  /** Whether the learner has a file of their own. */
+  isStored(): boolean
+  saveEdit(previous: string, edited: string): void
+}
+
+export function browserWorkplace(data: ChapterData, lesson: Lesson): BrowserWorkplace {
+  const { chapter, stub } = data
+  const path = fileOf(chapter, lesson)
+  const start = codeOf(data, lesson).before ?? stub
+  /** The text was only shown when it was replaced, so an undo leaves no file behind. */
+  let wasOnlyShown = false
+  return {
+    text: () => readFile(path)?.text ?? start,
+    isStored: () => readFile(path) !== undefined,
+    saveEdit: (previous, text) => saveEdit(path, previous, { text, stub }),
+    replace(text, replacedBy) {
+      const stored = wasOnlyShown && text === start ? stub : text
+      wasOnlyShown = readFile(path) === undefined
+      replaceFile(path, { text: stored, stub }, replacedBy)
+    },
+    readRecords,
+    changeRecord,
+  }
+}
