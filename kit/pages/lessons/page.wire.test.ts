@@ -8,13 +8,14 @@ import { pathToFileURL } from 'node:url'
 import { strFromU8, unzipSync } from 'fflate'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { readChapters } from '#course/lessons/read-chapters.ts'
-import { parseRecord, RECORD_FILE } from '#course/lessons/record.ts'
+import { parseName, parseRecord, RECORD_FILE } from '#course/lessons/record.ts'
 import { writeFiles } from '#course/stubs/stub-tree.ts'
 import { BROWSERS } from '#testing/browsers.ts'
 import { puppeteerTab, type Tab } from '#testing/tab.ts'
 import { describeWith } from '#testing/tools.ts'
 import { builtSite } from '#verification/testing/built-site.ts'
 import { editorIn } from '#verification/testing/editor-in-browser.ts'
+import { RELEASED_LESSONS } from '#verification/testing/released-lessons.ts'
 import { type OpenSite, openSite } from '#verification/testing/site-in-browser.ts'
 
 let folder: string
@@ -91,6 +92,10 @@ describeWith(['chromium'], 'lessons in a page', () => {
   })
   afterAll(() => site?.close())
 
+  const store = (entries: object) => tab.evaluate(`void Object.assign(localStorage, ${JSON.stringify(entries)})`)
+  const stored = () => tab.evaluate<Record<string, string>>('({ ...localStorage })')
+  const ownText = async (): Promise<string> => JSON.parse((await stored())[`kit.file.${readChapters()[0]!.file}`]!).text
+
   it('stops a loop that never waits, and runs again afterwards', async () => {
     await site.open('lesson-scheduler-2.html')
     await lesson.answer()
@@ -107,7 +112,11 @@ describeWith(['chromium'], 'lessons in a page', () => {
   it.each(readChapters())(
     'plays the last lesson of the chapter $id, which passes its step',
     async ({ lessons, step }) => {
+      const earlier = lessons.slice(0, -1).filter(({ id }) => !['scheduler-2', 'scheduler-10'].includes(id))
+      await store(Object.fromEntries(earlier.map(({ id }) => [`kit.lesson.${id}`, '{"passed":true}'])))
       await site.open(`lesson-${lessons.at(-1)!.id}.html`)
+      await lesson.waitForText('#verdict', 'Answer the question')
+      if (await lesson.isShown('#take-start')) await tab.click('#take-start')
       expect(await lesson.answer()).toContain('Not yet.')
       await lesson.takeCheckpoint()
       expect(await tab.evaluate(`localStorage.getItem('kit.step.${step}')`)).toBe('passed')
@@ -138,11 +147,14 @@ describeWith(['chromium'], 'lessons in a page', () => {
 
   it('puts the record into the download, says so, and takes it back', async () => {
     await tab.click('#saved')
+    await site.page.type('#learner-name', 'Zoe Ray')
     await tab.click('#download')
     await lesson.waitForText('#notice', RECORD_FILE)
-    const zip = join(site.downloads, 'my-labs.zip')
+    const zip = join(site.downloads, 'my-labs-Zoe-Ray.zip')
     await expect.poll(() => existsSync(zip)).toBe(true)
-    const record = parseRecord(strFromU8(unzipSync(readFileSync(zip))[RECORD_FILE]!))
+    const recordText = strFromU8(unzipSync(readFileSync(zip))[RECORD_FILE]!)
+    expect(parseName(recordText)).toBe('Zoe Ray')
+    const record = parseRecord(recordText)
     expect(record['scheduler-2']).toMatchObject({ passed: true, runs: 2, tookCheckpoint: true, firstAnswer: 0 })
 
     await tab.evaluate('localStorage.clear()')
@@ -151,6 +163,56 @@ describeWith(['chromium'], 'lessons in a page', () => {
     await lesson.waitForText('#notice', 'Your progress in the lessons is taken over.')
     await site.open('chapter-scheduler.html')
     await lesson.waitForText('tr:nth-child(2) .record', '2 runs, took the checkpoint')
+  })
+
+  it('changes nothing for a look, and continues behind somebody who only watches', async () => {
+    await tab.evaluate('localStorage.clear()')
+    await site.open('lesson-scheduler-9.html')
+    await lesson.waitForText('#verdict', 'Answer the question')
+    expect(await stored()).toEqual({})
+    await site.open('lesson-scheduler-1.html')
+    await lesson.answer()
+    await tab.click('#show-lines')
+    await tab.click('#watch-checkpoint')
+    await lesson.waitForText('#verdict', 'The checkpoint passes.')
+    expect(Object.keys(await stored())).toEqual(['kit.lesson.scheduler-1'])
+    await site.open('chapter-scheduler.html')
+    await lesson.waitForText('#go-on', `Continue: ${readChapters()[0]!.lessons[1]!.title}`)
+  })
+
+  it('undoes a checkpoint with one click, and makes no mixture with Ctrl-Z', async () => {
+    await site.open('lesson-scheduler-1.html')
+    await lesson.waitForText('#verdict', 'Not yet')
+    await site.page.focus('.cm-content')
+    await tab.type('const mine = 42')
+    const mine = await ownText()
+    await lesson.takeCheckpoint()
+    const checkpoint = await ownText()
+    await site.page.focus('.cm-content')
+    await tab.press('Control', 'z')
+    expect(await ownText()).toBe(checkpoint)
+    await tab.click('#undo')
+    expect(await ownText()).toBe(mine)
+  })
+
+  it('goes on where a learner of the release 53904300 is, and leaves their file alone in a hunt', async () => {
+    const { file, lessons } = readChapters()[0]!
+    await tab.evaluate('localStorage.clear()')
+    await store(RELEASED_LESSONS.storage)
+    await site.open('index.html')
+    await lesson.waitForText('#start', `Continue: ${lessons.find(({ id }) => id === 'scheduler-9')!.title}`)
+    await site.open('lesson-scheduler-9.html')
+    await lesson.answer()
+    const own = await ownText()
+    const released: string = JSON.parse(RELEASED_LESSONS.storage[`kit.file.${file}`]!).text
+    expect(own.split('\n')).toEqual(expect.arrayContaining(released.split('\n')))
+    expect(await lesson.isShown('#take-start')).toBe(false)
+
+    await site.open(`lesson-${lessons.find(({ kind }) => kind === 'hunt')!.id}.html`)
+    expect(await lesson.answer()).toContain('Not yet.')
+    await lesson.takeCheckpoint()
+    expect(await ownText()).toBe(own)
+    expect(site.problems).toEqual([])
   })
 
   it('is a book on a phone: the picture stands in the text, and the checkpoint plays', async () => {
