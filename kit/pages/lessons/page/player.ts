@@ -36,8 +36,8 @@ export function createPlayer(choice: HTMLElement | string): Player {
   const json = createJsonView(stage, pause)
   const log = createEventLog((count) => goTo(frameOfEvent(count)))
   const toggle = iconButton('Play', () => (timer === undefined ? resume() : pause()), 'play')
-  const back = iconButton('Previous event', () => goTo(stops.findLast((at) => at < slider.valueAsNumber) ?? 0), 'back')
-  const forward = iconButton('Next event', () => goTo(stops.find((at) => at > slider.valueAsNumber) ?? last()), 'step')
+  const back = iconButton('Previous event', () => goTo(stops.findLast((at) => at < shownAt) ?? 0), 'back')
+  const forward = iconButton('Next event', () => goTo(stops.find((at) => at > shownAt) ?? last()), 'step')
   const slider = html('input', { type: 'range', value: 0, 'aria-label': 'Time in the scene' }) as HTMLInputElement
   const marks = html('span', { class: 'marks' })
   const track = html('span', { class: 'track' }, marks, slider)
@@ -45,6 +45,7 @@ export function createPlayer(choice: HTMLElement | string): Player {
   let run: Recording = { frames: [], timeline: [], failure: undefined }
   /** The frames in which an event has just happened. */
   let stops: readonly number[] = []
+  let shownAt = 0
   let playMs = PLAY_MS
   let timer: number | undefined
   let onPause = () => {}
@@ -57,6 +58,7 @@ export function createPlayer(choice: HTMLElement | string): Player {
   function show(at: number, glideMs: number): void {
     const frame = run.frames[at]
     if (!frame) return
+    shownAt = at
     slider.valueAsNumber = at
     track.style.setProperty('--played', String(at / (last() || 1)))
     track.classList.toggle('failed', at === last() && run.failure !== undefined)
@@ -69,7 +71,8 @@ export function createPlayer(choice: HTMLElement | string): Player {
   function goTo(at: number, glideMs = MAX_GLIDE_MS): void {
     pause()
     log.latest.setAttribute('aria-live', 'polite')
-    show(at, glideMs)
+    // On the way back, a message that was not sent yet would seem to arrive.
+    show(at, at < shownAt ? 0 : glideMs)
   }
 
   function load(next: Recording, isLocked: boolean): void {
@@ -91,9 +94,9 @@ export function createPlayer(choice: HTMLElement | string): Player {
     const frameMs = Math.min(MAX_FRAME_MS, playMs / run.frames.length)
     // A screen reader should not read each event of a run that plays.
     log.latest.removeAttribute('aria-live')
-    if (slider.valueAsNumber >= last()) show(0, 0)
+    if (shownAt >= last()) show(0, 0)
     // The clock decides which frame is due, so a slow machine skips frames and takes no longer.
-    const startMs = performance.now() - slider.valueAsNumber * frameMs
+    const startMs = performance.now() - shownAt * frameMs
     timer = window.setInterval(() => {
       const due = Math.min(last(), Math.round((performance.now() - startMs) / frameMs))
       show(due, Math.min(MAX_GLIDE_MS, frameMs))
