@@ -5,6 +5,8 @@
  */
 import { diffLines } from 'diff'
 import { NO_CODE } from './changed-lines.ts'
+import type { Lesson } from './lesson.ts'
+import type { LessonCode } from './lesson-code.ts'
 
 /** A function declaration, a top-level constant with an arrow function, or a method. */
 const HEADS = [
@@ -12,6 +14,11 @@ const HEADS = [
   /^(?:export )?const ([\w$]+) = (?:async )?\((?:[^()]*\)(?:: [^=]+)? =>|$)/,
   /^\s+(?:async )?\*?(?!(?:if|for|while|switch|catch)\b)(#?[\w$]+)(?:<\w+>)?\([^()]*\)(?:: .+)? \{$/,
 ]
+
+/** In a hunt, the names would give the answer away. */
+export function functionsOfTask({ kind }: Lesson, { before, after }: LessonCode): string[] {
+  return before && after && kind !== 'hunt' ? changedFunctions(before, after) : []
+}
 
 /** Only functions that are there before the lesson count. The one with the most changed lines comes first. */
 export function changedFunctions(before: string, after: string): string[] {

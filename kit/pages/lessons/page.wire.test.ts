@@ -139,7 +139,7 @@ describeWith(['chromium'], 'lessons in a page', () => {
     await site.open('lesson-scheduler-10.html')
     await lesson.answer()
     await lesson.waitForText('#verdict', 'Your code passes already.')
-    expect(await lesson.text('.lesson-picture')).toMatch(/3 of 2 processors.*On its way.*0 of 2 processors/)
+    expect(await lesson.text('.lesson-picture')).toMatch(/3 of 2 CPUs.*late.*0 of 2 CPUs/)
     await site.page.focus('#picture-pane input')
     await site.page.keyboard.press('Home')
     expect(await lesson.text('.lesson-picture')).not.toContain('3 of 2')

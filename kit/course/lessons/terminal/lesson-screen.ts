@@ -67,6 +67,11 @@ export function printParagraphs(paragraphs: readonly Paragraph[], file: string):
   print(lines)
 }
 
+export function printChangedFunctions(names: readonly string[]): void {
+  const list = new Intl.ListFormat('en').format(names.map((name) => `\`${name}\``))
+  if (names.length > 0) printText(`Our version changes ${list}.`)
+}
+
 export function printChangedLines(before: string, after: string): void {
   const painted = {
     added: (text: string) => paint.good(`+ ${text}`),

@@ -6,6 +6,7 @@
  */
 import { basename, join } from 'node:path'
 import { generateStubTree, writeFiles } from '../../stubs/stub-tree.ts'
+import { functionsOfTask } from '../changed-functions.ts'
 import type { Chapter, Lesson } from '../lesson.ts'
 import { fileOf } from '../lesson-code.ts'
 import type { Change, ChapterWithCode } from '../lesson-file.ts'
@@ -18,6 +19,7 @@ import { ask } from './ask.ts'
 import { folderWorkplace } from './folder-workplace.ts'
 import type { Input, Inputs } from './inputs.ts'
 import {
+  printChangedFunctions,
   printChangedLines,
   printHeading,
   printKeys,
@@ -102,6 +104,7 @@ class TerminalLesson {
     if (!obstacle) printRun(shown, lesson, whose === 'own' ? this.#file : undefined)
     printReply(lesson.question, this.#flow.firstAnswer())
     printText(lesson.idea)
+    printChangedFunctions(functionsOfTask(lesson, file.code))
     if (obstacle) return printText(`**${obstacle}**`)
     if (hasPassed(own)) printText('**Your code passes already.**')
     if (file.text() !== this.#data.stub) await this.#tell(own, whose === 'own' && !hasPassed(own))

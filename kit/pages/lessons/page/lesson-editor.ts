@@ -3,7 +3,6 @@
  * it.
  */
 import { EditorView } from '@codemirror/view'
-import { changedFunctions } from '#course/lessons/changed-functions.ts'
 import { fileOf } from '#course/lessons/lesson-code.ts'
 import type { LessonFlow } from '#course/lessons/lesson-flow.ts'
 import { hasPassed, type Played } from '#course/lessons/played.ts'
@@ -24,8 +23,8 @@ import { foldImports, lineMarks, markLines, selectPlaceholder } from './code-mar
 export interface LessonEditor {
   /** Brings the learner's file into the view, as it is now. */
   showOwnFile(): Promise<void>
-  /** Names and marks the functions in which the checkpoint after the lesson differs from the one before. */
-  showPlace(before: string, after: string): void
+  /** Names these functions in the task, marks them, and opens the first one. */
+  showPlaces(functions: readonly string[]): void
   mark(lines: readonly number[], label: string): void
   /** The slips in the code of a run, which TypeScript finds. There are none if the code has been edited since. */
   notesOn(played: Played): Promise<Paragraph[]>
@@ -106,8 +105,7 @@ export function createLessonEditor(
       foldImports(view)
       selectPlaceholder(view)
     },
-    showPlace: (before, after) =>
-      showChangedPlaces(view, changedFunctions(before, after), () => files.open({ path: file })),
+    showPlaces: (functions) => showChangedPlaces(view, functions, () => files.open({ path: file })),
     mark(lines, label) {
       if (files.shown() === file) markLines(view, lines, label)
     },

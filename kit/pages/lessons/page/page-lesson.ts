@@ -4,6 +4,7 @@
  * The reader answers the question. The picture plays the answer. Then the idea and the task appear, and after a pass,
  * the closing words.
  */
+import { functionsOfTask } from '#course/lessons/changed-functions.ts'
 import type { Lesson } from '#course/lessons/lesson.ts'
 import { LessonFlow, type Whose } from '#course/lessons/lesson-flow.ts'
 import { hasPassed, type Played } from '#course/lessons/played.ts'
@@ -66,8 +67,7 @@ export class PageLesson {
     onStorageChange(() => this.#notices.refresh())
     countTime(this.#lesson.id)
     this.#screen.classList.add('ready')
-    const { before, after } = flow.file.code
-    if (before && after && this.#lesson.kind !== 'hunt') this.#editor.showPlace(before, after)
+    this.#editor.showPlaces(functionsOfTask(this.#lesson, flow.file.code))
     if (!flow.asksQuestion()) return this.#watch('own')
     this.#question.takeEarlyClick()
     const first = await flow.playPreview()
