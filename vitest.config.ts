@@ -30,7 +30,7 @@ const slow = [
   'checker/lessons/in-sandbox.test.ts',
   'kit/pages/incidents/page.wire.test.ts',
   'kit/pages/site/{bad-hosts,in-browser,update}.wire.test.ts',
-  'kit/workshop/cli/incident.wire.test.ts',
+  'kit/workshop/cli/{incident,lesson}.wire.test.ts',
   'kit/incidents/causes.test.ts',
   'kit/pages/dashboard/dashboard.wire.test.ts',
   'kit/pages/editor/*.wire.test.ts',

@@ -155,6 +155,8 @@ class TerminalLesson {
     const { passed } = this.#flow.record()
     printKeys(passed ? [['Enter', 'next lesson'], ...keys, ['q', 'quit']] : [...keys, ['n', 'skip'], ['q', 'quit']])
     const input = await this.#terminal.inputs.next()
+    // An undo would now take back more than the change.
+    if (input === 'saved') this.#lastChange = undefined
     // A terminal does not see the typing in an editor, so the time between two saves counts, up to a limit.
     const seconds = Math.min((Date.now() - this.#lastInputMs) / 1000, 2 * PAUSE_SECONDS)
     this.#lastInputMs = Date.now()

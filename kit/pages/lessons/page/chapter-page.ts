@@ -24,7 +24,8 @@ onStorageChange(showProgress)
 function addTransferTools(): void {
   const notice = html('div', { id: 'notice', role: 'status' })
   const say: Say = (...sentences) => notice.replaceChildren(...sentences.map((each) => html('p', {}, each)))
-  document.getElementById('transfer')?.append(html('p', { class: 'tools' }, ...transferTools([], say)), notice)
+  const tools = transferTools([], say).flatMap((tool) => [tool, ' '])
+  document.getElementById('transfer')?.append(html('p', {}, ...tools), notice)
 }
 
 function showProgress(): void {

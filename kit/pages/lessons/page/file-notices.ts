@@ -11,6 +11,8 @@ export class FileNotices {
   readonly #editor: LessonEditor
   /** The offer that was last shown, with its element. */
   #shown: { readonly sentence: string; readonly element: HTMLElement } | undefined
+  /** The notice with Undo, and the text that the change has left. */
+  #undoable: { readonly text: string; readonly element: HTMLElement } | undefined
   readonly #declined = new Set<string>()
 
   constructor(flow: LessonFlow, editor: LessonEditor) {
@@ -20,6 +22,8 @@ export class FileNotices {
 
   /** Follows the file, which another tab or a later page in the browser's history may have changed. */
   refresh(): void {
+    // An undo would now take back more than the change. The earlier versions still have the old text.
+    if (this.#undoable?.text !== this.#flow.file.text()) this.#undoable?.element.parentElement?.remove()
     const offer = this.#offer()
     const sentence = offer?.sentence ?? this.#flow.file.obstacle()
     if (sentence === this.#shown?.sentence) return
@@ -36,7 +40,9 @@ export class FileNotices {
       undo()
       this.#say(UNDONE)
     }
-    this.#say(html('span', {}, ...withInlineCode(sentence), ' ', button('Undo', takeBack, { id: 'undo' })))
+    const element = html('span', {}, ...withInlineCode(sentence), ' ', button('Undo', takeBack, { id: 'undo' }))
+    this.#undoable = { text: this.#flow.file.text(), element }
+    this.#say(element)
   }
 
   #say(words: string | HTMLElement): void {
