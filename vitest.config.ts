@@ -51,7 +51,7 @@ const slow = [
   'kit/verification/simulation/{engines,examples}.wire.test.ts',
   'kit/verification/soak/{cluster.wire,simulation-report,soak}.test.ts',
   'kit/workshop/cli/green-parts.test.ts',
-  'kit/workshop/gate/{mutants,green-run,released-steps,released-work}.test.ts',
+  'kit/workshop/gate/{lesson-variants,mutants,green-run,released-steps,released-work}.test.ts',
 ]
 /** Slow tests that run simulated clusters. Without Vite, and in a warm process, they take less than half the time. */
 const slowSimulations = [

@@ -16,6 +16,8 @@ import { type Blame, blameOf } from './blame.ts'
 import type { ContainerStatus } from './scenes/moves.ts'
 
 const RUNTIME = 'runtime'
+/** With more pods or sandboxes, each gets only one line. */
+const MAX_FRAMED_BOXES = 4
 /** More runs than this have no room for their exit codes. */
 const MAX_NAMED_RUNS = 3
 /** A kubelet tries again in each pass, so a call that keeps failing stays in the picture. */
@@ -31,7 +33,8 @@ export function draw(world: KubeletWorld, shows: readonly string[]): Picture {
   ]
   const pods = world.list<Pod>(resources.pods).map((pod) => drawPod(world, pod, shows.includes('containers')))
   const sandboxes = world.runtime.sandboxes.map((sandbox) => drawSandbox(world, sandbox))
-  const marked = (box: Box) => withBlame(box, blame)
+  const isCrowded = Math.max(pods.length, sandboxes.length) > MAX_FRAMED_BOXES
+  const marked = (box: Box) => (box.id === blame?.id ? withBlame(box, blame!) : isCrowded ? asOneLine(box) : box)
   const server: Box = {
     id: SERVER,
     title: 'API server',
@@ -54,10 +57,13 @@ export function draw(world: KubeletWorld, shows: readonly string[]): Picture {
 }
 
 /** What is blamed has nothing green in it. */
-function withBlame(box: Box, blame: Blame | undefined): Box {
-  if (!blame || box.id !== blame.id) return box
+function withBlame(box: Box, blame: Blame): Box {
   const chips = box.chips?.map((chip): Chip => (chip.state === 'ready' ? { ...chip, state: 'wrong' } : chip))
   return { ...box, chips, state: 'wrong', caption: blame.caption ?? box.caption }
+}
+
+function asOneLine({ id, title, chips, json }: Box): Box {
+  return { id, title, chips, json }
 }
 
 function drawKubelet(world: KubeletWorld): Box {
@@ -180,7 +186,7 @@ function drawLease(world: KubeletWorld): Box {
   return {
     id: 'Lease',
     title: 'Lease',
-    note: `no heartbeat for ${seconds} s`,
+    note: lease ? `renewed ${seconds} s ago` : `no heartbeat for ${seconds} s`,
     look: 'plain',
     share: Math.min(1, seconds / MAX_SILENCE_SECONDS),
     json: { now: lease ?? null },

@@ -70,7 +70,7 @@ export class PacketWorld extends ProxyWorld {
     this.packets.push(packet)
     for (const place of ['sender', ...rules.slice(0, hops).keys(), 'end'] as const) {
       packet.place = place
-      if (place === 'end') this.judge.record(`a packet for ${targetOf(connection)} ${fate.sentence}`)
+      if (place === 'end') this.judge.record(`packet ${packet.number} for ${targetOf(connection)} ${fate.sentence}`)
       await this.judge.run(HOP_MS)
     }
   }
