@@ -107,7 +107,9 @@ async function runBoot(boot: Boot): Promise<boolean> {
   // Not a step: Ctrl-C must not wait for a download. The engine ends a build whose client is gone.
   if (inContainer) await ensureHostImage(docker, (detail) => report('runtime', detail))
   // Before ports are chosen: the processes of a crashed predecessor would hold them.
-  await steps.run(() => (inContainer ? removeClusterOf(docker, directory) : killLeftoverProcesses(directory)))
+  await steps.run(() => killLeftoverProcesses(directory))
+  // Its host container may still be cleaning up, and would remove what this boot makes.
+  if (inContainer) await steps.run(() => removeClusterOf(docker, directory))
   const programs = options.inProcess
     ? undefined
     : steps.run(() => bundlePrograms(directory, options.mine, options.small, options.ownFiles))

@@ -17,6 +17,7 @@ const START = 'kit/workshop/cli/start.mjs'
 const BASE_IMAGE = 'test-base:1'
 const name = `other-${process.pid}`
 const cluster = createTestCluster(name, () => ['--nodes', '1', '--etcd-members', '1'])
+const small = createTestCluster(`${name}-s`)
 const npmRun = (...args: string[]) => promisify(execFile)(process.execPath, [START, ...args])
 
 /** It counts its requests in a file. */
@@ -64,6 +65,7 @@ describe.runIf(canRun)('a Docker engine that is somewhere else', () => {
   afterAll(async () => {
     await cluster.down().finally(() => engine.stop())
     cluster.forget()
+    small.forget()
     vi.unstubAllEnvs()
   })
 
@@ -140,9 +142,21 @@ describe.runIf(canRun)('a Docker engine that is somewhere else', () => {
     expect(await visit()).toBe('visit 2')
   })
 
-  it('leaves nothing if its starter is killed, and no data after --delete-data', async () => {
+  it('leaves nothing if its starter is killed', async () => {
     process.kill(cluster.state().supervisorPid, 'SIGKILL')
     await eventually(expectNothingLeft, WITHIN_MS)
+  })
+
+  it('stops the cluster if the container of the components ends', async () => {
+    const says = startCommand('up', '--small', '--nodes', '1', '--name', small.directory.name)
+    await says(/Ready in/)
+    await engine.docker.getContainer(small.state().container!).kill()
+    await says(/container of the components has ended.*Stopped/s)
+    await expectNothingLeft()
+  })
+
+  it('leaves no data after --delete-data', async () => {
+    await small.npmScript('cluster', 'down', '--delete-data', '--name', small.directory.name)
     expect((await engine.docker.listVolumes()).Volumes).toHaveLength(1)
     await cluster.npmScript('cluster', 'down', '--delete-data', '--name', name)
     expect((await engine.docker.listVolumes()).Volumes).toEqual([])

@@ -89,10 +89,15 @@ function speakWithAgent(docker: Dockerode, socket: Duplex, remove: () => Promise
     createConnection: () => Duplex.from({ readable: output, writable: socket }),
     maxSessionMemory: MAX_SESSION_MEMORY_MIB,
   })
-  session.on('error', () => {})
-  for (const event of ['end', 'close', 'error']) socket.on(event, () => session.destroy())
   const pings = setInterval(() => session.destroyed || session.ping(() => {}), PING_EVERY_MS).unref()
-  const broken = new Promise<string>((resolve) => session.on('close', () => resolve(errors.trim())))
+  const broken = new Promise<string>((resolve) => {
+    const end = () => {
+      session.destroy()
+      resolve(errors.trim())
+    }
+    session.on('error', end)
+    for (const event of ['end', 'close', 'error']) socket.on(event, end)
+  })
 
   async function order(path: string, details: unknown): Promise<[ClientHttp2Stream, IncomingHttpHeaders]> {
     const hasEnded = () => new Error(`its container has ended. ${errors}`.trim())
