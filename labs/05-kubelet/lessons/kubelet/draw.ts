@@ -17,7 +17,7 @@ import type { ContainerStatus } from './scenes/moves.ts'
 
 const RUNTIME = 'runtime'
 /** With more pods or sandboxes, each gets only one line. */
-const MAX_FRAMED_BOXES = 4
+const MAX_FRAMED_BOXES = 3
 /** More runs than this have no room for their exit codes. */
 const MAX_NAMED_RUNS = 3
 /** A kubelet tries again in each pass, so a call that keeps failing stays in the picture. */
