@@ -34,7 +34,7 @@ export function renderPage({ title, script, data = null, ...parts }: Page): stri
 <meta http-equiv="Content-Security-Policy" content="${policy}">
 <title>${escapeHtml(title)} · Brain &amp; Muscle</title>
 <style>${STYLES.map((path) => readFileSync(new URL(path, import.meta.url), 'utf8')).join('')}</style>
-<body class="screen">
+<body class="screen menu">
 <header><h1 class="page-title">${escapeHtml(title)}</h1></header>
 <div class="columns"><main>
 ${viewMarkup(parts)}
