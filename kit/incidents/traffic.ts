@@ -5,6 +5,7 @@
 import type { Node } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { SimulatedCluster } from '#simulation/cluster.ts'
+import type { Reply } from '#simulation/images/pretend-image.ts'
 
 export interface Route {
   /** What the customers want: "orders". */
@@ -28,6 +29,8 @@ export interface Sample {
   readonly route: string
   readonly ok: boolean
   readonly error?: string | undefined
+  /** The pod that the request was sent to. */
+  readonly pod?: string | undefined
 }
 
 export interface RouteSummary {
@@ -80,23 +83,16 @@ export class Traffic {
     this.#cluster.clock.setTimer(everyMs, () => {
       this.#repeat(route)
       const atMs = this.#cluster.elapsedMs
-      const error = this.#send(route, (rate(atMs) * everyMs) / 1000)
-      const sample = { atMs, route: route.name, ok: error === undefined, error }
+      const node = this.#nextNode()
+      const count = (rate(atMs) * everyMs) / 1000
+      const reply = node ? this.#cluster.send({ node }, route.url, { count }) : undefined
+      const error = reply ? errorOf(reply, route) : 'no machine answers'
+      const pod = reply?.connection?.pod?.metadata.name
+      const sample = { atMs, route: route.name, ok: error === undefined, error, pod }
       if (this.samples.push(sample) > 2 * KEPT_SAMPLES) this.samples.splice(0, KEPT_SAMPLES)
       if (!sample.ok) this.failures++
       this.#onSample(sample)
     })
-  }
-
-  /** Returns the error. */
-  #send({ url, expect }: Route, count: number): string | undefined {
-    const node = this.#nextNode()
-    if (!node) return 'no machine answers'
-    const { status, body, ms = 0 } = this.#cluster.send({ node }, url, { count })
-    if (status === 0) return body
-    if (ms > TIMEOUT_MS) return `no answer within ${TIMEOUT_MS / 1000} seconds`
-    if (status !== 200) return `${status} ${body}`
-    return `${body} `.includes(`${expect} `) ? undefined : `a wrong answer: ${body}`
   }
 
   /** As a load balancer does it: the healthy machines take turns. */
@@ -108,4 +104,11 @@ export class Traffic {
     const healthy = this.#cluster.nodes.filter(({ name, state }) => state === 'on' && isReady(name))
     return healthy[this.#turn++ % healthy.length]?.name
   }
+}
+
+function errorOf({ status, body, ms = 0 }: Reply, { expect }: Route): string | undefined {
+  if (status === 0) return body
+  if (ms > TIMEOUT_MS) return `no answer within ${TIMEOUT_MS / 1000} seconds`
+  if (status !== 200) return `${status} ${body}`
+  return `${body} `.includes(`${expect} `) ? undefined : `a wrong answer: ${body}`
 }

@@ -39,6 +39,8 @@ export interface RunOptions {
 }
 
 export interface Terminal {
+  /** By path. An editor beside the terminal reads and writes them here. */
+  readonly files: Map<string, string>
   /**
    * Runs a line or a script. Variables and files stay for the next one. Never rejects, and resolves with the exit code.
    */
@@ -64,6 +66,7 @@ export function createTerminal(options: TerminalOptions): Terminal {
   const programs = programsWith([...(cluster.isSmall ? NODE_PROGRAMS : []), ...added])
   const shell = new Shell(programs, LINE_PAUSE_MS)
   return {
+    files,
     async run(script, { write, signal = new AbortController().signal }) {
       if (isManifest(script)) {
         files.set(PASTED, `${script.trimEnd()}\n`)

@@ -12,7 +12,9 @@ import { createImportGraph } from '../edition/import-graph.ts'
 
 /** From the inside out. A room imports only rooms that stand before it, and a lab imports no other lab. */
 const ROOMS =
-  'core loading lab examples cluster testing simulation incidents course pages verification checker workshop'.split(' ')
+  'core loading lab examples cluster testing simulation incidents shop course pages verification checker workshop'.split(
+    ' ',
+  )
 
 /** The parts of `kit/simulation`, and the other parts that each may import. */
 const SIMULATION_PARTS: Readonly<Record<string, readonly string[]>> = {

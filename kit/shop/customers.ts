@@ -1,0 +1,58 @@
+/** The shop's customers. They ask the Service `shop` for as long as time passes, and count who was served. */
+import { type Sample, Traffic } from '#incidents/traffic.ts'
+import type { Service } from '#kit/api/objects.ts'
+import { resources } from '#kit/api/resources.ts'
+import type { SimulatedCluster } from '#simulation/cluster.ts'
+import { SHOP_NAME } from './images.ts'
+
+export const USUAL_PER_SECOND = 6
+const SAMPLE_EVERY_MS = 100
+
+export class Customers {
+  perSecond = USUAL_PER_SECOND
+  readonly #cluster: SimulatedCluster
+  readonly #traffic: Traffic
+
+  constructor(cluster: SimulatedCluster) {
+    this.#cluster = cluster
+    const route = {
+      name: 'shop',
+      expect: SHOP_NAME,
+      everyMs: SAMPLE_EVERY_MS,
+      rate: () => this.perSecond,
+      get url() {
+        const service = cluster.get<Service>(resources.services, 'shop')
+        return `http://${service?.spec?.clusterIP ?? 'shop'}/`
+      },
+    }
+    this.#traffic = new Traffic(cluster, [route], () => {})
+  }
+
+  start(): void {
+    this.#traffic.start()
+  }
+
+  /** The visits after this time, which counts from the start of the cluster. */
+  since(atMs: number): readonly Sample[] {
+    const { samples } = this.#traffic
+    return samples.slice(samples.findLastIndex((sample) => sample.atMs <= atMs) + 1)
+  }
+
+  recent(ms: number): readonly Sample[] {
+    return this.since(this.#cluster.elapsedMs - ms)
+  }
+}
+
+/** Rounded down, so that 100 means all. It is 0 without visits. */
+export function percentServed(visits: readonly Sample[]): number {
+  return Math.floor((100 * visits.filter(({ ok }) => ok).length) / Math.max(1, visits.length))
+}
+
+/** What a customer who was not served has seen, in a few words. */
+export function describeFailure({ error = '' }: Sample): string {
+  if (error.includes('no such host')) return 'there is no Service with the name shop'
+  if (error.includes('refused')) return 'the connection is refused'
+  if (error.includes('timeout')) return 'nobody answers'
+  if (error.startsWith('503')) return 'the pod has too many customers'
+  return error.startsWith('a wrong answer') ? 'the answer is not the page of the shop' : error
+}

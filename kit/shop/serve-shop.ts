@@ -1,0 +1,112 @@
+/**
+ * The shop in a Worker or a process of its own, which can be ended if the learner's code does not come back. The page
+ * and the terminal ask it the same questions.
+ */
+import { describeError } from '#kit/contracts/log.ts'
+import { EXERCISES } from './exercises/list.ts'
+import type { OwnFile } from './own-files.ts'
+import { openShop, playAnswer } from './play-steps.ts'
+import type { SeatName } from './seats.ts'
+import type { Shop } from './shop.ts'
+import { followShop, type ShopView, type Visit, visitsSince } from './view.ts'
+
+export interface FileToSeat {
+  readonly seat: SeatName
+  /** From the repository's root. */
+  readonly path: string
+  readonly text: string
+}
+
+export interface ShopToPlay {
+  /** The id of the lesson. */
+  readonly id: string
+  /** The part of the course. In part two, etcd has three members. */
+  readonly part: 1 | 2
+  readonly files: readonly FileToSeat[]
+}
+
+export type ShopRequest =
+  /** The answer is the first view. */
+  | ({ readonly do: 'open' } & ShopToPlay)
+  /** Plays the lesson's answer. */
+  | ({ readonly do: 'rehearse' } & ShopToPlay)
+  /** The answer is the next view. */
+  | { readonly do: 'pass'; readonly ms: number }
+  /** The command goes on while time passes. Its end is a sign. */
+  | { readonly do: 'run'; readonly script: string; readonly manifest: string }
+  | { readonly do: 'interrupt' }
+  | { readonly do: 'complete'; readonly line: string }
+
+export type ShopSign =
+  | { readonly output: string; readonly stream: 'stdout' | 'stderr' }
+  /** A command can have changed the manifest. */
+  | { readonly exitCode: number; readonly manifest: string }
+  | { readonly isAlive: true }
+
+export interface Rehearsal {
+  /** Why the answer has not reached all goals. */
+  readonly failure: string | undefined
+  /** Their times count from the first trouble. */
+  readonly visits: readonly Visit[]
+}
+
+export interface ShopHost {
+  load(file: FileToSeat): Promise<OwnFile>
+  say(sign: ShopSign): void
+}
+
+const SIGN_EVERY_MS = 1_000
+
+/** Returns the function that answers requests. */
+export function serveShop({ load, say }: ShopHost): (request: ShopRequest) => Promise<unknown> {
+  let shop: Shop
+  let nextView: () => ShopView
+  let command = new AbortController()
+  // Code that never waits keeps this timer from firing.
+  setInterval(() => say({ isAlive: true }), SIGN_EVERY_MS)
+  say({ isAlive: true })
+
+  async function open({ id, part, files }: ShopToPlay): Promise<Shop> {
+    const own = await Promise.all(files.map(load))
+    const cluster = { etcd: part === 2 ? 'raft' : 'quick' } as const
+    return openShop({ exercise: EXERCISES[id]!, cluster, files: own })
+  }
+
+  async function run(script: string, manifest: string): Promise<void> {
+    command = new AbortController()
+    shop.manifest = manifest
+    const write = (output: string, stream: 'stdout' | 'stderr') => say({ output, stream })
+    const exitCode = await shop.terminal.run(script, { write, signal: command.signal })
+    say({ exitCode, manifest: shop.manifest })
+  }
+
+  return async (request) => {
+    switch (request.do) {
+      case 'open':
+        shop = await open(request)
+        nextView = followShop(shop)
+        return nextView()
+      case 'rehearse':
+        return open(request)
+          .then((played) => rehearse(played, request.id))
+          .catch((error: unknown): Rehearsal => ({ failure: describeError(error), visits: [] }))
+      case 'pass':
+        await shop.pass(request.ms)
+        return nextView()
+      case 'run':
+        return void run(request.script, request.manifest)
+      case 'interrupt':
+        return command.abort()
+      case 'complete':
+        return shop.terminal.complete(request.line)
+    }
+  }
+}
+
+async function rehearse(shop: Shop, id: string): Promise<Rehearsal> {
+  await playAnswer(shop, EXERCISES[id]!.answer)
+  const troubleMs = shop.announcements[0]?.atMs ?? 0
+  const visits = visitsSince(shop, 0).map((visit) => ({ ...visit, atMs: visit.atMs - troubleMs }))
+  const why = shop.halt?.reason ?? shop.observed.mistake?.text ?? shop.missing
+  return { failure: shop.isDone ? undefined : (why ?? 'The cluster has stopped answering.'), visits }
+}

@@ -1,0 +1,113 @@
+/** What can happen to the shop. Each trouble cleans up after itself, so that the learner can try it again. */
+import type { Sample } from '#incidents/traffic.ts'
+import type { Deployment } from '#kit/api/objects.ts'
+import { resources } from '#kit/api/resources.ts'
+import { shopImage } from '../examples/shop/releases.ts'
+import { percentServed, USUAL_PER_SECOND } from './customers.ts'
+import { eventually, hasReadyPods, isOpen, podsOf, runsVersion } from './demands.ts'
+import type { World } from './exercise.ts'
+import { CUSTOMERS_PER_SECOND } from './images.ts'
+
+export const RUSH_PER_SECOND = 4 * CUSTOMERS_PER_SECOND
+const RUSH_MS = 30_000
+/** Longer than the cluster needs to give up a node and to replace its pods. */
+const RECOVERY_MS = 90_000
+/** A rolling update takes a few seconds for each pod. */
+const RELEASE_MS = 240_000
+/** The proxy picks pods at random, so one of them can have bad luck. */
+const NEARLY_ALL_PERCENT = 95
+const SHOP = { namespace: 'default', name: 'shop' }
+
+type Outcome = Promise<string | undefined>
+
+export async function rush(world: World): Outcome {
+  const { cluster, customers } = world
+  const beganMs = cluster.elapsedMs
+  world.announce(`a rush: ${RUSH_PER_SECOND} customers a second`)
+  customers.perSecond = RUSH_PER_SECOND
+  await world.wait(RUSH_MS)
+  customers.perSecond = USUAL_PER_SECOND
+  const percent = percentServed(customers.since(beganMs))
+  return percent >= NEARLY_ALL_PERCENT ? undefined : `In the rush, ${percent} % of the customers were served.`
+}
+
+export async function crash(world: World): Outcome {
+  const pod = podsOf(world)[0]?.metadata.name
+  if (!pod) return 'The shop has no pod.'
+  world.announce('a container crashes')
+  await world.cluster.play({ type: 'exit-container', namespace: 'default', pod, exitCode: 1 })
+  await world.wait(5_000)
+  return eventually(world, RECOVERY_MS, () => isOpen(world, 1))
+}
+
+/** The node with the most pods of the shop loses its power. The shop must recover before the node comes back. */
+export async function deadNode(world: World): Outcome {
+  const { cluster } = world
+  const podsOn = (node: string) => podsOf(world).filter(({ spec }) => spec?.nodeName === node).length
+  const node = cluster.nodes.map(({ name }) => name).sort((a, b) => podsOn(b) - podsOn(a))[0]!
+  world.announce(`${node} loses its power`)
+  await cluster.play({ type: 'power-off', node })
+  const stranded = () => (podsOn(node) > 0 ? `The shop still has pods on ${node}, which is dead.` : undefined)
+  const missing = await eventually(world, RECOVERY_MS, () => stranded() ?? isOpen(world, 1))
+  await world.wait(10_000)
+  world.announce(`${node} is back`)
+  await cluster.play({ type: 'restore-node', node })
+  await world.wait(5_000)
+  return missing
+}
+
+/** As `deadNode`, but some customers must be served all the time. */
+export async function deadNodeWithoutOutage(world: World): Outcome {
+  const outcome = deadNode(world)
+  await world.wait(10_000)
+  const wasDown = percentServed(world.customers.recent(9_000)) === 0
+  const missing = await outcome
+  return wasDown ? 'When the node died, the shop served nobody.' : missing
+}
+
+/** A colleague releases version 2, which needs some seconds to start. */
+export async function release(world: World): Outcome {
+  const { cluster, customers } = world
+  const deployment = cluster.get<Deployment>(resources.deployments, 'shop')
+  if (!deployment) return 'There is no Deployment with the name shop.'
+  const beganMs = cluster.elapsedMs
+  const [container, ...others] = deployment.spec!.template.spec!.containers
+  const template = {
+    // This changes the template also if the shop has version 2 already.
+    metadata: { annotations: { release: String(beganMs) } },
+    spec: { containers: [{ ...container, image: shopImage(2) }, ...others] },
+  }
+  const oldPods = new Set(podsOf(world).map(({ metadata }) => metadata.uid))
+  const unfinished = () =>
+    podsOf(world).some(({ metadata }) => oldPods.has(metadata.uid)) ? 'The release has not finished.' : undefined
+  world.announce('version 2 is released')
+  await cluster.client.patch(resources.deployments, SHOP, 'application/merge-patch+json', { spec: { template } })
+  const missing = await eventually(world, RELEASE_MS, () => unfinished() ?? runsVersion(world, 2) ?? isOpen(world, 1))
+  return missing ?? lostCustomers(customers.since(beganMs), 'during the release')
+}
+
+/** Stops components, and meanwhile deletes a pod. It must be replaced, and the customers must not notice. */
+export async function outage(world: World, text: string, components: readonly string[]): Outcome {
+  const { cluster, customers } = world
+  const beganMs = cluster.elapsedMs
+  const pod = podsOf(world)[0]?.metadata.name
+  if (!pod) return 'The shop has no pod.'
+  await cluster.client.delete(resources.pods, { namespace: 'default', name: pod })
+  await world.wait(1_000)
+  world.announce(text)
+  for (const component of components) await cluster.play({ type: 'stop', component })
+  await world.wait(20_000)
+  for (const component of components) await cluster.play({ type: 'start', component })
+  await world.wait(10_000)
+  const missing = await eventually(world, RECOVERY_MS, () => hasReadyPods(world, 1))
+  return missing ?? lostCustomers(customers.since(beganMs), 'during the outage')
+}
+
+/**
+ * A proxy may take some seconds to drop a pod that is gone, and no manifest can help that. So customers who were sent
+ * to an address without a pod do not count.
+ */
+export function lostCustomers(visits: readonly Sample[], when: string): string | undefined {
+  const percent = percentServed(visits.filter(({ pod, error }) => pod !== undefined || !error?.includes('timeout')))
+  return percent >= 99 ? undefined : `${100 - percent} % of the customers were lost ${when}.`
+}
