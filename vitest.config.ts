@@ -22,11 +22,12 @@ const alone = [
 /** Minutes of processor time, for checks that rarely change: `npm run soak -- tests` runs them, and `npm test -- <word>` one of them. */
 const slow = [
   'checker/{hostile.docker,interrupt,full-points,cluster/*.docker}.test.ts',
-  'kit/pages/{cluster,lessons}/*.wire.test.ts',
+  'kit/pages/{cluster,lessons,shop}/*.wire.test.ts',
   'kit/cluster/{real-components.wire,real-etcd.wire,sleep.wire,stubs.wire}.test.ts',
   'kit/cluster/{engine-restart,examples,dual-stack,public-apps,stop}.docker.test.ts',
   'kit/cluster/{small,host}/*.docker.test.ts',
   'checker/incidents/replay.test.ts',
+  'kit/course/lessons/shop/find-cause.wire.test.ts',
   'checker/lessons/in-sandbox.test.ts',
   'kit/pages/incidents/page.wire.test.ts',
   'kit/pages/site/{bad-hosts,in-browser,update}.wire.test.ts',
@@ -55,6 +56,7 @@ const slow = [
 ]
 /** Slow tests that run simulated clusters. Without Vite, and in a warm process, they take less than half the time. */
 const slowSimulations = [
+  'kit/verification/shop/lessons.test.ts',
   'kit/pages/cluster/released-links.test.ts',
   'kit/pages/cluster/session.test.ts',
   'kit/pages/editor/situations.test.ts',

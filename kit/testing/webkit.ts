@@ -14,6 +14,7 @@ const KEYS: Readonly<Record<string, string>> = {
   Shift: '\uE008',
   Control: '\uE009',
   End: '\uE010',
+  Backspace: '\uE003',
   Delete: '\uE017',
   Escape: '\uE00C',
   ArrowLeft: '\uE012',

@@ -1,4 +1,5 @@
 /** Chapters and their lessons as plain data, for the page, the terminal and the checker. */
+import type { ShopLesson } from './shop/shop-lesson.ts'
 
 export interface Chapter {
   /** "scheduler", the name of its folder in `labs/NN/lessons`. */
@@ -22,6 +23,10 @@ export interface Chapter {
   readonly lessons: readonly Lesson[]
   /** Markdown. It is shown after the last lesson. */
   readonly ending: string
+  /** The shop lessons that follow its lessons or its ending. */
+  readonly shop: readonly ShopLesson[]
+  /** Markdown. Only the last chapter of a part has it. */
+  readonly partEnding: string | undefined
 }
 
 /** Both texts are Markdown. */
@@ -77,9 +82,10 @@ export interface Lesson {
   readonly hints: readonly string[]
 }
 
+export const PART_NAMES = { 1: 'Part one', 2: 'Part two' } as const
 export const PART_TITLES = {
-  1: 'Part one: a cluster that runs your shop',
-  2: 'Part two: a Brain that survives failures',
+  1: `${PART_NAMES[1]}: a cluster that runs your shop`,
+  2: `${PART_NAMES[2]}: a Brain that survives failures`,
 } as const
 
 /** "The scheduler, lesson 4 of 11" */

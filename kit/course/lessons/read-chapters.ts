@@ -2,10 +2,11 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { repositoryRoot } from '#kit/repository-root.ts'
-import { parseYaml } from '#kit/yaml.ts'
 import { type Lab, readCatalog } from '../runner/catalog.ts'
 import type { Answer, Chapter, Lesson, Question } from './lesson.ts'
+import { type Fields, optionalText, readPage, refuseUnknown, text, texts } from './read-page.ts'
 import { LESSON_ID } from './record.ts'
+import { readShopLessons } from './shop/read-shop-lessons.ts'
 
 /** The chapters of the course, in order. */
 const PART_ONE = ['scheduler', 'controllers', 'kubelet', 'proxy', 'deployments']
@@ -15,15 +16,34 @@ export const LESSON_FILE = /^\d\d-([a-z][a-z\d-]{0,39})\.md$/
 const LESSON_FIELDS = 'id kind title minutes scene also breaks shows brings fails question hints'.split(' ')
 const PARTS = /^<!-- (?:question|passed) -->$/m
 
-type Fields = Readonly<Record<string, unknown>>
+/** What a chapter's own folder says. */
+type OwnFields = Omit<Chapter, 'shop' | 'partEnding'>
 
 /** All chapters, in the order of the course. Throws an error that names the file if one is malformed. */
 export function readChapters(root = repositoryRoot): Chapter[] {
   const labs = readCatalog(root)
-  return [...PART_ONE, ...PART_TWO].flatMap((id) => {
+  const chapters = [...PART_ONE, ...PART_TWO].flatMap((id) => {
     const lab = labs.find(({ name }) => existsSync(join(root, folderOf({ lab: name, id }), 'chapter.md')))
     return lab ? [readChapter(root, lab, id)] : []
   })
+  const shop = chapters.length > 0 ? readShopLessons(root) : []
+  return chapters.map((chapter) => ({
+    ...chapter,
+    shop: shop.filter(({ after }) => [chapter, ...chapter.lessons].some(({ id }) => id === after)),
+    partEnding: readPartEnding(root, chapter, chapters),
+  }))
+}
+
+/** From the repository's root. */
+export function partEndingFile(part: number): string {
+  return `kit/course/lessons/endings/part-${part}.md`
+}
+
+/** An ending sums up all chapters before it, so an edition that lacks one of them does not have it. */
+function readPartEnding(root: string, { id, part }: OwnFields, all: readonly OwnFields[]): string | undefined {
+  const summed = part === 1 ? PART_ONE : [...PART_ONE, ...PART_TWO]
+  if (id !== summed.at(-1) || !summed.every((each) => all.some((chapter) => chapter.id === each))) return undefined
+  return readFileSync(join(root, partEndingFile(part)), 'utf8')
 }
 
 /** From the repository's root. */
@@ -39,7 +59,7 @@ export function lessonFiles(root: string, chapter: Pick<Chapter, 'lab' | 'id'>):
   return names.sort()
 }
 
-function readChapter(root: string, lab: Lab, id: string): Chapter {
+function readChapter(root: string, lab: Lab, id: string): OwnFields {
   const folder = folderOf({ lab: lab.name, id })
   const files = lessonFiles(root, { lab: lab.name, id })
   const lessons: Lesson[] = []
@@ -123,37 +143,4 @@ function parseAnswer(value: unknown): Answer {
   refuseUnknown(fields, ['text', 'reply'])
   // Markdown would take the answer "103." for a list.
   return { text: text(fields, 'text').replace(/^(\d+)\./, '$1\\.'), reply: optionalText(fields, 'reply') }
-}
-
-function refuseUnknown(fields: Fields, known: readonly string[]): void {
-  const unknown = Object.keys(fields).find((name) => !known.includes(name))
-  if (unknown) throw new Error(`"${unknown}" is not one of the fields ${known.join(', ')}`)
-}
-
-/** A page is YAML between two lines of `---`, and then Markdown. */
-function readPage<Result>(root: string, path: string, parse: (fields: Fields, body: string) => Result): Result {
-  try {
-    const page = readFileSync(join(root, path), 'utf8').replaceAll('\r\n', '\n')
-    const [, head, body] = /^---\n(.*?)\n---\n(.*)$/s.exec(page) ?? []
-    if (head === undefined) throw new Error('it must begin with YAML between two lines of ---')
-    return parse(parseYaml(head) as Fields, body!.trim())
-  } catch (error) {
-    throw new Error(`${path}: ${(error as Error).message}`)
-  }
-}
-
-function text(fields: Fields, name: string): string {
-  const value = fields[name]
-  if (typeof value !== 'string') throw new Error(`${name} must be a text`)
-  return value.trim()
-}
-
-function optionalText(fields: Fields, name: string): string | undefined {
-  return fields[name] === undefined ? undefined : text(fields, name)
-}
-
-function texts(fields: Fields, name: string): string[] {
-  const value = fields[name] ?? []
-  if (Array.isArray(value) && value.every((each) => typeof each === 'string')) return value.map((each) => each.trim())
-  throw new Error(`${name} must be a list of texts`)
 }

@@ -25,8 +25,8 @@ export function frontPage(chapters: readonly Chapter[], hasPage: (file: string) 
 <div class="hero">
 <div>
 <h1>Build Kubernetes yourself</h1>
-<p class="lead">Begin with one line of code, watch it fail as the world gets harder, and mend it until your own
-cluster runs real containers.</p>
+<p class="lead">Begin with one line of code, and run a shop on it ten minutes later. Watch it fail as the world gets
+harder, and fix it until your own cluster gets the shop through a bad day.</p>
 <p><a class="begin" id="start" href="${first ? lessonPage(first) : 'map.html#labs'}">Start</a></p>
 <p class="notes">In your browser, in TypeScript. No installation, no account.</p>
 </div>

@@ -1,14 +1,22 @@
 /** The place of the living cluster in a page, with what its script must know about the chapters. */
 import type { Chapter } from '#course/lessons/lesson.ts'
+import { stopsOf } from '#course/lessons/stops.ts'
 import { escapeHtml } from '../escape-html.ts'
 
 export interface ChapterOutline extends Pick<Chapter, 'id' | 'title' | 'lab' | 'step' | 'file'> {
-  readonly lessons: readonly { readonly id: string; readonly title: string }[]
+  /** With its shop lessons, which are optional. */
+  readonly lessons: readonly { readonly id: string; readonly title: string; readonly isOptional: boolean }[]
 }
 
 export function livingClusterMarkup(chapters: readonly Chapter[]): string {
-  const outlines = chapters.map(({ id, title, lab, step, file, lessons }): ChapterOutline => {
-    return { id, title, lab, step, file, lessons: lessons.map(({ id, title }) => ({ id, title })) }
+  const outlines = chapters.map((chapter): ChapterOutline => {
+    const { id, title, lab, step, file } = chapter
+    const lessons = stopsOf(chapter).map((stop) => ({
+      id: stop.id,
+      title: stop.title,
+      isOptional: stop.kind === 'shop',
+    }))
+    return { id, title, lab, step, file, lessons }
   })
   return `<section id="living-cluster" aria-label="A running cluster"
 data-chapters="${escapeHtml(JSON.stringify(outlines))}">

@@ -1,11 +1,12 @@
 /**
  * The map of everything: lessons, steps and incidents. The site's script marks what is passed, and adds up the points.
  */
-import type { Chapter } from '#course/lessons/lesson.ts'
+import { type Chapter, PART_NAMES } from '#course/lessons/lesson.ts'
+import { stopsOf } from '#course/lessons/stops.ts'
 import type { Lab } from '#course/runner/catalog.ts'
 import { escapeHtml } from '../escape-html.ts'
 import type { IncidentPage } from '../incidents/incident-pages.ts'
-import { lessonPage, openingPage } from '../lessons/chapter-data.ts'
+import { lessonPage, openingPage, partEndingPage } from '../lessons/chapter-data.ts'
 
 export function mapPage(
   chapters: readonly Chapter[],
@@ -40,11 +41,13 @@ rules.</p>
 }
 
 function chapterGroup(chapter: Chapter): string {
-  const links = chapter.lessons.map(
-    (lesson) =>
-      `<li><a href="${lessonPage(lesson)}" data-lesson-id="${lesson.id}">${lesson.number}. ` +
-      `${escapeHtml(lesson.title)}</a></li>`,
-  )
+  const links = stopsOf(chapter).map((stop) => {
+    const name = escapeHtml(stop.kind === 'shop' ? `Shop: ${stop.title}` : `${stop.number}. ${stop.title}`)
+    const optional = stop.kind === 'shop' ? ' data-optional' : ''
+    return `<li><a href="${lessonPage(stop)}" data-lesson-id="${stop.id}"${optional}>${name}</a></li>`
+  })
+  if (chapter.partEnding)
+    links.push(`<li><a href="${partEndingPage(chapter)}" data-optional>${PART_NAMES[chapter.part]}: the end</a></li>`)
   return group(`<a href="${openingPage(chapter)}">${escapeHtml(chapter.title)}</a>`, 'lessons', links)
 }
 

@@ -20,6 +20,10 @@ export function endingPage({ id }: Pick<Chapter, 'id'>): string {
   return `chapter-${id}-end.html`
 }
 
+export function partEndingPage({ part }: Pick<Chapter, 'part'>): string {
+  return `part-${part}-end.html`
+}
+
 /** The names of a chapter's two scripts: its `ChapterData`, and the modules that play its scenes. */
 export function chunksOf(id: string): { readonly data: string; readonly scenes: string } {
   return { data: `chapter-${id}-data`, scenes: `chapter-${id}-scenes` }

@@ -1,12 +1,17 @@
 /**
  * The pages of the chapters: an opening, a page for each lesson, and an ending. Without scripts, a lesson is its text.
  */
-import type { Chapter, Lesson, Question } from '#course/lessons/lesson.ts'
-import { folderOf } from '#course/lessons/read-chapters.ts'
+import type { Addresses } from '#course/addresses.ts'
+import { type Chapter, type Lesson, PART_NAMES, type Question } from '#course/lessons/lesson.ts'
+import { folderOf, partEndingFile } from '#course/lessons/read-chapters.ts'
+import { shopLessonFile } from '#course/lessons/shop/read-shop-lessons.ts'
+import { type ChapterStop, closingLessonOf, isBeforeEnding, stopsOf } from '#course/lessons/stops.ts'
 import { escapeHtml } from '../escape-html.ts'
 import { livingClusterMarkup } from '../home/living-cluster-markup.ts'
-import { endingPage, lessonPage, openingPage } from './chapter-data.ts'
+import { shopScreen } from '../shop/shop-page.ts'
+import { endingPage, lessonPage, openingPage, partEndingPage } from './chapter-data.ts'
 import { clusterFigure } from './cluster-figure.ts'
+import { partEnding, wayToFinale } from './ending-pages.ts'
 import { LOADING, progressBar, textPane } from './lesson-frame.ts'
 
 export interface ChapterPage {
@@ -24,9 +29,16 @@ export interface ChapterPage {
 /** @param source the file that relative links start from */
 export type RenderMarkdown = (markdown: string, source: string) => string
 
-export function lessonPages(chapters: readonly Chapter[], renderMarkdown: RenderMarkdown): ChapterPage[] {
-  return chapters.flatMap((chapter, at) => {
-    const render = (markdown: string) => renderMarkdown(markdown, `${folderOf(chapter)}/chapter.md`)
+export interface Course {
+  readonly root: string
+  readonly chapters: readonly Chapter[]
+  readonly addresses: Addresses
+}
+
+export function lessonPages(course: Course, renderMarkdown: RenderMarkdown): ChapterPage[] {
+  return course.chapters.flatMap((chapter) => {
+    const renderFrom = (source: string) => (markdown: string) => renderMarkdown(markdown, source)
+    const render = renderFrom(`${folderOf(chapter)}/chapter.md`)
     const page = (file: string, title: string, html: string, isScreen = false) => ({
       file,
       title,
@@ -34,24 +46,45 @@ export function lessonPages(chapters: readonly Chapter[], renderMarkdown: Render
       html,
       isScreen,
     })
-    return [
+    const stopPage = (stop: ChapterStop) => {
+      const nextPage = pageAfter(chapter, stop)
+      const html =
+        stop.kind === 'shop'
+          ? shopScreen(stop, { ...course, chapter, nextPage }, renderFrom(shopLessonFile(stop.id)))
+          : screen(chapter, stop, nextPage, render)
+      return { ...page(lessonPage(stop), stop.title, html, true), lesson: stop.id, progress: progressOf(chapter, stop) }
+    }
+    const closing = closingLessonOf(chapter)
+    const pages: ChapterPage[] = [
       page(openingPage(chapter), chapter.title, opening(chapter, render)),
-      ...chapter.lessons.map((lesson) => ({
-        ...page(lessonPage(lesson), lesson.title, screen(chapter, lesson, render), true),
-        lesson: lesson.id,
-        progress: progressOf(chapter, lesson),
-      })),
-      page(endingPage(chapter), `${chapter.title}: the end`, ending(chapter, chapters[at + 1], chapters, render)),
+      ...stopsOf(chapter)
+        .filter((stop) => stop !== closing)
+        .map(stopPage),
+      page(endingPage(chapter), `${chapter.title}: the end`, ending(chapter, course, render)),
     ]
+    if (closing) pages.push(stopPage(closing))
+    if (chapter.partEnding !== undefined) {
+      const text = renderMarkdown(chapter.partEnding, partEndingFile(chapter.part))
+      const html = partEnding(chapter, course.chapters, text, course.addresses)
+      pages.push(page(partEndingPage(chapter), `${PART_NAMES[chapter.part]}: the end`, html))
+    }
+    return pages
   })
+}
+
+function pageAfter(chapter: Chapter, stop: ChapterStop): string {
+  const stops = stopsOf(chapter)
+  const next = stops[stops.indexOf(stop) + 1]
+  if (isBeforeEnding(chapter, stop)) return endingPage(chapter)
+  if (next) return lessonPage(next)
+  return chapter.partEnding === undefined ? 'map.html' : partEndingPage(chapter)
 }
 
 const BREAKS = 'Scenes that may fail now, until a later lesson mends them'
 
 type Render = (markdown: string) => string
 
-function screen(chapter: Chapter, lesson: Lesson, render: Render): string {
-  const next = chapter.lessons[lesson.number]
+function screen(chapter: Chapter, lesson: Lesson, nextPage: string, render: Render): string {
   const breaks = lesson.breaks.map((title) => `<li>${escapeHtml(title)}</li>`).join('')
   const article = `<h1>${escapeHtml(lesson.title)}</h1>
 ${render(lesson.situation)}
@@ -61,7 +94,7 @@ ${questionMarkup(lesson.question, render)}
 <div id="afterwards">${render(lesson.afterwards)}
 ${breaks && `<details><summary>${BREAKS}</summary><ul>${breaks}</ul></details>`}</div>`
   return `<div id="lesson" class="panes split" data-chapter="${chapter.id}" data-lesson="${lesson.number}">
-${textPane(article, next ? lessonPage(next) : endingPage(chapter))}
+${textPane(article, nextPage)}
 <div id="work-panes" class="split down" style="--share:64">
 <section id="picture-pane" class="pane" aria-label="Picture">${LOADING}</section>
 <section id="code-pane" class="pane" aria-label="Your code"></section>
@@ -70,13 +103,15 @@ ${textPane(article, next ? lessonPage(next) : endingPage(chapter))}
 <script src="lesson.js" defer></script>`
 }
 
-function progressOf(chapter: Chapter, current: Lesson): string {
-  const stops = chapter.lessons.map((lesson) => ({
-    id: lesson.id,
-    title: `Lesson ${lesson.number}: ${lesson.title}`,
-    page: lessonPage(lesson),
+function progressOf(chapter: Chapter, current: ChapterStop): string {
+  const stops = stopsOf(chapter).map((stop) => ({
+    id: stop.id,
+    title: `${stop.kind === 'shop' ? 'Your shop' : `Lesson ${stop.number}`}: ${stop.title}`,
+    page: lessonPage(stop),
+    isDot: stop.kind === 'shop',
   }))
-  const place = `lesson ${current.number} of ${chapter.lessons.length} · about ${current.minutes} minutes`
+  const position = current.kind === 'shop' ? 'your shop' : `lesson ${current.number} of ${chapter.lessons.length}`
+  const place = `${position} · about ${current.minutes} minutes`
   return progressBar(`<a href="${openingPage(chapter)}">${escapeHtml(chapter.title)}</a> · ${place}`, stops, current.id)
 }
 
@@ -112,32 +147,34 @@ ${lessonTable(chapter)}
 <script src="chapter.js" defer></script>`
 }
 
-function ending(chapter: Chapter, next: Chapter | undefined, all: readonly Chapter[], render: Render): string {
-  const onward = next
-    ? `<a class="begin" href="${openingPage(next)}">Next chapter: ` + `${escapeHtml(next.title)}</a>`
-    : '<a class="begin" href="index.html">See your cluster</a>'
+function ending(chapter: Chapter, { chapters, addresses }: Course, render: Render): string {
   return `<article class="chapter" data-chapter="${chapter.id}">
 <h1>${escapeHtml(chapter.title)}: the end</h1>
 <p id="unfinished" hidden>You have not finished this chapter yet. <a id="go-on" href="${openingPage(chapter)}">Go
 on</a></p>
-${livingClusterMarkup(all)}
+${livingClusterMarkup(chapters)}
 ${render(chapter.ending)}
-<p>${onward}</p>
-<h2>With real containers</h2>
-<p>On a machine with Docker, your finished chapters run a real cluster, and serve a page to your browser. Download
-your work. In the folder of the kit, type <code>npm run import</code> with the path of the download, and then
-<code>npm run finale</code>.</p>
-<div id="transfer"></div>
+<p>${onwardFrom(chapter, chapters)}</p>
+${wayToFinale(addresses)}
 ${lessonTable(chapter)}
 </article>
 <script src="chapter.js" defer></script>`
 }
 
+function onwardFrom(chapter: Chapter, all: readonly Chapter[]): string {
+  const closing = closingLessonOf(chapter)
+  const next = all[all.indexOf(chapter) + 1]
+  const link = (page: string, words: string) => `<a class="begin" href="${page}">${escapeHtml(words)}</a>`
+  if (closing) return link(lessonPage(closing), `Your shop: ${closing.title}`)
+  return next ? link(openingPage(next), `Next chapter: ${next.title}`) : link('map.html', 'Open the map')
+}
+
 /** The script fills in the record. */
-function lessonTable({ lessons }: Chapter): string {
-  const rows = lessons.map((lesson) => {
-    const link = `<a href="${lessonPage(lesson)}" data-lesson-id="${lesson.id}">${escapeHtml(lesson.title)}</a>`
-    return `<tr><td>${lesson.number}</td><td>${link}</td><td class="record"></td></tr>`
+function lessonTable(chapter: Chapter): string {
+  const rows = stopsOf(chapter).map((stop) => {
+    const link = `<a href="${lessonPage(stop)}" data-lesson-id="${stop.id}">${escapeHtml(stop.title)}</a>`
+    const start = stop.kind === 'shop' ? '<tr data-optional><td>shop</td>' : `<tr><td>${stop.number}</td>`
+    return `${start}<td>${link}</td><td class="record"></td></tr>`
   })
   return `<h2>Lessons</h2>
 <table class="lessons"><thead><tr><th>No.</th><th>Lesson</th><th>Your record</th></tr></thead>

@@ -3,14 +3,24 @@ import { readChapterCode } from '#course/lessons/read-chapter-code.ts'
 import { folderOf, readChapters } from '#course/lessons/read-chapters.ts'
 import { solutionFile } from '#loading/whose-file.ts'
 import type { Texts } from '../editor/lab-data.ts'
-import { type Collector, packChunk, packedScript } from '../linker/collect-modules.ts'
+import { type Collector, type ModuleTexts, packChunk, packedScript } from '../linker/collect-modules.ts'
 import { type ChapterData, chunksOf } from './chapter-data.ts'
 import { readChapterFiles } from './chapter-files.ts'
 
 const PLAYER = ['kit/pages/lessons/run-lesson.ts', 'kit/pages/linker/node/globals.ts']
+const SHOP = 'kit/pages/shop/run-shop.ts'
 
-/** @param stubs of all labs, by path */
-export async function lessonScripts(root: string, collector: Collector, stubs: Texts): Promise<Map<string, string>> {
+/**
+ * @param stubs of all labs, by path
+ * @param cluster the modules of the script that a shop loads besides its own
+ */
+export async function lessonScripts(
+  root: string,
+  collector: Collector,
+  stubs: Texts,
+  cluster: ModuleTexts,
+): Promise<Map<string, string>> {
+  const shop = new Map(await collector.modulesOf([SHOP]))
   const scripts = new Map([['chapter-files.js', packedScript('chapter-files', JSON.stringify(readChapterFiles(root)))]])
   for (const chapter of readChapters(root)) {
     // The solution brings the given code that the checkpoints import.
@@ -23,9 +33,11 @@ export async function lessonScripts(root: string, collector: Collector, stubs: T
       ...readChapterCode(root, chapter),
       importable: [...modules.keys()].filter(isImportable),
     }
+    // In the shop, the learner's file imports what it can import in its lessons.
+    for (const path of data.importable) shop.set(path, modules.get(path)!)
     const names = chunksOf(chapter.id)
     scripts.set(`${names.data}.js`, packedScript(names.data, JSON.stringify(data)))
     scripts.set(`${names.scenes}.js`, packChunk(names.scenes, modules))
   }
-  return scripts
+  return scripts.set('shop.js', packChunk('shop', new Map([...shop].filter(([path]) => !cluster.has(path)))))
 }

@@ -75,8 +75,9 @@ export async function editorFiles(
     files.set(`${name}.js`, packedScript(name, JSON.stringify(solutionTexts(root, data))))
   }
   files.set('stubs.js', packedScript('stubs', JSON.stringify(stubs)))
-  for (const [name, text] of await lessonScripts(root, collector, stubs)) files.set(name, text)
+  for (const [name, text] of await lessonScripts(root, collector, stubs, cluster)) files.set(name, text)
   files.set('lesson.js', await pageCode('../../lessons/page/main.ts'))
+  files.set('shop-page.js', await pageCode('../../shop/page/main.ts'))
   files.set('chapter.js', await pageCode('../../lessons/page/chapter-page.ts'))
   const manifests = { [TAINTED_NODE]: readFileSync(join(root, TAINTED_NODE), 'utf8'), ...exampleFiles(root) }
   files.set('incidents.js', packChunk('incidents', without(cluster, await collector.modulesOf(INCIDENT_MODULES))))

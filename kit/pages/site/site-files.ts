@@ -44,7 +44,7 @@ export async function siteFiles(root: string): Promise<SiteFiles> {
   const renderText = (markdown: string, source: string) =>
     render({ markdown, source, file: '', title: '', chapter: '' }).html
   const chapters = readChapters(root)
-  const lessons = lessonPages(chapters, renderText)
+  const lessons = lessonPages({ root, chapters, addresses }, renderText)
   const contents = [...lessons, ...pages, ...incidents]
   const add = (page: FramedPage) => files.set(page.file, framePage(page, contents, addresses))
   for (const page of [...lessons, ...incidents]) add(page)
@@ -93,6 +93,7 @@ export async function siteFiles(root: string): Promise<SiteFiles> {
     '../lessons/page/chapter.css',
     '../lessons/page/lesson-code.css',
     '../lessons/page/lesson-player.css',
+    '../shop/page/shop.css',
     '../lessons/page/lesson-picture.css',
   ].map((path) => readFileSync(join(import.meta.dirname, path), 'utf8'))
   files.set('site.css', styles.join(''))

@@ -5,25 +5,30 @@
  * The name of a chapter or a lesson chooses another one. `--list` lists all lessons, with your record. The record is in
  * `labs/lesson-record.json`, and is sent nowhere.
  *
- * Exit code: 0 if your code has passed in its last run, 1 if not, 2 for a mistake on the command line.
+ * Exit code: 0 if your code has passed in its last run, or if you have reached the goals of a shop lesson. Otherwise 1,
+ * and 2 for a mistake on the command line.
  */
 import { parseArgs } from 'node:util'
-import type { Chapter, Lesson } from '#course/lessons/lesson.ts'
+import { type Chapter, PART_NAMES } from '#course/lessons/lesson.ts'
 import { asksQuestion } from '#course/lessons/lesson-flow.ts'
 import { currentLesson, nextLesson } from '#course/lessons/progress.ts'
 import { readChapters } from '#course/lessons/read-chapters.ts'
 import type { LessonRecords } from '#course/lessons/record.ts'
 import { readRecord, readRecords } from '#course/lessons/record-file.ts'
 import { releasedId } from '#course/lessons/released-ids.ts'
+import { type ChapterStop, closingLessonOf, isBeforeEnding, stopsOf } from '#course/lessons/stops.ts'
 import { ask } from '#course/lessons/terminal/ask.ts'
 import { createInputs } from '#course/lessons/terminal/inputs.ts'
 import { printList, printReply, printText } from '#course/lessons/terminal/lesson-screen.ts'
 import { createLessonPlayer } from '#course/lessons/terminal/play-apart.ts'
-import { type Terminal, takeLesson } from '#course/lessons/terminal/take-lesson.ts'
+import { type TakenLesson, type Terminal, takeLesson } from '#course/lessons/terminal/take-lesson.ts'
+import { takeShopLesson } from '#course/lessons/terminal/take-shop-lesson.ts'
 import { UsageError } from '#course/terminal/usage-error.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 
-const FINALE = '`npm run finale` runs your finished chapters with real containers, and serves a page to your browser.'
+const FINALE =
+  '`npm run finale` runs the shop with real containers, on the components that you have finished. It needs a Docker ' +
+  'engine, such as Docker Desktop.'
 
 export async function main(args: string[]): Promise<number> {
   const { values, positionals } = parseArgs({ args, allowPositionals: true, options: { list: { type: 'boolean' } } })
@@ -32,7 +37,7 @@ export async function main(args: string[]): Promise<number> {
   if (positionals.length > 1) throw new UsageError('One lesson at a time: npm run lesson scheduler-loop')
   const records = readRecords(root)
   const [word] = positionals
-  const first = word ? select(chapters, word, records) : currentLesson(chapters, records)
+  const first = word ? select(chapters, word, records) : currentLesson(chapters.map(withShop), records)
   // `npm run lesson --list`: npm keeps what stands before a `--` for itself, and tells.
   if (values.list || process.env.npm_config_list === 'true' || !first) {
     printList(chapters, records, first)
@@ -53,21 +58,40 @@ export async function main(args: string[]): Promise<number> {
   }
 }
 
-/** Resolves with the verdict of the last run of the learner's code. */
-async function takeLessonsFrom(first: Lesson, chapters: readonly Chapter[], terminal: Terminal): Promise<boolean> {
-  const all = chapters.flatMap((chapter) => chapter.lessons.map((lesson) => ({ chapter, lesson })))
+/** Resolves with the verdict of the last run of the learner's code, or with whether a shop lesson's goals are reached. */
+async function takeLessonsFrom(first: ChapterStop, chapters: readonly Chapter[], terminal: Terminal): Promise<boolean> {
+  const all = chapters.flatMap((chapter) => stopsOf(chapter).map((stop) => ({ chapter, stop })))
   let hasPassed = false
-  for (const { chapter, lesson } of all.slice(all.findIndex((each) => each.lesson === first))) {
-    if (lesson.number === 1 && asksQuestion(lesson, readRecord(root, lesson.id))) await review(chapter, terminal)
-    const taken = await takeLesson(terminal, chapter, lesson)
+  for (const { chapter, stop } of all.slice(all.findIndex((each) => each.stop === first))) {
+    const taken = await takeStop(stop, chapter, chapters, terminal)
     hasPassed = taken.hasPassed
     if (taken.leave === 'quit') break
-    if (!lesson.isLast) continue
-    printText(`# ${chapter.title}: the end\n\n${chapter.ending}\n\n${FINALE}\n\nPress Enter to go on, or type q.`)
-    const input = await terminal.inputs.next()
-    if (typeof input === 'string' || input.line === 'q') break
+    const ending = endingAfter(stop, chapter)
+    if (ending === undefined) continue
+    printText(`${ending}\n\n${FINALE}\n\nPress Enter to go on, or type q.`)
+    let input = await terminal.inputs.next()
+    while (input === 'saved') input = await terminal.inputs.next()
+    if (input === 'end' || input.line === 'q') break
   }
   return hasPassed
+}
+
+async function takeStop(
+  stop: ChapterStop,
+  chapter: Chapter,
+  chapters: readonly Chapter[],
+  terminal: Terminal,
+): Promise<TakenLesson> {
+  if (stop.kind === 'shop') return takeShopLesson({ ...terminal, chapters }, chapter, stop)
+  if (stop.number === 1 && asksQuestion(stop, readRecord(root, stop.id))) await review(chapter, terminal)
+  return takeLesson(terminal, chapter, stop)
+}
+
+/** The ending of a chapter or of a part, as Markdown, if one follows this stop. */
+function endingAfter(stop: ChapterStop, chapter: Chapter): string | undefined {
+  if (isBeforeEnding(chapter, stop)) return `# ${chapter.title}: the end\n\n${chapter.ending}`
+  if (stop !== closingLessonOf(chapter) || chapter.partEnding === undefined) return undefined
+  return `# ${PART_NAMES[chapter.part]}: the end\n\n${chapter.partEnding}`
 }
 
 async function review({ title, subtitle, opening, review }: Chapter, { inputs }: Terminal): Promise<void> {
@@ -79,11 +103,15 @@ async function review({ title, subtitle, opening, review }: Chapter, { inputs }:
   }
 }
 
-function select(chapters: readonly Chapter[], word: string, records: LessonRecords): Lesson {
-  const all = chapters.flatMap(({ lessons }) => lessons)
+function withShop(chapter: Chapter): { lessons: ChapterStop[] } {
+  return { lessons: stopsOf(chapter) }
+}
+
+function select(chapters: readonly Chapter[], word: string, records: LessonRecords): ChapterStop {
+  const all = chapters.flatMap(stopsOf)
   const chapter = chapters.find(({ id }) => id === word)
   const lesson = chapter
-    ? (nextLesson(chapter, records) ?? chapter.lessons[0])
+    ? (nextLesson(withShop(chapter), records) ?? chapter.lessons[0])
     : all.find(({ id, name }) => [id, name].includes(releasedId(word) ?? word))
   if (lesson) return lesson
   const names = chapters.map(({ id }) => id).join(', ')

@@ -172,3 +172,27 @@ it('takes the manifest and the name from an unpacked download, and keeps a file 
   expect(readFileSync(join(root, SHOP_MANIFEST), 'utf8')).toBe('kind: Service')
   expect(parseName(readFileSync(join(root, RECORD_FILE), 'utf8'))).toBe('Ana')
 })
+
+it("opens the shop on the learner's scheduler, with the customers as a line of text", async () => {
+  rmSync(join(root, RECORD_FILE), { force: true })
+  await finish(['lesson', 'scheduler-loop'], '1', 'c')
+  const shop = start('lesson')
+  await shop.says('No customer is served: there is no Service')
+  shop.type('kubectl apply -f shop.yaml')
+  await shop.says('6 customers a second, and all are served.')
+  expect(shop.text()).toMatch(/Your scheduler bound shop-\S+ to node-1 \(line \d+/)
+  const manifest = join(root, '.lab/shop/shop-open/shop.yaml')
+  writeFileSync(manifest, readFileSync(manifest, 'utf8').replace('replicas: 1', 'replicas: 3'))
+  shop.type('kubectl apply -f shop.yaml')
+  await shop.says('Press Enter to go on')
+  expect([await shop.end(), readRecord(root, 'shop-open').passed]).toEqual([0, true])
+})
+
+it('says if the code is the cause in a shop lesson, offers ours, and lets the lesson be skipped', async () => {
+  const work = ownText()
+  const lines = ['ours', 'kubectl scale deployment shop --replicas=3', 'begin']
+  const night = await finish(['lesson', 'shop-night'], ...lines)
+  expect(night.text).toMatch(/With your scheduler, this lesson cannot be solved.* before: all on node-1 _+ your cluster now/)
+  expect([night.exitCode, ownText()]).toEqual([0, work])
+  expect((await finish(['lesson', 'shop-open'], 'next')).text).toContain('lesson 3 of')
+})

@@ -8,6 +8,7 @@ import { type Chapter, type Lesson, placeOf, type Question } from '../lesson.ts'
 import { pictureLines } from '../picture.ts'
 import type { Played } from '../played.ts'
 import { describeRecord, type LessonRecords, lessonRecordOf } from '../record.ts'
+import { type ChapterStop, stopsOf } from '../stops.ts'
 import { type Paragraph, verdictOf } from '../verdict.ts'
 
 const paint = createPaint(wantsColours(process.stdout))
@@ -18,8 +19,9 @@ export function printText(markdown: string): void {
   print(renderMarkdown(markdown, paint, width()))
 }
 
-export function printHeading(chapter: Chapter, lesson: Lesson): void {
-  const place = `${placeOf(chapter, lesson)} · about ${lesson.minutes} minutes`
+export function printHeading(chapter: Chapter, lesson: ChapterStop): void {
+  const position = lesson.kind === 'shop' ? `${chapter.title}, your shop` : placeOf(chapter, lesson)
+  const place = `${position} · about ${lesson.minutes} minutes`
   print([paint.quiet('─'.repeat(width())), paint.quiet(place), paint.strong(lesson.title)])
 }
 
@@ -82,16 +84,20 @@ export function printChangedLines(before: string, after: string): void {
 }
 
 /** Each lesson has the name that opens it. */
-export function printList(chapters: readonly Chapter[], records: LessonRecords, current: Lesson | undefined): void {
-  const nameWidth = Math.max(...chapters.flatMap(({ lessons }) => lessons.map(({ name }) => name.length)))
-  for (const { title, subtitle, lessons } of chapters) {
-    const lines = lessons.map((lesson) => {
+export function printList(
+  chapters: readonly Chapter[],
+  records: LessonRecords,
+  current: ChapterStop | undefined,
+): void {
+  const nameWidth = Math.max(...chapters.flatMap(stopsOf).map(({ name }) => name.length))
+  for (const chapter of chapters) {
+    const lines = stopsOf(chapter).map((lesson) => {
       const record = lessonRecordOf(records[lesson.id])
       const mark = record.passed ? paint.good('✔') : lesson === current ? paint.link('▶') : ' '
       const name = `${mark} ${paint.link(lesson.name.padEnd(nameWidth))}  ${lesson.title}`
       return spread(name, paint.quiet(describeRecord(record)), width())
     })
-    print([`${paint.strong(title)} · ${subtitle}`, ...lines])
+    print([`${paint.strong(chapter.title)} · ${chapter.subtitle}`, ...lines])
   }
 }
 

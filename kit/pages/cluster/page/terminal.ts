@@ -16,6 +16,8 @@ const KEPT_CHARACTERS = 200_000
 /** Each piece of output is an element, and a page with very many of them gets slow. */
 const KEPT_PIECES = 2_000
 const KEPT_COMMANDS = 200
+/** A page with a narrow terminal lets such output scroll sideways. */
+const TABLE_HEAD = /^NAME {3}/
 
 export class TerminalView {
   readonly #ask: Ask
@@ -73,7 +75,7 @@ export class TerminalView {
     this.#followOutput(style === 'command')
     const output = this.#output
     const kept = text.slice(-KEPT_CHARACTERS)
-    output.append(html('span', { class: style }, kept))
+    output.append(html('span', { class: TABLE_HEAD.test(kept) ? `${style} table` : style }, kept))
     this.#characters += kept.length
     while (this.#characters > KEPT_CHARACTERS || output.childNodes.length > KEPT_PIECES) {
       this.#characters -= output.firstChild!.textContent!.length

@@ -28,6 +28,7 @@ const colours = HighlightStyle.define([
   { tag: [tags.keyword, tags.operatorKeyword, tags.modifier], color: 'var(--code-token-keyword)' },
   { tag: [tags.string, tags.regexp], color: 'var(--code-token-string)' },
   { tag: [tags.number, tags.bool, tags.null, tags.typeName], color: 'var(--code-token-constant)' },
+  { tag: tags.definition(tags.propertyName), color: 'var(--code-token-key, inherit)' },
   { tag: tags.function(tags.variableName), color: 'var(--code-token-function)' },
 ])
 
@@ -67,7 +68,7 @@ const look = EditorView.theme({
   '.cm-foldPlaceholder': { backgroundColor: 'transparent', color: 'var(--quiet)' },
 })
 
-export function createCodeView(events: CodeEvents) {
+export function createCodeView(events: CodeEvents, language: Extension = javascript({ typescript: true })) {
   const states = new Map<string, EditorState>()
   let shown = ''
   const run = () => {
@@ -79,7 +80,7 @@ export function createCodeView(events: CodeEvents) {
     basicSetup,
     historyStart.of([]),
     keymap.of([{ key: 'Tab', run: acceptCompletion }, indentWithTab]),
-    javascript({ typescript: true }),
+    language,
     syntaxHighlighting(colours),
     look,
     EditorView.lineWrapping,

@@ -111,7 +111,12 @@ function labOf(program: string): number | undefined {
 function isFinished({ step, file, lessons }: ChapterOutline): boolean {
   const status = stepStatus(step)
   // A record that came in a file has no status of the step with it.
-  const hasPassed = status === undefined ? readRecord(lessons.at(-1)!.id).passed : status === 'passed'
-  const isOurs = readRecord(lessons.at(-1)!.id).tookCheckpoint && !hasFinishedLessons({ lessons }, readRecords())
+  const hasPassed =
+    status === undefined
+      ? readRecord(lessons.findLast(({ isOptional }) => !isOptional)!.id).passed
+      : status === 'passed'
+  const isOurs =
+    readRecord(lessons.findLast(({ isOptional }) => !isOptional)!.id).tookCheckpoint &&
+    !hasFinishedLessons({ lessons }, readRecords())
   return hasPassed && !isOurs && readFile(file) !== undefined
 }

@@ -19,7 +19,7 @@ function showProgress(): void {
   for (const chapter of chapters) {
     const card = document.querySelector<HTMLElement>(`[data-chapter-card="${chapter.id}"]`)
     if (!card) continue
-    const { lessons } = chapter
+    const lessons = chapter.lessons.filter(({ isOptional }) => !isOptional)
     const next = nextLesson(chapter, records)
     const passed = lessons.filter(({ id }) => records[id]?.passed).length
     const hasFinished = isFinished(chapter, records)

@@ -9,7 +9,7 @@ import { askQuestion } from './question.ts'
 
 const lessons = [...document.querySelectorAll<HTMLElement>('table.lessons tbody tr')].map((row) => {
   const link = row.querySelector('a')!
-  return { id: link.dataset.lessonId!, link, row }
+  return { id: link.dataset.lessonId!, isOptional: 'optional' in row.dataset, link, row }
 })
 
 for (const element of document.querySelectorAll<HTMLElement>('.question')) {
@@ -35,8 +35,8 @@ function showProgress(): void {
   }
   const next = nextLesson({ lessons }, readRecords())
   document.getElementById('unfinished')?.toggleAttribute('hidden', next === undefined)
-  if (!next) return
-  const goOn = document.getElementById('go-on')!
+  const goOn = document.getElementById('go-on')
+  if (!next || !goOn) return
   goOn.setAttribute('href', next.link.getAttribute('href')!)
   goOn.textContent = `${next === lessons[0] ? 'Start' : 'Continue'}: ${next.link.textContent}`
 }

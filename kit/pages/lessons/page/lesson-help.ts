@@ -3,6 +3,7 @@ import { type ChangedLine, changedPassages } from '#course/lessons/changed-lines
 import type { LessonFlow } from '#course/lessons/lesson-flow.ts'
 import { highlighted } from '../../editor/page/code-view.ts'
 import { button, html } from '../../elements.ts'
+import { createHintButton } from './hints.ts'
 
 export interface HelpActions {
   watchCheckpoint(): void
@@ -15,18 +16,10 @@ const SIGNS = { added: '+', removed: '−', same: ' ' }
 /** Returns the buttons. */
 export function createLessonHelp(flow: LessonFlow, actions: HelpActions): HTMLElement[] {
   const list = document.getElementById('hints')!
-  const hints = [...list.children]
-  const hintButton = button('Hint', () => {
-    flow.showHint()
-    showHints()?.scrollIntoView({ block: 'nearest' })
-  })
-  const showHints = () => {
-    const count = flow.record().hints
-    for (const [at, hint] of hints.entries()) hint.classList.toggle('shown', at < count)
-    hintButton.setAttribute('aria-disabled', String(count >= hints.length))
-    return hints[count - 1]
-  }
-  showHints()
+  const hintButton = createHintButton(
+    () => flow.record().hints,
+    () => flow.showHint(),
+  )
 
   const { before, after } = flow.file.code
   if (before === undefined || after === undefined) return [hintButton]

@@ -22,7 +22,9 @@ export function markProgress(): void {
         (sum, link) => sum + Number(link.dataset.points ?? 1),
         0,
       )
-    group.querySelector('.count')!.textContent = `${sumOf('li a.passed')} of ${sumOf('li a')} ${group.dataset.counts}`
+    const counted = 'li a:not([data-optional])'
+    const count = `${sumOf(`${counted}.passed`)} of ${sumOf(counted)} ${group.dataset.counts}`
+    group.querySelector('.count')!.textContent = count
   }
   for (const lab of document.querySelectorAll('.lab-progress')) showNextStep(lab)
 }

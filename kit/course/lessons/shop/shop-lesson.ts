@@ -1,0 +1,53 @@
+/** A shop lesson as plain data, and which of the learner's files run in it. Its exercise is in `kit/shop`. */
+import { SEATS, type SeatName } from '#shop/seats.ts'
+import type { FileToSeat } from '#shop/serve-shop.ts'
+import type { LessonRecords } from '../record.ts'
+
+export interface ShopLesson {
+  readonly kind: 'shop'
+  /** "shop-open". It never changes. */
+  readonly id: string
+  /** What a learner types. It is the id. */
+  readonly name: string
+  /** A shop lesson can be skipped. */
+  readonly isOptional: true
+  readonly title: string
+  readonly minutes: number
+  /** The id of the lesson that it follows, or that of the chapter whose ending it follows. */
+  readonly after: string
+  /** Earlier code, with which the chart shows the same trouble. */
+  readonly before?: { readonly checkpoint: string; readonly label: string } | undefined
+  /** These are Markdown. */
+  readonly situation: string
+  readonly afterwards: string
+  readonly hints: readonly string[]
+}
+
+export interface ChapterWithFile {
+  readonly id: string
+  readonly part: 1 | 2
+  readonly file: string
+  readonly lessons: readonly { readonly id: string }[]
+}
+
+/**
+ * The learner's files that can carry a shop in this part of the course.
+ *
+ * @param ownText undefined for a file that is still its stub
+ */
+export function filesToSeat<Each extends ChapterWithFile>(
+  chapters: readonly Each[],
+  part: 1 | 2,
+  records: LessonRecords,
+  ownText: (chapter: Each) => string | undefined,
+): FileToSeat[] {
+  return chapters.flatMap((chapter) => {
+    const seat = chapter.id as SeatName
+    const { lessons, file: path } = chapter
+    const able = lessons.slice(lessons.findIndex(({ id }) => id === SEATS[seat].from))
+    // Somebody who has taken no lesson of the chapter may have written the file as a step of its lab.
+    const canCarry = able.some(({ id }) => records[id]?.passed) || lessons.every(({ id }) => !(id in records))
+    const text = chapter.part <= part && canCarry ? ownText(chapter) : undefined
+    return text === undefined ? [] : [{ seat, path, text }]
+  })
+}

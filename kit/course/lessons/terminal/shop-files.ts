@@ -1,0 +1,59 @@
+/** The files of a shop lesson in a folder of the kit: the manifest, and the learner's components. */
+import { existsSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { decodeText } from '#kit/decode-text.ts'
+import { unwrittenParts } from '#loading/stand-ins.ts'
+import { MANIFEST } from '#shop/exercise.ts'
+import { EXERCISES } from '#shop/exercises/list.ts'
+import type { FileToSeat } from '#shop/serve-shop.ts'
+import { SHOP_MANIFEST } from '../../../examples/shop/releases.ts'
+import { writeFiles } from '../../stubs/stub-tree.ts'
+import type { Chapter } from '../lesson.ts'
+import { readRecords } from '../record-file.ts'
+import { filesToSeat } from '../shop/shop-lesson.ts'
+
+/** `describe`, `write` and `reset` return Markdown for the learner. */
+export interface ManifestFile {
+  describe(): string
+  read(): string
+  write(text: string): string
+  reset(): string
+}
+
+/** A lesson's manifest gets a file of its own. The learner's own manifest is not created for them. */
+export function openManifest(root: string, id: string): ManifestFile {
+  const { manifest: start, isOwnManifest } = EXERCISES[id]!
+  const path = isOwnManifest ? SHOP_MANIFEST : `.lab/shop/${id}/${MANIFEST}`
+  const read = () => readText(root, path) ?? start
+  if (!isOwnManifest && !existsSync(join(root, path))) writeFiles(root, [[path, start]])
+
+  function write(text: string): string {
+    const before = readText(root, path)
+    if (before) writeFiles(root, [[`.lab/shop/${id}/before.yaml`, before]])
+    writeFiles(root, [[path, text]])
+    return `\`${path}\` has a new text.${before ? ` The old one is in \`.lab/shop/${id}/before.yaml\`.` : ''}`
+  }
+
+  return {
+    read,
+    write,
+    reset: () => (isOwnManifest || read() === start ? 'The cluster starts again.' : write(start)),
+    describe() {
+      const verb = existsSync(join(root, path)) ? 'Open' : 'Create'
+      const words = `${verb} \`${path}\` in your editor. In the commands here, its name is \`${MANIFEST}\`.`
+      return read() === '' ? words : `${words}\n\n\`\`\`yaml\n${read()}\`\`\``
+    },
+  }
+}
+
+export function readFilesToSeat(root: string, chapters: readonly Chapter[], part: 1 | 2): FileToSeat[] {
+  return filesToSeat(chapters, part, readRecords(root), ({ file }) => {
+    const text = readText(root, file)
+    return text === undefined || unwrittenParts(text).length > 0 ? undefined : text
+  })
+}
+
+function readText(root: string, path: string): string | undefined {
+  const file = join(root, path)
+  return existsSync(file) ? decodeText(readFileSync(file)).replaceAll('\r\n', '\n') : undefined
+}

@@ -1,0 +1,70 @@
+/** How a shop lesson looks in a terminal. */
+import { BEGIN, type Goal } from '#shop/exercise.ts'
+import type { ShopView, Visit } from '#shop/view.ts'
+import { indent, pageWidth, printable, wrap } from '../../terminal/layout.ts'
+import { createPaint, wantsColours } from '../../terminal/paint.ts'
+import { type Blame, describeAct, describeCustomers, sharesServed } from '../shop/shop-words.ts'
+import { printText } from './lesson-screen.ts'
+
+const paint = createPaint(wantsColours(process.stdout))
+const SHOWN_ACTS = 6
+const CHART_COLUMNS = 40
+/** From nobody served to all. */
+const BARS = '_▁▂▃▄▅▆▇█'
+
+/** @param missing why the next goal is not reached */
+export function printGoals(goals: readonly Goal[], reached: number, missing?: string): void {
+  const items = goals.map((goal, at) => {
+    const how = at === reached && 'play' in goal ? ` Type \`${BEGIN}\` when you are ready.` : ''
+    return `${at < reached ? '✔' : '○'} ${goal.text}${how}`
+  })
+  printText(['**Your turn.**', ...items].join('\n\n'))
+  if (missing) print([`Not yet: ${missing}`])
+}
+
+/** @param words what can be typed besides commands, each with its meaning */
+export function printWords(words: Readonly<Record<string, string>>): void {
+  const list = Object.entries(words).map(([word, meaning]) => `\`${word}\` (${meaning})`)
+  printText(`Type a command, or ${list.join(', ')}. An empty line lets ten seconds pass.`)
+}
+
+/** What the learner's code has done, and what has happened to the shop. */
+export function printNews(views: readonly ShopView[]): void {
+  const acts = views.flatMap((view) => view.acts).map(describeAct)
+  const leftOut = acts.length > SHOWN_ACTS ? [`… and ${acts.length - SHOWN_ACTS} more writes of your code.`] : []
+  const happened = views.flatMap((view) => view.announcements).map(({ text }) => `Now: ${text}.`)
+  print(happened, paint.strong)
+  print([...acts.slice(0, SHOWN_ACTS), ...leftOut], paint.quiet)
+}
+
+export function printStatus(view: ShopView): void {
+  print([`${Math.round(view.nowMs / 1000)} s: ${describeCustomers(view)}`], view.failure ? paint.bad : paint.good)
+}
+
+/** @param rows by their labels. The times count from the trouble. */
+export function printChart(rows: Readonly<Record<string, readonly Visit[]>>, untilMs: number): void {
+  const width = Math.max(...Object.keys(rows).map((label) => label.length))
+  const lines = Object.entries(rows).map(([label, visits]) => {
+    const shares = sharesServed(visits, 0, untilMs / CHART_COLUMNS, CHART_COLUMNS)
+    const bars = shares.map((share) => (share === undefined ? ' ' : BARS[Math.floor(share * (BARS.length - 1))]))
+    return `${label.padEnd(width)}  ${bars.join('')}`
+  })
+  process.stdout.write(`\n${indent(['Customers served, from the start of the trouble:', ...lines], 2).join('\n')}\n`)
+}
+
+export function printBlame({ text, files }: Blame): void {
+  print([text], paint.bad)
+  const ours = `Type \`ours\` to use ours for now. Or fix \`${files[0]?.path}\`, and type \`again\`.`
+  printText(files.length > 0 ? ours : 'Type `again` to start again.')
+}
+
+function print(sentences: readonly string[], colour: (text: string) => string = (text) => text): void {
+  const lines = sentences.flatMap((sentence) => wrap(printable(sentence), pageWidth(process.stdout) - 2))
+  if (lines.length > 0)
+    process.stdout.write(
+      `${indent(
+        lines.map((line) => colour(line)),
+        2,
+      ).join('\n')}\n`,
+    )
+}

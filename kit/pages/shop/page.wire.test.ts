@@ -1,0 +1,114 @@
+/** The page of a shop lesson, from a folder and with real keys: the first lesson in three browsers, and the rest in Chromium. */
+import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { afterAll, beforeAll, expect, it } from 'vitest'
+import { readChapters } from '#course/lessons/read-chapters.ts'
+import { checkpointToSeat } from '#course/lessons/shop/checkpoint-to-seat.ts'
+import { generateStubTree, writeFiles } from '#course/stubs/stub-tree.ts'
+import { repositoryRoot as root } from '#kit/repository-root.ts'
+import { BROWSERS } from '#testing/browsers.ts'
+import type { Tab } from '#testing/tab.ts'
+import { describeWith } from '#testing/tools.ts'
+import { builtSite } from '#verification/testing/built-site.ts'
+import { editorIn } from '#verification/testing/editor-in-browser.ts'
+
+const scheduler = readChapters(root)[0]!
+const stub = generateStubTree(root, scheduler.lab).files.get('small-scheduler.ts')
+const schedulerAfter = (id: string) => checkpointToSeat(root, scheduler, id)!.text
+const BIND = "await bind(pod, 'node-1')"
+
+let folder: string
+beforeAll(async () => {
+  folder = mkdtempSync(join(tmpdir(), 'shop-'))
+  writeFiles(join(folder, 'site'), await builtSite())
+})
+afterAll(() => rmSync(folder, { recursive: true, force: true }))
+
+function shopIn(tab: Tab) {
+  const goto = (page: string) => tab.goto(pathToFileURL(join(folder, 'site', `${page}.html`)).href)
+  return {
+    ...editorIn(tab),
+    goto,
+    /** As somebody who has passed the scheduler's second lesson, and has this file. */
+    async open(id: string, text: string) {
+      const entries = { 'kit.lesson.scheduler-2': { passed: true }, [`kit.file.${scheduler.file}`]: { text, stub } }
+      await goto('map')
+      await tab.evaluate(`localStorage.clear(); sessionStorage.clear()
+        for (const [key, value] of Object.entries(${JSON.stringify(entries)})) localStorage.setItem(key, JSON.stringify(value))`)
+      await goto(`lesson-${id}`)
+    },
+    async command(line: string) {
+      await tab.click('.terminal textarea')
+      await tab.type(line)
+      await tab.press('Enter')
+    },
+  }
+}
+
+for (const [name, tools, open] of BROWSERS) {
+  describeWith(tools, name, () => {
+    let tab: Tab
+    let shop: ReturnType<typeof shopIn>
+    beforeAll(async () => {
+      mkdirSync(join(folder, name))
+      tab = await open(join(folder, name))
+      shop = shopIn(tab)
+    })
+    afterAll(() => tab?.close())
+
+    it("opens the shop on the learner's scheduler, and ticks each goal when the cluster reaches it", async () => {
+      await shop.open('shop-open', schedulerAfter('scheduler-2'))
+      await shop.waitForText('.storefront', 'There is no Service')
+      expect(await shop.text('.component[data-state="own"]')).toBe('your scheduler')
+      await shop.command('kubectl apply -f shop.yaml')
+      await shop.waitForText('#goals [data-state="next"]', 'asks for 1 pod')
+      await shop.waitForText('.storefront', 'Socks & Co.')
+      await shop.waitForText('.acts', /Your scheduler bound shop-\S+ to node-1 \(line \d+/)
+      expect(await shop.text('#next')).toContain('Skip')
+
+      await tab.click('.cm-line:nth-child(6)')
+      await tab.press('End')
+      await tab.press('Backspace')
+      await tab.type('3')
+      await shop.command('kubectl apply -f shop.yaml')
+      await shop.waitForText('#next', 'Next')
+      expect(await shop.text('#notice')).toBe('')
+    })
+
+    if (name !== 'Chromium') return
+
+    it('outlives a scheduler that never comes back, names it, and offers ours', async () => {
+      await shop.open('shop-open', schedulerAfter('scheduler-2').replace(BIND, 'for (;;) {}'))
+      await shop.waitForText('#notice', /With your scheduler, .* a loop that never waits/)
+      await tab.click('#use-ours')
+      await shop.command('kubectl apply -f shop.yaml')
+      await shop.waitForText('.storefront', 'Socks & Co.')
+      expect(await shop.text('#seats')).toContain('All of its components are ours')
+    })
+
+    it('plays a trouble on a click, beside the code of before', async () => {
+      await shop.open('shop-night', schedulerAfter('scheduler-7'))
+      await shop.command('kubectl scale deployment shop --replicas=3')
+      await shop.waitForText('.objects', '3 desired, 3 ready')
+      await tab.click('#goals button')
+      await shop.waitForText('.node.off', 'off, not noticed')
+      await shop.waitForText('#next', 'Next')
+      const before = () => tab.evaluate<string>("document.querySelector('.chart svg').getAttribute('aria-label')")
+      await expect.poll(before).toMatch(/^before: all on node-1: \d+ visits have failed/)
+    })
+
+    it("keeps the learner's own manifest, and leads from it to the end of part one", async () => {
+      await shop.open('shop-bad-day', schedulerAfter('scheduler-7'))
+      await tab.click('.cm-content')
+      await tab.type('kind: Deployment')
+      await shop.goto('lesson-shop-worse-day')
+      await shop.waitForText('.cm-content', /^kind: Deployment$/)
+      await shop.goto('lesson-shop-bad-day')
+      await tab.click('#next')
+      await shop.waitForText('h1', 'Part one: the end')
+      expect(await shop.text('article')).toContain('npm run import')
+    })
+  })
+}

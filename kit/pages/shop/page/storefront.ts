@@ -1,0 +1,35 @@
+/** What a customer sees in their browser: the page of the shop, or why it does not come. */
+import type { PodView, Visit } from '#shop/view.ts'
+import { html, svg } from '../../elements.ts'
+
+const SOCK = 'M32 12h22v32l15 10-9 13-28-17z'
+
+export function drawStorefront(visit: Visit | undefined, pods: readonly PodView[]): HTMLElement {
+  const pod = pods.find(({ name }) => name === visit?.pod)
+  const isServed = visit !== undefined && visit.failure === undefined
+  const address = html('p', { class: 'address' }, 'http://shop')
+  const attributes = { class: 'storefront', 'data-version': isServed ? (pod?.version ?? '') : '' }
+  return html(
+    'div',
+    attributes,
+    address,
+    isServed ? shopPage(visit.pod ?? '', pod?.version) : errorPage(visit?.failure),
+  )
+}
+
+function shopPage(pod: string, version = ''): HTMLElement {
+  const sock = () => svg('svg', { viewBox: '0 0 92 76', 'aria-hidden': 'true' }, svg('path', { d: SOCK }))
+  return html(
+    'div',
+    {},
+    html('b', {}, 'Socks & Co.'),
+    html('div', { class: 'socks' }, sock(), sock()),
+    html('span', { class: 'buy' }, 'Buy'),
+    html('p', {}, `version ${version}, served by`, html('code', {}, pod)),
+  )
+}
+
+function errorPage(failure = 'no customer has come yet'): HTMLElement {
+  const reason = `${failure[0]!.toUpperCase()}${failure.slice(1)}.`
+  return html('div', { class: 'closed' }, html('b', {}, 'This page is not working'), html('p', {}, reason))
+}
