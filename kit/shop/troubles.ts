@@ -81,26 +81,27 @@ export async function release(world: World): Outcome {
   const unfinished = () =>
     podsOf(world).some(({ metadata }) => oldPods.has(metadata.uid)) ? 'The release has not finished.' : undefined
   world.announce('version 2 is released')
-  await cluster.client.patch(resources.deployments, SHOP, 'application/merge-patch+json', { spec: { template } })
+  await changeShop(world, { template })
   const missing = await eventually(world, RELEASE_MS, () => unfinished() ?? runsVersion(world, 2) ?? isOpen(world, 1))
   return missing ?? lostCustomers(customers.since(beganMs), 'during the release')
 }
 
-/** Stops components, and meanwhile deletes a pod. It must be replaced, and the customers must not notice. */
+/** Stops components just after one more pod was asked for. The pod must come, and the customers must not notice. */
 export async function outage(world: World, text: string, components: readonly string[]): Outcome {
   const { cluster, customers } = world
   const beganMs = cluster.elapsedMs
-  const pod = podsOf(world)[0]?.metadata.name
-  if (!pod) return 'The shop has no pod.'
-  await cluster.client.delete(resources.pods, { namespace: 'default', name: pod })
-  await world.wait(1_000)
+  const replicas = cluster.get<Deployment>(resources.deployments, 'shop')?.spec?.replicas ?? 1
+  await changeShop(world, { replicas: replicas + 1 })
   world.announce(text)
   for (const component of components) await cluster.play({ type: 'stop', component })
   await world.wait(20_000)
   for (const component of components) await cluster.play({ type: 'start', component })
   await world.wait(10_000)
-  const missing = await eventually(world, RECOVERY_MS, () => hasReadyPods(world, 1))
-  return missing ?? lostCustomers(customers.since(beganMs), 'during the outage')
+  const missing = await eventually(world, RECOVERY_MS, () => hasReadyPods(world, replicas + 1))
+  const lost = lostCustomers(customers.since(beganMs), 'during the outage')
+  await changeShop(world, { replicas })
+  await world.wait(15_000)
+  return missing ?? lost
 }
 
 /**
@@ -110,4 +111,8 @@ export async function outage(world: World, text: string, components: readonly st
 export function lostCustomers(visits: readonly Sample[], when: string): string | undefined {
   const percent = percentServed(visits.filter(({ pod, error }) => pod !== undefined || !error?.includes('timeout')))
   return percent >= 99 ? undefined : `${100 - percent} % of the customers were lost ${when}.`
+}
+
+function changeShop({ cluster }: World, spec: object): Promise<unknown> {
+  return cluster.client.patch(resources.deployments, SHOP, 'application/merge-patch+json', { spec })
 }
