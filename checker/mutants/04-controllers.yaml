@@ -1555,7 +1555,7 @@
   mistake: Only the endpoints are compared, so a changed targetPort never reaches the slice.
   file: small-controllers.ts
   find: "hasFields(slice, wanted)"
-  replace: "hasFields(slice, { endpoints })"
+  replace: "hasFields(slice, { endpoints: wanted.endpoints })"
 - step: "4.18"
   name: collects-for-any-kind
   mistake: An owner of another kind is looked for among the ReplicaSets, so the pods of Jobs are deleted.

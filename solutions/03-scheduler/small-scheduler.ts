@@ -23,7 +23,8 @@ import { allocatableOf, requestedBy } from '#scheduler/given/small/amounts.ts'
 import { createSleeper } from '#scheduler/given/small/sleeper.ts'
 
 /**
- * Binds each waiting pod to a node where it fits, until `context.signal` aborts. The guide has the rules and the stages.
+ * Binds each waiting pod to a node where it fits, until `context.signal` aborts. The
+ * guide has the rules and the stages.
  *
  * @lab 3.13 List and watch, choose a node, bind
  */

@@ -1,6 +1,7 @@
 /**
- * A whole controller manager. A ReplicaSet gets its pods, a Service gets its EndpointSlice, what has lost its owner is deleted, and so are
- * the pods of a dead node.
+ * A whole controller manager. A ReplicaSet gets its pods, a Service gets its
+ * EndpointSlice, what has lost its owner is deleted, and so are the pods of a dead
+ * node.
  *
  * The controllers never call each other. One deletes the pods of a dead node; another
  * finds a ReplicaSet with too few pods, and does not ask why. They remember nothing
@@ -41,8 +42,9 @@ const NODE_CHECK_MS = 5_000
 const MAX_MISSES = 8
 
 /**
- * Keeps the pods of ReplicaSets and the EndpointSlices of Services as they should be, and deletes the pods of dead nodes, until
- * `context.signal` aborts. The guide has the rules and the stages.
+ * Keeps the pods of ReplicaSets and the EndpointSlices of Services as they should be,
+ * and deletes the pods of dead nodes, until `context.signal` aborts. The guide has the
+ * rules and the stages.
  *
  * @lab 4.18 ReplicaSets, EndpointSlices, and the pods of dead nodes
  */
@@ -63,6 +65,8 @@ export async function runControllers(context: Context): Promise<void> {
     await collect(resources.pods, pods(), resources.replicaSets, replicaSets())
     await collect(resources.endpointSlices, slices(), resources.services, services())
   }
+
+  // --- The ReplicaSet controller ---
 
   async function syncReplicaSet(set: Stored<ReplicaSet>): Promise<void> {
     if (set.metadata.deletionTimestamp) return
@@ -95,6 +99,22 @@ export async function runControllers(context: Context): Promise<void> {
     await client.update(resources.replicaSets, { ...set, status }, 'status')
   }
 
+  /** The pod is a copy of the template, and the ReplicaSet is its owner. */
+  async function createPod(set: Stored<ReplicaSet>): Promise<void> {
+    const template = set.spec?.template
+    const metadata = {
+      namespace: set.metadata.namespace,
+      // The API server adds a few random characters.
+      generateName: `${set.metadata.name}-`,
+      labels: template?.metadata?.labels,
+      annotations: template?.metadata?.annotations,
+      ownerReferences: [referenceTo(resources.replicaSets, set)],
+    }
+    await client.create<Pod>(resources.pods, { metadata, spec: template?.spec })
+  }
+
+  // --- The EndpointSlice controller ---
+
   /**
    * Here a cache that lags does no harm: the API server refuses a second slice of the
    * same name, and an update of an old version.
@@ -109,11 +129,7 @@ export async function runControllers(context: Context): Promise<void> {
       .filter(isActive)
       // The order of the cache is an accident, and must not cause a write.
       .sort((a, b) => (a.metadata.name < b.metadata.name ? -1 : 1))
-    const endpoints = selected.map((pod) => ({
-      addresses: [pod.status!.podIP!],
-      conditions: { ready: isReady(pod) },
-    }))
-    const wanted = { endpoints, ports: portsOf(service, selected) }
+    const wanted = sliceContent(service, selected)
 
     const [slice, ...surplus] = slices().filter((one) => controllerOf(one)?.uid === uid)
     if (!slice) {
@@ -126,7 +142,9 @@ export async function runControllers(context: Context): Promise<void> {
     for (const other of surplus) await remove(resources.endpointSlices, other)
   }
 
-  /** The garbage collector. It deletes the objects whose owner is gone. */
+  // --- The garbage collector ---
+
+  /** Deletes the objects whose owner is gone. */
   async function collect(
     kind: Resource,
     objects: Stored<object>[],
@@ -144,6 +162,8 @@ export async function runControllers(context: Context): Promise<void> {
       if (stored?.metadata.uid !== owner.uid) await remove(kind, object)
     })
   }
+
+  // --- The node controller ---
 
   /**
    * By the node's name: the last heartbeat, and how many checks in a row have found no
@@ -185,19 +205,7 @@ export async function runControllers(context: Context): Promise<void> {
     await each(stranded.filter(isActive), (pod) => remove(resources.pods, pod))
   }
 
-  /** The pod is a copy of the template, and the ReplicaSet is its owner. */
-  async function createPod(set: Stored<ReplicaSet>): Promise<void> {
-    const template = set.spec?.template
-    const metadata = {
-      namespace: set.metadata.namespace,
-      // The API server adds a few random characters.
-      generateName: `${set.metadata.name}-`,
-      labels: template?.metadata?.labels,
-      annotations: template?.metadata?.annotations,
-      ownerReferences: [referenceTo(resources.replicaSets, set)],
-    }
-    await client.create<Pod>(resources.pods, { metadata, spec: template?.spec })
-  }
+  // --- For all controllers ---
 
   /**
    * Deletes only the version that we have judged: by now, the object may have changed,
@@ -231,8 +239,17 @@ function isReady({ status }: Pod | Node): boolean {
   return ready?.status === 'True'
 }
 
-/** A pod that has ended or is being deleted needs a replacement, and gets no traffic. */
+/** A pod that has ended or is being deleted is replaced, and gets no traffic. */
 function isActive({ metadata, status }: Pod): boolean {
   const hasEnded = status?.phase === 'Succeeded' || status?.phase === 'Failed'
   return !hasEnded && !metadata?.deletionTimestamp
+}
+
+/** The endpoints and the ports that the slice of a Service needs for these pods. */
+function sliceContent(service: Service, pods: Pod[]): Partial<EndpointSlice> {
+  const endpoints = pods.map((pod) => ({
+    addresses: [pod.status!.podIP!],
+    conditions: { ready: isReady(pod) },
+  }))
+  return { endpoints, ports: portsOf(service, pods) }
 }

@@ -6,7 +6,8 @@ import { NotImplemented } from '#kit/contracts/not-implemented.ts'
 import type { Context } from '#kit/contracts/component-context.ts'
 
 /**
- * Binds each waiting pod to a node where it fits, until `context.signal` aborts. The guide has the rules and the stages.
+ * Binds each waiting pod to a node where it fits, until `context.signal` aborts. The
+ * guide has the rules and the stages.
  *
  * @lab 3.13 List and watch, choose a node, bind
  */

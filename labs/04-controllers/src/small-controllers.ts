@@ -1,13 +1,15 @@
 /**
- * A whole controller manager. A ReplicaSet gets its pods, a Service gets its EndpointSlice, what has lost its owner is deleted, and so are
- * the pods of a dead node.
+ * A whole controller manager. A ReplicaSet gets its pods, a Service gets its
+ * EndpointSlice, what has lost its owner is deleted, and so are the pods of a dead
+ * node.
  */
 import { NotImplemented } from '#kit/contracts/not-implemented.ts'
 import type { Context } from '#kit/contracts/component-context.ts'
 
 /**
- * Keeps the pods of ReplicaSets and the EndpointSlices of Services as they should be, and deletes the pods of dead nodes, until
- * `context.signal` aborts. The guide has the rules and the stages.
+ * Keeps the pods of ReplicaSets and the EndpointSlices of Services as they should be,
+ * and deletes the pods of dead nodes, until `context.signal` aborts. The guide has the
+ * rules and the stages.
  *
  * @lab 4.18 ReplicaSets, EndpointSlices, and the pods of dead nodes
  */

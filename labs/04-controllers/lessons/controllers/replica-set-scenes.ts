@@ -1,13 +1,11 @@
 /** Scenes about ReplicaSets that only the lessons use. Each shows one thing, and ends soon. */
-import type { Pod, ReplicaSet, Stored } from '#kit/api/objects.ts'
+import type { ReplicaSet } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
-import type { Caller } from '#simulation/judge/judge.ts'
 import type { Scene } from '#simulation/judge/scenes.ts'
 import { isReady } from '../../tests/small/checks.ts'
 import { EXPECTATIONS, REPLICA_SET } from '../../tests/small/sources.ts'
-import type { ControllersWorld, DefineScene } from '../../tests/small/world.ts'
+import { type DefineScene, type LessonWorld, SOON_MS } from './lesson-world.ts'
 
-const SOON_MS = 10_000
 /** A controller may list now and then, to be sure. One that lists in each pass does it more often than this. */
 const MAX_LISTS_AT_REST = 2
 
@@ -17,10 +15,10 @@ export function replicaSetScenes(scene: DefineScene): Scene[] {
       scenario: 'The ReplicaSet web wants three pods, and has none. Then your controller starts.',
       rule: 'Count the pods that a ReplicaSet has, and create only those that are missing.',
       async play(world, judge) {
-        const set = world.addReplicaSet('web', 3)
+        world.addReplicaSet('web', 3)
         await judge.run(1_000)
         world.start()
-        await watchForSurplus(world, set, 24, 3_000)
+        await watchForSurplus(world, 12, 3_000)
         await world.rightPods(SOON_MS)
       },
     }),
@@ -28,7 +26,7 @@ export function replicaSetScenes(scene: DefineScene): Scene[] {
       scenario: 'The ReplicaSet web wants three pods, and has one. Another ReplicaSet, shop, has two pods.',
       rule: 'A pod belongs to the ReplicaSet whose uid is in its owner reference.',
       async play(world, judge) {
-        addWithPods(world, 'shop', 2)
+        world.addWithPods('shop', 2)
         world.addPod('web-1', 'web', world.addReplicaSet('web', 3))
         await judge.run(1_000)
         world.start()
@@ -37,44 +35,89 @@ export function replicaSetScenes(scene: DefineScene): Scene[] {
       },
     }),
     scene('a pod that has failed is replaced', REPLICA_SET, {
-      scenario: 'A ReplicaSet has its three pods. One fails. Later, somebody deletes another one.',
+      scenario: 'A ReplicaSet has its three pods. One is removed, and one fails. Later, somebody deletes the third.',
       rule: 'Only active pods count: those that have not ended, and are not being deleted.',
       async play(world, judge) {
-        addWithPods(world, 'web', 3)
+        world.addWithPods('web', 3)
+        await judge.run(1_000)
         world.start()
         await judge.run(2_000)
-        judge.note('web-1 fails')
-        world.setStatus('web-1', 'Failed', 'False')
+        judge.note('web-1 is removed')
+        world.delete(resources.pods, 'web-1', { gracePeriodSeconds: 0 })
         await world.rightPods(SOON_MS)
         await judge.run(2_000)
-        judge.note('somebody deletes web-2, which needs some time to shut down')
-        world.delete(resources.pods, 'web-2', { gracePeriodSeconds: 30 })
+        judge.note('web-2 fails')
+        world.setStatus('web-2', 'Failed', 'False')
+        await world.rightPods(SOON_MS)
+        await judge.run(2_000)
+        judge.note('somebody deletes web-3, which needs some time to shut down')
+        world.delete(resources.pods, 'web-3', { gracePeriodSeconds: 30 })
         await world.rightPods(SOON_MS)
         await judge.run(2_000)
       },
     }),
     scene('surplus pods are deleted, and the ready ones stay', REPLICA_SET, {
-      scenario: 'A ReplicaSet has four pods, and web-2 is not ready. Then it wants only two.',
+      scenario:
+        'A ReplicaSet is scaled from three pods to five. Then web-2 stops being ready, and it is scaled to two.',
       rule: 'Delete as many pods as there are too many. Those that are not ready go first.',
       async play(world, judge) {
-        const set = addWithPods(world, 'web', 4)
+        const set = world.addWithPods('web', 3)
+        await judge.run(1_000)
+        world.start()
+        await judge.run(1_000)
+        judge.note('somebody changes replicas from 3 to 5')
+        world.scale('web', 5)
+        await world.rightPods(SOON_MS)
         await judge.run(1_000)
         world.setStatus('web-2', 'Running', 'False')
-        world.start()
         await judge.run(2_000)
-        judge.note('somebody changes replicas from 4 to 2')
+        judge.note('somebody changes replicas from 5 to 2')
         world.scale('web', 2)
         await world.rightPods(SOON_MS)
         await judge.run(2_000)
         if (world.podsOf(set).every(isReady)) return
-        judge.fail('You have deleted two pods that were ready, and kept web-2, which is not.')
+        judge.fail('You have deleted a pod that was ready, and kept web-2, which is not.')
+      },
+    }),
+    scene('only the surplus is deleted', REPLICA_SET, {
+      scenario: 'A ReplicaSet has four pods, and only web-1 is ready. Then it wants three.',
+      rule: 'Delete only as many pods as there are too many, even if more of them are not ready.',
+      async play(world, judge) {
+        const set = world.addWithPods('web', 4)
+        await judge.run(1_000)
+        for (const name of ['web-2', 'web-3', 'web-4']) world.setStatus(name, 'Running', 'False')
+        world.start()
+        await judge.run(2_000)
+        judge.note('somebody changes replicas from 4 to 3')
+        world.scale('web', 3)
+        await world.rightPods(SOON_MS)
+        await judge.run(2_000)
+        if (!world.podsOf(set).some(isReady)) judge.fail('You have deleted web-1, the only pod that was ready.')
+      },
+    }),
+    scene('a pod that waits is not replaced', REPLICA_SET, {
+      scenario: 'The cluster is full, so new pods stay Pending. A ReplicaSet is scaled from three pods to four.',
+      rule: 'A pod is active from its creation on, also while it waits for a node.',
+      async play(world) {
+        await scaleUpInFullCluster(world)
+        await watchForSurplus(world, 12, 3_000)
+        await world.rightStatus('web')
+      },
+    }),
+    scene('the status counts a pod that waits', REPLICA_SET, {
+      scenario: 'The cluster is full, so new pods stay Pending. A ReplicaSet is scaled from three pods to four.',
+      rule: 'Write the status whenever one of its numbers is wrong. Here, only status.replicas changes.',
+      async play(world, judge) {
+        await scaleUpInFullCluster(world)
+        await judge.run(6_000)
+        await world.rightStatus('web')
       },
     }),
     scene('the status tells how many pods are ready', REPLICA_SET, {
       scenario: 'A ReplicaSet has three pods. One stops being ready. Then nothing changes any more.',
       rule: 'status.replicas and status.readyReplicas count the active pods. A status that is right is not written.',
       async play(world, judge) {
-        addWithPods(world, 'web', 3)
+        world.addWithPods('web', 3)
         world.start()
         await judge.run(2_000)
         judge.note('web-3 stops being ready')
@@ -91,7 +134,8 @@ export function replicaSetScenes(scene: DefineScene): Scene[] {
         world.lag(resources.pods, 10_000)
         world.start()
         await judge.run(1_000)
-        await watchForSurplus(world, world.addReplicaSet('web', 2), 10, 12_000)
+        world.addReplicaSet('web', 2)
+        await watchForSurplus(world, 10, 12_000)
         await world.rightPods(SOON_MS)
         const before = world.requests.length
         await world.expectRest(6_000)
@@ -105,31 +149,44 @@ export function replicaSetScenes(scene: DefineScene): Scene[] {
         )
       },
     }),
+    scene('late events cause no extra deletions', EXPECTATIONS, {
+      scenario:
+        'The events of pods are 10 seconds late. Somebody deletes one of three pods, and scales their ReplicaSet to two.',
+      rule: 'A cache can also show too many pods. Ask the API server before you delete one.',
+      async play(world, judge) {
+        world.addWithPods('web', 3)
+        await judge.run(1_000)
+        world.start()
+        await judge.run(2_000)
+        world.lag(resources.pods, 10_000)
+        world.delete(resources.pods, 'web-2', { gracePeriodSeconds: 30 })
+        world.scale('web', 2)
+        await judge.run(12_000)
+      },
+    }),
   ]
 }
 
-/** The pods are named web-1, web-2, and so on. */
-export function addWithPods(world: ControllersWorld, name: string, replicas: number): Stored<ReplicaSet> {
-  const set = world.addReplicaSet(name, replicas, name)
-  for (let number = 1; number <= replicas; number++) world.addPod(`${name}-${number}`, name, set)
-  return set
+async function scaleUpInFullCluster(world: LessonWorld): Promise<void> {
+  world.addWithPods('web', 3)
+  await world.judge.run(1_000)
+  world.start()
+  await world.rightStatus('web')
+  await world.judge.run(1_000)
+  world.kubelets.areNewPodsPending = true
+  world.judge.note('the cluster is full, and somebody changes replicas from 3 to 4')
+  world.scale('web', 4)
 }
 
 /** Lets time pass. One pod too many fails the scene, but it goes on until there are `limit`, to show them coming. */
-async function watchForSurplus(world: ControllersWorld, set: Stored<ReplicaSet>, limit: number, ms: number) {
-  const { judge, onWrongWrite } = world
+async function watchForSurplus(world: LessonWorld, limit: number, ms: number): Promise<void> {
   const startMs = world.elapsedMs
-  let first: { problem: string; caller: Caller } | undefined
-  world.onWrongWrite = (problem) => {
-    first ??= { problem, caller: world.requests.findLast(({ verb }) => verb === 'create')?.caller }
-    const count = world.list<Pod>(resources.pods).length
+  const first = await world.runDespiteWrongWrites(ms, () => {
+    const count = world.list(resources.pods).length
     if (count < limit) return
+    const wanted = world.get<ReplicaSet>(resources.replicaSets, 'web')!.spec!.replicas
     const seconds = ((world.elapsedMs - startMs) / 1000).toFixed(1)
-    judge.report(
-      `${set.metadata.name} wants ${set.spec!.replicas} pods. You have created ${count} in ${seconds} seconds.`,
-    )
-  }
-  await judge.run(ms)
-  if (first) judge.fail(first.problem, first.caller)
-  world.onWrongWrite = onWrongWrite
+    world.judge.report(`web wants ${wanted} pods, and has ${count} after ${seconds} seconds.`)
+  })
+  if (first) world.judge.fail(first.problem, first.caller)
 }

@@ -1,47 +1,86 @@
-/** Scenes about Services and garbage that only the lessons use. The pods run before the controllers start. */
-import type { Service } from '#kit/api/objects.ts'
+/** Scenes about Services that only the lessons use. The pods run before the controllers start. */
+import type { EndpointSlice, Pod, Service } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { Scene } from '#simulation/judge/scenes.ts'
 import { SERVICE_LABEL, whyWrongSlices } from '../../tests/small/checks.ts'
-import { GARBAGE, SLICES } from '../../tests/small/sources.ts'
-import type { ControllersWorld, DefineScene } from '../../tests/small/world.ts'
-import { addWithPods } from './replica-set-scenes.ts'
-
-const SOON_MS = 10_000
+import { SLICES } from '../../tests/small/sources.ts'
+import { type DefineScene, type LessonWorld, SOON_MS } from './lesson-world.ts'
 
 export function serviceScenes(scene: DefineScene): Scene[] {
   return [
     scene('a new Service gets a slice', SLICES, {
-      scenario: 'The pods a and b have the label app=web, and c has app=mail. Then the Service web is created.',
+      scenario: 'A client calls the address of web-1, which is deleted and replaced. Then the Service web is created.',
       rule: 'A Service gets one slice, with the addresses of the pods that it selects.',
       async play(world, judge) {
-        for (const name of ['a', 'b']) world.addPod(name)
-        world.addPod('c', 'mail')
+        world.addWithPods('web', 2)
+        world.addPod('mail', 'mail')
         await judge.run(1_000)
+        const address = world.get<Pod>(resources.pods, 'web-1')!.status!.podIP
+        world.calledAddress = address
         world.start()
+        await judge.run(2_000)
+        judge.note('web-1 is deleted')
+        world.delete(resources.pods, 'web-1', { gracePeriodSeconds: 0 })
+        await world.rightPods(SOON_MS)
         await judge.run(1_000)
+        const isReached = world.list<Pod>(resources.pods).some(({ status }) => status?.podIP === address)
+        judge.note(`the client still calls ${address}, where ${isReached ? 'a pod' : 'no pod'} is`)
+        await judge.run(3_000)
+        judge.note('somebody creates a Service, and the client calls that')
+        world.calledAddress = undefined
         world.addService('web')
         await judge.eventually(() => whyWrongSlice(world), SOON_MS)
         await judge.run(2_000)
         await world.expectRest(3_000)
       },
     }),
+    scene('each Service gets a slice of its own', SLICES, {
+      scenario: 'The Service web has its slice. Then another team creates a Service web in its own namespace.',
+      rule: 'A slice belongs to the Service whose uid is in its owner reference.',
+      async play(world, judge) {
+        world.addPod('a')
+        world.addPod('blog/b', 'blog')
+        world.addService('web')
+        await judge.run(1_000)
+        world.start()
+        await world.rightSlices(SOON_MS)
+        await judge.run(2_000)
+        world.addService('blog/web', { selector: { app: 'blog' } })
+        await world.rightSlices(SOON_MS)
+      },
+    }),
+    scene('a Service without a selector is left alone', SLICES, {
+      scenario: 'The Service database has no selector. Later, the Service archive is created, with an empty one.',
+      rule: 'If the selector of a Service is missing or empty, its user writes the slice.',
+      async play(world, judge) {
+        for (const name of ['web', 'mail']) world.addPod(name, name)
+        await judge.run(1_000)
+        world.start()
+        await judge.run(1_000)
+        for (const [name, selector] of Object.entries({ database: undefined, archive: {} })) {
+          world.addService(name, { selector })
+          await judge.run(3_000)
+          const [slice] = world.list<EndpointSlice>(resources.endpointSlices)
+          if (!slice) continue
+          judge.fail(
+            `The Service ${name} has no selector, but you have given it a slice with ` +
+              `${slice.endpoints?.length ?? 0} of the 2 pods.`,
+            world.requests.findLast(({ verb }) => verb === 'create')?.caller,
+          )
+        }
+      },
+    }),
     scene('a slice has only what its Service selects', SLICES, {
-      scenario:
-        'Three pods have the label app=web. One is in another namespace, and one has no address yet. ' +
-        'The Service manual has no selector.',
-      rule: 'Select only pods of the same namespace that have an address. Leave a Service without a selector alone.',
+      scenario: 'Three pods have the label app=web. One is in another namespace, and one has no address yet.',
+      rule: 'Select only the pods of the same namespace that have an address.',
       async play(world, judge) {
         for (const key of ['a', 'shop/b']) world.addPod(key)
         world.kubelets.areNewPodsPending = true
         world.addPod('c')
         world.addService('web')
-        world.addService('manual', { selector: undefined })
         await judge.run(1_000)
         world.start()
         await judge.eventually(() => whyWrongSlice(world), SOON_MS)
-        await judge.run(2_000)
-        if (hasSlice(world, 'manual')) judge.fail('The Service manual has no selector, but you have given it a slice.')
       },
     }),
     scene('a slice follows its pods', SLICES, {
@@ -68,36 +107,14 @@ export function serviceScenes(scene: DefineScene): Scene[] {
         await follows()
       },
     }),
-    scene('pods and slices go with their owners', GARBAGE, {
-      scenario:
-        'A ReplicaSet has two pods, and a Service has a slice. Somebody deletes the ReplicaSet and the Service.',
-      rule: 'An object whose owner is gone is deleted.',
-      async play(world, judge) {
-        const set = addWithPods(world, 'web', 2)
-        world.addService('web')
-        await judge.run(1_000)
-        world.start()
-        await judge.run(2_000)
-        judge.note('somebody deletes the ReplicaSet and the Service')
-        world.delete(resources.replicaSets, 'web')
-        world.delete(resources.services, 'web')
-        await judge.eventually(() => {
-          const [pod] = world.podsOf(set)
-          if (pod) return `The ReplicaSet web is gone, but its pod ${pod.metadata.name} still runs.`
-          return hasSlice(world, 'web') ? 'The Service web is gone, but its slice is still there.' : undefined
-        }, SOON_MS)
-        await judge.run(2_000)
-        await world.expectRest(3_000)
-      },
-    }),
   ]
 }
 
-function whyWrongSlice(world: ControllersWorld): string | undefined {
+function whyWrongSlice(world: LessonWorld): string | undefined {
   if (!hasSlice(world, 'web')) return 'The Service web has no slice, so its traffic goes nowhere.'
   return whyWrongSlices(world, world.get<Service>(resources.services, 'web')!)
 }
 
-function hasSlice(world: ControllersWorld, service: string): boolean {
+export function hasSlice(world: LessonWorld, service: string): boolean {
   return world.list(resources.endpointSlices).some(({ metadata }) => metadata.labels?.[SERVICE_LABEL] === service)
 }

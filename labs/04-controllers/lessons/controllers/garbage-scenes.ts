@@ -1,0 +1,65 @@
+/** Scenes about the garbage collector that only the lessons use. */
+import { emptySliceOf } from '#controllers/given/small/object-parts.ts'
+import type { Service } from '#kit/api/objects.ts'
+import { resources } from '#kit/api/resources.ts'
+import type { Scene } from '#simulation/judge/scenes.ts'
+import { GARBAGE } from '../../tests/small/sources.ts'
+import { type DefineScene, SOON_MS } from './lesson-world.ts'
+import { hasSlice } from './service-scenes.ts'
+
+export function garbageScenes(scene: DefineScene): Scene[] {
+  return [
+    scene('pods and slices go with their owners', GARBAGE, {
+      scenario:
+        'A ReplicaSet has two pods, and a Service has a slice. Somebody deletes the ReplicaSet and the Service.',
+      rule: 'An object whose owner is gone is deleted.',
+      async play(world, judge) {
+        const set = world.addWithPods('web', 2)
+        world.addService('web')
+        await judge.run(1_000)
+        world.start()
+        await judge.run(2_000)
+        judge.note('somebody deletes the ReplicaSet and the Service')
+        world.delete(resources.replicaSets, 'web')
+        world.delete(resources.services, 'web')
+        await judge.eventually(() => {
+          const [pod] = world.podsOf(set)
+          if (pod) return `The ReplicaSet web is gone, but its pod ${pod.metadata.name} still runs.`
+          return hasSlice(world, 'web') ? 'The Service web is gone, but its slice is still there.' : undefined
+        }, SOON_MS)
+        await judge.run(2_000)
+        await world.expectRest(3_000)
+      },
+    }),
+    scene('a refused deletion does not stop the others', GARBAGE, {
+      scenario: 'A ReplicaSet with three pods is deleted. The API server refuses to delete web-2.',
+      rule: 'A failure with one object never stops the others.',
+      async play(world, judge) {
+        const set = world.addWithPods('web', 3)
+        await judge.run(1_000)
+        world.server.refuses = ({ verb, name }) => verb === 'delete' && name === 'web-2'
+        world.delete(resources.replicaSets, 'web')
+        world.start()
+        await judge.eventually(() => {
+          const left = world.podsOf(set).find(({ metadata }) => metadata.name !== 'web-2')
+          return left && `The deletion of web-2 is refused, and you have not deleted ${left.metadata.name}, either.`
+        }, SOON_MS)
+      },
+    }),
+    scene('a Service that is new is not gone', GARBAGE, {
+      scenario: 'A Service and its slice are created together. Watch events of Services are 10 seconds late.',
+      rule: 'Before you delete a slice because its owner is missing, ask the API server.',
+      async play(world, judge) {
+        world.start()
+        await judge.run(2_000)
+        world.lag(resources.services, 10_000)
+        world.addService('web')
+        world.create(resources.endpointSlices, 'web', emptySliceOf(world.get<Service>(resources.services, 'web')!))
+        world.onChange(resources.endpointSlices, ({ after }) => {
+          if (!after) judge.report('You have deleted the slice web. Its owner, the Service web, exists.')
+        })
+        await judge.run(5_000)
+      },
+    }),
+  ]
+}

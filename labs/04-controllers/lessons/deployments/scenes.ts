@@ -1,0 +1,145 @@
+/** Scenes that only the lessons use. Those before the surge is limited check only the limits that are known by then. */
+import { replicaSetFor } from '#controllers/given/small/deployment-parts.ts'
+import type { ReplicaSet } from '#kit/api/objects.ts'
+import { resources } from '#kit/api/resources.ts'
+import { type Scene, scenesIn } from '#simulation/judge/scenes.ts'
+import { BROKEN, imageOf, type PlayedPod } from '../../tests/deployments/replica-sets.ts'
+import { type DeploymentController, DeploymentsWorld } from '../../tests/deployments/world.ts'
+
+const SOURCE = 'Kubernetes documentation "Deployments"'
+const SOON_MS = 10_000
+
+export function lessonScenes(controller: DeploymentController): Scene[] {
+  const scene = scenesIn((judge) => new DeploymentsWorld(judge, controller))
+  return [
+    scene('a Deployment is scaled, and gets a new image', SOURCE, {
+      scenario: 'A user scales web from 3 to 4, and changes its image to web:2. Later, the user goes back to web:1.',
+      rule: 'Each template has one ReplicaSet. The current one gets all pods, and the others stay, with 0 pods.',
+      async play(world) {
+        world.limits = []
+        await world.startWithWeb()
+        world.scale(4)
+        for (const image of ['web:2', 'web:1']) {
+          world.setImage(image)
+          await world.rolledOut()
+        }
+      },
+    }),
+    scene('every old ReplicaSet gives up its pods', SOURCE, {
+      scenario: 'Your controller starts. web wants the image web:3, and two older ReplicaSets still have pods.',
+      rule: 'All ReplicaSets but the current one end up with 0 pods.',
+      async play(world) {
+        world.limits = []
+        await startAmidUpdate(world, 'web:3', { 'web:1': 2, 'web:2': 1 })
+        await world.rolledOut()
+      },
+    }),
+    scene('an old pod goes when a new one is ready', SOURCE, {
+      scenario: 'Your controller starts. web wants 3 pods of web:2, and has 2. web:1 still has 3.',
+      rule: 'The old ReplicaSets keep only the ready pods that the current one lacks.',
+      async play(world, judge) {
+        world.limits = ['no gap']
+        await startAmidUpdate(world, 'web:2', { 'web:1': 3, 'web:2': 2 })
+        const isHalfway = () => readyPodsOf(world, 'web:2') === 2
+        await world.until(() =>
+          isHalfway() && wantedBy(world, 'web:1') > 1
+            ? 'web:2 has 2 ready pods, so web:1 should keep only 1.'
+            : undefined,
+        )
+        if (!isHalfway())
+          judge.fail('web:2 had 2 ready pods, and web:1 has kept more than 1 until the third was ready.')
+        await world.rolledOut()
+      },
+    }),
+    scene('the old ReplicaSets share what is missing', SOURCE, {
+      scenario: 'web wants 3 pods of a broken image. web:1 and web:2 have 2 ready pods each, and web:broken-0 has one.',
+      rule: 'Together, the old ReplicaSets keep what the current one lacks. They keep only pods that are ready.',
+      async play(world) {
+        world.limits = ['no gap']
+        await startAmidUpdate(world, BROKEN, { [`${BROKEN}-0`]: 1, 'web:1': 2, 'web:2': 2 })
+        await world.until(() => {
+          if (wantedBy(world, `${BROKEN}-0`) > 0) return `The old ${BROKEN}-0 keeps a pod that is not ready.`
+          const kept = wantedBy(world, 'web:1') + wantedBy(world, 'web:2')
+          return kept === 3 ? undefined : `The old ReplicaSets keep ${kept} pods together, and only 3 are missing.`
+        }, SOON_MS)
+      },
+    }),
+    scene('scaling down after an update', SOURCE, {
+      scenario: 'web has been updated to web:2. Then a user scales it from 3 to 1.',
+      rule: 'If the current ReplicaSet has more ready pods than are wanted, the old ones keep 0.',
+      async play(world) {
+        world.limits = ['no gap']
+        await startAmidUpdate(world, 'web:2', { 'web:1': 0, 'web:2': 3 })
+        await world.judge.run(1_000)
+        world.scale(1)
+        await world.rolledOut()
+      },
+    }),
+    scene('a broken version replaces no pod', SOURCE, {
+      scenario: 'web has 3 ready pods, and gets an image whose pods never become ready.',
+      rule: 'Give up a ready pod only for a new one that is ready.',
+      async play(world, judge) {
+        await world.startWithWeb()
+        // The scene goes on after a wrong write, to show where the update ends.
+        world.limits = []
+        world.setImage(BROKEN)
+        await judge.run(6_000)
+        const ready = readyPodsOf(world, 'web:1')
+        if (ready === 3) return
+        judge.fail(
+          `The update has gone on, and now ${ready === 0 ? 'no pod is' : `only ${ready} of 3 pods are`} ready.`,
+        )
+      },
+    }),
+    scene('the status counts the pods that exist', SOURCE, {
+      scenario: 'web gets an image whose pods never become ready. A ReplicaSet needs a moment to create a pod.',
+      rule: 'The status counts the pods that the ReplicaSets have, and not those that they want.',
+      async play(world, judge) {
+        await world.startWithWeb()
+        world.setImage(BROKEN)
+        judge.always(() => {
+          const { replicas = 0, updatedReplicas = 0 } = world.deployment().status ?? {}
+          const isEarly = (replicas === 4 || updatedReplicas === 1) && podsOf(world, BROKEN).length === 0
+          const says = `The status of web has replicas ${replicas} and updatedReplicas ${updatedReplicas}`
+          return isEarly ? `${says}, but the new pod does not exist yet.` : undefined
+        })
+        await judge.run(3_000)
+        await world.rightStatus({ replicas: 4, updatedReplicas: 1, readyReplicas: 3, availableReplicas: 3 })
+      },
+    }),
+  ]
+}
+
+/**
+ * Starts the controller when the Deployment web, which wants 3 pods, has some ReplicaSets already.
+ *
+ * @param replicasByImage how many pods each of these ReplicaSets has
+ */
+async function startAmidUpdate(world: DeploymentsWorld, image: string, replicasByImage: Record<string, number>) {
+  world.addDeployment('web', 3, image)
+  for (const [earlierImage, replicas] of Object.entries(replicasByImage)) {
+    const earlier = structuredClone(world.deployment())
+    earlier.spec!.template.spec!.containers[0]!.image = earlierImage
+    const set = replicaSetFor(earlier)
+    world.create<ReplicaSet>(resources.replicaSets, set.metadata!.name!, { ...set, spec: { ...set.spec!, replicas } })
+  }
+  await world.judge.run(3_000)
+  world.start()
+}
+
+function setOf(world: DeploymentsWorld, image: string) {
+  return world.setsOf(world.deployment()).find((set) => imageOf(set) === image)
+}
+
+function wantedBy(world: DeploymentsWorld, image: string): number {
+  return setOf(world, image)?.spec?.replicas ?? 0
+}
+
+function podsOf(world: DeploymentsWorld, image: string): PlayedPod[] {
+  const set = setOf(world, image)
+  return set ? world.replicaSets.podsOf(set.metadata.uid) : []
+}
+
+function readyPodsOf(world: DeploymentsWorld, image: string): number {
+  return podsOf(world, image).filter(({ isReady }) => isReady).length
+}
