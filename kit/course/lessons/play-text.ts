@@ -35,7 +35,7 @@ export async function playText(
     return { run, notes: [...probe.changingLines].map(([line, note]) => ({ text: note, lines: [line] })) }
   } catch (error) {
     const syntax = findSyntaxError(text)
-    if (syntax) return { problem: `Line ${syntax.line} has a syntax error. ${syntax.message}`, lines: [syntax.line] }
+    if (syntax) return { problem: syntax.message, lines: [syntax.line] }
     const { message = String(error), stack = '', loc } = Object(error) as Partial<Error> & { loc?: { line: number } }
     const line = probe.endlessLine ?? loc?.line ?? linesIn(stack)[0] ?? lineOfImport(message, probe.lines)
     return { problem: message.replace(/^(Error transforming )?\S+\.ts: /, ''), lines: line ? [line] : [] }

@@ -1,6 +1,6 @@
 /** What comes of playing a lesson with a text, and the rules for the Worker or process in which that happens. */
 import type { Chapter, Lesson, Remark } from './lesson.ts'
-import { type ChapterCode, fileOf } from './lesson-code.ts'
+import { type ChapterCode, codeOf, fileOf } from './lesson-code.ts'
 import type { LessonRun } from './play-lesson.ts'
 
 export type Outcome =
@@ -15,13 +15,17 @@ export interface Source {
   readonly text: string
   /** The code that the learner was given. Lines of the text that are in it are never marked. */
   readonly given: string
+  /** The text is what the lesson begins with. It has no slip of the learner's. */
+  readonly isUntouched?: boolean
 }
 
 export type Played = Outcome & { readonly source: Source }
 
 export function sourceOf(code: ChapterCode, chapter: Chapter, lesson: Lesson, text: string): Source {
   const brought = Object.values(code.given).flatMap((all) => all.map((each) => each.text))
-  return { file: fileOf(chapter, lesson), text, given: [code.checkpoints[0], ...brought].join('\n') }
+  const given = [code.checkpoints[0], ...brought].join('\n')
+  const isUntouched = lesson.kind !== 'hunt' && text === codeOf(code, lesson).before
+  return { file: fileOf(chapter, lesson), text, given, isUntouched }
 }
 
 export function hasPassed(outcome: Outcome): boolean {

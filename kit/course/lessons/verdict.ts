@@ -37,7 +37,8 @@ export function verdictOf(played: Played, lesson: Lesson, isOwn: boolean): Verdi
   const { source } = played
   if ('problem' in played) {
     const places = played.lines.map((line) => placeAt(source, line))
-    const paragraphs = [{ lead: CANNOT_RUN, text: played.problem, places }]
+    const where = places[0] ? `${source.file.split('/').at(-1)} has an error in line ${places[0].line}. ` : ''
+    const paragraphs = [{ lead: CANNOT_RUN, text: where + played.problem, places }]
     const marks = { lines: ownLines(source, played.lines), label: 'the error is here' }
     return { paragraphs, background: [], marks }
   }
@@ -54,7 +55,8 @@ export function verdictOf(played: Played, lesson: Lesson, isOwn: boolean): Verdi
   const lead = { text: isOwn ? 'Not yet.' : 'The checkpoint before this lesson fails.', tone: 'bad' } as const
   // The instrumented code has the probe's name in places that the learner has never seen.
   const thrown = failure.thrown?.slice(0, MAX_ERROR_LENGTH).replace(/\$probe\.\w+(\(\.\.\.\))?/g, '(…)')
-  const instead = isOwn ? (failure.instead ?? []).map((remark) => paragraphOf(source, remark)) : []
+  const instead =
+    isOwn && !source.isUntouched ? (failure.instead ?? []).map((remark) => paragraphOf(source, remark)) : []
   const isOtherScene = title !== lesson.scene
   // Every scene checks all rules of its world. So its own rule is the broken one only if it fails as it was meant to.
   const purpose = `${failsAsTold(lesson, played.run) ? 'The rule' : 'The scene was made to test this'}: ${rule}`

@@ -2,7 +2,7 @@
 import type { Lesson } from '#course/lessons/lesson.ts'
 import type { ChapterProgram } from '#course/lessons/play-lesson.ts'
 import { playText } from '#course/lessons/play-text.ts'
-import type { Outcome, Played } from '#course/lessons/played.ts'
+import type { Outcome } from '#course/lessons/played.ts'
 import type { Host } from '../linker/program.ts'
 import { createLoader } from './load-in-worker.ts'
 
@@ -17,8 +17,6 @@ export interface CodeToPlay {
   readonly lesson: Lesson
   readonly text: string
 }
-
-export type PlayedCode = Played
 
 export async function run({ program: path, file }: ChapterToPlay, host: Host): Promise<void> {
   const { program } = (await host.load(path)) as { program: ChapterProgram }

@@ -164,16 +164,36 @@ describe('an error of types', () => {
 })
 
 it.each<[string, Edit, RegExp]>([
-  ['a curly quote', ['bind(pod, node)', 'bind(pod, ‘node-1’)'], /Line 36 .* curly quote, ‘. Type ' instead. @ if/],
-  ['a zero-width space', ['const node =', 'const\u200b node ='], /Line 35 .* zero-width space \(U\+200B\)/],
-  ['a stray await', ['= nodes()', '= await nodes()'], /Line 29 .* not `async`.* @ const ready = await/],
-  ['a missing brace', ['object)\n      }\n', 'object)\n'], /Line 17 .* `}` is missing.* @ for await/],
+  [
+    'a curly quote',
+    ['bind(pod, node)', 'bind(pod, ‘node-1’)'],
+    /small-scheduler.ts .* line 36\..* curly quote, ‘. Type ' instead. @ if/,
+  ],
+  [
+    'a zero-width space',
+    ['const node =', 'const\u200b node ='],
+    /small-scheduler.ts .* line 35\..* zero-width space \(U\+200B\)/,
+  ],
+  [
+    'a stray await',
+    ['= nodes()', '= await nodes()'],
+    /small-scheduler.ts .* line 29\..* not `async`.* @ const ready = await/,
+  ],
+  [
+    'a missing brace',
+    ['object)\n      }\n', 'object)\n'],
+    /small-scheduler.ts .* line 17\..* `}` is missing.* @ for await/,
+  ],
   [
     'a brace too many',
     ['(node) await bind(pod, node)', '(node) await bind(pod, node)\n      }'],
-    /Line 37 .* too many/,
+    /small-scheduler.ts .* line 37\..* too many/,
   ],
-  ['a name declared twice', ['const nodes', 'const pods'], /Line 26 .* 'pods' has already been declared. @ const/],
+  [
+    'a name declared twice',
+    ['const nodes', 'const pods'],
+    /small-scheduler.ts .* line 26\..* 'pods' has already been declared. @ const/,
+  ],
   ['a wrong import', ['{ pause }', '{ pause as sleep, paus as pause }'], /paus.* @ import \{ pause as/],
 ])('%s keeps the code from running, and has its line', async (_, edit, message) => {
   const said = await saidAbout(edit)
@@ -200,6 +220,14 @@ describe('if something does not happen, the verdict says what the code did inste
     const lesson = lessonWith('nothing falls between the list and the watch')
     const { said } = await play([[/if \(type === 'DELETED'\).*\n *else/, '']], lesson)
     expect(textOf(said)).toContain('the event DELETED for the pod old')
+  })
+
+  it('it has logged an error', async () => {
+    const said = await saidAbout(
+      ['clock, signal }', 'clock, log, signal }'],
+      ['await bind(pod, node)', "log.error('binding', 'no luck')"],
+    )
+    expect(said).toContain('the last line of your log: binding: no luck')
   })
 
   it('it writes again and again', async () => {

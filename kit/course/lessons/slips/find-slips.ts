@@ -29,12 +29,9 @@ export function findSlips(program: ts.Program, path: string, hasFailed: boolean)
     node.forEachChild(visit)
   }
   visit(file)
-  // A promise that is used as a value causes errors of types wherever it goes. The slip has said all.
-  const isExplained = (text: string) => slips.length > 0 && text.includes('Promise<')
-  const errors = (hasFailed ? typeErrorsThatMatter(program, file) : [])
-    .filter(({ text }) => !isExplained(text))
-    .map(({ text, at }) => remark(text, at))
-  const all = [...slips.slice(0, MAX_SLIPS), ...errors.slice(0, MAX_TYPE_ERRORS)]
-  // One slip often causes an error of types in its line.
-  return all.filter((each, at) => all.findIndex(({ lines }) => lines[0] === each.lines[0]) === at)
+  // A slip often causes an error of types in its line, and a promise causes more wherever it goes.
+  const isExplained = ({ text, lines }: Remark) =>
+    slips.some((slip) => slip.lines[0] === lines[0] || (slip.text.includes('`await`') && text.includes('Promise<')))
+  const errors = (hasFailed ? typeErrorsThatMatter(program, file) : []).map(({ text, at }) => remark(text, at))
+  return [...slips.slice(0, MAX_SLIPS), ...errors.filter((error) => !isExplained(error)).slice(0, MAX_TYPE_ERRORS)]
 }

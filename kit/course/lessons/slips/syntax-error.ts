@@ -20,13 +20,14 @@ export function findSyntaxError(text: string): SyntaxProblem | undefined {
     if (!loc) return undefined
     const { line, index } = loc
     const character = text[index] ?? ''
-    if (CURLY_QUOTE.test(character)) return { line, message: `It has a curly quote, ${character}. Type ' instead.` }
-    if (INVISIBLE.test(character)) return { line, message: `It has ${describeInvisible(character)}.` }
+    if (CURLY_QUOTE.test(character))
+      return { line, message: `The line has a curly quote, ${character}. Type ' instead.` }
+    if (INVISIBLE.test(character)) return { line, message: `The line has ${describeInvisible(character)}.` }
     if (/reserved word 'await'|'await' is only allowed/.test(message)) {
       return {
         line,
         message:
-          'It has an `await`, but the innermost function around it is not `async`. Make that function `async`, or leave out the `await`.',
+          'The line has an `await`, but the innermost function around it is not `async`. Make that function `async`, or leave out the `await`.',
       }
     }
     return findLoneBrace(text) ?? { line, message: `${message.replace(/\.? \(\d+:\d+\)$/, '')}.` }

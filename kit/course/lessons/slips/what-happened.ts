@@ -14,6 +14,14 @@ const MAX_WAITS = 3
 const MAX_NEWS = 2
 
 export function whatHappenedInstead(judge: Judge, component: Component): Remark[] {
+  // An error that was caught and logged is often the reason that something is missing.
+  const logged = judge.timeline.entries.findLast(({ kind }) => kind === 'log')
+  const isLogShown = logged && judge.problem?.missingSinceMs !== undefined && judge.thrown === undefined
+  const log = isLogShown ? [{ text: `At ${time(logged.atMs)}, the last line of ${logged.text}`, lines: [] }] : []
+  return [...describeActivity(judge, component), ...log]
+}
+
+function describeActivity(judge: Judge, component: Component): Remark[] {
   const { activity, problem, nowMs } = judge
   const isMissing = problem?.missingSinceMs !== undefined
   const isSilent = nowMs - activity.lastCallMs >= LONG_MS

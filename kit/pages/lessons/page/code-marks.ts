@@ -33,6 +33,13 @@ export function markLines(view: EditorView, lines: readonly number[], label: str
   view.dispatch({ effects: [setMarks.of(Decoration.set(marks, true)), ...scroll] })
 }
 
+export function goToLine(view: EditorView, line: number): void {
+  const { doc } = view.state
+  const { to } = doc.line(Math.min(line, doc.lines))
+  view.dispatch({ selection: { anchor: to }, effects: EditorView.scrollIntoView(to, { y: 'center' }) })
+  view.focus()
+}
+
 /** The start file has all imports of the chapter, and no lesson is about them. */
 export function foldImports(view: EditorView): void {
   const found = IMPORTS.exec(view.state.doc.toString())

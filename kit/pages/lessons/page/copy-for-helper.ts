@@ -2,6 +2,8 @@
 import type { Say } from '../../editor/page/work-tools.ts'
 import { button, html } from '../../elements.ts'
 
+const LABEL = 'Copy for a helper'
+const CONFIRMATION_MS = 4_000
 const CONTENT = 'the lesson, your code, the verdict, and a request for a hint'
 
 export function createHelperButton(textForHelper: () => Promise<string>, say: Say): HTMLElement {
@@ -11,12 +13,15 @@ export function createHelperButton(textForHelper: () => Promise<string>, say: Sa
       // A browser lets a page copy only during a click, so the clipboard gets the promise.
       const blob = text.then((whole) => new Blob([whole], { type: 'text/plain' }))
       await navigator.clipboard.write([new ClipboardItem({ 'text/plain': blob })])
-      say(`Copied: ${CONTENT}. Paste it for a neighbour, an assistant or a bug report. Nothing was sent anywhere.`)
+      element.textContent = 'Copied. Now paste it.'
+      setTimeout(() => element.replaceChildren(LABEL), CONFIRMATION_MS)
     } catch {
       const field = html('textarea', { readonly: '', rows: 4, cols: 60, 'aria-label': 'For a helper' }, await text)
       say(`This browser does not let the page copy. Please copy this text yourself. It has ${CONTENT}.`, field)
       ;(field as HTMLTextAreaElement).select()
     }
   }
-  return button('Copy for a helper', copy, { id: 'copy-for-helper' })
+  const title = `Copies ${CONTENT}: for a neighbour, an assistant or a bug report. Nothing is sent anywhere.`
+  const element = button(LABEL, copy, { id: 'copy-for-helper', title, 'aria-live': 'polite' })
+  return element
 }

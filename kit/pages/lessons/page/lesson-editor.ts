@@ -18,7 +18,8 @@ import { type Say, transferTools } from '../../editor/page/work-tools.ts'
 import { button, html } from '../../elements.ts'
 import type { ChapterData } from '../chapter-data.ts'
 import { showChangedPlaces } from './changed-places.ts'
-import { foldImports, lineMarks, markLines, selectPlaceholder } from './code-marks.ts'
+import { foldImports, goToLine, lineMarks, markLines, selectPlaceholder } from './code-marks.ts'
+import { onLineClick } from './verdict.ts'
 
 export interface LessonEditor {
   /** Brings the learner's file into the view, as it is now. */
@@ -95,6 +96,10 @@ export function createLessonEditor(
     html('div', { class: 'status-bar' }, files.caption, typesStatus, saved),
   )
   frame.addEventListener('focusin', () => frame.classList.add('used'), { once: true })
+  onLineClick(document.getElementById('picture-pane')!, async (line) => {
+    await files.open({ path: file })
+    goToLine(view, line)
+  })
   keepEditsOfOtherTabs()
   onStorageChange(files.refresh)
 

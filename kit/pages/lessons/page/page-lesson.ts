@@ -159,7 +159,11 @@ export class PageLesson {
       document.getElementById('afterwards')!.scrollIntoView({ block: 'nearest' })
     }
     const notes = await this.#editor.notesOn(played)
-    if (notes.length > 0 && request === this.#requests) tell(describeRun(played, lesson, true, notes))
+    if (notes.length === 0 || request !== this.#requests) return
+    tell(describeRun(played, lesson, true, notes))
+    const noted = notes[0]!.places?.map(({ line }) => line) ?? []
+    const isUnmarked = lines.length === 0 && !hasPassed(played) && played.source.text === this.#place.text()
+    if (isUnmarked) this.#editor.mark(noted, 'see the note')
   }
 
   #showProgress(): void {

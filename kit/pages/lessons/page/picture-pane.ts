@@ -5,15 +5,15 @@
 
 import type { Whose } from '#course/lessons/lesson-flow.ts'
 import type { LessonRun } from '#course/lessons/play-lesson.ts'
+import type { Played } from '#course/lessons/played.ts'
 import { button, html } from '../../elements.ts'
-import type { PlayedCode } from '../run-lesson.ts'
 import { createPlayer } from './player.ts'
 import type { Outcome } from './verdict.ts'
 
 export interface PicturePane {
-  preview(played: PlayedCode): void
+  preview(played: Played): void
   /** Resolves when the picture has stopped. */
-  play(whose: Whose, played: PlayedCode): Promise<void>
+  play(whose: Whose, played: Played): Promise<void>
   tell(outcome: Outcome | undefined, words: readonly HTMLElement[]): void
   setBusy(): void
   isBesideText(): boolean

@@ -27,9 +27,28 @@ export function describeRun(
   return [...shown, html('details', {}, html('summary', {}, 'About the scene'), ...background.map(drawParagraph))]
 }
 
+/** Calls `show` when the reader clicks the number of a line in a verdict. */
+export function onLineClick(pane: HTMLElement, show: (line: number) => void): void {
+  pane.addEventListener('click', ({ target }) => {
+    const line = (target as Element).closest<HTMLElement>('.place [data-line]')?.dataset.line
+    if (line) show(Number(line))
+  })
+}
+
 function drawParagraph({ lead, text, places = [] }: Paragraph): HTMLElement {
   const quotes = places.map(({ line, code }, at) =>
-    html('span', { class: 'place' }, `${at === 0 ? 'Line' : 'Called from line'} ${line}: `, html('code', {}, code)),
+    html(
+      'span',
+      { class: 'place' },
+      ' ',
+      html(
+        'button',
+        { type: 'button', class: 'link', 'data-line': line },
+        `${at === 0 ? 'Line' : 'Called from line'} ${line}`,
+      ),
+      ': ',
+      html('code', {}, code),
+    ),
   )
   const start = lead ? [html('b', { class: lead.tone }, lead.text), ' '] : []
   return html('p', {}, ...start, ...withInlineCode(text), ...quotes)
