@@ -20,7 +20,6 @@ export const SAMPLES = {
   'etcd/soak-mutants': { cases: 'mutants', first: 4 },
   'gate/mutants': { cases: 'mutants', first: 1 },
   'gate/green-run': { cases: 'steps', only: ONE_STEP_OF_EACH_LAB },
-  'gate/released-steps': { cases: 'steps', only: [...ONE_STEP_OF_EACH_LAB, ...SMALL_COMPONENTS] },
   'cli/green-parts': { cases: 'steps', only: ONE_STEP_OF_EACH_LAB },
   'full-points': { cases: 'steps', only: [...ONE_STEP_OF_EACH_LAB, '3.13', '4.19'] },
   'editor/all-steps': { cases: 'steps', only: [...ONE_STEP_OF_EACH_LAB, '3.13'] },

@@ -22,12 +22,6 @@ export function printGoals(goals: readonly Goal[], reached: number, missing?: st
   if (missing) print([`Not yet: ${missing}`])
 }
 
-/** @param words what can be typed besides commands, each with its meaning */
-export function printWords(words: Readonly<Record<string, string>>): void {
-  const list = Object.entries(words).map(([word, meaning]) => `\`${word}\` (${meaning})`)
-  printText(`Type a command, or ${list.join(', ')}. An empty line lets ten seconds pass.`)
-}
-
 /** What the learner's code has done, and what has happened to the shop. */
 export function printNews(views: readonly ShopView[]): void {
   const acts = views.flatMap((view) => view.acts).map(describeAct)

@@ -20,7 +20,7 @@ import { type Blame, blameOf, describeAnswer, describeSeats, nameFiles } from '.
 import type { Inputs } from './inputs.ts'
 import { printHeading, printText } from './lesson-screen.ts'
 import { type ManifestFile, openManifest, readFilesToSeat } from './shop-files.ts'
-import { printBlame, printChart, printGoals, printNews, printStatus, printWords } from './shop-screen.ts'
+import { printBlame, printChart, printGoals, printNews, printStatus } from './shop-screen.ts'
 import { shopStarter } from './start-shop.ts'
 import type { TakenLesson } from './take-lesson.ts'
 
@@ -32,14 +32,9 @@ const WAIT_MS = 10_000
 const COMMAND_LIMIT_MS = 60_000
 const PASS_MS = 200
 
-const WORDS = {
-  hint: 'a hint',
-  answer: 'one way to do it',
-  text: 'the lesson again',
-  again: 'start again',
-  next: 'go on',
-  quit: 'leave',
-}
+const HOW_TO_TYPE =
+  'Type a command, or one of these words: `hint`, `answer`, `text` (show the lesson again), `again` (start again), ' +
+  '`next` and `quit`. An empty line lets ten seconds pass.'
 
 export interface ShopTerminal {
   readonly root: string
@@ -98,8 +93,7 @@ class ShopInTerminal {
   #printLesson(): void {
     printText(this.#lesson.situation)
     printText(this.#manifest.describe())
-    printGoals(EXERCISES[this.#lesson.id]!.goals, this.#view?.reached ?? 0)
-    printWords(WORDS)
+    printText(HOW_TO_TYPE)
   }
 
   /** They are read at each start, so that a file that was fixed meanwhile counts. */
@@ -115,9 +109,10 @@ class ShopInTerminal {
     printText(describeSeats(this.#files))
     const opened = this.#connection.ask<ShopView>({ do: 'open', ...this.#shop }).catch(() => undefined)
     const cause = await findCause(this.#start, this.#shop)
-    this.#view = await opened
+    const isOpen = (await opened) !== undefined
+    this.#view = undefined
     if (cause) this.#tell(cause)
-    if (this.#view || !cause) await this.#guarded(() => this.#letTimePass(AFTER_COMMAND_MS))
+    if (isOpen || !cause) await this.#guarded(() => this.#letTimePass(AFTER_COMMAND_MS))
   }
 
   async #readLine(): Promise<string | undefined> {
@@ -143,6 +138,7 @@ class ShopInTerminal {
       printText(describeAnswer(EXERCISES[id]!.answer, EXERCISES[id]!.manifest))
     } else if (line === 'text') {
       this.#printLesson()
+      printGoals(EXERCISES[id]!.goals, this.#view?.reached ?? 0, this.#view?.missing)
     } else if (line === 'again') {
       printText(this.#manifest.reset())
       await this.#open(this.#ownFiles())
@@ -218,7 +214,8 @@ class ShopInTerminal {
     const blame = blameOf(view, this.#files)
     if (blame && (view.halt || !this.#blame)) this.#tell(view.halt?.isByUser ? blame : (this.#blame ?? blame))
     const hasTicked = view.reached > (before?.reached ?? 0)
-    if (hasTicked || (view.missing && view.missing !== before?.missing)) printGoals(goals, view.reached, view.missing)
+    if (!before || hasTicked || (view.missing && view.missing !== before.missing))
+      printGoals(goals, view.reached, view.missing)
     if (!hasTicked || !this.#isDone) return
     this.#note({ passed: true })
     printText(`${this.#lesson.afterwards}\n\nPress Enter to go on, or keep playing.`)
