@@ -66,6 +66,9 @@ export function createPicturePane(
     verdict.className = outcome ?? ''
     verdict.removeAttribute('aria-busy')
     verdict.replaceChildren(...words)
+    // In the text, a long verdict could end below the screen of a reader who watches the picture.
+    const { top, bottom } = pane.getBoundingClientRect()
+    if (outcome && !wide.matches && bottom > 0 && top < innerHeight / 2) verdict.scrollIntoView({ block: 'nearest' })
   }
   return {
     tell,
