@@ -39,6 +39,7 @@ it('keeps the own file if a syntax error prevents that merge', async () => {
 
 it('takes the incoming version of what both have written', async () => {
   expect(await merged(STEP_FILE, [pair('return 1')], [pair('return 3')])).toBe(pair('return 3'))
+  expect(await merged(STEP_FILE, ['// No function.'], [`${pair()}// A note.`])).toBe(`${pair()}// A note.`)
   expect(await merged('labs/shop.yaml', ['replicas: 1'], ['replicas: 3'])).toBe('replicas: 3')
 })
 

@@ -94,5 +94,8 @@ async function withOwnParts(
 /** The parts that are written in one text, and not in the one that would replace it. */
 function lostParts(text: string, replacement: string): string[] {
   const unwritten = new Set(unwrittenParts(text).map(({ symbol }) => symbol))
-  return unwrittenParts(replacement).flatMap(({ symbol }) => (unwritten.has(symbol) ? [] : [symbol]))
+  const isWritten = (symbol: string) => !unwritten.has(symbol) && text.includes(symbol.split('.').at(-1)!)
+  return unwrittenParts(replacement)
+    .map(({ symbol }) => symbol)
+    .filter(isWritten)
 }
