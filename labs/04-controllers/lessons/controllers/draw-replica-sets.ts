@@ -61,7 +61,7 @@ function drawStatus({ world, blames }: View, set: Stored<ReplicaSet>): Box {
   return {
     look: 'plain',
     state: isWrong ? 'wrong' : undefined,
-    code: [`status.replicas: ${replicas}`, `status.readyReplicas: ${readyReplicas}`],
+    code: [`status: { replicas: ${replicas}, readyReplicas: ${readyReplicas} }`],
     caption: isWrong ? 'The status does not match the pods.' : undefined,
   }
 }

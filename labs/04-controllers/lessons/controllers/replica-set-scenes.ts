@@ -100,7 +100,7 @@ export function replicaSetScenes(scene: DefineScene): Scene[] {
       rule: 'A pod is active from its creation on, also while it waits for a node.',
       async play(world) {
         await scaleUpInFullCluster(world)
-        await watchForSurplus(world, 12, 3_000)
+        await watchForSurplus(world, 9, 3_000)
         await world.rightStatus('web')
       },
     }),

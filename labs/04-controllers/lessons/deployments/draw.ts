@@ -25,7 +25,7 @@ export function draw(world: DeploymentsWorld, shows: readonly string[]): Picture
     {
       id: DEPLOYMENTS,
       look: 'brain',
-      grow: shows.includes('status') ? 1.7 : 1.2,
+      grow: shows.includes('status') ? 2.1 : 1.2,
       boxes: deployments.map((each) => drawDeployment(world, each, shows)),
     },
     { from: DEPLOYMENTS, to: REPLICA_SETS, label: 'your controller', grow: 0.6 },
