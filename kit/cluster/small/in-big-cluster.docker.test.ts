@@ -41,10 +41,12 @@ describeWith(['docker', 'kubectl'], 'small components in the big cluster', () =>
       ])
       expect(pods.split(' ').filter((pod) => stdout.includes(pod))).toHaveLength(1)
     }, 60_000)
-    // The big ones would have generated the slice's name, and written Events.
+    // The big controller would have generated the slice's name.
     expect(await kubectl('get', 'endpointslices', '-l', 'kubernetes.io/service-name=hello', '-o', 'name')).toMatch(
       /\/hello$/,
     )
-    expect(await kubectl('get', 'events')).not.toMatch(/Scheduled|Started|SuccessfulCreate/)
+    // Only the big kubelet and ReplicaSet controller record these, and only the big scheduler takes a Lease.
+    expect(await kubectl('get', 'events')).not.toMatch(/Pulled|Created|SuccessfulCreate/)
+    expect(await kubectl('get', 'leases', '-n', 'kube-system')).not.toContain('kube-scheduler')
   })
 })
