@@ -96,7 +96,7 @@ export function createPicturePane(
 /** The panes change their sizes only after a click, so that nothing moves away under a pressed button of the mouse. */
 function makeRoomForWriting(pane: HTMLElement): void {
   const editor = document.querySelector('#code-pane .code-frame')!
-  const scene = pane.querySelector('.scene')!
+  const scene = pane.querySelector('.stage-frame')!
   editor.addEventListener('click', () => setWriting(pane, true))
   editor.addEventListener('keydown', (event) => {
     const { ctrlKey, metaKey } = event as KeyboardEvent

@@ -115,7 +115,7 @@ export function createPlayer(choice: HTMLElement | string): Player {
   slider.addEventListener('input', () => goTo(slider.valueAsNumber, MIN_GLIDE_MS))
   return {
     elements: [
-      html('div', { class: 'scene' }, stage.element, json.element),
+      html('div', { class: 'stage-frame' }, stage.element, json.element),
       log.latest,
       html('div', { class: 'controls' }, back, toggle, forward, track, choice, log.toggle),
       log.list,
