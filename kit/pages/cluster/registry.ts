@@ -1,8 +1,9 @@
 /**
- * The images of the playground. A simulation has no registry, so a list says what can be pulled: the kit's own image,
- * the placeholder of the guides, and a few that tutorials use. Only the kit's image does what the real one does.
+ * The images of the playground. A simulation has no registry, so a list says what can be pulled: the kit's own images,
+ * the placeholder of the guides, and a few that tutorials use. Only the kit's images do what the real ones do.
  */
 import { CONTAINER_USAGE } from '#kubelet/given/fake-runtime/fake-runtime.ts'
+import { SHOP_IMAGES } from '#shop/images.ts'
 import type { PretendImage } from '#simulation/images/pretend-image.ts'
 import type { ClusterOptions } from '#simulation/parts.ts'
 
@@ -12,7 +13,8 @@ const PLACEHOLDERS = ['web', 'nginx', 'httpd', 'busybox', 'alpine', 'ubuntu', 'r
 const TAG = /^(v?\d[\w.-]*|latest|stable|alpine|slim)$/
 
 export const ABOUT_IMAGES =
-  `This cluster can pull ${DEMO}, and placeholders that do nothing for ` + `${PLACEHOLDERS.join(', ')}.`
+  `This cluster can pull ${DEMO}, the shop of the lessons, and placeholders that do nothing for ` +
+  `${PLACEHOLDERS.join(', ')}.`
 
 /** As `kit/cluster/images/rootfs/demo-server.mjs`. */
 const demoServer: PretendImage = ({ pod, env, log, listen, use }) => {
@@ -24,7 +26,7 @@ const demoServer: PretendImage = ({ pod, env, log, listen, use }) => {
 }
 
 export const REGISTRY: Pick<ClusterOptions, 'images' | 'canPull'> = {
-  images: { [DEMO]: demoServer },
+  images: { ...SHOP_IMAGES, [DEMO]: demoServer },
   canPull(image) {
     const [name = '', tag = 'latest'] = image.replace(/^(docker\.io\/)?(library\/)?/, '').split(':')
     return PLACEHOLDERS.includes(name) && TAG.test(tag)

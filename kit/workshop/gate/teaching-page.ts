@@ -8,6 +8,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { readChapters } from '#course/lessons/read-chapters.ts'
+import { stopsOf } from '#course/lessons/stops.ts'
 import { readMutants } from '#course/mutants.ts'
 import { type Lab, readCatalog, type Step } from '#course/runner/catalog.ts'
 import { readSolution } from '#course/stubs/solution-text.ts'
@@ -20,8 +21,8 @@ const RULES_PER_HOUR = 12
 const STEPS = /(<!-- steps -->\n)[\s\S]*?(<!-- \/steps -->)/
 /** `| 3 | 1.4–1.6, 1.8 | 12 |` */
 const WEEK = /^(\| [\d–]+ \| ((?:\d\.\d+[–, ]*)+) \| )\d+ \|/gm
-/** The end of a row of a workshop: the command that opens a chapter, and its minutes. */
-const CHAPTER = /(`npm run lesson ([a-z-]+)` \| )\d+ \|/g
+/** The end of a row of a workshop: the command that opens a chapter, perhaps its last lesson, and the minutes. */
+const CHAPTER = /(`npm run lesson ([a-z-]+)`(?:, up to `([a-z-]+)`)? \| )\d+ \|/g
 
 /** Returns the pages that have changed. */
 export function writeTeachingPages(root: string): string[] {
@@ -45,8 +46,11 @@ export function fillTeachingPage(page: string, root: string): string {
       .flatMap(([, first, last = first]) => order.slice(order.indexOf(first!), order.indexOf(last!) + 1))
       .reduce((total, step) => total + hours.get(step)!, 0)
   const chapters = readChapters(root)
-  const minutesOf = (id: string) =>
-    chapters.find((chapter) => chapter.id === id)!.lessons.reduce((total, { minutes }) => total + minutes, 0)
+  const minutesOf = (id: string, last: string | undefined) => {
+    const stops = stopsOf(chapters.find((chapter) => chapter.id === id)!)
+    const count = last === undefined ? stops.length : stops.findIndex(({ name }) => name === last) + 1
+    return stops.slice(0, count).reduce((total, { minutes }) => total + minutes, 0)
+  }
   const { mutants } = readMutants(root, labs)
   const sections = labs.map((lab) => {
     const rows = lab.steps.flatMap((step) => {
@@ -67,7 +71,7 @@ export function fillTeachingPage(page: string, root: string): string {
   })
   return page
     .replace(STEPS, (_, begin: string, end: string) => `${begin}\n${sections.join('\n')}\n${end}`)
-    .replace(CHAPTER, (_, before: string, id: string) => `${before}${minutesOf(id)} |`)
+    .replace(CHAPTER, (_, before: string, id: string, last?: string) => `${before}${minutesOf(id, last)} |`)
     .replace(WEEK, (_, before: string, steps: string) => `${before}${Math.round(sum(steps))} |`)
 }
 
