@@ -1,12 +1,6 @@
 /** The programs that run in the shop's simulated cluster: the releases of the shop, and one that is no shop. */
 import type { PretendContainer, PretendImage } from '#simulation/images/pretend-image.ts'
-import {
-  missingVariableLine,
-  SHOP_PORT,
-  SHOP_RELEASES,
-  type ShopRelease,
-  shopImage,
-} from '../examples/shop/releases.ts'
+import { linesOf, SHOP_PORT, SHOP_RELEASES, type ShopRelease, shopImage } from '../examples/shop/releases.ts'
 
 /** Each good answer of the shop begins with these words. */
 export const SHOP_NAME = 'Socks & Co.'
@@ -22,24 +16,27 @@ export const SHOP_IMAGES: Readonly<Record<string, PretendImage>> = {
   [OTHER_IMAGE]: ({ pod, listen }) => listen(SHOP_PORT, () => ({ status: 200, body: pod.metadata.name })),
 }
 
-function shopProgram({ version, startMs, needsVariable }: ShopRelease): PretendImage {
+function shopProgram(release: ShopRelease): PretendImage {
+  const { startMs, needsVariable } = release
+  const lines = linesOf(release)
   return (container) => {
     const { env, log, clock, exit } = container
-    log(`${SHOP_NAME}, version ${version}, is starting.`)
+    log(lines.starting)
     if (needsVariable && !env[needsVariable]) {
-      log(missingVariableLine(needsVariable))
+      log(lines.missingVariable)
       clock.setTimer(0, () => exit(1))
       return
     }
-    if (startMs > 0) log('Loading the catalogue …')
-    clock.setTimer(startMs, () => serve(container, version))
+    if (startMs > 0) log(lines.loading)
+    clock.setTimer(startMs, () => serve(container, release))
   }
 }
 
-function serve({ pod, log, listen, clock }: PretendContainer, version: number): void {
+function serve({ pod, log, listen, clock }: PretendContainer, release: ShopRelease): void {
+  const lines = linesOf(release)
   let queued = 0
   let lastMs = clock.now()
-  log(`Listening on port ${SHOP_PORT}.`)
+  log(lines.listening)
   listen(SHOP_PORT, ({ count }) => {
     if (count > 0) {
       queued = Math.max(0, queued - ((clock.now() - lastMs) * CUSTOMERS_PER_SECOND) / 1000)
@@ -47,6 +44,6 @@ function serve({ pod, log, listen, clock }: PretendContainer, version: number): 
       if (queued + count > QUEUE_LENGTH) return { status: 503, body: 'too many customers' }
       queued += count
     }
-    return { status: 200, body: `${SHOP_NAME} version ${version}, served by ${pod.metadata.name}\n` }
+    return { status: 200, body: `${lines.servedBy} ${pod.metadata.name}\n` }
   })
 }

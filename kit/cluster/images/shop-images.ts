@@ -5,7 +5,7 @@
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import type Dockerode from 'dockerode'
-import { missingVariableLine, SHOP_PORT, SHOP_RELEASES, shopImage } from '../../examples/shop/releases.ts'
+import { linesOf, SHOP_PORT, SHOP_RELEASES, shopImage } from '../../examples/shop/releases.ts'
 import { DEMO_IMAGE } from './recipes.ts'
 import { type ImageFile, tarStream } from './root-filesystem.ts'
 
@@ -16,11 +16,10 @@ export async function ensureShopImages(docker: Dockerode): Promise<void> {
   const files = new Map(['server.mjs', 'page.html'].map((name) => [`/shop/${name}`, fileOf(name)]))
   const { Id: base } = await docker.getImage(DEMO_IMAGE).inspect()
   const made = SHOP_RELEASES.map(async (release) => {
-    const missingLine = release.needsVariable && missingVariableLine(release.needsVariable)
     const config = {
       Cmd: ['node', '/shop/server.mjs'],
       WorkingDir: '/shop',
-      Env: [`SHOP_RELEASE=${JSON.stringify({ ...release, port: SHOP_PORT, missingLine })}`],
+      Env: [`SHOP_RELEASE=${JSON.stringify({ ...release, port: SHOP_PORT, lines: linesOf(release) })}`],
     }
     const madeOf = createHash('sha256')
       .update(JSON.stringify([base, config, [...files]]))

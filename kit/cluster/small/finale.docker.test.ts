@@ -30,7 +30,8 @@ describeWith(['docker', 'kubectl'], 'the finale', () => {
     const url = /http:\/\/127\.0\.0\.1:\d+\//.exec(output)![0]
     const dockerName = readJsonFile<ClusterLayout>(cluster.directory.layoutFile)!.dockerName!
     const who = async () => (await (await fetch(`${url}who`)).json()) as { pod: string; version: string }
-    expect(await (await fetch(url)).text()).toContain('Socks &amp; Co.')
+    expect(await (await fetch(url, { headers: { Accept: 'text/html' } })).text()).toMatch(/<code>shop-\S+, v1</)
+    expect(await (await fetch(url)).text()).toMatch(/^Socks & Co. version 1, served by shop-/)
     expect(await cluster.kubectl('logs', (await who()).pod)).toContain('GET /who')
 
     // The proxy is frozen first, because it would write its rules again.

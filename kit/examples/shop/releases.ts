@@ -31,3 +31,14 @@ export function shopImage(version: number): string {
 export function missingVariableLine(name: string): string {
   return `Error: the environment variable ${name} is not set. Set it, for example to EUR.`
 }
+
+/** What the program of a release logs, and what it answers to a client that is no browser, before the name of its pod. */
+export function linesOf({ version, needsVariable }: ShopRelease) {
+  return {
+    starting: `Socks & Co., version ${version}, is starting.`,
+    missingVariable: missingVariableLine(needsVariable ?? ''),
+    loading: 'Loading the catalogue …',
+    listening: `Listening on port ${SHOP_PORT}.`,
+    servedBy: `Socks & Co. version ${version}, served by`,
+  }
+}

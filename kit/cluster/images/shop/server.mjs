@@ -1,4 +1,4 @@
-// The program of the images brain-and-muscle/shop. It serves the page, and says at /who which pod has answered.
+// The program of the images brain-and-muscle/shop. Browsers get the page, /who says which pod has answered, and curl gets a line.
 import { readFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import { hostname } from 'node:os'
@@ -7,10 +7,11 @@ import { hostname } from 'node:os'
 const DRAIN_MS = 5_000
 
 // Each image passes its own release: see shop-images.ts.
-const { version, startMs, port, needsVariable, missingLine } = JSON.parse(process.env.SHOP_RELEASE ?? '')
+const { version, startMs, port, needsVariable, lines } = JSON.parse(process.env.SHOP_RELEASE ?? '')
 
+console.log(lines.starting)
 if (needsVariable && !process.env[needsVariable]) {
-  console.error(missingLine)
+  console.error(lines.missingVariable)
   process.exit(1)
 }
 
@@ -20,13 +21,20 @@ const page = template.replace('SERVED_BY', `${hostname()}, v${version}`)
 
 const server = createServer((request, response) => {
   console.log(`${new Date().toISOString()} ${request.method} ${request.url}`)
-  const isWho = request.url === '/who'
-  response.writeHead(200, { 'Content-Type': isWho ? 'application/json' : 'text/html; charset=utf-8' })
-  response.end(isWho ? who : page)
+  const [type, body] = answerTo(request)
+  response.writeHead(200, { 'Content-Type': `${type}; charset=utf-8` })
+  response.end(body)
 })
 
-console.log(`Socks & Co., version ${version}, is starting`)
-setTimeout(() => server.listen(port, () => console.log(`${hostname()} listens on port ${port}`)), startMs)
+/** @param {import('node:http').IncomingMessage} request */
+function answerTo({ url, headers }) {
+  if (url === '/who') return ['application/json', who]
+  if (headers.accept?.includes('text/html')) return ['text/html', page]
+  return ['text/plain', `${lines.servedBy} ${hostname()}\n`]
+}
+
+if (startMs > 0) console.log(lines.loading)
+setTimeout(() => server.listen(port, () => console.log(lines.listening)), startMs)
 
 process.on('SIGTERM', () => {
   if (!server.listening) process.exit(0)
