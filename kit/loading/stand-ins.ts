@@ -7,6 +7,7 @@
  *
  * A class is one part: what one of its methods stores, the others must understand.
  */
+import { findStubCalls } from './stub-calls.ts'
 
 export interface UnwrittenPart {
   /** "3.1" */
@@ -15,11 +16,9 @@ export interface UnwrittenPart {
   readonly symbol: string
 }
 
-const NOT_IMPLEMENTED = /new NotImplemented\(\s*(['"])(.{1,20}?)\1,\s*(['"])(.{1,200}?)\3/g
-
 /** The parts of a learner's file that still throw NotImplemented. */
 export function unwrittenParts(text: string): UnwrittenPart[] {
-  return [...text.matchAll(NOT_IMPLEMENTED)].map(([, , step = '', , symbol = '']) => ({ step, symbol }))
+  return findStubCalls(text).map(({ step, symbol }) => ({ step, symbol }))
 }
 
 /** @param solution how the file can import the solution's module of the same name */

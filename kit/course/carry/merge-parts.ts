@@ -12,6 +12,7 @@
  * Parts that one side added stay. What the new version no longer has goes, unless something still needs it.
  */
 import MagicString from 'magic-string'
+import { findStubCalls, textAround } from '#loading/stub-calls.ts'
 import { type Part, type Parts, words } from './parts.ts'
 
 export interface MergeRequest {
@@ -44,9 +45,6 @@ export function mentions(text: string, name: string): boolean {
   const escaped = name.replace(/[^\w#]/g, '\\$&')
   return new RegExp(`(?<![\\w$#])${escaped}(?![\\w$])`).test(text)
 }
-
-const BARE_STUB = /^\{\s*throw new NotImplemented\([^{}]*\);?\s*\}$/
-const NOT_IMPLEMENTED = /new NotImplemented\(\s*(['"])[\d.]+\1,\s*(['"])([\w.#$]+)\2,[^{}]*?,?\s*\)(?=[;\s])/g
 
 class Merge {
   readonly #request: MergeRequest
@@ -135,13 +133,15 @@ class Merge {
 
   /** Half-written code may still throw for the rest: with the words that the new version finds. */
   #renewNotImplemented(mine: Part, stub: Part): void {
-    const calls = (text: string) => [...text.matchAll(NOT_IMPLEMENTED)]
     const stubText = this.#request.stub.source.slice(stub.start, stub.end)
-    const current = new Map(calls(stubText).map((call) => [call[3], call[0]]))
-    for (const call of calls(this.#sourceText(mine))) {
-      const text = current.get(call[3])
-      const start = mine.start + call.index
-      if (text !== undefined && text !== call[0]) this.#output.overwrite(start, start + call[0].length, text)
+    const current = new Map(
+      findStubCalls(stubText).map(({ symbol, start, end }) => [symbol, stubText.slice(start, end)]),
+    )
+    const ownText = this.#sourceText(mine)
+    for (const { symbol, start, end } of findStubCalls(ownText)) {
+      const text = current.get(symbol)
+      if (text === undefined || end === undefined || text === ownText.slice(start, end)) continue
+      this.#output.overwrite(mine.start + start, mine.start + end, text)
     }
   }
 
@@ -219,7 +219,10 @@ class Merge {
 
 /** Whether a function only throws NotImplemented. */
 function isStub({ source }: Parts, { body }: Part): boolean {
-  return body !== undefined && BARE_STUB.test(source.slice(body.start, body.end))
+  const text = body ? source.slice(body.start, body.end) : ''
+  const [call] = findStubCalls(text)
+  const around = call && textAround(text, call)
+  return around?.before === '{' && around.after === '}'
 }
 
 /** A function without its body, whatever its format. */

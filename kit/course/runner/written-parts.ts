@@ -1,4 +1,5 @@
 /** Which parts are written: read from the text of the learner's files, so it cannot lie. */
+import { findStubCalls, type StubCall, textAround } from '#loading/stub-calls.ts'
 import type { Task } from '../stubs/generate-stub.ts'
 import type { Lab, Step } from './catalog.ts'
 import type { Part } from './outcome.ts'
@@ -24,19 +25,15 @@ type Progress = Pick<Part, 'written' | 'line' | 'hasLeftoverThrow'>
 /** A part is written once the stub's `throw new NotImplemented('3.2', 'symbol', …)` is gone. */
 function progressOf(text: string | undefined, step: string, symbol: string): Progress {
   if (text === undefined) return { written: false, line: 1 }
-  const calls = text.matchAll(/(?:throw )?new NotImplemented\(\s*(['"])(.{1,20}?)\1,\s*(['"])(.{1,200}?)\3/g)
-  const call = [...calls].find((each) => each[2] === step && each[4] === symbol)
+  const call = findStubCalls(text).find((each) => each.step === step && each.symbol === symbol)
   if (!call) return { written: true }
-  const line = text.slice(0, call.index).split('\n').length
-  return isAloneInBlock(text, call.index) ? { written: false, line } : { written: false, line, hasLeftoverThrow: true }
+  const line = text.slice(0, call.start).split('\n').length
+  return isAloneInBlock(text, call) ? { written: false, line } : { written: false, line, hasLeftoverThrow: true }
 }
 
-/** The stub's call ends with the path of its file. The group is the first character after the statement. */
-const END_OF_THROW = /\.ts['"][\s,]*\)[\s;]*(.)/
-
-/** Whether the `throw` that begins at this offset is all that stands between two braces, as in the stub. */
-function isAloneInBlock(text: string, offset: number): boolean {
-  const before = text.slice(0, offset).trimEnd().at(-1)
-  const after = END_OF_THROW.exec(text.slice(offset))?.[1]
-  return before === '{' && after === '}'
+/** Whether the `throw` is all that stands between two braces, as in the stub. */
+function isAloneInBlock(text: string, call: StubCall): boolean {
+  const around = textAround(text, call)
+  if (!around) return false
+  return around.before.endsWith('{') && around.after.startsWith('}')
 }
