@@ -2,6 +2,10 @@
  * Replaces the parts of a text that differ between any two clusters: identities, times, ages, generated names, addresses, ports, the width of
  * columns.
  */
+import { API_LEVEL, KUBERNETES_VERSION } from '#kit/api/kubernetes-version.ts'
+
+/** Any release of the kit's version of Kubernetes, also with the suffix of a distribution. */
+const PATCH_RELEASE = new RegExp(String.raw`\bv${API_LEVEL.major}\.${API_LEVEL.minor}\.\d+([+-][a-z][\w-]*)?`, 'g')
 
 /** The characters of generated names (Kubernetes: apimachinery `pkg/util/rand`). */
 const SAFE = '[bcdfghjklmnpqrstvwxz2456789]'
@@ -17,7 +21,7 @@ const REPLACEMENTS: readonly (readonly [RegExp, string])[] = [
   [/((?:timeoutSeconds|hash)=)\w+/g, '$1<any>'],
   [/([?&]timeout=)(?:\d+m)?\d+s/g, '$1<any>'],
   [/https:\/\/(?:127\.0\.0\.1|localhost):\d+/g, '<server>'],
-  [/\bv1\.32\.\d+([+-][a-z][\w-]*)?/g, 'v1.32'],
+  [PATCH_RELEASE, `v${KUBERNETES_VERSION}`],
   [/(?:\/tmp\/)?\b(LIVE|MERGED)-\d+/g, '$1'],
   [/^@@ .* @@$/gm, '@@'],
   [/-----BEGIN CERTIFICATE-----[\w\s+/=\\]*-----END CERTIFICATE-----/g, '<certificate>'],

@@ -4,6 +4,7 @@
  *
  * Source: the types of k8s.io/api, from release to release.
  */
+import { KUBERNETES_VERSION } from '#kit/api/kubernetes-version.ts'
 import type { FieldError } from '#kit/contracts/apiserver.ts'
 
 /** The end of a field's path, without indexes. */
@@ -35,7 +36,7 @@ const VALUES: readonly (readonly [error: RegExp, version: string])[] = [
 ]
 
 const warning = (what: string, version: string) =>
-  `${what} needs Kubernetes ${version} or newer, and this cluster is like 1.32: see docs/compatibility.md`
+  `${what} needs Kubernetes ${version} or newer, and this cluster is like ${KUBERNETES_VERSION}: see docs/compatibility.md`
 
 /** @param unknownFields "spec.containers[0].lifecycle.stopSignal" */
 export function newerFieldWarnings(unknownFields: readonly string[]): string[] {

@@ -6,6 +6,7 @@
 import http from 'node:http'
 import https from 'node:https'
 import { joinHostPort } from '#kit/api/ip-address.ts'
+import { KUBERNETES_VERSION } from '#kit/api/kubernetes-version.ts'
 import type { Container, Probe } from '#kit/api/objects.ts'
 import { dialProblem } from '#kit/client/connect-problem.ts'
 
@@ -68,7 +69,7 @@ function headersOf(given: readonly Header[], userAgent: string): http.OutgoingHt
     values.push(value)
     headers.set(name.toLowerCase(), values)
   }
-  if (!headers.has('user-agent')) headers.set('user-agent', [`${userAgent}/1.32`])
+  if (!headers.has('user-agent')) headers.set('user-agent', [`${userAgent}/${KUBERNETES_VERSION}`])
   if (!headers.has('accept')) headers.set('accept', ['*/*'])
   // An empty value switches off the default.
   for (const name of ['user-agent', 'accept', 'host']) if (!headers.get(name)?.[0]) headers.delete(name)

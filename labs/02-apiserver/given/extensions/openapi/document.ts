@@ -8,11 +8,11 @@
  */
 
 import { createHash } from 'node:crypto'
+import { API_LEVEL, KUBERNETES_VERSION } from '#kit/api/kubernetes-version.ts'
 import { apiVersionOf } from '#kit/api/resources.ts'
 import { schemaDigest } from '#kit/api/schemas/schema-texts.ts'
 import type { KindRow, Verb } from '#kit/contracts/kinds.ts'
 import { groupVersions } from '../../documents/discovery.ts'
-import { API_LEVEL } from '../../documents/server-version.ts'
 import { type CustomResource, customKindOf } from '../../kinds/custom-kind.ts'
 import { schemaNameOf } from '../../schemas/schemas.ts'
 import { componentSchemas, META_SCHEMAS, openApiOfCustomKind } from './component-schemas.ts'
@@ -76,7 +76,7 @@ function buildDocument(kinds: readonly KindRow[], path: string): string | undefi
   ])
   return JSON.stringify({
     openapi: '3.0.0',
-    info: { title: 'Kubernetes', version: `v${API_LEVEL.major}.${API_LEVEL.minor}.0` },
+    info: { title: 'Kubernetes', version: `v${KUBERNETES_VERSION}.0` },
     paths,
     components: {
       schemas: {
