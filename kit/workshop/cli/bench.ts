@@ -13,10 +13,10 @@ import { apiserver } from '#verification/bench/apiserver.ts'
 import { type Benchmark, type Outcome, runBenchmark } from '#verification/bench/benchmark.ts'
 import { cluster, pods } from '#verification/bench/cluster.ts'
 import { etcd } from '#verification/bench/etcd.ts'
-import { frontPage } from '#verification/bench/front-page.ts'
 import { http2 } from '#verification/bench/http2.ts'
 import { lab } from '#verification/bench/lab.ts'
 import { pageMemory } from '#verification/bench/page-memory.ts'
+import { playgroundSpeed } from '#verification/bench/playground-speed.ts'
 import { proxy } from '#verification/bench/proxy.ts'
 import { describeMachine, markdownOf } from '#verification/bench/report.ts'
 import { scheduler } from '#verification/bench/scheduler.ts'
@@ -38,7 +38,7 @@ const benchmarks: readonly Benchmark[] = [
   simulation,
   lab,
   stepPage,
-  frontPage,
+  playgroundSpeed,
   pageMemory,
 ]
 
@@ -83,7 +83,9 @@ await runCommand(async (args) => {
 })
 
 function selectBenchmarks(name: string | undefined): readonly Benchmark[] {
-  const found = name === 'all' ? benchmarks : benchmarks.filter((benchmark) => benchmark.name === name)
+  // Scripts may use the released name of this benchmark.
+  const wanted = name === 'front-page' ? playgroundSpeed.name : name
+  const found = name === 'all' ? benchmarks : benchmarks.filter((benchmark) => benchmark.name === wanted)
   if (found.length > 0) return found
   const complaint = name === undefined ? 'Which benchmark?' : `There is no benchmark "${name}".`
   const list = benchmarks.map((benchmark) => `    ${benchmark.name.padEnd(12)}${benchmark.about}\n`).join('')

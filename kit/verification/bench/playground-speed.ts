@@ -6,8 +6,8 @@ import { type Answer, Playground } from './playground.ts'
 const MAX_FACTOR = 3
 const AT_START = 'at the start'
 
-export const frontPage: Benchmark = {
-  name: 'front-page',
+export const playgroundSpeed: Benchmark = {
+  name: 'playground',
   about: 'The playground: its start, and a click and Back with 200 pods and after an hour',
   run: measurePage,
 }
