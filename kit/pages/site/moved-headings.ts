@@ -19,12 +19,13 @@ const MOVED: Readonly<Record<string, string>> = {
   'first-hour.html#what-a-scheduler-does': 'lab-3.html',
   'first-hour.html#what-next': 'labs.html',
   'first-hour.html#your-scheduler-in-a-cluster': 'cluster.html',
+  'grading-on-a-cluster.html#the-wall': 'grading-on-a-cluster.html#isolation',
   'grading-on-a-cluster.html#time-cost-and-load': 'grading-on-a-cluster.html#time-and-load',
   'grading.html#an-edition-for-the-classroom': 'editions.html',
   'grading.html#github': 'editions.html#github',
   'grading.html#gradescope': 'editions.html#gradescope',
   'grading.html#options': 'grading.html',
-  'grading.html#the-wall': 'grading-on-a-cluster.html#the-wall',
+  'grading.html#the-wall': 'grading-on-a-cluster.html#isolation',
   'grading.html#thousands-of-submissions': 'grading-on-a-cluster.html',
   'grading.html#time-cost-and-load': 'grading-on-a-cluster.html#time-and-load',
   'grading.html#whom-you-can-grade': 'grading.html#sandboxes',
@@ -49,6 +50,7 @@ const MOVED: Readonly<Record<string, string>> = {
   'thousand-lines.html#break-it': 'cluster.html#the-finale',
   'thousand-lines.html#kubernetes-in-a-thousand-lines': 'thousand-lines.html',
   'thousand-lines.html#start-it': 'cluster.html#the-small-cluster',
+  'upgrading.html#grading-with-a-newer-checker': 'upgrading.html#if-you-teach',
 }
 
 /** Takes an address such as `labs.html#the-short-path`. Returns undefined if it has not moved. */

@@ -105,8 +105,9 @@ export async function editionFiles(
   files.set('.github/workflows/classroom.yml', template('classroom.yml'))
   files.set('package.json', packageFor(root))
   for (const folder of ['kit', 'labs']) files.set(`${folder}/tsconfig.json`, typesFor(root, folder, offered))
-  for (const [path, text] of lessons.filter(([path]) => path.endsWith('.md'))) {
-    const page = withoutBrokenLinks(path, text, (target) => files.has(target))
+  const pages = [...files.keys()].filter((path) => /^(docs|labs\/[^/]+\/lessons)\/.*\.md$/.test(path))
+  for (const path of pages) {
+    const page = withoutBrokenLinks(path, read(path), (target) => files.has(target))
     files.set(path, page)
   }
   return files
