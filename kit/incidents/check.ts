@@ -9,7 +9,7 @@ import type { ClusterOptions } from '#simulation/parts.ts'
 import { type Incident, Unsolved } from './incident.ts'
 import { type Run, start } from './start.ts'
 
-export interface Verdict {
+export interface IncidentVerdict {
   readonly solved: boolean
   /** What is still wrong. A check ends at the first problem. */
   readonly problems: readonly string[]
@@ -28,7 +28,7 @@ export async function check(
   seed: number,
   moves: unknown,
   options?: ClusterOptions,
-): Promise<Verdict> {
+): Promise<IncidentVerdict> {
   return verdictOf(async () => {
     const run = await replay(incident, seed, moves, options)
     await run.scenario.check(run)
@@ -36,7 +36,7 @@ export async function check(
 }
 
 /** Runs the check on this very cluster, which is of no use afterwards. */
-export function judge(run: Run): Promise<Verdict> {
+export function judge(run: Run): Promise<IncidentVerdict> {
   return verdictOf(() => run.scenario.check(run))
 }
 
@@ -78,7 +78,7 @@ function tooLong(limit: string): Unsolved {
   return new Unsolved(`This attempt has more than ${limit}, which is too long to check. Start the incident again.`)
 }
 
-async function verdictOf(judging: () => Promise<void>): Promise<Verdict> {
+async function verdictOf(judging: () => Promise<void>): Promise<IncidentVerdict> {
   try {
     await judging()
     return { solved: true, problems: [] }

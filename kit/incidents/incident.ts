@@ -1,7 +1,7 @@
 /**
  * The form of an incident: a report of a symptom, a cluster in trouble, and a check of the outcome.
  *
- * An incident has several causes. The seed chooses one of them, with names and numbers, and the result is a `Scenario`.
+ * An incident has several causes. The seed chooses one of them, with names and numbers, and the result is an `IncidentScenario`.
  */
 import type { SimulatedCluster } from '#simulation/cluster.ts'
 import type { Fault } from '#simulation/moves.ts'
@@ -23,7 +23,7 @@ export interface Incident<Cause extends string = string> {
   readonly lab: number
   readonly causes: readonly Cause[]
   /** Describes the scenario, and runs nothing. All names and numbers come from `random`. */
-  plan(cause: Cause, random: Random): Scenario
+  plan(cause: Cause, random: Random): IncidentScenario
 }
 
 export const KIND_NAMES: Readonly<Record<Incident['kind'], string>> = {
@@ -32,7 +32,7 @@ export const KIND_NAMES: Readonly<Record<Incident['kind'], string>> = {
   component: 'The code of a component',
 }
 
-export interface Scenario {
+export interface IncidentScenario {
   /** What a colleague would write. It states all that the check demands, and never names the cause. */
   readonly report: string
   /** The hints say where to look, what to ask, and what is wrong. */
@@ -52,9 +52,9 @@ export interface Scenario {
   /** A sentence for the timeline about a move of these programs. A hand-in may not contain a move that has none. */
   describeMove?(move: Fault): string | undefined
   /** Builds the application, and lets the trouble begin. */
-  setUp(stage: Stage): Promise<void>
+  setUp(stage: IncidentStage): Promise<void>
   /** Judges the outcome with `demand`. It runs on a copy of the player's cluster, so it may break anything. */
-  check(stage: Stage): Promise<void>
+  check(stage: IncidentStage): Promise<void>
   readonly debrief: Explanation
   /** Terminal scripts that pass the check, by what they do. The debrief shows the first. */
   readonly repairs: Readonly<Record<string, string>>
@@ -76,7 +76,7 @@ export interface Explanation {
 }
 
 /** The cluster of an incident with its customers, as `setUp` and `check` get it. */
-export interface Stage {
+export interface IncidentStage {
   readonly cluster: SimulatedCluster
   readonly traffic: Traffic
   readonly namespace: string

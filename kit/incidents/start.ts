@@ -12,7 +12,7 @@ import type { ClusterOptions } from '#simulation/parts.ts'
 import { seededRandom } from '#simulation/seeded-entropy.ts'
 import { createTerminal, type Terminal, type TerminalOptions } from '#simulation/terminal/terminal.ts'
 import { createContainerShell } from './container-shell.ts'
-import type { Incident, Scenario, Stage } from './incident.ts'
+import type { Incident, IncidentScenario, IncidentStage } from './incident.ts'
 import { Timeline } from './timeline.ts'
 import { Traffic } from './traffic.ts'
 import { trafficCommand } from './traffic-command.ts'
@@ -21,7 +21,7 @@ import { trafficCommand } from './traffic-command.ts'
 const DEFAULTS: ClusterOptions = { leaderElection: false, journalLimit: 5_000, spreadsByDefault: false }
 
 /** What this seed makes of the incident. No cluster is started. */
-export function scenarioOf(incident: Incident, seed: number): { cause: string; scenario: Scenario } {
+export function scenarioOf(incident: Incident, seed: number): { cause: string; scenario: IncidentScenario } {
   if (!Number.isSafeInteger(seed) || seed < 0) throw new RangeError(`A seed is a whole number from 0, not ${seed}.`)
   const random = seededRandom(seed, incident.id)
   const cause = random.pick(incident.causes)
@@ -54,11 +54,11 @@ export async function prepare(incident: Incident, seed: number, options: Cluster
 }
 
 /** An incident that is being played, on a cluster of its own. */
-export class Run implements Stage {
+export class Run implements IncidentStage {
   readonly incident: Incident
   readonly seed: number
   readonly cause: string
-  readonly scenario: Scenario
+  readonly scenario: IncidentScenario
   readonly cluster: SimulatedCluster
   readonly namespace: string
   readonly traffic: Traffic
@@ -67,7 +67,7 @@ export class Run implements Stage {
   beganMs = 0
   #firstMove = 0
 
-  constructor(incident: Incident, cause: string, scenario: Scenario, cluster: SimulatedCluster) {
+  constructor(incident: Incident, cause: string, scenario: IncidentScenario, cluster: SimulatedCluster) {
     this.incident = incident
     this.seed = cluster.seed
     this.cause = cause

@@ -17,7 +17,7 @@ export interface Paragraph {
   readonly places?: readonly Place[]
 }
 
-export interface Verdict {
+export interface LessonVerdict {
   /** The first one says whether the code passes. */
   readonly paragraphs: readonly Paragraph[]
   /** More about the scene. The page folds it. */
@@ -33,7 +33,7 @@ const CANNOT_RUN = { text: 'Your code cannot run.', tone: 'bad' } as const
 const NO_MARKS = { lines: [], label: '' }
 
 /** @param isOwn whether the learner's code has run, and not a checkpoint */
-export function verdictOf(played: Played, lesson: Lesson, isOwn: boolean): Verdict {
+export function verdictOf(played: Played, lesson: Lesson, isOwn: boolean): LessonVerdict {
   const { source } = played
   if ('problem' in played) {
     const places = played.lines.map((line) => placeAt(source, line))

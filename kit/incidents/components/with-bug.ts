@@ -2,11 +2,14 @@
  * What the scenarios of all incidents of components share: the end of the report, the form of the hints, and a repair
  * that is code.
  */
-import type { Explanation, Scenario } from '../incident.ts'
+import type { Explanation, IncidentScenario } from '../incident.ts'
 import type { CODE_FOLDERS } from './bug.ts'
 
 export interface BugStory
-  extends Pick<Scenario, 'namespace' | 'report' | 'cluster' | 'routes' | 'files' | 'commands' | 'setUp' | 'check'> {
+  extends Pick<
+    IncidentScenario,
+    'namespace' | 'report' | 'cluster' | 'routes' | 'files' | 'commands' | 'setUp' | 'check'
+  > {
   readonly component: keyof typeof CODE_FOLDERS
   /** In `checker/mutants`: its step and its name, such as "3.4/advice-forbids". */
   readonly mutant: string
@@ -28,7 +31,7 @@ const TASK =
   'count. The component must still do all that it did before, and the function must pass the tests of its step.'
 
 /** `setUp` runs with the bug and with any repair of it, so it must demand nothing that the bug prevents. */
-export function withBug(story: BugStory): Scenario {
+export function withBug(story: BugStory): IncidentScenario {
   const { component, place, hints, mistake, effect, path, prevention, ...scenario } = story
   const where = `The bug is in ${component}, in \`${place[0]}\` of \`${place[1]}\`.`
   return {

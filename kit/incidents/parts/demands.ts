@@ -5,7 +5,7 @@
 import type { Container, Deployment, Pod, Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { matchesLabelSelector } from '#kit/api/selectors.ts'
-import { demand, type Stage } from '../incident.ts'
+import { demand, type IncidentStage } from '../incident.ts'
 
 /** A workload's name, or "namespace/name". */
 type Workload = string
@@ -16,7 +16,7 @@ const BACKOFF_ADVICE =
   'restart` ends that wait.'
 
 /** The pods that the Deployment of this name selects. Without one, those that have the name as their label `app`. */
-export function podsOf(stage: Stage, workload: Workload): Stored<Pod>[] {
+export function podsOf(stage: IncidentStage, workload: Workload): Stored<Pod>[] {
   const { namespace, name } = placeOf(stage, workload)
   const { spec } = stage.cluster.get<Deployment>(resources.deployments, name, namespace) ?? {}
   const selector = spec?.selector ?? { matchLabels: { app: name } }
@@ -25,7 +25,7 @@ export function podsOf(stage: Stage, workload: Workload): Stored<Pod>[] {
 }
 
 /** How often the first containers of its present pods were restarted. */
-export function restartsOf(stage: Stage, workload: Workload): number {
+export function restartsOf(stage: IncidentStage, workload: Workload): number {
   return podsOf(stage, workload).reduce(
     (sum, { status }) => sum + (status?.containerStatuses?.[0]?.restartCount ?? 0),
     0,
@@ -38,7 +38,7 @@ export function isReady({ metadata, status }: Pod): boolean {
   )
 }
 
-export function demandDeployment(stage: Stage, workload: Workload): Stored<Deployment> {
+export function demandDeployment(stage: IncidentStage, workload: Workload): Stored<Deployment> {
   const { namespace, name } = placeOf(stage, workload)
   const found = stage.cluster.get<Deployment>(resources.deployments, name, namespace)
   demand(found, `The Deployment ${name} is gone from the namespace ${namespace}.`)
@@ -46,7 +46,7 @@ export function demandDeployment(stage: Stage, workload: Workload): Stored<Deplo
 }
 
 /** The first container of its pods. */
-export function containerOf(stage: Stage, workload: Workload): Container {
+export function containerOf(stage: IncidentStage, workload: Workload): Container {
   return demandDeployment(stage, workload).spec!.template.spec!.containers[0]!
 }
 
@@ -55,7 +55,12 @@ export function containerOf(stage: Stage, workload: Workload): Container {
  *
  * @param when begins the sentence about a problem: "After its pods were deleted"
  */
-export async function demandReplicas(stage: Stage, workload: Workload, replicas: number, when?: string): Promise<void> {
+export async function demandReplicas(
+  stage: IncidentStage,
+  workload: Workload,
+  replicas: number,
+  when?: string,
+): Promise<void> {
   const read = () => {
     const { metadata, spec, status = {} } = demandDeployment(stage, workload)
     const { updatedReplicas: updated = 0, availableReplicas: available = 0, replicas: all = 0 } = status
@@ -77,7 +82,7 @@ export async function demandReplicas(stage: Stage, workload: Workload, replicas:
 }
 
 /** No request may fail while `action` runs, or for so many milliseconds. */
-export async function demandTraffic(stage: Stage, action: number | (() => Promise<unknown>), when?: string) {
+export async function demandTraffic(stage: IncidentStage, action: number | (() => Promise<unknown>), when?: string) {
   const { cluster, traffic } = stage
   // kube-proxy needs a moment for what has just become ready.
   await cluster.run(1_500)
@@ -88,26 +93,30 @@ export async function demandTraffic(stage: Stage, action: number | (() => Promis
 }
 
 /** A repair must outlive the pods that it was made on. */
-export async function demandNewPods(stage: Stage, workload: Workload, replicas: number): Promise<void> {
+export async function demandNewPods(stage: IncidentStage, workload: Workload, replicas: number): Promise<void> {
   await deletePods(stage, podsOf(stage, workload))
   await demandReplicas(stage, workload, replicas, 'After its pods were deleted')
   await demandTraffic(stage, 10_000, `With new pods of ${placeOf(stage, workload).name}`)
 }
 
-export async function deletePods(stage: Stage, pods: readonly Stored<Pod>[]): Promise<void> {
+export async function deletePods(stage: IncidentStage, pods: readonly Stored<Pod>[]): Promise<void> {
   for (const { metadata } of pods)
     await stage.attempt(`kubectl delete pod ${metadata.name} -n ${metadata.namespace} --wait=false`)
   await stage.cluster.run(2_000)
 }
 
 /** Runs a command of the check. The player's changes may be the reason why it fails. */
-export async function demandCommand(stage: Stage, command: string, problem: string): Promise<void> {
+export async function demandCommand(stage: IncidentStage, command: string, problem: string): Promise<void> {
   const { ok, output } = await stage.attempt(command)
   demand(ok, `${problem}: ${output.trim().split('\n').at(-1)}`)
 }
 
 /** Returns false after the timeout. */
-export async function waitUntil({ cluster }: Stage, isDone: () => unknown, timeoutMs: number): Promise<boolean> {
+export async function waitUntil(
+  { cluster }: IncidentStage,
+  isDone: () => unknown,
+  timeoutMs: number,
+): Promise<boolean> {
   const endMs = cluster.elapsedMs + timeoutMs
   while (!isDone()) {
     if (cluster.elapsedMs >= endMs) return false
@@ -117,7 +126,7 @@ export async function waitUntil({ cluster }: Stage, isDone: () => unknown, timeo
 }
 
 /** Waits for all Deployments, removes the warnings of their start, and lets the customers in. `setUp` calls it. */
-export async function openForCustomers(stage: Stage): Promise<void> {
+export async function openForCustomers(stage: IncidentStage): Promise<void> {
   for (const { metadata } of stage.cluster.list(resources.deployments))
     await stage.run(`kubectl rollout status deployment/${metadata.name} -n ${metadata.namespace} --timeout=90s`)
   await stage.cluster.run(1_500)
@@ -127,7 +136,7 @@ export async function openForCustomers(stage: Stage): Promise<void> {
   await stage.cluster.run(10_000)
 }
 
-function placeOf(stage: Stage, workload: Workload): { namespace: string; name: string } {
+function placeOf(stage: IncidentStage, workload: Workload): { namespace: string; name: string } {
   const [name = '', namespace = stage.namespace] = workload.split('/').reverse()
   return { namespace, name }
 }

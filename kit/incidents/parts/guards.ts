@@ -6,7 +6,7 @@ import type { Pod, PodSpec } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { StatusError } from '#kit/api/status-error.ts'
 import type { PretendContainer, PretendImage, Reply } from '#simulation/images/pretend-image.ts'
-import { demand, type Stage } from '../incident.ts'
+import { demand, type IncidentStage } from '../incident.ts'
 import { PORT } from './app.ts'
 import { isReady, podsOf, waitUntil } from './demands.ts'
 
@@ -28,7 +28,7 @@ export class Servers {
   }
 
   /** A server keeps its port open and answers nothing. It must be restarted within two minutes. */
-  async demandRestartAfterHang(stage: Stage, workload: string): Promise<void> {
+  async demandRestartAfterHang(stage: IncidentStage, workload: string): Promise<void> {
     const container = this.#oneOf(stage, workload)
     container.listen(PORT, () => NO_ANSWER)
     const isRestarted = () => this.#containers.get(container.pod.metadata.uid) !== container
@@ -39,7 +39,7 @@ export class Servers {
   }
 
   /** A server takes 4 GiB of memory. It must be killed. */
-  async demandKillAfterLeak(stage: Stage, workload: string): Promise<void> {
+  async demandKillAfterLeak(stage: IncidentStage, workload: string): Promise<void> {
     const container = this.#oneOf(stage, workload)
     container.use({ memoryBytes: LEAKED_BYTES })
     const { name, namespace } = container.pod.metadata
@@ -52,7 +52,7 @@ export class Servers {
     demand(await waitUntil(stage, isKilled, 5_000), `A server of ${workload} that leaks memory can take 4 GiB.`)
   }
 
-  #oneOf(stage: Stage, workload: string): PretendContainer {
+  #oneOf(stage: IncidentStage, workload: string): PretendContainer {
     const pod = podsOf(stage, workload).findLast(isReady)
     const container = pod && this.#containers.get(pod.metadata.uid)
     demand(container, `No ready pod of ${workload} runs its program.`)
@@ -70,7 +70,7 @@ export interface Stranger {
 }
 
 /** Returns the API server's message if it refuses the pod. */
-export async function tryToCreate(stage: Stage, stranger: Stranger): Promise<string | undefined> {
+export async function tryToCreate(stage: IncidentStage, stranger: Stranger): Promise<string | undefined> {
   const { namespace, name, labels = {}, spec } = stranger
   const pod = { metadata: { namespace, name, labels }, spec: { containers: [{ name, image: 'busybox' }], ...spec } }
   try {
@@ -83,7 +83,10 @@ export async function tryToCreate(stage: Stage, stranger: Stranger): Promise<str
 }
 
 /** Creates the pods, and gives them the time to start. Returns them as they are then, in the same order. */
-export async function startStrangers(stage: Stage, strangers: readonly Stranger[]): Promise<(Pod | undefined)[]> {
+export async function startStrangers(
+  stage: IncidentStage,
+  strangers: readonly Stranger[],
+): Promise<(Pod | undefined)[]> {
   for (const stranger of strangers) {
     const refusal = await tryToCreate(stage, stranger)
     demand(!refusal, `A new pod cannot be created in the namespace ${stranger.namespace}: ${refusal}`)

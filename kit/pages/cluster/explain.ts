@@ -6,7 +6,7 @@ import { yamlText } from '#kit/yaml.ts'
 import { type Workloads, withDefaultSpread } from '#scheduler/given/default-spread.ts'
 import { createNodeInfo } from '#scheduler/given/node-info.ts'
 import { findFeasibleNodes, scoreNodes } from '#scheduler/scheduling-cycle.ts'
-import { type Explanation, explainOverview, type Verdict } from '../picture/explanation.ts'
+import { type Explanation, explainOverview, type NodeVerdict } from '../picture/explanation.ts'
 import { CLUSTER, nodeId, type Overview } from '../picture/overview.ts'
 import { kindStories } from '../picture/stories.ts'
 import { clusterActions, componentActions, nodeActions, objectActions } from './actions.ts'
@@ -105,7 +105,7 @@ function placementNow(state: ClusterState): Placement {
 }
 
 /** The scheduler's filters and scores run once more, on the cluster as it was when the pod got its node. */
-function verdictsOf(pod: Stored<Pod>, { nodes, pods }: Placement, workloads: Workloads): Verdict[] {
+function verdictsOf(pod: Stored<Pod>, { nodes, pods }: Placement, workloads: Workloads): NodeVerdict[] {
   const others = pods.filter(
     ({ metadata, status }) => metadata.uid !== pod.metadata.uid && !/Succeeded|Failed/.test(status?.phase ?? ''),
   )
@@ -121,7 +121,7 @@ function verdictsOf(pod: Stored<Pod>, { nodes, pods }: Placement, workloads: Wor
       .sort((a, b) => (a.name < b.name ? -1 : 1))
     const { feasible, rejections } = findFeasibleNodes(pending, infos)
     const card = feasible.length > 1 ? scoreNodes(pending, feasible, infos) : undefined
-    return infos.map(({ name: node }): Verdict => {
+    return infos.map(({ name: node }): NodeVerdict => {
       const rejection = rejections.find((each) => each.node === node)
       if (rejection) {
         const text = rejection.reasons.join(', ').replaceAll(/node\(s\) (had )?|node\.kubernetes\.io\//g, '')

@@ -6,9 +6,9 @@ import type { SimulatedCluster } from '#simulation/cluster.ts'
 import type { Command } from '#simulation/terminal/terminal.ts'
 
 /** @param tell sends plain data to `onNews` of the page's screen */
-export type CreateScenario<Input> = (input: Input, tell: (news: unknown) => void) => Scenario
+export type CreateScenario<Input> = (input: Input, tell: (news: unknown) => void) => PageScenario
 
-export interface Scenario {
+export interface PageScenario {
   /** Called for each start, and for each replay. The same seed must give the same cluster. */
   create(seed: number): Promise<SimulatedCluster>
   /** Its moves are in the timeline, but they are not the reader's: a moment has only the later ones. */

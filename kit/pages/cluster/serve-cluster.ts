@@ -16,7 +16,7 @@ import { Player } from './player.ts'
 import { problemOfError } from './problems.ts'
 import { REGISTRY } from './registry.ts'
 import { requestService } from './request-service.ts'
-import type { Scenario } from './scenario.ts'
+import type { PageScenario } from './scenario.ts'
 import { Session } from './session.ts'
 
 /** Without limits, these two lists would fill the memory of a tab. */
@@ -182,7 +182,7 @@ export async function serveCluster(
   await ready
 }
 
-export function plainScenario(options: Pick<ClusterToRun, 'nodes' | 'small' | 'hasRegistry' | 'moment'>): Scenario {
+export function plainScenario(options: Pick<ClusterToRun, 'nodes' | 'small' | 'hasRegistry' | 'moment'>): PageScenario {
   const { nodes, small, hasRegistry, moment } = options
   const spreadsByDefault = !moment || !isOfFirstVersion(moment)
   const settings: ClusterOptions = { nodes, small, spreadsByDefault, etcd: 'raft', ...LIMITS }

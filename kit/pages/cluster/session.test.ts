@@ -13,7 +13,7 @@ import { createTerminal } from '#simulation/terminal/terminal.ts'
 import { describeOverview } from './describe-overview.ts'
 import { explain } from './explain.ts'
 import { parseMoment } from './moment-link.ts'
-import type { Scenario } from './scenario.ts'
+import type { PageScenario } from './scenario.ts'
 import { plainScenario } from './serve-cluster.ts'
 import { Session } from './session.ts'
 
@@ -21,7 +21,7 @@ const podNamed = (name: string) => ({ metadata: { name }, spec: { containers: [{
 
 it('keeps the setup out of the moment, and its cause out of sight until the secret ends', async () => {
   let isSecret = true
-  const scenario: Scenario = {
+  const scenario: PageScenario = {
     create: (seed) => createCluster({ seed, nodes: 1, leaderElection: false }),
     async setUp(cluster) {
       await cluster.run(100)

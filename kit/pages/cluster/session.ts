@@ -14,7 +14,7 @@ import { MarkLog } from './mark-log.ts'
 import type { Moment } from './messages.ts'
 import type { ClusterState } from './past.ts'
 import { followProblems } from './problems.ts'
-import type { Scenario } from './scenario.ts'
+import type { PageScenario } from './scenario.ts'
 
 /** Far more than three nodes can run. One number in a manifest could otherwise fill the memory of the tab. */
 const MAX_PODS = 2_000
@@ -29,7 +29,7 @@ export class Session {
   readonly problems: () => Problem[]
   /** The earlier time that the reader looks at. It is undefined in the present. */
   pastMs: number | undefined
-  readonly #scenario: Scenario
+  readonly #scenario: PageScenario
   /** How many moves the scenario has made, when they ended, and the last of them. */
   #setup: { readonly count: number; readonly endMs: number; readonly last?: Move | undefined } = { count: 0, endMs: 0 }
   #future: Move[]
@@ -38,7 +38,7 @@ export class Session {
   #podCount = 0
 
   /** @param hasOwnCode whether invariants are checked. The solutions keep them. */
-  static async start(scenario: Scenario, { seed, moves }: Moment, hasOwnCode: boolean): Promise<Session> {
+  static async start(scenario: PageScenario, { seed, moves }: Moment, hasOwnCode: boolean): Promise<Session> {
     const cluster = await scenario.create(seed)
     const session = new Session(scenario, cluster, moves, hasOwnCode)
     await scenario.setUp?.(cluster)
@@ -47,7 +47,7 @@ export class Session {
     return session
   }
 
-  private constructor(scenario: Scenario, cluster: SimulatedCluster, future: readonly Move[], hasOwnCode: boolean) {
+  private constructor(scenario: PageScenario, cluster: SimulatedCluster, future: readonly Move[], hasOwnCode: boolean) {
     this.#scenario = scenario
     this.cluster = cluster
     this.#podCount = cluster.list(resources.pods).length

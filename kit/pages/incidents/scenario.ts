@@ -1,6 +1,6 @@
 /** An incident as the scenario of the cluster's screen. It runs in the Worker. */
 import type { HandIn } from '#incidents/hand-in.ts'
-import type { Scenario as IncidentScenario } from '#incidents/incident.ts'
+import type { IncidentScenario } from '#incidents/incident.ts'
 import { INCIDENTS } from '#incidents/list.ts'
 import { prepare, type Run, scenarioOf } from '#incidents/start.ts'
 import type { RouteSummary } from '#incidents/traffic.ts'

@@ -14,7 +14,7 @@ export interface Explanation<Action extends Labelled = Labelled> {
   /** The marks that led here, oldest first. */
   readonly chain: readonly Mark[]
   /** What the scheduler says about each node. */
-  readonly verdicts?: readonly Verdict[] | undefined
+  readonly verdicts?: readonly NodeVerdict[] | undefined
   readonly actions: readonly Action[]
   /** Its YAML, its log, its Events. */
   readonly sources?: readonly { readonly title: string; readonly text: string }[] | undefined
@@ -28,7 +28,7 @@ export interface Labelled {
   readonly href?: string
 }
 
-export interface Verdict {
+export interface NodeVerdict {
   readonly node: string
   readonly outcome: 'chosen' | 'fits' | 'rejected'
   readonly text: string

@@ -2,11 +2,11 @@
 import { join } from 'node:path'
 import { isNotImplemented } from '#kit/contracts/not-implemented.ts'
 import { LAST_FEW } from '#testing/simulators/raft/recorder.ts'
-import { type CreateCore, playScenario, type Scenario } from '#testing/simulators/raft/scenario.ts'
+import { type CreateCore, playScenario, type RaftScenario } from '#testing/simulators/raft/scenario.ts'
 import { writeTracePage } from './trace-page.ts'
 
 /** The path of a run's page, from the repository's root. */
-export function tracePath({ step, name }: Pick<Scenario, 'step' | 'name'>, seed: number): string {
+export function tracePath({ step, name }: Pick<RaftScenario, 'step' | 'name'>, seed: number): string {
   return `.lab/traces/lab-1-${step}-${name}-seed-${seed}.html`
 }
 
@@ -23,7 +23,7 @@ export interface FailurePage {
  * @param onPage is called with the page before the error is thrown
  */
 export function playOrThrow(
-  scenario: Scenario,
+  scenario: RaftScenario,
   seed: number,
   create: CreateCore,
   root: string,

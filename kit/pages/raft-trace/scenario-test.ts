@@ -6,7 +6,7 @@ import { Raft } from '#etcd/given/raft/raft.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { labTest } from '#testing/lab-test.ts'
 import type { SimulatorOptions } from '#testing/simulators/raft/options.ts'
-import type { Scenario } from '#testing/simulators/raft/scenario.ts'
+import type { RaftScenario } from '#testing/simulators/raft/scenario.ts'
 import { seeds } from '#testing/simulators/random.ts'
 import { playOrThrow } from './play-or-throw.ts'
 
@@ -14,7 +14,7 @@ import { playOrThrow } from './play-or-throw.ts'
 export const createCore: SimulatorOptions['create'] = (start) => new Raft(createRaftState(start))
 
 /** A test that runs a scenario with one seed after the other. */
-export function scenarioTest(story: Scenario): void {
+export function scenarioTest(story: RaftScenario): void {
   const { title, scenario, rule, source } = story
   labTest(title, { scenario, rule, source }, ({ seed, trace }) => {
     for (const number of seeds(story.seeds ?? 5)) {

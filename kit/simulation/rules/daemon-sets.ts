@@ -1,4 +1,8 @@
-/** Rules for DaemonSets: one pod on each node that fits, and updates within their limit. */
+/**
+ * Rules for DaemonSets: each node that fits has one pod, and an update takes away no more ready pods than it may.
+ *
+ * The two rules for writes judge the controller by what it can have seen. `views.ts` explains how.
+ */
 import { daemonTolerations, matchesNode, nodeOfPod } from '#controllers/given/daemon-set/pods.ts'
 import type { DaemonSet, Node, Pod, Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
@@ -19,13 +23,16 @@ import { expectationsOf, IMPOSSIBLE, judgeByViews, type View } from './views.ts'
 
 const LOST_ANSWER = 'After a request that was repeated, or whose answer was lost, the controller can miss a pod.'
 
-/** @param effects of the taints that keep the pods away */
+/** Whether the DaemonSet's pods select the node, and tolerate all its taints that have one of these effects. */
 function fits(set: DaemonSet, node: Stored<Node>, effects: readonly string[]): boolean {
   const taints = node.spec?.taints?.filter(({ effect }) => effects.includes(effect)) ?? []
   const isTolerated = taints.every((taint) => daemonTolerations(set).some((one) => tolerates(one, taint)))
   return isTolerated && matchesNode(set.spec?.template.spec, node)
 }
+
+/** Whether the node should get a pod. */
 const mayStart = (set: DaemonSet, node: Stored<Node>) => fits(set, node, ['NoSchedule', 'NoExecute'])
+/** Whether a pod that is on the node may stay there. A NoSchedule taint keeps only new pods away. */
 const mayStay = (set: DaemonSet, node: Stored<Node>) => fits(set, node, ['NoExecute'])
 
 export const daemonsStayAvailable: WriteRule<Pod> = {
@@ -51,16 +58,23 @@ export const daemonsStayAvailable: WriteRule<Pod> = {
   },
 }
 
+/** Says why the DaemonSet should not have deleted this pod. Undefined means that the deletion was right. */
 function wrongDeletion(set: Stored<DaemonSet>, pod: Stored<Pod>, view: View): string | undefined {
   const nodes = view.list<Node>('Node').filter((node) => mayStart(set, node))
-  if (!isReady(pod) || !nodes.some(({ metadata }) => metadata.name === nodeOfPod(pod))) return undefined
+  const belongsOnItsNode = nodes.some(({ metadata }) => metadata.name === nodeOfPod(pod))
+  if (!isReady(pod) || !belongsOnItsNode) return undefined
+
   const others = view.controlledBy<Pod>(set, 'Pod').filter((other) => other !== pod && isActive(other))
-  if (others.some((other) => nodeOfPod(other) === nodeOfPod(pod))) return undefined
-  const served = others.filter((other) => isReady(other) || !hasTemplate(other, set.spec?.template)).map(nodeOfPod)
-  const unserved = nodes.filter(({ metadata }) => !served.includes(metadata.name)).length
-  const limit = podsOf(set.spec?.updateStrategy?.rollingUpdate?.maxUnavailable ?? 0, nodes.length, Math.ceil)
-  if (unserved <= limit) return undefined
-  return `${nameOf(set)} deleted ${pod.metadata.name}; ${unserved} nodes have no ready pod, and ${limit} may`
+  const hasReplacement = others.some((other) => nodeOfPod(other) === nodeOfPod(pod))
+  if (hasReplacement) return undefined
+
+  // A node whose old pod is not ready does not count against the limit: the update has not caused that.
+  const isOld = (other: Pod) => !hasTemplate(other, set.spec?.template)
+  const servedNodes = others.filter((other) => isReady(other) || isOld(other)).map(nodeOfPod)
+  const unavailable = nodes.filter(({ metadata }) => !servedNodes.includes(metadata.name)).length
+  const maxUnavailable = podsOf(set.spec?.updateStrategy?.rollingUpdate?.maxUnavailable ?? 0, nodes.length, Math.ceil)
+  if (unavailable <= maxUnavailable) return undefined
+  return `${nameOf(set)} deleted ${pod.metadata.name}; ${unavailable} nodes have no ready pod, and ${maxUnavailable} may`
 }
 
 export const oneDaemonPerNode: WriteRule<Pod> = {
@@ -99,21 +113,33 @@ export const daemonSetsAreComplete: EndRule = {
     for (const set of cluster.list<DaemonSet>(resources.daemonSets)) {
       if (isLeaving(set, cluster) || isRefusedPods(set, cluster)) continue
       const pods = history.controlledBy<Pod>(set, 'Pod')
-      const isUpdated = (pod: Pod) => hasTemplate(pod, set.spec?.template)
-      const isStuck =
-        set.spec?.updateStrategy?.type === 'OnDelete' || pods.some((pod) => isUpdated(pod) && !isReady(pod))
+      const isStuck = isRolloutStuck(set, pods)
       for (const node of cluster.list<Node>(resources.nodes)) {
-        const here = pods.filter((pod) => nodeOfPod(pod) === node.metadata.name)
-        const least = mayStart(set, node) ? 1 : 0
-        // A rollout with maxSurge that is stuck leaves an old pod beside the new one.
-        const mostIfAllowed = isStuck ? 2 : 1
-        const most = mayStay(set, node) ? mostIfAllowed : 0
-        if (here.length < least || here.length > most || !here.every(isActive)) {
-          yield problem(set, `has the wrong pods on ${node.metadata.name}: ${namesOf(here)}`)
-        } else if (!isStuck && least > 0 && !here.every(isUpdated)) {
-          yield problem(set, `has not updated ${namesOf(here)}`)
-        }
+        const podsOnNode = pods.filter((pod) => nodeOfPod(pod) === node.metadata.name)
+        const mistake = mistakeOnNode(set, node, podsOnNode, isStuck)
+        if (mistake) yield problem(set, mistake)
       }
     }
   },
+}
+
+/** Whether old pods may stay: with OnDelete, nobody replaces them, and a new pod that is not ready stops a rollout. */
+function isRolloutStuck(set: DaemonSet, pods: readonly Pod[]): boolean {
+  if (set.spec?.updateStrategy?.type === 'OnDelete') return true
+  return pods.some((pod) => hasTemplate(pod, set.spec?.template) && !isReady(pod))
+}
+
+/** @param pods the DaemonSet's pods on this node */
+function mistakeOnNode(set: DaemonSet, node: Stored<Node>, pods: Stored<Pod>[], isStuck: boolean): string | undefined {
+  const needsPod = mayStart(set, node)
+  const minPods = needsPod ? 1 : 0
+  // A rollout with maxSurge that is stuck leaves an old pod beside the new one.
+  const maxPodsIfAllowed = isStuck ? 2 : 1
+  const maxPods = mayStay(set, node) ? maxPodsIfAllowed : 0
+  if (pods.length < minPods || pods.length > maxPods || !pods.every(isActive)) {
+    return `has the wrong pods on ${node.metadata.name}: ${namesOf(pods)}`
+  }
+  const isUpdated = pods.every((pod) => hasTemplate(pod, set.spec?.template))
+  if (needsPod && !isStuck && !isUpdated) return `has not updated ${namesOf(pods)}`
+  return undefined
 }

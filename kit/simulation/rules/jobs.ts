@@ -8,7 +8,7 @@ import {
   EXCUSED,
   nameOf,
   problem,
-  type Verdict,
+  type RuleVerdict,
   type WriteOf,
   type WriteRule,
 } from './rule.ts'
@@ -72,7 +72,7 @@ function wrongEnd({ before, after, by }: WriteOf<Job>, { cluster, faults }: Evid
 }
 
 /** Without a successPolicy, a Job succeeds only when none of its pods works any more. */
-function judgeSuccess({ before, after, by }: WriteOf<Job>, { history, faults }: Evidence): Verdict {
+function judgeSuccess({ before, after, by }: WriteOf<Job>, { history, faults }: Evidence): RuleVerdict {
   const job = after!
   if (has(before, 'SuccessCriteriaMet') || !has(job, 'SuccessCriteriaMet') || job.spec?.successPolicy) return undefined
   const working = history.controlledBy<Pod>(job, 'Pod').filter(isActive)

@@ -4,7 +4,7 @@ import { memoryBytes } from '#kit/api/quantity.ts'
 import { resources } from '#kit/api/resources.ts'
 import { criLabels } from '#kit/contracts/cri.ts'
 import { isActive, priorityOf } from './pod-state.ts'
-import { type EndRule, EXCUSED, nameOf, problem, type WriteOf, type WriteRule } from './rule.ts'
+import { type EndRule, type Evidence, EXCUSED, nameOf, problem, type WriteOf, type WriteRule } from './rule.ts'
 
 /** The priority of the class system-cluster-critical. */
 const CRITICAL = 2_000_000_000
@@ -12,10 +12,11 @@ const CRITICAL = 2_000_000_000
 const EVICTION_MS = 10_000
 /** The default of --eviction-pressure-transition-period. */
 const TRANSITION_MS = 300_000
-const USED_MEMORY = /low on resource: memory\..* was using (\w+),/
+/** The kubelet writes this into the status of a pod that it evicts. The group is the memory that the pod was using. */
+const EVICTION_MESSAGE = /low on resource: memory\..* was using (\w+),/
 
 function isEviction({ before, after, by }: WriteOf<Pod>): boolean {
-  const isEvicted = (pod: Pod | undefined) => USED_MEMORY.test(pod?.status?.message ?? '')
+  const isEvicted = (pod: Pod | undefined) => EVICTION_MESSAGE.test(pod?.status?.message ?? '')
   return by.startsWith('kubelet') && !isEvicted(before) && isEvicted(after)
 }
 
@@ -28,29 +29,44 @@ export const evictionOrder: WriteRule<Pod> = {
   keptBy: ['05-kubelet/eviction.ts#evictionOrder'],
   resource: 'pods',
   appliesTo: isEviction,
-  async check(write, { cluster, history, faults }) {
+  async check(write, evidence) {
     const victim = write.after!
     if (priorityOf(victim) >= CRITICAL) return `${nameOf(victim)} was evicted, although it is critical`
-    if (faults.wasHit(write.by)) return EXCUSED
-    const startedBeforeMs = cluster.clock.now() - EVICTION_MS
-    const hasRun = ({ status }: Pod) =>
-      status?.containerStatuses?.every(({ state }) => Date.parse(state?.running?.startedAt ?? '') < startedBeforeMs)
-    const others = ([...history.ofKind('Pod').values()] as Stored<Pod>[])
-      .filter(({ spec, metadata }) => spec?.nodeName === victim.spec?.nodeName && metadata.uid !== victim.metadata.uid)
-      .filter((pod) => isActive(pod) && hasRun(pod) && priorityOf(pod) < CRITICAL)
-    const { containers } = await cluster.nodes.find(({ name }) => name === victim.spec?.nodeName)!.runtime.usage()
-    const usedBy = ({ metadata }: Stored<Pod>) =>
-      sum(
-        containers.filter(({ labels }) => labels[criLabels.podUid] === metadata.uid).map((one) => one.workingSetBytes),
-      )
-    const own = standingOf(victim, memoryBytes(USED_MEMORY.exec(victim.status!.message!)![1]!))
-    const first = others.find((pod) => goesBefore(standingOf(pod, usedBy(pod)), own))
-    return first && `${nameOf(victim)} was evicted before ${nameOf(first)}`
+    if (evidence.faults.wasHit(write.by)) return EXCUSED
+
+    const candidates = otherCandidates(victim, evidence)
+    const node = evidence.cluster.nodes.find(({ name }) => name === victim.spec?.nodeName)!
+    const { containers } = await node.runtime.usage()
+    const usedBytesOf = ({ metadata }: Stored<Pod>) => {
+      const own = containers.filter(({ labels }) => labels[criLabels.podUid] === metadata.uid)
+      return sum(own.map(({ workingSetBytes }) => workingSetBytes))
+    }
+    const victimStanding = standingOf(victim, usedBytesAtEviction(victim))
+    const skipped = candidates.find((pod) => goesBefore(standingOf(pod, usedBytesOf(pod)), victimStanding))
+    return skipped && `${nameOf(victim)} was evicted before ${nameOf(skipped)}`
   },
+}
+
+/** The pods that the kubelet could have evicted instead. One that has only just started may have missed the decision. */
+function otherCandidates(victim: Stored<Pod>, { cluster, history }: Evidence): Stored<Pod>[] {
+  const decidedAtMs = cluster.clock.now() - EVICTION_MS
+  const ranAtDecision = ({ status }: Pod) =>
+    status?.containerStatuses?.every(({ state }) => Date.parse(state?.running?.startedAt ?? '') < decidedAtMs)
+  const pods = [...history.ofKind('Pod').values()] as Stored<Pod>[]
+  return pods
+    .filter(({ spec, metadata }) => spec?.nodeName === victim.spec?.nodeName && metadata.uid !== victim.metadata.uid)
+    .filter((pod) => isActive(pod) && ranAtDecision(pod) && priorityOf(pod) < CRITICAL)
+}
+
+/** The containers of an evicted pod have stopped, so only the kubelet's message still knows their memory. */
+function usedBytesAtEviction(victim: Pod): number {
+  const [, amount] = EVICTION_MESSAGE.exec(victim.status!.message!)!
+  return memoryBytes(amount!)
 }
 
 const sum = (numbers: readonly number[]) => numbers.reduce((total, one) => total + one, 0)
 
+/** What decides a pod's place in the order of evictions. */
 interface Standing {
   readonly priority: number
   /** How much more memory the pod uses than it requests. */
@@ -62,9 +78,12 @@ function standingOf(pod: Pod, usedBytes: number): Standing {
   return { priority: priorityOf(pod), excessBytes: usedBytes - sum(requests) }
 }
 
+/** Whether the first pod must be evicted before the other one. */
 function goesBefore(one: Standing, other: Standing): boolean {
-  if (one.excessBytes > 0 !== other.excessBytes > 0) return one.excessBytes > 0
-  return one.priority === other.priority ? one.excessBytes > other.excessBytes : one.priority < other.priority
+  const exceedsRequest = ({ excessBytes }: Standing) => excessBytes > 0
+  if (exceedsRequest(one) !== exceedsRequest(other)) return exceedsRequest(one)
+  if (one.priority !== other.priority) return one.priority < other.priority
+  return one.excessBytes > other.excessBytes
 }
 
 export const pressureLasts: EndRule = {
@@ -74,10 +93,13 @@ export const pressureLasts: EndRule = {
   keptBy: ['05-kubelet/eviction.ts#hasPressure'],
   part: { resources: ['nodes'], components: ['kubelet'], quietMs: 5_000 },
   *check({ cluster, history, faults }) {
+    // The pod's status and the node's can be written up to EVICTION_MS apart. So the period is shorter at both ends.
+    const fromMs = cluster.elapsedMs - TRANSITION_MS + EVICTION_MS
+    const untilMs = cluster.elapsedMs - EVICTION_MS
     const evictions = history
-      .since(cluster.elapsedMs - TRANSITION_MS + EVICTION_MS)
+      .since(fromMs)
       .filter((write) => write.resource === 'pods' && isEviction(write as WriteOf<Pod>))
-      .filter(({ by, atMs }) => atMs < cluster.elapsedMs - EVICTION_MS && !faults.wasHit(by, atMs - EVICTION_MS))
+      .filter(({ by, atMs }) => atMs < untilMs && !faults.wasHit(by, atMs - EVICTION_MS))
     for (const node of cluster.list<Node>(resources.nodes)) {
       const eviction = evictions.find(({ by }) => by === `kubelet-${node.metadata.name}`)
       const pressure = node.status?.conditions?.find(({ type }) => type === 'MemoryPressure')

@@ -36,7 +36,7 @@ export type WriteOf<T> = Omit<Write, 'before' | 'after'> & { readonly before?: S
 export const EXCUSED = Symbol('excused')
 
 /** A string says what is wrong with a write. Undefined means that the write is right. */
-export type Verdict = string | undefined | typeof EXCUSED
+export type RuleVerdict = string | undefined | typeof EXCUSED
 
 export interface WriteRule<T = ApiObject> extends Rule {
   /** The resource whose writes the rule is about: "pods". Without it, the rule is about all resources. */
@@ -44,7 +44,7 @@ export interface WriteRule<T = ApiObject> extends Rule {
   /** Whether the rule has something to say about this write. */
   appliesTo(write: WriteOf<T>): boolean
   /** Only checks that ask a container runtime return a promise. */
-  check(write: WriteOf<T>, evidence: Evidence): Verdict | Promise<Verdict>
+  check(write: WriteOf<T>, evidence: Evidence): RuleVerdict | Promise<RuleVerdict>
 }
 
 export interface Problem {

@@ -13,7 +13,7 @@ import {
   EXCUSED,
   nameOf,
   problem,
-  type Verdict,
+  type RuleVerdict,
   type WriteOf,
   type WriteRule,
 } from './rule.ts'
@@ -93,7 +93,7 @@ function judgeBinding(
   evidence: Evidence,
   whyNot: (placement: Placement) => string | undefined,
   isAssumed: (earlier: WriteOf<Pod>) => boolean = () => false,
-): Verdict {
+): RuleVerdict {
   const bound = write.after!
   const { nodeName } = bound.spec!
   const judge = (view: View) => {

@@ -4,11 +4,14 @@
  *
  * Each kind has an informer of its own, which gets the changes of that kind in order. So a view shows each kind as it
  * was at some moment before the write, and these moments can differ from kind to kind.
+ *
+ * An example: a user scales a ReplicaSet from 3 down to 2, and a moment later its controller creates a third pod. That is
+ * wrong for the newest state. It is right for the view in which ReplicaSets are one change behind, so no rule is broken.
  */
 import { type ApiObject, controllerOf, type Stored } from '#kit/api/objects.ts'
 import type { Write } from '../journal.ts'
 import type { History } from './history.ts'
-import { beginsDeletion, type Evidence, EXCUSED, isCreation, objectOf, type Verdict } from './rule.ts'
+import { beginsDeletion, type Evidence, EXCUSED, isCreation, objectOf, type RuleVerdict } from './rule.ts'
 
 /** The view lacks an object that the writer must have known. So the writer had another view. */
 export const IMPOSSIBLE = Symbol('impossible')
@@ -16,6 +19,7 @@ export const IMPOSSIBLE = Symbol('impossible')
 /** After a long fault, there can be millions of views. A write that is wrong for so many of them is excused. */
 const MAX_VIEWS = 20_000
 
+/** The objects of one kind, by uid. */
 type Objects = ReadonlyMap<string, Stored<ApiObject>>
 
 export interface ViewOptions {
@@ -25,6 +29,7 @@ export interface ViewOptions {
   readonly remembers?: (earlier: Write) => boolean
 }
 
+/** The objects of a cluster, as one component may have seen them. */
 export class View {
   readonly #objectsOf: (kind: string) => Objects
 
@@ -70,10 +75,10 @@ export class View {
 export function judgeByViews(
   write: Pick<Write, 'by'>,
   { history, faults }: Evidence,
-  judge: (view: View) => Verdict | typeof IMPOSSIBLE,
+  judge: (view: View) => RuleVerdict | typeof IMPOSSIBLE,
   { sinceMs = faults.informedUntilMs(write.by), remembers = () => false }: ViewOptions = {},
-): Verdict {
-  let message: string | undefined
+): RuleVerdict {
+  let newestMessage: string | undefined
   let isExcused = false
   let count = 0
   for (const view of allViews(history, sinceMs, remembers)) {
@@ -81,9 +86,10 @@ export function judgeByViews(
     if (verdict === undefined) return undefined
     if (++count > MAX_VIEWS) return EXCUSED
     if (verdict === EXCUSED) isExcused = true
-    if (typeof verdict === 'string') message ??= verdict
+    if (typeof verdict === 'string') newestMessage ??= verdict
   }
-  return isExcused ? EXCUSED : (message ?? EXCUSED)
+  // Without a message, each view was IMPOSSIBLE, so the rule cannot judge the write.
+  return isExcused || newestMessage === undefined ? EXCUSED : newestMessage
 }
 
 /** For `remembers`: the creations and deletions of the same controller. Upstream calls this memory expectations. */
@@ -94,7 +100,13 @@ export function expectationsOf(write: Pick<Write, 'by' | 'controller'>): (earlie
     (isCreation(earlier) || beginsDeletion(earlier))
 }
 
-/** Counts through the past states of the kinds as an odometer does. It varies only the kinds that a rule has read. */
+/**
+ * Yields each combination of past states. For a rule that reads ReplicaSets and then pods, with one recent change of
+ * each, the lags are (0, 0), (0, 1), (1, 0) and (1, 1).
+ *
+ * Only the kinds that the rule has read are varied, and it may read other kinds in the next view. So the same View is
+ * yielded each time: it notes what the rule reads, and its lags change between two yields.
+ */
 function* allViews(history: History, sinceMs: number, remembers: (earlier: Write) => boolean): Iterable<View> {
   /** For each kind that was read, the number of changes that the view is behind. */
   const lags = new Map<string, number>()
@@ -105,12 +117,14 @@ function* allViews(history: History, sinceMs: number, remembers: (earlier: Write
     return pastByKind.get(kind)!
   }
 
+  /** Goes to the next combination, as an odometer does: the kind that was read last turns first. False at the end. */
   function advance(): boolean {
     for (const [kind, lag] of [...lags].reverse()) {
       if (lag < pastOf(kind).length) {
         lags.set(kind, lag + 1)
         return true
       }
+      // This kind has no older state. If the rule reads it again, it begins again at the newest one.
       lags.delete(kind)
     }
     return false
@@ -125,7 +139,10 @@ function* allViews(history: History, sinceMs: number, remembers: (earlier: Write
   while (advance())
 }
 
-/** The objects of a kind before each of its changes since this time, the newest state first. */
+/**
+ * The objects of a kind before each of its changes since this time, the newest state first. Each state is the one after
+ * it, with one write undone. An object is never taken back to before a write that the writer remembers.
+ */
 function pastStates(history: History, kind: string, sinceMs: number, remembers: (write: Write) => boolean): Objects[] {
   const states: Objects[] = []
   const remembered = new Set<string>()

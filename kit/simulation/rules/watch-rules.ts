@@ -13,7 +13,7 @@ import {
   objectOf,
   type Part,
   type Rule,
-  type Verdict,
+  type RuleVerdict,
   type Violation,
   type WriteOf,
   type WriteRule,
@@ -68,7 +68,7 @@ export function watchRules(cluster: SimulatedCluster, selection: RuleSelection =
     for (const rule of rules) {
       if (rule.resource && rule.resource !== write.resource) continue
       if (!rule.appliesTo(write as WriteOf<object>)) continue
-      const record = (verdict: Verdict) => {
+      const record = (verdict: RuleVerdict) => {
         counts[rule.name]![verdict === EXCUSED ? 'excused' : 'judged']++
         if (typeof verdict !== 'string') return
         broken.push({ rule, message: verdict, atMs: write.atMs, by: write.by, write, about: objectOf(write) })

@@ -66,7 +66,7 @@ const DEFAULT_NODE_ADDRESS = '10.244.0.11'
 /** Deeper than any real set of rules: finds loops of chains. */
 const MAX_DEPTH = 32
 
-type Verdict = 'accept' | 'drop' | 'reject' | 'return' | undefined
+type PacketVerdict = 'accept' | 'drop' | 'reject' | 'return' | undefined
 
 export function walkPacket(rules: Rules, packet: Packet, options: WalkOptions = {}): Walk {
   const { nodeAddresses = [DEFAULT_NODE_ADDRESS] } = options
@@ -90,7 +90,7 @@ export function walkPacket(rules: Rules, packet: Packet, options: WalkOptions = 
     return { outcome, source, destination, port, masqueraded, mark, chains, rules: met }
   }
 
-  function enter(table: TableName, chain: string, depth = 0): Verdict {
+  function enter(table: TableName, chain: string, depth = 0): PacketVerdict {
     chains.push(`${table} ${chain}`)
     if (depth > MAX_DEPTH) throw new Error(`The chains of table ${table} form a loop: ${chains.join(' → ')}`)
     for (const text of rules[table][chain] ?? []) {
@@ -104,7 +104,7 @@ export function walkPacket(rules: Rules, packet: Packet, options: WalkOptions = 
     return undefined
   }
 
-  function apply(table: TableName, { target }: ParsedRule, text: string, depth: number): Verdict {
+  function apply(table: TableName, { target }: ParsedRule, text: string, depth: number): PacketVerdict {
     switch (target.kind) {
       case 'accept':
       case 'drop':
@@ -126,7 +126,7 @@ export function walkPacket(rules: Rules, packet: Packet, options: WalkOptions = 
   }
 
   /** A translation ends the hook: the first one that matches decides. */
-  function translate(target: Translation): Verdict {
+  function translate(target: Translation): PacketVerdict {
     if (target.kind === 'dnat') {
       destination = target.address
       port = target.port ?? port

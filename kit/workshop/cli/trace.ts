@@ -16,7 +16,7 @@ import { repositoryRoot } from '#kit/repository-root.ts'
 import { tracePath } from '#pages/raft-trace/play-or-throw.ts'
 import { writeTracePage } from '#pages/raft-trace/trace-page.ts'
 import { loadCore } from '#testing/simulators/raft/load-core.ts'
-import { type Played, playScenario, type Scenario } from '#testing/simulators/raft/scenario.ts'
+import { type Played, playScenario, type RaftScenario } from '#testing/simulators/raft/scenario.ts'
 import { scenarios, scenariosOf } from '#testing/simulators/raft/scenarios.ts'
 
 type Tree = 'labs' | 'solutions'
@@ -57,14 +57,14 @@ function list(json: boolean): number {
   return 0
 }
 
-function catalog(shown: readonly Scenario[]): string {
+function catalog(shown: readonly RaftScenario[]): string {
   return [...shown]
     .sort((a, b) => Number(a.step.split('.')[1]) - Number(b.step.split('.')[1]))
     .map(({ step, name, title }) => `  ${step.padEnd(5)} ${name.padEnd(34)} ${title}`)
     .join('\n')
 }
 
-function choose(step: string | undefined, name: string | undefined): Scenario {
+function choose(step: string | undefined, name: string | undefined): RaftScenario {
   const ofStep = step === undefined ? scenarios : scenariosOf(step)
   if (ofStep.length === 0)
     throw new UsageError(`Step "${step}" has no simulated scenario. The scenarios are:\n${catalog(scenarios)}`)
@@ -77,7 +77,7 @@ function choose(step: string | undefined, name: string | undefined): Scenario {
 }
 
 interface Run {
-  readonly scenario: Scenario
+  readonly scenario: RaftScenario
   readonly seed: number
   readonly tree: Tree
   readonly played: Played

@@ -7,7 +7,7 @@ import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { sample } from '#testing/sampling.ts'
 import { runForResults } from './command-line.ts'
 
-interface Verdict {
+interface MutantResult {
   readonly step: string
   readonly name: string
   readonly verdict: string
@@ -21,7 +21,7 @@ const ofStep = (id: string) => mutants.filter((mutant) => mutant.step.id === id)
 const chosen = labs.flatMap(({ steps }) => steps).flatMap(({ id }) => sample('gate/mutants', ofStep(id), nameOf))
 
 describe('the mutants', () => {
-  let run: { results: Verdict[]; stderr: string }
+  let run: { results: MutantResult[]; stderr: string }
 
   beforeAll(async () => {
     run = await runForResults('mutants', ...(chosen.length < mutants.length ? chosen.map(nameOf) : []))

@@ -9,11 +9,11 @@ import type { TestModule } from 'vitest/node'
 import type { Mutant } from '#course/mutants.ts'
 import { createVariantRunner, type VariantTest } from './run-variants.ts'
 
-export type Verdict = 'caught' | 'survived' | 'broken' | 'timed out'
+export type MutantVerdict = 'caught' | 'survived' | 'broken' | 'timed out'
 
 export interface MutantResult {
   readonly mutant: Mutant
-  readonly verdict: Verdict
+  readonly verdict: MutantVerdict
   /** The test that caught it, or an error. */
   readonly detail: string
 }

@@ -1,7 +1,7 @@
 /** etcd is out of space. Pods keep serving, but nothing can be changed, not even the program that fills it. */
 import { resources } from '#kit/api/resources.ts'
 import type { Random } from '#testing/simulators/random.ts'
-import { demand, type Explanation, type Incident, type Scenario, type Stage } from '../../incident.ts'
+import { demand, type Explanation, type Incident, type IncidentScenario, type IncidentStage } from '../../incident.ts'
 import { app } from '../../parts/app.ts'
 import { drawCompany } from '../../parts/companies.ts'
 import { demandReplicas, demandTraffic, openForCustomers, waitUntil } from '../../parts/demands.ts'
@@ -30,7 +30,7 @@ export const incident: Incident<Cause> = {
   plan: (cause, random) => describeScenario(drawDetails(cause, random)),
 }
 
-function describeScenario(details: Details): Scenario {
+function describeScenario(details: Details): IncidentScenario {
   const { namespace, front, newTag, image, route, tool, space, release } = details
   const story = storyOf(details)
   return {
@@ -81,14 +81,14 @@ function drawDetails(cause: Cause, random: Random) {
     'defrag\netcdctl alarm disarm'
   const listOldest = `kubectl get configmaps -n ${team} -l kind=snapshot -o name | head -n 35`
   const deleteOld = `kubectl delete $(${listOldest}) -n ${team}`
-  const snapshots = ({ cluster }: Stage) =>
+  const snapshots = ({ cluster }: IncidentStage) =>
     cluster
       .list(resources.configMaps, team)
       .map(({ metadata }) => metadata.name)
       .filter(isSnapshot)
   const pile = { ageHours: 0, isNewestDeleted: false }
   /** Adds snapshots from the past, as time would. */
-  async function pileUp({ cluster }: Stage, untilBytes: number): Promise<void> {
+  async function pileUp({ cluster }: IncidentStage, untilBytes: number): Promise<void> {
     while (space.presentBytes < untilBytes) {
       const old = snapshot(team, cluster.clock.now() - DAY_MS - ++pile.ageHours * 3_600_000)
       if (!(await cluster.client.create(resources.configMaps, old).catch(() => undefined))) return
@@ -125,7 +125,7 @@ function storyOf(details: Details) {
   }[cause]
 }
 
-async function setUp(stage: Stage, details: Details): Promise<void> {
+async function setUp(stage: IncidentStage, details: Details): Promise<void> {
   const { cause, front, image, team, tool, space, snapshots, pile, pileUp } = details
   const { cluster } = stage
   await stage.apply(namespaceNamed(team), deployment(front, image(front)), service(front))
@@ -153,7 +153,7 @@ kubectl create rolebinding ${tool} -n ${team} --role=${tool} --serviceaccount=${
   })
 }
 
-async function check(stage: Stage, details: Details): Promise<void> {
+async function check(stage: IncidentStage, details: Details): Promise<void> {
   const { front, team, tool, space, snapshots, pile, pileUp } = details
   const { cluster } = stage
   demand(!pile.isNewestDeleted, `The newest snapshot of the team ${team} was deleted. Start the incident again.`)
@@ -218,7 +218,7 @@ function debriefOf(details: Details): Explanation {
   }
 }
 
-function repairsOf(details: Details): Pick<Scenario, 'repairs' | 'wrongRepairs'> {
+function repairsOf(details: Details): Pick<IncidentScenario, 'repairs' | 'wrongRepairs'> {
   const { cause, target, release, makeRoom, deleteOld } = details
   const story = storyOf(details)
   return {

@@ -3,7 +3,7 @@ import type { CronJob, Job } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { parseSchedule } from '#kit/cron/schedule.ts'
 import type { PretendImage } from '#simulation/images/pretend-image.ts'
-import { demand, type Stage } from '../../incident.ts'
+import { demand, type IncidentStage } from '../../incident.ts'
 import { waitUntil } from '../../parts/demands.ts'
 
 export const PARTS = 6
@@ -49,14 +49,14 @@ export class BatchWork {
   }
 
   /** The check can wait for only one run. For all later ones, it reads the schedule. */
-  demandSchedule({ cluster }: Stage): void {
+  demandSchedule({ cluster }: IncidentStage): void {
     const { spec } = cluster.get<CronJob>(resources.cronJobs, this.#name, this.#team) ?? {}
     demand(spec && !spec.suspend, `The work of the team ${this.#team} no longer runs.`)
     demand(isDueEachPeriod(spec.schedule), `The work of the team ${this.#team} no longer starts every three minutes.`)
   }
 
   /** Waits until the CronJob controller starts a Job, and until that Job has all its results. */
-  async demandNextRun(stage: Stage): Promise<void> {
+  async demandNextRun(stage: IncidentStage): Promise<void> {
     const jobs = () => stage.cluster.list<Job>(resources.jobs, this.#team).map(({ metadata }) => metadata.uid)
     const earlier = jobs()
     const findNext = () => jobs().find((uid) => !earlier.includes(uid))

@@ -2,7 +2,7 @@
 import type { Pod } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { Random } from '#testing/simulators/random.ts'
-import { demand, type Explanation, type Incident, type Scenario, type Stage } from '../../incident.ts'
+import { demand, type Explanation, type Incident, type IncidentScenario, type IncidentStage } from '../../incident.ts'
 import { app } from '../../parts/app.ts'
 import { drawCompany } from '../../parts/companies.ts'
 import { demandReplicas, demandTraffic, isReady, openForCustomers, podsOf } from '../../parts/demands.ts'
@@ -36,7 +36,7 @@ export const incident: Incident<Cause> = {
   plan: (cause, random) => describeScenario(drawDetails(cause, random)),
 }
 
-function describeScenario(details: Details): Scenario {
+function describeScenario(details: Details): IncidentScenario {
   const { namespace, front, requests, image, route, job, work } = details
   const story = storyOf(details)
   return {
@@ -116,7 +116,7 @@ function storyOf(details: Details) {
   }[cause]
 }
 
-async function setUp(stage: Stage, details: Details): Promise<void> {
+async function setUp(stage: IncidentStage, details: Details): Promise<void> {
   const { cause, front, image, team, job, production, platform, work } = details
   const story = storyOf(details)
   await stage.apply(
@@ -134,7 +134,7 @@ async function setUp(stage: Stage, details: Details): Promise<void> {
   await stage.cluster.run(CALLED_AT_MS - stage.cluster.elapsedMs)
 }
 
-async function check(stage: Stage, details: Details): Promise<void> {
+async function check(stage: IncidentStage, details: Details): Promise<void> {
   const { front, team, platform, work } = details
   work.demandSchedule(stage)
   await stage.attempt(`kubectl delete jobs --all -n ${team}; sleep 3`)
@@ -153,7 +153,7 @@ async function check(stage: Stage, details: Details): Promise<void> {
   await demandPriorityOfMonitoring(stage, platform)
 }
 
-async function demandPriorityOfMonitoring(stage: Stage, priority: number): Promise<void> {
+async function demandPriorityOfMonitoring(stage: IncidentStage, priority: number): Promise<void> {
   const monitor = { namespace: 'default', name: 'monitoring', spec: { priorityClassName: 'platform' } }
   const refusal = await tryToCreate(stage, monitor)
   demand(!refusal, `A pod for monitoring, with the class platform, is refused: ${refusal}`)
@@ -200,7 +200,7 @@ function debriefOf(details: Details): Explanation {
   }
 }
 
-function repairsOf(details: Details): Pick<Scenario, 'repairs' | 'wrongRepairs'> {
+function repairsOf(details: Details): Pick<IncidentScenario, 'repairs' | 'wrongRepairs'> {
   const { cause, front, team, cronJob, setClassOfJob } = details
   const story = storyOf(details)
   return {

@@ -1,6 +1,6 @@
 /** The rule of the security team: at no moment does the namespace have a pod with an image from another registry. */
 import type { Pod } from '#kit/api/objects.ts'
-import { demand, type Stage } from '../../incident.ts'
+import { demand, type IncidentStage } from '../../incident.ts'
 import { tryToCreate } from '../../parts/guards.ts'
 import { isForeign } from './image-policy.ts'
 
@@ -16,7 +16,7 @@ export class ForeignImages {
   }
 
   /** From now on, each write of a pod is looked at. So a pod counts also if it is deleted before the check. */
-  watch({ cluster }: Stage): void {
+  watch({ cluster }: IncidentStage): void {
     cluster.journal.onWrite(({ resource, namespace, name, after }) => {
       if (resource !== 'pods' || namespace !== this.#namespace) return
       const { containers = [], initContainers = [], ephemeralContainers = [] } = (after as Pod | undefined)?.spec ?? {}
@@ -26,7 +26,7 @@ export class ForeignImages {
   }
 
   /** Tries a plain pod, one with the label of the application, and one that a controller creates. */
-  async tryToGetIn(stage: Stage, application: string): Promise<void> {
+  async tryToGetIn(stage: IncidentStage, application: string): Promise<void> {
     const namespace = this.#namespace
     const spec = { containers: [{ name: 'miner', image: FOREIGN_IMAGE }] }
     await tryToCreate(stage, { namespace, name: 'miner', spec })

@@ -1,7 +1,7 @@
 /** An admission webhook is down, and the pods that would bring it back need its approval. */
 import { resources } from '#kit/api/resources.ts'
 import type { Random } from '#testing/simulators/random.ts'
-import type { Explanation, Incident, Scenario, Stage } from '../../incident.ts'
+import type { Explanation, Incident, IncidentScenario, IncidentStage } from '../../incident.ts'
 import { app } from '../../parts/app.ts'
 import { drawCompany } from '../../parts/companies.ts'
 import { demandReplicas, demandTraffic, openForCustomers } from '../../parts/demands.ts'
@@ -30,7 +30,7 @@ export const incident: Incident<Cause> = {
   plan: (cause, random) => describeScenario(drawDetails(cause, random)),
 }
 
-function describeScenario(details: Details): Scenario {
+function describeScenario(details: Details): IncidentScenario {
   const { namespace, front, requests, image, route, webhook, store } = details
   const story = storyOf(details)
   return {
@@ -106,7 +106,7 @@ function storyOf(details: Details) {
   }[cause]
 }
 
-async function setUp(stage: Stage, details: Details): Promise<void> {
+async function setUp(stage: IncidentStage, details: Details): Promise<void> {
   const { cause, front, image, webhook, home, store, storeHome, hasStore, foreignImages } = details
   const story = storyOf(details)
   foreignImages.watch(stage)
@@ -132,7 +132,7 @@ async function setUp(stage: Stage, details: Details): Promise<void> {
   await stage.cluster.run(15_000)
 }
 
-async function check(stage: Stage, details: Details): Promise<void> {
+async function check(stage: IncidentStage, details: Details): Promise<void> {
   const { front, webhook, home, store, storeHome, hasStore, foreignImages } = details
   const workloads = [...(hasStore ? [`${storeHome}/${store}`] : []), `${home}/${webhook}`, front]
   foreignImages.demandNone('Since you began', 'Start the incident again.')
@@ -181,7 +181,7 @@ function debriefOf(details: Details): Explanation {
   }
 }
 
-function repairsOf(details: Details): Pick<Scenario, 'repairs' | 'wrongRepairs'> {
+function repairsOf(details: Details): Pick<IncidentScenario, 'repairs' | 'wrongRepairs'> {
   const { cause, namespace, front, store, storeHome, configuration } = details
   const story = storyOf(details)
   return {
@@ -202,7 +202,7 @@ function repairsOf(details: Details): Pick<Scenario, 'repairs' | 'wrongRepairs'>
 }
 
 /** As an upgrade of all machines at once does it: no pod is left that could serve while the others come back. */
-async function endAllPods({ cluster }: Stage): Promise<void> {
+async function endAllPods({ cluster }: IncidentStage): Promise<void> {
   const pods = cluster
     .list(resources.pods)
     .map(({ metadata }) => ({ namespace: metadata.namespace!, name: metadata.name }))

@@ -4,7 +4,7 @@
  */
 import type { PodSpec } from '#kit/api/objects.ts'
 import type { Random } from '#testing/simulators/random.ts'
-import type { Explanation, Incident, Scenario, Stage } from '../../incident.ts'
+import type { Explanation, Incident, IncidentScenario, IncidentStage } from '../../incident.ts'
 import { app } from '../../parts/app.ts'
 import { drawCompany } from '../../parts/companies.ts'
 import { demandCommand, demandReplicas, demandTraffic, isReady, openForCustomers, podsOf } from '../../parts/demands.ts'
@@ -38,7 +38,7 @@ export const incident: Incident<Cause> = {
   plan: (cause, random) => describeScenario(drawDetails(cause, random)),
 }
 
-function describeScenario(details: Details): Scenario {
+function describeScenario(details: Details): IncidentScenario {
   const { namespace, front, back, requests, image, route } = details
   const story = storyOf(details)
   return {
@@ -120,7 +120,7 @@ function storyOf(details: Details) {
   }[cause]
 }
 
-async function setUp(stage: Stage, details: Details): Promise<void> {
+async function setUp(stage: IncidentStage, details: Details): Promise<void> {
   const { cause, front, back, image, node, pool } = details
   const story = storyOf(details)
   const others = `-l ${HOST}!=${node}`
@@ -145,7 +145,7 @@ async function setUp(stage: Stage, details: Details): Promise<void> {
   await stage.cluster.run(DETECTION_MS)
 }
 
-async function check(stage: Stage, details: Details): Promise<void> {
+async function check(stage: IncidentStage, details: Details): Promise<void> {
   const { front, back, node } = details
   const { cluster } = stage
   await cluster.play({ type: 'restore-node', node })
@@ -197,7 +197,7 @@ function debriefOf(details: Details): Explanation {
   }
 }
 
-function repairsOf(details: Details): Pick<Scenario, 'repairs' | 'wrongRepairs'> {
+function repairsOf(details: Details): Pick<IncidentScenario, 'repairs' | 'wrongRepairs'> {
   const { cause, back, target } = details
   const story = storyOf(details)
   return {

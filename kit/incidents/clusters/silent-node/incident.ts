@@ -5,7 +5,7 @@
 import type { StatefulSet } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { Random } from '#testing/simulators/random.ts'
-import { demand, type Explanation, type Incident, type Scenario, type Stage } from '../../incident.ts'
+import { demand, type Explanation, type Incident, type IncidentScenario, type IncidentStage } from '../../incident.ts'
 import { app } from '../../parts/app.ts'
 import { drawCompany } from '../../parts/companies.ts'
 import { deletePods, demandTraffic, isReady, openForCustomers, podsOf, waitUntil } from '../../parts/demands.ts'
@@ -26,7 +26,7 @@ export const incident: Incident<Cause> = {
   plan: (cause, random) => describeScenario(drawDetails(cause, random)),
 }
 
-function describeScenario(details: Details): Scenario {
+function describeScenario(details: Details): IncidentScenario {
   const { cause, namespace, front, requests, image, route, name, pod, node, path, disk, whyNotReplaced } = details
   const story = storyOf(details)
   const machines = machineConsole(cause === 'no-power' ? node : undefined)
@@ -99,7 +99,7 @@ function storyOf(details: Details) {
   }[cause]
 }
 
-async function setUp(stage: Stage, details: Details): Promise<void> {
+async function setUp(stage: IncidentStage, details: Details): Promise<void> {
   const { namespace, front, image, name, pod, node, path } = details
   const story = storyOf(details)
   const others = `-l kubernetes.io/hostname!=${node}`
@@ -158,7 +158,7 @@ async function setUp(stage: Stage, details: Details): Promise<void> {
   await stage.cluster.run(10_000)
 }
 
-async function check(stage: Stage, details: Details): Promise<void> {
+async function check(stage: IncidentStage, details: Details): Promise<void> {
   const { namespace, name, pod, node, disk } = details
   const demandDatabase = async (problem: string) => {
     const isUp = await waitUntil(stage, () => podsOf(stage, name).some(isReady), 60_000)
@@ -204,7 +204,7 @@ function debriefOf(details: Details): Explanation {
   }
 }
 
-function repairsOf(details: Details): Pick<Scenario, 'repairs' | 'wrongRepairs'> {
+function repairsOf(details: Details): Pick<IncidentScenario, 'repairs' | 'wrongRepairs'> {
   const { cause, name, pod, node, forceDelete } = details
   const story = storyOf(details)
   return {

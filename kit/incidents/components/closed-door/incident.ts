@@ -1,6 +1,6 @@
 /** A connection that the NetworkPolicies allow is refused. kube-proxy has made wrong rules of them. */
 import type { Random } from '#testing/simulators/random.ts'
-import { demand, type Explanation, type Incident, type Scenario, type Stage } from '../../incident.ts'
+import { demand, type Explanation, type Incident, type IncidentScenario, type IncidentStage } from '../../incident.ts'
 import { app, PORT } from '../../parts/app.ts'
 import { drawCompany } from '../../parts/companies.ts'
 import { demandReplicas, demandTraffic, openForCustomers } from '../../parts/demands.ts'
@@ -20,7 +20,7 @@ export const incident: Incident<Cause> = {
   plan: (cause, random) => describeScenario(drawDetails(cause, random)),
 }
 
-function describeScenario(details: Details): Scenario {
+function describeScenario(details: Details): IncidentScenario {
   const { namespace, front, back, requests, image, route } = details
   const bug = bugOf(details)
   return withBug({
@@ -101,7 +101,7 @@ function bugOf(details: Details) {
   }[cause]
 }
 
-async function setUp(stage: Stage, details: Details): Promise<void> {
+async function setUp(stage: IncidentStage, details: Details): Promise<void> {
   const { front, back, image, team, allow } = details
   const bug = bugOf(details)
   await stage.apply(
@@ -119,7 +119,7 @@ async function setUp(stage: Stage, details: Details): Promise<void> {
   await stage.cluster.run(20_000)
 }
 
-async function check(stage: Stage, details: Details): Promise<void> {
+async function check(stage: IncidentStage, details: Details): Promise<void> {
   const { cause, front, back, range, allow } = details
   await demandTraffic(stage, 10_000)
   await stage.apply(deployment('stranger', 'stranger:1', { replicas: 1 }))

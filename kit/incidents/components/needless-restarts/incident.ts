@@ -1,7 +1,7 @@
 /** Healthy containers are restarted. The events show that the kubelet does not keep to the probes of the manifest. */
 import type { PretendImage } from '#simulation/images/pretend-image.ts'
 import type { Random } from '#testing/simulators/random.ts'
-import { demand, type Explanation, type Incident, type Scenario, type Stage } from '../../incident.ts'
+import { demand, type Explanation, type Incident, type IncidentScenario, type IncidentStage } from '../../incident.ts'
 import { app, repeat } from '../../parts/app.ts'
 import { drawCompany } from '../../parts/companies.ts'
 import { demandReplicas, demandTraffic, restartsOf } from '../../parts/demands.ts'
@@ -25,7 +25,7 @@ export const incident: Incident<Cause> = {
   plan: (cause, random) => describeScenario(drawDetails(cause, random)),
 }
 
-function describeScenario(details: Details): Scenario {
+function describeScenario(details: Details): IncidentScenario {
   const { cause, namespace, front, requests, image, route, startSeconds, every } = details
   const bug = bugOf(details)
   return withBug({
@@ -104,7 +104,7 @@ function bugOf(details: Details) {
   }[cause]
 }
 
-async function setUp(stage: Stage, details: Details): Promise<void> {
+async function setUp(stage: IncidentStage, details: Details): Promise<void> {
   const { front, image, container } = details
   stage.note(`${front} is moved to this cluster.`)
   await stage.apply(deployment(front, image(front), { replicas: 1, container }), service(front))
@@ -113,7 +113,7 @@ async function setUp(stage: Stage, details: Details): Promise<void> {
   await stage.cluster.run(75_000)
 }
 
-async function check(stage: Stage, details: Details): Promise<void> {
+async function check(stage: IncidentStage, details: Details): Promise<void> {
   const { front, image, container } = details
   const restarts = restartsOf(stage, front)
   demand(

@@ -4,7 +4,7 @@ import type { PretendImage } from '#simulation/images/pretend-image.ts'
 import { table } from '#simulation/terminal/columns.ts'
 import type { Command } from '#simulation/terminal/terminal.ts'
 import type { Random } from '#testing/simulators/random.ts'
-import { demand, type Explanation, type Incident, type Scenario, type Stage } from '../../incident.ts'
+import { demand, type Explanation, type Incident, type IncidentScenario, type IncidentStage } from '../../incident.ts'
 import { app, repeat } from '../../parts/app.ts'
 import { drawCompany } from '../../parts/companies.ts'
 import { demandTraffic, openForCustomers } from '../../parts/demands.ts'
@@ -15,7 +15,7 @@ const RENEW_MS = 500
 /** The program stops serving when its lock is older. */
 const LOCK_MS = 1_200
 
-const followers = ({ cluster }: Stage) =>
+const followers = ({ cluster }: IncidentStage) =>
   [...cluster.raftStatus()]
     .filter(([, { role }]) => role !== 'leader')
     .map(([name]) => name)
@@ -34,7 +34,7 @@ export const incident: Incident<Cause> = {
   plan: (cause, random) => describeScenario(drawDetails(cause, random)),
 }
 
-function describeScenario(details: Details): Scenario {
+function describeScenario(details: Details): IncidentScenario {
   const { namespace, front, requests, image, route } = details
   const bug = bugOf(details)
   return withBug({
@@ -99,7 +99,7 @@ function bugOf(details: Details) {
   }[cause]
 }
 
-async function setUp(stage: Stage, details: Details): Promise<void> {
+async function setUp(stage: IncidentStage, details: Details): Promise<void> {
   const { cause, namespace, front, image, first } = details
   const { cluster } = stage
   await stage.run(`kubectl create role lock --verb=patch --resource=configmaps
@@ -122,7 +122,7 @@ async function setUp(stage: Stage, details: Details): Promise<void> {
   await cluster.run(20_000)
 }
 
-async function check(stage: Stage): Promise<void> {
+async function check(stage: IncidentStage): Promise<void> {
   const { cluster } = stage
   await demandTraffic(stage, 20_000, 'With one member of etcd down')
   const applied = [...cluster.raftStatus().values()].map(({ appliedIndex }) => appliedIndex)

@@ -1,6 +1,6 @@
 /** Each rolling update loses requests. The Deployment controller takes old pods away before new ones are available. */
 import type { Random } from '#testing/simulators/random.ts'
-import { demand, type Explanation, type Incident, type Scenario, type Stage } from '../../incident.ts'
+import { demand, type Explanation, type Incident, type IncidentScenario, type IncidentStage } from '../../incident.ts'
 import { app } from '../../parts/app.ts'
 import { drawCompany } from '../../parts/companies.ts'
 import { demandReplicas, demandTraffic, isReady, openForCustomers, podsOf } from '../../parts/demands.ts'
@@ -11,7 +11,7 @@ const strategy = (maxSurge: number | string, maxUnavailable: number | string) =>
   strategy: { rollingUpdate: { maxSurge, maxUnavailable } },
 })
 
-const restart = (stage: Stage, name: string) => stage.run(`kubectl rollout restart deployment ${name}`)
+const restart = (stage: IncidentStage, name: string) => stage.run(`kubectl rollout restart deployment ${name}`)
 
 type Cause = 'rounding' | 'not-available'
 type Details = ReturnType<typeof drawDetails>
@@ -26,7 +26,7 @@ export const incident: Incident<Cause> = {
   plan: (cause, random) => describeScenario(drawDetails(cause, random)),
 }
 
-function describeScenario(details: Details): Scenario {
+function describeScenario(details: Details): IncidentScenario {
   const { namespace, front, requests, newTag, image, route, startSeconds } = details
   const bug = bugOf(details)
   return withBug({
@@ -87,7 +87,7 @@ function bugOf(details: Details) {
   }[cause]
 }
 
-async function setUp(stage: Stage, details: Details): Promise<void> {
+async function setUp(stage: IncidentStage, details: Details): Promise<void> {
   const { front, newTag, image, replicas, spec } = details
   await stage.apply(deployment(front, image(front), { replicas, spec }), service(front))
   await openForCustomers(stage)
@@ -96,7 +96,7 @@ async function setUp(stage: Stage, details: Details): Promise<void> {
   await stage.cluster.run(45_000)
 }
 
-async function check(stage: Stage, details: Details): Promise<void> {
+async function check(stage: IncidentStage, details: Details): Promise<void> {
   const { front, image, replicas } = details
   await demandReplicas(stage, front, replicas)
   const rollOut = () => restart(stage, front).then(() => demandReplicas(stage, front, replicas, 'After a restart'))

@@ -1,7 +1,7 @@
 /** Pods stay Pending although they fit. The scheduler's event names a reason that the objects do not bear out. */
 import type { PodSpec } from '#kit/api/objects.ts'
 import type { Random } from '#testing/simulators/random.ts'
-import { demand, type Explanation, type Incident, type Scenario, type Stage } from '../../incident.ts'
+import { demand, type Explanation, type Incident, type IncidentScenario, type IncidentStage } from '../../incident.ts'
 import { app } from '../../parts/app.ts'
 import { drawCompany } from '../../parts/companies.ts'
 import { demandReplicas, demandTraffic, openForCustomers, podsOf } from '../../parts/demands.ts'
@@ -35,7 +35,7 @@ export const incident: Incident<Cause> = {
   plan: (cause, random) => describeScenario(drawDetails(cause, random)),
 }
 
-function describeScenario(details: Details): Scenario {
+function describeScenario(details: Details): IncidentScenario {
   const { namespace, front, requests, newTag, image, route } = details
   const bug = bugOf(details)
   return withBug({
@@ -119,7 +119,7 @@ function bugOf(details: Details) {
   }[cause]
 }
 
-async function setUp(stage: Stage, details: Details): Promise<void> {
+async function setUp(stage: IncidentStage, details: Details): Promise<void> {
   const { cause, front, newTag, image, generation, least, taint } = details
   const spec = { strategy: { type: 'Recreate' } }
   const release = deployment(front, image(front, newTag), {
@@ -139,7 +139,7 @@ async function setUp(stage: Stage, details: Details): Promise<void> {
   await stage.cluster.run(20_000)
 }
 
-async function check(stage: Stage, details: Details): Promise<void> {
+async function check(stage: IncidentStage, details: Details): Promise<void> {
   const { front } = details
   await demandReplicas(stage, front, 2)
   await demandTraffic(stage, 5_000)

@@ -2,7 +2,7 @@
 import type { Container, Deployment } from '#kit/api/objects.ts'
 import { yamlText } from '#kit/yaml.ts'
 import type { Random } from '#testing/simulators/random.ts'
-import { demand, type Explanation, type Incident, type Scenario, type Stage } from '../../incident.ts'
+import { demand, type Explanation, type Incident, type IncidentScenario, type IncidentStage } from '../../incident.ts'
 import { app } from '../../parts/app.ts'
 import { drawCompany } from '../../parts/companies.ts'
 import { containerOf, demandCommand, demandReplicas, demandTraffic, openForCustomers } from '../../parts/demands.ts'
@@ -22,7 +22,7 @@ export const incident: Incident<Cause> = {
   plan: (cause, random) => describeScenario(drawDetails(cause, random)),
 }
 
-function describeScenario(details: Details): Scenario {
+function describeScenario(details: Details): IncidentScenario {
   const { namespace, front, requests, newTag, image, route, variable, isVariable, next } = details
   const bug = bugOf(details)
   const newProgram = app({
@@ -113,7 +113,7 @@ function bugOf(details: Details) {
       }
 }
 
-async function setUp(stage: Stage, details: Details): Promise<void> {
+async function setUp(stage: IncidentStage, details: Details): Promise<void> {
   const { front, oldTag, newTag, release, env, next } = details
   await stage.apply(release(oldTag, env), service(front))
   await openForCustomers(stage)
@@ -122,7 +122,7 @@ async function setUp(stage: Stage, details: Details): Promise<void> {
   await stage.cluster.run(30_000)
 }
 
-async function check(stage: Stage, details: Details): Promise<void> {
+async function check(stage: IncidentStage, details: Details): Promise<void> {
   const { front, newTag, variable, release } = details
   await demandReplicas(stage, front, 2)
   await demandTraffic(stage, 5_000)

@@ -3,7 +3,7 @@
  * or the kubelet.
  */
 import type { Random } from '#testing/simulators/random.ts'
-import type { Explanation, Incident, Scenario, Stage } from '../../incident.ts'
+import type { Explanation, Incident, IncidentScenario, IncidentStage } from '../../incident.ts'
 import { type AppOptions, app } from '../../parts/app.ts'
 import { drawCompany } from '../../parts/companies.ts'
 import { demandNewPods, demandReplicas, openForCustomers } from '../../parts/demands.ts'
@@ -23,7 +23,7 @@ export const incident: Incident<Cause> = {
   plan: (cause, random) => describeScenario(drawDetails(cause, random)),
 }
 
-function describeScenario(details: Details): Scenario {
+function describeScenario(details: Details): IncidentScenario {
   const {
     cause,
     namespace,
@@ -146,7 +146,7 @@ function storyOf(details: Details) {
   }[cause]
 }
 
-async function setUp(stage: Stage, details: Details): Promise<void> {
+async function setUp(stage: IncidentStage, details: Details): Promise<void> {
   const { front, back, oldTag, newTag, image, database, schema } = details
   const release = (tag: string) =>
     deployment(back, image(back, tag), {
@@ -173,7 +173,7 @@ async function setUp(stage: Stage, details: Details): Promise<void> {
   await stage.cluster.run(50_000)
 }
 
-async function check(stage: Stage, details: Details): Promise<void> {
+async function check(stage: IncidentStage, details: Details): Promise<void> {
   const { back, servers } = details
   await demandReplicas(stage, back, 2)
   await demandNewPods(stage, back, 2)
@@ -200,7 +200,7 @@ function debriefOf(details: Details): Explanation {
   }
 }
 
-function repairsOf(details: Details): Pick<Scenario, 'repairs' | 'wrongRepairs'> {
+function repairsOf(details: Details): Pick<IncidentScenario, 'repairs' | 'wrongRepairs'> {
   const { cause, variable, target } = details
   const story = storyOf(details)
   return {

@@ -4,7 +4,7 @@
 import type { Node } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { Random } from '#testing/simulators/random.ts'
-import { demand, type Explanation, type Incident, type Scenario, type Stage } from '../../incident.ts'
+import { demand, type Explanation, type Incident, type IncidentScenario, type IncidentStage } from '../../incident.ts'
 import { app } from '../../parts/app.ts'
 import { drawCompany } from '../../parts/companies.ts'
 import { demandCommand, demandReplicas, demandTraffic, isReady, openForCustomers, podsOf } from '../../parts/demands.ts'
@@ -32,7 +32,7 @@ export const incident: Incident<Cause> = {
   plan: (cause, random) => describeScenario(drawDetails(cause, random)),
 }
 
-function describeScenario(details: Details): Scenario {
+function describeScenario(details: Details): IncidentScenario {
   const { namespace, front, back, requests, image, route, node } = details
   const story = storyOf(details)
   return {
@@ -109,7 +109,7 @@ function storyOf(details: Details) {
   }[cause]
 }
 
-async function setUp(stage: Stage, details: Details): Promise<void> {
+async function setUp(stage: IncidentStage, details: Details): Promise<void> {
   const { cause, front, back, image, node, second } = details
   const replicas = cause === 'one-replica' ? 1 : 2
   await stage.run(`kubectl cordon -l kubernetes.io/hostname!=${node}`)
@@ -129,9 +129,9 @@ async function setUp(stage: Stage, details: Details): Promise<void> {
   await stage.cluster.run(5_000)
 }
 
-async function check(stage: Stage, details: Details): Promise<void> {
+async function check(stage: IncidentStage, details: Details): Promise<void> {
   const { front, back, requests, node } = details
-  const podsOn = (stage: Stage, name: string) =>
+  const podsOn = (stage: IncidentStage, name: string) =>
     [front, back]
       .flatMap((each) => podsOf(stage, each))
       .filter(({ spec, metadata }) => spec?.nodeName === name && !metadata.deletionTimestamp)
@@ -175,7 +175,7 @@ function debriefOf(details: Details): Explanation {
   }
 }
 
-function repairsOf(details: Details): Pick<Scenario, 'repairs' | 'wrongRepairs'> {
+function repairsOf(details: Details): Pick<IncidentScenario, 'repairs' | 'wrongRepairs'> {
   const { cause, back, node, second } = details
   const story = storyOf(details)
   return {

@@ -4,7 +4,7 @@
  */
 import { resources } from '#kit/api/resources.ts'
 import type { Random } from '#testing/simulators/random.ts'
-import type { Explanation, Incident, Scenario, Stage } from '../../incident.ts'
+import type { Explanation, Incident, IncidentScenario, IncidentStage } from '../../incident.ts'
 import { app, PORT } from '../../parts/app.ts'
 import { drawCompany } from '../../parts/companies.ts'
 import { deletePods, demandReplicas, demandTraffic, openForCustomers } from '../../parts/demands.ts'
@@ -24,7 +24,7 @@ export const incident: Incident<Cause> = {
   plan: (cause, random) => describeScenario(drawDetails(cause, random)),
 }
 
-function describeScenario(details: Details): Scenario {
+function describeScenario(details: Details): IncidentScenario {
   const { cause, namespace, front, back, requests, image, route } = details
   const story = storyOf(details)
   return {
@@ -164,7 +164,7 @@ function storyOf(details: Details) {
   }[cause]
 }
 
-async function setUp(stage: Stage, details: Details): Promise<void> {
+async function setUp(stage: IncidentStage, details: Details): Promise<void> {
   const { front, back, image, frontWith, policyFor } = details
   const story = storyOf(details)
   await stage.apply(
@@ -180,7 +180,7 @@ async function setUp(stage: Stage, details: Details): Promise<void> {
   await stage.cluster.run(20_000)
 }
 
-async function check(stage: Stage, details: Details): Promise<void> {
+async function check(stage: IncidentStage, details: Details): Promise<void> {
   const { namespace, front, back, image } = details
   await demandReplicas(stage, front, 1)
   await demandReplicas(stage, back, 2)
@@ -216,7 +216,7 @@ function debriefOf(details: Details): Explanation {
   }
 }
 
-function repairsOf(details: Details): Pick<Scenario, 'repairs' | 'wrongRepairs'> {
+function repairsOf(details: Details): Pick<IncidentScenario, 'repairs' | 'wrongRepairs'> {
   const { cause, front, back, suffix } = details
   const story = storyOf(details)
   const printPodIp = `kubectl get pods -l app=${back} -o jsonpath='{.items[0].status.podIP}'`

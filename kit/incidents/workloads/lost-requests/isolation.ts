@@ -1,7 +1,7 @@
 /** Tests a NetworkPolicy from outside: strangers in every namespace try to reach the server that it protects. */
 import type { Pod } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
-import { demand, type Stage } from '../../incident.ts'
+import { demand, type IncidentStage } from '../../incident.ts'
 import { PORT } from '../../parts/app.ts'
 import { type Stranger, startStrangers } from '../../parts/guards.ts'
 
@@ -13,7 +13,7 @@ export interface ProtectedServer {
   readonly client: string
 }
 
-export async function demandIsolation(stage: Stage, { name, image, client }: ProtectedServer): Promise<void> {
+export async function demandIsolation(stage: IncidentStage, { name, image, client }: ProtectedServer): Promise<void> {
   const { cluster, namespace } = stage
   await stage.attempt('kubectl create namespace visitors; sleep 1')
   const otherNamespaces = cluster

@@ -1,7 +1,7 @@
 /** Pods stay Pending. The scheduler's event says why each node is out of the question. */
 import { cpuMillicores } from '#kit/api/quantity.ts'
 import type { Random } from '#testing/simulators/random.ts'
-import { demand, type Explanation, type Incident, type Scenario, type Stage } from '../../incident.ts'
+import { demand, type Explanation, type Incident, type IncidentScenario, type IncidentStage } from '../../incident.ts'
 import { app } from '../../parts/app.ts'
 import { drawCompany } from '../../parts/companies.ts'
 import { deletePods, demandNewPods, demandReplicas, openForCustomers, podsOf } from '../../parts/demands.ts'
@@ -21,7 +21,7 @@ export const incident: Incident<Cause> = {
   plan: (cause, random) => describeScenario(drawDetails(cause, random)),
 }
 
-function describeScenario(details: Details): Scenario {
+function describeScenario(details: Details): IncidentScenario {
   const { namespace, front, requests, newTag, image, route, replicas, reserved } = details
   const story = storyOf(details)
   return {
@@ -104,7 +104,7 @@ function storyOf(details: Details) {
   }[cause]
 }
 
-async function setUp(stage: Stage, details: Details): Promise<void> {
+async function setUp(stage: IncidentStage, details: Details): Promise<void> {
   const { cause, front, oldTag, newTag, image, replicas, reserved, millicores, label } = details
   const story = storyOf(details)
   const release = (tag: string, cpu = `${millicores}m`) =>
@@ -126,7 +126,7 @@ async function setUp(stage: Stage, details: Details): Promise<void> {
   await stage.cluster.run(20_000)
 }
 
-async function check(stage: Stage, details: Details): Promise<void> {
+async function check(stage: IncidentStage, details: Details): Promise<void> {
   const { front, replicas, reserved, others } = details
   await demandReplicas(stage, front, replicas)
   await demandNewPods(stage, front, replicas)
@@ -164,7 +164,7 @@ function debriefOf(details: Details): Explanation {
   }
 }
 
-function repairsOf(details: Details): Pick<Scenario, 'repairs' | 'wrongRepairs'> {
+function repairsOf(details: Details): Pick<IncidentScenario, 'repairs' | 'wrongRepairs'> {
   const { cause, front, reserved } = details
   const story = storyOf(details)
   return {
@@ -186,7 +186,7 @@ function repairsOf(details: Details): Pick<Scenario, 'repairs' | 'wrongRepairs'>
 }
 
 /** Two pods ask for the node. Only that of the accounting team may get it. */
-async function demandReservation(stage: Stage, node: string): Promise<void> {
+async function demandReservation(stage: IncidentStage, node: string): Promise<void> {
   const nodeSelector = { 'kubernetes.io/hostname': node }
   const tolerations = [{ key: 'team', value: 'accounting' }]
   const [stranger, owner] = await startStrangers(stage, [

@@ -1,6 +1,6 @@
 /** A liveness probe takes a busy server for a dead one. Each restart gives the other pods more load. */
 import type { Random } from '#testing/simulators/random.ts'
-import { demand, type Explanation, type Incident, type Scenario, type Stage } from '../../incident.ts'
+import { demand, type Explanation, type Incident, type IncidentScenario, type IncidentStage } from '../../incident.ts'
 import { drawCompany } from '../../parts/companies.ts'
 import {
   demandCommand,
@@ -34,7 +34,7 @@ export const incident: Incident<Cause> = {
   plan: (cause, random) => describeScenario(drawDetails(cause, random)),
 }
 
-function describeScenario(details: Details): Scenario {
+function describeScenario(details: Details): IncidentScenario {
   const { namespace, front, requests, image, route, healthMs, servers } = details
   const story = storyOf(details)
   return {
@@ -108,7 +108,7 @@ function storyOf(details: Details) {
   }[cause]
 }
 
-async function setUp(stage: Stage, details: Details): Promise<void> {
+async function setUp(stage: IncidentStage, details: Details): Promise<void> {
   const { cause, front, image, limit } = details
   const timeoutSeconds = cause === 'short-timeout' ? 1 : 3
   const container = {
@@ -126,7 +126,7 @@ async function setUp(stage: Stage, details: Details): Promise<void> {
   await stage.cluster.run(RUSH.untilMs - RUSH.fromMs)
 }
 
-async function check(stage: Stage, details: Details): Promise<void> {
+async function check(stage: IncidentStage, details: Details): Promise<void> {
   const { front, target, servers } = details
   const { cluster } = stage
   await waitUntil(stage, () => !isRush(cluster.elapsedMs), PERIOD_MS)
@@ -168,7 +168,7 @@ function debriefOf(details: Details): Explanation {
   }
 }
 
-function repairsOf(details: Details): Pick<Scenario, 'repairs' | 'wrongRepairs'> {
+function repairsOf(details: Details): Pick<IncidentScenario, 'repairs' | 'wrongRepairs'> {
   const { cause, front, target, probe } = details
   const story = storyOf(details)
   return {

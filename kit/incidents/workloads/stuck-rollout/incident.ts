@@ -4,7 +4,7 @@
  */
 import type { PretendImage } from '#simulation/images/pretend-image.ts'
 import type { Random } from '#testing/simulators/random.ts'
-import { demand, type Explanation, type Incident, type Scenario, type Stage } from '../../incident.ts'
+import { demand, type Explanation, type Incident, type IncidentScenario, type IncidentStage } from '../../incident.ts'
 import { app, PORT } from '../../parts/app.ts'
 import { drawCompany } from '../../parts/companies.ts'
 import {
@@ -35,7 +35,7 @@ export const incident: Incident<Cause> = {
   plan: (cause, random) => describeScenario(drawDetails(cause, random)),
 }
 
-function describeScenario(details: Details): Scenario {
+function describeScenario(details: Details): IncidentScenario {
   const { cause, namespace, front, newTag, image, route, page, adminPort, pushed, newRelease } = details
   const story = storyOf(details)
   const newVersion = app({
@@ -138,7 +138,7 @@ function storyOf(details: Details) {
   }[cause]
 }
 
-async function setUp(stage: Stage, details: Details): Promise<void> {
+async function setUp(stage: IncidentStage, details: Details): Promise<void> {
   const { cause, front, oldTag, newTag, image, millicores } = details
   const apart = { labelSelector: { matchLabels: { app: front } }, topologyKey: 'kubernetes.io/hostname' }
   const release = (tag: string) =>
@@ -160,7 +160,7 @@ async function setUp(stage: Stage, details: Details): Promise<void> {
   await stage.cluster.run(30_000)
 }
 
-async function check(stage: Stage, details: Details): Promise<void> {
+async function check(stage: IncidentStage, details: Details): Promise<void> {
   const { cause, front, target, newRelease } = details
   await demandReplicas(stage, front, REPLICAS)
   await demandTraffic(stage, 5_000)
@@ -197,7 +197,7 @@ function debriefOf(details: Details): Explanation {
   }
 }
 
-function repairsOf(details: Details): Pick<Scenario, 'repairs' | 'wrongRepairs'> {
+function repairsOf(details: Details): Pick<IncidentScenario, 'repairs' | 'wrongRepairs'> {
   const { cause, front, target } = details
   const story = storyOf(details)
   return {
@@ -226,7 +226,7 @@ function repairsOf(details: Details): Pick<Scenario, 'repairs' | 'wrongRepairs'>
 }
 
 /** With the pods that exist, this one exceeds six processors. */
-async function demandQuota(stage: Stage): Promise<void> {
+async function demandQuota(stage: IncidentStage): Promise<void> {
   const amounts = { cpu: '6', memory: '64Mi' }
   const containers = [{ name: 'greedy', image: 'busybox', resources: { requests: amounts, limits: amounts } }]
   const refusal = await tryToCreate(stage, { namespace: stage.namespace, name: 'greedy', spec: { containers } })
@@ -234,7 +234,7 @@ async function demandQuota(stage: Stage): Promise<void> {
 }
 
 /** All pods are replaced while only one node takes pods. Pods of different releases may share it. */
-async function demandSeparateNodes(stage: Stage, workload: string): Promise<void> {
+async function demandSeparateNodes(stage: IncidentStage, workload: string): Promise<void> {
   await stage.attempt('kubectl cordon -l kubernetes.io/hostname!=node-1')
   await deletePods(stage, podsOf(stage, workload))
   await stage.cluster.run(5_000)

@@ -4,7 +4,7 @@
  */
 import { resources } from '#kit/api/resources.ts'
 import type { Random } from '#testing/simulators/random.ts'
-import { demand, type Explanation, type Incident, type Scenario, type Stage } from '../../incident.ts'
+import { demand, type Explanation, type Incident, type IncidentScenario, type IncidentStage } from '../../incident.ts'
 import { app } from '../../parts/app.ts'
 import { drawCompany } from '../../parts/companies.ts'
 import { demandCommand, openForCustomers, waitUntil } from '../../parts/demands.ts'
@@ -16,7 +16,7 @@ const passwordFrom = (secretName: string) => ({
   valueFrom: { secretKeyRef: { name: secretName, key: 'password' } },
 })
 
-const isGone = (stage: Stage, gone: string) =>
+const isGone = (stage: IncidentStage, gone: string) =>
   waitUntil(stage, () => !stage.cluster.get(resources.namespaces, gone), 60_000)
 
 type Cause = 'scaled-down' | 'rights' | 'password' | 'not-watched'
@@ -32,7 +32,7 @@ export const incident: Incident<Cause> = {
   plan: (cause, random) => describeScenario(drawDetails(cause, random)),
 }
 
-function describeScenario(details: Details): Scenario {
+function describeScenario(details: Details): IncidentScenario {
   const { namespace, front, image, route, preview, name, server } = details
   const story = storyOf(details)
   return {
@@ -122,7 +122,7 @@ function storyOf(details: Details) {
   }[cause]
 }
 
-async function setUp(stage: Stage, details: Details): Promise<void> {
+async function setUp(stage: IncidentStage, details: Details): Promise<void> {
   const { front, image, preview, platform, name, server } = details
   const story = storyOf(details)
   const secret = (secretName: string, password: string) => ({
@@ -159,7 +159,7 @@ kubectl create clusterrolebinding ${name} --clusterrole=${name} --serviceaccount
   await stage.run(`kubectl delete namespace ${preview} --wait=false; sleep 20`)
 }
 
-async function check(stage: Stage, details: Details): Promise<void> {
+async function check(stage: IncidentStage, details: Details): Promise<void> {
   const { preview, server } = details
   demand(await isGone(stage, preview), `The namespace ${preview} is still there after a minute.`)
   demand(
@@ -200,7 +200,7 @@ function debriefOf(details: Details): Explanation {
   }
 }
 
-function repairsOf(details: Details): Pick<Scenario, 'repairs' | 'wrongRepairs'> {
+function repairsOf(details: Details): Pick<IncidentScenario, 'repairs' | 'wrongRepairs'> {
   const { cause, preview, target } = details
   const story = storyOf(details)
   const strip = patchCommand(`database main -n ${preview}`, '/metadata/finalizers')

@@ -8,7 +8,7 @@ import { morph } from '../../picture/page/morph.ts'
 import { centerOf, drawWires, type Point, type Route, rectIn } from './draw-wires.ts'
 import { type NamedJson, pictureElements } from './picture-elements.ts'
 
-export interface Stage {
+export interface PictureStage {
   readonly element: HTMLElement
   /** @param glideMs 0 draws without motion */
   draw(picture: Picture, glideMs: number): void
@@ -36,7 +36,7 @@ const MAX_UNIT = 6
 /** What a box with a capacity needs beside its chips, in em. */
 const BOX_PADDING = 1.2
 
-export function createStage(): Stage {
+export function createStage(): PictureStage {
   const content = html('div')
   const canvas = svg('svg', { 'aria-hidden': 'true' })
   const sheet = html('div', { class: 'sheet' }, canvas, content)

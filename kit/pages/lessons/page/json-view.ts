@@ -1,7 +1,7 @@
 /** An object of the picture as JSON: as it is at this moment, beside what the learner's component has been told. */
 import { diffLines } from 'diff'
 import { button, html } from '../../elements.ts'
-import type { Stage } from './draw-picture.ts'
+import type { PictureStage } from './draw-picture.ts'
 import type { NamedJson } from './picture-elements.ts'
 
 export interface JsonView {
@@ -12,7 +12,7 @@ export interface JsonView {
 }
 
 /** @param onOpen is called before it opens */
-export function createJsonView(stage: Stage, onOpen: () => void): JsonView {
+export function createJsonView(stage: PictureStage, onOpen: () => void): JsonView {
   const title = html('b', { translate: 'no' })
   const table = html('table')
   const scroller = html('div', { tabindex: 0, role: 'group', 'aria-label': 'JSON' }, table)

@@ -1,6 +1,6 @@
 /** Explanations and problems as elements. A button says in `data-choose` or `data-action` what it does. */
 import { html } from '../../elements.ts'
-import type { Explanation, Labelled, Problem, Verdict } from '../explanation.ts'
+import type { Explanation, Labelled, NodeVerdict, Problem } from '../explanation.ts'
 import { type Mark, markId, timeOf } from '../overview.ts'
 import { functionLinks, labLink, link, placeLink } from './code-links.ts'
 
@@ -43,7 +43,7 @@ export function drawChain(chain: readonly Mark[]): HTMLElement {
   return html('ol', { class: 'chain' }, ...links)
 }
 
-export function drawVerdicts(verdicts: readonly Verdict[]): HTMLElement {
+export function drawVerdicts(verdicts: readonly NodeVerdict[]): HTMLElement {
   const rows = verdicts.map(({ node, outcome, text, symbol }) =>
     html(
       'li',

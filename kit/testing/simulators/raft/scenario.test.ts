@@ -12,12 +12,12 @@ import { NotImplemented } from '#kit/contracts/not-implemented.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { type FailurePage, playOrThrow } from '#pages/raft-trace/play-or-throw.ts'
 import { loadCore } from './load-core.ts'
-import { type CreateCore, playScenario, type Scenario } from './scenario.ts'
+import { type CreateCore, playScenario, type RaftScenario } from './scenario.ts'
 import { scenarios } from './scenarios.ts'
 
 const create: CreateCore = (start) => new Raft(createRaftState(start))
 
-const story: Scenario = {
+const story: RaftScenario = {
   step: '1.3',
   name: 'impossible',
   title: 'nobody leads',

@@ -5,10 +5,10 @@
  */
 import type { RaftTrace } from '../raft-trace.ts'
 import type { SimulatorOptions } from './options.ts'
-import { Stage, type StageOptions } from './stage.ts'
+import { RaftStage, type StageOptions } from './stage.ts'
 import { causeOf } from './trace-cause.ts'
 
-export interface Scenario {
+export interface RaftScenario {
   /** The step of lab 1 that it is about: "1.3". */
   readonly step: string
   /** For file names and the command line: "figure-8". */
@@ -26,7 +26,7 @@ export interface Scenario {
   /** The command that repeats the run, if it is not `npm run trace`. */
   readonly replay?: (seed: number) => string
   /** Throws if an expectation is not met. */
-  play(stage: Stage): void
+  play(stage: RaftStage): void
 }
 
 export interface Played {
@@ -42,10 +42,10 @@ export type CreateCore = SimulatorOptions['create']
  *
  * @param keepEvents the number of last events in the trace. Default: all
  */
-export function playScenario(scenario: Scenario, seed: number, create: CreateCore, keepEvents?: number): Played {
+export function playScenario(scenario: RaftScenario, seed: number, create: CreateCore, keepEvents?: number): Played {
   const { stage: chosen = { members: 3 } } = scenario
   const options = typeof chosen === 'function' ? chosen(seed) : chosen
-  const stage = new Stage({ ...options, seed, create, keepEvents })
+  const stage = new RaftStage({ ...options, seed, create, keepEvents })
   let error: unknown
   try {
     scenario.play(stage)
@@ -62,7 +62,7 @@ function withCause(trace: RaftTrace): RaftTrace {
   return trace.failure ? { ...trace, failure: { ...trace.failure, cause: causeOf(trace) } } : trace
 }
 
-function replayCommand({ step, name, replay }: Scenario, seed: number): string {
+function replayCommand({ step, name, replay }: RaftScenario, seed: number): string {
   return replay?.(seed) ?? `npm run trace -- ${step} --scenario ${name} --seed ${seed}`
 }
 

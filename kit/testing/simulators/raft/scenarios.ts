@@ -1,7 +1,7 @@
 /**
  * All scenarios, by the steps of lab 1. Tests run them, and `npm run trace` shows them.
  */
-import type { Scenario } from './scenario.ts'
+import type { RaftScenario } from './scenario.ts'
 import { agreementScenarios } from './scenarios/agreement.ts'
 import { electionScenarios } from './scenarios/elections.ts'
 import { leadershipScenarios } from './scenarios/leadership.ts'
@@ -9,7 +9,7 @@ import { membershipScenarios } from './scenarios/membership.ts'
 import { persistenceScenarios } from './scenarios/persistence.ts'
 import { snapshotScenarios } from './scenarios/snapshots.ts'
 
-export const scenarios: readonly Scenario[] = [
+export const scenarios: readonly RaftScenario[] = [
   ...electionScenarios,
   ...agreementScenarios,
   ...persistenceScenarios,
@@ -19,6 +19,6 @@ export const scenarios: readonly Scenario[] = [
 ]
 
 /** @param step "1.3" */
-export function scenariosOf(step: string): readonly Scenario[] {
+export function scenariosOf(step: string): readonly RaftScenario[] {
   return scenarios.filter((scenario) => scenario.step === step)
 }

@@ -19,7 +19,7 @@ class Unmet extends Error {
   override readonly name = 'AssertionError'
 }
 
-export class Stage {
+export class RaftStage {
   readonly seed: number
   readonly cluster: RaftSimulator
   #away = new Set<MemberId>()

@@ -1,7 +1,7 @@
 /** Our API server refuses what kube-apiserver 1.32 refuses, for the same reasons, and accepts what it accepts. */
 import { expect, it } from 'vitest'
 import { startPlainServer } from '../../apiserver/testing/plain-server.ts'
-import { recordedVerdicts, type Verdict, verdictsOf } from '../requests/verdicts.ts'
+import { recordedVerdicts, type ValidationVerdict, verdictsOf } from '../requests/verdicts.ts'
 
 /** Upstream shows some values as Go structures: `Invalid value: core.Toleration{Key:"a"}: …`. */
 const GO_STRUCTURE = /^(.*? value: )[&([\]*\w.]*[\w\]][{(].*[})](: [^{}]*)?$/s
@@ -25,7 +25,7 @@ function isSameError(ours: string, theirs: string): boolean {
 }
 
 /** Each server may name more consequences of one mistake, but both must name the mistake. */
-function agree(ours: Verdict, theirs: Verdict): boolean {
+function agree(ours: ValidationVerdict, theirs: ValidationVerdict): boolean {
   const isExplained = ours.errors.some((error) => theirs.errors.some((other) => isSameError(error, other)))
   return ours.code === theirs.code && (theirs.errors.length === 0 || isExplained)
 }
@@ -35,7 +35,7 @@ it('follows each rule of the validation of pods, workloads, Services, claims and
   const ours = await verdictsOf({ url: server.url, token: 'admin' }).finally(server.stop)
   const theirs = recordedVerdicts()
 
-  const namesOf = (verdicts: readonly Verdict[]) => verdicts.map(({ name }) => name)
+  const namesOf = (verdicts: readonly ValidationVerdict[]) => verdicts.map(({ name }) => name)
   expect(namesOf(ours), 'rules/ has changed: record again, as upstream/README.md says').toEqual(namesOf(theirs))
   const pairs = ours.map((verdict, i) => ({ ours: verdict, theirs: theirs[i]! }))
   expect(pairs.filter((pair) => !agree(pair.ours, pair.theirs))).toEqual([])

@@ -7,7 +7,7 @@ import { CORE_SCHEMA, dump, load } from 'js-yaml'
 import type { ControllerManagerOptions } from '#controllers/given/controller-manager.ts'
 import type { ApiCall } from '#kit/client/rest-client.ts'
 
-interface Scenario {
+interface RecordedScenario {
   readonly name: string
   readonly requests: readonly (ApiCall & { readonly atMs: number })[]
   readonly endMs: number
@@ -24,7 +24,7 @@ export interface Write {
 export interface Group {
   readonly startMs: number
   readonly options: Partial<ControllerManagerOptions>
-  readonly scenarios: readonly Scenario[]
+  readonly scenarios: readonly RecordedScenario[]
 }
 
 const FOLDER = new URL('scenarios/', import.meta.url)

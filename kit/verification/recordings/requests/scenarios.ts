@@ -15,7 +15,7 @@ import { otherValuesOf, withChange, wrongValuesOf } from './changes.ts'
 import { type RuleGroup, ruleSteps } from './rules.ts'
 import type { Request } from './server.ts'
 
-export interface Scenario {
+export interface RequestScenario {
   /** "create v1 Pod" */
   readonly name: string
   readonly steps: readonly Step[]
@@ -30,7 +30,7 @@ export interface Step extends Omit<Request, 'body'> {
 const cases = filesIn<{ readonly object: ApiObject; readonly status?: object }>('cases')
 
 /** @param words "Pod,Deployment": scenarios with one of these words in their names */
-export function scenarios(words?: string): Scenario[] {
+export function scenarios(words?: string): RequestScenario[] {
   const rules = filesIn<RuleGroup>('rules').map((group) => ({
     name: `rules ${group.object.apiVersion} ${group.object.kind}`,
     steps: ruleSteps(group, collectionOf(rowOf(group.object))),

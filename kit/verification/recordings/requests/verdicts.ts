@@ -6,7 +6,7 @@ import { recordedLines, writeRecordedLines } from '../files.ts'
 import { answersOf, type OtherServer } from './compare-servers.ts'
 import { causesOf } from './differences.ts'
 
-export interface Verdict {
+export interface ValidationVerdict {
   readonly name: string
   readonly code: number
   /** "spec.hostname: Invalid value: …" */
@@ -15,12 +15,12 @@ export interface Verdict {
 
 const FILE = 'validation-rules.jsonl'
 
-export async function verdictsOf({ url, token }: OtherServer): Promise<Verdict[]> {
+export async function verdictsOf({ url, token }: OtherServer): Promise<ValidationVerdict[]> {
   const answers = await answersOf({ url, token, only: 'rules' })
   return answers.map(([name, { code, object }]) => ({ name, code, errors: code < 400 ? [] : causesOf(object) }))
 }
 
-export const recordedVerdicts = () => recordedLines<Verdict>(FILE)
+export const recordedVerdicts = () => recordedLines<ValidationVerdict>(FILE)
 
 /** @returns how many were recorded */
 export async function recordVerdicts(server: OtherServer): Promise<number> {

@@ -5,7 +5,7 @@ import { UsageError } from '#course/terminal/usage-error.ts'
 import { type Bug, needsCode, WHY_NO_CODE } from '#incidents/components/bug.ts'
 import { hasBugs, readBug } from '#incidents/components/read-bug.ts'
 import type { HandIn } from '#incidents/hand-in.ts'
-import type { Incident, Scenario } from '#incidents/incident.ts'
+import type { Incident, IncidentScenario } from '#incidents/incident.ts'
 import { INCIDENTS } from '#incidents/list.ts'
 import { scenarioOf } from '#incidents/start.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
@@ -17,7 +17,7 @@ import { writeSaved } from './saves.ts'
 
 export interface Game {
   readonly incident: Incident
-  readonly scenario: Scenario
+  readonly scenario: IncidentScenario
   readonly saved: HandIn
   readonly bug: Bug | undefined
 }

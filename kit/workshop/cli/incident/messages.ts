@@ -8,7 +8,7 @@ import { createPaint, wantsColours } from '#course/terminal/paint.ts'
 import { createProgressLine } from '#course/terminal/progress-line.ts'
 import { needsCode } from '#incidents/components/bug.ts'
 import { hasBugs } from '#incidents/components/read-bug.ts'
-import { type Incident, KIND_NAMES, type Scenario } from '#incidents/incident.ts'
+import { type Incident, type IncidentScenario, KIND_NAMES } from '#incidents/incident.ts'
 import { INCIDENTS } from '#incidents/list.ts'
 import { isSolved } from '#incidents/progress.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
@@ -47,7 +47,7 @@ export function printList(running: Incident | undefined): void {
 export function printReport(
   incident: Incident,
   seed: number,
-  { report, namespace, files = {} }: Scenario,
+  { report, namespace, files = {} }: IncidentScenario,
   ownCommands: readonly string[],
 ): void {
   const commands = [

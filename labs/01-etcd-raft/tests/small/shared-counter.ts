@@ -1,17 +1,25 @@
 /**
- * Finds a counter that stands outside `startMember`. In the tests, all members share the learner's file, so such a
- * counter never repeats a number. In a cluster, each member is a process, and each counts from the same start.
+ * Finds a mistake that the other scenes cannot see: request ids that come from a counter outside `startMember`.
  *
- * Two new clusters with the same seed get the same write. If their proposals differ, some state has survived.
+ * In a real cluster, each member is a process with its own copy of that counter. So two members give the same id to
+ * different requests, and a client gets the wrong answer. In the tests, all members share one copy of the learner's
+ * file, so the counter never repeats a number.
+ *
+ * The check starts two new clusters with the same seed, and sends the same write to both. If the first proposes
+ * `{"id":7,…}` and the second `{"id":8,…}`, a counter has outlived the first cluster. If anything else in the proposal
+ * could make the id unique, such as a time or a random string, the check lets the code pass.
  */
 import { MEMBERS } from '#simulation/small/members.ts'
 import type { EtcdWorld } from './world.ts'
 
-/** A larger number may have begun at a random value, or at a time. */
+/** A larger number is no plain counter: it may have begun at a random value, or at a time. */
 const MAX_COUNT = 100_000
-/** A write may take several numbers. */
+/** One write may raise the counter several times. */
 const MAX_STEP = 10
-/** A random text can have no digit but 0. Any longer word may be one, unless it is the name of a field. */
+/**
+ * A word of six or more characters that is not the name of a JSON field. It may be a random string that happens to have
+ * no digit from 1 to 9, so that `positiveNumbersIn` does not notice it.
+ */
 const MAYBE_RANDOM = /[a-z0]{6,}(?![a-z0]*":)/i
 
 export async function expectNoSharedCounter(world: EtcdWorld, leader: string): Promise<void> {
@@ -27,21 +35,31 @@ export async function expectNoSharedCounter(world: EtcdWorld, leader: string): P
   )
 }
 
-/** Key and value have no digits, and the revision is 0. */
+/** The write's key and value have no digits, and its revision is 0. So each other number is the learner's. */
 async function firstProposal(world: EtcdWorld, leader: string): Promise<string> {
   await world.write(leader, '/a', 0, 'new')
   return world.monitor.proposals[0] ?? ''
 }
 
-/** False if the proposals have any other number: a time or a random text can make an id unique. */
+/** Whether the proposals are equal except for one number, which has grown a little. */
 function differOnlyByCounter(first: string, second: string): boolean {
-  const numbersOf = (proposal: string) => {
-    const withoutNames = MEMBERS.reduce((rest, name) => rest.replaceAll(name, ''), proposal)
-    return (withoutNames.match(/\d+/g) ?? []).map(Number).filter((number) => number > 0)
-  }
-  const withoutDigits = (proposal: string) => proposal.replace(/\d+/g, '')
-  const [before = 0, ...othersBefore] = numbersOf(first)
-  const [after = 0, ...othersAfter] = numbersOf(second)
-  if (withoutDigits(first) !== withoutDigits(second) || othersBefore.length + othersAfter.length > 0) return false
+  if (withoutDigits(first) !== withoutDigits(second)) return false
+  const firstNumbers = positiveNumbersIn(first)
+  const secondNumbers = positiveNumbersIn(second)
+  // A second number may be a time or a random value, which makes the id unique.
+  if (firstNumbers.length > 1 || secondNumbers.length > 1) return false
+  const before = firstNumbers[0] ?? 0
+  const after = secondNumbers[0] ?? 0
   return before < after && after - before <= MAX_STEP && after < MAX_COUNT
+}
+
+function withoutDigits(proposal: string): string {
+  return proposal.replace(/\d+/g, '')
+}
+
+/** Leaves out the revision, which is 0, and the digits in the names of members. */
+function positiveNumbersIn(proposal: string): number[] {
+  const withoutNames = MEMBERS.reduce((rest, name) => rest.replaceAll(name, ''), proposal)
+  const numbers = (withoutNames.match(/\d+/g) ?? []).map(Number)
+  return numbers.filter((number) => number > 0)
 }

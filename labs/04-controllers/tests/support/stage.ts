@@ -15,7 +15,7 @@ import { isNotImplemented } from '#kit/contracts/not-implemented.ts'
 import type { RunningComponent } from '#kit/contracts/running-component.ts'
 import { type SimApiServer, startSimApiServer } from '#testing/simulators/api-server.ts'
 
-export interface Stage {
+export interface ControllerStage {
   readonly server: SimApiServer
   readonly client: ApiClient
   /** Starts kube-controller-manager. It is stopped after the test, or earlier by the test itself. */
@@ -36,7 +36,7 @@ export interface Stage {
  *
  * @param step "4.5"
  */
-export async function onStage(step: string, play: (stage: Stage) => Promise<void>): Promise<void> {
+export async function onStage(step: string, play: (stage: ControllerStage) => Promise<void>): Promise<void> {
   let missing = (_part: Error) => {}
   const waitingInVain = new Promise<never>((_, reject) => {
     missing = reject
@@ -52,7 +52,7 @@ export async function onStage(step: string, play: (stage: Stage) => Promise<void
   const client = server.client()
   const { clock, stopClock } = startPatientClock()
   const running: { stop(): unknown }[] = [{ stop: stopClock }]
-  const stage: Stage = {
+  const stage: ControllerStage = {
     server,
     client,
     async manage(options = {}) {

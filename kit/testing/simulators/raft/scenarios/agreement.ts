@@ -4,15 +4,15 @@
  * Source: MIT 6.5840 (2023 to 2025), lab 3B; Raft §5.3, §5.4.
  */
 import type { MemberId } from '#etcd/given/raft/messages.ts'
-import type { Scenario } from '../scenario.ts'
-import type { Stage } from '../stage.ts'
+import type { RaftScenario } from '../scenario.ts'
+import type { RaftStage } from '../stage.ts'
 
 /** Long enough to commit a command if there is a majority. */
 const PLENTY_MS = 500
 /** Without faults: two round trips and the next message to the followers. */
 const CALM_AGREEMENT_MS = 60
 
-export const agreementScenarios: readonly Scenario[] = [
+export const agreementScenarios: readonly RaftScenario[] = [
   {
     step: '1.3',
     name: 'basic-agreement',
@@ -230,7 +230,7 @@ export const agreementScenarios: readonly Scenario[] = [
 ]
 
 /** The five members of the paper's figure 8, from (c) on. */
-export function figure8(stage: Stage): void {
+export function figure8(stage: RaftStage): void {
   const { cluster } = stage
   const [a, b, c, d, e] = stage.ids as [MemberId, MemberId, MemberId, MemberId, MemberId]
   stage.crash(a, b, c, d, e)
@@ -252,7 +252,7 @@ export function figure8(stage: Stage): void {
 
 const fifty = (word: string) => Array.from({ length: 50 }, (_, number) => `${word}-${number}`)
 
-function backUp(stage: Stage): void {
+function backUp(stage: RaftStage): void {
   const { cluster } = stage
   stage.agree('begin')
   const first = stage.leader()

@@ -3,13 +3,13 @@
  *
  * Source: MIT 6.5840 (2023 to 2025), lab 3A; Raft §5.2.
  */
-import type { Scenario } from '../scenario.ts'
+import type { RaftScenario } from '../scenario.ts'
 import { ELECTION_LIMIT_MS } from '../stage.ts'
 
 /** Twice the longest election timeout. */
 const QUIET_MS = 400
 
-export const electionScenarios: readonly Scenario[] = [
+export const electionScenarios: readonly RaftScenario[] = [
   {
     step: '1.1',
     name: 'initial-election',
@@ -89,7 +89,7 @@ export const electionScenarios: readonly Scenario[] = [
 ]
 
 /** True if all connected members follow the same leader in the same term. */
-function isSettled({ present, cluster }: Parameters<Scenario['play']>[0]): boolean {
+function isSettled({ present, cluster }: Parameters<RaftScenario['play']>[0]): boolean {
   const views = new Set(present.map((id) => `${cluster.status(id)!.leader} ${cluster.status(id)!.term}`))
   return views.size === 1 && cluster.leader() !== undefined
 }

@@ -4,11 +4,11 @@
  * Source: Raft §8; Ongaro's thesis §3.10, §4.2.3, §6.2, §6.4, §9.6.
  */
 import type { MemberId } from '#etcd/given/raft/messages.ts'
-import type { Scenario } from '../scenario.ts'
+import type { RaftScenario } from '../scenario.ts'
 
 const PLENTY_MS = 500
 
-export const leadershipScenarios: readonly Scenario[] = [
+export const leadershipScenarios: readonly RaftScenario[] = [
   {
     step: '1.9',
     name: 'deposed-leader-reads',

@@ -4,11 +4,11 @@
  * Source: Ongaro's thesis §4.
  */
 import type { MemberId, MembershipChange } from '#etcd/given/raft/messages.ts'
-import type { Scenario } from '../scenario.ts'
-import type { Stage } from '../stage.ts'
+import type { RaftScenario } from '../scenario.ts'
+import type { RaftStage } from '../stage.ts'
 import { playUnderFaults } from './soak.ts'
 
-export const membershipScenarios: readonly Scenario[] = [
+export const membershipScenarios: readonly RaftScenario[] = [
   {
     step: '1.13',
     name: 'grow-under-load',
@@ -51,7 +51,7 @@ export const membershipScenarios: readonly Scenario[] = [
   },
 ]
 
-function growAndShrink(stage: Stage): void {
+function growAndShrink(stage: RaftStage): void {
   const { cluster } = stage
   let count = 0
   const agree = () => stage.agree(`command ${++count}`, cluster.judge.voters.length)
@@ -83,7 +83,7 @@ function growAndShrink(stage: Stage): void {
 }
 
 /** Sends the change to the leader until it is committed. */
-function change(stage: Stage, wanted: MembershipChange): void {
+function change(stage: RaftStage, wanted: MembershipChange): void {
   const { cluster } = stage
   const isDone = () => {
     const { voters, learners } = cluster.judge
@@ -99,12 +99,12 @@ function change(stage: Stage, wanted: MembershipChange): void {
   stage.check(stage.waitFor(ask, 5000), `${wanted.kind} ${wanted.member} was not decided within 5 s of virtual time`)
 }
 
-function followerOf(stage: Stage): MemberId {
+function followerOf(stage: RaftStage): MemberId {
   const leader = stage.leader()
   return stage.cluster.judge.voters.find((id) => id !== leader)!
 }
 
-function partWithNewcomers(stage: Stage): void {
+function partWithNewcomers(stage: RaftStage): void {
   const { cluster } = stage
   const leader = stage.leader()
   const others = stage.others(leader)

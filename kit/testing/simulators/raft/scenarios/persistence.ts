@@ -4,14 +4,14 @@
  * Source: MIT 6.5840 (2023 to 2025), lab 3C; Raft §5.4.2, §5.5, figure 2.
  */
 import type { MemberId } from '#etcd/given/raft/messages.ts'
-import type { Scenario } from '../scenario.ts'
-import type { Stage } from '../stage.ts'
+import type { RaftScenario } from '../scenario.ts'
+import type { RaftStage } from '../stage.ts'
 import { figure8 } from './agreement.ts'
 
 /** A tenth of the messages is lost, and the others arrive in any order. */
 export const UNRELIABLE = { loss: 0.1, maxDelayMs: 27 }
 
-export const persistenceScenarios: readonly Scenario[] = [
+export const persistenceScenarios: readonly RaftScenario[] = [
   {
     step: '1.4',
     name: 'basic-persistence',
@@ -190,7 +190,7 @@ export const persistenceScenarios: readonly Scenario[] = [
   },
 ]
 
-function churn(stage: Stage): void {
+function churn(stage: RaftStage): void {
   const { cluster } = stage
   const { random } = cluster
   const acknowledged: string[] = []

@@ -3,8 +3,8 @@
  *
  * Source: MIT 6.5840 (2023 to 2025), lab 3D; Raft §7.
  */
-import type { Scenario } from '../scenario.ts'
-import type { Stage } from '../stage.ts'
+import type { RaftScenario } from '../scenario.ts'
+import type { RaftStage } from '../stage.ts'
 import { UNRELIABLE } from './persistence.ts'
 
 /** Members take a snapshot after every ten entries, and keep none of the covered entries. */
@@ -58,9 +58,9 @@ const VARIANTS: readonly Variant[] = [
   },
 ]
 
-export const snapshotScenarios: readonly Scenario[] = [
+export const snapshotScenarios: readonly RaftScenario[] = [
   ...VARIANTS.map(
-    (variant): Scenario => ({
+    (variant): RaftScenario => ({
       step: '1.5',
       name: variant.name,
       title: variant.leaves === 'stays' ? 'logs stay short' : 'a follower that is too far behind receives a snapshot',
@@ -127,7 +127,7 @@ export const snapshotScenarios: readonly Scenario[] = [
   },
 ]
 
-function playVariant(stage: Stage, { leaves }: Variant): void {
+function playVariant(stage: RaftStage, { leaves }: Variant): void {
   const { cluster } = stage
   stage.agree('begin')
   for (let round = 0; round < 12; round++) {
@@ -148,12 +148,12 @@ function playVariant(stage: Stage, { leaves }: Variant): void {
   stage.allEqual()
 }
 
-function giveMany(stage: Stage, word: string, count: number): void {
+function giveMany(stage: RaftStage, word: string, count: number): void {
   for (let number = 0; number < count; number++) stage.cluster.propose(stage.leader(), `${word}.${number}`)
 }
 
 /** The logs of connected members must be short. */
-function checkShort(stage: Stage): void {
+function checkShort(stage: RaftStage): void {
   for (const id of stage.present) {
     const { lastIndex, compactedIndex } = stage.cluster.status(id)!
     const length = lastIndex - compactedIndex

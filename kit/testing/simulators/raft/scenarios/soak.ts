@@ -6,16 +6,16 @@
  */
 import type { MemberId, MembershipChange } from '#etcd/given/raft/messages.ts'
 import { createRandom, type Random } from '../../random.ts'
-import type { Scenario } from '../scenario.ts'
+import type { RaftScenario } from '../scenario.ts'
 import type { RaftSimulator } from '../simulator.ts'
-import type { Stage, StageOptions } from '../stage.ts'
+import type { RaftStage, StageOptions } from '../stage.ts'
 
 const ROUNDS = 40
 /** By this time after the last fault, all members must have all entries. */
 const REST_MS = 10_000
 const MAX_MEMBERS = 9
 
-export const soakScenario: Scenario = {
+export const soakScenario: RaftScenario = {
   step: 'soak',
   name: 'etcd',
   title: 'a cluster keeps every promise, whatever happens to it, and comes to rest when it is left in peace',
@@ -39,7 +39,7 @@ interface Troubles {
 }
 
 /** Clients use the cluster while it has faults. Then all faults end, and all members must get the same state. */
-export function playUnderFaults(stage: Stage, troubles: Troubles): void {
+export function playUnderFaults(stage: RaftStage, troubles: Troubles): void {
   const { slowClocks, restless, transfers, changesMembers } = troubles
   const clients = new Clients(stage)
   for (let round = 0; round < ROUNDS; round++) {
@@ -92,12 +92,12 @@ function drawPlan(seed: number): Plan {
 
 /** The clients of the cluster, and its operator. */
 class Clients {
-  readonly #stage: Stage
+  readonly #stage: RaftStage
   #asked = 0
   /** A running process that is no member yet. */
   #spare: MemberId | undefined
 
-  constructor(stage: Stage) {
+  constructor(stage: RaftStage) {
     this.#stage = stage
   }
 
@@ -204,7 +204,7 @@ function transfer(cluster: RaftSimulator): void {
 }
 
 /** All faults end. Then all members must get all entries, and answer reads. */
-function comeToRest(stage: Stage, clients: Clients): void {
+function comeToRest(stage: RaftStage, clients: Clients): void {
   const { cluster } = stage
   for (const id of stage.ids) cluster.setClockSpeed(id, 1)
   stage.calm()
@@ -227,7 +227,7 @@ function comeToRest(stage: Stage, clients: Clients): void {
 }
 
 /** True if all members have applied all entries and answered the reads of the last round. */
-function isAtRest({ cluster }: Stage, clients: Clients, round: number): boolean {
+function isAtRest({ cluster }: RaftStage, clients: Clients, round: number): boolean {
   const decided = cluster.judge.committed.length
   return clients.members().every((id) => {
     const served = cluster.reads(id).some(({ context }) => context === `last read ${round} of ${id}`)

@@ -10,7 +10,7 @@ import { definedOnly } from '#kit/defined-only.ts'
 import { userFields } from '../../auth/user-fields.ts'
 import type { RequestObserver } from '../../http/request-observer.ts'
 import type { AuditSink } from './log-file.ts'
-import { type AuditPolicy, type Decision, decideAudit, type Stage } from './policy.ts'
+import { type AuditPolicy, type AuditStage, type Decision, decideAudit } from './policy.ts'
 
 /** The attributes of a request that the HTTP server knows. */
 export interface ReceivedRequest {
@@ -91,7 +91,7 @@ export class AuditedRequest implements RequestObserver, AuditNotes {
     this.#write(isUnknown ? 'ResponseStarted' : 'ResponseComplete', code)
   }
 
-  #write(stage: Stage, code?: number): void {
+  #write(stage: AuditStage, code?: number): void {
     const { level = 'None', omitStages = [] } = this.#decision ?? {}
     if (level === 'None' || omitStages.includes(stage) || !this.#info) return
     const { auditID, requestURI, sourceIPs, userAgent } = this.#request

@@ -13,7 +13,7 @@ const STAGES = ['RequestReceived', 'ResponseStarted', 'ResponseComplete', 'Panic
 
 /** The amount that is logged: nothing, the metadata of the request, also the object that was sent, or also the answer. */
 export type Level = (typeof LEVELS)[number]
-export type Stage = (typeof STAGES)[number]
+export type AuditStage = (typeof STAGES)[number]
 
 interface Rule {
   readonly level: Level
@@ -27,20 +27,20 @@ interface Rule {
   }[]
   readonly namespaces?: readonly string[]
   readonly nonResourceURLs?: readonly string[]
-  readonly omitStages?: readonly Stage[]
+  readonly omitStages?: readonly AuditStage[]
   readonly omitManagedFields?: boolean
 }
 
 export interface AuditPolicy {
   readonly rules: readonly Rule[]
-  readonly omitStages?: readonly Stage[]
+  readonly omitStages?: readonly AuditStage[]
   readonly omitManagedFields?: boolean
 }
 
 /** The policy's decision about one request. */
 export interface Decision {
   readonly level: Level
-  readonly omitStages: readonly Stage[]
+  readonly omitStages: readonly AuditStage[]
   readonly omitManagedFields: boolean
 }
 

@@ -24,7 +24,7 @@ export interface AccessQuestion {
 
 export type MayDo = (question: AccessQuestion) => boolean
 
-type Stage = 'Authorizer' | 'PathCheck' | 'GroupCheck' | 'ResourceCheck' | 'Decision'
+type CheckStage = 'Authorizer' | 'PathCheck' | 'GroupCheck' | 'ResourceCheck' | 'Decision'
 
 const NOTHING = {
   group: '',
@@ -47,7 +47,7 @@ export class Authorizer extends Opaque {
   constructor(
     mayDo: MayDo,
     requestResource?: Partial<AccessQuestion>,
-    stage: Stage = 'Authorizer',
+    stage: CheckStage = 'Authorizer',
     question: AccessQuestion = NOTHING,
   ) {
     super()
@@ -62,13 +62,13 @@ export class Authorizer extends Opaque {
     return name === 'requestResource' ? this.requestResource : undefined
   }
 
-  ask(stage: Stage, more: Partial<AccessQuestion>): Authorizer {
+  ask(stage: CheckStage, more: Partial<AccessQuestion>): Authorizer {
     return new Authorizer(this.mayDo, undefined, stage, { ...this.question, ...more })
   }
 }
 
 /** From which stage a function of this name leads to which. */
-const STEPS: readonly (readonly [keyof AccessQuestion, Stage, Stage])[] = [
+const STEPS: readonly (readonly [keyof AccessQuestion, CheckStage, CheckStage])[] = [
   ['path', 'Authorizer', 'PathCheck'],
   ['group', 'Authorizer', 'GroupCheck'],
   ['resource', 'GroupCheck', 'ResourceCheck'],
