@@ -30,10 +30,12 @@ export interface Announcement {
 
 /** Goals are looked at so often. */
 export const PASS_MS = 200
-/** More pods, or more writes in ten seconds, stop the cluster. A shop needs a tenth of them. */
+/** More pods, or more writes in ten seconds, stop the cluster. A shop needs far fewer. */
 const MAX_PODS = 100
 const MAX_WRITES = 1_000
 const WRITES_WINDOW_MS = 10_000
+/** With more, right code can reach these limits, too. Then the code is not to blame. */
+const MAX_WANTED_PODS = 20
 
 export class Shop implements World {
   readonly cluster: SimulatedCluster
@@ -179,9 +181,9 @@ export class Shop implements World {
     const workloads = [resources.deployments, resources.replicaSets].flatMap((kind) => cluster.list<Deployment>(kind))
     const own = workloads.filter(({ metadata }) => !metadata.ownerReferences)
     const wanted = own.reduce((sum, { spec }) => sum + (spec?.replicas ?? 1), 0)
-    if (wanted > MAX_PODS / 2) {
+    if (wanted > MAX_WANTED_PODS) {
       return {
-        reason: `You have asked for ${wanted} pods. This simulation has room for ${MAX_PODS / 2}.`,
+        reason: `You have asked for ${wanted} pods. This simulation has room for ${MAX_WANTED_PODS}.`,
         isByUser: true,
       }
     }

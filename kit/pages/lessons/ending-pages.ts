@@ -14,6 +14,7 @@ export function partEnding(chapter: Chapter, all: readonly Chapter[], text: stri
   return `<article class="chapter">
 <h1>${PART_NAMES[chapter.part]}: the end</h1>
 ${livingClusterMarkup(all)}
+<p class="notes">In <a href="playground.html#run-small">the playground</a>, you can use kubectl on your components freely.</p>
 ${text}
 ${wayToFinale(addresses)}
 <p>${onward}</p>
