@@ -47,6 +47,7 @@ const KIT_FOLDERS = [
   'incidents',
   'loading',
   'pages',
+  'shop',
   'simulation',
   'workshop',
   'testing',

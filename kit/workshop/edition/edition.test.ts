@@ -68,7 +68,7 @@ describe('the kit for a class', () => {
     onTestFinished(() => rmSync(folder, { recursive: true }))
     writeFiles(
       folder,
-      [...files].filter(([path]) => /^(labs|solutions)\//.test(path)),
+      [...files].filter(([path]) => /^(labs|solutions|kit\/shop|kit\/course\/lessons)\//.test(path)),
     )
     const chapters = readChapters(root).filter(({ lab }) => lab !== '02-apiserver')
     expect(readChapters(folder).map(({ id }) => id)).toEqual(chapters.map(({ id }) => id))
