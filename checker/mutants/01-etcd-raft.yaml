@@ -1273,26 +1273,26 @@
   hint: 1
   mistake: Answers a list from its own copy, which may be behind.
   file: small-etcd.ts
-  find: () => appliedIndex >= reads.get(id)!
-  replace: () => true
+  find: reads.set(id, undefined)
+  replace: reads.set(id, 0)
 - step: "1.14"
   name: leader-lists-its-own-copy
   mistake: Trusts its copy while it believes that it is the leader, also when it has been replaced.
   file: small-etcd.ts
-  find: () => appliedIndex >= reads.get(id)!
-  replace: () => raft.status().role === 'leader' || appliedIndex >= reads.get(id)!
+  find: reads.set(id, undefined)
+  replace: "reads.set(id, raft.status().role === 'leader' ? 0 : undefined)"
 - step: "1.14"
   name: lists-before-the-index-is-applied
   hint: 2
   mistake: Answers a list as soon as it knows how far the log is committed, although it has not applied that far.
   file: small-etcd.ts
-  find: () => appliedIndex >= reads.get(id)!
-  replace: () => Number.isFinite(reads.get(id))
+  find: appliedIndex < reads.get(id)!
+  replace: appliedIndex < 0
 - step: "1.14"
   name: waits-forever
   mistake: Has no deadline, so the clients of a member that is cut off never hear anything.
   file: small-etcd.ts
-  find: clock.now() > deadline
+  find: clock.now() >= deadline
   replace: deadline < 0
 - step: "1.14"
   name: watches-from-now
@@ -1328,8 +1328,8 @@
   name: waits-forever-for-a-leader
   mistake: Has a deadline only for the answer, and not for the wait for a leader.
   file: small-etcd.ts
-  find: "await until(ask)"
-  replace: "while (!ask()) await sleep()"
+  find: "(command))) await sleepOrGiveUp(deadline)"
+  replace: "(command))) await sleep()"
 - step: "1.14"
   name: list-has-the-revision-of-its-newest-key
   mistake: Gives a list the revision of its newest key, so a watch from there repeats a deletion.

@@ -1,6 +1,7 @@
 /**
- * A whole member of etcd: the loop around Raft, and a store with compare-and-put, list and watch. Three such members keep the same keys,
- * and lose no confirmed write when some or all of them crash.
+ * A whole member of etcd: the loop around Raft, and a store with compare-and-put,
+ * list and watch. Three such members keep the same keys, and lose no confirmed write
+ * when some or all of them crash.
  *
  * Raft makes the members agree on one thing: a log of commands. Each member applies
  * these commands, in that order, to a store in its own memory. Same commands, same
@@ -18,9 +19,14 @@
  *
  * @whole
  */
-import type { Entry } from '#etcd/given/raft/messages.ts'
-import { type Member, TICK_MS } from '#etcd/given/small/member.ts'
-import { createSleepers } from '#etcd/given/small/sleepers.ts'
+import type { Entry, Ready } from '#etcd/given/raft/messages.ts'
+import {
+  type Member,
+  type Network,
+  type SmallRaft,
+  TICK_MS,
+} from '#etcd/given/small/member.ts'
+import { createSleepers, type Sleepers } from '#etcd/given/small/sleepers.ts'
 import type { Change, KeyValue, Outcome, Store } from '#kit/contracts/small-store.ts'
 
 /** A write that a client has asked for. As JSON, it is a log entry. */
@@ -36,10 +42,11 @@ interface Command {
 const TIMEOUT_MS = 3_000
 
 /**
- * Starts a member, and returns its store. It is called again after each crash. Nothing is called to stop a member.
+ * Starts a member, and returns its store. It is called again after each crash.
+ * Nothing is called to stop a member.
  *
- * Clients may ask any member. Each `compareAndPut` and `list` ends within five seconds: with an answer that is true for the whole cluster,
- * or with an error.
+ * Clients may ask any member. Each `compareAndPut` and `list` ends within five
+ * seconds: with an answer that is true for the whole cluster, or with an error.
  *
  * @lab 1.14 Write a whole member of etcd
  */
@@ -50,12 +57,10 @@ export function startMember({ raft, disk, network, clock, uniqueId }: Member): S
   const history: Change[] = []
   /** The writes that wait on this member, by id, with the outcome once it is known. */
   const writes = new Map<string, Outcome | undefined>()
-  /** The lists that wait on this member, by id, with the index that they wait for. */
-  const reads = new Map<string, number>()
+  /** The lists that wait on this member, by id, with Raft's answer once it is known. */
+  const reads = new Map<string, number | undefined>()
   let appliedIndex = 0
-  // All code that waits sleeps here. It wakes whenever something has
-  // happened, and checks its condition again.
-  const { sleep, wakeAll } = createSleepers()
+  const { sleep, wakeAll } = runRaft(raft, network, doWork)
 
   function tick(): void {
     clock.setTimer(TICK_MS, tick)
@@ -63,21 +68,14 @@ export function startMember({ raft, disk, network, clock, uniqueId }: Member): S
     wakeAll()
   }
 
-  /** Does Raft's work, one `Ready` at a time. */
-  async function run(): Promise<never> {
-    for (;;) {
-      while (!raft.hasReady()) await sleep()
-      const ready = raft.ready()
-      const { hardState, entries } = ready
-      // The disk comes first, because a message is a promise: "I have this entry."
-      if (hardState || entries.length > 0) await disk.append({ hardState, entries })
-      for (const message of ready.messages) network.send(message)
-      for (const entry of ready.committedEntries) apply(entry)
-      for (const { context, index } of ready.reads) {
-        if (reads.has(context)) reads.set(context, index)
-      }
-      raft.advance(ready)
-      wakeAll()
+  async function doWork(ready: Ready): Promise<void> {
+    const { hardState, entries } = ready
+    // The disk comes first, because a message is a promise: "I have this entry."
+    if (hardState || entries.length > 0) await disk.append({ hardState, entries })
+    for (const message of ready.messages) network.send(message)
+    for (const entry of ready.committedEntries) apply(entry)
+    for (const { context, index } of ready.reads) {
+      if (reads.has(context)) reads.set(context, index)
     }
   }
 
@@ -105,21 +103,10 @@ export function startMember({ raft, disk, network, clock, uniqueId }: Member): S
     return { succeeded: true, revision }
   }
 
-  /**
-   * Asks Raft as soon as there is a leader, and waits for the result. It asks only
-   * once: a command must not be in the log twice.
-   */
-  async function request(ask: () => boolean, isAnswered: () => boolean): Promise<void> {
-    const deadline = clock.now() + TIMEOUT_MS
-    async function until(isDone: () => boolean): Promise<void> {
-      while (!isDone()) {
-        if (clock.now() > deadline) throw new Error('request timed out')
-        await sleep()
-      }
-    }
-    await until(ask)
-    wakeAll() // Raft has work now.
-    await until(isAnswered)
+  /** An error means "unknown": the request may still take effect. */
+  async function sleepOrGiveUp(deadline: number): Promise<void> {
+    if (clock.now() >= deadline) throw new Error('request timed out')
+    await sleep()
   }
 
   async function compareAndPut(
@@ -129,12 +116,13 @@ export function startMember({ raft, disk, network, clock, uniqueId }: Member): S
   ): Promise<Outcome> {
     const id = uniqueId()
     const command: Command = { id, key, modRevision, value }
+    const deadline = clock.now() + TIMEOUT_MS
     writes.set(id, undefined)
     try {
-      await request(
-        () => raft.propose(JSON.stringify(command)),
-        () => writes.get(id) !== undefined,
-      )
+      // Once Raft has taken the command, it must not be proposed again.
+      while (!raft.propose(JSON.stringify(command))) await sleepOrGiveUp(deadline)
+      wakeAll() // Raft has work now.
+      while (!writes.get(id)) await sleepOrGiveUp(deadline)
       return writes.get(id)!
     } finally {
       writes.delete(id)
@@ -147,12 +135,13 @@ export function startMember({ raft, disk, network, clock, uniqueId }: Member): S
    */
   async function list(prefix: string) {
     const id = uniqueId()
-    reads.set(id, Number.POSITIVE_INFINITY)
+    const deadline = clock.now() + TIMEOUT_MS
+    reads.set(id, undefined)
     try {
-      await request(
-        () => raft.readIndex(id),
-        () => appliedIndex >= reads.get(id)!,
-      )
+      while (!raft.readIndex(id)) await sleepOrGiveUp(deadline)
+      wakeAll()
+      while (reads.get(id) === undefined) await sleepOrGiveUp(deadline)
+      while (appliedIndex < reads.get(id)!) await sleepOrGiveUp(deadline)
     } finally {
       reads.delete(id)
     }
@@ -171,11 +160,38 @@ export function startMember({ raft, disk, network, clock, uniqueId }: Member): S
     return () => void watchers.delete(watcher)
   }
 
+  tick()
+  return { compareAndPut, list, watch }
+}
+
+/**
+ * Drives Raft. It gives Raft each message that arrives, and calls `doWork` for one
+ * `Ready` at a time.
+ *
+ * All code that waits uses the `sleep` that it returns. `wakeAll` lets each sleeper
+ * check its condition again. Call it whenever you have given Raft something.
+ */
+function runRaft(
+  raft: SmallRaft,
+  network: Network,
+  doWork: (ready: Ready) => Promise<void> | void,
+): Sleepers {
+  const { sleep, wakeAll } = createSleepers()
+  async function run(): Promise<never> {
+    for (;;) {
+      await sleep()
+      while (raft.hasReady()) {
+        const ready = raft.ready()
+        await doWork(ready)
+        raft.advance(ready)
+        wakeAll()
+      }
+    }
+  }
   network.onMessage((message) => {
     raft.step(message)
     wakeAll()
   })
-  tick()
   void run()
-  return { compareAndPut, list, watch }
+  return { sleep, wakeAll }
 }

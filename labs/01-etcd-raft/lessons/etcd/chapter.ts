@@ -2,6 +2,7 @@
 import type { ChapterProgram } from '#course/lessons/play-lesson.ts'
 import { stagesOf } from '../../tests/small/stages.ts'
 import type { EtcdWorld, StartMember } from '../../tests/small/world.ts'
+import { cableScenes } from './cable-scenes.ts'
 import { draw } from './draw.ts'
 import { oneMemberScenes } from './one-member-scenes.ts'
 import { raftScenes } from './raft-scenes.ts'
@@ -9,6 +10,7 @@ import { raftScenes } from './raft-scenes.ts'
 export const program: ChapterProgram<{ startMember: StartMember }, EtcdWorld> = {
   entry: 'startMember',
   stepScenes: ({ startMember }) => Object.values(stagesOf(startMember)).flat(),
-  lessonScenes: ({ startMember }) => [...oneMemberScenes(startMember), ...raftScenes(startMember)],
+  lessonScenes: ({ startMember }) =>
+    [oneMemberScenes, raftScenes, cableScenes].flatMap((scenes) => scenes(startMember)),
   draw,
 }

@@ -1,114 +1,125 @@
 /**
- * etcd's picture: the members, the messages between them, and what their clients have asked and been told.
+ * etcd's picture: the members under each other, the cables between them, and what their clients have been told.
  *
- * A lesson shows some of these: Raft's `ticks`, the `log`, the `disk`, the `keys`, and the `messages`.
+ * A lesson shows some of these: Raft's `ticks`, the `log`, the `disk`, the `keys` with the clients, and the `messages`.
  */
-import { type Box, type Chip, messagesPanel, type Panel, type Picture } from '#course/lessons/picture.ts'
+import type { Box, Chip, Picture, Wire } from '#course/lessons/picture.ts'
+import { withMessages } from '#course/lessons/picture-parts.ts'
+import type { Entry } from '#etcd/given/raft/messages.ts'
 import { describeCommand, type Life, logOn } from '../../tests/small/recording.ts'
-import type { EtcdWorld, Request, Watch } from '../../tests/small/world.ts'
+import type { EtcdWorld } from '../../tests/small/world.ts'
+import { drawClients } from './draw-clients.ts'
 
 /** Of longer lists, the picture has only the end. */
-const MAX_CHIPS = 4
-const MAX_REQUESTS = 2
+const MAX_CELLS = 5
+const MAX_KEYS = 4
 const ROLES = { follower: 'follower', 'pre-candidate': 'candidate', candidate: 'candidate', leader: 'leader' }
-const REQUEST_STATES = { waiting: 'waiting', answered: 'ready', failed: 'failing' } as const
 
 export function draw(world: EtcdWorld, shows: readonly string[]): Picture {
   const { voters } = world.members
-  const panels: Panel[] = []
-  if (voters.length === 1) panels.push({ title: 'Your store', boxes: [drawStore(world, voters[0]!)] })
-  else {
-    const title = shows.includes('log') ? 'The members, and their logs' : 'The members'
-    panels.push({ title, boxes: voters.map((name) => drawMember(world, name, shows)) })
-  }
-  if (shows.includes('keys')) panels.push({ title: 'What the clients are told', boxes: drawClients(world) })
-  if (shows.includes('messages')) panels.push(messagesPanel(world.judge.messages.current()))
-  return panels
+  if (voters.length === 1) return [drawClients(world), drawStore(world, voters[0]!)]
+  const members = shows.includes('log')
+    ? drawLogs(world, shows.includes('disk'))
+    : { boxes: voters.map((name) => drawTicks(world, name)) }
+  const cables = shows.includes('messages') ? drawCables(world) : []
+  const cluster: Box = { ...members, grow: 2.6, boxes: [...members.boxes!, ...cables] }
+  return shows.includes('keys') ? [cluster, drawClients(world)] : [cluster]
 }
 
-function drawStore({ recording }: EtcdWorld, name: string): Box {
-  const chips = keysOf(recording?.lives.get(name)).map(({ key, value, revision }) => ({
+function drawStore(world: EtcdWorld, name: string): Box {
+  const chips = keysOf(lifeOf(world, name)).map(({ key, value, revision }) => ({
     id: key,
     label: `${key}=${value}`,
     note: `revision ${revision}`,
+    json: { now: { key, value, modRevision: revision } },
   }))
-  return { title: name, look: 'brain', chips }
+  return { title: 'Your store', note: 'its keys', look: 'yours', chips }
 }
 
-function drawMember(world: EtcdWorld, name: string, shows: readonly string[]): Box {
-  const life = world.running.includes(name) ? world.recording?.lives.get(name) : undefined
+function drawMember(world: EtcdWorld, name: string): Box {
+  const life = lifeOf(world, name)
   const role = life ? ROLES[life.raft.status().role] : 'off'
   const isCutOff = world.cutOff.has(name)
-  const box: Box = {
+  return {
+    id: name,
     title: `${name}, ${role}${isCutOff ? ', cut off' : ''}`,
     look: 'brain',
     state: !life || isCutOff ? 'off' : role === 'leader' ? 'active' : undefined,
   }
-  if (life && shows.includes('ticks')) {
-    const work: Chip = { id: name, label: 'Raft has work', state: 'waiting' }
-    return { ...box, note: `${life.ticks} ticks`, chips: life.raft.hasReady() ? [work] : [] }
-  }
-  if (!shows.includes('log')) return box
-  const keys = keysOf(life).map(({ key, value }) => `${key}=${value}`)
+}
+
+function drawTicks(world: EtcdWorld, name: string): Box {
+  const life = lifeOf(world, name)
+  const box = drawMember(world, name)
+  const work: Chip = { id: name, label: 'Raft has work', state: 'waiting' }
   return {
     ...box,
-    note: keys.length > 0 ? `keys: ${keys.join(' ')}` : 'no keys',
-    chips: drawLog(world, name, life, shows.includes('disk')),
+    note: `${life?.ticks ?? 0} ticks`,
+    state: world.judge.problem ? 'wrong' : box.state,
+    chips: life?.raft.hasReady() ? [work] : [],
   }
 }
 
-/** An entry has a dashed border until the member knows that it is committed. Of a crashed member, the disk is left. */
-function drawLog({ members }: EtcdWorld, name: string, life: Life | undefined, showsDisk: boolean): Chip[] {
-  const saved = logOn(members.disks.get(name)!)
+/** All logs begin at the same index, so that their entries form columns. Of a crashed member, the disk is left. */
+function drawLogs(world: EtcdWorld, showsDisk: boolean): Box {
+  const { voters, disks } = world.members
+  const logs = voters.map((name) => lifeOf(world, name)?.log ?? logOn(disks.get(name)!))
+  const hidden = Math.max(0, ...logs.map(({ length }) => length - MAX_CELLS))
+  const boxes = voters.map((name, at): Box => {
+    const keys = keysOf(lifeOf(world, name)).map(({ key, value }) => `${key}=${value}`)
+    return {
+      ...drawMember(world, name),
+      note: keys.length > 0 ? `keys: ${keys.join(' ')}` : 'no keys',
+      isLog: true,
+      chips: drawEntries(world, name, logs[at]!.slice(hidden), showsDisk),
+    }
+  })
+  const after = indexOfMajority(logs) - hidden
+  return { boxes, line: after > 0 ? { after, label: 'a majority has these' } : undefined }
+}
+
+/** An entry has a dashed border until the member knows that it is committed. */
+function drawEntries(world: EtcdWorld, name: string, entries: readonly Entry[], showsDisk: boolean): Chip[] {
+  const life = lifeOf(world, name)
+  const saved = showsDisk ? logOn(world.members.disks.get(name)!) : []
   const commitIndex = life?.raft.status().commitIndex ?? 0
-  return (life?.log ?? saved).slice(-MAX_CHIPS).map(({ index, term, data }): Chip => {
+  return entries.map((entry): Chip => {
+    const { index, term, data } = entry
     const place = saved[index - 1]?.term === term ? 'on disk' : 'in memory'
     return {
       id: `${name} entry ${index}`,
-      label: data === '' ? String(index) : `${index} ${describeCommand(data)}`,
-      note: showsDisk && data !== '' ? place : undefined,
+      label: `${index} ${data === '' ? 'empty' : describeCommand(data)}`,
+      note: showsDisk ? place : undefined,
       state: !life ? 'done' : index <= commitIndex ? 'ready' : 'waiting',
+      json: { now: entry },
     }
   })
 }
 
+/** The last entry that most logs have. Logs that agree in an entry's index and term agree in all before it. */
+function indexOfMajority(logs: readonly (readonly Entry[])[]): number {
+  const isOnMajority = ({ index, term }: Entry) =>
+    logs.filter((log) => log[index - 1]?.term === term).length > logs.length / 2
+  return Math.max(...logs.map((log) => log.findLast(isOnMajority)?.index ?? 0))
+}
+
+function drawCables({ judge, members, cutOff }: EtcdWorld): Wire[] {
+  const [first, second, third] = members.voters as readonly [string, string, string]
+  const cable = (from: string, to: string) =>
+    withMessages(judge, { from, to, isBothWays: true, state: cutOff.has(from) || cutOff.has(to) ? 'cut' : undefined })
+  return [cable(first, second), cable(second, third), cable(first, third)].map(withoutRepeats)
+}
+
+/** A leader sends a lost entry again with each heartbeat. */
+function withoutRepeats(wire: Wire): Wire {
+  const byLabel = new Map(wire.messages?.map((message) => [`${message.isBack} ${message.label}`, message]))
+  return { ...wire, messages: [...byLabel.values()] }
+}
+
+function lifeOf({ running, recording }: EtcdWorld, name: string): Life | undefined {
+  return running.includes(name) ? recording?.lives.get(name) : undefined
+}
+
 function keysOf(life: Life | undefined) {
-  return [...(life?.keys.values() ?? [])].slice(-MAX_CHIPS)
-}
-
-function drawClients({ requests, watches, judge, members }: EtcdWorld): Box[] {
-  // A verdict about a wrong answer begins with the request.
-  const wrong = requests.findLast(({ text, answer }) => answer && judge.problem?.message.startsWith(text))
-  // Beside three members, there is room for only one line a request.
-  const isAlone = members.voters.length === 1
-  const first = Math.max(0, requests.length - MAX_REQUESTS - (isAlone ? 1 : 0))
-  const rows = requests.slice(first).map((request, at): Box => {
-    const state = request === wrong ? 'wrong' : REQUEST_STATES[request.state]
-    const title = isAlone ? request.text : shortText(request)
-    const label = isAlone ? shortResult(request) : shortResult(request).replace(/, revision \d+$/, '')
-    return { title, chips: [{ id: `request ${first + at}`, label, state }] }
-  })
-  return [...rows, ...watches.slice(-MAX_REQUESTS).map(drawWatch)]
-}
-
-/** "etcd-1: put /a=red" */
-function shortText({ text }: Request<unknown>): string {
-  return text.replace(/compareAndPut\("(.*)", \d+, "(.*)"\)/, 'put $1=$2')
-}
-
-/** The result of a list becomes "/a=red at revision 1". */
-function shortResult({ result = 'waits' }: Request<unknown>): string {
-  return result.replace(/ = "(.*?)" \(modRevision \d+\)/g, '=$1').replace(/^\[(.*)\]/, (_, keys) => keys || 'no keys')
-}
-
-function drawWatch({ text, changes }: Watch, number: number): Box {
-  const chips = changes.slice(-MAX_CHIPS).map(
-    ({ key, value, revision }, at): Chip => ({
-      id: `watch ${number} change ${at}`,
-      label: value === undefined ? `${key} deleted` : `${key}=${value}`,
-      note: `revision ${revision}`,
-      state: 'ready',
-    }),
-  )
-  return { title: text, chips }
+  return [...(life?.keys.values() ?? [])].slice(-MAX_KEYS)
 }

@@ -36,21 +36,25 @@ export function oneMemberScenes(startMember: StartMember): Scene[] {
       },
     }),
     scene('the second of two writers is refused', SOURCE, {
-      scenario: 'Two clients have read the same revision of /a, and both change it. Then one tries to create it again.',
+      scenario: 'Two clients have read the same revision of /a, and both change it. More wrong revisions follow.',
       rule: "A write happens only if the key's last change has the given revision. A missing key has revision 0.",
       async play(world, judge) {
         await start(world)
         const seen = await write(world, '/a', 0, 'red')
-        judge.note(`Ann and Bob both read /a, with modRevision ${seen}`)
-        const changed = await write(world, '/a', seen, 'Ann')
+        judge.note(`Ana and Ben both read /a, with modRevision ${seen}`)
+        const changed = await write(world, '/a', seen, 'Ana')
         await judge.run(PAUSE_MS)
-        await expectRefusal(world, `Ann has changed the key in revision ${changed}`, ONLY, '/a', seen, 'Bob')
+        await expectRefusal(world, `Ana has changed the key in revision ${changed}`, ONLY, '/a', seen, 'Ben')
         await judge.run(PAUSE_MS)
         await expectRefusal(world, 'the key exists', ONLY, '/a', 0, 'new')
         await judge.run(PAUSE_MS)
         await expectRefusal(world, 'the key does not exist', ONLY, '/b', seen, 'new')
         await judge.run(PAUSE_MS)
-        await expectList(world, ONLY, '/', [item('/a', 'Ann', changed)])
+        await expectRefusal(world, `Ana has changed the key in revision ${changed}`, ONLY, '/a', seen, undefined)
+        await judge.run(PAUSE_MS)
+        await expectRefusal(world, `the key has revision ${changed}`, ONLY, '/a', changed + 10, 'new')
+        await judge.run(PAUSE_MS)
+        await expectList(world, ONLY, '/', [item('/a', 'Ana', changed)])
       },
     }),
     scene('a watch begins in the past', SOURCE, {

@@ -1,17 +1,12 @@
-/** Scenes with three members that only the lessons use. Their network is slow and even, so that one can follow it. */
+/** Scenes of the lessons in which three members begin to work together. */
 import { TICK_MS } from '#etcd/given/small/member.ts'
 import { type Scene, scenesIn } from '#simulation/judge/scenes.ts'
 import { MEMBERS } from '#simulation/small/members.ts'
 import { expectList, expectRefusal, item } from '../../tests/small/expectations.ts'
-import { loseLeader } from '../../tests/small/fault-stages.ts'
-import { logOn } from '../../tests/small/recording.ts'
 import { describeItems, EtcdWorld, type StartMember } from '../../tests/small/world.ts'
+import { awaitCandidate, SETTLE_MS, SOURCE, start, startAndElect } from './raft-moves.ts'
 
-const SOURCE = 'etcd raft/doc.go'
-const MESSAGE_MS = 50
 const SLOW_DISK_MS = 150
-/** In this time, an entry has reached every member. */
-const SETTLE_MS = 1_000
 
 export function raftScenes(startMember: StartMember): Scene[] {
   const scene = scenesIn((judge) => new EtcdWorld(judge, startMember))
@@ -32,9 +27,9 @@ export function raftScenes(startMember: StartMember): Scene[] {
     }),
     scene('the members elect a leader', SOURCE, {
       scenario: 'Three members start. Nothing is wrong with the network.',
-      rule: 'Send the messages of each Ready, and give each message that arrives to raft.step.',
+      rule: 'Wake the loop after each tick, and send the messages of each Ready.',
       async play(world, judge) {
-        if (world.recording) world.recording.hasAllMessages = true
+        if (world.recording) Object.assign(world.recording, { hasVotes: true, hasHeartbeats: true })
         start(world)
         await world.elect()
         await judge.run(500)
@@ -48,9 +43,9 @@ export function raftScenes(startMember: StartMember): Scene[] {
         await world.answerTo(world.sendWrite(leader, '/a', 0, 'red'))
         await judge.run(SETTLE_MS)
         await expectSameKeys(world, leader, '/a')
-        judge.note('Ann and Bob create /b in the same moment')
-        world.sendWrite(followers[0]!, '/b', 0, 'Ann')
-        world.sendWrite(followers[1]!, '/b', 0, 'Bob')
+        judge.note('Ana and Ben create /b in the same moment')
+        world.sendWrite(followers[0]!, '/b', 0, 'Ana')
+        world.sendWrite(followers[1]!, '/b', 0, 'Ben')
         await judge.run(SETTLE_MS)
         await expectSameKeys(world, leader, '/b')
       },
@@ -72,16 +67,27 @@ export function raftScenes(startMember: StartMember): Scene[] {
       },
     }),
     scene('each of two clients gets its own outcome', SOURCE, {
-      scenario: 'In the same moment, Ann creates a key through the leader, and Bob the same key through a follower.',
+      scenario: 'In the same moment, Ana creates a key through the leader, and Ben the same key through a follower.',
       rule: 'A member applies the entries of all clients. It must give each client the outcome of its own entry.',
       async play(world, judge) {
         const { leader, followers } = await startAndElect(world)
-        const ann = world.sendWrite(leader, '/a', 0, 'Ann')
-        const bob = world.sendWrite(followers[0]!, '/a', 0, 'Bob')
-        await world.revisionOf(ann, 'its entry is the first in the log')
-        if ((await world.answerTo(bob)).succeeded) {
-          judge.fail(`${bob.text} has succeeded, and so has Ann's write. Only one of them can have created the key.`)
+        const ana = world.sendWrite(leader, '/a', 0, 'Ana')
+        const ben = world.sendWrite(followers[0]!, '/a', 0, 'Ben')
+        await world.revisionOf(ana, 'its entry is the first in the log')
+        if ((await world.answerTo(ben)).succeeded) {
+          judge.fail(`${ben.text} has succeeded, and so has Ana's write. Only one of them can have created the key.`)
         }
+      },
+    }),
+    scene('two clients send the very same write', SOURCE, {
+      scenario: 'In the same moment, Ana and Ben create /lock with the same value, through two members.',
+      rule: 'Two commands can be equal in key and value. Only an id tells a member which one is its own.',
+      async play(world, judge) {
+        const { leader, followers } = await startAndElect(world)
+        const ana = world.sendWrite(leader, '/lock', 0, 'taken')
+        const ben = world.sendWrite(followers[0]!, '/lock', 0, 'taken')
+        await world.revisionOf(ana, 'its entry is the first in the log')
+        if ((await world.answerTo(ben)).succeeded) judge.fail(`${ben.text} has succeeded, although Ana has the lock.`)
       },
     }),
     scene('a confirmed write survives a power failure', SOURCE, {
@@ -104,56 +110,7 @@ export function raftScenes(startMember: StartMember): Scene[] {
         await expectList(world, next, '/', [item('/a', 'red', revision)])
       },
     }),
-    scene('a write waits for the election', SOURCE, {
-      scenario: 'A client writes while the members are electing their leader.',
-      rule: 'Propose again as long as raft.propose returns false, and never after it has returned true.',
-      async play(world, judge) {
-        start(world)
-        const candidate = await awaitCandidate(world)
-        judge.note('the election has begun')
-        const request = world.sendWrite(candidate, '/a', 0, 'red')
-        await world.end(request)
-        if (request.state === 'failed') {
-          judge.fail(`${request.text} has failed after ${request.tookMs} ms. It should have waited for the leader.`)
-        }
-        await world.revisionOf(request, 'the key did not exist')
-        await judge.run(SETTLE_MS)
-        const { length } = logOn(world.members.disks.get(candidate)!).filter(({ data }) => data !== '')
-        if (length > 1) judge.fail(`One write is in the log ${length} times. Stop when raft.propose returns true.`)
-      },
-    }),
-    scene('a write does not wait for a leader for ever', SOURCE, {
-      scenario: 'A follower is cut off, until it knows no leader. Then a client writes through it.',
-      rule: 'The deadline of a request holds for the wait for a leader, too.',
-      async play(world) {
-        world.start(...MEMBERS)
-        const follower = (await world.elect()).followers[0]!
-        await loseLeader(world, follower)
-        await world.end(world.sendWrite(follower, '/a', 0, 'red'))
-      },
-    }),
   ]
-}
-
-function start(world: EtcdWorld): void {
-  world.members.delayOf = () => MESSAGE_MS
-  world.members.diskMsOf = () => 1
-  world.start(...MEMBERS)
-}
-
-/** Also waits until all members have the leader's first entry. */
-async function startAndElect(world: EtcdWorld): ReturnType<EtcdWorld['elect']> {
-  start(world)
-  const roles = await world.elect()
-  await world.judge.run(SETTLE_MS)
-  return roles
-}
-
-/** Waits for the first member that is no follower, and returns its name. */
-async function awaitCandidate({ judge, members }: EtcdWorld): Promise<string> {
-  const find = () => [...members.raftStatus().values()].find(({ role }) => role !== 'follower')?.id
-  await judge.eventually(() => (find() ? undefined : 'no member has become a candidate.'), 5_000)
-  return find()!
 }
 
 /** @param key all members must have it */

@@ -15,8 +15,9 @@ export interface Life {
 }
 
 export class Recording {
-  /** Otherwise, votes and heartbeats are left out. */
-  hasAllMessages = false
+  /** These messages are left out, unless a scene is about them. */
+  hasVotes = false
+  hasHeartbeats = false
   readonly lives = new Map<string, Life>()
   readonly #judge: Judge
   readonly #members: Members
@@ -27,7 +28,7 @@ export class Recording {
     this.#judge = judge
     this.#members = members
     members.onSend = (message) => {
-      const text = this.#newsIn(message) ?? (this.hasAllMessages ? routineIn(message) : undefined)
+      const text = this.#newsIn(message) ?? (this.hasVotes ? voteIn(message) : undefined)
       return text === undefined ? undefined : judge.messages.send(message.from, message.to, text)
     }
   }
@@ -75,6 +76,7 @@ export class Recording {
       case 'AppendRequest': {
         const indexes = message.entries.filter(({ data }) => data !== '').map(({ index }) => index)
         if (indexes.length > 0) return `entry ${indexes.join(', ')}`
+        if (this.hasHeartbeats) return 'heartbeat'
         return once(message.commitIndex, `${message.commitIndex} is committed`)
       }
       case 'AppendResponse':
@@ -108,7 +110,7 @@ function append(log: Entry[], entries: readonly Entry[]): void {
   if (entries[0]) log.splice(entries[0].index - 1, log.length, ...entries)
 }
 
-function routineIn(message: Message): string | undefined {
+function voteIn(message: Message): string | undefined {
   switch (message.type) {
     case 'PreVoteRequest':
       return 'would you vote for me?'
@@ -117,8 +119,6 @@ function routineIn(message: Message): string | undefined {
     case 'PreVoteResponse':
     case 'VoteResponse':
       return message.granted ? 'yes' : 'no'
-    case 'AppendRequest':
-      return 'heartbeat'
     default:
       return undefined
   }

@@ -13,14 +13,18 @@ import { Recording } from './recording.ts'
 
 export type StartMember = (member: Member) => Store
 
+export type Call =
+  | { readonly prefix: string }
+  | { readonly key: string; readonly modRevision: number; readonly value: string | undefined }
+
 export interface Request<Answer> {
+  readonly member: string
+  readonly call: Call
   /** `etcd-2: list("/pods/")` */
   readonly text: string
   state: 'waiting' | 'answered' | 'failed'
   answer?: Answer
   error?: string
-  /** The answer or the error, in words. */
-  result?: string
   /** How long the client has waited for the answer or the error. */
   tookMs?: number
 }
@@ -110,12 +114,12 @@ export class EtcdWorld implements SimulatedTime {
 
   /** Sends the request, and does not wait. */
   sendWrite(name: string, key: string, modRevision: number, value: string | undefined): Request<Outcome> {
-    const text = `compareAndPut(${show(key)}, ${modRevision}, ${show(value)})`
-    return this.#send(name, text, (store) => store.compareAndPut(key, modRevision, value), describeOutcome)
+    const call = { key, modRevision, value }
+    return this.#send(name, call, (store) => store.compareAndPut(key, modRevision, value), describeOutcome)
   }
 
   sendList(name: string, prefix: string): Request<Listing> {
-    return this.#send(name, `list(${show(prefix)})`, (store) => store.list(prefix), describeListing)
+    return this.#send(name, { prefix }, (store) => store.list(prefix), describeListing)
   }
 
   /** Waits until the request has an answer or an error. */
@@ -166,17 +170,17 @@ export class EtcdWorld implements SimulatedTime {
 
   #send<Answer>(
     name: string,
-    call: string,
+    call: Call,
     ask: (store: Store) => Promise<Answer>,
     describe: (answer: Answer) => string | undefined,
   ): Request<Answer> {
     const { process, store } = this.#running.get(name)!
-    const request: Request<Answer> = { text: `${name}: ${call}`, state: 'waiting' }
+    const request: Request<Answer> = { member: name, call, text: `${name}: ${describeCall(call)}`, state: 'waiting' }
     this.requests.push(request)
     const sentAtMs = this.loop.elapsedMs
     const settle = (result: Partial<Request<Answer>>, text: string) => {
       if (request.state !== 'waiting') return
-      Object.assign(request, result, { result: text, tookMs: this.loop.elapsedMs - sentAtMs })
+      Object.assign(request, result, { tookMs: this.loop.elapsedMs - sentAtMs })
       this.judge.record(`${request.text} → ${text}`)
     }
     this.judge.record(request.text)
@@ -187,7 +191,7 @@ export class EtcdWorld implements SimulatedTime {
       else this.judge.report(`${request.text} has answered ${show(answer)}. The type Store says what it must return.`)
     }
     const failed = (error: unknown) => {
-      if (error instanceof TypeError || error instanceof ReferenceError) this.judge.log.error(call, error)
+      if (error instanceof TypeError || error instanceof ReferenceError) this.judge.log.error(describeCall(call), error)
       settle({ state: 'failed', error: error instanceof Error ? error.message : String(error) }, String(error))
     }
     void (async () => ask(store))().then(answered, failed)
@@ -197,6 +201,11 @@ export class EtcdWorld implements SimulatedTime {
 
 export function show(value: unknown): string {
   return JSON.stringify(value) ?? 'undefined'
+}
+
+function describeCall(call: Call): string {
+  if ('prefix' in call) return `list(${show(call.prefix)})`
+  return `compareAndPut(${show(call.key)}, ${call.modRevision}, ${show(call.value)})`
 }
 
 /** Undefined if it is no outcome. */
