@@ -1440,8 +1440,8 @@
   name: update-takes-only-the-spec
   mistake: An update changes only metadata and spec, so the endpoints of a slice never change.
   file: small-api-server.ts
-  find: "return { ...sent, metadata, status"
-  replace: "return { ...old, spec: sent.spec, metadata, status"
+  find: "return { ...sent, metadata }"
+  replace: "return { ...old, spec: sent.spec, metadata }"
 - step: "2.19"
   name: status-without-preconditions
   mistake: Checks no precondition for a status, so a kubelet reports on a new pod with an old name.

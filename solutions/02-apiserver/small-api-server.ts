@@ -1,6 +1,7 @@
 /**
- * A whole API server: it keeps the objects of a cluster as JSON in a store, and lets clients read, change and watch them. Several of
- * them can serve the same store, and none loses a write of another.
+ * A whole API server: it keeps the objects of a cluster as JSON in a store, and lets
+ * clients read, change and watch them. Several of them can serve the same store, and
+ * none loses a write of another.
  *
  * It remembers nothing. An object's `resourceVersion` is the store's revision
  * of its last change, and every write is a compare-and-put: "only if nobody
@@ -46,7 +47,8 @@ type Send = (event: WatchEvent) => void
 const MAX_CLAIMS = 100
 
 /**
- * Starts an API server, and returns its verbs. It is called again after each crash, and once for each server of the same store.
+ * Starts an API server, and returns its verbs. It is called again after each crash,
+ * and once for each server of the same store.
  *
  * @lab 2.19 Write a whole API server
  */
@@ -122,7 +124,7 @@ export function startApiServer({ store, timestamp, newUid, randomSuffix, randomC
         const why = 'the spec of a pod cannot be changed: create a new pod'
         throw invalid(ref, 'spec', why)
       }
-      const next = withAllButStatus(old, sent)
+      const next: ApiObject = { ...withServerFields(old, sent), status: old.status }
       if (ref.kind === 'Service') {
         const clusterIP = (old as Service).spec?.clusterIP
         next.spec = { ...(sent as Service).spec, clusterIP }
@@ -225,10 +227,10 @@ function checkPreconditions(ref: Ref, old: Item, seen: Preconditions = {}): void
 }
 
 /**
- * What a user has sent, with all that others have set. A manifest has none of
- * these fields, and must not erase them.
+ * What a client has sent, with the metadata that only the server sets. A manifest
+ * has none of these fields, and must not erase them.
  */
-function withAllButStatus(old: Item, sent: ApiObject): ApiObject {
+function withServerFields(old: Item, sent: ApiObject): ApiObject {
   const metadata = {
     ...sent.metadata,
     uid: old.metadata.uid,
@@ -237,7 +239,7 @@ function withAllButStatus(old: Item, sent: ApiObject): ApiObject {
     deletionTimestamp: old.metadata.deletionTimestamp,
     deletionGracePeriodSeconds: old.metadata.deletionGracePeriodSeconds,
   }
-  return { ...sent, metadata, status: old.status }
+  return { ...sent, metadata }
 }
 
 /** For example, "/registry/pods/default/web". */

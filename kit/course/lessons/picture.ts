@@ -138,24 +138,3 @@ function lineOf(title: string | undefined, note: string | undefined, chips: read
   const labels = chips.map((chip) => `[${chip.note ? `${chip.label}: ${chip.note}` : chip.label}]`).join(' ')
   return [heading, chips.length > MAX_NAMED_CHIPS ? `${chips.length} in all` : labels].filter(Boolean).join(': ')
 }
-
-/** Only until all chapters draw wires. */
-export type Panel = Box & { readonly boxes: readonly Part[] }
-
-/** Only until all chapters draw wires. */
-export function messagesPanel(messages: readonly import('#simulation/judge/messages.ts').Message[]): Panel {
-  const boxes = [...new Set(messages.map(nameOfWire))].map((title) => ({
-    title,
-    chips: messages
-      .filter((each) => nameOfWire(each) === title)
-      .map(
-        ({ id, text, fate }): Chip => ({
-          id: `message-${id}`,
-          label: text,
-          note: fate === 'lost' ? 'lost' : undefined,
-          state: fate === 'lost' ? 'lost' : 'waiting',
-        }),
-      ),
-  }))
-  return { title: 'On its way', boxes }
-}

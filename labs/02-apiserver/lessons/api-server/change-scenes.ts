@@ -1,6 +1,6 @@
 /** Scenes of the lessons in which objects change. */
-import type { Pod, ReplicaSet } from '#kit/api/objects.ts'
-import { create, label, patch, pod, remove, replicaSet, update, withSpec } from '../../tests/small/requests.ts'
+import type { ReplicaSet } from '#kit/api/objects.ts'
+import { create, label, patch, remove, replicaSet, update, withSpec } from '../../tests/small/requests.ts'
 import type { ApiServerWorld, ServerScene } from '../../tests/small/world.ts'
 import { act, race, SOURCE, stored, succeed } from './steps.ts'
 
@@ -10,6 +10,45 @@ const createWeb = (world: ApiServerWorld) =>
   succeed(world, 'Ana creates the ReplicaSet web', create('replicasets', replicaSet('web', 1)))
 
 export const CHANGE_SCENES: readonly ServerScene[] = [
+  {
+    title: 'an update replaces an object',
+    scenario: 'Ana creates the ReplicaSet web, and Ben creates db. Then Ana sends web again, with 3 replicas.',
+    rule: 'To change a key, a write names the revision of the last change of that key.',
+    source: SOURCE,
+    async play(world) {
+      const web = await createWeb(world)
+      await succeed(world, 'Ben creates the ReplicaSet db', create('replicasets', replicaSet('db', 1)), 'B')
+      const updated = await succeed(world, 'Ana wants 3 replicas', update(WEB, withSpec(web, { replicas: 3 })))
+      world.expectSame('spec.replicas in the store', webOf(world)?.spec?.replicas, 3)
+      world.expectSame('spec.replicas in the answer', Object(updated.spec).replicas, 3)
+      const version = updated.metadata?.resourceVersion
+      world.expectSame('the resourceVersion in the answer', version, String(world.store.revision))
+    },
+  },
+  {
+    title: 'an update that has lost is not confirmed',
+    scenario: 'Ana and Ben each update web, through A and B. The write of B reaches the store first.',
+    rule: 'A client is told that its change is made only if the store has it.',
+    source: SOURCE,
+    async play(world) {
+      const web = await createWeb(world)
+      const scaleTo = (replicas: number) => update(WEB, withSpec(web, { replicas }))
+      const { ana } = await race(world, scaleTo(3), scaleTo(5))
+      await world.expectRefusal(ana, 'Conflict', 'Ben was faster')
+    },
+  },
+  {
+    title: 'a slow patch erases no label',
+    scenario: "Ana and Ben each add a label to web. Ben's is stored while the answer to A's first read is on its way.",
+    rule: 'A write names the revision of the very object from which it was made.',
+    source: SOURCE,
+    async play(world) {
+      await createWeb(world)
+      const { ana } = await race(world, label(WEB, { a: '1' }), label(WEB, { b: '2' }), 'read')
+      if (!webOf(world)?.metadata?.labels?.b) world.failFor(ana, "Ana's patch has erased Ben's label.")
+      if (ana.refusal) await world.expectRefusal(ana, 'Conflict', 'Ben was faster')
+    },
+  },
   {
     title: 'objects are changed and deleted',
     scenario: 'Ana creates the ReplicaSet web, and Ben creates db. Then web is updated and patched, and db is deleted.',
@@ -25,8 +64,10 @@ export const CHANGE_SCENES: readonly ServerScene[] = [
       await succeed(world, 'Ana adds a label', label(WEB, { by: 'ana' }))
       world.expectSame('metadata.labels in the store', webOf(world)?.metadata?.labels, { by: 'ana' })
       const deletion = await act(world, 'Ben deletes db', remove('replicasets/db'), 'B')
-      await world.answerTo(deletion)
+      const deleted = await world.answerTo(deletion)
       if (stored(world, 'replicasets/db')) world.failFor(deletion, 'The store still has db, which Ben has deleted.')
+      const last = deleted.metadata?.resourceVersion
+      world.expectSame('the resourceVersion in the answer to the deletion', last, String(world.store.revision))
     },
   },
   {
@@ -70,6 +111,19 @@ export const CHANGE_SCENES: readonly ServerScene[] = [
     },
   },
   {
+    title: 'a patch has preconditions, and an update needs none',
+    scenario: 'A client patches web with an old version, and with another uid. Then it updates web without either.',
+    rule: 'A uid or a resourceVersion is a precondition wherever the client sets it, and only there.',
+    source: SOURCE,
+    async play(world) {
+      await createWeb(world)
+      const old = patch(WEB, { metadata: { resourceVersion: '7' } })
+      await world.expectRefusal(old, 'Conflict', 'it names an old version')
+      await world.expectRefusal(patch(WEB, { metadata: { uid: 'earlier' } }), 'Conflict', 'it has another uid')
+      await world.ask(update(WEB, replicaSet('web', 3)))
+    },
+  },
+  {
     title: 'two patches race for one key',
     scenario: 'Ana and Ben each add a label to web, through A and B. The write of B reaches the store first.',
     rule: 'A patch without a version has no conflict. If another writer was faster, it is applied to the new version.',
@@ -104,17 +158,15 @@ export const CHANGE_SCENES: readonly ServerScene[] = [
     },
   },
   {
-    title: 'a pod stays on its node',
-    scenario: 'The pod web is on node-1. Ben sends a patch that sets its spec.nodeName to node-2.',
-    rule: 'No update or patch changes the spec of a pod.',
-    source: 'kubernetes pod/strategy.go',
+    title: 'a user writes no first status',
+    scenario: 'No controller has written a status for web yet. Ana sends an update that has one.',
+    rule: 'Only the subresource writes the status. If there is none, it stays missing.',
+    source: 'API conventions, Spec and Status',
     async play(world) {
-      await succeed(world, 'the pod web runs on node-1', create('pods', pod('web', {}, { nodeName: 'node-1' })))
-      const ben = await act(world, 'Ben wants to move web', patch('pods/web', { spec: { nodeName: 'node-2' } }), 'B')
-      if (stored<Pod>(world, 'pods/web')?.spec?.nodeName === 'node-2') {
-        world.failFor(ben, 'The pod web has moved to node-2, while its containers may still run on node-1.')
-      }
-      await world.expectRefusal(ben, 'Invalid', "it changes a pod's spec")
+      const { status } = await createWeb(world)
+      const claim = { ...replicaSet('web', 3), status: { replicas: 7 } }
+      await succeed(world, 'Ana claims that web has 7 pods', update(WEB, claim))
+      world.expectSame('the status in the store', webOf(world)?.status, status)
     },
   },
 ]

@@ -1,6 +1,6 @@
 /** Scenes of the lessons that create objects. The first two have one server, and do not look into the store. */
-import type { Pod, Service } from '#kit/api/objects.ts'
-import { create, get, pod, service } from '../../tests/small/requests.ts'
+import type { Pod } from '#kit/api/objects.ts'
+import { create, get, pod } from '../../tests/small/requests.ts'
 import type { ServerScene } from '../../tests/small/world.ts'
 import { act, keyOf, race, SOURCE, stored, succeed } from './steps.ts'
 
@@ -78,22 +78,6 @@ export const CREATE_SCENES: readonly ServerScene[] = [
       const { metadata } = await world.answerTo(ben)
       const revision = String(world.store.keys.get(keyOf('pods/web'))?.modRevision)
       world.expectSame("the metadata.resourceVersion in Ben's answer", metadata?.resourceVersion, revision)
-    },
-  },
-  {
-    title: 'two Services race for one address',
-    scenario: 'Ana and Ben each create a Service, through A and B. Both servers first draw the address 10.96.1.1.',
-    rule: 'Each Service gets a cluster IP that no other one has. One write to the store must decide who gets it.',
-    source: 'KEP-1880',
-    async play(world) {
-      world.clusterIps.push('10.96.1.1', '10.96.1.1')
-      const { ana } = await race(world, create('services', service('web')), create('services', service('db')))
-      await world.answerTo(ana)
-      const [web, db] = ['web', 'db'].map((name) => stored<Service>(world, `services/specs/${name}`)?.spec?.clusterIP)
-      if (typeof web !== 'string' || typeof db !== 'string') {
-        world.judge.fail('A Service in the store has no address in spec.clusterIP, so nobody can reach it.')
-      }
-      if (web === db) world.failFor(ana, `Both Services have the address ${web}.`)
     },
   },
 ]

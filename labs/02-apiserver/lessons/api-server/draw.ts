@@ -1,118 +1,138 @@
 /**
- * The API server's picture: the servers with their requests, and the keys of the store with their revisions.
+ * The API server's picture: two servers with their last requests, the wires to the store, and its keys.
  *
- * A lesson can show only `one server`, and no store. It can add the `messages` between the servers and the store, the
- * `uid` of each object, and what a client that watches was `told`.
+ * A lesson can show only `one server`, and no store. It can add the `uid` of each object, and what a client that
+ * watches was `told`.
  */
-import type { Box, Chip, Panel, Picture } from '#course/lessons/picture.ts'
+import type { Box, Chip, Picture, Wire } from '#course/lessons/picture.ts'
+import { withMessages } from '#course/lessons/picture-parts.ts'
 import type { ApiObject } from '#kit/api/objects.ts'
 import type { KeyValue } from '#kit/contracts/small-store.ts'
 import { STORE } from '../../tests/small/store-connection.ts'
-import type { Watcher } from '../../tests/small/watcher.ts'
 import type { ApiServerWorld, Request, ServerName } from '../../tests/small/world.ts'
 import { parse } from './steps.ts'
 
+const SERVERS = ['A', 'B'] as const
 const SHOWN_KEYS = 4
+const SHOWN_REQUESTS = 2
 const REQUESTS_OF_ONE_SERVER = 4
-const SHOWN_EVENTS = 3
+const SHOWN_EVENTS = 4
 
 export function draw(world: ApiServerWorld, shows: readonly string[]): Picture {
-  const title = 'Requests, and their answers'
-  if (shows.includes('one server')) return [{ title, boxes: [drawServer(world, 'A', REQUESTS_OF_ONE_SERVER)] }]
-  const servers = [drawServer(world, 'A', 1), drawServer(world, 'B', 1)]
-  const panels: Panel[] = [{ title, boxes: [{ isRow: true, boxes: servers }] }]
-  if (shows.includes('messages')) panels.push(drawMessages(world))
-  panels.push(drawStore(world, shows.includes('uid')))
-  if (shows.includes('told')) {
-    panels.push({ title: 'What the watching client has been told', boxes: world.watchers.slice(-2).map(drawWatcher) })
-  }
-  return panels
+  if (shows.includes('one server')) return [drawServer(world, 'A', REQUESTS_OF_ONE_SERVER)]
+  const servers: Box = { isRow: true, boxes: SERVERS.map((name) => drawServer(world, name, SHOWN_REQUESTS)) }
+  const wires = SERVERS.flatMap((name) => drawWires(world, name))
+  const brain: Box = { grow: 4, boxes: [servers, ...wires, drawStore(world, shows.includes('uid'))] }
+  return shows.includes('told') ? [brain, drawWatcher(world)] : [brain]
 }
 
-/** A server shows its last requests, each with its answer once there is one. */
 function drawServer(world: ApiServerWorld, name: ServerName, requestCount: number): Box {
   const requests = world.requests.filter(({ server }) => server === name)
   const open = world.openRequestsOf(name)
   const revision = open.length === 1 && open[0]!.readRevision
   return {
+    id: name,
     title: `server ${name}`,
-    note: revision ? `has read ${revision}` : undefined,
-    look: 'brain',
+    note: revision ? `has read revision ${revision}` : undefined,
+    look: 'yours',
     state: open.length > 0 ? 'active' : undefined,
-    chips: requests.slice(-Math.max(requestCount, open.length)).flatMap((request) => drawRequest(world, request)),
+    boxes: requests.slice(-requestCount).map((request) => drawRequest(world, request)),
   }
 }
 
-/** A refusal gets a chip of its own, because the box of a server is narrow. */
-function drawRequest(world: ApiServerWorld, request: Request): Chip[] {
+/** A row with what the client has sent, and the answer. A verdict names its request, or quotes it. */
+function drawRequest({ requests, wrongRequest, judge }: ApiServerWorld, request: Request): Box {
+  const { call, answer, refusal, response } = request
+  const wrong = wrongRequest ?? requests.findLast(({ text }) => judge.problem?.message.includes(`"${text}"`))
+  const isWatch = response?.kind === 'watch'
+  const state = refusal ? 'failing' : response ? 'ready' : 'waiting'
+  const chip: Chip = {
+    id: `answer-${requests.indexOf(request)}`,
+    label: isWatch ? 'open' : (answer ?? 'waits'),
+    state: request === wrong ? 'wrong' : state,
+    json: response?.kind === 'object' ? { now: response.object } : undefined,
+  }
   // "update replicasets/web based on version 101" becomes "update web", and "create pods web" becomes "create web".
-  const [verb, kind, name = kind] = request.call.text.split(/[ /]/)
+  const [verb, kind, name = kind] = call.text.split(/[ /]/)
   const isAboutKind = verb === 'list' || verb === 'watch' || name === 'with'
-  const chip = { id: `request-${world.requests.indexOf(request)}`, label: `${verb} ${isAboutKind ? kind : name}` }
-  const wrong = request === world.wrongRequest ? 'wrong' : undefined
-  const { answer, refusal } = request
-  if (refusal) return [chip, { id: `${chip.id}-refusal`, label: refusal.reason, state: wrong ?? 'failing' }]
-  return [{ ...chip, note: answer?.replace('version ', ''), state: wrong ?? (answer ? 'ready' : 'waiting') }]
+  const sent: ApiObject = Object(call.body)
+  const version = sent.metadata?.resourceVersion ?? call.query?.resourceVersion
+  const details = [...factsOf(sent, false), Object(sent.target).name, version && `from ${version}`].filter(Boolean)
+  const title = `${verb} ${isAboutKind ? kind : name}${details.length > 0 ? ` (${details.join(', ')})` : ''}`
+  return { title, chips: [chip] }
 }
 
-/** The messages of each server stand below it. The rows are always there, so that the store does not jump. */
-function drawMessages({ judge }: ApiServerWorld): Panel {
-  const messages = judge.messages.current()
-  const boxes = ['A', 'B'].map((server): Box => {
-    const own = messages.filter(({ from, to }) => from === server || to === server)
+function drawWires({ judge }: ApiServerWorld, server: ServerName): Wire[] {
+  return [withMessages(judge, { from: server, to: STORE }), withMessages(judge, { from: STORE, to: server })]
+}
+
+function drawStore({ store, wrongRequest }: ApiServerWorld, showsUid: boolean): Box {
+  const wrongKey = wrongRequest?.write?.hasSucceeded ? wrongRequest.write.key : undefined
+  const drawKey = ({ key, value, modRevision }: KeyValue): Box => {
+    const object = parse<ApiObject>(value)
+    const facts = object ? factsOf(object, showsUid) : []
+    const isWrong = key === wrongKey
+    const lacks = isWrong && showsUid ? [!object?.metadata?.uid && 'no uid', !object?.status && 'no status'] : []
     return {
-      chips: own.map(({ id, to, text, fate }) => ({
-        id: `message-${id}`,
-        label: `${to === STORE ? '↓' : '↑'} ${text}`,
-        state: fate === 'lost' ? 'failing' : 'waiting',
-      })),
+      title: String(key)
+        .replace(/^\/(registry\/)?/, '')
+        .replace(/(\/specs)?\/default\//, '/'),
+      note: `revision ${modRevision}`,
+      look: 'plain',
+      state: isWrong ? 'wrong' : undefined,
+      chips: facts.length > 0 ? facts.map((fact) => ({ id: `${key} ${fact}`, label: fact })) : undefined,
+      caption: lacks.filter(Boolean).join(', ') || undefined,
+      json: object && { now: object },
+    }
+  }
+  const keys = [...store.keys.values()].slice(-SHOWN_KEYS).map(drawKey)
+  return {
+    id: STORE,
+    title: 'The store',
+    note: `is at revision ${store.revision}`,
+    look: 'brain',
+    boxes: [keys.length > 0 ? { isRow: true, boxes: keys } : { title: 'no keys' }],
+  }
+}
+
+/** The client that has begun to watch last. */
+function drawWatcher({ watchers, wrongRequest, judge }: ApiServerWorld): Box {
+  const watcher = watchers.at(-1)
+  const chips = (watcher?.events ?? []).map(({ type, object }, at): Chip => {
+    const { name, resourceVersion, labels } = object?.metadata ?? {}
+    return {
+      id: `event-${watchers.length}-${at}`,
+      label: `${type} ${name}`,
+      note: [resourceVersion, ...labelsAsText(labels)].join(', '),
+      json: { now: object ?? null },
     }
   })
-  return { title: 'On its way to the store, or back', boxes: [{ isRow: true, boxes }] }
-}
-
-function drawStore({ store, wrongRequest }: ApiServerWorld, showsUid: boolean): Panel {
-  const wrongKey = wrongRequest?.write?.hasSucceeded ? wrongRequest.write.key : undefined
-  const drawKey = ({ key, value, modRevision }: KeyValue): Box => ({
-    title: String(key)
-      .replace(/^\/(registry\/)?/, '')
-      .replace(/(\/specs)?\/default\//, '/'),
-    note: `revision ${modRevision}`,
+  return {
+    title: 'The client that watches',
     look: 'plain',
-    state: key === wrongKey ? 'wrong' : undefined,
-    chips: chipsIfAny(factsOf(parse(value), showsUid).map((fact) => ({ id: `${key} ${fact}`, label: fact }))),
-  })
-  const keys = [...store.keys.values()].slice(-SHOWN_KEYS).map(drawKey)
-  return { title: 'The store', boxes: [{ title: `is at revision ${store.revision}` }, ...keys] }
-}
-
-function drawWatcher({ events }: Watcher, number: number): Box {
-  const chips = events.map(({ type, object }, at): Chip => {
-    const { name, resourceVersion } = object?.metadata ?? {}
-    const state = type === 'DELETED' ? 'done' : 'ready'
-    return { id: `event-${number}-${at}`, label: `${type} ${name}`, note: resourceVersion, state }
-  })
-  return { title: events.length === 1 ? '1 event' : `${events.length} events`, chips: chips.slice(-SHOWN_EVENTS) }
+    state: watcher && judge.problem && !wrongRequest ? 'wrong' : undefined,
+    chips: chips.slice(-SHOWN_EVENTS),
+    caption: watcher && `has heard ${chips.length === 1 ? '1 event' : `${chips.length || 'no'} events`}`,
+  }
 }
 
 /** The few fields that the lessons are about. */
-function factsOf(object: ApiObject | undefined, showsUid: boolean): string[] {
-  if (!object) return []
+function factsOf(object: ApiObject, showsUid: boolean): string[] {
   const { uid, labels, deletionTimestamp } = object.metadata ?? {}
   const { replicas, nodeName, clusterIP } = Object(object.spec)
   const { replicas: counted } = Object(object.status)
+  const isStoredService = uid && object.kind === 'Service'
   return [
     showsUid && uid && `uid ${String(uid).slice(0, 4)}`,
     replicas !== undefined && `replicas ${replicas}`,
     counted !== undefined && `status: ${counted} pod`,
     nodeName && `on ${nodeName}`,
-    clusterIP && String(clusterIP),
+    clusterIP ? String(clusterIP) : isStoredService && 'no address',
     deletionTimestamp && 'deletionTimestamp',
-    ...Object.entries(labels ?? {}).map((label) => label.join('=')),
+    ...labelsAsText(labels),
   ].filter(Boolean)
 }
 
-/** A box with an empty list of chips keeps a row for them. */
-function chipsIfAny(chips: readonly Chip[]): readonly Chip[] | undefined {
-  return chips.length > 0 ? chips : undefined
+function labelsAsText(labels: object = {}): string[] {
+  return Object.entries(labels ?? {}).map((label) => label.join('='))
 }

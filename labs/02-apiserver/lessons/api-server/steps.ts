@@ -18,11 +18,17 @@ export async function succeed(world: ApiServerWorld, note: string, call: Call, s
   return world.answerTo(await act(world, note, call, server))
 }
 
-/** Ana's request goes to A, whose write is slow. Ben's goes to B meanwhile, and must succeed. It waits for both. */
-export async function race(world: ApiServerWorld, ofAna: Call, ofBen: Call): Promise<{ ana: Request; ben: Request }> {
+/** Ana's request goes to A, which is slow. Ben's goes to B meanwhile, and must succeed. It waits for both. */
+export async function race(
+  world: ApiServerWorld,
+  ofAna: Call,
+  ofBen: Call,
+  slow: 'read' | 'write' = 'write',
+): Promise<{ ana: Request; ben: Request }> {
   await world.judge.run(PAUSE_MS)
-  world.judge.note('Ana asks server A, whose write will be slow')
-  world.nextWrite.A = 'is late'
+  world.judge.note(`Ana asks server A, whose ${slow} will be slow`)
+  const next = slow === 'read' ? world.nextRead : world.nextWrite
+  next.A = 'is late'
   const ana = world.send(ofAna, 'A')
   await world.judge.run(100)
   world.judge.note('meanwhile, Ben asks server B')

@@ -10,6 +10,21 @@ const MAX_ECHOES = 6
 
 export const WATCH_SCENES: readonly ServerScene[] = [
   {
+    title: 'a list has the version of the store',
+    scenario: 'The pods web and job are created, and job is deleted. Then a scheduler lists the pods.',
+    rule: 'A list has the version of the whole store, and not that of its newest object.',
+    source: SOURCE,
+    async play(world) {
+      for (const name of ['web', 'job']) await succeed(world, `Ana creates ${name}`, create('pods', pod(name)))
+      await succeed(world, 'Ana deletes job', remove('pods/job'))
+      const request = await act(world, 'a scheduler lists the pods', list('pods'), 'B')
+      const version = (await world.answerTo(request)).metadata?.resourceVersion
+      const expected = String(world.store.revision)
+      if (version === expected) return
+      world.failFor(request, `The list has the resourceVersion ${JSON.stringify(version)}, and not "${expected}".`)
+    },
+  },
+  {
     title: 'a client lists, and then watches',
     scenario: 'The pods web and job are created, and job is deleted. A client lists and watches. Then db is created.',
     rule: 'A list has the version of the whole store. A watch sends each change after that version.',
@@ -22,6 +37,41 @@ export const WATCH_SCENES: readonly ServerScene[] = [
       const watcher = await startWatcher(world, watch('pods', resourceVersion), 'B')
       const db = await succeed(world, 'Ana creates db', create('pods', pod('db')))
       await expectEvents(world, watcher, [event('ADDED', db)])
+    },
+  },
+  {
+    title: 'a watch leaves out what never matches',
+    scenario: 'A client watches the pods with app=web. Two pods are created and deleted, and only one has that label.',
+    rule: 'A watch sends only objects that match, also when they are deleted.',
+    source: SOURCE,
+    async play(world) {
+      const selectors = { labelSelector: 'app=web' }
+      const watcher = await watchFromNow(world, 'a client watches the pods with app=web', 'pods', selectors)
+      await succeed(world, 'Ana creates db', create('pods', pod('db')))
+      const web = await succeed(world, 'Ana creates web', create('pods', pod('web', { labels: { app: 'web' } })))
+      for (const name of ['db', 'web']) await succeed(world, `Ana deletes ${name}`, remove(`pods/${name}`))
+      await expectEvents(world, watcher, [event('ADDED', web), event('DELETED', web, String(world.store.revision))])
+    },
+  },
+  {
+    title: 'a scheduler starts on a busy day, and on a quiet one',
+    scenario:
+      'A scheduler lists and watches, twice. The next change is first that of a ReplicaSet, and then a new pod.',
+    rule: 'A watch sends each change after the version of the list, and no other.',
+    source: SOURCE,
+    async play(world) {
+      const startScheduler = async (note: string) => {
+        const { resourceVersion } = (await succeed(world, note, list('pods'), 'B')).metadata
+        return startWatcher(world, watch('pods', resourceVersion), 'B')
+      }
+      const createPod = async (name: string) =>
+        event('ADDED', await succeed(world, `Ana creates the pod ${name}`, create('pods', pod(name))))
+      const busy = await startScheduler('the scheduler starts on a busy day')
+      await succeed(world, 'Ben creates a ReplicaSet', create('replicasets', replicaSet('cart', 0)))
+      await expectEvents(world, busy, [await createPod('web')])
+      busy.stop()
+      const quiet = await startScheduler('the scheduler starts again, on a quiet day')
+      await expectEvents(world, quiet, [await createPod('job'), await createPod('db')])
     },
   },
   {

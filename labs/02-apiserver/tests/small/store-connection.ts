@@ -6,7 +6,7 @@ import type { ApiServerWorld, Request, ServerName } from './world.ts'
 
 /** The store, as a sender or a receiver of messages. */
 export const STORE = 'the store'
-const LATE_WRITE_MS = 500
+const LATE_MS = 500
 const CHANGE_DELAY_MS = 2
 
 export function connectToStore(
@@ -39,7 +39,10 @@ export function connectToStore(
       if (world.areListsFailing) throw timeout()
       const listing = await store.list(prefix)
       const revision = store.keys.get(prefix)?.modRevision
-      await travel(STORE, server, revision ? `${nameOf(prefix)} has ${revision}` : `${listing.items.length} keys`)
+      const text = revision ? `${nameOf(prefix)} has ${revision}` : `${listing.items.length} keys`
+      const delayMs = world.nextRead[server] && LATE_MS
+      delete world.nextRead[server]
+      await travel(STORE, server, text, delayMs)
       if (request) request.readRevision = revision
       return listing
     },
@@ -52,7 +55,7 @@ export function connectToStore(
       delete world.nextWrite[server]
       const verb = value === undefined ? 'delete' : 'put'
       const text = `${verb} ${nameOf(key)} if ${modRevision === 0 ? 'it is new' : `it has ${modRevision}`}`
-      await travel(server, STORE, text, fate === 'is late' ? LATE_WRITE_MS : undefined)
+      await travel(server, STORE, text, fate === 'is late' ? LATE_MS : undefined)
       const outcome = await store.compareAndPut(key, modRevision, value)
       write.hasSucceeded = outcome.succeeded
       const result = outcome.succeeded ? `revision ${outcome.revision}` : 'not succeeded'

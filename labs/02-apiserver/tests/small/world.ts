@@ -48,6 +48,8 @@ export class ApiServerWorld {
   readonly store = new MemoryStore(100)
   /** What happens to the next write of a server. */
   readonly nextWrite: Partial<Record<ServerName, 'is late' | 'loses its answer'>> = {}
+  /** The answer to the next read of a server takes as long as a late write. */
+  readonly nextRead: Partial<Record<ServerName, 'is late'>> = {}
   /** The store carries out each write of this key, and its answer is lost. */
   keyWithLostAnswers: string | undefined
   /** While this is true, each list of the store fails. */
