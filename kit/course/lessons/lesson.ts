@@ -65,7 +65,7 @@ export interface Lesson {
   readonly scene: string
   /** The other scenes that must pass, also those of earlier lessons. */
   readonly alsoPasses: readonly string[]
-  /** Scenes that passed before this lesson, and may fail after it. A later lesson mends them. */
+  /** Scenes that passed before this lesson, and may fail after it. A later lesson fixes them. */
   readonly breaks: readonly string[]
   /** The last lesson must pass all scenes of the chapter's step. */
   readonly isLast: boolean

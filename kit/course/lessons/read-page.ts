@@ -24,7 +24,7 @@ export function readPage<Result>(root: string, path: string, parse: (fields: Fie
 
 export function text(fields: Fields, name: string): string {
   const value = fields[name]
-  if (typeof value !== 'string') throw new Error(`${name} must be a text`)
+  if (typeof value !== 'string') throw new Error(`${name} must be a string`)
   return value.trim()
 }
 
@@ -35,5 +35,5 @@ export function optionalText(fields: Fields, name: string): string | undefined {
 export function texts(fields: Fields, name: string): string[] {
   const value = fields[name] ?? []
   if (Array.isArray(value) && value.every((each) => typeof each === 'string')) return value.map((each) => each.trim())
-  throw new Error(`${name} must be a list of texts`)
+  throw new Error(`${name} must be a list of strings`)
 }

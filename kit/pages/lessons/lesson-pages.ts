@@ -80,7 +80,7 @@ function pageAfter(chapter: Chapter, stop: ChapterStop): string {
   return chapter.partEnding === undefined ? 'map.html' : partEndingPage(chapter)
 }
 
-const BREAKS = 'Scenes that may fail now, until a later lesson mends them'
+const BREAKS = 'Scenes that may fail now, until a later lesson fixes them'
 
 type Render = (markdown: string) => string
 

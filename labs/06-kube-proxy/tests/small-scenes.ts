@@ -472,7 +472,7 @@ export function stagesOf(proxy: KubeProxy): Stages {
       }),
       scene('an address cannot add words to a rule', PROXIER, {
         scenario: 'The address of an endpoint has a space and more options behind it.',
-        rule: 'What users write becomes part of a text that runs as root. Check that the whole of it is an address.',
+        rule: 'What users write becomes part of a script that runs as root. Check that the whole of it is an address.',
         play: (world) =>
           survive(world, () => {
             world.addService('odd', '10.96.0.20')

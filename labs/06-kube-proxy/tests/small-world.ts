@@ -149,7 +149,7 @@ export class ProxyWorld extends FakeCluster {
   firstProblem(checks: readonly Check[]): string | undefined {
     const problem = checks.map((check) => check()).find(Boolean)
     if (!problem || !this.#refusal) return problem
-    return `${problem}\n\niptables-restore has refused your latest text. ${this.#refusal}`
+    return `${problem}\n\niptables-restore has refused your latest rules. ${this.#refusal}`
   }
 
   /** The ways that the first packet of the connection can take, each with its probability. */
@@ -183,7 +183,7 @@ export class ProxyWorld extends FakeCluster {
       await this.#iptables.restore(text)
     } catch (error) {
       this.#refusal = describeError(error)
-      this.judge.record(`iptables-restore has refused your text: ${this.#refusal}`)
+      this.judge.record(`iptables-restore has refused your rules: ${this.#refusal}`)
       throw error
     }
     this.#refusal = undefined

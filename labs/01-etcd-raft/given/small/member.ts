@@ -19,7 +19,7 @@ export interface Member {
   readonly disk: Disk
   readonly network: Network
   readonly clock: Clock
-  /** A text that no other call returns, on any member, before or after a restart. */
+  /** A string that no other call returns, on any member, before or after a restart. */
   uniqueId(): string
 }
 

@@ -59,7 +59,7 @@ export function cableScenes(startMember: StartMember): Scene[] {
         if (length > 1) judge.fail(`One write is in the log ${length} times. Stop when raft.propose returns true.`)
       },
     }),
-    scene('a write does not wait for a leader for ever', SOURCE, {
+    scene('a write does not wait for a leader forever', SOURCE, {
       scenario: 'A follower is cut off, until it knows no leader. Then a client writes through it.',
       rule: 'The deadline of a request holds for the wait for a leader, too.',
       async play(world) {

@@ -109,11 +109,11 @@ export const CALM_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
       },
     },
     {
-      title: 'takes any text as a key or a value',
+      title: 'takes any string as a key or a value',
       scenario:
         'A client writes a key and a value with spaces, colons, quotes and a line break. ' +
         'Then it changes an empty value.',
-      rule: 'Keys and values are any texts. Only undefined deletes a key: the empty text is a value.',
+      rule: 'Keys and values are any strings. Only undefined deletes a key: the empty string is a value.',
       source: 'etcd API, Key-Value pair',
       isStricter: true,
       async play(world, { leader }) {
