@@ -22,7 +22,7 @@ export function draw(world: EtcdWorld, shows: readonly string[]): Picture {
     ? drawLogs(world, shows.includes('disk'))
     : { boxes: voters.map((name) => drawTicks(world, name)) }
   const cables = shows.includes('messages') ? drawCables(world) : []
-  const cluster: Box = { ...members, grow: 2.6, boxes: [...members.boxes!, ...cables] }
+  const cluster: Box = { ...members, grow: 3.2, boxes: [...members.boxes!, ...cables] }
   return shows.includes('keys') ? [cluster, drawClients(world)] : [cluster]
 }
 
@@ -96,11 +96,13 @@ function drawEntries(world: EtcdWorld, name: string, entries: readonly Entry[], 
   })
 }
 
-/** The last entry that most logs have. Logs that agree in an entry's index and term agree in all before it. */
+/** How far most logs have the same entries. It stops before a stray entry, which must not stand left of the line. */
 function indexOfMajority(logs: readonly (readonly Entry[])[]): number {
   const isOnMajority = ({ index, term }: Entry) =>
     logs.filter((log) => log[index - 1]?.term === term).length > logs.length / 2
-  return Math.max(...logs.map((log) => log.findLast(isOnMajority)?.index ?? 0))
+  const entries = logs.flat()
+  const last = Math.max(0, ...entries.filter(isOnMajority).map(({ index }) => index))
+  return Math.min(last, ...entries.filter((entry) => !isOnMajority(entry)).map(({ index }) => index - 1))
 }
 
 function drawCables({ judge, members, cutOff }: EtcdWorld): Wire[] {

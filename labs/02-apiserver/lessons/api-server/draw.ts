@@ -4,7 +4,7 @@
  * A lesson can show only `one server`, and no store. It can add the `uid` of each object, and what a client that
  * watches was `told`.
  */
-import type { Box, Chip, Picture, Wire } from '#course/lessons/picture.ts'
+import type { Box, Chip, Picture } from '#course/lessons/picture.ts'
 import { withMessages } from '#course/lessons/picture-parts.ts'
 import type { ApiObject } from '#kit/api/objects.ts'
 import type { KeyValue } from '#kit/contracts/small-store.ts'
@@ -13,17 +13,17 @@ import type { ApiServerWorld, Request, ServerName } from '../../tests/small/worl
 import { parse } from './steps.ts'
 
 const SERVERS = ['A', 'B'] as const
-const SHOWN_KEYS = 4
+const SHOWN_KEYS = 3
 const SHOWN_REQUESTS = 2
 const REQUESTS_OF_ONE_SERVER = 4
 const SHOWN_EVENTS = 4
 
 export function draw(world: ApiServerWorld, shows: readonly string[]): Picture {
   if (shows.includes('one server')) return [drawServer(world, 'A', REQUESTS_OF_ONE_SERVER)]
-  const servers: Box = { isRow: true, boxes: SERVERS.map((name) => drawServer(world, name, SHOWN_REQUESTS)) }
-  const wires = SERVERS.flatMap((name) => drawWires(world, name))
-  const brain: Box = { grow: 4, boxes: [servers, ...wires, drawStore(world, shows.includes('uid'))] }
-  return shows.includes('told') ? [brain, drawWatcher(world)] : [brain]
+  const servers: Box = { grow: 1.9, boxes: SERVERS.map((name) => drawServer(world, name, SHOWN_REQUESTS)) }
+  const wires = SERVERS.map((from) => withMessages(world.judge, { from, to: STORE, isBothWays: true, grow: 0.8 }))
+  const brain = [servers, ...wires, drawStore(world, shows.includes('uid'))]
+  return shows.includes('told') ? [drawWatcher(world), ...brain] : brain
 }
 
 function drawServer(world: ApiServerWorld, name: ServerName, requestCount: number): Box {
@@ -62,10 +62,6 @@ function drawRequest({ requests, wrongRequest, judge }: ApiServerWorld, request:
   return { title, chips: [chip] }
 }
 
-function drawWires({ judge }: ApiServerWorld, server: ServerName): Wire[] {
-  return [withMessages(judge, { from: server, to: STORE }), withMessages(judge, { from: STORE, to: server })]
-}
-
 function drawStore({ store, wrongRequest }: ApiServerWorld, showsUid: boolean): Box {
   const wrongKey = wrongRequest?.write?.hasSucceeded ? wrongRequest.write.key : undefined
   const drawKey = ({ key, value, modRevision }: KeyValue): Box => {
@@ -91,7 +87,8 @@ function drawStore({ store, wrongRequest }: ApiServerWorld, showsUid: boolean): 
     title: 'The store',
     note: `is at revision ${store.revision}`,
     look: 'brain',
-    boxes: [keys.length > 0 ? { isRow: true, boxes: keys } : { title: 'no keys' }],
+    grow: 1.4,
+    boxes: keys.length > 0 ? keys : [{ title: 'no keys' }],
   }
 }
 
@@ -108,7 +105,7 @@ function drawWatcher({ watchers, wrongRequest, judge }: ApiServerWorld): Box {
     }
   })
   return {
-    title: 'The client that watches',
+    title: 'Watching client',
     look: 'plain',
     state: watcher && judge.problem && !wrongRequest ? 'wrong' : undefined,
     chips: chips.slice(-SHOWN_EVENTS),
