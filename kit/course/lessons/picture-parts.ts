@@ -36,7 +36,7 @@ export function apiWires(world: FakeCluster): [toYou: Wire, toServer: Wire] {
   const toYou: Wire = {
     from: SERVER,
     to: YOU,
-    label: isCut ? 'no watch is open' : hasWatched ? events : 'answers',
+    label: isCut ? 'your watch has ended, and no new one is open' : hasWatched ? events : 'answers',
     state: isCut ? 'cut' : undefined,
     messages: refusal ? [{ id: 'refusal', label: refusal.request, note: refusal.reason, state: 'failing' }] : [],
   }

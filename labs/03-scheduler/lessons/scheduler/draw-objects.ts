@@ -5,6 +5,7 @@ import type { Node, Pod, Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { type Amounts, allocatableOf, requestedBy } from '#scheduler/given/small/amounts.ts'
 import type { SchedulerWorld } from '../../tests/small-world.ts'
+import { describeWait, isBlamed } from './blame.ts'
 
 interface Measure {
   readonly field: keyof Amounts
@@ -30,6 +31,7 @@ export function drawObjects(world: SchedulerWorld, view: 'true' | 'told', showsR
   const jsonOfNode = jsonFinder(world, resources.nodes)
   const chipOf = (pod: Stored<Pod>, measure: Measure | undefined): Chip => ({
     ...drawPod(pod),
+    ...(!showsRoom && isTooLarge(pod, objects.list<Node>(resources.nodes)) && { note: 'fits no node' }),
     ...(view === 'true' && isBlamed(world, pod) && { state: 'wrong' }),
     size: measure && !hasEnded(pod) ? requestedBy([pod])[measure.field] / measure.unit || undefined : undefined,
     json: jsonOfPod(pod),
@@ -51,7 +53,7 @@ export function drawObjects(world: SchedulerWorld, view: 'true' | 'told', showsR
     ]
     return {
       title: node.metadata.name,
-      note: isCrowded ? `${own.length} of all ${pods.length} pods` : words.filter(Boolean).join(' · '),
+      note: isUneven ? `${own.length} of all ${pods.length} pods` : words.filter(Boolean).join(' · '),
       look: 'node',
       state: !isReady(node) ? 'off' : isWrong ? 'wrong' : undefined,
       capacity: room?.capacity,
@@ -66,7 +68,7 @@ export function drawObjects(world: SchedulerWorld, view: 'true' | 'told', showsR
     nodes.push({ title: name, note: view === 'true' ? 'no such node' : 'unknown', look: 'plain', state: 'off', chips })
   }
   const waiting = pods.filter(({ spec }) => !spec?.nodeName).map((pod) => chipOf(pod, showsRoom ? CPU : undefined))
-  const caption = view === 'true' ? describeWait(world, pods) : undefined
+  const caption = view === 'true' ? describeWait(world) : undefined
   return [
     { title: 'waiting pods', chips: waiting, caption, state: caption ? 'wrong' : undefined },
     ...(nodes.length > 0 ? inColumns(nodes) : [{ title: 'no nodes' }]),
@@ -79,17 +81,6 @@ function inColumns(nodes: Box[]): Box[] {
   return [{ isRow: true, boxes: columns }]
 }
 
-/** Says for how long a pod has waited, if that is what the verdict is about. */
-function describeWait(world: SchedulerWorld, pods: readonly Stored<Pod>[]): string | undefined {
-  const { judge, clock, misplacedUid } = world
-  const pod = misplacedUid ? undefined : pods.find((each) => isBlamed(world, each))
-  if (!pod || judge.problem?.caller) return undefined
-  const { name, creationTimestamp } = pod.metadata
-  const measured = /waited for (\d+ ms)/.exec(judge.problem!.message)?.[1]
-  const seconds = Math.floor((clock.now() - Date.parse(String(creationTimestamp))) / 1000)
-  return `${name} has waited for ${measured ?? `${seconds} s`}, and there is room.`
-}
-
 function drawPod({ metadata, spec, status }: Stored<Pod>): Chip {
   // A small pod has room only for its number.
   const chip = { id: metadata.uid, label: metadata.name.replace(/^pod-/, '') }
@@ -97,12 +88,6 @@ function drawPod({ metadata, spec, status }: Stored<Pod>): Chip {
   if (hasEnded({ status })) return { ...chip, note: status?.phase, state: 'done' }
   if (metadata.deletionTimestamp) return { ...chip, note: 'being deleted', state: 'leaving' }
   return { ...chip, note, state: spec?.nodeName ? 'ready' : 'waiting' }
-}
-
-/** Whether the verdict is about this pod: it is on the wrong node, or it has waited for too long. */
-function isBlamed({ judge, misplacedUid }: SchedulerWorld, { metadata }: Stored<Pod>): boolean {
-  if (misplacedUid) return metadata.uid === misplacedUid
-  return judge.problem?.message.includes(`The pod ${metadata.name} `) ?? false
 }
 
 /** Of CPU, memory and places for pods, the one that is fullest. */
@@ -117,6 +102,12 @@ function roomOf(node: Node, pods: readonly Pod[]): { measure: Measure; text: str
     text: `${needed[measure.field] / measure.unit} of ${capacity} ${capacity === 1 ? measure.one : measure.many}`,
     capacity: capacity <= MAX_CAPACITY ? capacity : undefined,
   }
+}
+
+/** Such a pod waits although the nodes are empty. */
+function isTooLarge(pod: Pod, nodes: readonly Node[]): boolean {
+  const { cpuMillicores } = requestedBy([pod])
+  return nodes.length > 0 && nodes.every((node) => allocatableOf(node).cpuMillicores < cpuMillicores)
 }
 
 function textOf(labels: Readonly<Record<string, string>> = {}): string {

@@ -10,6 +10,7 @@ import { resources } from '#kit/api/resources.ts'
 import type { SeenRequest } from '#simulation/judge/fake-api-server.ts'
 import { SERVER, YOU } from '#simulation/judge/messages.ts'
 import type { SchedulerWorld } from '../../tests/small-world.ts'
+import { describeInaction } from './blame.ts'
 import { drawObjects } from './draw-objects.ts'
 
 const LISTS_ON_THE_WIRE = 3
@@ -34,7 +35,7 @@ export function draw(world: SchedulerWorld, shows: readonly string[]): Picture {
     note: showsTold ? 'what it has been told' : undefined,
     look: 'yours',
     grow: hasTwoHalves ? 1.15 : 0.85,
-    ...endOfScheduler(world),
+    ...stateOfScheduler(world),
     boxes: showsTold ? drawObjects(world, 'told', showsRoom) : showsLists ? pilesOf(lists) : drawRequests(world),
   }
   const [toYou, toServer] = apiWires(world)
@@ -47,9 +48,12 @@ function withMore(wire: Wire, messages: readonly Chip[]): Wire {
   return { ...wire, messages: [...messages, ...(wire.messages ?? [])] }
 }
 
-function endOfScheduler({ judge }: SchedulerWorld): Pick<Box, 'state' | 'caption'> {
+function stateOfScheduler(world: SchedulerWorld): Pick<Box, 'state' | 'caption'> {
+  const { judge } = world
   if (judge.problem && judge.thrown) return { state: 'wrong', caption: 'It has thrown an error.' }
-  return judge.activity.returnedMs === undefined ? {} : { state: 'off', caption: 'Its function has returned.' }
+  if (judge.activity.returnedMs !== undefined) return { state: 'off', caption: 'Its function has returned.' }
+  const caption = describeInaction(world)
+  return caption ? { state: 'wrong', caption } : {}
 }
 
 /** The request that has broken a rule stays on the wire. */
@@ -64,10 +68,7 @@ function drawWrongBinding(world: SchedulerWorld): Chip[] {
 function drawRequests({ requests }: SchedulerWorld): Box[] {
   const counts = new Map([['bind', 0]])
   for (const name of requests.map(nameOfRequest)) counts.set(name, (counts.get(name) ?? 0) + 1)
-  return [
-    { title: 'has sent' },
-    ...[...counts].map(([title, count]): Box => ({ title, note: `${count} ×`, look: 'plain' })),
-  ]
+  return [{ title: 'has sent' }, { look: 'plain', code: [...counts].map(([name, count]) => `${count} × ${name}`) }]
 }
 
 function nameOfRequest({ verb, resource, subresource }: SeenRequest): string {

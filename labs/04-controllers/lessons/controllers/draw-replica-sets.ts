@@ -49,6 +49,11 @@ function drawReplicaSet(view: View, set: Stored<ReplicaSet>, pods: readonly Stor
       json: jsonFinder(view.world, resources.replicaSets)(set),
     },
   ]
+  // No pod was created wrongly, so the surplus comes from a change of the ReplicaSet.
+  const isScaledDown = surplus > 0 && view.world.wrongUids.size === 0 && (set.metadata.generation ?? 1) > 1
+  if (isWrong && isScaledDown) {
+    boxes.push({ state: 'wrong', caption: `It was scaled down to ${wanted}, and the surplus is not deleted.` })
+  }
   if (view.shows.includes('status')) boxes.push(drawStatus(view, set))
   if (piledUp.length > 0) boxes.push({ title: 'too many', chips: piledUp })
   if (inactive.length > 0) boxes.push({ title: 'not active', chips: drawPods(view, inactive) })

@@ -35,7 +35,7 @@ export function drawTraffic(view: View, calledAddress: string | undefined): Pict
     return ready.map(({ addresses }) => requestTo(view, service, addresses?.[0]))
   })
   return [
-    client,
+    { ...client, caption: 'It calls the Service.' },
     { from: CLIENT, to: SERVICES, grow: 0.3 },
     { id: SERVICES, look: 'plain', grow: 1.7, boxes: drawServices(view) },
     wireOf(SERVICES, requests),

@@ -97,7 +97,7 @@ function drawRoom(world: DeploymentsWorld, deployment: Stored<Deployment>): Box 
     capacity,
     chips: pods.map(({ id, state }, at) => ({
       id,
-      label: 'pod',
+      label: String(at + 1),
       size: 1,
       state: isWrong && at >= capacity ? 'wrong' : state,
     })),

@@ -58,7 +58,8 @@ function blamePod(world: KubeletWorld, pod: Stored<Pod>): Blame {
 function captionOfSandbox(world: KubeletWorld, { podUid, isRunning, containers }: SceneSandbox): string | undefined {
   if (!isRunning) return 'It has stopped, and the pod has no other.'
   const runCount = world.runsOf(podUid).length
-  if (runCount > MANY_RUNS) return `Started ${runCount} times, and it crashes each time.`
+  const seconds = Math.round(world.elapsedMs / 1000)
+  if (runCount > MANY_RUNS) return `Started ${runCount} times in ${seconds} s, and it crashes each time.`
   const created = containers.find(({ state }) => state === 'created')
   if (created) return `"${created.name}" was created, and never started.`
   const isDown = containers.length > 0 && containers.every(({ state }) => state === 'exited')

@@ -22,7 +22,10 @@ export function draw(world: ProxyWorld, shows: readonly string[]): Picture {
   // The way of the latest packet stays in the picture after it has arrived.
   const latest = packets.at(-1)
   const all = listedRules(world, showsSender || latest?.walk.masqueraded === true)
-  const rules = all.slice(0, MAX_RULES).map((rule, at) => drawRule(rule, at, latest))
+  const rules = all.slice(0, MAX_RULES).map((rule, at): Box => {
+    const box = drawRule(rule, at, latest)
+    return world.judge.problem && latest && hasMisled(rule, latest) ? { ...box, state: 'wrong' } : box
+  })
   const kernel: Box = {
     id: KERNEL,
     title: 'Your rules in the kernel',
@@ -39,7 +42,7 @@ export function draw(world: ProxyWorld, shows: readonly string[]): Picture {
   const ends = drawEnds(world, all, arrived).map((end) => withPackets(world, end, arrived, showsSender))
   const wires = rules.flatMap(({ id, state }, at): Wire[] => {
     const to = endOf(all[at]!)
-    return to ? [{ from: id!, to, state: state === 'active' ? state : undefined, grow: 0.4 }] : []
+    return to ? [{ from: id!, to, state: state === 'active' || state === 'wrong' ? state : undefined, grow: 0.4 }] : []
   })
   if (ends.some(({ id }) => id === NO_RULE)) wires.push({ from: KERNEL, to: NO_RULE, state: 'cut', grow: 0.4 })
   return [
@@ -97,6 +100,12 @@ function drawRule(rule: ListedRule, at: number, packet: SentPacket | undefined):
   if (place === at) return { ...box, state: isMet ? 'active' : undefined, chips: [drawPacket(packet, false)] }
   const hasPassed = at < (place === 'end' ? hops : place)
   return hasPassed ? { ...box, state: isMet ? 'active' : 'skipped' } : box
+}
+
+/** A pod that calls itself is led to the right place. It lacks another rule, so this one is not to blame. */
+function hasMisled(rule: ListedRule, { place, walk, fate }: SentPacket): boolean {
+  const hasGoneWrong = place === 'end' && (fate.outcome === 'misled' || fate.outcome === 'lost')
+  return hasGoneWrong && hasMet(walk, rule) && endOf(rule) === fate.end && walk.source !== fate.end
 }
 
 /** "10.96.0.10:80 33% → 10.244.1.2:8080" */

@@ -41,11 +41,11 @@ export function fateOf(world: ProxyWorld, connection: Connection, walk: Walk): F
 
   const misled = (caption: string): Fate => ({ end, outcome: 'misled', sentence, caption })
   const slice = slices.find((each) => serviceNameOf(each) === service.metadata.name)
-  if (!slice) return misled(`These were meant for ${service.metadata.name}.`)
+  if (!slice) return misled(`These packets were meant for ${service.metadata.name}.`)
   if (endpointIn(slice)!.conditions?.ready === false) return misled('It gets connections all the same.')
   const name = service.spec?.ports?.find((each) => each.port === port)?.name ?? ''
   const wanted = slice.ports?.find((each) => (each.name ?? '') === name)?.port
-  if (walk.port !== wanted) return misled(`These were meant for its port ${wanted}.`)
+  if (walk.port !== wanted) return misled(`These packets were meant for its port ${wanted}.`)
   if (walk.source === end) return misled('It is called from its own address, and its answer gets lost.')
   return { end, outcome: 'served', sentence }
 }
