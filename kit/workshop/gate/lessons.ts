@@ -8,7 +8,8 @@ import { readCheckpoints } from '#course/lessons/checkpoints.ts'
 import { type Answer, type Chapter, failsAsTold, type Lesson } from '#course/lessons/lesson.ts'
 import { codeOf } from '#course/lessons/lesson-code.ts'
 import { loadComponent, loadProgram } from '#course/lessons/load-in-node.ts'
-import { failingSeed, findScene, type LessonRun, playLesson } from '#course/lessons/play-lesson.ts'
+import { lookOf } from '#course/lessons/picture.ts'
+import { type Frame, failingSeed, findScene, type LessonRun, playLesson } from '#course/lessons/play-lesson.ts'
 import { readChapterCode } from '#course/lessons/read-chapter-code.ts'
 import { runLines } from '#course/lessons/run-text.ts'
 import { writeFiles } from '#course/stubs/stub-tree.ts'
@@ -72,7 +73,8 @@ export async function checkLesson(
   const demand = (isTrue: unknown, problem: string) => isTrue || problems.push(problem)
   const message = `${before.failure?.message} ${before.failure?.thrown ?? ''}`
   demand(!after.failure, `Its checkpoint fails "${after.title}": ${after.failure?.message}`)
-  demand(!/"state":"wrong"/.test(JSON.stringify(after.frames)), 'The picture of its checkpoint has a red mark.')
+  demand(!after.frames.some(hasRedMark), 'The picture of its checkpoint has a red mark.')
+  demand(before.frames.slice(-1).some(hasRedMark), 'The last picture of the checkpoint before it has no red mark.')
   demand(before.failure && before.title === lesson.scene, "The checkpoint before it passes the lesson's scene.")
   demand(failsAsTold(lesson, before), `The checkpoint before it fails in another way: ${message}`)
   demand(new RegExp(question.evidence).test(runLines(before).join('\n')), 'The run has no evidence for the answer.')
@@ -116,6 +118,11 @@ export function checkQuestions({ opening, lessons }: Pick<Chapter, 'opening' | '
     problems.push(`The ${rule} answer is right in ${won.length} of ${lessons.length} lessons: ${names}.`)
   }
   return problems
+}
+
+/** A drawing may find its marks by the words of a verdict, so it can lose them when a message is reworded. */
+function hasRedMark({ picture }: Frame): boolean {
+  return lookOf(picture).includes('"state":"wrong"')
 }
 
 function countWords({ situation, idea, afterwards }: Lesson): number {
