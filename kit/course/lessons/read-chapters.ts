@@ -79,7 +79,7 @@ function readChapter(root: string, lab: Lab, id: string): OwnFields {
       step: step.id,
       file: `labs/${lab.name}/src/${step.files[0]}`,
       part: PART_ONE.includes(id) ? 1 : 2,
-      opening: optionalText(fields, 'opening') ?? '',
+      opening: text(fields, 'opening'),
       review: ((fields.review ?? []) as Fields[]).map((each) => ({ ...parseQuestion(each), why: text(each, 'why') })),
       lessons,
       ending,

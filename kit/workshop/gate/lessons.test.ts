@@ -51,7 +51,7 @@ it('finds a blind rule that wins, and an answer without a reply', () => {
     { text: 'Not as long.' },
   ]
   const lesson = { ...chapters[0]!.lessons[0]!, name: 'a-b', question: { text: '', answers, right: 1, evidence: '' } }
-  expect(checkQuestions({ opening: 'Hello.', lessons: [lesson] })).toEqual([
+  expect(checkQuestions({ lessons: [lesson] })).toEqual([
     'An answer of a-b has no reply.',
     'The longest answer is right in 1 of 1 lessons: a-b.',
   ])

@@ -102,8 +102,7 @@ export async function checkLesson(
 }
 
 /** Each answer has a reply, and a prediction needs thought: no blind rule wins often. */
-export function checkQuestions({ opening, lessons }: Pick<Chapter, 'opening' | 'lessons'>): string[] {
-  if (!opening) return []
+export function checkQuestions({ lessons }: Pick<Chapter, 'lessons'>): string[] {
   const problems = lessons
     .filter(({ question }) => question.answers.some(({ reply }) => !reply))
     .map(({ name }) => `An answer of ${name} has no reply.`)
