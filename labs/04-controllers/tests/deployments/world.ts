@@ -100,7 +100,8 @@ export class DeploymentsWorld extends FakeCluster {
     for (const set of sets) {
       const wanted = set === current ? deployment.spec!.replicas : 0
       const about = `The ReplicaSet for ${imageOf(set)}`
-      if (set.spec?.replicas !== wanted) return `${about} wants ${set.spec?.replicas} pods. It should want ${wanted}.`
+      const wantsNow = set.spec?.replicas === 1 ? '1 pod' : `${set.spec?.replicas} pods`
+      if (set.spec?.replicas !== wanted) return `${about} wants ${wantsNow}. It should want ${wanted}.`
       const pods = this.replicaSets.podsOf(set.metadata.uid)
       if (pods.length !== wanted || !pods.every(({ isReady }) => isReady)) return `${about} has not come to rest.`
     }

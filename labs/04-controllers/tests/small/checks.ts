@@ -11,7 +11,8 @@ export function whyWrongPods(world: ControllersWorld, set: Stored<ReplicaSet>): 
   const pods = world.podsOf(set)
   const wanted = set.spec!.replicas
   const key = objectKey(set)
-  if (pods.length !== wanted) return `The ReplicaSet ${key} wants ${wanted} active pods, and has ${pods.length}.`
+  const wantedPods = wanted === 1 ? '1 active pod' : `${wanted} active pods`
+  if (pods.length !== wanted) return `The ReplicaSet ${key} wants ${wantedPods}, and has ${pods.length}.`
   return pods.some(({ spec }) => !spec?.nodeName) ? `The pods of ${key} are too new to run.` : undefined
 }
 
