@@ -63,6 +63,9 @@ ready:
 garbage:
   - wrong: stops at the first failure
     edits: [["await each(objects, async", "const inTurn = async (all, sync) => { for (const one of all) await sync(one) }; await inTurn(objects, async"]]
+  - wrong: stops at the first failure with a slice
+    edits: [["await each(objects, async", "const inTurn = async (all, sync) => { for (const one of all) await sync(one) }; await (kind === resources.pods ? each : inTurn)(objects, async"]]
+    fails: not deleted the slice web
   - wrong: judges owners of any kind
     edits: [["owner?.kind !== ownerKind.kind", "!owner"]]
   - wrong: finds the owner by its name
@@ -106,3 +109,8 @@ clocks:
 who-is-silent:
   - wrong: counts a list that has failed as a miss
     edits: [["NODE_LEASES)", "NODE_LEASES).catch(() => ({ items: [] }))"]]
+  - wrong: counts in a cache if the list fails
+    edits:
+      - ["  let heartbeats =", "  const cached = await loop.cache<Lease>(resources.leases, NODE_LEASES)\n  let heartbeats ="]
+      - ["client.list<Lease>(resources.leases, NODE_LEASES)", "client.list<Lease>(resources.leases, NODE_LEASES).catch(() => ({ items: cached() }))"]
+    fails: You have given up node-1

@@ -67,6 +67,9 @@ bad-image:
   - wrong: has entries only for containers that exist
     edits: [["containerStatuses: pod.spec!.containers", "containerStatuses: pod.spec!.containers.filter(({ name }) => newest(sandboxes, name))"]]
     fails: does not say that it is waiting
+  - wrong: removes each container that has exited
+    edits: [["sandbox.containers.filter(isReplaced)", "sandbox.containers.filter(({ state }) => state === 'exited')"]]
+    fails: no new one has replaced it
   - wrong: calls each container ready
     edits: [["ready: last?.state === 'running'", "ready: true"]]
     fails: "ready: true"
@@ -89,6 +92,9 @@ policy:
   - wrong: ends the pod with its first container
     edits: [["!runs.every((run) => isFinished(pod, run))", "!runs.some((run) => isFinished(pod, run))"]]
     fails: should be Running
+  - wrong: looks only at the exit code of the first container
+    edits: [["runs.every(({ exitCode })", "runs.slice(0, 1).every(({ exitCode })"]]
+    fails: should be Failed
   - wrong: succeeds if one container does
     edits: [["runs.every(({ exitCode })", "runs.some(({ exitCode })"]]
     fails: should be Failed
@@ -150,6 +156,11 @@ orphans:
   - wrong: looks for orphans only if the node has no pod
     edits: [["pods().some(({ metadata }) => metadata.uid === podUid)", "pods().length > 0"]]
     fails: still has
+  - wrong: stops only the first container of an orphan
+    edits: [["sandbox.containers.map(stop)", "sandbox.containers.slice(0, graceSeconds === 2 ? 1 : undefined).map(stop)"]]
+    fails: side-1.* without SIGTERM
+  - right: stops the containers of an orphan one after the other
+    edits: [["await Promise.all(sandbox.containers.map(stop))", "if (graceSeconds === 2) for (const one of sandbox.containers) await stop(one)\n      else await Promise.all(sandbox.containers.map(stop))"]]
   - wrong: gives an orphan 30 seconds
     edits: [["SECONDS = 2", "SECONDS = 30"]]
     fails: 30 seconds

@@ -4,7 +4,7 @@ import type { Service } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { Scene } from '#simulation/judge/scenes.ts'
 import { GARBAGE } from '../../tests/small/sources.ts'
-import { type DefineScene, SOON_MS } from './lesson-world.ts'
+import { type DefineScene, type LessonWorld, SOON_MS } from './lesson-world.ts'
 import { hasSlice } from './service-scenes.ts'
 
 export function garbageScenes(scene: DefineScene): Scene[] {
@@ -46,6 +46,23 @@ export function garbageScenes(scene: DefineScene): Scene[] {
         }, SOON_MS)
       },
     }),
+    scene('a slice that cannot be deleted does not stop the others', GARBAGE, {
+      scenario: 'Three Services are deleted. The API server refuses to delete the slice of mail.',
+      rule: 'A failure with one object never stops the others.',
+      async play(world, judge) {
+        const names = ['blog', 'mail', 'web']
+        for (const name of names) addServiceWithSlice(world, name)
+        world.server.refuses = ({ verb, name }) => verb === 'delete' && name === 'mail'
+        for (const name of names) world.delete(resources.services, name)
+        world.start()
+        await judge.eventually(() => {
+          const left = names.find((name) => name !== 'mail' && world.get(resources.endpointSlices, name))
+          return (
+            left && `The deletion of the slice mail is refused, and you have not deleted the slice ${left}, either.`
+          )
+        }, SOON_MS)
+      },
+    }),
     scene('a Service that is new is not gone', GARBAGE, {
       scenario: 'A Service and its slice are created together. Watch events of Services are 10 seconds late.',
       rule: 'Before you delete a slice because its owner is missing, ask the API server.',
@@ -53,8 +70,7 @@ export function garbageScenes(scene: DefineScene): Scene[] {
         world.start()
         await judge.run(2_000)
         world.lag(resources.services, 10_000)
-        world.addService('web')
-        world.create(resources.endpointSlices, 'web', emptySliceOf(world.get<Service>(resources.services, 'web')!))
+        addServiceWithSlice(world, 'web')
         world.onChange(resources.endpointSlices, ({ after }) => {
           if (!after) judge.report('You have deleted the slice web. Its owner, the Service web, exists.')
         })
@@ -62,4 +78,9 @@ export function garbageScenes(scene: DefineScene): Scene[] {
       },
     }),
   ]
+}
+
+function addServiceWithSlice(world: LessonWorld, name: string): void {
+  world.addService(name)
+  world.create(resources.endpointSlices, name, emptySliceOf(world.get<Service>(resources.services, name)!))
 }

@@ -73,7 +73,7 @@ export function nodeScenes(scene: DefineScene): Scene[] {
     scene('only an answer can tell that a node is silent', NODES, {
       scenario:
         'Your controllers cannot reach the API server for two minutes, and the kubelet can. ' +
-        'Later, only your requests for Leases fail for a minute.',
+        'Later, the connection breaks again for a second, and then only your requests for Leases fail for a minute.',
       rule: 'A node is dead only if the API server shows no new heartbeat. An old cache or an error shows nothing.',
       async play(world, judge) {
         world.addWithPods('web', 2)
@@ -85,6 +85,10 @@ export function nodeScenes(scene: DefineScene): Scene[] {
         world.server.listDelayMs.set(resources.leases, 6_000)
         reconnect()
         await judge.run(30_000)
+        // A watch that is still open would keep a cache of the Leases up to date.
+        const reconnectAgain = world.disconnect()
+        await judge.run(1_000)
+        reconnectAgain()
         judge.note('the API server refuses your requests for Leases')
         world.server.refuses = ({ resource }) => resource === resources.leases
         await judge.run(60_000)

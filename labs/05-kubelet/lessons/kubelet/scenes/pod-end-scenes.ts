@@ -1,7 +1,8 @@
 /** Scenes of the lessons in which pods are deleted, gracefully or by force. */
+import type { Pod, Stored } from '#kit/api/objects.ts'
 import type { Scene } from '#simulation/judge/scenes.ts'
 import { CLEANUP, TERMINATION } from '../../../tests/small/sources.ts'
-import { DEFAULT_GRACE_MS, type DefineScene } from '../../../tests/small/world.ts'
+import { DEFAULT_GRACE_MS, type DefineScene, type KubeletWorld } from '../../../tests/small/world.ts'
 
 const ORPHAN_GRACE_SECONDS = 2
 
@@ -32,10 +33,19 @@ export function podEndScenes(scene: DefineScene): Scene[] {
         await judge.run(2_000)
         world.deletePod(web, 0)
         await world.gone(web, DEFAULT_GRACE_MS)
-        const seconds = world.graceGiven.get(world.runsOf(web.metadata.uid).at(-1)!.id)
-        if (seconds === ORPHAN_GRACE_SECONDS) return
-        const given = seconds ? `You gave the orphan ${seconds} seconds` : 'You killed the orphan without SIGTERM'
-        judge.fail(`${given}. Stop its containers with ${ORPHAN_GRACE_SECONDS} seconds of grace, and remove it then.`)
+        expectOrphanGrace(world, web)
+      },
+    }),
+    scene('each program of an orphan gets time to end', CLEANUP, {
+      scenario: 'A pod with two containers is removed by force.',
+      rule: 'Stop all containers of an orphan, with 2 seconds of grace, before you remove its sandbox.',
+      async play(world) {
+        const pod = world.addPod('web', ['demo', 'demo'])
+        world.start()
+        await world.running([pod])
+        world.deletePod(pod, 0)
+        await world.gone(pod, DEFAULT_GRACE_MS)
+        expectOrphanGrace(world, pod)
       },
     }),
     scene('an orphan is known by its uid', CLEANUP, {
@@ -53,4 +63,16 @@ export function podEndScenes(scene: DefineScene): Scene[] {
       },
     }),
   ]
+}
+
+function expectOrphanGrace(world: KubeletWorld, { metadata, spec }: Stored<Pod>): void {
+  for (const { name } of spec!.containers) {
+    const seconds = world.graceGiven.get(world.runsOf(metadata.uid, name).at(-1)!.id)
+    if (seconds === ORPHAN_GRACE_SECONDS) continue
+    const container = `the orphan's container "${name}"`
+    const given = seconds ? `You gave ${container} ${seconds} seconds` : `You killed ${container} without SIGTERM`
+    world.judge.fail(
+      `${given}. Stop each container with ${ORPHAN_GRACE_SECONDS} seconds of grace, and then remove the sandbox.`,
+    )
+  }
 }

@@ -58,7 +58,7 @@ export function statusScenes(scene: DefineScene): Scene[] {
     }),
     scene('a restart that fails is reported', LIFECYCLE, {
       scenario: 'A container exits with the code 0. Its image no longer exists, so no new one can be created.',
-      rule: 'The entry of a container that has exited is not ready. It waits, or says how the container has ended.',
+      rule: 'The entry of a container that has exited is not ready. It waits, or says how the container has ended. The container stays until it is replaced.',
       async play(world, judge) {
         const pod = world.addPod('web')
         world.start()
@@ -73,6 +73,11 @@ export function statusScenes(scene: DefineScene): Scene[] {
           const isWaiting = entryOf(world, pod)?.state?.waiting
           return whyWrongContainerStatuses(world, pod) ?? (isWaiting ? undefined : whyNotCompleted(world, pod))
         }, REACTION_MS)
+        await judge.run(3_000)
+        if (world.runtime.sandboxes.some(({ containers }) => containers.length > 0)) return
+        judge.fail(
+          'You have removed the container that has exited, but no new one has replaced it. Its exit code is lost.',
+        )
       },
     }),
     scene('work that is done is not done again', LIFECYCLE, {
@@ -86,6 +91,18 @@ export function statusScenes(scene: DefineScene): Scene[] {
         await world.unready(pod, 'Succeeded')
         await judge.eventually(() => whyNotCompleted(world, pod), REACTION_MS)
         await judge.run(3_000)
+      },
+    }),
+    scene('each exit code counts for the phase', LIFECYCLE, {
+      scenario: 'A pod has three containers, and the restartPolicy Never. They exit with the codes 0, 1 and 0.',
+      rule: 'A pod has Succeeded only if all its exit codes are 0. Otherwise, it has Failed.',
+      async play(world) {
+        const pod = world.addPod('bills', ['demo', 'demo', 'demo'], { restartPolicy: 'Never' })
+        await startWith(world, pod)
+        world.exit(pod, 0)
+        world.exit(pod, 1, 'side-1')
+        world.exit(pod, 0, 'side-2')
+        await world.unready(pod, 'Failed')
       },
     }),
     scene('a pod without a restartPolicy is restarted', LIFECYCLE, {
