@@ -75,7 +75,7 @@ function drawLogs(world: EtcdWorld, showsDisk: boolean): Box {
     }
   })
   const after = indexOfMajority(logs) - hidden
-  return { boxes, line: after > 0 ? { after, label: 'a majority has these' } : undefined }
+  return { boxes, line: after > 0 ? { after, label: '← a majority has these' } : undefined }
 }
 
 /** An entry has a dashed border until the member knows that it is committed. */
