@@ -76,7 +76,7 @@ export function serveShop({ load, say }: ShopHost): (request: ShopRequest) => Pr
     command = new AbortController()
     shop.manifest = manifest
     const write = (output: string, stream: 'stdout' | 'stderr') => say({ output, stream })
-    const exitCode = await shop.terminal.run(script, { write, signal: command.signal })
+    const exitCode = await shop.run(script, { write, signal: command.signal })
     say({ exitCode, manifest: shop.manifest })
   }
 

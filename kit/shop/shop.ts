@@ -11,6 +11,7 @@ import { createCluster, type SimulatedCluster } from '#simulation/cluster.ts'
 import type { ClusterOptions } from '#simulation/parts.ts'
 import { fail, type Io } from '#simulation/terminal/program.ts'
 import { createTerminal, type RunOptions, type Terminal } from '#simulation/terminal/terminal.ts'
+import { adviceFor } from './advice.ts'
 import { Customers } from './customers.ts'
 import { BEGIN, type Exercise, type Goal, MANIFEST, type World } from './exercise.ts'
 import { SHOP_IMAGES } from './images.ts'
@@ -112,12 +113,27 @@ export class Shop implements World {
     }
   }
 
+  /** Resolves with the exit code. The command ends only while time passes. */
+  async run(script: string, { write, signal }: Required<RunOptions>): Promise<number> {
+    let error = ''
+    const exitCode = await this.terminal.run(script, {
+      signal,
+      write(text, stream) {
+        if (stream === 'stderr') error = text
+        write(text, stream)
+      },
+    })
+    const advice = exitCode === 0 ? undefined : adviceFor(error, this.manifest)
+    if (advice) write(`Hint: ${advice}\n`, 'stdout')
+    return exitCode
+  }
+
   /** Runs a command, and lets time pass until it has ended. After `limitMs`, it is interrupted. Resolves with its exit code. */
   async runToEnd(script: string, write: RunOptions['write'], limitMs: number): Promise<number | undefined> {
     const interrupt = new AbortController()
     const endMs = this.cluster.elapsedMs + limitMs
     let exitCode: number | undefined
-    void this.terminal.run(script, { write, signal: interrupt.signal }).then((code) => {
+    void this.run(script, { write, signal: interrupt.signal }).then((code) => {
       exitCode = code
     })
     while (exitCode === undefined && !this.halt) {
@@ -153,7 +169,7 @@ export class Shop implements World {
     if (this.isInTrouble) fail('It has begun already.')
     if (!this.goals.slice(this.reached).some((each) => 'play' in each)) fail('There is nothing to begin here.')
     if (goal && 'missing' in goal) fail(`First reach goal ${this.reached + 1}. ${this.missing ?? ''}`)
-    io.out('It begins. Watch the customers.\n')
+    io.out(`Watch the customers. (${BEGIN} is a command of these lessons, and not of Kubernetes.)\n`)
     void this.#playTroubles()
     return 0
   }

@@ -90,6 +90,8 @@ for (const [name, tools, open] of BROWSERS) {
 
     it('plays a trouble on a click, beside the code of before', async () => {
       await shop.open('shop-night', schedulerAfter('scheduler-7'))
+      await shop.waitForText('.objects', '1 desired, 1 ready')
+      await tab.click('#start-again')
       await shop.command('kubectl scale deployment shop --replicas=3')
       await shop.waitForText('.objects', '3 desired, 3 ready')
       await tab.click('#goals button')
@@ -102,9 +104,11 @@ for (const [name, tools, open] of BROWSERS) {
     it("keeps the learner's own manifest, and leads from it to the end of part one", async () => {
       await shop.open('shop-bad-day', schedulerAfter('scheduler-7'))
       await tab.click('.cm-content')
-      await tab.type('kind: Deployment')
+      await tab.type('metadata:')
+      await tab.press('Enter')
+      await tab.type('name: shop')
       await shop.goto('lesson-shop-worse-day')
-      await shop.waitForText('.cm-content', /^kind: Deployment$/)
+      await shop.waitForText('.cm-content', /^metadata:\s* {2}name: shop$/)
       await shop.goto('lesson-shop-bad-day')
       await tab.click('#next')
       await shop.waitForText('h1', 'Part one: the end')

@@ -12,6 +12,8 @@ import { LOADING, textPane } from '../lessons/lesson-frame.ts'
 /** What the page's script must know. */
 export interface ShopData {
   readonly id: string
+  /** The id of its chapter. */
+  readonly chapter: string
   readonly part: 1 | 2
   readonly chapters: readonly ChapterWithFile[]
   /** The text with which the editor begins. */
@@ -64,6 +66,7 @@ function dataOf({ id, before }: ShopLesson, { root, chapters, chapter }: ShopPla
   const exercise = EXERCISES[id]!
   return {
     id,
+    chapter: chapter.id,
     part: chapter.part,
     chapters: chapters.map(({ id, part, file, lessons }) => ({
       id,

@@ -46,7 +46,7 @@ export const deletion: Exercise = {
           : 'No pod of the sale has ended yet.',
     },
     {
-      text: 'End the sale for good. None of its pods may be left, and the shop must stay open.',
+      text: 'End the sale for good. None of its objects may be left, and the shop must stay open.',
       missing: (world) => leftOfSale(world) ?? isOpen(world),
     },
   ],

@@ -6,6 +6,7 @@ import { manifest } from '../manifest.ts'
 import { deadNodeWithoutOutage } from '../troubles.ts'
 
 const NEEDED_MILLICORES = 500
+const CPUS_OF_NODE = 4
 
 export const open: Exercise = {
   manifest: manifest({ replicas: 1 }),
@@ -17,7 +18,8 @@ export const open: Exercise = {
     },
     {
       text: 'Ask for three pods: change `replicas` in the file, and apply it again.',
-      missing: (world) => isOpen(world, 3),
+      missing: (world) =>
+        isOpen(world, 3) ?? (podsOf(world).length > 3 ? 'The shop has more than three pods.' : undefined),
     },
   ],
   answer: [APPLY, 'kubectl get pods', { manifest: manifest() }, APPLY, 'kubectl get pods -o wide'],
@@ -29,7 +31,7 @@ export const pending: Exercise = {
   goals: [
     {
       text: 'Get all four pods running. Each must request at least the half CPU that it needs.',
-      missing: (world) => isOpen(world, 4) ?? requestsEnough(world),
+      missing: (world) => requestsTooMuch(world) ?? isOpen(world, 4) ?? requestsEnough(world),
     },
   ],
   answer: [
@@ -52,6 +54,12 @@ export const night: Exercise = {
   ],
   answer: ['kubectl scale deployment shop --replicas=3', 'kubectl get pods -o wide', BEGIN],
   wrongAnswer: [BEGIN],
+}
+
+/** People forget the m of 500m. */
+function requestsTooMuch(world: World): string | undefined {
+  const cpus = Math.max(...podsOf(world).map((pod) => requestedBy([pod]).cpuMillicores / 1000))
+  return cpus > CPUS_OF_NODE ? `A pod requests ${cpus} whole CPUs, and a node has ${CPUS_OF_NODE}.` : undefined
 }
 
 function requestsEnough(world: World): string | undefined {

@@ -109,7 +109,7 @@ function checkpointsAt(chapter: Chapter, { after }: ShopLesson): FileToSeat[] {
   const last = after === chapter.id ? chapter.lessons.at(-1)!.id : after
   const passed = all.slice(0, all.indexOf(last) + 1)
   const records = Object.fromEntries(passed.map((id) => [id, lessonRecordOf({ passed: true })]))
-  return filesToSeat(chapters, chapter.part, records, (each) => {
+  return filesToSeat(chapters, chapter, records, (each) => {
     const reached = each.lessons.findLast(({ id }) => id in records)
     return checkpointToSeat(root, each, reached?.id)?.text
   })

@@ -34,5 +34,6 @@ export async function findCause(start: StartShop, shop: ShopToPlay): Promise<Bla
 
 function causeOf(files: readonly FileToSeat[], failure: string): Blame {
   const lead = `With ${nameFiles(files)}, this lesson cannot be solved, and no manifest would help.`
-  return { files, text: `${lead} We have tried our own answer: ${failure}` }
+  const why = 'Your code has a mistake, or lacks what an earlier lesson adds.'
+  return { files, text: `${lead} ${why} We have tried our own answer: ${failure}` }
 }

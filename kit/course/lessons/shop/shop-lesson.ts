@@ -31,23 +31,25 @@ export interface ChapterWithFile {
 }
 
 /**
- * The learner's files that can carry a shop in this part of the course.
+ * The learner's files that can carry a shop in the lessons of this chapter. The file of a later chapter must be finished,
+ * because these lessons may need all of it.
  *
  * @param ownText undefined for a file that is still its stub
  */
 export function filesToSeat<Each extends ChapterWithFile>(
   chapters: readonly Each[],
-  part: 1 | 2,
+  current: Pick<ChapterWithFile, 'id' | 'part'>,
   records: LessonRecords,
   ownText: (chapter: Each) => string | undefined,
 ): FileToSeat[] {
-  return chapters.flatMap((chapter) => {
+  const position = chapters.findIndex(({ id }) => id === current.id)
+  return chapters.flatMap((chapter, at) => {
     const seat = chapter.id as SeatName
     const { lessons, file: path } = chapter
-    const able = lessons.slice(lessons.findIndex(({ id }) => id === SEATS[seat].from))
+    const able = lessons.slice(at > position ? -1 : lessons.findIndex(({ id }) => id === SEATS[seat].from))
     // Somebody who has taken no lesson of the chapter may have written the file as a step of its lab.
     const canCarry = able.some(({ id }) => records[id]?.passed) || lessons.every(({ id }) => !(id in records))
-    const text = chapter.part <= part && canCarry ? ownText(chapter) : undefined
+    const text = chapter.part <= current.part && canCarry ? ownText(chapter) : undefined
     return text === undefined ? [] : [{ seat, path, text }]
   })
 }

@@ -46,8 +46,8 @@ export function openManifest(root: string, id: string): ManifestFile {
   }
 }
 
-export function readFilesToSeat(root: string, chapters: readonly Chapter[], part: 1 | 2): FileToSeat[] {
-  return filesToSeat(chapters, part, readRecords(root), ({ file }) => {
+export function readFilesToSeat(root: string, chapters: readonly Chapter[], current: Chapter): FileToSeat[] {
+  return filesToSeat(chapters, current, readRecords(root), ({ file }) => {
     const text = readText(root, file)
     return text === undefined || unwrittenParts(text).length > 0 ? undefined : text
   })

@@ -98,7 +98,7 @@ class ShopInTerminal {
 
   /** They are read at each start, so that a file that was fixed meanwhile counts. */
   #ownFiles(): FileToSeat[] {
-    return readFilesToSeat(this.#terminal.root, this.#terminal.chapters, this.#chapter.part)
+    return readFilesToSeat(this.#terminal.root, this.#terminal.chapters, this.#chapter)
   }
 
   async #open(files: readonly FileToSeat[]): Promise<void> {

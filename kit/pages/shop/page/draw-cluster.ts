@@ -5,6 +5,7 @@ import { html } from '../../elements.ts'
 
 /** With more pods on a node, they stand in two columns, under the end of their names. */
 const PODS_IN_ONE_COLUMN = 3
+const SHOWN_WAITING = 3
 const STARTING = ['Pending', 'ContainerCreating', 'not ready']
 
 export function drawCluster(view: ShopView, own: ReadonlySet<SeatName>): HTMLElement[] {
@@ -31,12 +32,18 @@ export function drawCluster(view: ShopView, own: ReadonlySet<SeatName>): HTMLEle
       { class: 'stored' },
       component('api-server', 'API server', view.down.includes('kube-apiserver') ? ': down' : ''),
       html('span', { class: 'objects' }, view.stored.join(' · ') || 'no desired state yet'),
-      ...(waiting.length > 0 ? [html('div', { class: 'pods waiting' }, ...drawPods(waiting, true, 2))] : []),
+      ...(waiting.length > 0 ? [drawWaiting(waiting)] : []),
     ),
   )
   const agents = () => [component('kubelet', 'kubelet'), component('proxy', 'proxy')]
   const nodes = view.nodes.map((node) => drawNode(node, view.pods, agents()))
   return [brain, html('div', { class: 'muscle' }, html('b', {}, 'Muscle'), ...nodes)]
+}
+
+/** The pods that have no node. */
+function drawWaiting(pods: readonly PodView[]): HTMLElement {
+  const more = pods.length > SHOWN_WAITING ? [html('small', {}, `and ${pods.length - SHOWN_WAITING} more`)] : []
+  return html('div', { class: 'pods waiting' }, ...drawPods(pods.slice(0, SHOWN_WAITING), true, 2), ...more)
 }
 
 function drawNode(node: NodeView, all: readonly PodView[], agents: readonly HTMLElement[]): HTMLElement {

@@ -46,7 +46,7 @@ let connection: ShopConnection
 let cause: Blame | undefined
 /** A command that is typed while the cluster starts waits for it. */
 let opened: Promise<unknown> = updateWork().then((notes) => {
-  files = filesToSeat(data.chapters, part, readRecords(), ({ file }) => readFile(file)?.text)
+  files = filesToSeat(data.chapters, { id: data.chapter, part }, readRecords(), ({ file }) => readFile(file)?.text)
   const started = open()
   say(...notes)
   return started
@@ -56,6 +56,9 @@ arrangePanes(screen)
 watchText()
 pane.prepend(notice)
 countTime(id)
+// Whoever begins to work has read the text, and must see the goals.
+const showTask = () => screen.querySelector('.task')!.scrollIntoView({ block: 'nearest', behavior: 'smooth' })
+document.getElementById('shop-tools')!.addEventListener('keydown', showTask, { once: true })
 if (data.before) picture.chart.compareWith(data.before.label, [])
 void opened.then(compareWithBefore, () => {})
 
@@ -95,6 +98,8 @@ async function passTime(own: ShopConnection, first: ShopView): Promise<void> {
     if (view.halt) return
     view = await own.ask<ShopView>({ do: 'pass', ms: TICK_MS * speed })
     await tick
+    // The cluster may have been started again meanwhile.
+    if (connection !== own) return
   }
 }
 

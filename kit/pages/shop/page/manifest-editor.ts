@@ -1,5 +1,6 @@
 /** The pane with `shop.yaml`. The learner's own manifest is saved like their code. Any other one lasts as long as the tab. */
 import { yaml } from '@codemirror/lang-yaml'
+import { indentService } from '@codemirror/language'
 import { MANIFEST } from '#shop/exercise.ts'
 import { SHOP_MANIFEST } from '../../../examples/shop/releases.ts'
 import { readFromTab, storeInTab } from '../../cluster/page/tab-storage.ts'
@@ -22,6 +23,13 @@ export interface ManifestEditor {
   markApplied(): void
 }
 
+/** A key without a value begins a deeper level. The YAML package indents only once that level has a line. */
+const indentUnderKey = indentService.of((context, position) => {
+  const { from, text } = context.state.doc.lineAt(position)
+  const [, indent] = /^( *(?:- )?)[\w.-]+: *$/.exec(text.slice(0, position - from)) ?? []
+  return indent !== undefined && context.simulatedBreak === position ? indent.length + 2 : undefined
+})
+
 /** @param run is called for Ctrl+Enter */
 export function createManifestEditor(pane: HTMLElement, data: ShopData, run: () => void, say: Say): ManifestEditor {
   const store = data.isOwnManifest ? ownStore(data.manifest) : tabStore(data.manifest)
@@ -30,7 +38,7 @@ export function createManifestEditor(pane: HTMLElement, data: ShopData, run: () 
     store.edit(previous, text)
     status.textContent = 'changed, not applied'
   }
-  const view = createCodeView({ edited, run, extend: () => [] }, yaml())
+  const view = createCodeView({ edited, run, extend: () => indentUnderKey }, yaml())
   const show = () => view.show(MANIFEST, store.text(), false)
   pane.append(
     html('div', { class: 'bar' }, html('b', {}, MANIFEST), status),
