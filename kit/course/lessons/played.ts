@@ -39,7 +39,9 @@ export const STUCK_AFTER_MS = 8_000
 export function stuckIn(scene: string | undefined): Outcome {
   const where = scene ? `in the scene "${scene}"` : 'while the file was loaded'
   return {
-    problem: `It was stopped, because it did not come back ${where}. Does a function call itself without end?`,
+    problem:
+      `It was stopped, because it did not come back ${where}. ` +
+      'Does a loop run without a pause, perhaps because an `await` is missing? Or does a function call itself without end?',
     lines: [],
   }
 }

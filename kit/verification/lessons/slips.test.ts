@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { readCheckpoints } from '#course/lessons/checkpoints.ts'
 import type { Lesson } from '#course/lessons/lesson.ts'
+import { stuckIn } from '#course/lessons/played.ts'
 import { readChapters } from '#course/lessons/read-chapters.ts'
 import { readSlips } from '#course/lessons/terminal/read-slips.ts'
 import { type Paragraph, textForHelper, verdictOf } from '#course/lessons/verdict.ts'
@@ -236,11 +237,35 @@ describe('if something does not happen, the verdict says what the code did inste
     expect(said).toMatch(/has called `client.delete` [\d,]{3,} times. @ if \(node\) await client.delete/)
   })
 
+  it('it does other work, whose line is not to blame', async () => {
+    const heartbeat = "await client.delete(resources.nodes, { name: 'none' }).catch(() => {})"
+    const said = await saidAbout(['await bind(pod, node)', heartbeat])
+    expect(said).toMatch(/none of its writes has solved this.* a list of pods, with web/)
+    expect(said).not.toContain('client.delete')
+  })
+
   it('it loops, also if it catches every error', async () => {
     const said = await saidAbout(['await pause(clock, 1_000, signal)', 'try { for (const _ of [1, 2]); } catch {}'])
     expect(said).toMatch(/^Not yet. The loop in line 32 does not end.* @ while \(!signal.aborted\) \{$/)
     expect(said).not.toContain('pause')
   })
+})
+
+it.each(['nodes()[0]', 'Promise.resolve(node)'])('says that a binding needs a name, and not %s', async (target) => {
+  const said = await saidAbout(['bind(pod, node)', `bind(pod, ${target})`])
+  expect(said).toMatch(/^Not yet.* needs the node's name.* @ if \(node\) await bind/)
+})
+
+it('names a missing space between two parts of a rule', async () => {
+  const chapter = chapterOf('proxy')
+  const rule = "'-A KUBE-SERVICES -d 10.96.0.10' + '-p tcp --dport 80 -j DNAT --to-destination 10.244.1.2:8080'"
+  const text = readCheckpoints(root, chapter)[0]!.replace('// Your first line goes here.', `rules.nat.push(${rule})`)
+  const { said } = await playAndRead(chapter, chapter.lessons[0]!, text)
+  expect(textOf(said)).toContain('A space is missing in "10.96.0.10-p".')
+})
+
+it('suspects a missing `await` in code that had to be stopped', () => {
+  expect(stuckIn('pods keep coming')).toMatchObject({ problem: expect.stringContaining('an `await` is missing') })
 })
 
 it("marks only the learner's own lines", async () => {

@@ -23,6 +23,10 @@ export class SchedulerWorld extends FakeCluster {
       }
       const node = after.spec?.nodeName
       if (!node || before.spec?.nodeName) return
+      if (typeof node !== 'string') {
+        const advice = "A binding needs the node's name, and not the node or a promise."
+        return judge.report(`You have bound the pod ${after.metadata.name} to something that is no string. ${advice}`)
+      }
       const problem = this.#whyNot(after, node)
       if (!problem) return
       this.misplacedUid ??= after.metadata.uid

@@ -149,7 +149,10 @@ export class ProxyWorld extends FakeCluster {
   firstProblem(checks: readonly Check[]): string | undefined {
     const problem = checks.map((check) => check()).find(Boolean)
     if (!problem || !this.#refusal) return problem
-    return `${problem}\n\niptables-restore has refused your latest rules. ${this.#refusal}`
+    // After "10.96.0.10-p", the parser stumbles only over the next word, which is right.
+    const [joined] = /(?<= )[\d./:]+--?[a-z]+/.exec(this.#refusal) ?? []
+    const hint = joined ? `\n\nA space is missing in "${joined}".` : ''
+    return `${problem}\n\niptables-restore has refused your latest rules. ${this.#refusal}${hint}`
   }
 
   /** The ways that the first packet of the connection can take, each with its probability. */

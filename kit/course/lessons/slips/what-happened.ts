@@ -25,7 +25,8 @@ function describeActivity(judge: Judge, component: Component): Remark[] {
   const { activity, problem, nowMs } = judge
   const isMissing = problem?.missingSinceMs !== undefined
   const isSilent = nowMs - activity.lastCallMs >= LONG_MS
-  const writes = isMissing || activity.writesWithoutEnd ? describeWrites(judge, component) : []
+  // A few writes are usually other work, such as a heartbeat. Their line would lead away from the mistake.
+  const writes = activity.writesWithoutEnd ? describeWrites(judge, component) : []
   if (isSilent && activity.returnedMs !== undefined) {
     const text = `Your function returned at ${time(activity.returnedMs)}, and your code does nothing any more.`
     return [{ text, lines: [] }]
@@ -35,7 +36,10 @@ function describeActivity(judge: Judge, component: Component): Remark[] {
 
   const news = [...activity.news.values()].sort((a, b) => a.atMs - b.atMs).slice(-MAX_NEWS)
   const told = news.map(({ text, atMs }) => `${text} (at ${time(atMs)})`).join(', and ')
-  const text = `In this time, your code has ${isSilent ? 'made no call' : 'kept running, but it has written nothing'}.`
+  const written = activity.writes.size === 0 ? 'it has written nothing' : 'none of its writes has solved this'
+  const text = isSilent
+    ? `Your code has made no call since ${time(activity.lastCallMs)}.`
+    : `In this time, your code has kept running, but ${written}.`
   const input = told
     ? `It has last received ${told}. With \`console.log\`, you can see what it makes of that.`
     : 'No list and no watch has brought it an object.'
@@ -46,7 +50,7 @@ function describeWrites({ activity }: Judge, { linesIn }: Component): Remark[] {
   const [most] = [...activity.writes].sort(([, a], [, b]) => b.count - a.count)
   if (!most) return []
   const [name, { count, lastCaller }] = most
-  const times = count === 1 ? 'once' : `${count.toLocaleString('en')} times`
+  const times = `${count.toLocaleString('en')} times`
   return [{ text: `Meanwhile, your code has called \`${name}\` ${times}.`, lines: linesIn(lastCaller ?? '') }]
 }
 
