@@ -97,16 +97,19 @@ function drawArrow(tip: Point, before: Point): SVGElement {
 
 /** The label is the last child of the box whose logs the line crosses. */
 function drawLogLine(sheet: HTMLElement, label: HTMLElement): SVGElement[] {
-  const [first] = label.parentElement!.querySelectorAll('.log')
-  if (!first) return []
-  const { left, top } = rectIn(sheet, first)
-  const x = left + Number(label.dataset.after) * Number.parseFloat(sheet.style.getPropertyValue('--unit'))
+  const logs = [...label.parentElement!.querySelectorAll('.log')].map((log) => rectIn(sheet, log))
+  if (!logs[0]) return []
+  const x = logs[0].left + Number(label.dataset.after) * Number.parseFloat(sheet.style.getPropertyValue('--unit'))
   const place = rectIn(sheet, label)
   // The label is about the cells at the left of the line, so it stands there if it has room.
   const isLeft = x - place.left > place.width / 4
   label.style.textAlign = isLeft ? 'right' : 'left'
   label.style.padding = isLeft ? `0 ${place.right - x + 6}px 0 0` : `0 0 0 ${x - place.left + 6}px`
-  return [svg('line', { class: 'log-line', x1: x, x2: x, y1: top - 3, y2: place.bottom })]
+  // The line has gaps between the logs, where it would strike through their titles.
+  return logs.map(({ top, bottom }, at) => {
+    const end = at === logs.length - 1 ? place.bottom : bottom + 12
+    return svg('line', { class: 'log-line', x1: x, x2: x, y1: top - 3, y2: end })
+  })
 }
 
 function toward(from: Point, to: Point, pixels: number): Point {

@@ -75,22 +75,27 @@ function drawLogs(world: EtcdWorld, showsDisk: boolean): Box {
     }
   })
   const after = indexOfMajority(logs) - hidden
-  return { boxes, line: after > 0 ? { after, label: '← a majority has these' } : undefined }
+  const line = after > 0 ? { after, label: '← a majority has these' } : undefined
+  const areDisksEmpty = voters.every((name) => logOn(disks.get(name)!).length === 0)
+  if (!showsDisk || !world.judge.problem || !areDisksEmpty) return { boxes, line }
+  return { boxes, line, state: 'wrong', caption: 'The disks are empty, so a restart loses every entry.' }
 }
 
-/** An entry has a dashed border until the member knows that it is committed. */
+/** An entry has a dashed border until the member knows that it is committed. It is green only if it is safe. */
 function drawEntries(world: EtcdWorld, name: string, entries: readonly Entry[], showsDisk: boolean): Chip[] {
   const life = lifeOf(world, name)
   const saved = showsDisk ? logOn(world.members.disks.get(name)!) : []
   const commitIndex = life?.raft.status().commitIndex ?? 0
   return entries.map((entry): Chip => {
     const { index, term, data } = entry
-    const place = saved[index - 1]?.term === term ? 'on disk' : 'in memory'
+    const isSaved = saved[index - 1]?.term === term
+    const place = isSaved ? 'on disk' : 'in memory'
+    const committedState = isSaved || !showsDisk ? 'ready' : undefined
     return {
       id: `${name} entry ${index}`,
       label: `${index} ${data === '' ? 'empty' : describeCommand(data)}`,
       note: showsDisk ? place : undefined,
-      state: !life ? 'done' : index <= commitIndex ? 'ready' : 'waiting',
+      state: !life ? 'done' : index <= commitIndex ? committedState : 'waiting',
       json: { now: entry },
     }
   })

@@ -57,9 +57,20 @@ function drawRequest({ requests, wrongRequest, judge }: ApiServerWorld, request:
   const isAboutKind = verb === 'list' || verb === 'watch' || name === 'with'
   const sent: ApiObject = Object(call.body)
   const version = sent.metadata?.resourceVersion ?? call.query?.resourceVersion
-  const details = [...factsOf(sent, false), Object(sent.target).name, version && `from ${version}`].filter(Boolean)
+  const details = [
+    ...factsOf(sent, false),
+    Object(sent.target).name,
+    selectionOf(call),
+    version && `from ${version}`,
+  ].filter(Boolean)
   const title = `${verb} ${isAboutKind ? kind : name}${details.length > 0 ? ` (${details.join(', ')})` : ''}`
   return { title, chips: [chip] }
+}
+
+/** "only app=web" */
+function selectionOf({ query }: Request['call']): string | undefined {
+  const selector = query?.labelSelector ?? query?.fieldSelector
+  return selector && `only ${selector}`
 }
 
 function drawStore({ store, wrongRequest }: ApiServerWorld, showsUid: boolean): Box {
@@ -93,8 +104,9 @@ function drawStore({ store, wrongRequest }: ApiServerWorld, showsUid: boolean): 
 }
 
 /** The client that has begun to watch last. */
-function drawWatcher({ watchers, wrongRequest, judge }: ApiServerWorld): Box {
+function drawWatcher({ watchers, requests, wrongRequest, judge }: ApiServerWorld): Box {
   const watcher = watchers.at(-1)
+  const request = requests.findLast(({ text }) => text === watcher?.text)
   const chips = (watcher?.events ?? []).map(({ type, object }, at): Chip => {
     const { name, resourceVersion, labels } = object?.metadata ?? {}
     return {
@@ -106,6 +118,7 @@ function drawWatcher({ watchers, wrongRequest, judge }: ApiServerWorld): Box {
   })
   return {
     title: 'Watching client',
+    note: request && selectionOf(request.call),
     look: 'plain',
     state: watcher && judge.problem && !wrongRequest ? 'wrong' : undefined,
     chips: chips.slice(-SHOWN_EVENTS),
