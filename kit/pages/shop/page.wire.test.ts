@@ -35,8 +35,10 @@ function shopIn(tab: Tab) {
     async open(id: string, text: string) {
       const entries = { 'kit.lesson.scheduler-2': { passed: true }, [`kit.file.${scheduler.file}`]: { text, stub } }
       await goto('map')
-      await tab.evaluate(`localStorage.clear(); sessionStorage.clear()
-        for (const [key, value] of Object.entries(${JSON.stringify(entries)})) localStorage.setItem(key, JSON.stringify(value))`)
+      await tab.evaluate('[localStorage.clear(), sessionStorage.clear()]')
+      for (const [key, value] of Object.entries(entries)) {
+        await tab.evaluate(`localStorage.setItem('${key}', ${JSON.stringify(JSON.stringify(value))})`)
+      }
       await goto(`lesson-${id}`)
     },
     async command(line: string) {

@@ -175,6 +175,7 @@ it('takes the manifest and the name from an unpacked download, and keeps a file 
 
 it("opens the shop on the learner's scheduler, with the customers as a line of text", async () => {
   rmSync(join(root, RECORD_FILE), { force: true })
+  for (const { file } of readChapters(root)) rmSync(join(root, file))
   await finish(['lesson', 'scheduler-loop'], '1', 'c')
   const shop = start('lesson')
   await shop.says('No customer is served: there is no Service')
@@ -193,7 +194,7 @@ it('says if the code is the cause in a shop lesson, offers ours, and lets the le
   const lines = ['ours', 'kubectl scale deployment shop --replicas=3', 'begin']
   const night = await finish(['lesson', 'shop-night'], ...lines)
   expect(night.text).toMatch(
-    /With your scheduler, this lesson cannot be solved.* before: all on node-1 _+ your cluster now/,
+    /With your scheduler, this lesson cannot be solved.* before: all on node-1 \S_+ your cluster now/,
   )
   expect([night.exitCode, ownText()]).toEqual([0, work])
   expect((await finish(['lesson', 'shop-open'], 'next')).text).toContain('lesson 3 of')
