@@ -57,7 +57,12 @@ function observedComponent(component: Component, file: OwnFile, observed: Observ
     if (line) observed.mistake ??= { seat: file.seat, text: `Line ${line} has thrown ${error}` }
   }
 
+  let lastText = ''
+
   function noteAct(act: Act): void {
+    // While a probe fails, a kubelet reports the same again and again.
+    if (act.text === lastText) return
+    lastText = act.text
     if (observed.acts.push(act) > KEPT_ACTS) observed.acts.shift()
   }
 

@@ -12,6 +12,7 @@ import { lessonRecordOf } from '#course/lessons/record.ts'
 import { checkpointToSeat } from '#course/lessons/shop/checkpoint-to-seat.ts'
 import { loadToSeat } from '#course/lessons/shop/load-to-seat.ts'
 import { filesToSeat, type ShopLesson } from '#course/lessons/shop/shop-lesson.ts'
+import { stopsOf } from '#course/lessons/stops.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { BEGIN, type Step } from '#shop/exercise.ts'
 import { EXERCISES } from '#shop/exercises/list.ts'
@@ -32,7 +33,8 @@ const load = (files: readonly FileToSeat[]) =>
   Promise.all(files.map((file) => loadToSeat(file, createLoader(root, file.path))))
 
 it('each exercise has a place in the course, in the order of its list', () => {
-  expect(lessons.map(({ id }) => id)).toEqual(Object.keys(EXERCISES))
+  const inOrder = chapters.flatMap(stopsOf).filter(({ kind }) => kind === 'shop')
+  expect(inOrder.map(({ id }) => id)).toEqual(Object.keys(EXERCISES))
 })
 
 describe.each(lessons)('$id', (lesson) => {

@@ -1,20 +1,22 @@
 /** Reads the texts of the shop lessons. `kit/shop/README.md` describes the format. */
-import { EXERCISES } from '#shop/exercises/list.ts'
+import { readdirSync } from 'node:fs'
+import { basename, join } from 'node:path'
 import { type Fields, readPage, refuseUnknown, text, texts } from '../read-page.ts'
 import type { ShopLesson } from './shop-lesson.ts'
 
+const FOLDER = 'kit/shop/lessons'
 const PASSED = /^<!-- passed -->$/m
 
-/** In the order of the course. */
+/** Each one names its own place in the course. */
 export function readShopLessons(root: string): ShopLesson[] {
-  return Object.keys(EXERCISES).map((id) =>
-    readPage(root, shopLessonFile(id), (fields, body) => parse(id, fields, body)),
-  )
+  const names = readdirSync(join(root, FOLDER)).filter((name) => name.endsWith('.md'))
+  const ids = names.sort().map((name) => `shop-${basename(name, '.md')}`)
+  return ids.map((id) => readPage(root, shopLessonFile(id), (fields, body) => parse(id, fields, body)))
 }
 
 /** From the repository's root. */
 export function shopLessonFile(id: string): string {
-  return `kit/shop/lessons/${id.replace(/^shop-/, '')}.md`
+  return `${FOLDER}/${id.replace(/^shop-/, '')}.md`
 }
 
 function parse(id: string, fields: Fields, body: string): ShopLesson {
