@@ -10,6 +10,12 @@ const MESSAGE = 'toomanyrequests: try again later'
 const server = createServer((request, response) => {
   request.resume()
   request.once('end', () => {
+    if (request.method === 'GET') {
+      // The engine has only one image, which was built on it.
+      const isBuilt = request.url?.includes('/built')
+      response.writeHead(isBuilt ? 200 : 404).end(isBuilt ? '{"RepoDigests":[]}' : '{"message":"no such image"}')
+      return
+    }
     const lines = [{ status: 'Downloading' }, { error: MESSAGE, errorDetail: { message: MESSAGE } }]
     response.end(lines.map((line) => `${JSON.stringify(line)}\r\n`).join(''))
   })
@@ -27,6 +33,10 @@ afterEach(() => {
 
 it('an error in the middle of a pull is an error', async () => {
   await expect(connectDocker(docker).pullImage('demo:1')).rejects.toThrow(MESSAGE)
+})
+
+it('an image that was built on the engine is not pulled', async () => {
+  await expect(connectDocker(docker).pullImage('built:latest')).resolves.toBeUndefined()
 })
 
 it('an error in the middle of an import is an error', async () => {

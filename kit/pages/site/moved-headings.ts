@@ -9,6 +9,7 @@ const MOVED: Readonly<Record<string, string>> = {
   'browser.html#commands-in-a-guide': 'browser.html#your-code-at-work',
   'browser.html#offline': 'browser.html#hosting',
   'browser.html#the-cluster': 'browser.html#the-playground',
+  'chapter-etcd-end.html#all-six-parts': 'part-2-end.html#what-you-have-built',
   'checker.html#where-the-processor-time-goes': 'benchmarks.html#grading',
   'checks.html#tests-trials-and-benchmarks': 'checks.html',
   'cluster.html#versions': 'compatibility.html',

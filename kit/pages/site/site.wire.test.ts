@@ -34,7 +34,8 @@ describe('the site', () => {
     expect([...readable].filter((path) => path.startsWith('solutions/'))).toEqual([])
     const broken = links.filter(({ page, link }) => {
       if (/^https?:/.test(link)) return false
-      const [file = '', anchor] = link.split('#')
+      // For the playground, this is an order and no heading.
+      const [file = '', anchor] = link.replace(/(?<=^playground\.html)#run-small$/, '').split('#')
       const target = files.get(file || page)
       const source = parseSourceAddress(`#${anchor}`)?.path
       if (source && target !== undefined) return !readable.has(source)

@@ -32,8 +32,8 @@ const pack = (asIs = false) =>
 
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'workbench-'))
-  for (const path of [`labs/${model.lab}/lab.yaml`, `${folder}/chapter.md`]) {
-    cpSync(join(repositoryRoot, path), join(root, path))
+  for (const path of [`labs/${model.lab}/lab.yaml`, `${folder}/chapter.md`, 'kit/shop/lessons']) {
+    cpSync(join(repositoryRoot, path), join(root, path), { recursive: true })
   }
   const text = readFileSync(join(repositoryRoot, folder, lessonFiles(repositoryRoot, model)[0]!), 'utf8')
   const lesson = text.replace(/^id: .*\r?\n/m, '')
