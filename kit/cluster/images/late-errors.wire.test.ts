@@ -10,9 +10,9 @@ const MESSAGE = 'toomanyrequests: try again later'
 const server = createServer((request, response) => {
   request.resume()
   request.once('end', () => {
-    if (request.method === 'GET') {
+    if (request.url?.endsWith('/json')) {
       // The engine has only one image, which was built on it.
-      const isBuilt = request.url?.includes('/built')
+      const isBuilt = request.url.includes('/built')
       response.writeHead(isBuilt ? 200 : 404).end(isBuilt ? '{"RepoDigests":[]}' : '{"message":"no such image"}')
       return
     }
