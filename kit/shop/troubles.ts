@@ -10,8 +10,8 @@ import { CUSTOMERS_PER_SECOND } from './images.ts'
 
 export const RUSH_PER_SECOND = 4 * CUSTOMERS_PER_SECOND
 const RUSH_MS = 30_000
-/** Longer than the cluster needs to give up a node and to replace its pods. */
-const RECOVERY_MS = 90_000
+/** Time to give up a node and to replace its pods, also for components that poll. */
+const RECOVERY_MS = 150_000
 /** A rolling update takes a few seconds for each pod. */
 const RELEASE_MS = 240_000
 /** The proxy picks pods at random, so one of them can have bad luck. */
