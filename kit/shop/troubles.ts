@@ -10,10 +10,11 @@ import { CUSTOMERS_PER_SECOND } from './images.ts'
 
 export const RUSH_PER_SECOND = 4 * CUSTOMERS_PER_SECOND
 const RUSH_MS = 30_000
-/** Time to give up a node and to replace its pods, also for components that poll. */
-const RECOVERY_MS = 150_000
-/** A rolling update takes a few seconds for each pod. */
-const RELEASE_MS = 240_000
+/** Right designs can be slow: one etcd needs more than a second for each write. A trouble ends as soon as the shop is well. */
+const RECOVERY_MS = 300_000
+const RELEASE_MS = 480_000
+/** Our other components recover within this time, and a scheduler that cannot do so makes more and more dead pods. */
+const NIGHT_MS = 90_000
 /** The proxy picks pods at random, so one of them can have bad luck. */
 const NEARLY_ALL_PERCENT = 95
 const SHOP = { namespace: 'default', name: 'shop' }
@@ -41,14 +42,14 @@ export async function crash(world: World): Outcome {
 }
 
 /** The node with the most pods of the shop loses its power. The shop must recover before the node comes back. */
-export async function deadNode(world: World): Outcome {
+export async function deadNode(world: World, timeoutMs = RECOVERY_MS): Outcome {
   const { cluster } = world
   const podsOn = (node: string) => podsOf(world).filter(({ spec }) => spec?.nodeName === node).length
   const node = cluster.nodes.map(({ name }) => name).sort((a, b) => podsOn(b) - podsOn(a))[0]!
   world.announce(`${node} loses its power`)
   await cluster.play({ type: 'power-off', node })
   const stranded = () => (podsOn(node) > 0 ? `The shop still has pods on ${node}, which is dead.` : undefined)
-  const missing = await eventually(world, RECOVERY_MS, () => stranded() ?? isOpen(world, 1))
+  const missing = await eventually(world, timeoutMs, () => stranded() ?? isOpen(world, 1))
   await world.wait(10_000)
   world.announce(`${node} is back`)
   await cluster.play({ type: 'restore-node', node })
@@ -58,7 +59,7 @@ export async function deadNode(world: World): Outcome {
 
 /** As `deadNode`, but some customers must be served all the time. */
 export async function deadNodeWithoutOutage(world: World): Outcome {
-  const outcome = deadNode(world)
+  const outcome = deadNode(world, NIGHT_MS)
   await world.wait(10_000)
   const wasDown = percentServed(world.customers.recent(9_000)) === 0
   const missing = await outcome
