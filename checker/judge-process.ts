@@ -6,8 +6,8 @@ import { spawn } from 'node:child_process'
 import { randomInt } from 'node:crypto'
 import { tmpdir } from 'node:os'
 import type { Readable } from 'node:stream'
+import { killGroup, OWN_GROUP } from '#kit/system/processes.ts'
 import type { Bounds } from './isolate.ts'
-import { killGroup } from './sandbox/output.ts'
 
 export interface Execution {
   /** Output of the program on file descriptor 3, which is for the judge's report. */
@@ -27,7 +27,7 @@ export function runJudge(folder: string, nodeArgs: readonly string[], bounds: Bo
   const seed = randomInt(1, 2 ** 32)
   const child = spawn(process.execPath, nodeArgs, {
     cwd: folder,
-    detached: true,
+    ...OWN_GROUP,
     stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
     env: {
       PATH: process.env.PATH,

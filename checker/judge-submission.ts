@@ -3,7 +3,10 @@
  *
  * It knows neither the student nor earlier results, and reads nothing but the kit. So it gives the same result wherever it runs.
  */
+
+import { sep } from 'node:path'
 import type { Lab } from '#course/runner/catalog.ts'
+import { withSlashes } from '#loading/component-sources.ts'
 import type { Submission } from './intake.ts'
 import type { Bounds, Isolation } from './isolate.ts'
 import { gradeLab, judgeLab, type LabGrade } from './judge.ts'
@@ -63,7 +66,7 @@ async function judgeBounded(lab: Lab, folder: string, options: JudgingOptions): 
   const grade = await judge(lab, folder, isolation, bounds)
   bounds.signal?.throwIfAborted()
   // The path of the tree is useless to the learner, and differs in each run.
-  const relative = (text: string) => text.replaceAll(`${folder}/`, '')
+  const relative = (text: string) => text.replaceAll(`${withSlashes(folder)}/`, '').replaceAll(folder + sep, '')
   const steps = grade.steps.map((step) => ({ ...step, detail: relative(step.detail), report: relative(step.report) }))
   return { ...grade, steps }
 }

@@ -2,14 +2,14 @@
  * A fresh copy of the kit for one submission: our tests, kit and solutions, generated stubs, and beside them the learner's
  * files, which the judge carries into the stubs. What a submission leaves out is as if it had not been begun.
  */
-import { cpSync, existsSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { cpSync, existsSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import type { Files } from '#course/carry/carry-lab.ts'
 import { type Exports, readExports } from '#course/carry/homes.ts'
 import { readReleasedStubs } from '#course/carry/released-stubs.ts'
 import { RECORDED_STUBS } from '#course/carry/releases.ts'
 import { generateStubTree, labNames, type StubTree, writeFiles } from '#course/stubs/stub-tree.ts'
+import { createFolderWithPackages } from '#loading/folder-with-packages.ts'
 import { EXPORTS, SUBMITTED } from './carry-submission.ts'
 import { copyHiddenTests } from './hidden-tests.ts'
 import type { Submission } from './intake.ts'
@@ -39,6 +39,9 @@ export interface PristineTree {
   remove(): void
 }
 
+/** The folder of a process that was just killed may still be in use. */
+const REMOVE_RETRIES = 10
+
 const COPIED = [
   'kit',
   'solutions',
@@ -51,12 +54,11 @@ const COPIED = [
 
 export function createPristineTree(parts: KitParts, submission: Submission): PristineTree {
   const { root: source, stubs, exports, hidden } = parts
-  const root = mkdtempSync(join(tmpdir(), 'brain-and-muscle-checker-'))
+  const root = createFolderWithPackages('brain-and-muscle-checker-', packagesOf(source))
   // An installed kit has no lock file.
   for (const path of COPIED.filter((each) => existsSync(join(source, each)))) {
     cpSync(join(source, path), join(root, path), { recursive: true })
   }
-  symlinkSync(packagesOf(source), join(root, 'node_modules'), 'dir')
   writeFileSync(join(root, EXPORTS), JSON.stringify([...exports]))
   const edited: string[] = []
   for (const [lab, tree] of stubs) {
@@ -68,7 +70,7 @@ export function createPristineTree(parts: KitParts, submission: Submission): Pri
     writeFiles(join(root, 'labs', lab, SUBMITTED), own)
     if (differs(tree, own)) edited.push(lab)
   }
-  return { root, edited, remove: () => rmSync(root, { recursive: true, force: true }) }
+  return { root, edited, remove: () => rmSync(root, { recursive: true, force: true, maxRetries: REMOVE_RETRIES }) }
 }
 
 /** npm puts the packages that an installed kit needs inside its folder, or beside it. */

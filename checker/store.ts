@@ -3,8 +3,9 @@
  * `results.json` with all of them. An interrupted run goes on from here.
  */
 import { createHash } from 'node:crypto'
-import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
+import { renameSync } from '#kit/system/files.mjs'
 import type { KeptLab, KeptStep, SubmissionGrade } from './grade.ts'
 
 export interface Store {

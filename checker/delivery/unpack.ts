@@ -13,7 +13,6 @@ import {
   openSync,
   readSync,
   statSync,
-  symlinkSync,
   utimesSync,
   writeFileSync,
 } from 'node:fs'
@@ -23,6 +22,7 @@ import { buffer } from 'node:stream/consumers'
 import { createGunzip } from 'node:zlib'
 import { extract } from 'tar-stream'
 import { type Entry, openPromise, validateFileName } from 'yauzl'
+import { symlinkOrPlaceholder, withAllowedCharacters } from '#kit/system/files.mjs'
 import { RejectedSubmission } from '../intake.ts'
 import { MAX_RECORD_BYTES, RECORD_NAME } from '../lessons/submitted-record.ts'
 import { Allowance } from './allowance.ts'
@@ -84,7 +84,7 @@ async function unpackZip(archive: string, target: Target): Promise<void> {
     const path = nameOf(entry)
     const type = (entry.externalFileAttributes >>> 16) & 0o170000
     if (path.endsWith('/')) target.folder(path)
-    else if (type !== 0 && type !== 0o100000) target.deadLink(path)
+    else if (type !== 0 && type !== 0o100000) await target.deadLink(path)
     else if (isRecord(path)) await target.record(path, entry.uncompressedSize, () => zip.openReadStreamPromise(entry))
     else if (!target.wants(path)) target.skip(path)
     else if (entry.isEncrypted()) throw new RejectedSubmission('the zip is protected with a password')
@@ -122,7 +122,7 @@ async function unpackTar(archive: string, kind: ArchiveKind, target: Target): Pr
     for await (const entry of tar) {
       const { name, type, mtime, size = 0 } = entry.header
       if (type === 'directory') target.folder(name)
-      else if (type !== 'file' && type !== 'contiguous-file') target.deadLink(name)
+      else if (type !== 'file' && type !== 'contiguous-file') await target.deadLink(name)
       else if (isRecord(name)) await target.record(name, size, async () => entry as AsyncIterable<Buffer>)
       else if (target.wants(name)) await target.file(name, entry as AsyncIterable<Buffer>, mtime ?? new Date(0))
       else target.skip(name)
@@ -165,11 +165,11 @@ class Target {
     writeFileSync(join(dirname(place), OTHER_FILES), '')
   }
 
-  deadLink(path: string): void {
+  async deadLink(path: string): Promise<void> {
     const place = this.#place(path)
     if (IGNORED.test(path)) return
     mkdirSync(dirname(place), { recursive: true })
-    symlinkSync('/dev/null', place)
+    await symlinkOrPlaceholder('/dev/null', place)
   }
 
   async file(path: string, content: AsyncIterable<Buffer>, modified: Date): Promise<void> {
@@ -209,6 +209,6 @@ class Target {
     this.allowance.countEntry()
     const problem = validateFileName(path)
     if (problem) throw new RejectedSubmission(`the archive is refused: ${problem}`)
-    return join(this.#folder, path.normalize('NFC'))
+    return join(this.#folder, withAllowedCharacters(path.normalize('NFC')))
   }
 }

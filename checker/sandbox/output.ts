@@ -30,15 +30,6 @@ export class OutputLimit {
   }
 }
 
-/** Ends a process that was started with `detached`, and all that it has started. */
-export function killGroup({ pid }: ChildProcess): void {
-  try {
-    if (pid) process.kill(-pid, 'SIGKILL')
-  } catch {
-    // The group is gone already.
-  }
-}
-
 /** Resolves when the process has ended and its streams are closed. */
 export function listenTo(child: ChildProcess, kill: () => void): Promise<SandboxEnd> {
   const printed = new OutputLimit(kill)

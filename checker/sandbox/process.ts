@@ -4,15 +4,16 @@
  */
 import { spawn } from 'node:child_process'
 import { join } from 'node:path'
+import { killGroup, OWN_GROUP } from '#kit/system/processes.ts'
 import { PROGRAM } from '../apart/program-name.ts'
 import { activityOf } from './activity.ts'
-import { killGroup, listenTo } from './output.ts'
+import { listenTo } from './output.ts'
 import { MEMORY_FLAG, type Sandbox, type SandboxPlace } from './sandbox.ts'
 
 export function startProcess({ program, pipes }: SandboxPlace): Sandbox {
   const child = spawn(process.execPath, [MEMORY_FLAG, join(program, PROGRAM), pipes], {
     cwd: program,
-    detached: true,
+    ...OWN_GROUP,
     stdio: ['ignore', 'pipe', 'pipe'],
     env: {},
   })

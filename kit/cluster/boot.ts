@@ -5,9 +5,10 @@
  * Guarantee: `stop` undoes all that a boot has started, also in the middle of it.
  */
 import { rmSync } from 'node:fs'
-import Dockerode from 'dockerode'
+import type Dockerode from 'dockerode'
 import { loadKubeconfig } from '#kit/client/kubeconfig.ts'
 import { describeError } from '#kit/contracts/log.ts'
+import { createDockerClient } from '#kubelet/given/docker/docker-client.ts'
 import { parseMine } from '#loading/component-sources.ts'
 import { BootJournal } from './boot-journal.ts'
 import { type BootOptions, checkOptions } from './boot-options.ts'
@@ -15,6 +16,7 @@ import { bundlePrograms } from './bundle-programs.ts'
 import { chooseLayout } from './choose-layout.ts'
 import { type ClusterDirectory, clusterDirectory } from './cluster-directory.ts'
 import { LAB_OF_PROGRAM } from './components.ts'
+import { openControlSocket } from './control-socket.ts'
 import { ensureCredentials } from './credentials.ts'
 import type { Diagnosis } from './diagnosis.ts'
 import { ensureDockerEngine } from './ensure-docker-engine.ts'
@@ -51,6 +53,8 @@ export interface Cluster {
   start(report?: ReportProgress): Promise<BootResult>
   /** Resolves with the reason if the running cluster breaks for good. It must then be stopped. */
   readonly broken: Promise<string>
+  /** Resolves when another command, such as `down`, asks to stop the cluster. */
+  readonly stopRequested: Promise<void>
   /** Ends all processes, and removes containers and network. The data stays. */
   stop(): Promise<void>
 }
@@ -59,6 +63,8 @@ export interface Cluster {
 export interface Boot {
   readonly options: BootOptions
   readonly directory: ClusterDirectory
+  /** The path at which other commands reach this process. */
+  readonly controlSocket: string | undefined
   readonly docker: Dockerode
   readonly steps: StoppableSteps
   readonly journal: BootJournal
@@ -78,14 +84,26 @@ export function createCluster(options: BootOptions): Cluster {
   const broken = new Promise<string>((resolve) => {
     giveUp = (reason) => steps.stopped || resolve(reason)
   })
+  let requestStop: () => void
+  const stopRequested = new Promise<void>((resolve) => {
+    requestStop = resolve
+  })
   return {
     directory,
     broken,
+    stopRequested,
     async start(report = () => {}) {
+      // It is opened first, so it is closed last.
+      const controlSocket = await steps.run(async () => {
+        const socket = await openControlSocket(requestStop)
+        steps.onStop(() => socket?.close())
+        return socket?.path
+      })
       const journal = new BootJournal(directory)
       const limits: string[] = []
       const warn = (limitation: string) => void limits.push(limitation)
-      const ready = await runBoot({ options, directory, docker: new Dockerode(), steps, journal, report, warn, giveUp })
+      const docker = createDockerClient()
+      const ready = await runBoot({ options, directory, controlSocket, docker, steps, journal, report, warn, giveUp })
       return ready ? { ready, limits } : { ready, diagnosis: journal.diagnose() }
     },
     async stop() {

@@ -6,8 +6,9 @@
  *     state.json        process ids, while it runs     logs/    one file per component
  *                                                      traces/  the same, with --trace
  */
-import { accessSync, chmodSync, constants, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
+import { accessSync, chmodSync, constants, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
+import { renameSync } from '#kit/system/files.mjs'
 
 export type ClusterDirectory = Readonly<ReturnType<typeof clusterDirectory>>
 

@@ -4,8 +4,9 @@
  * User and group names are upstream's, so that upstream's bootstrap roles fit (Kubernetes: "PKI certificates and requirements").
  */
 import { createPrivateKey, createPublicKey, generateKeyPairSync, X509Certificate } from 'node:crypto'
-import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { renameSync } from '#kit/system/files.mjs'
 import { yamlText } from '#kit/yaml.ts'
 import { type ClusterDirectory, setAside } from './cluster-directory.ts'
 import { IDENTITIES, nodeIdentity } from './component-list.ts'

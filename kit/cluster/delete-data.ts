@@ -6,7 +6,7 @@
  */
 import { realpath, rm } from 'node:fs/promises'
 import { basename, dirname } from 'node:path'
-import Dockerode from 'dockerode'
+import { createDockerClient } from '#kubelet/given/docker/docker-client.ts'
 import { NODE_IMAGE } from './images/recipes.ts'
 
 const PARENT = '/parent'
@@ -26,7 +26,7 @@ export async function deleteFolderOfPods(folder: string): Promise<void> {
 }
 
 async function deleteInContainer(folder: string): Promise<void> {
-  const container = await new Dockerode().createContainer({
+  const container = await createDockerClient().createContainer({
     Image: NODE_IMAGE,
     Entrypoint: ['rm', '-rf', `${PARENT}/${basename(folder)}`],
     HostConfig: {

@@ -7,7 +7,8 @@
 import { spawn } from 'node:child_process'
 import { existsSync, openSync, readFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
-import Dockerode from 'dockerode'
+import type Dockerode from 'dockerode'
+import { createDockerClient } from '#kubelet/given/docker/docker-client.ts'
 import { aptInstall, hasProgram, lastLines } from './host-packages.ts'
 import { delegateControllers } from './nested-cgroups.ts'
 
@@ -20,7 +21,7 @@ const START_TIMEOUT_MS = 60_000
 
 /** Says in `report` what it does, since it may take a minute. Returns a client for the engine. */
 export async function ensureDockerEngine(report: (message: string) => void = () => {}): Promise<Dockerode> {
-  const docker = new Dockerode()
+  const docker = createDockerClient()
   const refusal = await refusalOf(docker)
   if (!refusal && (await docker.version()).Os === 'windows') throw new Error(WINDOWS_CONTAINERS)
   if (!refusal) return docker
@@ -44,8 +45,11 @@ const FAKE = 'Or run the cluster with --runtime fake, which only simulates pods.
 
 /** Why this process cannot help itself to an engine: what the reader can do instead. */
 export async function obstacleToInstalling(refusal: EngineRefusal): Promise<string | undefined> {
-  const { DOCKER_HOST } = process.env
-  if (refusal === 'forbidden') return 'Allow it: sudo usermod -aG docker $USER, then log in again.'
+  const { DOCKER_HOST, CLUSTER_MISSING_CONTEXT: context } = process.env
+  if (context) {
+    return `The Docker context "${context}" does not exist. "docker context ls" lists the contexts: choose one with "docker context use", or correct DOCKER_CONTEXT.`
+  }
+  if (refusal === 'forbidden') return howToGetPermission(DOCKER_HOST, process.platform)
   if (DOCKER_HOST) {
     return `DOCKER_HOST or your Docker context names ${DOCKER_HOST}: start that engine, or choose another one ("docker context ls" lists them).`
   }
@@ -61,6 +65,17 @@ export async function obstacleToInstalling(refusal: EngineRefusal): Promise<stri
     return "Install Docker Engine with this system's package manager, start it, and try again."
   }
   return undefined
+}
+
+/** @param address of the engine, if it is not the default one */
+export function howToGetPermission(address: string | undefined, platform: NodeJS.Platform): string {
+  if (platform === 'linux' && (!address || /^unix:\/\/(\/var)?\/run\/docker\.sock$/.test(address))) {
+    return 'Allow it: sudo usermod -aG docker $USER, then log in again.'
+  }
+  if (platform === 'win32' && (!address || address.startsWith('npipe:'))) {
+    return 'Ask an administrator to add your user to the group docker-users, then sign in again.'
+  }
+  return `Its socket is ${address ?? '/var/run/docker.sock'}. Start that engine as your own user, or choose another one ("docker context ls" lists them).`
 }
 
 async function install(): Promise<void> {

@@ -39,7 +39,9 @@ export const REFUSAL =
   'The components need a container that may use the Docker socket. Enhanced Container Isolation in Docker Desktop ' +
   'forbids that. Ask your administrator, use another engine, or simulate the pods: npm start -- --runtime fake'
 
-const SOCKET = '/var/run/docker.sock'
+const USUAL_SOCKET = '/var/run/docker.sock'
+/** In Debian, `/var/run` is a link. Docker 28.5 copies no files into a container that has a mount behind such a link. */
+export const SOCKET_IN_CONTAINER = '/run/docker.sock'
 const PROGRESS = 'progress: '
 
 /** Resolves when the container runs, and has made the kit's images. The bundles and certificates must be there. */
@@ -55,6 +57,7 @@ export async function startHostContainer(boot: Boot, layout: ClusterLayout): Pro
     name,
     Image: HOST_IMAGE,
     Cmd: ['node', files.chores, 'clean-up', dockerName, name],
+    Env: [`DOCKER_HOST=unix://${SOCKET_IN_CONTAINER}`, `CLUSTER_HOST_VOLUME=${volume.path}`],
     Labels: { [CLUSTER_LABEL]: dockerName },
     HostConfig: {
       ...(await accessToEngine(docker)),
@@ -79,10 +82,13 @@ export async function startHostContainer(boot: Boot, layout: ClusterLayout): Pro
   return {
     name,
     spawn([, ...args], environment, logFile) {
-      const changes = Object.entries(environment).map(([variable, value]) => [variable, value && files.inside(value)])
+      const changes = Object.entries(environment).map(([variable, value]) => [
+        variable,
+        value && files.forContainer(value),
+      ])
       // A component that starts again gets the learner's newest code, and renewed certificates.
       const started = copyFiles().then(() =>
-        tunnel.run(['node', ...args.map(files.inside)], Object.fromEntries(changes)),
+        tunnel.run(['node', ...args.map(files.forContainer)], Object.fromEntries(changes)),
       )
       return new RemoteProcess(started, logFile)
     },
@@ -91,7 +97,8 @@ export async function startHostContainer(boot: Boot, layout: ClusterLayout): Pro
       return Date.parse(SystemTime)
     },
     async follow(file) {
-      const tail = await tunnel.run(['sh', '-c', 'exec busybox tail -n +1 -F "$0" 2>/dev/null', files.inside(file)])
+      const path = files.containerPathOf(file)
+      const tail = await tunnel.run(['sh', '-c', 'exec busybox tail -n +1 -F "$0" 2>/dev/null', path])
       tail.output.pipe(createWriteStream(file, { flags: 'a', mode: 0o600 }))
     },
   }
@@ -102,9 +109,9 @@ export async function accessToEngine(docker: Dockerode): Promise<Dockerode.HostC
   const { DOCKER_HOST = '', CLUSTER_ENGINE_SOCKET } = process.env
   // A rootless engine on this Linux has its socket where we have it. Engines in virtual machines have the usual path.
   const isOurPath = process.platform === 'linux' && DOCKER_HOST.startsWith('unix://') && (await isRootless(docker))
-  const source = CLUSTER_ENGINE_SOCKET || (isOurPath ? DOCKER_HOST.slice('unix://'.length) : SOCKET)
+  const source = CLUSTER_ENGINE_SOCKET || (isOurPath ? DOCKER_HOST.slice('unix://'.length) : USUAL_SOCKET)
   // SELinux would forbid the socket.
-  return { Mounts: [{ Type: 'bind', Source: source, Target: SOCKET }], SecurityOpt: ['label=disable'] }
+  return { Mounts: [{ Type: 'bind', Source: source, Target: SOCKET_IN_CONTAINER }], SecurityOpt: ['label=disable'] }
 }
 
 async function prepare({ report }: Boot, tunnel: Tunnel, command: readonly string[]): Promise<void> {

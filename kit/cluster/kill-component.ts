@@ -1,5 +1,5 @@
 /** Kills one process of a running cluster. Its supervisor starts it again. */
-import Dockerode from 'dockerode'
+import { createDockerClient } from '#kubelet/given/docker/docker-client.ts'
 import { bundlePrograms } from './bundle-programs.ts'
 import type { ClusterDirectory } from './cluster-directory.ts'
 import { execInContainer } from './network/container-exec.ts'
@@ -11,13 +11,14 @@ import { noSuchComponent, runningState } from './running-state.ts'
  * @returns what happened, in a sentence. Throws if there is no such process.
  */
 export async function killComponent(directory: ClusterDirectory, component: string): Promise<string> {
-  const state = runningState(directory)
+  const state = await runningState(directory)
   if (!state) throw new Error(`The cluster "${directory.name}" is not running.`)
   const found = Object.hasOwn(state.components, component) ? state.components[component] : undefined
   if (!found) throw new Error(noSuchComponent(component, Object.keys(state.components)))
   if (found.pid === undefined) throw new Error(`${component} is not running at the moment. It restarts soon.`)
   if (state.mine) await bundlePrograms(directory, state.mine, state.small, state.ownFiles)
-  if (state.container) await execInContainer(new Dockerode(), state.container, ['sh', '-c', `kill -9 ${found.pid}`])
+  if (state.container)
+    await execInContainer(createDockerClient(), state.container, ['sh', '-c', `kill -9 ${found.pid}`])
   else process.kill(found.pid, 'SIGKILL')
   return `Killed ${component} (process ${found.pid}). It restarts now${state.mine ? ', with your newest code' : ''}.`
 }

@@ -44,7 +44,7 @@ export async function startComponents(
 }
 
 function startProcesses(
-  { options, directory, steps }: Boot,
+  { options, directory, steps, controlSocket }: Boot,
   layout: ClusterLayout,
   components: readonly Component[],
   host?: HostContainer,
@@ -59,7 +59,7 @@ function startProcesses(
       programFile(directory, program, options.small),
     ],
     environmentFor: (component) => ({ ...nodeOptionsOf(component.program).environment, ...tracing?.(component) }),
-    about: { ...recordedOptions(options), ...(host && { container: host.name }) },
+    about: { controlSocket, ...recordedOptions(options), ...(host && { container: host.name }) },
     spawn: host?.spawn,
   })
   steps.onStop(() => supervisor.stop())
@@ -69,13 +69,19 @@ function startProcesses(
 }
 
 async function startInThisProcess(
-  { options, directory, steps }: Boot,
+  { options, directory, steps, controlSocket }: Boot,
   components: readonly Component[],
 ): Promise<void> {
   // Loaded only now: it brings the code of all components, which a cluster of processes does not need here.
   const { startInProcess } = await import('./in-process.ts')
   const startedAt = new Date().toISOString()
-  const state: ClusterState = { supervisorPid: process.pid, startedAt, ...recordedOptions(options), components: {} }
+  const state: ClusterState = {
+    supervisorPid: process.pid,
+    controlSocket,
+    startedAt,
+    ...recordedOptions(options),
+    components: {},
+  }
   writeJsonFile(directory.stateFile, state)
   const running = await startInProcess(components)
   steps.onStop(() => running.stop())

@@ -9,6 +9,7 @@ import { spawn } from 'node:child_process'
 import type { EventEmitter } from 'node:events'
 import { appendFileSync, closeSync, openSync, renameSync, statSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { OWN_GROUP } from '#kit/system/processes.ts'
 import { type ClusterDirectory, writeJsonFile } from './cluster-directory.ts'
 import type { Component } from './components.ts'
 
@@ -20,6 +21,8 @@ export interface ComponentState {
 
 export interface ClusterState {
   readonly supervisorPid: number
+  /** Where the supervisor listens: see control-socket.ts. */
+  readonly controlSocket?: string | undefined
   readonly startedAt: string
   /** "3,4" when labs 3 and 4 are the learner's own. */
   readonly mine?: string
@@ -56,7 +59,7 @@ export interface SupervisorOptions {
   readonly commandFor: (component: Component) => readonly [string, ...string[]]
   /** Changes to the environment of this process. `undefined` removes a variable. */
   readonly environmentFor?: ((component: Component) => NodeJS.ProcessEnv) | undefined
-  readonly about: Pick<ClusterState, 'mine' | 'ownFiles' | 'small' | 'runtime' | 'schedulerConfig' | 'container'>
+  readonly about: Omit<ClusterState, 'supervisorPid' | 'startedAt' | 'components'>
   /** Default: on this machine. */
   readonly spawn?: SpawnComponent | undefined
   /** A component has ended by itself, and is about to be started again. */
@@ -162,7 +165,7 @@ const spawnHere: SpawnComponent = ([program, ...args], environment, logFile) => 
   // A process group of its own: Ctrl-C reaches only the supervisor, which then stops the components in order.
   const child = spawn(program, args, {
     stdio: ['ignore', log, log],
-    detached: true,
+    ...OWN_GROUP,
     windowsHide: true,
     env: { ...process.env, ...environment },
   })

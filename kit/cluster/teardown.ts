@@ -1,15 +1,18 @@
 /**
  * Removes what a cluster left on the machine: processes, containers, network. Its data stays, so that the next start resumes.
  *
- * A process is only ended when it is certainly ours: its id is in `state.json` and its command line names this cluster's
- * directory (ids are reused after a crash or a reboot).
+ * Ids are reused after a crash or a reboot. So a process of `state.json` is only ended when it is certainly ours: it
+ * listens on the control socket, or its command line names this cluster's directory.
  */
 import { rmSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
-import Dockerode from 'dockerode'
+import type Dockerode from 'dockerode'
+import { isAlive } from '#kit/system/processes.ts'
+import { createDockerClient } from '#kubelet/given/docker/docker-client.ts'
 import type { ClusterDirectory } from './cluster-directory.ts'
+import { askToStop } from './control-socket.ts'
 import { ownerElsewhere, removeClusterOf } from './network/ownership.ts'
-import { commandLine, orphanedComponents, runningState } from './running-state.ts'
+import { orphanedComponents, runningState } from './running-state.ts'
 
 const SUPERVISOR_GRACE_MS = 30_000
 const KILLED_GRACE_MS = 10_000
@@ -22,15 +25,15 @@ export interface TearDownReport {
 
 /** Stops a running cluster and cleans up after a crashed one. */
 export async function tearDown(directory: ClusterDirectory): Promise<TearDownReport> {
-  const running = runningState(directory)
+  const running = await runningState(directory)
   if (running) {
-    signal(running.supervisorPid, 'SIGTERM')
+    if (!(await askToStop(running.controlSocket))) signal(running.supervisorPid, 'SIGTERM')
     await untilGone([running.supervisorPid], SUPERVISOR_GRACE_MS)
-    signal(running.supervisorPid, 'SIGKILL')
+    if (isAlive(running.supervisorPid)) signal(running.supervisorPid, 'SIGKILL')
     await untilGone([running.supervisorPid], KILLED_GRACE_MS)
   }
   const processes = await killLeftoverProcesses(directory)
-  const docker = new Dockerode()
+  const docker = createDockerClient()
   const withDocker = await answers(docker)
   const containers = withDocker ? await removeClusterOf(docker, directory) : 0
   rmSync(directory.stateFile, { force: true })
@@ -42,7 +45,7 @@ export async function tearDown(directory: ClusterDirectory): Promise<TearDownRep
 
 /** Ends components that outlived their supervisor, and waits until their ports are free. @returns how many there were. */
 export async function killLeftoverProcesses(directory: ClusterDirectory): Promise<number> {
-  const pids = orphanedComponents(directory).map(({ pid }) => pid)
+  const pids = (await orphanedComponents(directory)).map(({ pid }) => pid)
   for (const pid of pids) signal(pid, 'SIGKILL')
   await untilGone(pids, KILLED_GRACE_MS)
   return pids.length
@@ -59,11 +62,6 @@ function signal(pid: number, name: NodeJS.Signals): void {
 async function untilGone(pids: readonly number[], timeoutMs: number): Promise<void> {
   const deadlineMs = Date.now() + timeoutMs
   while (Date.now() < deadlineMs && pids.some(isAlive)) await sleep(50)
-}
-
-function isAlive(pid: number): boolean {
-  const line = commandLine(pid)
-  return line !== '' && !line.includes('<defunct>')
 }
 
 async function answers(docker: Dockerode): Promise<boolean> {

@@ -2,8 +2,9 @@
  * Keeps bundles on disk until one of their sources changes. A record beside them has the size and time of each source.
  * Plain JavaScript, as `bundle.mjs` is.
  */
-import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
+import { renameSync } from '#kit/system/files.mjs'
 
 /**
  * npm writes its record anew whenever it changes a package. If the kit is a package itself, the record is in the folder

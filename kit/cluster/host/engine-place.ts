@@ -4,13 +4,15 @@
  */
 import { randomInt } from 'node:crypto'
 import type Dockerode from 'dockerode'
-import { isAddressHere, makesBridgesLate } from '../network/host-access.ts'
+import { isPodman } from '#kubelet/given/docker/docker-client.ts'
+import { isAddressHere } from '../network/host-access.ts'
 
 /** Whether the engine's bridges are on this machine. */
 export async function isEngineHere(docker: Dockerode): Promise<boolean> {
   if (process.platform !== 'linux') return false
   const { DOCKER_HOST } = process.env
-  if (await makesBridgesLate(docker)) return (DOCKER_HOST ?? 'unix:').startsWith('unix:') && !(await isRootless(docker))
+  // Podman makes the bridge of a network when its first container starts. Until then, nobody has the gateway's address.
+  if (await isPodman(docker)) return (DOCKER_HOST ?? 'unix:').startsWith('unix:') && !(await isRootless(docker))
   // Most engines have the same default gateway. So it proves nothing about another engine than this machine's usual one.
   const gateway = DOCKER_HOST ? undefined : await defaultGateway(docker)
   if (gateway && (await isAddressHere(gateway))) return true

@@ -45,11 +45,14 @@ items:
     kind: Pod
     metadata: { name: my-app, labels: { app: my-app } }
     spec:
-      volumes: [{ name: data, persistentVolumeClaim: { claimName: visits } }]
+      volumes:
+        - { name: data, persistentVolumeClaim: { claimName: visits } }
+        # Only the engine's machine has this folder.
+        - { name: engine, hostPath: { path: /run/engine, type: Directory } }
       containers:
         - name: app
           image: my-app
-          volumeMounts: [{ name: data, mountPath: /data }]
+          volumeMounts: [{ name: data, mountPath: /data, subPath: records }, { name: engine, mountPath: /engine, readOnly: true }]
           readinessProbe: { tcpSocket: { port: 3000 }, periodSeconds: 1 }`
 
 const canRun = Boolean(process.env.CI) || (mayStartEngine && hasTool('busybox') && hasTool('kubectl'))
@@ -99,7 +102,7 @@ describe.runIf(canRun)('a Docker engine that is somewhere else', () => {
     await expectNothingLeft()
   })
 
-  it("runs an image of one's own with a volume, for kubectl and a browser on this machine", async () => {
+  it("runs an image of one's own with a folder of a claim, for kubectl and a browser on this machine", async () => {
     await makeBaseImage(engine.docker, BASE_IMAGE)
     vi.stubEnv('CLUSTER_BASE_IMAGE', BASE_IMAGE)
     await cluster.up()

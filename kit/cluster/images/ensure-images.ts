@@ -65,7 +65,7 @@ async function isFresh(docker: Dockerode, reference: string, madeBy: string): Pr
   const [image] = await docker.listImages({ filters: { reference: [reference] } })
   const { [MADE_BY_LABEL]: madeByThen, [MADE_OF_LABEL]: madeOf } = image?.Labels ?? {}
   if (madeByThen !== madeBy || !madeOf) return false
-  const then = JSON.parse(madeOf) as Record<string, string>
+  const then = JSON.parse(decodeURIComponent(madeOf)) as Record<string, string>
   const same = await Promise.all(Object.entries(then).map(async ([path, stamp]) => (await stampOf(path)) === stamp))
   return same.every(Boolean)
 }
@@ -87,9 +87,9 @@ export async function importImage(docker: Dockerode, recipe: ImageRecipe, madeBy
   // Nobody uses it under this name.
   const draftTag = `draft-${process.pid}`
   const draft = `${repo}:${draftTag}`
-  const madeOf = JSON.stringify(JSON.stringify(await hostFilesOf(recipe.files)))
-  const labels = `LABEL ${MADE_BY_LABEL}=${madeBy} ${MADE_OF_LABEL}=${madeOf}`
-  const changes = [...recipe.config, labels]
+  // Podman takes one label from each instruction, and reads quotes in another way than Docker.
+  const madeOf = encodeURIComponent(JSON.stringify(await hostFilesOf(recipe.files))).replaceAll("'", '%27')
+  const changes = [...recipe.config, `LABEL ${MADE_BY_LABEL}=${madeBy}`, `LABEL ${MADE_OF_LABEL}=${madeOf}`]
   const tarball = tarStream(recipe.files) as unknown as NodeJS.ReadableStream
   const answer = await docker.importImage(tarball, { repo, tag: draftTag, changes })
   await untilDone(docker, answer)

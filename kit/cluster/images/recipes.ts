@@ -108,7 +108,7 @@ async function addHostShell(files: Map<string, ImageFile>): Promise<void> {
 }
 
 /** Without busybox: the tools that the scripts need, and the ones that people type into `kubectl exec`. */
-const NEEDED_TOOLS = ['sh', 'sleep', 'ip', 'touch', 'rm', 'chown', 'ln']
+const NEEDED_TOOLS = ['sh', 'sleep', 'ip', 'touch', 'rm', 'chown', 'ln', 'head']
 const WELCOME_TOOLS = [
   'cat',
   'date',
@@ -116,7 +116,6 @@ const WELCOME_TOOLS = [
   'env',
   'false',
   'grep',
-  'head',
   'hostname',
   'id',
   'kill',

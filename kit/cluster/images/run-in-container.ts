@@ -7,7 +7,7 @@ export interface ContainerCommand {
   readonly label: Readonly<Record<string, string>>
   readonly capabilities?: readonly string[]
   /** What it may use of the engine's machine. */
-  readonly access?: Pick<Dockerode.HostConfig, 'Binds' | 'Mounts' | 'SecurityOpt'>
+  readonly access?: Pick<Dockerode.HostConfig, 'Binds' | 'Mounts' | 'NetworkMode' | 'SecurityOpt'>
   readonly limits?: Pick<Dockerode.HostConfig, 'CpuShares' | 'CpuQuota' | 'CpuPeriod' | 'Memory' | 'MemorySwap'>
 }
 

@@ -5,7 +5,7 @@
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import type Dockerode from 'dockerode'
-import { linesOf, SHOP_PORT, SHOP_RELEASES, shopImage } from '../../examples/shop/releases.ts'
+import { linesOf, PRODUCTION_RELEASE, SHOP_PORT, SHOP_RELEASES, shopImage } from '../../examples/shop/releases.ts'
 import { DEMO_IMAGE } from './recipes.ts'
 import { type ImageFile, tarStream } from './root-filesystem.ts'
 
@@ -15,7 +15,7 @@ const MADE_OF_LABEL = 'brain-and-muscle.shop'
 export async function ensureShopImages(docker: Dockerode): Promise<void> {
   const files = new Map(['server.mjs', 'page.html'].map((name) => [`/shop/${name}`, fileOf(name)]))
   const { Id: base } = await docker.getImage(DEMO_IMAGE).inspect()
-  const made = SHOP_RELEASES.map(async (release) => {
+  const made = [...SHOP_RELEASES, PRODUCTION_RELEASE].map(async (release) => {
     const config = {
       Cmd: ['node', '/shop/server.mjs'],
       WorkingDir: '/shop',

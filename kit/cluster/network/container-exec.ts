@@ -8,6 +8,12 @@ export interface ExecResult {
   readonly stderr: string
 }
 
+/**
+ * Ends the command's input after this many bytes. Closing our side of the connection would not work on Windows: there it
+ * is a named pipe, which Node can close only as a whole, and the output would be lost.
+ */
+const WITH_INPUT_OF_LENGTH = 'head -c "$0" | "$@"'
+
 /** Throws when the container is not running (statusCode 409) or does not exist (404). */
 export async function execInContainer(
   docker: Dockerode,
@@ -15,13 +21,14 @@ export async function execInContainer(
   command: readonly string[],
   input = '',
 ): Promise<ExecResult> {
+  const hasInput = input !== ''
   const exec = await docker.getContainer(container).exec({
-    Cmd: [...command],
-    AttachStdin: true,
+    Cmd: hasInput ? ['sh', '-c', WITH_INPUT_OF_LENGTH, String(Buffer.byteLength(input)), ...command] : [...command],
+    AttachStdin: hasInput,
     AttachStdout: true,
     AttachStderr: true,
   })
-  const stream = await exec.start({ hijack: true, stdin: true })
+  const stream = await exec.start({ hijack: true, stdin: hasInput })
   const stdout = collect()
   const stderr = collect()
   docker.modem.demuxStream(stream, stdout.stream, stderr.stream)
@@ -30,8 +37,8 @@ export async function execInContainer(
     stream.once('close', resolve)
     stream.once('error', reject)
   })
-  stream.end(input)
-  await ended
+  if (hasInput) stream.write(input)
+  await ended.finally(() => stream.destroy())
   const { ExitCode } = await exec.inspect()
   return { exitCode: ExitCode ?? -1, stdout: stdout.text(), stderr: stderr.text() }
 }

@@ -15,12 +15,6 @@ export async function isAddressHere(address: string): Promise<boolean> {
   return server !== undefined
 }
 
-/** Podman makes the bridge of a network when its first container starts. Until then, nobody has the gateway's address. */
-export async function makesBridgesLate(docker: Dockerode): Promise<boolean> {
-  const { Components = [] } = await docker.version()
-  return Components.some(({ Name }) => Name === 'Podman Engine')
-}
-
 const FIREWALL_TIMEOUT_SECONDS = 3
 /** An image made without busybox may lack `nc`. Then nothing is known against the firewall. */
 const COMMAND_NOT_FOUND = 127

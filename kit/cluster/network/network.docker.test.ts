@@ -30,6 +30,8 @@ describeWith(['docker'], 'the network of a cluster', () => {
   let addresses: ClusterNetwork
   let kubelet: Server
   let kubeletPort: number
+  /** A container that is no part of the cluster. The cluster's removal must get past it. */
+  let guest: Dockerode.Container | undefined
   /** web-1 and client on node 1, web-2 on node 2. */
   let pods: { web1: string; web2: string; client: string }
 
@@ -48,13 +50,26 @@ describeWith(['docker'], 'the network of a cluster', () => {
 
   afterAll(async () => {
     kubelet?.close()
-    await removeCluster(docker, cluster)
+    await removeCluster(docker, cluster).finally(() => guest?.remove({ force: true }))
   })
 
   it('connects pods on the same node and on different nodes, and keeps their addresses', async () => {
     expect(await ask('client', pods.web1)).toBe('web-1')
     expect(await ask('client', pods.web2)).toBe('web-2')
     expect(await logOf('web-2')).toContain(`from ::ffff:${pods.client}`)
+  })
+
+  it('connects pods to a container that joins the network', async () => {
+    guest = await docker.createContainer({ Image: DEMO_IMAGE, Hostname: 'database' })
+    await guest.start()
+    await shell(guest.id, 'until wget -qO- http://127.0.0.1:8080/; do sleep 0.02; done')
+    await docker.getNetwork(networkName(cluster)).connect({ Container: guest.id })
+    const { IPAddress } = (await guest.inspect()).NetworkSettings.Networks[networkName(cluster)]!
+    // As kube-proxy does: the packets of a connection whose answers go past the node are dropped.
+    const rule = 'FORWARD -m conntrack --ctstate INVALID -j DROP'
+    await shell(`bm-${cluster}-node-1`, `iptables -A ${rule}`)
+    expect(await ask('client', IPAddress)).toBe('database')
+    await shell(`bm-${cluster}-node-1`, `iptables -D ${rule}`)
   })
 
   it('connects this machine to pods', async () => {

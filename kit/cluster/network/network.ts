@@ -5,6 +5,7 @@
  *   10.244.0.2      the host, if that is a container (see host-container.ts)
  *   10.244.0.10+n   node n: a container with a network stack of its own
  *   10.244.n.0/24   the pods of node n
+ *   10.244.255.0/24 other containers, after `docker network connect`. `node-init.sh` knows this range, too
  *
  * Needs only the Docker socket: routes and rules live in the node containers, never in the host's firewall.
  * A second cluster gets the next free /16, so that clusters run side by side.

@@ -40,8 +40,16 @@ async function removeOnce(docker: Dockerode, clusterName: string, spared?: strin
     containers.map(({ Id }) => docker.getContainer(Id).remove({ force: true, v: true }).catch(unlessGone)),
   )
   const networks = await docker.listNetworks({ filters })
-  await Promise.all(networks.map(({ Id }) => docker.getNetwork(Id).remove().catch(unlessGoneOrUsed)))
+  await Promise.all(networks.map(({ Id }) => removeNetwork(docker.getNetwork(Id)).catch(unlessGoneOrUsed)))
   return [...containers, ...networks].map(({ Id }) => Id)
+}
+
+/** Containers that have joined it, such as a database, keep running without it. */
+async function removeNetwork(network: Dockerode.Network): Promise<void> {
+  const { Containers } = await network.inspect()
+  // If one of them stays, the removal fails and says so.
+  await Promise.allSettled(Object.keys(Containers ?? {}).map((Container) => network.disconnect({ Container })))
+  await network.remove()
 }
 
 /** 404: somebody was faster. 409: its removal is already under way. */

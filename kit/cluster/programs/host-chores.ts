@@ -5,13 +5,12 @@
  * the cluster when its starter is gone.
  */
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
-import Dockerode from 'dockerode'
 import { describeError } from '#kit/contracts/log.ts'
+import { createDockerClient } from '#kubelet/given/docker/docker-client.ts'
 import { ensureImages } from '../images/ensure-images.ts'
 import { runProgram } from '../images/host-program.ts'
 import { PAUSE_IMAGE } from '../images/recipes.ts'
 import { runInContainer } from '../images/run-in-container.ts'
-import { networkName } from '../network/network.ts'
 import { removeCluster } from '../network/remove-cluster.ts'
 
 /** It needs the parts of the kernel that the rule of a Service needs. No chain leads to it. */
@@ -19,7 +18,7 @@ const TEST_RULE =
   'iptables -t nat -N TEST && iptables -t nat -A TEST -p tcp -m statistic --mode random --probability 0.5 ' +
   '-j DNAT --to-destination 127.0.0.1'
 
-const docker = new Dockerode()
+const docker = createDockerClient()
 const [chore, ...args] = process.argv.slice(2) as [string, string, string]
 try {
   await (chore === 'prepare' ? prepare(args[0]) : cleanUp(...args))
@@ -61,12 +60,16 @@ async function checkMounts(volume: string): Promise<void> {
     label: {},
     access: { Binds: [`${folder}:/check`] },
   })
-  if (exitCode !== 0) throw new Error(`This Docker engine cannot mount ${folder}, a folder of its own volume.`)
+  if (exitCode !== 0) {
+    throw new Error(
+      `This Docker engine cannot mount ${folder}, a folder of its own volume, so pods would get empty volumes. ` +
+        'Use another engine, such as Docker Engine installed in WSL2, or simulate the pods: npm start -- --runtime fake',
+    )
+  }
   writeFileSync(`${folder}/passed`, '')
 }
 
 /** The engine removes the host container itself, when this program has ended. */
 async function cleanUp(dockerName: string, host: string): Promise<void> {
-  await docker.getNetwork(networkName(dockerName)).disconnect({ Container: host })
   await removeCluster(docker, dockerName, host)
 }

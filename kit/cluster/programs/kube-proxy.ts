@@ -1,10 +1,11 @@
 /** Process entry: kube-proxy of one node, against the API server of a kubeconfig, ours or a real one. */
-import Dockerode from 'dockerode'
+
 import { familyOf, type IpFamily } from '#kit/api/ip-address.ts'
 import { createApiClient } from '#kit/client/api-client.ts'
 import { createLog, type Log } from '#kit/contracts/log.ts'
 import type { RuleApplier } from '#kit/contracts/proxy-rules.ts'
 import type { RunningComponent } from '#kit/contracts/running-component.ts'
+import { createDockerClient } from '#kubelet/given/docker/docker-client.ts'
 import { clientOfFamily } from '#proxy/given/families/client-of-family.ts'
 import { inIp6Table, inIp6tables, toIp6tables } from '#proxy/given/families/ipv6-spelling.ts'
 import { MemoryIptables } from '#proxy/given/memory-iptables.ts'
@@ -64,7 +65,7 @@ function readFlags(argv: readonly string[]) {
 /** Where the rules of this family go. */
 function networkStack({ nodeContainer, proxyMode }: Flags, family: IpFamily, log: Log) {
   if (!nodeContainer) return { applier: onlyLog(log, family) }
-  const docker = new Dockerode()
+  const docker = createDockerClient()
   const isNftables = proxyMode === 'nftables'
   if (family === 'IPv6') {
     return {

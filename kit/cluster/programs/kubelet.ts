@@ -1,12 +1,12 @@
 /** Process entry: the kubelet of one node. Flags as upstream's where upstream has them. */
 import { existsSync, readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
-import Dockerode from 'dockerode'
 import { familyOf } from '#kit/api/ip-address.ts'
 import { createApiClient } from '#kit/client/api-client.ts'
 import type { ImageService, RuntimeService } from '#kit/contracts/cri.ts'
 import { createLog } from '#kit/contracts/log.ts'
 import { createDockerRuntime } from '#kubelet/docker-runtime.ts'
+import { createDockerClient } from '#kubelet/given/docker/docker-client.ts'
 import { connectDocker } from '#kubelet/given/docker/docker-engine.ts'
 import { parseThresholds } from '#kubelet/given/eviction/thresholds.ts'
 import { createFakeRuntime } from '#kubelet/given/fake-runtime/fake-runtime.ts'
@@ -18,6 +18,7 @@ import { traceRuntime } from '#kubelet/given/runtime/trace-runtime.ts'
 import { kubeletServer } from '#kubelet/given/server/kubelet-server.ts'
 import { type ClusterDns, searchDomainsOf } from '#kubelet/given/volumes/network-files.ts'
 import type { RunAsRoot } from '#kubelet/given/volumes/run-as-root.ts'
+import { engineFiles } from '../host/engine-files.ts'
 import { nodeContainerName, runInNode } from '../network/node-container.ts'
 import { createNodeIptables } from '../network/node-iptables.ts'
 import { connectionOf } from './api-server-connection.ts'
@@ -33,6 +34,8 @@ export const start: StartProgram = async (argv) => {
   const client = createApiClient(connectionOf(flags.kubeconfig), 'kubelet')
   const port = Number(flags.port)
   const [network, secondNetwork] = networksOf(flags)
+  // Set in the host container: see ../host-container.ts.
+  const hostVolume = process.env.CLUSTER_HOST_VOLUME
   return startKubelet({
     client,
     runtime: traceRuntime(await runtimeFor(flags)),
@@ -41,6 +44,7 @@ export const start: StartProgram = async (argv) => {
     secondNetwork,
     rootDir: flags.rootDir,
     asRoot: hasNodeContainer(flags) && process.getuid?.() !== 0 ? runInNodeOf(flags) : undefined,
+    engineFiles: hostVolume ? engineFiles(createDockerClient(), flags.clusterName, hostVolume) : undefined,
     podManifestPath: flags.podManifestPath,
     // Loaded with the first manifest: most kubelets have none.
     checkStaticPod: async (pod) => (await import('../check-static-pod.ts')).checkStaticPod(pod),
@@ -98,7 +102,7 @@ function hasNodeContainer({ runtime, containerRuntimeEndpoint }: Flags): boolean
 }
 
 function runInNodeOf({ clusterName, hostnameOverride }: Flags): RunAsRoot {
-  const docker = new Dockerode()
+  const docker = createDockerClient()
   return (command) => runInNode(docker, nodeContainerName(clusterName, hostnameOverride), command)
 }
 
@@ -128,7 +132,7 @@ function dockerRuntime(flags: Flags) {
   const nodeContainer = nodeContainerName(clusterName, nodeName)
   const sandboxImage = 'brain-and-muscle/pause:1'
   const place = { clusterName, nodeName, network, nodeIp, nodeContainer, sandboxImage }
-  const rules = createNodeIptables(new Dockerode(), nodeContainer)
+  const rules = createNodeIptables(createDockerClient(), nodeContainer)
   const engine = connectDocker()
   const runtime = { ...createDockerRuntime(engine, place), removeImage: engine.removeImage }
   return withHostPorts(runtime, (text) => rules.restore(text))

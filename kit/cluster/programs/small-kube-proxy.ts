@@ -1,6 +1,7 @@
 /** Process entry: the small proxy of step 6.14. */
-import Dockerode from 'dockerode'
+
 import { runComponent } from '#kit/contracts/component-end.ts'
+import { createDockerClient } from '#kubelet/given/docker/docker-client.ts'
 import { MemoryIptables } from '#proxy/given/memory-iptables.ts'
 import { simulatedIptables } from '#proxy/given/small/simulated-iptables.ts'
 import { runProxy } from '#proxy/small-proxy.ts'
@@ -22,7 +23,7 @@ export const start: StartProgram = async (argv) => {
       memory.applied.length = 0
     })
     const node = flags.nodeContainer
-      ? createNodeIptables(new Dockerode(), flags.nodeContainer)
+      ? createNodeIptables(createDockerClient(), flags.nodeContainer)
       : simulatedIptables(memory)
     return runComponent(runProxy, context, { save: () => node.save(), restore: (text) => node.restore(text) })
   })

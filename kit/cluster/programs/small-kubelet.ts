@@ -1,6 +1,5 @@
 /** Process entry: the small kubelet of step 5.15. */
 import { readFileSync } from 'node:fs'
-import { BlockList, connect, isIPv4 } from 'node:net'
 import { availableParallelism, totalmem } from 'node:os'
 import { canonicalQuantity } from '#kit/api/quantity.ts'
 import { createDockerRuntime } from '#kubelet/docker-runtime.ts'
@@ -9,13 +8,10 @@ import { createFakeRuntime } from '#kubelet/given/fake-runtime/fake-runtime.ts'
 import { kubeletServer } from '#kubelet/given/server/kubelet-server.ts'
 import { kubeletInCluster } from '#kubelet/given/small/in-cluster.ts'
 import { serveLogs, withKubeletPort } from '#kubelet/given/small/log-server.ts'
-import type { Dial } from '#kubelet/given/small/readiness.ts'
 import { runKubelet } from '#kubelet/small-kubelet.ts'
 import { nodeContainerName } from '../network/node-container.ts'
 import { REQUIRED, runAsProgram, type StartProgram } from './program.ts'
 import { parseSmallFlags, startSmall } from './small-program.ts'
-
-const PROBE_TIMEOUT_MS = 1_000
 
 export const start: StartProgram = async (argv) => {
   const flags = parseSmallFlags(argv, 'small-kubelet', 'Runs the pods of its node, and reports their status.', {
@@ -60,30 +56,8 @@ export const start: StartProgram = async (argv) => {
     // ports.
     const isFake = flags.runtime === 'fake'
     const client = isFake ? withKubeletPort(context.client, port) : context.client
-    const dial = isFake ? undefined : dialWithin(podCidr)
-    return kubeletInCluster(runKubelet, { ...context, client }, { name, ip, allocatable, podCidr, cri, dial })
+    return kubeletInCluster(runKubelet, { ...context, client }, { name, ip, allocatable, podCidr, cri })
   })
-}
-
-/** The address comes from the status of a pod, so it is checked: only pods of this node are probed. */
-function dialWithin(podCidr: string): Dial {
-  const [network, prefix] = podCidr.split('/')
-  const pods = new BlockList()
-  pods.addSubnet(network!, Number(prefix))
-  return (_containerId, host, port) =>
-    new Promise((resolve) => {
-      if (!isIPv4(host) || !pods.check(host)) return resolve(`${host} is not the address of a pod of this node`)
-      const socket = connect({ host, port, timeout: PROBE_TIMEOUT_MS })
-      const end = (problem?: string) => {
-        resolve(problem && `dial tcp ${host}:${port}: ${problem}`)
-        socket.destroy()
-      }
-      socket.on('connect', () => end())
-      socket.on('timeout', () => end('i/o timeout'))
-      socket.on('error', ({ code, message }: NodeJS.ErrnoException) =>
-        end(code === 'ECONNREFUSED' ? 'connect: connection refused' : message),
-      )
-    })
 }
 
 runAsProgram(import.meta.url, 'kubelet', start)

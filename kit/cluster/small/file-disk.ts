@@ -1,7 +1,8 @@
 /** The disk of a member of the small etcd: one file, with a line of JSON for each record. */
-import { mkdir, open } from 'node:fs/promises'
+import { mkdir, open, truncate } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Disk, DiskRecord } from '#etcd/given/small/member.ts'
+import { syncDirectory } from '#kit/system/files.mjs'
 
 /** @param onFailure is called if a record cannot be written. No later one is written then: it would follow a gap */
 export async function openFileDisk(
@@ -11,13 +12,13 @@ export async function openFileDisk(
   await mkdir(directory, { recursive: true, mode: 0o700 })
   const path = join(directory, 'log.jsonl')
   const file = await open(path, 'a+', 0o600)
-  const folder = await open(directory, 'r')
-  await folder.sync().finally(() => folder.close())
+  await syncDirectory(directory)
 
   // A crash in the middle of a write leaves a line without its end. That record was never confirmed.
   const bytes = await file.readFile()
   const length = bytes.lastIndexOf('\n') + 1
-  await file.truncate(length)
+  // By its path, because not every system truncates a file through a handle that appends.
+  await truncate(path, length)
   const records: DiskRecord[] = []
   for (let at = 0; at < length; ) {
     const end = bytes.indexOf('\n', at)

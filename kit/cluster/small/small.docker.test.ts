@@ -67,7 +67,7 @@ describeWith(['docker', 'kubectl'], 'the small cluster', () => {
       )
     const pods = (verb: string) => kubectl(verb, 'pods', '-l', 'app=slow')
     await kubectl('create', 'deployment', 'slow', `--image=${image}`, '--replicas=0')
-    await change({ ...slow, readinessProbe: { tcpSocket: { port: 8080 } } })
+    await change({ ...slow, readinessProbe: { httpGet: { path: '/', port: 8080 } } })
     await kubectl('rollout', 'status', 'deployment/slow')
     expect(await kubectl('logs', 'deployment/slow')).toContain('listens on port 8080')
 
@@ -114,7 +114,7 @@ describeWith(['docker', 'kubectl'], 'the small cluster', () => {
   it('leaves its state alone when somebody starts a big cluster in its directory', async () => {
     const before = cluster.state()
     // As after a crash of the supervisor: the components run, and nothing but this file knows them.
-    writeJsonFile(directory.stateFile, { ...before, supervisorPid: 1 })
+    writeJsonFile(directory.stateFile, { ...before, supervisorPid: 1, controlSocket: undefined })
     const start = cluster.npmScript('up', '--name', directory.name)
     await expect(start).rejects.toThrow('Add --small')
     const after = cluster.state()

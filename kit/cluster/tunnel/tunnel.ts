@@ -11,6 +11,7 @@ import { readFileSync } from 'node:fs'
 import { type ClientHttp2Stream, connect, type IncomingHttpHeaders } from 'node:http2'
 import { Duplex, PassThrough } from 'node:stream'
 import type Dockerode from 'dockerode'
+import { attachTo } from '#kubelet/given/docker/docker-client.ts'
 
 /** The exit code, or the signal that has ended the program. */
 export type ProgramEnd = readonly [code: number | null, signal: NodeJS.Signals | null]
@@ -35,6 +36,8 @@ export interface Tunnel {
   close(): Promise<void>
 }
 
+/** "kill -1" ends all processes but the shell. */
+const RUN_AGENT = 'node --input-type=module --eval "$1"; kill -9 -1 2>/dev/null; shift; exec "$@"'
 const PING_EVERY_MS = 5_000
 const MAX_SESSION_MEMORY_MIB = 200
 const MAX_KEPT_ERRORS = 2_000
@@ -44,8 +47,8 @@ export async function openTunnel(docker: Dockerode, options: Dockerode.Container
   const agent = readFileSync(new URL('./agent.mjs', import.meta.url), 'utf8')
   const container = await docker.createContainer({
     ...options,
-    // "kill -1" ends all processes but the shell.
-    Entrypoint: ['sh', '-c', 'node --input-type=module --eval "$0"; kill -9 -1 2>/dev/null; exec "$@"', agent],
+    // The shell begins its errors with its first argument.
+    Entrypoint: ['sh', '-c', RUN_AGENT, 'sh', agent],
     Cmd: options.Cmd ?? ['true'],
     OpenStdin: true,
     StdinOnce: true,
@@ -55,29 +58,14 @@ export async function openTunnel(docker: Dockerode, options: Dockerode.Container
   // It fails if the container has removed itself.
   const remove = () => container.remove({ force: true }).catch(() => {})
   try {
-    const socket = await attachTo(container)
+    // No sequence of bytes may mean "detach".
+    const socket = await attachTo(container, { stdin: true, stdout: true, stderr: true, detachKeys: '' })
     await container.start()
     return speakWithAgent(docker, socket, remove)
   } catch (error) {
     await remove()
     throw error
   }
-}
-
-/** `container.attach` would send its options also as a body, which the container may read as input. */
-function attachTo({ modem, id }: Dockerode.Container): Promise<Duplex> {
-  const request = {
-    method: 'POST',
-    // No sequence of bytes may mean "detach".
-    path: `/containers/${id}/attach?detachKeys=&stream=1&stdin=1&stdout=1&stderr=1`,
-    file: Buffer.alloc(0),
-    hijack: true,
-    isStream: true,
-    statusCodes: { 200: true },
-  }
-  return new Promise((resolve, reject) => {
-    modem.dial(request, (error: Error | null, socket: unknown) => (error ? reject(error) : resolve(socket as Duplex)))
-  })
 }
 
 function speakWithAgent(docker: Dockerode, socket: Duplex, remove: () => Promise<void>): Tunnel {

@@ -1,4 +1,7 @@
-/** The version of Kubernetes whose API the kit has. CONTRIBUTING.md says what else a newer version needs. */
+/**
+ * The version of Kubernetes whose API the kit has. `kit/verification/recordings/upstream/README.md` says what else a
+ * newer version needs.
+ */
 export const API_LEVEL = { major: '1', minor: '32' } as const
 
 /** The major and the minor version, with a dot between them. */

@@ -348,3 +348,6 @@ export class CommandTimedOut extends Error {
     super(`command ${JSON.stringify(command.join(' '))} timed out`, options)
   }
 }
+
+/** The name of an image without a registry means this one. */
+export const DEFAULT_REGISTRY = 'docker.io'

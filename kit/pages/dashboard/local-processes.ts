@@ -5,7 +5,7 @@ import { type ClusterDirectory, readJsonFile } from '#cluster/cluster-directory.
 import { PROGRAMS, sourceOf } from '#cluster/components.ts'
 import { killComponent } from '#cluster/kill-component.ts'
 import type { ClusterLayout } from '#cluster/layout.ts'
-import { noSuchComponent, runningState } from '#cluster/running-state.ts'
+import { noSuchComponent } from '#cluster/running-state.ts'
 import { hasSmallData } from '#cluster/small/small-cluster.ts'
 import type { ClusterState } from '#cluster/supervisor.ts'
 import { createEtcdClient } from '#kit/etcd-api/client.ts'
@@ -32,7 +32,7 @@ export function localProcesses(directory: ClusterDirectory): Processes {
     askMembers: async () => etcd?.ask(),
     kill: (component) => killComponent(directory, component),
     log(component) {
-      const known = Object.keys(runningState(directory)?.components ?? {})
+      const known = Object.keys(state()?.components ?? {})
       // The name becomes part of a path.
       if (!known.includes(component)) throw new Error(noSuchComponent(component, known))
       return readFileSync(directory.logFile(component), 'utf8')

@@ -1,7 +1,6 @@
 /** Whole clusters, started as users start them: how long a start takes, and a pod. */
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import Dockerode from 'dockerode'
 import { $ } from 'zx'
 import type { ClusterDirectory } from '#cluster/cluster-directory.ts'
 import { ensureImages } from '#cluster/images/ensure-images.ts'
@@ -14,6 +13,7 @@ import { createApiClient } from '#kit/client/api-client.ts'
 import { loadKubeconfig } from '#kit/client/kubeconfig.ts'
 import type { ApiClient } from '#kit/contracts/api-client.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
+import { createDockerClient } from '#kubelet/given/docker/docker-client.ts'
 import { hasTool } from '#testing/tools.ts'
 import type { BenchContext, Benchmark } from './benchmark.ts'
 import { benchDirectory } from './stand.ts'
@@ -33,7 +33,7 @@ export const cluster: Benchmark = {
       if (runtime === 'docker') {
         if (!hasTool('docker')) return context.note('No Docker engine answers: only the fake runtime was measured.')
         context.progress('making the images')
-        await ensureImages(new Dockerode())
+        await ensureImages(createDockerClient())
       }
       for (let run = 0; run < (context.quick ? 1 : 3); run++) {
         context.progress(`cold start with the ${runtime} runtime`)

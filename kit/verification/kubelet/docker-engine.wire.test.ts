@@ -1,6 +1,7 @@
 /** The kubelet's handling of a Docker Engine's answers. A simulated engine gives the rare ones. */
 import { createServer, type Server, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
+import { json } from 'node:stream/consumers'
 import Docker from 'dockerode'
 import { afterEach, expect, it } from 'vitest'
 import { connectDocker, type DockerEngine } from '#kubelet/given/docker/docker-engine.ts'
@@ -88,4 +89,32 @@ it('a container that ends during the measurement is left out, and the others are
     },
   ])
   expect(await containers[0]?.writtenBytes?.()).toBe(9)
+})
+
+it('an attach has no body, which the container could read as input', async () => {
+  const engine = await startEngine((_, response) => response.end(JSON.stringify({ Config: {} })))
+  const requests: unknown[] = []
+  server?.on('upgrade', ({ url, headers }, socket) => {
+    requests.push([url, headers['content-length']])
+    socket.end('HTTP/1.1 101 UPGRADED\r\nConnection: Upgrade\r\nUpgrade: tcp\r\n\r\n')
+  })
+  const streams = await engine.attach('c1', { stdin: true, stdout: true, stderr: false, tty: false })
+  streams.close()
+  expect(requests).toEqual([
+    [expect.stringContaining('/c1/attach?stream=true&stdin=true&stdout=true&stderr=false'), '0'],
+  ])
+})
+
+it.each([
+  ['Podman Engine', 'container:sandbox', 'web'],
+  ['Podman Engine', 'bridge', undefined],
+  ['Engine', 'container:sandbox', undefined],
+])('with "%s", a container in the network %s is given the hostname %s', async (Name, NetworkMode, Hostname) => {
+  let created: unknown
+  const engine = await startEngine(async (path, response) => {
+    if (path.startsWith('/containers/create')) created = await json(response.req)
+    response.end(JSON.stringify({ Id: 'c1', Components: [{ Name }], Config: { Hostname: 'web' } }))
+  })
+  await engine.createContainer('main', { HostConfig: { NetworkMode } })
+  expect(created).toEqual({ name: 'main', Hostname, HostConfig: { NetworkMode } })
 })

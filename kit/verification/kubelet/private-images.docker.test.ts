@@ -3,14 +3,17 @@ import { chmodSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import Dockerode from 'dockerode'
-import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { connectDocker } from '#kubelet/given/docker/docker-engine.ts'
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
+import { tarStream } from '#cluster/images/root-filesystem.ts'
+import { connectDocker, untilDone } from '#kubelet/given/docker/docker-engine.ts'
 import { describeWith } from '#testing/tools.ts'
 import { type PrivateRegistry, startPrivateRegistry } from './private-registry.ts'
 
 const LOGIN = 'alice:s3cret'
 const auth = Buffer.from(LOGIN).toString('base64')
-const engine = connectDocker()
+const REFUSAL = /no basic auth credentials|unauthorized/
+const docker = new Dockerode()
+const engine = connectDocker(docker)
 
 describeWith(['docker'], 'an image of a private registry', () => {
   let home: string
@@ -21,10 +24,7 @@ describeWith(['docker'], 'an image of a private registry', () => {
     registry = await startPrivateRegistry(LOGIN)
   })
   afterEach(async () => {
-    await new Dockerode()
-      .getImage(registry.image)
-      .remove()
-      .catch(() => {})
+    await engine.removeImage(registry.image)
     registry.stop()
     vi.unstubAllEnvs()
     rmSync(home, { recursive: true })
@@ -32,7 +32,7 @@ describeWith(['docker'], 'an image of a private registry', () => {
   const configure = (config: object) => writeFileSync(join(home, 'config.json'), JSON.stringify(config))
 
   it('is not pulled without credentials', async () => {
-    await expect(engine.pullImage(registry.image)).rejects.toThrow(/no basic auth credentials|unauthorized/)
+    await expect(engine.pullImage(registry.image)).rejects.toThrow(REFUSAL)
     expect([...registry.callers]).toEqual([''])
   })
 
@@ -63,5 +63,37 @@ test "$1 $server" = "get ${registry.address}" && echo '{"Username": "alice", "Se
     const mallory = { serverAddress: registry.address, username: 'mallory', password: 'x' }
     await engine.pullImage(registry.image, [{ ...mallory, serverAddress: 'elsewhere.example' }, mallory])
     expect([...registry.callers].filter(Boolean)).toEqual(['mallory:x', LOGIN])
+  })
+
+  const alice = () => [{ serverAddress: registry.address, username: 'alice', password: 's3cret' }]
+
+  it('is pulled again, so another kubelet does not get it without credentials', async () => {
+    await engine.pullImage(registry.image, alice())
+    await expect(connectDocker().pullImage(registry.image)).rejects.toThrow(REFUSAL)
+
+    const first = await engine.inspectImage(registry.image)
+    onTestFinished(() => engine.removeImage(first!.id))
+    await registry.pushNewImage()
+    await connectDocker().pullImage(registry.image, alice())
+    expect((await engine.inspectImage(registry.image))?.id).not.toBe(first?.id)
+    await expect(connectDocker().pullImage(registry.image)).rejects.toThrow(REFUSAL)
+  })
+
+  it('is not pulled under a name that "docker tag" has given it', async () => {
+    await engine.pullImage(registry.image, alice())
+    const repo = `${registry.address}/mine`
+    await docker.getImage(registry.image).tag({ repo })
+    onTestFinished(() => engine.removeImage(repo))
+    registry.callers.clear()
+    await engine.pullImage(repo)
+    expect([...registry.callers]).toEqual([])
+  })
+
+  it('does not replace a local image of the same name', async () => {
+    const [, repo, tag] = /^(.*):(.*)$/.exec(registry.image)!
+    const files = tarStream(new Map([['/mine', { kind: 'text', text: registry.address, mode: 0o644 }]]))
+    await untilDone(docker, await docker.importImage(files as never, { repo, tag }))
+    await engine.pullImage(registry.image, alice())
+    expect([...registry.callers]).toEqual([])
   })
 })

@@ -5,12 +5,16 @@ import type { AddressInfo } from 'node:net'
 import { buffer } from 'node:stream/consumers'
 import { pack } from 'tar-stream'
 
+const TYPE = 'application/vnd.oci.image'
+
 export interface PrivateRegistry {
   /** "127.0.0.1:40123" */
   readonly address: string
   readonly image: string
   /** The credentials of the requests: "user:password", or "" for none. */
   readonly callers: Set<string>
+  /** Moves the tag to another image. */
+  pushNewImage(): Promise<void>
   stop(): void
 }
 
@@ -22,22 +26,26 @@ export async function startPrivateRegistry(login: string): Promise<PrivateRegist
     blobs.set(digest, content)
     return { digest, size: content.length }
   }
-  const tar = pack()
-  // Random content, so that the engine does not have the image already.
-  tar.entry({ name: 'content' }, randomBytes(8).toString('hex'))
-  tar.finalize()
-  const layer = add(await buffer(tar))
-  const rootfs = { type: 'layers', diff_ids: [layer.digest] }
-  const config = add(Buffer.from(JSON.stringify({ architecture: 'amd64', os: 'linux', config: {}, rootfs })))
-  const TYPE = 'application/vnd.oci.image'
-  const manifest = Buffer.from(
-    JSON.stringify({
-      schemaVersion: 2,
-      mediaType: `${TYPE}.manifest.v1+json`,
-      config: { mediaType: `${TYPE}.config.v1+json`, ...config },
-      layers: [{ mediaType: `${TYPE}.layer.v1.tar`, ...layer }],
-    }),
-  )
+  async function makeManifest(): Promise<Buffer> {
+    const tar = pack()
+    // Random content, so that the engine does not have the image already.
+    tar.entry({ name: 'content' }, randomBytes(8).toString('hex'))
+    tar.finalize()
+    const layer = add(await buffer(tar))
+    const rootfs = { type: 'layers', diff_ids: [layer.digest] }
+    const config = add(Buffer.from(JSON.stringify({ architecture: 'amd64', os: 'linux', config: {}, rootfs })))
+    const manifest = Buffer.from(
+      JSON.stringify({
+        schemaVersion: 2,
+        mediaType: `${TYPE}.manifest.v1+json`,
+        config: { mediaType: `${TYPE}.config.v1+json`, ...config },
+        layers: [{ mediaType: `${TYPE}.layer.v1.tar`, ...layer }],
+      }),
+    )
+    add(manifest)
+    return manifest
+  }
+  let tagged = await makeManifest()
   const callers = new Set<string>()
   const server = createServer((request, response) => {
     const [, credentials = ''] = /^Basic (.*)$/.exec(request.headers.authorization ?? '') ?? []
@@ -46,7 +54,7 @@ export async function startPrivateRegistry(login: string): Promise<PrivateRegist
     if (caller !== login) return response.writeHead(401, { 'www-authenticate': 'Basic realm="private"' }).end()
     if (request.url === '/v2/') return response.end()
     const [, kind, reference = ''] = /\/(manifests|blobs)\/(.*)$/.exec(request.url ?? '') ?? []
-    const content = kind === 'manifests' ? manifest : blobs.get(reference)
+    const content = reference === '1' ? tagged : blobs.get(reference)
     if (!content) return response.writeHead(404).end()
     response.setHeader('content-type', kind === 'manifests' ? `${TYPE}.manifest.v1+json` : 'application/octet-stream')
     response.setHeader('docker-content-digest', digestOf(content))
@@ -59,6 +67,9 @@ export async function startPrivateRegistry(login: string): Promise<PrivateRegist
     address,
     image: `${address}/secret/web:1`,
     callers,
+    async pushNewImage() {
+      tagged = await makeManifest()
+    },
     stop() {
       server.close()
       server.closeAllConnections()

@@ -46,6 +46,41 @@ it('a kubelet that stops waits for the sandbox that is being created, and starts
   expect(calls).toEqual(['runPodSandbox web'])
 })
 
+it('a kubelet that stops while it lists the containers leaves them running', async () => {
+  let kubelet: RunningComponent | undefined
+  let isSlow = false
+  let finishList: (() => void) | undefined
+  const cluster = await clusterWith(async (context) => {
+    const engine = context.node!.runtime
+    const runtime: typeof engine = {
+      ...engine,
+      async listContainers(filter) {
+        if (isSlow && !filter) {
+          await new Promise<void>((resolve) => {
+            finishList = resolve
+          })
+        }
+        return engine.listContainers(filter)
+      },
+    }
+    kubelet = (await CLIENT_PROGRAMS.kubelet({ ...context, node: { ...context.node!, runtime } })) as RunningComponent
+  })
+  const states = async () => (await cluster.nodes[0]!.runtime.listContainers()).map(({ state }) => state)
+  await cluster.client.create(resources.pods, {
+    metadata: { name: 'web', namespace: 'default' },
+    spec: { nodeName: 'node-1', automountServiceAccountToken: false, containers: [{ name: 'main', image: 'demo:1' }] },
+  })
+  await cluster.run(10_000)
+  expect(await states()).toEqual(['CONTAINER_RUNNING'])
+
+  isSlow = true
+  const finish = await waitFor(cluster, () => finishList, 5_000)
+  await kubelet?.stop()
+  finish()
+  await cluster.run(60_000)
+  expect(await states()).toEqual(['CONTAINER_RUNNING'])
+})
+
 it('a container that Docker created after its kubelet was killed is removed by the next kubelet', async () => {
   const cluster = await clusterWith(CLIENT_PROGRAMS.kubelet)
   const engine = cluster.nodes[0]!.runtime

@@ -6,7 +6,6 @@
  */
 import { rmSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
-import Dockerode from 'dockerode'
 import { type Cluster, createCluster } from '#cluster/boot.ts'
 import { readJsonFile } from '#cluster/cluster-directory.ts'
 import type { ClusterLayout } from '#cluster/layout.ts'
@@ -14,6 +13,7 @@ import type { ClusterState } from '#cluster/supervisor.ts'
 import { createApiClient } from '#kit/client/api-client.ts'
 import { loadKubeconfig } from '#kit/client/kubeconfig.ts'
 import type { ApiClient } from '#kit/contracts/api-client.ts'
+import { createDockerClient } from '#kubelet/given/docker/docker-client.ts'
 import { eventually } from '#testing/eventually.ts'
 import { Churn, deleteAll, readValues } from './churn.ts'
 import { type ClusterReport, type Fault, formatReport, isGood, measure, type Sample } from './cluster-report.ts'
@@ -57,7 +57,7 @@ export async function soakCluster(options: SoakOptions): Promise<SoakOutcome> {
     booting.catch(() => {})
     await Promise.race([booting, untilAborted(signal)])
     const dockerName = readJsonFile<ClusterLayout>(directory.layoutFile)?.dockerName ?? directory.name
-    if (runtime === 'docker') engine = { docker: new Dockerode(), dockerName }
+    if (runtime === 'docker') engine = { docker: createDockerClient(), dockerName }
     if (!signal.aborted) report = await trial(cluster, options, engine)
   } finally {
     say('the cluster is stopping')

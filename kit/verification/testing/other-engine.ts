@@ -53,6 +53,8 @@ export async function makeBaseImage(docker: Dockerode, reference: string): Promi
   for (const path of ['/bin/bash', '/usr/bin/bash']) files.set(path, { kind: 'host', source: bash })
   for (const path of await librariesOf([bash])) files.set(path, { kind: 'host', source: path })
   files.set('/usr/bin/ldd', { kind: 'host', source: await demandProgram('ldd', 'libc-bin', 'This test') })
+  // As in Debian. Some engines fail if their socket is mounted behind this link.
+  files.set('/var/run', { kind: 'link', to: '/run' })
   const config = (await nodeRecipe()).config.filter((line) => line.startsWith('ENV'))
   await importImage(docker, { reference, files, config, check: 'ldd /usr/bin/node' }, 'test')
 }

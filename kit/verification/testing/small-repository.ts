@@ -3,11 +3,11 @@
  * on the state of this checkout.
  */
 
-import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { cpSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { runStubs } from '#course/stubs/command.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
+import { createFolderWithPackages } from '#loading/folder-with-packages.ts'
 
 export interface SmallRepository {
   readonly root: string
@@ -42,12 +42,11 @@ const PLUS = ADD.replaceAll('3.1', '3.2').replaceAll('add', 'plus')
 
 /** @param withKit false for tests that run no commands in it, because copying the kit takes time */
 export function createSmallRepository(withKit = true): SmallRepository {
-  const root = mkdtempSync(join(tmpdir(), 'small-repository-'))
+  const root = createFolderWithPackages('small-repository-', join(repositoryRoot, 'node_modules'))
   for (const path of COPIED) {
     if (withKit) cpSync(join(repositoryRoot, path), join(root, path), { recursive: true })
     else writeFiles(root, { [path.includes('.') ? path : `${path}/empty`]: '' })
   }
-  symlinkSync(join(repositoryRoot, 'node_modules'), join(root, 'node_modules'), 'dir')
   writeFiles(root, {
     'solutions/03-scheduler/add.ts': ADD,
     'solutions/03-scheduler/plus.ts': PLUS,

@@ -22,7 +22,7 @@ export async function main(args: string[]): Promise<number> {
   })
   const { name = usualCluster(), kubeconfig } = values
   const directory = clusterDirectory(name)
-  if (!kubeconfig && !runningState(directory))
+  if (!kubeconfig && !(await runningState(directory)))
     throw new Error(
       `The cluster "${name}" is not running. Start it with "${startCommand(directory)}", then run this command again.`,
     )

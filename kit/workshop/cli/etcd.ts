@@ -29,6 +29,7 @@ import { isUsageError, UsageError, wholeNumber } from '#course/terminal/usage-er
 import { describeError } from '#kit/contracts/log.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { parseMine } from '#loading/component-sources.ts'
+import { setVariable } from './user-shell.mjs'
 
 type Flags = ReturnType<typeof readFlags>
 
@@ -114,8 +115,8 @@ function say(etcd: EtcdAlone, flags: Flags): void {
     ...etcd.members.map(({ name, clientUrl, logFile }) => `    ${name}  ${clientUrl}   log: ${relative('.', logFile)}`),
     '',
     'Try it:',
-    `    export ETCDCTL_API=3 ETCDCTL_ENDPOINTS=${endpoints}`,
-    chalk.bold(`    etcdctl${tls}${identity} put hello world && etcdctl${tls}${identity} get hello`),
+    `    ${setVariable('ETCDCTL_API', '3')}; ${setVariable('ETCDCTL_ENDPOINTS', endpoints)}`,
+    chalk.bold(`    etcdctl${tls}${identity} put hello world; etcdctl${tls}${identity} get hello`),
     `    etcdctl${tls}${identity} endpoint status -w table`,
     '',
     'Stop: Ctrl-C',

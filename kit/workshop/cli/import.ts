@@ -10,7 +10,7 @@
 import { existsSync, readFileSync, statSync } from 'node:fs'
 import { basename, join, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
-import { type LessonRecords, parseName, parseRecord, RECORD_FILE } from '#course/lessons/record.ts'
+import { RECORD_FILE } from '#course/lessons/record.ts'
 import { importRecords, readRecords } from '#course/lessons/record-file.ts'
 import { backupFolder, generateStubTree, labNames, writeFiles } from '#course/stubs/stub-tree.ts'
 import { printable } from '#course/terminal/layout.ts'
@@ -29,15 +29,12 @@ export async function main(args: string[]): Promise<number> {
   if (positionals.length !== 1) throw new UsageError('Name one download: npm run import my-labs.zip')
   const stubs = readStubs()
   const known = [...Object.keys(stubs), SHOP_MANIFEST, RECORD_FILE]
-  const opened = await readFiles(filesAt(positionals[0]!, known), known, [])
-  const { [RECORD_FILE]: recordText, ...texts } = opened.texts
-  const skipped = [...opened.skipped]
-  const records = recordText === undefined ? undefined : recordsIn(recordText, skipped)
+  const { texts, record, skipped } = await readFiles(filesAt(positionals[0]!, known), known, [])
 
   const own = { texts: ownTexts(Object.keys(texts)), records: readRecords(root) }
   const { taken, refused, notes } = values.replace
     ? { taken: texts, refused: [], notes: [] }
-    : await mergeWork(own, { texts, records }, { stubs, chapters: readChapterFiles(root), carry })
+    : await mergeWork(own, { texts, records: record?.lessons }, { stubs, chapters: readChapterFiles(root), carry })
   const changed = Object.entries(taken).filter(([path, text]) => text !== own.texts[path])
   const replaced = changed.map(([path]) => path).filter((path) => path in own.texts && own.texts[path] !== stubs[path])
   const copies = backupFolder(root, 'import', new Date())
@@ -46,12 +43,12 @@ export async function main(args: string[]): Promise<number> {
     replaced.map((path) => [path, readFileSync(join(root, path))]),
   )
   writeFiles(root, changed)
-  if (records) importRecords(root, records, parseName(recordText!))
+  if (record) importRecords(root, record.lessons, record.name)
 
   const lines = [
     ...(changed.length === 0 ? ['No file has changed.'] : changed.map(([path]) => `Took ${path}`)),
     ...notes,
-    ...(records ? ['Your progress in the lessons is merged.'] : []),
+    ...(record ? ['Your progress in the lessons is merged.'] : []),
     ...skipped.map((each) => `Not taken: ${each}`),
   ]
   if (replaced.length > 0) {
@@ -59,7 +56,7 @@ export async function main(args: string[]): Promise<number> {
   }
   if (refused.length > 0) lines.push('\nTo take each file as it is, repeat the command with: -- --replace')
   for (const line of lines) console.log(line.split('\n').map(printable).join('\n'))
-  const hasFoundWork = Object.keys(opened.texts).length > 0
+  const hasFoundWork = Object.keys(texts).length > 0 || record !== undefined
   return hasFoundWork && skipped.every((each) => each.includes(NOT_OURS)) ? 0 : 1
 }
 
@@ -76,15 +73,6 @@ function filesAt(typed: string, known: readonly string[]): File[] {
   })
   if (files.length === 0) throw new UsageError(`${typed} has no file of the labs.`)
   return files
-}
-
-function recordsIn(text: string, skipped: string[]): LessonRecords | undefined {
-  try {
-    return parseRecord(text)
-  } catch (error) {
-    skipped.push(`${RECORD_FILE} (${(error as Error).message})`)
-    return undefined
-  }
 }
 
 function readStubs(): Texts {

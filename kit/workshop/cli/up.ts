@@ -71,7 +71,7 @@ try {
 process.exit()
 
 async function up(flags: UpFlags): Promise<number> {
-  const running = runningState(clusterDirectory(flags.name))
+  const running = await runningState(clusterDirectory(flags.name))
   if (running) {
     console.error(`The cluster "${flags.name}" is running already (process ${running.supervisorPid}).`)
     console.error(`Stop it with "npm run cluster -- down${nameFlag(flags.name)}", or give the new one another --name.`)

@@ -5,11 +5,26 @@ export function isWindowsShell(platform = process.platform, environment = proces
   return platform === 'win32' && !environment.SHELL
 }
 
+/** @param {string} name @param {string} value */
+export function setVariable(name, value, isWindows = isWindowsShell()) {
+  if (isWindows) return `$env:${name} = '${value.replaceAll("'", "''")}'`
+  return `export ${name}=${/^[\w./:@,-]+$/.test(value) ? value : `'${value.replaceAll("'", `'\\''`)}'`}`
+}
+
+/** @param {string} name */
+export function unsetVariable(name, isWindows = isWindowsShell()) {
+  return isWindows ? `$env:${name} = $null` : `unset ${name}`
+}
+
 /** The line that points kubectl at a cluster. @param {string} path */
 export function useKubeconfig(path, isWindows = isWindowsShell()) {
-  if (isWindows) return `$env:KUBECONFIG = '${path.replaceAll("'", "''")}'    # in cmd.exe: set KUBECONFIG=${path}`
-  const word = path.replaceAll('\\', '/')
-  return `export KUBECONFIG=${/^[\w./:@-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`}`
+  if (!isWindows) return setVariable('KUBECONFIG', path.replaceAll('\\', '/'), false)
+  return `${setVariable('KUBECONFIG', path, true)}    # in cmd.exe: set KUBECONFIG=${path}`
+}
+
+/** Copies all that is in a folder over the files of another. @param {string} from @param {string} to */
+export function copyInto(from, to, isWindows = isWindowsShell()) {
+  return isWindows ? `Copy-Item -Recurse -Force ${from}/* ${to}/` : `cp -r ${from}/. ${to}/`
 }
 
 /**

@@ -2,8 +2,9 @@
  * The part of an update that changes something, so that it can be repeated until it is through: files first, then the branch, then the
  * index. Each step may find itself done already.
  */
-import { copyFileSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { copyFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { renameSync } from '#kit/system/files.mjs'
 import type { Repository } from './repository.ts'
 
 export interface Plan {

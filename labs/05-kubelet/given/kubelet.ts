@@ -33,6 +33,7 @@ import { type StaticPodsOptions, startStaticPods } from './static-pods/static-po
 import { PodWorkers } from './sync/pod-workers.ts'
 import { createSyncParts, type SyncParts } from './sync/sync-parts.ts'
 import type { ClusterDns } from './volumes/network-files.ts'
+import type { EngineFiles } from './volumes/node-files.ts'
 import { type RunAsRoot, runHere } from './volumes/run-as-root.ts'
 
 export interface KubeletOptions {
@@ -47,6 +48,8 @@ export interface KubeletOptions {
   readonly rootDir: string
   /** Runs the operations that only root may do there. Only a kubelet of an ordinary user with real containers needs it. */
   readonly asRoot?: RunAsRoot | undefined
+  /** Only a kubelet that runs in a container needs it. */
+  readonly engineFiles?: EngineFiles | undefined
   /** The directory with the manifests of static pods; absent: there are none. */
   readonly podManifestPath?: string | undefined
   /** Checks the manifests of static pods. */
@@ -118,6 +121,7 @@ export async function startKubelet(options: KubeletOptions): Promise<RunningKube
     rootDir,
     host,
     asRoot,
+    engineFiles: options.engineFiles,
     dns: options.dns,
     clock,
     log,

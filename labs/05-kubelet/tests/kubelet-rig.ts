@@ -1,5 +1,6 @@
 /** A whole kubelet for tests, between a simulated API server and a fake container runtime. */
-import { mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync } from 'node:fs'
+import { rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Pod, Stored } from '#kit/api/objects.ts'
@@ -94,7 +95,8 @@ export async function startRig(options: Partial<KubeletOptions> = {}, images?: r
       await rig.kubelet.stop()
       client.close()
       await api.stop()
-      rmSync(rootDir, { recursive: true, force: true })
+      // A file that is still being read may keep its folder for a moment.
+      await rm(rootDir, { recursive: true, force: true, maxRetries: 10 })
     },
   }
   return rig

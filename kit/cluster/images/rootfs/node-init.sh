@@ -46,6 +46,7 @@ iptables-restore --wait --noflush <<RULES
 -A NODE-MASQUERADE -d $GATEWAY/32 -m conntrack --ctstate DNAT -j MASQUERADE
 -A NODE-MASQUERADE -s $GATEWAY/32 -m conntrack --ctstate DNAT -j MASQUERADE
 -A NODE-MASQUERADE -s $POD_CIDR ! -d $CLUSTER_CIDR -j MASQUERADE
+-A NODE-MASQUERADE -s $POD_CIDR -d ${GATEWAY%.*.*}.255.0/24 -j MASQUERADE
 COMMIT
 *filter
 :NODE-REDIRECTS - [0:0]
@@ -60,7 +61,8 @@ COMMIT
 RULES
 # NODE-KUBELET: the kubelet of this node runs on the host. NODE-MASQUERADE: the host would answer a pod directly, from an
 # address that the pod never asked, so it must answer through this node; and so must the world beyond the cluster. The same holds
-# for a pod that the host has asked at a node port: it has a way of its own to the host.
+# for a pod that the host has asked at a node port: it has a way of its own to the host. A container that joins the
+# network, with an address in x.y.255.0/24, would answer a pod directly, too.
 # NODE-HOST-PORTS: the kubelet writes its pods' host ports there.
 # NODE-REDIRECTS: telling a pod to reach its neighbour directly would lead it past kube-proxy's rules. (The sysctl against
 # that cannot be set from outside before the interface is there, nor from inside an unprivileged container.)

@@ -1,22 +1,22 @@
 /** `npm run cluster -- down`: stops a cluster, and removes what it has left. */
 
-import Dockerode from 'dockerode'
 import { clusterDirectory } from '#cluster/cluster-directory.ts'
 import { deleteFolderOfPods } from '#cluster/delete-data.ts'
 import { removeVolume } from '#cluster/host/host-volume.ts'
 import { runningState } from '#cluster/running-state.ts'
 import { startCommand } from '#cluster/small/small-cluster.ts'
 import { tearDown } from '#cluster/teardown.ts'
+import { createDockerClient } from '#kubelet/given/docker/docker-client.ts'
 import { unmountBelow } from '#kubelet/given/volumes/run-as-root.ts'
 
 export async function down({ name, deleteData }: { name: string; deleteData?: boolean }): Promise<void> {
   const directory = clusterDirectory(name)
-  if (runningState(directory)) console.error(`Stopping the cluster "${name}" …`)
+  if (await runningState(directory)) console.error(`Stopping the cluster "${name}" …`)
   // The flags are in the state file, which goes with the processes.
   const start = `"${startCommand(directory)}"`
   const { found, sameNameElsewhere } = await tearDown(directory)
   if (deleteData) {
-    await removeVolume(new Dockerode(), directory)
+    await removeVolume(createDockerClient(), directory)
     // A kubelet that was killed may have left a folder of the host mounted there.
     await unmountBelow(directory.root)
     await deleteFolderOfPods(directory.root)

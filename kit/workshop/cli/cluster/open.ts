@@ -1,6 +1,5 @@
 /** `npm run cluster -- open`: shows a Service in the browser. */
 import { spawn } from 'node:child_process'
-import Dockerode from 'dockerode'
 import { type ClusterDirectory, clusterDirectory, readJsonFile } from '#cluster/cluster-directory.ts'
 import type { ClusterLayout } from '#cluster/layout.ts'
 import { obstacleTo } from '#cluster/ports.ts'
@@ -12,13 +11,14 @@ import type { Service } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { createApiClient } from '#kit/client/api-client.ts'
 import { loadKubeconfig } from '#kit/client/kubeconfig.ts'
+import { createDockerClient } from '#kubelet/given/docker/docker-client.ts'
 
 const BROWSER_OPENERS: Partial<Record<NodeJS.Platform, string>> = { darwin: 'open', win32: 'explorer.exe' }
 
 /** @param target "shop", "service/shop" or "shop:8080" */
 export async function open(target: string, flags: { name: string; namespace: string; port?: string }): Promise<void> {
   const directory = clusterDirectory(flags.name)
-  const state = runningState(directory)
+  const state = await runningState(directory)
   if (!state) throw new UsageError(`The cluster "${flags.name}" is not running. Start it: ${startCommand(directory)}`)
   if (state.runtime === 'fake')
     throw new UsageError(
@@ -30,7 +30,7 @@ export async function open(target: string, flags: { name: string; namespace: str
   const [name = '', wantedPort] = target.replace(/^(svc|services?)\//, '').split(':')
   const { ip, port } = addressOf(await findService(directory, flags.namespace, name), wantedPort)
 
-  const tunnel = await enterNode(new Dockerode(), readJsonFile<ClusterLayout>(directory.layoutFile)!)
+  const tunnel = await enterNode(createDockerClient(), readJsonFile<ClusterLayout>(directory.layoutFile)!)
   const { url } = await startRelay(() => tunnel.connect(ip, port), localPort)
   console.log(`The Service "${name}" (${ip}:${port}) is at this address:\n\n    ${url}\n\nStop: Ctrl-C`)
   showInBrowser(url)

@@ -9,7 +9,7 @@ import { registerHook } from '#loading/hook.mjs'
 
 export async function explain(pod: string, { name, namespace }: { name: string; namespace: string }): Promise<void> {
   const directory = clusterDirectory(name)
-  const state = runningState(directory)
+  const state = await runningState(directory)
   if (!state)
     throw new Error(`The cluster "${name}" is not running. Start it with "${startCommand(clusterDirectory(name))}".`)
   if (state.small?.includes(3))

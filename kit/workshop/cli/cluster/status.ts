@@ -16,8 +16,8 @@ const ANSWER_TIMEOUT_MS = 5_000
 
 export async function status({ name, json }: { name: string; json?: boolean }): Promise<void> {
   const directory = clusterDirectory(name)
-  const state = runningState(directory)
-  const orphans = orphanedComponents(directory)
+  const state = await runningState(directory)
+  const orphans = await orphanedComponents(directory)
   const nodes = state && (await nodesOf(directory))
   if (json)
     console.log(

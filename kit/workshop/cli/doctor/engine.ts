@@ -1,21 +1,22 @@
 /** The Docker engine: whether it answers, where the components will run, and what is in their way. */
 import { existsSync } from 'node:fs'
-import Dockerode from 'dockerode'
+import type Dockerode from 'dockerode'
 import { obstacleToInstalling, refusalOf, WINDOWS_CONTAINERS } from '#cluster/ensure-docker-engine.ts'
 import { defaultGateway, isEngineHere } from '#cluster/host/engine-place.ts'
 import { baseImage, HOST_IMAGE, hasHostImage } from '#cluster/host/host-image.ts'
-import { accessToEngine, REFUSAL } from '#cluster/host-container.ts'
+import { accessToEngine, REFUSAL, SOCKET_IN_CONTAINER } from '#cluster/host-container.ts'
 import { NODE_IMAGE } from '#cluster/images/recipes.ts'
 import { runInContainer } from '#cluster/images/run-in-container.ts'
 import { containerReachesHost, firewallWarning } from '#cluster/network/host-access.ts'
 import { describeError } from '#kit/contracts/log.ts'
+import { createDockerClient } from '#kubelet/given/docker/docker-client.ts'
 import { disk, type Finding } from './machine.ts'
 
 const WHAT = 'Docker engine'
 const WITHOUT_ENGINE = 'You can also start a cluster without Docker: npm start -- --runtime fake'
 
 export async function engine(): Promise<Finding[]> {
-  const docker = new Dockerode()
+  const docker = createDockerClient()
   const refusal = await refusalOf(docker)
   if (refusal) {
     const obstacle = await obstacleToInstalling(refusal)
@@ -59,7 +60,7 @@ async function hostContainer(docker: Dockerode): Promise<Finding> {
   const command = [
     'node',
     '--eval',
-    "http.get({ socketPath: '/var/run/docker.sock', path: '/_ping' }, () => process.exit())",
+    `http.get({ socketPath: '${SOCKET_IN_CONTAINER}', path: '/_ping' }, () => process.exit())`,
   ]
   const problem = await runInContainer(docker, {
     image: HOST_IMAGE,

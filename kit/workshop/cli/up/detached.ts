@@ -41,7 +41,8 @@ export async function runDetached(
     wasCtrlC ||= signal === 'SIGINT'
     if (!interrupted) console.error('\nStopping the cluster. Its data is kept for the next start …')
     interrupted = true
-    child.kill('SIGTERM')
+    // On Windows, a signal would end it before it has cleaned up.
+    child.send('stop', () => {})
   }
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, interrupt)
   const report = await new Promise<DetachedReport | undefined>((resolve) => {
@@ -72,11 +73,12 @@ export interface Starter {
 
 export function starterOf(interruption: Interruption): Starter {
   if (!process.send) return { tell() {} }
-  const onGone = (): void => interruption.request('SIGTERM')
-  process.once('disconnect', onGone)
+  const stop = (): void => interruption.request('SIGTERM')
+  process.once('message', stop)
+  process.once('disconnect', stop)
   return {
     tell(report) {
-      process.off('disconnect', onGone)
+      process.off('disconnect', stop)
       process.send?.(report, undefined, undefined, () => {})
     },
   }

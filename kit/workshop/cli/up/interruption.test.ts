@@ -18,7 +18,8 @@ afterEach(() => vi.restoreAllMocks())
 
 /** All signals arrive while the cluster is stopping. Resolves with the exit code. */
 function send(signals: readonly NodeJS.Signals[]): Promise<number> {
-  const { exitCode } = stopOnSignal({ stop, directory: clusterDirectory('demo'), broken: new Promise(() => {}) })
+  const never = new Promise<never>(() => {})
+  const { exitCode } = stopOnSignal({ stop, directory: clusterDirectory('demo'), broken: never, stopRequested: never })
   for (const signal of signals) handlers.get(signal)!()
   return exitCode
 }

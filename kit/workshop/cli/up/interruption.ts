@@ -20,7 +20,7 @@ export interface Interruption {
 const DATA_IS_KEPT = 'Stopping the cluster. Its data is kept for the next start …'
 
 export function stopOnSignal(
-  cluster: Pick<Cluster, 'stop' | 'directory' | 'broken'>,
+  cluster: Pick<Cluster, 'stop' | 'directory' | 'broken' | 'stopRequested'>,
   farewell = DATA_IS_KEPT,
 ): Interruption {
   let requested = false
@@ -48,6 +48,7 @@ export function stopOnSignal(
     }
   }
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => void request(signal))
+  void cluster.stopRequested.then(() => request('SIGTERM'))
   void cluster.broken.then((reason) => {
     console.error(`\n${reason}`)
     usualExitCode = 1

@@ -1,5 +1,5 @@
 /** What `npm start` says at its end: how to use the cluster, or why there is none. */
-import { join, relative } from 'node:path'
+import { join, relative, sep } from 'node:path'
 import chalk from 'chalk'
 import { type ClusterDirectory, nameFlag, readJsonFile } from '#cluster/cluster-directory.ts'
 import { type Diagnosis, explained } from '#cluster/diagnosis.ts'
@@ -40,7 +40,7 @@ export function sayHowToUse(directory: ClusterDirectory, flags: UpFlags, outcome
     `    npm run cluster -- status${name}   (it is running again)`,
     `    npm run dashboard${flags.name === 'default' ? '' : ` --${name}`}   (shows the cluster in the browser)`,
     '',
-    `Logs: ${relative(process.cwd(), directory.logs)}/    Stop: ${flags.detach ? `npm run cluster -- down${name}` : 'Ctrl-C'}`,
+    `Logs: ${relative(process.cwd(), directory.logs)}${sep}    Stop: ${flags.detach ? `npm run cluster -- down${name}` : 'Ctrl-C'}`,
   ]
   const container = readJsonFile<ClusterState>(directory.stateFile)?.container
   if (container)
@@ -54,7 +54,7 @@ export function sayHowToUse(directory: ClusterDirectory, flags: UpFlags, outcome
 
 /** Why there is no cluster: the cause and the way out. */
 export function failureOf(directory: ClusterDirectory, { cause, remedy }: Diagnosis): string {
-  const logs = `All logs: ${relative(process.cwd(), directory.logs)}/`
+  const logs = `All logs: ${relative(process.cwd(), directory.logs)}${sep}`
   return [chalk.red('The nodes did not become ready.'), cause, remedy, logs].join('\n')
 }
 

@@ -8,9 +8,10 @@
  * The members use `systemDisk`; tests give them one in memory that simulates failures and crashes (kit/testing/simulators/memory-disk.ts).
  */
 import { fdatasync, fdatasyncSync, writeSync } from 'node:fs'
-import { type FileHandle, mkdir, open, readdir, readFile, rename, rm, stat, statfs } from 'node:fs/promises'
+import { type FileHandle, mkdir, open, readdir, readFile, rm, stat, statfs } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { promisify } from 'node:util'
+import { rename, syncDirectory } from '#kit/system/files.mjs'
 
 export interface Disk {
   /** Long work on such a disk does not yield: when it does would depend on the speed of the processor. */
@@ -58,10 +59,7 @@ export const systemDisk: Disk = {
   open: async (path) => diskFile(await open(path, 'r+')),
   rename,
   remove: (path) => rm(path, { force: true }),
-  async syncDirectory(path) {
-    const directory = await open(path, 'r')
-    await directory.sync().finally(() => directory.close())
-  },
+  syncDirectory,
 }
 
 /** The approximate size of a write for a single client. */

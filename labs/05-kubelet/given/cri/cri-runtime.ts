@@ -15,6 +15,7 @@ import { dirname, join } from 'node:path'
 import {
   CommandTimedOut,
   criLabels,
+  DEFAULT_REGISTRY,
   type ImageService,
   type PodSandboxMetadata,
   type RuntimeCondition,
@@ -51,7 +52,6 @@ export interface CriPlace {
 const MEMORY_ANNOTATION = 'brain-and-muscle.memory-volumes'
 /** The container's sandbox, which is not in CRI's container status. */
 const SANDBOX_LABEL = 'io.kubernetes.sandbox.id'
-const DEFAULT_REGISTRY = 'docker.io'
 const NO_LIMIT = 0
 
 export interface CriRuntime extends RuntimeService, ImageService {

@@ -6,11 +6,13 @@
  * Source: Docker Engine API v1.41, https://docs.docker.com/engine/api/v1.41/.
  */
 import type { Duplex, Readable } from 'node:stream'
-import Docker from 'dockerode'
+import type Docker from 'dockerode'
 import type { AuthConfig, Image, LogEntry, LogRequest, ProcessStreams, StreamOptions } from '#kit/contracts/cri.ts'
 import { writeTo } from '#kit/streams/remote-command.ts'
+import { attachTo, createDockerClient, isPodman } from './docker-client.ts'
+import { type ImageStore, isContainerdStore, isLocalImage, withDigest } from './docker-local-images.ts'
 import { logEntries, openLog } from './docker-logs.ts'
-import { pullWithCredentials } from './docker-pull.ts'
+import { type PullOptions, pullWithCredentials } from './docker-pull.ts'
 import { asStdout, demultiplex, lines, withoutStartFailure } from './docker-streams.ts'
 
 /** The body of `POST /containers/create`. */
@@ -124,16 +126,25 @@ export interface DockerEngine {
   listImages(): Promise<readonly Image[]>
   /** Succeeds if the image does not exist, or if a container uses it. */
   removeImage(image: string): Promise<void>
-  /** @param credentials to try first, before the user's own `docker login` */
+  /**
+   * Does nothing for a local image.
+   *
+   * @param credentials to try first, before the user's own `docker login`
+   */
   pullImage(image: string, credentials?: readonly AuthConfig[]): Promise<void>
 }
 
-/** Connects as the docker command does: DOCKER_HOST, or the local socket. Nothing is sent before the first call. */
-export function connectDocker(docker: Docker = new Docker()): DockerEngine {
+/** Connects as the docker command does. Nothing is sent before the first call. */
+export function connectDocker(docker: Docker = createDockerClient()): DockerEngine {
+  let talksToPodman: boolean | undefined
   return {
     version: async () => (await call(() => docker.version())).Version,
 
-    createContainer: async (name, body) => (await call(() => docker.createContainer({ ...body, name }))).id,
+    async createContainer(name, body) {
+      talksToPodman ??= await call(() => isPodman(docker))
+      const options = talksToPodman ? await withSharedHostname(docker, body) : body
+      return (await call(() => docker.createContainer({ ...options, name }))).id
+    },
     startContainer: (id) => tolerate([304], () => docker.getContainer(id).start()),
     stopContainer: (id, timeoutSeconds) =>
       tolerate([304, 404], () => docker.getContainer(id).stop({ t: timeoutSeconds })),
@@ -170,16 +181,8 @@ export function connectDocker(docker: Docker = new Docker()): DockerEngine {
 
     async attach(id, options) {
       const container = docker.getContainer(id)
-      const stream = (await call(() =>
-        container.attach({
-          stream: true,
-          hijack: true,
-          stdin: options.stdin,
-          stdout: options.stdout,
-          stderr: options.stderr,
-          detachKeys: NEVER_DETACH,
-        }),
-      )) as Duplex
+      const { stdin, stdout, stderr } = options
+      const stream = await call(() => attachTo(container, { stdin, stdout, stderr, detachKeys: NEVER_DETACH }))
       const streams = processStreams(stream, options, {
         resize: ({ width, height }) => container.resize({ w: width, h: height }),
         exitCode: async () => 0,
@@ -216,14 +219,39 @@ export function connectDocker(docker: Docker = new Docker()): DockerEngine {
     },
     removeImage: (image) => tolerate([404, 409], () => docker.getImage(image).remove()),
     async pullImage(image, credentials = []) {
-      // An image from `docker build` has no digest of a registry. With the tag "latest", a pod would wait for it for ever.
+      const store: ImageStore = await call(() => docker.info())
       const present = await unlessMissing(() => docker.getImage(image).inspect())
-      if (present && !present.RepoDigests?.length) return
-      await pullWithCredentials(docker, image, credentials, async (options) =>
-        untilDone(docker, await call(() => docker.pull(image, options ?? {}))),
-      )
+      if (present && isLocalImage(image, present, store)) return
+      await pullWithCredentials(image, credentials, store.IndexServerAddress ?? '', async (options) => {
+        if (!present && isContainerdStore(store)) await pullDigestFirst(docker, image, options)
+        await pull(docker, image, options)
+        const pulled = await call(() => docker.getImage(image).inspect())
+        if (!isContainerdStore(store) || !isLocalImage(image, pulled, store)) return
+        // The tag has moved to a new image. In this store, an image's id is its digest.
+        await pull(docker, withDigest(image, pulled.Id), options)
+      })
     },
   }
+}
+
+/** In Docker, a container that joins the network of another one gets its hostname, too. Podman must be told so. */
+async function withSharedHostname(docker: Docker, body: ContainerCreateBody): Promise<ContainerCreateBody> {
+  const [, joined] = /^container:(.+)$/.exec(body.HostConfig?.NetworkMode ?? '') ?? []
+  if (!joined) return body
+  const { Config } = await call(() => docker.getContainer(joined).inspect())
+  return { ...body, Hostname: Config.Hostname }
+}
+
+async function pull(docker: Docker, image: string, options: PullOptions): Promise<void> {
+  await untilDone(docker, await call(() => docker.pull(image, options)))
+}
+
+/** If the image got its tag before its second name, a pod without credentials could take it for a local one. */
+async function pullDigestFirst(docker: Docker, image: string, options: PullOptions): Promise<void> {
+  const asking = docker.getImage(image).distribution(options)
+  // If the registry refuses, the pull of the tag gives the better message.
+  const answer = await asking.catch(() => undefined)
+  if (answer) await pull(docker, withDigest(image, answer.Descriptor.digest), options)
 }
 
 /**

@@ -43,12 +43,15 @@ function openFolders(
     Binds: mounts
       .filter(({ isOpenFolder }) => !isOpenFolder)
       .map(({ hostPath, containerPath, readonly }) => `${hostPath}:${containerPath}${readonly ? ':ro' : ''}`),
-    Mounts: open.map(({ hostPath, containerPath, readonly }) => {
-      const Options = { type: 'none', o: 'bind', device: hostPath }
-      const VolumeOptions = { NoCopy: true, Labels: {}, DriverConfig: { Name: 'local', Options } }
-      return { Type: 'volume' as const, Source: '', Target: containerPath, ReadOnly: readonly, VolumeOptions }
-    }),
+    Mounts: open.map(mountOfFolder),
   }
+}
+
+/** An anonymous volume, for which the engine mounts a folder of its machine. */
+export function mountOfFolder({ hostPath, containerPath, readonly }: Mount) {
+  const Options = { type: 'none', o: 'bind', device: hostPath }
+  const VolumeOptions = { NoCopy: true, Labels: {}, DriverConfig: { Name: 'local', Options } }
+  return { Type: 'volume' as const, Source: '', Target: containerPath, ReadOnly: readonly, VolumeOptions }
 }
 
 /** The node is a container here, so its processes are those in this container. */

@@ -14,17 +14,20 @@ import type { AuthConfig } from '#kit/contracts/cri.ts'
 import { describeError } from '#kit/contracts/log.ts'
 import { credentialsIn, type DockerConfig, userConfigFile } from './docker-config.ts'
 
+export interface PullOptions {
+  readonly authconfig?: Docker.AuthConfig
+}
+
 /** @param pull asks the engine, and resolves at the end */
 export async function pullWithCredentials(
-  docker: Docker,
   image: string,
   credentials: readonly AuthConfig[],
-  pull: (options?: { readonly authconfig: Docker.AuthConfig }) => Promise<void>,
+  defaultRegistry: string,
+  pull: (options: PullOptions) => Promise<void>,
 ): Promise<void> {
-  const { IndexServerAddress: defaultRegistry = '' } = await docker.info()
   const brought = credentialsFor(image, credentials, defaultRegistry)
   const candidates = [...brought, ...(await userCredentials(image, defaultRegistry))]
-  if (candidates.length === 0) return pull()
+  if (candidates.length === 0) return pull({})
   const refusals = new Set<string>()
   for (const { username, password, serverAddress: serveraddress, identityToken: identitytoken } of candidates) {
     try {
@@ -57,7 +60,7 @@ export function credentialsFor(
 }
 
 /** "web" → "<default registry>/web". The default registry may also be named without its `index.`. */
-function fullName(image: string, defaultRegistry: string): string {
+export function fullName(image: string, defaultRegistry: string): string {
   const index = withoutScheme(defaultRegistry)
   const [first = '', ...rest] = image.split('/')
   const hasHost = rest.length > 0 && (/[.:]/.test(first) || first === 'localhost')

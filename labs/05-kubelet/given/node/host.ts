@@ -2,8 +2,7 @@
  * All that the kubelet asks of the machine it runs on, apart from containers: facts about it, and the files of pods. A
  * simulated cluster has a host without a disk.
  */
-import { chmodSync, existsSync, mkdirSync } from 'node:fs'
-import { chmod, mkdir } from 'node:fs/promises'
+import { chmodSync, mkdirSync } from 'node:fs'
 import type { Container, Pod, Stored } from '#kit/api/objects.ts'
 import type { Mount, RuntimeService } from '#kit/contracts/cri.ts'
 import type { Machine } from '#kubelet/node-status.ts'
@@ -12,6 +11,7 @@ import { terminationMount, withTerminationMessages } from '../containers/termina
 import type { RuntimePodStatus } from '../runtime/runtime-pod-status.ts'
 import { exceededStorage } from '../sync/pod-end.ts'
 import { type NetworkFacts, prepareNetworkFiles } from '../volumes/network-files.ts'
+import { type EngineFiles, localFiles } from '../volumes/node-files.ts'
 import type { RunAsRoot } from '../volumes/run-as-root.ts'
 import type { VolumeSources } from '../volumes/volume-files.ts'
 import { podDir, prepareVolumes, removeVolumes } from '../volumes/volumes.ts'
@@ -41,25 +41,25 @@ export interface HostOptions {
   readonly rootDir: string
   readonly podManifestPath?: string | undefined
   readonly asRoot?: RunAsRoot | undefined
+  readonly engineFiles?: EngineFiles | undefined
 }
 
 /** The machine of this process. Creates the kubelet's folders. */
-export function openHost({ rootDir, podManifestPath, asRoot }: HostOptions): Host {
+export function openHost({ rootDir, podManifestPath, asRoot, engineFiles }: HostOptions): Host {
   mkdirSync(rootDir, { recursive: true })
   // Pods' Secrets lie there. Upstream's folder is open to a group; but some systems put all users into one.
   chmodSync(rootDir, 0o700)
   if (podManifestPath) mkdirSync(podManifestPath, { recursive: true })
   const folderOf = (pod: Stored<Pod>) => podDir(rootDir, pod.metadata.uid)
+  const files = engineFiles ?? localFiles
   return {
     machine: (given) => readMachine(given, rootDir),
-    prepareVolumes: (pod, sources) => prepareVolumes(pod, rootDir, sources, asRoot),
+    prepareVolumes: (pod, sources) => prepareVolumes(pod, rootDir, sources, asRoot, files),
     removeVolumes: (podUid) => removeVolumes(podUid, rootDir, asRoot),
     async ensureFolder(path, mayCreate) {
-      if (existsSync(path)) return true
-      if (!mayCreate) return false
-      await mkdir(path, { recursive: true })
-      await chmod(path, 0o777)
-      return true
+      if ((await files.modeOf(path)) !== undefined) return true
+      if (mayCreate) await files.makeFolder(path, 0o777)
+      return mayCreate
     },
     prepareNetworkFiles: (pod, facts) => prepareNetworkFiles(pod, folderOf(pod), facts),
     terminationMounts: async (pod, container, attempt) => [await terminationMount(folderOf(pod), container, attempt)],

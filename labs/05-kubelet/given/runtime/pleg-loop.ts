@@ -46,6 +46,8 @@ export function createPlegLoop(options: PlegLoopOptions) {
       runtime.listPodSandbox(),
       runtime.listContainers(),
     ])
+    // A stopped kubelet has forgotten its pods, so it would remove their containers as orphans.
+    if (stopping.signal.aborted) return conditions
     const machineIsOn = conditions.every(({ type, status }) => type !== 'MachineRunning' || status)
     if (machineIsOn !== machineWasOn) options.machineSwitched(machineIsOn)
     machineWasOn = machineIsOn

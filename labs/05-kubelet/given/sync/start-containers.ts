@@ -164,7 +164,8 @@ async function startContainer(
     // Simulated containers mount nothing.
     if (parts.asRoot) {
       const folder = join(podDir(parts.rootDir, uid), 'containers', name, 'sub-paths')
-      held = await holdSubPaths(pod, container, ofVolumes, place.volumes, { folder, asRoot: parts.asRoot })
+      const { asRoot, engineFiles } = parts
+      held = await holdSubPaths(pod, container, ofVolumes, place.volumes, { folder, asRoot, engineFiles })
     }
     const mounts = [
       ...(held?.mounts ?? ofVolumes),

@@ -19,6 +19,7 @@ import { createProber } from '../probes/prober.ts'
 import { withStaticPods } from '../static-pods/mirror-pods.ts'
 import { createStatusWriter } from '../status/status-writer.ts'
 import type { ClusterDns } from '../volumes/network-files.ts'
+import type { EngineFiles } from '../volumes/node-files.ts'
 import { persistentVolumes } from '../volumes/persistent-volumes.ts'
 import { createPodTokens } from '../volumes/pod-tokens.ts'
 import type { RunAsRoot } from '../volumes/run-as-root.ts'
@@ -40,6 +41,7 @@ interface Surroundings {
   readonly rootDir: string
   readonly host: Host
   readonly asRoot?: RunAsRoot | undefined
+  readonly engineFiles?: EngineFiles | undefined
   readonly dns?: ClusterDns | undefined
   readonly clock: Clock
   readonly log: Log

@@ -7,8 +7,9 @@
  * A process that has a file open continues to read the old version. Source: kubernetes `pkg/volume/util/atomic_writer.go`.
  */
 import { createHash } from 'node:crypto'
-import { chmod, mkdir, mkdtemp, readdir, readFile, readlink, rename, rm, symlink, writeFile } from 'node:fs/promises'
+import { chmod, mkdir, mkdtemp, readdir, readFile, readlink, rm, writeFile } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
+import { rename, symlinkOrPlaceholder } from '#kit/system/files.mjs'
 import { type FileOperation, updatePlan } from '#kubelet/volume-update.ts'
 import { type FileOwner, giveFiles, type RunAsRoot } from './run-as-root.ts'
 
@@ -105,5 +106,5 @@ async function writeFiles(directory: string, files: VolumeFiles, asRoot: RunAsRo
 async function link(path: string, target: string): Promise<void> {
   if ((await readlink(path).catch(() => undefined)) === target) return
   await rm(path, { recursive: true, force: true })
-  await symlink(target, path)
+  await symlinkOrPlaceholder(target, path)
 }

@@ -14,13 +14,13 @@ import { promisify } from 'node:util'
 import type { Container, Pod } from '#kit/api/objects.ts'
 import type { Mount } from '#kit/contracts/cri.ts'
 import { ContainerConfigError } from '../containers/config-error.ts'
+import type { EngineFiles } from './node-files.ts'
 import { type RunAsRoot, unmountBelow } from './run-as-root.ts'
 import { isMadeOfFiles } from './volume-files.ts'
 
 const run = promisify(execFile)
 
-const CANNOT_MOUNT =
-  'This kubelet cannot mount a folder as a subPath, for instance because it runs in a container. Mount the whole volume.'
+const CANNOT_MOUNT = 'This kubelet may not mount a folder as a subPath. Mount the whole volume.'
 
 /** Names a file without opening it for reading: it needs no permission, and no pipe blocks. Node has no name for this flag. */
 const O_PATH = 0o10000000
@@ -40,7 +40,10 @@ export async function openInside(volume: string, path: string): Promise<FileHand
         () => true,
         () => false,
       )
-      const next = await open(child, O_PATH)
+      // Node's message would name the file descriptor, so each attempt would make another Event.
+      const next = await open(child, O_PATH).catch(({ code }: NodeJS.ErrnoException) => {
+        throw new ContainerConfigError(`subPath "${path}" cannot be opened: ${code}`)
+      })
       await current.close()
       current = next
       const place = await placeOf(current)
@@ -72,6 +75,8 @@ export interface HoldOptions {
   readonly asRoot: RunAsRoot
   /** Whether this process may mount. Default: if it is root. */
   readonly mayMount?: boolean
+  /** Mounts folders for a kubelet that runs in a container. */
+  readonly engineFiles?: EngineFiles | undefined
 }
 
 /**
@@ -84,11 +89,11 @@ export async function holdSubPaths(
   { volumeMounts = [] }: Container,
   mounts: readonly Mount[],
   volumes: Readonly<Record<string, string>>,
-  { folder, ...rights }: HoldOptions,
+  { folder, engineFiles, ...rights }: HoldOptions,
 ): Promise<HeldMounts> {
-  const files: FileHandle[] = []
+  const releases: (() => Promise<void>)[] = []
   const release = async () => {
-    await Promise.all(files.splice(0).map((file) => file.close()))
+    await Promise.all(releases.splice(0).map((releaseOne) => releaseOne()))
     await unmountBelow(folder)
     await rm(folder, { recursive: true, force: true })
   }
@@ -99,10 +104,18 @@ export async function holdSubPaths(
     const volume = volumes[name] ?? ''
     const path = relative(volume, mount.hostPath)
     if (path === '' || safe.has(name)) return mount
-    const file = await openInside(volume, path)
-    files.push(file)
     const hostPath = join(folder, String(position))
-    return { ...mount, hostPath, ...(await place(file, hostPath, rights)) }
+    if (!engineFiles || engineFiles.isVisible(volume)) {
+      const file = await openInside(volume, path)
+      releases.push(() => file.close())
+      const needsEngine = engineFiles && (await file.stat()).isDirectory()
+      if (!needsEngine) return { ...mount, hostPath, ...(await place(file, hostPath, rights)) }
+    }
+    const mounted = await engineFiles.mountFolder(volume, path)
+    releases.push(mounted.unmount)
+    // The same path at each attempt, for a container that an earlier kubelet has created and not started.
+    await symlink(mounted.path, hostPath)
+    return { ...mount, hostPath }
   }
   // Left over by an earlier kubelet process.
   await release()
@@ -127,13 +140,13 @@ async function place(
   const isFolder = (await file.stat()).isDirectory()
   if (mayMount) {
     await (isFolder ? mkdir(path) : writeFile(path, ''))
-    const failure = await run('mount', ['--no-canonicalize', '--bind', pathOf(file), path]).then(
-      () => undefined,
-      (error: Error) => error,
+    const isMounted = await run('mount', ['--no-canonicalize', '--bind', pathOf(file), path]).then(
+      () => true,
+      () => false,
     )
-    if (!failure) return {}
+    if (isMounted) return {}
     // In a container, root may not mount, and the runtime cannot see an open folder. A file can still get a second name.
-    if (isFolder) throw new ContainerConfigError(`${CANNOT_MOUNT} ${failure.message}`)
+    if (isFolder) throw new ContainerConfigError(CANNOT_MOUNT)
     await rm(path)
   }
   if (isFolder) {

@@ -5,9 +5,8 @@
  * Source: kubernetes `pkg/volume`, `pkg/kubelet/kubelet_getters.go` (getPodVolumeDir).
  */
 
-import type { Stats } from 'node:fs'
-import { chmod, mkdir, stat, writeFile } from 'node:fs/promises'
-import { join, normalize, resolve } from 'node:path'
+import { chmod, mkdir } from 'node:fs/promises'
+import { join, normalize, resolve, sep } from 'node:path'
 import type { Container, Pod, Stored, Volume } from '#kit/api/objects.ts'
 import type { Mount } from '#kit/contracts/cri.ts'
 import { describeError } from '#kit/contracts/log.ts'
@@ -15,6 +14,7 @@ import { ContainerConfigError } from '../containers/config-error.ts'
 import { expand } from '../containers/environment.ts'
 import { makeMountPoints, type VolumeFiles, writeAtomically } from './atomic-files.ts'
 import { nestedMountPoints } from './nested-mounts.ts'
+import { localFiles, type NodeFiles } from './node-files.ts'
 import { claimOf } from './persistent-volumes.ts'
 import { deleteFolder, giveFiles, type RunAsRoot, unmountBelow } from './run-as-root.ts'
 import { isMadeOfFiles, type VolumeSources, volumeFiles } from './volume-files.ts'
@@ -25,10 +25,12 @@ export async function prepareVolumes(
   rootDir: string,
   sources: VolumeSources,
   asRoot?: RunAsRoot,
+  nodeFiles?: NodeFiles,
 ): Promise<Record<string, string>> {
   const mountPoints = nestedMountPoints(pod)
   const paths = (pod.spec?.volumes ?? []).map(async (volume) => {
     try {
+      if (volume.hostPath) return [volume.name, await checkedHostPath(volume.hostPath, nodeFiles)]
       return [
         volume.name,
         await prepareVolume(pod, volume, mountPoints.get(volume.name) ?? [], rootDir, sources, asRoot),
@@ -92,7 +94,6 @@ async function prepareVolume(
   sources: VolumeSources,
   asRoot: RunAsRoot | undefined,
 ): Promise<string> {
-  if (volume.hostPath) return checkedHostPath(volume.hostPath)
   const claimName = claimOf(pod, volume)
   if (claimName) return sources.persistentVolume(pod.metadata.namespace ?? 'default', claimName)
   if (!volume.emptyDir && !isMadeOfFiles(volume)) {
@@ -132,21 +133,21 @@ export function volumeDir(rootDir: string, podUid: string, volume: string): stri
 
 /** A path from a manifest must not lead out of its volume. */
 function insidePath(path: string): string {
-  const normal = normalize(path)
+  const normal = normalize(path).replaceAll(sep, '/')
   if (normal.startsWith('..') || normal.startsWith('/')) {
     throw new ContainerConfigError(`path "${path}" must stay inside its volume`)
   }
   return normal
 }
 
-type HostPathCheck = readonly [is: (found: Stats) => boolean, what: string]
-
-const CHECKS: Readonly<Record<string, HostPathCheck>> = {
-  Directory: [(found) => found.isDirectory(), 'a directory'],
-  File: [(found) => found.isFile(), 'a file'],
-  Socket: [(found) => found.isSocket(), 'a socket file'],
-  CharDevice: [(found) => found.isCharacterDevice(), 'a character device'],
-  BlockDevice: [(found) => found.isBlockDevice(), 'a block device'],
+/** The bits of a file's mode that say its type, and their values: see inode(7). */
+const TYPE_BITS = 0o170000
+const FILE_TYPES: Readonly<Record<string, { readonly bits: number; readonly name: string }>> = {
+  Directory: { bits: 0o040000, name: 'a directory' },
+  File: { bits: 0o100000, name: 'a file' },
+  Socket: { bits: 0o140000, name: 'a socket file' },
+  CharDevice: { bits: 0o020000, name: 'a character device' },
+  BlockDevice: { bits: 0o060000, name: 'a block device' },
 }
 
 /**
@@ -156,13 +157,17 @@ const CHECKS: Readonly<Record<string, HostPathCheck>> = {
  *
  * Source: kubernetes `pkg/volume/hostpath/host_path.go` (checkType).
  */
-export async function checkedHostPath({ path, type = '' }: NonNullable<Volume['hostPath']>): Promise<string> {
-  const found = await stat(path).catch(() => undefined)
-  if (!found && type === 'DirectoryOrCreate') await mkdir(path, { recursive: true, mode: 0o755 })
-  if (!found && type === 'FileOrCreate') await writeFile(path, '', { mode: 0o644 })
-  const check = CHECKS[found ? type.replace('OrCreate', '') : type]
-  if (check && !(found && check[0](found))) {
-    throw new Error(`hostPath type check failed: ${path} is not ${check[1]}`)
+export async function checkedHostPath(
+  { path, type = '' }: NonNullable<Volume['hostPath']>,
+  files: NodeFiles = localFiles,
+): Promise<string> {
+  const wanted = FILE_TYPES[type.replace('OrCreate', '')]
+  if (!wanted) return path
+  const mode = await files.modeOf(path)
+  if (mode === undefined && type === 'DirectoryOrCreate') await files.makeFolder(path, 0o755)
+  else if (mode === undefined && type === 'FileOrCreate') await files.makeFile(path)
+  else if (mode === undefined || (mode & TYPE_BITS) !== wanted.bits) {
+    throw new Error(`hostPath type check failed: ${path} is not ${wanted.name}`)
   }
   return path
 }

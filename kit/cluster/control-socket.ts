@@ -1,0 +1,65 @@
+/**
+ * A local socket through which other commands find the supervisor of a cluster, and ask it to stop.
+ *
+ * Each start has a socket with a new name, so only this supervisor can accept a connection. A process id cannot tell
+ * that, because ids are reused. And a signal cannot stop a supervisor in order on Windows.
+ */
+import { randomBytes } from 'node:crypto'
+import { once } from 'node:events'
+import { connect, createServer, type Server } from 'node:net'
+import { localSocketPath } from '#kit/system/processes.ts'
+
+export interface ControlSocket {
+  readonly path: string
+  close(): void
+}
+
+const STOP = 'stop\n'
+
+/** Undefined if the folder for temporary files cannot hold a socket. The cluster runs all the same. */
+export async function openControlSocket(onStop: () => void): Promise<ControlSocket | undefined> {
+  const path = localSocketPath(`brain-and-muscle-${randomBytes(8).toString('hex')}`)
+  const server = createServer((client) => {
+    client.on('error', () => {})
+    client.once('data', (request) => request.toString() === STOP && onStop())
+  })
+  try {
+    await once(listenForOwner(server, path).unref(), 'listening')
+    return { path, close: () => void server.close() }
+  } catch {
+    return undefined
+  }
+}
+
+/** The system accepts the connection, so this does not wait for a supervisor that is busy or suspended. */
+export function isListening(path: string | undefined): Promise<boolean> {
+  return send(path, '')
+}
+
+/** Resolves with whether a supervisor listens. It stops some time later. */
+export function askToStop(path: string | undefined): Promise<boolean> {
+  return send(path, STOP)
+}
+
+/** Whoever may write to a socket can connect. `listen` creates it at once, so a later `chmod` would leave a gap. */
+function listenForOwner(server: Server, path: string): Server {
+  const umask = process.umask(0o077)
+  try {
+    return server.listen(path)
+  } finally {
+    process.umask(umask)
+  }
+}
+
+async function send(path: string | undefined, request: string): Promise<boolean> {
+  if (typeof path !== 'string') return false
+  const socket = connect({ path }).on('error', () => {})
+  try {
+    await once(socket, 'connect')
+  } catch {
+    return false
+  }
+  if (request === '') socket.destroy()
+  else socket.end(request).unref()
+  return true
+}

@@ -1,0 +1,25 @@
+import { expect, it } from 'vitest'
+import { keptFlags } from './kept-flags.mjs'
+
+const HELP = 'npm run cluster -- down [--delete-data] [--name NAME]. Also: status [--json], or --name again.'
+
+it('names the flags of a command that npm has kept, and no setting of npm', () => {
+  const kept = {
+    npm_config_delete_data: 'true',
+    npm_config_name: 'true',
+    npm_config_json: 'true',
+    npm_config_cache: '.',
+  }
+  expect(keptFlags('cluster', HELP, { ...kept, npm_lifecycle_event: 'cluster' })).toEqual(['--delete-data', '--name'])
+  expect(keptFlags('up', HELP, { ...kept, npm_lifecycle_event: 'start' })).toEqual(['--delete-data', '--name'])
+})
+
+it('leaves out the flags of another script, and those that the command reads itself', () => {
+  expect(keptFlags('cluster', HELP, { npm_config_name: 'true', npm_lifecycle_event: 'test' })).toEqual([])
+  expect(keptFlags('guide', '--serve', { npm_config_serve: 'true', npm_lifecycle_event: 'guide' })).toEqual([])
+})
+
+it('knows --small, which npm takes for five short flags of its own', () => {
+  const kept = { npm_config_all: 'true', npm_config_long: 'true', npm_lifecycle_event: 'start' }
+  expect(keptFlags('up', '--small', kept)).toEqual(['--small'])
+})

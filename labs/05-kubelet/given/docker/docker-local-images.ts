@@ -1,0 +1,47 @@
+/**
+ * A local image comes from `docker build`, `docker tag` or the like. It is never pulled, whatever the pod's policy says:
+ * the registry has no image of that name, or another one.
+ *
+ * A pulled image is recognised by its second name, `repository@digest`. That name is kept in the engine, so the kubelets
+ * of all nodes see it, also after a restart. Docker's classic image store adds it with each pull. The containerd store
+ * shows one in `RepoDigests` for every image, but has one in `RepoTags` only if the image was pulled by its digest.
+ */
+import type Docker from 'dockerode'
+import { fullName } from './docker-pull.ts'
+
+/** The part of `GET /info` that matters here. */
+export interface ImageStore {
+  /** The default registry. */
+  readonly IndexServerAddress?: string
+  readonly DriverStatus?: readonly (readonly [string, string])[] | null
+}
+
+type ImageNames = Pick<Docker.ImageInspectInfo, 'RepoTags' | 'RepoDigests'>
+
+/** @param image the name in the pod's spec, under which the engine has found the image */
+export function isLocalImage(image: string, { RepoTags, RepoDigests }: ImageNames, store: ImageStore): boolean {
+  const names = [...(RepoTags ?? []), ...(isContainerdStore(store) ? [] : (RepoDigests ?? []))]
+  // `docker tag` can give a pulled image a name in another repository, which is a local name.
+  const inRepository = names.filter((name) => fullRepository(name, store) === fullRepository(image, store))
+  // The spec may also name an image by its id, which has no repository.
+  return !(inRepository.length > 0 ? inRepository : names).some((name) => name.includes('@'))
+}
+
+export function isContainerdStore({ DriverStatus }: ImageStore): boolean {
+  return DriverStatus?.some(([, value]) => value.startsWith('io.containerd.snapshotter')) ?? false
+}
+
+/** "web:1" → "web@sha256:…" */
+export function withDigest(image: string, digest: string): string {
+  return `${repositoryOf(image)}@${digest}`
+}
+
+function repositoryOf(image: string): string {
+  return image.replace(/@.*/, '').replace(/:[^/:]*$/, '')
+}
+
+/** In the default registry, "web" is short for "library/web". */
+function fullRepository(image: string, { IndexServerAddress: defaultRegistry = '' }: ImageStore): string {
+  const top = fullName('', defaultRegistry)
+  return fullName(repositoryOf(image), defaultRegistry).replace(`${top}library/`, top)
+}
