@@ -1,15 +1,23 @@
 /**
- * Which tree the tests judge: all solutions, or the learner's labs named in LAB_MINE ("3", "1,4", "all").
+ * Whose code the tests judge:
  *
- * Test files share a few processes, each of which loads a module only once. Exceptions are files that replace modules, and the gate,
- * which runs tools and tests of its own. The tests with Docker of `npm test` run one file at a time; the slow ones run
- * beside other slow tests. `kit/testing/samples.ts` lists the slow tests of which CI runs only a sample.
+ *   npx vitest, an editor   the tests of the labs judge the learner's files, as in `npm run lab`
+ *   npm test                all tests judge the solutions
+ *
+ * With LAB_MINE ("3", "1,4", "all"), both use the learner's code of these labs, and the solutions of the others.
+ *
+ * In `npm test`, test files share a few processes, each of which loads a module only once. Exceptions are files that
+ * replace modules, and the gate, which runs tools and tests of its own. The tests with Docker run one file at a time;
+ * the slow ones run beside other slow tests. `kit/testing/samples.ts` lists the slow tests of which CI runs a sample.
  */
 
 import { availableParallelism } from 'node:os'
-import { defineConfig } from 'vitest/config'
+import { defaultExclude, defineConfig } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
-import { learnersFiles, parseMine } from '#loading/component-sources.ts'
+import { readCatalog } from '#course/runner/catalog.ts'
+import { labProjects } from '#course/runner/lab-projects.ts'
+import { repositoryRoot } from '#kit/repository-root.ts'
+import { learnersFiles, parseMine, withSlashes } from '#loading/component-sources.ts'
 import { SHORT_RUN_FLAGS } from '#loading/node-flags.ts'
 
 const everything = ['labs/*/tests/**/*.test.ts', 'kit/**/*.test.ts', 'checker/**/*.test.ts']
@@ -22,19 +30,15 @@ const alone = [
 /** Minutes of processor time, for checks that rarely change: `npm run soak -- tests` runs them, and `npm test -- <word>` one of them. */
 const slow = [
   'checker/{hostile.docker,interrupt,full-points,cluster/*.docker}.test.ts',
-  'kit/pages/{cluster,lessons,shop}/*.wire.test.ts',
   'kit/cluster/{real-components.wire,real-etcd.wire,sleep.wire,stubs.wire}.test.ts',
   'kit/cluster/{engine-restart,examples,dual-stack,public-apps,stop}.docker.test.ts',
   'kit/cluster/{small,host}/*.docker.test.ts',
   'checker/incidents/replay.test.ts',
   'kit/course/lessons/shop/find-cause.wire.test.ts',
   'checker/lessons/in-sandbox.test.ts',
-  'kit/pages/incidents/page.wire.test.ts',
-  'kit/pages/site/{bad-hosts,in-browser,update}.wire.test.ts',
   'kit/workshop/cli/{incident,lesson}.wire.test.ts',
   'kit/incidents/causes.test.ts',
   'kit/pages/dashboard/dashboard.wire.test.ts',
-  'kit/pages/editor/*.wire.test.ts',
   'kit/testing/simulators/etcd-members.test.ts',
   'kit/verification/apiserver/{counting,kms-upstream,streams}.wire.test.ts',
   'kit/verification/apiserver/{hostile-connections,internal-errors}.test.ts',
@@ -44,6 +48,7 @@ const slow = [
   'kit/verification/etcd/{differential,initial-snapshot,linearizability,membership,move-leader,pre-vote,snapshots}.wire.test.ts',
   'kit/verification/etcd/{etcdctl-maintenance,watch-guarantees}.wire.test.ts',
   'kit/verification/etcd/{soak,soak-mutants}.test.ts',
+  'kit/verification/first-day.wire.test.ts',
   'kit/verification/guides/*.test.ts',
   'kit/verification/kubelet/{containerd,private-images}.docker.test.ts',
   'kit/verification/recordings/controllers/more-scenarios.test.ts',
@@ -51,8 +56,8 @@ const slow = [
   'kit/verification/released/later-day.wire.test.ts',
   'kit/verification/simulation/{engines,examples}.wire.test.ts',
   'kit/verification/soak/{cluster.wire,simulation-report,soak}.test.ts',
-  'kit/workshop/cli/green-parts.test.ts',
-  'kit/workshop/gate/{lesson-variants,mutants,green-run,released-steps,released-work}.test.ts',
+  'kit/workshop/cli/{first-step,green-parts}.test.ts',
+  'kit/workshop/gate/{lesson-variants,mutants,green-run,part-marks,released-steps,released-work}.test.ts',
 ]
 /** Slow tests that run simulated clusters. Without Vite, and in a warm process, they take less than half the time. */
 const slowSimulations = [
@@ -73,7 +78,19 @@ const slowSimulations = [
   'kit/verification/controllers/polling-operator.test.ts',
   'kit/verification/soak/simulation.test.ts',
 ]
-/** These slow tests install packages, perhaps through a proxy with a certificate authority of its own. */
+/**
+ * In these slow tests, a browser talks to a server. They begin when all tests with Docker have ended: containers change
+ * the machine's network addresses, and Chromium then cancels requests, even to 127.0.0.1 (ERR_NETWORK_CHANGED).
+ */
+const slowPages = [
+  'kit/pages/{cluster,editor,lessons,shop}/*.wire.test.ts',
+  'kit/pages/{dashboard,incidents}/page.wire.test.ts',
+  'kit/pages/site/{bad-hosts,in-browser,update}.wire.test.ts',
+]
+/**
+ * These slow tests install packages, perhaps through a proxy with a certificate authority of its own. One of them opens
+ * a site, so they run together with `slowPages`.
+ */
 const slowInstalls = ['kit/workshop/cli/node-versions.wire.test.ts', 'kit/workshop/edition/*.wire.test.ts']
 const docker = ['{labs,kit,checker}/**/*.docker.test.ts']
 /**
@@ -127,11 +144,23 @@ const byNode = process.env.LAB_MINE
       execArgv: ['--import', new URL('./kit/loading/register.mjs', import.meta.url).href],
     }
 
-sayWhatIsJudged()
+const isNpmTest = process.env.TEST_SOLUTIONS === '1'
+const mine = parseMine(process.env.LAB_MINE || (isNpmTest ? '' : 'all'))
+/** The labs whose tests run as in `npm run lab`. */
+const ownLabs = isNpmTest ? [] : readCatalog().filter(({ number }) => mine.includes(number))
+const ownProjects = labProjects(
+  ownLabs.map((lab) => ({ lab, steps: lab.steps })),
+  { root: withSlashes(repositoryRoot) },
+)
 
-export default defineConfig({
+/** An editor lists all tests that it finds. So the kit's own are there only if the command asks for them. */
+const namesKitTest = process.argv.slice(2).some((arg) => /(^|[\\/])(kit|checker)([\\/]|$)/.test(arg))
+const wantsKitTests = isNpmTest || Boolean(process.env.LAB_MINE) || namesKitTest
+
+const withKitTests = defineConfig({
   plugins: [learnersFiles(process.env.LAB_MINE)],
   test: {
+    exclude: [...defaultExclude, ...ownLabs.map(({ name }) => `labs/${name}/tests/**`)],
     pool: 'forks',
     execArgv: [...SHORT_RUN_FLAGS],
     sequence: { sequencer: LongestFirst },
@@ -143,6 +172,7 @@ export default defineConfig({
     // Only `slowInstalls` use the network. More certificate authorities would double the start of each process.
     env: { TEST_TIMEOUT_FACTOR: `${TIMEOUT_FACTOR}`, NODE_EXTRA_CA_CERTS: '' },
     projects: [
+      ...ownProjects,
       {
         extends: true,
         test: {
@@ -150,7 +180,7 @@ export default defineConfig({
           include: alone,
           exclude: slow,
           maxWorkers: availableParallelism(),
-          sequence: { groupOrder: 3 },
+          sequence: { groupOrder: 4 },
         },
       },
       {
@@ -159,10 +189,10 @@ export default defineConfig({
           ...byNode,
           name: 'shared',
           include: everything,
-          exclude: [...alone, ...docker, ...slow, ...slowSimulations, ...slowInstalls],
+          exclude: [...alone, ...docker, ...slow, ...slowSimulations, ...slowPages, ...slowInstalls],
           isolate: false,
           maxWorkers,
-          sequence: { groupOrder: 0 },
+          sequence: { groupOrder: 1 },
         },
       },
       {
@@ -171,7 +201,16 @@ export default defineConfig({
           name: 'slow',
           include: slow,
           maxWorkers: slowWorkers,
-          sequence: { groupOrder: 2 },
+          sequence: { groupOrder: 3 },
+        },
+      },
+      {
+        extends: true,
+        test: {
+          name: 'slow-pages',
+          include: slowPages,
+          maxWorkers: slowWorkers,
+          sequence: { groupOrder: 5 },
         },
       },
       {
@@ -181,7 +220,7 @@ export default defineConfig({
           include: slowInstalls,
           env: { NODE_EXTRA_CA_CERTS: process.env.NODE_EXTRA_CA_CERTS ?? '' },
           maxWorkers: slowWorkers,
-          sequence: { groupOrder: 2 },
+          sequence: { groupOrder: 5 },
         },
       },
       {
@@ -192,7 +231,7 @@ export default defineConfig({
           include: slowSimulations,
           isolate: false,
           maxWorkers: slowWorkers,
-          sequence: { groupOrder: 2 },
+          sequence: { groupOrder: 3 },
         },
       },
       {
@@ -204,21 +243,27 @@ export default defineConfig({
           exclude: slow,
           isolate: false,
           fileParallelism: false,
-          sequence: { groupOrder: 1 },
+          sequence: { groupOrder: 2 },
         },
       },
     ],
   },
 })
 
+sayWhatIsJudged()
+
+export default wantsKitTests ? withKitTests : defineConfig({ test: { projects: ownProjects } })
+
 /** In a line, once: `npm test` loads this file three times. Standard output may belong to a reporter. */
 function sayWhatIsJudged(): void {
   if (process.env.VITEST_JUDGED) return
   process.env.VITEST_JUDGED = 'told'
-  const mine = parseMine(process.env.LAB_MINE)
-  console.error(
-    mine.length === 0
-      ? 'These tests judge the solutions. For the code that you write: npm run lab 3'
-      : `These tests judge your code of lab${mine.length > 1 ? 's' : ''} ${mine.join(', ')} (labs/*/src), and the solutions of the others.`,
-  )
+  if (process.env.LAB_MINE) {
+    const labs = `lab${mine.length > 1 ? 's' : ''} ${mine.join(', ')}`
+    console.error(`These tests judge your code of ${labs} (labs/*/src), and the solutions of the others.`)
+  } else if (isNpmTest) {
+    console.error('These tests judge the solutions. For the code that you write: npm run lab 3')
+  } else {
+    console.error('The tests of the labs judge your code (labs/*/src). npm run lab explains their failures.')
+  }
 }

@@ -22,7 +22,7 @@ export function withCallRecords(text: string): string {
 }
 
 function methodRecords(name: string): string {
-  // `stand-ins.ts` renames a class that is not finished.
+  // `stand-ins.ts` gives a class that is not finished a second name.
   const prototype = `(typeof ${name}$own === 'undefined' ? ${name} : ${name}$own).prototype`
   const members = `Object.entries(Object.getOwnPropertyDescriptors(${prototype}))`
   const record = `${prototype}[key] = noted$(value, '${name}.' + key)`

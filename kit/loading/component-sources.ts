@@ -55,13 +55,13 @@ export interface OwnFiles {
 /**
  * @param mine as for `componentAliases`
  * @param only the files that take a solution's place, from the root. Default: all files of these labs
- * @param prepare changes the text of each file of the learner's
+ * @param prepare changes the text of each file of the learner's. Its path is from the root
  */
 export function findOwnFiles(
   mine: string | undefined,
   root = repositoryRoot,
   only?: readonly string[],
-  prepare = (text: string) => text,
+  prepare = (text: string, _path: string) => text,
 ): OwnFiles {
   const labs = Object.entries(LAB_OF).filter(([, lab]) => parseMine(mine, root).includes(numberOf(lab)))
   const base = `${withSlashes(root)}/`
@@ -86,7 +86,7 @@ export function findOwnFiles(
       const path = fromRoot(file)
       if (!isOwn(path) || !path.endsWith('.ts') || !existsSync(base + solutionFile(path))) return undefined
       const text = readFileSync(file, 'utf8')
-      const whole = completedFile(path, prepare(text))
+      const whole = completedFile(path, prepare(text, path))
       return whole === text ? undefined : whole
     },
   }
@@ -97,9 +97,18 @@ export function withSlashes(path: string): string {
   return path.replaceAll('\\', '/')
 }
 
-/** For Vite: a learner's files in the place of the solution, which stands in for what is not written. */
-export function learnersFiles(mine: string | undefined, root = repositoryRoot, only?: readonly string[]) {
-  const own = findOwnFiles(mine, root, only, withCallRecords)
+/**
+ * For Vite: a learner's files in the place of the solution, which stands in for what is not written.
+ *
+ * @param replaced other texts for some of the learner's files, by path from the root
+ */
+export function learnersFiles(
+  mine: string | undefined,
+  root = repositoryRoot,
+  only?: readonly string[],
+  replaced?: ReadonlyMap<string, string>,
+) {
+  const own = findOwnFiles(mine, root, only, (text, path) => withCallRecords(replaced?.get(path) ?? text))
   return {
     name: 'learners-files',
     enforce: 'pre' as const,

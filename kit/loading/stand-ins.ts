@@ -30,7 +30,8 @@ export function withStandIns(text: string, solution: string): string {
     const declaration = new RegExp(`\\bexport(\\s+(?:async\\s+)?(function\\s*\\*?|class|const|let)\\s*)\\b${name}\\b`)
     const kind = declaration.exec(own)?.[2]
     if (!kind) continue
-    own = own.replace(declaration, `$1${name}$own`)
+    // A class keeps its name, which a debugger shows.
+    own = own.replace(declaration, kind === 'class' ? `const ${name}$own =$1${name}` : `$1${name}$own`)
     const chosen = `(isJudged$('${step}') ? ${name}$own : solution$.${name})`
     // A function can be called before this line is reached, where files import each other.
     exported.push(

@@ -70,7 +70,8 @@ declare module 'vitest' {
 
 export function labTest(title: string, texts: TestTexts, run: (context: LabTestContext) => void | Promise<void>): void {
   const skip = texts.watchesGivenCode === true && process.env.JUDGED_APART === '1'
-  it(`${title} (${texts.source})`, {
+  // An editor's test button finds a test by the title that stands in the file.
+  it(title, {
     skip,
     meta: { texts },
     ...(texts.timeoutMs !== undefined && { timeout: texts.timeoutMs * timeoutFactor }),

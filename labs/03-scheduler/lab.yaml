@@ -15,13 +15,45 @@ steps:
         (`pauseEndMs`), and `movesSeen` tells whether the cluster changed during its attempt. So `retryLater` only
         chooses a Map. `moveAll`, `add` and the five-minute rule all do the same with an unschedulable pod: it becomes
         active if its back-off has ended, and goes to back-off if not. Write that once, as a private method.
-      - >-
-        `moveAll`: increase `#moves`, then try every unschedulable pod again. `pop`: first move the pods whose time has come
-        (unschedulable for five minutes; or in back-off, with a `pauseEndMs` that is not after `nowMs`). Then find the first
-        active pod by `goesBefore`, delete it from the Map, and return it with `attempts + 1` and `movesSeen: this.#moves`.
-        `retryLater`: to back-off if `why` is `error` or `#moves` is greater than `movesSeen`, else to unschedulable; store it
-        with `sinceMs: nowMs`. `add`: look in all three Maps first; for a known pod, replace only `pod`; if it is
-        unschedulable, and `wishesOf` the old and the new pod differ, try it again. The key is `objectKey(pod)` everywhere.
+    partHints:
+      backoffMs:
+        - >-
+          Write down the back-off for 1, 2 and 3 attempts. How often has the first one been doubled in each case? The
+          two limits are constants at the top of the file.
+        - >-
+          Multiply `FIRST_BACKOFF_MS` by `2 ** (attempts - 1)`, and limit the result to `LAST_BACKOFF_MS` with
+          `Math.min`.
+      SchedulingQueue.add:
+        - >-
+          The queue is three Maps, and their key is `objectKey(pod)`, which you import from `#kit/api/objects.ts`.
+          Begin with a new pod: which four fields does its `QueuedPod` have? Then ask where a known pod can be.
+        - >-
+          Look in all three Maps first. A new pod goes into `#active`, with `attempts: 0`, `sinceMs: nowMs` and
+          `movesSeen: this.#moves`. Of a known pod, replace only `pod`. If it is unschedulable, and `wishesOf` the old
+          and the new pod differ, try it again: it goes to back-off if its `pauseEndMs` is after `nowMs`, and
+          otherwise becomes active. Write that as a private method.
+      SchedulingQueue.pop:
+        - >-
+          The queue has no timer, so nobody else moves a pod whose time has come. What must `pop` do with the other
+          two Maps, before it looks at the active pods?
+        - >-
+          First move the pods whose time has come: those that have been unschedulable for five minutes, and those in
+          back-off whose `pauseEndMs` is not after `nowMs`. Then find the first active pod by `goesBefore`, delete it
+          from the Map, and return it with `attempts + 1` and `movesSeen: this.#moves`.
+      SchedulingQueue.retryLater:
+        - >-
+          This method only chooses a Map. Which field of the failed pod tells you whether the cluster has changed
+          during its attempt?
+        - >-
+          Choose back-off if `why` is `error`, or if `#moves` is greater than `movesSeen`. Otherwise, choose
+          unschedulable. Store the pod there with `sinceMs: nowMs`.
+      SchedulingQueue.moveAll:
+        - >-
+          You have already tried one unschedulable pod again, in `add`. And a pod whose attempt is under way is in no
+          Map: how does `retryLater` learn of this change?
+        - >-
+          Increase `#moves`. Then try every unschedulable pod again: it goes to back-off if its `pauseEndMs` is after
+          `nowMs`, and otherwise becomes active.
   - id: "3.2"
     title: Resource requests and the scheduler cache
     points: 10

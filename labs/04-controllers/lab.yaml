@@ -5,6 +5,12 @@ steps:
     title: Informers
     points: 15
     files: [informer-store.ts]
+    order:
+      - InformerStore.nextRequest
+      - InformerStore.replace
+      - InformerStore.interrupted
+      - InformerStore.apply
+      - InformerStore.byIndex
     tests: [tests/step-1-informer.test.ts, tests/step-1-informer.wire.test.ts]
     hints:
       - >-
@@ -14,11 +20,43 @@ steps:
         Write two private methods: one puts an object into the copy, the other one removes a key. Each returns the
         deltas that it caused, or an empty list. Then lists and events need only a few calls of these two. Update the
         indexes in the same two methods, and nowhere else.
-      - >-
-        put: look at the object with the same key. If it has the same resourceVersion, return []. Otherwise remove it
-        from its index entries, store the new object, index it, and return one delta. replace: for each key in the
-        copy, remove it unless the list has this key with the same uid; then put each object of the list; then store
-        the resourceVersion of the list. interrupted: delete the resourceVersion only for Expired and Gone.
+    partHints:
+      InformerStore.nextRequest:
+        - >-
+          One field of the class says whether there is a place from which to continue. Read its comment, and the type
+          `NextRequest`.
+        - >-
+          If `#resourceVersion` is undefined, return `{ request: 'list' }`. Otherwise, return a watch with that
+          resourceVersion.
+      InformerStore.replace:
+        - >-
+          Write two private methods: one puts an object into the copy, and the other removes a key. Each returns the
+          deltas that it caused, and keeps the indexes up to date. Which objects of the copy must go?
+        - >-
+          To put an object, look at the one with the same key. If it has the same resourceVersion, return [].
+          Otherwise remove it from its index entries, store the new object, index it by `fieldValues`, and return one
+          delta. Now, for each key in the copy, remove it unless the list has this key with the same uid. Then put
+          each object of the list, and store the resourceVersion of the list.
+      InformerStore.interrupted:
+        - >-
+          After which errors must `nextRequest` ask for a list? What does it look at to decide that?
+        - >-
+          Set `#resourceVersion` to undefined for Expired and Gone. Do nothing for other reasons, and never clear the
+          copy.
+      InformerStore.apply:
+        - >-
+          An event has a type, and it causes a change in your copy. Which of the two should your subscribers hear
+          about? `replace` has done the same for many objects.
+        - >-
+          Store the event's resourceVersion first. A BOOKMARK gives []. For DELETED, remove the key, with the event's
+          object in the delta. For the other types, put the object.
+      InformerStore.byIndex:
+        - >-
+          The lookup only reads `#indexes`. Which methods must have kept it up to date? Think of an object whose field
+          changes.
+        - >-
+          Get the index's Map, and throw an Error if there is none. Then turn the keys of this value into objects.
+          Wherever an object is stored or removed, first delete its key under the `fieldValues` of the old object.
   - id: "4.2"
     title: Workqueue and rate limiting
     points: 10

@@ -5,6 +5,7 @@ steps:
     title: Node registration and heartbeats
     points: 10
     files: [node-status.ts]
+    order: [renewedLease, nodeConditions, newNode]
     tests: [tests/step-1-node.test.ts]
     hints:
       - >-
@@ -14,17 +15,31 @@ steps:
         `lastTransitionTime` belongs to the condition's status. So find the previous condition of the same type, and
         compare only its `status` with the new one. For an existing Lease, keep everything and replace only the holder,
         the duration and `renewTime`.
-      - >-
-        `newNode`: the labels are `kubernetes.io/hostname`, `kubernetes.io/arch`, `kubernetes.io/os` ("linux"), and the last
-        two again with the prefix `beta.kubernetes.io/`. The annotation is
-        `volumes.kubernetes.io/controller-managed-attach-detach: "true"`. `spec` has `podCIDR` and `podCIDRs`. `status` is
-        `{...nodeResources(machine), conditions, addresses, daemonEndpoints, nodeInfo}`, with the addresses `InternalIP` and
-        `Hostname`, and the port in `daemonEndpoints.kubeletEndpoint.Port`. `nodeConditions`: `own = verdicts(notReady)`.
-        Map each of them to `{type, status, lastHeartbeatTime: now, lastTransitionTime, reason, message}`, where
-        `lastTransitionTime` is the previous condition's if the status is equal, else now. Then append the previous
-        conditions whose type is not in `own`. `renewedLease`: `metadata` is `existing?.metadata`, or a new one with
-        `ownerReferences`; `spec` is `{...existing?.spec, holderIdentity, leaseDurationSeconds, renewTime}`. For
-        `renewTime`, take the ISO time and replace its `Z` by `000Z`.
+    partHints:
+      renewedLease:
+        - >-
+          There are two cases: a Lease exists, or it does not. What is the same in both? Try `new
+          Date(nowMs).toISOString()`, and count the digits after the point.
+        - >-
+          `metadata` is `existing?.metadata`, or a new one with the name, the namespace and `ownerReferences`
+          (apiVersion, kind, name and uid of the Node). `spec` is `{...existing?.spec, holderIdentity,
+          leaseDurationSeconds, renewTime}`. For `renewTime`, take the ISO time and replace its `Z` by `000Z`.
+      nodeConditions:
+        - >-
+          A condition has two times. Which is always the current time (`formatTime`), and which may come from the
+          previous condition of the same type?
+        - >-
+          Let `own = verdicts(notReady)`. Map each of them to `{type, status, lastHeartbeatTime: now,
+          lastTransitionTime, reason, message}`, where `lastTransitionTime` is the previous condition's if the status
+          is equal, and otherwise now. Then append the previous conditions whose type is not in `own`.
+      newNode:
+        - >-
+          You return one plain object, and each field of `Machine` has a place in it. Let your editor suggest the
+          fields of `spec`, `status` and `nodeInfo`.
+        - >-
+          The labels and the annotation are those of the comment. `spec` has `podCIDR` and `podCIDRs`. `status` is
+          `{...nodeResources(machine), conditions, addresses, daemonEndpoints, nodeInfo}`, with the addresses
+          `InternalIP` and `Hostname`, and the port in `daemonEndpoints.kubeletEndpoint.Port`.
   - id: "5.2"
     title: Pod sync and restart policy
     points: 20

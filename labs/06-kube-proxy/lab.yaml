@@ -5,6 +5,7 @@ steps:
     title: Services and EndpointSlices
     points: 10
     files: [service-ports.ts, endpoints.ts]
+    order: [usableEndpoints, servicePortsOf, endpointsByServicePort]
     tests: [tests/step-1-tracking.test.ts]
     hints:
       - >-
@@ -14,13 +15,29 @@ steps:
         Most fields are the same for all ports of a Service. Compute them once, and spread them into one record for each
         port. For endpoints, use a Map of Maps: first by Service port name, then by "ip:port". Default values in a
         destructuring pattern replace missing conditions. At the end, turn the outer Map into a plain object.
-      - >-
-        `servicePortsOf`: keep the `ip` of each ingress that has one, unless its `ipMode` is "Proxy".
-        `endpointsByServicePort`: three nested loops, over slices, their ports and their endpoints. `servicePortName`
-        makes the key from the slice's namespace, its label and the name of its port. Skip an "ip:port" that is in the
-        Map already. Then sort each inner Map by its keys (compare texts with `<`), keep the values, and return
-        `Object.fromEntries` of all. `usableEndpoints`: filter the ready ones; if there are none, filter those that are
-        serving and terminating.
+    partHints:
+      usableEndpoints:
+        - >-
+          The table has a first choice and a second one. When does the second one count, and which two conditions must
+          such an endpoint have?
+        - >-
+          Filter the ready endpoints. If there are none, filter those that are serving and terminating.
+      servicePortsOf:
+        - >-
+          Read the fields of `ServicePortInfo` in kit/core/contracts/proxy.ts. Which Services give no record at all?
+          Return early for those. Most fields are the same for all ports of a Service.
+        - >-
+          Compute the common fields once, and spread them into one record for each port, whose name comes from
+          `servicePortName`. Keep the `ip` of each ingress that has one, unless its `ipMode` is "Proxy".
+      endpointsByServicePort:
+        - >-
+          An endpoint must count once, in whichever slice it stands. A Map of Maps does that: first by the name of the
+          Service port, then by "ip:port".
+        - >-
+          Write three nested loops, over slices, their ports and their endpoints. `servicePortName` makes the key from
+          the slice's namespace, its label and the name of its port. Skip an "ip:port" that is in the Map already.
+          Then sort each inner Map by its keys (compare strings with `<`), keep the values, and return
+          `Object.fromEntries` of all.
   - id: "6.2"
     title: Cluster IPs and load balancing
     points: 20

@@ -28,6 +28,8 @@ export interface Step {
   readonly tests: readonly string[]
   /** A nudge, the idea, nearly the code. */
   readonly hints: readonly string[]
+  /** By symbol: a nudge, and nearly the code. The first step of a lab has them. */
+  readonly partHints?: Readonly<Record<string, readonly string[]>>
 }
 
 export interface Lab {
@@ -66,13 +68,16 @@ export function parseLab(name: string, yaml: string): Lab {
     if (typeof id !== 'string' || !id.startsWith(`${number}.`)) {
       throw wrong(`id ${JSON.stringify(id)} must be a quoted string such as "${number}.1"`)
     }
-    const strings = (field: string) => {
-      const value = step[field]
+    const strings = (field: string, value = step[field]) => {
       if (Array.isArray(value) && value.every((each) => typeof each === 'string')) return value as string[]
       throw wrong(`step ${id}: ${field} must be a list of strings`)
     }
     if (typeof step.title !== 'string') throw wrong(`step ${id}: title is missing`)
     if (typeof step.points !== 'number' || !(step.points > 0)) throw wrong(`step ${id}: points must be a number`)
+    const byPart = record(step.partHints ?? {}, () => wrong(`step ${id}: partHints must be a mapping`))
+    const partHints = Object.entries(byPart).map(([symbol, hints]) => [symbol, strings(symbol, hints)] as const)
+    // Together, the last hints of the parts are the last hint of the step.
+    const nearlyTheCode = partHints.map(([symbol, hints]) => `\`${symbol}\`: ${hints.at(-1)}`).join(' ')
     return {
       id,
       title: step.title,
@@ -83,7 +88,8 @@ export function parseLab(name: string, yaml: string): Lab {
       files: strings('files'),
       order: step.order === undefined ? undefined : strings('order'),
       tests: strings('tests'),
-      hints: strings('hints').map((hint) => hint.trim()),
+      hints: [...strings('hints').map((hint) => hint.trim()), ...(nearlyTheCode ? [nearlyTheCode] : [])],
+      ...(partHints.length > 0 && { partHints: Object.fromEntries(partHints) }),
     }
   })
   return { number, name, title: raw.title, steps }
@@ -92,6 +98,22 @@ export function parseLab(name: string, yaml: string): Lab {
 /** The steps that a lab's number stands for, in commands and in points: all but the whole components. */
 export function courseSteps(lab: Lab): Step[] {
   return lab.steps.filter((step) => !step.whole)
+}
+
+/** "5.1 to 5.8, 5.10" */
+export function namesOf(lab: Lab, steps: readonly Step[]): string {
+  const ranges: Step[][] = []
+  for (const step of steps) {
+    const last = ranges.at(-1)
+    if (last && lab.steps.indexOf(last.at(-1)!) === lab.steps.indexOf(step) - 1) last.push(step)
+    else ranges.push([step])
+  }
+  return ranges.map((range) => [range[0]!.id, ...(range.length > 1 ? [range.at(-1)!.id] : [])].join(' to ')).join(', ')
+}
+
+/** Without the tests that need Docker, sockets or whole clusters. Those take long, and find no other mistakes. */
+export function quickTests(step: Step): string[] {
+  return step.tests.filter((test) => !/\.(docker|wire)\.test\.ts$|\/scenarios-[^/]*$/.test(test))
 }
 
 /** From the easiest component to the hardest. */

@@ -120,7 +120,10 @@ function failedPreparation(root: string, lab: Lab, module: TestModule): TestFail
 
 function describeTest(root: string, lab: Lab, test: TestCase, output: readonly string[]): TestOutcome {
   const { state, errors } = test.result()
-  return outcomeOf({ title: titleOf(test), state, errors, meta: test.meta(), output }, root, lab)
+  const meta = test.meta()
+  // The checker's reports show only the title.
+  const title = meta.texts ? `${titleOf(test)} (${meta.texts.source})` : titleOf(test)
+  return outcomeOf({ title, state, errors, meta, output }, root, lab)
 }
 
 /** A test is often only half a sentence, and what it is about stands above it. */

@@ -18,6 +18,7 @@ import {
   type TestFailure,
   type TestOutcome,
   timeLimitOf,
+  titleWithoutSource,
 } from './outcome.ts'
 
 const LABEL_WIDTH = 12
@@ -25,6 +26,7 @@ const LABEL_WIDTH = 12
 const MAX_LINES = 40
 const MAX_OTHERS = 3
 const THROW_MUST_GO = 'Delete this statement, even if it is in a comment. Only then does the part count as written.'
+const UNCONFIRMED = '◐ means: written, but the tests have not confirmed it yet.'
 const STRICTER = 'Earlier versions of the kit tested less here. A step that passed there can fail now.'
 
 /** A heading, rows with their labels, or lines to print as they are. */
@@ -37,9 +39,14 @@ export type Block = { readonly heading: string } | { readonly rows: readonly Row
  */
 export function reportFailure(outcome: StepOutcome, paint: Paint, width: number, watching: boolean): string[] {
   return failureBlocks(outcome, paint, width, nextRows(outcome, paint, watching)).flatMap((block, index) => {
-    const lines = 'rows' in block ? rows(block.rows, paint, width) : 'lines' in block ? block.lines : [block.heading]
+    const lines = linesOf(block, paint, width)
     return index === 0 ? lines : ['', ...lines]
   })
+}
+
+function linesOf(block: Block, paint: Paint, width: number): string[] {
+  if ('rows' in block) return rows(block.rows, paint, width)
+  return 'lines' in block ? block.lines : wrap(block.heading, width)
 }
 
 /** The report's parts. @param next what can be done now, below the parts that are still to be written */
@@ -47,8 +54,15 @@ export function failureBlocks(outcome: StepOutcome, paint: Paint, width: number,
   const blocks: Block[] = []
   if (outcome.status === 'wrong' && outcome.shown) {
     const { shown } = outcome
-    blocks.push({ heading: paint.strong(titleOf(shown)) })
-    blocks.push({ rows: [...explain(shown, paint, width), ...others(outcome, width), ...page(outcome, paint)] })
+    blocks.push({ heading: paint.strong(titleWithoutSource(shown)) })
+    blocks.push({
+      rows: [
+        ...explain(shown, paint, width),
+        ...fault(outcome, paint),
+        ...others(outcome, width),
+        ...page(outcome, paint),
+      ],
+    })
     if (shown.output.length > 0) blocks.push({ lines: printed(shown.output, paint) })
   } else if (outcome.status === 'broken' && outcome.problem) {
     blocks.push({ heading: paint.strong('The tests could not run') })
@@ -56,7 +70,7 @@ export function failureBlocks(outcome: StepOutcome, paint: Paint, width: number,
   } else {
     blocks.push({ lines: unwritten(outcome, paint, width) })
   }
-  return [...blocks, { rows: [...progress(outcome, paint), ...next] }]
+  return [...blocks, { rows: [...progress(outcome, paint, width), ...next] }]
 }
 
 /** What the code printed: its own `console.log` is the first debugger. */
@@ -76,10 +90,26 @@ function explain(test: TestOutcome, paint: Paint, width: number): Row[] {
   return list
 }
 
-/** Which other tests are wrong: one cause often shows best in another test. */
-function others({ tests, shown }: StepOutcome, width: number): Row[] {
+/** The part whose replacement by the solution makes the test pass. */
+function fault({ suspect }: StepOutcome, paint: Paint): Row[] {
+  if (!suspect) return []
+  return [
+    [
+      'Fault in',
+      [`${paint.strong(suspect.part.symbol)}, or a helper of yours that it calls`, placeOf(suspect.part, paint)],
+    ],
+  ]
+}
+
+function placeOf({ file, line }: Part, paint: Paint): string {
+  return paint.link(line === undefined ? file : `${file}:${line}`)
+}
+
+/** Which other tests are wrong. If the part at fault is not known, its cause often shows best in another test. */
+function others({ tests, shown, suspect }: StepOutcome, width: number): Row[] {
+  if (suspect) return []
   const wrong = mistakesOf(tests).filter((test) => test !== shown)
-  const titles = wrong.slice(0, MAX_OTHERS).map((test) => shorten(titleOf(test), width - LABEL_WIDTH))
+  const titles = wrong.slice(0, MAX_OTHERS).map((test) => shorten(titleWithoutSource(test), width - LABEL_WIDTH))
   if (titles.length === 0) return []
   return [['Also wrong', wrong.length > MAX_OTHERS ? [...titles, `and ${wrong.length - MAX_OTHERS} more`] : titles]]
 }
@@ -120,7 +150,7 @@ function unwritten(outcome: StepOutcome, paint: Paint, width: number): string[] 
   const passed = passedParts(outcome)
   const markOf = (part: Part) => (passed.includes(part) ? paint.good('✔') : paint.open(part.written ? '◐' : '○'))
   const symbolWidth = Math.max(0, ...outcome.parts.map((part) => visibleWidth(part.symbol)))
-  return files.flatMap((file) => {
+  const lines = files.flatMap((file) => {
     const parts = outcome.parts.filter((part) => part.file === file)
     const heading = isNotBegun(parts) ? 'not implemented yet: ' : ''
     return [
@@ -128,6 +158,8 @@ function unwritten(outcome: StepOutcome, paint: Paint, width: number): string[] 
       ...parts.flatMap((part) => partLines(part, markOf(part), symbolWidth, paint, width)),
     ]
   })
+  const hasUnconfirmed = outcome.parts.some((part) => part.written && !passed.includes(part))
+  return hasUnconfirmed ? [...lines, paint.quiet(UNCONFIRMED)] : lines
 }
 
 function partLines(part: Part, mark: string, symbolWidth: number, paint: Paint, width: number): string[] {
@@ -137,7 +169,7 @@ function partLines(part: Part, mark: string, symbolWidth: number, paint: Paint, 
 }
 
 /** Which part comes next, and what the tests say about those that are written. */
-function progress({ status, parts, tests }: StepOutcome, paint: Paint): Row[] {
+function progress({ status, parts, tests, confirmed, suspect }: StepOutcome, paint: Paint, width: number): Row[] {
   const next = parts.find((part) => !part.written)
   if (!next || status === 'broken') return []
   const withThrow = parts.filter((part) => part.hasLeftoverThrow)
@@ -145,13 +177,32 @@ function progress({ status, parts, tests }: StepOutcome, paint: Paint): Row[] {
   const written = parts.filter((part) => part.written).length
   if (status === 'wrong')
     return [['Parts', `${written} of ${parts.length} are written. Tests that need the others wait.`]]
+  if (suspect) return laterFailureRows(suspect.part, suspect.test, paint, width)
   const passed = tests.filter((test) => test.state === 'passed').length
   const verdict =
     passed > 0
       ? `${passed} ${passed === 1 ? 'passes' : 'pass'}. The others wait for the next parts.`
       : 'They need the next part, too, before they can judge.'
-  const place = next.line === undefined ? next.file : `${next.file}:${next.line}`
-  return [...(written > 0 ? [['Tests', verdict] as const] : []), ['Write next', [next.symbol, paint.link(place)]]]
+  // The list of parts may have left a small terminal by now.
+  const newest = confirmed?.at(-1)
+  const mark = newest ? `${paint.good('✔')} ${newest.symbol}\n` : ''
+  return [
+    ...(written > 0 ? [['Tests', mark + verdict] as const] : []),
+    ['Write next', [next.symbol, placeOf(next, paint)]],
+  ]
+}
+
+/** A test waits for parts that are not written, but it fails even if the solution stands in for them. */
+function laterFailureRows(part: Part, test: TestOutcome, paint: Paint, width: number): Row[] {
+  const fails = 'A later test fails with it, even with the solution in the place of the later parts.'
+  const otherDesign = "If you store your data in fields of your own, go on: the solution's methods cannot see them."
+  return [
+    ['Check again', [paint.strong(part.symbol), placeOf(part, paint)]],
+    ['Because', part.symbol.includes('.') ? `${fails} ${otherDesign}` : fails],
+    ['Scenario', test.texts?.scenario ?? titleWithoutSource(test)],
+    ...(test.failure ? mistakeRows({ ...test.failure, code: undefined }, paint, width) : []),
+    ['Rule', test.texts?.rule ?? ''],
+  ]
 }
 
 function leftoverThrowRows(parts: readonly Part[], paint: Paint): Row[] {
@@ -176,7 +227,7 @@ function nextRows(outcome: StepOutcome, paint: Paint, watching: boolean): Row[] 
 
 function whenToRunAgain(outcome: StepOutcome): string {
   if (ranOutOfTime(outcome)) return 'to run it again'
-  return outcome.status === 'wrong' || outcome.status === 'broken'
+  return outcome.status === 'wrong' || outcome.status === 'broken' || outcome.suspect
     ? 'once you have changed it'
     : 'when you have written it'
 }
@@ -184,12 +235,6 @@ function whenToRunAgain(outcome: StepOutcome): string {
 function where({ code, test }: TestFailure, paint: Paint): Row[] {
   const at = ({ file, line, column }: SourceLine) => paint.link(`${file}:${line}:${column}`)
   return [...(code ? [['Where', at(code)] as const] : []), ...(test ? [['Test', at(test)] as const] : [])]
-}
-
-/** A test's title ends with its source for other reporters; here the source has a line of its own. */
-function titleOf(test: TestOutcome): string {
-  const suffix = ` (${test.texts?.source})`
-  return test.title.endsWith(suffix) ? test.title.slice(0, -suffix.length) : test.title
 }
 
 function problemText(failure: TestFailure): string {
@@ -206,7 +251,7 @@ function lastLines(lines: readonly string[], count: number): string[] {
   return lines.length <= count ? [...lines] : [`… ${lines.length - count} earlier lines`, ...lines.slice(-count)]
 }
 
-function rows(list: readonly Row[], paint: Paint, width: number): string[] {
+export function rows(list: readonly Row[], paint: Paint, width: number): string[] {
   return list.flatMap(([label, text]) => {
     if (text === '') return []
     const lines = typeof text === 'string' ? wrapText(text, width - LABEL_WIDTH) : text

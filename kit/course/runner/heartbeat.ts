@@ -43,8 +43,7 @@ globalThis.endHeartbeat = () => {
   channel.close()
 }
 
-/** What the test is about and what it says, without the source at the end of a test's title. */
+/** What the test is about and what it says. */
 function titleOf(task: RunnerTask): string {
-  const name = task.name.replace(/ \([^()]*\)$/, '')
-  return task.suite ? `${titleOf(task.suite)}: ${name}` : name
+  return task.suite ? `${titleOf(task.suite)}: ${task.name}` : task.name
 }

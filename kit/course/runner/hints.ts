@@ -1,28 +1,42 @@
 /**
- * A step has three hints: a nudge, the idea, and nearly the code. Each call shows one more. The number of hints shown
- * is stored in `.lab/hints.json`, and `npm run hint 3.2 -- --again` starts with the first one again.
+ * A step has three hints: a nudge, the idea, and nearly the code. In the first step of a lab, each part has two of its
+ * own. Each call shows one more. The number of hints shown is stored in `.lab/hints.json`, and
+ * `npm run hint 3.2 -- --again` starts with the first one again.
  */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { indent, pageWidth, wrap } from '../terminal/layout.ts'
 import { createPaint, type Paint, wantsColours } from '../terminal/paint.ts'
-import type { Step } from './catalog.ts'
+import type { Lab, Step } from './catalog.ts'
+import { readLastRun } from './last-run.ts'
+import { readParts } from './parts.ts'
 
 /** The kit for a class has no solutions. */
 const HAS_SOLUTIONS = existsSync(join(import.meta.dirname, '..', '..', 'workshop', 'cli', 'solution.ts'))
-const LEVELS = ['A nudge', 'The idea', 'Nearly the code']
+const STEP_LEVELS = ['A nudge', 'The idea', 'Nearly the code']
+const PART_LEVELS = ['A nudge', 'Nearly the code']
+
+/** The hints of a step, or of one part. */
+interface Hints {
+  /** In `.lab/hints.json`. */
+  readonly key: string
+  readonly title: string
+  readonly texts: readonly string[]
+  readonly levels: readonly string[]
+}
 
 /** Returns the lines to print: all hints so far, and one more at the end. */
-export function nextHint(root: string, step: Step, again = false): string[] {
+export function nextHint(root: string, lab: Lab, step: Step, again = false): string[] {
   const paint = createPaint(wantsColours(process.stdout))
+  const hints = chooseHints(root, lab, step)
   const shownBefore = readShownHints(root)
-  const level = Math.min(again ? 1 : (shownBefore[step.id] ?? 0) + 1, step.hints.length)
+  const level = Math.min(again ? 1 : (shownBefore[hints.key] ?? 0) + 1, hints.texts.length)
   mkdirSync(join(root, '.lab'), { recursive: true })
-  writeFileSync(hintsFile(root), `${JSON.stringify({ ...shownBefore, [step.id]: level }, null, 2)}\n`)
+  writeFileSync(hintsFile(root), `${JSON.stringify({ ...shownBefore, [hints.key]: level }, null, 2)}\n`)
 
-  const left = step.hints.length - level
+  const left = hints.texts.length - level
   return [
-    ...hintLines(step, level, paint),
+    ...hintLines(hints, level, paint),
     left > 0
       ? `  ${paint.quiet(`Next hint (${left} left): `)}${paint.link(`npm run hint ${step.id}`)}`
       : `  ${noMoreHints(step, paint)}`,
@@ -32,14 +46,28 @@ export function nextHint(root: string, step: Step, again = false): string[] {
 }
 
 /** Shows no new hint: only the hints so far, and how to get the next one. */
-export function hintOffer(root: string, step: Step): string[] {
+export function hintOffer(root: string, lab: Lab, step: Step): string[] {
   const paint = createPaint(wantsColours(process.stdout))
-  const level = Math.min(readShownHints(root)[step.id] ?? 0, step.hints.length)
+  const hints = chooseHints(root, lab, step)
+  const count = hints.texts.length
+  const level = Math.min(readShownHints(root)[hints.key] ?? 0, count)
   const offer =
-    level < step.hints.length
-      ? `Press ${paint.link('h')} again for hint ${level + 1} of ${step.hints.length}: ${LEVELS[level]?.toLowerCase()}.`
+    level < count
+      ? `Press ${paint.link('h')} again for hint ${level + 1} of ${count}: ${hints.levels[level]?.toLowerCase()}.`
       : noMoreHints(step, paint)
-  return [...hintLines(step, level, paint), `  ${offer}`, '']
+  return [...hintLines(hints, level, paint), `  ${offer}`, '']
+}
+
+/** Those of the part that has failed in the last run, or else of the next one to write, or else of the step. */
+function chooseHints(root: string, lab: Lab, step: Step): Hints {
+  const title = `${step.id}  ${step.title}`
+  const parts = step.partHints ? readParts(root, lab, step) : []
+  const fault = readLastRun(root)?.faults[step.id]
+  const failed = parts.find(({ symbol, written }) => written && symbol === fault)
+  const { symbol = '' } = failed ?? parts.find(({ written }) => !written) ?? {}
+  const texts = step.partHints?.[symbol]
+  if (!texts) return { key: step.id, title, texts: step.hints, levels: STEP_LEVELS }
+  return { key: `${step.id} ${symbol}`, title: `${title}: ${symbol}`, texts, levels: PART_LEVELS }
 }
 
 function noMoreHints(step: Step, paint: Paint): string {
@@ -48,13 +76,13 @@ function noMoreHints(step: Step, paint: Paint): string {
   return `${paint.quiet(`${end} The solution next to your code: `)}${paint.link(`npm run solution ${step.id}`)}`
 }
 
-function hintLines(step: Step, level: number, paint: Paint): string[] {
+function hintLines({ title, texts, levels }: Hints, level: number, paint: Paint): string[] {
   const width = pageWidth(process.stdout)
-  const lines = [`  ${paint.strong(`${step.id}  ${step.title}`)}`, '']
-  for (const [index, hint] of step.hints.slice(0, level).entries()) {
+  const lines = [`  ${paint.strong(title)}`, '']
+  for (const [index, hint] of texts.slice(0, level).entries()) {
     const newest = index === level - 1
     const text = hint.includes('\n') ? hint.split('\n') : wrap(hint, width - 6)
-    lines.push(`  ${paint.open(`${index + 1}`)} ${paint.quiet(LEVELS[index] ?? '')}`)
+    lines.push(`  ${paint.open(`${index + 1}`)} ${paint.quiet(levels[index] ?? '')}`)
     lines.push(...indent(newest ? text : text.map((line) => paint.quiet(line)), 4), '')
   }
   return lines

@@ -1,8 +1,9 @@
 /** The lines that list labs and steps with what the tests said about them. */
-import { indent, spread, wrap } from '../terminal/layout.ts'
+import { indent, spread, visibleWidth, wrap } from '../terminal/layout.ts'
 import type { Paint } from '../terminal/paint.ts'
-import type { Lab, Step } from './catalog.ts'
-import { printed, reportFailure } from './failure-report.ts'
+import { type Lab, namesOf, type Step } from './catalog.ts'
+import type { Row } from './difference.ts'
+import { printed, reportFailure, rows } from './failure-report.ts'
 import { mistakesOf, ranOutOfTime, type StepOutcome, type StepStatus } from './outcome.ts'
 import { STUCK_AFTER_MS } from './signs-of-life.ts'
 
@@ -30,6 +31,33 @@ export function stepLine(
 /** The line of a step that was judged. Tests that were given up are no wrong answer, and do not look like one. */
 export function outcomeLine(outcome: StepOutcome, right: string, paint: Paint, width: number): string {
   return stepLine(outcome.step, right, ranOutOfTime(outcome) ? 'begun' : outcome.status, paint, width)
+}
+
+/** Many steps in a line or two, which leaves the screen to a failure: "✔ 3.1 to 3.3   ✖ 3.4   ○ 3.5 to 3.12". */
+export function stepsInBrief(lab: Lab, outcomes: readonly StepOutcome[], paint: Paint, width: number): string[] {
+  const markOf = (outcome: StepOutcome) => mark(ranOutOfTime(outcome) ? 'begun' : outcome.status, paint)
+  const groups = [...new Set(outcomes.map(markOf))].map((shown) => {
+    const steps = outcomes.filter((outcome) => markOf(outcome) === shown).map(({ step }) => step)
+    return `${shown} ${namesOf(lab, steps)}`
+  })
+  if (groups.length === 1) return []
+  const line = groups.join('   ')
+  return [...indent(visibleWidth(line) <= width - 4 ? [line] : groups, 2), '']
+}
+
+/** What a newcomer sees: one thing to do, in the place of all that there is to write. */
+export function firstTaskReport(outcome: StepOutcome, paint: Paint, width: number, watching: boolean): string[] {
+  const { step, parts } = outcome
+  const { symbol, task, file, line } = parts[0]!
+  const watch = `${paint.link(`npm run lab ${step.id} -- --watch`)}   runs the tests at each save`
+  const hint = watching ? '' : `${paint.link(`npm run hint ${step.id}`)}, or `
+  const list: Row[] = [
+    ['Begin with', [paint.strong(symbol), paint.link(`${file}:${line}`)]],
+    ['', `${task}. The comment above it is all that you need.`],
+    ['Then', watching ? 'Save the file, and the tests run.' : [watch]],
+    ['If stuck', [`${hint}the guide: ${paint.link(`npm run guide ${step.id}`)}`]],
+  ]
+  return [outcomeLine(outcome, summary(outcome), paint, width), '', ...indent(rows(list, paint, width - 8), 6)]
 }
 
 export interface ReportOptions {

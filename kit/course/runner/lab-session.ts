@@ -1,13 +1,17 @@
 /**
- * One run of a lab as learners see it: a line for each step, in order, and what there is to say about the first that
- * does not pass.
+ * One run of a lab as learners see it: how far they are, and what there is to say about the first step that does not
+ * pass. That report comes last and the list of steps is short then, so both fit on a small screen.
  */
-import { pageWidth, wrap } from '../terminal/layout.ts'
-import { createPaint, wantsColours } from '../terminal/paint.ts'
+import { existsSync, readdirSync } from 'node:fs'
+import { join } from 'node:path'
+import { indent, pageWidth, spread, wrap } from '../terminal/layout.ts'
+import { createPaint, type Paint, wantsColours } from '../terminal/paint.ts'
 import { createProgressLine } from '../terminal/progress-line.ts'
-import type { Lab, Step } from './catalog.ts'
+import { atWorkReport } from './at-work.ts'
+import { type Lab, namesOf, type Step } from './catalog.ts'
 import {
   earned,
+  firstTaskReport,
   isSettled,
   labHeading,
   outcomeLine,
@@ -16,12 +20,15 @@ import {
   silenceReport,
   stepLine,
   stepReport,
+  stepsInBrief,
   summary,
 } from './lab-report.ts'
+import { writeLastRun } from './last-run.ts'
 import { judgeStep, type StepOutcome, type StepRun } from './outcome.ts'
+import { runPartTrials } from './part-trials.ts'
 import { findNotBegun, readParts } from './parts.ts'
 import type { LabRunner, RunEvents } from './run-labs.ts'
-import { namesOf, unwrittenSteps } from './stand-in-report.ts'
+import { unwrittenSteps } from './stand-in-report.ts'
 
 export interface SessionOptions {
   readonly root: string
@@ -40,105 +47,122 @@ export interface SessionOptions {
  * @param prepare is called only if there is something to run
  */
 export async function runLabOnce(prepare: () => Promise<LabRunner>, options: SessionOptions): Promise<StepOutcome[]> {
-  const { root, lab, steps, watching = false } = options
-  const out = process.stdout
-  const paint = createPaint(wantsColours(out))
-  const width = pageWidth(out)
-  const line = createProgressLine(out)
+  const { root, lab, steps, print, watching = false } = options
+  const paint = createPaint(wantsColours(process.stdout))
+  const width = pageWidth(process.stdout)
+  const line = createProgressLine(process.stdout)
   const say = (lines: readonly string[]) => {
-    if (options.print && lines.length > 0) out.write(`${lines.join('\n')}\n`)
-  }
-  const known = new Map(findNotBegun(root, lab).map((outcome) => [outcome.step, outcome]))
-  const begun = steps.filter((step) => !known.has(step))
-  const judge = (run: StepRun) => judgeStep(run, (step) => readParts(root, lab, step))
-  let next = 0
-  const showLines = () => {
-    for (let outcome = known.get(steps[next]!); outcome; outcome = known.get(steps[next]!)) {
-      next++
-      if (steps.length > 1) say([outcomeLine(outcome, summary(outcome), paint, width)])
-    }
-  }
-  const running = (what: string) => {
-    const step = steps[next]
-    if (options.print && step) line.show(stepLine(step, what, undefined, paint, width))
-  }
-
-  say(['', labHeading(lab, paint), ''])
-  showLines()
-  if (begun.length > 0) {
-    running('running')
-    const runner = await prepare()
-    const events: RunEvents = {
-      progress: (_, __, testsDone) => running(`running, ${testsDone} tests done`),
-      silent(_, test, silentMs) {
-        line.clear()
-        say(silenceReport(test, silentMs, watching, paint, width))
-      },
-      stepEnded(run) {
-        line.clear()
-        known.set(run.step, judge(run))
-        showLines()
-      },
-      errorEscaped(run) {
-        if (known.get(run.step)?.status !== 'passed') return
-        line.clear()
-        known.set(run.step, judge(run))
-      },
-    }
-    const ended = await runner.run(events, begun)
     line.clear()
-    if (ended === 'stopped') return outcomesOf(steps)
+    if (print && lines.length > 0) process.stdout.write(`${lines.join('\n')}\n`)
   }
-  const outcomes = outcomesOf(steps)
-  say(steps.length > 1 ? [''] : [])
-  const open = outcomes.filter((outcome) => !isSettled(outcome))
-  const shown = steps.length === 1 ? outcomes[0] : (open.find(({ status }) => status !== 'not begun') ?? open[0])
-  if (shown) say([...stepReport(shown, paint, width, { showOutput: steps.length === 1, watching }), ''])
-  say(closing().map((text) => `  ${text}`))
-  if (begun.some((step) => !step.whole)) say(standIns())
-  if (steps.some(({ star }) => star) && steps.length > 1) say([`  ${paint.quiet(STAR)}`])
-  say([''])
+  const showProgress = (step: Step, what: string) => {
+    if (print) line.show(stepLine(step, what, undefined, paint, width))
+  }
+
+  const notBegun = findNotBegun(root, lab)
+  const known = new Map(notBegun.map((outcome) => [outcome.step, outcome]))
+  const begun = steps.filter((step) => !known.has(step))
+  const judge = (run: StepRun) =>
+    known.set(
+      run.step,
+      judgeStep(run, (step) => readParts(root, lab, step)),
+    )
+  const events: RunEvents = {
+    progress: (_, step, testsDone) => showProgress(step, `running, ${testsDone} tests done`),
+    silent: (_, test, silentMs) => say(silenceReport(test, silentMs, watching, paint, width)),
+    stepEnded: judge,
+    errorEscaped(run) {
+      if (known.get(run.step)?.status === 'passed') judge(run)
+    },
+  }
+  if (begun[0]) showProgress(begun[0], 'running')
+  const runner = begun.length > 0 ? await prepare() : undefined
+  const ended = await runner?.run(events, begun)
+  line.clear()
+  const outcomes = steps.flatMap((step) => known.get(step) ?? [])
+  if (ended === 'stopped' || !print) return outcomes
+
+  const shown = chooseShown(lab, outcomes)
+  const score = steps.length > 1 && shown ? paint.quiet(scoreOf(outcomes)) : ''
+  say(['', spread(labHeading(lab, paint), score, width - 2), ''])
+  if (!shown) {
+    say([...outcomes.map((outcome) => outcomeLine(outcome, summary(outcome), paint, width)), ''])
+    say([...indent(endOfLab(lab, outcomes, paint), 2), ''])
+    return outcomes
+  }
+
+  say(stepsInBrief(lab, outcomes, paint, width))
+  const isFirstStep = shown.step === lab.steps[0]
+  if (isFirstStep && shown.status === 'not begun') {
+    writeLastRun(root, shown)
+    say([...firstTaskReport(shown, paint, width, watching), ''])
+    if (notBegun.length === lab.steps.length) say(lessonsOffer(root, lab, paint))
+    return outcomes
+  }
+
+  showProgress(shown.step, 'checking each part')
+  const examined = { ...shown, ...(runner && (await runPartTrials(root, runner, shown))) }
+  writeLastRun(root, examined)
+  say([...stepReport(examined, paint, width, { showOutput: steps.length === 1, watching }), ''])
+  if (shown.status !== 'passed') return outcomes
+
+  if (isFirstStep) {
+    showProgress(shown.step, 'starting a simulated cluster')
+    say(await atWorkReport(root, lab, paint, width))
+  }
+  say(indent(endOfStep(lab, shown.step, paint, watching), 2))
+  const others = shown.step.whole ? [] : unwrittenSteps(root, lab)
+  const standIns = `The solution stands in for what you have not written in ${namesOf(lab, others)}.`
+  say([...(others.length > 0 ? indent(wrap(standIns, width - 4).map(paint.quiet), 2) : []), ''])
   return outcomes
+}
 
-  function outcomesOf(asked: readonly Step[]): StepOutcome[] {
-    return asked.flatMap((step) => known.get(step) ?? [])
-  }
+/** The step that the report is about. Undefined if a whole lab has none that is open. */
+function chooseShown(lab: Lab, outcomes: readonly StepOutcome[]): StepOutcome | undefined {
+  if (outcomes.length === 1) return outcomes[0]
+  const begun = outcomes.filter(({ status }) => status !== 'not begun')
+  // A learner who has just finished the first step sees it at work.
+  if (begun.length === 1 && begun[0]!.step === lab.steps[0]) return begun[0]
+  return [...begun, ...outcomes].find((outcome) => !isSettled(outcome))
+}
 
-  function standIns(): string[] {
-    const others = unwrittenSteps(root, lab).filter((step) => steps.length > 1 || step !== steps[0])
-    if (others.length === 0) return []
-    const text = `The solution stands in for what you have not written in ${namesOf(lab, others)}.`
-    return wrap(text, width - 4).map((each) => `  ${paint.quiet(each)}`)
-  }
+function scoreOf(outcomes: readonly StepOutcome[]): string {
+  return `${earned(outcomes)} of ${points(outcomes.reduce((sum, { step }) => sum + step.points, 0))}`
+}
 
-  function closing(): string[] {
-    const score = `${earned(outcomes)} of ${points(steps.reduce((sum, step) => sum + step.points, 0))}`
-    if (outcomes.some(({ status }) => status !== 'passed')) return steps.length > 1 ? [paint.quiet(score)] : []
-    if (steps.length > 1) {
-      return [
-        `${paint.good(`All ${steps.length} steps pass:`)} ${score}.`,
-        `${paint.link(`npm start -- --mine ${lab.number}`)} starts a cluster that runs your code of this lab.`,
-      ]
-    }
-    if (steps[0]!.encore) {
-      return [
-        `${paint.good(`Step ${steps[0]!.id} passes.`)}   ${paint.link('npm run finale')} runs it with real containers.`,
-      ]
-    }
-    if (steps[0]!.whole) {
-      const start = `${paint.link(`npm start -- --small --mine ${lab.number}`)} starts a cluster that runs it.`
-      return [
-        `${paint.good(`Step ${steps[0]!.id} passes.`)}   ${paint.link('npm run lab small')} shows what is next.`,
-        ...(steps[0]!.star ? [] : [start]),
-      ]
-    }
-    const following = lab.steps[lab.steps.indexOf(steps[0]!) + 1]
-    const [key, command, what] = following
-      ? ['n', `npm run lab ${following.id}`, following.title]
-      : ['a', `npm run lab ${lab.number}`, 'the whole lab']
-    return [
-      `${paint.good(`Step ${steps[0]!.id} passes.`)}   Next: ${paint.link(watching ? key : command)}  ${what}`,
-      paint.quiet('Tests do not check types. Your editor does, and so does npm run typecheck.'),
-    ]
+/** An edition may lack the lessons. The first folder is the chapter about the component. */
+function lessonsOffer(root: string, lab: Lab, paint: Paint): string[] {
+  const folder = join(root, 'labs', lab.name, 'lessons')
+  const [chapter] = existsSync(folder) ? readdirSync(folder).sort() : []
+  return chapter ? [`  Newcomers begin with the lessons: ${paint.link(`npm run lesson ${chapter}`)}`, ''] : []
+}
+
+/** No step is open, but one may lack a tool. */
+function endOfLab(lab: Lab, outcomes: readonly StepOutcome[], paint: Paint): string[] {
+  const star = outcomes.some(({ step }) => step.star) ? [paint.quiet(STAR)] : []
+  if (outcomes.some(({ status }) => status !== 'passed')) return [paint.quiet(scoreOf(outcomes)), ...star]
+  return [
+    `${paint.good(`All ${outcomes.length} steps pass:`)} ${scoreOf(outcomes)}.`,
+    `${paint.link(`npm start -- --mine ${lab.number}`)} starts a cluster that runs your code of this lab.`,
+    ...star,
+  ]
+}
+
+function endOfStep(lab: Lab, step: Step, paint: Paint, watching: boolean): string[] {
+  const passes = paint.good(`Step ${step.id} passes.`)
+  if (step.encore) return [`${passes}   ${paint.link('npm run finale')} runs it with real containers.`]
+  if (step.whole) {
+    const start = `${paint.link(`npm start -- --small --mine ${lab.number}`)} starts a cluster that runs it.`
+    return [`${passes}   ${paint.link('npm run lab small')} shows what is next.`, ...(step.star ? [] : [start])]
   }
+  const following = lab.steps[lab.steps.indexOf(step) + 1]
+  const [key, command, what] = following
+    ? ['n', `npm run lab ${following.id}`, following.title]
+    : ['a', `npm run lab ${lab.number}`, 'the whole lab']
+  const start = paint.link(`npm start -- --mine ${lab.number}`)
+  return [
+    `${passes}   Next: ${paint.link(watching ? key : command)}  ${what}`,
+    `${start} runs your code in a cluster, as the guide shows.`,
+    paint.quiet('Tests do not check types. Your editor does, and so does npm run typecheck.'),
+  ]
 }

@@ -76,7 +76,15 @@ export type StepStatus =
   /** All its tests need a tool that this machine lacks. */
   | 'skipped'
 
-export interface StepOutcome extends StepRun {
+/** What trials with the solution have shown: see `examine-parts.ts`. */
+export interface Findings {
+  /** The written parts with which all tests pass. */
+  readonly confirmed?: readonly Part[]
+  /** The test fails with the learner's code of this part, and passes with the solution's. */
+  readonly suspect?: { readonly part: Part; readonly test: TestOutcome } | undefined
+}
+
+export interface StepOutcome extends StepRun, Findings {
   readonly status: StepStatus
   /** The test to show; only a `wrong` step has one. */
   readonly shown?: TestOutcome | undefined
@@ -111,17 +119,30 @@ export function isNotBegun(parts: readonly Part[]): boolean {
   return parts.length > 0 && parts.every((part) => !part.written && !part.hasLeftoverThrow)
 }
 
-/** The parts whose tests pass: a test that passes has called the part, and no test that finds a mistake has. */
+/**
+ * The parts that get a ✔. Where no trials have run, as in a page, the calls decide: a test that passes has called the
+ * part, and no test that finds a mistake has. The methods of a class share what they store, so they wait for each other.
+ */
 export function passedParts({
   status,
   tests,
   parts,
-}: Pick<StepOutcome, 'status' | 'tests' | 'parts'>): readonly Part[] {
+  confirmed,
+}: Pick<StepOutcome, 'status' | 'tests' | 'parts' | 'confirmed'>): readonly Part[] {
   if (status === 'passed') return parts
+  if (confirmed) return confirmed
   const calledBy = (some: readonly TestOutcome[]) => new Set(some.flatMap(({ called }) => called ?? []))
   const good = calledBy(tests.filter(({ state }) => state === 'passed'))
   const suspect = calledBy(mistakesOf(tests))
-  return parts.filter(({ symbol, written }) => written && good.has(symbol) && !suspect.has(symbol))
+  const ownerOf = ({ symbol }: Part) => symbol.split('.')[0]
+  const unfinished = new Set(parts.filter(({ written }) => !written).map(ownerOf))
+  return parts.filter((part) => !unfinished.has(ownerOf(part)) && good.has(part.symbol) && !suspect.has(part.symbol))
+}
+
+/** The title of a test ends with its source, for reports that show nothing else of the test. */
+export function titleWithoutSource({ title, texts }: TestOutcome): string {
+  const suffix = ` (${texts?.source})`
+  return title.endsWith(suffix) ? title.slice(0, -suffix.length) : title
 }
 
 /** The tests that fail, except for those that only wait for a part that is not written. */

@@ -11,11 +11,12 @@ import { padEnd, pageWidth, spread } from '../terminal/layout.ts'
 import { createPaint, type Paint, wantsColours } from '../terminal/paint.ts'
 import { createProgressLine } from '../terminal/progress-line.ts'
 import { type Lab, shortPath } from './catalog.ts'
+import type { LabSteps } from './lab-projects.ts'
 import { earned, labHeading, outcomeLine, points, STAR, summary } from './lab-report.ts'
 import { judgeStep, type StepOutcome, type StepRun } from './outcome.ts'
 import { findNotBegun, readParts } from './parts.ts'
 import { createResultCache } from './result-cache.ts'
-import { createLabRunner, type LabSteps } from './run-labs.ts'
+import { createLabRunner } from './run-labs.ts'
 import { SMALL } from './selection.ts'
 
 /** Judges every step of every lab. */

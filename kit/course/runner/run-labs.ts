@@ -1,19 +1,18 @@
 /**
  * Runs the tests of labs in this process's Vitest and hands back plain outcomes, step by step, in the labs' order.
  *
- * Each lab is a project of its own, in which that lab is the learner's and all others are solutions. So is each whole
- * component, in which only its own file is the learner's. Test files run in parallel; a step is reported once all
- * earlier ones have been, so the order never depends on which was faster.
+ * Test files run in parallel; a step is reported once all earlier ones have been, so the order never depends on which
+ * was faster.
  */
 
 import { availableParallelism } from 'node:os'
-import type { Plugin } from 'vite'
 import type { TestSpecification, Vitest } from 'vitest/node'
 import { repositoryRoot } from '#kit/repository-root.ts'
-import { learnersFiles, withSlashes } from '#loading/component-sources.ts'
+import { withSlashes } from '#loading/component-sources.ts'
 import { optimizeLate } from '#loading/node-flags.ts'
 import type { Lab, Step } from './catalog.ts'
 import { type Collector, createCollector } from './collect-outcomes.ts'
+import { type LabSteps, labProjects, type ProjectOptions } from './lab-projects.ts'
 import type { StepRun } from './outcome.ts'
 import {
   DEAF_AFTER_MS,
@@ -23,11 +22,6 @@ import {
   STUCK_AFTER_MS,
   WorkClock,
 } from './signs-of-life.ts'
-
-export interface LabSteps {
-  readonly lab: Lab
-  readonly steps: readonly Step[]
-}
 
 export interface RunEvents {
   /** All test files of this step have ended. */
@@ -43,9 +37,17 @@ export interface RunEvents {
   silent?(step: Step, test: string | undefined, silentMs: number): void
 }
 
+/** A run of some tests, on other code than the learner has saved. */
+export interface Trial {
+  /** The texts of some of the learner's files, by path from the root. */
+  readonly texts: ReadonlyMap<string, string>
+  /** The titles of the tests to run, without their sources. The others are skipped. */
+  readonly titles: readonly string[]
+}
+
 export interface LabRunner {
-  /** @param chosen of the runner's steps; all unless given */
-  run(events: RunEvents, chosen?: readonly Step[]): Promise<'ended' | 'stopped'>
+  /** @param chosen of the runner's steps, perhaps with fewer test files; all unless given */
+  run(events: RunEvents, chosen?: readonly Step[], trial?: Trial): Promise<'ended' | 'stopped'>
   /** Ends the present run without further results: a worker that still answers ends its test first. */
   stop(): void
   /** Forgets what was loaded of these files (absolute paths), so that the next run sees their new text. */
@@ -53,53 +55,32 @@ export interface LabRunner {
   close(): Promise<void>
 }
 
-/**
- * A test that waits for something that never happens should not keep a learner waiting. No correct one comes near this
- * limit.
- */
-const TEST_TIMEOUT_MS = 10_000
 const LOOK_EVERY_MS = 250
 
-export interface RunnerOptions {
+export interface RunnerOptions extends Pick<ProjectOptions, 'plugins' | 'testTimeoutMs' | 'cleanUp'> {
   readonly root?: string
-  /** Gives test files other texts than the disk has. */
-  readonly plugins?: readonly Plugin[]
-  readonly testTimeoutMs?: number
   /**
    * A learner's endless loop blocks its process, and no timer in there can end it: the runner gives up after this long.
    */
   readonly stuckAfterMs?: number
   /** Test files that run at the same time. */
   readonly maxWorkers?: number
-  /**
-   * Test files take turns in the same threads. This module is loaded before each, and has to clean up after the one
-   * before.
-   */
-  readonly cleanUp?: string
 }
 
 export async function createLabRunner(
   selection: readonly LabSteps[],
   {
     root: folder = repositoryRoot,
-    plugins = [],
-    testTimeoutMs = TEST_TIMEOUT_MS,
     stuckAfterMs = STUCK_AFTER_MS,
     maxWorkers = Math.max(2, availableParallelism() - 1),
-    cleanUp,
+    ...projectOptions
   }: RunnerOptions = {},
 ): Promise<LabRunner> {
   // Loading it takes longer than everything else in a command that has no tests to run.
   const { BaseSequencer, createVitest } = await import('vitest/node')
-  if (cleanUp) optimizeLate()
+  if (projectOptions.cleanUp) optimizeLate()
   const root = withSlashes(folder)
-  const order = new Map<string, { lab: Lab; step: Step }>()
-  for (const { lab, steps } of selection) {
-    for (const step of steps) {
-      const item = { lab, step }
-      for (const test of step.tests) order.set(`${root}/labs/${lab.name}/${test}`, item)
-    }
-  }
+  const order = stepsByTestFile(root, selection)
   const paths = [...order.keys()]
 
   /** Earlier steps first: their verdict is what the learner waits for. */
@@ -110,29 +91,7 @@ export async function createLabRunner(
   }
 
   const collector = createCollector(root, order)
-  const stepOf = Object.fromEntries([...order].map(([test, { step }]) => [test, step.id]))
-  const projects = selection.flatMap(splitWholeSteps).map(({ lab, steps }) => {
-    const whole = steps.find((step) => step.whole)
-    const only = whole?.files.map((path) => `labs/${lab.name}/src/${path}`)
-    return {
-      root,
-      plugins: [...plugins, learnersFiles(String(lab.number), root, only)],
-      test: {
-        name: whole?.id ?? lab.name,
-        include: steps.flatMap((step) => step.tests.map((test) => `labs/${lab.name}/${test}`)),
-        // Quicker to start than processes, by a third of the learner's waiting time.
-        pool: 'threads' as const,
-        isolate: cleanUp === undefined,
-        setupFiles: [...(cleanUp ? [cleanUp] : []), `${root}/kit/course/runner/heartbeat.ts`],
-        // One after the other.
-        sequence: { setupFiles: 'list' as const },
-        testTimeout: testTimeoutMs,
-        hookTimeout: testTimeoutMs,
-        provide: { stepOf },
-        expect: { poll: { timeout: testTimeoutMs / 2 } },
-      },
-    }
-  })
+  const replaced = new Map<string, string>()
   const vitest = await createVitest('test', {
     config: false,
     root,
@@ -140,15 +99,27 @@ export async function createLabRunner(
     maxWorkers,
     reporters: [collector.reporter],
     sequence: { sequencer: StepOrder },
-    projects,
+    projects: labProjects(selection, { ...projectOptions, root, replaced }),
   } as Parameters<typeof createVitest>[1])
+
+  const replaceTexts = (texts: ReadonlyMap<string, string>) => {
+    for (const path of [...replaced.keys(), ...texts.keys()]) vitest.invalidateFile(`${root}/${path}`)
+    replaced.clear()
+    for (const [path, text] of texts) replaced.set(path, text)
+  }
 
   let stop = () => {}
   return {
-    async run(events, chosen) {
+    async run(events, chosen, trial) {
       let ended: 'ended' | 'stopped' = 'ended'
-      const tests = new Map([...order].filter(([, { step }]) => chosen?.includes(step) ?? true))
-      const run = startRun(vitest, collector, tests, events, stuckAfterMs)
+      const chosenOf = (steps: readonly Step[]) =>
+        chosen ? steps.flatMap(({ id }) => chosen.filter((step) => step.id === id)) : steps
+      const tests = stepsByTestFile(
+        root,
+        selection.map(({ lab, steps }) => ({ lab, steps: chosenOf(steps) })),
+      )
+      replaceTexts(trial?.texts ?? new Map())
+      const run = startRun(vitest, collector, tests, events, stuckAfterMs, trial?.titles)
       stop = () => {
         ended = 'stopped'
         run.stop()
@@ -165,9 +136,18 @@ export async function createLabRunner(
   }
 }
 
-function splitWholeSteps({ lab, steps }: LabSteps): LabSteps[] {
-  const groups = [steps.filter((step) => !step.whole), ...steps.filter((step) => step.whole).map((step) => [step])]
-  return groups.filter((group) => group.length > 0).map((group) => ({ lab, steps: group }))
+/** By absolute path, in the order of the steps. The files of a step share one object. */
+function stepsByTestFile(root: string, selection: readonly LabSteps[]): Map<string, { lab: Lab; step: Step }> {
+  const items = selection.flatMap(({ lab, steps }) => steps.map((step) => ({ lab, step })))
+  return new Map(
+    items.flatMap((item) => item.step.tests.map((test) => [`${root}/labs/${item.lab.name}/${test}`, item])),
+  )
+}
+
+/** Vitest joins the names of a test and its suites with a space, where a title has a colon. */
+function patternOf(titles: readonly string[]): RegExp {
+  const escaped = titles.map((title) => title.replace(/[^\w :]/g, '\\$&').replaceAll(':', ':?'))
+  return new RegExp(`^(?:${escaped.join('|')})$`)
 }
 
 function startRun(
@@ -176,6 +156,7 @@ function startRun(
   order: ReadonlyMap<string, { lab: Lab; step: Step }>,
   events: RunEvents,
   stuckAfterMs: number,
+  titles: readonly string[] | undefined,
 ): { finished: Promise<void>; stop(): void } {
   const steps = [...new Set(order.values())]
   const signs = new SignsOfLife()
@@ -242,7 +223,10 @@ function startRun(
     try {
       const specifications = await vitest.globTestSpecifications()
       if (stopped) return
-      const chosen = specifications.filter(({ moduleId }) => order.has(moduleId))
+      const filter = titles && { testNamePattern: patternOf(titles) }
+      const chosen = specifications
+        .filter(({ moduleId }) => order.has(moduleId))
+        .map(({ project, moduleId }) => project.createSpecification(moduleId, filter))
       const { unhandledErrors } = await vitest.runTestSpecifications(chosen, chosen.length === specifications.length)
       const reported = steps.slice(0, next).map((item) => item.step)
       for (const { lab, step } of forced ? [] : collector.escaped(unhandledErrors)) {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { courseSteps, type Lab, type Step } from './catalog.ts'
-import { stepFilter } from './selection.ts'
+import { selectByFile, stepFilter } from './selection.ts'
 
 const step = (id: string, whole = false): Step => ({
   id,
@@ -32,5 +32,23 @@ describe('a whole component counts only when it is asked for', () => {
   ])('%j means %j', (words, ids) => {
     const chosen = labs.flatMap((lab) => lab.steps).filter(stepFilter(labs, words, courseSteps))
     expect(chosen.map(({ id }) => id)).toEqual(ids)
+  })
+})
+
+describe("an editor's open file", () => {
+  const steps = [
+    { ...step('3.1'), files: ['queue.ts', 'shared.ts'], tests: ['tests/queue.test.ts'] },
+    { ...step('3.2'), files: ['filters/ports.ts', 'shared.ts'] },
+  ]
+  const lab: Lab = { number: 3, name: '03-a', title: 'A', steps }
+
+  it.each([
+    ['labs/03-a/src/queue.ts', '3.1'],
+    ['labs/03-a/tests/queue.test.ts', '3.1'],
+    ['labs\\03-a\\src\\filters\\ports.ts', '3.2'],
+    ['labs/03-a/src/shared.ts', undefined],
+    ['labs/03-a/README.md', undefined],
+  ])('%s stands for the step %s, or else for its lab', (file, id) => {
+    expect(selectByFile([lab], file)).toEqual({ lab, step: steps.find((each) => each.id === id) })
   })
 })

@@ -22,6 +22,21 @@ export function select(labs: readonly Lab[], word: string): Selection {
 }
 
 /**
+ * An editor names its open file, such as `labs/03-scheduler/src/queue.ts`. That stands for the step that has this file
+ * or test, and for the whole lab if no step or several have it.
+ */
+export function selectByFile(labs: readonly Lab[], file: string): Selection {
+  const [, name, path] = /labs\/(\d[^/]*)\/(.*)$/.exec(file.replaceAll('\\', '/')) ?? []
+  const lab = labs.find((each) => each.name === name)
+  if (!lab)
+    throw new UsageError(`${file} belongs to no lab. Open a file in labs/${labs[0]?.name}/src, or in another lab.`)
+  const steps = lab.steps.filter(({ files, tests }) =>
+    [...files.map((each) => `src/${each}`), ...tests].includes(path!),
+  )
+  return { lab, step: steps.length === 1 ? steps[0] : undefined }
+}
+
+/**
  * Which steps are meant by `3`, `3.2`, `3.1-3.3` and `small` together; all labs when nothing was typed.
  *
  * @param stepsOf the steps that a lab stands for. Other steps must be named, also at the end of a range

@@ -14,10 +14,12 @@ export const SIGNS_CHANNEL = 'brain-and-muscle.signs-of-life'
 export const HEARTBEAT_MS = 1_000
 /** A worker that missed three heartbeats will not end its test when asked to. */
 export const DEAF_AFTER_MS = 3 * HEARTBEAT_MS
+/** Code that a debugger has halted is silent, too, but it is in no endless loop. */
+export const IS_DEBUGGED = inspectorUrl() !== undefined
 /** When the learner is told. */
-export const SILENT_AFTER_MS = 10_000
-/** Nobody waits longer for code that blocks its worker. A debugger that halts the code is no such thing. */
-export const STUCK_AFTER_MS = inspectorUrl() ? Number.POSITIVE_INFINITY : 30_000
+export const SILENT_AFTER_MS = IS_DEBUGGED ? Number.POSITIVE_INFINITY : 10_000
+/** Nobody waits longer for code that blocks its worker. */
+export const STUCK_AFTER_MS = IS_DEBUGGED ? Number.POSITIVE_INFINITY : 30_000
 
 /** On a busy machine, code gets at most so many times longer before it counts as blocked. */
 const TIMEOUT_FACTOR = 5

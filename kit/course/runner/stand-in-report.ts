@@ -2,24 +2,13 @@
 
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { parseMine } from '#loading/component-sources.ts'
-import { courseSteps, type Lab, readCatalog, type Step } from './catalog.ts'
+import { courseSteps, type Lab, namesOf, readCatalog, type Step } from './catalog.ts'
 import { readLabParts } from './parts.ts'
 
 /** The steps with parts that are not written. */
 export function unwrittenSteps(root: string, lab: Lab, among: readonly Step[] = courseSteps(lab)): Step[] {
   const missing = new Set(readLabParts(root, lab).flatMap(({ step, written }) => (written ? [] : [step])))
   return among.filter(({ id }) => missing.has(id))
-}
-
-/** "5.1 to 5.8, 5.10" */
-export function namesOf(lab: Lab, steps: readonly Step[]): string {
-  const ranges: Step[][] = []
-  for (const step of steps) {
-    const last = ranges.at(-1)
-    if (last && lab.steps.indexOf(last.at(-1)!) === lab.steps.indexOf(step) - 1) last.push(step)
-    else ranges.push([step])
-  }
-  return ranges.map((range) => [range[0]!.id, ...(range.length > 1 ? [range.at(-1)!.id] : [])].join(' to ')).join(', ')
 }
 
 /**

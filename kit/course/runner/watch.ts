@@ -73,7 +73,7 @@ export async function watchLab(root: string, lab: Lab, first: readonly Step[]): 
   }
   const hint = () => {
     const step = outcomes.find((outcome) => outcome.status !== 'passed')?.step ?? steps[0]!
-    const lines = offered === step ? nextHint(root, step) : hintOffer(root, step)
+    const lines = offered === step ? nextHint(root, lab, step) : hintOffer(root, lab, step)
     offered = offered === step ? undefined : step
     process.stdout.write(`\n${lines.join('\n')}\n`)
     if (!busy) printKeys()

@@ -93,6 +93,11 @@ export function parseFile(path: string, source: string): ParsedFile {
   }
 }
 
+/** For a learner's file, in which a tag may stand anywhere and means nothing. */
+export function parseOwnFile(path: string, source: string): ParsedFile {
+  return parseFile(path, source.replaceAll('@lab', '_lab'))
+}
+
 /** The text of a declaration, without the indentation that its lines have in common. */
 export function sourceText({ source }: ParsedFile, { start, end }: Span): string {
   const column = start - (source.lastIndexOf('\n', start - 1) + 1)

@@ -31,12 +31,12 @@ const WAYS_TO_TRACE = / To look at it: .*\n {2}To replay it: .*/
 export function judgeTest(outcome: StepOutcome, test: NamedTest, width: number): JudgedTest {
   const paint = createPaint(true)
   const missing = readNotImplemented(test.failure)
-  const allNames = test.names.flatMap((name) => STAGE.exec(name)?.slice(1) ?? name)
+  const names = test.names.flatMap((name) => STAGE.exec(name)?.slice(1) ?? name)
   // The page has its own ways to show the output and the trace.
   const failure = test.failure && { ...test.failure, message: test.failure.message.replace(WAYS_TO_TRACE, '') }
   const shown = {
     ...test,
-    title: allNames.at(-1)!,
+    title: names.at(-1)!,
     output: [],
     trace: undefined,
     failure: missing ? undefined : failure,
@@ -46,7 +46,6 @@ export function judgeTest(outcome: StepOutcome, test: NamedTest, width: number):
   const report = blocks.map(withRuleFirst)
   if (missing) report.splice(1, 0, { rows: [['Waits for', `${missing.symbol} in ${missing.file}`]] })
   if (test.output.length > 0) report.push({ rows: [['Printed', [...test.output]]] })
-  const names = allNames.map((name) => name.replace(` (${test.texts?.source})`, ''))
   return {
     file: test.file,
     names,

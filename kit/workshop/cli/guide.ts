@@ -9,6 +9,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
+import { filesAsPaths } from '#course/guides/file-links.ts'
 import { picturesAsText } from '#course/guides/pictures.ts'
 import { renderMarkdown } from '#course/guides/render-markdown.ts'
 import { readCatalog } from '#course/runner/catalog.ts'
@@ -26,7 +27,8 @@ export async function main(args: string[]): Promise<number> {
     allowPositionals: true,
     options: { serve: { type: 'boolean' }, port: { type: 'string' } },
   })
-  if (values.serve) return serve(values.port)
+  // PowerShell may drop the `--`. Then npm keeps the flag for itself, and tells.
+  if (values.serve || process.env.npm_config_serve === 'true') return serve(values.port)
   const { lab, step } = selectLab(readCatalog(), positionals[0], 'guide')
   const file = `labs/${lab.name}/README.md`
   if (!existsSync(join(repositoryRoot, file))) {
@@ -37,10 +39,7 @@ export async function main(args: string[]): Promise<number> {
   }
   const path = join(repositoryRoot, file)
   const guide = picturesAsText(readFileSync(path, 'utf8').replaceAll('\r\n', '\n'), path)
-  const folders =
-    `Paths are written as you import them. \`#kit/\` is the folder \`kit/core/\`, ` +
-    `and given code is in \`labs/${lab.name}/given/\`.`
-  const text = `${step ? sectionOf(guide, step.id) : guide}\n\n${folders}\n`
+  const text = filesAsPaths(step ? sectionOf(guide, step.id) : guide, file)
   const lines = renderMarkdown(text, createPaint(wantsColours(process.stdout)), pageWidth(process.stdout) - 4)
   await show(`${indent(['', ...lines, ''], 2).join('\n')}\n`)
   return 0

@@ -1,12 +1,15 @@
 /**
- * `npm run hint 3.2 [-- --again]`: shows a hint for a step.
+ * `npm run hint [3.2] [-- --again]`: shows a hint for a step.
  *
- * Each call shows one more hint: first a nudge, then the idea, then nearly the code. `--again` starts with the first hint again.
+ * Each call shows one more hint: first a nudge, and at last nearly the code. `--again` starts with the first hint again.
+ * In the first step of a lab, the hints are about one part: the one that has failed, or else the next one to write.
+ * Without a number, the step is that of your last `npm run lab`.
  */
 
 import { parseArgs } from 'node:util'
 import { readCatalog } from '#course/runner/catalog.ts'
 import { nextHint } from '#course/runner/hints.ts'
+import { readLastRun } from '#course/runner/last-run.ts'
 import { selectStep } from '#course/runner/selection.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 
@@ -16,8 +19,8 @@ export function main(args: string[]): number {
     allowPositionals: true,
     options: { again: { type: 'boolean', default: false } },
   })
-  const { step } = selectStep(readCatalog(), positionals[0], 'hint')
+  const { lab, step } = selectStep(readCatalog(), positionals[0] ?? readLastRun(repositoryRoot)?.step, 'hint')
   const again = values.again || process.env.npm_config_again === 'true'
-  console.log(`\n${nextHint(repositoryRoot, step, again).join('\n')}`)
+  console.log(`\n${nextHint(repositoryRoot, lab, step, again).join('\n')}`)
   return 0
 }

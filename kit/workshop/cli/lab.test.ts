@@ -23,6 +23,7 @@ describe('a typo', { timeout: 0 }, () => {
     [['hint', '3.99'], 'has no step "3.99"', '  3.1  Step 1'],
     [['hint', '3'], 'Which step', '  3.1  Step 1'],
     [['guide'], 'Which lab?', '  3  Sums'],
+    [['lab', 'README.md'], 'README.md belongs to no lab', 'Open a file in labs/03-scheduler/src'],
     [['reset', 'x'], 'There is no lab "x"', '  3  Sums'],
     [['lab', '--wach'], "Unknown option '--wach'", ''],
     [['laboratory'], 'There is no command "laboratory"', 'lab, hint'],
@@ -66,9 +67,18 @@ describe('a command', { timeout: 0 }, () => {
     })
   })
 
-  it('lists the commands if none is given', async () => {
-    const { exitCode, stdout } = await runCommand([])
-    expect({ exitCode, stdout }).toEqual({ exitCode: 0, stdout: expect.stringContaining('lab, hint') })
+  it.each([[[]], [['help']], [['--help']]])('%j lists all commands by reader, with a line each', async (args) => {
+    const { exitCode, stdout } = await runCommand(args)
+    expect(exitCode).toBe(0)
+    expect(stdout.match(/^[A-Z][a-z ]+$/gm)).toEqual(['Learn', 'Teach', 'Run a cluster', 'Work on the kit'])
+    const { scripts } = JSON.parse(readFileSync(join(repositoryRoot, 'package.json'), 'utf8'))
+    const commands = Object.keys(scripts).filter((name) => name !== 'help' && scripts[name].includes('start.mjs'))
+    expect(stdout.match(/(?<=^ {2}npm(?:\.cmd)? (?:run )?)\w+(?= {2,}[A-Z])/gm)?.sort()).toEqual(commands.sort())
+  })
+
+  it('prints its help after the word help', async () => {
+    const { stdout } = await runCommand(['help', 'hint'])
+    expect(stdout).toBe(`${helpOf(join(repositoryRoot, 'kit/workshop/cli/hint.ts'))}\n`)
   })
 
   it('writes no colour codes into a file', async () => {
@@ -107,8 +117,7 @@ describe('a learner’s way through a lab', { timeout: 0 }, () => {
   it('starts red, and says what to write first', async () => {
     const { exitCode, stdout } = await runCommand(['lab', '3'], small.root)
     expect(stdout).toContain('○ 3.1  Step 1')
-    expect(stdout).toContain('○ 3.2  Step 2')
-    expect(stdout).toContain('not implemented yet: labs/03-scheduler/src/add.ts')
+    expect(stdout).toMatch(/Begin with +add\n +labs\/03-scheduler\/src\/add\.ts:\d+/)
     expect(exitCode).toBe(1)
   })
 
@@ -122,7 +131,7 @@ describe('a learner’s way through a lab', { timeout: 0 }, () => {
     expect(exitCode).toBe(0)
 
     const whole = await inSmall('lab', '3')
-    expect(whole.stdout).toMatch(/○ 3\.1 .*not begun\n\s+✔ 3\.2/)
+    expect(whole.stdout).toContain('○ 3.1   ✔ 3.2')
     expect(whole.stdout).toContain('20 of 30 points')
     expect(whole.exitCode).toBe(1)
     await inSmall('reset', '3')
@@ -145,8 +154,8 @@ describe('a learner’s way through a lab', { timeout: 0 }, () => {
   it('continues: a right step passes, and the next one is to be written', async () => {
     edit('add.ts', small.add)
     const { exitCode, stdout } = await inSmall('lab', '3')
-    expect(stdout).toContain('✔ 3.1')
-    expect(stdout).toContain('○ 3.2')
+    expect(stdout).toContain('✔ 3.1   ○ 3.2')
+    expect(stdout).toContain('Next: npm run lab 3.2')
     expect(exitCode).toBe(1)
   })
 

@@ -1,9 +1,9 @@
 /**
- * `npm run lab [3 | 3.2 | small] [-- --watch | --json]`: runs the tests of a lab or a step.
+ * `npm run lab [3 | 3.2 | small | FILE] [-- --watch | --json]`: runs the tests of a lab or a step.
  *
  * Without a number, it shows how far you are: all labs, and the steps of those that you have begun. `small` lists the
  * steps in which you write a small component. `--watch` runs the tests again each time you save a file.
- * `--json` prints the result for scripts.
+ * A FILE of a lab stands for its step. `--json` prints the result for scripts.
  *
  * Exit code: 0 if all steps pass that you asked for, 1 if not, 2 for a mistake on the command line. The list always
  * ends with 0.
@@ -16,7 +16,7 @@ import { jsonReport } from '#course/runner/json-report.ts'
 import { runLabOnce } from '#course/runner/lab-session.ts'
 import { judgeAll, printOverview, printShortPath } from '#course/runner/overview.ts'
 import { createLabRunner, type LabRunner } from '#course/runner/run-labs.ts'
-import { SMALL, select } from '#course/runner/selection.ts'
+import { SMALL, select, selectByFile } from '#course/runner/selection.ts'
 import { watchLab } from '#course/runner/watch.ts'
 import { UsageError } from '#course/terminal/usage-error.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
@@ -44,7 +44,7 @@ export async function main(args: string[]): Promise<number> {
     return !word || whole.every(({ status }) => status === 'passed') ? 0 : 1
   }
 
-  const { lab, step } = select(labs, word)
+  const { lab, step } = /[/\\]|\.[a-z]+$/.test(word) ? selectByFile(labs, word) : select(labs, word)
   const steps = step ? [step] : courseSteps(lab)
   if (watch) return watchLab(root, lab, steps)
   let runner: LabRunner | undefined

@@ -16,13 +16,13 @@ import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { type Mutant, readMutants } from '#course/mutants.ts'
-import { readCatalog } from '#course/runner/catalog.ts'
+import { quickTests, readCatalog } from '#course/runner/catalog.ts'
 import { stepFilter } from '#course/runner/selection.ts'
 import { UsageError, wholeNumber } from '#course/terminal/usage-error.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { createRandom } from '#testing/simulators/random.ts'
 import { randomMutants } from '../gate/random-mutants.ts'
-import { type MutantResult, runMutants, testsFor } from '../gate/run-mutants.ts'
+import { type MutantResult, runMutants } from '../gate/run-mutants.ts'
 import { changedLines, simulateMutant } from '../gate/simulate-mutant.ts'
 
 const DEFAULT_COUNT = 30
@@ -72,10 +72,10 @@ export async function main(args: string[]): Promise<number> {
     if (!values.json) console.log(line)
   }
   for (const problem of problems) say(`malformed  ${problem}`)
-  for (const mutant of chosen.filter((each) => testsFor(each).length === 0)) {
+  for (const mutant of chosen.filter((each) => quickTests(each.step).length === 0)) {
     problems.push(`${mutant.step.id} ${mutant.name}: its step has only docker and wire tests`)
   }
-  const runnable = chosen.filter((mutant) => testsFor(mutant).length > 0)
+  const runnable = chosen.filter((mutant) => quickTests(mutant.step).length > 0)
   if (runnable.length > 0) {
     await runMutants(repositoryRoot, runnable, (result) => {
       results.push(result)
@@ -102,7 +102,7 @@ async function runRandom(words: readonly string[], count: number, seed: number):
   const mutants = labs.flatMap((lab) =>
     lab.steps.filter(isChosen).flatMap((step) => randomMutants(repositoryRoot, lab, step, count, random)),
   )
-  const runnable = mutants.filter((mutant) => testsFor(mutant).length > 0)
+  const runnable = mutants.filter((mutant) => quickTests(mutant.step).length > 0)
   if (runnable.length === 0) throw new UsageError('These steps have nothing that can be changed at random and tested.')
   console.log(`Seed ${seed}: ${runnable.length} random changes, one at a time.`)
   let survivors = 0

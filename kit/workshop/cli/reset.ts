@@ -16,6 +16,7 @@ import { selectLab } from '#course/runner/selection.ts'
 import { backupFolder, compareStubs, generateStubTree, keepCopies, writeStubs } from '#course/stubs/stub-tree.ts'
 import { UsageError } from '#course/terminal/usage-error.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
+import { copyInto } from './user-shell.mjs'
 
 export async function main(args: string[]): Promise<number> {
   const { positionals } = parseArgs({ args, allowPositionals: true, options: {} })
@@ -39,7 +40,7 @@ export async function main(args: string[]): Promise<number> {
   if (edited.length > 0) {
     const folder = keepCopies(root, lab.name, edited)
     console.log(`Your version of ${edited.length === 1 ? edited[0] : `${edited.length} files`} is saved\nin ${folder}/`)
-    console.log(`To get it back: cp -r ${folder}/. labs/${lab.name}/src/`)
+    console.log(`To get it back: ${copyInto(folder, `labs/${lab.name}/src`)}`)
   }
   if (hadLessons) {
     const copy = `${backupFolder(root, 'record', new Date())}/${basename(RECORD_FILE)}`

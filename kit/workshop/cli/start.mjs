@@ -10,11 +10,12 @@ import { basename, dirname, join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { compileCommand } from '#loading/commands.mjs'
 import { registerHook } from '#loading/hook.mjs'
-import { helpOf } from './help.mjs'
+import { helpOf, listCommands } from './help.mjs'
 import { installPackages } from './install-packages.mjs'
+import { keptFlags } from './kept-flags.mjs'
 import { isSupported, SUPPORTED } from './node-version.mjs'
 import { useDockerContext } from './use-docker-context.mjs'
-import { isWindowsShell } from './user-shell.mjs'
+import { isWindowsShell, setVariable } from './user-shell.mjs'
 
 const here = dirname(fileURLToPath(import.meta.url))
 const root = join(here, '..', '..', '..')
@@ -65,7 +66,8 @@ const FOR_LEARNERS = ['lesson', 'finale', 'lab', 'hint', 'reset', 'import', 'sol
 /** As a shell reports a process that SIGPIPE has ended. */
 const NOBODY_READS = 141
 
-const typed = process.argv.slice(2)
+const words = process.argv.slice(2)
+const typed = words[0] === 'help' && words[1] ? [...words.slice(1), '--help'] : words
 const [command = '', ...args] = typed[0] === 'cluster' && typed[1] === 'up' ? typed.slice(1) : typed
 /** npm has installed this folder as a package, with all that it needs. */
 const isPackage = basename(dirname(root)) === 'node_modules'
@@ -75,7 +77,7 @@ if (renamesCommands) await import('./name-commands.mjs')
 checkNode()
 const compiledCode = join(root, 'node_modules', '.cache', 'compiled')
 if (['', 'help', '--help', '-h'].includes(command)) {
-  console.log(`Commands are ${presentCommands().join(', ')}.\nTo learn more about one of them, add --help.`)
+  console.log(listCommands(presentCommands(), isPackage))
   process.exit(0)
 }
 const kind = commands[command]
@@ -96,6 +98,7 @@ if (isPackage && (FOR_LEARNERS.includes(command) || learnersLabs())) {
   console.error('This folder has no labs to work on. Create a workshop: brain-and-muscle new my-workshop')
   process.exit(2)
 }
+checkKeptFlags()
 if (kind === 'vitest') checkFolder()
 if (kind === 'bare') await runBare()
 else {
@@ -141,6 +144,14 @@ function checkNode() {
   console.error(`Brain & Muscle needs Node.js ${SUPPORTED}; this is ${process.versions.node}.`)
   console.error('Install a current version from your system or https://nodejs.org, then run the command again.')
   process.exit(1)
+}
+
+function checkKeptFlags() {
+  const kept = keptFlags(command, helpOf(fileOf(command)))
+  if (kept.length === 0) return
+  console.error(`npm has kept ${kept.join(' and ')} for itself. Write -- before the first flag.`)
+  if (isWindowsShell()) console.error('In PowerShell, also type npm.cmd in the place of npm.')
+  process.exit(2)
 }
 
 /** Vite, which loads the tests, takes what follows these signs for something else than a part of the name. */
@@ -196,7 +207,8 @@ async function runHere() {
  */
 function messageOf(error) {
   if (!(error instanceof Error) || process.env.DEBUG) return error
-  return `${error.message || error.name}\n(To see where this error comes from, put DEBUG=1 in front of the command.)`
+  const advice = `To see where this error comes from, type ${setVariable('DEBUG', '1')} and run the command again.`
+  return `${error.message || error.name}\n(${advice})`
 }
 
 /**

@@ -28,6 +28,8 @@ import { prepareTools } from './prepare-tools.ts'
 import { describeSlowest, reportFailuresAtOnce } from './test-reports.ts'
 
 export async function main(args: string[]): Promise<number> {
+  // Without this, the tests of the labs would judge the learner's files: see vitest.config.ts.
+  process.env.TEST_SOLUTIONS = '1'
   // Tests keep here what several of them need, such as the site.
   const runFolder = mkdtempSync(join(tmpdir(), 'test-run-'))
   process.env.TEST_RUN_FOLDER = runFolder

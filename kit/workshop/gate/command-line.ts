@@ -8,6 +8,7 @@
 import { spawn } from 'node:child_process'
 import { join } from 'node:path'
 import { repositoryRoot } from '#kit/repository-root.ts'
+import { killGroup, OWN_GROUP } from '#kit/system/processes.ts'
 
 export interface CommandResult {
   /** Undefined for a stuck command. */
@@ -27,7 +28,7 @@ export function runCommand(
   const child = spawn(process.execPath, [join(root, 'kit/workshop/cli/start.mjs'), ...args], {
     cwd: root,
     // A process group of its own, so that the workers of a stuck run can be ended with it.
-    detached: true,
+    ...OWN_GROUP,
     stdio: ['ignore', 'pipe', 'pipe'],
     env: { ...outsideOfTests(), ...environment },
   })
@@ -36,8 +37,7 @@ export function runCommand(
   let stuck = false
   const silence = setTimeout(() => {
     stuck = true
-    // Ends its whole process group.
-    if (child.pid) process.kill(-child.pid, 'SIGKILL')
+    killGroup(child)
   }, SILENCE_MS)
   child.stdout.setEncoding('utf8').on('data', (text: string) => {
     stdout += text

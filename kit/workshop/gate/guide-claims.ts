@@ -16,6 +16,9 @@ export const RHYTHM = [
   'What production does differently',
 ]
 
+/** A reader has something to write after so many words, those of diagrams included. */
+const WORDS_BEFORE_FIRST_TASK = 400
+
 export interface GuideWorld extends PageWorld {
   readonly lab: Lab
   readonly stubs: StubTree
@@ -25,6 +28,8 @@ export interface GuideWorld extends PageWorld {
 export function checkGuide(guide: string, world: GuideWorld): string[] {
   const prose = withoutCode(guide)
   return [
+    ...checkOpening(guide, world),
+    ...checkFileLinks(prose),
     ...checkSections(prose, world),
     ...checkSources(prose, world),
     ...checkTasks(prose, world),
@@ -32,6 +37,30 @@ export function checkGuide(guide: string, world: GuideWorld): string[] {
     ...checkImports(guide, world),
     ...checkPage(`labs/${world.lab.name}/README.md`, guide, world),
   ]
+}
+
+/** A guide points to the lessons, and soon asks for a part of its first step. */
+function checkOpening(guide: string, { lab, stubs }: GuideWorld): string[] {
+  const [opening = '', rest = ''] = guide.split('> **First task**')
+  const [named] = codeSpans(rest)
+  if (!stubs.tasks.some(({ step, symbol }) => step === lab.steps[0]?.id && symbol === named)) {
+    return ['there is no box "> **First task**: write `SYMBOL` …" with a part of the first step']
+  }
+  const problems: string[] = []
+  const words = opening.split(/\s+/).filter((word) => /\w/.test(word)).length
+  if (words > WORDS_BEFORE_FIRST_TASK)
+    problems.push(`more than ${WORDS_BEFORE_FIRST_TASK} words come before the first task`)
+  if (!opening.includes('`npm run lesson ')) problems.push('the opening does not point to the lessons')
+  return problems
+}
+
+/** A file is named by a link, whose text is the end of its path. `checkPage` checks that the file exists. */
+function checkFileLinks(prose: string): string[] {
+  const files = prose.matchAll(/`([#\w./-]+\.(?:ts|yaml))`(?:\]\(([^)]+)\))?/g)
+  return [...files].flatMap(([, name, target]) => {
+    if (target === undefined) return [`${name} is named without a link`]
+    return `/${target}`.endsWith(`/${name}`) ? [] : [`the link ${name} leads to another file, ${target}`]
+  })
 }
 
 function checkSections(prose: string, { lab }: GuideWorld): string[] {

@@ -57,6 +57,7 @@ describe('the other pages', () => {
     'kit/course/lessons/README.md',
     'kit/simulation/README.md',
     'kit/verification/README.md',
+    'kit/verification/recordings/upstream/README.md',
     'kit/workshop/gate/README.md',
     ...pages.map((name) => `docs/${name}`),
   ])('%s refers only to files, commands and symbols that exist', (page) => {
@@ -137,7 +138,7 @@ describe('the check of guides', () => {
     root,
     lab,
     labs: [lab],
-    scripts: ['lab', 'start'],
+    scripts: ['lab', 'lesson', 'start'],
     options: new Set(['--mine']),
     stubs: {
       lab: lab.name,
@@ -147,7 +148,11 @@ describe('the check of guides', () => {
   }
   const guide = `# Lab 3
 
+Or begin with \`npm run lesson scheduler\`.
+
 ## 3.1 The queue
+
+> **First task**: write \`Queue.pop\`.
 
 ### Why it exists
 ### The idea
@@ -157,7 +162,8 @@ describe('the check of guides', () => {
 
 ### Task
 
-> **Task 3.1** — file \`kit/testing/simulators/random.ts\` and \`./src/queue.ts\`, symbols \`Queue.pop\`
+> **Task 3.1** — file [\`kit/testing/simulators/random.ts\`](../../kit/testing/simulators/random.ts) and
+> [\`src/queue.ts\`](src/queue.ts), symbols \`Queue.pop\`
 
 ### Check your work
 \`npm run lab 3.1\`, \`npm start -- --mine 3\`
@@ -165,7 +171,7 @@ describe('the check of guides', () => {
 
 Read the real thing: [\`queue.go\`](https://example.org/queue.go), function \`Pop\`.
 `
-  const accepted = (text: string) => checkGuide(text, small).filter((problem) => !problem.includes('./src/queue.ts'))
+  const accepted = (text: string) => checkGuide(text, small)
 
   it('accepts a right guide', () => {
     expect(accepted(guide)).toEqual([])
@@ -173,6 +179,21 @@ Read the real thing: [\`queue.go\`](https://example.org/queue.go), function \`Po
 
   it.each([
     ['a title that is not lab.yaml’s', 'The queue\n', 'The line\n', 'there is no section "## 3.1 The queue"'],
+    ['a long opening', 'Or begin', 'word '.repeat(400), 'more than 400 words come before the first task'],
+    ['an opening without the lessons', 'lesson scheduler', 'lab', 'the opening does not point to the lessons'],
+    ['a first task that is no part', 'write `Queue.pop`', 'write `Queue`', expect.stringContaining('**First task**')],
+    [
+      'an import for a link',
+      '[`src/queue.ts`](src/queue.ts)',
+      '`#scheduler/queue.ts`',
+      '#scheduler/queue.ts is named without a link',
+    ],
+    [
+      'a link to another file',
+      '(src/queue.ts)',
+      '(src/cache.ts)',
+      'the link src/queue.ts leads to another file, src/cache.ts',
+    ],
     ['a missing part of the rhythm', '### Invariants\n', '', 'section 3.1 lacks "### Invariants"'],
     ['a part that the box forgets', ', symbols `Queue.pop`', '', 'the box of 3.1 does not name the symbol Queue.pop'],
     [
@@ -220,6 +241,6 @@ Read the real thing: [\`queue.go\`](https://example.org/queue.go), function \`Po
       'the link #34-no names no heading',
     ],
   ])('finds %s', (_, right, wrong, problem) => {
-    expect(accepted(guide.replace(right, wrong))).toContain(problem)
+    expect(accepted(guide.replace(right, wrong))).toContainEqual(problem)
   })
 })

@@ -7,6 +7,7 @@
 import { join } from 'node:path'
 import type { TestModule } from 'vitest/node'
 import type { Mutant } from '#course/mutants.ts'
+import { quickTests } from '#course/runner/catalog.ts'
 import { createVariantRunner, type VariantTest } from './run-variants.ts'
 
 export type MutantVerdict = 'caught' | 'survived' | 'broken' | 'timed out'
@@ -26,11 +27,6 @@ type Report = (result: MutantResult) => void
 
 /** The gate `green` shows that right code passes with this share of the seeds. */
 const FEW_SEEDS = 0.1
-
-/** Slow tests are left out: those that need Docker or sockets, and scenarios with whole clusters. */
-export function testsFor(mutant: Mutant): string[] {
-  return mutant.step.tests.filter((test) => !/\.(docker|wire)\.test\.ts$|\/scenarios-[^/]*$/.test(test))
-}
 
 /**
  * Few seeds catch nearly all mutants, so only the survivors are tried with all seeds. If SEED_SHARE is set, only that
@@ -73,7 +69,11 @@ async function runWithSeeds(root: string, mutants: readonly Mutant[], seedShare:
 /** The test that is known to catch the mutant comes first, and then each test file of its step. */
 function attemptsOn(root: string, mutant: Mutant): MutantTest[] {
   const changes = new Map([[join(root, mutant.file), mutant.source]])
-  const files = testsFor(mutant).map((test) => ({ mutant, changes, file: join(root, 'labs', mutant.lab.name, test) }))
+  const files = quickTests(mutant.step).map((test) => ({
+    mutant,
+    changes,
+    file: join(root, 'labs', mutant.lab.name, test),
+  }))
   const title = mutant.caughtBy
   return title === undefined ? files : [...files.map((file) => ({ ...file, title })), ...files]
 }

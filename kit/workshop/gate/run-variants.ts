@@ -15,6 +15,7 @@ import { dirname, join, relative } from 'node:path'
 import { type Plugin, type Rollup, transformWithOxc } from 'vite'
 import { createVitest, type TestModule } from 'vitest/node'
 import { listenForSigns, SignsOfLife, WorkClock } from '#course/runner/signs-of-life.ts'
+import { withSlashes } from '#loading/component-sources.ts'
 import { optimizeLate } from '#loading/node-flags.ts'
 import { createImportGraph } from '../edition/import-graph.ts'
 
@@ -100,7 +101,7 @@ export async function createVariantRunner<Test extends VariantTest>(
       await vitest.runTestSpecifications(
         tests.map(({ file, title }, index) =>
           project.createSpecification(
-            `${file}?test=${first + index}`,
+            `${withSlashes(file)}?test=${first + index}`,
             title ? { testNamePattern: patternOf(title) } : {},
           ),
         ),
@@ -155,10 +156,10 @@ function variantsPlugin(root: string, tests: readonly VariantTest[]): Plugin {
       resolutions.set(place, resolution)
       const resolved = await resolution
       if (!resolved || resolved.external || resolved.id.includes('/node_modules/')) return resolved
-      const path = relative(root, resolved.id)
+      const path = withSlashes(relative(root, resolved.id))
       const loaded = loadedBy.get(path) ?? graph.loadedBy([path])
       loadedBy.set(path, loaded)
-      const own = [...changes].filter(([changed]) => loaded.has(relative(root, changed)))
+      const own = [...changes].filter(([changed]) => loaded.has(withSlashes(relative(root, changed))))
       return own.length > 0 ? { ...resolved, id: `${resolved.id}?changes=${sets.add(own)}` } : resolved
     },
     async load(id) {
@@ -186,7 +187,7 @@ class ChangeSets {
   add(changes: readonly (readonly [path: string, text: string])[]): number {
     const key = changes.map(([path, text]) => `${path} ${numberIn(this.#texts, text)}`).join('\n')
     const number = numberIn(this.#numbers, key)
-    this.#sets[number] ??= new Map(changes)
+    this.#sets[number] ??= new Map(changes.map(([path, text]) => [withSlashes(path), text]))
     return number
   }
 }

@@ -35,6 +35,23 @@ describe('back-off', () => {
 
 describe('the active pods', () => {
   labTest(
+    'a new pod becomes active, and is in the queue once',
+    {
+      scenario: 'The pods web and db are added. Then the watch reports web again.',
+      rule: 'A pod that is not in the queue becomes active. A pod that is in the queue stays in its place.',
+      source: QUEUE,
+    },
+    () => {
+      const queue = new SchedulingQueue()
+      queue.add(pod('web'), 0)
+      queue.add(pod('db'), 0)
+      expect(queue.sizes(), 'after web and db').toEqual({ active: 2, backoff: 0, unschedulable: 0 })
+      queue.add(pod('web'), 10)
+      expect(queue.sizes(), 'after web again').toEqual({ active: 2, backoff: 0, unschedulable: 0 })
+    },
+  )
+
+  labTest(
     'pop returns undefined when the queue is empty',
     {
       scenario: 'The queue is empty.',
@@ -97,6 +114,20 @@ describe('the active pods', () => {
       const { metadata } = queue.pop(20)?.pod ?? {}
       expect({ popped: metadata?.name, labels: metadata?.labels }).toEqual({ popped: 'web', labels: { app: 'web' } })
       expect({ 'popped after it': name(queue.pop(20)) }).toEqual({ 'popped after it': undefined })
+    },
+  )
+
+  labTest(
+    'a pod whose back-off has ended counts as active',
+    {
+      scenario: 'A pod fails with an error at 0 s, for the first time. So its back-off ends at 1 s.',
+      rule: 'The queue has no timer. pop itself makes a pod active when its back-off has ended.',
+      source: QUEUE,
+    },
+    () => {
+      const queue = new SchedulingQueue()
+      queue.retryLater(queued(pod('web'), { attempts: 1 }), 0, 'error')
+      expect(poppedAt(queue, 1000)).toEqual({ 'popped at 1000 ms': 'web' })
     },
   )
 

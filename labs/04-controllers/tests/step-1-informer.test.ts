@@ -24,6 +24,18 @@ const words = (deltas: readonly Delta<Pod>[]) =>
 
 describe('the next request', () => {
   labTest(
+    'is a list while there is no resourceVersion',
+    {
+      scenario: 'An informer is new. It has seen no list and no event.',
+      rule: 'A watch needs a resourceVersion from which to continue. Without one, the informer lists.',
+      source: 'client-go tools/cache/reflector.go: ListAndWatch',
+    },
+    () => {
+      expect(new InformerStore<Pod>().nextRequest()).toEqual({ request: 'list' })
+    },
+  )
+
+  labTest(
     'is a list first, and then a watch from its resourceVersion',
     {
       scenario: 'An informer is new. Its first list has the resourceVersion 7.',

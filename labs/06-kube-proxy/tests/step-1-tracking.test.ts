@@ -289,7 +289,7 @@ describe('EndpointSlices', () => {
     'the order of the slices makes no difference',
     {
       scenario: 'Twelve endpoints are spread over two slices at random. One of them is in both.',
-      rule: 'Equal endpoints must give equal rules. So sort them by the text "ip:port", and count each one once.',
+      rule: 'Equal endpoints must give equal rules. So sort them by the text "ip:port", and count each one once. Compare the texts with <, because localeCompare depends on the language.',
       source: 'pkg/proxy/endpointslicecache.go',
     },
     (context) => {

@@ -1,5 +1,5 @@
 /** Takes a download, or single files, into the saved work. */
-import { type LessonRecords, parseName, parseRecord, RECORD_FILE } from '#course/lessons/record.ts'
+import { RECORD_FILE } from '#course/lessons/record.ts'
 import { SHOP_MANIFEST } from '../../../examples/shop/releases.ts'
 import { type ChapterFile, mergeWork } from '../incoming-work.ts'
 import { readFiles } from '../read-files.ts'
@@ -24,20 +24,19 @@ export async function openFiles(
   onUndo: () => void,
 ): Promise<(string | HTMLElement)[]> {
   const [stubs, chapters] = await Promise.all([loadStubs(), loadJson<ChapterFile[]>('chapter-files')])
-  const opened = await readFiles(chosen, [...Object.keys(stubs), SHOP_MANIFEST, RECORD_FILE], preferred)
-  const { [RECORD_FILE]: recordText, ...texts } = opened.texts
-  const skipped = [...opened.skipped]
-  const records = recordText === undefined ? undefined : recordsIn(recordText, skipped)
+  const known = [...Object.keys(stubs), SHOP_MANIFEST, RECORD_FILE]
+  const { texts, record, skipped } = await readFiles(chosen, known, preferred)
 
   const own = { texts: workTexts(), records: readRecords() }
-  const { taken, refused, notes } = await mergeWork(own, { texts, records }, { stubs, chapters, carry: carryInWorker })
+  const incoming = { texts, records: record?.lessons }
+  const { taken, refused, notes } = await mergeWork(own, incoming, { stubs, chapters, carry: carryInWorker })
   for (const path of refused) keepVersion(path, { text: texts[path]!, stub: stubs[path] ?? '' }, 'your own version')
   const undoButtons = prepareUndo(Object.keys(taken), onUndo)
   const updateNotes = await importWork(taken, 'an opened file')
   markCopied(Object.keys(taken).filter((path) => taken[path] === texts[path]))
-  if (records) {
-    importRecords(records)
-    saveName(readName() || parseName(recordText!))
+  if (record) {
+    importRecords(record.lessons)
+    saveName(readName() || record.name)
   }
   return [
     describeOpened(Object.keys(taken)),
@@ -45,22 +44,13 @@ export async function openFiles(
     ...notes,
     ...(refused.length > 0 ? ['"Earlier versions", under "Your work", has the code that was not taken.'] : []),
     ...updateNotes,
-    ...(records ? ['Your progress in the lessons is taken over.'] : []),
+    ...(record ? ['Your progress in the lessons is taken over.'] : []),
     ...undoButtons(),
   ]
 }
 
 export function countFiles(count: number): string {
   return count === 1 ? 'one file' : `${count} files`
-}
-
-function recordsIn(text: string, skipped: string[]): LessonRecords | undefined {
-  try {
-    return parseRecord(text)
-  } catch (error) {
-    skipped.unshift(`${RECORD_FILE} (${(error as Error).message})`)
-    return undefined
-  }
 }
 
 function describeOpened(paths: readonly string[]): string {

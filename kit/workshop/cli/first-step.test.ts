@@ -1,0 +1,115 @@
+/** The first quarter of an hour in a lab, with the real commands, in a fresh copy of the kit. */
+import { spawnSync } from 'node:child_process'
+import { copyFileSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { readCatalog } from '#course/runner/catalog.ts'
+import { readParts } from '#course/runner/parts.ts'
+import { generateStub } from '#course/stubs/generate-stub.ts'
+import { repositoryRoot } from '#kit/repository-root.ts'
+import { createPristineTree, type PristineTree, readKitParts } from '../../../checker/pristine-tree.ts'
+import { outsideOfTests, runCommand } from '../gate/command-line.ts'
+
+const SCREEN_LINES = 24
+const QUEUE = 'labs/03-scheduler/src/queue.ts'
+const QUEUE_TEST = 'labs/03-scheduler/tests/step-1-queue.test.ts'
+const SOLUTION = readFileSync(join(repositoryRoot, 'solutions/03-scheduler/queue.ts'), 'utf8')
+const POP_WITHOUT_TIMERS = SOLUTION.replace('this.#wakeDue(nowMs)', '')
+
+let tree: PristineTree
+
+beforeAll(() => {
+  tree = createPristineTree(readKitParts(repositoryRoot), { labs: new Map() })
+  copyFileSync(join(repositoryRoot, 'vitest.config.ts'), join(tree.root, 'vitest.config.ts'))
+})
+afterAll(() => tree.remove())
+
+const run = async (...args: string[]) => (await runCommand(args, tree.root)).stdout
+
+/** Writes the first parts of the queue. */
+function writeQueue(source: string, ...names: string[]): void {
+  const isWritten = (_: string, symbol: string) => names.includes(symbol.split('.').at(-1)!)
+  writeFileSync(join(tree.root, QUEUE), generateStub(source, 'queue.ts', QUEUE, isWritten).text!)
+}
+
+function vitest(environment: NodeJS.ProcessEnv, ...args: string[]) {
+  return spawnSync(process.execPath, ['node_modules/vitest/vitest.mjs', ...args], {
+    cwd: tree.root,
+    encoding: 'utf8',
+    env: { ...outsideOfTests(), TEST_SOLUTIONS: undefined, NO_COLOR: '1', ...environment },
+  })
+}
+
+describe('a bare Vitest', { timeout: 0 }, () => {
+  it.each([{}, { LAB_MINE: '3' }])('fails on the stubs, with %j', (environment) => {
+    const { status, stdout, stderr } = vitest(environment, 'run', QUEUE_TEST)
+    expect(stdout + stderr).toContain('not implemented yet: labs/03-scheduler/src/queue.ts, `backoffMs`')
+    expect(stdout).toMatch(/Tests +(\d+) failed \(\1\)/)
+    expect(status).toBe(1)
+  })
+
+  it("lists the labs' tests, and none of the kit's", () => {
+    const files = vitest({}, 'list', '--filesOnly').stdout.trim().split('\n')
+    expect(files.filter((file) => !/ labs\/[^/]+\/tests\//.test(file))).toEqual([])
+    expect(files).toHaveLength(readCatalog().flatMap(({ steps }) => steps.flatMap(({ tests }) => tests)).length)
+  })
+})
+
+describe('step 3.1', { timeout: 0 }, () => {
+  it('begins with one function, and offers --watch and the lessons', async () => {
+    const screen = await run('lab', '3')
+    expect(screen).toMatch(/Begin with +backoffMs\n +labs\/03-scheduler\/src\/queue\.ts:\d+/)
+    expect(screen).toContain('lab 3.1 -- --watch')
+    expect(screen).toContain('lesson scheduler')
+    expect(screen).not.toContain('retryLater')
+  })
+
+  it('gives hints about the next part only', async () => {
+    writeQueue(SOLUTION, 'backoffMs')
+    const hints = (await run('hint')) + (await run('hint', '3.1')) + (await run('hint', '3.1'))
+    expect(hints).toContain('3.1  Scheduling queue: SchedulingQueue.add')
+    expect(hints).toContain('Nearly the code')
+    expect(hints).not.toMatch(/\bpop\b|retryLater|moveAll|FIRST_BACKOFF_MS/)
+  })
+
+  it('gives a pop without timers no ✔, and says why', async () => {
+    writeQueue(POP_WITHOUT_TIMERS, 'backoffMs', 'add', 'pop')
+    const screen = await run('lab', '3')
+    expect(screen).toMatch(/✔ backoffMs.*✔ SchedulingQueue\.add.*◐ SchedulingQueue\.pop.*◐ means/s)
+    expect(screen).toMatch(/Check again +SchedulingQueue\.pop/)
+    await run('lab', '6')
+    expect(await run('hint', '3.1')).toContain('Scheduling queue: SchedulingQueue.pop')
+  })
+
+  it('blames that pop, and not the right retryLater, on one screen', async () => {
+    writeQueue(POP_WITHOUT_TIMERS, 'backoffMs', 'add', 'pop', 'retryLater')
+    const screen = await run('lab', '3')
+    expect(screen).toMatch(/Fault in +SchedulingQueue\.pop/)
+    expect(screen.slice(screen.lastIndexOf('✖ 3.1')).split('\n').length).toBeLessThanOrEqual(SCREEN_LINES)
+  })
+
+  it('passes in a bare Vitest once it is right', () => {
+    writeFileSync(join(tree.root, QUEUE), SOLUTION)
+    expect(vitest({}, 'run', QUEUE_TEST).status).toBe(0)
+  })
+})
+
+const LAST_LINES: Readonly<Record<number, RegExp>> = {
+  1: /has won an election.*\n +with your .*becomeLeader/s,
+  2: /shop gets 404.*\n +with your resourceVerb, parseRequestInfo/s,
+  3: /Pod web waits.*A node joins.*with your .*moveAll.*Pod web runs/s,
+  4: /notices the loss.*with your .*replace/s,
+  5: /is renewed.*with your renewedLease/s,
+  6: /the ready pod.*with your usableEndpoints/s,
+}
+
+it.each(readCatalog())('shows the first step of lab $number at work', { timeout: 0 }, async (lab) => {
+  const step = lab.steps[0]!
+  expect(Object.keys(step.partHints ?? {})).toEqual(readParts(tree.root, lab, step).map(({ symbol }) => symbol))
+  for (const file of step.files) {
+    copyFileSync(join(tree.root, 'solutions', lab.name, file), join(tree.root, 'labs', lab.name, 'src', file))
+  }
+  const screen = await run('lab', step.id)
+  expect(screen).toMatch(LAST_LINES[lab.number]!)
+  expect(screen).toContain(`Step ${step.id} passes.`)
+})
