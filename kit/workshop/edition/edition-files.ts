@@ -19,19 +19,30 @@ import { ATTRIBUTES, IGNORED, packageFor, readmeFor, template, typesFor } from '
 /** By path from the edition's root. */
 export type EditionFiles = Map<string, string | Buffer>
 
+/** What a learner's editor and assistant read. */
+export const EDITOR_FILES = [
+  'AGENTS.md',
+  'CLAUDE.md',
+  'GEMINI.md',
+  '.vscode/extensions.json',
+  '.vscode/launch.json',
+  '.vscode/settings.json',
+  '.vscode/tasks.json',
+]
 const ROOT_FILES = [
+  ...EDITOR_FILES,
   'package.json',
   'package-lock.json',
   'tsconfig.json',
   'tsconfig.browser.json',
+  'vitest.config.ts',
   '.npmrc',
   '.editorconfig',
   'LICENSE',
-  'AGENTS.md',
   '.devcontainer/devcontainer.json',
   'docs/browser.md',
   'docs/incidents.md',
-  'docs/finding-faults.md',
+  'docs/publishing.md',
   'docs/cluster.md',
   'docs/own-app.md',
   'docs/dashboard.md',
@@ -75,7 +86,7 @@ export async function editionFiles(
     for (const path of listFiles(join(root, folder), true)) copy(`${folder}/${path}`)
   }
 
-  // An installed kit has no lock file, and none of the hidden files.
+  // An installed kit has no lock file, and lacks most of the hidden files.
   for (const path of ROOT_FILES) if (existsSync(join(root, path))) copy(path)
   for (const folder of KIT_FOLDERS) copyFolder(`kit/${folder}`)
   copyFolder('docs/pictures')

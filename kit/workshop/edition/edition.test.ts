@@ -12,9 +12,11 @@ import { kitVersion, VERSION_FILE } from '#incidents/kit-version.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { parseYaml } from '#kit/yaml.ts'
 import { describeWith } from '#testing/tools.ts'
+import { packedFiles } from '../gate/packed-files.ts'
 import { type EditionFiles, editionFiles } from './edition-files.ts'
 import { chapterFiles, withoutBrokenLinks } from './lesson-files.ts'
 import { template } from './texts.ts'
+import { workshopFiles } from './workshop-files.ts'
 import { isFree, writeEdition } from './write-edition.ts'
 
 /** Shorter lines, and a few longer ones, say the same in given code, in tests and in solutions. */
@@ -48,6 +50,12 @@ describe('the kit for a class', () => {
     expect(telling.map(([path]) => path)).toEqual([])
     const paths = [...files.keys()]
     expect(paths.filter((path) => /mutants|released-stubs|\.map$|^checker|^kit.*\.test\.ts$/.test(path))).toEqual([])
+  })
+
+  it('sets up the editor and the assistant, as a new workshop does', () => {
+    const wanted = [...listFiles(join(root, '.vscode')).map((name) => `.vscode/${name}`), 'CLAUDE.md', 'GEMINI.md']
+    for (const each of [files, workshopFiles(root)]) expect(wanted.filter((path) => !each.has(path))).toEqual([])
+    expect(packedFiles(root)).toEqual(expect.arrayContaining(wanted))
   })
 
   it('names the version of the kit, so that the checker knows its hand-ins', () => {

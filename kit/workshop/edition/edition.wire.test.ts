@@ -82,9 +82,9 @@ describeWith(['chromium'], 'its site', () => {
 })
 
 describe('a kit for a class with lab 3', () => {
-  it('shows the parts to write', async () => {
+  it('shows the first part to write', async () => {
     expect(await run('lab')).toContain('npm run lab 3.1')
-    await expect(run('lab', '3.1')).rejects.toMatchObject({ stdout: expect.stringContaining('SchedulingQueue.pop') })
+    await expect(run('lab', '3.1')).rejects.toMatchObject({ stdout: expect.stringContaining('backoffMs') })
   })
 
   it('begins the first lesson with the start file, and offers no checkpoint', async ({ onTestFinished }) => {

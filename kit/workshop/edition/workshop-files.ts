@@ -2,12 +2,12 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { generateStubTree, labNames, listFiles, STUBS } from '#course/stubs/stub-tree.ts'
-import type { EditionFiles } from './edition-files.ts'
+import { EDITOR_FILES, type EditionFiles } from './edition-files.ts'
 import { ATTRIBUTES, IGNORED } from './texts.ts'
 
 const FOLDERS = ['checker', 'docs', 'kit', 'solutions']
 const ROOT_FILES = [
-  'AGENTS.md',
+  ...EDITOR_FILES,
   'CONTRIBUTING.md',
   'LICENSE',
   'README.md',

@@ -3,11 +3,12 @@
  * merged with the new edition as `npm run update` does it in a clone.
  */
 import { createHash } from 'node:crypto'
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, statSync } from 'node:fs'
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import type { Exports } from '#course/carry/homes.ts'
 import { RECORD_FILE } from '#course/lessons/record.ts'
 import { backupFolder, labNames, listFiles, STUBS, writeFiles } from '#course/stubs/stub-tree.ts'
+import { renameSync } from '#kit/system/files.mjs'
 import { SHOP_MANIFEST } from '../../examples/shop/releases.ts'
 import { mergeVersions } from '../update/merge-versions.ts'
 import type { Tree } from '../update/repository.ts'
