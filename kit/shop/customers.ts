@@ -3,10 +3,18 @@ import { type Sample, Traffic } from '#incidents/traffic.ts'
 import type { Service } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { SimulatedCluster } from '#simulation/cluster.ts'
+import { SHOP } from '../examples/shop/releases.ts'
 import { SHOP_NAME } from './images.ts'
 
 export const USUAL_PER_SECOND = 6
 const SAMPLE_EVERY_MS = 100
+/** A shop counts as open when it has served everybody for this long. */
+const STEADY_MS = 3_000
+
+export interface CustomerSummary {
+  readonly areAllServed: boolean
+  readonly sentence: string
+}
 
 export class Customers {
   perSecond = USUAL_PER_SECOND
@@ -21,7 +29,7 @@ export class Customers {
       everyMs: SAMPLE_EVERY_MS,
       rate: () => this.perSecond,
       get url() {
-        const service = cluster.get<Service>(resources.services, 'shop')
+        const service = cluster.get<Service>(resources.services, SHOP.name)
         return `http://${service?.spec?.clusterIP ?? 'shop'}/`
       },
     }
@@ -41,6 +49,17 @@ export class Customers {
   recent(ms: number): readonly Sample[] {
     return this.since(this.#cluster.elapsedMs - ms)
   }
+
+  /** Of the last seconds. */
+  summary(): CustomerSummary {
+    const visits = this.recent(STEADY_MS)
+    const failed = visits.findLast(({ ok }) => !ok)
+    if (visits.length === 0) return { areAllServed: false, sentence: 'No customer has come yet.' }
+    if (!failed) return { areAllServed: true, sentence: `${this.perSecond} customers a second, and all are served.` }
+    const percent = percentServed(visits)
+    const lead = percent === 0 ? 'No customer is served:' : `${percent} % of the customers are served. For the others,`
+    return { areAllServed: false, sentence: `${lead} ${describeFailure(failed)}.` }
+  }
 }
 
 /** Rounded down, so that 100 means all. It is 0 without visits. */
@@ -49,9 +68,9 @@ export function percentServed(visits: readonly Sample[]): number {
 }
 
 /** What a customer who was not served has seen, in a few words. */
-export function describeFailure({ error = '' }: Sample): string {
+export function describeFailure({ error = '', pod }: Sample): string {
   if (error.includes('no such host')) return 'there is no Service with the name shop'
-  if (error.includes('refused')) return 'the connection is refused'
+  if (error.includes('refused')) return pod ? 'the pod does not listen on that port' : 'the connection is refused'
   if (error.includes('timeout')) return 'nobody answers'
   if (error.startsWith('503')) return 'the pod has too many customers'
   return error.startsWith('a wrong answer') ? 'the answer is not the page of the shop' : error

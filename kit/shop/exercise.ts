@@ -1,11 +1,12 @@
 /** What the learner does in a shop lesson, and how it is judged. The lesson's text is in `lessons/`, by the same name. */
 import type { SimulatedCluster } from '#simulation/cluster.ts'
+import type { Terminal } from '#simulation/terminal/terminal.ts'
 import type { Customers } from './customers.ts'
 
 /** The name of the manifest in the shop's terminal. */
 export const MANIFEST = 'shop.yaml'
 export const APPLY = `kubectl apply -f ${MANIFEST}`
-/** The command of the shop's terminal that starts a trouble. */
+/** The command of the shop's terminal that starts a fault. */
 export const BEGIN = 'begin'
 
 export interface Exercise {
@@ -14,30 +15,28 @@ export interface Exercise {
   /** The lesson works on the learner's own file, `labs/shop.yaml`. `manifest` stands in while there is none. */
   readonly isOwnManifest?: boolean
   /** What has happened before the learner comes. Default: the manifest was applied. */
-  readonly setUp?: readonly Step[]
+  readonly setUp?: readonly Action[]
   /** They are reached in this order, and stay reached. */
   readonly goals: readonly Goal[]
   /** One way to reach all goals. */
-  readonly answer: readonly Step[]
-  /** A plausible way that does not reach them, for the gate. */
-  readonly wrongAnswer: readonly Step[]
+  readonly answer: readonly Action[]
 }
 
 /** A command for the terminal, or a new text of the manifest. */
-export type Step = string | { readonly manifest: string }
+export type Action = string | { readonly manifest: string }
 
-/** A goal looks only at what the cluster does, and never at what was typed. */
-export type Goal = StateGoal | TroubleGoal
+/** A goal looks at the cluster, the customers and the file, and never at what was typed. */
+export type Goal = StateGoal | FaultGoal
 
 export interface StateGoal {
   /** Markdown */
   readonly text: string
-  /** A sentence about what is missing, or undefined if the goal is reached. It names symptoms, and no causes. */
+  /** A sentence about what is missing, or undefined if the goal is reached. It says what it sees, or which command shows more. */
   missing(world: World): string | undefined
 }
 
-/** The learner starts the trouble, and can start it again if the shop has not got through it. */
-export interface TroubleGoal {
+/** The learner starts the fault, and can start it again if the shop has not got through it. */
+export interface FaultGoal {
   readonly text: string
   /** For the button: "Switch a node off". */
   readonly label: string
@@ -48,6 +47,9 @@ export interface TroubleGoal {
 export interface World {
   readonly cluster: SimulatedCluster
   readonly customers: Customers
+  readonly terminal: Terminal
+  /** The text of the file, as it was at the last command. */
+  readonly manifest: string
   /** When the goal before this one was reached, or the learner came. It counts from the start of the cluster. */
   readonly goalBeganMs: number
   /** Resolves when so much simulated time has passed. */

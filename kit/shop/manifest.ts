@@ -24,6 +24,28 @@ export function manifest(options: DeploymentText & ServiceText = {}): string {
   return `${deploymentText(options)}---\n${serviceText(options)}`
 }
 
+/** A comment for each block, in the order of the lines. */
+const EXPLANATIONS = [
+  ['metadata:', 'its name'],
+  ['spec:', 'its desired state'],
+  ['selector:', 'the labels of its pods'],
+  ['template:', 'what each pod is like'],
+  ['metadata:', 'about the pod'],
+  ['labels:', 'for selectors'],
+  ['spec:', 'what the pod runs'],
+  ['containers:', 'its programs'],
+  ['---', 'the next object'],
+  ['metadata:', 'its name'],
+  ['spec:', 'its desired state'],
+  ['selector:', 'the pods it leads to'],
+  ['ports:', "its port, and the pods'"],
+]
+
+/** For the first lesson. */
+export function withExplanations(text: string): string {
+  return EXPLANATIONS.reduce((explained, [key, words]) => explained.replace(`${key}\n`, `${key} # ${words}\n`), text)
+}
+
 export function deploymentText(options: DeploymentText = {}): string {
   const { name = 'shop', replicas = 3, labels = { app: name } } = options
   return textOf([

@@ -6,10 +6,10 @@ import type { ApiClient } from '#kit/contracts/api-client.ts'
 import type { Context } from '#kit/contracts/component-context.ts'
 import type { Log } from '#kit/contracts/log.ts'
 import type { SmallCode } from '#simulation/small/programs.ts'
-import { SEATS, type SeatName } from './seats.ts'
+import { COMPONENTS, type ComponentName } from './components.ts'
 
 export interface OwnFile {
-  readonly seat: SeatName
+  readonly component: ComponentName
   readonly exports: Readonly<Record<string, unknown>>
   /** The lines of a stack that lie in this file, the innermost first. */
   linesIn(stack: string): number[]
@@ -17,7 +17,7 @@ export interface OwnFile {
 
 /** A write of the learner's code: "bound shop-x2k8p to node-1". */
 export interface Act {
-  readonly seat: SeatName
+  readonly component: ComponentName
   readonly text: string
   readonly lines: readonly number[]
 }
@@ -27,10 +27,10 @@ export interface Observed {
   /** The newest writes. Whoever shows them takes them out. */
   readonly acts: Act[]
   /** The first mistake that it has thrown. */
-  mistake?: { readonly seat: SeatName; readonly text: string }
+  mistake?: { readonly component: ComponentName; readonly text: string }
 }
 
-type Component = (context: Context, ...seams: unknown[]) => Promise<void>
+type Entry = (context: Context, ...seams: unknown[]) => Promise<void>
 
 /** The learner's frames lie below those of the client. */
 const STACK_DEPTH = 30
@@ -41,20 +41,20 @@ const MISTAKES = [TypeError, RangeError, ReferenceError]
 export function smallCodeOf(files: readonly OwnFile[], observed: Observed): SmallCode {
   Error.stackTraceLimit = Math.max(Error.stackTraceLimit ?? 0, STACK_DEPTH)
   const entries = files.map((file) => {
-    const { entry, part } = SEATS[file.seat]
-    const component = file.exports[entry] as Component
-    if (typeof component !== 'function') throw new Error(`The file must export the function ${entry}.`)
+    const { entry, part } = COMPONENTS[file.component]
+    const run = file.exports[entry] as Entry
+    if (typeof run !== 'function') throw new Error(`The file must export the function ${entry}.`)
     // The components of part two are servers, and have no client.
-    return [entry, part === 1 ? observedComponent(component, file, observed) : component]
+    return [entry, part === 1 ? observedEntry(run, file, observed) : run]
   })
   return Object.fromEntries(entries)
 }
 
-function observedComponent(component: Component, file: OwnFile, observed: Observed): Component {
+function observedEntry(run: Entry, file: OwnFile, observed: Observed): Entry {
   function noteError(error: unknown): void {
     if (!MISTAKES.some((kind) => error instanceof kind)) return
     const [line] = file.linesIn((error as Error).stack ?? '')
-    if (line) observed.mistake ??= { seat: file.seat, text: `Line ${line} has thrown ${error}` }
+    if (line) observed.mistake ??= { component: file.component, text: `Line ${line} has thrown ${error}` }
   }
 
   let lastText = ''
@@ -75,7 +75,7 @@ function observedComponent(component: Component, file: OwnFile, observed: Observ
       },
     }
     try {
-      await component({ ...context, log, client: observedClient(context.client, file, noteAct) }, ...seams)
+      await run({ ...context, log, client: observedClient(context.client, file, noteAct) }, ...seams)
     } catch (error) {
       noteError(error)
       throw error
@@ -83,12 +83,12 @@ function observedComponent(component: Component, file: OwnFile, observed: Observ
   }
 }
 
-function observedClient(client: ApiClient, { seat, linesIn }: OwnFile, onAct: (act: Act) => void): ApiClient {
+function observedClient(client: ApiClient, { component, linesIn }: OwnFile, onAct: (act: Act) => void): ApiClient {
   function observe<Result>(request: Promise<Result>, describe: (result: Result) => string | undefined) {
     const { stack = '' } = new Error()
     return request.then((result) => {
       const text = describe(result)
-      if (text) onAct({ seat, text, lines: [...new Set(linesIn(stack))].slice(0, 2) })
+      if (text) onAct({ component, text, lines: [...new Set(linesIn(stack))].slice(0, 2) })
       return result
     })
   }

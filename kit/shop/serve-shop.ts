@@ -2,16 +2,17 @@
  * The shop in a Worker or a process of its own, which can be ended if the learner's code does not come back. The page
  * and the terminal ask it the same questions.
  */
+import type { Sample } from '#incidents/traffic.ts'
 import { describeError } from '#kit/contracts/log.ts'
+import type { ComponentName } from './components.ts'
 import { EXERCISES } from './exercises/list.ts'
 import type { OwnFile } from './own-files.ts'
-import { openShop, playAnswer } from './play-steps.ts'
-import type { SeatName } from './seats.ts'
+import { openShop, playAnswer } from './play-actions.ts'
 import type { Shop } from './shop.ts'
-import { followShop, type ShopView, type Visit, visitsSince } from './view.ts'
+import { followShop, type ShopView } from './view.ts'
 
-export interface FileToSeat {
-  readonly seat: SeatName
+export interface ComponentFile {
+  readonly component: ComponentName
   /** From the repository's root. */
   readonly path: string
   readonly text: string
@@ -22,36 +23,37 @@ export interface ShopToPlay {
   readonly id: string
   /** The part of the course. In part two, etcd has three members. */
   readonly part: 1 | 2
-  readonly files: readonly FileToSeat[]
+  readonly files: readonly ComponentFile[]
 }
 
 export type ShopRequest =
-  /** The answer is the first view. */
   | ({ readonly do: 'open' } & ShopToPlay)
   /** Plays the lesson's answer. */
   | ({ readonly do: 'rehearse' } & ShopToPlay)
   /** The answer is the next view. */
   | { readonly do: 'pass'; readonly ms: number }
-  /** The command goes on while time passes. Its end is a sign. */
+  /** The command goes on while time passes. The answer is its end. */
   | { readonly do: 'run'; readonly script: string; readonly manifest: string }
   | { readonly do: 'interrupt' }
   | { readonly do: 'complete'; readonly line: string }
 
-export type ShopSign =
-  | { readonly output: string; readonly stream: 'stdout' | 'stderr' }
-  /** A command can have changed the manifest. */
-  | { readonly exitCode: number; readonly manifest: string }
-  | { readonly isAlive: true }
+export type ShopSign = { readonly output: string; readonly stream: 'stdout' | 'stderr' } | { readonly isAlive: true }
+
+export interface CommandEnd {
+  readonly exitCode: number
+  /** A command can have changed it. */
+  readonly manifest: string
+}
 
 export interface Rehearsal {
   /** Why the answer has not reached all goals. */
   readonly failure: string | undefined
-  /** Their times count from the first trouble. */
-  readonly visits: readonly Visit[]
+  /** Their times count from the first fault. */
+  readonly visits: readonly Sample[]
 }
 
 export interface ShopHost {
-  load(file: FileToSeat): Promise<OwnFile>
+  load(file: ComponentFile): Promise<OwnFile>
   say(sign: ShopSign): void
 }
 
@@ -72,12 +74,12 @@ export function serveShop({ load, say }: ShopHost): (request: ShopRequest) => Pr
     return openShop({ exercise: EXERCISES[id]!, cluster, files: own })
   }
 
-  async function run(script: string, manifest: string): Promise<void> {
+  async function run(script: string, manifest: string): Promise<CommandEnd> {
     command = new AbortController()
     shop.manifest = manifest
     const write = (output: string, stream: 'stdout' | 'stderr') => say({ output, stream })
     const exitCode = await shop.run(script, { write, signal: command.signal })
-    say({ exitCode, manifest: shop.manifest })
+    return { exitCode, manifest: shop.manifest }
   }
 
   return async (request) => {
@@ -85,7 +87,7 @@ export function serveShop({ load, say }: ShopHost): (request: ShopRequest) => Pr
       case 'open':
         shop = await open(request)
         nextView = followShop(shop)
-        return nextView()
+        return undefined
       case 'rehearse':
         return open(request)
           .then((played) => rehearse(played, request.id))
@@ -94,7 +96,7 @@ export function serveShop({ load, say }: ShopHost): (request: ShopRequest) => Pr
         await shop.pass(request.ms)
         return nextView()
       case 'run':
-        return void run(request.script, request.manifest)
+        return run(request.script, request.manifest)
       case 'interrupt':
         return command.abort()
       case 'complete':
@@ -105,8 +107,8 @@ export function serveShop({ load, say }: ShopHost): (request: ShopRequest) => Pr
 
 async function rehearse(shop: Shop, id: string): Promise<Rehearsal> {
   await playAnswer(shop, EXERCISES[id]!.answer)
-  const troubleMs = shop.announcements[0]?.atMs ?? 0
-  const visits = visitsSince(shop, 0).map((visit) => ({ ...visit, atMs: visit.atMs - troubleMs }))
+  const faultMs = shop.announcements[0]?.atMs ?? 0
+  const visits = shop.customers.since(0).map((visit) => ({ ...visit, atMs: visit.atMs - faultMs }))
   const why = shop.halt?.reason ?? shop.observed.mistake?.text ?? shop.missing
   return { failure: shop.isDone ? undefined : (why ?? 'The cluster has stopped answering.'), visits }
 }

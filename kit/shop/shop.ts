@@ -1,9 +1,10 @@
 /**
  * A shop lesson while it is played: the small cluster with the learner's files, the customers, a terminal, and the goals.
  *
- * Time passes only in `pass`. Commands and troubles wait on the cluster's clock, so a page can call `pass` ten times a
+ * Time passes only in `pass`. Commands and faults wait on the cluster's clock, so a page can call `pass` ten times a
  * second, and the gate as fast as it can.
  */
+import { createContainerShell } from '#incidents/container-shell.ts'
 import type { Deployment } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { describeError } from '#kit/contracts/log.ts'
@@ -11,11 +12,11 @@ import { createCluster, type SimulatedCluster } from '#simulation/cluster.ts'
 import type { ClusterOptions } from '#simulation/parts.ts'
 import { fail, type Io } from '#simulation/terminal/program.ts'
 import { createTerminal, type RunOptions, type Terminal } from '#simulation/terminal/terminal.ts'
-import { adviceFor } from './advice.ts'
 import { Customers } from './customers.ts'
 import { BEGIN, type Exercise, type Goal, MANIFEST, type World } from './exercise.ts'
 import { SHOP_IMAGES } from './images.ts'
 import { type Observed, type OwnFile, smallCodeOf } from './own-files.ts'
+import { runWithHints } from './shop-terminal.ts'
 
 export interface ShopOptions {
   readonly exercise: Exercise
@@ -50,18 +51,19 @@ export class Shop implements World {
   goalBeganMs = 0
   /** Why the next goal is not reached. */
   missing: string | undefined
-  isInTrouble = false
+  isInFault = false
   /** Why the cluster was stopped, and whether the learner has asked for too much. */
   halt: { readonly reason: string; readonly isByUser: boolean } | undefined
   #isJudged = false
 
   static async create(options: ShopOptions): Promise<Shop> {
     const observed: Observed = { acts: [] }
-    const cluster = await createCluster({
+    const cluster: SimulatedCluster = await createCluster({
       small: true,
       etcd: 'quick',
       images: SHOP_IMAGES,
       canPull: () => false,
+      containerShell: createContainerShell(() => cluster),
       journalLimit: MAX_WRITES + 1,
       smallCode: smallCodeOf(options.files, observed),
       ...options.cluster,
@@ -114,18 +116,8 @@ export class Shop implements World {
   }
 
   /** Resolves with the exit code. The command ends only while time passes. */
-  async run(script: string, { write, signal }: Required<RunOptions>): Promise<number> {
-    let error = ''
-    const exitCode = await this.terminal.run(script, {
-      signal,
-      write(text, stream) {
-        if (stream === 'stderr') error = text
-        write(text, stream)
-      },
-    })
-    const advice = exitCode === 0 ? undefined : adviceFor(error, this.manifest)
-    if (advice) write(`Hint: ${advice}\n`, 'stdout')
-    return exitCode
+  run(script: string, options: Required<RunOptions>): Promise<number> {
+    return runWithHints(this.terminal, script, options)
   }
 
   /** Runs a command, and lets time pass until it has ended. After `limitMs`, it is interrupted. Resolves with its exit code. */
@@ -166,23 +158,23 @@ export class Shop implements World {
 
   #begin(io: Io): number {
     const goal = this.goals[this.reached]
-    if (this.isInTrouble) fail('It has begun already.')
+    if (this.isInFault) fail('It has begun already.')
     if (!this.goals.slice(this.reached).some((each) => 'play' in each)) fail('There is nothing to begin here.')
     if (goal && 'missing' in goal) fail(`First reach goal ${this.reached + 1}. ${this.missing ?? ''}`)
     io.out(`Watch the customers. (${BEGIN} is a command of these lessons, and not of Kubernetes.)\n`)
-    void this.#playTroubles()
+    void this.#playFaults()
     return 0
   }
 
-  /** One trouble follows the other, until the shop does not get through one. */
-  async #playTroubles(): Promise<void> {
-    this.isInTrouble = true
+  /** One fault follows the other, until the shop does not get through one. */
+  async #playFaults(): Promise<void> {
+    this.isInFault = true
     this.missing = undefined
     for (let goal = this.goals[this.reached]; goal && 'play' in goal; goal = this.goals[this.reached]) {
       this.#conclude(await goal.play(this).catch(describeError))
       if (this.missing !== undefined) break
     }
-    this.isInTrouble = false
+    this.isInFault = false
   }
 
   #isFlooded(): boolean {

@@ -1,14 +1,16 @@
 /** The shop at one moment as plain data. The page draws it, and the terminal prints it. */
+import { isTrue } from '#apiserver/given/kinds/conditions.ts'
 import { summarizePod } from '#apiserver/given/tables/pods.ts'
+import type { Sample } from '#incidents/traffic.ts'
 import type { Deployment, Node, Pod, Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { allocatableOf, requestedBy } from '#scheduler/given/small/amounts.ts'
-import { describeFailure, percentServed } from './customers.ts'
-import { isReady, podsOf } from './demands.ts'
+import { isReady, podsOf } from './conditions.ts'
+import type { CustomerSummary } from './customers.ts'
 import type { Act, Observed } from './own-files.ts'
 import type { Announcement, Shop } from './shop.ts'
 
-export interface ShopView extends Pick<Shop, 'reached' | 'missing' | 'isInTrouble' | 'halt'> {
+export interface ShopView extends Pick<Shop, 'reached' | 'isDone' | 'missing' | 'isInFault' | 'halt'> {
   readonly nowMs: number
   /** What the API server holds: "Deployment shop: 2 of 3 pods are ready". */
   readonly stored: readonly string[]
@@ -17,12 +19,9 @@ export interface ShopView extends Pick<Shop, 'reached' | 'missing' | 'isInTroubl
   readonly nodes: readonly NodeView[]
   readonly pods: readonly PodView[]
   readonly customersPerSecond: number
-  /** Of the last seconds. */
-  readonly percentServed: number
-  /** Why the last of these customers who was not served has failed. */
-  readonly failure: string | undefined
+  readonly customers: CustomerSummary
   /** These three lists have what is new since the view before. */
-  readonly visits: readonly Visit[]
+  readonly visits: readonly Sample[]
   readonly acts: readonly Act[]
   readonly announcements: readonly Announcement[]
   readonly mistake: Observed['mistake']
@@ -47,15 +46,6 @@ export interface PodView {
   readonly version: string
 }
 
-export interface Visit {
-  readonly atMs: number
-  readonly pod: string | undefined
-  /** Undefined for a customer who was served. */
-  readonly failure: string | undefined
-}
-
-const RECENT_MS = 3_000
-
 /** Returns a function that gives the next view. */
 export function followShop(shop: Shop): () => ShopView {
   const { cluster, customers } = shop
@@ -63,13 +53,12 @@ export function followShop(shop: Shop): () => ShopView {
   let announced = 0
   return () => {
     const pods = cluster.list<Pod>(resources.pods)
-    const recent = customers.recent(RECENT_MS)
-    const failed = recent.findLast(({ ok }) => !ok)
     const view: ShopView = {
       nowMs: cluster.elapsedMs,
       reached: shop.reached,
+      isDone: shop.isDone,
       missing: shop.missing,
-      isInTrouble: shop.isInTrouble,
+      isInFault: shop.isInFault,
       halt: shop.halt,
       stored: describeStored(shop),
       down: cluster.components.filter(({ node, state }) => !node && state === 'down').map(({ name }) => name),
@@ -78,9 +67,8 @@ export function followShop(shop: Shop): () => ShopView {
       ),
       pods: pods.map(describePod),
       customersPerSecond: customers.perSecond,
-      percentServed: percentServed(recent),
-      failure: failed && describeFailure(failed),
-      visits: visitsSince(shop, seenMs),
+      customers: customers.summary(),
+      visits: customers.since(seenMs),
       acts: shop.observed.acts.splice(0),
       announcements: shop.announcements.slice(announced),
       mistake: shop.observed.mistake,
@@ -89,14 +77,6 @@ export function followShop(shop: Shop): () => ShopView {
     announced = shop.announcements.length
     return view
   }
-}
-
-export function visitsSince({ customers }: Shop, atMs: number): Visit[] {
-  return customers.since(atMs).map((visit) => ({
-    atMs: visit.atMs,
-    pod: visit.pod,
-    failure: visit.ok ? undefined : describeFailure(visit),
-  }))
 }
 
 function describeStored(shop: Shop): string[] {
@@ -112,7 +92,7 @@ function describeNode(name: string, hasPower: boolean, node: Node | undefined, p
   return {
     name,
     hasPower,
-    isReady: node?.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') ?? false,
+    isReady: isTrue(node ?? {}, 'Ready'),
     cpus: node ? allocatableOf(node).cpuMillicores / 1000 : 0,
     requestedCpus: requestedBy(own).cpuMillicores / 1000,
   }

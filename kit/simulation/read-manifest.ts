@@ -46,6 +46,9 @@ export function readPatch(text: string): unknown {
 /** Empty documents are left out. */
 function readDocuments(text: string, source: string): unknown[] {
   try {
+    // The library takes this character for the end of a line, and then counts the lines wrongly.
+    const [beforeNull, ...afterNull] = text.split('\0', 2)
+    if (afterNull.length > 0) throw new Error(`line ${beforeNull!.split('\n').length}: null byte is not allowed`)
     const documents = jsonDocuments(text) ?? loadAll(text, null, YAML_OPTIONS)
     const room = { left: 2 * text.length + MAX_ADDED_BY_ALIASES }
     return documents.filter((document) => document !== null).map((document) => plainCopy(document, room, 0))

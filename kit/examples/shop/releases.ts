@@ -6,12 +6,19 @@
 export interface ShopRelease {
   /** The tag of its image. */
   readonly version: number
-  /** How long the program runs before it listens. */
+  /** How long the program runs before it serves. */
   readonly startMs: number
   /** Without this environment variable, the program logs `missingVariableLine` and exits with code 1. */
   readonly needsVariable?: string
+  /**
+   * The program reads each of these from its variable, or from the file that NAME_FILE names. It opens its port at
+   * once, and answers 503 until `startMs` have passed.
+   */
+  readonly settings?: readonly string[]
 }
 
+/** Of both its Deployment and its Service. */
+export const SHOP = { namespace: 'default', name: 'shop' }
 export const SHOP_PORT = 8080
 /** The learner's manifest, from the folder of the kit. */
 export const SHOP_MANIFEST = 'labs/shop.yaml'
@@ -23,6 +30,13 @@ export const SHOP_RELEASES: readonly ShopRelease[] = [
   { version: 2, startMs: 8_000 },
   { version: 3, startMs: 0, needsVariable: 'CURRENCY' },
 ]
+
+/** The release that incident 19 puts into production. The lessons do not use it. */
+export const PRODUCTION_RELEASE = {
+  version: 4,
+  startMs: 12_000,
+  settings: ['CURRENCY', 'PAYMENT_PASSWORD'],
+} as const satisfies ShopRelease
 
 export function shopImage(version: number): string {
   return `brain-and-muscle/shop:${version}`
@@ -37,8 +51,10 @@ export function linesOf({ version, needsVariable }: ShopRelease) {
   return {
     starting: `Socks & Co., version ${version}, is starting.`,
     missingVariable: missingVariableLine(needsVariable ?? ''),
+    missingSetting: 'Error: the variable NAME is not set, and NAME_FILE names no file.',
     loading: 'Loading the catalogue …',
     listening: `Listening on port ${SHOP_PORT}.`,
+    open: 'The shop is open, with prices in',
     servedBy: `Socks & Co. version ${version}, served by`,
   }
 }

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { readChapters } from '#course/lessons/read-chapters.ts'
-import { checkpointToSeat } from '#course/lessons/shop/checkpoint-to-seat.ts'
+import { checkpointFile } from '#course/lessons/shop/checkpoint-file.ts'
 import { generateStubTree, writeFiles } from '#course/stubs/stub-tree.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { BROWSERS } from '#testing/browsers.ts'
@@ -16,7 +16,7 @@ import { editorIn } from '#verification/testing/editor-in-browser.ts'
 
 const scheduler = readChapters(root)[0]!
 const stub = generateStubTree(root, scheduler.lab).files.get('small-scheduler.ts')
-const schedulerAfter = (id: string) => checkpointToSeat(root, scheduler, id)!.text
+const schedulerAfter = (id: string) => checkpointFile(root, scheduler, id)!.text
 const BIND = "await bind(pod, 'node-1')"
 
 let folder: string
@@ -64,6 +64,7 @@ for (const [name, tools, open] of BROWSERS) {
       await shop.open('shop-open', schedulerAfter('scheduler-2'))
       await shop.waitForText('.storefront', 'There is no Service')
       expect(await shop.text('.component[data-state="own"]')).toBe('your scheduler')
+      expect(await shop.text('#stand-in')).toBe('')
       await shop.command('kubectl apply -f shop.yaml')
       await shop.waitForText('#goals [data-state="next"]', 'asks for 1 pod')
       await shop.waitForText('.storefront', 'Socks & Co.')
@@ -83,14 +84,15 @@ for (const [name, tools, open] of BROWSERS) {
 
     it('outlives a scheduler that never comes back, names it, and offers ours', async () => {
       await shop.open('shop-open', schedulerAfter('scheduler-2').replace(BIND, 'for (;;) {}'))
-      await shop.waitForText('#notice', /With your scheduler, .* a loop that never waits/)
+      await shop.waitForText('#notice', /with your scheduler, .* a loop that never waits/)
       await tab.click('#use-ours')
       await shop.command('kubectl apply -f shop.yaml')
       await shop.waitForText('.storefront', 'Socks & Co.')
-      expect(await shop.text('#seats')).toContain('All of its components are ours')
+      expect(await shop.text('#components')).toContain('All of its components are ours')
+      expect(await shop.text('#stand-in')).toContain('"your scheduler" in this text is ours')
     })
 
-    it('plays a trouble on a click, beside the code of before', async () => {
+    it('plays a fault on a click, beside the code of before', async () => {
       await shop.open('shop-night', schedulerAfter('scheduler-7'))
       await shop.waitForText('.objects', '1 desired, 1 ready')
       await tab.click('#start-again')

@@ -1,11 +1,11 @@
 /** The page of a shop lesson: the text with its goals, the picture, the manifest and a terminal. */
 import type { Chapter } from '#course/lessons/lesson.ts'
-import { checkpointToSeat } from '#course/lessons/shop/checkpoint-to-seat.ts'
+import { checkpointFile } from '#course/lessons/shop/checkpoint-file.ts'
 import type { ChapterWithFile, ShopLesson } from '#course/lessons/shop/shop-lesson.ts'
 import { describeAnswer } from '#course/lessons/shop/shop-words.ts'
 import { BEGIN, type Goal } from '#shop/exercise.ts'
 import { EXERCISES } from '#shop/exercises/list.ts'
-import type { FileToSeat } from '#shop/serve-shop.ts'
+import type { ComponentFile } from '#shop/serve-shop.ts'
 import { escapeHtml } from '../escape-html.ts'
 import { LOADING, textPane } from '../lessons/lesson-frame.ts'
 
@@ -21,7 +21,7 @@ export interface ShopData {
   /** Whether the manifest is the learner's own file, which is saved with their code. */
   readonly isOwnManifest: boolean
   /** An edition without checkpoints has no code of before. */
-  readonly before: { readonly label: string; readonly file: FileToSeat } | undefined
+  readonly before: { readonly label: string; readonly file: ComponentFile } | undefined
 }
 
 export interface ShopPlace {
@@ -34,21 +34,22 @@ export interface ShopPlace {
 export function shopScreen(lesson: ShopLesson, place: ShopPlace, render: (markdown: string) => string): string {
   const { goals, answer, manifest } = EXERCISES[lesson.id]!
   const article = `<h1>${escapeHtml(lesson.title)}</h1>
+<p id="stand-in" class="notes"></p>
 ${render(lesson.situation)}
 <div class="task"><p><b>Your turn.</b></p>
 <ol id="goals">${goals.map((goal) => goalMarkup(goal, render)).join('\n')}</ol></div>
 <ol id="hints">${lesson.hints.map((hint) => `<li>${render(hint)}</li>`).join('')}</ol>
 <div id="answer" hidden><p class="notes">This is one way to do it.</p>${render(describeAnswer(answer, manifest))}</div>
 <div id="afterwards" tabindex="-1">${render(lesson.afterwards)}</div>
-<p id="seats" class="notes"></p>`
+<p id="components" class="notes"></p>`
   const data = escapeHtml(JSON.stringify(dataOf(lesson, place)))
   return `<div id="lesson" class="shop panes split answered" data-shop="${data}">
 ${textPane(article, place.nextPage)}
 <div class="split down" style="--share:76">
 <section id="shop-pane" class="pane" aria-label="The shop" style="--share:53">${LOADING}</section>
 <div id="shop-tools" class="split" style="--share:47">
-<section id="manifest-pane" class="pane" aria-label="Manifest" style="--share:35"></section>
-<section id="terminal-pane" class="pane" aria-label="Terminal" style="--share:65"></section>
+<section id="manifest-pane" class="pane" aria-label="Manifest" style="--share:37"></section>
+<section id="terminal-pane" class="pane" aria-label="Terminal" style="--share:63"></section>
 </div>
 </div>
 </div>
@@ -62,7 +63,7 @@ function goalMarkup(goal: Goal, render: (markdown: string) => string): string {
 }
 
 function dataOf({ id, before }: ShopLesson, { root, chapters, chapter }: ShopPlace): ShopData {
-  const file = checkpointToSeat(root, chapter, before?.checkpoint)
+  const file = checkpointFile(root, chapter, before?.checkpoint)
   const exercise = EXERCISES[id]!
   return {
     id,

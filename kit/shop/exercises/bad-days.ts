@@ -1,11 +1,11 @@
 /** The endings of the two parts of the course. Both run the learner's own manifest. */
-import { isOpen } from '../demands.ts'
+import { isReachable } from '../conditions.ts'
 import { APPLY, BEGIN, type Exercise, type Goal } from '../exercise.ts'
+import { crash, deadNode, outage, release, rush } from '../faults.ts'
 import { manifest } from '../manifest.ts'
-import { crash, deadNode, outage, release, rush } from '../troubles.ts'
 
-const READY_FOR_ALL = { replicas: 6, requests: { cpu: '500m' }, hasProbe: true }
-const OPEN: Goal = { text: 'Open the shop.', missing: (world) => isOpen(world, 1) }
+export const READY_FOR_ALL = { replicas: 6, requests: { cpu: '500m' }, hasProbe: true }
+const OPEN: Goal = { text: 'Open the shop.', missing: (world) => isReachable(world, 1) }
 const RUSH: Goal = { text: 'A rush: serve 95 % of the customers.', label: 'Start the day', play: rush }
 const DEAD_NODE: Goal = { text: 'A node dies: recover without it.', label: 'Go on with the day', play: deadNode }
 const RELEASE: Goal = { text: 'Version 2 comes: lose no customer.', label: 'Go on with the day', play: release }
@@ -22,7 +22,6 @@ export const badDay: Exercise = {
     RELEASE,
   ],
   answer: [{ manifest: manifest(READY_FOR_ALL) }, APPLY, BEGIN],
-  wrongAnswer: [{ manifest: manifest({ ...READY_FOR_ALL, hasProbe: false }) }, APPLY, BEGIN],
 }
 
 export const worseDay: Exercise = {
@@ -54,5 +53,4 @@ export const worseDay: Exercise = {
     RELEASE,
   ],
   answer: [{ manifest: manifest(READY_FOR_ALL) }, APPLY, BEGIN],
-  wrongAnswer: [{ manifest: manifest({ ...READY_FOR_ALL, replicas: 3 }) }, APPLY, BEGIN],
 }

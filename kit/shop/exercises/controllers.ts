@@ -1,6 +1,6 @@
 /** The shop in the controllers' chapter: labels and selectors, and what deleting means. */
 import { resources } from '#kit/api/resources.ts'
-import { hasReadyPods, isOpen } from '../demands.ts'
+import { hasReadyPods, isOpen } from '../conditions.ts'
 import { APPLY, type Exercise, type World } from '../exercise.ts'
 import { OTHER_IMAGE } from '../images.ts'
 import { deploymentText, manifest } from '../manifest.ts'
@@ -31,7 +31,6 @@ export const labels: Exercise = {
     { manifest: manifest({ labels: SHOP_LABELS }) },
     APPLY,
   ],
-  wrongAnswer: ['kubectl delete deployment warehouse'],
 }
 
 export const deletion: Exercise = {
@@ -55,7 +54,6 @@ export const deletion: Exercise = {
     'kubectl get deployments,replicasets,pods',
     'kubectl delete deployment sale',
   ],
-  wrongAnswer: ['kubectl delete pods -l app=sale', 'kubectl delete replicasets -l app=sale'],
 }
 
 function isDeletedSalePod(verb: string, resource: string, name: string): boolean {
@@ -65,5 +63,7 @@ function isDeletedSalePod(verb: string, resource: string, name: string): boolean
 function leftOfSale({ cluster }: World): string | undefined {
   const pods = cluster.list(resources.pods).filter(({ metadata }) => metadata.name.startsWith('sale-'))
   if (pods.length > 0) return `The sale still has ${pods.length === 1 ? 'a pod' : `${pods.length} pods`}.`
-  return cluster.get(resources.deployments, 'sale') && 'The sale has no pod now, but its Deployment still exists.'
+  if (cluster.get(resources.deployments, 'sale')) return 'The sale has no pod now, but its Deployment still exists.'
+  const set = cluster.list(resources.replicaSets).find(({ metadata }) => metadata.name.startsWith('sale-'))
+  return set && `The sale still has the ReplicaSet ${set.metadata.name}.`
 }

@@ -1,11 +1,12 @@
 /** The shop in the chapter on Deployments: a release without a gap, and the way back from a bad one. */
 import type { Pod } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
+import { shortName } from '#simulation/images/images.ts'
 import { shopImage } from '../../examples/shop/releases.ts'
-import { isOpen, runsVersion } from '../demands.ts'
+import { isOpen, runsVersion } from '../conditions.ts'
 import { APPLY, type Exercise, type World } from '../exercise.ts'
+import { lostCustomers, lostInRelease } from '../faults.ts'
 import { manifest } from '../manifest.ts'
-import { lostCustomers } from '../troubles.ts'
 
 const VERSION_2 = manifest({ image: shopImage(2), hasProbe: true })
 
@@ -18,7 +19,6 @@ export const readiness: Exercise = {
     },
   ],
   answer: [{ manifest: VERSION_2 }, APPLY, 'kubectl get pods'],
-  wrongAnswer: [{ manifest: manifest({ image: shopImage(2) }) }, APPLY],
 }
 
 export const undo: Exercise = {
@@ -26,8 +26,8 @@ export const undo: Exercise = {
   setUp: [APPLY, 'kubectl rollout status deployment/shop', `kubectl set image deployment/shop shop=${shopImage(3)}`],
   goals: [
     {
-      text: 'Take the release back. Three pods of version 2 must run, and no others.',
-      missing: (world) => runsVersion(world, 2) ?? isOpen(world),
+      text: 'Take the release back. Three pods of version 2 must run, and no others. Lose no customer.',
+      missing: (world) => runsVersion(world, 2) ?? isOpen(world) ?? lostOnTheWayBack(world),
     },
   ],
   answer: [
@@ -35,15 +35,21 @@ export const undo: Exercise = {
     'kubectl rollout undo deployment/shop',
     'kubectl rollout status deployment/shop',
   ],
-  wrongAnswer: ['kubectl delete pods -l app=shop'],
 }
 
 /** A release begins with the first pod that comes after the last one of version 1. So one can go back and try again. */
-function lostInLastRelease({ cluster, customers }: World): string | undefined {
-  const created = cluster.journal.writes.filter(
+function lostInLastRelease(world: World): string | undefined {
+  const created = world.cluster.journal.writes.filter(
     ({ verb, resource }) => verb === 'create' && resource === resources.pods.plural,
   )
-  const lastOld = created.findLastIndex(({ after }) => (after as Pod).spec?.containers[0]?.image === shopImage(1))
-  const lost = lostCustomers(customers.since(created[lastOld + 1]?.atMs ?? 0), 'during the release')
+  const lastOld = created.findLastIndex(
+    ({ after }) => shortName((after as Pod).spec?.containers[0]?.image) === shopImage(1),
+  )
+  const lost = lostInRelease(world, created[lastOld + 1]?.atMs ?? 0)
   return lost && `${lost} Go back to version 1, or start the lesson again.`
+}
+
+function lostOnTheWayBack(world: World): string | undefined {
+  const lost = lostCustomers(world, world.goalBeganMs, 'on the way back')
+  return lost && `${lost} Start the lesson again.`
 }

@@ -1,6 +1,6 @@
 /** The shop in the kubelet's chapter: containers that crash, and images that do not exist. */
 import { shopImage } from '../../examples/shop/releases.ts'
-import { isOpen, runsVersion } from '../demands.ts'
+import { isOpen, runsVersion } from '../conditions.ts'
 import { APPLY, type Exercise } from '../exercise.ts'
 import { manifest } from '../manifest.ts'
 
@@ -21,12 +21,10 @@ export const crash: Exercise = {
     { manifest: manifest({ image: shopImage(3), env: { LANGUAGE: 'en', ...CURRENCY } }) },
     APPLY,
   ],
-  wrongAnswer: ['kubectl delete pods -l app=shop'],
 }
 
 export const image: Exercise = {
   manifest: manifest({ image: 'brain-and-muscle/shop:v3', env: CURRENCY }),
   goals: [{ text: 'Get the shop open, with version 3.', missing: (world) => isOpen(world) ?? runsVersion(world, 3) }],
   answer: ['kubectl get pods', 'kubectl describe pods', { manifest: VERSION_3 }, APPLY],
-  wrongAnswer: ['kubectl scale deployment shop --replicas=6'],
 }

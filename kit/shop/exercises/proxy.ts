@@ -1,44 +1,60 @@
 /** The shop in the proxy's chapter: a Service, a rush, and a shop that is down for two reasons. */
-import { isOpen } from '../demands.ts'
-import { APPLY, BEGIN, type Exercise } from '../exercise.ts'
+import { isOpen, isReachable, podsOf, requestsEnough } from '../conditions.ts'
+import { APPLY, BEGIN, type Exercise, MANIFEST, type World } from '../exercise.ts'
+import { rush as rushOfCustomers } from '../faults.ts'
 import { deploymentText, manifest } from '../manifest.ts'
-import { rush as rushOfCustomers } from '../troubles.ts'
 
 const REQUESTS = { cpu: '500m', memory: '64Mi' }
+const BUDGET_PODS = 6
 
 export const service: Exercise = {
   manifest: `${deploymentText()}---\n# The Service goes here.\n`,
   goals: [
     {
       text: 'Write a Service with the name `shop`. Customers use port 80, and the pods listen on port 8080.',
-      missing: isOpen,
+      missing: isReachable,
     },
   ],
   answer: [{ manifest: manifest() }, APPLY, 'kubectl get service shop'],
-  wrongAnswer: [{ manifest: manifest({ targetPort: 80 }) }, APPLY],
 }
 
 export const rush: Exercise = {
   manifest: manifest({ replicas: 2, requests: { cpu: '500m' } }),
   goals: [
     {
-      text: 'Get through the rush. At least 95 % of the customers must be served.',
+      text: 'Get through the rush with at most six pods. At least 95 % of the customers must be served.',
       label: 'Start the rush',
-      play: rushOfCustomers,
+      play: rushAfterPipeline,
     },
   ],
-  answer: ['kubectl scale deployment shop --replicas=6', BEGIN],
-  wrongAnswer: ['kubectl scale deployment shop --replicas=3', BEGIN],
+  answer: [{ manifest: manifest({ replicas: BUDGET_PODS, requests: { cpu: '500m' } }) }, APPLY, BEGIN],
 }
 
 export const down: Exercise = {
   manifest: manifest({ requests: { ...REQUESTS, memory: '64Gi' }, selector: { app: 'shops' } }),
-  goals: [{ text: 'Get the shop open, with three pods.', missing: isOpen }],
+  goals: [
+    {
+      text: 'Get the shop open, with three pods that request what they need.',
+      missing: (world) => isOpen(world) ?? requestsEnough(world, 64),
+    },
+  ],
   answer: [
     'kubectl describe pods',
     'kubectl describe service shop',
     { manifest: manifest({ requests: REQUESTS }) },
     APPLY,
   ],
-  wrongAnswer: [{ manifest: manifest({ requests: REQUESTS, selector: { app: 'shops' } }) }, APPLY],
+}
+
+/** The team's pipeline applies the file, and so undoes what was changed only in the cluster. */
+async function rushAfterPipeline(world: World): Promise<string | undefined> {
+  const before = podsOf(world).length
+  const exitCode = await world.terminal.run(APPLY, { write() {} })
+  if (exitCode !== 0) return `The pipeline cannot apply ${MANIFEST}. See why: ${APPLY}`
+  const missing = await rushOfCustomers(world)
+  const pods = podsOf(world).length
+  if (pods > BUDGET_PODS) return `The shop had ${pods} pods, and the budget pays for ${BUDGET_PODS}.`
+  return missing && pods < before
+    ? `The pipeline has taken the shop from ${before} pods to ${pods}. ${missing}`
+    : missing
 }

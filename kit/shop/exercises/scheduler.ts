@@ -1,15 +1,15 @@
 /** The shop in the scheduler's chapter: a manifest, requests, and replicas on several nodes. */
+import type { Pod } from '#kit/api/objects.ts'
 import { requestedBy } from '#scheduler/given/small/amounts.ts'
-import { isOpen, podsOf } from '../demands.ts'
+import { isOpen, podsOf, requestsEnough } from '../conditions.ts'
 import { APPLY, BEGIN, type Exercise, type World } from '../exercise.ts'
-import { manifest } from '../manifest.ts'
-import { deadNodeWithoutOutage } from '../troubles.ts'
+import { deadNodeWithoutOutage } from '../faults.ts'
+import { manifest, withExplanations } from '../manifest.ts'
 
-const NEEDED_MILLICORES = 500
 const CPUS_OF_NODE = 4
 
 export const open: Exercise = {
-  manifest: manifest({ replicas: 1 }),
+  manifest: withExplanations(manifest({ replicas: 1 })),
   setUp: [],
   goals: [
     {
@@ -18,12 +18,10 @@ export const open: Exercise = {
     },
     {
       text: 'Ask for three pods: change `replicas` in the file, and apply it again.',
-      missing: (world) =>
-        isOpen(world, 3) ?? (podsOf(world).length > 3 ? 'The shop has more than three pods.' : undefined),
+      missing: (world) => isOpen(world, 3) ?? asksForThree(world),
     },
   ],
-  answer: [APPLY, 'kubectl get pods', { manifest: manifest() }, APPLY, 'kubectl get pods -o wide'],
-  wrongAnswer: [APPLY, { manifest: manifest() }],
+  answer: [APPLY, 'kubectl get pods', { manifest: withExplanations(manifest()) }, APPLY, 'kubectl get pods -o wide'],
 }
 
 export const pending: Exercise = {
@@ -31,7 +29,7 @@ export const pending: Exercise = {
   goals: [
     {
       text: 'Get all four pods running. Each must request at least the half CPU that it needs.',
-      missing: (world) => requestsTooMuch(world) ?? isOpen(world, 4) ?? requestsEnough(world),
+      missing: (world) => lacksRoom(world) ?? isOpen(world, 4) ?? requestsEnough(world),
     },
   ],
   answer: [
@@ -40,7 +38,6 @@ export const pending: Exercise = {
     { manifest: manifest({ replicas: 4, requests: { cpu: '500m' } }) },
     APPLY,
   ],
-  wrongAnswer: [{ manifest: manifest({ replicas: 4 }) }, APPLY],
 }
 
 export const night: Exercise = {
@@ -53,18 +50,26 @@ export const night: Exercise = {
     },
   ],
   answer: ['kubectl scale deployment shop --replicas=3', 'kubectl get pods -o wide', BEGIN],
-  wrongAnswer: [BEGIN],
 }
 
-/** People forget the m of 500m. */
-function requestsTooMuch(world: World): string | undefined {
-  const cpus = Math.max(...podsOf(world).map((pod) => requestedBy([pod]).cpuMillicores / 1000))
-  return cpus > CPUS_OF_NODE ? `A pod requests ${cpus} whole CPUs, and a node has ${CPUS_OF_NODE}.` : undefined
+function asksForThree(world: World): string | undefined {
+  if (podsOf(world).length > 3) return 'The shop has more than three pods.'
+  if (/^[^#\n]*\breplicas"?: *3\b/m.test(world.manifest)) return undefined
+  return 'The cluster has three pods, but the file does not ask for three. Change it, or the next apply undoes this.'
 }
 
-function requestsEnough(world: World): string | undefined {
-  const isModest = podsOf(world).some((pod) => requestedBy([pod]).cpuMillicores < NEEDED_MILLICORES)
-  return isModest
-    ? 'The pods run, but they request less than half a CPU. A busy neighbour could starve them.'
-    : undefined
+/** People forget the m of 500m. And a rollout needs room for a new pod beside an old one. */
+function lacksRoom(world: World): string | undefined {
+  const cpusOf = (pod: Pod) => requestedBy([pod]).cpuMillicores / 1000
+  const waiting = podsOf(world).filter(({ spec }) => !spec?.nodeName)
+  const placed = podsOf(world).filter(({ spec }) => spec?.nodeName)
+  const wanted = Math.max(...waiting.map(cpusOf))
+  const held = Math.min(...placed.map(cpusOf))
+  if (wanted > CPUS_OF_NODE) return `A pod requests ${wanted} whole CPUs, and a node has ${CPUS_OF_NODE}.`
+  const isStalled = placed.length > 0 && wanted !== held && wanted + held > CPUS_OF_NODE
+  if (!isStalled) return undefined
+  return (
+    `The old pods still hold ${held} of the ${CPUS_OF_NODE} CPUs of each node, so a new pod with ${wanted} has no room. ` +
+    'An old pod goes only when a new one is ready. Request less.'
+  )
 }

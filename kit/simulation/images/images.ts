@@ -5,7 +5,7 @@
 import type { Identity } from '#cluster/component-list.ts'
 import type { Pod, Stored } from '#kit/api/objects.ts'
 import type { ApiClient } from '#kit/contracts/api-client.ts'
-import type { PretendProbe } from '#kit/contracts/cri.ts'
+import { DEFAULT_REGISTRY, type PretendProbe } from '#kit/contracts/cri.ts'
 import type { ImageBehaviour, ProcessSurroundings } from '#kubelet/given/fake-runtime/image-behaviour.ts'
 import type { Process } from '../process.ts'
 import { ImageProcess } from './image-process.ts'
@@ -41,15 +41,18 @@ export class Images implements ImageBehaviour {
   }
 
   lacks(image: string): boolean {
-    if (!this.#images.has(image) && this.#options.canPull?.(image) === false) return true
-    return !this.#images.has(image) && [...this.#images.keys()].some((known) => withoutTag(known) === withoutTag(image))
+    const name = shortName(image)
+    if (this.#images.has(name)) return false
+    if (this.#options.canPull?.(image) === false) return true
+    return [...this.#images.keys()].some((known) => withoutTag(known) === withoutTag(name))
   }
 
   createProcess(surroundings: ProcessSurroundings): ImageProcess | undefined {
     const { id, config, sandbox } = surroundings
+    const name = shortName(config.image)
     // The kit's real images have a CMD and no ENTRYPOINT. So `args` replace their program, as `command` does.
-    const isReplaced = config.command?.length || (config.args?.length && config.image.startsWith(KIT_IMAGES))
-    const ownProgram = isReplaced ? undefined : this.#images.get(config.image)
+    const isReplaced = config.command?.length || (config.args?.length && name.startsWith(KIT_IMAGES))
+    const ownProgram = isReplaced ? undefined : this.#images.get(name)
     const image = ownProgram ?? this.#commandOf(surroundings)
     if (!image) return undefined
     const { objects, shell, createProcess, clientFor } = this.#options
@@ -79,7 +82,7 @@ export class Images implements ImageBehaviour {
   /** Whether a connection to this port is accepted. Undefined if that depends on a container with another image. */
   listens(pod: Stored<Pod>, port: number): boolean | undefined {
     if (this.handlerOf(pod.metadata.uid, port)) return true
-    return pod.spec?.containers.every(({ image = '' }) => this.#images.has(image)) ? false : undefined
+    return pod.spec?.containers.every(({ image }) => this.#images.has(shortName(image))) ? false : undefined
   }
 
   /** The containers of a pod share their ports. */
@@ -102,6 +105,12 @@ export class Images implements ImageBehaviour {
     if (ms > timeoutMs) return `${request}context deadline exceeded`
     return status >= 200 && status < 400 ? undefined : `HTTP probe failed with statuscode: ${status}`
   }
+}
+
+/** The name of an image means the same with the default registry before it, and without. */
+export function shortName(image = ''): string {
+  const prefix = `${DEFAULT_REGISTRY}/`
+  return image.startsWith(prefix) ? image.slice(prefix.length) : image
 }
 
 function withoutTag(image: string): string {

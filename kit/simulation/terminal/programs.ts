@@ -26,11 +26,13 @@ import { SET } from './kubectl/set.ts'
 import { taint } from './kubectl/taint.ts'
 import { TOP } from './kubectl/top.ts'
 import { wait } from './kubectl/wait.ts'
-import { listed, nextWords, type Program, type Programs } from './program.ts'
+import { type Io, listed, nextWords, type Program, type Programs } from './program.ts'
 import { TOOLS } from './shell/tools.ts'
 
 const SHELL =
   'The shell has quotes, variables, $(…), pipes, && and ||, for, > and <, here-documents, and timeout SECONDS COMMAND.'
+/** The small cluster lacks what these commands need, so its help leaves them out. */
+const ONLY_BIG = /^kubectl (top|exec|drain|autoscale|auth)/
 
 export function programsWith(added: readonly [string, Program][] = []): Programs {
   const programs: Programs = new Map([
@@ -62,7 +64,7 @@ export function programsWith(added: readonly [string, Program][] = []): Programs
     ...under('kubectl top', TOP),
     ...under('', { ...CLUSTER_COMMANDS, 'etcdctl get': etcdctlGet, ...TOOLS }),
     ...added,
-    ['help', { usage: '', run: (_args, io) => io.out(help(programs)) }],
+    ['help', { usage: '', run: (_args, io) => io.out(help(programs, io)) }],
   ])
   return programs
 }
@@ -79,8 +81,9 @@ function under(start: string, programs: Record<string, Program>): [string, Progr
   )
 }
 
-function help(programs: Programs): string {
-  const all = listed(programs)
+function help(programs: Programs, { cluster, edit }: Io): string {
+  const works = (name: string) => (name === 'kubectl edit' ? edit : !(cluster.isSmall && ONLY_BIG.test(name)))
+  const all = listed(programs).filter(([name]) => works(name))
   const others = all
     .filter(([name]) => /^(npm|etcdctl) /.test(name))
     .map(([name, { usage }]) => `${name} ${usage}`.trim())

@@ -45,7 +45,8 @@ function hintFor(name: string, rest: readonly string[]): string {
   return nearest(name, ['kubectl']) ? 'Did you mean kubectl?' : 'Type help to see what it has.'
 }
 
-function nearest(typed: string, words: readonly string[]): string | undefined {
+/** The word that was probably meant. */
+export function nearest(typed: string, words: readonly string[]): string | undefined {
   const near = words
     .filter((word) => Math.abs(word.length - typed.length) <= MAX_TYPOS)
     .map((word) => ({ word, typos: editDistance(typed, word) }))

@@ -12,7 +12,7 @@ import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { parseArgs } from 'node:util'
 import chalk from 'chalk'
-import Dockerode from 'dockerode'
+import type Dockerode from 'dockerode'
 import { type Cluster, createCluster } from '#cluster/boot.ts'
 import { type ClusterDirectory, clusterDirectory, nameFlag, readJsonFile } from '#cluster/cluster-directory.ts'
 import { obstacleToInstalling, refusalOf } from '#cluster/ensure-docker-engine.ts'
@@ -29,12 +29,14 @@ import { createApiClient } from '#kit/client/api-client.ts'
 import { loadKubeconfig } from '#kit/client/kubeconfig.ts'
 import { describeError } from '#kit/contracts/log.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
+import { createDockerClient } from '#kubelet/given/docker/docker-client.ts'
+import { SHOP } from '../../examples/shop/releases.ts'
 import { addressOf, showInBrowser } from './cluster/open.ts'
 import { readUpFlags, type UpFlags } from './cluster-options.ts'
 import { EXPERIMENTS, type Finale } from './finale/experiments.ts'
-import { judgeParts } from './finale/finished-parts.ts'
-import { howToPlay, inviteOwnApp, whoseParts } from './finale/messages.ts'
-import { createShop, readShopManifest, SHOP, type ShopManifest } from './finale/shop-manifest.ts'
+import { howToPlay, inviteOwnApp, whoseComponents } from './finale/messages.ts'
+import { judgeOwnComponents } from './finale/own-components.ts'
+import { createShop, readShopManifest, type ShopManifest } from './finale/shop-manifest.ts'
 import { waitForShop } from './finale/wait-for-shop.ts'
 import { stopOnSignal, surviveClosedTerminal } from './up/interruption.ts'
 import { explainThrown, failureOf } from './up/messages.ts'
@@ -43,11 +45,11 @@ import { bootWithProgress } from './up/progress.ts'
 export async function main(args: string[]): Promise<number> {
   const { name } = parseArgs({ args, options: { name: { type: 'string', default: 'finale' } } }).values
   const manifest = readShopManifest(repositoryRoot)
-  await demandDocker(new Dockerode())
+  await demandDocker(createDockerClient())
   await emptyDirectory(clusterDirectory(name))
-  const parts = await judgeParts(repositoryRoot)
-  console.log(whoseParts(parts, manifest))
-  const own = parts.filter(({ state }) => state === 'finished')
+  const components = await judgeOwnComponents(repositoryRoot)
+  console.log(whoseComponents(components, manifest))
+  const own = components.filter(({ state }) => state === 'finished')
   const mine = [...new Set(own.map(({ lab }) => lab))].join()
   const flags = { ...readUpFlags(['--small', '--name', name, '--mine', mine]), ownFiles: own.map(({ file }) => file) }
 
@@ -85,14 +87,14 @@ async function demandDocker(docker: Dockerode): Promise<void> {
 async function emptyDirectory(directory: ClusterDirectory): Promise<void> {
   const { name, root } = directory
   const marker = join(root, 'finale')
-  if (runningState(directory)) {
+  if (await runningState(directory)) {
     throw new UsageError(`The cluster "${name}" is running already. Stop it: npm run cluster -- down${nameFlag(name)}`)
   }
   if (existsSync(root) && !existsSync(marker)) {
     throw new UsageError(`You have another cluster named "${name}". Choose a new name: npm run finale -- --name show`)
   }
   await tearDown(directory)
-  await removeVolume(new Dockerode(), directory)
+  await removeVolume(createDockerClient(), directory)
   rmSync(root, { recursive: true, force: true })
   claimDirectory(directory, true)
   writeFileSync(marker, 'The next "npm run finale" deletes the data of this cluster.\n')
@@ -101,7 +103,7 @@ async function emptyDirectory(directory: ClusterDirectory): Promise<void> {
 /** Returns why there is no page, or undefined if there is one. */
 async function present(cluster: Cluster, flags: UpFlags, manifest: ShopManifest): Promise<string | undefined> {
   const { directory } = cluster
-  const docker = new Dockerode()
+  const docker = createDockerClient()
   const result = await bootWithProgress(cluster, flags)
   if (!result.ready) return failureOf(directory, result.diagnosis)
   for (const limit of result.limits) console.log(chalk.yellow(limit))

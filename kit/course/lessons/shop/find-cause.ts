@@ -1,15 +1,16 @@
 /**
- * Whether the learner's code keeps a shop lesson from being solved.
+ * Whether the learner's code keeps our answer to a shop lesson from working.
  *
- * The lesson's own answer is rehearsed on their files, apart from the cluster that they type into. So the verdict never
- * depends on their manifest or their commands, and never blames those.
+ * The answer is rehearsed on their files, apart from the cluster that they type into. So the verdict never depends on
+ * their manifest or their commands, and never blames those.
  */
-import type { FileToSeat, Rehearsal, ShopToPlay } from '#shop/serve-shop.ts'
-import { ShopConnection, type StartShop } from './shop-connection.ts'
-import { type Blame, nameFiles } from './shop-words.ts'
+import type { ComponentFile, Rehearsal, ShopToPlay } from '#shop/serve-shop.ts'
+import { Connection } from '../connection.ts'
+import type { StartShop } from './shop-lesson.ts'
+import { nameFiles, type Obstacle } from './shop-words.ts'
 
 export async function rehearseApart(start: StartShop, shop: ShopToPlay): Promise<Rehearsal> {
-  const connection = new ShopConnection(start)
+  const connection = new Connection(start)
   try {
     return await connection.ask<Rehearsal>({ do: 'rehearse', ...shop })
   } catch (error) {
@@ -19,11 +20,12 @@ export async function rehearseApart(start: StartShop, shop: ShopToPlay): Promise
   }
 }
 
-/** Undefined if the lesson can be solved with these files. */
-export async function findCause(start: StartShop, shop: ShopToPlay): Promise<Blame | undefined> {
-  const failureWith = async (files: readonly FileToSeat[]) => (await rehearseApart(start, { ...shop, files })).failure
+/** Undefined if our answer works with these files, or if it fails without them, too. */
+export async function findCause(start: StartShop, shop: ShopToPlay): Promise<Obstacle | undefined> {
+  const failureWith = async (files: readonly ComponentFile[]) =>
+    (await rehearseApart(start, { ...shop, files })).failure
   const failure = shop.files.length > 0 ? await failureWith(shop.files) : undefined
-  if (failure === undefined) return undefined
+  if (failure === undefined || (await failureWith([])) !== undefined) return undefined
   // The newest file is the likeliest.
   for (const file of shop.files.length > 1 ? shop.files.toReversed() : []) {
     const alone = await failureWith([file])
@@ -32,8 +34,8 @@ export async function findCause(start: StartShop, shop: ShopToPlay): Promise<Bla
   return causeOf(shop.files, failure)
 }
 
-function causeOf(files: readonly FileToSeat[], failure: string): Blame {
-  const lead = `With ${nameFiles(files)}, this lesson cannot be solved, and no manifest would help.`
-  const why = 'Your code has a mistake, or lacks what an earlier lesson adds.'
-  return { files, text: `${lead} ${why} We have tried our own answer: ${failure}` }
+function causeOf(files: readonly ComponentFile[], failure: string): Obstacle {
+  const lead = `Our answer does not reach the goals with ${nameFiles(files)}, although it does with ours.`
+  const why = 'Your code may have a mistake, or lack what an earlier lesson adds.'
+  return { files, text: `${lead} ${why} This is what happened: ${failure}` }
 }

@@ -3,33 +3,33 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
-import type { SeatName } from '#shop/seats.ts'
-import type { FileToSeat } from '#shop/serve-shop.ts'
-import type { ShopView } from '#shop/view.ts'
+import type { ComponentName } from '#shop/components.ts'
+import type { ComponentFile } from '#shop/serve-shop.ts'
 import { readChapters } from '../read-chapters.ts'
-import { shopStarter } from '../terminal/start-shop.ts'
-import { checkpointToSeat } from './checkpoint-to-seat.ts'
+import { processStarter } from '../terminal/start-process.ts'
+import { checkpointFile } from './checkpoint-file.ts'
 import { findCause } from './find-cause.ts'
-import { ShopConnection } from './shop-connection.ts'
-import { blameOf } from './shop-words.ts'
+import { RunningShop } from './running-shop.ts'
+import { SILENT_SECONDS, type StartShop } from './shop-lesson.ts'
 
 const chapters = readChapters(root)
-const start = shopStarter(root)
+const start: StartShop = processStarter(root, 'shop-program.ts', SILENT_SECONDS)
+const SCREEN = { write() {}, showObstacle() {} }
 const OPEN = { id: 'shop-open', part: 1 } as const
 const BIND = "await bind(pod, 'node-1')"
 
-function checkpoint(id: string, ...edit: [from: string, to: string] | []): FileToSeat {
+function checkpoint(id: string, ...edit: [from: string, to: string] | []): ComponentFile {
   const chapter = chapters.find(({ lessons }) => lessons.some((lesson) => lesson.id === id))!
-  const file = checkpointToSeat(root, chapter, id)!
+  const file = checkpointFile(root, chapter, id)!
   if (edit.length === 0) return file
   expect(file.text).toContain(edit[0])
   return { ...file, text: file.text.replace(...edit) }
 }
 
-function component(seat: SeatName, entry: string, body: string): FileToSeat {
+function fileOf(component: ComponentName, entry: string, body: string): ComponentFile {
   const text = `import { resources } from '#kit/api/resources.ts'
 export async function ${entry}({ client }) {\n${body}\n}`
-  return { seat, path: chapters.find(({ id }) => id === seat)!.file, text }
+  return { component, path: chapters.find(({ id }) => id === component)!.file, text }
 }
 
 it('finds no cause in files that carry the shop', async () => {
@@ -41,7 +41,7 @@ it('names the one file among several that is the cause', async () => {
   const cause = await findCause(start, { ...OPEN, files: [idle, checkpoint('proxy-3')] })
   expect(cause).toEqual({
     files: [idle],
-    text: expect.stringMatching(/^With your scheduler, .* 0 of 3 pods are ready/),
+    text: expect.stringMatching(/^Our answer does not reach the goals with your scheduler, .* 0 of 3 pods are ready/),
   })
 })
 
@@ -56,27 +56,37 @@ it.each([
 
 it('ends a loop that never waits', async () => {
   const files = [checkpoint('scheduler-2', BIND, 'for (;;) await 0')]
-  expect((await findCause(shopStarter(root, 2), { ...OPEN, files }))?.text).toContain('a loop that never waits')
+  expect((await findCause(processStarter(root, 'shop-program.ts', 2), { ...OPEN, files }))?.text).toContain(
+    'a loop that never waits',
+  )
 })
 
 it('stops controllers that create pods without end', async () => {
   const pod =
     "{ metadata: { namespace: 'default', generateName: 'a-' }, spec: { containers: [{ name: 'a', image: 'a' }] } }"
-  const files = [component('controllers', 'runControllers', `for (;;) await client.create(resources.pods, ${pod})`)]
+  const files = [fileOf('controllers', 'runControllers', `for (;;) await client.create(resources.pods, ${pod})`)]
   expect((await findCause(start, { ...OPEN, files }))?.text).toContain('more than 100 pods')
 })
 
 it("blames the learner's number, and not their code, if they ask for too many pods", async () => {
   const files = [checkpoint('scheduler-2')]
-  const shop = new ShopConnection(start)
-  await shop.ask({ do: 'open', ...OPEN, files })
+  const shop = new RunningShop(start, { ...OPEN, files }, SCREEN)
+  await shop.rehearsed
   const manifest = readFileSync(join(root, 'kit/examples/shop/shop.yaml'), 'utf8').replace(
     'replicas: 3',
     'replicas: 1e6',
   )
-  const applied = shop.run('kubectl apply -f shop.yaml', manifest).catch(() => {})
-  const view = await shop.ask<ShopView>({ do: 'pass', ms: 60_000 })
-  shop.end()
+  const applied = shop.ask({ do: 'run', script: 'kubectl apply -f shop.yaml', manifest }).catch(() => {})
+  await shop.pass(60_000)
+  shop.close()
   await applied
-  expect(blameOf(view, files)).toEqual({ text: expect.stringContaining('You have asked for 1000000 pods'), files: [] })
+  expect(shop.obstacle).toEqual({ text: expect.stringContaining('You have asked for 1000000 pods'), files: [] })
+})
+
+it('blames no file if the shop cannot be loaded at all', async () => {
+  const broken: StartShop = processStarter(root, 'no-such-program.ts', SILENT_SECONDS)
+  const shop = new RunningShop(broken, { ...OPEN, files: [checkpoint('scheduler-2')] }, SCREEN)
+  await shop.rehearsed
+  await shop.pass(0)
+  expect(shop.obstacle).toEqual({ text: expect.stringContaining('The cluster does not run.'), files: [] })
 })

@@ -1,7 +1,13 @@
 /** A shop lesson as plain data, and which of the learner's files run in it. Its exercise is in `kit/shop`. */
-import { SEATS, type SeatName } from '#shop/seats.ts'
-import type { FileToSeat } from '#shop/serve-shop.ts'
+import { COMPONENTS, type ComponentName } from '#shop/components.ts'
+import type { ComponentFile, ShopSign } from '#shop/serve-shop.ts'
+import type { StartProcess } from '../connection.ts'
 import type { LessonRecords } from '../record.ts'
+
+export type StartShop = StartProcess<ShopSign>
+
+/** A shop gives a sign every second. After this long without one, it is stopped. */
+export const SILENT_SECONDS = 10
 
 export interface ShopLesson {
   readonly kind: 'shop'
@@ -15,7 +21,7 @@ export interface ShopLesson {
   readonly minutes: number
   /** The id of the lesson that it follows, or that of the chapter whose ending it follows. */
   readonly after: string
-  /** Earlier code, with which the chart shows the same trouble. */
+  /** Earlier code, with which the chart shows the same fault. */
   readonly before?: { readonly checkpoint: string; readonly label: string } | undefined
   /** These are Markdown. */
   readonly situation: string
@@ -36,20 +42,20 @@ export interface ChapterWithFile {
  *
  * @param ownText undefined for a file that is still its stub
  */
-export function filesToSeat<Each extends ChapterWithFile>(
+export function filesToRun<Each extends ChapterWithFile>(
   chapters: readonly Each[],
   current: Pick<ChapterWithFile, 'id' | 'part'>,
   records: LessonRecords,
   ownText: (chapter: Each) => string | undefined,
-): FileToSeat[] {
+): ComponentFile[] {
   const position = chapters.findIndex(({ id }) => id === current.id)
   return chapters.flatMap((chapter, at) => {
-    const seat = chapter.id as SeatName
+    const component = chapter.id as ComponentName
     const { lessons, file: path } = chapter
-    const able = lessons.slice(at > position ? -1 : lessons.findIndex(({ id }) => id === SEATS[seat].from))
+    const able = lessons.slice(at > position ? -1 : lessons.findIndex(({ id }) => id === COMPONENTS[component].from))
     // Somebody who has taken no lesson of the chapter may have written the file as a step of its lab.
     const canCarry = able.some(({ id }) => records[id]?.passed) || lessons.every(({ id }) => !(id in records))
     const text = chapter.part <= current.part && canCarry ? ownText(chapter) : undefined
-    return text === undefined ? [] : [{ seat, path, text }]
+    return text === undefined ? [] : [{ component, path, text }]
   })
 }

@@ -71,7 +71,7 @@ export function printParagraphs(paragraphs: readonly Paragraph[], file: string):
 
 export function printChangedFunctions(names: readonly string[]): void {
   const list = new Intl.ListFormat('en').format(names.map((name) => `\`${name}\``))
-  if (names.length > 0) printText(`Our version changes ${list}.`)
+  if (names.length > 0) printText(`Our solution changes the ${names.length > 1 ? 'functions' : 'function'} ${list}.`)
 }
 
 export function printChangedLines(before: string, after: string): void {

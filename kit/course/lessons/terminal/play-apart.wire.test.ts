@@ -9,6 +9,7 @@ import { hasPassed } from '../played.ts'
 import { readChapters } from '../read-chapters.ts'
 import { printRun } from './lesson-screen.ts'
 import { createLessonPlayer } from './play-apart.ts'
+import { processStarter } from './start-process.ts'
 
 const chapter = readChapters(root)[0]!
 const lesson = chapter.lessons[0]!
@@ -40,6 +41,23 @@ it.each(['throw new Error("late")', 'for (;;) {}'])(
 it('says so if the code ends its process, and goes on', async () => {
   expect(await play(`${right}\nprocess.exit()`)).toMatchObject({ problem: expect.stringContaining('process.exit') })
   expect(hasPassed(await play(right))).toBe(true)
+})
+
+it('waits at a breakpoint for as long as it takes, and ends silent code only without a debugger', async () => {
+  const silentSecondsWith = async (nodeOptions: string) => {
+    vi.stubEnv('NODE_OPTIONS', nodeOptions)
+    const start = processStarter(root, 'play-program.ts', 1)
+    const child = start(
+      () => {},
+      () => {},
+    )
+    vi.unstubAllEnvs()
+    await child.ask({ chapter, lesson, text: right })
+    child.end()
+    return child.silentSeconds
+  }
+  expect(await silentSecondsWith('--inspect=127.0.0.1:0')).toBe(Number.POSITIVE_INFINITY)
+  expect(await silentSecondsWith('')).toBeLessThan(Number.POSITIVE_INFINITY)
 })
 
 it('reads UTF-16 with the line ends of Windows, and asks for UTF-8', async () => {

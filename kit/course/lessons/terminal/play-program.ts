@@ -1,9 +1,9 @@
-/** The program of the process in which the terminal plays lessons. Code that never comes back can be killed there. */
+/** The program of the process in which the terminal plays lessons. */
 import { repositoryRoot } from '#kit/repository-root.ts'
 import type { Chapter, Lesson } from '../lesson.ts'
 import { createLoader, loadProgram } from '../load-in-node.ts'
 import { playText } from '../play-text.ts'
-import type { Outcome } from '../played.ts'
+import { say, serveParent } from './serve-parent.ts'
 
 export interface TextToPlay {
   readonly chapter: Chapter
@@ -11,21 +11,9 @@ export interface TextToPlay {
   readonly text: string
 }
 
-/** A text is a sign of life: the title of the scene that begins, or empty before the first one. */
-export type PlayAnswer = Outcome | string
-
-const tell = (answer: PlayAnswer) => process.send!(answer)
-
-process.on('message', async ({ chapter, lesson, text }: TextToPlay) => {
-  try {
-    const program = await loadProgram(repositoryRoot, chapter)
-    tell('')
-    tell(await playText(program, lesson, text, createLoader(repositoryRoot, chapter.file), tell))
-  } catch (error) {
-    tell({ problem: String((error as Error)?.message ?? error), lines: [] })
-  }
+serveParent(async ({ chapter, lesson, text }: TextToPlay) => {
+  const program = await loadProgram(repositoryRoot, chapter)
+  // From this first sign on, silence is the fault of the learner's code.
+  say('')
+  return playText(program, lesson, text, createLoader(repositoryRoot, chapter.file), say)
 })
-// A real timer of the learner's code may fail at any moment. The scene's verdict counts, and a note names the timer.
-process.on('unhandledRejection', () => {})
-process.on('uncaughtException', () => {})
-process.on('disconnect', () => process.exit())

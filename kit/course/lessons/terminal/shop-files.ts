@@ -5,12 +5,12 @@ import { decodeText } from '#kit/decode-text.ts'
 import { unwrittenParts } from '#loading/stand-ins.ts'
 import { MANIFEST } from '#shop/exercise.ts'
 import { EXERCISES } from '#shop/exercises/list.ts'
-import type { FileToSeat } from '#shop/serve-shop.ts'
+import type { ComponentFile } from '#shop/serve-shop.ts'
 import { SHOP_MANIFEST } from '../../../examples/shop/releases.ts'
 import { writeFiles } from '../../stubs/stub-tree.ts'
 import type { Chapter } from '../lesson.ts'
 import { readRecords } from '../record-file.ts'
-import { filesToSeat } from '../shop/shop-lesson.ts'
+import { filesToRun } from '../shop/shop-lesson.ts'
 
 /** `describe`, `write` and `reset` return Markdown for the learner. */
 export interface ManifestFile {
@@ -29,9 +29,10 @@ export function openManifest(root: string, id: string): ManifestFile {
 
   function write(text: string): string {
     const before = readText(root, path)
-    if (before) writeFiles(root, [[`.lab/shop/${id}/before.yaml`, before]])
+    const copy = freeCopyPath(root, id)
+    if (before) writeFiles(root, [[copy, before]])
     writeFiles(root, [[path, text]])
-    return `\`${path}\` has a new text.${before ? ` The old one is in \`.lab/shop/${id}/before.yaml\`.` : ''}`
+    return `\`${path}\` has a new text.${before ? ` The old one is in \`${copy}\`.` : ''}`
   }
 
   return {
@@ -46,11 +47,19 @@ export function openManifest(root: string, id: string): ManifestFile {
   }
 }
 
-export function readFilesToSeat(root: string, chapters: readonly Chapter[], current: Chapter): FileToSeat[] {
-  return filesToSeat(chapters, current, readRecords(root), ({ file }) => {
+export function readFilesToRun(root: string, chapters: readonly Chapter[], current: Chapter): ComponentFile[] {
+  return filesToRun(chapters, current, readRecords(root), ({ file }) => {
     const text = readText(root, file)
     return text === undefined || unwrittenParts(text).length > 0 ? undefined : text
   })
+}
+
+/** No copy takes the place of an earlier one. */
+function freeCopyPath(root: string, id: string): string {
+  for (let number = 1; ; number++) {
+    const path = `.lab/shop/${id}/before-${number}.yaml`
+    if (!existsSync(join(root, path))) return path
+  }
 }
 
 function readText(root: string, path: string): string | undefined {

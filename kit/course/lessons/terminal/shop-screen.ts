@@ -1,9 +1,11 @@
 /** How a shop lesson looks in a terminal. */
+
+import type { Sample } from '#incidents/traffic.ts'
 import { BEGIN, type Goal } from '#shop/exercise.ts'
-import type { ShopView, Visit } from '#shop/view.ts'
+import type { ShopView } from '#shop/view.ts'
 import { indent, pageWidth, printable, wrap } from '../../terminal/layout.ts'
 import { createPaint, wantsColours } from '../../terminal/paint.ts'
-import { type Blame, describeAct, describeCustomers, sharesServed } from '../shop/shop-words.ts'
+import { describeAct, type Obstacle, sharesServed } from '../shop/shop-words.ts'
 import { printText } from './lesson-screen.ts'
 
 const paint = createPaint(wantsColours(process.stdout))
@@ -31,22 +33,22 @@ export function printNews(views: readonly ShopView[]): void {
   print([...acts.slice(0, SHOWN_ACTS), ...leftOut], paint.quiet)
 }
 
-export function printStatus(view: ShopView): void {
-  print([`${Math.round(view.nowMs / 1000)} s: ${describeCustomers(view)}`], view.failure ? paint.bad : paint.good)
+export function printStatus({ nowMs, customers }: ShopView): void {
+  print([`${Math.round(nowMs / 1000)} s: ${customers.sentence}`], customers.areAllServed ? paint.good : paint.bad)
 }
 
-/** @param rows by their labels. The times count from the trouble. */
-export function printChart(rows: Readonly<Record<string, readonly Visit[]>>, untilMs: number): void {
+/** @param rows by their labels. The times count from the fault. */
+export function printChart(rows: Readonly<Record<string, readonly Sample[]>>, untilMs: number): void {
   const width = Math.max(...Object.keys(rows).map((label) => label.length))
   const lines = Object.entries(rows).map(([label, visits]) => {
     const shares = sharesServed(visits, 0, untilMs / CHART_COLUMNS, CHART_COLUMNS)
     const bars = shares.map((share) => (share === undefined ? ' ' : BARS[Math.floor(share * (BARS.length - 1))]))
     return `${label.padEnd(width)}  ${bars.join('')}`
   })
-  process.stdout.write(`\n${indent(['Customers served, from the start of the trouble:', ...lines], 2).join('\n')}\n`)
+  process.stdout.write(`\n${indent(['Customers served over time:', ...lines], 2).join('\n')}\n`)
 }
 
-export function printBlame({ text, files }: Blame): void {
+export function printObstacle({ text, files }: Obstacle): void {
   print([text], paint.bad)
   const ours = `Type \`ours\` to use ours for now. Or fix \`${files[0]?.path}\`, and type \`again\`.`
   printText(files.length > 0 ? ours : 'Type `again` to start again.')

@@ -1,7 +1,8 @@
 /** The chart of customers: for each second, how many were served. A second row shows the code of before. */
 import { sharesServed } from '#course/lessons/shop/shop-words.ts'
+import type { Sample } from '#incidents/traffic.ts'
 import type { Announcement } from '#shop/shop.ts'
-import type { ShopView, Visit } from '#shop/view.ts'
+import type { ShopView } from '#shop/view.ts'
 import { html, svg } from '../../elements.ts'
 import { morph } from '../../picture/page/morph.ts'
 
@@ -9,43 +10,43 @@ const SECONDS = 120
 
 export class Chart {
   readonly element = html('div', { class: 'chart' })
-  #visits: Visit[] = []
+  #visits: Sample[] = []
   #announcements: Announcement[] = []
-  #before: { readonly label: string; readonly visits: readonly Visit[] } | undefined
-  /** When the last trouble began. The row of before is laid beside it. */
-  #troubleMs: number | undefined
-  #wasInTrouble = false
+  #before: { readonly label: string; readonly visits: readonly Sample[] } | undefined
+  /** When the last fault began. The row of before is laid beside it. */
+  #faultMs: number | undefined
+  #wasInFault = false
   #shownSecond = -1
 
-  /** @param visits their times count from the trouble */
-  compareWith(label: string, visits: readonly Visit[]): void {
+  /** @param visits their times count from the fault */
+  compareWith(label: string, visits: readonly Sample[]): void {
     this.#before = { label, visits }
   }
 
   clear(): void {
     this.#visits = []
     this.#announcements = []
-    this.#troubleMs = undefined
+    this.#faultMs = undefined
   }
 
-  /** @param isFinal the chart stands still, so that the reader can study the trouble */
-  show({ nowMs, visits, announcements, isInTrouble }: ShopView, isFinal: boolean): void {
+  /** Once the goals are reached, the chart stands still, so that the reader can study the fault */
+  show({ nowMs, visits, announcements, isInFault, isDone }: ShopView): void {
     this.#visits.push(...visits)
     this.#announcements.push(...announcements)
-    if (isInTrouble && !this.#wasInTrouble) this.#troubleMs = announcements[0]?.atMs ?? nowMs
-    this.#wasInTrouble = isInTrouble
+    if (isInFault && !this.#wasInFault) this.#faultMs = announcements[0]?.atMs ?? nowMs
+    this.#wasInFault = isInFault
     const second = Math.floor(nowMs / 1000)
     if (second === this.#shownSecond) return
     this.#shownSecond = second
     const fromMs = Math.max((second - SECONDS) * 1000, this.#visits[0]?.atMs ?? 0)
-    if (isFinal && this.#troubleMs !== undefined && fromMs > this.#troubleMs - 10_000) return
+    if (isDone && this.#faultMs !== undefined && fromMs > this.#faultMs - 10_000) return
     this.#visits = this.#visits.filter(({ atMs }) => atMs >= fromMs - 1000)
     this.#draw(Math.floor(fromMs / 1000) * 1000, nowMs)
   }
 
   #draw(fromMs: number, nowMs: number): void {
     const before = this.#before
-    const shiftMs = this.#troubleMs ?? Number.POSITIVE_INFINITY
+    const shiftMs = this.#faultMs ?? Number.POSITIVE_INFINITY
     const earlier = (before?.visits ?? []).map((visit) => ({ ...visit, atMs: visit.atMs + shiftMs }))
     const marks = this.#announcements.filter(({ atMs }) => atMs >= fromMs)
     morph(this.element, [
@@ -62,11 +63,11 @@ export class Chart {
   }
 }
 
-function row(label: string, visits: readonly Visit[], fromMs: number): Element[] {
+function row(label: string, visits: readonly Sample[], fromMs: number): Element[] {
   const shares = sharesServed(visits, fromMs, 1000, SECONDS)
   const bars = (heightOf: (share: number) => [top: number, height: number]) =>
     shares.map((share, x) => (share === undefined ? '' : `M${x} ${heightOf(share).join('h1v')}h-1z`)).join('')
-  const lost = visits.filter(({ atMs, failure }) => atMs >= fromMs && failure !== undefined).length
+  const lost = visits.filter(({ atMs, ok }) => atMs >= fromMs && !ok).length
   const words = `${label}: ${lost === 0 ? 'no' : lost} visits have failed in the last two minutes`
   return [
     html('span', {}, label),

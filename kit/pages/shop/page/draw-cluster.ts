@@ -1,5 +1,5 @@
 /** The shop's cluster: the Brain with what it stores, and the nodes with their pods. The learner's components are marked. */
-import type { SeatName } from '#shop/seats.ts'
+import type { ComponentName } from '#shop/components.ts'
 import type { NodeView, PodView, ShopView } from '#shop/view.ts'
 import { html } from '../../elements.ts'
 
@@ -8,10 +8,10 @@ const PODS_IN_ONE_COLUMN = 3
 const SHOWN_WAITING = 3
 const STARTING = ['Pending', 'ContainerCreating', 'not ready']
 
-export function drawCluster(view: ShopView, own: ReadonlySet<SeatName>): HTMLElement[] {
-  const component = (seat: SeatName, title: string, down = '') => {
-    const state = down ? 'down' : own.has(seat) ? 'own' : 'ours'
-    return html('span', { class: 'component', 'data-state': state }, `${own.has(seat) ? 'your ' : ''}${title}${down}`)
+export function drawCluster(view: ShopView, own: ReadonlySet<ComponentName>): HTMLElement[] {
+  const component = (name: ComponentName, title: string, down = '') => {
+    const state = down ? 'down' : own.has(name) ? 'own' : 'ours'
+    return html('span', { class: 'component', 'data-state': state }, `${own.has(name) ? 'your ' : ''}${title}${down}`)
   }
   const membersDown = view.down.filter((name) => name.startsWith('etcd')).length
   const waiting = view.pods.filter(({ node }) => !view.nodes.some(({ name }) => name === node))

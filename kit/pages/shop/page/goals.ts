@@ -1,7 +1,7 @@
 /** The text of a shop lesson while it is played: goals that tick, hints, and the answer. */
-import { workedNow } from '#course/lessons/progress.ts'
+import type { ShopFlow } from '#course/lessons/shop/shop-flow.ts'
 import type { ShopView } from '#shop/view.ts'
-import { changeRecord, markPassedLessons, readRecord, readRecords } from '../../editor/page/saved-lessons.ts'
+import { markPassedLessons } from '../../editor/page/saved-lessons.ts'
 import { button, html } from '../../elements.ts'
 import { createHintButton } from '../../lessons/page/hints.ts'
 
@@ -9,28 +9,24 @@ export interface Goals {
   show(view: ShopView): void
 }
 
-export function createGoals(id: string, actions: { begin(): void; startAgain(): void }): Goals {
+export function createGoals(flow: ShopFlow, actions: { begin(): void; startAgain(): void }): Goals {
   const screen = document.getElementById('lesson')!
   const list = document.getElementById('goals')!
   const items = [...list.children] as HTMLElement[]
   const status = html('p', { class: 'for-screen-readers', role: 'status' })
+  const hintCount = document.getElementById('hints')!.childElementCount
   let reached = 0
 
   function showRecord(): void {
-    const { passed } = readRecord(id)
+    const { passed } = flow.record()
     screen.classList.toggle('passed', passed)
     document.getElementById('next')!.textContent = passed ? 'Next →' : 'Skip →'
     markPassedLessons()
   }
 
-  function takeHint(): void {
-    const count = document.getElementById('hints')!.childElementCount
-    changeRecord(id, { hints: Math.min(count, readRecord(id).hints + 1) })
-  }
-
   function showAnswer(): void {
     const answer = document.getElementById('answer')!
-    changeRecord(id, { sawLines: true })
+    flow.showAnswer()
     answer.hidden = false
     answer.scrollIntoView({ block: 'nearest' })
   }
@@ -39,7 +35,6 @@ export function createGoals(id: string, actions: { begin(): void; startAgain(): 
     status.textContent = `${reached} of ${items.length} goals are reached.`
     items[reached]?.scrollIntoView({ block: 'nearest' })
     if (reached < items.length) return
-    if (!readRecord(id).passed) changeRecord(id, { passed: true, workedAt: workedNow(readRecords()) })
     showRecord()
     document.getElementById('afterwards')!.scrollIntoView({ block: 'nearest', behavior: 'smooth' })
   }
@@ -47,7 +42,10 @@ export function createGoals(id: string, actions: { begin(): void; startAgain(): 
   list.after(status)
   for (const begin of list.querySelectorAll('button')) begin.addEventListener('click', actions.begin)
   document.getElementById('help')!.append(
-    createHintButton(() => readRecord(id).hints, takeHint),
+    createHintButton(
+      () => flow.record().hints,
+      () => flow.showHint(hintCount),
+    ),
     button('Show the answer', showAnswer, { id: 'show-answer' }),
     button('Start again', actions.startAgain, { id: 'start-again' }),
   )
@@ -57,7 +55,7 @@ export function createGoals(id: string, actions: { begin(): void; startAgain(): 
     show(view) {
       for (const [at, item] of items.entries()) {
         const isNext = at === view.reached
-        const state = at < view.reached ? 'reached' : !isNext ? 'later' : view.isInTrouble ? 'playing' : 'next'
+        const state = at < view.reached ? 'reached' : !isNext ? 'later' : view.isInFault ? 'playing' : 'next'
         const missing = item.querySelector('.missing')!
         const words = (isNext && view.missing) || ''
         item.dataset.state = state

@@ -31,8 +31,13 @@ const indentUnderKey = indentService.of((context, position) => {
 })
 
 /** @param run is called for Ctrl+Enter */
-export function createManifestEditor(pane: HTMLElement, data: ShopData, run: () => void, say: Say): ManifestEditor {
-  const store = data.isOwnManifest ? ownStore(data.manifest) : tabStore(data.manifest)
+export function createManifestEditor(
+  pane: HTMLElement,
+  data: Pick<ShopData, 'manifest' | 'isOwnManifest'>,
+  run: () => void,
+  say: Say,
+  store: Store = data.isOwnManifest ? ownStore(data.manifest) : tabStore(data.manifest),
+): ManifestEditor {
   const status = html('span', { class: 'notes' })
   const edited = (_path: string, previous: string, text: string) => {
     store.edit(previous, text)

@@ -1,7 +1,8 @@
 /** The picture of a shop lesson: a customer's browser, the cluster, the requests between them, and the chart. */
-import { describeAct, describeCustomers } from '#course/lessons/shop/shop-words.ts'
-import type { SeatName } from '#shop/seats.ts'
-import type { ShopView, Visit } from '#shop/view.ts'
+import { describeAct } from '#course/lessons/shop/shop-words.ts'
+import type { Sample } from '#incidents/traffic.ts'
+import type { ComponentName } from '#shop/components.ts'
+import type { ShopView } from '#shop/view.ts'
 import { html } from '../../elements.ts'
 import { morph } from '../../picture/page/morph.ts'
 import { Chart } from './chart.ts'
@@ -29,12 +30,12 @@ export class ShopPicture {
     this.chart.element,
     this.#summary,
   )
-  #own: ReadonlySet<SeatName> = new Set()
-  #shown: { readonly visit: Visit | undefined; readonly atMs: number } = { visit: undefined, atMs: 0 }
+  #own: ReadonlySet<ComponentName> = new Set()
+  #shown: { readonly visit: Sample | undefined; readonly atMs: number } = { visit: undefined, atMs: 0 }
   #lastDotMs = 0
 
   /** For a new cluster. */
-  begin(own: readonly SeatName[]): void {
+  begin(own: readonly ComponentName[]): void {
     this.#own = new Set(own)
     this.#acts.replaceChildren()
     this.#acts.hidden = own.length === 0
@@ -42,7 +43,7 @@ export class ShopPicture {
   }
 
   /** @param speed how many times faster than the page's clock the cluster's runs */
-  show(view: ShopView, speed: number, isDone: boolean): void {
+  show(view: ShopView, speed: number): void {
     const visit = view.visits.at(-1)
     const nowMs = performance.now()
     if (visit && nowMs - this.#shown.atMs > RELOAD_MS) this.#shown = { visit, atMs: nowMs }
@@ -52,9 +53,9 @@ export class ShopPicture {
       this.#sendDot(visit)
     }
     this.#addActs(view)
-    this.chart.show(view, isDone)
+    this.chart.show(view)
     const pace = speed > 1 ? ` Time runs ${speed} times faster.` : ''
-    const summary = view.visits.length > 0 ? describeCustomers(view) + pace : this.#summary.textContent
+    const summary = view.visits.length > 0 ? view.customers.sentence + pace : this.#summary.textContent
     if (this.#summary.textContent !== summary) this.#summary.textContent = summary
   }
 
@@ -66,7 +67,7 @@ export class ShopPicture {
   }
 
   /** It travels along the wire under the nodes, and up to its pod. Without a pod, it ends before the first node. */
-  #sendDot({ pod, failure }: Visit): void {
+  #sendDot({ pod, ok }: Sample): void {
     if (matchMedia('(prefers-reduced-motion: reduce)').matches) return
     const frame = this.#dots.getBoundingClientRect()
     const target = [...this.#scene.querySelectorAll<HTMLElement>('.pod')].find(({ dataset }) => dataset.id === pod)
@@ -85,7 +86,7 @@ export class ShopPicture {
     ]
     this.#dots.append(dot)
     dot.animate(way, { duration: DOT_MS, fill: 'forwards' }).onfinish = () => {
-      if (failure === undefined) return dot.remove()
+      if (ok) return dot.remove()
       dot.classList.add('lost')
       dot.animate({ opacity: [1, 0] }, DOT_MS / 2).onfinish = () => dot.remove()
     }

@@ -1,19 +1,21 @@
 /** What a customer sees in their browser: the page of the shop, or why it does not come. */
-import type { PodView, Visit } from '#shop/view.ts'
+import type { Sample } from '#incidents/traffic.ts'
+import { describeFailure } from '#shop/customers.ts'
+import type { PodView } from '#shop/view.ts'
 import { html, svg } from '../../elements.ts'
 
 const SOCK = 'M32 12h22v32l15 10-9 13-28-17z'
 
-export function drawStorefront(visit: Visit | undefined, pods: readonly PodView[]): HTMLElement {
+export function drawStorefront(visit: Sample | undefined, pods: readonly PodView[]): HTMLElement {
   const pod = pods.find(({ name }) => name === visit?.pod)
-  const isServed = visit !== undefined && visit.failure === undefined
+  const isServed = visit?.ok === true
   const address = html('p', { class: 'address' }, 'http://shop')
   const attributes = { class: 'storefront', 'data-version': isServed ? (pod?.version ?? '') : '' }
   return html(
     'div',
     attributes,
     address,
-    isServed ? shopPage(visit.pod ?? '', pod?.version) : errorPage(visit?.failure),
+    isServed ? shopPage(visit.pod ?? '', pod?.version) : errorPage(visit && describeFailure(visit)),
   )
 }
 

@@ -17,8 +17,7 @@ export const edit = command({
 })
 
 async function editOne(kubectl: Kubectl, { resource, object: whole }: Target): Promise<void> {
-  const { edit: openEditor = fail('this terminal has no editor. Use kubectl patch or kubectl apply.'), err } =
-    kubectl.io
+  const { edit: openEditor = fail('this terminal cannot open an editor. Use kubectl apply -f.'), err } = kubectl.io
   const object = withoutManagedFields(whole)
   let text = toYaml(object)
   let refusal: Error | undefined

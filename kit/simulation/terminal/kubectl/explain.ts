@@ -1,10 +1,11 @@
-/** `kubectl explain`: the fields of a kind, or of a part of one. Pages have the built-in kinds without descriptions. */
+/** `kubectl explain`: the fields of a kind, or of a part of one. */
 import type { CustomResourceDefinition } from '#kit/api/objects.ts'
 import { type Resource, resources } from '#kit/api/resources.ts'
 import type { Field, Schema } from '#kit/api/schemas/schema.ts'
 import { schemaTexts } from '#kit/api/schemas/schema-texts.ts'
 import { alignTabs } from '../columns.ts'
 import { fail, type Io } from '../program.ts'
+import { COMMON_SENTENCES, FIELD_SENTENCES, KIND_SENTENCES } from './field-sentences.ts'
 import { command } from './kubectl.ts'
 import { findResource, isCustom } from './types.ts'
 
@@ -12,6 +13,8 @@ import { findResource, isCustom } from './types.ts'
 interface Part {
   readonly type: string
   readonly description: string
+  /** Our own short description. It takes the place of the other, and also stands in the list of fields. */
+  readonly sentence?: string | undefined
   readonly isRequired?: boolean | undefined
   fields(): [name: string, part: Part][]
 }
@@ -38,11 +41,16 @@ export const explain = command({
     if (resource.group) io.out(`GROUP:      ${resource.group}\n`)
     io.out(`KIND:       ${resource.kind}\nVERSION:    ${resource.version}\n\n`)
     if (path.length > 0) io.out(`FIELD: ${path.at(-1)} <${part.type}>\n\n`)
-    io.out(`DESCRIPTION:\n${(part.description || NO_DESCRIPTION).replace(/^/gm, '    ')}\n`)
+    io.out(`DESCRIPTION:\n${(part.sentence || part.description || NO_DESCRIPTION).replace(/^/gm, '    ')}\n`)
     const rows = part.fields().map(([name, { type, isRequired }]) => {
       return `  ${name}\t<${type}>${isRequired ? ' -required-' : ''}\n`
     })
-    if (rows.length > 0) io.out(`\nFIELDS:\n${alignTabs(rows.join(''), 2)}`)
+    if (rows.length === 0) return
+    const aligned = alignTabs(rows.join(''), 2).split('\n')
+    const described = part
+      .fields()
+      .map(([, { sentence }], at) => `${aligned[at]}\n${sentence ? `    ${sentence}\n` : ''}`)
+    io.out(`\nFIELDS:\n${described.join('')}`)
   },
 })
 
@@ -52,16 +60,26 @@ function builtInKind({ group, version, kind }: Resource): Part {
     return found?.group === group
   })
   if (!name) fail(`this terminal has no schema of ${kind}`)
-  return builtInPart({ type: name, description: schemaOf(name)!.description })
+  return builtInPart({ type: name, description: schemaOf(name)!.description }, KIND_SENTENCES[kind])
 }
 
-function builtInPart({ type, description, required }: Field): Part {
+function builtInPart({ type, description, required }: Field, sentence: string | undefined): Part {
   const [, containers = '', name = ''] = /^((?:\[\]|map )*)(.*)$/.exec(type)!
+  const shortName = name.split('.').at(-1)!
+  const fields = () => {
+    const schema = schemaOf(name)
+    const sentences = { ...(schema?.groupVersionKind && COMMON_SENTENCES), ...FIELD_SENTENCES[shortName] }
+    return Object.entries(schema?.fields ?? {}).map(([key, field]): [string, Part] => [
+      key,
+      builtInPart(field, sentences[key]),
+    ])
+  }
   return {
-    type: containers.replaceAll('map ', 'map[string]') + name.split('.').at(-1),
+    type: containers.replaceAll('map ', 'map[string]') + shortName,
     description,
+    sentence,
     isRequired: required,
-    fields: () => Object.entries(schemaOf(name)?.fields ?? {}).map(([key, field]) => [key, builtInPart(field)]),
+    fields,
   }
 }
 

@@ -8,8 +8,7 @@ import { nodeContainerName } from '#cluster/network/node-container.ts'
 import type { Container, Deployment, Pod } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { ApiClient } from '#kit/contracts/api-client.ts'
-import { SHOP_RELEASES, shopImage } from '../../../examples/shop/releases.ts'
-import { SHOP } from './shop-manifest.ts'
+import { SHOP, SHOP_RELEASES, shopImage } from '../../../examples/shop/releases.ts'
 
 export interface Finale {
   readonly directory: ClusterDirectory

@@ -2,11 +2,11 @@
 import { relative } from 'node:path'
 import chalk from 'chalk'
 import type { ClusterDirectory } from '#cluster/cluster-directory.ts'
-import { SHOP_MANIFEST } from '../../../examples/shop/releases.ts'
+import { SHOP, SHOP_MANIFEST } from '../../../examples/shop/releases.ts'
 import { useKubeconfig } from '../user-shell.mjs'
 import { EXPERIMENTS } from './experiments.ts'
-import type { ClusterPart } from './finished-parts.ts'
-import { SHOP, type ShopManifest } from './shop-manifest.ts'
+import type { OwnComponent } from './own-components.ts'
+import type { ShopManifest } from './shop-manifest.ts'
 
 /** @param mine the labs of which the learner has finished a component */
 export function inviteOwnApp(mine: string): string {
@@ -21,8 +21,8 @@ export function inviteOwnApp(mine: string): string {
   ].join('\n')
 }
 
-export function whoseParts(parts: readonly ClusterPart[], { file }: ShopManifest): string {
-  const lines = parts.map(({ step, state }) => {
+export function whoseComponents(components: readonly OwnComponent[], { file }: ShopManifest): string {
+  const lines = components.map(({ step, state }) => {
     const why = state === 'not begun' ? 'you have not begun it' : `yours does not pass "npm run lab ${step.id}" yet`
     const whose = state === 'finished' ? chalk.green('yours') : `ours stands in: ${why}`
     return `    ${step.files[0]!.padEnd(22)} ${whose}`

@@ -9,10 +9,7 @@ import type { ApiClient } from '#kit/contracts/api-client.ts'
 import { describeError } from '#kit/contracts/log.ts'
 import { decodeText } from '#kit/decode-text.ts'
 import { readManifest } from '#simulation/read-manifest.ts'
-import { OUR_SHOP_MANIFEST, SHOP_MANIFEST } from '../../../examples/shop/releases.ts'
-
-/** Of both its Deployment and its Service. */
-export const SHOP = { namespace: 'default', name: 'shop' }
+import { OUR_SHOP_MANIFEST, SHOP, SHOP_MANIFEST } from '../../../examples/shop/releases.ts'
 
 export interface ShopManifest {
   /** From the folder of the kit. */

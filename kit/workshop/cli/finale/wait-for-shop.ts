@@ -4,8 +4,7 @@ import chalk from 'chalk'
 import type { Deployment, Pod } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { ApiClient } from '#kit/contracts/api-client.ts'
-import { SHOP_PORT } from '../../../examples/shop/releases.ts'
-import { SHOP } from './shop-manifest.ts'
+import { SHOP, SHOP_PORT } from '../../../examples/shop/releases.ts'
 
 const TIMEOUT_MS = 120_000
 /** For the other pods, once one of them has failed or has answered. */

@@ -126,7 +126,8 @@ const fieldsOf = memoize((struct): ReadonlyMap<string, StructField> | undefined 
     const goType = goFieldsOf(struct).get(name)?.type ?? ''
     const type = goType === 'microtime' ? goType : field.type
     const hasBytes = goType.endsWith('bytes')
-    return [name, { type, problemOf: scalars[type], hasBytes, keepsEmpty: keepsEmpty(struct, name) }] as const
+    const problemOf = goType === 'int32' ? int32Problem : scalars[type]
+    return [name, { type, problemOf, hasBytes, keepsEmpty: keepsEmpty(struct, name) }] as const
   })
   return new Map(fields)
 })
@@ -191,6 +192,8 @@ function quantityProblem(text: string): string | undefined {
 /** The error in a single value, or undefined. */
 type ScalarCheck = (value: unknown) => string | undefined
 
+const int32Problem = mistypedUnless((value) => typeof value === 'number' && (value | 0) === value)
+
 const scalars: Readonly<Record<string, ScalarCheck>> = {
   string: mistypedUnless((value) => typeof value === 'string'),
   boolean: mistypedUnless((value) => typeof value === 'boolean'),
@@ -209,7 +212,7 @@ function canonicalQuantity(value: string | number): string {
 
 function mismatch(value: unknown, type: Field['type']): Mismatch {
   return {
-    found: typeName(value),
+    found: type === 'integer' && typeof value === 'number' ? `number ${value}` : typeName(value),
     wanted: type === 'int-or-string' && typeof value === 'number' ? 'int32' : goTypeOf(type),
     struct: '',
     depth: 0,

@@ -23,7 +23,7 @@ import type { Api, DeleteOptions, Item, Ref } from './api.ts'
 import { SMALL_KINDS } from './kinds.ts'
 import { openWatch } from './open-watch.ts'
 import { decode, readNewObject, readObject, type Target } from './read-object.ts'
-import { fieldsWithoutEffect } from './without-effect.ts'
+import { warningsAbout } from './without-effect.ts'
 
 const ANYBODY = { name: 'anybody', groups: [] }
 const CODES = { BadRequest: 400, NotFound: 404, UnsupportedMediaType: 415 }
@@ -68,7 +68,7 @@ export function createSmallHandler(
     const ref = { ...collection, name: path.name }
     const object = await callVerb(api, `${verb} ${subresource}`.trim(), ref, target, request)
     if (verb !== 'get' && verb !== 'delete' && !subresource) {
-      for (const field of fieldsWithoutEffect(object)) warn(`${field} has no effect in the small cluster`)
+      for (const warning of warningsAbout(object)) warn(warning)
     }
     return { kind: 'object', code: verb === 'create' ? 201 : 200, row, object, warnings: [...warnings] }
   }
@@ -116,10 +116,11 @@ export function createSmallHandler(
   return (request) => answer(request).catch((error: unknown) => failure(error, request, log))
 }
 
-/** The reader may be in a lesson, in the playground or in a terminal. The advice is true in each of them. */
+/** The reader may be in the playground or in a terminal. The advice is true in both. */
+export const FULL_CLUSTER_ADVICE = 'For the full cluster, choose "Size: Full" in the playground, or run "npm start"'
+
 function notSupported(what: string, reason: keyof typeof CODES = 'BadRequest'): StatusError {
-  const advice = 'For the full cluster, choose "Size: Full" in the playground, or run "npm start"'
-  return new StatusError(CODES[reason], reason, `the small cluster has no ${what}. ${advice}`)
+  return new StatusError(CODES[reason], reason, `the small cluster has no ${what}. ${FULL_CLUSTER_ADVICE}`)
 }
 
 function notServed(group: string, plural: string): StatusError {

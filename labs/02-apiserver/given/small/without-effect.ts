@@ -1,5 +1,5 @@
 /** Fields that the small API server stores, and that no small component acts on. Who writes one gets a warning. */
-import type { ApiObject, Deployment, Node, Pod, ReplicaSet, Service } from '#kit/api/objects.ts'
+import type { ApiObject, Container, Deployment, Node, Pod, ReplicaSet, Service } from '#kit/api/objects.ts'
 
 const OF_POD = [
   'volumes',
@@ -15,11 +15,21 @@ const OF_POD = [
   'readinessGates',
   'imagePullSecrets',
 ]
-const OF_CONTAINER = ['livenessProbe', 'startupProbe', 'lifecycle', 'volumeMounts', 'envFrom', 'securityContext']
+const OF_CONTAINER = ['lifecycle', 'volumeMounts', 'envFrom', 'securityContext']
+const PROBES = ['startupProbe', 'readinessProbe', 'livenessProbe'] as const
 /** No old ReplicaSet is ever removed. */
 const DEFAULT_HISTORY = 10
 
-export function fieldsWithoutEffect(object: ApiObject): string[] {
+/** Limits have one effect: a container that requests nothing of a resource requests its limit. */
+export function warningsAbout(object: ApiObject): string[] {
+  return fieldsWithoutEffect(object).map((field) =>
+    field.endsWith('.limits')
+      ? `${field} are not enforced in the small cluster. They only count as requests if there are none`
+      : `${field} has no effect in the small cluster`,
+  )
+}
+
+function fieldsWithoutEffect(object: ApiObject): string[] {
   const fields = setAmong(object.metadata, ['finalizers']).map((field) => `metadata.${field}`)
   if (object.kind === 'Pod') return [...fields, ...ofPod(object as Pod, 'spec')]
   if (object.kind === 'ReplicaSet')
@@ -39,11 +49,12 @@ export function fieldsWithoutEffect(object: ApiObject): string[] {
 
 /** The small controller always rolls with one extra pod. The default limits, 25% each, get no warning. */
 function ofDeployment({ spec }: Deployment): string[] {
-  const { maxSurge, maxUnavailable } = spec?.strategy?.rollingUpdate ?? {}
-  const isUsual = ['25% 25%', '1 0'].includes(`${maxSurge} ${maxUnavailable}`)
+  const { maxSurge = 1, maxUnavailable = 0 } = spec?.strategy?.rollingUpdate ?? {}
   const fields = [
     ...setAmong(spec, ['paused', 'minReadySeconds']),
-    ...(isUsual ? [] : ['strategy']),
+    ...(spec?.strategy?.type === 'Recreate' ? ['strategy.type Recreate'] : []),
+    ...(['25%', 1].includes(maxSurge) ? [] : ['strategy.rollingUpdate.maxSurge']),
+    ...(['25%', '0%', 0].includes(maxUnavailable) ? [] : ['strategy.rollingUpdate.maxUnavailable']),
     ...(spec?.revisionHistoryLimit === DEFAULT_HISTORY ? [] : ['revisionHistoryLimit']),
   ]
   return [...fields.map((field) => `spec.${field}`), ...ofPod(spec?.template ?? {}, 'spec.template.spec')]
@@ -51,16 +62,25 @@ function ofDeployment({ spec }: Deployment): string[] {
 
 function ofPod({ spec }: Pick<Pod, 'spec'>, path: string): string[] {
   const ofContainers = (spec?.containers ?? []).flatMap((container, at) =>
-    [
-      ...setAmong(container, OF_CONTAINER),
-      ...(container.readinessProbe && !container.readinessProbe.tcpSocket ? ['readinessProbe'] : []),
-      ...setAmong(container.readinessProbe?.tcpSocket, ['host']).map((field) => `readinessProbe.tcpSocket.${field}`),
-      ...setAmong(container.resources, ['limits']).map((field) => `resources.${field}`),
-      ...(container.env?.some(({ valueFrom }) => valueFrom) ? ['env.valueFrom'] : []),
-      ...(container.ports?.some(({ hostPort }) => hostPort) ? ['ports.hostPort'] : []),
-    ].map((field) => `containers[${at}].${field}`),
+    ofContainer(container).map((field) => `containers[${at}].${field}`),
   )
   return [...setAmong(spec, OF_POD), ...ofContainers].map((field) => `${path}.${field}`)
+}
+
+function ofContainer(container: Container): string[] {
+  const { resources, env = [], ports = [] } = container
+  const ofProbes = PROBES.flatMap((probe) => [
+    ...setAmong(container[probe], ['terminationGracePeriodSeconds']).map((field) => `${probe}.${field}`),
+    ...(container[probe]?.httpGet?.host ? [`${probe}.httpGet.host`] : []),
+    ...(container[probe]?.tcpSocket?.host ? [`${probe}.tcpSocket.host`] : []),
+  ])
+  return [
+    ...setAmong(container, OF_CONTAINER),
+    ...ofProbes,
+    ...setAmong(resources, ['limits']).map((field) => `resources.${field}`),
+    ...env.flatMap(({ valueFrom }, at) => (valueFrom ? [`env[${at}].valueFrom`] : [])),
+    ...ports.flatMap(({ hostPort }, at) => (hostPort ? [`ports[${at}].hostPort`] : [])),
+  ]
 }
 
 /** An empty map or list is not set: defaults leave such. */

@@ -1,28 +1,43 @@
 /** Runs a small kubelet in a cluster, simulated or real, with the given code around it. */
+import { parseCidr, parseIp } from '#kit/api/ip-address.ts'
 import type { Context } from '#kit/contracts/component-context.ts'
 import { runComponent } from '#kit/contracts/component-end.ts'
 import type { ImageService, RuntimeService } from '#kit/contracts/cri.ts'
+import { describeError } from '#kit/contracts/log.ts'
+import { askOnce } from '../probes/probe-questions.ts'
 import { kubeletClient } from './kubelet-client.ts'
 import type { Machine } from './machine.ts'
-import { reportOnPods } from './pod-reports.ts'
-import type { Dial } from './readiness.ts'
+import { type AskProbe, reportOnPods } from './pod-reports.ts'
 import { smallRuntime } from './small-runtime.ts'
 
 export interface Host extends Omit<Machine, 'runtime'> {
   readonly podCidr: string
   readonly cri: RuntimeService & ImageService
-  /** Without it, the pods have no network, and the runtime answers their probes. */
-  readonly dial?: Dial | undefined
 }
 
 export function kubeletInCluster(
   run: (context: Context, machine: Machine) => Promise<void>,
   context: Context,
-  { name, ip, allocatable, podCidr, cri, dial }: Host,
+  { name, ip, allocatable, podCidr, cri }: Host,
 ): Promise<void> {
   const runtime = smallRuntime(cri, podCidr, context.clock)
   const machine = { name, ip, allocatable, runtime }
-  const pretend: Dial = async (id, podIp, port) => cri.pretendProbe?.(id, { podIp, port, timeoutMs: 1_000 })
-  const client = kubeletClient(reportOnPods(context, name, runtime, dial ?? pretend), machine)
+  const client = kubeletClient(reportOnPods(context, name, runtime, probesWithin(podCidr, cri)), machine)
   return runComponent(run, { ...context, client }, machine)
+}
+
+/** Only pods of this node are probed. So the address from a pod's status is checked, and a probe's `host` is left out. */
+function probesWithin(podCidr: string, cri: RuntimeService): AskProbe {
+  const { family, first, last } = parseCidr(podCidr)!
+  return async ({ httpGet, tcpSocket, ...probe }, spec, containerId, podIp) => {
+    const address = parseIp(podIp)
+    const isOwn = address?.family === family && address.number >= first && address.number <= last
+    if (!isOwn) return `${podIp} is not the address of a pod of this node`
+    const withoutHost = {
+      ...probe,
+      httpGet: httpGet && { ...httpGet, host: podIp },
+      tcpSocket: tcpSocket && { ...tcpSocket, host: podIp },
+    }
+    return askOnce(cri, withoutHost, spec, containerId, podIp).catch(describeError)
+  }
 }

@@ -1,11 +1,11 @@
 /**
- * What users need to know about their pods, and step 5.15 does not ask for: readiness by a probe, the reason why a
+ * What users need to know about their pods, and step 5.15 does not ask for: their probes, the reason why a
  * container does not run, and the Events of `kubectl describe`.
  *
- * The small kubelet calls a pod ready when its containers run. Until each `readinessProbe.tcpSocket` passes, the pod
+ * The small kubelet calls a pod ready when its containers run. Until their probes pass, the pod
  * gets all of that report but the word "ready".
  */
-import type { Container, ContainerStatus, Pod, PodCondition, PodStatus, Stored } from '#kit/api/objects.ts'
+import type { Container, ContainerStatus, Pod, PodCondition, PodStatus, Probe, Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { createStatusCompleter } from '#kit/client/complete-status.ts'
 import { createControlLoop } from '#kit/client/control-loop.ts'
@@ -14,16 +14,24 @@ import { startListWatch } from '#kit/client/list-watch.ts'
 import type { ApiClient } from '#kit/contracts/api-client.ts'
 import type { Context } from '#kit/contracts/component-context.ts'
 import type { ContainerStatus as Run } from '#kit/contracts/cri.ts'
+import { ContainerProbes, PROBE_FIELDS } from './container-probes.ts'
 import { completeContainer } from './container-status.ts'
-import { type Dial, Readiness } from './readiness.ts'
 import type { SmallRuntime } from './small-runtime.ts'
 
+/** Runs a probe once. Resolves with undefined if it succeeds, and otherwise with the error. */
+export type AskProbe = (
+  probe: Probe,
+  spec: Container,
+  containerId: string,
+  podIp: string,
+) => Promise<string | undefined>
+
 /** Returns the client for the kubelet. It works until the signal of the context aborts. */
-export function reportOnPods(context: Context, nodeName: string, runtime: SmallRuntime, dial: Dial): ApiClient {
+export function reportOnPods(context: Context, nodeName: string, runtime: SmallRuntime, askProbe: AskProbe): ApiClient {
   const events = createEventRecorder({ ...context, component: 'kubelet', host: nodeName })
   const completer = createStatusCompleter<Pod>(context.client, resources.pods, complete)
   /** By the uid of the pod and the name of the container. */
-  const probes = new Map<string, { readonly runId: string; readonly readiness: Readiness }>()
+  const probes = new Map<string, { readonly runId: string; readonly ofRun: ContainerProbes }>()
 
   async function complete(pod: Stored<Pod>, report: PodStatus = {}): Promise<PodStatus> {
     const statuses: ContainerStatus[] = []
@@ -31,7 +39,7 @@ export function reportOnPods(context: Context, nodeName: string, runtime: SmallR
     for (const spec of pod.spec?.containers ?? []) {
       const { name, image = '' } = spec
       const facts = await runtime.factsOf(pod.metadata.uid, name)
-      const passes = !spec.readinessProbe?.tcpSocket || (await passesProbe(pod, spec, facts.runs[0], report.podIP))
+      const passes = !hasProbe(spec) || (await passesProbes(pod, spec, facts.runs[0], report.podIP))
       if (!passes) unready.push(name)
       const reported = report.containerStatuses?.find((status) => status.name === name)
       if (!reported && !facts.failure) continue
@@ -47,16 +55,25 @@ export function reportOnPods(context: Context, nodeName: string, runtime: SmallR
     }
   }
 
-  async function passesProbe(pod: Stored<Pod>, spec: Container, run?: Run, podIp?: string): Promise<boolean> {
+  async function passesProbes(pod: Stored<Pod>, spec: Container, run?: Run, podIp?: string): Promise<boolean> {
     if (run?.state !== 'CONTAINER_RUNNING' || !podIp) return false
     const key = `${pod.metadata.uid}/${spec.name}`
     if (probes.get(key)?.runId !== run.id) {
-      probes.set(key, { runId: run.id, readiness: new Readiness(spec, run, context.clock) })
+      probes.set(key, { runId: run.id, ofRun: new ContainerProbes(spec, run.startedAtMs, context.clock) })
     }
-    const { readiness } = probes.get(key)!
-    const error = await readiness.probe((port) => dial(run.id, podIp, port))
-    if (error) events.record(subjectOf(pod), 'Warning', 'Unhealthy', `Readiness probe failed: ${error}`)
-    return readiness.isReady
+    const { ofRun } = probes.get(key)!
+    await ofRun.run({
+      ask: (probe) => askProbe(probe, spec, run.id, podIp),
+      complain: (message) => events.record(subjectOf(pod), 'Warning', 'Unhealthy', message),
+      // The kubelet finds the container exited, and starts it again.
+      stopContainer(reason) {
+        events.record(subjectOf(pod), 'Normal', 'Killing', reason)
+        runtime
+          .stopContainer(run.id, pod.spec?.terminationGracePeriodSeconds ?? 30)
+          .catch((error: unknown) => context.log.error(`the container ${key} was not stopped`, error))
+      },
+    })
+    return ofRun.isReady
   }
 
   const pods = startListWatch<Pod>({
@@ -85,7 +102,11 @@ export function reportOnPods(context: Context, nodeName: string, runtime: SmallR
 function mayChange({ metadata, spec, status }: Pod): boolean {
   if (metadata?.deletionTimestamp || status?.phase === 'Succeeded' || status?.phase === 'Failed') return false
   const isReady = status?.conditions?.some((condition) => condition.type === 'Ready' && condition.status === 'True')
-  return !isReady || (spec?.containers ?? []).some(({ readinessProbe }) => readinessProbe?.tcpSocket)
+  return !isReady || (spec?.containers ?? []).some(hasProbe)
+}
+
+function hasProbe(spec: Container): boolean {
+  return PROBE_FIELDS.some((field) => spec[field])
 }
 
 function withReadiness(condition: PodCondition, unready: readonly string[]): PodCondition {

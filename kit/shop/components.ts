@@ -1,7 +1,7 @@
-/** The places in the shop's cluster that a learner's file can take, by the id of its chapter. */
+/** The components of the shop's cluster that a learner's file can be, by the id of its chapter. */
 import type { SmallCode } from '#simulation/small/programs.ts'
 
-export interface Seat {
+export interface Component {
   /** As in "your scheduler". */
   readonly noun: string
   /** The function that the file exports. */
@@ -12,7 +12,7 @@ export interface Seat {
   readonly part: 1 | 2
 }
 
-export const SEATS = {
+export const COMPONENTS = {
   scheduler: { noun: 'scheduler', entry: 'runScheduler', from: 'scheduler-2', part: 1 },
   controllers: { noun: 'controllers', entry: 'runControllers', from: 'controllers-7', part: 1 },
   kubelet: { noun: 'kubelet', entry: 'runKubelet', from: 'kubelet-12', part: 1 },
@@ -20,6 +20,6 @@ export const SEATS = {
   deployments: { noun: 'Deployment controller', entry: 'runDeployments', from: 'deployments-4', part: 1 },
   'api-server': { noun: 'API server', entry: 'startApiServer', from: 'api-server-13', part: 2 },
   etcd: { noun: 'etcd', entry: 'startMember', from: 'etcd-12', part: 2 },
-} as const satisfies Record<string, Seat>
+} as const satisfies Record<string, Component>
 
-export type SeatName = keyof typeof SEATS
+export type ComponentName = keyof typeof COMPONENTS

@@ -1,10 +1,10 @@
 /** Plays commands on a shop without a person: the set-up of a lesson, and its answer. */
-import { isOpen } from './demands.ts'
-import { APPLY, BEGIN, type Step } from './exercise.ts'
+import { isOpen } from './conditions.ts'
+import { type Action, APPLY, BEGIN } from './exercise.ts'
 import { Shop, type ShopOptions } from './shop.ts'
 
 /** The time that a person might leave between two commands. */
-const STEP_MS = 8_000
+const PAUSE_MS = 8_000
 /** How long a command, or the last goal, may take. Components that poll are slow. */
 const TIMEOUT_MS = 120_000
 
@@ -13,7 +13,7 @@ export async function openShop(options: ShopOptions): Promise<Shop> {
   const { manifest, setUp = [APPLY] } = options.exercise
   const shop = await Shop.create(options)
   shop.manifest = manifest
-  await playSteps(shop, setUp)
+  await playActions(shop, setUp)
   shop.observed.acts.length = 0
   shop.manifest = manifest
   shop.admit()
@@ -27,36 +27,38 @@ export interface PlayedCommand {
   readonly exitCode: number | undefined
 }
 
-export async function playAnswer(shop: Shop, steps: readonly Step[]): Promise<PlayedCommand[]> {
-  await shop.pass(STEP_MS)
-  const played = await playSteps(shop, steps)
+export async function playAnswer(shop: Shop, actions: readonly Action[]): Promise<PlayedCommand[]> {
+  await shop.pass(PAUSE_MS)
+  const played = await playActions(shop, actions)
   const endMs = shop.cluster.elapsedMs + TIMEOUT_MS
-  await passWhile(shop, () => !shop.isDone && shop.cluster.elapsedMs < endMs)
+  // Time alone reaches no goal that needs a fault to be started.
+  const waitsForState = () => !shop.isDone && 'missing' in shop.goals[shop.reached]!
+  await passWhile(shop, () => waitsForState() && shop.cluster.elapsedMs < endMs)
   return played
 }
 
-async function playSteps(shop: Shop, steps: readonly Step[]): Promise<PlayedCommand[]> {
+async function playActions(shop: Shop, actions: readonly Action[]): Promise<PlayedCommand[]> {
   const played: PlayedCommand[] = []
-  for (const step of steps) {
-    if (typeof step !== 'string') {
-      shop.manifest = step.manifest
+  for (const action of actions) {
+    if (typeof action !== 'string') {
+      shop.manifest = action.manifest
       continue
     }
-    if (step === BEGIN) await letSettle(shop)
+    if (action === BEGIN) await letSettle(shop)
     const output: string[] = []
-    const exitCode = await shop.runToEnd(step, (text) => output.push(text), TIMEOUT_MS)
-    played.push({ command: step, printed: output.join(''), exitCode })
-    await passWhile(shop, () => shop.isInTrouble)
-    await passFor(shop, STEP_MS)
+    const exitCode = await shop.runToEnd(action, (text) => output.push(text), TIMEOUT_MS)
+    played.push({ command: action, printed: output.join(''), exitCode })
+    await passWhile(shop, () => shop.isInFault)
+    await passFor(shop, PAUSE_MS)
   }
   return played
 }
 
-/** A person starts a trouble when all pods are ready, and the customers reach them. */
+/** A person starts a fault when all pods are ready, and the customers reach them. */
 async function letSettle(shop: Shop): Promise<void> {
   const endMs = shop.cluster.elapsedMs + TIMEOUT_MS
   await passWhile(shop, () => isOpen(shop, 1) !== undefined && shop.cluster.elapsedMs < endMs)
-  await passFor(shop, 2 * STEP_MS)
+  await passFor(shop, 2 * PAUSE_MS)
 }
 
 function passFor(shop: Shop, ms: number): Promise<void> {

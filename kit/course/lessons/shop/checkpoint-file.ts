@@ -1,12 +1,12 @@
 /** A checkpoint in the place of a learner's file: for the code of before, and for the gate. */
-import type { SeatName } from '#shop/seats.ts'
-import type { FileToSeat } from '#shop/serve-shop.ts'
+import type { ComponentName } from '#shop/components.ts'
+import type { ComponentFile } from '#shop/serve-shop.ts'
 import { readCheckpoints } from '../checkpoints.ts'
 import type { Chapter } from '../lesson.ts'
 
 /** The file as it is after the lesson with this id. Undefined in an edition without checkpoints. */
-export function checkpointToSeat(root: string, chapter: Chapter, id: string | undefined): FileToSeat | undefined {
+export function checkpointFile(root: string, chapter: Chapter, id: string | undefined): ComponentFile | undefined {
   const lesson = chapter.lessons.find((each) => each.id === id)
   const text = lesson && readCheckpoints(root, chapter)[lesson.number]
-  return text === undefined ? undefined : { seat: chapter.id as SeatName, path: chapter.file, text }
+  return text === undefined ? undefined : { component: chapter.id as ComponentName, path: chapter.file, text }
 }

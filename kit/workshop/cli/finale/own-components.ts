@@ -4,7 +4,7 @@ import { isNotBegun, judgeStep } from '#course/runner/outcome.ts'
 import { readParts } from '#course/runner/parts.ts'
 import { createLabRunner } from '#course/runner/run-labs.ts'
 
-export interface ClusterPart {
+export interface OwnComponent {
   readonly step: Step
   readonly lab: number
   /** The learner's file, from the root. */
@@ -12,7 +12,7 @@ export interface ClusterPart {
   readonly state: 'finished' | 'not finished' | 'not begun'
 }
 
-export async function judgeParts(root: string): Promise<ClusterPart[]> {
+export async function judgeOwnComponents(root: string): Promise<OwnComponent[]> {
   const labs = readCatalog(root)
   const encores = labs.flatMap((lab) => lab.steps.filter(({ encore }) => encore))
   const steps = [...shortPath(labs), ...encores].filter(({ files }) => files[0]!.startsWith('small-'))

@@ -1,0 +1,11 @@
+/** Turns the text of a learner's file into a component that can run in the shop's cluster. */
+import type { OwnFile } from '#shop/own-files.ts'
+import type { ComponentFile } from '#shop/serve-shop.ts'
+import type { Loader } from '../play-text.ts'
+import { findSyntaxError } from '../slips/syntax-error.ts'
+
+export async function loadOwnFile({ component, text }: ComponentFile, { load, linesIn }: Loader): Promise<OwnFile> {
+  const syntax = findSyntaxError(text)
+  if (syntax) throw new Error(`Line ${syntax.line} has a syntax error. ${syntax.message}`)
+  return { component, exports: await load(text), linesIn }
+}

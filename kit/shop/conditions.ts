@@ -1,0 +1,105 @@
+/** What goals are made of. Each condition returns a sentence about what is missing, or undefined if it is met. */
+import { isTrue } from '#apiserver/given/kinds/conditions.ts'
+import { summarizePod } from '#apiserver/given/tables/pods.ts'
+import type { Deployment, Pod, Stored } from '#kit/api/objects.ts'
+import { resources } from '#kit/api/resources.ts'
+import { requestedBy } from '#scheduler/given/small/amounts.ts'
+import { shortName } from '#simulation/images/images.ts'
+import { SHOP, shopImage } from '../examples/shop/releases.ts'
+import type { World } from './exercise.ts'
+
+const NEEDED_MILLICORES = 500
+
+/** The pods of the Deployment with this name, unless they are being deleted. */
+export function podsOf({ cluster }: World, deployment = 'shop'): Stored<Pod>[] {
+  const isOwned = ({ metadata }: Stored<object>, owners: readonly (Stored<object> | undefined)[]) =>
+    owners.some((owner) => owner && metadata.ownerReferences?.some(({ uid }) => uid === owner.metadata.uid))
+  const owner = cluster.get(resources.deployments, deployment)
+  const sets = cluster.list(resources.replicaSets).filter((set) => isOwned(set, [owner]))
+  return cluster.list<Pod>(resources.pods).filter((pod) => isOwned(pod, sets) && !pod.metadata.deletionTimestamp)
+}
+
+export function isReady(pod: Pod): boolean {
+  return isTrue(pod, 'Ready')
+}
+
+/** The Deployment asks for at least so many pods, and has exactly those that it asks for, all of them ready. */
+export function hasReadyPods(world: World, atLeast: number, deployment = 'shop'): string | undefined {
+  const stored = world.cluster.get<Deployment>(resources.deployments, deployment)
+  if (!stored) return describeMissing(world, deployment)
+  const wanted = stored.spec?.replicas ?? 1
+  if (wanted < atLeast) return `The Deployment ${deployment} asks for ${countPods(wanted)}.`
+  const pods = podsOf(world, deployment)
+  const ready = pods.filter(isReady).length
+  if (ready < wanted)
+    return `${ready} of ${countPods(wanted)} ${ready === 1 ? 'is' : 'are'} ready.${pointToUnready(pods)}`
+  if (pods.length === wanted) return undefined
+  return `There are ${countPods(pods.length)}, and ${wanted} should be left.${pointToUnready(pods)}`
+}
+
+export function servesAll({ customers }: World): string | undefined {
+  const { areAllServed, sentence } = customers.summary()
+  return areAllServed ? undefined : sentence
+}
+
+export function runsVersion(world: World, version: number): string | undefined {
+  const others = podsOf(world).filter(({ spec }) => shortName(spec?.containers[0]?.image) !== shopImage(version))
+  if (others.length === 0) return undefined
+  const count = `${countPods(others.length)} ${others.length === 1 ? 'has' : 'have'}`
+  return `${count} another image than ${shopImage(version)}.${pointToUnready(podsOf(world))}`
+}
+
+/** The shop has its pods, and serves everybody. */
+export function isOpen(world: World, atLeast = 3): string | undefined {
+  return hasReadyPods(world, atLeast) ?? servesAll(world)
+}
+
+/** As `isOpen`, for lessons in which the learner writes the Service. It says where to look if customers do not get through. */
+export function isReachable(world: World, atLeast = 3): string | undefined {
+  const hasService = world.cluster.get(resources.services, SHOP.name) !== undefined
+  const way = hasService
+    ? 'Check the selector and the ports: kubectl describe service shop'
+    : 'Try: kubectl get services -A'
+  const unserved = servesAll(world)
+  return hasReadyPods(world, atLeast) ?? (unserved && `${unserved} ${way}`)
+}
+
+export function requestsEnough(world: World, memoryMebibytes = 0): string | undefined {
+  const requests = podsOf(world).map((pod) => requestedBy([pod]))
+  if (requests.some(({ cpuMillicores }) => cpuMillicores < NEEDED_MILLICORES))
+    return 'The pods run, but they request less than half a CPU. A busy neighbour could starve them.'
+  if (requests.some(({ memoryBytes }) => memoryBytes < memoryMebibytes * 2 ** 20))
+    return `The pods run, but they request less than ${memoryMebibytes}Mi of memory. A full node could evict them.`
+  return undefined
+}
+
+/** Lets time pass until the condition is met. Resolves with what is still missing after the timeout. */
+export async function eventually(
+  world: World,
+  timeoutMs: number,
+  condition: () => string | undefined,
+): Promise<string | undefined> {
+  const endMs = world.cluster.elapsedMs + timeoutMs
+  while (condition() !== undefined && world.cluster.elapsedMs < endMs) await world.wait(1_000)
+  return condition()
+}
+
+/** The end of a message: a pod that is not ready, and the command that shows why. It is empty if all are ready. */
+export function pointToUnready(pods: readonly Stored<Pod>[]): string {
+  const pod = pods.find((each) => !isReady(each))
+  if (!pod) return ''
+  const { status } = summarizePod(pod)
+  const command = ['CrashLoopBackOff', 'Error'].includes(status) ? 'logs' : 'describe pod'
+  const state = status === 'Running' ? 'runs, but is not ready' : `has the status ${status}`
+  return ` One pod ${state}. See why: kubectl ${command} ${pod.metadata.name}`
+}
+
+function describeMissing({ cluster }: World, name: string): string {
+  const other = cluster.list(resources.deployments).find(({ metadata }) => metadata.name === name)?.metadata.namespace
+  if (!other) return `There is no Deployment with the name ${name}.`
+  return `The Deployment ${name} is in the namespace ${other}, and belongs in ${SHOP.namespace}. Leave its namespace out.`
+}
+
+function countPods(count: number): string {
+  return `${count} pod${count === 1 ? '' : 's'}`
+}

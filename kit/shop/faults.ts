@@ -1,0 +1,142 @@
+/** What can happen to the shop. Each fault cleans up after itself, so that the learner can try it again. */
+import { lossWithoutGracePeriod, type Sample } from '#incidents/traffic.ts'
+import type { Deployment } from '#kit/api/objects.ts'
+import { resources } from '#kit/api/resources.ts'
+import { SHOP, shopImage } from '../examples/shop/releases.ts'
+import { eventually, hasReadyPods, isOpen, podsOf, pointToUnready, runsVersion } from './conditions.ts'
+import { describeFailure, percentServed, USUAL_PER_SECOND } from './customers.ts'
+import type { World } from './exercise.ts'
+import { CUSTOMERS_PER_SECOND } from './images.ts'
+
+export const RUSH_PER_SECOND = 4 * CUSTOMERS_PER_SECOND
+const RUSH_MS = 30_000
+/** Right designs can be slow: one etcd needs more than a second for each write. A fault ends as soon as the shop is well. */
+const RECOVERY_MS = 300_000
+const RELEASE_MS = 480_000
+/** Our other components recover within this time, and a scheduler that cannot do so makes more and more dead pods. */
+const NIGHT_MS = 90_000
+/** The proxy picks pods at random, so one of them can have bad luck. */
+const NEARLY_ALL_PERCENT = 95
+/** A proxy may take this long to drop a pod that is gone, and no manifest can help that. */
+const STALE_RULES_MS = 15_000
+
+export async function rush(world: World): Promise<string | undefined> {
+  const { cluster, customers } = world
+  const beganMs = cluster.elapsedMs
+  world.announce(`a rush: ${RUSH_PER_SECOND} customers a second`)
+  customers.perSecond = RUSH_PER_SECOND
+  await world.wait(RUSH_MS)
+  customers.perSecond = USUAL_PER_SECOND
+  const visits = customers.since(beganMs)
+  const percent = percentServed(visits)
+  if (percent >= NEARLY_ALL_PERCENT) return undefined
+  const seen = `For the others, ${describeFailure(visits.findLast(({ ok }) => !ok)!)}.${pointToUnready(podsOf(world))}`
+  return `In the rush, ${percent} % of the customers were served. ${seen}`
+}
+
+export async function crash(world: World): Promise<string | undefined> {
+  const pod = podsOf(world)[0]?.metadata.name
+  if (!pod) return 'The shop has no pod.'
+  world.announce('a container crashes')
+  await world.cluster.play({ type: 'exit-container', namespace: 'default', pod, exitCode: 1 })
+  await world.wait(5_000)
+  return eventually(world, RECOVERY_MS, () => isOpen(world, 1))
+}
+
+/** The node with the most pods of the shop loses its power. The shop must recover before the node comes back. */
+export async function deadNode(world: World, timeoutMs = RECOVERY_MS): Promise<string | undefined> {
+  const { cluster } = world
+  const podsOn = (node: string) => podsOf(world).filter(({ spec }) => spec?.nodeName === node).length
+  const node = cluster.nodes.map(({ name }) => name).sort((a, b) => podsOn(b) - podsOn(a))[0]!
+  world.announce(`${node} loses its power`)
+  await cluster.play({ type: 'power-off', node })
+  const stranded = () => (podsOn(node) > 0 ? `The shop still has pods on ${node}, which is dead.` : undefined)
+  const missing = await eventually(world, timeoutMs, () => stranded() ?? isOpen(world, 1))
+  await world.wait(10_000)
+  world.announce(`${node} is back`)
+  await cluster.play({ type: 'restore-node', node })
+  await world.wait(5_000)
+  return missing
+}
+
+/** As `deadNode`, but some customers must be served all the time. */
+export async function deadNodeWithoutOutage(world: World): Promise<string | undefined> {
+  const played = deadNode(world, NIGHT_MS)
+  await world.wait(10_000)
+  const wasDown = percentServed(world.customers.recent(9_000)) === 0
+  const missing = await played
+  return wasDown ? 'When the node died, the shop served nobody.' : missing
+}
+
+/** A colleague releases version 2, which needs some seconds to start. */
+export async function release(world: World): Promise<string | undefined> {
+  const { cluster } = world
+  const deployment = cluster.get<Deployment>(resources.deployments, 'shop')
+  if (!deployment) return 'There is no Deployment with the name shop.'
+  const beganMs = cluster.elapsedMs
+  const [container, ...others] = deployment.spec!.template.spec!.containers
+  const template = {
+    // This changes the template also if the shop has version 2 already.
+    metadata: { annotations: { release: String(beganMs) } },
+    spec: { containers: [{ ...container, image: shopImage(2) }, ...others] },
+  }
+  const oldPods = new Set(podsOf(world).map(({ metadata }) => metadata.uid))
+  const unfinished = () =>
+    podsOf(world).some(({ metadata }) => oldPods.has(metadata.uid))
+      ? `The release has not finished.${pointToUnready(podsOf(world))}`
+      : undefined
+  world.announce('version 2 is released')
+  await changeShop(world, { template })
+  const missing = await eventually(world, RELEASE_MS, () => unfinished() ?? runsVersion(world, 2) ?? isOpen(world, 1))
+  return missing ?? lostInRelease(world, beganMs) ?? lossWithoutGracePeriod(deployment)
+}
+
+/** Stops components just after one more pod was asked for. The pod must come, and the customers must not notice. */
+export async function outage(world: World, text: string, components: readonly string[]): Promise<string | undefined> {
+  const { cluster } = world
+  const beganMs = cluster.elapsedMs
+  const replicas = cluster.get<Deployment>(resources.deployments, 'shop')?.spec?.replicas ?? 1
+  await changeShop(world, { replicas: replicas + 1 })
+  world.announce(text)
+  for (const component of components) await cluster.play({ type: 'stop', component })
+  await world.wait(20_000)
+  for (const component of components) await cluster.play({ type: 'start', component })
+  await world.wait(10_000)
+  const missing = await eventually(world, RECOVERY_MS, () => hasReadyPods(world, replicas + 1))
+  const lost = lostCustomers(world, beganMs, 'during the outage')
+  await changeShop(world, { replicas })
+  // The next outage must not meet rules that still lead to the extra pod.
+  const isEnding = () => cluster.list(resources.pods).some(({ metadata }) => metadata.deletionTimestamp)
+  await eventually(world, RECOVERY_MS, () => (isEnding() ? 'A pod is ending.' : hasReadyPods(world, replicas)))
+  await world.wait(STALE_RULES_MS)
+  return missing ?? lost
+}
+
+/** The small Deployment controller always rolls carefully. A strategy that would close the shop must fail all the same. */
+export function lostInRelease(world: World, sinceMs: number): string | undefined {
+  const { replicas = 1, strategy } = world.cluster.get<Deployment>(resources.deployments, SHOP.name)?.spec ?? {}
+  const { maxUnavailable = 0 } = strategy?.rollingUpdate ?? {}
+  const endsAll = strategy?.type === 'Recreate' || maxUnavailable === '100%' || Number(maxUnavailable) >= replicas
+  const warning = 'With this strategy, real Kubernetes ends all old pods at once, and loses customers. Leave it out.'
+  return lostCustomers(world, sinceMs, 'during the release') ?? (endsAll ? warning : undefined)
+}
+
+/** Every customer counts, except one who was sent to a pod that had only just been deleted. */
+export function lostCustomers({ cluster, customers }: World, sinceMs: number, when: string): string | undefined {
+  const deletions = cluster.journal.writes.filter(
+    ({ verb, resource, after }) =>
+      resource === resources.pods.plural && (verb === 'delete' || after?.metadata.deletionTimestamp),
+  )
+  const isExcused = ({ ok, atMs, pod, error }: Sample) => {
+    const recent = ok ? [] : deletions.filter((write) => write.atMs <= atMs && atMs <= write.atMs + STALE_RULES_MS)
+    // When the pod is gone, nothing answers at its address.
+    return recent.some(({ name }) => (pod === undefined ? error?.includes('timeout') : pod === name))
+  }
+  const visits = customers.since(sinceMs).filter((visit) => !isExcused(visit))
+  const lost = visits.findLast(({ ok }) => !ok)
+  return lost && `${100 - percentServed(visits)} % of the customers were lost ${when}: ${describeFailure(lost)}.`
+}
+
+function changeShop({ cluster }: World, spec: object): Promise<unknown> {
+  return cluster.client.patch(resources.deployments, SHOP, 'application/merge-patch+json', { spec })
+}
