@@ -36,7 +36,7 @@ export async function createGrader(root: string, isolation: Isolation, bounds: B
     const code = { ...(bug && { [bug.path]: bug.source }), ...handIn.code }
     const { solved, problems, isCutShort } = await replay({ ...handIn, moves: movesToCheck(incident, handIn), code })
     if (!solved) return { status: isCutShort ? 'needs a look' : 'not solved', reasons: problems }
-    if (mutant === undefined) return { status: 'solved', reasons: [] }
+    if (mutant === undefined) return { status: 'solved', reasons: problems }
     parts ??= readKitParts(root)
     const step = await testStep(root, mutant.split('/')[0]!, code, { parts, isolation, bounds })
     if (step.status === 'passed') return { status: 'solved', reasons: [] }

@@ -1,6 +1,8 @@
 /** Real replays, in the strongest sandbox that needs no Docker. */
+import { readFileSync } from 'node:fs'
 import { beforeAll, expect, it } from 'vitest'
 import { readBug, readSolution } from '#incidents/components/read-bug.ts'
+import { parseHandIn, RULES } from '#incidents/hand-in.ts'
 import { INCIDENTS } from '#incidents/list.ts'
 import { seedFor, start } from '#incidents/start.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
@@ -37,6 +39,28 @@ it('passes the moves of a repair, and refuses a move that no player can make', a
     reasons: [expect.stringContaining('Move 1 is none that a player can make')],
   })
   expect(await grade(pending, { ...handIn, code: { [bug.path]: '' } })).toMatchObject({ status: 'not solved' })
+})
+
+it('keeps a hand-in of release e8ec336a solved that binds cluster-admin, and refuses its moves today', async () => {
+  const text = readFileSync(`${root}/kit/incidents/hand-in-e8ec336a.fixture.json`, 'utf8')
+  const handIn = parseHandIn(JSON.parse(text))
+  const incident = INCIDENTS.find(({ id }) => id === handIn.incident)!
+  expect(await grade(incident, handIn)).toEqual({
+    status: 'solved',
+    reasons: [expect.stringContaining('rules of an earlier version')],
+  })
+  expect(await grade(incident, parseHandIn({ ...handIn, rules: RULES }))).toEqual({
+    status: 'not solved',
+    reasons: [expect.stringContaining('may do anything with every resource')],
+  })
+})
+
+it('passes the moves that put the shop into production', async () => {
+  const monday = INCIDENTS[18]!
+  const run = await start(monday, 5)
+  await run.run(Object.values(run.scenario.repairs)[0]!, { 'shop.yaml': run.scenario.debrief.manifest! })
+  const handIn = { incident: monday.id, seed: 5, moves: run.moves, rules: RULES }
+  expect(await grade(monday, handIn)).toEqual({ status: 'solved', reasons: [] })
 })
 
 it('passes mended code', async () => {

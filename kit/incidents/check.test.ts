@@ -139,24 +139,44 @@ it('passes a hand-in of release df213787', async () => {
   expect(await check(INCIDENTS.find(({ id }) => id === incident)!, seed, moves)).toEqual({ solved: true, problems: [] })
 })
 
-describe.each(INCIDENTS.filter(({ kind }) => kind !== 'component'))('the incident $id', (incident) => {
-  const planned = Array.from({ length: 60 }, (_, seed) => scenarioOf(incident, seed))
+describe.each(INCIDENTS)('the commands that the incident $id shows', (incident) => {
+  /** PowerShell has no grep, head or cut. Its version 5 has no `&&`, and drops double quotes within an argument. */
+  const NEEDS_UNIX_SHELL = /\||&&|<<|'[^']*"[^']*'|\\"/
 
-  it('has several causes, and the seeds reach all of them with several sets of names', () => {
-    expect(incident.causes.length).toBeGreaterThan(2)
-    for (const cause of incident.causes) {
-      const reports = planned.filter((each) => each.cause === cause).map(({ scenario }) => scenario.report)
-      expect(new Set(reports).size, cause).toBeGreaterThan(2)
-    }
-  })
-
-  it('has a repair and a wrong repair for each cause', () => {
-    for (const { scenario } of planned) {
-      expect(Object.keys(scenario.repairs)).not.toEqual([])
-      expect(Object.keys(scenario.wrongRepairs)).not.toEqual([])
-    }
+  it.each(incident.causes)('work in PowerShell with the cause %s', (cause) => {
+    const { report, hints, debrief, repairs } = scenarioOf(incident, seedFor(incident, cause)).scenario
+    const texts = [report, ...hints, debrief.cause, debrief.prevention, debrief.inRealClusters].join('\n')
+    const [repair = ''] = debrief.inPowerShell ? [] : Object.values(repairs)
+    const commands = [
+      ...(texts.match(/`[^`]*`|^ {4}.*/gm) ?? []),
+      ...debrief.path.map(({ command }) => command),
+      repair,
+    ]
+    expect(commands.filter((command) => NEEDS_UNIX_SHELL.test(command))).toEqual([])
   })
 })
+
+describe.each(INCIDENTS.filter(({ kind }) => kind === 'workload' || kind === 'cluster'))(
+  'the incident $id',
+  (incident) => {
+    const planned = Array.from({ length: 60 }, (_, seed) => scenarioOf(incident, seed))
+
+    it('has several causes, and the seeds reach all of them with several sets of names', () => {
+      expect(incident.causes.length).toBeGreaterThan(2)
+      for (const cause of incident.causes) {
+        const reports = planned.filter((each) => each.cause === cause).map(({ scenario }) => scenario.report)
+        expect(new Set(reports).size, cause).toBeGreaterThan(2)
+      }
+    })
+
+    it('has a repair and a wrong repair for each cause', () => {
+      for (const { scenario } of planned) {
+        expect(Object.keys(scenario.repairs)).not.toEqual([])
+        expect(Object.keys(scenario.wrongRepairs)).not.toEqual([])
+      }
+    })
+  },
+)
 
 describe('a save of release df213787 that deletes a pod by its name', () => {
   const text = readFileSync(new URL('saves-df213787.fixture.json', import.meta.url), 'utf8')

@@ -6,7 +6,8 @@
  */
 import type { Move } from '#simulation/moves.ts'
 import type { ClusterOptions } from '#simulation/parts.ts'
-import { type Incident, Unsolved } from './incident.ts'
+import { RULES } from './hand-in.ts'
+import { type Incident, TooManyRights, Unsolved } from './incident.ts'
 import { type Run, start } from './start.ts'
 
 export interface IncidentVerdict {
@@ -35,9 +36,13 @@ export async function check(
   })
 }
 
-/** Runs the check on this very cluster, which is of no use afterwards. */
-export function judge(run: Run): Promise<IncidentVerdict> {
-  return verdictOf(() => run.scenario.check(run))
+/**
+ * Runs the check on this very cluster, which is of no use afterwards.
+ *
+ * @param rules the version under which the moves were played. What was solved then stays solved.
+ */
+export function judge(run: Run, rules = RULES): Promise<IncidentVerdict> {
+  return verdictOf(() => run.scenario.check(run), rules)
 }
 
 /** Throws `Unsolved` for moves that no player can make, and for a run that is too long. */
@@ -78,11 +83,13 @@ function tooLong(limit: string): Unsolved {
   return new Unsolved(`This attempt has more than ${limit}, which is too long to check. Start the incident again.`)
 }
 
-async function verdictOf(judging: () => Promise<void>): Promise<IncidentVerdict> {
+async function verdictOf(judging: () => Promise<void>, rules = RULES): Promise<IncidentVerdict> {
   try {
     await judging()
     return { solved: true, problems: [] }
   } catch (error) {
+    if (error instanceof TooManyRights && rules < 2)
+      return { solved: true, problems: [`It passes only by the rules of an earlier version. ${error.message}`] }
     if (error instanceof Unsolved) return { solved: false, problems: [error.message] }
     throw error
   }

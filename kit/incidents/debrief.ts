@@ -17,16 +17,20 @@ export function debriefOf({ scenario, timeline }: Run): Debrief {
 
 /** Markdown that also reads well as plain text. */
 export function debriefText(run: Run): string {
-  const { cause, timeline, path, repair, prevention, inRealClusters, step, outage } = debriefOf(run)
+  const { cause, timeline, path, manifest, repair, inPowerShell, prevention, inRealClusters, step, outage } =
+    debriefOf(run)
   const block = (language: string, text: string) => `\`\`\`${language}\n${text}\n\`\`\``
   // Each line begins with a time, so no text of the player can close the block.
   const lines = timeline.map(({ atMs, text }) => `${clockTime(atMs)}  ${text}`)
+  const isTicket = run.incident.kind === 'ticket'
   const sections = {
-    'The cause': cause,
+    [isTicket ? 'What it takes' : 'The cause']: cause,
     'What happened': block('text', lines.join('\n')),
     'The shortest way': path.map(({ command, meaning }, at) => `${at + 1}. \`${command}\`: ${meaning}`).join('\n'),
-    'One repair': repair && block('sh', repair),
-    Prevention: prevention,
+    'Our shop.yaml': manifest && block('yaml', manifest.trimEnd()),
+    [isTicket ? 'Our commands' : 'One repair']: repair && block('sh', repair),
+    'In PowerShell': inPowerShell,
+    [isTicket ? 'Good habits' : 'Prevention']: prevention,
     'In a real cluster': inRealClusters,
     'The mechanism': `You build it in step ${step}: \`npm run guide ${step}\`.`,
     'A real outage': outage && `${outage.story}\n\n[${outage.name}](${outage.url})`,

@@ -14,7 +14,12 @@ export interface HandIn {
   readonly code?: Readonly<Record<string, string>>
   /** Of the kit that has made it: see `kit-version.ts`. Hand-ins of earlier releases name none. */
   readonly kitVersion?: string
+  /** The version of the rules under which it was played. Default: 1. */
+  readonly rules?: number
 }
+
+/** Since version 2, no service account may get more rights than it needs. */
+export const RULES = 2
 
 const MAX_SEED = 2 ** 31 - 1
 const CODE_PATH = /^0[1-6]-[a-z-]+(\/[a-z0-9-]+)+\.ts$/
@@ -34,7 +39,7 @@ export function isSeed(value: unknown): value is number {
 
 /** Throws with the reason if the value is no hand-in. The moves themselves are checked when they are replayed. */
 export function parseHandIn(value: unknown): HandIn {
-  const { incident, seed, moves, code = {}, kitVersion } = (value ?? {}) as Record<keyof HandIn, unknown>
+  const { incident, seed, moves, code = {}, kitVersion, rules } = (value ?? {}) as Record<keyof HandIn, unknown>
   if (typeof incident !== 'string') throw new Error('it names no incident')
   if (!isSeed(seed)) throw new Error('it has no valid seed')
   if (!Array.isArray(moves)) throw new Error('it has no list of moves')
@@ -47,6 +52,7 @@ export function parseHandIn(value: unknown): HandIn {
     moves,
     code: Object.fromEntries(files),
     ...(typeof kitVersion === 'string' && { kitVersion }),
+    ...(typeof rules === 'number' && { rules }),
   }
 }
 

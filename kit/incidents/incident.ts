@@ -16,7 +16,7 @@ export interface Incident<Cause extends string = string> {
   readonly id: string
   /** The symptom, never the cause. */
   readonly title: string
-  readonly kind: 'workload' | 'cluster' | 'component'
+  readonly kind: 'ticket' | 'workload' | 'cluster' | 'component'
   /** About how long a player needs. */
   readonly minutes: number
   /** The lab whose guide lists it. */
@@ -27,6 +27,7 @@ export interface Incident<Cause extends string = string> {
 }
 
 export const KIND_NAMES: Readonly<Record<Incident['kind'], string>> = {
+  ticket: 'Begin here, after the shop lessons',
   workload: 'The workload',
   cluster: 'The cluster',
   component: 'The code of a component',
@@ -66,6 +67,10 @@ export interface Explanation {
   readonly cause: string
   /** The shortest way to the cause. A test runs each command, and looks for `shows` in its output. */
   readonly path: readonly { readonly command: string; readonly shows: string; readonly meaning: string }[]
+  /** The `shop.yaml` that the repairs apply. The page of a ticket has an editor for that file. */
+  readonly manifest?: string
+  /** What differs in PowerShell, if the first repair needs tools of a Unix shell. */
+  readonly inPowerShell?: string
   readonly prevention: string
   /** Where a real cluster behaves in another way. */
   readonly inRealClusters?: string | undefined
@@ -94,6 +99,9 @@ export interface IncidentStage {
 
 /** Ends a check with what is still wrong. */
 export class Unsolved extends Error {}
+
+/** A problem that checks did not look for before the rules of version 2. So a check must look for it last. */
+export class TooManyRights extends Unsolved {}
 
 /** @param problem an outcome that the player can see, never the cause or the repair */
 export function demand(isMet: unknown, problem: string): asserts isMet {

@@ -11,6 +11,7 @@ import { incident as releaseOutage } from './components/release-outage/incident.
 import { incident as roomToSpare } from './components/room-to-spare/incident.ts'
 import { incident as worksInStaging } from './components/works-in-staging/incident.ts'
 import type { Incident } from './incident.ts'
+import { incident as monday } from './monday/incident.ts'
 import { incident as crashLoop } from './workloads/crash-loop/incident.ts'
 import { incident as endlessDrain } from './workloads/endless-drain/incident.ts'
 import { incident as lostRequests } from './workloads/lost-requests/incident.ts'
@@ -38,4 +39,5 @@ export const INCIDENTS: readonly Incident[] = [
   closedDoor,
   worksInStaging,
   oneMemberDown,
+  monday,
 ]

@@ -4,8 +4,9 @@
  *
  * Guarantee: a hand-in is never replaced. A later one of the same incident gets another name.
  */
-import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { renameSync } from '#kit/system/files.mjs'
 import type { HandIn } from './hand-in.ts'
 
 const FILE_NAME = /^incident-(.+?)(-seed-\d+(-\d+)?)?\.json$/

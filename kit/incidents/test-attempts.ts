@@ -6,20 +6,10 @@
  */
 import { seedOf } from './hand-in.ts'
 import { INCIDENTS } from './list.ts'
+import { MONDAY_SEED, mondayAttempts } from './monday/test-attempts.ts'
 import { CONTAINER, POD, patchCommand as patch } from './parts/manifests.ts'
 import { seedFor } from './start.ts'
-
-export interface Attempt {
-  readonly incident: string
-  readonly seed: number
-  readonly name: string
-  /** Each command must succeed. */
-  readonly commands: readonly string[]
-  /** The problem that the check must find. Undefined for a right repair. */
-  readonly problem?: RegExp
-}
-
-type Entry = Pick<Attempt, 'commands' | 'problem'>
+import type { Attempt, Entry } from './test-incident.ts'
 
 const ANN = seedOf('ann')
 const create = (object: object) => `echo '${JSON.stringify(object)}' | kubectl create -f -`
@@ -67,6 +57,21 @@ const makeRoom = [
   'kubectl set image deployment portal portal=registry.example/travel/portal:1.4.0',
 ]
 const saveEvery = (seconds: number) => `kubectl set env deployment/price-backup -n pricing INTERVAL_SECONDS=${seconds}`
+
+const OPERATOR = '--serviceaccount=platform:db-operator'
+const grantOperator = (rule: object) => patch('clusterrole db-operator', '/rules/-', rule)
+const mayChangeDatabases = grantOperator({
+  verbs: ['update', 'patch'],
+  apiGroups: ['data.example.com'],
+  resources: ['databases'],
+})
+
+const EXPORTER = '-n pricing --serviceaccount=pricing:price-backup'
+const thaw = [
+  'kubectl delete $(kubectl get configmaps -n pricing -l kind=snapshot -o name | head -n 35) -n pricing',
+  ...makeRoom.slice(0, -1),
+  'kubectl set image deployment portal portal=registry.example/travel/portal:1.3.0',
+]
 
 const forceDelete = 'kubectl delete pod records-0 --force --grace-period=0'
 
@@ -170,6 +175,31 @@ export const ATTEMPTS: readonly Attempt[] = [
       problem: /was not archived/,
     },
   }),
+  ...attempts('terminating-namespace', 'rights', {
+    'grant the verbs in a rule of their own': { commands: [mayChangeDatabases] },
+    'make the operator an administrator': {
+      commands: [`kubectl create clusterrolebinding quick --clusterrole=cluster-admin ${OPERATOR}`],
+      problem: /may do anything with every resource/,
+    },
+    'widen its own role to all kinds': {
+      commands: [grantOperator({ verbs: ['patch'], apiGroups: ['*'], resources: ['*'] })],
+      problem: /may patch every resource/,
+    },
+    'give its rights to all service accounts': {
+      commands: [
+        mayChangeDatabases,
+        'kubectl create clusterrolebinding all --clusterrole=db-operator --group=system:serviceaccounts',
+      ],
+      problem: /:default may get databases/,
+    },
+    'try cluster-admin, and take it back': {
+      commands: [
+        `kubectl create clusterrolebinding quick --clusterrole=cluster-admin ${OPERATOR}`,
+        mayChangeDatabases,
+        'kubectl delete clusterrolebinding quick',
+      ],
+    },
+  }),
   ...attempts('restarts-under-load', ANN, {
     'ask with a patient exec probe': { commands: [execProbe(5, 'wget', '-qO-', 'http://localhost:8080/healthz')] },
     'ask with an impatient exec probe': {
@@ -240,6 +270,35 @@ export const ATTEMPTS: readonly Attempt[] = [
       problem: /newest snapshot .* was deleted/,
     },
   }),
+  ...attempts('frozen-cluster', 'cannot-delete', {
+    'grant the verb by a second role': {
+      commands: [
+        ...thaw,
+        'kubectl create role cleaner -n pricing --resource=configmaps --verb=get,delete',
+        `kubectl create rolebinding cleaner --role=cleaner ${EXPORTER}`,
+      ],
+    },
+    'let the exporter edit its namespace': {
+      commands: [...thaw, `kubectl create rolebinding quick --clusterrole=edit ${EXPORTER}`],
+      problem: /price-backup may .* in the namespace pricing/,
+    },
+    'let the exporter delete in all namespaces': {
+      commands: [
+        ...thaw,
+        'kubectl create clusterrole cleaner --resource=configmaps --verb=delete',
+        `kubectl create clusterrolebinding cleaner --clusterrole=cleaner ${EXPORTER}`,
+      ],
+      problem: /may delete configmaps in the namespace default/,
+    },
+    'run the exporter with another account that may do everything': {
+      commands: [
+        ...thaw,
+        'kubectl create clusterrolebinding quick --clusterrole=cluster-admin --serviceaccount=pricing:default',
+        patch('deployment price-backup -n pricing', `${POD}/serviceAccountName`, 'default'),
+      ],
+      problem: /pricing:default may do anything/,
+    },
+  }),
   ...attempts('silent-node', ANN, {
     reboot: { commands: ['machine reboot node-3'] },
     'switch off, and force the deletion': { commands: ['machine power-off node-3', forceDelete] },
@@ -254,6 +313,7 @@ export const ATTEMPTS: readonly Attempt[] = [
       problem: /wrong answer/,
     },
   }),
+  ...attempts('monday', MONDAY_SEED, mondayAttempts),
 ]
 
 function attempts(incident: string, seedOrCause: number | string, byName: Record<string, Entry>): Attempt[] {

@@ -15,7 +15,8 @@ it('keeps the message of an Event as text, in a page and in a terminal', () => {
   const timeline = new Timeline()
   const after = { type: 'Warning', reason: 'Mine', message: MESSAGE, involvedObject: { kind: 'Pod', name: 'p' } }
   timeline.addWrite({ atMs: 0, by: 'user', resource: 'events', name: 'e', after } as unknown as Write)
-  const text = debriefText({ timeline, scenario: scenarioOf(INCIDENTS[0]!, 5).scenario } as Run)
+  const incident = INCIDENTS[0]!
+  const text = debriefText({ incident, timeline, scenario: scenarioOf(incident, 5).scenario } as Run)
   expect(text).toContain('# MINE')
   expect(new MarkdownIt().render(text)).not.toMatch(/<h1>|<img/)
   const lines = renderMarkdown(text, createPaint(false), 100)

@@ -2,16 +2,21 @@
  * The customers of an incident's application. They send requests for as long as simulated time passes, and remember
  * what came of them.
  */
-import type { Node } from '#kit/api/objects.ts'
+import { isTrue } from '#apiserver/given/kinds/conditions.ts'
+import type { Deployment, Node } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { SimulatedCluster } from '#simulation/cluster.ts'
+import type { Fetch } from '#simulation/fetch.ts'
 import type { Reply } from '#simulation/images/pretend-image.ts'
 
-export interface Route {
+export type Answer = ReturnType<Fetch>
+
+/** Customers ask for a URL such as "http://storefront.shop/" from inside the cluster, or find their own way. */
+export type Route = RouteOptions & ({ readonly url: string } | { send(cluster: SimulatedCluster): Answer })
+
+interface RouteOptions {
   /** What the customers want: "orders". */
   readonly name: string
-  /** "http://storefront.shop/" */
-  readonly url: string
   /** A good answer has the status 200, and these whole words in its body. */
   readonly expect: string
   /** The time between two samples. Default: 500. */
@@ -83,11 +88,9 @@ export class Traffic {
     this.#cluster.clock.setTimer(everyMs, () => {
       this.#repeat(route)
       const atMs = this.#cluster.elapsedMs
-      const node = this.#nextNode()
-      const count = (rate(atMs) * everyMs) / 1000
-      const reply = node ? this.#cluster.send({ node }, route.url, { count }) : undefined
-      const error = reply ? errorOf(reply, route) : 'no machine answers'
-      const pod = reply?.connection?.pod?.metadata.name
+      const reply = 'send' in route ? route.send(this.#cluster) : this.#send(route.url, (rate(atMs) * everyMs) / 1000)
+      const error = errorOf(reply, route)
+      const pod = reply.connection?.pod?.metadata.name
       const sample = { atMs, route: route.name, ok: error === undefined, error, pod }
       if (this.samples.push(sample) > 2 * KEPT_SAMPLES) this.samples.splice(0, KEPT_SAMPLES)
       if (!sample.ok) this.failures++
@@ -95,15 +98,26 @@ export class Traffic {
     })
   }
 
+  #send(url: string, count: number): Answer {
+    const node = this.#nextNode()
+    return node ? this.#cluster.send({ node }, url, { count }) : { status: 0, body: 'no machine answers' }
+  }
+
   /** As a load balancer does it: the healthy machines take turns. */
   #nextNode(): string | undefined {
-    const isReady = (name: string) =>
-      this.#cluster
-        .get<Node>(resources.nodes, name)
-        ?.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True')
+    const isReady = (name: string) => isTrue(this.#cluster.get<Node>(resources.nodes, name) ?? {}, 'Ready')
     const healthy = this.#cluster.nodes.filter(({ name, state }) => state === 'on' && isReady(name))
     return healthy[this.#turn++ % healthy.length]?.name
   }
+}
+
+/** Simulated requests take no time, so no sample shows what a pod loses if it ends at once. This says it in words. */
+export function lossWithoutGracePeriod({ spec }: Deployment): string | undefined {
+  if (spec?.template.spec?.terminationGracePeriodSeconds !== 0) return undefined
+  return (
+    'With terminationGracePeriodSeconds: 0, a real pod gets no time to finish its requests, so customers can be lost ' +
+    'whenever a pod ends. Leave the field out: its default is 30 seconds.'
+  )
 }
 
 function errorOf({ status, body, ms = 0 }: Reply, { expect }: Route): string | undefined {

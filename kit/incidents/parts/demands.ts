@@ -81,15 +81,26 @@ export async function demandReplicas(
   demand(false, sentence(when, `the Deployment ${name} is not ready within a minute: ${state}.${advice}`))
 }
 
-/** No request may fail while `action` runs, or for so many milliseconds. */
-export async function demandTraffic(stage: IncidentStage, action: number | (() => Promise<unknown>), when?: string) {
+/**
+ * No request may fail while `action` runs, or for so many milliseconds.
+ *
+ * @param advice follows the sentence about a problem
+ */
+export async function demandTraffic(
+  stage: IncidentStage,
+  action: number | (() => Promise<unknown>),
+  when?: string,
+  advice?: string,
+): Promise<void> {
   const { cluster, traffic } = stage
   // kube-proxy needs a moment for what has just become ready.
   await cluster.run(1_500)
   const beganMs = cluster.elapsedMs
   await (typeof action === 'number' ? cluster.run(action) : action())
-  for (const { route, sent, failed, error } of traffic.summary(cluster.elapsedMs - beganMs))
-    demand(failed === 0, sentence(when, `${failed} of ${sent} requests for ${route} fail: ${error}`))
+  for (const { route, sent, failed, error } of traffic.summary(cluster.elapsedMs - beganMs)) {
+    const reason = advice ? `"${error}". ${advice}` : error
+    demand(failed === 0, sentence(when, `${failed} of ${sent} requests for ${route} fail: ${reason}`))
+  }
 }
 
 /** A repair must outlive the pods that it was made on. */

@@ -1,5 +1,7 @@
 /** The objects that most applications consist of. All have the label `app`, and a server on the port of `app()`. */
+import { dump } from 'js-yaml'
 import type { Container, DeploymentSpec, PodSpec, Probe, ServiceSpec } from '#kit/api/objects.ts'
+import { WRITING_SCHEMA } from '#kit/upstream-yaml.ts'
 import { PORT } from './app.ts'
 
 export interface WorkloadOptions {
@@ -56,10 +58,14 @@ export function configMap(name: string, data: Record<string, string>, namespace?
   return { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name, namespace }, data }
 }
 
-/** A command that changes one field of an object. Without a value, it removes the field. */
+/**
+ * A command that changes one field of an object. Without a value, it removes the field. The patch is written as YAML,
+ * because Windows PowerShell would drop the double quotes of JSON.
+ */
 export function patchCommand(object: string, path: string, value?: unknown): string {
   const change = value === undefined ? { op: 'remove', path } : { op: 'add', path, value }
-  return `kubectl patch ${object} --type=json -p '${JSON.stringify([change])}'`
+  const patch = dump([change], { schema: WRITING_SCHEMA, flowLevel: 0, lineWidth: -1, noRefs: true }).trim()
+  return `kubectl patch ${object} --type=json -p "${patch}"`
 }
 
 /** Paths for `patchCommand`, in a workload. */

@@ -53,6 +53,9 @@ export type ClusterRequest =
   | { readonly do: 'moment-to-save' }
   | { readonly do: 'run'; readonly script: string; readonly history?: readonly string[] }
   | { readonly do: 'interrupt' }
+  /** The files of the terminal, for an editor beside it. */
+  | { readonly do: 'write-file'; readonly path: string; readonly text: string }
+  | { readonly do: 'read-file'; readonly path: string }
   | { readonly do: 'complete'; readonly line: string }
   /** The answer to the sign `edit`. Without a text, the edit is cancelled. */
   | { readonly do: 'edited'; readonly text: string | undefined }

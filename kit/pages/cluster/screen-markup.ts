@@ -1,7 +1,7 @@
 /** The panes of the cluster's screen, as the page has them before `page/screen.ts` runs. */
 import { type ViewParts, viewMarkup } from '../picture/view-markup.ts'
 
-export interface ScreenParts extends Pick<ViewParts, 'side' | 'notices' | 'isBelowWide'> {
+export interface ScreenParts extends Pick<ViewParts, 'side' | 'notices' | 'isBelowWide' | 'between'> {
   /** The name of the page's script. */
   readonly script: string
   /** HTML for the right end of the bar above the picture, of the timeline's bar, and of the terminal's. */

@@ -26,7 +26,7 @@ const STARTING_SIGN_EVERY_MS = 1_000
 /** A command that waits looks so often whether its time has passed. */
 const POLL_MS = 20
 /** A recorded state cannot answer these requests. If the reader looks at the past, the cluster must go back first. */
-const NEED_CLUSTER: readonly ClusterRequest['do'][] = ['play', 'run', 'request', 'moment', 'scenario']
+const NEED_CLUSTER: readonly ClusterRequest['do'][] = ['play', 'run', 'write-file', 'request', 'moment', 'scenario']
 const OTHER_STATE = {
   title: 'This is not the state that was shared',
   text: 'The link was made with other code, or with another version of this site. Its moves were played all the same.',
@@ -152,6 +152,10 @@ export async function serveCluster(
           signal: command.signal,
           write: (output, stream) => say({ output, stream }),
         })
+      case 'write-file':
+        return void terminal.files.set(request.path, request.text)
+      case 'read-file':
+        return terminal.files.get(request.path)
       case 'interrupt':
         return command.abort()
       case 'complete':

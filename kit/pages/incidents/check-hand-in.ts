@@ -18,7 +18,8 @@ export interface Checked {
  *
  * @param handIn with the moves that count, and with all files that differ from the solutions
  */
-export async function run({ incident, seed, moves, code = {} }: HandIn, host: Pick<Host, 'define'>): Promise<Checked> {
+export async function run(handIn: HandIn, host: Pick<Host, 'define'>): Promise<Checked> {
+  const { incident, seed, moves, code = {}, rules = 1 } = handIn
   for (const [path, text] of Object.entries(code)) host.define(`solutions/${path}`, compileModule(text, path))
   // Only now: the components must find these files.
   const { INCIDENTS } = await import('#incidents/list.ts')
@@ -27,5 +28,5 @@ export async function run({ incident, seed, moves, code = {} }: HandIn, host: Pi
   const replayed = await replay(INCIDENTS.find(({ id }) => id === incident)!, seed, moves)
   // The check spoils the cluster.
   const debrief = debriefText(replayed)
-  return { ...(await judge(replayed)), debrief }
+  return { ...(await judge(replayed, rules)), debrief }
 }

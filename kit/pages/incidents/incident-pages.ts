@@ -27,6 +27,8 @@ export interface IncidentPage {
 
 export const INCIDENT_MODULES = ['kit/pages/incidents/scenario.ts', 'kit/pages/incidents/check-hand-in.ts']
 
+const MANIFEST_PANE = '<section id="manifest-pane" class="pane" aria-label="Manifest" style="--share:35"></section>'
+
 export function incidentPages(root: string): IncidentPage[] {
   const version = kitVersion(root)
   return INCIDENTS.map((incident, at) => {
@@ -71,7 +73,7 @@ function screenOf(incident: Incident, number: number, nextLink: string, version:
   const { id, kind, title, minutes } = incident
   const html = `<div id="incident" data-id="${id}" data-kind="${kind}" data-kit-version="${version}">
 <p class="progress">Incident ${number} · about ${minutes} minutes ·
-<a href="finding-faults.html">Finding faults</a></p>
+<a href="incidents.html#finding-faults">Finding faults</a></p>
 <h1>${escapeHtml(title)}</h1>
 <div id="report"><p>The incident is starting …</p></div>
 <div id="hints" aria-live="polite"></div>
@@ -99,6 +101,7 @@ ${needsCode(incident) ? '<button type="button" id="open-code">Code</button>' : '
     side: { label: 'Incident', html },
     script: 'incident.js',
     isBelowWide: true,
+    between: kind === 'ticket' ? MANIFEST_PANE : '',
     controls: '<span id="traffic" role="group" aria-label="Requests of the customers"></span>',
   })
 }

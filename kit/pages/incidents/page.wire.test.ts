@@ -1,4 +1,4 @@
-/** Plays two incidents in a real browser, with keys and clicks, and replays what the page has downloaded. */
+/** Plays three incidents in a real browser, with keys and clicks, and replays what the page has downloaded. */
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from 'puppeteer-core'
@@ -13,6 +13,9 @@ import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { describeWith } from '#testing/tools.ts'
 import { builtSite } from '#verification/testing/built-site.ts'
 import { type OpenSite, openSite } from '#verification/testing/site-in-browser.ts'
+
+/** Each check of the ticket plays a release and a drain, which takes minutes on a busy machine. */
+const TWO_CHECKS = { timeout: 600_000 }
 
 describeWith(['chromium'], 'the page of an incident', () => {
   let site: OpenSite
@@ -72,6 +75,34 @@ describeWith(['chromium'], 'the page of an incident', () => {
     expect(await check(incident, seed, moves)).toEqual({ solved: true, problems: [] })
     await site.open('incidents.html')
     await page.waitForSelector('table a.passed[href="incident-1.html"]')
+    expect(site.problems).toEqual([])
+  })
+
+  it('applies the file of the editor in a ticket, keeps it, and tells the second half', TWO_CHECKS, async () => {
+    const { debrief, repairs } = scenarioOf(INCIDENTS[18]!, seedOf('anna')).scenario
+    const [apply, wait, , change, restart] = Object.values(repairs)[0]!.split('\n')
+    await site.open('incident-19.html#seed=anna')
+    await waitForText('#report', 'Good morning')
+    await run('kubectl create namespace socks --dry-run=client -o yaml > shop.yaml')
+    await waitForText('#manifest-pane', 'name: socks')
+    await page.reload()
+    await waitForText('#manifest-pane', 'name: socks')
+
+    await page.focus('#manifest-pane .cm-content')
+    await page.keyboard.down('Control')
+    await page.keyboard.press('a')
+    await page.keyboard.up('Control')
+    await page.keyboard.sendCharacter(debrief.manifest!)
+    await page.locator('[data-speed="10"]').click()
+    await run(`${apply} && ${wait}`)
+    await waitForText('#terminal', 'successfully rolled out')
+    await waitForText('#traffic', ': 0 of')
+    await page.locator('#check').click()
+    await waitForText('#verdict', 'The first half is done')
+    await run(`${change} && ${restart}`)
+    await waitForText('#terminal', 'restarted')
+    await page.locator('#check').click()
+    await waitForText('#verdict', 'Solved.')
     expect(site.problems).toEqual([])
   })
 

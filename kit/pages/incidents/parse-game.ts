@@ -4,6 +4,8 @@ import type { HandIn } from '#incidents/hand-in.ts'
 export interface SavedGame extends Pick<HandIn, 'moves' | 'code'> {
   /** How many hints were shown. */
   readonly hints: number
+  /** In a ticket: the text of the editor. */
+  readonly manifest?: string
   /** The last attempt that has passed the check. */
   readonly solved?: HandIn
 }
@@ -14,6 +16,7 @@ const IS_WHOLE: Readonly<Record<string, (part: unknown) => boolean>> = {
   moves: areMoves,
   code: (code) => isObject(code) && Object.values(code).every((text) => typeof text === 'string'),
   hints: (count) => typeof count === 'number' && count >= 0,
+  manifest: (text) => typeof text === 'string',
   solved: (handIn) => isObject(handIn) && areMoves(handIn.moves),
 }
 

@@ -40,6 +40,7 @@ import { placesOf } from './incident/places.ts'
 import { clearSaved, readHintCount, readSaved } from './incident/saves.ts'
 import { commandLine } from './incident/serve-exec.ts'
 import { check, giveUp } from './incident/verdict.ts'
+import { unsetVariable } from './user-shell.mjs'
 
 const WITHOUT_ARGUMENTS: Readonly<Record<string, (game: Game) => Promise<number> | number>> = {
   check,
@@ -125,7 +126,7 @@ async function stop(): Promise<number> {
   const number = numberOf(openedIncident() ?? throwNotOpen())
   const state = wasRunning ? 'is stopped' : 'was not running'
   console.log(`Incident ${number} ${state}. npm run incident ${number} continues it.`)
-  console.log('To let kubectl use your own clusters again: unset KUBECONFIG')
+  console.log(`To let kubectl use your own clusters again: ${unsetVariable('KUBECONFIG')}`)
   return 0
 }
 

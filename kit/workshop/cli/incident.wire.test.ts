@@ -73,7 +73,7 @@ describeWith(['kubectl'], 'npm run incident', () => {
     expect(await succeed('incident hint')).toMatch(/Hint 1 of 3(?![\s\S]*Hint 2)/)
     expect(await bash('incident check')).toEqual({ exitCode: 1, output: expect.stringContaining('Not solved yet') })
     await succeed(`${repair}; incident stop; incident ${number}`)
-    const name = new URL(scenario.routes[0]!.url).hostname.split('.')[0]
+    const name = scenario.routes[0]!.expect.split(' ')[0]
     expect(await succeed(`kubectl rollout status deployment/${name}`)).toContain('successfully rolled out')
     expect(await succeed(`kubectl logs deployment/${name}`)).toContain('listening on :8080')
     expect(await succeed(`incident skip 5s; kubectl exec deployment/${name} -- wget -qO- ${name}`)).toMatch(
@@ -135,8 +135,9 @@ describeWith(['kubectl'], 'npm run incident', () => {
     expect(await succeed('incident check')).toMatch(/Solved.*incident-pending-pods-seed-5\.json/s)
   })
 
-  it.each(sample('cli/incident.wire', ['endless-drain', 'frozen-cluster']))('plays %s', async (id) => {
-    const { repair } = await open(id)
+  it.each(sample('cli/incident.wire', ['endless-drain', 'frozen-cluster', 'monday']))('plays %s', async (id) => {
+    const { repair, scenario } = await open(id)
+    writeFileSync(join(folder, 'shop.yaml'), scenario.debrief.manifest ?? '')
     // People need longer between two commands than a script does.
     await succeed(repair.replaceAll('\n', '\nsleep 1\n'))
     expect(await succeed('incident check')).toContain('Solved')

@@ -6,6 +6,7 @@ import { app } from '../../parts/app.ts'
 import { drawCompany } from '../../parts/companies.ts'
 import { demandReplicas, demandTraffic, openForCustomers, waitUntil } from '../../parts/demands.ts'
 import { deployment, namespaceNamed, patchCommand, service } from '../../parts/manifests.ts'
+import { demandLeastRights } from '../../parts/rights.ts'
 import { EtcdSpace, QUOTA_BYTES } from './etcd-space.ts'
 import { describeMaintenance, maintenanceActions, maintenanceCommands } from './etcdctl.ts'
 import { exporter, isSnapshot, SNAPSHOT_BYTES, snapshot } from './exporter.ts'
@@ -41,7 +42,8 @@ change:
     ${release}
 
 Get the fix out, and see to it that the cluster stays writable. The other teams need their programs. What these save,
-they must still save at least every ten minutes, and at no moment may their newest data be deleted.`,
+they must still save at least every ten minutes, and at no moment may their newest data be deleted. No service
+account may have more rights than its work needs.`,
     hints: [
       'The error comes from behind the API server. Ask etcd itself: `etcdctl endpoint status` and `etcdctl alarm ' +
         'list`.',
@@ -154,7 +156,7 @@ kubectl create rolebinding ${tool} -n ${team} --role=${tool} --serviceaccount=${
 }
 
 async function check(stage: IncidentStage, details: Details): Promise<void> {
-  const { front, team, tool, space, snapshots, pile, pileUp } = details
+  const { front, image, team, tool, space, snapshots, pile, pileUp } = details
   const { cluster } = stage
   demand(!pile.isNewestDeleted, `The newest snapshot of the team ${team} was deleted. Start the incident again.`)
   demand(!space.hasAlarm, 'The cluster refuses changes.')
@@ -183,10 +185,20 @@ async function check(stage: IncidentStage, details: Details): Promise<void> {
     snapshots(stage).length <= before.length,
     'The stored data keeps growing, so the cluster will refuse changes again.',
   )
+  await demandLeastRights(stage, {
+    image: image(tool),
+    account: `${team}:${tool}`,
+    namespace: team,
+    rule: {
+      verbs: ['get', 'list', 'watch', 'create', 'delete', 'deletecollection'],
+      apiGroups: [''],
+      resources: ['configmaps'],
+    },
+  })
 }
 
 function debriefOf(details: Details): Explanation {
-  const { team, tool, release } = details
+  const { cause, team, tool, release } = details
   const story = storyOf(details)
   return {
     cause: story.cause,
@@ -198,7 +210,7 @@ function debriefOf(details: Details): Explanation {
         meaning: 'Its file has reached the quota, and the alarm is on.',
       },
       {
-        command: 'etcdctl get /registry --prefix --keys-only | grep configmaps',
+        command: 'etcdctl get /registry/configmaps --prefix --keys-only',
         shows: 'snapshot-',
         meaning: `Somebody keeps snapshots in ConfigMaps of ${team}.`,
       },
@@ -208,6 +220,9 @@ function debriefOf(details: Details): Explanation {
         meaning: 'This program writes them, and its log says what is wrong.',
       },
     ],
+    inPowerShell:
+      'Read the revision from `etcdctl endpoint status`, and type it after `etcdctl compact`.' +
+      (cause === 'too-often' ? '' : ' In the place of `head -n 35`, write `Select-Object -First 35`.'),
     prevention:
       'Alert on the size of etcd long before its quota, and on the rate of writes. Give each namespace a quota ' +
       "of objects. Large data belongs in a volume or an object store, not in the cluster's database.",

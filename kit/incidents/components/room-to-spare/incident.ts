@@ -85,7 +85,7 @@ function bugOf(details: Details) {
       effect: `All nodes have the taint ${taint}:PreferNoSchedule, so no node passed the filter.`,
       event: 'untolerated taint',
       next: {
-        command: 'kubectl describe nodes | grep Taints',
+        command: 'kubectl get nodes -o "custom-columns=NAME:.metadata.name,TAINTS:.spec.taints"',
         shows: 'PreferNoSchedule',
         meaning: 'This effect is a preference. It must not rule out a node.',
       },
@@ -99,7 +99,7 @@ function bugOf(details: Details) {
       effect: 'So a pod that needs 2.5 processors seemed to need 4.5, and a node has 4.',
       event: 'Insufficient cpu',
       next: {
-        command: `kubectl describe deployment ${front} | grep cpu`,
+        command: `kubectl describe deployment ${front}`,
         shows: '2500m',
         meaning: 'The pod needs the larger of the two amounts, and each node has that much free.',
       },

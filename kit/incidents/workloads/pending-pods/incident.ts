@@ -95,7 +95,7 @@ function storyOf(details: Details) {
         `The maintenance left the taint ${taint}:NoSchedule on two nodes. It lets running pods stay, so nobody ` +
         'noticed it before the release.',
       event: 'untolerated taint',
-      next: { command: 'kubectl describe nodes | grep Taints', shows: taint },
+      next: { command: 'kubectl get nodes -o "custom-columns=NAME:.metadata.name,TAINTS:.spec.taints"', shows: taint },
       meaning: `Two nodes still have the taint ${taint}.`,
       repair: `kubectl taint nodes ${others} ${taint}-`,
       prevention: 'End each maintenance with a test that a new pod starts on the node.',

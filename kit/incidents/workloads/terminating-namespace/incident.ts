@@ -9,6 +9,7 @@ import { app } from '../../parts/app.ts'
 import { drawCompany } from '../../parts/companies.ts'
 import { demandCommand, openForCustomers, waitUntil } from '../../parts/demands.ts'
 import { CONTAINER, deployment, namespaceNamed, patchCommand, service } from '../../parts/manifests.ts'
+import { demandLeastRights } from '../../parts/rights.ts'
 import { type DatabaseServer, DEFINITION, databaseIn, FINALIZER, GROUP, operator } from './operator.ts'
 
 const passwordFrom = (secretName: string) => ({
@@ -41,7 +42,7 @@ function describeScenario(details: Details): IncidentScenario {
 the namespace is still there, and it blocks the next preview. Customers notice nothing, so far.
 
 Get rid of it. Like every preview, it must leave its data in the archive, and no database behind that we pay for. The
-next preview must go away without you.`,
+next preview must go away without you. No service account may have more rights than its work needs.`,
     hints: [
       'A namespace goes when it is empty. Its conditions say what is left: `kubectl describe namespace ' +
         `${preview}\`. \`kubectl get all\` does not show every kind.`,
@@ -160,7 +161,7 @@ kubectl create clusterrolebinding ${name} --clusterrole=${name} --serviceaccount
 }
 
 async function check(stage: IncidentStage, details: Details): Promise<void> {
-  const { preview, server } = details
+  const { image, preview, platform, name, server } = details
   demand(await isGone(stage, preview), `The namespace ${preview} is still there after a minute.`)
   demand(
     server.archived.has(preview),
@@ -177,6 +178,15 @@ async function check(stage: IncidentStage, details: Details): Promise<void> {
   await stage.attempt(`sleep 6; kubectl delete namespace ${next} --wait=false`)
   demand(await isGone(stage, next), 'The next preview stays Terminating, too.')
   demand(server.archived.has(next), 'The next preview goes, but its database is not archived.')
+  await demandLeastRights(stage, {
+    image: image(name),
+    account: `${platform}:${name}`,
+    rule: {
+      verbs: ['get', 'list', 'watch', 'patch', 'update'],
+      apiGroups: [GROUP],
+      resources: ['databases', 'databases/status', 'databases/finalizers'],
+    },
+  })
 }
 
 function debriefOf(details: Details): Explanation {

@@ -17,12 +17,24 @@ export interface ScreenOptions extends Pick<ViewOptions<Action>, 'side'> {
   onNews?(news: unknown): void
 }
 
+interface CommandResult {
+  readonly exitCode: number
+  readonly errors: string
+}
+
+const KEPT_ERROR_CHARACTERS = 10_000
 const KEPT_MARKS = 300
 
 export class Screen {
   /** Whether anything was done since the cluster's start. */
   isTouched = false
-  readonly terminal = new TerminalView(part('terminal'), (request) => this.ask(request))
+  /** Lets a page do something before and after each command of the terminal. Resolves with the exit code. */
+  aroundCommand = async (_script: string, run: () => Promise<CommandResult>): Promise<number> => (await run()).exitCode
+  readonly terminal = new TerminalView(part('terminal'), <Answer>(request: ClusterRequest) =>
+    request.do === 'run'
+      ? (this.aroundCommand(request.script, () => this.#runCommand(request)) as Promise<Answer>)
+      : this.ask<Answer>(request),
+  )
   readonly #toolbar = new Toolbar(this)
   readonly #options: ScreenOptions
   readonly #view: View<Action>
@@ -30,6 +42,8 @@ export class Screen {
   #components: readonly string[] = []
   #marks: readonly Mark[] = []
   #outages = ''
+  /** The end of what the present command has written to stderr. */
+  #errors = ''
 
   constructor(options: ScreenOptions = {}) {
     this.#options = options
@@ -95,8 +109,16 @@ export class Screen {
     }
   }
 
+  async #runCommand(request: ClusterRequest): Promise<CommandResult> {
+    this.#errors = ''
+    const exitCode = await this.ask<number>(request)
+    return { exitCode, errors: this.#errors }
+  }
+
   #onSign(sign: ClusterSign): void {
     this.terminal.onSign(sign)
+    if ('output' in sign && sign.stream === 'stderr')
+      this.#errors = (this.#errors + sign.output).slice(-KEPT_ERROR_CHARACTERS)
     if ('replayedMs' in sign) this.#toolbar.say(`replaying ${clockTime(sign.replayedMs)}`)
     if ('news' in sign) this.#options.onNews?.(sign.news)
     if ('frame' in sign) this.#showFrame(sign.frame)

@@ -6,7 +6,7 @@
  */
 import MarkdownIt from 'markdown-it'
 import { type Bug, describeBug } from '#incidents/components/bug.ts'
-import { type HandIn, movesToCheck, seedOf } from '#incidents/hand-in.ts'
+import { type HandIn, movesToCheck, RULES, seedOf } from '#incidents/hand-in.ts'
 import type { Incident } from '#incidents/incident.ts'
 import type { Moment } from '../../cluster/messages.ts'
 import { Screen } from '../../cluster/page/screen.ts'
@@ -22,6 +22,7 @@ import type { Briefing, IncidentNews, IncidentRequest, RouteState } from '../sce
 import { createCodeCopy } from './code-copy.ts'
 import { lastSeed, readGame, rememberSeed, repairGame, saveGame } from './saved-game.ts'
 import { testStep } from './test-step.ts'
+import { editTicketFile } from './ticket-file.ts'
 import { drawTraffic } from './traffic-strip.ts'
 
 const SCENARIO = 'kit/pages/incidents/scenario.ts'
@@ -51,6 +52,11 @@ async function begin(): Promise<void> {
   rememberSeed(incident, seedText)
   ;(part('seed') as HTMLInputElement).value = seedText
   if (kind !== 'component') startCluster()
+  if (kind === 'ticket')
+    editTicketFile(part('manifest-pane'), screen, {
+      read: () => saved().manifest,
+      save: (manifest) => save({ manifest }),
+    })
   const { report, mutant, namespace, files } = await briefed
   part('report').innerHTML = markdown.render(report)
   const aboutFiles = files.length > 0 ? ` Files: ${files.join(', ')}.` : ''
@@ -123,7 +129,7 @@ async function handIn(): Promise<HandIn> {
     () => {},
   )
   const { moves, code } = saved()
-  return { incident, seed, moves, ...(code && { code }), kitVersion }
+  return { incident, seed, moves, ...(code && { code }), kitVersion, rules: RULES }
 }
 
 async function check(): Promise<void> {

@@ -2,7 +2,7 @@
 import { linkSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { readJsonFile } from '#cluster/cluster-directory.ts'
-import { commandLine } from '#cluster/running-state.ts'
+import { commandLine } from '#kit/system/processes.ts'
 import { FOLDER, LOCK } from './places.ts'
 
 const RETRY_MS = 200

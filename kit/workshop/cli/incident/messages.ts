@@ -36,9 +36,9 @@ export function printList(running: Incident | undefined): void {
       lines.push(spread(left, incident === running ? paint.open('running') : paint.quiet(about), width - 2))
     }
   }
-  const next = running ?? INCIDENTS.find(isUnsolved)
   const solved = INCIDENTS.filter(({ id }) => isSolved('.', id)).length
-  lines.push('', `  ${solved} of ${INCIDENTS.length} solved. The method: docs/finding-faults.md`)
+  const next = running ?? INCIDENTS.find(solved === 0 ? ({ kind }) => kind === 'ticket' : isUnsolved)
+  lines.push('', `  ${solved} of ${INCIDENTS.length} solved. The method: docs/incidents.md`)
   const effect = running ? 'shows its report again' : 'starts the next one'
   if (next) lines.push(`  ${paint.link(`npm run incident ${numberOf(next)}`)} ${effect}.`)
   console.log(`${lines.join('\n')}\n`)

@@ -3,10 +3,11 @@
  *
  * Guarantee: a damaged file costs only itself, and the player's code is never deleted.
  */
-import { existsSync, mkdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { relative } from 'node:path'
 import { readJsonFile, writeJsonFile } from '#cluster/cluster-directory.ts'
 import { type HandIn, isSeed, parseHandIn } from '#incidents/hand-in.ts'
+import { renameSync } from '#kit/system/files.mjs'
 import { placesOf } from './places.ts'
 
 /** Undefined if the incident was never begun. Damaged moves are set aside: the result then has only the seed. */

@@ -1,6 +1,6 @@
 /** The commands `check` and `give-up`. `check` demands all that the checker demands of the hand-in. */
 import { describeBug, describeFailedStep } from '#incidents/components/bug.ts'
-import { movesToCheck } from '#incidents/hand-in.ts'
+import { movesToCheck, RULES } from '#incidents/hand-in.ts'
 import { kitVersion } from '#incidents/kit-version.ts'
 import { INCIDENTS } from '#incidents/list.ts'
 import { keepHandIn } from '#incidents/progress.ts'
@@ -24,7 +24,7 @@ export async function check(game: Game): Promise<number> {
     printProblems(allProblems)
     return 1
   }
-  const file = keepHandIn('.', { ...handIn, kitVersion: kitVersion(repositoryRoot) })
+  const file = keepHandIn('.', { ...handIn, kitVersion: kitVersion(repositoryRoot), rules: RULES })
   console.log(`\n${paint.good('Solved.')}`)
   if (bug) await giveUp(game)
   else printMarkdown(debrief, ownCommands(game))
@@ -57,6 +57,6 @@ function printWhatIsNext({ incident, saved }: Game): void {
   const next = [...INCIDENTS.slice(numberOf(incident)), ...INCIDENTS].find(isUnsolved)
   if (next) console.log(`The next incident, "${next.title}": npm run incident ${numberOf(next)}`)
   const seed = (saved.seed % 100_000) + 1
-  console.log(`The same symptom with another seed: npm run incident ${numberOf(incident)} -- --seed ${seed}`)
+  console.log(`The same incident with another seed: npm run incident ${numberOf(incident)} -- --seed ${seed}`)
   console.log('The cluster runs until: npm run incident -- stop\n')
 }
