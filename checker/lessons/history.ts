@@ -37,7 +37,7 @@ export function withLessonHistory(root: string, deliveries: readonly Delivery[],
 }
 
 /** The learner has answered the question or watched our lines, and has not begun to write. */
-export function hasOnlyWatched({ passed, watched, firstAnswer, runs }: LessonRecord): boolean {
+export function hasNotWritten({ passed, watched, firstAnswer, runs }: LessonRecord): boolean {
   return !passed && (watched === true || (firstAnswer !== undefined && runs === 0))
 }
 
@@ -53,7 +53,7 @@ function historyOf({ lessons }: Chapter, records: LessonRecords, sameAs: number 
   const begun = lessons.flatMap(({ id }) => records[id] ?? [])
   if (begun.length === 0) return { checkpoints }
   const written = inFile.filter(({ id }) => records[id]?.passed && !records[id].tookCheckpoint)
-  return { checkpoints, written: written.length, watched: begun.filter(hasOnlyWatched).length }
+  return { checkpoints, written: written.length, watched: begun.filter(hasNotWritten).length }
 }
 
 /** A checkpoint is also known with the given code that the next lesson adds to it. */

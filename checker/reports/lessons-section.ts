@@ -3,7 +3,7 @@
 import type { Chapter, Lesson } from '#course/lessons/lesson.ts'
 import { firstAnswerOf, type LessonRecord, type LessonRecords } from '#course/lessons/record.ts'
 import type { SubmissionGrade } from '../grade.ts'
-import { hasOnlyWatched } from '../lessons/history.ts'
+import { hasNotWritten } from '../lessons/history.ts'
 import { escapeMarkup } from './plain-text.ts'
 
 export interface ClassLessons {
@@ -68,7 +68,7 @@ function chapterTable(chapter: Chapter, visits: readonly LessonRecord[][], highe
 }
 
 function isStuck(record: LessonRecord): boolean {
-  return !record.passed && !record.tookCheckpoint && !hasOnlyWatched(record)
+  return !record.passed && !record.tookCheckpoint && !hasNotWritten(record)
 }
 
 function recordCells({ minutes, question }: Lesson, records: readonly LessonRecord[]): string[] {
@@ -77,7 +77,7 @@ function recordCells({ minutes, question }: Lesson, records: readonly LessonReco
   return [
     String(records.length),
     String(records.filter(({ passed }) => passed).length),
-    String(records.filter(hasOnlyWatched).length),
+    String(records.filter(hasNotWritten).length),
     `${Math.round(median(records.map(({ seconds }) => seconds)) / 60)} <small>(${minutes})</small>`,
     String(median(records.map(({ runs }) => runs))),
     share(records, ({ hints }) => hints > 0),

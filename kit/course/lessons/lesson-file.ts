@@ -124,22 +124,38 @@ export class LessonFile {
     return this.#replace(this.code.after!, `the checkpoint of lesson ${this.#lesson.number}`)
   }
 
+  /**
+   * | the file is     | it fits if                                                                        |
+   * | --------------- | --------------------------------------------------------------------------------- |
+   * | the stub        | never                                                                             |
+   * | a hunt's copy   | always                                                                            |
+   * | a checkpoint    | it has the earlier lessons, and no later ones unless the learner has come so far  |
+   * | their own work  | they have passed the lesson before or a later one, or have chosen this file here  |
+   */
   #fits(text: string): boolean {
     if (text === this.#data.stub) return false
     if (this.#lesson.kind === 'hunt') return true
+    const previous = this.#previous?.number ?? 0
+    const checkpoint = this.#ours.get(text)
+    if (checkpoint === undefined) return this.#hasPassedFrom(previous) || this.#hasChosenFileHere()
+    const hasEarlierLessons = checkpoint >= previous
+    return hasEarlierLessons && (!this.isAhead(text) || this.#hasPassedFrom(this.#lesson.number))
+  }
+
+  /** The lesson with this number, or a later one. */
+  #hasPassedFrom(first: number): boolean {
     const records = this.#place.readRecords()
     const { lessons } = this.#data.chapter
-    const hasPassedFrom = (first: number) =>
-      lessons.some(({ id, kind, number }) => kind === 'write' && number >= first && records[id]?.passed)
-    const { id, number } = this.#lesson
-    const start = this.#previous?.number ?? 0
-    const level = this.#ours.get(text)
-    if (level !== undefined) return level >= start && (level <= number || hasPassedFrom(number))
-    if (hasPassedFrom(start)) return true
-    // They have chosen this file here, and have worked on no other lesson of the chapter since.
-    const hasChosen = (records[id]?.runs ?? 0) > 0 || (this.#previous && records[this.#previous.id]?.tookCheckpoint)
-    const workedAt = (lessonId: string) => records[lessonId]?.workedAt ?? 0
-    return Boolean(hasChosen) && lessons.every((each) => workedAt(each.id) <= workedAt(id))
+    return lessons.some(({ id, kind, number }) => kind === 'write' && number >= first && records[id]?.passed)
+  }
+
+  /** They have run the file in this lesson or taken its start, and have worked on no other lesson of the chapter since. */
+  #hasChosenFileHere(): boolean {
+    const records = this.#place.readRecords()
+    const here = records[this.#lesson.id]
+    const tookStart = this.#previous !== undefined && records[this.#previous.id]?.tookCheckpoint === true
+    const isLatest = this.#data.chapter.lessons.every(({ id }) => (records[id]?.workedAt ?? 0) <= (here?.workedAt ?? 0))
+    return ((here?.runs ?? 0) > 0 || tookStart) && isLatest
   }
 
   #lackingNames(): string {

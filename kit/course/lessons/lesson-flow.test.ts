@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { Chapter, Lesson } from './lesson.ts'
 import type { ChapterWithCode } from './lesson-file.ts'
 import { LessonFlow } from './lesson-flow.ts'
-import type { Played } from './played.ts'
+import { type Played, passesStep } from './played.ts'
 import { isFinished } from './progress.ts'
 import { readChapters } from './read-chapters.ts'
 import { type LessonRecord, lessonRecordOf } from './record.ts'
@@ -105,6 +105,13 @@ it('tells somebody who has answered and watched from somebody who has passed', a
 it('asks nothing in a lesson that is passed', () => {
   const { open } = learnerWith('own work', ['a-1'])
   expect([open(1).asksQuestion(), open(2).asksQuestion()]).toEqual([false, true])
+})
+
+it('lets the step pass if the last lesson fails only in a scene that the step lacks', () => {
+  const last = { ...lessons[4]!, alsoPasses: ['only in the lesson'] }
+  const failureIn = (title: string) => ({ run: { title, failure: { message: '' } } }) as unknown as Played
+  expect(passesStep(last, failureIn('only in the lesson'))).toBe(true)
+  expect(passesStep(last, failureIn('in the step'))).toBe(false)
 })
 
 it('sends a beginner to lesson 1 in an edition without checkpoints', () => {

@@ -4,8 +4,8 @@
  */
 import { failsAsTold, type Lesson } from './lesson.ts'
 import { type Change, type ChapterWithCode, LessonFile, type Workplace } from './lesson-file.ts'
-import { hasPassed, type Played } from './played.ts'
-import { workedNow } from './progress.ts'
+import { hasPassed, type Played, passesStep } from './played.ts'
+import { withWorkTime } from './progress.ts'
 import { answerRecord, firstAnswerOf, type LessonRecord, lessonRecordOf } from './record.ts'
 
 /** The learner's code, or ours before or after the lesson. */
@@ -87,6 +87,13 @@ export class LessonFlow {
     return played
   }
 
+  /** What a run of the learner's own file says about the chapter's step. A failure counts only if they have tried. */
+  stepStatusAfter(played: Played, hasOwnFile: boolean): 'passed' | 'wrong' | undefined {
+    const hasTried = hasPassed(played) || (hasOwnFile && this.record().runs > 0)
+    if (!this.lesson.isLast || !hasTried) return undefined
+    return passesStep(this.lesson, played) ? 'passed' : 'wrong'
+  }
+
   /** Returns how many hints are shown now. */
   showHint(): number {
     const hints = Math.min(this.lesson.hints.length, this.record().hints + 1)
@@ -98,10 +105,9 @@ export class LessonFlow {
     this.noteWork({ sawLines: true })
   }
 
-  /** Continue follows the lesson that was last worked on. A lesson that is passed does not draw it back. */
   noteWork(change: Partial<LessonRecord> = {}): void {
-    const time = this.record().passed ? {} : { workedAt: workedNow(this.#place.readRecords()) }
-    this.#place.changeRecord(this.lesson.id, { ...change, ...time })
+    const { id } = this.lesson
+    this.#place.changeRecord(id, withWorkTime(this.#place.readRecords(), id, change))
   }
 }
 

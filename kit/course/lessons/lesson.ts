@@ -63,7 +63,7 @@ export interface Lesson {
   readonly minutes: number
   /** The title of the scene that the lesson is about. */
   readonly scene: string
-  /** The other scenes that must pass, also those of earlier lessons. */
+  /** The other scenes that must pass, also those of earlier lessons. The last lesson has only its own here. */
   readonly alsoPasses: readonly string[]
   /** Scenes that passed before this lesson, and may fail after it. A later lesson fixes them. */
   readonly breaks: readonly string[]

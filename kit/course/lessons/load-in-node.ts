@@ -27,10 +27,8 @@ export function createLoader(root: string, file: string): Loader {
     linesIn: linesOfFile(basename(file)),
     async load(code) {
       mkdirSync(dirname(copy), { recursive: true })
-      writeFileSync(
-        copy,
-        code.replace(/(?<=\b(?:from|import) ['"])(?=\.\.?\/)/g, () => `${folder}/`),
-      )
+      const moved = code.replace(/(?<=\b(?:from|import) ['"])(?=\.\.?\/)/g, () => `${folder}/`)
+      writeFileSync(copy, withSourceMap(moved, join(root, file)))
       try {
         return (await loadComponent(copy)).exports
       } finally {
@@ -38,4 +36,12 @@ export function createLoader(root: string, file: string): Loader {
       }
     },
   }
+}
+
+/** Tells a debugger that each line of the code is the same line of this file, so that breakpoints in the file bind. */
+function withSourceMap(code: string, path: string): string {
+  // In a source map, AAAA is the start of the first line, and AACA is the start of the next one.
+  const mappings = `AAAA${';AACA'.repeat(code.split('\n').length - 1)}`
+  const map = JSON.stringify({ version: 3, sources: [pathToFileURL(path).href], names: [], mappings })
+  return `${code}\n//# sourceMappingURL=data:application/json;base64,${Buffer.from(map).toString('base64')}\n`
 }

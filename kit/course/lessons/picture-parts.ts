@@ -4,7 +4,7 @@ import type { Resource } from '#kit/api/resources.ts'
 import type { FakeCluster } from '#simulation/judge/fake-cluster.ts'
 import type { Judge } from '#simulation/judge/judge.ts'
 import { LATE_MS, SERVER, YOU } from '#simulation/judge/messages.ts'
-import type { Json, Wire, WireMessage } from './picture.ts'
+import type { Box, Json, Wire, WireMessage } from './picture.ts'
 
 /** The cause of a mistake should still be in the picture when the mistake happens. */
 const LOST_ANSWER_SHOWN_MS = 5_000
@@ -42,6 +42,11 @@ export function apiWires(world: FakeCluster): [toYou: Wire, toServer: Wire] {
   }
   const toServer: Wire = { from: YOU, to: SERVER, label: 'your requests' }
   return [withMessages(judge, toYou, LOST_ANSWER_SHOWN_MS), withMessages(judge, toServer, LOST_ANSWER_SHOWN_MS)]
+}
+
+/** For the box of the learner's component, if an error of it has led to the failure. */
+export function markOfError({ problem, thrown }: Judge): Pick<Box, 'state' | 'caption'> | undefined {
+  return problem && thrown ? { state: 'wrong', caption: 'Your code has thrown an error.' } : undefined
 }
 
 /** Returns a function that finds the object with the same name: in the API server, and among those that were told. */

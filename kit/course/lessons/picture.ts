@@ -11,7 +11,7 @@ export type Picture = readonly Part[]
 export type Part = Box | Wire
 
 export interface Box {
-  /** For the ends of wires. It must be unique in the picture. */
+  /** For the ends of wires, and for what a verdict is about. It must be unique in the picture. */
   readonly id?: string | undefined
   readonly title?: string | undefined
   /** A few words at the right of the title: "3 of 2 CPUs". */

@@ -35,6 +35,8 @@ export interface Frame {
 
 export interface Failure {
   readonly message: string
+  /** The id of the box or chip that the message is about. */
+  readonly aboutId?: string | undefined
   /** The error that the learner's code has thrown. */
   readonly thrown?: string | undefined
   /**
@@ -56,7 +58,7 @@ export interface LessonRun extends Pick<Scene, 'title' | 'scenario' | 'rule'> {
   readonly frames: readonly Frame[]
   readonly timeline: readonly TimelineEntry[]
   /** When a chapter's last lesson is passed: its scene with random faults, in which everything goes wrong at once. */
-  readonly finale?: LessonRun
+  readonly allFaults?: LessonRun
 }
 
 export interface Component {
@@ -99,10 +101,10 @@ export async function playLesson(
     onScene?.(scene.title)
     return record(scene, seed)
   }
-  const finale = lesson.isLast ? others.findLast((scene) => scene.seeds) : undefined
-  if (!finale) return run
-  onScene?.(finale.title)
-  return { ...run, finale: await record(finale, 1) }
+  const allFaults = lesson.isLast ? others.findLast((scene) => scene.seeds) : undefined
+  if (!allFaults) return run
+  onScene?.(allFaults.title)
+  return { ...run, allFaults: await record(allFaults, 1) }
 }
 
 /** The first seed with which the scene fails. */
@@ -127,14 +129,11 @@ export function linesOfFile(file: string): Component['linesIn'] {
       .flatMap((after) => Number(/^(?:\?[^:]*)?:(\d+):\d+/.exec(after)?.[1]) || [])
 }
 
-/**
- * The lesson's own scene comes first. The last lesson demands what the step does, so that both have the same verdict.
- */
+/** The lesson's own scene comes first. The last lesson goes on with all scenes of the step, and then with its others. */
 function demandedScenes(program: ChapterProgram, lesson: Lesson, component: Component): Scene[] {
-  const others = lesson.isLast
-    ? program.stepScenes(component.exports as never).map(({ title }) => title)
-    : lesson.alsoPasses
-  return [...new Set([lesson.scene, ...others])].map((title) => findScene(program, component, title))
+  const ofStep = lesson.isLast ? program.stepScenes(component.exports as never).map(({ title }) => title) : []
+  const titles = new Set([lesson.scene, ...ofStep, ...lesson.alsoPasses])
+  return [...titles].map((title) => findScene(program, component, title))
 }
 
 async function recordScene(
@@ -195,6 +194,7 @@ function failureOf(judge: Judge, error: Error, component: Component): Failure {
   const lines = [...new Set(component.linesIn(stack ?? ''))]
   return {
     message,
+    aboutId: problem?.about?.id,
     thrown: thrown === undefined ? undefined : String(thrown),
     lines,
     isThrownThere: !problem?.caller,

@@ -4,7 +4,7 @@
  */
 import type { Lesson } from './lesson.ts'
 import { type ChapterProgram, type Component, playLesson } from './play-lesson.ts'
-import type { Outcome } from './played.ts'
+import type { RunResult } from './played.ts'
 import { instrument } from './slips/instrument.ts'
 import { Probe } from './slips/probe.ts'
 import { findSyntaxError } from './slips/syntax-error.ts'
@@ -24,7 +24,7 @@ export async function playText(
   text: string,
   { load, linesIn }: Loader,
   onScene?: (title: string) => void,
-): Promise<Outcome> {
+): Promise<RunResult> {
   const probe = new Probe(text)
   Object.assign(globalThis, { $probe: probe })
   const realConsole = { ...console }

@@ -3,7 +3,7 @@ import type { Chapter, Lesson, Remark } from './lesson.ts'
 import { type ChapterCode, codeOf, fileOf } from './lesson-code.ts'
 import type { LessonRun } from './play-lesson.ts'
 
-export type Outcome =
+export type RunResult =
   /** The notes are about slips that the run has shown. They fail nothing. */
   | { readonly run: LessonRun; readonly notes: readonly Remark[] }
   /** The code could not be run. */
@@ -19,7 +19,7 @@ export interface Source {
   readonly isUntouched?: boolean
 }
 
-export type Played = Outcome & { readonly source: Source }
+export type Played = RunResult & { readonly source: Source }
 
 export function sourceOf(code: ChapterCode, chapter: Chapter, lesson: Lesson, text: string): Source {
   const brought = Object.values(code.given).flatMap((all) => all.map((each) => each.text))
@@ -28,15 +28,20 @@ export function sourceOf(code: ChapterCode, chapter: Chapter, lesson: Lesson, te
   return { file: fileOf(chapter, lesson), text, given, isUntouched }
 }
 
-export function hasPassed(outcome: Outcome): boolean {
-  return 'run' in outcome && !outcome.run.failure
+export function hasPassed(result: RunResult): boolean {
+  return 'run' in result && !result.run.failure
+}
+
+/** For a last lesson. Its `also` names scenes that the step does not have, and they are played after all of the step's. */
+export function passesStep({ alsoPasses }: Lesson, result: RunResult): boolean {
+  return hasPassed(result) || ('run' in result && alsoPasses.includes(result.run.title))
 }
 
 /** A scene takes a fraction of a second. */
-export const STUCK_AFTER_MS = 8_000
+export const STUCK_AFTER_SECONDS = 8
 
 /** For code that was stopped from outside. An endless `while` or `for` never comes this far: the probe ends it. */
-export function stuckIn(scene: string | undefined): Outcome {
+export function stuckIn(scene: string | undefined): RunResult {
   const where = scene ? `in the scene "${scene}"` : 'while the file was loaded'
   return {
     problem:

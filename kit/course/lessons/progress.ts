@@ -4,7 +4,7 @@
  * These functions know only ids and their order. So they give the same answer when a lesson is inserted behind the
  * learner, and they work for any stop on the way that has an entry in the record.
  */
-import type { LessonRecords } from './record.ts'
+import type { LessonRecord, LessonRecords } from './record.ts'
 
 export interface Stop {
   readonly id: string
@@ -56,6 +56,11 @@ export function currentLesson<Each extends Stop>(
 /** A time for `workedAt`. It is later than all others, also if the record comes from a machine whose clock is ahead. */
 export function workedNow(records: LessonRecords): number {
   return Object.values(records).reduce((latest, { workedAt = 0 }) => Math.max(latest, workedAt + 1), Date.now())
+}
+
+/** Continue follows the lesson that was last worked on. A lesson that is passed does not draw it back. */
+export function withWorkTime(records: LessonRecords, id: string, change: Partial<LessonRecord>): Partial<LessonRecord> {
+  return records[id]?.passed ? change : { ...change, workedAt: workedNow(records) }
 }
 
 function firstOpenFrom<Each extends Stop>(

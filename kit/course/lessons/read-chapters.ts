@@ -107,7 +107,8 @@ function parseLesson(
   const breaks = texts(fields, 'breaks')
   // A hunt demands nothing of the learner's own file, so later lessons do not inherit its scenes.
   const previous = earlierLessons.findLast((each) => each.kind === 'write')
-  const earlier = previous ? [...previous.alsoPasses, previous.scene] : []
+  // In the last lesson, the step's scenes take the place of the earlier ones.
+  const earlier = previous && !place.isLast ? [...previous.alsoPasses, previous.scene] : []
   const named = new Set([...earlier, ...texts(fields, 'also')])
   const question = (fields.question ?? {}) as Fields
   return {
@@ -122,7 +123,7 @@ function parseLesson(
     breaks,
     shows: texts(fields, 'shows'),
     failsWith: text(fields, 'fails'),
-    question: { ...parseQuestion(question), evidence: text(question, 'evidence') },
+    question: { ...parseQuestion(question), evidence: evidenceOf(question) },
     situation,
     idea,
     afterwards,
@@ -138,9 +139,17 @@ function parseQuestion(fields: Fields): Question {
   return { text: text(fields, 'text'), answers, right }
 }
 
+/** It stands at its answer, so that a wrong number in `right` is noticed. */
+function evidenceOf({ answers, right }: Fields): string {
+  const [answer, other] = (answers as Fields[]).filter(({ evidence }) => evidence !== undefined)
+  const isAtRightAnswer = answer === (answers as Fields[])[Number(right) - 1] && !other
+  if (!isAtRightAnswer) throw new Error('the right answer must have evidence, and no other one')
+  return text(answer!, 'evidence')
+}
+
 function parseAnswer(value: unknown): Answer {
   const fields = (typeof value === 'object' && value !== null ? value : { text: value }) as Fields
-  refuseUnknown(fields, ['text', 'reply'])
+  refuseUnknown(fields, ['text', 'reply', 'evidence'])
   // Markdown would take the answer "103." for a list.
   return { text: text(fields, 'text').replace(/^(\d+)\./, '$1\\.'), reply: optionalText(fields, 'reply') }
 }

@@ -3,9 +3,10 @@
  *
  * Nothing in it is ever dropped: a change keeps the lessons and fields that this version does not know.
  */
-import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { decodeText } from '#kit/decode-text.ts'
+import { renameSync } from '#kit/system/files.mjs'
 import { printable } from '../terminal/layout.ts'
 import { UsageError } from '../terminal/usage-error.ts'
 import type { Chapter } from './lesson.ts'

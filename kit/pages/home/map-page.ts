@@ -33,8 +33,9 @@ component.</p>
 <section id="incidents" data-counts="incidents">
 <h2>Incidents <span class="count"></span></h2>
 <p>A cluster is broken, and you find out why, with kubectl in your browser. You need no finished lab.
-<a href="finding-faults.html">Finding faults</a> has the method, and <a href="incidents.html">Incidents</a> has the
-rules.</p>
+<a href="incidents.html">Incidents</a> has the rules, and <a href="incidents.html#finding-faults">a method</a> for finding
+faults. After the shop lessons, begin with <a href="incident-19.html">Monday</a>, in which you put the shop into
+production.</p>
 <ul class="groups">${incidentLinks.join('')}</ul>
 </section>
 </div>`

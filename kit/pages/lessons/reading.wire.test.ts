@@ -134,7 +134,7 @@ describeWith(['chromium'], 'the page of a lesson', () => {
     await site.page.click('#show-lines')
     expect(await ask('.passage', 'element.translate')).toBe(false)
     await site.page.click('#take-checkpoint')
-    await tools().waitForText('#finale', 'Everything goes wrong at once.')
+    await tools().waitForText('#all-faults', 'Everything goes wrong at once.')
     await site.page.click('#events')
     expect(await text('.lesson-timeline')).toContain('killed')
     await site.page.focus('#run')

@@ -12,22 +12,33 @@ export interface ViewParts {
   readonly below?: string
   /** That pane gets the wide place under the picture, and the timeline goes under the tabs. */
   readonly isBelowWide?: boolean
+  /** A pane as a third column, between the picture and the tabs. */
+  readonly between?: string
 }
 
-export function viewMarkup({ bar, timelineBar = '', side, notices = '', below = '', isBelowWide }: ViewParts): string {
-  const timeline = `<section class="pane" aria-label="Timeline" style="--share:${isBelowWide ? 20 : 31}">
+/** The shares of the panes, for each of the three layouts. */
+const SHARES = {
+  plain: { left: 63, picture: 69, timeline: 31, right: 37 },
+  belowWide: { left: 63, picture: 57, timeline: 20, right: 37 },
+  threeColumns: { left: 48, picture: 42, timeline: 9, right: 44 },
+}
+
+export function viewMarkup(parts: ViewParts): string {
+  const { bar, timelineBar = '', side, notices = '', below = '', isBelowWide, between = '' } = parts
+  const shares = SHARES[between ? 'threeColumns' : isBelowWide ? 'belowWide' : 'plain']
+  const timeline = `<section class="pane" aria-label="Timeline" style="--share:${shares.timeline}">
 <div class="bar"><h2>Timeline</h2>${timelineBar}</div>
 <div id="timeline"></div>
 </section>`
   return `<div id="cluster" class="panes split">
-<div class="split down" style="--share:63">
-<section class="pane" aria-label="Picture" data-stays style="--share:${isBelowWide ? 57 : 69}">
+<div class="split down" style="--share:${shares.left}">
+<section class="pane" aria-label="Picture" data-stays style="--share:${shares.picture}">
 <div class="bar">${bar}</div>
 <div id="picture"><noscript>The picture needs JavaScript. The text does not.</noscript></div>
 </section>
 ${isBelowWide ? below : timeline}
-</div>
-<div class="split down" style="--share:37">
+</div>${between}
+<div class="split down" style="--share:${shares.right}">
 <section class="pane" aria-label="Details" style="--share:62">
 <div id="notices"><div id="problem" role="alert"></div>${notices}</div>
 <div id="side" class="reading" aria-label="${side.label}" role="group" tabindex="0">${side.html}</div>

@@ -135,6 +135,11 @@ export class FakeCluster implements SimulatedTime {
     return this.list<T>(resource).find(({ metadata }) => metadata.name === name && metadata.namespace === namespace)
   }
 
+  /** It is empty if there is no such object. */
+  uidOf(resource: Resource, key: string): string {
+    return this.get(resource, key)?.metadata.uid ?? ''
+  }
+
   create<T>(resource: Resource, key: string, object: T): Stored<T> {
     const { namespace, name } = refOf(resource, key)
     const { metadata, ...rest } = object as ApiObject

@@ -10,16 +10,16 @@ import type { Write } from '../journal.ts'
 import { describeWrite } from '../rules/explain.ts'
 import { withUnhandledRejections } from '../unhandled-rejections.ts'
 import { Activity, type Caller, NEVER_WAITS } from './activity.ts'
-import { LATE_MS, type Message, Messages } from './messages.ts'
+import { about, type Finding, type FullFinding, inFull } from './finding.ts'
+import { LATE_MS, type Message, Messages, YOU } from './messages.ts'
 import { seconds, Timeline } from './timeline.ts'
 
-export type Check = () => string | undefined
+export type Check = () => Finding | undefined
 
 export type { Caller }
 
 /** Why a scene has failed. */
-export interface Problem {
-  readonly message: string
+export interface Problem extends FullFinding {
   readonly atMs: number
   /** The call that was wrong. There is none if something is missing. */
   readonly caller: Caller
@@ -131,7 +131,7 @@ export class Judge {
       this.#thrown = error
       // A bug is to be fixed, not survived.
       const rule = isBug(error) ? '' : ' A component must keep running, whatever fails.'
-      this.report(`An error has ended your component.${rule}`)
+      this.report(about(YOU, `An error has ended your component.${rule}`))
     }
     try {
       const result = this.activity.start(component, seams)
@@ -158,8 +158,9 @@ export class Judge {
     const missingSinceMs = this.nowMs
     this.activity.writes.clear()
     if (await this.#runUntil(() => check() === undefined, withinMs)) return
-    const message = `After ${withinMs / 1000} seconds: ${check()}`
-    this.#problem ??= { message, atMs: this.nowMs, caller: undefined, missingSinceMs }
+    const finding = inFull(check() ?? 'It has taken too long.')
+    const message = `After ${withinMs / 1000} seconds: ${finding.message}`
+    this.#problem ??= { ...finding, message, atMs: this.nowMs, caller: undefined, missingSinceMs }
     throw this.#failure()
   }
 
@@ -168,12 +169,12 @@ export class Judge {
   }
 
   /** Fails the scene, and ends the present wait. For listeners, which must not throw. */
-  report(message: string, caller = this.#actingFor): void {
-    this.#problem ??= { message, atMs: this.nowMs, caller }
+  report(finding: Finding, caller = this.#actingFor): void {
+    this.#problem ??= { ...inFull(finding), atMs: this.nowMs, caller }
   }
 
-  fail(message: string, caller?: Caller): never {
-    this.report(message, caller)
+  fail(finding: Finding, caller?: Caller): never {
+    this.report(finding, caller)
     throw this.#failure()
   }
 
@@ -182,7 +183,7 @@ export class Judge {
     try {
       await withUnhandledRejections(play, (error) => {
         if (this.#problem?.message !== NEVER_WAITS) this.#thrown ??= error
-        this.report('An async function of yours has failed, and nothing has caught its error.')
+        this.report(about(YOU, 'An async function of yours has failed, and nothing has caught its error.'))
       })
     } catch (error) {
       if (!this.#problem) throw error
@@ -203,8 +204,8 @@ export class Judge {
     const isOver = await world.runUntil(() => {
       this.onMoment?.(world)
       for (const check of this.#checks) {
-        const message = check()
-        if (message !== undefined) this.report(message)
+        const finding = check()
+        if (finding !== undefined) this.report(finding)
       }
       return this.#problem !== undefined || isDone()
     }, timeoutMs)

@@ -29,6 +29,12 @@ look-first:
       - ["const { runtime } = machine", "const { runtime } = machine\n  const seen = new Set<string>()"]
       - ["await runtime.listSandboxes(pod.metadata.uid)", "seen.has(pod.metadata.uid) ? await runtime.listSandboxes(pod.metadata.uid) : []\n    seen.add(pod.metadata.uid)"]
     fails: second sandbox
+  - wrong: counts the containers, and does not ask which one is missing
+    edits: [["filter(({ name }) => !newest(sandboxes, name))", "slice(sandboxes[0]?.containers.length ?? 0)"]]
+    fails: You start the container "side-1" of the pod web again, while
+  - wrong: runs a sandbox if no container exists, although only they are missing
+    edits: [["const sandbox = sandboxes[0]", "const sandbox = sandboxes.find(({ containers }) => containers.length > 0)"]]
+    fails: You run a second sandbox for the pod web
 status:
   - wrong: is ready if some container runs
     edits: [["runs.every(", "runs.some("]]
@@ -42,6 +48,33 @@ status:
   - wrong: reports the address of the machine
     edits: [["sandboxes[0]?.ip", "'10.244.0.11'"]]
     fails: podIP
+  - wrong: is Running before all its containers exist
+    edits: [["runs.includes(undefined) ? 'Pending' : 'Running'", "'Running'"]]
+    fails: The pod web has the phase Running
+  - wrong: is Running as soon as one container exists
+    edits: [["runs.includes(undefined) ? 'Pending' : 'Running'", "runs.some(Boolean) ? 'Running' : 'Pending'"]]
+    fails: The pod web has the phase Running
+  - wrong: is ready if the containers that exist run, although one is missing
+    edits: [["runs.every((run) => run?.state === 'running')", "runs.filter(Boolean).every((run) => run.state === 'running')"]]
+    fails: The pod web is Ready, but not all its containers run
+  - wrong: is ready if the last container runs, and not if all do
+    edits: [["runs.every((run) => run?.state === 'running')", "runs.at(-1)?.state === 'running'"]]
+    fails: its condition Ready is True, and not 'False'
+  - wrong: takes a container that is only created for one that runs
+    edits: [["run?.state === 'running'", "run && run.state !== 'exited'"]]
+    fails: The pod web is Ready, but its container was never started
+  - wrong: takes the exit code 0 for a container that runs
+    edits: [["run?.state === 'running'", "run?.exitCode === 0"]]
+    fails: its condition Ready is True, and not 'False'
+  - wrong: leaves the condition out, and does not say False
+    edits: [["[{ type: 'Ready', status: isReady ? 'True' : 'False' }]", "isReady ? [{ type: 'Ready', status: 'True' }] : []"]]
+    fails: its condition Ready is missing, and not 'False'
+  - wrong: reports the address only while the pod is ready
+    edits: [["sandboxes[0]?.ip", "isReady ? sandboxes[0]?.ip : undefined"]]
+    fails: The pod web has the status\.podIP undefined
+  - wrong: reports the address of the first pod for each pod
+    edits: [["sandboxes[0]?.ip", "'10.244.1.2'"]]
+    fails: The pod web has the status\.podIP 10\.244\.1\.2
   - right: reports the list from before the start, and the truth in the next pass
     edits: [["return runtime.listSandboxes(pod.metadata.uid)", "return sandboxes"]]
 restart:
@@ -54,6 +87,12 @@ restart:
   - wrong: removes the old container first
     edits: [["    for (const spec of due) {", "    for (const spec of due) {\n      const old = newest(sandboxes, spec.name)\n      if (old) await runtime.removeContainer(old.id)"]]
     fails: restart count is lost
+  - wrong: restarts a container only once, and not each time
+    edits: [["return last.state === 'exited'", "return last.state === 'exited' && last.restartCount === 0"]]
+    fails: The container "side-1" of the pod web does not run
+  - wrong: restarts only after the codes 0 and 1, and not after each exit
+    edits: [["return last.state === 'exited'", "return last.state === 'exited' && last.exitCode <= 1"]]
+    fails: The container "side-1" of the pod web does not run
 restart-count:
   - wrong: describes only the first container
     edits: [["containerStatuses: pod.spec!.containers", "containerStatuses: pod.spec!.containers.slice(0, 1)"]]
@@ -61,6 +100,12 @@ restart-count:
   - wrong: describes each container by the first one of the sandbox
     edits: [["containerStatusOf(pod, name, newest(sandboxes, name))", "containerStatusOf(pod, name, sandboxes[0]?.containers[0])"]]
     fails: restartCount
+  - wrong: has entries only for the containers that exist, and not for each that the pod should have
+    edits: [["containerStatuses: pod.spec!.containers", "containerStatuses: pod.spec!.containers.filter(({ name }) => newest(sandboxes, name))"]]
+    fails: 'its status has entries for: main'
+  - wrong: has an entry for each run, and not one for each container
+    edits: [["containerStatuses: pod.spec!.containers", "containerStatuses: [...sandboxes.flatMap(({ containers }) => containers), ...pod.spec.containers.filter(({ name }) => !newest(sandboxes, name))]"]]
+    fails: 'its status has entries for: main, main, side-1'
 bad-image:
   - right: tries no further container after an error
     edits: [["      await loop.attempt(`starting", "      const isStarted = await loop.attempt(`starting"], ["      })\n    }\n    return runtime", "      })\n      if (!isStarted) break\n    }\n    return runtime"]]
@@ -79,6 +124,12 @@ bad-image:
   - wrong: is Running as soon as one container exists
     edits: [["runs.includes(undefined) ? 'Pending'", "!runs.some(Boolean) ? 'Pending'"]]
     fails: should be Pending
+  - wrong: gives up on a container after an error, and never tries again
+    edits:
+      - ["      await loop.attempt(`starting", "      if (bad.has(pod.metadata.uid + spec.name)) continue\n      const isStarted = await loop.attempt(`starting"]
+      - ["      })\n    }\n    return runtime", "      })\n      if (!isStarted) bad.add(pod.metadata.uid + spec.name)\n    }\n    return runtime"]
+      - ["const loop =", "const bad = new Set(); const loop ="]
+    fails: The container "main" of the pod web does not run
 policy:
   - wrong: takes OnFailure for Always
     edits: [[" || (policy === 'OnFailure' && exitCode === 0)", ""]]
@@ -98,6 +149,21 @@ policy:
   - wrong: succeeds if one container does
     edits: [["runs.every(({ exitCode })", "runs.some(({ exitCode })"]]
     fails: should be Failed
+  - wrong: restarts only after the code 1, and not after each but 0
+    edits: [["policy === 'OnFailure' && exitCode === 0", "policy === 'OnFailure' && exitCode !== 1"]]
+    fails: The pod bills has the phase Failed
+  - wrong: fails only with the code 1, and not with each but 0
+    edits: [["({ exitCode }) => exitCode === 0", "({ exitCode }) => exitCode !== 1"]]
+    fails: The pod bills has the phase Succeeded
+  - wrong: ends a pod whose container has failed and gets a restart
+    edits: [["runs.every((run) => isFinished(pod, run))", "runs.every((run) => run.state === 'exited' && (pod.spec.restartPolicy ?? 'Always') !== 'Always')"]]
+    fails: The pod bills has the phase Failed
+  - wrong: ends a pod although one of its containers does not exist yet
+    edits: [["  if (!runs.every((run) => run !== undefined)) return 'Pending'", "  const made = runs.filter(Boolean)\n  if (made.length > 0 && made.every((run) => isFinished(pod, run))) runs = made\n  if (runs.includes(undefined)) return 'Pending'"]]
+    fails: The pod bills has the phase Succeeded
+  - wrong: restarts a finished container together with one that has failed
+    edits: [["isDue(pod, newest(sandboxes, name)),", "isDue(pod, newest(sandboxes, name)) ||\n (newest(sandboxes, name).state === 'exited' && sandboxes[0].containers.some((run) => isDue(pod, run))),"]]
+    fails: You start the container "main" of the pod bills again
 final-phase:
   - wrong: forgets the pods that have failed
     edits: [[" || pod.status?.phase === 'Failed'", ""]]
@@ -105,6 +171,12 @@ final-phase:
   - wrong: starts nothing, but reports Pending
     edits: [["'Failed') return\n", "'Failed') return writeStatus(pod, statusOf(pod, await runtime.listSandboxes(pod.metadata.uid)))\n"]]
     fails: has the phase Pending
+  - wrong: keeps the phase only with the policy Never
+    edits: [["if (pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed') return", "if (pod.spec.restartPolicy === 'Never') if (pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed') return"]]
+    fails: You start the container "main" of the pod bills again
+  - wrong: keeps the phase only if the runtime forgets the sandbox, too
+    edits: [["if (pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed') return", "if ((await runtime.listSandboxes(pod.metadata.uid)).length === 0) if (pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed') return"]]
+    fails: You start the container "main" of the pod bills again
 back-off:
   - wrong: adds ten seconds each time
     edits: [["10_000 * 2 ** (restartCount - 1)", "10_000 * restartCount"]]
@@ -119,7 +191,7 @@ back-off:
     edits: [["if (restartCount === 0) return 0", ""], ["(restartCount - 1)", "restartCount"]]
     fails: first restart comes at once
   - wrong: lets one pause hold up the whole pod
-    edits: [["if (due.length === 0) return sandboxes", "const waits = ({ name }: { name: string }) => newest(sandboxes, name)?.state === 'exited' && !due.some((each) => each.name === name)\n    if (due.length === 0 || pod.spec!.containers.some(waits)) return sandboxes"]]
+    edits: [["if (due.length === 0) return sandboxes", "const waits = ({ name }: { name: string }) => newest(sandboxes, name)?.state === 'exited' && !isFinished(pod, newest(sandboxes, name)!) && !due.some((each) => each.name === name)\n    if (due.length === 0 || pod.spec!.containers.some(waits)) return sandboxes"]]
     fails: waits for the pause
   - wrong: does not report the pause
     edits: [["reason: 'CrashLoopBackOff'", "reason: 'ContainerCreating'"]]
@@ -127,6 +199,23 @@ back-off:
   - wrong: reports a pause for a container that is finished
     edits: [["if (!isFinished(pod, last)) return { waiting", "return { waiting"]]
     fails: should be terminated
+  - wrong: waits for 5 seconds before the first restart, which should come at once
+    edits: [["if (restartCount === 0) return 0", ""]]
+    fails: Your pauses were about \d+ seconds
+  - wrong: backs off only with the policy Always, and not for each container
+    edits: [["return nowMs >=", "return pod.spec.restartPolicy === 'OnFailure' || nowMs >="]]
+    fails: The pause before a restart does not grow
+  - wrong: reports the pause only with the policy Always
+    edits: [["if (!isFinished(pod, last)) return { waiting", "if ((pod.spec.restartPolicy ?? 'Always') === 'Always') return { waiting"]]
+    fails: its state is not waiting with the reason CrashLoopBackOff
+  - wrong: reports a pause for a container that has never been created
+    edits: [["reason: 'ContainerCreating'", "reason: 'CrashLoopBackOff'"]]
+    fails: is in CrashLoopBackOff
+  - wrong: counts the restarts in a variable, which a new kubelet lacks
+    edits:
+      - ["isDue(pod, newest(sandboxes, name), clock.now())", "isDue(pod, counted(newest(sandboxes, name)), clock.now())"]
+      - ["const loop =", "const first = new Map()\n  const counted = (run) => run && { ...run, restartCount: run.restartCount - first.set(run.name, Math.min(run.restartCount, first.get(run.name) ?? 99)).get(run.name) }\n  const loop ="]
+    fails: Your pauses were about 0, 10, 21, 40, \d+ seconds
 deletion:
   - wrong: looks at the phase before the mark
     edits: [["if (pod.metadata.deletionTimestamp)", "if (pod.metadata.deletionTimestamp && pod.status?.phase !== 'Succeeded')"]]
@@ -149,6 +238,18 @@ deletion:
   - wrong: starts a pod before it ends it
     edits: [["    const { uid, deletionGracePeriodSeconds", "    await startContainers(pod)\n    const { uid, deletionGracePeriodSeconds"]]
     fails: which is being deleted
+  - wrong: goes on after the end of a pod, and starts it again
+    edits: [["if (pod.metadata.deletionTimestamp) return terminatePod(pod)", "if (pod.metadata.deletionTimestamp) await terminatePod(pod)"]]
+    fails: You have run a sandbox for the pod web, which is being deleted
+  - wrong: leaves a marked pod that has failed, whatever its phase
+    edits: [["if (pod.metadata.deletionTimestamp) return terminatePod(pod)", "if (pod.status?.phase === 'Failed') return\n    if (pod.metadata.deletionTimestamp) return terminatePod(pod)"]]
+    fails: Nothing of the pod job runs, but its object is still there
+  - wrong: removes the sandbox although a stop has failed, so a program gets no grace period
+    edits: [["Promise.all(sandbox", "Promise.allSettled(sandbox"]]
+    fails: You kill container-\d+ at once
+  - wrong: removes the object although the sandbox is left
+    edits: [["await runtime.removeSandbox(sandbox.id)", "await runtime.removeSandbox(sandbox.id).catch(() => {})"]]
+    fails: the runtime still has its sandbox-\d+
 orphans:
   - wrong: removes an orphan without stopping it
     edits: [["for (const { podUid } of", "for (const { id, podUid } of"], ["await killPod(podUid, ORPHAN_GRACE_SECONDS)", "await runtime.removeSandbox(id)"]]
@@ -169,10 +270,13 @@ orphans:
       - ["const { runtime } = machine", "const { runtime } = machine\n  const seen = new Set<string>()"]
       - ["if (!isWanted) await", "if (isWanted) seen.add(podUid)\n      else if (seen.has(podUid)) await"]
     fails: still has
+  - wrong: leaves an orphan that has no container
+    edits: [["for (const { podUid } of await runtime.listSandboxes())", "for (const { podUid } of (await runtime.listSandboxes()).filter(({ containers }) => containers.length > 0))"]]
+    fails: the runtime still has its sandbox-\d+
 workers:
   - wrong: never forgets a worker that has failed
     edits: [[".then(() => busy.delete(uid))", ".then((isDone) => isDone && busy.delete(uid))"]]
-    fails: does not run
+    fails: the runtime still has its sandbox
   - wrong: lets a pod have two workers
     edits: [["if (busy.has(uid)) return", ""]]
   - wrong: waits for all pods together
@@ -184,6 +288,18 @@ workers:
   - wrong: waits for a pod that is being deleted
     edits: [["for (const pod of pods()) work(", "for (const pod of pods()) if (pod.metadata.deletionTimestamp) await terminatePod(pod); else work("]]
     fails: has waited for
+  - wrong: gives an orphan a new worker in each pass, and not only one at a time
+    edits: [["work(podUid, () => killPod(podUid, ORPHAN_GRACE_SECONDS))", "void loop.attempt('orphan', () => killPod(podUid, ORPHAN_GRACE_SECONDS))"]]
+    fails: You call stopContainer for container-\d+, while another worker of its
+  - wrong: has one worker for all orphans, so that they wait for each other
+    edits: [["work(podUid,", "work('orphans',"]]
+    fails: The orphan old-6 still waits for the other orphans
+  - wrong: gives a marked pod a second worker
+    edits: [["work(pod.metadata.uid,", "work(pod.metadata.uid + Boolean(pod.metadata.deletionTimestamp),"]]
+    fails: You call removeSandbox for sandbox-\d+, while another worker of its pod
+  - wrong: gives a marked pod a new worker in each pass
+    edits: [["for (const pod of pods()) work(", "for (const pod of pods()) if (pod.metadata.deletionTimestamp) void loop.attempt('end', () => syncPod(pod)); else work("]]
+    fails: You call removeSandbox for sandbox-\d+, while another worker of its pod
 register:
   - wrong: writes the status without comparing
     edits: [["if (hasFields(node.status, status)) return", ""]]
@@ -194,6 +310,12 @@ register:
   - wrong: writes the Node, and not its status
     edits: [["{ ...node, status }, 'status')", "{ ...node, status })"]]
     fails: Ready
+  - wrong: compares only the conditions, and not the whole status
+    edits: [["hasFields(node.status, status)", "hasFields(node.status, { conditions: status.conditions })"]]
+    fails: 'The Node''s status\.allocatable lacks cpu: 4'
+  - wrong: compares all but the address
+    edits: [["hasFields(node.status, status)", "hasFields(node.status, { ...status, addresses: node.status?.addresses })"]]
+    fails: The Node's status\.addresses lack the InternalIP 10\.244\.0\.11
   - right: reports the Node in each pass
     edits: [["  async function pass(): Promise<void> {", "  async function pass(): Promise<void> {\n    await loop.attempt('node', () => reportNode(context, machine))"]]
 heartbeat:
@@ -212,6 +334,18 @@ heartbeat:
   - wrong: reports the Node only at its start
     edits: [["        await reportNode(context, machine)\n", ""], ["  void sendHeartbeats()", "  await reportNode(context, machine)\n  void sendHeartbeats()"]]
     fails: Unknown
+  - wrong: makes the Node ready again only after a request has failed
+    edits:
+      - ["        await reportNode(context, machine)\n", "        if (!wasSent) await reportNode(context, machine)\n"]
+      - ["      await pause(clock, isSent", "      wasSent = isSent\n      await pause(clock, isSent"]
+      - ["const loop =", "let wasSent = false; const loop ="]
+    fails: The Node's condition Ready is Unknown
+  - wrong: waits so long after one lost request that its pods are evicted
+    edits: [["RETRY_MS = 1_000", "RETRY_MS = 35_000"]]
+    fails: The next heartbeat has not come
+  - wrong: sends one each 18 seconds, and not about every 10
+    edits: [["HEARTBEAT_MS = 10_000", "HEARTBEAT_MS = 18_000"]]
+    fails: The next heartbeat has not come
   - right: waits ten seconds after an error, too
     edits: [["isSent ? HEARTBEAT_MS : RETRY_MS", "HEARTBEAT_MS"]]
 two-teams:
@@ -221,6 +355,21 @@ half-done:
   - wrong: replaces the container that was only created
     edits: [["if (last?.state === 'created') return runtime.startContainer(last.id)", ""]]
     fails: created a second container
+  - wrong: removes the created container, and makes it twice
+    edits: [["if (last?.state === 'created') return runtime.startContainer(last.id)", "if (last?.state === 'created') await runtime.removeContainer(last.id)"]]
+    fails: You have created a second container
+  - wrong: finishes a first start, and not a restart
+    edits: [["if (last?.state === 'created') return", "if (last?.state === 'created' && last.restartCount === 0) return"]]
+    fails: You have created a second container
+  - wrong: finishes the start of only the first container
+    edits: [["if (last?.state === 'created') return", "if (last?.state === 'created' && spec === pod.spec.containers[0]) return"]]
+    fails: You have created a second container
+  - wrong: starts it and creates another
+    edits: [["return runtime.startContainer(last.id)", "await runtime.startContainer(last.id)"]]
+    fails: You have created a second container
+  - wrong: does not catch the error of that start, and writes no status
+    edits: [["    for (const spec of due) {", "    for (const spec of due) {\n      const made = newest(sandboxes, spec.name)\n      if (made?.state === 'created') { await runtime.startContainer(made.id); continue }"]]
+    fails: The container "main" cannot be started, and the status does not say
   # That design passes the step. These edits add what only the lessons ask for: states, removal of old containers,
   # the default policy, grace for orphans, and a Node that is compared before it is written.
   - right: has a loop for each pod, and patches
@@ -256,6 +405,15 @@ reboot:
   - wrong: reports the address of the first sandbox
     edits: [["sandboxes.findLast(({ isRunning }) => isRunning)?.ip", "sandboxes[0]?.ip"]]
     fails: Its running sandbox has
+  - wrong: also removes an empty sandbox that has not stopped
+    edits: [["isEmpty && !sandbox.isRunning", "isEmpty"]]
+    fails: You remove sandbox-\d+, which has not stopped
+  - wrong: keeps a stopped sandbox that never had a container
+    edits: [["isEmpty && !sandbox.isRunning", "isEmpty && !sandbox.isRunning && replaced.length > 0"]]
+    fails: the runtime still has it
+  - wrong: looks for a running sandbox only in the first place, and runs another one
+    edits: [["sandboxes.find(({ isRunning }) => isRunning)\n", "sandboxes[0]?.isRunning ? sandboxes[0] : undefined\n"]]
+    fails: You run a second sandbox for the pod job
   - right: has a loop for each pod, and patches
     design: other-kubelet.ts
     edits: *lessons-demands

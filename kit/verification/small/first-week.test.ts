@@ -163,6 +163,26 @@ it('a slow release loses customers without a probe, and none with one', async ()
   expect(await release(MANIFEST.replace(PROBE, ''))).toBeGreaterThan(10)
 })
 
+it('an HTTP probe asks the pod itself, whatever its host says', async () => {
+  const probe = 'httpGet:\n              host: elsewhere\n              path: /healthz'
+  const { type } = await openShop({}, MANIFEST.replace('tcpSocket:', probe).replace('shop:1', 'shop:2'))
+  expect(await type('kubectl rollout status deployment/shop')).toContain('successfully rolled out')
+  expect(await type('kubectl describe pods')).toMatch(/Readiness probe failed: Get "http:\/\/[\d.]+:8080\/healthz"/)
+})
+
+it('a liveness probe stops a container that starts slowly, unless a startup probe waits for it', async () => {
+  async function podsWith(...probes: string[]): Promise<string> {
+    const lines = probes.map((probe) => `          ${probe}\n`).join('')
+    const { type } = await openShop({}, MANIFEST.replace(PROBE, lines).replace('shop:1', 'shop:2'))
+    return type('sleep 30; kubectl get pods; kubectl describe pods')
+  }
+  const liveness = 'livenessProbe: { httpGet: { port: 8080 }, periodSeconds: 1 }'
+  expect(await podsWith(liveness)).toContain('Container shop failed liveness probe, will be restarted')
+  const patient = await podsWith(liveness, 'startupProbe: { tcpSocket: { port: 8080 } }')
+  expect(patient).toMatch(/1\/1 +Running +0 .*Startup probe failed/s)
+  expect(patient).not.toContain('Liveness probe failed')
+})
+
 it('a probe waits for its initial delay, and a rollout that is stuck fails at its deadline', async () => {
   const manifest = MANIFEST.replace('tcpSocket:', 'initialDelaySeconds: 60\n            tcpSocket:')
   const { type } = await openShop({}, manifest.replace('replicas: 3', 'replicas: 1\n  progressDeadlineSeconds: 30'))

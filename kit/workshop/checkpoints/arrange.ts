@@ -42,10 +42,10 @@ question:
   answers:
     - text: One answer.
       reply: Why it is right or wrong.
+      evidence: a part of the run that shows the right answer
     - text: Another answer.
       reply: Why it is right or wrong.
   right: 1
-  evidence: a part of the run that shows the right answer
 hints:
   - A nudge.
 ---

@@ -194,7 +194,7 @@ it('says if the code is the cause in a shop lesson, offers ours, and lets the le
   const lines = ['ours', 'kubectl scale deployment shop --replicas=3', 'begin']
   const night = await finish(['lesson', 'shop-night'], ...lines)
   expect(night.text).toMatch(
-    /With your scheduler, this lesson cannot be solved.* before: all on node-1 \S_+ your cluster now/,
+    /does not reach the goals with your scheduler.* before: all on node-1 \S_+ your cluster now/,
   )
   expect([night.exitCode, ownText()]).toEqual([0, work])
   expect((await finish(['lesson', 'shop-open'], 'next')).text).toContain('lesson 3 of')

@@ -35,8 +35,9 @@ const DESIGNS = 'kit/verification/small'
 export async function checkVariants(root: string, chapter: Chapter, lesson: Lesson, folder: string): Promise<string[]> {
   const program = await loadProgram(root, chapter)
   const checkpoint = readCheckpoints(root, chapter)[lesson.number]!
-  const problems: string[] = []
-  for (const [at, variant] of readVariants(root, chapter)[lesson.number - 1]!.entries()) {
+  const variants = readVariants(root, chapter)[lesson.number - 1]!
+  const problems = variants.some(({ wrong }) => wrong) ? [] : ['It has no wrong variant.']
+  for (const [at, variant] of variants.entries()) {
     const about = `The variant "${variant.wrong ?? variant.right}"`
     const original = variant.design ? readFileSync(join(root, DESIGNS, variant.design), 'utf8') : checkpoint
     const misfit = variant.edits.find(([from]) => original.split(from).length !== 2)
@@ -72,7 +73,8 @@ function problemOf({ wrong, fails = '' }: Variant, { title, failure }: LessonRun
   if (!failure) return wrong ? 'passes the lesson.' : undefined
   const message = `${failure.message} ${failure.thrown ?? ''}`.trim()
   if (!wrong) return `is right, and fails "${title}": ${message}`
-  // A misspelt name in an edit would fail, too, and prove nothing.
-  const isAsTold = new RegExp(fails).test(message) && !failure.thrown?.startsWith('ReferenceError')
+  // A slip in an edit would fail, too, and prove nothing. So `fails` must name such an error, if it is meant.
+  const [slip = ''] = /^(Reference|Type)Error/.exec(failure.thrown ?? '') ?? []
+  const isAsTold = new RegExp(fails).test(message) && fails.includes(slip)
   return isAsTold ? undefined : `fails "${title}" in another way: ${message}`
 }

@@ -35,6 +35,13 @@ describe.each(chapters)('the chapter $id', (chapter) => {
     expect(titles.filter((title, at) => titles.indexOf(title) !== at)).toEqual([])
   })
 
+  it("names none of the step's scenes in the `also` of its last lesson", async () => {
+    const program = await loadProgram(root, chapter)
+    const { exports } = await loadComponent(checkpointFile(join(folder, chapter.id), 0))
+    const { alsoPasses } = chapter.lessons.at(-1)!
+    expect(program.stepScenes(exports as never).filter(({ title }) => alsoPasses.includes(title))).toEqual([])
+  })
+
   it('has a reply to each answer, and no blind rule wins its questions', () => {
     expect(checkQuestions(chapter)).toEqual([])
   })

@@ -8,8 +8,8 @@ import { readCheckpoints } from '#course/lessons/checkpoints.ts'
 import { type Answer, type Chapter, failsAsTold, type Lesson } from '#course/lessons/lesson.ts'
 import { codeOf } from '#course/lessons/lesson-code.ts'
 import { loadComponent, loadProgram } from '#course/lessons/load-in-node.ts'
-import { lookOf } from '#course/lessons/picture.ts'
-import { type Frame, failingSeed, findScene, type LessonRun, playLesson } from '#course/lessons/play-lesson.ts'
+import { type Box, type Chip, isWire, type Part } from '#course/lessons/picture.ts'
+import { failingSeed, findScene, type LessonRun, playLesson } from '#course/lessons/play-lesson.ts'
 import { readChapterCode } from '#course/lessons/read-chapter-code.ts'
 import { runLines } from '#course/lessons/run-text.ts'
 import { writeFiles } from '#course/stubs/stub-tree.ts'
@@ -27,6 +27,8 @@ const MAX_NEW_LINES = 20
 const MAX_NEW_LINES_OF_SHORT_LESSON = 3
 /** The aim is 200 words. Code does not count. */
 const MAX_WORDS = 300
+/** A checkpoint may pass a scene by luck. Other right code need not have that luck, so the scene counts as broken. */
+const SEEDS_TO_BREAK = 20
 const MAX_BLIND_SHARE = 0.45
 /** Ways to choose without reading. Each gives an answer a score, and takes the highest. */
 const BLIND_RULES: Readonly<Record<string, (answer: Answer, at: number) => number>> = {
@@ -73,17 +75,19 @@ export async function checkLesson(
   const demand = (isTrue: unknown, problem: string) => isTrue || problems.push(problem)
   const message = `${before.failure?.message} ${before.failure?.thrown ?? ''}`
   demand(!after.failure, `Its checkpoint fails "${after.title}": ${after.failure?.message}`)
-  demand(!after.frames.some(hasRedMark), 'The picture of its checkpoint has a red mark.')
-  demand(before.frames.slice(-1).some(hasRedMark), 'The last picture of the checkpoint before it has no red mark.')
-  demand(before.failure && before.title === lesson.scene, "The checkpoint before it passes the lesson's scene.")
-  demand(failsAsTold(lesson, before), `The checkpoint before it fails in another way: ${message}`)
+  demand(!after.frames.some(({ picture }) => hasRedMark(picture)), 'The picture of its checkpoint has a red mark.')
+  demand(failsAsTold(lesson, before), `The checkpoint before it does not fail the scene as told: ${message}`)
+  const aboutId = before.failure?.aboutId
+  const blamed = piecesOf(before.frames.at(-1)?.picture ?? []).filter(({ id }) => id !== undefined && id === aboutId)
+  demand(aboutId !== undefined, 'The verdict on the checkpoint before it does not say what it is about.')
+  demand(aboutId === undefined || hasRedMark(blamed), `The last picture before it has no red mark on "${aboutId}".`)
   demand(new RegExp(question.evidence).test(runLines(before).join('\n')), 'The run has no evidence for the answer.')
-  let hasBroken = false
+  demand(!lesson.failsWith.includes(question.evidence), 'The evidence for the answer only repeats `fails`.')
   for (const title of lesson.breaks) {
     demand(!(await failingSeed(findScene(program, earlier, title))), `"${title}" fails before the lesson, too.`)
-    if (await failingSeed(findScene(program, own, title))) hasBroken = true
+    const scene = { ...findScene(program, own, title), seeds: SEEDS_TO_BREAK }
+    demand(await failingSeed(scene), `It does not break "${title}".`)
   }
-  demand(hasBroken || lesson.breaks.length === 0, 'It breaks none of the scenes that it names.')
   const isHunt = lesson.kind === 'hunt'
   demand(!isHunt || lesson.brings.length + lesson.breaks.length === 0, 'A hunt brings and breaks nothing.')
   const maxLines = lesson.id === 'scheduler-1' || isHunt ? MAX_NEW_LINES_OF_SHORT_LESSON : MAX_NEW_LINES
@@ -119,9 +123,16 @@ export function checkQuestions({ lessons }: Pick<Chapter, 'lessons'>): string[] 
   return problems
 }
 
-/** A drawing may find its marks by the words of a verdict, so it can lose them when a message is reworded. */
-function hasRedMark({ picture }: Frame): boolean {
-  return lookOf(picture).includes('"state":"wrong"')
+/** All boxes and chips. */
+function piecesOf(parts: readonly Part[]): (Box | Chip)[] {
+  return parts.flatMap((part): readonly (Box | Chip)[] =>
+    isWire(part) ? (part.messages ?? []) : [part, ...(part.chips ?? []), ...piecesOf(part.boxes ?? [])],
+  )
+}
+
+/** On one of them, or on something inside. */
+function hasRedMark(pieces: readonly (Part | Chip)[]): boolean {
+  return JSON.stringify(pieces, ['state', 'boxes', 'chips', 'messages']).includes('"state":"wrong"')
 }
 
 function countWords({ situation, idea, afterwards }: Lesson): number {

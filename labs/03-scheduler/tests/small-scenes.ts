@@ -223,7 +223,9 @@ export function stagesOf(scheduler: Scheduler): Stages {
           world.start()
           await judge.run(30_000)
           const binding = world.requests.find(isBinding)
-          if (binding) judge.fail('The pod large fits nowhere, but you have sent a Binding for it.', binding.caller)
+          if (!binding) return
+          const message = 'The pod large fits nowhere, but you have sent a Binding for it.'
+          judge.fail(world.aboutPod('large', message), binding.caller)
         },
       }),
       scene('nodes change and leave', SCHEDULER, {

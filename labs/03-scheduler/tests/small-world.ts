@@ -1,19 +1,18 @@
 /** The world of the small scheduler: nodes, pods, and the rules that every binding must keep. */
+
 import { type Node, objectKey, type Pod, type PodSpec, type Stored } from '#kit/api/objects.ts'
 import { cpuMillicores, memoryBytes } from '#kit/api/quantity.ts'
 import { resources } from '#kit/api/resources.ts'
 import { matchesLabels } from '#kit/api/selectors.ts'
 import type { Context } from '#kit/contracts/component-context.ts'
 import { FakeCluster } from '#simulation/judge/fake-cluster.ts'
+import { about, type Finding } from '#simulation/judge/finding.ts'
 import type { Judge } from '#simulation/judge/judge.ts'
 
 export type Scheduler = (context: Context) => Promise<void>
 type Amounts = Readonly<Record<string, string>>
 
 export class SchedulerWorld extends FakeCluster {
-  /** The pod whose binding has broken a rule. */
-  misplacedUid: string | undefined
-
   constructor(judge: Judge, scheduler: Scheduler) {
     super(judge, (context) => judge.start(scheduler, context))
     this.onChange<Pod>(resources.pods, ({ isYours, before, after }) => {
@@ -29,8 +28,8 @@ export class SchedulerWorld extends FakeCluster {
       }
       const problem = this.#whyNot(after, node)
       if (!problem) return
-      this.misplacedUid ??= after.metadata.uid
-      judge.report(`You have bound the pod ${after.metadata.name} to ${node}, but ${problem}.`)
+      const { uid, name } = after.metadata
+      judge.report(about(uid, `You have bound the pod ${name} to ${node}, but ${problem}.`))
     })
     this.server.onServed = ({ verb, resource, subresource }) => {
       if (verb !== 'update' || resource !== resources.pods || subresource) return
@@ -64,6 +63,10 @@ export class SchedulerWorld extends FakeCluster {
     this.create<Pod>(resources.pods, key, { spec: { schedulerName: 'default-scheduler', containers, ...spec } })
   }
 
+  aboutPod(key: string, message: string, caption?: string): Finding {
+    return about(this.uidOf(resources.pods, key), message, caption)
+  }
+
   removePod(key: string): void {
     this.delete(resources.pods, key, { gracePeriodSeconds: 0 })
   }
@@ -75,7 +78,8 @@ export class SchedulerWorld extends FakeCluster {
         if (pod.spec?.nodeName || pod.metadata.name === except) continue
         const node = this.list<Node>(resources.nodes).find(({ metadata }) => !this.#whyNot(pod, metadata.name))
         const name = objectKey(pod).replace(/^default\//, '')
-        if (node) return `The pod ${name} has no node, although it fits on ${node.metadata.name}.`
+        if (!node) continue
+        return about(pod.metadata.uid, `The pod ${name} has no node, although it fits on ${node.metadata.name}.`)
       }
       return undefined
     }, withinMs)

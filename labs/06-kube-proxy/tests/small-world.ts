@@ -2,6 +2,7 @@
  * The world of the small proxy: Services, slices, and a kernel. The judge does not read the rules. It sends packets,
  * and looks where they end.
  */
+
 import type { EndpointPort, EndpointSlice, Service, ServicePort } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { Context } from '#kit/contracts/component-context.ts'
@@ -12,7 +13,9 @@ import { MemoryIptables } from '#proxy/given/memory-iptables.ts'
 import type { Iptables } from '#proxy/given/small/iptables.ts'
 import { simulatedIptables } from '#proxy/given/small/simulated-iptables.ts'
 import { FakeCluster } from '#simulation/judge/fake-cluster.ts'
+import { about, type Finding, inFull } from '#simulation/judge/finding.ts'
 import type { Caller, Check, Judge } from '#simulation/judge/judge.ts'
+import { YOU } from '#simulation/judge/messages.ts'
 import type { Process } from '#simulation/process.ts'
 import { allWalks, type Packet, type WalkWithProbability } from '#testing/simulators/packet-walk.ts'
 
@@ -24,6 +27,9 @@ export type Endpoint = string | EndpointSlice['endpoints'][number]
 
 /** The guide gives a proxy ten seconds to notice a change. Its requests and its write take some more time. */
 export const CHANGE_MS = 11_000
+/** Where a packet can end, besides at the address of a pod. */
+export const NO_RULE = 'No rule takes it'
+export const REFUSED = 'Refused at once'
 /** A share of the connections may differ by this much, because probabilities are rounded. */
 const SHARE_TOLERANCE = 0.01
 const CLIENT_IP = '10.244.1.99'
@@ -128,7 +134,7 @@ export class ProxyWorld extends FakeCluster {
     const ends = typeof wanted === 'string' ? [wanted] : wanted
     const expected = new Map(ends.map((end) => [end, 1 / ends.length]))
     const sender = from === 'node' ? 'the node itself' : 'a pod'
-    const about = `${protocol.toUpperCase()} connections from ${sender} to ${destination}:${port}`
+    const subject = `${protocol.toUpperCase()} connections from ${sender} to ${destination}:${port}`
     return () => {
       const shares = new Map<string, number>()
       for (const walk of this.walks(connection)) {
@@ -137,7 +143,9 @@ export class ProxyWorld extends FakeCluster {
       }
       const isFair = (end: string) => Math.abs((shares.get(end) ?? 0) - 1 / ends.length) <= SHARE_TOLERANCE
       if (shares.size === ends.length && ends.every(isFair)) return undefined
-      return `${about}: ${describeShares(shares)}. Expected: ${describeShares(expected)}.`
+      const surplusOf = (end: string) => shares.get(end)! - (expected.get(end) ?? 0)
+      const fullest = [...shares.keys()].reduce((most, end) => (surplusOf(end) > surplusOf(most) ? end : most))
+      return about(placeOf(fullest), `${subject}: ${describeShares(shares)}. Expected: ${describeShares(expected)}.`)
     }
   }
 
@@ -146,13 +154,14 @@ export class ProxyWorld extends FakeCluster {
     return this.judge.eventually(() => this.firstProblem(checks), withinMs)
   }
 
-  firstProblem(checks: readonly Check[]): string | undefined {
+  firstProblem(checks: readonly Check[]): Finding | undefined {
     const problem = checks.map((check) => check()).find(Boolean)
     if (!problem || !this.#refusal) return problem
     // After "10.96.0.10-p", the parser stumbles only over the next word, which is right.
     const [joined] = /(?<= )[\d./:]+--?[a-z]+/.exec(this.#refusal) ?? []
     const hint = joined ? `\n\nA space is missing in "${joined}".` : ''
-    return `${problem}\n\niptables-restore has refused your latest rules. ${this.#refusal}${hint}`
+    const refusal = `iptables-restore has refused your latest rules. ${this.#refusal}${hint}`
+    return about(YOU, `${inFull(problem).message}\n\n${refusal}`)
   }
 
   /** The ways that the first packet of the connection can take, each with its probability. */
@@ -207,6 +216,11 @@ function endOf({ outcome, destination, port }: WalkWithProbability, asked: strin
   if (outcome !== 'forwarded') return outcome
   const reached = `${destination}:${port}`
   return reached === asked ? 'untouched' : reached
+}
+
+function placeOf(end: string): string {
+  if (end === 'rejected') return REFUSED
+  return /^\d/.test(end) ? end.split(':')[0]! : NO_RULE
 }
 
 function describeShares(shares: ReadonlyMap<string, number>): string {

@@ -33,9 +33,8 @@ export function showChangedPlaces(view: EditorView, names: readonly string[], op
     return link
   })
   const list = links.flatMap((link, at) => [at === 0 ? '' : at === links.length - 1 ? ' and ' : ', ', link])
-  document
-    .querySelector('#idea > blockquote')
-    ?.append(html('p', { class: 'places' }, 'Our version changes ', ...list, '.'))
+  const beginning = `Our solution changes the ${names.length > 1 ? 'functions' : 'function'} `
+  document.querySelector('#idea > blockquote')?.append(html('p', { class: 'places' }, beginning, ...list, '.'))
   const first = names.find((name) => present.has(name))
   if (first) goTo(view, first)
 }

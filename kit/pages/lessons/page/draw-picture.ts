@@ -1,14 +1,12 @@
-/**
- * The stage on which a lesson's pictures are drawn. A picture shrinks until it fits. A chip that is in another place than
- * before glides there, and a message travels along its wire.
- */
+/** The area in which a lesson's pictures are drawn. A picture shrinks until it fits. */
 import type { Picture } from '#course/lessons/picture.ts'
 import { html, svg } from '../../elements.ts'
 import { morph } from '../../picture/page/morph.ts'
-import { centerOf, drawWires, type Point, type Route, rectIn } from './draw-wires.ts'
+import { drawWires, type Route } from './draw-wires.ts'
+import { glide, placesOfChips } from './glide.ts'
 import { type NamedJson, pictureElements } from './picture-elements.ts'
 
-export interface PictureStage {
+export interface PictureArea {
   readonly element: HTMLElement
   /** @param glideMs 0 draws without motion */
   draw(picture: Picture, glideMs: number): void
@@ -16,27 +14,21 @@ export interface PictureStage {
   fitTo(pictures: readonly Picture[]): void
   /** @param key the `data-id` of a button in the present picture */
   objectOf(key: string): NamedJson | undefined
-  /** Gives the focus to that button, or else to the stage. */
+  /** Gives the focus to that button, or else to the area. */
   focus(key: string): void
-}
-
-interface Place extends Point {
-  readonly element: HTMLElement
-  /** Of a message: its way from the sender to the receiver. */
-  readonly route: readonly Point[] | undefined
 }
 
 /** All lengths in the picture are multiples of its font's size. A picture that is too tall even so scrolls. */
 const MIN_FONT_PIXELS = 9
-/** On a narrower stage, the outermost boxes stand under each other. */
+/** In a narrower area, the outermost boxes stand under each other. */
 const NARROW_PIXELS = 540
 const FONT_STEP_PIXELS = 0.5
-/** The width of the size 1, in em of the stage, if there is room. */
+/** The width of the size 1, in em of the area, if there is room. */
 const MAX_UNIT = 6
 /** What a box with a capacity needs beside its chips, in em. */
 const BOX_PADDING = 1.2
 
-export function createStage(): PictureStage {
+export function createPictureArea(): PictureArea {
   const content = html('div')
   const canvas = svg('svg', { 'aria-hidden': 'true' })
   const sheet = html('div', { class: 'sheet' }, canvas, content)
@@ -104,50 +96,4 @@ function setUnit(sheet: HTMLElement, fontPixels: number): void {
   )
   const largest = MAX_UNIT * Number.parseFloat(getComputedStyle(sheet.parentElement!).fontSize)
   sheet.style.setProperty('--unit', `${Math.min(largest, ...units)}px`)
-}
-
-function placesOfChips(sheet: HTMLElement, routes: ReadonlyMap<Element, Route>): Map<string, Place> {
-  const places = new Map<string, Place>()
-  for (const element of sheet.querySelectorAll<HTMLElement>('.chip[data-id]')) {
-    const lane = element.closest('.lane')
-    const forth = lane ? routes.get(lane) : undefined
-    const route = element.dataset.way === 'back' ? forth?.toReversed() : forth
-    places.set(element.dataset.id!, { ...centerOf(rectIn(sheet, element)), element, route })
-  }
-  return places
-}
-
-function glide(sheet: HTMLElement, before: Map<string, Place>, now: Map<string, Place>, duration: number): void {
-  // A key is the number of the outermost box, and the chip's id. A chip can also move from one such box to another.
-  const idOf = (key: string) => key.slice(key.indexOf('/'))
-  const gone = new Map([...before].filter(([key]) => !now.has(key)).map(([key, place]) => [idOf(key), place]))
-  const timing = { duration, easing: 'ease-in-out' }
-  for (const [key, place] of now) {
-    const old = before.get(key) ?? gone.get(idOf(key))
-    if (!before.has(key)) gone.delete(idOf(key))
-    if (old?.x === place.x && old.y === place.y) continue
-    const way = old ? [old] : place.route && wayBetween(place.route, place)
-    const appear = [{ opacity: 0, scale: 0.6 }, {}]
-    place.element.animate(way ? framesOf([...way, place], place) : appear, timing)
-  }
-  for (const place of gone.values()) {
-    if (!place.route || place.element.matches('.lost, .wrong')) continue
-    const arriving = html('span', { class: `${place.element.className} arriving`, 'aria-hidden': 'true' })
-    arriving.append(place.element.firstChild!.textContent!)
-    Object.assign(arriving.style, { left: `${place.x}px`, top: `${place.y}px` })
-    sheet.append(arriving)
-    const frames = framesOf([place, ...wayBetween(place.route.toReversed(), place).toReversed()], place)
-    arriving.animate([...frames.slice(0, -1), { ...frames.at(-1), opacity: 0 }], timing).onfinish = () =>
-      arriving.remove()
-  }
-}
-
-/** The points of a route from its beginning up to a message. Its first corner is left out if it lies behind that. */
-function wayBetween([start, corner]: readonly Point[], message: Point): Point[] {
-  const distanceOf = ({ x, y }: Point) => Math.hypot(x - start!.x, y - start!.y)
-  return distanceOf(corner!) < distanceOf(message) ? [start!, corner!] : [start!]
-}
-
-function framesOf(points: readonly Point[], home: Point): Keyframe[] {
-  return points.map(({ x, y }) => ({ translate: `${x - home.x}px ${y - home.y}px` }))
 }

@@ -9,9 +9,18 @@ export interface Point {
 /** From the sender, into the lane, out of the lane, to the receiver. */
 export type Route = readonly [Point, Point, Point, Point]
 
+interface Course {
+  readonly route: Route
+  readonly points: 'up' | 'down' | 'left' | 'right'
+}
+
 /** A wire keeps this distance from the corners of a box. */
 const CORNER_PIXELS = 12
 const ARROW_PIXELS = 10
+/** Boxes of a column are neighbours if their tops are at most so many heights apart. */
+const NEIGHBOUR_HEIGHTS = 1.5
+/** Where a wire meets a box of a column, as a share of its height, counted from the side that faces away. */
+const INSET = { toNeighbour: 0.7, toFarBox: 0.3 }
 
 /** Returns the route of each lane. All points are relative to the sheet. */
 export function drawWires(sheet: HTMLElement, canvas: SVGElement): Map<Element, Route> {
@@ -22,7 +31,10 @@ export function drawWires(sheet: HTMLElement, canvas: SVGElement): Map<Element, 
     const from = boxes.get(lane.dataset.from)
     const to = boxes.get(lane.dataset.to)
     if (!from || !to) continue
-    const route = routeOf(lane, rectIn(sheet, from), rectIn(sheet, to), rectIn(sheet, lane.querySelector('.messages')!))
+    const track = centerOf(rectIn(sheet, lane.querySelector('.messages')!))
+    const { route, points } = courseOf(lane, rectIn(sheet, from), rectIn(sheet, to), track)
+    // The style sheet turns the arrows on the wire's messages this way.
+    lane.dataset.points = points
     routes.set(lane, route)
     lines.push(drawWire(lane, route))
   }
@@ -41,33 +53,42 @@ export function centerOf({ x, y, width, height }: DOMRect): Point {
   return { x: x + width / 2, y: y + height / 2 }
 }
 
-/** Also tells the style sheet which way the wire points, for the arrows on its messages. */
-function routeOf(lane: HTMLElement, from: DOMRect, to: DOMRect, track: DOMRect): Route {
-  const { x, y } = centerOf(track)
+/** @param track the middle of the wire's messages */
+function courseOf(lane: HTMLElement, from: DOMRect, to: DOMRect, track: Point): Course {
+  if (lane.matches('.aside > *')) return courseBeside(from, to, track)
+  const areSideBySide = getComputedStyle(lane.parentElement!).flexDirection === 'column'
+  return areSideBySide ? courseAcross(from, to, lane.matches('.bare') ? undefined : track) : courseDown(from, to, track)
+}
+
+/** At the right of a column. A wire that runs further out leaves its boxes further out, so that wires don't cross. */
+function courseBeside(from: DOMRect, to: DOMRect, { x }: Point): Course {
   const isDown = from.y < to.y
-  if (lane.matches('.aside > *')) {
-    lane.dataset.points = isDown ? 'down' : 'up'
-    // A wire that runs further out leaves its boxes further out, so that wires don't cross.
-    const inset = Math.abs(from.y - to.y) > 1.5 * Math.max(from.height, to.height) ? 0.3 : 0.7
-    const start = { x: from.right, y: from.y + from.height * (isDown ? inset : 1 - inset) }
-    const end = { x: to.right, y: to.y + to.height * (isDown ? 1 - inset : inset) }
-    return [start, { x, y: start.y }, { x, y: end.y }, end]
-  }
-  const isBare = lane.matches('.bare')
-  if (getComputedStyle(lane.parentElement!).flexDirection === 'column') {
-    const isRight = from.x < to.x
-    lane.dataset.points = isRight ? 'right' : 'left'
-    const heightAt = (box: DOMRect) => (isBare ? centerOf(box).y : within(y, box.top, box.bottom))
-    const start = { x: isRight ? from.right : from.left, y: heightAt(from) }
-    const end = { x: isRight ? to.left : to.right, y: heightAt(to) }
-    const bend = (end.x - start.x) / 4
-    return [start, { x: start.x + bend, y: isBare ? start.y : y }, { x: end.x - bend, y: isBare ? end.y : y }, end]
-  }
-  lane.dataset.points = isDown ? 'down' : 'up'
+  const isFar = Math.abs(from.y - to.y) > NEIGHBOUR_HEIGHTS * Math.max(from.height, to.height)
+  const inset = isFar ? INSET.toFarBox : INSET.toNeighbour
+  const start = { x: from.right, y: from.y + from.height * (isDown ? inset : 1 - inset) }
+  const end = { x: to.right, y: to.y + to.height * (isDown ? 1 - inset : inset) }
+  return { route: [start, { x, y: start.y }, { x, y: end.y }, end], points: isDown ? 'down' : 'up' }
+}
+
+/** Between boxes that stand side by side. Without a track, it joins their middles. */
+function courseAcross(from: DOMRect, to: DOMRect, track: Point | undefined): Course {
+  const isRight = from.x < to.x
+  const heightAt = (box: DOMRect) => (track ? within(track.y, box.top, box.bottom) : centerOf(box).y)
+  const start = { x: isRight ? from.right : from.left, y: heightAt(from) }
+  const end = { x: isRight ? to.left : to.right, y: heightAt(to) }
+  const bend = (end.x - start.x) / 4
+  const into = { x: start.x + bend, y: (track ?? start).y }
+  const outOf = { x: end.x - bend, y: (track ?? end).y }
+  return { route: [start, into, outOf, end], points: isRight ? 'right' : 'left' }
+}
+
+/** Between boxes that stand under each other. */
+function courseDown(from: DOMRect, to: DOMRect, { x }: Point): Course {
+  const isDown = from.y < to.y
   const start = { x: within(x, from.left, from.right), y: isDown ? from.bottom : from.top }
   const end = { x: within(x, to.left, to.right), y: isDown ? to.top : to.bottom }
   const bend = (end.y - start.y) / 4
-  return [start, { x, y: start.y + bend }, { x, y: end.y - bend }, end]
+  return { route: [start, { x, y: start.y + bend }, { x, y: end.y - bend }, end], points: isDown ? 'down' : 'up' }
 }
 
 function within(wanted: number, low: number, high: number): number {

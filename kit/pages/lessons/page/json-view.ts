@@ -1,18 +1,18 @@
 /** An object of the picture as JSON: as it is at this moment, beside what the learner's component has been told. */
 import { diffLines } from 'diff'
 import { button, html } from '../../elements.ts'
-import type { PictureStage } from './draw-picture.ts'
+import type { PictureArea } from './draw-picture.ts'
 import type { NamedJson } from './picture-elements.ts'
 
 export interface JsonView {
   readonly element: HTMLElement
-  /** Follows the picture on the stage. */
+  /** Follows the picture in the area. */
   refresh(): void
   close(): void
 }
 
 /** @param onOpen is called before it opens */
-export function createJsonView(stage: PictureStage, onOpen: () => void): JsonView {
+export function createJsonView(area: PictureArea, onOpen: () => void): JsonView {
   const title = html('b', { translate: 'no' })
   const table = html('table')
   const scroller = html('div', { tabindex: 0, role: 'group', 'aria-label': 'JSON' }, table)
@@ -23,7 +23,7 @@ export function createJsonView(stage: PictureStage, onOpen: () => void): JsonVie
 
   function refresh(): void {
     if (key === undefined) return
-    const json = stage.objectOf(key)
+    const json = area.objectOf(key)
     if (json) title.textContent = json.name
     table.replaceChildren(...(json ? rowsOf(json) : [html('caption', {}, 'It is not in the picture at this moment.')]))
   }
@@ -31,19 +31,19 @@ export function createJsonView(stage: PictureStage, onOpen: () => void): JsonVie
   function close(): void {
     const hadFocus = element.contains(document.activeElement)
     element.hidden = true
-    stage.element.inert = false
-    if (hadFocus) stage.focus(key!)
+    area.element.inert = false
+    if (hadFocus) area.focus(key!)
     key = undefined
   }
 
-  stage.element.addEventListener('click', ({ target }) => {
+  area.element.addEventListener('click', ({ target }) => {
     const clicked = (target as Element).closest('button')?.dataset.id
     if (clicked === undefined) return
     onOpen()
     key = clicked
     refresh()
     element.hidden = false
-    stage.element.inert = true
+    area.element.inert = true
     scroller.focus()
     // The first difference is nearly always the resourceVersion.
     const difference = [...table.querySelectorAll<HTMLElement>('.differs')].at(-1)

@@ -8,7 +8,7 @@ import { functionsOfTask } from '#course/lessons/changed-functions.ts'
 import type { Lesson } from '#course/lessons/lesson.ts'
 import { LessonFlow, type Whose } from '#course/lessons/lesson-flow.ts'
 import { hasPassed, type Played } from '#course/lessons/played.ts'
-import { textForHelper, verdictOf } from '#course/lessons/verdict.ts'
+import { type Paragraph, textForHelper, verdictOf } from '#course/lessons/verdict.ts'
 import { countTime, markPassedLessons } from '../../editor/page/saved-lessons.ts'
 import { saveStepStatus } from '../../editor/page/saved-work.ts'
 import { onStorageChange } from '../../editor/page/storage.ts'
@@ -22,8 +22,8 @@ import { createLessonHelp } from './lesson-help.ts'
 import { createLessonRunner } from './lesson-runner.ts'
 import { createPicturePane, type PicturePane } from './picture-pane.ts'
 import { type AskedQuestion, askQuestion } from './question.ts'
-import { scrollToIdea } from './text-pane.ts'
-import { describeRun, outcomeOf } from './verdict.ts'
+import { scrollToAfterwards, scrollToIdea } from './text-pane.ts'
+import { describeRun, styleOf } from './verdict.ts'
 
 export class PageLesson {
   readonly #screen: HTMLElement
@@ -145,25 +145,32 @@ export class PageLesson {
   /** @param lead stands in for the first paragraph of the verdict */
   async #tell(whose: Whose, played: Played, lead?: HTMLElement): Promise<void> {
     const request = this.#requests
-    const lesson = this.#lesson
-    const tell = (words: HTMLElement[]) => this.#picture.tell(outcomeOf(played), lead ? words.with(0, lead) : words)
-    tell(describeRun(played, lesson, whose === 'own'))
+    this.#showVerdict(whose, played, [], lead)
     if (whose !== 'own') return
-    const { lines, label } = verdictOf(played, lesson, true).marks
-    if (played.source.text === this.#place.text()) this.#editor.mark(lines, label)
-    const hasTried = hasPassed(played) || (this.#place.isStored() && this.#flow.record().runs > 0)
-    if (lesson.isLast && hasTried) {
-      saveStepStatus(this.#data.chapter.step, hasPassed(played) ? 'passed' : 'wrong')
-    }
-    if (hasPassed(played) && this.#picture.isBesideText()) {
-      document.getElementById('afterwards')!.scrollIntoView({ block: 'nearest' })
-    }
+    this.#markLines(played, [])
+    const status = this.#flow.stepStatusAfter(played, this.#place.isStored())
+    if (status) saveStepStatus(this.#data.chapter.step, status)
+    if (hasPassed(played) && this.#picture.isBesideText()) scrollToAfterwards()
+    // The notes take longer than the verdict.
     const notes = await this.#editor.notesOn(played)
     if (notes.length === 0 || request !== this.#requests) return
-    tell(describeRun(played, lesson, true, notes))
-    const noted = notes[0]!.places?.map(({ line }) => line) ?? []
-    const isUnmarked = lines.length === 0 && !hasPassed(played) && played.source.text === this.#place.text()
-    if (isUnmarked) this.#editor.mark(noted, 'see the note')
+    this.#showVerdict(whose, played, notes, lead)
+    this.#markLines(played, notes)
+  }
+
+  #showVerdict(whose: Whose, played: Played, notes: readonly Paragraph[], lead: HTMLElement | undefined): void {
+    const words = describeRun(played, this.#lesson, whose === 'own', notes)
+    this.#picture.tell(styleOf(played), lead ? words.with(0, lead) : words)
+  }
+
+  /** The lines of the verdict. If a failure has none, those of the first note. */
+  #markLines(played: Played, [note]: readonly Paragraph[]): void {
+    if (played.source.text !== this.#place.text()) return
+    const { lines, label } = verdictOf(played, this.#lesson, true).marks
+    if (!note) this.#editor.mark(lines, label)
+    else if (lines.length === 0 && !hasPassed(played)) {
+      this.#editor.mark(note.places?.map(({ line }) => line) ?? [], 'see the note')
+    }
   }
 
   #showProgress(): void {

@@ -8,13 +8,13 @@ import type { LessonRun } from '#course/lessons/play-lesson.ts'
 import type { Played } from '#course/lessons/played.ts'
 import { button, html } from '../../elements.ts'
 import { createPlayer } from './player.ts'
-import type { Outcome } from './verdict.ts'
+import type { VerdictStyle } from './verdict.ts'
 
 export interface PicturePane {
   preview(played: Played): void
   /** Resolves when the picture has stopped. */
   play(whose: Whose, played: Played): Promise<void>
-  tell(outcome: Outcome | undefined, words: readonly HTMLElement[]): void
+  tell(style: VerdictStyle | undefined, words: readonly HTMLElement[]): void
   setBusy(): void
   isBesideText(): boolean
   /** On a narrow screen, scrolls to the picture. */
@@ -22,7 +22,7 @@ export interface PicturePane {
 }
 
 const CHOICES = { own: 'Your code', before: 'Ours, before this lesson', after: 'Ours, after this lesson' } as const
-const FINALE_MS = 25_000
+const ALL_FAULTS_MS = 25_000
 
 /** @param question on a narrow screen, the pane follows this element */
 export function createPicturePane(
@@ -38,7 +38,7 @@ export function createPicturePane(
   const player = createPlayer(hasCheckpoints ? choice : '')
   const verdict = html('div', { id: 'verdict', role: 'status', tabindex: 0 })
   choice.addEventListener('change', () => watch(choice.value as Whose))
-  const banner = html('p', { id: 'finale' })
+  const banner = html('p', { id: 'all-faults' })
   pane.append(banner, ...player.elements, verdict)
   const place = () => (wide.matches ? home.prepend(pane) : question.after(pane))
   wide.addEventListener('change', place)
@@ -46,29 +46,29 @@ export function createPicturePane(
   makeRoomForWriting(pane)
 
   /** The reader can go back and forth between the lesson's own scene and the one with all faults. */
-  function playFinale(own: LessonRun, finale: LessonRun): Promise<void> {
-    let isFinale = false
+  function playAllFaults(own: LessonRun, allFaults: LessonRun): Promise<void> {
+    let showsAllFaults = false
     const words = html('span')
     const change = () => {
-      isFinale = !isFinale
-      const lead = isFinale ? 'Everything goes wrong at once.' : 'The scene of this lesson.'
-      words.replaceChildren(html('b', {}, lead), ' ', (isFinale ? finale : own).scenario)
-      toggle.textContent = isFinale ? "This lesson's scene" : 'All faults at once'
-      return isFinale ? player.play(finale, FINALE_MS) : player.play(own)
+      showsAllFaults = !showsAllFaults
+      const lead = showsAllFaults ? 'Everything goes wrong at once.' : 'The scene of this lesson.'
+      words.replaceChildren(html('b', {}, lead), ' ', (showsAllFaults ? allFaults : own).scenario)
+      toggle.textContent = showsAllFaults ? "This lesson's scene" : 'All faults at once'
+      return showsAllFaults ? player.play(allFaults, ALL_FAULTS_MS) : player.play(own)
     }
     const toggle = button('', change, { class: 'link' })
     banner.replaceChildren(words, ' ', toggle)
     return change()
   }
 
-  const tell: PicturePane['tell'] = (outcome, words) => {
+  const tell: PicturePane['tell'] = (style, words) => {
     pane.querySelector('.loading')?.remove()
-    verdict.className = outcome ?? ''
+    verdict.className = style ?? ''
     verdict.removeAttribute('aria-busy')
     verdict.replaceChildren(...words)
     // In the text, a long verdict could end below the screen of a reader who watches the picture.
     const { top, bottom } = pane.getBoundingClientRect()
-    if (outcome && !wide.matches && bottom > 0 && top < innerHeight / 2) verdict.scrollIntoView({ block: 'nearest' })
+    if (style && !wide.matches && bottom > 0 && top < innerHeight / 2) verdict.scrollIntoView({ block: 'nearest' })
   }
   return {
     tell,
@@ -83,7 +83,7 @@ export function createPicturePane(
       if (!('run' in played)) return
       setWriting(pane, false)
       banner.replaceChildren()
-      await (played.run.finale ? playFinale(played.run, played.run.finale) : player.play(played.run))
+      await (played.run.allFaults ? playAllFaults(played.run, played.run.allFaults) : player.play(played.run))
     },
     setBusy: () => verdict.setAttribute('aria-busy', 'true'),
     isBesideText: () => wide.matches,
@@ -96,7 +96,7 @@ export function createPicturePane(
 /** The panes change their sizes only after a click, so that nothing moves away under a pressed button of the mouse. */
 function makeRoomForWriting(pane: HTMLElement): void {
   const editor = document.querySelector('#code-pane .code-frame')!
-  const scene = pane.querySelector('.stage-frame')!
+  const scene = pane.querySelector('.picture-frame')!
   editor.addEventListener('click', () => setWriting(pane, true))
   editor.addEventListener('keydown', (event) => {
     const { ctrlKey, metaKey } = event as KeyboardEvent

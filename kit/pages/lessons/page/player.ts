@@ -1,7 +1,7 @@
 /** Plays the frames of a run. The reader can pause it, wind it back, and step from event to event. */
 import type { LessonRun } from '#course/lessons/play-lesson.ts'
 import { button, html, svg } from '../../elements.ts'
-import { createStage } from './draw-picture.ts'
+import { createPictureArea } from './draw-picture.ts'
 import { createEventLog, secondsOf } from './event-log.ts'
 import { createJsonView } from './json-view.ts'
 
@@ -32,8 +32,8 @@ const ICONS = {
 
 /** @param choice stands among the controls */
 export function createPlayer(choice: HTMLElement | string): Player {
-  const stage = createStage()
-  const json = createJsonView(stage, pause)
+  const area = createPictureArea()
+  const json = createJsonView(area, pause)
   const log = createEventLog((count) => goTo(frameOfEvent(count)))
   const toggle = iconButton('Play', () => (timer === undefined ? resume() : pause()), 'play')
   const back = iconButton('Previous event', () => goTo(stops.findLast((at) => at < shownAt) ?? 0), 'back')
@@ -63,7 +63,7 @@ export function createPlayer(choice: HTMLElement | string): Player {
     track.style.setProperty('--played', String(at / (last() || 1)))
     track.classList.toggle('failed', at === last() && run.failure !== undefined)
     slider.setAttribute('aria-valuetext', `${secondsOf(frame.atMs)} ${run.timeline[frame.eventCount - 1]?.text ?? ''}`)
-    stage.draw(frame.picture, wantsNoMotion.matches || glideMs < MIN_GLIDE_MS ? 0 : glideMs)
+    area.draw(frame.picture, wantsNoMotion.matches || glideMs < MIN_GLIDE_MS ? 0 : glideMs)
     log.show(frame.atMs, frame.eventCount)
     json.refresh()
   }
@@ -86,7 +86,7 @@ export function createPlayer(choice: HTMLElement | string): Player {
     marks.replaceChildren(...marked.map((at) => html('i', { style: `left:${(100 * at) / (last() || 1)}%` })))
     for (const control of [back, toggle, forward, slider, log.toggle]) control.toggleAttribute('disabled', isLocked)
     log.load(isLocked ? run.timeline.slice(0, frames[0]?.eventCount) : run.timeline)
-    stage.fitTo([0.3, 0.6, 1].flatMap((share) => [frames[Math.round(share * last())]?.picture ?? []]))
+    area.fitTo([0.3, 0.6, 1].flatMap((share) => [frames[Math.round(share * last())]?.picture ?? []]))
     show(0, 0)
   }
 
@@ -115,7 +115,7 @@ export function createPlayer(choice: HTMLElement | string): Player {
   slider.addEventListener('input', () => goTo(slider.valueAsNumber, MIN_GLIDE_MS))
   return {
     elements: [
-      html('div', { class: 'stage-frame' }, stage.element, json.element),
+      html('div', { class: 'picture-frame' }, area.element, json.element),
       log.latest,
       html('div', { class: 'controls' }, back, toggle, forward, track, choice, log.toggle),
       log.list,

@@ -35,3 +35,7 @@ function pixelsToTask(article: HTMLElement): number {
   const task = article.querySelector('#idea > blockquote, .task')
   return (task?.getBoundingClientRect().bottom ?? 0) - article.getBoundingClientRect().bottom
 }
+
+export function scrollToAfterwards(): void {
+  document.getElementById('afterwards')!.scrollIntoView({ block: 'nearest' })
+}

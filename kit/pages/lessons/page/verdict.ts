@@ -5,9 +5,9 @@ import { type Paragraph, verdictOf } from '#course/lessons/verdict.ts'
 import { withInlineCode } from '../../editor/page/inline-code.ts'
 import { html } from '../../elements.ts'
 
-export type Outcome = 'passed' | 'failed'
+export type VerdictStyle = 'passed' | 'failed'
 
-export function outcomeOf(played: Played): Outcome {
+export function styleOf(played: Played): VerdictStyle {
   return hasPassed(played) ? 'passed' : 'failed'
 }
 

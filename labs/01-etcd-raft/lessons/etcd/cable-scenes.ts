@@ -1,14 +1,14 @@
 /** Scenes of the lessons in which a cable is cut, or there is no leader. */
 import { type Scene, scenesIn } from '#simulation/judge/scenes.ts'
-import { expectList, item } from '../../tests/small/expectations.ts'
-import { loseLeader } from '../../tests/small/fault-stages.ts'
+import { expectItems, expectList, item } from '../../tests/small/expectations.ts'
+import { holdEntriesFor, loseLeader } from '../../tests/small/fault-stages.ts'
 import { logOn } from '../../tests/small/recording.ts'
 import { EtcdWorld, type Request, type StartMember } from '../../tests/small/world.ts'
-import { awaitCandidate, MESSAGE_MS, SETTLE_MS, SOURCE, start, startAndElect } from './raft-moves.ts'
+import { awaitCandidate, cut, MESSAGE_MS, SETTLE_MS, SOURCE, start, startAndElect } from './raft-moves.ts'
 
 const TIMEOUT_MS = 3_000
-/** A member may notice its deadline a few ticks early or late. */
-const TOLERANCE_MS = 400
+/** A member may notice its deadline two ticks early or late. */
+const TOLERANCE_MS = 200
 
 export function cableScenes(startMember: StartMember): Scene[] {
   const scene = scenesIn((judge) => new EtcdWorld(judge, startMember))
@@ -23,6 +23,25 @@ export function cableScenes(startMember: StartMember): Scene[] {
         await judge.run(1_000)
         const second = world.sendWrite(leader, '/b', 0, 'second')
         for (const request of [first, second]) await expectTimeout(world, request)
+      },
+    }),
+    scene('a follower gives up on a lost write', SOURCE, {
+      scenario:
+        'A follower passes on a write, which gets lost. Other writes go on. ' +
+        'Just before the three seconds are over, the follower gets a second one.',
+      rule: 'On each member, a write gives up three seconds after its own start. That ends no other write.',
+      async play(world, judge) {
+        const { leader, followers } = await startAndElect(world)
+        const follower = followers[0]!
+        const repair = loseRequestsOf(world, follower)
+        const lost = world.sendWrite(follower, '/a', 0, 'lost')
+        await judge.run(TIMEOUT_MS / 2)
+        world.sendWrite(leader, '/b', 0, 'blue')
+        await judge.run(TIMEOUT_MS / 2 - MESSAGE_MS)
+        repair()
+        const second = world.sendWrite(follower, '/c', 0, 'pink')
+        await expectTimeout(world, lost)
+        await world.revisionOf(second, 'the key did not exist')
       },
     }),
     scene('a member that is behind asks for votes', 'Raft §5.4.1', {
@@ -55,8 +74,34 @@ export function cableScenes(startMember: StartMember): Scene[] {
         await expectPatience(world, request)
         await world.revisionOf(request, 'the key did not exist')
         await judge.run(SETTLE_MS)
-        const { length } = logOn(world.members.disks.get(candidate)!).filter(({ data }) => data !== '')
-        if (length > 1) judge.fail(`One write is in the log ${length} times. Stop when raft.propose returns true.`)
+        expectOneEntry(world, candidate, request)
+      },
+    }),
+    scene('a write is late, and not lost', SOURCE, {
+      scenario: 'A follower passes on a write. The leader commits it, but the follower does not get the entry.',
+      rule: 'After raft.propose has returned true, the command may be in the log. Do not propose it again.',
+      async play(world, judge) {
+        const { leader, followers } = await startAndElect(world)
+        holdEntriesFor(world, followers[0]!)
+        const request = world.sendWrite(followers[0]!, '/a', 0, 'red')
+        await judge.run(TIMEOUT_MS)
+        expectOneEntry(world, leader, request)
+      },
+    }),
+    scene('a write outlives its leader', SOURCE, {
+      scenario: 'A follower passes on a write, and does not get the entry. The leader commits it, and dies.',
+      rule: 'After raft.propose has returned true, the command may be in the log, also in that of a new leader.',
+      async play(world, judge) {
+        const { leader, followers } = await startAndElect(world)
+        const release = holdEntriesFor(world, followers[0]!)
+        const request = world.sendWrite(followers[0]!, '/a', 0, 'red')
+        await judge.run(SETTLE_MS / 2)
+        judge.note(`${leader}, the leader, dies`)
+        world.crash(leader)
+        release()
+        const next = (await world.elect()).leader
+        await judge.run(SETTLE_MS)
+        expectOneEntry(world, next, request)
       },
     }),
     scene('a write does not wait for a leader forever', SOURCE, {
@@ -96,7 +141,7 @@ export function cableScenes(startMember: StartMember): Scene[] {
         await judge.run(SETTLE_MS)
         await world.end(request)
         await expectList(world, next, '/', [item('/a', 'red', a)])
-        if (request.answer?.succeeded) judge.fail(`${request.text} was confirmed, but the new leader has no /b.`)
+        if (request.answer?.succeeded) world.failFor(request, 'was confirmed, but the new leader has no /b.')
       },
     }),
     scene('a list waits for the election', SOURCE, {
@@ -107,6 +152,15 @@ export function cableScenes(startMember: StartMember): Scene[] {
         const candidate = await awaitCandidate(world)
         judge.note('the election has begun')
         await expectPatience(world, world.sendList(candidate, '/'))
+      },
+    }),
+    scene('a list does not wait for a leader forever', SOURCE, {
+      scenario: 'A follower is cut off, until it knows no leader. Then a client lists on it.',
+      rule: 'The deadline of a list holds for the wait for a leader, too.',
+      async play(world) {
+        const follower = (await startAndElect(world)).followers[0]!
+        await loseLeader(world, follower)
+        await expectTimeout(world, world.sendList(follower, '/'))
       },
     }),
     scene('each list needs its own answer, within three seconds', SOURCE, {
@@ -122,12 +176,75 @@ export function cableScenes(startMember: StartMember): Scene[] {
         await expectTimeout(world, request)
       },
     }),
+    scene('two lists wait on one member', SOURCE, {
+      scenario:
+        'Right after a write, two clients list on a follower, and two on the leader. ' +
+        "Then two more list on the follower, and the second one's question gets lost.",
+      rule: 'Each list asks with an id of its own. It reads the keys and the revision after the answer to that id.',
+      async play(world, judge) {
+        const { leader, followers } = await startAndElect(world)
+        const follower = followers[0]!
+        const revision = await world.write(leader, '/a', 0, 'red')
+        for (const request of [leader, leader, follower, follower].map((name) => world.sendList(name, '/'))) {
+          await world.answerTo(request)
+          expectItems(world, request, [item('/a', 'red', revision)])
+        }
+        world.sendList(follower, '/')
+        await judge.run(MESSAGE_MS)
+        loseRequestsOf(world, follower)
+        await expectTimeout(world, world.sendList(follower, '/'))
+      },
+    }),
+    scene('a list does not wait for its entry forever', SOURCE, {
+      scenario:
+        "After a write, a client lists on each follower. One question gets lost. The other one's answer is slow, " +
+        'and the entry never comes.',
+      rule: 'The wait for the entry ends with an error, at the same deadline as the other waits of a list.',
+      async play(world) {
+        const { leader, followers } = await startAndElect(world)
+        const [unheard, behind] = followers as [string, string]
+        holdEntriesFor(world, behind)
+        await world.write(leader, '/a', 0, 'red')
+        loseRequestsOf(world, unheard)
+        const { delayOf } = world.members
+        world.members.delayOf = (message) => (message.type === 'ReadIndexResponse' ? SETTLE_MS : delayOf(message))
+        const lost = world.sendList(unheard, '/')
+        const request = world.sendList(behind, '/')
+        await world.end(request)
+        if (request.answer) world.failFor(request, 'has answered without the confirmed write of /a. It must throw.')
+        await world.end(lost)
+        // The step leaves the length of the deadline open, so the two lists are compared with each other.
+        if (Math.abs(request.tookMs! - lost.tookMs!) <= TOLERANCE_MS) return
+        world.failFor(request, `has given up after ${request.tookMs} ms, and the other list after ${lost.tookMs} ms.`)
+      },
+    }),
+    scene('a list waits until its entry is applied', SOURCE, {
+      scenario:
+        'A follower gets the entry of /a, but hears late that it is committed. ' +
+        'A client lists there. Meanwhile, /b is written, and the follower then applies both at once.',
+      rule: 'A list waits until the member has applied the entry with that index, or a later one.',
+      async play(world, judge) {
+        const { leader, followers } = await startAndElect(world)
+        const follower = followers[0]!
+        const { delayOf } = world.members
+        const known = world.members.raftStatus().get(leader)!.commitIndex
+        judge.note(`${follower} does not hear what is committed`)
+        world.members.delayOf = (message) =>
+          message.to === follower && message.type === 'AppendRequest' && message.commitIndex > known
+            ? undefined
+            : delayOf(message)
+        const revision = await world.write(leader, '/a', 0, 'red')
+        const request = world.sendList(follower, '/a')
+        await judge.run(2 * MESSAGE_MS)
+        await world.write(leader, '/b', 0, 'blue')
+        await judge.run(MESSAGE_MS)
+        judge.note(`all messages reach ${follower} again`)
+        world.members.delayOf = delayOf
+        await world.answerTo(request)
+        expectItems(world, request, [item('/a', 'red', revision)])
+      },
+    }),
   ]
-}
-
-function cut(world: EtcdWorld, name: string, role: string): void {
-  world.judge.note(`${name}, ${role}, is cut off`)
-  world.cutOff.add(name)
 }
 
 /** Repairs the candidate's cable just as it asks for a vote, so that it is the first to ask. Waits for the refusal. */
@@ -150,6 +267,20 @@ async function repairForVote(world: EtcdWorld, candidate: string, voter: string)
   members.delayOf = delayOf
 }
 
+/** The member's proposals and questions get lost, and its other messages do not. Returns a function that ends it. */
+function loseRequestsOf({ judge, members }: EtcdWorld, name: string): () => void {
+  const { delayOf } = members
+  judge.note(`the requests that ${name} passes on get lost`)
+  members.delayOf = (message) =>
+    message.from === name && ['ProposeRequest', 'ReadIndexRequest'].includes(message.type)
+      ? undefined
+      : delayOf(message)
+  return () => {
+    judge.note(`the requests of ${name} arrive again`)
+    members.delayOf = delayOf
+  }
+}
+
 /** After a while, the member hears the leader again. So Raft takes a request, which then gets lost. */
 async function repairOneWay({ judge, members, cutOff }: EtcdWorld, name: string): Promise<void> {
   await judge.run(TIMEOUT_MS / 2)
@@ -158,16 +289,22 @@ async function repairOneWay({ judge, members, cutOff }: EtcdWorld, name: string)
   members.delayOf = ({ from }) => (from === name ? undefined : MESSAGE_MS)
 }
 
+/** For a scene with only this one write. */
+function expectOneEntry(world: EtcdWorld, name: string, write: Request<unknown>): void {
+  const { length } = logOn(world.members.disks.get(name)!).filter(({ data }) => data !== '')
+  if (length > 1) world.failFor(write, `is in the log ${length} times. Stop when raft.propose returns true.`)
+}
+
 async function expectPatience(world: EtcdWorld, request: Request<unknown>): Promise<void> {
   await world.end(request)
   if (request.state !== 'failed') return
-  world.judge.fail(`${request.text} has failed after ${request.tookMs} ms. It should have waited for the leader.`)
+  world.failFor(request, `has failed after ${request.tookMs} ms. It should have waited for the leader.`)
 }
 
 async function expectTimeout(world: EtcdWorld, request: Request<unknown>): Promise<void> {
   await world.end(request)
-  const { text, state, tookMs = 0 } = request
-  if (state === 'answered') world.judge.fail(`${text} has an answer that no majority has confirmed. It must throw.`)
+  const { state, tookMs = 0 } = request
+  if (state === 'answered') world.failFor(request, 'has an answer that no majority has confirmed. It must throw.')
   if (Math.abs(tookMs - TIMEOUT_MS) <= TOLERANCE_MS) return
-  world.judge.fail(`${text} has given up after ${tookMs} ms. It should do so three seconds after its start.`)
+  world.failFor(request, `has given up after ${tookMs} ms. It should do so three seconds after its start.`)
 }

@@ -8,16 +8,13 @@ const MAX_WATCHES = 2
 const MAX_CHANGES = 4
 
 export function drawClients({ requests, watches, judge, members }: EtcdWorld): Box {
-  // A verdict quotes the request or the watch that it is about.
-  const isNamed = ({ text }: { readonly text: string }) => judge.problem?.message.includes(text) === true
-  const wrong = requests.findLast(isNamed)
+  const blamedId = judge.problem?.about?.id
   const isAlone = members.voters.length === 1
-  const first = Math.max(0, requests.length - MAX_REQUESTS)
-  const rows = requests.slice(first).map((request, at): Box => {
-    const chip = { id: `request ${first + at}`, ...drawAnswer(request, isAlone) }
-    return { title: titleOf(request, isAlone), chips: [request === wrong ? { ...chip, state: 'wrong' } : chip] }
+  const rows = requests.slice(-MAX_REQUESTS).map((request): Box => {
+    const chip = { id: request.id, ...drawAnswer(request, isAlone) }
+    return { title: titleOf(request, isAlone), chips: [chip.id === blamedId ? { ...chip, state: 'wrong' } : chip] }
   })
-  const watchRows = watches.slice(-MAX_WATCHES).map((watch, at) => drawWatch(watch, at, isNamed(watch)))
+  const watchRows = watches.slice(-MAX_WATCHES).map((watch) => drawWatch(watch, watch.id === blamedId))
   return { title: 'What the clients are told', look: 'plain', boxes: [...rows, ...watchRows] }
 }
 
@@ -46,13 +43,13 @@ function drawAnswer({ state, answer, call }: Request<unknown>, showsRevision: bo
   return outcome.succeeded ? answered('succeeded', outcome.revision) : { label: 'not succeeded', state: 'done' }
 }
 
-function drawWatch({ text, changes }: Watch, number: number, isWrong: boolean): Box {
+function drawWatch({ id, text, changes }: Watch, isWrong: boolean): Box {
   const chips = changes.slice(-MAX_CHANGES).map(
     ({ key, value, revision }, at): Chip => ({
-      id: `watch ${number} change ${at}`,
+      id: `${id} change ${at}`,
       label: value === undefined ? `${key} deleted` : `${key}=${value}`,
       note: `revision ${revision}`,
     }),
   )
-  return { title: text, look: 'plain', state: isWrong ? 'wrong' : undefined, chips }
+  return { id, title: text, look: 'plain', state: isWrong ? 'wrong' : undefined, chips }
 }

@@ -7,7 +7,7 @@ import type { Box, Chip, Picture, Wire } from '#course/lessons/picture.ts'
 import { withMessages } from '#course/lessons/picture-parts.ts'
 import type { Entry } from '#etcd/given/raft/messages.ts'
 import { describeCommand, type Life, logOn } from '../../tests/small/recording.ts'
-import type { EtcdWorld } from '../../tests/small/world.ts'
+import { CLUSTER, type EtcdWorld } from '../../tests/small/world.ts'
 import { drawClients } from './draw-clients.ts'
 
 /** Of longer lists, the picture has only the end. */
@@ -22,7 +22,7 @@ export function draw(world: EtcdWorld, shows: readonly string[]): Picture {
     ? drawLogs(world, shows.includes('disk'))
     : { boxes: voters.map((name) => drawTicks(world, name)) }
   const cables = shows.includes('messages') ? drawCables(world) : []
-  const cluster: Box = { ...members, grow: 3.2, boxes: [...members.boxes!, ...cables] }
+  const cluster: Box = { ...members, id: CLUSTER, grow: 3.2, boxes: [...members.boxes!, ...cables] }
   return shows.includes('keys') ? [cluster, drawClients(world)] : [cluster]
 }
 
@@ -55,7 +55,7 @@ function drawTicks(world: EtcdWorld, name: string): Box {
   return {
     ...box,
     note: `${life?.ticks ?? 0} ticks`,
-    state: world.judge.problem ? 'wrong' : box.state,
+    state: world.judge.problem?.about?.id === CLUSTER ? 'wrong' : box.state,
     chips: life?.raft.hasReady() ? [work] : [],
   }
 }
@@ -77,7 +77,8 @@ function drawLogs(world: EtcdWorld, showsDisk: boolean): Box {
   const after = indexOfMajority(logs) - hidden
   const line = after > 0 ? { after, label: '← a majority has these' } : undefined
   const areDisksEmpty = voters.every((name) => logOn(disks.get(name)!).length === 0)
-  if (!showsDisk || !world.judge.problem || !areDisksEmpty) return { boxes, line }
+  const state = world.judge.problem?.about?.id === CLUSTER ? 'wrong' : undefined
+  if (!showsDisk || !world.judge.problem || !areDisksEmpty) return { boxes, line, state }
   return { boxes, line, state: 'wrong', caption: 'The disks are empty, so a restart loses every entry.' }
 }
 

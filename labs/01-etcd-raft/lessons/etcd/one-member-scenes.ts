@@ -1,4 +1,5 @@
 /** The scenes of the first lessons. Their cluster has a single member, so a store passes them with or without Raft. */
+import type { Change } from '#kit/contracts/small-store.ts'
 import { type Scene, scenesIn } from '#simulation/judge/scenes.ts'
 import { expectChanges, expectList, expectRefusal, item } from '../../tests/small/expectations.ts'
 import { EtcdWorld, type StartMember } from '../../tests/small/world.ts'
@@ -15,24 +16,31 @@ export function oneMemberScenes(startMember: StartMember): Scene[] {
     scene('each change gets the next revision', SOURCE, {
       scenario: 'A client creates /a, changes it, and creates /b. Then it deletes /b, and lists.',
       rule: 'Each change has a higher revision than all before it. A list has the revision of the whole store.',
-      async play(world, judge) {
+      async play(world) {
         await start(world)
-        let last = 0
-        const writeInOrder = async (key: string, modRevision: number, value: string | undefined) => {
-          const revision = await write(world, key, modRevision, value)
-          if (revision <= last) {
-            const { text } = world.requests.at(-1)!
-            judge.fail(`${text} got the revision ${revision}, but the change before it had ${last}. It must be higher.`)
-          }
-          last = revision
-          return revision
-        }
-        const a = await writeInOrder('/a', await writeInOrder('/a', 0, 'red'), 'blue')
-        await writeInOrder('/b', await writeInOrder('/b', 0, 'pink'), undefined)
-        const listed = await expectList(world, ONLY, '/', [item('/a', 'blue', a)])
-        if (listed !== last) {
-          judge.fail(`${world.requests.at(-1)!.text} has the revision ${listed}, but the last change had ${last}.`)
-        }
+        const first = await write(world, '/a', 0, 'red')
+        const a = expectHigher(world, await write(world, '/a', first, 'blue'), first)
+        const b = expectHigher(world, await write(world, '/b', 0, 'pink'), a)
+        const deleted = expectHigher(world, await write(world, '/b', b, undefined), b)
+        expectNewest(world, await expectList(world, ONLY, '/', [item('/a', 'blue', a)]), deleted)
+      },
+    }),
+    scene('the revisions go on in an empty store', SOURCE, {
+      scenario: 'A client creates the only key, and deletes it at once. It lists, and creates the key again.',
+      rule: 'The revision belongs to the store, also if it has no keys. Watches report the same revisions.',
+      async play(world) {
+        await start(world)
+        const watch = world.watch(ONLY, '/', 0)
+        const created = await world.write(ONLY, '/a', 0, 'red')
+        const deleted = expectHigher(world, await world.write(ONLY, '/a', created, undefined), created)
+        expectNewest(world, await expectList(world, ONLY, '/', []), deleted)
+        const again = expectHigher(world, await world.write(ONLY, '/a', 0, 'blue'), deleted)
+        await expectChanges(world, watch, [
+          { revision: created, key: '/a', value: 'red' },
+          { revision: deleted, key: '/a', previous: 'red' },
+          { revision: again, key: '/a', value: 'blue' },
+        ])
+        await expectList(world, ONLY, '/', [item('/a', 'blue', again)])
       },
     }),
     scene('the second of two writers is refused', SOURCE, {
@@ -57,6 +65,21 @@ export function oneMemberScenes(startMember: StartMember): Scene[] {
         await expectList(world, ONLY, '/', [item('/a', 'Ana', changed)])
       },
     }),
+    scene('each write is compared with its own key', SOURCE, {
+      scenario: 'A client creates /a and /b. Three writes with wrong revisions follow, and a right one for /a.',
+      rule: "Only the revision of the write's own key counts, whatever the value. A write that loses is no change.",
+      async play(world) {
+        await start(world)
+        const a = await write(world, '/a', 0, 'red')
+        const b = await write(world, '/b', 0, '')
+        const watch = world.watch(ONLY, '/', b)
+        await expectRefusal(world, 'the key exists', ONLY, '/a', 0, 'red')
+        await expectRefusal(world, 'the key exists', ONLY, '/b', 0, undefined)
+        await expectRefusal(world, 'the key does not exist', ONLY, '/c', b, undefined)
+        const revision = await write(world, '/a', a, 'pink')
+        await expectChanges(world, watch, [{ revision, key: '/a', previous: 'red', value: 'pink' }])
+      },
+    }),
     scene('a watch begins in the past', SOURCE, {
       scenario: 'A client lists. /b is created before its watch begins, and /c afterwards.',
       rule: 'A watch reports each change after its revision, in order, and no other.',
@@ -76,19 +99,51 @@ export function oneMemberScenes(startMember: StartMember): Scene[] {
     }),
     scene('a watch skips other keys and earlier revisions', SOURCE, {
       scenario: 'One watch asks for the past of /a. Another one begins at a revision that the store has yet to reach.',
-      rule: 'Old and new changes pass the same filter: the key has the prefix, and the revision is higher.',
+      rule: 'Old and new changes pass the same filter: the key begins with the prefix, and the revision is higher.',
       async play(world) {
         await start(world)
         const first = await write(world, '/a', 0, 'red')
-        const second = await write(world, '/a', first, 'blue')
-        await write(world, '/b', 0, 'pink')
+        const second = await write(world, '/ab', 0, 'blue')
+        await expectRefusal(world, 'the key exists', ONLY, '/a', 0, 'gray')
+        const future = (await write(world, '/b/a', 0, 'pink')) + 2
         await expectChanges(world, world.watch(ONLY, '/a', 0), [
           { revision: first, key: '/a', value: 'red' },
-          { revision: second, key: '/a', previous: 'red', value: 'blue' },
+          { revision: second, key: '/ab', value: 'blue' },
         ])
-        const ahead = world.watch(ONLY, '/', 100)
-        await write(world, '/c', 0, 'gray')
-        await expectChanges(world, ahead, [])
+        const ahead = world.watch(ONLY, '/', future)
+        const changes: Change[] = []
+        for (const key of ['/c', '/d', '/e']) {
+          const revision = await write(world, key, 0, 'gray')
+          if (revision > future) changes.push({ revision, key, value: 'gray' })
+        }
+        await expectChanges(world, ahead, changes)
+      },
+    }),
+    scene('two watches get the whole history', SOURCE, {
+      scenario:
+        'A client creates and deletes /a 60 times. ' +
+        'Two watches begin at revision 0, just before the next write. Then one is stopped.',
+      rule: 'Each watch first gets the whole history, also the deletions. It ends when it is stopped.',
+      async play(world) {
+        await start(world)
+        const changes: Change[] = []
+        for (let round = 0; round < 60; round++) {
+          const created = await world.write(ONLY, '/a', 0, 'red')
+          const deleted = await world.write(ONLY, '/a', created, undefined)
+          changes.push(
+            { revision: created, key: '/a', value: 'red' },
+            { revision: deleted, key: '/a', previous: 'red' },
+          )
+        }
+        const stopped = world.watch(ONLY, '/', 0)
+        const open = world.watch(ONLY, '/', 0)
+        changes.push({ revision: await world.write(ONLY, '/a', 0, 'pink'), key: '/a', value: 'pink' })
+        await expectChanges(world, stopped, changes)
+        world.judge.note('the first client stops its watch')
+        stopped.stop()
+        const revision = await write(world, '/b', 0, 'blue')
+        await expectChanges(world, open, [...changes, { revision, key: '/b', value: 'blue' }])
+        await expectChanges(world, stopped, changes)
       },
     }),
   ]
@@ -103,4 +158,17 @@ async function start(world: EtcdWorld): Promise<void> {
 async function write(world: EtcdWorld, key: string, modRevision: number, value: string | undefined): Promise<number> {
   await world.judge.run(PAUSE_MS)
   return world.write(ONLY, key, modRevision, value)
+}
+
+/** Checks the revision of the last write, and returns it. */
+function expectHigher(world: EtcdWorld, revision: number, before: number): number {
+  if (revision > before) return revision
+  const problem = `got the revision ${revision}, but the change before it had ${before}. It must be higher.`
+  return world.failFor(world.requests.at(-1)!, problem)
+}
+
+/** Checks the revision of the last list. */
+function expectNewest(world: EtcdWorld, listed: number, newest: number): void {
+  if (listed === newest) return
+  world.failFor(world.requests.at(-1)!, `has the revision ${listed}, but the last change had ${newest}.`)
 }

@@ -1,6 +1,7 @@
 /** What the lessons' scenes with three members have in common. The network is slow and even, so that one can follow it. */
+import { about } from '#simulation/judge/finding.ts'
 import { MEMBERS } from '#simulation/small/members.ts'
-import type { EtcdWorld } from '../../tests/small/world.ts'
+import { CLUSTER, type EtcdWorld } from '../../tests/small/world.ts'
 
 export const SOURCE = 'etcd raft/doc.go'
 /** In this time, an entry has reached every member. */
@@ -24,6 +25,11 @@ export async function startAndElect(world: EtcdWorld): ReturnType<EtcdWorld['ele
 /** Waits for the first member that is no follower, and returns its name. */
 export async function awaitCandidate({ judge, members }: EtcdWorld): Promise<string> {
   const find = () => [...members.raftStatus().values()].find(({ role }) => role !== 'follower')?.id
-  await judge.eventually(() => (find() ? undefined : 'no member has become a candidate.'), 5_000)
+  await judge.eventually(() => (find() ? undefined : about(CLUSTER, 'no member has become a candidate.')), 5_000)
   return find()!
+}
+
+export function cut(world: EtcdWorld, name: string, role: string): void {
+  world.judge.note(`${name}, ${role}, is cut off`)
+  world.cutOff.add(name)
 }

@@ -1,5 +1,7 @@
 /** What clients expect of lists, watches and writes that lose. */
+
 import type { Change, KeyValue, Listing } from '#kit/contracts/small-store.ts'
+import { about } from '#simulation/judge/finding.ts'
 import { describeChange, describeItems, type EtcdWorld, type Request, type Watch } from './world.ts'
 
 export function item(key: string, value: string, modRevision: number): KeyValue {
@@ -10,9 +12,9 @@ export function expectItems(world: EtcdWorld, request: Request<Listing>, expecte
   const { items, revision } = request.answer!
   const got = describeItems(items)
   const wanted = describeItems(expected)
-  if (got !== wanted) world.judge.fail(`${request.text} has answered ${got}. The confirmed writes have left ${wanted}.`)
+  if (got !== wanted) world.failFor(request, `has answered ${got}. The confirmed writes have left ${wanted}.`)
   if (items.some(({ modRevision }) => modRevision > revision))
-    world.judge.fail(`${request.text} has the revision ${revision}, but contains a later change.`)
+    world.failFor(request, `has the revision ${revision}, but contains a later change.`)
 }
 
 /** Returns the revision of the list. */
@@ -35,7 +37,7 @@ export async function expectRefusal(
   ...write: Parameters<EtcdWorld['sendWrite']>
 ): Promise<void> {
   const request = world.sendWrite(...write)
-  if ((await world.answerTo(request)).succeeded) world.judge.fail(`${request.text} has succeeded, although ${why}.`)
+  if ((await world.answerTo(request)).succeeded) world.failFor(request, `has succeeded, although ${why}.`)
 }
 
 /** Waits for these changes, and a little longer for one too many. */
@@ -45,10 +47,10 @@ export async function expectChanges({ judge }: EtcdWorld, watch: Watch, expected
     const at = watch.changes.findIndex((change, at) => describeChange(change) !== wanted[at])
     if (at < 0) return undefined
     const instead = wanted[at] ? `It should report ${wanted[at]} instead.` : 'It should report nothing more.'
-    return `${watch.text} has reported ${describeChange(watch.changes[at])}. ${instead}`
+    return about(watch.id, `${watch.text} has reported ${describeChange(watch.changes[at])}. ${instead}`)
   })
   const missing = () => wanted[watch.changes.length]
-  await judge.eventually(() => missing() && `${watch.text} has not reported ${missing()}.`, 3_000)
+  await judge.eventually(() => missing() && about(watch.id, `${watch.text} has not reported ${missing()}.`), 3_000)
   await judge.run(300)
   end()
 }

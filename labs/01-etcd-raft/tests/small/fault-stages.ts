@@ -1,4 +1,5 @@
 /** The later stages: one fault after the other, and then all together. */
+import { about } from '#simulation/judge/finding.ts'
 import { MEMBERS } from '#simulation/small/members.ts'
 import { expectChanges, expectItems, expectList, item } from './expectations.ts'
 import type { MemberScene } from './member-scene.ts'
@@ -160,9 +161,7 @@ export const FAULT_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
         const request = world.sendWrite(leader, '/a', 0, 'alone')
         await world.end(request)
         if (request.answer)
-          world.judge.fail(
-            `${request.text} has an outcome, but no majority has decided it. It must fail with an error.`,
-          )
+          world.failFor(request, 'has an outcome, but no majority has decided it. It must fail with an error.')
       },
     },
     {
@@ -204,7 +203,7 @@ export const FAULT_STAGES: Readonly<Record<string, readonly MemberScene[]>> = {
         for (const request of lost) {
           await world.end(request)
           if (request.answer?.succeeded)
-            world.judge.fail(`${request.text} was confirmed, but another client has created this key.`)
+            world.failFor(request, 'was confirmed, but another client has created this key.')
         }
         await world.elect()
         await expectList(world, leader, '/', items)
@@ -282,15 +281,15 @@ async function expectErrors(
   waitedMs: number,
 ): Promise<void> {
   await judge.run(DEADLINE_MS - waitedMs)
-  for (const { text, state } of requests) {
-    if (state === 'waiting') judge.fail(`${text} has neither an answer nor an error after five seconds.`)
+  for (const { id, text, state } of requests) {
+    if (state === 'waiting') judge.fail(about(id, `${text} has neither an answer nor an error after five seconds.`))
     if (state === 'answered')
-      judge.fail(`${text} has an answer that no majority has confirmed. It must fail with an error.`)
+      judge.fail(about(id, `${text} has an answer that no majority has confirmed. It must fail with an error.`))
   }
 }
 
 /** Other messages still arrive. Returns a function that ends it. */
-function holdEntriesFor({ members, judge }: EtcdWorld, follower: string): () => void {
+export function holdEntriesFor({ members, judge }: EtcdWorld, follower: string): () => void {
   const { delayOf } = members
   judge.note(`no new entry reaches ${follower}`)
   members.delayOf = (message) =>

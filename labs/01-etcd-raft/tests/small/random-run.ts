@@ -2,7 +2,9 @@
  * Clients write, list and watch while members crash and the network fails. Afterwards, one history must explain all
  * that they were told.
  */
+
 import type { Change, KeyValue, Listing, Outcome } from '#kit/contracts/small-store.ts'
+import { about, type Finding } from '#simulation/judge/finding.ts'
 import { MEMBERS } from '#simulation/small/members.ts'
 import { createRandom } from '#testing/simulators/random.ts'
 import { expectChanges } from './expectations.ts'
@@ -79,7 +81,10 @@ export async function playRandomRun(world: EtcdWorld): Promise<void> {
   const last = await world.write(leader, '/end', 0, 'end')
   const whole = world.watch(leader, '/', 0)
   await judge.eventually(
-    () => (whole.changes.at(-1)?.revision === last ? undefined : `${whole.text} has not reported revision ${last}.`),
+    () =>
+      whole.changes.at(-1)?.revision === last
+        ? undefined
+        : about(whole.id, `${whole.text} has not reported revision ${last}.`),
     3_000,
   )
   const history = whole.changes
@@ -98,7 +103,7 @@ function stateAt(history: readonly Change[], until: number): KeyValue[] {
   return [...keys.values()]
 }
 
-function problemOfWrites(history: readonly Change[], writes: readonly Write[]): string | undefined {
+function problemOfWrites(history: readonly Change[], writes: readonly Write[]): Finding | undefined {
   const unused = new Set(writes)
   for (const [at, change] of history.entries()) {
     const { key, value, revision } = change
@@ -120,10 +125,10 @@ function problemOfWrites(history: readonly Change[], writes: readonly Write[]): 
       )
   }
   const lost = [...unused].find(({ request }) => request.answer?.succeeded)
-  return lost && `${lost.request.text} was confirmed, but the history does not have it.`
+  return lost && about(lost.request.id, `${lost.request.text} was confirmed, but the history does not have it.`)
 }
 
-function problemOfReads(history: readonly Change[], reads: readonly Read[]): string | undefined {
+function problemOfReads(history: readonly Change[], reads: readonly Read[]): Finding | undefined {
   for (const { request, knownRevision } of reads) {
     if (!request.answer) continue
     const { revision, items } = request.answer
@@ -135,7 +140,10 @@ function problemOfReads(history: readonly Change[], reads: readonly Read[]): str
         `Before it began, revision ${knownRevision} was confirmed.`
       )
     if (got !== wanted)
-      return `${request.text} has answered ${got} at revision ${revision}. The history has ${wanted} there.`
+      return about(
+        request.id,
+        `${request.text} has answered ${got} at revision ${revision}. The history has ${wanted} there.`,
+      )
   }
   return undefined
 }

@@ -2,9 +2,11 @@
  * Three members that run your code, and their clients. The judge sees what a client, a disk and a network see, and
  * nothing else.
  */
+
 import { type Member, TICK_MS } from '#etcd/given/small/member.ts'
 import type { Change, Listing, Outcome, Store } from '#kit/contracts/small-store.ts'
 import { EventLoop } from '#simulation/event-loop.ts'
+import { about } from '#simulation/judge/finding.ts'
 import type { Judge, SimulatedTime } from '#simulation/judge/judge.ts'
 import { Process } from '#simulation/process.ts'
 import { MEMBERS, Members } from '#simulation/small/members.ts'
@@ -18,6 +20,8 @@ export type Call =
   | { readonly key: string; readonly modRevision: number; readonly value: string | undefined }
 
 export interface Request<Answer> {
+  /** For the picture. */
+  readonly id: string
   readonly member: string
   readonly call: Call
   /** `etcd-2: list("/pods/")` */
@@ -30,11 +34,14 @@ export interface Request<Answer> {
 }
 
 export interface Watch {
+  readonly id: string
   readonly text: string
   readonly changes: Change[]
   stop(): void
 }
 
+/** In the picture, all members together. */
+export const CLUSTER = 'cluster'
 /** Each request ends within five seconds. A member may notice that they are over only with one of the next ticks. */
 export const DEADLINE_MS = 5_000 + 2 * TICK_MS
 /** A member may give up on a request after this time. No scene needs an answer that takes longer. */
@@ -105,7 +112,7 @@ export class EtcdWorld implements SimulatedTime {
     const reached = () => [...this.members.raftStatus().values()].filter(({ id }) => !this.cutOff.has(id))
     const leaderOf = () => reached().find(({ id }) => reached().every(({ leader }) => leader === id))?.id
     await this.judge.eventually(
-      () => (leaderOf() ? undefined : `there is no leader. ${this.monitor.summary()}`),
+      () => (leaderOf() ? undefined : about(CLUSTER, `there is no leader. ${this.monitor.summary()}`)),
       15_000,
     )
     const leader = leaderOf()!
@@ -122,9 +129,14 @@ export class EtcdWorld implements SimulatedTime {
     return this.#send(name, { prefix }, (store) => store.list(prefix), describeListing)
   }
 
+  /** @param predicate the message, without the request at its beginning */
+  failFor({ id, text }: Pick<Watch, 'id' | 'text'>, predicate: string): never {
+    return this.judge.fail(about(id, `${text} ${predicate}`))
+  }
+
   /** Waits until the request has an answer or an error. */
   async end(request: Request<unknown>): Promise<void> {
-    const problem = `${request.text} has neither an answer nor an error. ${this.monitor.summary()}`
+    const problem = about(request.id, `${request.text} has neither an answer nor an error. ${this.monitor.summary()}`)
     await this.judge.eventually(() => (request.state === 'waiting' ? problem : undefined), DEADLINE_MS)
   }
 
@@ -132,11 +144,12 @@ export class EtcdWorld implements SimulatedTime {
   async answerTo<Answer>(request: Request<Answer>): Promise<Answer> {
     await this.end(request)
     if (request.state === 'answered') return request.answer!
-    const { text, error, tookMs = 0 } = request
-    if (this.members.voters.length === 1) this.judge.fail(`${text} has failed with "${error}".`)
+    const { error, tookMs = 0 } = request
+    if (this.members.voters.length === 1) this.failFor(request, `has failed with "${error}".`)
     const isImpatient = tookMs > 0 && tookMs < MIN_TIMEOUT_MS
-    return this.judge.fail(
-      `${text} has failed after ${tookMs} ms with "${error}", although this member can reach a leader. ` +
+    return this.failFor(
+      request,
+      `has failed after ${tookMs} ms with "${error}", although this member can reach a leader. ` +
         (isImpatient ? 'Give Raft at least a second to answer.' : this.monitor.summary()),
     )
   }
@@ -151,7 +164,7 @@ export class EtcdWorld implements SimulatedTime {
   async revisionOf(request: Request<Outcome>, why: string): Promise<number> {
     const outcome = await this.answerTo(request)
     if (outcome.succeeded) return outcome.revision
-    return this.judge.fail(`${request.text} has not succeeded, although ${why}.`)
+    return this.failFor(request, `has not succeeded, although ${why}.`)
   }
 
   watch(name: string, prefix: string, revision: number): Watch {
@@ -163,7 +176,7 @@ export class EtcdWorld implements SimulatedTime {
       this.judge.record(`${text} reports ${describeChange(change)}`)
     })
     if (typeof stop !== 'function') this.judge.fail(`${text} must return a function that stops it.`)
-    const watch = { text, changes, stop }
+    const watch = { id: `watch ${this.watches.length}`, text, changes, stop }
     this.watches.push(watch)
     return watch
   }
@@ -175,7 +188,14 @@ export class EtcdWorld implements SimulatedTime {
     describe: (answer: Answer) => string | undefined,
   ): Request<Answer> {
     const { process, store } = this.#running.get(name)!
-    const request: Request<Answer> = { member: name, call, text: `${name}: ${describeCall(call)}`, state: 'waiting' }
+    const id = `request ${this.requests.length}`
+    const request: Request<Answer> = {
+      id,
+      member: name,
+      call,
+      text: `${name}: ${describeCall(call)}`,
+      state: 'waiting',
+    }
     this.requests.push(request)
     const sentAtMs = this.loop.elapsedMs
     const settle = (result: Partial<Request<Answer>>, text: string) => {
@@ -188,7 +208,10 @@ export class EtcdWorld implements SimulatedTime {
     const answered = (answer: Answer) => {
       const text = describe(answer)
       if (text) settle({ state: 'answered', answer: structuredClone(answer) }, text)
-      else this.judge.report(`${request.text} has answered ${show(answer)}. The type Store says what it must return.`)
+      else
+        this.judge.report(
+          about(id, `${request.text} has answered ${show(answer)}. The type Store says what it must return.`),
+        )
     }
     const failed = (error: unknown) => {
       if (error instanceof TypeError || error instanceof ReferenceError) this.judge.log.error(describeCall(call), error)

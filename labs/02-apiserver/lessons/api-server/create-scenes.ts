@@ -2,7 +2,7 @@
 import type { Pod } from '#kit/api/objects.ts'
 import { create, get, pod } from '../../tests/small/requests.ts'
 import type { ServerScene } from '../../tests/small/world.ts'
-import { act, keyOf, race, SOURCE, stored, succeed } from './steps.ts'
+import { act, expectObject, keyOf, race, SOURCE, stored, succeed, withMetadata } from './steps.ts'
 
 export const CREATE_SCENES: readonly ServerScene[] = [
   {
@@ -27,6 +27,7 @@ export const CREATE_SCENES: readonly ServerScene[] = [
     async play(world) {
       const call = create('pods', pod(undefined, { generateName: 'web-', uid: 'copied' }))
       const uids = ['copied']
+      const names = new Set<string>()
       for (const which of ['a', 'another']) {
         const { metadata } = await succeed(world, `a controller creates ${which} pod`, call)
         if (!/^web-\w{5}$/.test(metadata?.name)) {
@@ -40,10 +41,46 @@ export const CREATE_SCENES: readonly ServerScene[] = [
           )
         }
         uids.push(metadata.uid)
+        if (names.has(metadata.name)) world.failFor(world.requests.at(-1)!, `Both pods are called ${metadata.name}.`)
+        names.add(metadata.name)
         const kept = await world.ask(get(`pods/${metadata.name}`))
         world.expectSame('the metadata.uid that get returns', kept.metadata?.uid, metadata.uid)
         world.expectSame('the metadata.generateName that get returns', kept.metadata.generateName, 'web-')
       }
+    },
+  },
+  {
+    title: 'an object keeps all that was sent',
+    scenario: 'After five seconds, a controller creates an EndpointSlice with a label, and asks for it. Ana copies it.',
+    rule: 'The server adds the identity, with the time of this request, and changes nothing else.',
+    source: SOURCE,
+    async play(world) {
+      await world.judge.run(5_000)
+      const sent = {
+        apiVersion: 'discovery.k8s.io/v1',
+        kind: 'EndpointSlice',
+        metadata: {
+          namespace: 'default',
+          generateName: 'web-',
+          labels: { app: 'web' },
+          creationTimestamp: '2020-01-01T00:00:00Z',
+        },
+        addressType: 'IPv4',
+        endpoints: [{ addresses: ['10.244.1.2'], conditions: { ready: true } }],
+        ports: [{ name: 'http', protocol: 'TCP', port: 8080 }],
+      }
+      const answer = await succeed(world, 'a controller creates a slice', create('endpointslices', sent))
+      const { name, uid } = answer.metadata ?? {}
+      const whole = { ...sent, metadata: { ...sent.metadata, name, uid, creationTimestamp: '2026-01-01T00:00:05Z' } }
+      expectObject(world, 'the answer of create', answer, whole)
+      expectObject(world, 'the answer of get', await world.ask(get(`endpointslices/${name}`)), whole)
+      await world.expectRefusal(get(`endpointslices/${name}`, 'shop'), 'NotFound', 'the slice is in another namespace')
+      const ana = await act(
+        world,
+        'Ana creates a copy',
+        create('endpointslices', withMetadata(whole, { name: 'copy' })),
+      )
+      if ((await world.answerTo(ana)).metadata?.uid === uid) world.failFor(ana, 'The copy has the uid of the original.')
     },
   },
   {
@@ -61,6 +98,21 @@ export const CREATE_SCENES: readonly ServerScene[] = [
       if (wasStored) return
       const message = `Server A has confirmed web before the store had its JSON under the key ${keyOf('pods/web')}.`
       world.failFor(creation, creation.write ? `${message} Do you await the write?` : message)
+    },
+  },
+  {
+    title: 'a server remembers nothing',
+    scenario: 'Ana creates web, web-web and webshop, and asks for web. Another server deletes it, and she asks again.',
+    rule: 'Each get reads the store, and looks there for exactly its key.',
+    source: SOURCE,
+    async play(world) {
+      for (const name of ['web', 'web-web', 'webshop'])
+        await succeed(world, `Ana creates ${name}`, create('pods', pod(name)))
+      await succeed(world, 'Ana asks for web', get('pods/web'))
+      world.judge.note('another server deletes web from the store')
+      const key = keyOf('pods/web')
+      await world.store.compareAndPut(key, world.store.keys.get(key)?.modRevision ?? 0, undefined)
+      await world.expectRefusal(get('pods/web'), 'NotFound', 'the store no longer has that key')
     },
   },
   {

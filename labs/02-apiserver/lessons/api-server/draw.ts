@@ -40,16 +40,15 @@ function drawServer(world: ApiServerWorld, name: ServerName, requestCount: numbe
   }
 }
 
-/** A row with what the client has sent, and the answer. A verdict names its request, or quotes it. */
-function drawRequest({ requests, wrongRequest, judge }: ApiServerWorld, request: Request): Box {
-  const { call, answer, refusal, response } = request
-  const wrong = wrongRequest ?? requests.findLast(({ text }) => judge.problem?.message.includes(`"${text}"`))
+/** A row with what the client has sent, and the answer. */
+function drawRequest({ judge }: ApiServerWorld, request: Request): Box {
+  const { id, call, answer, refusal, response } = request
   const isWatch = response?.kind === 'watch'
   const state = refusal ? 'failing' : response ? 'ready' : 'waiting'
   const chip: Chip = {
-    id: `answer-${requests.indexOf(request)}`,
+    id,
     label: isWatch ? 'open' : (answer ?? 'waits'),
-    state: request === wrong ? 'wrong' : state,
+    state: id === judge.problem?.about?.id ? 'wrong' : state,
     json: response?.kind === 'object' ? { now: response.object } : undefined,
   }
   // "update replicasets/web based on version 101" becomes "update web", and "create pods web" becomes "create web".
@@ -73,8 +72,9 @@ function selectionOf({ query }: Request['call']): string | undefined {
   return selector && `only ${selector}`
 }
 
-function drawStore({ store, wrongRequest }: ApiServerWorld, showsUid: boolean): Box {
-  const wrongKey = wrongRequest?.write?.hasSucceeded ? wrongRequest.write.key : undefined
+function drawStore({ store, requests, judge }: ApiServerWorld, showsUid: boolean): Box {
+  const write = requests.find(({ id }) => id === judge.problem?.about?.id)?.write
+  const wrongKey = write?.hasSucceeded ? write.key : undefined
   const drawKey = ({ key, value, modRevision }: KeyValue): Box => {
     const object = parse<ApiObject>(value)
     const facts = object ? factsOf(object, showsUid) : []
@@ -104,9 +104,9 @@ function drawStore({ store, wrongRequest }: ApiServerWorld, showsUid: boolean): 
 }
 
 /** The client that has begun to watch last. */
-function drawWatcher({ watchers, requests, wrongRequest, judge }: ApiServerWorld): Box {
+function drawWatcher({ watchers, requests, judge }: ApiServerWorld): Box {
   const watcher = watchers.at(-1)
-  const request = requests.findLast(({ text }) => text === watcher?.text)
+  const request = requests.find(({ id }) => id === watcher?.id)
   const chips = (watcher?.events ?? []).map(({ type, object }, at): Chip => {
     const { name, resourceVersion, labels } = object?.metadata ?? {}
     return {
@@ -117,10 +117,11 @@ function drawWatcher({ watchers, requests, wrongRequest, judge }: ApiServerWorld
     }
   })
   return {
+    id: watcher?.id,
     title: 'Watching client',
     note: request && selectionOf(request.call),
     look: 'plain',
-    state: watcher && judge.problem && !wrongRequest ? 'wrong' : undefined,
+    state: watcher && watcher.id === judge.problem?.about?.id ? 'wrong' : undefined,
     chips: chips.slice(-SHOWN_EVENTS),
     caption: watcher && `has heard ${chips.length === 1 ? '1 event' : `${chips.length || 'no'} events`}`,
   }

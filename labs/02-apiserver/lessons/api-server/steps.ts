@@ -1,5 +1,9 @@
 /** What the scenes of the lessons have in common. They check the store itself, which keeps their pictures short. */
+
 import type { Item } from '#apiserver/given/small/api.ts'
+import { isMap } from '#apiserver/patch/merge-patch.ts'
+import type { ApiObject } from '#kit/api/objects.ts'
+import { isSameJson } from '#kit/api/same-json.ts'
 import type { Call } from '../../tests/small/requests.ts'
 import type { ApiServerWorld, Request, ServerName } from '../../tests/small/world.ts'
 
@@ -36,6 +40,37 @@ export async function race(
   await world.answerTo(ben)
   await world.end(ana)
   return { ana, ben }
+}
+
+/**
+ * Fails with the first field in which the two objects differ. Versions are not compared.
+ *
+ * @param what "the answer"
+ */
+export function expectObject(
+  world: ApiServerWorld,
+  what: string,
+  actual: unknown,
+  expected: ApiObject,
+  request = world.requests.at(-1)!,
+): void {
+  const difference = differenceOf(actual, expected, [])
+  if (difference) world.failFor(request, `In ${what}, ${difference}.`)
+}
+
+function differenceOf(actual: unknown, expected: unknown, path: readonly string[]): string | undefined {
+  if (path.join('.') === 'metadata.resourceVersion' || isSameJson(actual, expected)) return undefined
+  if (path.length > 0 && (!isMap(actual) || !isMap(expected))) {
+    const [got, wanted] = [actual, expected].map((value) => JSON.stringify(value) ?? 'missing')
+    return `${path.join('.')} is ${got}, and should be ${wanted}`
+  }
+  return Object.keys({ ...Object(expected), ...Object(actual) })
+    .map((field) => differenceOf(Object(actual)[field], Object(expected)[field], [...path, field]))
+    .find(Boolean)
+}
+
+export function withMetadata(object: ApiObject, fields: object): ApiObject {
+  return { ...object, metadata: { ...object.metadata, ...fields } }
 }
 
 /** @param what "pods/web", or "services/specs/web" */

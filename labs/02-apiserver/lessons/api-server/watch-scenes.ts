@@ -1,9 +1,11 @@
 /** Scenes of the lessons in which a client watches server B. */
+
 import type { Pod, ReplicaSet } from '#kit/api/objects.ts'
+import { about } from '#simulation/judge/finding.ts'
 import { create, label, list, patch, pod, remove, replicaSet, watch } from '../../tests/small/requests.ts'
 import { event, expectEvents, startWatcher, type Watcher } from '../../tests/small/watcher.ts'
 import type { ApiServerWorld, Request, ServerScene } from '../../tests/small/world.ts'
-import { act, SOURCE, stored, succeed } from './steps.ts'
+import { act, expectObject, race, SOURCE, stored, succeed } from './steps.ts'
 
 /** After so many writes of the same status, the scene has shown its point. */
 const MAX_ECHOES = 6
@@ -25,6 +27,22 @@ export const WATCH_SCENES: readonly ServerScene[] = [
     },
   },
   {
+    title: 'a list shows one moment',
+    scenario: "Ana lists the pods, and there are none. While the answer to A's read is on its way, Ben creates one.",
+    rule: 'The objects and the version of a list come from the same read, also if there are no objects.',
+    source: SOURCE,
+    async play(world) {
+      const before = world.store.revision
+      const { ana } = await race(world, list('pods'), create('pods', pod('web')), 'read')
+      const { metadata, items } = await world.answerTo(ana)
+      const hasWeb = (items as unknown[]).length > 0
+      const expected = String(hasWeb ? world.store.revision : before)
+      if (metadata.resourceVersion === expected) return
+      const shown = `The list ${hasWeb ? 'has' : 'lacks'} Ben's pod, so it shows the store at revision ${expected}.`
+      world.failFor(ana, `${shown} But its resourceVersion is ${JSON.stringify(metadata.resourceVersion)}.`)
+    },
+  },
+  {
     title: 'a client lists, and then watches',
     scenario: 'The pods web and job are created, and job is deleted. A client lists and watches. Then db is created.',
     rule: 'A list has the version of the whole store. A watch sends each change after that version.',
@@ -41,16 +59,38 @@ export const WATCH_SCENES: readonly ServerScene[] = [
   },
   {
     title: 'a watch leaves out what never matches',
-    scenario: 'A client watches the pods with app=web. Two pods are created and deleted, and only one has that label.',
-    rule: 'A watch sends only objects that match, also when they are deleted.',
+    scenario: 'A client watches the pods with app=web. Ana creates web and db, changes db, and deletes both.',
+    rule: 'A watch sends only objects that match, whatever the change. A deletion has the object as it last was.',
     source: SOURCE,
     async play(world) {
       const selectors = { labelSelector: 'app=web' }
       const watcher = await watchFromNow(world, 'a client watches the pods with app=web', 'pods', selectors)
       await succeed(world, 'Ana creates db', create('pods', pod('db')))
       const web = await succeed(world, 'Ana creates web', create('pods', pod('web', { labels: { app: 'web' } })))
+      await succeed(world, 'Ana gives db a label', label('pods/db', { app: 'db' }))
       for (const name of ['db', 'web']) await succeed(world, `Ana deletes ${name}`, remove(`pods/${name}`))
       await expectEvents(world, watcher, [event('ADDED', web), event('DELETED', web, String(world.store.revision))])
+      for (const { type, object } of watcher.events) expectObject(world, `the object of the event ${type}`, object, web)
+    },
+  },
+  {
+    title: 'a watch looks at the object after the change',
+    scenario: 'A client watches the pods with app=web. The pod db gets that label, and then loses it.',
+    rule: 'The object of a modification is the new one. It is sent if it matches.',
+    source: SOURCE,
+    async play(world) {
+      await succeed(world, 'Ana creates db', create('pods', pod('db')))
+      const selectors = { labelSelector: 'app=web' }
+      const watcher = await watchFromNow(world, 'a client watches the pods with app=web', 'pods', selectors)
+      const db = await succeed(world, 'Ana gives db the label app=web', label('pods/db', { app: 'web' }))
+      await succeed(world, 'Ana changes that label to app=db', label('pods/db', { app: 'db' }))
+      await world.judge.run(100)
+      const [first, second] = watcher.events.filter(({ type }) => type !== 'DELETED')
+      if (!first)
+        return world.judge.fail(about(watcher.id, 'The client has heard nothing of db, which has got app=web.'))
+      expectObject(world, `the object of the event ${first.type}`, first.object, db)
+      if (second)
+        world.judge.fail(about(watcher.id, `The client has heard ${second.type} for db, which has lost app=web.`))
     },
   },
   {
@@ -111,9 +151,28 @@ export const WATCH_SCENES: readonly ServerScene[] = [
       const relabeled = await succeed(world, 'Ana changes its label to app=debug', label('pods/web', { app: 'debug' }))
       await world.judge.run(1_000)
       if (watcher.events.length === 1) {
-        world.judge.fail('The client has heard nothing of the new label. Its cache still has web, with app=web.')
+        const message = 'The client has heard nothing of the new label. Its cache still has web, with app=web.'
+        world.judge.fail(about(watcher.id, message))
       }
       await expectEvents(world, watcher, [event('ADDED', created), event('DELETED', relabeled)])
+    },
+  },
+  {
+    title: 'a pod from the list leaves, and comes back',
+    scenario:
+      'A pod has app=web before a client watches that label. Ana changes the label, and changes it back, twice.',
+    rule: "The client's cache also has the objects of its list. Only the change itself says what matched before.",
+    source: 'apiserver cacher/cache_watcher.go, convertToWatchEvent',
+    async play(world) {
+      await succeed(world, 'Ana creates web', create('pods', pod('web', { labels: { app: 'web' } })))
+      const selectors = { labelSelector: 'app=web' }
+      const watcher = await watchFromNow(world, 'a client has listed web, and watches app=web', 'pods', selectors)
+      const events = []
+      for (const app of ['debug', 'web', 'debug', 'web']) {
+        const web = await succeed(world, `Ana changes its label to app=${app}`, label('pods/web', { app }))
+        events.push(event(app === 'web' ? 'ADDED' : 'DELETED', web))
+        await expectEvents(world, watcher, events)
+      }
     },
   },
   {

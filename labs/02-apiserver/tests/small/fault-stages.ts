@@ -1,5 +1,7 @@
 /** The last stage: answers of the store are lost, and servers crash. */
+
 import type { Item } from '#apiserver/given/small/api.ts'
+import { about } from '#simulation/judge/finding.ts'
 import { playRandomRun } from './random-run.ts'
 import { create, get, list, patch, pod, service, specOf } from './requests.ts'
 import type { ServerScene } from './world.ts'
@@ -25,9 +27,9 @@ export const FAULT_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
         for (const call of [add, create('pods', pod('web'))]) {
           world.judge.note('the answer to the next write is lost')
           world.nextWrite.A = 'loses its answer'
-          const { text, refusal } = await world.end(world.send(call))
+          const { id, text, refusal } = await world.end(world.send(call))
           if (refusal && !['Timeout', 'InternalError'].includes(refusal.reason))
-            world.judge.fail(`"${text}" was refused with ${refusal.reason}, but it has happened.`)
+            world.judge.fail(about(id, `"${text}" was refused with ${refusal.reason}, but it has happened.`))
         }
         const taints = specOf(await world.ask(get('nodes/node-1'))).taints as readonly { key: string }[]
         world.expectSame(
@@ -47,12 +49,14 @@ export const FAULT_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
         await world.ask(create('pods', pod('web')))
         world.judge.note('each list of the store fails')
         world.areListsFailing = true
-        const { text, refusal } = await world.end(world.send(get('pods/web'), 'B'))
-        if (refusal?.reason === 'NotFound') world.judge.fail(`"${text}" was answered with NotFound, but web exists.`)
+        const { id, text, refusal } = await world.end(world.send(get('pods/web'), 'B'))
+        if (refusal?.reason === 'NotFound')
+          world.judge.fail(about(id, `"${text}" was answered with NotFound, but web exists.`))
         const listing = await world.end(world.send(list('pods'), 'B'))
         if (listing.refusal) return
         const items = (await world.answerTo(listing)).items as Item[]
-        if (items.length === 0) world.judge.fail(`"${listing.text}" was answered with an empty list, but web exists.`)
+        if (items.length === 0)
+          world.failFor(listing, `"${listing.text}" was answered with an empty list, but web exists.`)
       },
     },
     {

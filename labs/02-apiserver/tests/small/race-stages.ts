@@ -149,7 +149,8 @@ export const RACE_STAGES: Readonly<Record<string, readonly ServerScene[]>> = {
           await world.judge.run(250)
         }
         const { text, refusal } = await world.end(slow)
-        if (refusal?.reason === 'Conflict') world.judge.fail(`"${text}" has no precondition, but has got a conflict.`)
+        if (refusal?.reason === 'Conflict')
+          world.failFor(slow, `"${text}" has no precondition, but has got a conflict.`)
       },
     },
     {

@@ -2,7 +2,9 @@
  * Clients write through both servers, which crash now and then. No confirmed write may be lost, and a watcher must stay
  * right.
  */
+
 import type { Item } from '#apiserver/given/small/api.ts'
+import { about } from '#simulation/judge/finding.ts'
 import { createRandom } from '#testing/simulators/random.ts'
 import { create, get, label, list, pod, remove, watch } from './requests.ts'
 import { startWatcher } from './watcher.ts'
@@ -44,10 +46,15 @@ export async function playRandomRun(world: ApiServerWorld): Promise<void> {
     for (const { type, object } of watcher.events) {
       const { name, resourceVersion: version } = object.metadata
       if (Number(version) <= Number(resourceVersion))
-        judge.fail(`"${watcher.text}" has sent version ${version} after version ${resourceVersion}.`)
+        judge.fail(about(watcher.id, `"${watcher.text}" has sent version ${version} after version ${resourceVersion}.`))
       if ((type === 'ADDED') === copy.has(name)) {
         const state = copy.has(name) ? 'has it already' : 'does not have it'
-        judge.fail(`"${watcher.text}" has sent ${type} ${name} with version ${version}, but the client ${state}.`)
+        judge.fail(
+          about(
+            watcher.id,
+            `"${watcher.text}" has sent ${type} ${name} with version ${version}, but the client ${state}.`,
+          ),
+        )
       }
       resourceVersion = version
       if (type === 'DELETED') copy.delete(name)
@@ -59,7 +66,7 @@ export async function playRandomRun(world: ApiServerWorld): Promise<void> {
   for (const [key, request] of labelings) {
     if (request.refusal?.reason !== 'Timeout') await world.answerTo(request)
     if (!request.refusal && !labels[key])
-      judge.fail(`"${request.text}" was confirmed, but the pod does not have this label.`)
+      judge.fail(about(request.id, `"${request.text}" was confirmed, but the pod does not have this label.`))
   }
   const listed = (await world.ask(list('pods', selectors))).items as Item[]
   const versions = Object.fromEntries(listed.map(({ metadata }) => [metadata.name, metadata.resourceVersion]))

@@ -1,9 +1,13 @@
 /** A client that watches. */
+
 import type { Item, WatchEvent } from '#apiserver/given/small/api.ts'
+import { about } from '#simulation/judge/finding.ts'
 import type { Call } from './requests.ts'
 import type { ApiServerWorld, ServerName } from './world.ts'
 
 export interface Watcher {
+  /** That of its request. */
+  readonly id: string
   readonly text: string
   readonly events: readonly WatchEvent[]
   stop(): void
@@ -12,7 +16,7 @@ export interface Watcher {
 export async function startWatcher(world: ApiServerWorld, call: Call, server?: ServerName): Promise<Watcher> {
   const request = world.send(call, server)
   await world.answerTo(request)
-  const { text, response } = request
+  const { id, text, response } = request
   if (response?.kind !== 'watch') throw new Error(`${text} is no watch.`)
   const events: WatchEvent[] = []
   const listen = async () => {
@@ -22,7 +26,7 @@ export async function startWatcher(world: ApiServerWorld, call: Call, server?: S
     }
   }
   void listen()
-  const watcher = { text, events, stop: response.stop }
+  const watcher = { id, text, events, stop: response.stop }
   world.watchers.push(watcher)
   return watcher
 }
@@ -39,7 +43,7 @@ export function event(
 /** Waits for these events, and a little longer for one too many. */
 export async function expectEvents(
   { judge }: ApiServerWorld,
-  { text, events }: Watcher,
+  { id, text, events }: Watcher,
   expected: readonly WatchEvent[],
 ): Promise<void> {
   const wanted = expected.map(describe)
@@ -47,9 +51,10 @@ export async function expectEvents(
     const at = events.findIndex((each, at) => describe(each) !== wanted[at])
     if (at < 0) return undefined
     const instead = wanted[at] ? `The next event should be ${wanted[at]}.` : 'It should send nothing more.'
-    return `"${text}" has sent ${describe(events[at]!)}. ${instead}`
+    return about(id, `"${text}" has sent ${describe(events[at]!)}. ${instead}`)
   })
-  await judge.eventually(() => wanted[events.length] && `"${text}" has not sent ${wanted[events.length]}.`, 2_000)
+  const missing = () => wanted[events.length]
+  await judge.eventually(() => missing() && about(id, `"${text}" has not sent ${missing()}.`), 2_000)
   await judge.run(100)
   end()
 }

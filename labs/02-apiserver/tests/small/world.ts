@@ -2,6 +2,7 @@
  * Two API servers, A and B, that run your code on one store, and their clients. The judge sees requests, answers and
  * the store.
  */
+
 import type { Api, Item, Server } from '#apiserver/given/small/api.ts'
 import { createSmallHandler } from '#apiserver/given/small/handle-request.ts'
 import { serverOf } from '#apiserver/given/small/server-of.ts'
@@ -9,6 +10,7 @@ import { isSameJson } from '#kit/api/same-json.ts'
 import type { StatusReason } from '#kit/api/status-error.ts'
 import type { ApiResponse, RequestHandler } from '#kit/contracts/apiserver.ts'
 import { EventLoop } from '#simulation/event-loop.ts'
+import { about } from '#simulation/judge/finding.ts'
 import type { Caller, Judge } from '#simulation/judge/judge.ts'
 import type { Scene } from '#simulation/judge/scenes.ts'
 import { Process } from '#simulation/process.ts'
@@ -27,6 +29,8 @@ export interface ServerScene extends Omit<Scene, 'play'> {
 }
 
 export interface Request {
+  /** For the picture. */
+  readonly id: string
   readonly text: string
   readonly call: Call
   readonly server: ServerName
@@ -58,8 +62,6 @@ export class ApiServerWorld {
   readonly clusterIps: string[] = []
   readonly requests: Request[] = []
   readonly watchers: Watcher[] = []
-  /** The request whose handling has broken a rule. */
-  wrongRequest: Request | undefined
   readonly #startApiServer: StartApiServer
   readonly #servers = new Map<ServerName, { readonly process: Process; readonly handle: RequestHandler }>()
   #starts = 0
@@ -97,7 +99,7 @@ export class ApiServerWorld {
   /** Does not wait for the answer. */
   send(call: Call, server: ServerName = 'A'): Request {
     const { process, handle } = this.#servers.get(server)!
-    const request: Request = { text: `${server}: ${call.text}`, call, server }
+    const request: Request = { id: `request ${this.requests.length}`, text: `${server}: ${call.text}`, call, server }
     this.requests.push(request)
     const settle = (response: ApiResponse) => {
       if (request.response) return
@@ -124,13 +126,13 @@ export class ApiServerWorld {
 
   /** Fails the scene, and leads to the lines that have sent the request's write. A refusal without effect has none. */
   failFor(request: Request, message: string): never {
-    this.wrongRequest = request
-    const { write, refusal } = request
-    return this.judge.fail(message, refusal && !write?.hasSucceeded ? undefined : write?.caller)
+    const { id, write, refusal } = request
+    return this.judge.fail(about(id, message), refusal && !write?.hasSucceeded ? undefined : write?.caller)
   }
 
   async end(request: Request): Promise<Request> {
-    await this.judge.eventually(() => (request.response ? undefined : `"${request.text}" has no answer.`), 5_000)
+    const problem = about(request.id, `"${request.text}" has no answer.`)
+    await this.judge.eventually(() => (request.response ? undefined : problem), 5_000)
     return request
   }
 
@@ -138,7 +140,10 @@ export class ApiServerWorld {
   async answerTo(request: Request): Promise<Item> {
     const { response, refusal } = await this.end(request)
     if (refusal)
-      this.judge.fail(`"${request.text}" should succeed, but was answered with ${refusal.reason}: ${refusal.message}`)
+      this.failFor(
+        request,
+        `"${request.text}" should succeed, but was answered with ${refusal.reason}: ${refusal.message}`,
+      )
     return structuredClone(response?.kind === 'object' ? response.object : {}) as Item
   }
 

@@ -3,10 +3,10 @@ import type { Pod, Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { SchedulerWorld } from '../../tests/small-world.ts'
 
-/** Whether the verdict is about this pod: it is on the wrong node, or it has waited for too long. */
-export function isBlamed({ judge, misplacedUid }: SchedulerWorld, { metadata }: Stored<Pod>): boolean {
-  if (misplacedUid) return metadata.uid === misplacedUid
-  return judge.problem?.message.includes(`The pod ${metadata.name} `) ?? false
+/** The pod whose binding has broken a rule. */
+export function misplacedPod(world: SchedulerWorld): Stored<Pod> | undefined {
+  const pod = world.judge.problem?.caller ? blamedPod(world) : undefined
+  return pod?.spec?.nodeName ? pod : undefined
 }
 
 /** For the API server's side: how long the pod has waited, and which pod has overtaken it. */
@@ -14,10 +14,7 @@ export function describeWait(world: SchedulerWorld): string | undefined {
   const pod = delayedPod(world)
   if (!pod) return undefined
   const { name } = pod.metadata
-  if (pod.spec?.nodeName) {
-    const delay = measuredDelay(world)
-    return delay && `${name} got its node only after ${delay}.`
-  }
+  if (pod.spec?.nodeName) return world.judge.problem?.about?.caption
   const seconds = Math.floor((world.clock.now() - createdMs(pod)) / 1000)
   const wait = `${name} has waited for ${seconds} s, and there is room.`
   const later = world.list<Pod>(resources.pods).find((each) => each.spec?.nodeName && createdMs(each) > createdMs(pod))
@@ -29,7 +26,7 @@ export function describeInaction(world: SchedulerWorld): string | undefined {
   const pod = delayedPod(world)
   if (!pod) return undefined
   const { name, uid } = pod.metadata
-  if (pod.spec?.nodeName) return measuredDelay(world) && 'It got the event at once, and acted much later.'
+  if (pod.spec?.nodeName) return 'It got the event at once, and acted much later.'
   const isKnown = world.told.list<Pod>(resources.pods).some(({ metadata }) => metadata.uid === uid)
   if (!isKnown) return `It has not heard of ${name}.`
   const hasTried = world.requests.some((request) => request.subresource === 'binding' && request.name === name)
@@ -38,13 +35,12 @@ export function describeInaction(world: SchedulerWorld): string | undefined {
 
 /** Undefined unless the verdict is about a pod that has waited for too long. */
 function delayedPod(world: SchedulerWorld): Stored<Pod> | undefined {
-  if (world.misplacedUid || world.judge.problem?.caller) return undefined
-  return world.list<Pod>(resources.pods).find((pod) => isBlamed(world, pod))
+  return world.judge.problem?.caller ? undefined : blamedPod(world)
 }
 
-/** "704 ms". The timestamps of a pod have only whole seconds. */
-function measuredDelay({ judge }: SchedulerWorld): string | undefined {
-  return judge.problem?.message.match(/waited for (\d+ ms)/)?.[1]
+function blamedPod(world: SchedulerWorld): Stored<Pod> | undefined {
+  const uid = world.judge.problem?.about?.id
+  return uid ? world.list<Pod>(resources.pods).find(({ metadata }) => metadata.uid === uid) : undefined
 }
 
 function createdMs({ metadata }: Stored<Pod>): number {

@@ -1,9 +1,13 @@
 /** Scenes about the caches, and about the bindings that they do not show yet. */
+
 import { type Resource, resources } from '#kit/api/resources.ts'
+import { about, type Finding } from '#simulation/judge/finding.ts'
 import type { Scene } from '#simulation/judge/scenes.ts'
 import { type DefineScene, type LessonWorld, ONE_CPU, SCHEDULER, SOON_MS, WATCH } from './lesson-world.ts'
 
 const MAX_LISTS_AT_REST = 5
+/** It allows a pause of a tenth of a second. */
+const MAX_LISTS_IN_FIVE_SECONDS = 50
 
 export function cacheScenes(scene: DefineScene): Scene[] {
   return [
@@ -26,16 +30,20 @@ export function cacheScenes(scene: DefineScene): Scene[] {
       },
     }),
     scene('a deleted pod leaves the cache', WATCH, {
-      scenario: 'A pod waits for a full node. Then the pod on the node is deleted.',
-      rule: 'A DELETED event has the last state of its object. Take that object out of the cache.',
+      scenario: 'For a minute, a pod waits for a full node. Then the pod on the node is deleted.',
+      rule: 'Look for room in the cache, and not in a list. A DELETED event takes its object out of the cache.',
       async play(world, judge) {
         world.addNode('node-1', { cpu: '1' })
         world.addPod('old', ONE_CPU, { nodeName: 'node-1' })
         world.addPod('web', ONE_CPU)
         world.start()
         await judge.run(3_000)
+        await expectFewLists(world, resources.pods)
         world.removePod('old')
-        const problem = 'The pod web waits, although old is gone. What do you do with a DELETED event?'
+        const problem = world.aboutPod(
+          'web',
+          'The pod web waits, although old is gone. What do you do with a DELETED event?',
+        )
         await judge.eventually(() => (world.nodeOf('web') ? undefined : problem), SOON_MS)
       },
     }),
@@ -47,6 +55,19 @@ export function cacheScenes(scene: DefineScene): Scene[] {
         world.addPod('blog/web')
         world.addPod('shop/web', [{}], { nodeName: 'node-1' })
         world.start()
+        await world.allBound(SOON_MS)
+      },
+    }),
+    scene('a BOOKMARK does not get into the cache', WATCH, {
+      scenario: 'Each of your watches gets an event of the type BOOKMARK. Then a pod is created.',
+      rule: 'The object of a BOOKMARK is no pod, and no node. Skip the event.',
+      async play(world, judge) {
+        world.addNode('node-1')
+        world.start()
+        await judge.run(2_000)
+        world.sendBookmarks()
+        await judge.run(2_000)
+        world.addPod('web')
         await world.allBound(SOON_MS)
       },
     }),
@@ -73,8 +94,46 @@ export function cacheScenes(scene: DefineScene): Scene[] {
         world.start()
         await world.allBound(SOON_MS)
         await judge.run(5_000)
-        const [, again] = world.bindingsOf('web')
-        if (again) judge.fail('You have bound web, and then you have sent another binding for it.', again.caller)
+        world.expectOneBinding('web')
+      },
+    }),
+    scene('an assumed pod counts as any other', SCHEDULER, {
+      scenario:
+        'Two nodes have room for two pods each, and five pods wait. Watch events of pods are 15 seconds late. ' +
+        'Later, one of the pods that you have bound ends.',
+      rule: 'An assumed pod counts on its own node only, for the room and for the score, until it has ended.',
+      async play(world, judge) {
+        const pods = ['a', 'b', 'c', 'd', 'e']
+        const podsOn = (node: string) => pods.filter((pod) => world.nodeOf(pod) === node)
+        for (const name of ['node-1', 'node-2']) world.addNode(name, { cpu: '2' })
+        for (const name of pods) world.addPod(name, ONE_CPU)
+        world.lag(resources.pods, 15_000)
+        world.onChange(resources.pods, ({ isYours, after }) => {
+          const emptyNode = ['node-1', 'node-2'].find((node) => podsOn(node).length === 0)
+          if (!isYours || !emptyNode || pods.filter((pod) => world.nodeOf(pod)).length < 2) return
+          const { uid, name } = after!.metadata
+          judge.report(about(uid, `You have bound ${name} beside your last pod, although ${emptyNode} is empty.`))
+        })
+        world.start()
+        await world.allBound(SOON_MS)
+        world.finishPod(podsOn('node-1')[0]!)
+        await world.allBound(15_000 + SOON_MS)
+      },
+    }),
+    scene('each new try of a watch comes after a pause', WATCH, {
+      scenario: 'For five seconds, the API server ends each watch as soon as it has begun, without an error.',
+      rule: 'Pause before each new list, whether the watch has thrown or has ended quietly.',
+      async play(world, judge) {
+        world.addNode('node-1')
+        world.server.onServed = ({ verb }) => {
+          if (verb === 'watch') world.clock.setTimer(10, () => world.endWatches())
+        }
+        world.start()
+        await judge.run(5_000)
+        const lists = world.listsOf(resources.pods)
+        if (lists.length <= MAX_LISTS_IN_FIVE_SECONDS) return
+        const message = `Your watches end quietly, and you have listed the pods ${lists.length} times in five seconds.`
+        judge.fail(message, lists.at(-1)!.caller)
       },
     }),
     scene('a pod is replaced while its binding is on its way', SCHEDULER, {
@@ -112,6 +171,23 @@ export function cacheScenes(scene: DefineScene): Scene[] {
         await judge.run(12_000)
       },
     }),
+    scene('a binding is sent again for the same node', SCHEDULER, {
+      scenario:
+        'node-1 has a small pod, and room for one of two more. The answer to your first binding is lost, and watch ' +
+        'events of pods are 10 seconds late. Then an empty node is added.',
+      rule: 'A pod whose binding may be stored keeps its node, even if there is a better one now.',
+      async play(world, judge) {
+        world.addNode('node-1', { cpu: '1' })
+        world.addPod('agent', [{}], { nodeName: 'node-1' })
+        for (const name of ['a', 'b']) world.addPod(name, ONE_CPU)
+        world.lag(resources.pods, 10_000)
+        world.lose('answer', ({ subresource }) => subresource === 'binding')
+        world.start()
+        await judge.run(4_000)
+        world.addNode('node-2', { cpu: '1' })
+        await world.allBound()
+      },
+    }),
     scene('an assumption is about one pod', SCHEDULER, {
       scenario: 'Directly after you have bound web, it is deleted, and a new pod gets its name.',
       rule: 'Remember a binding by the uid of its pod. A new pod with the same name still needs a node.',
@@ -131,12 +207,13 @@ export function cacheScenes(scene: DefineScene): Scene[] {
 }
 
 /** Which of the two pods is left tells which part of the cache is missing. */
-function whyUnbound(world: LessonWorld): string | undefined {
+function whyUnbound(world: LessonWorld): Finding | undefined {
   const [listed, watched] = ['web', 'shop'].map((pod) => world.nodeOf(pod))
   if (!listed && !watched) return 'No pod has a node. Either your cache stays empty, or no pass runs.'
-  if (!listed) return 'The pod web has no node. It was in the list: do you put the items into your cache?'
-  if (!watched) return 'The pod shop has no node. It came after the list: does an ADDED event reach your cache?'
-  return undefined
+  if (listed && watched) return undefined
+  return listed
+    ? world.aboutPod('shop', 'The pod shop has no node. It came after the list: does an ADDED event reach your cache?')
+    : world.aboutPod('web', 'The pod web has no node. It was in the list: do you put the items into your cache?')
 }
 
 async function expectFewLists(world: LessonWorld, kind: Resource): Promise<void> {
@@ -144,8 +221,6 @@ async function expectFewLists(world: LessonWorld, kind: Resource): Promise<void>
   await world.expectRest(60_000)
   const lists = world.listsOf(kind).slice(before)
   if (lists.length <= MAX_LISTS_AT_REST) return
-  world.judge.fail(
-    `You have asked for ${lists.length} lists of all ${kind.plural} in a quiet minute.`,
-    lists[0]!.caller,
-  )
+  const message = `You have asked for ${lists.length} lists of all ${kind.plural} in a quiet minute.`
+  world.judge.fail(about(`all ${kind.plural}`, message), lists[0]!.caller)
 }

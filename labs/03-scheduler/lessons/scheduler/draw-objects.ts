@@ -5,7 +5,7 @@ import type { Node, Pod, Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { type Amounts, allocatableOf, requestedBy } from '#scheduler/given/small/amounts.ts'
 import type { SchedulerWorld } from '../../tests/small-world.ts'
-import { describeWait, isBlamed } from './blame.ts'
+import { describeWait, misplacedPod } from './blame.ts'
 
 interface Measure {
   readonly field: keyof Amounts
@@ -29,19 +29,21 @@ export function drawObjects(world: SchedulerWorld, view: 'true' | 'told', showsR
   const pods = objects.list<Pod>(resources.pods).sort((a, b) => versionOf(a) - versionOf(b))
   const jsonOfPod = jsonFinder(world, resources.pods)
   const jsonOfNode = jsonFinder(world, resources.nodes)
+  const blamedId = view === 'true' ? world.judge.problem?.about?.id : undefined
   const chipOf = (pod: Stored<Pod>, measure: Measure | undefined): Chip => ({
     ...drawPod(pod),
     ...(!showsRoom && isTooLarge(pod, objects.list<Node>(resources.nodes)) && { note: 'fits no node' }),
-    ...(view === 'true' && isBlamed(world, pod) && { state: 'wrong' }),
+    ...(pod.metadata.uid === blamedId && { state: 'wrong' }),
     size: measure && !hasEnded(pod) ? requestedBy([pod])[measure.field] / measure.unit || undefined : undefined,
     json: jsonOfPod(pod),
   })
-  const isUneven = view === 'true' && world.judge.problem?.message.includes('Each should have')
+  // A verdict about a node is about its share of the pods.
+  const isUneven = objects.list(resources.nodes).some(({ metadata }) => metadata.name === blamedId)
   const fairShare = pods.length / objects.list(resources.nodes).length
   const nodes = objects.list<Node>(resources.nodes).map((node): Box => {
     const own = pods.filter(({ spec }) => spec?.nodeName === node.metadata.name)
     const room = showsRoom ? roomOf(node, own) : undefined
-    const hasMisplaced = own.some(({ metadata }) => metadata.uid === world.misplacedUid)
+    const hasMisplaced = misplacedPod(world)?.spec?.nodeName === node.metadata.name
     const isCrowded = isUneven && own.length > fairShare
     const chips = own.map((pod) => chipOf(pod, room?.capacity ? room.measure : undefined))
     const isWrong = isCrowded || (view === 'true' && hasMisplaced)
@@ -52,6 +54,7 @@ export function drawObjects(world: SchedulerWorld, view: 'true' | 'told', showsR
       room?.text,
     ]
     return {
+      id: view === 'true' ? node.metadata.name : undefined,
       title: node.metadata.name,
       note: isUneven ? `${own.length} of all ${pods.length} pods` : words.filter(Boolean).join(' · '),
       look: 'node',

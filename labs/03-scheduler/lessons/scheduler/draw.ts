@@ -4,13 +4,11 @@
  * A lesson can also show the `room` on the nodes, a pile of the `lists`, and what the scheduler was `told`.
  */
 import type { Box, Chip, Picture, Wire } from '#course/lessons/picture.ts'
-import { apiWires } from '#course/lessons/picture-parts.ts'
-import type { Pod } from '#kit/api/objects.ts'
-import { resources } from '#kit/api/resources.ts'
+import { apiWires, markOfError } from '#course/lessons/picture-parts.ts'
 import type { SeenRequest } from '#simulation/judge/fake-api-server.ts'
 import { SERVER, YOU } from '#simulation/judge/messages.ts'
 import type { SchedulerWorld } from '../../tests/small-world.ts'
-import { describeInaction } from './blame.ts'
+import { describeInaction, misplacedPod } from './blame.ts'
 import { drawObjects } from './draw-objects.ts'
 
 const LISTS_ON_THE_WIRE = 3
@@ -35,7 +33,7 @@ export function draw(world: SchedulerWorld, shows: readonly string[]): Picture {
     note: showsTold ? 'what it has been told' : undefined,
     look: 'yours',
     grow: hasTwoHalves ? 1.15 : 0.85,
-    ...stateOfScheduler(world),
+    ...(markOfError(world.judge) ?? stateOfScheduler(world)),
     boxes: showsTold ? drawObjects(world, 'told', showsRoom) : showsLists ? pilesOf(lists) : drawRequests(world),
   }
   const [toYou, toServer] = apiWires(world)
@@ -49,16 +47,14 @@ function withMore(wire: Wire, messages: readonly Chip[]): Wire {
 }
 
 function stateOfScheduler(world: SchedulerWorld): Pick<Box, 'state' | 'caption'> {
-  const { judge } = world
-  if (judge.problem && judge.thrown) return { state: 'wrong', caption: 'It has thrown an error.' }
-  if (judge.activity.returnedMs !== undefined) return { state: 'off', caption: 'Its function has returned.' }
+  if (world.judge.activity.returnedMs !== undefined) return { state: 'off', caption: 'Its function has returned.' }
   const caption = describeInaction(world)
   return caption ? { state: 'wrong', caption } : {}
 }
 
 /** The request that has broken a rule stays on the wire. */
 function drawWrongBinding(world: SchedulerWorld): Chip[] {
-  const pod = world.list<Pod>(resources.pods).find(({ metadata }) => metadata.uid === world.misplacedUid)
+  const pod = misplacedPod(world)
   return pod
     ? [{ id: 'wrong-binding', label: `bind ${pod.metadata.name} to ${pod.spec?.nodeName}`, state: 'wrong' }]
     : []
@@ -79,7 +75,7 @@ function nameOfRequest({ verb, resource, subresource }: SeenRequest): string {
 function drawLists({ requests, judge }: SchedulerWorld): Chip[] {
   return requests.flatMap(({ verb, resource }, at): Chip[] => {
     const label = `all ${resource?.plural}`
-    const isBlamed = judge.problem?.message.includes(`lists of ${label}`)
+    const isBlamed = judge.problem?.about?.id === label
     return verb === 'list' ? [{ id: `list-${at}`, label, state: isBlamed ? 'wrong' : undefined }] : []
   })
 }
@@ -87,6 +83,6 @@ function drawLists({ requests, judge }: SchedulerWorld): Chip[] {
 function pilesOf(lists: readonly Chip[]): Box[] {
   return [...new Set(lists.map(({ label }) => label))].map((label) => {
     const chips = lists.filter((each) => each.label === label).map((chip, at) => ({ ...chip, label: String(at + 1) }))
-    return { title: `lists of ${label}`, look: 'plain', state: chips[0]?.state && 'wrong', chips }
+    return { id: label, title: `lists of ${label}`, look: 'plain', state: chips[0]?.state && 'wrong', chips }
   })
 }

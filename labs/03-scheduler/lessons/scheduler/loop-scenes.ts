@@ -1,10 +1,12 @@
 /** Scenes about the loop: it starts, goes on after an error, wakes up, and ends. */
+import { resources } from '#kit/api/resources.ts'
 import type { Scene } from '#simulation/judge/scenes.ts'
 import { type DefineScene, type LessonWorld, ONE_CPU, SCHEDULER, SOON_MS } from './lesson-world.ts'
 
 const PROMPTLY_MS = 200
 /** A pass each second needs far fewer requests in ten seconds. */
 const MAX_REQUESTS_AT_REST = 250
+const MAX_TRIES_IN_FIVE_SECONDS = 12
 
 export function loopScenes(scene: DefineScene): Scene[] {
   return [
@@ -17,7 +19,8 @@ export function loopScenes(scene: DefineScene): Scene[] {
         await judge.run(1_000)
         world.start()
         await judge.run(SOON_MS)
-        if (!world.nodeOf('web')) judge.fail('The pod web still has no node. Nobody has bound it.')
+        if (!world.nodeOf('web'))
+          judge.fail(world.aboutPod('web', 'The pod web still has no node. Nobody has bound it.'))
       },
     }),
     scene('pods keep coming', SCHEDULER, {
@@ -35,6 +38,18 @@ export function loopScenes(scene: DefineScene): Scene[] {
         }
         await judge.run(2_000)
         await world.expectRest(2_000)
+      },
+    }),
+    scene('a pod that has a node is left alone', SCHEDULER, {
+      scenario: 'When your scheduler starts, the pod old is on node-2. After a quiet while, web is created.',
+      rule: 'Skip each pod that has a node, whoever has bound it, and whichever node it is.',
+      async play(world) {
+        for (const name of ['node-1', 'node-2']) world.addNode(name)
+        world.addPod('old', [{}], { nodeName: 'node-2' })
+        world.start()
+        await world.expectRest(10_000)
+        world.addPod('web')
+        await world.allBound(SOON_MS)
       },
     }),
     scene('it pauses, and it shuts down when it is asked to', SCHEDULER, {
@@ -65,8 +80,25 @@ export function loopScenes(scene: DefineScene): Scene[] {
         world.start()
         await world.allBound(SOON_MS, 'b')
         await judge.run(3_000)
-        if (world.logged.length === 0) judge.fail('The binding of b was refused, and your log says nothing about it.')
+        const isLogged = world.logged.some((line) => /refuses|Forbidden/.test(line))
+        if (!isLogged) judge.fail('The binding of b was refused, and your log says nothing about that error.')
         judge.note('the API server accepts the binding now')
+        world.server.refuses = () => false
+        await world.allBound(SOON_MS)
+      },
+    }),
+    scene('a request fails while you choose a node', SCHEDULER, {
+      scenario: 'The pod web is created. For a few seconds, the API server refuses to list the nodes for it.',
+      rule: 'Choosing a node can fail, too. Catch the errors of all that you do for a pod.',
+      async play(world, judge) {
+        world.addNode('node-1')
+        world.start()
+        await judge.run(3_000)
+        // A scheduler that lists the nodes although no pod waits does not list them for a pod.
+        const listsForEachPod = world.listsOf(resources.nodes).length === 0
+        world.server.refuses = ({ resource }) => listsForEachPod && resource === resources.nodes
+        world.addPod('web')
+        await judge.run(3_000)
         world.server.refuses = () => false
         await world.allBound(SOON_MS)
       },
@@ -86,7 +118,8 @@ export function loopScenes(scene: DefineScene): Scene[] {
         world.addPod('shop', ONE_CPU)
         await judge.run(5_000)
         if (world.nodeOf('shop') && !world.nodeOf('web')) {
-          judge.fail('shop has a node. The pod web came first, and still waits, although it fits on node-1.')
+          const message = 'shop has a node. The pod web came first, and still waits, although it fits on node-1.'
+          judge.fail(world.aboutPod('web', message))
         }
         await world.allBound(SOON_MS)
       },
@@ -122,6 +155,40 @@ export function loopScenes(scene: DefineScene): Scene[] {
         await expectPromptBinding(world, 'b', 'after you heard of node-2')
       },
     }),
+    scene('a change of an object ends the pause, too', SCHEDULER, {
+      scenario: 'A pod waits until the cordon of the only node is lifted. Another one waits until that pod has ended.',
+      rule: 'A MODIFIED event starts the next pass, as every other event does.',
+      async play(world, judge) {
+        world.addNode('node-1', { cpu: '1' }, { spec: { unschedulable: true } })
+        world.addPod('job', ONE_CPU)
+        world.start()
+        await judge.run(2_300)
+        world.liftCordon('node-1')
+        await expectPromptBinding(world, 'job', 'after you heard that node-1 is open')
+        world.addPod('web', ONE_CPU)
+        await judge.run(2_300)
+        world.finishPod('job')
+        await expectPromptBinding(world, 'web', 'after you heard that job has ended')
+      },
+    }),
+    scene('an event only ends the pause', SCHEDULER, {
+      scenario: 'Two pods are created together. Then a third one comes, whose binding is refused for five seconds.',
+      rule: 'One pass runs at a time. Without an event, the pause after it still lasts a second.',
+      async play(world, judge) {
+        world.addNode('node-1')
+        world.start()
+        await judge.run(2_000)
+        for (const name of ['a', 'b']) world.addPod(name)
+        await judge.run(2_000)
+        for (const name of ['a', 'b']) world.expectOneBinding(name)
+        world.server.refuses = ({ subresource }) => subresource === 'binding'
+        world.addPod('c')
+        await judge.run(5_000)
+        const { length } = world.bindingsOf('c')
+        if (length <= MAX_TRIES_IN_FIVE_SECONDS) return
+        judge.fail(world.aboutPod('c', `You have tried to bind c ${length} times in five seconds, without an event.`))
+      },
+    }),
   ]
 }
 
@@ -129,5 +196,7 @@ async function expectPromptBinding(world: LessonWorld, pod: string, circumstance
   const sinceMs = world.elapsedMs
   await world.allBound(SOON_MS)
   const waitedMs = Math.round(world.elapsedMs - sinceMs)
-  if (waitedMs > PROMPTLY_MS) world.judge.fail(`The pod ${pod} has waited for ${waitedMs} ms, ${circumstance}.`)
+  if (waitedMs <= PROMPTLY_MS) return
+  const caption = `${pod} got its node only after ${waitedMs} ms.`
+  world.judge.fail(world.aboutPod(pod, `The pod ${pod} has waited for ${waitedMs} ms, ${circumstance}.`, caption))
 }

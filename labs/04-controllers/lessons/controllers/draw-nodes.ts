@@ -27,6 +27,7 @@ function drawNode(view: View, node: Stored<Node>, pods: readonly Stored<Pod>[]):
   const isOff = view.isTrue && !view.world.kubelets.isAlive(name)
   const caption = view.blames ? complaintAbout(node, pods, isOff) : undefined
   return {
+    id: view.isTrue ? node.metadata.uid : undefined,
     title: name,
     note: `${isOff ? 'no power · ' : ''}Ready: ${readyOf(node)}`,
     look: 'node',

@@ -26,8 +26,9 @@ export function drawReplicaSets(view: View): Box[] {
 
 function drawReplicaSet(view: View, set: Stored<ReplicaSet>, pods: readonly Stored<Pod>[]): Box[] {
   const wanted = set.spec?.replicas ?? 1
-  // The pods that hang over are those that should go: the wrongly created ones, and then those that are not ready.
-  const rankOf = (pod: Stored<Pod>) => (view.world.wrongUids.has(pod.metadata.uid) ? 2 : isReady(pod) ? 0 : 1)
+  const { problem } = view.world.judge
+  // The pods that hang over are those that should go: a wrongly created one, and then those that are not ready.
+  const rankOf = (pod: Stored<Pod>) => (pod.metadata.uid === problem?.about?.id ? 2 : isReady(pod) ? 0 : 1)
   const active = pods.filter(isActive).sort((a, b) => rankOf(a) - rankOf(b))
   const inactive = pods.filter((pod) => !isActive(pod))
   const surplus = active.length - wanted
@@ -38,6 +39,7 @@ function drawReplicaSet(view: View, set: Stored<ReplicaSet>, pods: readonly Stor
   const isWrong = view.blames && surplus !== 0
   const boxes: Box[] = [
     {
+      id: view.isTrue ? set.metadata.uid : undefined,
       title: `ReplicaSet ${nameOf(set)}`,
       note: `wants ${wanted}, has ${active.length}`,
       look: 'plain',
@@ -50,7 +52,7 @@ function drawReplicaSet(view: View, set: Stored<ReplicaSet>, pods: readonly Stor
     },
   ]
   // No pod was created wrongly, so the surplus comes from a change of the ReplicaSet.
-  const isScaledDown = surplus > 0 && view.world.wrongUids.size === 0 && (set.metadata.generation ?? 1) > 1
+  const isScaledDown = surplus > 0 && !problem?.caller && (set.metadata.generation ?? 1) > 1
   if (isWrong && isScaledDown) {
     boxes.push({ state: 'wrong', caption: `It was scaled down to ${wanted}, and the surplus is not deleted.` })
   }
@@ -60,10 +62,11 @@ function drawReplicaSet(view: View, set: Stored<ReplicaSet>, pods: readonly Stor
   return boxes
 }
 
-function drawStatus({ world, blames }: View, set: Stored<ReplicaSet>): Box {
+function drawStatus({ world, blames, isTrue }: View, set: Stored<ReplicaSet>): Box {
   const { replicas = 0, readyReplicas = 0 } = set.status ?? {}
   const isWrong = blames && whyWrongStatus(world, objectKey(set)) !== undefined
   return {
+    id: isTrue ? `${set.metadata.uid}/status` : undefined,
     look: 'plain',
     state: isWrong ? 'wrong' : undefined,
     code: [`status: { replicas: ${replicas}, readyReplicas: ${readyReplicas} }`],

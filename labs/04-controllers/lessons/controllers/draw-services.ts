@@ -52,6 +52,7 @@ export function drawServices(view: View): Box[] {
     const selector = labelsText(service.spec?.selector)
     const caption = view.blames ? complaintAbout(view, service) : undefined
     return {
+      id: view.isTrue ? service.metadata.uid : undefined,
       title: `Service ${nameOf(service)}`,
       note: selector ? `selects ${selector}` : 'no selector',
       look: 'brain',

@@ -5,7 +5,7 @@
  * `told`. With `traffic`, a scene that has Services shows the way of their requests instead.
  */
 import type { Box, Picture, Wire } from '#course/lessons/picture.ts'
-import { apiWires } from '#course/lessons/picture-parts.ts'
+import { apiWires, markOfError } from '#course/lessons/picture-parts.ts'
 import { resources } from '#kit/api/resources.ts'
 import { sentenceOf } from '#simulation/judge/fake-api-server.ts'
 import { isWrite } from '#simulation/judge/fake-connection.ts'
@@ -18,8 +18,7 @@ import { LessonWorld } from './lesson-world.ts'
 import type { View } from './view.ts'
 
 export function draw(world: ControllersWorld, shows: readonly string[]): Picture {
-  const { problem, thrown } = world.judge
-  const truth: View = { objects: world, world, isTrue: true, blames: problem !== undefined, shows }
+  const truth: View = { objects: world, world, isTrue: true, blames: world.judge.problem !== undefined, shows }
   const calledAddress = world instanceof LessonWorld ? world.calledAddress : undefined
   if (shows.includes('traffic') && (calledAddress || world.list(resources.services).length > 0)) {
     return drawTraffic(truth, calledAddress)
@@ -39,8 +38,7 @@ export function draw(world: ControllersWorld, shows: readonly string[]): Picture
     note: showsTold ? 'what they were told' : undefined,
     look: 'yours',
     grow: showsTold ? 1.4 : 1.1,
-    state: problem && thrown ? 'wrong' : undefined,
-    caption: problem && thrown ? 'They have thrown an error.' : undefined,
+    ...markOfError(world.judge),
     boxes: showsTold ? drawObjects({ ...truth, objects: world.told, isTrue: false, blames: false }) : drawWrites(world),
   }
   const [toYou, toServer] = apiWires(world)
@@ -58,11 +56,11 @@ function drawWrites({ requests }: ControllersWorld): Box[] {
   return [...counts].map(([title, count]) => ({ title, note: `${count} ×`, look: 'plain' }))
 }
 
-/** The write that has broken a rule stays on the wire. */
-function withWrongWrite({ judge, wrongUids, requests }: ControllersWorld, wire: Wire): Wire {
+/** The write that has broken a rule stays on the wire. If it has deleted its object, it is the only mark of that. */
+function withWrongWrite({ judge, requests }: ControllersWorld, wire: Wire): Wire {
   const write = requests.findLast(isWrite)
-  if (!judge.problem || wrongUids.size === 0 || !write) return wire
-  return { ...wire, messages: [{ id: 'wrong-write', label: sentenceOf(write), state: 'wrong' }] }
+  if (!judge.problem?.caller || !judge.problem.about || !write) return wire
+  return { ...wire, messages: [{ id: judge.problem.about.id, label: sentenceOf(write), state: 'wrong' }] }
 }
 
 function drawObjects(view: View): Box[] {

@@ -1,7 +1,9 @@
 /** Scenes about the garbage collector that only the lessons use. */
+
 import { emptySliceOf } from '#controllers/given/small/object-parts.ts'
 import type { Service } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
+import { about } from '#simulation/judge/finding.ts'
 import type { Scene } from '#simulation/judge/scenes.ts'
 import { GARBAGE } from '../../tests/small/sources.ts'
 import { type DefineScene, type LessonWorld, SOON_MS } from './lesson-world.ts'
@@ -24,7 +26,8 @@ export function garbageScenes(scene: DefineScene): Scene[] {
         world.delete(resources.services, 'web')
         await judge.eventually(() => {
           const [pod] = world.podsOf(set)
-          if (pod) return `The ReplicaSet web is gone, but its pod ${pod.metadata.name} still runs.`
+          if (pod)
+            return about(pod.metadata.uid, `The ReplicaSet web is gone, but its pod ${pod.metadata.name} still runs.`)
           return hasSlice(world, 'web') ? 'The Service web is gone, but its slice is still there.' : undefined
         }, SOON_MS)
         await judge.run(2_000)
@@ -63,24 +66,54 @@ export function garbageScenes(scene: DefineScene): Scene[] {
         }, SOON_MS)
       },
     }),
+    scene('a slice is deleted only once', GARBAGE, {
+      scenario: 'A Service is gone, and its slice has been deleted. The object of the slice stays for a while.',
+      rule: 'An object with a metadata.deletionTimestamp needs no second deletion.',
+      async play(world) {
+        addServiceWithSlice(world, 'web')
+        // Without a finalizer, a slice is gone at once.
+        const finalizers = ['example.com/backup']
+        world.change(resources.endpointSlices, 'web', ({ metadata }) => Object.assign(metadata, { finalizers }))
+        for (const kind of [resources.services, resources.endpointSlices]) world.delete(kind, 'web')
+        world.start()
+        await world.expectRest(3_000)
+      },
+    }),
     scene('a Service that is new is not gone', GARBAGE, {
-      scenario: 'A Service and its slice are created together. Watch events of Services are 10 seconds late.',
-      rule: 'Before you delete a slice because its owner is missing, ask the API server.',
+      scenario:
+        'In the namespace shop, a Service and its slice are created together. Watch events of Services are 10 ' +
+        'seconds late. Meanwhile, the API server begins to refuse your requests for Services.',
+      rule: 'Before you delete a slice because its owner is missing, ask the API server. Only NotFound counts.',
       async play(world, judge) {
         world.start()
         await judge.run(2_000)
         world.lag(resources.services, 10_000)
-        addServiceWithSlice(world, 'web')
+        addServiceWithSlice(world, 'shop/web')
         world.onChange(resources.endpointSlices, ({ after }) => {
           if (!after) judge.report('You have deleted the slice web. Its owner, the Service web, exists.')
         })
-        await judge.run(5_000)
+        await judge.run(4_000)
+        world.server.refuses = ({ resource }) => resource === resources.services
+        await judge.run(4_000)
+      },
+    }),
+    scene('an owner is in the namespace of its pod', GARBAGE, {
+      scenario:
+        'In the namespace shop, a ReplicaSet and its pod are created together. Watch events of ReplicaSets are 10 ' +
+        'seconds late.',
+      rule: 'Ask for the owner in the namespace of the object that names it.',
+      async play(world, judge) {
+        world.start()
+        await judge.run(2_000)
+        world.lag(resources.replicaSets, 10_000)
+        world.addPod('shop/web-1', 'web', world.addReplicaSet('shop/web', 1))
+        await judge.run(4_000)
       },
     }),
   ]
 }
 
-function addServiceWithSlice(world: LessonWorld, name: string): void {
-  world.addService(name)
-  world.create(resources.endpointSlices, name, emptySliceOf(world.get<Service>(resources.services, name)!))
+function addServiceWithSlice(world: LessonWorld, key: string): void {
+  world.addService(key)
+  world.create(resources.endpointSlices, key, emptySliceOf(world.get<Service>(resources.services, key)!))
 }

@@ -1,5 +1,7 @@
 /** The world of the scenes that only the lessons use. */
+
 import type { ReplicaSet, Stored } from '#kit/api/objects.ts'
+import type { Finding } from '#simulation/judge/finding.ts'
 import type { Caller } from '#simulation/judge/judge.ts'
 import type { scenesIn } from '#simulation/judge/scenes.ts'
 import { ControllersWorld } from '../../tests/small/world.ts'
@@ -7,7 +9,7 @@ import { ControllersWorld } from '../../tests/small/world.ts'
 export type DefineScene = ReturnType<typeof scenesIn<LessonWorld>>
 
 export interface WrongWrite {
-  readonly problem: string
+  readonly problem: Finding
   readonly caller: Caller
 }
 

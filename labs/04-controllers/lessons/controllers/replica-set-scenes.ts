@@ -1,6 +1,8 @@
 /** Scenes about ReplicaSets that only the lessons use. Each shows one thing, and ends soon. */
+
 import type { ReplicaSet } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
+import { about } from '#simulation/judge/finding.ts'
 import type { Scene } from '#simulation/judge/scenes.ts'
 import { isReady } from '../../tests/small/checks.ts'
 import { EXPECTATIONS, REPLICA_SET } from '../../tests/small/sources.ts'
@@ -23,15 +25,32 @@ export function replicaSetScenes(scene: DefineScene): Scene[] {
       },
     }),
     scene('a ReplicaSet counts only its own pods', REPLICA_SET, {
-      scenario: 'The ReplicaSet web wants three pods, and has one. Another ReplicaSet, shop, has two pods.',
+      scenario:
+        'The ReplicaSet web wants three pods, and has one. One more pod has no owner, and one is left from an ' +
+        'earlier web. Another ReplicaSet, shop, has two pods, and wants one.',
       rule: 'A pod belongs to the ReplicaSet whose uid is in its owner reference.',
       async play(world, judge) {
         world.addWithPods('shop', 2)
+        world.scale('shop', 1)
+        world.addPod('single')
+        world.addPod('old', 'web', world.addReplicaSet('web', 1))
+        world.delete(resources.replicaSets, 'web')
         world.addPod('web-1', 'web', world.addReplicaSet('web', 3))
         await judge.run(1_000)
         world.start()
-        await world.rightPods(SOON_MS)
+        await world.rightPods(SOON_MS, 'default/shop')
         await judge.run(2_000)
+      },
+    }),
+    scene('a pod that is not ready is still active', REPLICA_SET, {
+      scenario: 'The only pod of a ReplicaSet runs, but its program has stopped answering.',
+      rule: 'A pod is active until it has ended, or is being deleted. Nothing else matters.',
+      async play(world, judge) {
+        world.addWithPods('web', 1)
+        await judge.run(1_000)
+        world.setStatus('web-1', 'Running', 'False')
+        world.start()
+        await judge.run(3_000)
       },
     }),
     scene('a pod that has failed is replaced', REPLICA_SET, {
@@ -95,6 +114,24 @@ export function replicaSetScenes(scene: DefineScene): Scene[] {
         if (!world.podsOf(set).some(isReady)) judge.fail('You have deleted web-1, the only pod that was ready.')
       },
     }),
+    scene('a pod that has not started is not ready', REPLICA_SET, {
+      scenario: 'A ReplicaSet has three pods. web-2 is still Pending, and has no conditions. Then it wants two.',
+      rule: 'A pod is ready only if its condition Ready is True. All others go first.',
+      async play(world, judge) {
+        const set = world.addReplicaSet('web', 3)
+        for (const name of ['web-1', 'web-2', 'web-3']) {
+          world.kubelets.areNewPodsPending = name === 'web-2'
+          world.addPod(name, 'web', set)
+        }
+        await judge.run(1_000)
+        world.scale('web', 2)
+        world.start()
+        await judge.eventually(() => {
+          const message = 'web wants two pods, and you have kept web-2, which is not ready.'
+          return world.podsOf(set).every(isReady) ? undefined : about(world.uidOf(resources.pods, 'web-2'), message)
+        }, SOON_MS)
+      },
+    }),
     scene('a pod that waits is not replaced', REPLICA_SET, {
       scenario: 'The cluster is full, so new pods stay Pending. A ReplicaSet is scaled from three pods to four.',
       rule: 'A pod is active from its creation on, also while it waits for a node.',
@@ -125,6 +162,31 @@ export function replicaSetScenes(scene: DefineScene): Scene[] {
         await world.rightStatus('web')
         await judge.run(2_000)
         await world.expectRest(5_000)
+      },
+    }),
+    scene('each ReplicaSet has a status of its own', REPLICA_SET, {
+      scenario:
+        'There are two ReplicaSets, and the status of shop lacks readyReplicas. A pod of web fails. Then web is ' +
+        'scaled up while new pods are refused.',
+      rule: 'A status counts the active pods of its own ReplicaSet, and not those that it wants.',
+      async play(world, judge) {
+        world.addWithPods('shop', 1)
+        const web = world.addWithPods('web', 2)
+        world.change<ReplicaSet>(resources.replicaSets, 'shop', (set) =>
+          Object.assign(set, { status: { replicas: 1 } }),
+        )
+        await judge.run(1_000)
+        world.start()
+        world.setStatus('web-1', 'Failed', 'False')
+        await world.rightPods(SOON_MS)
+        await judge.run(2_000)
+        for (const name of ['shop', 'web']) await world.rightStatus(name)
+        world.server.refuses = ({ verb }) => verb === 'create'
+        world.scale('web', 3)
+        await judge.run(3_000)
+        if (world.get<ReplicaSet>(resources.replicaSets, 'web')?.status?.replicas !== 3) return
+        const message = 'The status of web has replicas 3, but its third pod was refused.'
+        judge.fail(about(`${web.metadata.uid}/status`, message))
       },
     }),
     scene('late events cause no extra pods', EXPECTATIONS, {
@@ -164,6 +226,23 @@ export function replicaSetScenes(scene: DefineScene): Scene[] {
         await judge.run(12_000)
       },
     }),
+    scene('after an error, only a fresh count helps', EXPECTATIONS, {
+      scenario:
+        'A ReplicaSet in the namespace shop wants one pod. The answer to your creation is lost. Later, lists are ' +
+        'refused. The events of pods are 10 seconds late.',
+      rule: 'Create a pod only if a list of its namespace has just shown that it is missing. An error ends the sync.',
+      async play(world, judge) {
+        world.lag(resources.pods, 10_000)
+        world.start()
+        await judge.run(1_000)
+        world.lose('answer', ({ verb }) => verb === 'create')
+        world.addReplicaSet('shop/web', 1)
+        await judge.run(4_000)
+        judge.note('the API server refuses to list pods')
+        world.server.refuses = ({ verb, resource }) => verb === 'list' && resource === resources.pods
+        await judge.run(4_000)
+      },
+    }),
   ]
 }
 
@@ -184,9 +263,11 @@ async function watchForSurplus(world: LessonWorld, limit: number, ms: number): P
   const first = await world.runDespiteWrongWrites(ms, () => {
     const count = world.list(resources.pods).length
     if (count < limit) return
-    const wanted = world.get<ReplicaSet>(resources.replicaSets, 'web')!.spec!.replicas
+    const { metadata, spec } = world.get<ReplicaSet>(resources.replicaSets, 'web')!
     const seconds = ((world.elapsedMs - startMs) / 1000).toFixed(1)
-    world.judge.report(`web wants ${wanted} pods, and has ${count} after ${seconds} seconds.`)
+    world.judge.report(
+      about(metadata.uid, `web wants ${spec!.replicas} pods, and has ${count} after ${seconds} seconds.`),
+    )
   })
   if (first) world.judge.fail(first.problem, first.caller)
 }

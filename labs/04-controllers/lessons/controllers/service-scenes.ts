@@ -1,6 +1,8 @@
 /** Scenes about Services that only the lessons use. The pods run before the controllers start. */
+
 import type { EndpointSlice, Pod, Service } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
+import { about, type Finding } from '#simulation/judge/finding.ts'
 import type { Scene } from '#simulation/judge/scenes.ts'
 import { SERVICE_LABEL, whyWrongSlices } from '../../tests/small/checks.ts'
 import { SLICES } from '../../tests/small/sources.ts'
@@ -49,6 +51,35 @@ export function serviceScenes(scene: DefineScene): Scene[] {
         await world.rightSlices(SOON_MS)
       },
     }),
+    scene('a pod needs all labels of the selector', SLICES, {
+      scenario: 'A selector has two labels. The pod a has both, and a third one. The pod b has only one of them.',
+      rule: 'A Service selects the pods that have each label of its selector. They may have more.',
+      async play(world, judge) {
+        const selector = { app: 'web', tier: 'front' }
+        const labels = { ...selector, version: '2' }
+        for (const name of ['a', 'b']) world.addPod(name)
+        world.change<Pod>(resources.pods, 'a', ({ metadata }) => Object.assign(metadata, { labels }))
+        world.addService('web', { selector })
+        await judge.run(1_000)
+        world.start()
+        await judge.eventually(() => whyWrongSlice(world), SOON_MS)
+      },
+    }),
+    scene('a Service that owns no slice gets one', SLICES, {
+      scenario: 'The Service web selects no pod. A slice without an owner exists. Later, the slice of web is deleted.',
+      rule: 'Look in each pass whether the Service owns a slice. One without pods gets a slice without endpoints.',
+      async play(world, judge) {
+        world.create<EndpointSlice>(resources.endpointSlices, 'by-hand', { addressType: 'IPv4', endpoints: [] })
+        world.addService('web')
+        world.start()
+        await judge.eventually(() => whyWrongSlice(world), SOON_MS)
+        judge.note('somebody deletes the slice of web')
+        for (const { metadata } of world.list(resources.endpointSlices)) {
+          if (metadata.name !== 'by-hand') world.delete(resources.endpointSlices, metadata.name)
+        }
+        await judge.eventually(() => whyWrongSlice(world), SOON_MS)
+      },
+    }),
     scene('a Service without a selector is left alone', SLICES, {
       scenario: 'The Service database has no selector. Later, the Service archive is created, with an empty one.',
       rule: 'If the selector of a Service is missing or empty, its user writes the slice.',
@@ -62,21 +93,24 @@ export function serviceScenes(scene: DefineScene): Scene[] {
           await judge.run(3_000)
           const [slice] = world.list<EndpointSlice>(resources.endpointSlices)
           if (!slice) continue
-          judge.fail(
-            `The Service ${name} has no selector, but you have given it a slice with ` +
-              `${slice.endpoints?.length ?? 0} of the 2 pods.`,
-            world.requests.findLast(({ verb }) => verb === 'create')?.caller,
-          )
+          const count = slice.endpoints?.length ?? 0
+          const message = `The Service ${name} has no selector, but you have given it a slice with ${count} of the 2 pods.`
+          const creation = world.requests.findLast(({ verb }) => verb === 'create')
+          judge.fail(about(world.uidOf(resources.services, name), message), creation?.caller)
         }
       },
     }),
     scene('a slice has only what its Service selects', SLICES, {
-      scenario: 'Three pods have the label app=web. One is in another namespace, and one has no address yet.',
+      scenario:
+        'Four pods have the label app=web. One is in another namespace. Two have no address: one is Pending, and ' +
+        'the sandbox of the other one has stopped.',
       rule: 'Select only the pods of the same namespace that have an address.',
       async play(world, judge) {
         for (const key of ['a', 'shop/b']) world.addPod(key)
         world.kubelets.areNewPodsPending = true
-        world.addPod('c')
+        for (const name of ['c', 'd']) world.addPod(name)
+        world.change<Pod>(resources.pods, 'd', ({ spec }) => Object.assign(spec!, { nodeName: 'node-1' }))
+        world.setStatus('d', 'Running', 'False')
         world.addService('web')
         await judge.run(1_000)
         world.start()
@@ -107,12 +141,38 @@ export function serviceScenes(scene: DefineScene): Scene[] {
         await follows()
       },
     }),
+    scene('a pod that has ended leaves its slice', SLICES, {
+      scenario: 'The Service web has the pods a and b. Then a fails.',
+      rule: 'Leave out each pod that is not active. Update the slice: without one, a Service serves nobody.',
+      async play(world, judge) {
+        for (const name of ['a', 'b']) world.addPod(name)
+        world.addService('web')
+        await judge.run(1_000)
+        world.start()
+        await world.rightSlices(SOON_MS)
+        const uid = world.uidOf(resources.services, 'web')
+        world.onChange(resources.endpointSlices, () => {
+          if (hasSlice(world, 'web')) return
+          judge.report(about(uid, 'You have deleted the slice of web, so no request reaches b.'))
+        })
+        world.setStatus('a', 'Failed', 'False')
+        const ip = world.get<Pod>(resources.pods, 'a')!.status!.podIP!
+        await judge.eventually(() => {
+          const endpoints = world
+            .list<EndpointSlice>(resources.endpointSlices)
+            .flatMap((slice) => slice.endpoints ?? [])
+          const isListed = endpoints.some(({ addresses }) => addresses.includes(ip))
+          return isListed ? about(uid, `The pod a has failed, but the slice still has its address ${ip}.`) : undefined
+        }, SOON_MS)
+      },
+    }),
   ]
 }
 
-function whyWrongSlice(world: LessonWorld): string | undefined {
-  if (!hasSlice(world, 'web')) return 'The Service web has no slice, so its traffic goes nowhere.'
-  return whyWrongSlices(world, world.get<Service>(resources.services, 'web')!)
+function whyWrongSlice(world: LessonWorld): Finding | undefined {
+  const service = world.get<Service>(resources.services, 'web')!
+  if (hasSlice(world, 'web')) return whyWrongSlices(world, service)
+  return about(service.metadata.uid, 'The Service web has no slice, so its traffic goes nowhere.')
 }
 
 export function hasSlice(world: LessonWorld, service: string): boolean {

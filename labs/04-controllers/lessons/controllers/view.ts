@@ -19,7 +19,7 @@ export interface View {
 export function drawPods(view: View, pods: readonly Stored<Pod>[]): Chip[] {
   const jsonOf = jsonFinder(view.world, resources.pods)
   return pods.map((pod) => {
-    const isWrong = view.blames && view.world.wrongUids.has(pod.metadata.uid)
+    const isWrong = view.blames && view.world.judge.problem?.about?.id === pod.metadata.uid
     const chip = { id: pod.metadata.uid, label: nameOf(pod), ...lookOfPod(view, pod), json: jsonOf(pod) }
     return isWrong ? { ...chip, state: 'wrong' } : chip
   })

@@ -8,7 +8,7 @@ import { jsonFinder } from '#course/lessons/picture-parts.ts'
 import type { Deployment, ReplicaSet, Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { imageOf, type PlayedPod } from '../../tests/deployments/replica-sets.ts'
-import type { DeploymentsWorld } from '../../tests/deployments/world.ts'
+import { type DeploymentsWorld, missingSetId } from '../../tests/deployments/world.ts'
 
 const DEPLOYMENTS = 'Deployments'
 const REPLICA_SETS = 'ReplicaSets'
@@ -38,34 +38,43 @@ function drawDeployment(world: DeploymentsWorld, deployment: Stored<Deployment>,
   const { metadata, spec, status } = deployment
   const wanted = [`spec.replicas: ${spec?.replicas}`, `image: ${imageOf(deployment)}`]
   const reported = STATUS_FIELDS.map((field) => `status.${field}: ${status?.[field] ?? 0}`)
-  const isStatusWrong = world.judge.problem?.message.includes('The status of')
+  const about = world.judge.problem?.about
   return {
+    id: metadata.uid,
     title: `Deployment ${metadata.namespace === 'default' ? '' : `${metadata.namespace}/`}${metadata.name}`,
     look: 'plain',
     code: shows.includes('status') ? [...wanted, ...reported] : wanted,
-    state: isStatusWrong ? 'wrong' : undefined,
-    caption: isStatusWrong ? 'The status does not match the pods.' : undefined,
+    ...(about?.id === metadata.uid && { state: 'wrong', caption: about.caption }),
     json: jsonFinder(world, resources.deployments)(deployment),
   }
 }
 
 function drawReplicaSets(world: DeploymentsWorld, deployment: Stored<Deployment>): Box[] {
-  const hasFailed = world.judge.problem !== undefined
+  const blamedId = (world.wrong ?? world.judge.problem)?.about?.id
   const image = imageOf(deployment)
   const sets = setsInOrder(world, deployment)
   const boxes = sets.map(
     (set): Box => ({
+      id: set.metadata.uid,
       title: `ReplicaSet for ${imageOf(set)}`,
       note: `wants ${set.spec?.replicas}, ${set.status?.readyReplicas ?? 0} ready`,
       look: 'plain',
-      state: world.wrong?.uid === set.metadata.uid ? 'wrong' : undefined,
+      state: set.metadata.uid === blamedId ? 'wrong' : undefined,
       chips: world.replicaSets.podsOf(set.metadata.uid).map((pod) => drawPod(pod, set)),
       json: jsonFinder(world, resources.replicaSets)(set),
     }),
   )
   if (sets.some((set) => imageOf(set) === image)) return boxes
-  const caption = hasFailed ? `No pod runs ${image}.` : undefined
-  return [...boxes, { title: `no ReplicaSet for ${image}`, look: 'plain', state: hasFailed ? 'wrong' : 'off', caption }]
+  const missing: Box = {
+    id: missingSetId(deployment),
+    title: `no ReplicaSet for ${image}`,
+    look: 'plain',
+    state: 'off',
+  }
+  return [
+    ...boxes,
+    missing.id === blamedId ? { ...missing, state: 'wrong', caption: `No pod runs ${image}.` } : missing,
+  ]
 }
 
 /** It has a place for each ready pod that the Deployment wants. */
@@ -75,6 +84,7 @@ function drawVisitors(world: DeploymentsWorld, deployment: Stored<Deployment>): 
   const isWrong = world.judge.problem !== undefined && ready.length < wanted
   const complaint = ready.length === 0 ? 'The site is down.' : 'Too few pods are ready.'
   return {
+    id: 'visitors',
     title: 'Visitors reach',
     note: `${ready.length} of ${wanted} ready pods`,
     look: 'plain',

@@ -220,7 +220,8 @@ function lastScenes(scene: DefineScene): Scene[] {
         world.addDeployment('web', 2, BROKEN)
         judge.always(() => {
           const ready = world.deployment().status?.readyReplicas
-          return ready ? `The status of the new web has readyReplicas ${ready}. None of its pods is ready.` : undefined
+          if (!ready) return undefined
+          return world.aboutStatus(`The status of the new web has readyReplicas ${ready}. None of its pods is ready.`)
         })
         await judge.run(10_000)
         world.server.refuses = () => false

@@ -1,10 +1,12 @@
 /** The world of the Deployment controller: a user who changes Deployments, and ReplicaSets that get their pods. */
+
 import { hasFields } from '#kit/api/has-fields.ts'
 import { controllerOf, type Deployment, objectKey, type ReplicaSet, type Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { Context } from '#kit/contracts/component-context.ts'
 import { FakeCluster } from '#simulation/judge/fake-cluster.ts'
-import type { Judge } from '#simulation/judge/judge.ts'
+import { about, type Finding, type FullFinding } from '#simulation/judge/finding.ts'
+import type { Check, Judge } from '#simulation/judge/judge.ts'
 import { imageOf, PlayedReplicaSets } from './replica-sets.ts'
 import { type Limit, writeProblem } from './rules.ts'
 
@@ -20,17 +22,17 @@ export class DeploymentsWorld extends FakeCluster {
   /** The limits of a rolling update that this scene checks. */
   limits: readonly Limit[] = ['no gap', 'one extra pod']
   /** The first write that has broken a rule. */
-  wrong: { readonly uid: string; readonly problem: string } | undefined
+  wrong: FullFinding | undefined
 
   constructor(judge: Judge, controller: DeploymentController) {
     super(judge, (context) => judge.start(controller, context))
     this.onChange<ReplicaSet>(resources.replicaSets, (change) => {
       const problem = change.isYours && !this.wrong && writeProblem(this, change)
       if (!problem) return
-      this.wrong = { uid: (change.after ?? change.before)!.metadata.uid, problem }
+      this.wrong = about((change.after ?? change.before)!.metadata.uid, problem)
       this.server.onServed = ({ caller }) => {
         this.server.onServed = () => {}
-        this.clock.setTimer(AFTERMATH_MS, () => judge.report(problem, caller))
+        this.clock.setTimer(AFTERMATH_MS, () => judge.report(this.wrong!, caller))
       }
     })
   }
@@ -72,8 +74,8 @@ export class DeploymentsWorld extends FakeCluster {
   }
 
   /** As `judge.eventually`, but it never ends between a wrong write and its report. */
-  until(check: () => string | undefined, withinMs = ROLLOUT_MS): Promise<void> {
-    return this.judge.eventually(() => this.wrong?.problem ?? check(), withinMs)
+  until(check: Check, withinMs = ROLLOUT_MS): Promise<void> {
+    return this.judge.eventually(() => this.wrong ?? check(), withinMs)
   }
 
   /** Waits until the Deployment has as many pods as it wants, and all are ready and of its template. */
@@ -86,25 +88,38 @@ export class DeploymentsWorld extends FakeCluster {
     return this.until(() => {
       const status: Record<string, unknown> = { ...this.deployment().status }
       const field = Object.keys(wanted).find((name) => !hasFields(status[name], wanted[name]))
-      return field && `The status of web has ${field} ${status[field] ?? 0}. The right number is ${wanted[field]}.`
+      if (!field) return undefined
+      return this.aboutStatus(
+        `The status of web has ${field} ${status[field] ?? 0}. The right number is ${wanted[field]}.`,
+      )
     }, 30_000)
   }
 
-  #whyNotRolledOut(deployment: Stored<Deployment>): string | undefined {
+  aboutStatus(message: string): Finding {
+    return about(this.deployment().metadata.uid, message, 'The status does not match the pods.')
+  }
+
+  #whyNotRolledOut(deployment: Stored<Deployment>): Finding | undefined {
     const name = `The Deployment ${objectKey(deployment)}`
     const sets = this.setsOf(deployment)
-    if (sets.length === 0) return `${name} owns no ReplicaSet, so it has no pods.`
+    if (sets.length === 0) return about(missingSetId(deployment), `${name} owns no ReplicaSet, so it has no pods.`)
     const image = imageOf(deployment)
     const current = sets.find((set) => imageOf(set) === image)
-    if (!current) return `${name} wants the image ${image}, but none of its ReplicaSets has it.`
+    if (!current)
+      return about(missingSetId(deployment), `${name} wants the image ${image}, but none of its ReplicaSets has it.`)
     for (const set of sets) {
       const wanted = set === current ? deployment.spec!.replicas : 0
-      const about = `The ReplicaSet for ${imageOf(set)}`
+      const aboutSet = (trouble: string) => about(set.metadata.uid, `The ReplicaSet for ${imageOf(set)} ${trouble}`)
       const wantsNow = set.spec?.replicas === 1 ? '1 pod' : `${set.spec?.replicas} pods`
-      if (set.spec?.replicas !== wanted) return `${about} wants ${wantsNow}. It should want ${wanted}.`
+      if (set.spec?.replicas !== wanted) return aboutSet(`wants ${wantsNow}. It should want ${wanted}.`)
       const pods = this.replicaSets.podsOf(set.metadata.uid)
-      if (pods.length !== wanted || !pods.every(({ isReady }) => isReady)) return `${about} has not come to rest.`
+      if (pods.length !== wanted || !pods.every(({ isReady }) => isReady)) return aboutSet('has not come to rest.')
     }
     return undefined
   }
+}
+
+/** In the picture, a box stands for the ReplicaSet that a Deployment lacks. */
+export function missingSetId({ metadata }: Stored<Deployment>): string {
+  return `${metadata.uid}/missing`
 }

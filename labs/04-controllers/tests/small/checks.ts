@@ -1,54 +1,60 @@
 /** What the scenes wait for. Each function whose name begins with "why" says what is still wrong, if anything is. */
+
 import type { EndpointSlice, Node, Pod, ReplicaSet, Service, Stored } from '#kit/api/objects.ts'
 import { controllerOf, objectKey } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { matchesLabels } from '#kit/api/selectors.ts'
+import { about, type Finding } from '#simulation/judge/finding.ts'
 import type { ControllersWorld } from './world.ts'
 
 export const SERVICE_LABEL = 'kubernetes.io/service-name'
 
-export function whyWrongPods(world: ControllersWorld, set: Stored<ReplicaSet>): string | undefined {
+export function whyWrongPods(world: ControllersWorld, set: Stored<ReplicaSet>): Finding | undefined {
   const pods = world.podsOf(set)
   const wanted = set.spec!.replicas
   const key = objectKey(set)
   const wantedPods = wanted === 1 ? '1 active pod' : `${wanted} active pods`
-  if (pods.length !== wanted) return `The ReplicaSet ${key} wants ${wantedPods}, and has ${pods.length}.`
+  const { uid } = set.metadata
+  if (pods.length !== wanted) return about(uid, `The ReplicaSet ${key} wants ${wantedPods}, and has ${pods.length}.`)
   return pods.some(({ spec }) => !spec?.nodeName) ? `The pods of ${key} are too new to run.` : undefined
 }
 
-export function whyWrongStatus(world: ControllersWorld, key: string): string | undefined {
+export function whyWrongStatus(world: ControllersWorld, key: string): Finding | undefined {
   const set = world.get<ReplicaSet>(resources.replicaSets, key)!
   const { replicas = 0, readyReplicas = 0 } = set.status ?? {}
   const active = world.podsOf(set).length
   const ready = world.podsOf(set).filter(isReady).length
   if (replicas === active && readyReplicas === ready) return undefined
   const says = `The status of ${key} has replicas ${replicas} and readyReplicas ${readyReplicas}.`
-  return `${says} There are ${active} active pods, and ${ready} of them are ready.`
+  return about(`${set.metadata.uid}/status`, `${says} There are ${active} active pods, and ${ready} of them are ready.`)
 }
 
-export function whyWrongSlices(world: ControllersWorld, service: Stored<Service>): string | undefined {
+export function whyWrongSlices(world: ControllersWorld, service: Stored<Service>): Finding | undefined {
   if (!service.spec?.selector) return undefined
   const { namespace, name, uid } = service.metadata
   const slices = world
     .list<EndpointSlice>(resources.endpointSlices)
     .filter(({ metadata }) => metadata.namespace === namespace && metadata.labels?.[SERVICE_LABEL] === name)
-  const about = `The EndpointSlices with the label ${SERVICE_LABEL}=${name}`
-  if (slices.some(({ addressType }) => addressType !== 'IPv4')) return `${about} need the addressType IPv4.`
+  const these = `The EndpointSlices with the label ${SERVICE_LABEL}=${name}`
+  if (slices.some(({ addressType }) => addressType !== 'IPv4')) return about(uid, `${these} need the addressType IPv4.`)
   const isOwned = slices.every((slice) => controllerOf(slice)?.uid === uid)
-  if (!isOwned) return `${about} need their Service as their controlling owner.`
+  if (!isOwned) return about(uid, `${these} need their Service as their controlling owner.`)
   const found = listOf(slices.flatMap(targetsInSlice))
   const wanted = listOf(targetsOfService(world, service))
   if (found === wanted) return undefined
   const key = objectKey(service)
-  if (slices.length === 0) return `No EndpointSlice in the namespace of ${key} has the label ${SERVICE_LABEL}=${name}.`
-  return `The slices of ${key} lead to ${found}. Its active, ready pods are at ${wanted}.`
+  return slices.length === 0
+    ? about(uid, `No EndpointSlice in the namespace of ${key} has the label ${SERVICE_LABEL}=${name}.`)
+    : about(uid, `The slices of ${key} lead to ${found}. Its active, ready pods are at ${wanted}.`)
 }
 
-export function whyNotEvacuated(world: ControllersWorld, name: string): string | undefined {
+export function whyNotEvacuated(world: ControllersWorld, name: string): Finding | undefined {
   const ready = readyOf(world.get<Node>(resources.nodes, name))
-  if (ready !== 'Unknown') return `${name} is dead, and its condition Ready is ${ready}. It should be Unknown.`
+  const uid = world.uidOf(resources.nodes, name)
+  if (ready !== 'Unknown')
+    return about(uid, `${name} is dead, and its condition Ready is ${ready}. It should be Unknown.`)
   const stranded = world.list<Pod>(resources.pods).find((pod) => pod.spec?.nodeName === name && isActive(pod))
-  return stranded && `The pod ${objectKey(stranded)} is on the dead ${name}, and is not being deleted.`
+  return stranded && about(uid, `The pod ${objectKey(stranded)} is on the dead ${name}, and is not being deleted.`)
 }
 
 export function isActive({ metadata, status }: Pod): boolean {

@@ -1,9 +1,11 @@
 /** The world of the small controllers: nodes with their kubelets, and a user who creates ReplicaSets and Services. */
+
 import type { EndpointSlice, Node, Pod, ReplicaSet, Service, ServiceSpec, Stored } from '#kit/api/objects.ts'
 import { controllerOf, objectKey } from '#kit/api/objects.ts'
 import { type Resource, resources } from '#kit/api/resources.ts'
 import type { Context } from '#kit/contracts/component-context.ts'
 import { type Change, FakeCluster } from '#simulation/judge/fake-cluster.ts'
+import { about, type Finding } from '#simulation/judge/finding.ts'
 import type { Judge } from '#simulation/judge/judge.ts'
 import type { scenesIn } from '#simulation/judge/scenes.ts'
 import { isActive, whyNotEvacuated, whyWrongPods, whyWrongSlices, whyWrongStatus } from './checks.ts'
@@ -21,10 +23,8 @@ const POD_SPEC = { containers: [{ name: 'web', image: 'demo', ports: [{ name: 'h
 
 export class ControllersWorld extends FakeCluster {
   readonly kubelets: Kubelets
-  /** The objects whose write has broken a rule. */
-  readonly wrongUids = new Set<string>()
   /** A lesson may let the scene go on for a while, to show where the mistake leads. */
-  onWrongWrite = (problem: string): void => this.judge.report(problem)
+  onWrongWrite = (problem: Finding): void => this.judge.report(problem)
 
   constructor(judge: Judge, controllers: Controllers) {
     super(judge, (context) => judge.start(controllers, context))
@@ -108,9 +108,7 @@ export class ControllersWorld extends FakeCluster {
   #checkWrites<T>(resource: Resource, problemOf: (change: Change<T>) => string | undefined): void {
     this.onChange<T>(resource, (change) => {
       const problem = change.isYours && problemOf(change)
-      if (!problem) return
-      this.wrongUids.add((change.after ?? change.before)!.metadata.uid)
-      this.onWrongWrite(problem)
+      if (problem) this.onWrongWrite(about((change.after ?? change.before)!.metadata.uid, problem))
     })
   }
 }

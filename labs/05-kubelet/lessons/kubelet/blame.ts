@@ -1,61 +1,37 @@
-/** Finds the place in the kubelet's picture that a verdict is about, and says in a sentence what one sees there. */
+/** Says in a sentence what one sees at the place in the kubelet's picture that a verdict is about. */
 import type { Pod, Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
+import type { About } from '#simulation/judge/finding.ts'
 import { readyOf } from '../../tests/small/checks.ts'
 import type { SceneSandbox } from '../../tests/small/runtime.ts'
 import type { KubeletWorld } from '../../tests/small/world.ts'
 
-export interface Blame {
-  /** The uid of a pod, the id of a sandbox, "Node" or "Lease". */
-  readonly id: string
-  readonly caption?: string
-}
-
 /** With more runs than this, a container is in a crash loop. */
 const MANY_RUNS = 5
 
-/** Undefined as long as the scene goes well. */
-export function blameOf(world: KubeletWorld): Blame | undefined {
-  const message = world.judge.problem?.message
-  if (!message) return undefined
-  if (message.includes('Lease')) return { id: 'Lease' }
-  if (message.includes('Node')) return { id: 'Node' }
-  const { sandboxes } = world.runtime
-  const isWrong = ({ id }: { id: string }) => id === world.wrongId
-  const wrong = sandboxes.find((sandbox) => isWrong(sandbox) || sandbox.containers.some(isWrong))
-  if (wrong) return { id: wrong.id, caption: captionOfWrongCall(message) }
-  const orphan = sandboxes.find(({ podUid, id }) => !world.podOf(podUid) && message.includes(id))
-  if (orphan) return { id: orphan.id, caption: 'Its pod is gone, and it is still here.' }
+/**
+ * The box to mark: a pod by its uid, a sandbox, "Node" or "Lease". A verdict about a container marks its sandbox. In a
+ * scene with one pod, a verdict is about that pod unless it names something else.
+ */
+export function blameOf(world: KubeletWorld): About | undefined {
+  const { problem } = world.judge
+  if (!problem) return undefined
   const pods = world.list<Pod>(resources.pods)
-  const words = message.split(/[\s.,]+/)
-  const suspects = pods.length === 1 ? pods : pods.filter(({ metadata }) => words.includes(metadata.name))
-  const blames = suspects.map((pod) => blamePod(world, pod))
-  return blames.find(({ caption }) => caption) ?? blames[0]
-}
-
-function captionOfWrongCall(message: string): string | undefined {
-  if (message.includes('second sandbox')) return 'This pod has a sandbox already.'
-  return message.includes('restartPolicy') ? 'It had finished, and runs a second time.' : undefined
-}
-
-function blamePod(world: KubeletWorld, pod: Stored<Pod>): Blame {
-  const { uid, creationTimestamp, deletionTimestamp } = pod.metadata
-  const sandbox = world.runtime.sandboxes.findLast(({ podUid }) => podUid === uid)
-  if (deletionTimestamp) {
-    const isOverdue = Date.parse(deletionTimestamp) < world.clock.now()
-    return isOverdue
-      ? { id: sandbox?.id ?? uid, caption: 'The grace period is over, and it is still here.' }
-      : { id: uid }
+  const about = problem.about ?? (pods.length === 1 ? { id: pods[0]!.metadata.uid } : undefined)
+  if (!about) return undefined
+  const { id, caption } = about
+  for (const sandbox of world.runtime.sandboxes) {
+    if (sandbox.id === id) return { id, caption: caption ?? captionOfSandbox(world, sandbox) }
+    if (sandbox.containers.some((container) => container.id === id)) return { id: sandbox.id, caption }
   }
-  if (!sandbox) {
-    const seconds = Math.floor((world.clock.now() - Date.parse(String(creationTimestamp))) / 1000)
-    return { id: uid, caption: `After ${seconds} s, the runtime has nothing of it.` }
-  }
-  const inRuntime = captionOfSandbox(world, sandbox)
-  return inRuntime ? { id: sandbox.id, caption: inRuntime } : { id: uid, caption: captionOfStatus(world, pod) }
+  const pod = world.podOf(id)
+  return { id, caption: caption ?? (pod && captionOfPod(world, pod)) }
 }
 
 function captionOfSandbox(world: KubeletWorld, { podUid, isRunning, containers }: SceneSandbox): string | undefined {
+  const pod = world.podOf(podUid)
+  if (!pod) return 'Its pod is gone, and it is still here.'
+  if (pod.metadata.deletionTimestamp) return captionOfDeletion(world, pod.metadata.deletionTimestamp)
   if (!isRunning) return 'It has stopped, and the pod has no other.'
   const runCount = world.runsOf(podUid).length
   const seconds = Math.round(world.elapsedMs / 1000)
@@ -63,9 +39,19 @@ function captionOfSandbox(world: KubeletWorld, { podUid, isRunning, containers }
   const created = containers.find(({ state }) => state === 'created')
   if (created) return `"${created.name}" was created, and never started.`
   const isDown = containers.length > 0 && containers.every(({ state }) => state === 'exited')
-  return isDown && /does not run/.test(world.judge.problem!.message)
-    ? 'It has exited, and is not restarted.'
-    : undefined
+  return isDown ? 'It has exited, and is not restarted.' : undefined
+}
+
+function captionOfPod(world: KubeletWorld, pod: Stored<Pod>): string | undefined {
+  const { uid, creationTimestamp, deletionTimestamp } = pod.metadata
+  if (deletionTimestamp) return captionOfDeletion(world, deletionTimestamp)
+  if (world.runtime.sandboxes.some(({ podUid }) => podUid === uid)) return captionOfStatus(world, pod)
+  const seconds = Math.floor((world.clock.now() - Date.parse(String(creationTimestamp))) / 1000)
+  return `After ${seconds} s, the runtime has nothing of it.`
+}
+
+function captionOfDeletion({ clock }: KubeletWorld, deletionTimestamp: string): string | undefined {
+  return Date.parse(deletionTimestamp) < clock.now() ? 'The grace period is over, and it is still here.' : undefined
 }
 
 function captionOfStatus(world: KubeletWorld, pod: Stored<Pod>): string | undefined {

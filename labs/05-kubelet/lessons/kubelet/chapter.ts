@@ -7,6 +7,7 @@ import { draw } from './draw.ts'
 import { backOffScenes } from './scenes/back-off-scenes.ts'
 import { machineScenes } from './scenes/machine-scenes.ts'
 import { podEndScenes } from './scenes/pod-end-scenes.ts'
+import { policyScenes } from './scenes/policy-scenes.ts'
 import { startScenes } from './scenes/start-scenes.ts'
 import { statusScenes } from './scenes/status-scenes.ts'
 import { workerScenes } from './scenes/worker-scenes.ts'
@@ -16,7 +17,7 @@ export const program: ChapterProgram<{ runKubelet: Kubelet }, KubeletWorld> = {
   stepScenes: ({ runKubelet }) => Object.values(stagesOf(runKubelet)).flat(),
   lessonScenes({ runKubelet }) {
     const scene = scenesIn((judge) => new KubeletWorld(judge, runKubelet))
-    const groups = [startScenes, statusScenes, backOffScenes, podEndScenes, workerScenes, machineScenes]
+    const groups = [startScenes, statusScenes, policyScenes, backOffScenes, podEndScenes, workerScenes, machineScenes]
     return groups.flatMap((scenesOf) => scenesOf(scene))
   },
   draw,

@@ -4,15 +4,17 @@
  *
  * A lesson can also show the `containers` in the status of a pod, the `node`, and its `lease`.
  */
+
 import type { Box, Chip, Picture, Wire, WireMessage } from '#course/lessons/picture.ts'
-import { apiWires, jsonFinder } from '#course/lessons/picture-parts.ts'
+import { apiWires, jsonFinder, markOfError } from '#course/lessons/picture-parts.ts'
 import type { Lease, Node, Pod, Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
+import type { About } from '#simulation/judge/finding.ts'
 import { SERVER, YOU } from '#simulation/judge/messages.ts'
 import { readyOf } from '../../tests/small/checks.ts'
 import type { SceneContainer, SceneSandbox } from '../../tests/small/runtime.ts'
 import type { KubeletWorld } from '../../tests/small/world.ts'
-import { type Blame, blameOf } from './blame.ts'
+import { blameOf } from './blame.ts'
 import type { ContainerStatus } from './scenes/moves.ts'
 
 const RUNTIME = 'runtime'
@@ -57,7 +59,7 @@ export function draw(world: KubeletWorld, shows: readonly string[]): Picture {
 }
 
 /** What is blamed has nothing green in it. */
-function withBlame(box: Box, blame: Blame): Box {
+function withBlame(box: Box, blame: About): Box {
   const chips = box.chips?.map((chip): Chip => (chip.state === 'ready' ? { ...chip, state: 'wrong' } : chip))
   return { ...box, chips, state: 'wrong', caption: blame.caption ?? box.caption }
 }
@@ -73,7 +75,7 @@ function drawKubelet(world: KubeletWorld): Box {
   const chips = known.map((pod): Chip => ({ id: pod.metadata.uid, label: nameOf(pod), json: jsonOf(pod) }))
   const boxes = chips.length > 0 ? [{ title: 'knows of', chips }] : []
   const box: Box = { id: YOU, title: 'Your kubelet', look: 'yours', grow: 1.3, boxes }
-  if (judge.problem && judge.thrown) return { ...box, state: 'wrong', caption: 'It has thrown an error.' }
+  if (markOfError(judge)) return { ...box, ...markOfError(judge) }
   if (kubeletKills === 0) return box
   if (!isKubeletUp) return { ...box, state: 'off', caption: 'It was killed.' }
   return { ...box, caption: 'It was killed, and is back.' }
@@ -109,14 +111,15 @@ function nameOf({ metadata: { namespace, name } }: Stored<Pod>): string {
   return namespace === 'default' ? name : `${namespace}/${name}`
 }
 
-function drawPhase({ runtime, wrongId }: KubeletWorld, pod: Stored<Pod>): Chip {
+function drawPhase({ runtime, judge }: KubeletWorld, pod: Stored<Pod>): Chip {
   const phase = pod.status?.phase ?? 'Pending'
   const chip = { id: pod.metadata.uid, label: phase }
   if (pod.metadata.deletionTimestamp) return { ...chip, label: 'being deleted', state: 'leaving' }
   if (phase === 'Pending') return { ...chip, state: 'waiting' }
   if (phase !== 'Running') return { ...chip, state: phase === 'Succeeded' ? 'done' : 'failing' }
   if (readyOf(pod) !== 'True') return { ...chip, note: 'not ready', state: 'failing' }
-  const isBad = runtime.containersOf(pod.metadata.uid).some((each) => keepsCrashing(each) || each.id === wrongId)
+  const blamedId = judge.problem?.about?.id
+  const isBad = runtime.containersOf(pod.metadata.uid).some((each) => keepsCrashing(each) || each.id === blamedId)
   return { ...chip, note: 'ready', state: isBad ? 'failing' : 'ready' }
 }
 

@@ -1,17 +1,22 @@
 /** What the scenes wait for. Each function says what is still wrong, or returns undefined. */
+
 import type { Node, Pod, Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
+import { about, type Finding } from '#simulation/judge/finding.ts'
 import type { KubeletWorld } from './world.ts'
 
 const MAX_CLOCK_ERROR_MS = 10_000
 
 /** Looks only at the runtime, and not at the pod's status. */
-export function whyNotStarted(world: KubeletWorld, { metadata, spec }: Stored<Pod>): string | undefined {
+export function whyNotStarted(world: KubeletWorld, pod: Stored<Pod>): Finding | undefined {
+  const { metadata, spec } = pod
   const stopped = spec!.containers.find(({ name }) => world.runsOf(metadata.uid, name).at(-1)?.state !== 'running')
-  return stopped && `The container "${stopped.name}" of the pod ${metadata.name} does not run.`
+  return (
+    stopped && world.aboutSandboxOf(pod, `The container "${stopped.name}" of the pod ${metadata.name} does not run.`)
+  )
 }
 
-export function whyNotRunning(world: KubeletWorld, created: Stored<Pod>): string | undefined {
+export function whyNotRunning(world: KubeletWorld, created: Stored<Pod>): Finding | undefined {
   const notStarted = whyNotStarted(world, created)
   if (notStarted) return notStarted
   const { name, uid } = created.metadata
@@ -19,14 +24,14 @@ export function whyNotRunning(world: KubeletWorld, created: Stored<Pod>): string
   const { phase, podIP } = pod?.status ?? {}
   const runs = `The pod ${name} runs, but its`
   const ip = world.runtime.sandboxes.find(({ podUid, isRunning }) => podUid === uid && isRunning)?.ip
-  if (phase !== 'Running') return `${runs} status.phase is ${phase}.`
-  if (podIP !== ip) return `${runs} status.podIP is ${podIP}. Its sandbox has ${ip}.`
-  if (readyOf(pod) !== 'True') return `${runs} condition Ready is ${readyOf(pod)}.`
+  if (phase !== 'Running') return about(uid, `${runs} status.phase is ${phase}.`)
+  if (podIP !== ip) return about(uid, `${runs} status.podIP is ${podIP}. Its sandbox has ${ip}.`)
+  if (readyOf(pod) !== 'True') return about(uid, `${runs} condition Ready is ${readyOf(pod)}.`)
   return whyWrongContainerStatuses(world, created)
 }
 
 /** Each container that has been started needs an entry, with the right `ready` and `restartCount`. */
-export function whyWrongContainerStatuses(world: KubeletWorld, { metadata, spec }: Stored<Pod>): string | undefined {
+export function whyWrongContainerStatuses(world: KubeletWorld, { metadata, spec }: Stored<Pod>): Finding | undefined {
   const statuses = world.podOf(metadata.uid)?.status?.containerStatuses ?? []
   for (const { name } of spec!.containers) {
     const runs = world.runsOf(metadata.uid, name)
@@ -34,32 +39,38 @@ export function whyWrongContainerStatuses(world: KubeletWorld, { metadata, spec 
     if (!last) continue
     const container = `The container "${name}" of the pod ${metadata.name}`
     const status = statuses.find((each) => each.name === name)
-    if (!status) return `${container} has no entry in status.containerStatuses.`
+    if (!status) return about(metadata.uid, `${container} has no entry in status.containerStatuses.`)
     const isRunning = last.state === 'running'
     if (Boolean(status.ready) !== isRunning) {
-      return `${container} ${isRunning ? 'runs' : 'has exited'}, but its status says ready: ${status.ready}.`
+      return about(
+        metadata.uid,
+        `${container} ${isRunning ? 'runs' : 'has exited'}, but its status says ready: ${status.ready}.`,
+      )
     }
     const restarts = runs.length - 1
     // The runtime also counts a container that was created and never started.
     const highest = Math.max(restarts, last.restartCount)
     const isCounted = status.restartCount >= restarts && status.restartCount <= highest
-    if (!isCounted) return `${container} has the restartCount ${status.restartCount}. It should be ${restarts}.`
+    if (!isCounted)
+      return about(metadata.uid, `${container} has the restartCount ${status.restartCount}. It should be ${restarts}.`)
   }
   return undefined
 }
 
-export function whyNotUnready(world: KubeletWorld, { metadata }: Stored<Pod>, wanted: string): string | undefined {
+export function whyNotUnready(world: KubeletWorld, { metadata }: Stored<Pod>, wanted: string): Finding | undefined {
   const pod = world.podOf(metadata.uid)
   const phase = pod?.status?.phase
-  if (phase !== wanted) return `The pod ${metadata.name} has the phase ${phase}. It should be ${wanted}.`
-  return readyOf(pod) === 'True' ? `The pod ${metadata.name} is Ready, but not all its containers run.` : undefined
+  if (phase !== wanted)
+    return about(metadata.uid, `The pod ${metadata.name} has the phase ${phase}. It should be ${wanted}.`)
+  if (readyOf(pod) !== 'True') return undefined
+  return about(metadata.uid, `The pod ${metadata.name} is Ready, but not all its containers run.`)
 }
 
-export function whyNotGone(world: KubeletWorld, { metadata: { name, uid } }: Stored<Pod>): string | undefined {
+export function whyNotGone(world: KubeletWorld, { metadata: { name, uid } }: Stored<Pod>): Finding | undefined {
   const sandbox = world.runtime.sandboxes.find(({ podUid }) => podUid === uid)
-  if (sandbox) return `The pod ${name} was deleted, but the runtime still has its ${sandbox.id}.`
+  if (sandbox) return about(sandbox.id, `The pod ${name} was deleted, but the runtime still has its ${sandbox.id}.`)
   if (!world.podOf(uid)) return undefined
-  return `Nothing of the pod ${name} runs, but its object is still there. It waits for its kubelet.`
+  return about(uid, `Nothing of the pod ${name} runs, but its object is still there. It waits for its kubelet.`)
 }
 
 export function whyNotRegistered(world: KubeletWorld): string | undefined {

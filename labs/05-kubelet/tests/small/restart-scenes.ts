@@ -1,6 +1,8 @@
 /** Stage 6: the kubelet restarts, or its whole machine does. */
+
 import type { Node } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
+import { about } from '#simulation/judge/finding.ts'
 import type { Scene } from '#simulation/judge/scenes.ts'
 import { whyNotUnready } from './checks.ts'
 import { CLEANUP, LIFECYCLE, NODES, SYNC } from './sources.ts'
@@ -63,8 +65,10 @@ export function restartScenes(scene: DefineScene): Scene[] {
         })
         judge.always(() => {
           const node = world.get<Node>(resources.nodes, name)
-          if (node?.metadata.labels?.disk !== 'ssd') return 'The Node has lost its label disk=ssd.'
-          return node.spec?.unschedulable ? undefined : 'The Node has lost its cordon, spec.unschedulable.'
+          if (node?.metadata.labels?.disk !== 'ssd') return about('Node', 'The Node has lost its label disk=ssd.')
+          return node.spec?.unschedulable
+            ? undefined
+            : about('Node', 'The Node has lost its cordon, spec.unschedulable.')
         })
         world.crash()
         world.markNodeUnknown()

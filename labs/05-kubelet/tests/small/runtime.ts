@@ -39,6 +39,8 @@ export class SceneRuntime {
   refusal: { readonly message: string; readonly atMs: number } | undefined
   /** The runtime calls this after each call that has changed something. */
   onChange: () => void = () => {}
+  /** The runtime calls this before it carries out one of these calls. An error lets the call fail. */
+  beforeCall: (call: 'startContainer' | 'stopContainer' | 'removeSandbox', id: string) => void = () => {}
   /** The slow work that is going on, by the id of its sandbox or container. */
   readonly slowWork = new Map<string, 'pulling' | 'stopping'>()
   readonly #world: FakeCluster
@@ -141,6 +143,7 @@ export class SceneRuntime {
         }),
       removeSandbox: (id) =>
         call(100, () => {
+          this.beforeCall('removeSandbox', id)
           const sandbox = this.sandboxes.find((each) => each.id === id)
           if (!sandbox) return
           for (const container of sandbox.containers) kill(sandbox, container)
@@ -166,6 +169,7 @@ export class SceneRuntime {
         }),
       startContainer: (id) =>
         call(200, () => {
+          this.beforeCall('startContainer', id)
           const { sandbox, container } = find(id) ?? {}
           if (!sandbox || container?.state !== 'created')
             throw new Error(`${id} cannot start: it is ${container?.state ?? 'unknown'}`)
@@ -177,6 +181,7 @@ export class SceneRuntime {
         }),
       stopContainer: (id, graceSeconds) =>
         call(20, async () => {
+          this.beforeCall('stopContainer', id)
           const { sandbox, container } = find(id) ?? {}
           if (!sandbox || container?.state !== 'running') return
           this.#listener.stops(sandbox, container, graceSeconds)

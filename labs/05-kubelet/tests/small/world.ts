@@ -1,10 +1,12 @@
 /** The world of the small kubelet: a machine with a container runtime, and pods that are bound to its node. */
+
 import { type Lease, type Node, objectKey, type Pod, type PodSpec, type Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { Context } from '#kit/contracts/component-context.ts'
 import type { Machine } from '#kubelet/given/small/machine.ts'
 import type { Write } from '#simulation/journal.ts'
 import { FakeCluster } from '#simulation/judge/fake-cluster.ts'
+import { about, type Finding } from '#simulation/judge/finding.ts'
 import type { Judge } from '#simulation/judge/judge.ts'
 import type { scenesIn } from '#simulation/judge/scenes.ts'
 import { storeName } from '#testing/simulators/api-server/store.ts'
@@ -26,8 +28,6 @@ const MAX_HEARTBEAT_GAP_MS = 20_000
 export class KubeletWorld extends FakeCluster {
   readonly machine = { name: 'node-1', ip: '10.244.0.11', allocatable: { cpu: '4', memory: '8Gi', pods: '110' } }
   readonly runtime: SceneRuntime
-  /** The id of the sandbox or container, or the uid of the pod, with which the kubelet has broken a rule. */
-  wrongId: string | undefined
   isKubeletUp = false
   kubeletKills = 0
   /** The seconds that the kubelet gave each container to end, by its id. They are 0 if it was killed at once. */
@@ -39,25 +39,21 @@ export class KubeletWorld extends FakeCluster {
     super(judge, (context, process) =>
       judge.start(kubelet, context, { ...this.machine, runtime: this.runtime.seenBy(process) }),
     )
-    const report = (id: string | undefined, problem: string | undefined) => {
-      if (!problem) return
-      this.wrongId ??= id
-      judge.report(problem)
-    }
+    const report = (problem: Finding | undefined) => problem && judge.report(problem)
     this.runtime = new SceneRuntime(this, {
-      runsSandbox: (sandbox) => report(sandbox.id, sandboxProblem(this, sandbox)),
+      runsSandbox: (sandbox) => report(sandboxProblem(this, sandbox)),
       starts: (sandbox, container) => {
-        report(container.id, startProblem(this, sandbox, container))
+        report(startProblem(this, sandbox, container))
         const earlier = this.runsOf(sandbox.podUid, container.name)
         this.#runs.set(`${sandbox.podUid}/${container.name}`, [...earlier, container])
       },
       stops: (sandbox, container, graceSeconds) => {
         this.graceGiven.set(container.id, graceSeconds)
-        report(container.id, stopProblem(this, sandbox, container, graceSeconds))
+        report(stopProblem(this, sandbox, container, graceSeconds))
       },
     })
     this.onChange<Pod>(resources.pods, (change) => {
-      if (change.isYours) report(change.before?.metadata.uid, deletionProblem(this, change))
+      if (change.isYours) report(deletionProblem(this, change))
     })
   }
 
@@ -103,6 +99,11 @@ export class KubeletWorld extends FakeCluster {
     return this.#runs.get(`${podUid}/${name}`) ?? []
   }
 
+  /** For a message about what the runtime has of a pod. The picture marks its newest sandbox, or else the pod. */
+  aboutSandboxOf({ metadata: { uid } }: Stored<Pod>, message: string): Finding {
+    return about(this.runtime.sandboxes.findLast(({ podUid }) => podUid === uid)?.id ?? uid, message)
+  }
+
   /** Ends a container of the pod, if it runs. */
   exit({ metadata }: Stored<Pod>, exitCode: number, name = 'main'): void {
     const container = this.runsOf(metadata.uid, name).at(-1)
@@ -139,7 +140,10 @@ export class KubeletWorld extends FakeCluster {
 
   /** Waits until the Node is as it should be. */
   registered(): Promise<void> {
-    return this.judge.eventually(() => whyNotRegistered(this), REACTION_MS)
+    return this.judge.eventually(() => {
+      const problem = whyNotRegistered(this)
+      return problem && about('Node', problem)
+    }, REACTION_MS)
   }
 
   /** From now on, the Lease must get a new time again and again. */
@@ -149,10 +153,10 @@ export class KubeletWorld extends FakeCluster {
     this.onChange<Lease>(resources.leases, ({ before, after }) => {
       if (!after || objectKey(after) !== key) return
       const problem = renewTimeProblem(String(after.spec?.renewTime), this.clock.now())
-      if (problem) this.judge.report(problem)
+      if (problem) this.judge.report(about('Lease', problem))
       if (after.spec?.renewTime !== before?.spec?.renewTime) lastMs = this.elapsedMs
     })
     const silence = `For ${MAX_HEARTBEAT_GAP_MS / 1000} seconds, the Lease ${key} has not got a new spec.renewTime.`
-    this.judge.always(() => (this.elapsedMs - lastMs > MAX_HEARTBEAT_GAP_MS ? silence : undefined))
+    this.judge.always(() => (this.elapsedMs - lastMs > MAX_HEARTBEAT_GAP_MS ? about('Lease', silence) : undefined))
   }
 }

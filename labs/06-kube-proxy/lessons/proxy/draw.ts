@@ -4,15 +4,15 @@
  * A lesson can also show the `sender` of each packet, and the `writes` of the proxy.
  */
 import type { Box, Chip, Picture, Wire } from '#course/lessons/picture.ts'
-import { jsonFinder } from '#course/lessons/picture-parts.ts'
+import { jsonFinder, markOfError } from '#course/lessons/picture-parts.ts'
 import type { EndpointSlice, Service } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
-import type { ProxyWorld } from '../../tests/small-world.ts'
-import { NO_RULE, REFUSED, serviceNameOf } from './packet-fate.ts'
+import { YOU } from '#simulation/judge/messages.ts'
+import { NO_RULE, type ProxyWorld, REFUSED } from '../../tests/small-world.ts'
+import { serviceNameOf } from './packet-fate.ts'
 import { hasMet, type ListedRule, listedRules, PacketWorld, type SentPacket, targetOf } from './packet-world.ts'
 
 const MAX_RULES = 6
-const PROXY = 'your proxy'
 const KERNEL = 'kernel'
 const CHIP_STATES = { served: 'ready', harmless: 'done', lost: 'lost', misled: 'failing' } as const
 
@@ -47,7 +47,7 @@ export function draw(world: ProxyWorld, shows: readonly string[]): Picture {
   if (ends.some(({ id }) => id === NO_RULE)) wires.push({ from: KERNEL, to: NO_RULE, state: 'cut', grow: 0.4 })
   return [
     { grow: 1.9, boxes: [drawServices(world), drawProxy(world, shows.includes('writes'))] },
-    { from: PROXY, to: KERNEL, state: world.kernelRefusal ? 'cut' : undefined, grow: 0.35 },
+    { from: YOU, to: KERNEL, state: world.kernelRefusal ? 'cut' : undefined, grow: 0.35 },
     kernel,
     ...wires,
     { grow: 2.3, boxes: ends },
@@ -66,8 +66,8 @@ function drawServices(world: ProxyWorld): Box {
 
 /** A chip for each write, so that needless ones pile up. */
 function drawProxy({ judge, writes, kernelRefusal }: ProxyWorld, showsWrites: boolean): Box {
-  const box: Box = { id: PROXY, title: 'Your proxy', look: 'yours' }
-  if (judge.problem && judge.thrown) return { ...box, state: 'wrong', caption: 'It has thrown an error.' }
+  const box: Box = { id: YOU, title: 'Your proxy', look: 'yours' }
+  if (markOfError(judge)) return { ...box, ...markOfError(judge) }
   if (kernelRefusal) {
     return {
       ...box,
@@ -75,15 +75,11 @@ function drawProxy({ judge, writes, kernelRefusal }: ProxyWorld, showsWrites: bo
       caption: 'The kernel refuses its write, and keeps the old rules.',
     }
   }
-  if (!showsWrites) return box
-  const state = judge.problem?.message.includes('written all rules') ? 'wrong' : undefined
+  const about = judge.problem?.about?.id === YOU ? judge.problem.about : undefined
+  const state = about && 'wrong'
+  if (!showsWrites) return { ...box, state }
   const chips = Array.from({ length: writes }, (_, at): Chip => ({ id: `write-${at}`, label: '✎', state }))
-  return {
-    ...box,
-    state,
-    boxes: [{ title: 'writes', chips }],
-    caption: state && 'It writes the same rules again and again.',
-  }
+  return { ...box, state, boxes: [{ title: 'writes', chips }], caption: about?.caption }
 }
 
 function drawSender(packet: SentPacket, showsSender: boolean): Box {
@@ -151,11 +147,9 @@ function withPackets({ judge }: ProxyWorld, end: Box, arrived: readonly SentPack
   if (!judge.problem) return box
   const caption = own.find(({ fate }) => fate.caption)?.fate.caption
   if (caption) return { ...box, state: 'wrong', caption }
-  // The verdict ends with the shares that were expected: "Expected: 50% at 10.244.1.2:8080, …".
-  const expected = judge.problem.message.split('Expected: ')[1]?.split(', ')
-  const percent = Number.parseInt(expected?.find((each) => each.includes(` at ${end.id}:`)) ?? '', 10)
+  if (judge.problem.about?.id !== end.id) return box
   const areAllServed = arrived.length > 1 && arrived.every(({ fate }) => fate.outcome === 'served')
-  if (!areAllServed || Number.isNaN(percent) || own.length <= Math.round((arrived.length * percent) / 100)) return box
+  if (!areAllServed) return { ...box, state: 'wrong' }
   const chips = box.chips.map((chip): Chip => ({ ...chip, state: 'wrong' }))
   return { ...box, chips, state: 'wrong', caption: `It gets ${own.length} of ${arrived.length} connections.` }
 }

@@ -2,7 +2,7 @@
 import type { EndpointSlice, Service } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { Walk } from '#testing/simulators/packet-walk.ts'
-import type { Connection, ProxyWorld } from '../../tests/small-world.ts'
+import { type Connection, NO_RULE, type ProxyWorld, REFUSED } from '../../tests/small-world.ts'
 
 export interface Fate {
   /** The address of a pod, which may be gone, or one of the two other ends. */
@@ -14,9 +14,6 @@ export interface Fate {
   /** For the picture, if the packet is lost or misled. */
   readonly caption?: string
 }
-
-export const NO_RULE = 'No rule takes it'
-export const REFUSED = 'Refused at once'
 
 export function serviceNameOf({ metadata }: EndpointSlice): string | undefined {
   return metadata?.labels?.['kubernetes.io/service-name']

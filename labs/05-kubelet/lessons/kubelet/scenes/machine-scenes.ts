@@ -1,15 +1,18 @@
 /** Scenes of the lessons that are about the whole machine: its Node, its heartbeats, and its restart. */
-import type { Lease, Pod } from '#kit/api/objects.ts'
+
+import type { Lease, Node, Pod } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { isWrite } from '#simulation/judge/fake-connection.ts'
+import { about } from '#simulation/judge/finding.ts'
 import type { Scene } from '#simulation/judge/scenes.ts'
 import { NODES, SYNC } from '../../../tests/small/sources.ts'
-import { type DefineScene, REACTION_MS } from '../../../tests/small/world.ts'
+import { type DefineScene, type KubeletWorld, REACTION_MS } from '../../../tests/small/world.ts'
 import { started, startWith } from './moves.ts'
 
 /** After this time without a heartbeat, the controller takes a node for dead. */
 const MAX_SILENCE_MS = 40_000
 const MAX_HEARTBEATS_IN_A_MINUTE = 15
+const MAX_HEARTBEAT_GAP_MS = 16_000
 
 export function machineScenes(scene: DefineScene): Scene[] {
   return [
@@ -37,6 +40,22 @@ export function machineScenes(scene: DefineScene): Scene[] {
         await world.expectRest(30_000, [resources.leases])
       },
     }),
+    scene('a Node follows its machine', NODES, {
+      scenario: 'Your kubelet restarts twice. First its Node has too few CPUs, and then an old address.',
+      rule: 'Compare the whole status. A Node that is ready can still be out of date.',
+      async play(world) {
+        world.start()
+        await world.registered()
+        for (const old of [
+          { allocatable: { cpu: '1' } },
+          { addresses: [{ type: 'InternalIP', address: '10.0.0.1' }] },
+        ]) {
+          world.crash()
+          world.change<Node>(resources.nodes, world.machine.name, ({ status }) => Object.assign(status!, old))
+          await world.registered()
+        }
+      },
+    }),
     scene('a healthy node is not taken for dead', NODES, {
       scenario: 'A pod runs for a minute. A controller evicts the pods of a node that has been silent for 40 seconds.',
       rule: 'A kubelet writes the time into its Lease, about every 10 seconds.',
@@ -56,13 +75,31 @@ export function machineScenes(scene: DefineScene): Scene[] {
           world.markNodeUnknown()
           world.deletePod(pod, 30)
           await judge.run(2_000)
-          judge.fail(
-            'The healthy pod web was evicted. For 40 seconds, no Lease in kube-node-lease had a new renewTime.',
-          )
+          const message =
+            'The healthy pod web was evicted. For 40 seconds, no Lease in kube-node-lease had a new renewTime.'
+          judge.fail(about('Lease', message))
         }
         const count = world.requests.filter((each) => isWrite(each) && each.resource === resources.leases).length
         if (count <= MAX_HEARTBEATS_IN_A_MINUTE) return
-        judge.fail(`You have written the Lease ${count} times in a minute. Once in 10 seconds is enough.`)
+        judge.fail(
+          about('Lease', `You have written the Lease ${count} times in a minute. Once in 10 seconds is enough.`),
+        )
+      },
+    }),
+    scene('one lost heartbeat costs no pod', NODES, {
+      scenario:
+        'The controller marks your Node, although no request of yours has failed. Later, one heartbeat is lost.',
+      rule: 'Report the Node and renew the Lease about every 10 seconds, whatever has happened before.',
+      async play(world) {
+        world.start()
+        await nextHeartbeat(world, REACTION_MS)
+        await world.registered()
+        world.markNodeUnknown()
+        await world.registered()
+        await nextHeartbeat(world, MAX_HEARTBEAT_GAP_MS)
+        await nextHeartbeat(world, MAX_HEARTBEAT_GAP_MS)
+        world.lose('request', (request) => isWrite(request) && request.resource === resources.leases)
+        await nextHeartbeat(world, MAX_SILENCE_MS)
       },
     }),
     scene('the machine loses its power, and comes back', SYNC, {
@@ -88,14 +125,50 @@ export function machineScenes(scene: DefineScene): Scene[] {
         await judge.eventually(() => {
           const { uid } = job.metadata
           const ip = sandboxesOf(uid).find(({ isRunning }) => isRunning)?.ip
-          if (world.runsOf(uid, 'side-1').length < 2) return 'The container "side-1" of the pod job does not run.'
+          const isDown = world.runsOf(uid, 'side-1').length < 2
+          if (isDown) return world.aboutSandboxOf(job, 'The container "side-1" of the pod job does not run.')
           const podIP = world.podOf(uid)?.status?.podIP
-          if (podIP !== ip) return `The pod job has the status.podIP ${podIP}. Its running sandbox has ${ip}.`
+          if (podIP !== ip)
+            return about(uid, `The pod job has the status.podIP ${podIP}. Its running sandbox has ${ip}.`)
           const old = sandboxesOf(web.metadata.uid).find(({ isRunning }) => !isRunning)
-          return old && `All containers of the stopped ${old.id} have been replaced, but the runtime still has it.`
+          if (!old) return undefined
+          const message = `All containers of the stopped ${old.id} have been replaced, but the runtime still has it.`
+          return about(old.id, message, 'Nothing needs it any more.')
         }, REACTION_MS)
         await judge.run(3_000)
       },
     }),
+    scene('a pod needs only one new sandbox', SYNC, {
+      scenario:
+        'The container of api cannot be created. One container of job has finished. The machine restarts, and ' +
+        'later the other container of job crashes.',
+      rule: 'Use the sandbox that runs, wherever it is in the list. Remove an empty sandbox only if it has stopped.',
+      async play(world, judge) {
+        const api = world.addPod('api', ['missing'])
+        const job = world.addPod('job', ['demo', 'demo'], { restartPolicy: 'OnFailure' })
+        const sandboxesOfApi = () => world.runtime.sandboxes.filter(({ podUid }) => podUid === api.metadata.uid)
+        await startWith(world, job)
+        world.exit(job, 0)
+        await judge.run(2_000)
+        world.crash()
+        world.runtime.reboot()
+        world.runtime.beforeCall = (call, id) => {
+          if (call !== 'removeSandbox' || !sandboxesOfApi().some((each) => each.id === id && each.isRunning)) return
+          judge.report(about(id, `You remove ${id}, which has not stopped. The pod api loses its address.`))
+        }
+        await judge.run(6_000)
+        world.exit(job, 1, 'side-1')
+        await judge.run(13_000)
+        const old = sandboxesOfApi().find(({ isRunning }) => !isRunning)
+        if (old) judge.fail(about(old.id, `The stopped ${old.id} has no containers, but the runtime still has it.`))
+      },
+    }),
   ]
+}
+
+function nextHeartbeat(world: KubeletWorld, withinMs: number): Promise<void> {
+  const renewTime = () => world.get<Lease>(resources.leases, `kube-node-lease/${world.machine.name}`)?.spec?.renewTime
+  const last = renewTime()
+  const silence = about('Lease', 'The next heartbeat has not come. It is due about 10 seconds after the last try.')
+  return world.judge.eventually(() => (renewTime() === last ? silence : undefined), withinMs)
 }

@@ -1,5 +1,6 @@
 /** What several scenes of the lessons do, or look up. */
 import type { Pod, PodStatus, Stored } from '#kit/api/objects.ts'
+import { resources } from '#kit/api/resources.ts'
 import { whyNotStarted } from '../../../tests/small/checks.ts'
 import { EARLY_RESTART_MS, type KubeletWorld, REACTION_MS } from '../../../tests/small/world.ts'
 
@@ -23,7 +24,41 @@ export async function crashOnce(world: KubeletWorld, pod: Stored<Pod>, name = 'm
   await started(world, pod, EARLY_RESTART_MS)
 }
 
+/** Kills the kubelet directly after it has created its next container, so that it cannot start it. */
+export function crashAfterCreation(world: KubeletWorld, { metadata }: Stored<Pod>): void {
+  world.runtime.onChange = () => {
+    if (!world.runtime.containersOf(metadata.uid).some(({ state }) => state === 'created')) return
+    world.runtime.onChange = () => {}
+    world.crash()
+  }
+}
+
+/** As `docker rm --force`. The sandboxes stay. */
+export function removeContainers(world: KubeletWorld, name: string): void {
+  world.judge.note(`somebody removes the container "${name}" from the runtime`)
+  for (const sandbox of world.runtime.sandboxes) {
+    for (const container of sandbox.containers) if (container.name === name) world.runtime.exit(container, 137)
+    sandbox.containers = sandbox.containers.filter((container) => container.name !== name)
+  }
+}
+
+/** Gives all containers of the pod this image. Those that run are not affected. */
+export function setImage(world: KubeletWorld, { metadata }: Stored<Pod>, image: string): void {
+  world.change<Pod>(resources.pods, metadata.name, ({ spec }) => {
+    for (const container of spec!.containers) container.image = image
+  })
+}
+
 /** What the pod's status says about one of its containers. */
 export function entryOf(world: KubeletWorld, { metadata }: Stored<Pod>, name = 'main'): ContainerStatus | undefined {
   return world.podOf(metadata.uid)?.status?.containerStatuses?.find((entry) => entry.name === name)
+}
+
+export function whyNotCompleted(world: KubeletWorld, pod: Stored<Pod>): string | undefined {
+  const state = entryOf(world, pod)?.state
+  if (state?.terminated?.exitCode === 0 && state.terminated.reason === 'Completed') return undefined
+  return (
+    `The container has exited with the code 0, but its state in the status is ${JSON.stringify(state)}. ` +
+    "It should be terminated, with that exitCode and the reason 'Completed'."
+  )
 }

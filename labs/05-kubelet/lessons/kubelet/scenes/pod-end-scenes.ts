@@ -1,25 +1,49 @@
 /** Scenes of the lessons in which pods are deleted, gracefully or by force. */
 import type { Pod, Stored } from '#kit/api/objects.ts'
+import { resources } from '#kit/api/resources.ts'
+import { about } from '#simulation/judge/finding.ts'
 import type { Scene } from '#simulation/judge/scenes.ts'
 import { CLEANUP, TERMINATION } from '../../../tests/small/sources.ts'
 import { DEFAULT_GRACE_MS, type DefineScene, type KubeletWorld } from '../../../tests/small/world.ts'
+import { startWith } from './moves.ts'
 
 const ORPHAN_GRACE_SECONDS = 2
 
 export function podEndScenes(scene: DefineScene): Scene[] {
   return [
     scene('a pod that is deleted before its start never runs', TERMINATION, {
-      scenario: 'While your kubelet is down, a pod is bound to your node, and deleted.',
+      scenario: 'While your kubelet is down, two pods are bound to your node, and deleted. One of them has Failed.',
       rule: 'Start nothing for a pod that is marked. Its object still waits for you.',
       async play(world, judge) {
         const pod = world.addPod('web')
-        world.deletePod(pod, 12)
+        const job = world.addPod('job')
+        for (const each of [pod, job]) world.deletePod(each, 12)
+        world.change<Pod>(resources.pods, 'job', ({ status }) => Object.assign(status!, { phase: 'Failed' }))
         judge.always(() => {
-          const hasSandbox = world.runtime.sandboxes.length > 0
-          return hasSandbox ? 'You have run a sandbox for the pod web, which is being deleted.' : undefined
+          const [sandbox] = world.runtime.sandboxes
+          return (
+            sandbox &&
+            about(sandbox.id, `You have run a sandbox for the pod ${sandbox.podName}, which is being deleted.`)
+          )
         })
         world.start()
-        await world.gone(pod)
+        for (const each of [pod, job]) await world.gone(each)
+        await judge.run(2_000)
+      },
+    }),
+    scene('a deletion goes on after an error of the runtime', TERMINATION, {
+      scenario: 'A pod is deleted. Your first stopContainer throws, and so does the removal of the sandbox after it.',
+      rule: 'Take each step only when the one before it has succeeded. After an error, the next pass begins again.',
+      async play(world) {
+        const pod = world.addPod('web')
+        await startWith(world, pod)
+        const failing = ['stopContainer', 'removeSandbox']
+        world.runtime.beforeCall = (call) => {
+          const isDue = call === 'stopContainer' || world.runsOf(pod.metadata.uid).at(-1)?.state === 'exited'
+          if (isDue && call === failing[0]) throw new Error(`${failing.shift()} has failed`)
+        }
+        world.deletePod(pod, 12)
+        await world.gone(pod, 12_000)
       },
     }),
     scene('one of two pods is removed by force', CLEANUP, {
@@ -46,6 +70,17 @@ export function podEndScenes(scene: DefineScene): Scene[] {
         world.deletePod(pod, 0)
         await world.gone(pod, DEFAULT_GRACE_MS)
         expectOrphanGrace(world, pod)
+      },
+    }),
+    scene('an orphan may be empty', CLEANUP, {
+      scenario: 'A pod has a sandbox, but its container cannot be created. It is removed by force.',
+      rule: 'Each sandbox whose pod is gone is an orphan, whatever is in it.',
+      async play(world, judge) {
+        const pod = world.addPod('web', ['missing'])
+        world.start()
+        await judge.run(3_000)
+        world.deletePod(pod, 0)
+        await world.gone(pod)
       },
     }),
     scene('an orphan is known by its uid', CLEANUP, {

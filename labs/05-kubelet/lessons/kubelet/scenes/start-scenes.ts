@@ -1,8 +1,10 @@
 /** Scenes of the lessons in which containers are started, once each. */
+import type { Pod, Stored } from '#kit/api/objects.ts'
+import { about } from '#simulation/judge/finding.ts'
 import type { Scene } from '#simulation/judge/scenes.ts'
 import { LIFECYCLE, SYNC } from '../../../tests/small/sources.ts'
-import { type DefineScene, REACTION_MS } from '../../../tests/small/world.ts'
-import { crashOnce, started, startWith } from './moves.ts'
+import { type DefineScene, EARLY_RESTART_MS, type KubeletWorld, REACTION_MS } from '../../../tests/small/world.ts'
+import { crashAfterCreation, crashOnce, entryOf, removeContainers, started, startWith } from './moves.ts'
 
 export function startScenes(scene: DefineScene): Scene[] {
   return [
@@ -21,19 +23,16 @@ export function startScenes(scene: DefineScene): Scene[] {
       },
     }),
     scene('a container that is missing joins the others', LIFECYCLE, {
-      scenario: 'A pod with two containers runs. Somebody removes the second one from the runtime.',
+      scenario: 'A pod with two containers runs. Somebody removes one from the runtime, then the other, then both.',
       rule: 'Compare container by container. One that is missing is started in the sandbox that the pod has.',
       async play(world, judge) {
         const pod = world.addPod('web', ['demo', 'demo'])
         await startWith(world, pod)
-        await judge.run(2_000)
-        judge.note('somebody removes the container "side-1" from the runtime')
-        for (const sandbox of world.runtime.sandboxes) {
-          for (const container of sandbox.containers)
-            if (container.name === 'side-1') world.runtime.exit(container, 137)
-          sandbox.containers = sandbox.containers.filter(({ name }) => name !== 'side-1')
+        for (const names of [['side-1'], ['main'], ['main', 'side-1']]) {
+          await judge.run(2_000)
+          for (const name of names) removeContainers(world, name)
+          await started(world, pod)
         }
-        await started(world, pod)
       },
     }),
     scene('a container that crashes is replaced', LIFECYCLE, {
@@ -52,33 +51,65 @@ export function startScenes(scene: DefineScene): Scene[] {
       },
     }),
     scene('only the container that has exited is replaced', LIFECYCLE, {
-      scenario: 'A pod has two containers. The second one exits with the code 0.',
+      scenario: 'A pod has two containers. The second one exits with the code 0, and later with 137.',
       rule: 'Each container is restarted by itself. A server that ends without an error is needed again, too.',
       async play(world, judge) {
         const pod = world.addPod('web', ['demo', 'demo'])
         await startWith(world, pod)
         await judge.run(2_000)
-        world.exit(pod, 0, 'side-1')
-        await started(world, pod)
+        for (const exitCode of [0, 137]) {
+          world.exit(pod, exitCode, 'side-1')
+          await started(world, pod, EARLY_RESTART_MS)
+        }
       },
     }),
     scene('a container that was only created is started', SYNC, {
       scenario: 'Your kubelet creates a container, and is killed before it can start it.',
       rule: 'The next kubelet starts that very container. Another one would count as a restart, though nothing has run.',
+      async play(world) {
+        const pod = world.addPod('web')
+        world.start()
+        await expectFinishedStart(world, pod)
+      },
+    }),
+    scene('a restart can be half done, too', SYNC, {
+      scenario: 'The second container of a pod exits. Your kubelet creates a new one, and is killed before its start.',
+      rule: 'Look at the newest container of each name. If it is only created, start it.',
+      async play(world) {
+        const pod = world.addPod('web', ['demo', 'demo'])
+        await startWith(world, pod)
+        world.exit(pod, 1, 'side-1')
+        await expectFinishedStart(world, pod)
+      },
+    }),
+    scene('a half-done start that fails is reported', SYNC, {
+      scenario: 'Your kubelet is killed before it can start a container. From then on, startContainer throws.',
+      rule: 'Catch the error of each start, so that the status is still written.',
       async play(world, judge) {
         const pod = world.addPod('web')
-        const containers = () => world.runtime.containersOf(pod.metadata.uid)
-        world.runtime.onChange = () => {
-          if (containers().length === 0) return
-          world.runtime.onChange = () => {}
-          world.crash()
+        crashAfterCreation(world, pod)
+        world.runtime.beforeCall = (call) => {
+          if (call === 'startContainer') throw new Error('the program cannot be started')
         }
-        judge.always(() => {
-          if (containers().every(({ restartCount }) => restartCount === 0)) return undefined
-          return 'You have created a second container. The first one has never run, and only needs to be started.'
-        })
-        await startWith(world, pod)
+        world.start()
+        const message = 'The container "main" cannot be started, and the status does not say that it is waiting.'
+        const silent = about(pod.metadata.uid, message)
+        await judge.eventually(() => (entryOf(world, pod)?.state?.waiting ? undefined : silent), REACTION_MS)
       },
     }),
   ]
+}
+
+/** Kills the kubelet after it has created a container. The next one must start that container, and create no other. */
+async function expectFinishedStart(world: KubeletWorld, pod: Stored<Pod>): Promise<void> {
+  const createdIds = new Set<string>()
+  crashAfterCreation(world, pod)
+  world.judge.always(() => {
+    for (const { id, state } of world.runtime.containersOf(pod.metadata.uid))
+      if (state === 'created') createdIds.add(id)
+    const message = 'You have created a second container. The first one only needed to be started.'
+    return createdIds.size > 1 ? world.aboutSandboxOf(pod, message) : undefined
+  })
+  await started(world, pod)
+  await world.judge.run(1_000)
 }

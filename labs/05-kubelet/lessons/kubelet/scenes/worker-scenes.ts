@@ -1,4 +1,5 @@
 /** Scenes of the lessons in which one pod could hold up the others. */
+import { about } from '#simulation/judge/finding.ts'
 import type { Scene } from '#simulation/judge/scenes.ts'
 import { whyNotStarted } from '../../../tests/small/checks.ts'
 import { WORKERS } from '../../../tests/small/sources.ts'
@@ -46,6 +47,28 @@ export function workerScenes(scene: DefineScene): Scene[] {
         for (const pod of pods) world.deletePod(pod, 0)
         await judge.run(3_000)
         await expectPromptStart(world)
+        await judge.eventually(() => {
+          const orphan = world.runtime.sandboxes.find(({ podUid }) => !world.podOf(podUid))
+          return orphan && about(orphan.id, `The orphan ${orphan.podName} still waits for the other orphans.`)
+        }, PROMPT_MS)
+      },
+    }),
+    scene('a pod has one worker at a time, also at its end', WORKERS, {
+      scenario: 'The pod game is deleted while its image is pulled. old is deleted, too, and lost is removed by force.',
+      rule: 'While a worker is busy with a pod or an orphan, start no other one for it.',
+      async play(world, judge) {
+        const old = world.addPod('old', ['stubborn'])
+        const lost = world.addPod('lost', ['stubborn'])
+        const game = world.addPod('game', ['large'])
+        world.start()
+        await world.running([old, lost])
+        world.runtime.beforeCall = (call, id) => {
+          const work = world.runtime.slowWork.get(id)
+          if (work) judge.report(`You call ${call} for ${id}, while another worker of its pod is still ${work}.`)
+        }
+        for (const pod of [game, old]) world.deletePod(pod, 12)
+        world.deletePod(lost, 0)
+        await judge.run(5_000)
       },
     }),
     scene('a worker that has failed is not the last one', WORKERS, {
@@ -73,7 +96,7 @@ export function workerScenes(scene: DefineScene): Scene[] {
         await world.running(pods)
         await judge.run(2_000)
         const pod = world.addPod('shop/web')
-        const waits = 'The pod web in the namespace shop has no container that runs.'
+        const waits = world.aboutSandboxOf(pod, 'The pod web in the namespace shop has no container that runs.')
         await judge.eventually(() => (world.runsOf(pod.metadata.uid).length > 0 ? undefined : waits), REACTION_MS)
         await world.running([...pods, pod])
       },
@@ -87,5 +110,6 @@ async function expectPromptStart(world: KubeletWorld): Promise<void> {
   while (whyNotStarted(world, pod) && world.elapsedMs - createdMs < LONGEST_WAIT_MS) await world.judge.run(500)
   const waitedMs = world.elapsedMs - createdMs
   if (waitedMs <= PROMPT_MS) return
-  world.judge.fail(`The pod web has waited for ${Math.round(waitedMs / 1000)} seconds, because of another pod.`)
+  const message = `The pod web has waited for ${Math.round(waitedMs / 1000)} seconds, because of another pod.`
+  world.judge.fail(world.aboutSandboxOf(pod, message))
 }

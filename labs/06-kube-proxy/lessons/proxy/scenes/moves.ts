@@ -1,4 +1,5 @@
 /** What several scenes of the lessons have in common. */
+import type { ServicePort } from '#kit/api/objects.ts'
 import type { scenesIn } from '#simulation/judge/scenes.ts'
 import type { Connection } from '../../../tests/small-world.ts'
 import type { PacketWorld } from '../packet-world.ts'
@@ -41,4 +42,9 @@ export function expectPods(
   withinMs?: number,
 ): Promise<void> {
   return world.tryOut(connection, packets, world.leadsTo(connection, wanted), withinMs)
+}
+
+/** A port of a Service or of a slice. */
+export function port(name: string, number: number, protocol = 'TCP'): ServicePort {
+  return { name, protocol, port: number }
 }

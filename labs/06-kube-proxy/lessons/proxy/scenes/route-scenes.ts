@@ -1,11 +1,16 @@
 /** Scenes of the lessons in which a packet must find the right pod, and its right port. */
-import type { EndpointSlice } from '#kit/api/objects.ts'
+
+import type { EndpointSlice, ObjectMeta } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
+import { about } from '#simulation/judge/finding.ts'
+import { YOU } from '#simulation/judge/messages.ts'
 import type { Scene } from '#simulation/judge/scenes.ts'
-import { A, B, C, type DefineScene, expectPods, replacePod, SOURCE, serve, WEB } from './moves.ts'
+import { listedRules, type PacketWorld } from '../packet-world.ts'
+import { A, B, C, type DefineScene, expectPods, port, replacePod, SOURCE, serve, WEB } from './moves.ts'
 
 const SERVICE_NAME = 'kubernetes.io/service-name'
-const port = (name: string, number: number, protocol = 'TCP') => ({ name, protocol, port: number })
+/** One for the Services and one for the slices would do. */
+const MAX_WATCHES = 4
 
 export function routeScenes(scene: DefineScene): Scene[] {
   return [
@@ -26,6 +31,7 @@ export function routeScenes(scene: DefineScene): Scene[] {
         await world.expect([
           world.leadsTo({ ...WEB, port: 443 }, 'untouched'),
           world.leadsTo({ ...WEB, protocol: 'udp' }, 'untouched'),
+          world.leadsTo({ ...WEB, protocol: 'udp', port: 8_443 }, 'untouched'),
           world.leadsTo({ destination: '10.96.0.11', protocol: 'udp', port: 443 }, 'untouched'),
         ])
       },
@@ -41,29 +47,46 @@ export function routeScenes(scene: DefineScene): Scene[] {
     }),
     scene('slices can be empty', SOURCE, {
       scenario:
-        'Of the three slices of the Service, the first has no lists, and the last only ports. The only endpoint has ' +
-        'two addresses, and the port 9090.',
+        'Of the four slices of the Service, one has no lists, one only ports, and one an endpoint and no port. ' +
+        'The last has an endpoint with two addresses, and the port 9090.',
       rule: 'Read all slices. A list can be missing. A backend is the first address of an endpoint, and the port.',
       async play(world) {
-        const metadata = { labels: { [SERVICE_NAME]: 'web' } }
+        const empty = { metadata: { labels: { [SERVICE_NAME]: 'web' } }, addressType: 'IPv4' }
         world.addService('web', WEB.destination)
-        world.create(resources.endpointSlices, 'web-1', { metadata, addressType: 'IPv4' })
-        world.setSlice('web-2', [{ addresses: [A, '10.244.1.3'] }], [port('', 9_090)])
-        world.create(resources.endpointSlices, 'web-3', { metadata, addressType: 'IPv4', ports: [port('', 9_090)] })
+        world.create(resources.endpointSlices, 'web-1', empty)
+        world.create(resources.endpointSlices, 'web-2', { ...empty, ports: [port('', 9_090)] })
+        world.create(resources.endpointSlices, 'web-3', { ...empty, endpoints: [{ addresses: [B] }] })
+        world.setSlice('web-4', [{ addresses: [A, '10.244.1.3'] }], [port('', 9_090)])
         world.start()
         await expectPods(world, WEB, [`${A}:9090`], 1)
+        await expectRulesFor(world, [`${A}:9090`])
       },
     }),
     scene('each backend has a rule', SOURCE, {
-      scenario: 'The Service has three pods, in two slices.',
-      rule: 'Write one rule for each backend.',
+      scenario:
+        'The Service has three pods, in two slices. The second slice has the ports 9090 and 9100. Then all are gone.',
+      rule: 'Write one rule for each backend, with the first port of its own slice. No other rule stays.',
       async play(world) {
         world.addService('web', WEB.destination)
-        world.setSlice('web-1', [A, B])
-        world.setSlice('web-2', [C])
+        world.setSlice('web-1', [B, C])
+        world.setSlice('web-2', ['10.244.4.2'], [port('', 9_090), port('metrics', 9_100)])
         world.start()
-        const hasRule = (ip: string) => JSON.stringify(Object.values(world.rules.nat)).includes(`${ip}:8080`)
-        await world.expect([A, B, C].map((ip) => () => (hasRule(ip) ? undefined : `No rule leads to ${ip}:8080.`)))
+        await expectRulesFor(world, [`${B}:8080`, `${C}:8080`, '10.244.4.2:9090'])
+        world.judge.note('both slices are deleted')
+        for (const name of ['web-1', 'web-2']) world.delete(resources.endpointSlices, name)
+        await expectRulesFor(world, [])
+      },
+    }),
+    scene('the caches are made once', SOURCE, {
+      scenario: 'Your proxy starts, and then nothing changes for five seconds.',
+      rule: 'Each cache keeps a watch open. Make it once, outside of pass.',
+      async play(world, judge) {
+        judge.always(() => {
+          if (world.openWatches <= MAX_WATCHES) return undefined
+          return about(YOU, `Your proxy has ${world.openWatches} open watches already. Does each pass make a cache?`)
+        })
+        await serve(world, [A], 0)
+        await judge.run(5_000)
       },
     }),
     scene('the Service gets another address', SOURCE, {
@@ -81,7 +104,7 @@ export function routeScenes(scene: DefineScene): Scene[] {
     }),
     scene('each port of a Service has its rules', SOURCE, {
       scenario: 'A Service has the UDP port 53, and the port 5353 without a protocol. Its pod has both at 8053.',
-      rule: 'Write rules for each port, with its protocol in lower case. The default is TCP.',
+      rule: 'Write rules for each port, with its own protocol. The default is TCP.',
       async play(world) {
         world.addService('dns', WEB.destination, [port('udp', 53, 'UDP'), { name: 'tcp', port: 5_353 }])
         world.setSlice('dns-1', [A], [port('udp', 8_053, 'UDP'), port('tcp', 8_053)])
@@ -92,14 +115,19 @@ export function routeScenes(scene: DefineScene): Scene[] {
       },
     }),
     scene('a Service without an address has no rules', SOURCE, {
-      scenario: "Three Services lead to the same pod. One has the clusterIP 'None', and one has none at all.",
-      rule: 'Skip a Service without an address. The kernel would refuse its rule, and with it all others.',
+      scenario:
+        "Four Services lead to the same pod. One has the clusterIP 'None', and one has none at all. " +
+        'The two others are in different namespaces.',
+      rule: 'Serve each Service that has an address. The kernel would refuse a rule for the others.',
       async play(world) {
         world.addService('headless', 'None')
         world.setSlice('headless-1', [A])
         world.create(resources.services, 'plain', { spec: { ports: [port('', 80)] } })
         world.setSlice('plain-1', [A])
+        world.addService('shop/cart', '10.96.0.20')
+        world.setSlice('shop/cart-1', [A])
         await serve(world, [A], 1)
+        await expectPods(world, { destination: '10.96.0.20' }, [`${A}:8080`], 1)
       },
     }),
     scene('there are two Services', SOURCE, {
@@ -116,18 +144,29 @@ export function routeScenes(scene: DefineScene): Scene[] {
       },
     }),
     scene('the name of a slice means nothing', SOURCE, {
-      scenario: 'The only slice of the Service web has the name x7k2p.',
-      rule: `Only the label ${SERVICE_NAME} says whose slice it is.`,
+      scenario:
+        'The only slice of web-admin is called x7k2p, and also has the label app=web. ' +
+        'The slice web-1 has no labels, and web-2 belongs to old-web. So the Service web has no slice.',
+      rule: `Only the label ${SERVICE_NAME} says whose slice it is, with exactly the name of the Service.`,
       async play(world) {
+        const addSlice = (name: string, metadata: ObjectMeta, ip: string) =>
+          world.create<EndpointSlice>(resources.endpointSlices, name, {
+            metadata,
+            addressType: 'IPv4',
+            endpoints: [{ addresses: [ip] }],
+            ports: [port('', 8_080)],
+          })
         world.addService('web', WEB.destination)
-        world.create<EndpointSlice>(resources.endpointSlices, 'x7k2p', {
-          metadata: { labels: { [SERVICE_NAME]: 'web' } },
-          addressType: 'IPv4',
-          endpoints: [{ addresses: [A] }],
-          ports: [port('', 8_080)],
-        })
+        world.addService('web-admin', '10.96.0.20')
+        addSlice('web-1', {}, B)
+        addSlice('web-2', { labels: { [SERVICE_NAME]: 'old-web' } }, C)
+        addSlice('x7k2p', { labels: { [SERVICE_NAME]: 'web-admin', app: 'web' } }, A)
         world.start()
-        await expectPods(world, WEB, [`${A}:8080`], 1)
+        await expectPods(world, { destination: '10.96.0.20' }, [`${A}:8080`], 1)
+        await world.tryOut(WEB, 1, () => {
+          const pod = world.walks(WEB).find(({ destination }) => destination !== WEB.destination)?.destination
+          return pod && about(pod, `Connections to web reach ${pod}, which is in no slice of web.`)
+        })
       },
     }),
     scene('a Service has two ports', SOURCE, {
@@ -141,5 +180,34 @@ export function routeScenes(scene: DefineScene): Scene[] {
         await expectPods(world, { ...WEB, port: 9_000 }, [`${A}:9100`], 2)
       },
     }),
+    scene('only the whole name of a port counts', SOURCE, {
+      scenario:
+        'Two Services each have one port: web calls it http, and cart gives it no name. ' +
+        'Their pod is in two slices of each. The first slice has only ports with other names.',
+      rule: 'Two ports belong together only if their names are equal. Skip a slice that lacks the port, and go on.',
+      async play(world) {
+        world.addService('web', WEB.destination, [port('http', 80)])
+        world.setSlice('web-1', [A, B], [port('', 9_090), port('https', 80)])
+        world.setSlice('web-2', [A], [port('http', 8_080)])
+        world.addService('cart', '10.96.0.20')
+        world.setSlice('cart-1', [A, B], [port('metrics', 9_100)])
+        world.setSlice('cart-2', [A])
+        world.start()
+        await expectPods(world, WEB, [`${A}:8080`], 2)
+        await expectPods(world, { destination: '10.96.0.20' }, [`${A}:8080`], 2)
+      },
+    }),
   ]
+}
+
+/** Until a lesson shares out the packets, they meet only the first rule. So this reads the rules themselves. */
+function expectRulesFor(world: PacketWorld, backends: readonly string[]): Promise<void> {
+  const check = () => {
+    const targets = listedRules(world, false).flatMap(({ text }) => /--to-destination (\S+)/.exec(text)?.[1] ?? [])
+    const missing = backends.find((backend) => !targets.includes(backend))
+    if (missing) return about(YOU, `No rule leads to ${missing}.`)
+    const stray = targets.find((target) => !backends.includes(target))
+    return stray && about(YOU, `A rule leads to ${stray}, which is no backend.`)
+  }
+  return world.expect([check])
 }

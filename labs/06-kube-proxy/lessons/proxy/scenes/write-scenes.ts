@@ -1,13 +1,15 @@
 /** Scenes of the lessons that are about the write: when it is needed, and what the kernel refuses. */
+import { resources } from '#kit/api/resources.ts'
+import { about } from '#simulation/judge/finding.ts'
+import { YOU } from '#simulation/judge/messages.ts'
 import type { Scene } from '#simulation/judge/scenes.ts'
-import { CHANGE_MS } from '../../../tests/small-world.ts'
 import type { PacketWorld } from '../packet-world.ts'
-import { A, atPort8080, B, C, type DefineScene, expectPods, replacePod, SOURCE, serve, WEB } from './moves.ts'
+import { A, atPort8080, B, C, type DefineScene, expectPods, port, replacePod, SOURCE, serve, WEB } from './moves.ts'
 
 /** A proxy that writes every ten seconds stays below this. */
 const MAX_WRITES_IN_QUIET_MINUTE = 15
 /** A pass comes at least once a second, so this is time enough for "at once". */
-const AT_ONCE_MS = 2_500
+const AT_ONCE_MS = 1_500
 /** Ten seconds, and the time until the pass after them has written. */
 const RESYNC_MS = 10_000 + AT_ONCE_MS
 
@@ -18,38 +20,48 @@ export function writeScenes(scene: DefineScene): Scene[] {
       rule: `Lost rules are back within about ten seconds. At rest, write at most ${MAX_WRITES_IN_QUIET_MINUTE} times a minute.`,
       async play(world, judge) {
         await serve(world, [A], 0)
-        await afterNextWrite(world)
+        // Right after a write, a proxy's memory is freshest. So it is the worst moment to lose the rules.
         world.loseRules()
         await expectPods(world, WEB, [`${A}:8080`], 1, RESYNC_MS)
         const before = world.writes
         await judge.run(60_000)
         const writes = world.writes - before
         if (writes <= MAX_WRITES_IN_QUIET_MINUTE) return
-        judge.fail(
-          `You have written all rules ${writes} times in a quiet minute. At most ${MAX_WRITES_IN_QUIET_MINUTE} are allowed.`,
-        )
+        const message = `You have written all rules ${writes} times in a quiet minute. At most ${MAX_WRITES_IN_QUIET_MINUTE} are allowed.`
+        judge.fail(about(YOU, message, 'It writes the same rules again and again.'))
       },
     }),
     scene('each change is written at once', SOURCE, {
-      scenario: 'Right after a write, a pod is replaced. Right after the next, a Service without pods is created.',
+      scenario:
+        'Right after a write, a pod is replaced. Right after the next, a Service without pods is created, ' +
+        'and then deleted.',
       rule: 'Skip a write only if the rules of both tables are the same as in the last one.',
       async play(world, judge) {
+        const empty = { destination: '10.96.0.20' }
         await serve(world, [A], 0)
         replacePod(world)
         await expectPods(world, WEB, [`${B}:8080`], 0, AT_ONCE_MS)
         judge.note('somebody creates a Service without pods')
-        world.addService('empty', '10.96.0.20')
-        await expectPods(world, { destination: '10.96.0.20' }, 'rejected', 1, AT_ONCE_MS)
+        world.addService('empty', empty.destination)
+        await expectPods(world, empty, 'rejected', 1, AT_ONCE_MS)
+        judge.note('that Service is deleted')
+        world.delete(resources.services, 'empty')
+        await expectPods(world, empty, 'untouched', 1, AT_ONCE_MS)
       },
     }),
     scene('a write that has failed does not count', SOURCE, {
-      scenario: 'A pod is replaced, and the next write fails.',
-      rule: 'Remember rules as written only after the write has succeeded, so that the next pass tries again.',
+      scenario:
+        'A pod is replaced, and the next two writes fail. Then your chains are emptied, and a write fails again.',
+      rule: 'Remember the rules and the time only after a write has succeeded, so that the next pass tries again.',
       async play(world) {
         await serve(world, [A], 0)
-        world.failures = 1
         replacePod(world)
-        await expectPods(world, WEB, [`${B}:8080`], 1, 2 * AT_ONCE_MS)
+        await failNextWrite(world, AT_ONCE_MS)
+        await failNextWrite(world, AT_ONCE_MS)
+        await expectPods(world, WEB, [`${B}:8080`], 1, AT_ONCE_MS)
+        world.loseRulesIn('your chains')
+        await failNextWrite(world, RESYNC_MS)
+        await expectPods(world, WEB, [`${B}:8080`], 1, AT_ONCE_MS)
       },
     }),
     scene('a Service grows, and then a pod is replaced', SOURCE, {
@@ -90,12 +102,35 @@ export function writeScenes(scene: DefineScene): Scene[] {
         await world.expect([world.leadsTo({ destination: '10.96.0.22', port: 0 }, 'untouched')])
       },
     }),
+    scene('bad values come before a good Service', SOURCE, {
+      scenario:
+        'Five bad Services are there when your proxy starts. Three have no pods, and a bad address, ' +
+        'second port or protocol. Two have a bad second pod or slice. The port of web names no protocol.',
+      rule: 'Check each value, also for a rule that rejects. After a bad Service, go on with the next one.',
+      async play(world) {
+        world.addService('bad-ip', 'any')
+        world.addService('bad-port', '10.96.0.21', [port('first', 80), port('second', 80_800)])
+        world.addService('bad-protocol', '10.96.0.22', [port('', 80, 'HTTP')])
+        world.addService('bad-pod', '10.96.0.23')
+        world.setSlice('bad-pod-1', [B, 'pod-7'])
+        world.addService('bad-slice', '10.96.0.24')
+        world.setSlice('bad-slice-1', [B])
+        world.setSlice('bad-slice-2', [C], [port('', 80_800)])
+        world.addService('web', WEB.destination, [{ port: 80 }])
+        world.setSlice('web-1', [A])
+        world.start()
+        await expectPods(world, WEB, [`${A}:8080`], 1)
+        world.judge.note('the pod of web is deleted')
+        world.setSlice('web-1', [])
+        await expectPods(world, WEB, 'rejected', 1)
+      },
+    }),
   ]
 }
 
-/** A proxy's memory is freshest then, so it is the worst moment to lose the rules. */
-async function afterNextWrite(world: PacketWorld): Promise<void> {
-  const before = world.writes
-  const untilMs = world.elapsedMs + CHANGE_MS
-  while (world.writes === before && world.elapsedMs < untilMs) await world.judge.run(100)
+/** Waits until a write has failed, or the time is over. */
+async function failNextWrite(world: PacketWorld, withinMs: number): Promise<void> {
+  const untilMs = world.elapsedMs + withinMs
+  world.failures = 1
+  while (world.failures > 0 && world.elapsedMs < untilMs) await world.judge.run(100)
 }
