@@ -56,7 +56,11 @@ for (const program of ['ours', 'real'] as const) {
           timeoutMs: 30_000,
         },
         async () => {
-          const etcdctl = (...args: string[]) => runEtcdctl(members.endpoint('a'), ...args)
+          const etcdctl = (...args: string[]) => {
+            // Without a write between two changes, the real etcd can drop the second. See api/cluster.wire.test.ts.
+            expect(runEtcdctl(members.endpoint('a'), 'put', 'barrier', 'x')).toBe('OK')
+            return runEtcdctl(members.endpoint('a'), ...args)
+          }
           const list = () => listMembers(members.endpoint('a'))
           const b = await members.reserve()
           const peer = members.peerUrl(b)

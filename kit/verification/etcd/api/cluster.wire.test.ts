@@ -1,5 +1,4 @@
 /** The Cluster service: its answers, error codes and messages. */
-import { status } from '@grpc/grpc-js'
 import { expect } from 'vitest'
 import type { MemberAddResponse, MemberListResponse } from '#kit/etcd-api/messages.ts'
 import { labTest } from '#testing/lab-test.ts'
@@ -13,16 +12,12 @@ const FAILED_PRECONDITION = 9
 
 describeApi('the Cluster service', (target) => {
   /**
-   * etcd's Raft drops a change of members that is proposed before the last one is marked as applied, and etcd then never answers.
-   * So a call that has waited this long is made again.
+   * etcd answers a change of members before its Raft has marked the change as applied. Raft drops a second change that
+   * arrives in between, and that call times out. A write is applied only after the mark, so one precedes each call.
    */
-  const TIMEOUT_MS = 20_000
   const call = async <Response = MemberListResponse>(method: string, request: object = {}): Promise<Response> => {
-    const ask = () => target.wire.call<Response>('Cluster', method, request, TIMEOUT_MS)
-    return ask().catch((error) => {
-      if (error.code !== status.DEADLINE_EXCEEDED) throw error
-      return ask()
-    })
+    await target.client.put({ key: 'barrier', value: '' })
+    return target.wire.call<Response>('Cluster', method, request)
   }
   const refusal = (method: string, request: object) =>
     call(method, request).then(

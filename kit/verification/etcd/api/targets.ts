@@ -103,8 +103,7 @@ export async function serving(client: EtcdClient): Promise<void> {
 
 /** Plain gRPC calls, for requests that our client does not send. */
 export interface Wire {
-  /** Without `deadlineMs`, a call has no timeout. */
-  call<Response>(service: ServiceName, method: string, request: object, deadlineMs?: number): Promise<Response>
+  call<Response>(service: ServiceName, method: string, request: object): Promise<Response>
   /** All messages of a server stream. */
   collect<Response>(service: ServiceName, method: string, request: object): Promise<Response[]>
   open<Request extends object, Response>(service: ServiceName, method: string): Conversation<Request, Response>
@@ -125,11 +124,10 @@ function openWire(endpoint: string): Wire {
   const client = new Client(endpoint, credentials.createInsecure(), options)
   const method = (service: ServiceName, name: string) => serviceDefinition(service, 'buffer')[name]!
   return {
-    call(service, name, request, deadlineMs = Number.POSITIVE_INFINITY) {
+    call(service, name, request) {
       const { path, requestSerialize, responseDeserialize } = method(service, name)
-      const options = { deadline: Date.now() + deadlineMs }
       return new Promise((resolve, reject) => {
-        client.makeUnaryRequest(path, requestSerialize, responseDeserialize, request, options, (error, response) =>
+        client.makeUnaryRequest(path, requestSerialize, responseDeserialize, request, (error, response) =>
           error ? reject(error) : resolve(response as never),
         )
       })
