@@ -1,8 +1,8 @@
-# Checks each push on three systems, and publishes the site on GitHub Pages if the check on Linux has passed.
+# Checks each push and pull request on three systems, and publishes the site on GitHub Pages if the check on Linux has passed.
 # It names no owner and no repository, so it works in any fork.
-# Turn the site on once: Settings > Pages > Source: GitHub Actions. docs/browser.md has the details.
+# Turn the site on once: Settings > Pages > Source: GitHub Actions. docs/publishing.md has the details.
 name: Check and publish
-on: [push, workflow_dispatch]
+on: [push, pull_request, workflow_dispatch]
 permissions:
   contents: read
 defaults:
@@ -35,12 +35,31 @@ jobs:
           node-version: 24
           cache: npm
       - run: .ci/portable
+  # On the runner's own engine, which is newer than Debian's.
+  docker:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 24
+          cache: npm
+      # The runner's own kubectl has another version than the recordings.
+      - uses: azure/setup-kubectl@v4
+        with:
+          version: v1.32.4
+      - run: npm ci --ignore-scripts
+      - run: sudo apt-get update && sudo apt-get install --yes busybox-static nftables
+      # As root, as in .ci/run. With --quick, it installs no browsers. With CI set, a test that lacks a tool fails.
+      - run: sudo env CI=true "PATH=$PATH" npm test -- --quick --project docker .docker.test
   build:
     needs: linux
     # A fork without Pages gets no failed run for each push.
     if: >-
       github.event_name == 'workflow_dispatch' ||
-      (github.event.repository.has_pages && github.ref_name == github.event.repository.default_branch)
+      (github.event_name == 'push' && github.event.repository.has_pages &&
+      github.ref_name == github.event.repository.default_branch)
     runs-on: ubuntu-latest
     timeout-minutes: 15
     steps:

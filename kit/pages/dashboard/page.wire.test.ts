@@ -126,7 +126,11 @@ describeWith(['chromium'], 'the page of the dashboard', () => {
     return results.violations.map(({ id, nodes }) => `${id} ${nodes[0]!.html}`)
   }
 
-  const press = (label: string) => page.locator(`#explanation button::-p-text(${label})`).click()
+  /** Waits for the answer, so that the next request cannot overtake this one. */
+  async function press(label: string): Promise<void> {
+    await page.locator(`#explanation button::-p-text(${label})`).click()
+    await page.waitForSelector('#explanation [role="status"] > *')
+  }
 
   it('follows the cluster', async () => {
     await page.waitForSelector('.stored .pod')
@@ -147,7 +151,6 @@ describeWith(['chromium'], 'the page of the dashboard', () => {
     await press('One more')
     await page.click('.pod')
     await press('Delete')
-    await page.waitForSelector('#explanation [role="status"] p')
     await press('Log')
     expect(await (await page.waitForSelector('.log'))!.evaluate((log) => log.textContent)).toBe(HOSTILE)
     const web = { resource: 'pods', namespace: 'default', name: 'web-1' }
