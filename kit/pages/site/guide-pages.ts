@@ -5,6 +5,7 @@
  */
 import { existsSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
+import { filesAsNames } from '#course/guides/file-links.ts'
 import { anchorOf, readCatalog } from '#course/runner/catalog.ts'
 
 export interface GuidePage {
@@ -22,12 +23,12 @@ export interface GuidePage {
 const docs = (...names: string[]) => names.map((name) => `docs/${name}.md`)
 
 const BEFORE_LABS = {
-  Learn: docs('first-hour', 'labs', 'browser', 'thousand-lines', 'glossary', 'upgrading'),
+  Learn: docs('first-hour', 'labs', 'browser', 'small-components', 'glossary', 'upgrading'),
 }
 /** By reader, as in `docs/README.md`. The pages of the incidents join the first group. */
 const AFTER_LABS = {
-  Incidents: docs('incidents', 'finding-faults'),
-  Teach: docs('teaching', 'likely-mistakes', 'editions', 'grading', 'grading-on-a-cluster'),
+  Incidents: docs('incidents'),
+  Teach: docs('teaching', 'likely-mistakes', 'editions', 'grading', 'grading-on-a-cluster', 'publishing'),
   'Run a cluster': docs('cluster', 'own-app', 'dashboard', 'compatibility', 'security'),
   'Test an operator': [...docs('operators', 'simulation', 'install'), 'kit/examples/operator/README.md'],
   Contribute: [...docs('architecture', 'checks', 'benchmarks'), 'kit/README.md', 'checker/README.md'],
@@ -64,7 +65,7 @@ function withLinkedSolutions(root: string, markdown: string): string {
 
 /** The first page has all that stands before the first step. */
 function labPages(root: string, number: number, source: string): GuidePage[] {
-  const sections = readFileSync(join(root, source), 'utf8').split(/^(?=## )/m)
+  const sections = filesAsNames(readFileSync(join(root, source), 'utf8')).split(/^(?=## )/m)
   const firstStep = sections.findIndex((section) => section.startsWith(`## ${number}.`))
   const introduction = sections.slice(0, firstStep).join('')
   const chapter = titleOf(introduction)

@@ -4,15 +4,24 @@
  */
 const MOVED: Readonly<Record<string, string>> = {
   'architecture.html#data-and-identities': 'architecture.html#identities',
+  'benchmarks.html#a-cluster-under-faults': 'benchmarks.html#benchmarks-without-figures',
+  'benchmarks.html#api-server': 'benchmarks.html#benchmarks-without-figures',
+  'benchmarks.html#grading': 'grading.html#how-long-it-takes',
+  'benchmarks.html#grading-on-a-cluster': 'grading-on-a-cluster.html#time-and-load',
+  'benchmarks.html#kube-proxy': 'benchmarks.html#benchmarks-without-figures',
+  'benchmarks.html#sixty-pods-at-once': 'benchmarks.html#benchmarks-without-figures',
   'benchmarks.html#the-kits-own-tests': 'checks.html',
   'benchmarks.html#the-rest': 'benchmarks.html#starting',
   'browser.html#commands-in-a-guide': 'browser.html#your-code-at-work',
-  'browser.html#offline': 'browser.html#hosting',
+  'browser.html#hosting': 'publishing.html',
+  'browser.html#offline': 'browser.html#your-work',
   'browser.html#the-cluster': 'browser.html#the-playground',
   'chapter-etcd-end.html#all-six-parts': 'part-2-end.html#what-you-have-built',
-  'checker.html#where-the-processor-time-goes': 'benchmarks.html#grading',
+  'checker.html#where-the-processor-time-goes': 'grading.html#how-long-it-takes',
+  'checks.html#on-github': 'checks.html#continuous-integration',
   'checks.html#tests-trials-and-benchmarks': 'checks.html',
   'cluster.html#versions': 'compatibility.html',
+  'dashboard.html#who-can-use-it': 'security.html#the-dashboard-and-the-relay',
   'first-hour.html#green': 'lab-3.4.html#check-your-work',
   'first-hour.html#in-the-browser': 'browser.html',
   'first-hour.html#red': 'lab-3.4.html#task',
@@ -30,12 +39,14 @@ const MOVED: Readonly<Record<string, string>> = {
   'grading.html#thousands-of-submissions': 'grading-on-a-cluster.html',
   'grading.html#time-cost-and-load': 'grading-on-a-cluster.html#time-and-load',
   'grading.html#whom-you-can-grade': 'grading.html#sandboxes',
+  'lab-6.html#iptables-in-three-minutes': 'lab-6.2.html#iptables-in-three-minutes',
   'labs.html#in-the-browser': 'browser.html',
   'labs.html#taking-a-new-version': 'upgrading.html',
   'labs.html#the-short-path': 'labs.html#small-components',
   'labs.html#what-was-green-stays-green': 'upgrading.html',
   'labs.html#working-on-the-labs': 'labs.html',
   'labs.html#writing-a-step': 'kit.html',
+  'security.html#the-finale': 'security.html#the-dashboard-and-the-relay',
   'simulation.html#the-judge': 'labs.html#small-components',
   'simulation.html#the-small-cluster': 'cluster.html#the-small-cluster',
   'simulation.html#the-terminal': 'browser.html#the-terminal',
@@ -49,14 +60,28 @@ const MOVED: Readonly<Record<string, string>> = {
   'teaching.html#returning-300-reports': 'grading.html#returning-reports',
   'teaching.html#steps-and-likely-mistakes': 'likely-mistakes.html',
   'thousand-lines.html#break-it': 'cluster.html#the-finale',
-  'thousand-lines.html#kubernetes-in-a-thousand-lines': 'thousand-lines.html',
+  'thousand-lines.html#kubernetes-in-a-thousand-lines': 'small-components.html',
   'thousand-lines.html#start-it': 'cluster.html#the-small-cluster',
   'upgrading.html#grading-with-a-newer-checker': 'upgrading.html#if-you-teach',
+  'upgrading.html#if-you-use-the-package': 'upgrading.html',
 }
+
+/** Released pages that were renamed, or have become a section of another page. Their headings have kept their names. */
+export const MOVED_PAGES: ReadonlyMap<string, string> = new Map([
+  ['finding-faults.html', 'incidents.html#finding-faults'],
+  ['thousand-lines.html', 'small-components.html'],
+])
 
 /** Takes an address such as `labs.html#the-short-path`. Returns undefined if it has not moved. */
 export function movedAddress(address: string): string | undefined {
   const step = /^(lab-\d\.\d+\.html)#checkpoint$/.exec(address)?.[1]
   if (step) return `${step}#check-your-work`
-  return Object.hasOwn(MOVED, address) ? MOVED[address] : undefined
+  if (Object.hasOwn(MOVED, address)) return MOVED[address]
+  const [file = '', anchor] = address.split('#')
+  const place = MOVED_PAGES.get(file)
+  return place && anchor ? `${fileOf(place)}#${anchor}` : place
+}
+
+export function fileOf(address: string): string {
+  return address.replace(/#.*/, '')
 }

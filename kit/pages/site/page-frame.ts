@@ -18,9 +18,9 @@ export interface FramedPage {
 }
 
 /**
- * A link can bring somebody else's code, which runs in a Worker. The Worker inherits this policy, so the code can send
- * no request, and load nothing from another site. `file:` is for a site in a folder. Workers start from `blob:`, and
- * evaluate the learner's code.
+ * A link can bring somebody else's code, which runs in a Worker. The Worker inherits this policy, so the code cannot
+ * use `fetch` or a socket, and loads nothing from another site. `file:` is for a site in a folder. Workers start from
+ * `blob:`, and evaluate the learner's code.
  */
 const POLICY = [
   "default-src 'self' file: data: blob: 'unsafe-inline'",

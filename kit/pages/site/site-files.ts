@@ -21,6 +21,7 @@ import { editorFiles, labContent } from './editor-files.ts'
 import { faceFiles } from './face.ts'
 import { readGuidePages } from './guide-pages.ts'
 import { withLabParts } from './lab-parts.ts'
+import { fileOf, MOVED_PAGES } from './moved-headings.ts'
 import { type FramedPage, framePage, neighbours } from './page-frame.ts'
 import { createRenderer, type Section } from './render-guide.ts'
 import { readSources } from './source-files.ts'
@@ -35,6 +36,14 @@ const NO_SUCH_PAGE = `<article>
 <p><a class="begin" href="map.html">Open the map</a></p>
 </article>`
 
+/** The site's script goes on to the new place by itself. The link is for readers without scripts. */
+function movedPage(place: string): string {
+  return `<article>
+<h1>This page has moved</h1>
+<p><a class="begin" href="${place}">Open its new place</a></p>
+</article>`
+}
+
 export async function siteFiles(root: string): Promise<SiteFiles> {
   const pages = readGuidePages(root)
   const addresses = readAddresses(root)
@@ -42,7 +51,7 @@ export async function siteFiles(root: string): Promise<SiteFiles> {
   const files = faceFiles(root)
   const incidents = incidentPages(root)
   const renderText = (markdown: string, source: string) =>
-    render({ markdown, source, file: '', title: '', chapter: '' }).html
+    linkIncidents(render({ markdown, source, file: '', title: '', chapter: '' }).html)
   const chapters = readChapters(root)
   const lessons = lessonPages({ root, chapters, addresses }, renderText)
   const contents = [...lessons, ...pages, ...incidents]
@@ -71,6 +80,10 @@ export async function siteFiles(root: string): Promise<SiteFiles> {
   for (const [name, text] of await editorFiles(root, labs, sources)) files.set(name, text)
   add({ file: 'playground.html', title: 'Playground', html: playgroundPage(), isScreen: true })
   add({ file: 'map.html', title: 'The map', html: mapPage(chapters, catalog, incidents), isWide: true })
+  for (const [file, place] of MOVED_PAGES) {
+    // An edition may lack the new page.
+    if (files.has(fileOf(place))) add({ file, title: 'This page has moved', html: movedPage(place) })
+  }
   // In a deeper path, the page could not load a script by its name.
   const findSite = `<script type="module">${bundlePage(new URL('./page/find-site.ts', import.meta.url))}</script>`
   add({ file: '404.html', title: 'No such page', html: NO_SUCH_PAGE + findSite })

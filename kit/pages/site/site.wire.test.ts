@@ -6,7 +6,7 @@ import { parseSourceAddress } from '../editor/source-address.ts'
 import { unseenSteps } from '../editor/unseen-steps.ts'
 import { unpackChunk } from '../linker/chunk.ts'
 import { findSections } from './find-sections.ts'
-import { movedAddress } from './moved-headings.ts'
+import { fileOf, MOVED_PAGES, movedAddress } from './moved-headings.ts'
 import type { SiteFiles } from './site-files.ts'
 
 let files: SiteFiles
@@ -59,8 +59,11 @@ describe('the site', () => {
     }
     expect(released.length).toBeGreaterThan(1_000)
     expect(released.filter((address) => !exists(movedAddress(address) ?? address))).toEqual([])
+    // Only a page that loads can lead on to the new place.
+    expect(released.map(fileOf).filter((file) => !files.has(file))).toEqual([])
     // Otherwise, nobody could link to a new heading that has an old name.
-    expect(released.filter((address) => movedAddress(address) && exists(address))).toEqual([])
+    const headings = released.filter((address) => !MOVED_PAGES.has(address))
+    expect(headings.filter((address) => movedAddress(address) && exists(address))).toEqual([])
   })
 
   it('links every file that a guide names', () => {
@@ -70,7 +73,7 @@ describe('the site', () => {
       ),
     )
     expect(unlinked.filter((each) => /^lab-\d/.test(each))).toEqual([])
-    expect(files.get('lab-1.1.html')).toContain('state.ts"><code>#etcd/given/raft/state.ts</code>')
+    expect(files.get('lab-1.1.html')).toContain('state.ts"><code>given/raft/state.ts</code>')
     expect(files.get('lab-1.1.html')).toContain('href="#open=labs/01-etcd-raft/given/raft/progress.ts:freshProgress"')
   })
 

@@ -17,7 +17,7 @@ const PHRASES: readonly (readonly [RegExp, string])[] = [
   [/Run (`npm start -- --mine \d`):/g, 'In $1,'],
 ]
 /** The programs that a page's terminal lacks. */
-const NEEDS_MACHINE = /^(npm|npx|docker|etcdctl|LAB_MINE=1) /
+const NEEDS_MACHINE = /^(npm|npx|docker|etcdctl|LAB_MINE=1|SEED=\d+) /
 
 /** @param step the id of the page's step */
 export function withoutShellPhrases(markdown: string, step: string | undefined): string {
