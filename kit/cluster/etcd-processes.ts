@@ -1,5 +1,8 @@
 /**
  * Runs etcd members as processes of their own, for tests that kill them: each with its directory and ports, on loopback.
+ *
+ * Any member can be the first leader, and a busy machine can cause an election at any time. So a test with several
+ * members either repeats a request that fails, or starts them with `STEADY_ELECTION_TIMEOUT_MS`.
  */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
@@ -10,6 +13,9 @@ import { freePort } from '#kit/etcd-api/real-etcd.ts'
 import { ensurePrograms } from '#loading/programs.ts'
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url))
+
+/** With this election timeout, a leader stays the leader even if its process or its disk stands still for seconds. */
+export const STEADY_ELECTION_TIMEOUT_MS = 5000
 
 export type EtcdProcesses = Awaited<ReturnType<typeof startEtcdProcesses>>
 
@@ -37,6 +43,8 @@ interface Member {
   /** Where the others dial it. */
   readonly advertised: Address
   process?: ChildProcess
+  /** Resolves with the exit code when the process has ended, and all its output is read. */
+  closed?: Promise<number | null>
   output: string
 }
 
@@ -93,9 +101,10 @@ export async function startEtcdProcesses(options: EtcdProcessesOptions) {
       member(name).output += text
     })
     member(name).process = child
+    member(name).closed = new Promise((resolve) => child.once('close', resolve))
   }
   /** Resolves with its exit code when a member's process has ended by itself. */
-  const exited = (name: string) => exitOf(member(name).process)
+  const exited = async (name: string) => member(name).closed
   /** As `kill -9`. */
   const kill = async (name: string) => {
     member(name).process?.kill('SIGKILL')
@@ -177,9 +186,4 @@ function endWithUs(child: ChildProcess): void {
 
 function endAll(): void {
   for (const child of running) child.kill('SIGKILL')
-}
-
-function exitOf(child: ChildProcess | undefined): Promise<number | null> {
-  if (!child || child.exitCode !== null || child.signalCode !== null) return Promise.resolve(child?.exitCode ?? null)
-  return new Promise((resolve) => child.once('exit', resolve))
 }

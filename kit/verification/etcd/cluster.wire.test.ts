@@ -82,7 +82,8 @@ describe('three members', () => {
     },
     async () => {
       const events: KeyEvent[] = []
-      const watch = client.watch({ key: 'w/', rangeEnd: 'w0' }, { onEvents: (more) => events.push(...more) })
+      const request = { key: 'w/', rangeEnd: 'w0', startRevision: 1 }
+      const watch = client.watch(request, { onEvents: (more) => events.push(...more) })
       const acknowledged: string[] = []
       const killed = await leader()
       for (let write = 0; write < 60; write++) {
@@ -92,7 +93,7 @@ describe('three members', () => {
         await eventually(() => client.put({ key, value: 'x' }))
         acknowledged.push(key)
       }
-      const { kvs } = await client.range({ key: 'w/', rangeEnd: 'w0' })
+      const { kvs } = await eventually(() => client.range({ key: 'w/', rangeEnd: 'w0' }))
       expect(kvs.map(({ key }) => key.toString())).toEqual(acknowledged)
       expect(await leader()).toBeDefined()
       expect((await hashes()).size, 'the restarted member has caught up').toBe(1)
@@ -136,7 +137,7 @@ describe('three members', () => {
 
       members.start(others[0]!)
       await eventually(() => client.put({ key: 'after', value: '1' }))
-      expect((await client.range({ key: 'after' })).count).toBe(1)
+      expect((await eventually(() => client.range({ key: 'after' }))).count).toBe(1)
       members.start(others[1]!)
       expect((await hashes()).size).toBe(1)
     },
@@ -152,8 +153,8 @@ describe('three members', () => {
       timeoutMs: 60_000,
     },
     async () => {
+      await eventually(() => client.put({ key: 'slept', value: 'old' }))
       const old = await leader()
-      await client.put({ key: 'slept', value: 'old' })
       members.signal(old, 'SIGSTOP')
       const rest = createEtcdClient({
         endpoints: members.names.filter((name) => name !== old).map(members.endpoint),

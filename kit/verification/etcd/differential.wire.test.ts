@@ -3,10 +3,11 @@
  */
 import { afterAll, beforeAll, expect } from 'vitest'
 import { type EtcdProcesses, startEtcdProcesses } from '#cluster/etcd-processes.ts'
-import { createEtcdClient, type EtcdClient } from '#kit/etcd-api/client.ts'
+import { createEtcdClient, type EtcdClient, type WatchHandle } from '#kit/etcd-api/client.ts'
 import { EtcdError } from '#kit/etcd-api/errors.ts'
 import type { Compare, KeyEvent, RequestOp, Sparse } from '#kit/etcd-api/messages.ts'
 import { type RealEtcd, startRealEtcd } from '#kit/etcd-api/real-etcd.ts'
+import { until } from '#testing/eventually.ts'
 import { labTest } from '#testing/lab-test.ts'
 import { createRandom, type Random } from '#testing/simulators/random.ts'
 import { describeWith } from '#testing/tools.ts'
@@ -156,10 +157,16 @@ describeWith(['etcd'], 'our member and a real etcd', () => {
     await Promise.all([real?.stop(), members?.stop()])
   })
 
-  const watchAll = (client: EtcdClient) => {
+  /** Resolves when the watch runs. One that began later could find its first revision compacted. */
+  const watchAll = async (client: EtcdClient) => {
     const seen: KeyEvent[] = []
     const request = { key: '\0', rangeEnd: '\0', startRevision: 2, prevKv: true }
-    const watch = client.watch(request, { onEvents: (events) => seen.push(...events) })
+    const watch = await new Promise<WatchHandle>((resolve) => {
+      const handle = client.watch(request, {
+        onCreated: () => resolve(handle),
+        onEvents: (events) => seen.push(...events),
+      })
+    })
     return { seen, watch }
   }
 
@@ -183,7 +190,7 @@ describeWith(['etcd'], 'our member and a real etcd', () => {
       const number = Number(process.env.SEED ?? 1)
       seed(number)
       const next = requests(createRandom(number))
-      const watches = [watchAll(ours), watchAll(theirs)]
+      const watches = [await watchAll(ours), await watchAll(theirs)]
       let highest = 1
       for (let count = 0; count < 1500; count++) {
         const { title, call } = next(highest)
@@ -192,10 +199,10 @@ describeWith(['etcd'], 'our member and a real etcd', () => {
         if (count % 100 === 99) await expectSameHistory(count)
         highest = Number(/"revision":(\d+)/.exec(own)?.[1] ?? highest)
       }
+      const { revision } = (await theirs.status()).header!
       const [own, expected] = watches.map(({ seen }) => seen)
-      for (let waited = 0; waited < 100 && own!.length !== expected!.length; waited++) {
-        await new Promise((resolve) => setTimeout(resolve, 50))
-      }
+      const hasAll = (events: readonly KeyEvent[]) => events.at(-1)?.kv.modRevision === revision
+      await until(() => hasAll(own!) && hasAll(expected!), 'both watches have the last event')
       expect(own).toEqual(expected)
       for (const { watch } of watches) watch.cancel()
     },

@@ -78,7 +78,7 @@ describe.skipIf(!mayMount)('a file system of 12 MiB', () => {
 
       spawnSync('mount', ['-o', 'remount,size=40m', directory])
       await eventually(() => client.put({ key: 'more', value }))
-      expect(members.output('a')).toContain('the alarm NOSPACE is disarmed')
+      await eventually(() => expect(members.output('a')).toContain('the alarm NOSPACE is disarmed'))
     },
   )
 })

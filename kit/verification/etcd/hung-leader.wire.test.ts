@@ -8,7 +8,7 @@ import { eventually } from '#testing/eventually.ts'
 import { labTest } from '#testing/lab-test.ts'
 import { timeoutFactor } from '#testing/timeout-factor.ts'
 
-/** About three seconds on an idle machine. It once took 15 to find out that a member hangs, and 7 more before that. */
+/** Writes stop for about three seconds on an idle machine. */
 const LIMIT_MS = 12_000 * timeoutFactor
 const REQUEST_LIMIT_MS = 15_000 * timeoutFactor
 
@@ -47,15 +47,15 @@ describe('a leader that hangs', () => {
         const { leader } = await anyone.status()
         return leader === '0' ? Promise.reject(new Error('no leader')) : leader
       })
-      const ids = await Promise.all(names.map(async (name) => (await clientOf(name).status()).header!.memberId))
-      const leader = names[ids.indexOf(leaderId)]!
+      const statuses = await Promise.all(names.map((name) => eventually(() => clientOf(name).status())))
+      const leader = names[statuses.findIndex(({ header }) => header!.memberId === leaderId)]!
       const others = names.filter((name) => name !== leader)
       const writers = [
         clientOf(leader, ...others),
         clientOf(others[0]!, leader, others[1]!),
         clientOf(...others, leader),
       ]
-      for (const client of writers) await client.put({ key: 'before' })
+      for (const client of writers) await eventually(() => client.put({ key: 'before' }))
 
       members.signal(leader, 'SIGSTOP')
       const stoppedAtMs = Date.now()

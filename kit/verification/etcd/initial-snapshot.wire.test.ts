@@ -5,7 +5,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect } from 'vitest'
-import { type EtcdProcesses, startEtcdProcesses } from '#cluster/etcd-processes.ts'
+import { type EtcdProcesses, STEADY_ELECTION_TIMEOUT_MS, startEtcdProcesses } from '#cluster/etcd-processes.ts'
 import { createEtcdClient, type EtcdClient } from '#kit/etcd-api/client.ts'
 import { labTest } from '#testing/lab-test.ts'
 import { describeWith } from '#testing/tools.ts'
@@ -61,7 +61,11 @@ describeWith(['etcd', 'etcdctl'], 'three members that start with a snapshot', ()
         }
       })()
 
-      members = await startEtcdProcesses({ members: 3, flags: ['--initial-snapshot', file] })
+      members = await startEtcdProcesses({
+        members: 3,
+        flags: ['--initial-snapshot', file],
+        electionTimeoutMs: STEADY_ELECTION_TIMEOUT_MS,
+      })
       for (const endpoint of members.endpoints) await clientOf([endpoint])
       const client = await clientOf(members.endpoints)
       const now = await client.range({ key: 'k', rangeEnd: 'l' })

@@ -6,12 +6,13 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect } from 'vitest'
-import { type EtcdProcesses, startEtcdProcesses } from '#cluster/etcd-processes.ts'
+import { type EtcdProcesses, STEADY_ELECTION_TIMEOUT_MS, startEtcdProcesses } from '#cluster/etcd-processes.ts'
 import { createAuthority } from '#cluster/pki.ts'
 import { createEtcdClient, type EtcdClient } from '#kit/etcd-api/client.ts'
 import { eventually } from '#testing/eventually.ts'
 import { labTest } from '#testing/lab-test.ts'
 import { describeWith } from '#testing/tools.ts'
+import { keepWriting, type Writer } from './keep-writing.ts'
 
 /** So that newcomers need a snapshot, and restarted members read from one who the members are. */
 const SHORT_LOGS = ['--snapshot-count', '50', '--experimental-snapshot-catchup-entries', '10']
@@ -192,14 +193,14 @@ describeWith(['etcdctl'], 'new members, with certificates', () => {
 
 describeWith(['etcdctl'], 'changes of the members', () => {
   let members: EtcdProcesses
-  let writer: ReturnType<typeof keepWriting>
+  let writer: Writer
   /** Whom clients may ask now. */
   let present = ['a']
 
   beforeAll(async () => {
-    members = await startEtcdProcesses({ members: 1, flags: SHORT_LOGS })
+    members = await startEtcdProcesses({ members: 1, flags: SHORT_LOGS, electionTimeoutMs: STEADY_ELECTION_TIMEOUT_MS })
     await eventually(() => ask('a', (client) => client.put({ key: 'ready' })))
-    writer = keepWriting(() => present.map(members.endpoint))
+    writer = keepWriting(() => present.map(members.endpoint), 'w/')
   })
   afterAll(async () => {
     await writer?.stop()
@@ -346,7 +347,7 @@ describeWith(['etcdctl'], 'changes of the members', () => {
       expect(await members.exited(removed), 'how its process ended').toBe(0)
       expect(members.output(removed)).toContain(REMOVED)
       await writer.progress(20)
-      expect(namesIn(other)).toEqual(present)
+      await eventually(() => expect(namesIn(other)).toEqual(present))
       members.start(removed)
       expect(await members.exited(removed), 'how it ended when it was started again').toBe(1)
       expect(members.output(removed)).toContain(`could not start: ${REMOVED}`)
@@ -365,13 +366,9 @@ describeWith(['etcdctl'], 'changes of the members', () => {
       // With two voters, one of which is down, nothing can be decided: a third helps.
       const d = await members.reserve()
       const [first, second] = present as [string, string]
-      await succeed(first, 'member', 'add', d, '--learner', `--peer-urls=${members.peerUrl(d)}`)
-      members.start(
-        d,
-        `${list(first)
-          .map(({ called, peerUrl }) => `${called || d}=${peerUrl}`)
-          .join(',')}`,
-      )
+      const said = await succeed(first, 'member', 'add', d, '--learner', `--peer-urls=${members.peerUrl(d)}`)
+      // The answer comes from the leader. The list of a follower may still lack the new member.
+      members.start(d, /ETCD_INITIAL_CLUSTER="(.*)"/.exec(said)![1])
       await eventually(() => expect(list(first).find(({ called }) => called === d)?.status).toBe('started'))
       await succeed(first, 'member', 'promote', idOf(first, d))
       present = [first, second, d]
@@ -418,33 +415,3 @@ describeWith(['etcdctl'], 'changes of the members', () => {
     },
   )
 })
-
-/** One client that writes one key after the other, through any member that answers. */
-function keepWriting(endpoints: () => readonly string[]) {
-  const acknowledged: string[] = []
-  let isStopped = false
-  const writing = (async () => {
-    for (let count = 0; !isStopped; count++) {
-      const key = `w/${String(count).padStart(5, '0')}`
-      const client = createEtcdClient({ endpoints: endpoints(), timeoutMs: 3000 })
-      // A write whose fate is unknown is not tried again: it must not be counted, whether it happened or not.
-      await client.put({ key, value: 'x' }).then(
-        () => acknowledged.push(key),
-        () => new Promise((resolve) => setTimeout(resolve, 50)),
-      )
-      client.close()
-    }
-  })()
-  return {
-    /** Resolves after so many more writes were acknowledged. */
-    async progress(count: number) {
-      const target = acknowledged.length + count
-      await eventually(() => expect(acknowledged.length, 'acknowledged writes').toBeGreaterThanOrEqual(target))
-    },
-    async stop(): Promise<readonly string[]> {
-      isStopped = true
-      await writing
-      return acknowledged
-    },
-  }
-}

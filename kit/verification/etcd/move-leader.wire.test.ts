@@ -4,7 +4,7 @@
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, describe, expect } from 'vitest'
-import { startEtcdProcesses } from '#cluster/etcd-processes.ts'
+import { STEADY_ELECTION_TIMEOUT_MS, startEtcdProcesses } from '#cluster/etcd-processes.ts'
 import { createEtcdClient } from '#kit/etcd-api/client.ts'
 import { eventually } from '#testing/eventually.ts'
 import { labTest } from '#testing/lab-test.ts'
@@ -19,13 +19,14 @@ interface Seen {
 }
 
 /** A cluster of three whose members are asked, each by itself, who leads. */
-async function startThree(flags: readonly string[] = [], electionTimeoutMs?: number) {
-  const members = await startEtcdProcesses({ members: 3, flags, electionTimeoutMs })
+async function startThree(electionTimeoutMs: number) {
+  const members = await startEtcdProcesses({ members: 3, electionTimeoutMs })
   const clients = new Map(
     members.names.map((name) => [name, createEtcdClient({ endpoints: [members.endpoint(name)], timeoutMs: 10_000 })]),
   )
   const client = createEtcdClient({ endpoints: members.endpoints })
-  await eventually(() => client.put({ key: 'ready' }))
+  // Each member must run and have the log, because a test may choose any of them as the next leader.
+  for (const one of clients.values()) await eventually(() => one.put({ key: 'ready' }))
   /** Asks each member once. */
   const leaderNow = async (): Promise<Seen> => {
     for (const [name, one] of clients) {
@@ -47,7 +48,7 @@ async function startThree(flags: readonly string[] = [], electionTimeoutMs?: num
 describeWith(['etcdctl'], 'etcdctl move-leader', () => {
   let cluster: Awaited<ReturnType<typeof startThree>>
   beforeAll(async () => {
-    cluster = await startThree()
+    cluster = await startThree(STEADY_ELECTION_TIMEOUT_MS)
   })
   afterAll(() => cluster?.stop())
 
@@ -115,7 +116,7 @@ describe('a leader that gets SIGTERM', () => {
   let cluster: Awaited<ReturnType<typeof startThree>>
   beforeAll(async () => {
     // Without a transfer, there is no leader for at least ten seconds after the old one has stopped.
-    cluster = await startThree([], 10_000)
+    cluster = await startThree(10_000)
   })
   afterAll(() => cluster?.stop())
 

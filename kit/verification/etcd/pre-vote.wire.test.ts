@@ -2,7 +2,7 @@
  * Pre-vote and check-quorum in real processes: the leader and the term after members have been away.
  */
 import { afterAll, beforeAll, describe, expect } from 'vitest'
-import { type EtcdProcesses, startEtcdProcesses } from '#cluster/etcd-processes.ts'
+import { type EtcdProcesses, STEADY_ELECTION_TIMEOUT_MS, startEtcdProcesses } from '#cluster/etcd-processes.ts'
 import { createEtcdClient, type EtcdClient } from '#kit/etcd-api/client.ts'
 import { eventually } from '#testing/eventually.ts'
 import { labTest } from '#testing/lab-test.ts'
@@ -12,7 +12,7 @@ describe('three members of which some restart', () => {
   let clients: Map<string, EtcdClient>
 
   beforeAll(async () => {
-    members = await startEtcdProcesses({ members: 3 })
+    members = await startEtcdProcesses({ members: 3, electionTimeoutMs: STEADY_ELECTION_TIMEOUT_MS })
     clients = new Map(
       members.names.map((name) => [name, createEtcdClient({ endpoints: [members.endpoint(name)], timeoutMs: 5000 })]),
     )

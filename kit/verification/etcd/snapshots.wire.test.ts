@@ -9,14 +9,15 @@ import { createEtcdClient, type EtcdClient } from '#kit/etcd-api/client.ts'
 import type { KeyEvent } from '#kit/etcd-api/messages.ts'
 import { eventually } from '#testing/eventually.ts'
 import { labTest } from '#testing/lab-test.ts'
+import { keepWriting } from './keep-writing.ts'
 
-/** Puts `count` values into a hundred keys, 64 at a time. */
+/** Puts `count` values into a hundred keys, 64 at a time. A put is repeated if it fails, as it can in an election. */
 async function putMany(client: EtcdClient, count: number): Promise<void> {
   let next = 0
   const worker = async () => {
     while (next < count) {
       const number = next++
-      await client.put({ key: `key ${number % 100}`, value: `value ${number}` })
+      await eventually(() => client.put({ key: `key ${number % 100}`, value: `value ${number}` }))
     }
   }
   await Promise.all(Array.from({ length: 64 }, worker))
@@ -68,10 +69,10 @@ describe('three members that take a snapshot every 500 entries', () => {
       await putMany(client, 2500)
       members.start('c')
       await eventually(oneHash)
-      expect(members.output('c')).toMatch(/installed the leader's snapshot/)
+      await eventually(() => expect(members.output('c')).toMatch(/installed the leader's snapshot/))
       expect(await files('c', 'snap')).not.toEqual([])
 
-      const { header } = await client.range({ key: 'ready' })
+      const { header } = await eventually(() => client.range({ key: 'ready' }))
       const startRevision = header!.revision - 1500
       const alone = createEtcdClient({ endpoints: [members.endpoint('c')] })
       const events: KeyEvent[] = []
@@ -97,8 +98,11 @@ describe('three members that take a snapshot every 500 entries', () => {
       timeoutMs: 60_000,
     },
     async () => {
-      expect(await eventually(() => files('a', 'snap'))).toHaveLength(2)
-      expect(await files('a', 'wal')).toHaveLength(1)
+      // The member may still be writing its newest snapshot.
+      await eventually(async () => {
+        expect(await files('a', 'snap')).toHaveLength(2)
+        expect(await files('a', 'wal')).toHaveLength(1)
+      })
     },
   )
 
@@ -113,20 +117,15 @@ describe('three members that take a snapshot every 500 entries', () => {
     },
     async () => {
       for (let round = 0; round < 2; round++) {
-        let acknowledged = 0
-        const writing = (async () => {
-          for (let number = 0; ; number++) {
-            await client.put({ key: 'counter', value: String(number) })
-            acknowledged = number
-          }
-        })().catch(() => {})
+        const writer = keepWriting(() => rest.map(members.endpoint), `round ${round}/`)
+        await writer.progress(1)
         await putMany(client, 700 + 150 * round)
         await Promise.all(members.names.map((name) => members.kill(name)))
-        await writing
+        const acknowledged = await writer.stop()
         for (const name of members.names) members.start(name)
         await eventually(oneHash)
-        const { kvs } = await eventually(() => client.range({ key: 'counter' }))
-        expect(Number(kvs[0]!.value.toString()), `round ${round}`).toBeGreaterThanOrEqual(acknowledged)
+        const { kvs } = await eventually(() => client.range({ key: 'round ', rangeEnd: 'round!' }))
+        expect(kvs.map(({ key }) => key.toString())).toEqual(expect.arrayContaining(acknowledged))
       }
       const before = await eventually(oneHash)
       await Promise.all(members.names.map((name) => members.kill(name)))
