@@ -1,7 +1,7 @@
 /** What goals are made of. Each condition returns a sentence about what is missing, or undefined if it is met. */
 import { isTrue } from '#apiserver/given/kinds/conditions.ts'
 import { summarizePod } from '#apiserver/given/tables/pods.ts'
-import type { Deployment, Pod, Stored } from '#kit/api/objects.ts'
+import { controllerOf, type Deployment, type Pod, type Service, type Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { requestedBy } from '#scheduler/given/small/amounts.ts'
 import { shortName } from '#simulation/images/images.ts'
@@ -9,6 +9,9 @@ import { SHOP, shopImage } from '../examples/shop/releases.ts'
 import type { World } from './exercise.ts'
 
 const NEEDED_MILLICORES = 500
+const NO_ROOM =
+  'No node has room for what a new pod requests, and the old pods keep their room until it is ready. Request less than ' +
+  "is free (kubectl describe nodes), or let old pods go first: raise the Deployment's strategy.rollingUpdate.maxUnavailable."
 
 /** The pods of the Deployment with this name, unless they are being deleted. */
 export function podsOf({ cluster }: World, deployment = 'shop'): Stored<Pod>[] {
@@ -56,8 +59,10 @@ export function isOpen(world: World, atLeast = 3): string | undefined {
 
 /** As `isOpen`, for lessons in which the learner writes the Service. It says where to look if customers do not get through. */
 export function isReachable(world: World, atLeast = 3): string | undefined {
-  const hasService = world.cluster.get(resources.services, SHOP.name) !== undefined
-  const way = hasService
+  const service = world.cluster.get<Service>(resources.services, SHOP.name)
+  if (service?.spec?.clusterIP === 'None')
+    return 'With clusterIP: None, the Service has no address. Delete the Service, and apply it without that line.'
+  const way = service
     ? 'Check the selector and the ports: kubectl describe service shop'
     : 'Try: kubectl get services -A'
   const unserved = servesAll(world)
@@ -88,10 +93,21 @@ export async function eventually(
 export function pointToUnready(pods: readonly Stored<Pod>[]): string {
   const pod = pods.find((each) => !isReady(each))
   if (!pod) return ''
+  if (pods.some((each) => waitsForOldPods(each, pods))) return ` ${NO_ROOM}`
   const { status } = summarizePod(pod)
-  const command = ['CrashLoopBackOff', 'Error'].includes(status) ? 'logs' : 'describe pod'
+  // If a probe has stopped the container, only the Events say so.
+  const canBeStopped = pod.spec?.containers.some(({ livenessProbe, startupProbe }) => livenessProbe ?? startupProbe)
+  const command = ['CrashLoopBackOff', 'Error'].includes(status) && !canBeStopped ? 'logs' : 'describe pod'
   const state = status === 'Running' ? 'runs, but is not ready' : `has the status ${status}`
   return ` One pod ${state}. See why: kubectl ${command} ${pod.metadata.name}`
+}
+
+function waitsForOldPods(pod: Stored<Pod>, pods: readonly Stored<Pod>[]): boolean {
+  const isOld = (other: Stored<Pod>) =>
+    controllerOf(other)?.uid !== controllerOf(pod)?.uid &&
+    other.metadata.creationTimestamp < pod.metadata.creationTimestamp
+  const lacksRoom = pod.status?.conditions?.some(({ message }) => message?.includes('Insufficient')) ?? false
+  return lacksRoom && pods.filter(isReady).some(isOld)
 }
 
 function describeMissing({ cluster }: World, name: string): string {

@@ -1,4 +1,5 @@
 /** What can happen to the shop. Each fault cleans up after itself, so that the learner can try it again. */
+import { maxUnavailableOf } from '#controllers/given/small/make-room.ts'
 import { lossWithoutGracePeriod, type Sample } from '#incidents/traffic.ts'
 import type { Deployment } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
@@ -12,7 +13,6 @@ export const RUSH_PER_SECOND = 4 * CUSTOMERS_PER_SECOND
 const RUSH_MS = 30_000
 /** Right designs can be slow: one etcd needs more than a second for each write. A fault ends as soon as the shop is well. */
 const RECOVERY_MS = 300_000
-const RELEASE_MS = 480_000
 /** Our other components recover within this time, and a scheduler that cannot do so makes more and more dead pods. */
 const NIGHT_MS = 90_000
 /** The proxy picks pods at random, so one of them can have bad luck. */
@@ -81,14 +81,19 @@ export async function release(world: World): Promise<string | undefined> {
     spec: { containers: [{ ...container, image: shopImage(2) }, ...others] },
   }
   const oldPods = new Set(podsOf(world).map(({ metadata }) => metadata.uid))
-  const unfinished = () =>
-    podsOf(world).some(({ metadata }) => oldPods.has(metadata.uid))
+  const unfinished = (mayBeLeft: number) =>
+    podsOf(world).filter(({ metadata }) => oldPods.has(metadata.uid)).length > mayBeLeft
       ? `The release has not finished.${pointToUnready(podsOf(world))}`
       : undefined
   world.announce('version 2 is released')
   await changeShop(world, { template })
-  const missing = await eventually(world, RELEASE_MS, () => unfinished() ?? runsVersion(world, 2) ?? isOpen(world, 1))
-  return missing ?? lostInRelease(world, beganMs) ?? lossWithoutGracePeriod(deployment)
+  // As in Kubernetes, a release may take any time while it makes progress.
+  for (let left = oldPods.size - 1; left >= 0; left--) {
+    const stalled = await eventually(world, RECOVERY_MS, () => unfinished(left))
+    if (stalled) return stalled
+  }
+  const missing = await eventually(world, RECOVERY_MS, () => runsVersion(world, 2) ?? isOpen(world, 1))
+  return missing ?? lostInRelease(world, beganMs)
 }
 
 /** Stops components just after one more pod was asked for. The pod must come, and the customers must not notice. */
@@ -112,13 +117,12 @@ export async function outage(world: World, text: string, components: readonly st
   return missing ?? lost
 }
 
-/** The small Deployment controller always rolls carefully. A strategy that would close the shop must fail all the same. */
+/** The small cluster rolls carefully. A manifest that would lose customers on a real one must fail all the same. */
 export function lostInRelease(world: World, sinceMs: number): string | undefined {
-  const { replicas = 1, strategy } = world.cluster.get<Deployment>(resources.deployments, SHOP.name)?.spec ?? {}
-  const { maxUnavailable = 0 } = strategy?.rollingUpdate ?? {}
-  const endsAll = strategy?.type === 'Recreate' || maxUnavailable === '100%' || Number(maxUnavailable) >= replicas
+  const deployment: Deployment = world.cluster.get<Deployment>(resources.deployments, SHOP.name) ?? {}
+  const endsAll = maxUnavailableOf(deployment) >= (deployment.spec?.replicas ?? 1)
   const warning = 'With this strategy, real Kubernetes ends all old pods at once, and loses customers. Leave it out.'
-  return lostCustomers(world, sinceMs, 'during the release') ?? (endsAll ? warning : undefined)
+  return lostCustomers(world, sinceMs, 'during the release') ?? (endsAll ? warning : lossWithoutGracePeriod(deployment))
 }
 
 /** Every customer counts, except one who was sent to a pod that had only just been deleted. */

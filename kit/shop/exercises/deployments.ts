@@ -1,8 +1,9 @@
 /** The shop in the chapter on Deployments: a release without a gap, and the way back from a bad one. */
-import type { Pod } from '#kit/api/objects.ts'
+import { lossWithoutGracePeriod } from '#incidents/traffic.ts'
+import type { Deployment, Pod } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { shortName } from '#simulation/images/images.ts'
-import { shopImage } from '../../examples/shop/releases.ts'
+import { SHOP, shopImage } from '../../examples/shop/releases.ts'
 import { isOpen, runsVersion } from '../conditions.ts'
 import { APPLY, type Exercise, type World } from '../exercise.ts'
 import { lostCustomers, lostInRelease } from '../faults.ts'
@@ -51,5 +52,6 @@ function lostInLastRelease(world: World): string | undefined {
 
 function lostOnTheWayBack(world: World): string | undefined {
   const lost = lostCustomers(world, world.goalBeganMs, 'on the way back')
-  return lost && `${lost} Start the lesson again.`
+  if (lost) return `${lost} Start the lesson again.`
+  return lossWithoutGracePeriod(world.cluster.get<Deployment>(resources.deployments, SHOP.name) ?? {})
 }

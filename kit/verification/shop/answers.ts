@@ -16,7 +16,12 @@ const BAD_DAY = manifest(READY_FOR_ALL)
 const VERSION_2 = manifest({ image: shopImage(2) })
 const SCALE = 'kubectl scale deployment shop --replicas'
 const HTTP_PROBE = 'readinessProbe: { httpGet: { path: /, port: 8080 } }'
+const SLOW_PROBE = 'readinessProbe: { httpGet: { port: 8080 }, initialDelaySeconds: 90 }'
+const HASTY_PROBE = 'livenessProbe: { httpGet: { port: 8080 }, periodSeconds: 2 }'
 const EXEC_PROBE = 'readinessProbe: { exec: { command: [wget, -qO-, "http://localhost:8080/"] } }'
+
+const READY_VERSION_2 = inContainer(VERSION_2, HTTP_PROBE)
+const ONE_MAY_GO = '{ rollingUpdate: { maxUnavailable: 1 } }'
 
 /** As somebody writes it who knows Kubernetes from elsewhere. */
 const FROM_ELSEWHERE = `apiVersion: v1
@@ -37,6 +42,7 @@ spec:
   template:
     metadata: { labels: { app.kubernetes.io/name: socks } }
     spec:
+      nodeSelector: { kubernetes.io/os: linux }
       containers:
       - name: web
         image: "${DEFAULT_REGISTRY}/${shopImage(1)}"
@@ -67,6 +73,13 @@ function withGracePeriod(text: string, seconds: number): string {
   return text.replace('      containers:', `      terminationGracePeriodSeconds: ${seconds}\n      containers:`)
 }
 
+/** Fills the 12 CPUs of the nodes with version 1, and then releases version 2 with this strategy. */
+function releaseOnFullNodes(replicas: number, strategy = '{}'): Action[] {
+  const full = { replicas, requests: { cpu: String(12 / replicas) }, hasProbe: true }
+  const next = withStrategy(manifest({ ...full, image: shopImage(2) }), strategy)
+  return [...apply(manifest(full)), 'sleep 30', ...apply(next)]
+}
+
 export const ANSWERS: Readonly<Record<string, Answers>> = {
   'shop-open': {
     right: [
@@ -82,6 +95,7 @@ export const ANSWERS: Readonly<Record<string, Answers>> = {
     right: [
       edit('shop-pending', ['requests', 'limits'], ['cpu: 3', 'cpu: 1']),
       ['kubectl delete deployment shop', ...edit('shop-pending', ['cpu: 3', 'cpu: 2'])],
+      apply(withStrategy(manifest({ replicas: 4, requests: { cpu: '2' } }), '{ type: Recreate }')),
     ],
     wrong: [
       ['less than half a CPU', apply(manifest({ replicas: 4 }))],
@@ -154,6 +168,7 @@ export const ANSWERS: Readonly<Record<string, Answers>> = {
     right: [
       [...edit('shop-rush', ['replicas: 2', 'replicas: 5']), BEGIN],
       [...edit('shop-rush', ['  replicas: 2\n', '']), `${SCALE}=6`, BEGIN],
+      [...edit('shop-rush', ['replicas: 2', 'replicas: 6'], ['500m', '2']), BEGIN],
     ],
     wrong: [
       ['too many customers', [...edit('shop-rush', ['replicas: 2', 'replicas: 3']), BEGIN]],
@@ -178,15 +193,21 @@ export const ANSWERS: Readonly<Record<string, Answers>> = {
   },
   'shop-readiness': {
     right: [
-      apply(inContainer(VERSION_2, HTTP_PROBE)),
+      apply(READY_VERSION_2),
       apply(inContainer(VERSION_2, 'startupProbe: { tcpSocket: { port: 8080 } }')),
       apply(inContainer(VERSION_2, EXEC_PROBE).replace('image: ', `image: ${DEFAULT_REGISTRY}/`)),
+      releaseOnFullNodes(6),
+      releaseOnFullNodes(3, ONE_MAY_GO),
     ],
     wrong: [
       ['lost during the release', apply(VERSION_2)],
       ['runs, but is not ready', apply(inContainer(VERSION_2, HTTP_PROBE.replace('8080', '3000')))],
       ['is not ready', apply(inContainer(VERSION_2, EXEC_PROBE.replace('8080', '3000')))],
-      ['ends all old pods at once', apply(withStrategy(inContainer(VERSION_2, HTTP_PROBE), '{ type: Recreate }'))],
+      ['ends all old pods at once', apply(withStrategy(READY_VERSION_2, '{ type: Recreate }'))],
+      ['no time to finish its requests', apply(withGracePeriod(READY_VERSION_2, 0))],
+      // 25 % of three pods is rounded down to none, so Kubernetes stalls, too.
+      [/No node has room.*maxUnavailable/, releaseOnFullNodes(3)],
+      ['No node has room', releaseOnFullNodes(6, '{ rollingUpdate: { maxUnavailable: 0 } }')],
     ],
   },
   'shop-undo': {
@@ -194,6 +215,7 @@ export const ANSWERS: Readonly<Record<string, Answers>> = {
     wrong: [
       ['another image than', ['kubectl delete pods -l app=shop']],
       ['lost on the way back', ['kubectl delete deployment shop', APPLY]],
+      ['no time to finish its requests', apply(withGracePeriod(READY_VERSION_2, 0))],
     ],
   },
   'shop-bad-day': {
@@ -201,10 +223,14 @@ export const ANSWERS: Readonly<Record<string, Answers>> = {
       [...apply(FROM_ELSEWHERE), BEGIN],
       [...apply(withGracePeriod(inContainer(manifest({ replicas: 6 }), HTTP_PROBE), 10)), BEGIN],
       [...apply(inContainer(manifest({ replicas: 6 }), EXEC_PROBE)), BEGIN],
+      [...apply(inContainer(manifest({ replicas: 6 }), SLOW_PROBE)), BEGIN],
+      [...apply(BAD_DAY.replace('500m', '2')), BEGIN, ...apply(BAD_DAY), BEGIN],
     ],
     wrong: [
       ['lost during the release', [...apply(manifest({ ...READY_FOR_ALL, hasProbe: false })), BEGIN]],
       ['no time to finish its requests', [...apply(withGracePeriod(BAD_DAY, 0)), BEGIN]],
+      [/has not finished.*kubectl describe pod/, [...apply(inContainer(BAD_DAY, HASTY_PROBE)), BEGIN]],
+      ['the Service has no address', apply(`${BAD_DAY}  clusterIP: None\n`)],
       ['is in the namespace shop', apply(BAD_DAY.replace('name: shop', 'name: shop\n  namespace: shop'))],
     ],
   },

@@ -22,11 +22,12 @@ const DEFAULT_HISTORY = 10
 
 /** Limits have one effect: a container that requests nothing of a resource requests its limit. */
 export function warningsAbout(object: ApiObject): string[] {
-  return fieldsWithoutEffect(object).map((field) =>
-    field.endsWith('.limits')
-      ? `${field} are not enforced in the small cluster. They only count as requests if there are none`
-      : `${field} has no effect in the small cluster`,
-  )
+  return fieldsWithoutEffect(object).map((field) => {
+    if (field.endsWith('.limits'))
+      return `${field} are not enforced in the small cluster. They only count as requests if there are none`
+    const exception = /Recreate$|maxUnavailable$/.test(field) ? ', unless a new pod fits on no node' : ''
+    return `${field} has no effect in the small cluster${exception}`
+  })
 }
 
 function fieldsWithoutEffect(object: ApiObject): string[] {
@@ -47,7 +48,7 @@ function fieldsWithoutEffect(object: ApiObject): string[] {
   ]
 }
 
-/** The small controller always rolls with one extra pod. The default limits, 25% each, get no warning. */
+/** The small controller rolls with one extra pod. The default limits, 25% each, get no warning. */
 function ofDeployment({ spec }: Deployment): string[] {
   const { maxSurge = 1, maxUnavailable = 0 } = spec?.strategy?.rollingUpdate ?? {}
   const fields = [

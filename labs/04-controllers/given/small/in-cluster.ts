@@ -1,6 +1,6 @@
 /**
  * Runs a small Deployment controller in the small cluster, simulated or real. kubectl needs more than step 4.20 asks for,
- * and a loop beside the controller adds it: revisions, conditions and Events.
+ * and a loop beside the controller adds it: revisions, conditions and Events. It also makes room on full nodes.
  */
 import { type CoreEvent, controllerOf, type Deployment, type ReplicaSet, type Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
@@ -11,6 +11,7 @@ import { createEventRecorder } from '#kit/client/event-recorder.ts'
 import { pause } from '#kit/contracts/clock.ts'
 import type { Context } from '#kit/contracts/component-context.ts'
 import { runComponent } from '#kit/contracts/component-end.ts'
+import { makeRoom } from './make-room.ts'
 import { hasTemplateOf, numberRevisions } from './revisions.ts'
 import { completeRollout } from './rollout-status.ts'
 
@@ -57,6 +58,7 @@ export function deploymentsInCluster(run: (context: Context) => Promise<void>, c
           const { current, old } = await setsOf(deployment)
           if (current) await numberRevisions(client, deployment, current, old)
           await completer.refresh(deployment)
+          if (current) await makeRoom(client, deployment, current, old)
         })
       }
     })

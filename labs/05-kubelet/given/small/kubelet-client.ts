@@ -3,7 +3,7 @@
  *
  * - A machine whose runtime does not answer must not count as alive. So no write of its Node or Lease goes out then.
  * - A kubelet may read only its own Node and the pods of that node. So its lists and watches ask for no others.
- * - Pods choose their node, and spread over nodes, by the label `kubernetes.io/hostname`. So a new Node gets it.
+ * - Pods choose their node, and spread over nodes, by labels such as `kubernetes.io/hostname`. So a new Node gets them.
  * - A machine can come back with another address or size. So an old Node is corrected before the first heartbeat.
  */
 import { hasFields } from '#kit/api/has-fields.ts'
@@ -43,9 +43,10 @@ export function kubeletClient(client: ApiClient, { name, ip, allocatable, runtim
     return options
   }
 
-  function withHostname<T>(node: T): T {
+  function withLabels<T>(node: T): T {
     const { metadata } = node as Node
-    return { ...node, metadata: { ...metadata, labels: { 'kubernetes.io/hostname': name, ...metadata?.labels } } }
+    const labels = { 'kubernetes.io/hostname': name, 'kubernetes.io/os': 'linux', ...metadata?.labels }
+    return { ...node, metadata: { ...metadata, labels } }
   }
 
   return {
@@ -54,7 +55,7 @@ export function kubeletClient(client: ApiClient, { name, ip, allocatable, runtim
     watch: (resource, options, signal) => client.watch(resource, onlyOwn(resource, options), signal),
     async create(resource, object, ref) {
       await beforeWrite(resource)
-      return client.create(resource, resource === resources.nodes ? withHostname(object) : object, ref)
+      return client.create(resource, resource === resources.nodes ? withLabels(object) : object, ref)
     },
     async update(resource, object, subresource) {
       await beforeWrite(resource)
