@@ -32,13 +32,16 @@ export async function check(stage: IncidentStage, shop: Shop, customers: Custome
   const { firstCurrency, secondCurrency } = shop
   const { hasOpened, lostInChange } = customers
   const currencyOfOldPods = demandCurrency(stage, place, shop, hasOpened)
+  const beganMs = stage.cluster.elapsedMs
   await demandRelease(stage, place)
+  const releaseMs = stage.cluster.elapsedMs - beganMs
   const currencyOfNewPods = demandCurrency(stage, place, shop, hasOpened)
   for (const { name } of stage.cluster.nodes) await demandDrain(stage, place, name)
+  await demandFaultyRelease(stage, place, shop, releaseMs)
 
   demand(
     currencyOfOldPods === secondCurrency && currencyOfNewPods === secondCurrency,
-    `The first half is done: the shop is open, and a release and three drains have lost no customer. Now your ` +
+    `The first half is done: the shop is open, and two releases and three drains have lost no customer. Now your ` +
       `colleague writes: "Thank you! One more request: please change the prices from ${firstCurrency} to ` +
       `${secondCurrency}, and lose no customer."`,
   )
@@ -112,6 +115,19 @@ async function demandRelease(stage: IncidentStage, place: Place): Promise<void> 
   await demandTraffic(stage, release, 'In a release', advice)
 }
 
+/** It lasts as long as a good release has taken, so no delay of a probe can outlast it. */
+async function demandFaultyRelease(stage: IncidentStage, place: Place, shop: Shop, releaseMs: number): Promise<void> {
+  const release = async () => {
+    shop.isReleaseFaulty = true
+    await demandCommand(stage, `kubectl rollout restart ${targetOf(place)}`, 'A release cannot begin')
+    await stage.cluster.run(releaseMs)
+  }
+  const advice =
+    'Its pods never finish loading, so neither an open port nor a delay shows that they can serve. Let the ' +
+    'readinessProbe ask for /healthz.'
+  await demandTraffic(stage, release, 'In a faulty release', advice)
+}
+
 async function demandDrain(stage: IncidentStage, place: Place, node: string): Promise<void> {
   const pods = shopPods(stage, place)
   const count = pods.filter(({ spec }) => spec?.nodeName === node).length
@@ -119,7 +135,8 @@ async function demandDrain(stage: IncidentStage, place: Place, node: string): Pr
   const drain = async () => {
     const { ok, output } = await stage.attempt(`kubectl drain ${node} ${DRAIN_FLAGS}`)
     const refusal = output.split('\n').findLast((line) => line.includes('evicting pods/')) ?? output
-    demand(ok, `The drain of ${node} does not finish. ${seen} ${refusal}`)
+    const obstacle = ok || shopPods(stage, place).every(isReady) ? '' : ` ${await describeObstacle(stage, place)}`
+    demand(ok, `The drain of ${node} does not finish. ${seen} ${refusal}${obstacle}`)
     await stage.attempt(`kubectl uncordon ${node}`)
     await demandRollout(stage, place, `After the drain of ${node}, the shop does not recover.`)
   }
@@ -142,13 +159,16 @@ async function demandRollout(stage: IncidentStage, place: Place, problem: string
 /** What `kubectl describe` and `kubectl logs` would show about a pod that is not ready. */
 async function describeObstacle(stage: IncidentStage, place: Place): Promise<string> {
   const pods = shopPods(stage, place)
-  const name = pods.find((pod) => !isReady(pod))?.metadata.name
+  const pod = pods.find((each) => !isReady(each))
+  const name = pod?.metadata.name
   const events = stage.cluster
     .list<CoreEvent>(resources.events, place.namespace)
     .filter(({ involvedObject }) => (name ? involvedObject.name === name : involvedObject.kind === 'ReplicaSet'))
     .sort((a, b) => Number(a.metadata.resourceVersion) - Number(b.metadata.resourceVersion))
   const event = events.find(({ reason }) => reason === 'Killing') ?? events.findLast(({ type }) => type === 'Warning')
   if (!name) return `It has ${pods.length} pods. ${event?.message ?? `See kubectl describe ${targetOf(place)}`}`
+  if (pod.status?.containerStatuses?.some(({ lastState }) => lastState?.terminated?.reason === 'OOMKilled'))
+    return `The pod ${name} was OOMKilled: it needs more memory than its limit allows.`
   const { ok, output } = await stage.attempt(`kubectl logs ${name} -n ${place.namespace} --tail=1`)
   const log = ok && output ? ` Its log ends with "${output.trim()}"` : ''
   return `The pod ${name} is not ready: ${event?.message?.replace(/\.$/, '') ?? 'it is still starting'}.${log}`

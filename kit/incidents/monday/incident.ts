@@ -43,9 +43,10 @@ the check. Then I have one more request.
 - Run \`${IMAGE}\` as a Deployment, in a namespace of its own.
 - It needs the variables \`CURRENCY=${shop.firstCurrency}\` and \`PAYMENT_PASSWORD=${shop.password}\`. Neither value may stand in the
   Deployment, and the password must stay secret.
-- It opens port 8080 at once, but answers 503 for ${START_SECONDS} seconds, also at \`/healthz\`.
+- It opens port 8080 at once, but answers 503 for ${START_SECONDS} seconds, also at \`/healthz\`. A faulty release
+  answers 503 for ever.
 - Customers come from the internet, to port 80 of a public address.
-- We must lose none of them in a release, or when a node is drained (emptied for maintenance).
+- We must lose none of them in a release, even a faulty one, or when a node is drained (emptied for maintenance).
 
 If you prefer files to variables, put their paths into \`CURRENCY_FILE\` and \`PAYMENT_PASSWORD_FILE\`.`,
     hints: [
@@ -74,8 +75,9 @@ function debriefOf(shop: Shop): Explanation {
     cause:
       'Each need of the ticket has its object: a Namespace, a ConfigMap for the setting, a Secret for the password, ' +
       'and a Service of the type LoadBalancer. An HTTP probe keeps customers away from a pod that still answers ' +
-      '503, and several replicas outlast a drain. A container gets its variables when it starts. So after a change ' +
-      'of the ConfigMap, the pods must be replaced, and a rolling restart does that without a loss.',
+      '503, however long that takes, and several replicas outlast a drain. A container gets its variables when it ' +
+      'starts. So after a change of the ConfigMap, the pods must be replaced, and a rolling restart does that ' +
+      'without a loss.',
     path: [
       { command: DRY_RUN, shows: 'matchLabels', meaning: 'kubectl writes the frame of each object.' },
       { command: EXPLAIN, shows: 'envFrom', meaning: 'These are the fields that you can add to the container.' },

@@ -9,12 +9,15 @@ export interface Shop {
   readonly password: string
   /** What the newest container of each pod has read, by the pod's uid. */
   readonly currencyByPod: Map<string, string>
+  /** While the check sets this, a container that starts never finishes loading. */
+  isReleaseFaulty?: boolean
 }
 
 export const IMAGE = shopImage(PRODUCTION_RELEASE.version)
 export const START_SECONDS = PRODUCTION_RELEASE.startMs / 1000
 
-export function shopProgram({ password, currencyByPod }: Shop): PretendImage {
+export function shopProgram(shop: Shop): PretendImage {
+  const { password, currencyByPod } = shop
   const lines = linesOf(PRODUCTION_RELEASE)
   return ({ pod, env, files, clock, log, listen, use, exit }) => {
     const read = (name: string) => env[name] || files.get(env[`${name}_FILE`] ?? '')?.trimEnd()
@@ -35,6 +38,7 @@ export function shopProgram({ password, currencyByPod }: Shop): PretendImage {
     log(lines.loading)
     listen(SHOP_PORT, () => ({ status: 503, body: lines.loading }))
     use({ cpuMillicores: 20, memoryBytes: 40 * 2 ** 20 })
+    if (shop.isReleaseFaulty) return
     clock.setTimer(PRODUCTION_RELEASE.startMs, () => {
       log(`${lines.open} ${currency}.`)
       listen(SHOP_PORT, () => ({ status: 200, body: `${lines.servedBy} ${pod.metadata.name}, prices in ${currency}` }))

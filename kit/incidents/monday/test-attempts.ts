@@ -133,16 +133,24 @@ export const mondayAttempts: Record<string, Entry> = {
     PROBE,
     inContainer('readinessProbe: { tcpSocket: { port: 8080 } }'),
   ]),
+  'probe only the port, after a long delay': wrong(/In a faulty release.*503.*ask for \/healthz/, [
+    PROBE,
+    inContainer('readinessProbe: { tcpSocket: { port: 8080 }, initialDelaySeconds: 60 }'),
+  ]),
   'probe for liveness too early': wrong(/failed liveness probe/, [
     'periodSeconds: 2',
     'periodSeconds: 2\n          livenessProbe: { httpGet: { port: 8080 }, periodSeconds: 2 }',
+  ]),
+  'allow too little memory': wrong(/OOMKilled/, [
+    /(?= {10}envFrom:)/,
+    inContainer('resources: { limits: { memory: 16Mi } }'),
   ]),
   'recreate all pods': wrong(/In a release.*refused/, withReplicas(3, 'strategy: { type: Recreate }')),
   'give a pod no time to stop': wrong(/no time to finish its requests/, inPod('terminationGracePeriodSeconds: 0')),
   'leave no room for a release': wrong(/release does not finish.*anti-affinity/, APART),
   'run one pod': wrong(/In the drain.*1 of the shop's 1 pods/, withReplicas(1)),
   'pin the pods to one node': wrong(
-    /drain of node-1 does not finish.*3 of the shop's 3 pods/,
+    /drain of node-1 does not finish.*3 of the shop's 3 pods.*node affinity\/selector/,
     inPod('nodeSelector: { kubernetes.io/hostname: node-1 }'),
   ),
   'forbid each eviction': wrong(/does not finish.*disruption budget/, ['maxUnavailable: 1', 'minAvailable: 3']),
