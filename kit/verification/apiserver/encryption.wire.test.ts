@@ -1,49 +1,30 @@
 /** Encryption at rest with our own etcd, and the rotation of keys. */
-import { mkdtemp, rm } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest'
 import { createEncryption } from '#apiserver/given/extensions/encryption/extension.ts'
 import { startKmsProviders } from '#apiserver/given/extensions/encryption/kms-provider.ts'
 import { createEtcdKeyValueStore } from '#apiserver/given/storage/etcd-key-value-store.ts'
-import { startMember } from '#etcd/given/member.ts'
 import type { Secret } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { systemClock } from '#kit/contracts/clock.ts'
 import { silentLog } from '#kit/contracts/log.ts'
-import type { RunningComponent } from '#kit/contracts/running-component.ts'
 import { createEtcdClient, type EtcdClient } from '#kit/etcd-api/client.ts'
-import { freePort } from '#kit/etcd-api/real-etcd.ts'
 import { kindRows } from '#verification/apiserver/testing/all-kinds.ts'
 import { startKmsPlugin } from './testing/kms-plugin.ts'
+import { type OwnEtcd, startOwnEtcd } from './testing/own-etcd.ts'
 import { startTestApiServer } from './testing/test-api-server.ts'
 
-let member: RunningComponent
+let member: OwnEtcd
 let etcd: EtcdClient
-let clientUrl = ''
-let dataDirectory = ''
 
 beforeAll(async () => {
-  dataDirectory = await mkdtemp(join(tmpdir(), 'encryption-'))
-  clientUrl = `http://127.0.0.1:${await freePort()}`
-  const peerUrl = `http://127.0.0.1:${await freePort()}`
-  member = await startMember({
-    name: 'own',
-    dataDirectory,
-    listenClientUrls: [clientUrl],
-    listenPeerUrls: [peerUrl],
-    initialCluster: `own=${peerUrl}`,
-    heartbeatIntervalMs: 20,
-    electionTimeoutMs: 100,
-    log: silentLog,
-  })
-  etcd = createEtcdClient({ endpoints: [clientUrl] })
+  member = await startOwnEtcd()
+  etcd = createEtcdClient({ endpoints: [member.endpoint] })
 })
 
 afterAll(async () => {
   etcd?.close()
   await member?.stop()
-  await rm(dataDirectory, { recursive: true, force: true })
 })
 
 afterEach(async () => {
@@ -66,7 +47,7 @@ function secretWith(password: string): string {
 function storeWith(...names: readonly string[]) {
   const keys = names.map((name) => ({ name, secret: Buffer.alloc(32, name) }))
   const rule = { resources: ['secrets'], providers: [{ type: 'aescbc', keys }] }
-  return createEtcdKeyValueStore(createEtcdClient({ endpoints: [clientUrl] }), createEncryption([rule], kindRows))
+  return createEtcdKeyValueStore(createEtcdClient({ endpoints: [member.endpoint] }), createEncryption([rule], kindRows))
 }
 
 async function rawValue(place: string): Promise<string> {
@@ -75,12 +56,12 @@ async function rawValue(place: string): Promise<string> {
 }
 
 it('reads Secrets that another API server has written with the same KMS plugin, now and as they change', async () => {
-  const plugin = await startKmsPlugin(join(dataDirectory, 'kms.sock'))
+  const plugin = await startKmsPlugin(join(member.dataDirectory, 'kms.sock'))
   const options = { name: 'my-kms', endpoint: plugin.endpoint, timeoutMs: 60_000 }
   const encryption = [{ resources: ['secrets'], providers: [{ type: 'kms', keys: [], plugin: options }] }]
   const kms = await startKmsProviders(encryption, systemClock, silentLog)
   const other = await createEtcdKeyValueStore(
-    createEtcdClient({ endpoints: [clientUrl] }),
+    createEtcdClient({ endpoints: [member.endpoint] }),
     createEncryption(encryption, kindRows, kms),
   )
   const write = async (modRevision: number, password: string) => {
@@ -90,7 +71,7 @@ it('reads Secrets that another API server has written with the same KMS plugin, 
   }
   const revision = await write(0, 'c2VzYW1l')
   expect(await rawValue('secrets/default/password')).toMatch(/^k8s:enc:kms:v2:my-kms:/)
-  const server = await startTestApiServer({ endpoints: [clientUrl] }, { encryption })
+  const server = await startTestApiServer({ endpoints: [member.endpoint] }, { encryption })
   try {
     const listed = async () => (await server.client.list<Secret>(resources.secrets)).items
     expect(await listed()).toMatchObject([{ data: { password: 'c2VzYW1l' } }])

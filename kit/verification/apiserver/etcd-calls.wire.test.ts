@@ -2,19 +2,13 @@
  * The API server sends only those kinds of requests to etcd that upstream's storage sends, so it works with every etcd that is set up for
  * upstream's API server.
  */
-import { mkdtemp, rm } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { compactOnce } from '#apiserver/given/storage/compactor.ts'
 import { createEtcdKeyValueStore } from '#apiserver/given/storage/etcd-key-value-store.ts'
-import { startMember } from '#etcd/given/member.ts'
 import { resources } from '#kit/api/resources.ts'
-import { silentLog } from '#kit/contracts/log.ts'
 import type { RunningComponent } from '#kit/contracts/running-component.ts'
 import { createEtcdClient, type EtcdClient } from '#kit/etcd-api/client.ts'
-import { freePort } from '#kit/etcd-api/real-etcd.ts'
-import { eventually } from '#testing/eventually.ts'
+import { startOwnEtcd } from './testing/own-etcd.ts'
 import { startServer } from './testing/start-server.ts'
 
 interface Call {
@@ -38,26 +32,11 @@ function recorded(client: EtcdClient, calls: Call[]): EtcdClient {
 
 describe('calls to etcd', () => {
   const calls: Call[] = []
-  let directory = ''
   const running: RunningComponent[] = []
 
   beforeAll(async () => {
-    directory = await mkdtemp(join(tmpdir(), 'etcd-calls-'))
-    const clientUrl = `http://127.0.0.1:${await freePort()}`
-    const peerUrl = `http://127.0.0.1:${await freePort()}`
-    const member = await startMember({
-      name: 'own',
-      dataDirectory: directory,
-      listenClientUrls: [clientUrl],
-      listenPeerUrls: [peerUrl],
-      initialCluster: `own=${peerUrl}`,
-      heartbeatIntervalMs: 20,
-      electionTimeoutMs: 100,
-      log: silentLog,
-    })
-    const etcd = await eventually(() =>
-      createEtcdKeyValueStore(recorded(createEtcdClient({ endpoints: [clientUrl] }), calls)),
-    )
+    const member = await startOwnEtcd()
+    const etcd = await createEtcdKeyValueStore(recorded(createEtcdClient({ endpoints: [member.endpoint] }), calls))
     const server = await startServer({ etcd })
     running.push(server, member)
     const { client } = server
@@ -75,7 +54,6 @@ describe('calls to etcd', () => {
   })
   afterAll(async () => {
     for (const component of running) await component.stop()
-    await rm(directory, { recursive: true, force: true })
   })
 
   it('are of six kinds, and no others', () => {
