@@ -3,7 +3,6 @@
  *
  * Source: CVE-2019-11253 (aliases), CVE-2019-1002100 (JSON patches); apiserver `pkg/endpoints/handlers/patch.go`.
  */
-import { once } from 'node:events'
 import { connect } from 'node:net'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { createRandom } from '#testing/simulators/random.ts'
@@ -204,9 +203,9 @@ describe('patches', () => {
 })
 
 describe('bodies without an end', () => {
-  const post = (...headers: string[]) =>
+  const post = (timeout: string, ...headers: string[]) =>
     [
-      `POST ${CONFIG_MAPS}?timeout=100ms HTTP/1.1`,
+      `POST ${CONFIG_MAPS}?timeout=${timeout} HTTP/1.1`,
       'Host: x',
       'Authorization: Bearer admin',
       'Content-Type: application/json',
@@ -215,11 +214,16 @@ describe('bodies without an end', () => {
       '',
     ].join('\r\n')
 
+  // Only bodies that wait for the timeout have a short one: a busy machine needs longer than that to read megabytes.
   it.each([
-    ['more is announced than is read', `${post('Content-Length: 5000000')}{`, 413],
-    ['more comes than is read', `${post('Transfer-Encoding: chunked')}400000\r\n${' '.repeat(0x400000)}\r\n`, 413],
-    ['the rest never comes', `${post('Content-Length: 100')}{`, 504],
-    ['the next piece never comes', `${post('Transfer-Encoding: chunked')}2\r\n{ \r\n`, 504],
+    ['more is announced than is read', `${post('60s', 'Content-Length: 5000000')}{`, 413],
+    [
+      'more comes than is read',
+      `${post('60s', 'Transfer-Encoding: chunked')}400000\r\n${' '.repeat(0x400000)}\r\n`,
+      413,
+    ],
+    ['the rest never comes', `${post('100ms', 'Content-Length: 100')}{`, 504],
+    ['the next piece never comes', `${post('100ms', 'Transfer-Encoding: chunked')}2\r\n{ \r\n`, 504],
   ])('%s: the connection is closed after the answer', async (_what, sent, status) => {
     const socket = connect({ port: Number(new URL(server.url).port), host: '127.0.0.1' })
     let received = ''
@@ -229,7 +233,7 @@ describe('bodies without an end', () => {
     // The connection is closed if the client continues to write.
     socket.on('error', () => {})
     socket.write(sent)
-    await once(socket, 'close')
+    await new Promise((resolve) => socket.once('close', resolve))
     expect(received).toMatch(new RegExp(`^HTTP/1.1 ${status} .*"kind":"Status"`, 's'))
   })
 })

@@ -125,13 +125,13 @@ describe('unusual paths and queries', () => {
   it.each(['4294967295', '99999999999'])('a watch for %s seconds does not end at once', async (seconds) => {
     const socket = dial()
     socket.write(get(`${CONFIG_MAPS}?watch=true&timeoutSeconds=${seconds}`))
-    await once(socket, 'data')
-    await server.ask(CONFIG_MAPS, { method: 'POST', body: { metadata: { generateName: 'seen-' } } })
     let received = ''
     socket.on('data', (text) => {
       received += text
     })
-    await eventually(() => expect(received).toContain('"name":"seen-'))
+    await once(socket, 'data')
+    await server.ask(CONFIG_MAPS, { method: 'POST', body: { metadata: { name: `seen-${seconds}` } } })
+    await eventually(() => expect(received).toContain(`"name":"seen-${seconds}"`))
     socket.destroy()
   })
 })
@@ -164,7 +164,8 @@ describe('random bytes', () => {
     for (let round = 0; round < 10; round++) {
       const sockets = Array.from({ length: 30 }, () => dial().resume())
       for (const socket of sockets) socket.end(noise())
-      await Promise.all(sockets.map((socket) => socket.closed || once(socket, 'close')))
+      // `once` would reject if the server resets a connection.
+      await Promise.all(sockets.map((socket) => new Promise((resolve) => socket.once('close', resolve))))
     }
     expect((await server.ask('/api/v1/namespaces/default')).status).toBe(200)
   })

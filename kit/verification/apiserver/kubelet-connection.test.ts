@@ -8,6 +8,7 @@ import { createAuthority } from '#cluster/pki.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { ApiRequest, ApiResponse } from '#kit/contracts/apiserver.ts'
 import type { KindRow } from '#kit/contracts/kinds.ts'
+import { freePort } from '#kit/etcd-api/real-etcd.ts'
 import { type ProcessKubelet, startProcessKubelet } from './testing/process-kubelet.ts'
 
 const row: KindRow = { resource: resources.pods, verbs: ['get'], subresources: [], storagePrefix: 'pods' }
@@ -25,13 +26,7 @@ beforeAll(async () => {
     privateKey: serving.key,
     clientCertificateAuthority: authority.cert,
   })
-  const other = await startProcessKubelet({
-    certificate: serving.cert,
-    privateKey: serving.key,
-    clientCertificateAuthority: authority.cert,
-  })
-  closedPort = other.port
-  await other.stop()
+  closedPort = await freePort()
   server = await startHttpServer({
     handle: async (request) => toKubelet(request),
     kinds: [row],
@@ -144,15 +139,16 @@ describe('exec', () => {
 
   it('loses nothing when the client is slow and the command is done long before', async () => {
     const socket = open('/exec/main?command=head&command=-c&command=13107200&command=/dev/zero&stdout=true')
-    await once(socket, 'open')
-    socket.pause()
-    await new Promise((resolve) => setTimeout(resolve, 300))
     let bytes = 0
     const statuses: string[] = []
+    // The first message may arrive together with the answer to the upgrade.
     socket.on('message', (message: Buffer) => {
       if (message[0] === 1) bytes += message.length - 1
       else statuses.push(message.subarray(1).toString())
     })
+    await once(socket, 'open')
+    socket.pause()
+    await new Promise((resolve) => setTimeout(resolve, 300))
     socket.resume()
     const [code] = await once(socket, 'close')
     expect([code, bytes, ...statuses]).toEqual([1000, 13_107_200, '{"metadata":{},"status":"Success"}'])

@@ -1,6 +1,7 @@
 /**
  * Two clients watch the same objects over real connections, and one of them never reads. The complete server runs, with all its buffers.
  */
+import { once } from 'node:events'
 import { connect, type Socket } from 'node:net'
 import { afterAll, beforeAll, describe, expect, onTestFinished } from 'vitest'
 import { labTest } from '#testing/lab-test.ts'
@@ -87,12 +88,13 @@ describe('a watcher that does not read', () => {
       onTestFinished(() => {
         for (const socket of watching) socket.destroy()
       })
-      const metrics = async () => (await server.ask('/metrics')).text
-      const open = /^apiserver_longrunning_requests\{.*\} 4\d$/m
-      await expect.poll(metrics).toMatch(open)
+      // Each watch is awaited by itself: on a busy machine, the first one ends before the last one has started.
+      await Promise.all(watching.map((socket) => once(socket, 'readable')))
+      for (const socket of watching) expect(String(socket.read(12))).toBe('HTTP/1.1 200')
       await collectGarbage()
       expect(memory() - before).toBeLessThan(50 * MEGABYTE)
-      await expect.poll(metrics, { interval: 1000 }).not.toMatch(open)
+      const metrics = async () => (await server.ask('/metrics')).text
+      await expect.poll(metrics, { interval: 1000 }).toMatch(/^apiserver_longrunning_requests\{.*"configmaps".*\} 0$/m)
     },
   )
 })

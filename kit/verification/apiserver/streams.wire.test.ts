@@ -7,7 +7,7 @@ import { createHash, randomBytes } from 'node:crypto'
 import { once } from 'node:events'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer as createHttpServer } from 'node:http'
-import { type AddressInfo, createServer, type Server } from 'node:net'
+import type { AddressInfo, Server } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { PassThrough } from 'node:stream'
@@ -16,6 +16,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { WebSocket } from 'ws'
 import type { Node, Pod } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
+import { freePort } from '#kit/etcd-api/real-etcd.ts'
 import { describeWith } from '#testing/tools.ts'
 import { type ProcessKubelet, type Speaks, startProcessKubelet } from './testing/process-kubelet.ts'
 import { startTestApiServer, type TestApiServer } from './testing/test-api-server.ts'
@@ -148,10 +149,7 @@ describeWith(['kubectl'], 'kubectl', () => {
     })
 
     it('reports that nothing listens on the port', async () => {
-      const closed = createServer().listen(0, '127.0.0.1')
-      await once(closed, 'listening')
-      const { port } = closed.address() as AddressInfo
-      closed.close()
+      const port = await freePort()
       const forwarding = startKubectl(['port-forward', speaks, `:${port}`], environment)
       const local = () => /127\.0\.0\.1:(\d+)/.exec(forwarding.said().stdout.toString())?.[1]
       await expect.poll(local).toBeDefined()
@@ -301,6 +299,11 @@ describe('the protocol to the kubelet', () => {
         ['v5.channel.k8s.io'],
         'command=head&command=-c&command=80000000&command=/dev/zero&stdout=true',
       )
+      let bytes = 0
+      // The first message may arrive together with the answer to the upgrade.
+      socket.on('message', (message: Buffer) => {
+        if (message[0] === 1) bytes += message.length - 1
+      })
       await once(socket, 'open')
       socket.pause()
       const before = process.memoryUsage()
@@ -308,10 +311,6 @@ describe('the protocol to the kubelet', () => {
       const after = process.memoryUsage()
       const grown = after.arrayBuffers + after.heapUsed - before.arrayBuffers - before.heapUsed
       expect(grown).toBeLessThan(40_000_000)
-      let bytes = 0
-      socket.on('message', (message: Buffer) => {
-        if (message[0] === 1) bytes += message.length - 1
-      })
       socket.resume()
       await once(socket, 'close')
       expect(bytes).toBe(80_000_000)

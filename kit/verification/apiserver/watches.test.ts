@@ -44,10 +44,9 @@ describe('watches', () => {
     ['version 0', 'watch=1&resourceVersion=0'],
     ['initial events', 'watch=true&sendInitialEvents=true&resourceVersionMatch=NotOlderThan'],
   ])('begin with the existing objects if they start at %s', async (_, query) => {
-    const watched = server.watch(`${maps()}?${query}`, 2)
-    await server.watch(`${maps()}?watch=true`, 1)
+    const { lines } = await server.startWatch(`${maps()}?${query}`, 2)
     await create('new')
-    expect(told(await watched)).toEqual(['ADDED old', 'ADDED new'])
+    expect(told(await lines)).toEqual(['ADDED old', 'ADDED new'])
   })
 
   it.each([
@@ -71,12 +70,10 @@ describe('watches', () => {
       () => 'watch=true&sendInitialEvents=false&resourceVersionMatch=NotOlderThan&resourceVersion=0',
     ],
   ])('send only later events if they start at %s', async (_, query) => {
-    const watched = server.watch(`${maps()}?${query(await newest())}`, 2)
-    // The watch must have started before anything happens. It has, as soon as another one that starts later has started.
-    await server.watch(`${maps()}?watch=true`, 1)
+    const { lines } = await server.startWatch(`${maps()}?${query(await newest())}`, 2)
     await create('new')
     await remove('new')
-    expect(told(await watched)).toEqual(['ADDED new', 'DELETED new'])
+    expect(told(await lines)).toEqual(['ADDED new', 'DELETED new'])
   })
 
   it('send ADDED and DELETED for objects that start and stop matching the selector', async () => {

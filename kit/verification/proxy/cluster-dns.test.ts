@@ -1,10 +1,11 @@
 /** The cluster's DNS server: the records of all names (kubernetes/dns, docs/specification.md), and its answers over the network. */
 import { createSocket, Socket } from 'node:dgram'
-import { type AddressInfo, connect, createServer } from 'node:net'
+import { connect, createServer } from 'node:net'
 import * as packets from 'dns-packet'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import type { Endpoints, Service } from '#kit/api/objects.ts'
 import { silentLog } from '#kit/contracts/log.ts'
+import { freePort } from '#kit/etcd-api/real-etcd.ts'
 import { startDnsServer } from '#proxy/given/dns/dns-server.ts'
 import { askNameservers, messagesOf, withLength } from '#proxy/given/dns/name-servers.ts'
 import { serviceRecords, Zone } from '#proxy/given/dns/zone.ts'
@@ -102,8 +103,9 @@ describe('over the wire', () => {
   }
   beforeAll(async () => {
     elsewhere.on('message', (message, from) => elsewhere.send(outsideAnswer(message, 1), from.port, from.address))
-    await new Promise<void>((resolve) => elsewhereTcp.listen(0, '127.0.0.1', resolve))
-    const { port } = elsewhereTcp.address() as AddressInfo
+    // A port that the system chooses for TCP may be in use for UDP.
+    const port = await freePort()
+    await new Promise<void>((resolve) => elsewhereTcp.listen(port, '127.0.0.1', resolve))
     await new Promise<void>((resolve) => elsewhere.bind(port, '127.0.0.1', resolve))
     server = await startDnsServer({
       address: '127.0.0.1',

@@ -111,7 +111,8 @@ describeKubectl('get', ({ output, failure, run, server }) => {
 
     // It says nothing until something happens, so something has to happen until it says it.
     const changes = run('get pods -l app=web --watch-only --output-watch-events', {
-      enough: (text) => text.includes('MODIFIED'),
+      // kubectl prints a row cell by cell.
+      enough: (text) => /MODIFIED.*\n/.test(text),
     })
     let isOver = false
     void changes.finally(() => {
@@ -137,7 +138,7 @@ describeKubectl('get', ({ output, failure, run, server }) => {
     }
     expect((await run('events --types=Warning')).stderr).toBe('No events found in default namespace.\n')
     expect(await output('events -A')).toMatch(/^NAMESPACE +LAST SEEN .*\ndefault +\S+ +Normal +Scheduled +Pod\/web-1 /)
-    const watching = await run('events --watch', { enough: (text) => text.includes('Scheduled') })
+    const watching = await run('events --watch', { enough: (text) => /Scheduled.*\n/.test(text) })
     expect(watching.stdout).toMatch(line)
   })
 

@@ -32,6 +32,8 @@ export interface PlainServer {
     enough?: number | ((line: WatchLine) => boolean),
     headers?: Readonly<Record<string, string>>,
   ): Promise<WatchLine[]>
+  /** Like `watch`, but resolves as soon as the server has started the watch. */
+  startWatch(...args: Parameters<PlainServer['watch']>): Promise<{ readonly lines: Promise<WatchLine[]> }>
   stop(): Promise<void>
 }
 
@@ -57,23 +59,27 @@ export async function startPlainServer(users: ReadonlyMap<string, UserInfo> = ne
     return { status: response.status, headers: response.headers, body: isJson ? JSON.parse(text) : {}, text }
   }
 
-  const watch: PlainServer['watch'] = async (path, enough = Number.POSITIVE_INFINITY, headers) => {
-    const isEnough = (line: WatchLine) => (typeof enough === 'number' ? lines.length >= enough : enough(line))
+  const startWatch: PlainServer['startWatch'] = async (path, enough = Number.POSITIVE_INFINITY, headers) => {
     const controller = new AbortController()
     const response = await fetch(url + path, { headers: withToken(headers), signal: controller.signal })
-    const lines: WatchLine[] = []
-    let rest = ''
-    const decoder = new TextDecoder()
-    for await (const chunk of response.body as unknown as AsyncIterable<Uint8Array>) {
-      const [last = '', ...whole] = (rest + decoder.decode(chunk, { stream: true })).split('\n').reverse()
-      rest = last
-      lines.push(...whole.reverse().map((line) => JSON.parse(line) as WatchLine))
-      const [newest] = lines.slice(-1)
-      if (newest && isEnough(newest)) break
-    }
-    controller.abort()
-    return lines
+    return { lines: readLines(response, enough).finally(() => controller.abort()) }
   }
+  const watch: PlainServer['watch'] = async (...args) => (await startWatch(...args)).lines
 
-  return { url, etcd, ask, watch, stop }
+  return { url, etcd, ask, watch, startWatch, stop }
+}
+
+async function readLines(response: Response, enough: number | ((line: WatchLine) => boolean)): Promise<WatchLine[]> {
+  const isEnough = (line: WatchLine) => (typeof enough === 'number' ? lines.length >= enough : enough(line))
+  const lines: WatchLine[] = []
+  let rest = ''
+  const decoder = new TextDecoder()
+  for await (const chunk of response.body as unknown as AsyncIterable<Uint8Array>) {
+    const [last = '', ...whole] = (rest + decoder.decode(chunk, { stream: true })).split('\n').reverse()
+    rest = last
+    lines.push(...whole.reverse().map((line) => JSON.parse(line) as WatchLine))
+    const [newest] = lines.slice(-1)
+    if (newest && isEnough(newest)) break
+  }
+  return lines
 }
