@@ -265,7 +265,7 @@ describe('a session', () => {
   })
 
   it('survives frames that were changed or cut at random', async () => {
-    const seed = Math.floor(Math.random() * 2 ** 32)
+    const seed = Number(process.env.SEED ?? 1)
     const random = createRandom(seed)
     for (let round = 0; round < 200; round++) {
       const writer = new HeaderWriter()

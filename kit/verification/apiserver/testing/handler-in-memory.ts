@@ -8,10 +8,12 @@ import type { ApiObject } from '#kit/api/objects.ts'
 import { apiVersionOf } from '#kit/api/resources.ts'
 import type { WatchStreamEvent } from '#kit/contracts/apiserver.ts'
 import { type Clock, systemClock } from '#kit/contracts/clock.ts'
+import { systemEntropy } from '#kit/contracts/entropy.ts'
 import type { KeyValueStore } from '#kit/contracts/key-value-store.ts'
 import { silentLog } from '#kit/contracts/log.ts'
 import { createSimEtcdStore } from '#testing/simulators/etcd-store.ts'
 import { type MemorySend, memorySender } from '#testing/simulators/memory-client.ts'
+import { createRandom } from '#testing/simulators/random.ts'
 import { extensions } from '#verification/apiserver/testing/all-kinds.ts'
 
 const ADMIN = { certificate: { commonName: 'admin', organizations: ['system:masters'] } }
@@ -64,6 +66,8 @@ export async function startHandler(
     extensions,
     webhookClient: createWebhookClient,
     clock,
+    // Otherwise, a Service could get by chance the address or node port that a test asks for later.
+    entropy: { ...systemEntropy, random: createRandom(1, 0).next },
     log: silentLog,
     serviceClusterIpRange,
     // There is no controller that creates default accounts.
