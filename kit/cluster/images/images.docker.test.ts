@@ -60,6 +60,8 @@ describeWith(['docker'], 'the images that the kit makes from programs of this ma
   it('pause stops at once after SIGTERM', async () => {
     const container = await docker.createContainer({ Image: PAUSE_IMAGE, Labels: label })
     await container.start()
+    // The first process of a container ignores SIGTERM until it has a handler. The script sets it before it sleeps.
+    await expect.poll(async () => (await container.top()).Processes.join()).toContain('sleep 86400')
     // Had it not stopped by itself, Docker would have killed it after this long, and the exit code would be 137.
     await container.stop({ t: 60 })
     expect((await container.inspect()).State.ExitCode).toBe(0)

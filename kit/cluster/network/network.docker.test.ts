@@ -56,7 +56,7 @@ describeWith(['docker'], 'the network of a cluster', () => {
   it('connects pods on the same node and on different nodes, and keeps their addresses', async () => {
     expect(await ask('client', pods.web1)).toBe('web-1')
     expect(await ask('client', pods.web2)).toBe('web-2')
-    expect(await logOf('web-2')).toContain(`from ::ffff:${pods.client}`)
+    await expect.poll(() => logOf('web-2')).toContain(`from ::ffff:${pods.client}`)
   })
 
   it('connects pods to a container that joins the network', async () => {

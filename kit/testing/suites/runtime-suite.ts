@@ -176,8 +176,11 @@ export function runtimeSuite(
       }
       const all = ['stdout one\n', 'stderr two\n', 'stdout three\n']
       expect((await read({ follow: true })).sort()).toEqual([...all].sort())
-      expect((await read({ follow: false })).sort()).toEqual([...all].sort())
-      expect(await read({ follow: false, tailLines: 1 })).toEqual(['stdout three\n'])
+      const stored = await read({ follow: false })
+      expect(stored.toSorted()).toEqual([...all].sort())
+      // An engine reads the two streams apart. If it is busy, it may store the line of stderr last.
+      const last = stored.at(-1) === 'stderr two\n' ? 'stderr two\n' : 'stdout three\n'
+      expect(await read({ follow: false, tailLines: 1 })).toEqual([last])
       expect(await read({ follow: false, tailLines: 0 })).toEqual([])
       await runtime.removePodSandbox(sandboxId)
     },
