@@ -68,7 +68,8 @@ describe.runIf(process.platform === 'linux')('a cluster', () => {
   })
 
   it('is removed after Ctrl-C during a start in the background', async () => {
-    const starting = folder.run(['up', '--detach', ...SMALL])
+    // Without a kubelet, no node becomes ready. So the start cannot end before the signal comes.
+    const starting = folder.run(['up', '--detach', ...SMALL, '--without', 'kubelet'])
     await expect.poll(() => existsSync(stateFile())).toBe(true)
     // A terminal sends it to every process in front.
     const [child] = execFileSync('pgrep', ['-P', String(starting.process.pid)], { encoding: 'utf8' }).split('\n')
