@@ -12,7 +12,7 @@ import Dockerode from 'dockerode'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { askUntil, eventually } from '#testing/eventually.ts'
 import { describeWith, itWith } from '#testing/tools.ts'
-import { createTestCluster, isRunning } from '#verification/testing/test-cluster.ts'
+import { createTestCluster, despiteElections, isRunning } from '#verification/testing/test-cluster.ts'
 
 const name = `e2e-${process.pid}`
 const { directory, up, down, kubectl, state, npmScript, forget } = createTestCluster(name)
@@ -98,7 +98,9 @@ describeWith(['docker', 'kubectl'], 'a cluster with real containers', () => {
     expect(new Set(nodes.split(' '))).toEqual(new Set(['node-1', 'node-2']))
     const pods = await helloPods()
     expect(pods.size).toBe(3)
-    expect(pods).toContain(await kubectl('exec', 'client', '--', 'wget', '-qO-', 'http://hello'))
+    // The pods have no probe, so they are ready before they listen. And kube-proxy learns of them a little later.
+    const answer = await eventually(() => kubectl('exec', 'client', '--', 'wget', '-T', '5', '-qO-', 'http://hello'))
+    expect(pods).toContain(answer)
     // Thirty questions: the chance that one of three pods is never drawn is 1 in 60,000.
     expect(
       await askUntil(
@@ -117,7 +119,7 @@ describeWith(['docker', 'kubectl'], 'a cluster with real containers', () => {
     }
     const service = { apiVersion: 'v1', kind: 'Service', metadata: { name: 'local' }, spec }
     await kubectl('run', 'local', '--image=brain-and-muscle/demo:1', '--labels=app=local')
-    await kubectlWith({}, JSON.stringify(service), 'apply', '-f', '-')
+    await despiteElections(() => kubectlWith({}, JSON.stringify(service), 'apply', '-f', '-'))
     await kubectl('wait', '--for=condition=Ready', 'pod/local', '--timeout=500s')
     const port = await kubectl('get', 'service', 'local', '-o', 'jsonpath={.spec.ports[0].nodePort}')
     const at = async (node: string, timeoutMs: number) => {
@@ -127,7 +129,12 @@ describeWith(['docker', 'kubectl'], 'a cluster with real containers', () => {
     const here = await kubectl('get', 'pod', 'local', '-o', 'jsonpath={.spec.nodeName}')
     const answer = await eventually(() => at(here, 5_000))
     expect(answer.trim()).toBe('local')
-    await expect(at(here === 'node-1' ? 'node-2' : 'node-1', 1_000)).rejects.toThrow('timeout')
+    // The other node refuses the connection until its kube-proxy knows the pod, too.
+    const elsewhere = await askUntil(
+      () => at(here === 'node-1' ? 'node-2' : 'node-1', 1_000).catch((error: Error) => String(error.cause ?? error)),
+      (outcome) => !outcome.includes('ECONNREFUSED'),
+    )
+    expect(elsewhere).toContain('timeout')
     await kubectl('delete', 'service/local', 'pod/local', '--now')
   })
 
@@ -225,11 +232,16 @@ describeWith(['docker', 'kubectl'], 'a cluster with real containers', () => {
   })
 
   it('rolls out a change, and undoes it', async () => {
+    const untilRolledOut = async () => {
+      await kubectl('rollout', 'status', 'deployment/hello', '--timeout=500s')
+      // kubectl exec could choose an old pod that is still terminating.
+      await askUntil(helloPods, (pods) => pods.size === 3)
+    }
     await kubectl('set', 'env', 'deployment/hello', 'COLOUR=blue')
-    await kubectl('rollout', 'status', 'deployment/hello', '--timeout=500s')
+    await untilRolledOut()
     expect(await kubectl('exec', 'deploy/hello', '--', 'sh', '-c', 'echo $COLOUR')).toBe('blue')
     await kubectl('rollout', 'undo', 'deployment/hello')
-    await kubectl('rollout', 'status', 'deployment/hello', '--timeout=500s')
+    await untilRolledOut()
     expect(await kubectl('exec', 'deploy/hello', '--', 'sh', '-c', 'echo [$COLOUR]')).toBe('[]')
   })
 
@@ -244,7 +256,6 @@ describeWith(['docker', 'kubectl'], 'a cluster with real containers', () => {
         (now) => now?.pid !== undefined && now.pid !== before.pid,
       )
     }
-    // Pods that the last rollout replaced may still be there.
     const before = await askUntil(helloPods, (pods) => pods.size === 3)
     await askUntil(
       () => kubectl('scale', 'deployment/hello', '--replicas=4'),
