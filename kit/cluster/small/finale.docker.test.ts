@@ -32,7 +32,8 @@ describeWith(['docker', 'kubectl'], 'the finale', () => {
     const who = async () => (await (await fetch(`${url}who`)).json()) as { pod: string; version: string }
     expect(await (await fetch(url, { headers: { Accept: 'text/html' } })).text()).toMatch(/<code>shop-\S+, v1</)
     expect(await (await fetch(url)).text()).toMatch(/^Socks & Co. version 1, served by shop-/)
-    expect(await cluster.kubectl('logs', (await who()).pod)).toContain('GET /who')
+    const { pod } = await who()
+    await expect.poll(() => cluster.kubectl('logs', pod)).toContain('GET /who')
 
     // The proxy is frozen first, because it would write its rules again.
     const proxy = cluster.state().components['kube-proxy-node-1']!.pid!

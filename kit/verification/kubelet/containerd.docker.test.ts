@@ -62,7 +62,7 @@ describeWith(['docker', 'containerd', 'kubectl'], 'containerd', () => {
           { containerID: expect.stringMatching(/^containerd:/), lastState: { terminated: { exitCode: 3 } } },
         ],
       })
-      expect(await cluster.kubectl.output('logs web')).toBe(`at ${POD_IP}\n`)
+      await expect.poll(() => cluster.kubectl.output('logs web')).toBe(`at ${POD_IP}\n`)
       const { status } = await client.call<{ status: { logPath: string } }>('ContainerStatus', {
         containerId: idOf(pod),
       })
@@ -71,7 +71,7 @@ describeWith(['docker', 'containerd', 'kubectl'], 'containerd', () => {
       await expect.poll(() => cluster.kubectl.output('logs web')).toBe('again\n')
       expect(await cluster.kubectl.output('exec web -- grep /memory /proc/mounts')).toContain('size=1024k')
       const [sandbox] = await runtime.listPodSandbox({ podUid: pod.metadata.uid })
-      expect(await text(await runtime.portForward(sandbox!.id, 8080))).toBe('hello\n')
+      await expect.poll(async () => text(await runtime.portForward(sandbox!.id, 8080))).toBe('hello\n')
 
       const folder = podDir(cluster.rootDir, pod.metadata.uid)
       expect(existsSync(folder)).toBe(true)
