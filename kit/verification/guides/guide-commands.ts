@@ -14,12 +14,14 @@ import { readdirSync, readFileSync, symlinkSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, expect, it } from 'vitest'
+import { clusterDirectory } from '#cluster/cluster-directory.ts'
 import { freePort } from '#kit/etcd-api/real-etcd.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { eventually } from '#testing/eventually.ts'
 import { sample } from '#testing/sampling.ts'
 import { describeWith, type Tool } from '#testing/tools.ts'
 import { type CommandRun, createKitFolder } from '#verification/testing/kit-folder.ts'
+import { despiteElections, untilPodsAreAccepted } from '#verification/testing/test-cluster.ts'
 
 /**
  * What commands print, by step and part, and then by how the command begins: `{ '5.4 Predict': { 'kubectl get pod': /CrashLoop/ } }`.
@@ -43,6 +45,8 @@ const STAYS_OPEN = /in a \w+ terminal|terminal of its own/
 const SETS_VARIABLE = /^(export )?\w+=(\$\(.*\)|\S+)( +#.*)?$/
 /** People look again when an answer is not there yet. */
 const ASKS = /^(kubectl (get|describe|logs|exec|rollout history)|docker (exec|ps)|etcdctl get) /
+/** These fail without an effect if they come too early: they name a pod that a controller creates, or give up waiting. */
+const NEEDS_PODS = /^kubectl (wait |label \$\(kubectl get pod )/
 /** On a busy machine, too. */
 const ANSWER_WITHIN_MS = 3 * 60_000
 const TEST_LIMIT_MS = 30 * 60_000
@@ -86,8 +90,10 @@ function createTerminal(cluster: string) {
   let etcdPort: number | undefined
 
   async function succeed(command: string): Promise<void> {
-    const { exitCode, output } = run(command)
-    expect(await exitCode, `${command}\n${output()}`).toBe(0)
+    await despiteElections(async () => {
+      const { exitCode, output } = run(command)
+      expect(await exitCode, `${command}\n${output()}`).toBe(0)
+    })
   }
 
   /** Deletes the data, too: the next step begins with an empty cluster. */
@@ -108,6 +114,7 @@ function createTerminal(cluster: string) {
     } else {
       running = { command, stop: () => succeed(`npm run cluster -- down --name ${cluster} --delete-data`) }
       await succeed(ownCluster(command, cluster))
+      await untilPodsAreAccepted(clusterDirectory(cluster, folder.path))
     }
   }
 
@@ -128,6 +135,8 @@ function createTerminal(cluster: string) {
           await sleep(GO_TO_ANOTHER_TERMINAL_MS)
         } else if (WATCHES.test(command)) await watch(run(typed), command, shows ?? /./)
         else if (shows === undefined && RUNS_TESTS.test(command)) expectTestsToExist(command)
+        else if (shows === undefined && NEEDS_PODS.test(command))
+          await eventually(() => succeed(typed), ANSWER_WITHIN_MS)
         else if (shows === undefined) await succeed(typed)
         else await eventually(() => ask(run(typed), command, shows), ASKS.test(command) ? ANSWER_WITHIN_MS : 0)
         if (command.startsWith('npm run cluster -- down')) running = undefined
