@@ -15,7 +15,8 @@ import { NAMESPACE } from './job.ts'
 const STUDENTS = 8
 const NODE = 'node-2'
 const MINUTES = 60_000
-const cluster = createTestCluster('graded')
+// A single member needs no elections, in which the checker's writes could fail on a busy machine.
+const cluster = createTestCluster('graded', () => ['--etcd-members', '1'])
 const place = mkdtempSync(join(tmpdir(), 'on-cluster-'))
 
 beforeAll(() => cluster.up(), 10 * MINUTES)
@@ -44,6 +45,21 @@ function gradesIn(out: string): Map<string, SubmissionGrade> {
 const seedsOf = (grades: ReturnType<typeof gradesIn>) =>
   [...grades].filter(([, { status }]) => status === 'graded').map(([id, { labs }]) => [id, labs[0]?.seed])
 
+/**
+ * The kubelet and kube-proxy run commands in their node's container. If the engine pauses it while one of them starts,
+ * it can neither resume nor remove it. So both stand still meanwhile.
+ */
+async function pauseIfIdle(node: Dockerode.Container): Promise<void> {
+  const pids = [`kubelet-${NODE}`, `kube-proxy-${NODE}`].map((name) => cluster.state().components[name]!.pid!)
+  for (const pid of pids) process.kill(pid, 'SIGSTOP')
+  try {
+    expect((await node.inspect()).ExecIDs ?? []).toEqual([])
+    await node.pause()
+  } finally {
+    for (const pid of pids) process.kill(pid, 'SIGCONT')
+  }
+}
+
 it('judges each submission once, though it is stopped and then loses a node', { timeout: 40 * MINUTES }, async () => {
   makeClass(repositoryRoot, join(place, 'class'), STUDENTS)
   const stopped = onCluster()
@@ -59,7 +75,7 @@ it('judges each submission once, though it is stopped and then loses a node', { 
   const continued = onCluster()
   await vi.waitUntil(async () => (await podsOn(NODE)) !== '', soon)
   const node = new Dockerode().getContainer(`bm-${cluster.directory.name}-${NODE}`)
-  await node.pause()
+  await vi.waitFor(() => pauseIfIdle(node), soon)
   expect(await once(continued, 'exit')).toEqual([0, null])
   await node.unpause()
   expect(await cluster.kubectl('get', 'jobs', '-n', NAMESPACE, '-o', 'name')).toBe('')
