@@ -4,7 +4,8 @@ import { once } from 'node:events'
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, beforeAll, expect, it, vi } from 'vitest'
+import { afterAll, beforeAll, expect, it } from 'vitest'
+import { until } from '#testing/eventually.ts'
 import { createSmallRepository, type SmallRepository, writeFiles } from '#verification/testing/small-repository.ts'
 
 let small: SmallRepository
@@ -25,7 +26,7 @@ function start() {
   return spawn(process.execPath, args, { cwd: small.root, stdio: 'ignore', env })
 }
 
-it('stops at Ctrl-C, and goes on from there', { timeout: 120_000 }, async () => {
+it('stops at Ctrl-C, and goes on from there', async () => {
   // The tests of step 3.1 wait for this file, so the run is in the middle when it is stopped.
   const go = join(place, 'go')
   const test = join(small.root, 'labs/03-scheduler/tests/step-1.test.ts')
@@ -41,7 +42,7 @@ while (!existsSync(${JSON.stringify(go)})) await new Promise((resolve) => setTim
   })
 
   const interrupted = start()
-  await vi.waitUntil(() => existsSync(join(place, 'out/ann.json')), { timeout: 60_000 })
+  await until(() => existsSync(join(place, 'out/ann.json')), 'ann has a result')
   interrupted.kill('SIGINT')
   expect(await once(interrupted, 'exit')).toEqual([130, null])
   expect(readdirSync(join(place, 'temporary')).filter((name) => name.startsWith('brain-and-muscle'))).toEqual([])

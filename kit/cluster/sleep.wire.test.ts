@@ -17,6 +17,7 @@ import type { ApiClient } from '#kit/contracts/api-client.ts'
 import { eventually } from '#testing/eventually.ts'
 import { describeWith } from '#testing/tools.ts'
 import { createKitFolder, type KitFolder } from '#verification/testing/kit-folder.ts'
+import { despiteElections } from '#verification/testing/test-cluster.ts'
 import { type ClusterDirectory, clusterDirectory, readJsonFile } from './cluster-directory.ts'
 import type { ClusterState } from './supervisor.ts'
 
@@ -47,11 +48,12 @@ afterEach(async () => {
 async function start(environment?: NodeJS.ProcessEnv): Promise<ApiClient> {
   const up = folder.run(['up', '--detach', '--runtime', 'fake'], environment)
   expect(await up.exitCode, up.output()).toBe(0)
-  client = createApiClient(loadKubeconfig(directory.kubeconfig))
-  await client.create(resources.deployments, deployment)
-  await client.create(resources.services, service)
-  await untilReady(client, 2)
-  return client
+  const admin = createApiClient(loadKubeconfig(directory.kubeconfig))
+  client = admin
+  await despiteElections(() => admin.create(resources.deployments, deployment))
+  await despiteElections(() => admin.create(resources.services, service))
+  await untilReady(admin, 2)
+  return admin
 }
 
 async function untilReady(client: ApiClient, count: number): Promise<void> {

@@ -4,8 +4,8 @@
  */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { type AddressInfo, createServer } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { freePort } from '#kit/etcd-api/real-etcd.ts'
 import type { Key, Tab } from './tab.ts'
 
 /** WebDriver's code points for keys that are no characters. */
@@ -77,14 +77,6 @@ async function post<Value>(url: string, body: object): Promise<Value> {
   const { value } = (await response.json()) as { value: Value }
   if (!response.ok) throw new Error(`WebKit refused ${url}: ${JSON.stringify(value)}`)
   return value
-}
-
-async function freePort(): Promise<number> {
-  const server = createServer().listen(0, '127.0.0.1')
-  await once(server, 'listening')
-  const { port } = server.address() as AddressInfo
-  await once(server.close(), 'close')
-  return port
 }
 
 async function stop(child: ChildProcess): Promise<void> {

@@ -120,7 +120,7 @@ describe.runIf(canRun)('a Docker engine that is somewhere else', () => {
     await apply
 
     expect(await visit()).toBe('visit 1')
-    expect(await cluster.kubectl('logs', 'my-app')).toBe('a visit')
+    await expect.poll(() => cluster.kubectl('logs', 'my-app')).toBe('a visit')
     expect(await cluster.kubectl('exec', 'my-app', '--', 'cat', '/data/visits')).toBe('x')
     expect((await npmRun('doctor')).stdout).toContain('may use the engine')
   })

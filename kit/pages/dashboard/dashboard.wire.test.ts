@@ -56,7 +56,8 @@ describe.runIf(process.platform === 'linux')('the dashboard of a cluster', { tim
     expect(await (await ask({ do: 'logs', ...pod, container: 'web' })).json()).toEqual({
       text: expect.stringContaining('pretending'),
     })
-    const journey = await (await fetch(at('/journey?namespace=default&name=web-1'))).text()
+    // A component records a step when it has its answer, which may be after the pod has started.
+    const journey = async () => (await fetch(at('/journey?namespace=default&name=web-1'))).text()
     for (const step of [
       'kubectl creates',
       'Admission',
@@ -66,7 +67,7 @@ describe.runIf(process.platform === 'linux')('the dashboard of a cluster', { tim
       'binds',
       'sandbox',
     ])
-      expect(journey).toContain(step)
+      await expect.poll(journey).toContain(step)
   })
 
   it('kills a component, and shows that it comes back', async () => {

@@ -56,6 +56,8 @@ for (const [name, tools, open] of sample('editor/browsers', BROWSERS, ([name]) =
       expect(await editor.verdict()).not.toContain('passes')
       expect(await editor.text('.report')).toContain(`labs/01-etcd-raft/src/raft/election.ts:${line}:`)
       expect(await editor.texts('.parts .good')).toEqual([])
+      // The errors of types come after the verdict, and move the report down.
+      await editor.waitForText('#type-errors', /election\.ts:\d+/)
       await tab.click('.report a[href*="/tests/"]')
       await editor.waitForText('.caption', /tests.*read-only/)
     })
@@ -227,6 +229,8 @@ describeWith(['chromium'], 'the screen of a step', () => {
     expect(await editor.run()).toMatch(/^Step 2.19: \d of \d\d tests pass/)
     expect(await editor.text('.test-list .suite')).toMatch(/^Stage 1 of/)
     expect(await editor.text('.report pre')).toMatch(/^Timeline.*\n +\d\.\d+ s /)
+    // The errors of types come after the verdict, and move the report down.
+    await editor.waitForText('#type-errors', 'Type error')
     await page.click('#read-test')
     await editor.waitForText('.cm-activeLine', await editor.text('.report h3'))
   })

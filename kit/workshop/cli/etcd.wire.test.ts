@@ -108,14 +108,16 @@ describe('npm run etcd', () => {
         [0, 10, 20].map((more) => `http://127.0.0.1:${port + more}`),
       )
       const client = createEtcdClient({ endpoints: members.map(({ clientUrl }) => clientUrl) })
-      await client.put({ key: 'hello', value: 'world' })
+      // A busy machine can cause an election, and the client does not repeat a write whose outcome is unknown.
+      await eventually(() => client.put({ key: 'hello', value: 'world' }))
       if (hasTool('etcdctl')) {
         const endpoints = members.map(({ clientUrl }) => clientUrl).join(',')
-        const { stdout } = spawnSync('etcdctl', ['--endpoints', endpoints, 'get', 'hello'], {
-          encoding: 'utf8',
-          env: { ...process.env, ETCDCTL_API: '3' },
-        })
-        expect(stdout).toBe('hello\nworld\n')
+        const get = () =>
+          spawnSync('etcdctl', ['--endpoints', endpoints, 'get', 'hello'], {
+            encoding: 'utf8',
+            env: { ...process.env, ETCDCTL_API: '3' },
+          })
+        await eventually(() => expect(get().stdout).toBe('hello\nworld\n'))
       }
 
       const [victim] = await processesIn(members[0]!.dataDirectory)
@@ -131,7 +133,8 @@ describe('npm run etcd', () => {
       const second = kept(await compiledEtcd('--data-dir', directory))
       await second.said(/Ready: 3 members\.[\s\S]*etcdctl put hello world/)
       const again = createEtcdClient({ endpoints: [members[2]!.clientUrl] })
-      expect((await again.range({ key: 'hello' })).kvs[0]!.value.toString()).toBe('world')
+      const { kvs } = await eventually(() => again.range({ key: 'hello' }))
+      expect(kvs[0]!.value.toString()).toBe('world')
       again.close()
 
       const other = kept(await compiledEtcd('--data-dir', directory, '--members', '5'))
