@@ -1,6 +1,5 @@
 /**
- * A step has three hints: a nudge, the idea, and nearly the code. In the first step of a lab, each part has two of its
- * own. Each call shows one more. The number of hints shown is stored in `.lab/hints.json`, and
+ * Hints in the terminal. Each call shows one more. The number of hints shown is stored in `.lab/hints.json`, and
  * `npm run hint 3.2 -- --again` starts with the first one again.
  */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
@@ -8,27 +7,23 @@ import { join } from 'node:path'
 import { indent, pageWidth, wrap } from '../terminal/layout.ts'
 import { createPaint, type Paint, wantsColours } from '../terminal/paint.ts'
 import type { Lab, Step } from './catalog.ts'
+import { chooseHints, type Hints } from './choose-hints.ts'
 import { readLastRun } from './last-run.ts'
 import { readParts } from './parts.ts'
 
 /** The kit for a class has no solutions. */
 const HAS_SOLUTIONS = existsSync(join(import.meta.dirname, '..', '..', 'workshop', 'cli', 'solution.ts'))
-const STEP_LEVELS = ['A nudge', 'The idea', 'Nearly the code']
-const PART_LEVELS = ['A nudge', 'Nearly the code']
 
-/** The hints of a step, or of one part. */
-interface Hints {
+interface NamedHints extends Hints {
   /** In `.lab/hints.json`. */
   readonly key: string
   readonly title: string
-  readonly texts: readonly string[]
-  readonly levels: readonly string[]
 }
 
 /** Returns the lines to print: all hints so far, and one more at the end. */
 export function nextHint(root: string, lab: Lab, step: Step, again = false): string[] {
   const paint = createPaint(wantsColours(process.stdout))
-  const hints = chooseHints(root, lab, step)
+  const hints = currentHints(root, lab, step)
   const shownBefore = readShownHints(root)
   const level = Math.min(again ? 1 : (shownBefore[hints.key] ?? 0) + 1, hints.texts.length)
   mkdirSync(join(root, '.lab'), { recursive: true })
@@ -48,7 +43,7 @@ export function nextHint(root: string, lab: Lab, step: Step, again = false): str
 /** Shows no new hint: only the hints so far, and how to get the next one. */
 export function hintOffer(root: string, lab: Lab, step: Step): string[] {
   const paint = createPaint(wantsColours(process.stdout))
-  const hints = chooseHints(root, lab, step)
+  const hints = currentHints(root, lab, step)
   const count = hints.texts.length
   const level = Math.min(readShownHints(root)[hints.key] ?? 0, count)
   const offer =
@@ -58,16 +53,12 @@ export function hintOffer(root: string, lab: Lab, step: Step): string[] {
   return [...hintLines(hints, level, paint), `  ${offer}`, '']
 }
 
-/** Those of the part that has failed in the last run, or else of the next one to write, or else of the step. */
-function chooseHints(root: string, lab: Lab, step: Step): Hints {
-  const title = `${step.id}  ${step.title}`
+function currentHints(root: string, lab: Lab, step: Step): NamedHints {
   const parts = step.partHints ? readParts(root, lab, step) : []
-  const fault = readLastRun(root)?.faults[step.id]
-  const failed = parts.find(({ symbol, written }) => written && symbol === fault)
-  const { symbol = '' } = failed ?? parts.find(({ written }) => !written) ?? {}
-  const texts = step.partHints?.[symbol]
-  if (!texts) return { key: step.id, title, texts: step.hints, levels: STEP_LEVELS }
-  return { key: `${step.id} ${symbol}`, title: `${title}: ${symbol}`, texts, levels: PART_LEVELS }
+  const hints = chooseHints(step, parts, readLastRun(root)?.faults[step.id])
+  const title = `${step.id}  ${step.title}`
+  if (hints.symbol === undefined) return { ...hints, key: step.id, title }
+  return { ...hints, key: `${step.id} ${hints.symbol}`, title: `${title}: ${hints.symbol}` }
 }
 
 function noMoreHints(step: Step, paint: Paint): string {
@@ -76,7 +67,7 @@ function noMoreHints(step: Step, paint: Paint): string {
   return `${paint.quiet(`${end} The solution next to your code: `)}${paint.link(`npm run solution ${step.id}`)}`
 }
 
-function hintLines({ title, texts, levels }: Hints, level: number, paint: Paint): string[] {
+function hintLines({ title, texts, levels }: NamedHints, level: number, paint: Paint): string[] {
   const width = pageWidth(process.stdout)
   const lines = [`  ${paint.strong(title)}`, '']
   for (const [index, hint] of texts.slice(0, level).entries()) {

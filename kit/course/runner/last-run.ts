@@ -1,7 +1,7 @@
 /** Where the learner was at the last `npm run lab`. `npm run hint` helps there. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { StepOutcome } from './outcome.ts'
+import { partAtFault, type StepOutcome } from './outcome.ts'
 
 export interface LastRun {
   /** The id of the step that the report was about. */
@@ -10,10 +10,9 @@ export interface LastRun {
   readonly faults: Readonly<Record<string, string | undefined>>
 }
 
-export function writeLastRun(root: string, { step, status, suspect, shown, parts }: StepOutcome): void {
-  const called = parts.findLast(({ symbol, written }) => written && shown?.called?.includes(symbol))
-  const part = suspect?.part ?? (status === 'wrong' ? called : undefined)
-  const lastRun: LastRun = { step: step.id, faults: { ...readLastRun(root)?.faults, [step.id]: part?.symbol } }
+export function writeLastRun(root: string, outcome: StepOutcome): void {
+  const { id } = outcome.step
+  const lastRun: LastRun = { step: id, faults: { ...readLastRun(root)?.faults, [id]: partAtFault(outcome)?.symbol } }
   try {
     mkdirSync(join(root, '.lab'), { recursive: true })
     writeFileSync(fileIn(root), `${JSON.stringify(lastRun)}\n`)

@@ -139,6 +139,13 @@ export function passedParts({
   return parts.filter((part) => !unfinished.has(ownerOf(part)) && good.has(part.symbol) && !suspect.has(part.symbol))
 }
 
+/** The part that the trials have found. Otherwise, it is probably the last one that the failing test has called. */
+export function partAtFault({ status, suspect, shown, parts }: StepOutcome): Part | undefined {
+  if (suspect) return suspect.part
+  if (status !== 'wrong') return undefined
+  return parts.findLast(({ symbol, written }) => written && shown?.called?.includes(symbol))
+}
+
 /** The title of a test ends with its source, for reports that show nothing else of the test. */
 export function titleWithoutSource({ title, texts }: TestOutcome): string {
   const suffix = ` (${texts?.source})`

@@ -235,6 +235,19 @@ describeWith(['chromium'], 'the screen of a step', () => {
     await editor.waitForText('.cm-activeLine', await editor.text('.report h3'))
   })
 
+  it('gives the hints of the part that is next, or of the one that fails', async () => {
+    await page.evaluate('localStorage.clear()')
+    await page.goto(addressOf('lab-3.1.html'))
+    await page.locator('[role="tab"]::-p-text(Hints)').click()
+    await page.locator('#hint').click()
+    expect(await editor.texts('.help h3')).toEqual(['backoffMs: A nudge'])
+
+    await editor.writePart('backoffMs', 'return 1000;')
+    await editor.waitForText('#hint', 'Show hint 1 of 2 for SchedulingQueue.add')
+    await editor.run()
+    await editor.waitForText('#hint', 'Show hint 2 of 2 for backoffMs')
+  })
+
   it('runs all snippets of the guides', async () => {
     const pages = [...files.keys()].filter((name) => /^lab-\d.*html$/.test(name))
     const outputs: string[] = []

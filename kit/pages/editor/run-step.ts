@@ -8,7 +8,7 @@ import type { Lab, Step } from '#course/runner/catalog.ts'
 import { describeError, outcomeOf, type VitestError } from '#course/runner/describe-test.ts'
 import { type Block, failureBlocks } from '#course/runner/failure-report.ts'
 import { summary } from '#course/runner/lab-report.ts'
-import { judgeStep, passedParts, type StepStatus, type TestFailure } from '#course/runner/outcome.ts'
+import { judgeStep, partAtFault, passedParts, type StepStatus, type TestFailure } from '#course/runner/outcome.ts'
 import { partsOfStep, writtenParts } from '#course/runner/written-parts.ts'
 import type { Task } from '#course/stubs/generate-stub.ts'
 import { createPaint } from '#course/terminal/paint.ts'
@@ -39,6 +39,8 @@ export interface JudgedStep {
   /** The index of the test whose report stands for the step's. */
   readonly shown?: number | undefined
   readonly passedParts: readonly string[]
+  /** The symbol of the part that probably has the mistake. */
+  readonly fault?: string | undefined
 }
 
 interface TestResults {
@@ -112,6 +114,7 @@ export async function run({ lab, step, tasks, files, only }: StepToRun, host: Ho
     tests: results.tests.map((test) => judgeTest(outcome, test, WIDTH)),
     shown,
     passedParts: passedParts({ ...outcome, parts }).map(({ symbol }) => symbol),
+    fault: partAtFault(outcome)?.symbol,
   }
 }
 

@@ -1,21 +1,26 @@
 /** Hints, one after the other, and then the solution. */
 import type { Step } from '#course/runner/catalog.ts'
+import type { Hints } from '#course/runner/choose-hints.ts'
 import { html } from '../../elements.ts'
 import type { LabData, SolutionText, SolutionTexts } from '../lab-data.ts'
 import { highlighted } from './code-view.ts'
 import { withInlineCode } from './inline-code.ts'
 import { loadJson } from './start-worker.ts'
 
-const LEVELS = ['A nudge', 'The idea', 'Nearly the code']
-
-export function createHelp({ lab, hasSolutions }: LabData, step: Step): HTMLElement[] {
+export function createHelp({ lab, hasSolutions }: LabData, step: Step, currentHints: () => Hints) {
   const panel = html('div', { class: 'help', 'aria-live': 'polite' })
   const button = html('button', { type: 'button', id: 'hint' })
-  let shown = 0
-  const nameNext = () => {
-    const left = step.hints.length - shown
-    button.textContent = left > 0 ? `Show hint ${shown + 1} of ${step.hints.length}` : 'Show the solution'
-    button.hidden = left === 0 && !hasSolutions
+  /** How many hints are shown, by the part that they are about. */
+  const counts = new Map<Hints['symbol'], number>()
+  let offersSolution = hasSolutions
+  const refresh = () => {
+    const { symbol, texts } = currentHints()
+    const shown = counts.get(symbol) ?? 0
+    const hasMore = shown < texts.length
+    const about = symbol ? ` for ${symbol}` : ''
+    const solution = symbol ? 'Show the solution of the whole step' : 'Show the solution'
+    button.textContent = hasMore ? `Show hint ${shown + 1} of ${texts.length}${about}` : solution
+    button.hidden = !hasMore && !offersSolution
   }
   /** The focus goes there: the text comes into view, and a second press of a key reveals nothing more. */
   const add = (title: string, ...text: HTMLElement[]) => {
@@ -25,19 +30,22 @@ export function createHelp({ lab, hasSolutions }: LabData, step: Step): HTMLElem
     heading.scrollIntoView()
   }
   button.addEventListener('click', async () => {
-    if (shown < step.hints.length) {
-      add(LEVELS[shown] ?? 'Hint', hintText(step.hints[shown]!))
-      shown++
-      nameNext()
+    const { symbol, texts: hints, levels } = currentHints()
+    const shown = counts.get(symbol) ?? 0
+    if (shown < hints.length) {
+      const level = levels[shown] ?? 'Hint'
+      add(symbol ? `${symbol}: ${level}` : level, hintText(hints[shown]!))
+      counts.set(symbol, shown + 1)
+      refresh()
     } else {
-      button.hidden = true
+      offersSolution = false
+      refresh()
       const texts = await loadJson<SolutionTexts>(`lab-${lab.number}-solutions`)
       const remark = html('p', {}, 'Your code may look different: the tests check only what it does.')
       add('The solution', remark, ...(texts[step.id] ?? []).flatMap(solutionText))
     }
   })
-  nameNext()
-  return [panel, html('p', {}, button)]
+  return { elements: [panel, html('p', {}, button)], refresh }
 }
 
 /** The last hint is nearly code, in lines of its own. */

@@ -54,6 +54,7 @@ export function createPartList(
         ),
       ),
     refresh,
+    current: () => parts(),
     /** The solution stands in for a whole class until all its methods are written. */
     writtenSymbols(): string[] {
       const all = writtenParts(data.tasks, (file) => labTexts()[file])

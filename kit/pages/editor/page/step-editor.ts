@@ -3,6 +3,7 @@
  *
  * The saved work is the one source of the texts: the editor writes there, and follows it.
  */
+import { chooseHints } from '#course/runner/choose-hints.ts'
 import { button, html } from '../../elements.ts'
 import { arrangePanes, createTabs } from '../../panes/page/panes.ts'
 import type { SiteData, Texts } from '../lab-data.ts'
@@ -69,10 +70,13 @@ const files = createFileTabs(paths, ownText, {
   extend: (path) => (path.endsWith('.ts') ? [typedCode(path, askTypes, open), flowingComments, contract] : []),
 })
 const cluster = createStepCluster(data, step, parts.writtenSymbols)
+/** The part in which the last run has found a mistake. */
+let fault: string | undefined
+const help = createHelp(data, step, () => chooseHints(step, parts.current(), fault))
 const panels = {
   tests: panel('Tests', ...runPanel.results),
   cluster: panel('Cluster', cluster.element),
-  hints: panel('Hints', ...createHelp(data, step)),
+  hints: panel('Hints', ...help.elements),
   work: panel('Your work'),
 }
 const resultTabs = createTabs(Object.values(panels), 'Results', () => {
@@ -106,11 +110,13 @@ async function start(updateNotes: readonly string[]): Promise<void> {
   resultsPane.append(resultsBar, message, ...Object.values(panels))
   say(...updateNotes)
   parts.refresh()
+  help.refresh()
   runPanel.verdict.showResult(stepTexts())
   keepEditsOfOtherTabs()
   onStorageChange(() => {
     files.refresh()
     parts.refresh()
+    help.refresh()
   })
   codeFrame.addEventListener('focusin', () => codeFrame.classList.add('used'), { once: true })
   for (const event of ['click', 'input']) {
@@ -126,9 +132,11 @@ async function start(updateNotes: readonly string[]): Promise<void> {
   await runPanel.listTests()
 }
 
-function onJudged({ status }: JudgedStep): void {
+function onJudged(judged: JudgedStep): void {
+  fault = judged.fault
   parts.refresh()
-  if (status !== 'passed') return
+  help.refresh()
+  if (judged.status !== 'passed') return
   if (cluster.lack) say(`The simulated cluster cannot show this step: ${cluster.lack}.`)
   else {
     showPanel(panels.cluster)
