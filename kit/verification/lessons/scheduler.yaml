@@ -248,6 +248,12 @@ wake-up:
     fails: old is gone
   - wrong: has no timer any more
     edits: [["sleep(1_000)", "sleep(1_000_000)"]]
+  - wrong: pauses for ten seconds without an event, and not for one
+    edits: [["sleep(1_000)", "sleep(10_000)"]]
+    fails: The binding of c was refused, and you have not tried again
+  - wrong: pauses for two seconds without an event, and not for one
+    edits: [["sleep(1_000)", "sleep(2_000)"]]
+    fails: The binding of c was refused, and you have not tried again
   - wrong: is not woken by MODIFIED events
     edits: [["      onChange()", "      if (type !== 'MODIFIED') onChange()"]]
     fails: The pod job has waited for \d+ ms, after you heard that node-1 is open

@@ -7,6 +7,8 @@ const PROMPTLY_MS = 200
 /** A pass each second needs far fewer requests in ten seconds. */
 const MAX_REQUESTS_AT_REST = 250
 const MAX_TRIES_IN_FIVE_SECONDS = 12
+/** A pause of one second, and some time for the passes before and after it. */
+const NEXT_TRY_MS = 1_800
 
 export function loopScenes(scene: DefineScene): Scene[] {
   return [
@@ -183,7 +185,12 @@ export function loopScenes(scene: DefineScene): Scene[] {
         for (const name of ['a', 'b']) world.expectOneBinding(name)
         world.server.refuses = ({ subresource }) => subresource === 'binding'
         world.addPod('c')
-        await judge.run(5_000)
+        await judge.run(NEXT_TRY_MS)
+        if (world.bindingsOf('c').length === 1) {
+          const message = `The binding of c was refused, and you have not tried again within ${NEXT_TRY_MS} ms.`
+          judge.fail(world.aboutPod('c', `${message} Without an event, the pause must end after a second.`, message))
+        }
+        await judge.run(5_000 - NEXT_TRY_MS)
         const { length } = world.bindingsOf('c')
         if (length <= MAX_TRIES_IN_FIVE_SECONDS) return
         judge.fail(world.aboutPod('c', `You have tried to bind c ${length} times in five seconds, without an event.`))
