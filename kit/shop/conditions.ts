@@ -7,6 +7,7 @@ import { requestedBy } from '#scheduler/given/small/amounts.ts'
 import { shortName } from '#simulation/images/images.ts'
 import { SHOP, shopImage } from '../examples/shop/releases.ts'
 import type { World } from './exercise.ts'
+import { obstacleOnKubernetes } from './unenforced.ts'
 
 const NEEDED_MILLICORES = 500
 const NO_ROOM =
@@ -32,6 +33,8 @@ export function hasReadyPods(world: World, atLeast: number, deployment = 'shop')
   if (!stored) return describeMissing(world, deployment)
   const wanted = stored.spec?.replicas ?? 1
   if (wanted < atLeast) return `The Deployment ${deployment} asks for ${countPods(wanted)}.`
+  const obstacle = obstacleOnKubernetes(stored, world.cluster.nodes.length)
+  if (obstacle) return obstacle
   const pods = podsOf(world, deployment)
   const ready = pods.filter(isReady).length
   if (ready < wanted)

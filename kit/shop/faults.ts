@@ -93,7 +93,10 @@ export async function release(world: World): Promise<string | undefined> {
     if (stalled) return stalled
   }
   const missing = await eventually(world, RECOVERY_MS, () => runsVersion(world, 2) ?? isOpen(world, 1))
-  return missing ?? lostInRelease(world, beganMs)
+  if (missing) return missing
+  const lost = lostInRelease(world, beganMs)
+  const hasProbe = container?.readinessProbe ?? container?.startupProbe
+  return lost && !hasProbe ? `${lost} Without a readinessProbe, a new pod gets customers before it listens.` : lost
 }
 
 /** Stops components just after one more pod was asked for. The pod must come, and the customers must not notice. */
