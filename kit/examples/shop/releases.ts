@@ -51,7 +51,7 @@ export function linesOf({ version, needsVariable }: ShopRelease) {
   return {
     starting: `Socks & Co., version ${version}, is starting.`,
     missingVariable: missingVariableLine(needsVariable ?? ''),
-    missingSetting: 'Error: the variable NAME is not set, and NAME_FILE names no file.',
+    missingSetting: 'Error: the variable NAME is not set, and NAME_FILE names no file that this user may read.',
     loading: 'Loading the catalogue …',
     listening: `Listening on port ${SHOP_PORT}.`,
     open: 'The shop is open, with prices in',

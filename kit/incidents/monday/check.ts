@@ -17,7 +17,10 @@ interface Place {
   readonly name: string
 }
 
-const FIRST_POD_MS = 150_000
+/** As long as a Deployment waits for progress by default. */
+const FIRST_POD_MS = 600_000
+/** A rollout that makes no progress fails earlier, at its own deadline. */
+const ROLLOUT_MINUTES = 60
 const DRAIN_FLAGS = '--ignore-daemonsets --delete-emptydir-data --force --timeout=300s'
 
 export async function check(stage: IncidentStage, shop: Shop, customers: Customers): Promise<void> {
@@ -152,7 +155,8 @@ async function demandRollout(stage: IncidentStage, place: Place, problem: string
   // The controllers need a moment to notice a change.
   await stage.cluster.run(2_000)
   const hasBegun = await waitUntil(stage, () => shopPods(stage, place).some(isReady), FIRST_POD_MS)
-  if (hasBegun && (await stage.attempt(`kubectl rollout status ${targetOf(place)} --timeout=600s`)).ok) return
+  const status = `kubectl rollout status ${targetOf(place)} --timeout=${ROLLOUT_MINUTES}m`
+  if (hasBegun && (await stage.attempt(status)).ok) return
   demand(false, `${problem} ${await describeObstacle(stage, place)}`)
 }
 

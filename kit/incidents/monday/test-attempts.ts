@@ -30,6 +30,12 @@ const APART = inPod(
   'affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: ' +
     '[{ topologyKey: kubernetes.io/hostname, labelSelector: { matchLabels: { app: shop } } }] } }',
 )
+const AS_FILES: Edit[] = [
+  withEnv('{ name: CURRENCY_FILE, value: /a/CURRENCY }', '{ name: PAYMENT_PASSWORD_FILE, value: /b/PAYMENT_PASSWORD }'),
+  [/(?= {10}env:)/, inContainer('volumeMounts: [{ name: a, mountPath: /a }, { name: b, mountPath: /b }]')],
+  inPod('volumes: [{ name: a, configMap: { name: shop } }, { name: b, secret: { secretName: shop } }]'),
+]
+const PRIVATE_SECRET: Edit = ['secretName: shop', 'secretName: shop, defaultMode: 256']
 
 /** Our manifest with these edits, and the same with the second currency. */
 function filesWith(...edits: Edit[]): Record<string, string> {
@@ -53,13 +59,15 @@ export const mondayAttempts: Record<string, Entry> = {
     [BUDGET, ''],
     withReplicas(2),
   ),
-  'mount the values as files': right(
-    withEnv(
-      '{ name: CURRENCY_FILE, value: /a/CURRENCY }',
-      '{ name: PAYMENT_PASSWORD_FILE, value: /b/PAYMENT_PASSWORD }',
-    ),
-    [/(?= {10}env:)/, inContainer('volumeMounts: [{ name: a, mountPath: /a }, { name: b, mountPath: /b }]')],
-    inPod('volumes: [{ name: a, configMap: { name: shop } }, { name: b, secret: { secretName: shop } }]'),
+  'mount the values as files': right(...AS_FILES),
+  'let a user read a private file through an fsGroup': right(
+    ...AS_FILES,
+    PRIVATE_SECRET,
+    inPod('securityContext: { runAsUser: 1000, fsGroup: 1000 }'),
+  ),
+  'release for more than ten minutes': right(
+    ['periodSeconds: 2', 'periodSeconds: 2\n            initialDelaySeconds: 180'],
+    withReplicas(4, 'strategy: { rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } }'),
   ),
   'give each version of the ConfigMap a name of its own': {
     files: filesWith([/(?<=(ConfigMap\nmetadata|configMapRef):\n +name: )shop/g, 'shop-eur']),
@@ -141,6 +149,12 @@ export const mondayAttempts: Record<string, Entry> = {
     'periodSeconds: 2',
     'periodSeconds: 2\n          livenessProbe: { httpGet: { port: 8080 }, periodSeconds: 2 }',
   ]),
+  'run as a user who may not read the password': wrong(
+    /PAYMENT_PASSWORD_FILE names no file that this user may read/,
+    ...AS_FILES,
+    PRIVATE_SECRET,
+    inPod('securityContext: { runAsUser: 1000 }'),
+  ),
   'allow too little memory': wrong(/OOMKilled/, [
     /(?= {10}envFrom:)/,
     inContainer('resources: { limits: { memory: 16Mi } }'),
