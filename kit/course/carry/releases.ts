@@ -1,5 +1,14 @@
 /** The releases, the newest first. Work on them keeps its points. */
-export const RELEASES = ['2dae8ae9', 'e8ec336a', '53904300', 'df213787', '7865fecc', 'dbe8a5c', '7e68a58'] as const
+export const RELEASES = [
+  'd796a670',
+  '2dae8ae9',
+  'e8ec336a',
+  '53904300',
+  'df213787',
+  '7865fecc',
+  'dbe8a5c',
+  '7e68a58',
+] as const
 export type Release = (typeof RELEASES)[number]
 
 /** The commits whose stubs are recorded: the releases, and one more commit that people could download. */
