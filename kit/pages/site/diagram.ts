@@ -1,17 +1,53 @@
-/** A guide's diagram, which is drawn with characters, as HTML. Its lines can neither wrap nor shift. */
+/**
+ * A guide's diagram, which is written with characters, as an SVG picture. `site.css` gives it the page's colours.
+ *
+ * Svgbob draws the lines, arrows and dots. It would take the hyphen of `db-0` for a line, too, and it knows no shaded
+ * bars. So it gets its shapes alone, and the words and bars are put in their places afterwards.
+ */
+import svgbob from 'bob-wasm'
 import { escapeHtml } from '../escape-html.ts'
 
-const LINE = /[─│]/
-/** The site's font lacks these characters, and those of another font may be wider than a column. */
-const SYMBOL = /[▶◀▲▼✂]/g
+await svgbob.loadWASM()
 
-export function isDiagram(text: string): boolean {
-  return LINE.test(text)
+/** With more columns, the words would be too small on a phone. */
+export const MAX_COLUMNS = 60
+
+/** Svgbob's size of a character, in pixels. */
+const CELL = { width: 8, height: 16 }
+const SHAPES = '─│▶◀▲▼┌┐└┘├┤┬┴┼●○'
+/** From light to dark. */
+const SHADES = '░▒▓█'
+const NO_SHAPE = new RegExp(`[^${SHAPES}\n]`, 'g')
+const NO_WORD = new RegExp(`[${SHAPES}${SHADES}]`, 'g')
+const BAR = new RegExp(`([${SHADES}])\\1*`, 'g')
+
+export function renderDiagram(text: string): string {
+  const lines = text.trimEnd().split('\n')
+  // The margin is one column at each side, and half a row above and below.
+  const width = (Math.max(...lines.map((line) => line.length)) + 2) * CELL.width
+  const height = (lines.length + 1) * CELL.height
+  const size = `width="${width}" height="${height}" viewBox="${-CELL.width} ${-CELL.height / 2} ${width} ${height}"`
+  const parts = [drawShapes(text), ...lines.flatMap(drawBars), ...lines.flatMap(placeWords)]
+  return `<svg class="diagram" ${size}>${parts.join('')}</svg>\n`
 }
 
-/** With the number of columns, the style sheet fits the diagram into a narrow pane. */
-export function renderDiagram(text: string): string {
-  const columns = Math.max(...text.split('\n').map((line) => line.length))
-  const drawing = escapeHtml(text.trimEnd()).replace(SYMBOL, '<span>$&</span>')
-  return `<div class="diagram" style="--columns: ${columns}"><pre tabindex="0"><code>${drawing}</code></pre></div>\n`
+function drawShapes(text: string): string {
+  const svg = svgbob.render(text.replace(NO_SHAPE, ' '))
+  // The shapes follow the backdrop. Before it stands a style sheet, which would apply to the whole page.
+  return /<rect class="backdrop".*?<\/rect>(.*)<\/svg>/s.exec(svg)![1]!.replace(/\n */g, '')
+}
+
+function drawBars(line: string, row: number): string[] {
+  return [...line.matchAll(BAR)].map(({ 0: bar, index }) => {
+    const opacity = (SHADES.indexOf(bar[0]!) + 1) / SHADES.length
+    const place = `x="${index * CELL.width}" y="${row * CELL.height + 2}"`
+    return `<rect class="filled" ${place} width="${bar.length * CELL.width}" height="12" opacity="${opacity}"/>`
+  })
+}
+
+function placeWords(line: string, row: number): string[] {
+  return [...line.replace(NO_WORD, ' ').matchAll(/\S+( \S+)*/g)].map(({ 0: words, index }) => {
+    const place = `x="${index * CELL.width}" y="${(row + 0.75) * CELL.height}"`
+    return `<text ${place} textLength="${words.length * CELL.width}">${escapeHtml(words)}</text>`
+  })
 }

@@ -96,9 +96,9 @@ describeWith(['chromium'], 'the site in a browser', () => {
     await page.click('#run')
     await waitForText('.verdict', 'not begun')
     await page.evaluate('document.fonts.ready.then(() => true)')
-    for (const selector of ['.diagram pre', '.report pre']) {
-      expect(await page.$eval(selector, (box) => box.scrollWidth - box.clientWidth), selector).toBe(0)
-    }
+    expect(await page.$eval('.report pre', (box) => box.scrollWidth - box.clientWidth)).toBe(0)
+    const rightEdge = (selector: string) => page.$eval(selector, (box) => box.getBoundingClientRect().right)
+    expect(await rightEdge('.diagram')).toBeLessThanOrEqual(await rightEdge('#guide-pane'))
     await page.evaluate('localStorage.clear()')
   })
 

@@ -11,7 +11,7 @@ import { anchorOf } from '#course/catalog.ts'
 import { type SourcePlace, sourceAddress } from '../editor/source-address.ts'
 import { unseenSteps } from '../editor/unseen-steps.ts'
 import { escapeHtml } from '../escape-html.ts'
-import { isDiagram, renderDiagram } from './diagram.ts'
+import { renderDiagram } from './diagram.ts'
 import type { GuidePage } from './guide-pages.ts'
 import { renderBlock } from './runnable-blocks.ts'
 import { controlFor, kitNote, needsMachine, withoutShellPhrases } from './without-shell.ts'
@@ -69,7 +69,7 @@ export async function createRenderer(
     markdown.renderer.rules.fence = (tokens, at, ...rest) => {
       const text = tokens[at]!.content
       const language = tokens[at]!.info.split(' ')[0]!
-      if (['', 'text'].includes(language) && isDiagram(text)) return renderDiagram(text)
+      if (language === 'diagram') return renderDiagram(text)
       if (!RUNS_IN_PAGE.test(page.source)) return fence!(tokens, at, ...rest)
       const heading = tokens.findLast((_, index) => index < at && tokens[index - 1]?.type === 'heading_open')
       const isMine = step !== undefined && !unseenSteps[step] && ABOUT_OWN_CODE.test(heading?.content ?? '')
@@ -150,7 +150,6 @@ function placesOf(pages: readonly GuidePage[]): ReadonlyMap<string, string> {
 }
 
 function relink(token: Token, { source }: GuidePage, places: ReadonlyMap<string, string>): void {
-  if (token.type === 'image') token.attrSet('src', `pictures/${posix.basename(String(token.attrGet('src')))}`)
   if (token.type !== 'link_open') return
   const [path = '', anchor] = String(token.attrGet('href')).split('#')
   if (/^[a-z]+:/.test(path)) return

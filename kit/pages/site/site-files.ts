@@ -3,7 +3,7 @@
  * without a network.
  */
 import { createHash } from 'node:crypto'
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setImmediate as yieldToTimers } from 'node:timers/promises'
 import { readAddresses } from '#course/addresses.ts'
@@ -113,10 +113,6 @@ export async function siteFiles(root: string): Promise<SiteFiles> {
   files.set('site.js', bundlePage(new URL('./page/main.ts', import.meta.url)))
   // A page that was opened as a file may load scripts, but no other data.
   files.set('sections.js', `guideSections = ${JSON.stringify(sections)}`)
-  const pictures = join(root, 'docs/pictures')
-  for (const name of existsSync(pictures) ? readdirSync(pictures) : []) {
-    files.set(`pictures/${name}`, readFileSync(join(pictures, name)))
-  }
   files.set('service-worker.js', serviceWorker(files))
   return files
 }

@@ -11,7 +11,6 @@ import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { readCatalog } from '#course/catalog.ts'
 import { filesAsPaths } from '#course/guides/file-links.ts'
-import { picturesAsText } from '#course/guides/pictures.ts'
 import { renderMarkdown } from '#course/guides/render-markdown.ts'
 import { selectLab } from '#course/runner/session/selection.ts'
 import { indent, pageWidth } from '#course/terminal/layout.ts'
@@ -37,8 +36,7 @@ export async function main(args: string[]): Promise<number> {
     )
     return 1
   }
-  const path = join(repositoryRoot, file)
-  const guide = picturesAsText(readFileSync(path, 'utf8').replaceAll('\r\n', '\n'), path)
+  const guide = readFileSync(join(repositoryRoot, file), 'utf8').replaceAll('\r\n', '\n')
   const text = filesAsPaths(step ? sectionOf(guide, step.id) : guide, file)
   const lines = renderMarkdown(text, createPaint(wantsColours(process.stdout)), pageWidth(process.stdout) - 4)
   await show(`${indent(['', ...lines, ''], 2).join('\n')}\n`)

@@ -93,7 +93,6 @@ export async function editionFiles(
   // An installed kit has no lock file, and lacks most of the hidden files.
   for (const path of ROOT_FILES) if (existsSync(join(root, path))) copy(path)
   for (const folder of KIT_FOLDERS) copyFolder(`kit/${folder}`)
-  copyFolder('docs/pictures')
   for (const path of files.keys()) if (LEFT_OUT.some((pattern) => pattern.test(path))) files.delete(path)
 
   for (const name of labNames(root)) {

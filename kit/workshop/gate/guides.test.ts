@@ -6,9 +6,9 @@ import { describe, expect, it } from 'vitest'
 import { UNSERVED_RESOURCES } from '#cluster/unserved-resources.ts'
 import { readAddresses } from '#course/addresses.ts'
 import { readCatalog } from '#course/catalog.ts'
-import { drawnFrom } from '#course/guides/pictures.ts'
 import { generateStubTree } from '#course/stubs/stub-tree.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
+import { MAX_COLUMNS, renderDiagram } from '#pages/site/diagram.ts'
 import { readGuidePages } from '#pages/site/guide-pages.ts'
 import { checkGuide, type GuideWorld } from './guide-claims.ts'
 import { checkGlossary, checkPage, codeSpans, type PageWorld } from './page-claims.ts'
@@ -71,10 +71,18 @@ describe('the other pages', () => {
     expect(pages.filter((name) => !isListed(name))).toEqual(['README.md'])
   })
 
-  it('pictures contain their text for the terminal', () => {
-    const folder = join(root, 'docs/pictures')
-    const texts = readdirSync(folder).map((name) => drawnFrom(readFileSync(join(folder, name), 'utf8')))
-    expect(texts).not.toContain('')
+  it('diagrams fit a phone, and their lines are drawn', () => {
+    const diagrams = readGuidePages(root).flatMap(({ file, markdown }) =>
+      [...markdown.matchAll(/^```diagram\n([\s\S]*?)^```$/gm)].map(([, text]) => ({ file, text: text! })),
+    )
+    expect(diagrams).not.toEqual([])
+    for (const { file, text } of diagrams) {
+      const tooWide = text.split('\n').filter((line) => line.length > MAX_COLUMNS)
+      expect(tooWide, `${file}: lines of more than ${MAX_COLUMNS} columns`).toEqual([])
+      const words = renderDiagram(text).match(/(?<=>)[^<]+(?=<\/text>)/g) ?? []
+      const undrawn = words.filter((word) => /[←-⇿─-◿]/.test(word))
+      expect(undrawn, `${file}: characters that are not drawn (see CONTRIBUTING.md)`).toEqual([])
+    }
   })
 
   it('docs/compatibility.md lists the resources that have no controller', () => {

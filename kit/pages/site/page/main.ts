@@ -29,7 +29,7 @@ document.addEventListener('DOMContentLoaded', () => {
   offerSearch()
   markProgress()
   onStorageChange(markProgress)
-  for (const code of document.querySelectorAll('article pre:not(.diagram pre)')) addCopyButton(code)
+  for (const code of document.querySelectorAll('article pre')) addCopyButton(code)
   if (document.querySelector('body:not(.screen) .runnable')) dockGuideTerminal()
 })
 
