@@ -29,13 +29,13 @@ const alone = [
 ]
 /** Minutes of processor time, for checks that rarely change: `npm run soak -- tests` runs them, and `npm test -- <word>` one of them. */
 const slow = [
-  'checker/{hostile.docker,interrupt,full-points,cluster/*.docker}.test.ts',
+  'checker/{judge/hostile.docker,interrupt,full-points,cluster/*.docker}.test.ts',
   'kit/cluster/{real-components.wire,real-etcd.wire,sleep.wire,stubs.wire}.test.ts',
   'kit/cluster/{engine-restart,examples,dual-stack,public-apps,stop}.docker.test.ts',
   'kit/cluster/{small,host}/*.docker.test.ts',
   'checker/incidents/replay.test.ts',
   'kit/course/lessons/shop/find-cause.wire.test.ts',
-  'checker/lessons/in-sandbox.test.ts',
+  'checker/lessons-in-sandbox.test.ts',
   'kit/workshop/cli/{incident,lesson}.wire.test.ts',
   'kit/incidents/causes.test.ts',
   'kit/pages/dashboard/dashboard.wire.test.ts',

@@ -6,12 +6,12 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { readCatalog } from '#course/catalog.ts'
 import { timeoutFactor } from '#testing/timeout-factor.ts'
 import { createSmallRepository, type SmallRepository, writeFiles } from '#verification/testing/small-repository.ts'
-import { gradeOne } from './grade.ts'
-import { isHidden, withHiddenTests } from './hidden-tests.ts'
-import { processIsolation } from './isolate.ts'
-import { gradeLab, judgeLab, readReport } from './judge.ts'
-import { runJudge } from './judge-process.ts'
-import { makeLabOfCases, type SumCase } from './lab-of-cases.ts'
+import { gradeOne } from './grade/grade.ts'
+import { isHidden, withHiddenTests } from './judge/hidden-tests.ts'
+import { gradeLab, judgeLab, readReport } from './judge/judge.ts'
+import { runJudge } from './judge/judge-process.ts'
+import { makeLabOfCases, type SumCase } from './judge/lab-of-cases.ts'
+import { processIsolation } from './judge/sandbox/isolate.ts'
 
 const BOUNDS = { timeoutMs: 60_000 * timeoutFactor, stuckAfterMs: 6_000 * timeoutFactor, outputBytes: 1_000_000 }
 

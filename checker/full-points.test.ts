@@ -7,9 +7,9 @@ import { afterAll, expect, it } from 'vitest'
 import { readCatalog } from '#course/catalog.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { sample } from '#testing/sampling.ts'
-import { gradeOne } from './grade.ts'
-import { namespaceIsolation, processIsolation } from './isolate.ts'
-import { whyNoNamespaces } from './sandbox/namespace.ts'
+import { gradeOne } from './grade/grade.ts'
+import { namespaceIsolation, processIsolation } from './judge/sandbox/isolate.ts'
+import { whyNoNamespaces } from './judge/sandbox/namespace.ts'
 
 const BOUNDS = { timeoutMs: 900_000, stuckAfterMs: 60_000, outputBytes: 16_000_000 }
 const isolation = !whyNoNamespaces() ? namespaceIsolation : processIsolation

@@ -13,5 +13,5 @@ COPY solutions /kit/solutions
 COPY labs /kit/labs
 WORKDIR /kit
 # Without this, each pod would translate a hundred modules.
-RUN ln -s /node_modules /kit/node_modules && node --import tsx --eval "import('/kit/checker/judge-program.ts').then(({ buildPrograms }) => \
+RUN ln -s /node_modules /kit/node_modules && node --import tsx --eval "import('/kit/checker/judge/judge-program.ts').then(({ buildPrograms }) => \
   buildPrograms('/kit', ['checker/cluster/worker.mjs', 'checker/cluster/launcher.mjs'], '/programs'))"

@@ -8,8 +8,8 @@ import Dockerode from 'dockerode'
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { createTestCluster } from '#verification/testing/test-cluster.ts'
-import type { SubmissionGrade } from '../grade.ts'
 import { makeClass } from '../make-class.ts'
+import type { SubmissionGrade } from '../shared/results.ts'
 import { NAMESPACE } from './job.ts'
 
 const STUDENTS = 8

@@ -5,7 +5,7 @@ import type { Pod } from '#kit/api/objects.ts'
 import { createRestClient } from '#kit/client/rest-client.ts'
 import { withRetries } from '#kit/client/retry.ts'
 import { createRandom, seeds } from '#testing/simulators/random.ts'
-import type { JudgingOptions } from '../judge-submission.ts'
+import type { JudgingOptions } from '../judge/judge-submission.ts'
 import { type ClusterOptions, openCluster } from './grade-on-cluster.ts'
 import { RUNNING, SimulatedCluster } from './simulated-cluster.ts'
 

@@ -8,7 +8,7 @@
 import { readFiles } from '#course/stubs/stub-tree.ts'
 import type { RetryOptions } from '#kit/client/retry.ts'
 import type { ApiClient } from '#kit/contracts/api-client.ts'
-import type { judgeSubmission } from '../judge-submission.ts'
+import type { judgeSubmission } from '../judge/judge-submission.ts'
 import { createJob, createNamespace, followJob, removeJob } from './grading-job.ts'
 import { type JobOptions, NAMESPACE } from './job.ts'
 import { TaskQueue } from './task-queue.ts'

@@ -7,7 +7,7 @@ import { importImage } from '#cluster/images/ensure-images.ts'
 import { librariesOf, placeOf } from '#cluster/images/host-program.ts'
 import { demoRecipe } from '#cluster/images/recipes.ts'
 import { untilDone } from '#kubelet/given/docker/docker-engine.ts'
-import { connectEngine } from '../sandbox/docker.ts'
+import { connectEngine } from '../judge/sandbox/docker.ts'
 import type { ClusterOptions } from './grade-on-cluster.ts'
 import { versionOf } from './version.ts'
 

@@ -5,7 +5,7 @@
  * a program and its pipes, and neither tests nor solutions.
  */
 import type { Container, Job, Namespace, NetworkPolicy } from '#kit/api/objects.ts'
-import { CODE_MEMORY_BYTES, SHARED } from './pod-isolation.ts'
+import { CODE_MEMORY_BYTES, SHARED } from '../judge/sandbox/pod-isolation.ts'
 
 export const NAMESPACE = 'brain-and-muscle-grading'
 export const JUDGE = 'judge'

@@ -9,8 +9,8 @@ import { afterAll, beforeAll, expect, it, vi } from 'vitest'
 import { ensureImages } from '#cluster/images/ensure-images.ts'
 import { DEMO_IMAGE } from '#cluster/images/recipes.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
-import { buildPrograms } from '../judge-program.ts'
-import { CODE_MEMORY_BYTES } from './pod-isolation.ts'
+import { buildPrograms } from '../judge/judge-program.ts'
+import { CODE_MEMORY_BYTES } from '../judge/sandbox/pod-isolation.ts'
 
 const LAUNCHER = 'checker/cluster/launcher.mjs'
 const docker = new Dockerode()

@@ -2,7 +2,7 @@
  * Gives each index of the Job one submission to judge. A pod that replaces a lost one has the same index, and so gets
  * the same task.
  */
-import type { KeptLab } from '../grade.ts'
+import type { KeptLab } from '../shared/results.ts'
 import type { JudgeRequest } from './worker.ts'
 
 export interface Task {

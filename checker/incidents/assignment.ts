@@ -6,14 +6,14 @@ import { UsageError, wholeNumber } from '#course/terminal/usage-error.ts'
 import { needsCode, WHY_NO_CODE } from '#incidents/components/bug.ts'
 import { hasBugs } from '#incidents/components/read-bug.ts'
 import { INCIDENTS } from '#incidents/list.ts'
-import type { Delivery } from '../delivery/deliveries.ts'
-import type { Roster } from '../delivery/roster.ts'
-import type { ClassRow } from '../reports/class-page.ts'
+import type { Delivery } from '../intake/deliveries.ts'
+import type { Roster } from '../intake/roster.ts'
+import type { ClassRow } from '../report/class-page.ts'
+import { labOfIncidents } from '../shared/incident-steps.ts'
 import { chooseHandIns } from './choose-hand-ins.ts'
 import type { Grader } from './grade-hand-in.ts'
 import { judgingOfIncidents } from './judge-incidents.ts'
 import { tableOfIncidents, writeIncidentReports } from './reports.ts'
-import { labOfIncidents } from './steps.ts'
 
 /**
  * @param words of `--incident`, such as `3,7`

@@ -8,11 +8,11 @@ import type { Lab, Step } from '#course/catalog.ts'
 import { type HandIn, seedOf } from '#incidents/hand-in.ts'
 import { INCIDENTS } from '#incidents/list.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
-import { type Delivery, type Doubt, groupByWork } from '../delivery/deliveries.ts'
-import { readHandIn } from '../delivery/find-hand-ins.ts'
-import type { Roster } from '../delivery/roster.ts'
-import type { Student } from '../delivery/students.ts'
-import { readNote } from '../intake.ts'
+import { type Delivery, groupByWork } from '../intake/deliveries.ts'
+import { readHandIn } from '../intake/find-hand-ins.ts'
+import type { Roster } from '../intake/roster.ts'
+import { readNote } from '../intake/take-in.ts'
+import type { Doubt, Student } from '../shared/submission.ts'
 
 export interface ChoiceOptions {
   readonly lab: Lab

@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { checkLinked } from '#pages/incidents/check-linked.ts'
-import { TO_JUDGE } from '../apart/pipe.ts'
+import { TO_JUDGE } from '../judge/apart/pipe.ts'
 
 const [, program = '', pipes = ''] = process.argv
 const read = (name: string) => JSON.parse(readFileSync(join(dirname(program), name), 'utf8'))

@@ -14,10 +14,10 @@ import type { Checked } from '#pages/incidents/check-hand-in.ts'
 import { CHECK_PROGRAM } from '#pages/incidents/check-linked.ts'
 import { createCollector } from '#pages/linker/collect-modules.ts'
 import { computedModules } from '#pages/linker/computed-modules.ts'
-import { PROGRAM } from '../apart/program-name.ts'
-import type { Bounds, Isolation } from '../isolate.ts'
-import { readAnswer } from '../sandbox/read-answer.ts'
-import { NoSandbox, type SandboxPlace } from '../sandbox/sandbox.ts'
+import { PROGRAM } from '../judge/apart/program-name.ts'
+import type { Bounds, Isolation } from '../judge/sandbox/isolate.ts'
+import { readAnswer } from '../judge/sandbox/read-answer.ts'
+import { NoSandbox, type SandboxPlace } from '../judge/sandbox/sandbox.ts'
 
 export interface Replayed extends Omit<Checked, 'debrief'> {
   /** It ran out of time or memory, or its process has ended. */

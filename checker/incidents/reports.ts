@@ -2,14 +2,14 @@
 import { join } from 'node:path'
 import type { Lab } from '#course/catalog.ts'
 import { alignColumns } from '#course/terminal/layout.ts'
-import type { Roster } from '../delivery/roster.ts'
-import { writeTable } from '../delivery/spreadsheet.ts'
-import type { ClassRow } from '../reports/class-page.ts'
-import { plainLine, plainText } from '../reports/plain-text.ts'
-import { sandboxNote } from '../reports/sandbox-note.ts'
-import { studentPage } from '../reports/student-page.ts'
-import { writeWhole } from '../store.ts'
-import { numberOfIncident } from './steps.ts'
+import { writeWhole } from '../grade/store.ts'
+import type { Roster } from '../intake/roster.ts'
+import { writeTable } from '../intake/spreadsheet.ts'
+import type { ClassRow } from '../report/class-page.ts'
+import { plainLine, plainText } from '../report/plain-text.ts'
+import { sandboxNote } from '../report/sandbox-note.ts'
+import { studentPage } from '../report/student-page.ts'
+import { numberOfIncident } from '../shared/incident-steps.ts'
 
 interface Line {
   readonly id: string

@@ -1,8 +1,8 @@
 /** `npm run incident -- check` starts this program. It reads a step and the player's code, and writes their grade. */
 import { json } from 'node:stream/consumers'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
-import { processIsolation } from '../isolate.ts'
-import { readKitParts } from '../pristine-tree.ts'
+import { readKitParts } from '../judge/pristine-tree.ts'
+import { processIsolation } from '../judge/sandbox/isolate.ts'
 import { testStep } from './test-step.ts'
 
 const BOUNDS = { timeoutMs: 10 * 60_000, stuckAfterMs: 2 * 60_000, outputBytes: 2 ** 24 }

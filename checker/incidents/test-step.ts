@@ -2,9 +2,9 @@
 import { join } from 'node:path'
 import { readCatalog } from '#course/catalog.ts'
 import { readFiles } from '#course/stubs/stub-tree.ts'
-import type { StepGrade } from '../judge.ts'
-import { type JudgingOptions, judgeSubmission } from '../judge-submission.ts'
-import { onlySteps } from '../merge.ts'
+import { onlySteps } from '../grade/merge.ts'
+import { type JudgingOptions, judgeSubmission } from '../judge/judge-submission.ts'
+import type { StepGrade } from '../shared/results.ts'
 
 /** @param code the files that differ from the solutions, by paths such as `03-scheduler/cache.ts` */
 export async function testStep(

@@ -1,6 +1,6 @@
 /** The sheets of an oral exam, and the teacher's key. A sheet contains nothing of the key. */
-import { pageOf } from '../reports/page.ts'
-import { escapeMarkup } from '../reports/plain-text.ts'
+import { pageOf } from '../report/page.ts'
+import { escapeMarkup } from '../report/plain-text.ts'
 import type { CaughtChange } from './caught-change.ts'
 import type { Question } from './questions.ts'
 

@@ -23,7 +23,7 @@ import { repositoryRoot } from '#kit/repository-root.ts'
 import { isAlive } from '#kit/system/processes.ts'
 import { withSlashes } from '#loading/component-sources.ts'
 import { createFolderWithPackages } from '#loading/folder-with-packages.ts'
-import type { SubmissionGrade } from '../../checker/grade.ts'
+import type { SubmissionGrade } from '../../checker/shared/results.ts'
 import { outsideOfTests } from '../workshop/gate/command-line.ts'
 
 const COPIED = ['kit', 'labs', 'solutions', 'checker', 'package.json', 'package-lock.json', 'tsconfig.json']

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { readCatalog } from '#course/catalog.ts'
 import { generateStub } from '#course/stubs/generate-stub.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
-import { createPristineTree, type PristineTree, readKitParts } from '../../../checker/pristine-tree.ts'
+import { createPristineTree, type PristineTree, readKitParts } from '../../../checker/judge/pristine-tree.ts'
 import { outsideOfTests, runCommand } from '../gate/command-line.ts'
 
 const SCREEN_LINES = 24

@@ -6,7 +6,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { labNames, listFiles } from '#course/stubs/stub-tree.ts'
-import { zipOf } from '../../../checker/delivery/zip-of.ts'
+import { zipOf } from '../../../checker/intake/zip-of.ts'
 import { template } from './texts.ts'
 
 const FOLDERS = ['kit', 'checker', 'solutions']

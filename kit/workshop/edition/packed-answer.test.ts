@@ -5,7 +5,7 @@ import { expect, it } from 'vitest'
 import { readCatalog } from '#course/catalog.ts'
 import { readFiles } from '#course/stubs/stub-tree.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
-import { findMinified } from '../../../checker/copies/minified.ts'
+import { findMinified } from '../../../checker/judge/minified.ts'
 import { packSolution } from './pack-solutions.ts'
 
 it.each(readCatalog().filter(({ number }) => number % 3 === 0))(

@@ -1,7 +1,8 @@
 /**
  * The gate, part five: imports point one way, and never in a circle.
  *
- * `ROOMS` has their order. Tests may import anything. Files of one folder may import each other's types.
+ * `ROOMS` has their order. Tests may import anything. Outside the checker, files of one folder may import each other's
+ * types.
  */
 import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
@@ -25,6 +26,9 @@ const SIMULATION_PARTS: Readonly<Record<string, readonly string[]>> = {
   judge: ['engine', 'rules'],
 }
 
+/** The folders of `checker`, from the bottom up. A folder imports only those in the rows before its own. */
+const CHECKER_LAYERS = [['shared'], ['intake'], ['judge'], ['grade'], ['report'], ['cluster', 'incidents', 'oral']]
+
 const graph = createImportGraph((path) => readFileSync(join(root, path), 'utf8'))
 const sources = ['kit', 'checker', 'solutions', 'labs']
   .flatMap((folder) => listFiles(join(root, folder)).map((path) => `${folder}/${path}`))
@@ -44,6 +48,20 @@ describe('imports', () => {
     expect(wrong.map(({ from, to }) => `${from} imports ${to}`)).toEqual([])
     expect(new Set(within.map(({ from }) => partOf(from)))).toEqual(new Set(Object.keys(SIMULATION_PARTS)))
     expect(mayImportPart('engine', 'rules')).toBe(false)
+  })
+
+  it('lead within the checker only from a stage to earlier ones', () => {
+    const within = all.filter(({ from, to }) => [from, to].every((path) => path.startsWith('checker/')))
+    const wrong = within.filter(({ from, to }) => !mayImportInChecker(from, to))
+    expect(wrong.map(({ from, to }) => `${from} imports ${to}`)).toEqual([])
+    expect(circlesIn(within)).toEqual([])
+    expect(mayImportInChecker('checker/judge/a.ts', 'checker/grade/b.ts')).toBe(false)
+    expect(mayImportInChecker('checker/oral/a.ts', 'checker/cluster/b.ts')).toBe(false)
+  })
+
+  it('start in the checker only from its layers, and from the command that makes a class', () => {
+    const outside = sources.filter((path) => path.startsWith('checker/') && layerOf(path) === -1)
+    expect(outside).toEqual(['checker/make-class.ts'])
   })
 
   it('lead neither from steps to lessons nor back, and from what they share to neither', () => {
@@ -141,6 +159,16 @@ function partOf(path: string): string {
 
 function mayImportPart(from: string, to: string): boolean {
   return from === to || SIMULATION_PARTS[from]!.includes(to)
+}
+
+/** The row of a file's folder in `CHECKER_LAYERS`, or -1. */
+function layerOf(path: string): number {
+  return CHECKER_LAYERS.findIndex((folders) => folders.includes(path.split('/')[1]!))
+}
+
+function mayImportInChecker(from: string, to: string): boolean {
+  const isSameFolder = from.split('/')[1] === to.split('/')[1]
+  return isSameFolder || (layerOf(to) !== -1 && layerOf(to) < layerOf(from))
 }
 
 /** True for modules with access to a network, files or processes. */

@@ -16,7 +16,7 @@ import { generateStub } from '#course/stubs/generate-stub.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { sample } from '#testing/sampling.ts'
 import { timeoutFactor } from '#testing/timeout-factor.ts'
-import { createPristineTree, type PristineTree, readKitParts } from '../../../checker/pristine-tree.ts'
+import { createPristineTree, type PristineTree, readKitParts } from '../../../checker/judge/pristine-tree.ts'
 
 const LIMIT_MS = 10_000 * timeoutFactor
 

@@ -10,9 +10,14 @@ import { judgeStep, type StepOutcome } from '#course/runner/outcomes/outcome.ts'
 import { readParts } from '#course/runner/parts/parts.ts'
 import type { LabSteps } from '#course/runner/testing/lab-projects.ts'
 import { createLabRunner } from '#course/runner/testing/run-labs.ts'
-import { carrySubmission } from '../../../checker/carry-submission.ts'
-import type { Submission } from '../../../checker/intake.ts'
-import { createPristineTree, type KitParts, type PristineTree, readKitParts } from '../../../checker/pristine-tree.ts'
+import { carrySubmission } from '../../../checker/judge/carry-submission.ts'
+import {
+  createPristineTree,
+  type KitParts,
+  type PristineTree,
+  readKitParts,
+} from '../../../checker/judge/pristine-tree.ts'
+import type { Submission } from '../../../checker/shared/submission.ts'
 
 export interface SolvedStep {
   readonly step: string

@@ -1,7 +1,7 @@
 /** The command line of the checker, and which of its flags need each other. */
 import { parseArgs } from 'node:util'
 import { UsageError } from '#course/terminal/usage-error.ts'
-import { FORMATS } from '../../../../checker/reports/formats.ts'
+import { FORMATS } from '../../../../checker/report/formats.ts'
 
 const OPTIONS = {
   format: { type: 'string', default: 'table' },

@@ -1,0 +1,109 @@
+/** The points from the tests, changed by the instructor's decisions, which are applied each time a report is written. */
+import type { Decisions, Telling } from '../shared/decisions.ts'
+import type { LabGrade, StepGrade, SubmissionGrade } from '../shared/results.ts'
+import { latenessOf } from './late-days.ts'
+import { oralOf } from './oral-marks.ts'
+import { earnsShare, RULES, type Share, shareOf } from './partial-credit.ts'
+import { isExcusedFrom, NO_MAXIMUM, questionsAbout } from './questions.ts'
+
+export interface FinalStep {
+  readonly step: string
+  readonly points: number
+  /** 0 for a bonus or an excused step. */
+  readonly maxPoints: number
+  /** Set if the points are partial credit. */
+  readonly share?: Share
+}
+
+export interface FinalGrade {
+  /** The sum of the steps, the late deduction, extra points and the oral exam, each as the reports show it. */
+  readonly points: number
+  readonly maxPoints: number
+  readonly steps: readonly FinalStep[]
+  /** True if there is a grade: for a judged submission, or from the instructor. */
+  readonly counts: boolean
+  /** True if the student is excused from all steps, and so has no grade. */
+  readonly isExcused: boolean
+  /** While there are any, the points are in doubt. */
+  readonly questions: readonly string[]
+  readonly lateDays: number
+  readonly hidden: Telling
+  /** Why the points differ from those of the tests. */
+  readonly notes: readonly string[]
+}
+
+export function finalGrade(grade: SubmissionGrade, decisions: Decisions = {}): FinalGrade {
+  const { extra = 0, note, ...own } = decisions.students?.[grade.id] ?? {}
+  // Decisions about other steps belong to another assignment.
+  const isGraded = (id: string) => grade.labs.some((lab) => lab.steps.some(({ step }) => step === id))
+  const excused = own.excused?.filter(isGraded) ?? []
+  const decided = Object.fromEntries(Object.entries(own.points ?? {}).filter(([step]) => isGraded(step)))
+  const notes: string[] = note ? [note] : []
+  const steps = grade.labs
+    .flatMap((lab) => lab.steps)
+    .map((step): FinalStep => {
+      if (isExcusedFrom(step.step, excused)) return { step: step.step, points: 0, maxPoints: 0 }
+      const weight = decisions.weights?.[step.step] ?? decisions.weights?.[step.step.split('.')[0]!] ?? 1
+      const share = decided[step.step] === undefined && earnsShare(step, decisions) ? shareOf(step) : undefined
+      const earned = share ? toTenths((step.maxPoints * share.passed) / share.total) : step.points
+      return {
+        step: step.step,
+        points: round(decided[step.step] ?? earned * weight),
+        maxPoints: decisions.bonus?.includes(step.step) ? 0 : round(step.maxPoints * weight),
+        ...(share && { share }),
+      }
+    })
+  notes.push(...new Set(steps.flatMap(({ share }) => (share ? RULES[share.unit] : []))))
+  for (const [step, points] of Object.entries(decided))
+    notes.push(`step ${step}: ${points} points, decided by the instructor`)
+  if (excused.length > 0) notes.push(`excused: ${excused.join(', ')}`)
+  if (extra !== 0) notes.push(`${extra} extra points`)
+
+  const { days: lateDays, kept } = latenessOf(grade, decisions)
+  const ofSteps = totalOf(steps)
+  const deducted = kept < 1 ? round(ofSteps.points - toTenths(ofSteps.points * kept)) : 0
+  const days = `${lateDays} ${lateDays === 1 ? 'day' : 'days'}`
+  if (lateDays > 0) notes.push(`${days} late: ${round(100 - kept * 100)} % less, which is ${deducted} points`)
+  const isExcused = excused.length > 0 && steps.every(({ step }) => isExcusedFrom(step, excused))
+  const oral = oralOf(grade.id, isExcused ? {} : decisions)
+  notes.push(...oral.notes)
+  const maxPoints = round(ofSteps.maxPoints + oral.maxPoints)
+  const lacksMaximum = maxPoints <= 0 && steps.length > 0 && !isExcused
+  return {
+    points: round(ofSteps.points - deducted + extra + oral.points),
+    maxPoints,
+    steps,
+    counts: wasJudged(grade) || extra !== 0 || oral.points > 0 || Object.keys(decided).length > 0,
+    isExcused,
+    questions: [...questionsAbout(grade, decisions), ...oral.questions, ...(lacksMaximum ? [NO_MAXIMUM] : [])],
+    lateDays,
+    hidden: decisions.hidden ?? 'count',
+    notes,
+  }
+}
+
+/** The steps of a rejected submission are there, but have never been judged. */
+function wasJudged({ status, labs }: SubmissionGrade): boolean {
+  return labs.length > 0 && (status !== 'rejected' || labs.some((lab) => lab.steps.some(({ key }) => key !== '')))
+}
+
+/** The steps of a lab with the points that they give in the end. */
+export function finalSteps({ steps }: LabGrade, final: FinalGrade): (StepGrade & FinalStep)[] {
+  return steps.map((step) => ({ ...step, ...final.steps.find((each) => each.step === step.step) }))
+}
+
+export function totalOf(steps: readonly FinalStep[]): { points: number; maxPoints: number } {
+  return {
+    points: round(steps.reduce((sum, step) => sum + step.points, 0)),
+    maxPoints: round(steps.reduce((sum, step) => sum + step.maxPoints, 0)),
+  }
+}
+
+/** Reports show hundredths, which a weight such as 0.25 needs. */
+export function round(value: number): number {
+  return Math.round(value * 100) / 100
+}
+
+function toTenths(value: number): number {
+  return Math.round(value * 10) / 10
+}

@@ -1,0 +1,63 @@
+/**
+ * Counts the days by which a submission is late. A student's own due date in Moodle counts if it is later than `due`.
+ *
+ * Moodle and Blackboard write times without a zone. Such a time is read in the instructor's `time_zone`, or else with
+ * the offset of `due`. If the zone stays unknown, so does the exact number of days.
+ */
+
+import { offsetMsOf, readTime, zoneIn } from '../intake/platform-time.ts'
+import type { Decisions } from '../shared/decisions.ts'
+import type { SubmissionGrade } from '../shared/results.ts'
+
+export interface Lateness {
+  /** The lowest possible number. */
+  readonly days: number
+  /** The share of the points that remains, from 0 to 1. */
+  readonly kept: number
+  /** Set if the deduction may be higher. */
+  readonly question?: string
+}
+
+const DAY_MS = 24 * 60 * 60 * 1000
+/** The zones of the world lie between these. */
+const ANY_ZONE = ['+14:00', '-12:00']
+
+export function latenessOf(grade: SubmissionGrade, decisions: Decisions): Lateness {
+  const { free_days = 0, percent_per_day = 0 } = decisions.late ?? {}
+  const keptAfter = (days: number) => Math.max(0, 1 - (Math.max(0, days - free_days) * percent_per_day) / 100)
+  const between = (possible: readonly number[], question?: string): Lateness => {
+    const days = Math.min(...possible)
+    const matters = new Set(possible.map(keptAfter)).size > 1
+    return { days, kept: keptAfter(days), ...(matters && question && { question }) }
+  }
+  const unknown = [0, Number.MAX_SAFE_INTEGER]
+  const { late_days, submitted = grade.submitted } = decisions.students?.[grade.id] ?? {}
+  if (late_days !== undefined) return between([late_days])
+  if (submitted === undefined || decisions.due === undefined) {
+    return grade.late
+      ? between(unknown, 'Canvas says that it is late. By how many days? Write late_days')
+      : between([0])
+  }
+  // A date alone lasts until its end.
+  const due = decisions.due.replace(/^\d{4}-\d\d-\d\d$/, '$&T23:59:59')
+  if (readTime(submitted) === undefined) return between(unknown, `"${submitted}" is no clear time. Write submitted`)
+  if (grade.due !== undefined && readTime(grade.due) === undefined) {
+    return between(unknown, `The student's own due date, "${grade.due}", is no clear time. Write late_days`)
+  }
+  const zone = decisions.time_zone ?? offsetIn(due)
+  const days = (zone ? [zone] : ANY_ZONE).map((each) => {
+    const dueMs = Math.max(instantOf(due, each), instantOf(grade.due ?? due, each))
+    return Math.max(0, Math.ceil((instantOf(submitted, each) - dueMs) / DAY_MS))
+  })
+  return between(days, `Whether "${submitted}" is late depends on the time zone. Write time_zone`)
+}
+
+/** A time in `Z` is often a converted one, and says nothing about the zone of the course. */
+function offsetIn(time: string): string | undefined {
+  return /[+-].+/.exec(zoneIn(time) ?? '')?.[0]
+}
+
+function instantOf(time: string, zone: string): number {
+  const timeMs = readTime(time)!
+  return zoneIn(time) ? timeMs : timeMs - offsetMsOf(zone, timeMs)
+}

@@ -1,0 +1,77 @@
+/**
+ * A grade that is in doubt is a question to the instructor, never a number: it reaches no gradebook and no student
+ * until the decisions answer it. Each question names the field that does.
+ */
+
+import { hasRenamedFile } from '../judge/missing-files.ts'
+import type { Decisions } from '../shared/decisions.ts'
+import type { StepGrade, SubmissionGrade } from '../shared/results.ts'
+import { latenessOf } from './late-days.ts'
+import { isInChapter } from './lesson-progress.ts'
+import { earnsShare, shareOf } from './partial-credit.ts'
+
+export const NO_MAXIMUM =
+  'The maximum is 0, because no step counts in it. Change weights or bonus, or write all steps under excused'
+
+/** Whoever is excused from a step is excused from its hidden tests, too. */
+export function isExcusedFrom(step: string, excused: readonly string[]): boolean {
+  return excused.includes(step) || excused.includes(step.replace(/h$/, ''))
+}
+
+export function questionsAbout(grade: SubmissionGrade, decisions: Decisions): string[] {
+  const { id, question, submitted } = grade
+  const { confirmed, submitted: decidedTime } = decisions.students?.[id] ?? {}
+  const isTimed = (decidedTime ?? submitted) !== undefined && (decisions.late?.percent_per_day ?? 0) > 0
+  const reused = (decisions.reused ?? []).filter(({ student }) => (student === undefined ? isTimed : student === id))
+  return [
+    ...(question ? [`Unknown student: ${question}. Whose is it? Write owners: { "${id}": ID }`] : []),
+    ...reused.map(
+      ({ field, steps }) =>
+        `${field} was written for ${steps.join(', ')}. ` +
+        'Give each assignment its own file of decisions, with --overrides',
+    ),
+    ...[latenessOf(grade, decisions).question ?? []].flat(),
+    ...(confirmed
+      ? []
+      : doubtsAboutPoints(grade, decisions).map((doubt) => `${doubt}. Write points, or confirmed: true`)),
+  ]
+}
+
+function doubtsAboutPoints(grade: SubmissionGrade, decisions: Decisions): string[] {
+  const { id, status, labs, ambiguous = [] } = grade
+  const { points = {}, excused = [] } = decisions.students?.[id] ?? {}
+  const all = labs.flatMap((lab) => lab.steps)
+  const open = all.filter(({ step }) => points[step] === undefined && !isExcusedFrom(step, excused))
+  if (status === 'rejected') {
+    return open.some(({ key }) => key !== '') ? ['The points are those of an earlier submission'] : []
+  }
+  if (status === 'error') return []
+  const failed = open.filter((step) => step.status !== 'passed')
+  const doubts = [
+    ...ambiguous
+      .filter(({ steps }) => failed.some(({ step }) => steps.includes(step)))
+      .map(({ path }) => `${path} was handed in more than once, and the version that was judged does not pass`),
+    ...failed.filter(hasRenamedFile).map(({ step }) => `${step}: a file seems to have been renamed`),
+    ...failed
+      .filter(({ status, doubt }) => !doubt && ['skipped', 'error'].includes(status))
+      .map(({ step }) => `${step} was not judged`),
+    ...failed
+      .filter((step) => earnsShare(step, decisions) && !shareOf(step))
+      .map(
+        ({ step }) => `${step}: the share for partial credit is not known. --again with a higher --timeout finds it`,
+      ),
+    ...open.flatMap((step) => doubtsAboutStep(grade, step).map((doubt) => `${step.step}: ${doubt}`)),
+  ]
+  const isEmpty = open.length === all.length && all.length > 0 && all.every((step) => step.status === 'not begun')
+  const isWatcher = all.some((step) => isInChapter(grade, step))
+  return isEmpty && !isWatcher && doubts.length === 0
+    ? ['Files were handed in, but none of these steps is begun in them']
+    : doubts
+}
+
+/** Those that the judge has, and those that the files raise. */
+export function doubtsAboutStep({ doubts = [] }: SubmissionGrade, { step, status, doubt }: StepGrade): string[] {
+  const result = status === 'passed' ? 'passed' : 'failed'
+  const own = doubts.filter((each) => each.step === step && (each.onlyIf ?? result) === result)
+  return [...(doubt ? [doubt] : []), ...own.map(({ text }) => text)]
+}

@@ -1,0 +1,122 @@
+/**
+ * The instructor's decisions, in a separate file, `overrides.yaml`, which no run overwrites.
+ *
+ * To YAML, a step `3.10` without quotes is the number 3.1. So everything is read as text, and what must be a number is
+ * made one here. A mistake in the file would silently change a grade, so it is refused.
+ */
+import { readFileSync } from 'node:fs'
+import { FAILSAFE_SCHEMA, load } from 'js-yaml'
+import { decodeText } from '#kit/decode-text.ts'
+import { offsetMsOf, readTime } from '../intake/platform-time.ts'
+import type { Decisions } from '../shared/decisions.ts'
+import { problemOfMarks } from './oral-marks.ts'
+
+type Read = (value: unknown, where: string) => unknown
+
+/**
+ * @param knownSteps `3` and `3.2`; without them, any name is taken
+ * @param knownIds those of the roster; without them, any id is taken
+ */
+export function readDecisions(
+  file: string,
+  knownSteps?: Pick<ReadonlySet<string>, 'has'>,
+  knownIds?: ReadonlySet<string>,
+): Decisions {
+  const fail = (where: string, problem: string): never => {
+    throw new Error(`${file}: ${where} ${problem}`)
+  }
+  const text: Read = (value, where) => (typeof value === 'string' ? value : fail(where, 'must be a string'))
+  const number: Read = (value, where) => {
+    const read = typeof value === 'string' && value.trim() !== '' ? Number(value) : Number.NaN
+    return Number.isFinite(read) ? read : fail(where, `must be a number, not "${value}"`)
+  }
+  const time: Read = (value, where) =>
+    readTime(String(value)) === undefined
+      ? fail(where, `must be a time such as 2026-01-12T22:15, not "${value}"`)
+      : value
+  const oneOf =
+    (...words: readonly string[]): Read =>
+    (value, where) =>
+      words.find((word) => word === String(value).toLowerCase()) ?? fail(where, `must be one of ${words.join(', ')}`)
+  const step: Read = (value, where) =>
+    knownSteps?.has(String(value).replace(/h$/, '')) === false
+      ? fail(where, `names an unknown step "${value}"`)
+      : text(value, where)
+  const steps: Read = (value, where) =>
+    Array.isArray(value)
+      ? value.map((each) => step(each, where))
+      : fail(where, 'must be a list of steps, such as ["2.4"]')
+  const zone: Read = (value, where) => {
+    try {
+      offsetMsOf(String(value), 0)
+      return value
+    } catch {
+      return fail(where, `must be a zone such as Europe/Berlin, not "${value}"`)
+    }
+  }
+  const id: Read = (value, where) =>
+    knownIds?.has(String(value)) === false
+      ? fail(where, `names "${value}", which is no id on the roster`)
+      : text(value, where)
+  const ids: Read = (value, where) => {
+    const all = [value].flat().map((each) => id(each, where))
+    return all.length > 0 ? all : fail(where, 'must name a student')
+  }
+  const groups: Read = (value, where) => {
+    if (!Array.isArray(value) || !value.every(Array.isArray)) {
+      return fail(where, 'must be a list of lists of ids, such as [["4711", "4712"]]')
+    }
+    const twice = value.flat().find((each, at, all) => all.indexOf(each) !== at)
+    return twice === undefined ? value.map((each) => ids(each, where)) : fail(where, `names "${twice}" twice`)
+  }
+  const record =
+    (read: Read, key: Read = text): Read =>
+    (value, where) => {
+      if (typeof value !== 'object' || value === null || Array.isArray(value)) return fail(where, 'must be a mapping')
+      return Object.fromEntries(
+        Object.entries(value).map(([name, each]) => [key(name, where), read(each, `${where}, ${name}:`)]),
+      )
+    }
+  const fields =
+    (known: Readonly<Record<string, Read>>): Read =>
+    (value, where) => {
+      const unknown = Object.keys(record((each) => each)(value, where) as object).find(
+        (name) => !Object.hasOwn(known, name),
+      )
+      if (unknown) fail(where, `has no field "${unknown}". Known fields: ${Object.keys(known).join(', ')}`)
+      const given = Object.entries(value as object).filter(([, each]) => each !== '' && each !== null)
+      return Object.fromEntries(
+        given.map(([name, each]) => [name, known[name]!(each, where === 'the file' ? name : `${where}: ${name}`)]),
+      )
+    }
+  const student = fields({
+    extra: number,
+    oral: number,
+    excused: steps,
+    points: record(number, step),
+    submitted: time,
+    late_days: number,
+    note: text,
+    confirmed: (value, where) => oneOf('true', 'false')(value, where) === 'true',
+  })
+  const whole = fields({
+    due: time,
+    time_zone: zone,
+    owners: record(ids),
+    groups,
+    late: fields({ free_days: number, percent_per_day: number }),
+    weights: record(number, step),
+    bonus: steps,
+    oral: number,
+    partial: (value, where) => (Array.isArray(value) ? steps(value, where) : oneOf('all')(value, where)),
+    students: (value) =>
+      Object.fromEntries(Object.entries(value as object).map(([id, each]) => [id, student(each, `student ${id}`)])),
+    hidden: oneOf('nothing', 'count', 'all'),
+  })
+  const decisions = whole(
+    load(decodeText(readFileSync(file)), { schema: FAILSAFE_SCHEMA }) || {},
+    'the file',
+  ) as Decisions
+  const problem = problemOfMarks(decisions)
+  return problem ? fail('oral:', problem) : decisions
+}

@@ -1,0 +1,189 @@
+/**
+ * A run over many submissions that can be left alone: several labs at once, each grade on disk when it is known, and nothing lost
+ * by Ctrl-C or by a machine that is busy.
+ *
+ * A time-out is no wrong answer. What did not finish runs once more, alone. Only then does it count as "did not finish", and only if
+ * the code had the processor; otherwise the submission is to be graded again.
+ */
+import { availableParallelism, freemem, totalmem } from 'node:os'
+import { type MachineShare, processorTimes, shareSince } from '#kit/processor-times.ts'
+import { type Delivery, groupByWork } from '../intake/deliveries.ts'
+import type { Limit } from '../judge/judge-submission.ts'
+import { readKitParts } from '../judge/pristine-tree.ts'
+import type { KeptStep, SubmissionGrade } from '../shared/results.ts'
+import { describeDelivery, type GradingOptions, gradeDelivery } from './grade.ts'
+import { limitTo, merge, onlySteps, sum } from './merge.ts'
+import type { Store } from './store.ts'
+
+export interface RunOptions extends GradingOptions {
+  readonly store?: Store | undefined
+  /** Judge also what is known and has not changed. */
+  readonly again?: boolean
+  readonly labsAtOnce?: number
+  readonly progress?: (message: string) => void
+}
+
+const BYTES_PER_LAB = 2 ** 30
+/** Of the time that it ran. Code that has to wait for a processor gets less. */
+const BUSY_SHARE = 0.8
+/** Of all processors while the code ran alone. With more, nothing kept it from finishing. */
+const IDLE_SHARE = 0.25
+
+/** Replaced as soon as all labs of the submission are judged. */
+const STOPPED = { status: 'error', reason: 'grade again: the run was stopped before all labs were judged' } as const
+const DID_NOT_FINISH = { triedAlone: true, detail: 'did not finish within the time limit, twice' } as const
+
+export function defaultLabsAtOnce(): number {
+  // macOS does not count its caches as free, so it always seems to be full.
+  const bytes = process.platform === 'darwin' ? totalmem() / 2 : freemem()
+  return Math.max(1, Math.min(availableParallelism(), Math.floor(bytes / BYTES_PER_LAB)))
+}
+
+/**
+ * Returns each grade with all steps that the store has for the student. A group's work is judged once, so that its
+ * members get the same result.
+ *
+ * Rejects when the signal of the bounds aborts it; what was known by then is in the store.
+ */
+export async function gradeAll(deliveries: readonly Delivery[], run: RunOptions): Promise<SubmissionGrade[]> {
+  const options = { ...run, parts: run.parts ?? readKitParts(run.root, run.hidden) }
+  const { store, labsAtOnce = defaultLabsAtOnce(), progress = () => {} } = options
+  const grades = new Map<string, SubmissionGrade>()
+  const startedMs = Date.now()
+
+  const groups = new Map(groupByWork(deliveries).map((members) => [members[0].student.id, members]))
+  const judged = [...groups.values()].map(([first]) => first)
+  const settle = ({ id, status, reason, points, maxPoints, labs }: SubmissionGrade) => {
+    for (const member of groups.get(id)!) {
+      const own = {
+        ...describeDelivery(member),
+        status,
+        ...(reason !== undefined && { reason }),
+        points,
+        maxPoints,
+        labs,
+      }
+      const whole = merge(store?.read(own.id), own)
+      grades.set(own.id, whole)
+      store?.write(whole)
+    }
+  }
+  /** The result on disk if the run is stopped. */
+  const keep = (partial: SubmissionGrade) =>
+    store?.write(merge(store.read(partial.id), { ...withoutOpenSteps(partial), ...STOPPED }))
+  const gradeFirst = async (delivery: Delivery) => {
+    options.bounds.signal?.throwIfAborted()
+    const known = options.again ? [] : (store?.read(delivery.student.id)?.labs ?? [])
+    return gradeDelivery(delivery, options, limit, known, keep)
+  }
+
+  const unfinished: { delivery: Delivery; result: SubmissionGrade }[] = []
+  const limit = createLimit(labsAtOnce)
+  // One submission more than can be judged, so that none waits while the next is prepared.
+  const places = createLimit(labsAtOnce + 1)
+  let done = 0
+  const ends = await Promise.allSettled(
+    judged.map((delivery) =>
+      places(async () => {
+        const result = await gradeFirst(delivery)
+        if (openSteps(result).length === 0) settle(result)
+        else unfinished.push({ delivery, result })
+        progress(progressLine(limitTo(result, options.labs), ++done, judged.length, Date.now() - startedMs))
+      }),
+    ),
+  )
+  const failed = ends.find((end) => end.status === 'rejected')
+  if (failed) throw failed.reason
+
+  for (const { delivery, result } of unfinished) {
+    progress(`${result.group ?? result.name}: running again, alone, because the time limit was reached`)
+    let whole = result
+    const open = openSteps(result).map(({ step }) => step)
+    for (const lab of onlySteps(options.labs, ({ id }) => open.includes(id))) {
+      const before = processorTimes()
+      const again = await gradeDelivery(delivery, { ...options, labs: [lab] })
+      whole = decide(whole, again, shareSince(before))
+      keep(whole)
+    }
+    settle(whole)
+    progress(`${result.group ?? result.name}: ${summarize(limitTo(whole, options.labs))}`)
+  }
+  return deliveries.map(({ student }) => grades.get(student.id)!)
+}
+
+/**
+ * The grades that the store has for exactly these files and steps. Judges nothing, and leaves out who has no such
+ * grade.
+ */
+export async function recallAll(deliveries: readonly Delivery[], run: RunOptions): Promise<SubmissionGrade[]> {
+  if (deliveries.length === 0) return []
+  const judgeSubmission = () => Promise.reject(new Error('not judged yet'))
+  const options = { ...run, parts: run.parts ?? readKitParts(run.root, run.hidden), judgeSubmission }
+  const grades = await Promise.all(
+    deliveries.map((delivery) =>
+      gradeDelivery(delivery, options, undefined, run.store?.read(delivery.student.id)?.labs),
+    ),
+  )
+  return grades.filter(({ status }) => status !== 'error')
+}
+
+/** The steps whose time ran out once. */
+function openSteps({ labs }: SubmissionGrade): KeptStep[] {
+  return labs.flatMap((lab) => lab.steps).filter(isOpen)
+}
+
+function isOpen({ status, triedAlone }: KeptStep): boolean {
+  return status === 'timeout' && !triedAlone
+}
+
+function withoutOpenSteps(result: SubmissionGrade): SubmissionGrade {
+  const labs = onlySteps(result.labs, (step) => !isOpen(step))
+  return { ...result, ...sum(labs), labs }
+}
+
+/** Adds the second attempt at one lab. After a second time-out: was it the code, or the machine? */
+export function decide(first: SubmissionGrade, again: SubmissionGrade, machine: MachineShare): SubmissionGrade {
+  const [lab] = again.labs
+  if (again.status !== 'graded' || !lab) return { ...withoutOpenSteps(first), ...problemOf(again) }
+  const wasBusy = lab.processorMs < BUSY_SHARE * machine.elapsedMs && machine.idle < IDLE_SHARE
+  const steps = lab.steps.map((step) => (isOpen(step) && !wasBusy ? { ...step, ...DID_NOT_FINISH } : step))
+  const whole = { ...merge(first, { ...again, labs: [{ ...lab, steps }] }), ...problemOf(first) }
+  if (!steps.some(isOpen)) return whole
+  return {
+    ...withoutOpenSteps(whole),
+    status: 'error',
+    reason: `grade again: the machine was too busy for lab ${lab.lab}`,
+  }
+}
+
+/** That one lab was judged in the end does not help another. */
+function problemOf({ status, reason }: SubmissionGrade): Partial<SubmissionGrade> {
+  return status === 'graded' ? {} : { status, ...(reason !== undefined && { reason }) }
+}
+
+function progressLine(result: SubmissionGrade, done: number, all: number, elapsedMs: number): string {
+  const left = Math.ceil(((elapsedMs / done) * (all - done)) / 60_000)
+  const estimate = done < all ? `   about ${left} min left` : ''
+  return `${done} of ${all}: ${result.group ?? result.name}: ${summarize(result)}${estimate}`
+}
+
+function summarize({ status, reason, points, maxPoints }: SubmissionGrade): string {
+  return status === 'graded' ? `${points} of ${maxPoints} points` : `${status}: ${reason}`
+}
+
+/** No more than this many tasks at once, in the order of asking. */
+export function createLimit(places: number): Limit {
+  const waiting: (() => void)[] = []
+  let free = places
+  return async (task) => {
+    if (free > 0) free--
+    else await new Promise<void>((resolve) => waiting.push(resolve))
+    try {
+      return await task()
+    } finally {
+      const next = waiting.shift()
+      if (next) next()
+      else free++
+    }
+  }
+}

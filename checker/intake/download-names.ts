@@ -1,0 +1,76 @@
+/**
+ * The names of files that do not tell whose they are.
+ *
+ * `alice (1).zip` is Alice's second upload. But everybody's download from the page is `my-labs.zip`, and whoever
+ * collects them in one folder gets `my-labs (1).zip`. Such files are different people until the instructor says otherwise.
+ */
+
+import type { Owner } from '../shared/submission.ts'
+import { originalFolder } from './copy-names.ts'
+import type { FoundSubmission } from './found-submission.ts'
+import { keyOf } from './roster.ts'
+
+/** Folder names in every clone. */
+const COMMON_NAME =
+  /^(brain-and-muscle|labs|src|repo|repository|checkout|submission|project|kit)(-(main|master|[0-9a-f]{7,40}))*$/i
+/** The page adds the name that the learner has given, if there is one. */
+const DOWNLOAD = /^my-labs(?:-(?<name>.+))?$/i
+
+export function isCommonName(name: string): boolean {
+  return COMMON_NAME.test(name)
+}
+
+function isDownloadName(name: string): boolean {
+  return DOWNLOAD.test(originalFolder(name))
+}
+
+/** "alice (1)" is a second upload of "alice". */
+export function nameOf({ name }: Owner): string {
+  return isDownloadName(name) ? name : name.replace(/ ?\(\d+\)$/, '')
+}
+
+/** The name that a submission gives itself: in `student.txt`, in its record of lessons, or as `my-labs-ann.zip`. */
+export function claimedName({ ownId, record, owner }: FoundSubmission): string | undefined {
+  return ownId ?? (record?.name || DOWNLOAD.exec(originalFolder(owner.name))?.groups?.name)
+}
+
+/** Calls `my-labs (1)` by the name of the first download. */
+export function asOriginal(found: FoundSubmission): FoundSubmission {
+  return isUnnamed(found) ? { ...found, owner: { ...found.owner, name: originalFolder(found.owner.name) } } : found
+}
+
+/**
+ * Finds the submissions that share a name, and may all the same be those of different people. Returns an id for each
+ * that no other has.
+ */
+export function findNamesakes(all: readonly FoundSubmission[]): Map<FoundSubmission, string> {
+  const byName = new Map<string, FoundSubmission[]>()
+  for (const found of all.filter(({ owner }) => owner.id === undefined)) {
+    const name = keyOf(
+      isUnnamed(found) ? (claimedName(found) ?? originalFolder(found.owner.name)) : nameOf(found.owner),
+    )
+    const key = `${isUnnamed(found)} ${name}`
+    if (byName.has(key)) byName.get(key)!.push(found)
+    else byName.set(key, [found])
+  }
+  const namesakes = [...byName.values()].filter(mayBeSeveralPeople).flat()
+  // All that was found in one folder or archive has the same object as its owner.
+  const ids = new Map<Owner, string>()
+  const taken = new Set<string>()
+  for (const { owner, source } of namesakes) {
+    if (!ids.has(owner)) ids.set(owner, taken.has(owner.name) ? source : owner.name)
+    taken.add(owner.name)
+  }
+  return new Map(namesakes.map((found) => [found, ids.get(found.owner)!]))
+}
+
+/** True if the name of its file or folder may be anybody's. */
+export function isUnnamed({ owner }: FoundSubmission): boolean {
+  return isDownloadName(owner.name) || isCommonName(originalFolder(owner.name))
+}
+
+function mayBeSeveralPeople(sameName: readonly FoundSubmission[]): boolean {
+  if (new Set(sameName.map(({ owner }) => owner)).size < 2) return false
+  const names = sameName.flatMap(({ record }) => (record?.name ? [keyOf(record.name)] : []))
+  return isUnnamed(sameName[0]!) || new Set(names).size > 1
+}

@@ -1,0 +1,214 @@
+/**
+ * Unpacks a submission's zip, tar.gz or tar into a folder: only the files that learners write, and inner archives.
+ *
+ * Entries are streamed. The limits for entries, bytes and ratio are checked against the actual data, not against the
+ * headers. An archive with an absolute path or with `..` in a path is refused. A link or a device becomes a broken
+ * link, so that intake refuses only this submission, and not a whole class.
+ */
+import {
+  closeSync,
+  createReadStream,
+  lstatSync,
+  mkdirSync,
+  openSync,
+  readSync,
+  statSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs'
+import { open } from 'node:fs/promises'
+import { basename, dirname, join } from 'node:path'
+import { buffer } from 'node:stream/consumers'
+import { createGunzip } from 'node:zlib'
+import { extract } from 'tar-stream'
+import { type Entry, openPromise, validateFileName } from 'yauzl'
+import { symlinkOrPlaceholder, withAllowedCharacters } from '#kit/system/files.mjs'
+import { Allowance } from './allowance.ts'
+import { ARCHIVE, CODE } from './copy-names.ts'
+import { MAX_RECORD_BYTES, RECORD_NAME } from './submitted-record.ts'
+import { RejectedSubmission } from './take-in.ts'
+
+const IGNORED = /(^|\/)(node_modules|\.git|__MACOSX)(\/|$)|(^|\/)\._[^/]*$/
+/** Besides the work itself: archives, and files that name the owner. */
+const WANTED = [ARCHIVE, /(^|\/)(student\.txt|submission_metadata\.yml)$|_(text|link)\.html$|_attempt_[\d-]+\.txt$/i]
+/** Other folders of a checkout, which are skipped. */
+const GIVEN = /(^|\/)(kit|checker|solutions|given|tests)\/(?!.*\/src\/)/
+
+/** Hidden files are skipped. */
+const OTHER_FILES = '.other-files'
+
+export type ArchiveKind = 'zip' | 'gzip' | 'tar' | 'rar' | '7z'
+
+/** Detects the type by the first bytes, because names can be wrong. Undefined for other files. */
+export function archiveKind(file: string): ArchiveKind | undefined {
+  const head = Buffer.alloc(262)
+  const handle = openSync(file, 'r')
+  try {
+    readSync(handle, head, 0, head.length, 0)
+  } finally {
+    closeSync(handle)
+  }
+  if (head.toString('latin1', 0, 2) === 'PK') return 'zip'
+  if (head.readUInt16BE(0) === 0x1f8b) return 'gzip'
+  if (head.toString('latin1', 0, 4) === 'Rar!') return 'rar'
+  if (head.toString('latin1', 0, 2) === '7z' && head.readUInt16BE(2) === 0xbcaf) return '7z'
+  return head.toString('latin1', 257, 262) === 'ustar' ? 'tar' : undefined
+}
+
+/**
+ * Throws RejectedSubmission if the archive is refused or cannot be read.
+ *
+ * @param work matches the names of the files to grade
+ */
+export async function unpack(
+  archive: string,
+  kind: ArchiveKind,
+  folder: string,
+  allowance = Allowance.ofRun().forArchive(statSync(archive).size),
+  work = CODE,
+): Promise<void> {
+  const target = new Target(folder, allowance, work)
+  try {
+    if (kind === 'rar' || kind === '7z') throw new RejectedSubmission(`a ${kind} archive cannot be read: hand in a zip`)
+    if (kind === 'zip') await unpackZip(archive, target)
+    else await unpackTar(archive, kind, target)
+  } catch (error) {
+    if (error instanceof RejectedSubmission) throw error
+    throw new RejectedSubmission(`the archive cannot be unpacked: ${(error as Error).message}`)
+  }
+}
+
+async function unpackZip(archive: string, target: Target): Promise<void> {
+  const zip = await openPromise(archive, { strictFileNames: false })
+  for await (const entry of zip.eachEntry()) {
+    const path = nameOf(entry)
+    const type = (entry.externalFileAttributes >>> 16) & 0o170000
+    if (path.endsWith('/')) target.folder(path)
+    else if (type !== 0 && type !== 0o100000) await target.deadLink(path)
+    else if (isRecord(path)) await target.record(path, entry.uncompressedSize, () => zip.openReadStreamPromise(entry))
+    else if (!target.wants(path)) target.skip(path)
+    else if (entry.isEncrypted()) throw new RejectedSubmission('the zip is protected with a password')
+    else {
+      const content = await zip.openReadStreamPromise(entry)
+      // An error before the first read is still reported to the reader.
+      content.on('error', () => {})
+      await target.file(path, content, entry.getLastModDate())
+    }
+  }
+}
+
+/** macOS writes names in UTF-8 without the flag for it. */
+function nameOf(entry: Entry): string {
+  try {
+    const text = new TextDecoder('utf-8', { fatal: true }).decode(entry.fileNameRaw)
+    return text.replaceAll('\\', '/')
+  } catch {
+    return entry.fileName
+  }
+}
+
+async function unpackTar(archive: string, kind: ArchiveKind, target: Target): Promise<void> {
+  const file = createReadStream(archive)
+  const unzipped = kind === 'gzip' ? file.pipe(createGunzip()) : file
+  const tar = extract()
+  for (const stream of [file, unzipped]) stream.on('error', (error: Error) => tar.destroy(error))
+  // Skipped entries must still be read.
+  unzipped.on('data', (chunk: Buffer) => {
+    const problem = target.allowance.countRead(chunk.length)
+    if (problem) tar.destroy(problem)
+  })
+  unzipped.pipe(tar)
+  try {
+    for await (const entry of tar) {
+      const { name, type, mtime, size = 0 } = entry.header
+      if (type === 'directory') target.folder(name)
+      else if (type !== 'file' && type !== 'contiguous-file') await target.deadLink(name)
+      else if (isRecord(name)) await target.record(name, size, async () => entry as AsyncIterable<Buffer>)
+      else if (target.wants(name)) await target.file(name, entry as AsyncIterable<Buffer>, mtime ?? new Date(0))
+      else target.skip(name)
+      entry.resume()
+    }
+  } finally {
+    file.destroy()
+  }
+}
+
+function isRecord(path: string): boolean {
+  return basename(path) === RECORD_NAME && !IGNORED.test(path)
+}
+
+class Target {
+  readonly #folder: string
+  readonly #wanted: readonly RegExp[]
+  readonly allowance: Allowance
+
+  constructor(folder: string, allowance: Allowance, work: RegExp) {
+    this.#wanted = [work, ...WANTED]
+    this.#folder = folder
+    this.allowance = allowance
+  }
+
+  wants(path: string): boolean {
+    return !IGNORED.test(path) && this.#wanted.some((pattern) => pattern.test(path)) && !GIVEN.test(path)
+  }
+
+  folder(path: string): void {
+    const place = this.#place(path)
+    if (!IGNORED.test(path)) mkdirSync(place, { recursive: true })
+  }
+
+  /** An empty file shows that there was a submission without code. */
+  skip(path: string): void {
+    const place = this.#place(path)
+    if (IGNORED.test(path)) return
+    mkdirSync(dirname(place), { recursive: true })
+    writeFileSync(join(dirname(place), OTHER_FILES), '')
+  }
+
+  async deadLink(path: string): Promise<void> {
+    const place = this.#place(path)
+    if (IGNORED.test(path)) return
+    mkdirSync(dirname(place), { recursive: true })
+    await symlinkOrPlaceholder('/dev/null', place)
+  }
+
+  async file(path: string, content: AsyncIterable<Buffer>, modified: Date): Promise<void> {
+    const place = this.#place(path)
+    mkdirSync(dirname(place), { recursive: true })
+    // Follows no link, and overwrites no other entry.
+    const file = await open(place, 'wx')
+    try {
+      for await (const chunk of content) {
+        const problem = this.allowance.countWritten(chunk.length)
+        if (problem) throw problem
+        await file.write(chunk)
+      }
+    } finally {
+      await file.close()
+    }
+    utimesSync(place, modified, modified)
+  }
+
+  /** A record of lessons that is too large or cannot be unpacked becomes an empty file, and costs nothing else. */
+  async record(path: string, bytes: number, read: () => Promise<AsyncIterable<Buffer>>): Promise<void> {
+    const place = this.#place(path)
+    if (lstatSync(place, { throwIfNoEntry: false })) return
+    const content =
+      bytes > MAX_RECORD_BYTES
+        ? ''
+        : await read()
+            .then(buffer)
+            .catch(() => '')
+    const problem = this.allowance.countWritten(content.length)
+    if (problem) throw problem
+    mkdirSync(dirname(place), { recursive: true })
+    writeFileSync(place, content, { flag: 'wx' })
+  }
+
+  #place(path: string): string {
+    this.allowance.countEntry()
+    const problem = validateFileName(path)
+    if (problem) throw new RejectedSubmission(`the archive is refused: ${problem}`)
+    return join(this.#folder, withAllowedCharacters(path.normalize('NFC')))
+  }
+}

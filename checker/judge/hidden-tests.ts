@@ -1,0 +1,53 @@
+/**
+ * Tests that no student has: `--hidden DIR` takes them from folders named after steps, such as `DIR/3.2/edge-cases.test.ts`.
+ *
+ * Those of a step are a row of their own, `3.2h`, worth as much as the step. So the step keeps its points when they fail. What a student is
+ * told of them, the instructor decides.
+ */
+import { createHash } from 'node:crypto'
+import { cpSync, existsSync, readdirSync, readFileSync } from 'node:fs'
+import { join, sep } from 'node:path'
+import type { Lab, Step } from '#course/catalog.ts'
+import { listFiles } from '#course/stubs/stub-tree.ts'
+
+/** Under a lab's folder in a pristine tree, where its own tests are. */
+const PLACE = 'tests/hidden'
+
+export function isHidden(step: string): boolean {
+  return step.endsWith('h')
+}
+
+/** @param folder with a folder for each step that has such tests */
+export function withHiddenTests(lab: Lab, folder: string | undefined): Lab {
+  if (!folder) return lab
+  return { ...lab, steps: lab.steps.flatMap((step) => [step, ...hiddenStep(step, folder)]) }
+}
+
+function hiddenStep(step: Step, folder: string): Step[] {
+  const paths = listFiles(join(folder, step.id), true).filter((path) => path.endsWith('.test.ts'))
+  const tests = paths.map((path) => `${PLACE}/${step.id}/${path}`)
+  return tests.length > 0 ? [{ ...step, id: `${step.id}h`, title: `${step.title}: hidden tests`, tests }] : []
+}
+
+/** Puts them into a lab of a pristine tree. */
+export function copyHiddenTests(folder: string, lab: string): void {
+  const number = Number(lab.split(sep).at(-1)!.slice(0, 2))
+  for (const step of readdirSync(folder).filter((name) => name.startsWith(`${number}.`))) {
+    cpSync(join(folder, step), join(lab, PLACE, step), { recursive: true })
+  }
+}
+
+/** As the judge finds them, in the tree that it runs in. */
+export function hiddenTestsOf(lab: string): string | undefined {
+  const folder = join(lab, PLACE)
+  return existsSync(folder) ? folder : undefined
+}
+
+/** Other tests grade anew. */
+export function hashOfHidden(folder: string): string {
+  const hash = createHash('sha256')
+  for (const path of listFiles(folder, true)) {
+    if (path.endsWith('.ts')) hash.update(`${path}\0${readFileSync(join(folder, path), 'utf8')}\0`)
+  }
+  return hash.digest('hex')
+}

@@ -1,0 +1,30 @@
+/** The checker plays real checkpoints in a sandbox, and tells their lessons. */
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, expect, it } from 'vitest'
+import { readCatalog } from '#course/catalog.ts'
+import { readCheckpoints } from '#course/lessons/checkpoints.ts'
+import { readChapters } from '#course/lessons/read-chapters.ts'
+import { writeFiles } from '#course/stubs/stub-tree.ts'
+import { repositoryRoot as root } from '#kit/repository-root.ts'
+import { gradeOne } from './grade/grade.ts'
+import { onlySteps } from './grade/merge.ts'
+import { namespaceIsolation, processIsolation } from './judge/sandbox/isolate.ts'
+import { whyNoNamespaces } from './judge/sandbox/namespace.ts'
+
+const BOUNDS = { timeoutMs: 600_000, stuckAfterMs: 60_000, outputBytes: 16_000_000 }
+const isolation = whyNoNamespaces() ? processIsolation : namespaceIsolation
+
+const checkout = mkdtempSync(join(tmpdir(), 'lessons-'))
+afterAll(() => rmSync(checkout, { recursive: true, force: true }))
+
+it('tells the lesson of a checkpoint, and gives no points for it', { timeout: BOUNDS.timeoutMs }, async () => {
+  const chapter = readChapters(root).find(({ id }) => id === 'scheduler')!
+  writeFiles(checkout, [[chapter.file, readCheckpoints(root, chapter)[5]!]])
+  const labs = onlySteps(readCatalog(root), ({ id }) => id === chapter.step)
+
+  const grade = await gradeOne(checkout, { root, labs, isolation, bounds: BOUNDS })
+
+  expect(grade.labs[0]?.steps).toMatchObject([{ points: 0, lessons: { highest: 5, count: chapter.lessons.length } }])
+})

@@ -1,0 +1,167 @@
+/** The class on one page: who has which steps, who needs a look, and where many are stuck. */
+
+import { type FinalGrade, finalSteps } from '../grade/final-grade.ts'
+import { describeCode, describeWork, isInChapter, progressOf } from '../grade/lesson-progress.ts'
+import { fileNameOf } from '../grade/store.ts'
+import type { StepGrade, SubmissionGrade } from '../shared/results.ts'
+import { type ClassLessons, lessonsSection } from './lessons-section.ts'
+import { pageOf } from './page.ts'
+import { escapeMarkup } from './plain-text.ts'
+import { sandboxNote } from './sandbox-note.ts'
+import { kindOf, summaryOf } from './student-page.ts'
+
+export interface ClassRow {
+  readonly grade: SubmissionGrade
+  readonly final: FinalGrade
+}
+
+export interface CopyCounts {
+  /** Groups of submissions with similar code. */
+  readonly groups: number
+  /** Files of chapters that are like a checkpoint. */
+  readonly checkpoints: number
+}
+
+const STUCK_STEPS = 10
+const TESTS_OF_STEP = 3
+const HOW_TO_ANSWER =
+  '<p><small>Answer in your file of decisions, such as <code>students: { "4711": { late_days: 1 } }</code> in ' +
+  'overrides.yaml, and run the same command again.</small></p>'
+const ABOUT_PROGRESS =
+  'The checker has played the lessons with the code. What was written, watched or taken from a checkpoint is mostly ' +
+  "from the student's own record, which students can edit."
+const LEGEND =
+  'One bar for each step, lab by lab: green passed, red did not pass, grey is not finished. Point at a bar to read its step.'
+
+/** @param remarks sentences about the whole class, such as who got no points */
+export function classPage(
+  rows: readonly ClassRow[],
+  copies: CopyCounts,
+  remarks: readonly string[] = [],
+  lessons: ClassLessons = { chapters: [], records: [] },
+): string {
+  const questions = rows.flatMap(({ grade, final }) => final.questions.map((each) => [link(grade), escapeMarkup(each)]))
+  const look = rows.flatMap((row) => concerns(row).map((concern) => [link(row.grade), escapeMarkup(concern)]))
+  const stuck = hardestSteps(rows).map(({ step, wrong, reached, tests }) => [
+    escapeMarkup(`${step.step} ${step.title}`),
+    `${wrong} of ${reached} students who started it did not pass`,
+    tests.map(([title, count]) => escapeMarkup(`${counted(count, 'student')}: ${title}`)).join('<br>'),
+  ])
+  const students = rows.map(({ grade, final }) => [
+    link(grade),
+    escapeMarkup(grade.group ?? ''),
+    final.isExcused ? 'excused' : `${final.questions.length > 0 ? '?' : final.points} of ${final.maxPoints}`,
+    final.lateDays > 0 ? `${counted(final.lateDays, 'day')} late` : '',
+    `<span class="steps">${grade.labs
+      .map((lab) =>
+        finalSteps(lab, final)
+          .map((step) => square(grade, step))
+          .join(''),
+      )
+      .join(' ')}</span>`,
+  ])
+  const progress = progressSection(rows)
+  const parts = [
+    `<p>${[counted(rows.length, 'student'), ...sandboxNote(rows.flatMap(({ grade }) => grade.labs))].join('. ')}</p>`,
+    questions.length > 0 ? section('Questions to you', questions, '') + HOW_TO_ANSWER : '',
+    section('Who needs a look', look, questions.length + remarks.length > 0 ? '' : 'Nobody.'),
+    ...remarks.map((sentence) => `<p>${escapeMarkup(sentence)}</p>`),
+    copies.groups > 0 ? copiesLink(`Similar code: ${counted(copies.groups, 'group')}`) : '',
+    copies.checkpoints > 0 ? copiesLink(`Like a checkpoint: ${counted(copies.checkpoints, 'file')}`) : '',
+    progress,
+    stuck.length > 0 || progress === '' ? section('Where many are stuck', stuck, 'Nowhere.') : '',
+    lessonsSection(
+      lessons,
+      rows.map(({ grade }) => grade),
+    ),
+    section('Points', students, 'No submission has been graded.'),
+    students.length > 0 ? `<p><small>${LEGEND}</small></p>` : '',
+  ]
+  return pageOf('The class', parts.join('\n'))
+}
+
+/** Problems for the instructor to check before the points are published. */
+function concerns({ grade, final }: ClassRow): string[] {
+  const { status, reason, assumption, late, replaced = [], labs } = grade
+  const isSettled = status === 'graded' && final.questions.length === 0 && !final.isExcused
+  const steps = labs.flatMap((lab) => lab.steps)
+  const only = (...wanted: StepGrade['status'][]) =>
+    steps.filter((step) => wanted.includes(step.status)).map((step) => step.step)
+  const about = (ids: readonly string[], what: string) => (ids.length > 0 ? [`${ids.join(', ')}: ${what}`] : [])
+  return [
+    ...(status === 'graded' ? [] : [`${status}: ${reason}`]),
+    ...(assumption ? [assumption] : []),
+    ...(grade.remarks ?? []),
+    ...(isSettled && late && final.lateDays === 0 ? ['Canvas says that it is late; no points were deducted'] : []),
+    ...about(only('timeout'), 'did not finish'),
+    ...about(only('output', 'memory', 'error'), 'could not be judged completely'),
+    ...about(only('skipped'), 'not judged: a tool is missing on this machine'),
+    ...labs.flatMap(({ lab, reaches = [] }) => reaches.map((reach) => `lab ${lab}: ${reach}`)),
+    ...(replaced.length > 0 ? [`submitted more than once; these do not count: ${replaced.join(', ')}`] : []),
+  ]
+}
+
+/** Returns HTML, which is empty if nobody has begun a chapter. */
+function progressSection(rows: readonly ClassRow[]): string {
+  const lines = rows.flatMap(({ grade }) =>
+    progressOf(grade).map((progress) => {
+      const { step, title } = progress.step
+      return [link(grade), ...[`${step} ${title}`, describeCode(progress), describeWork(progress)].map(escapeMarkup)]
+    }),
+  )
+  if (lines.length === 0) return ''
+  return `${section('Who has come how far', lines, '')}<p><small>${ABOUT_PROGRESS}</small></p>`
+}
+
+/** Of those who began a step, how many does it not pass for? The table of lessons tells that for a chapter. */
+function hardestSteps(rows: readonly ClassRow[]) {
+  const steps = new Map<string, StepGrade[]>()
+  for (const { grade } of rows) {
+    for (const step of grade.labs.flatMap((lab) => lab.steps)) {
+      const isMeant = step.status !== 'not begun' && !isInChapter(grade, step)
+      if (isMeant) steps.set(step.step, [...(steps.get(step.step) ?? []), step])
+    }
+  }
+  return [...steps.values()]
+    .map((all) => ({
+      step: all[0]!,
+      wrong: all.filter((step) => step.status !== 'passed').length,
+      reached: all.length,
+      tests: hardestTests(all),
+    }))
+    .filter(({ wrong }) => wrong > 0)
+    .sort((a, b) => b.wrong - a.wrong)
+    .slice(0, STUCK_STEPS)
+}
+
+/** The tests that find a mistake most often, each with its number of students. */
+function hardestTests(steps: readonly StepGrade[]): [title: string, count: number][] {
+  const counts = new Map<string, number>()
+  for (const { failed } of steps) for (const title of new Set(failed)) counts.set(title, (counts.get(title) ?? 0) + 1)
+  return [...counts].sort(([, a], [, b]) => b - a).slice(0, TESTS_OF_STEP)
+}
+
+function copiesLink(text: string): string {
+  return `<p><a href="copies.html">${text}</a></p>`
+}
+
+function counted(number: number, what: string): string {
+  return `${number} ${what}${number === 1 ? '' : 's'}`
+}
+
+function square(grade: SubmissionGrade, step: StepGrade): string {
+  const title = escapeMarkup(`${step.step} ${step.title}: ${summaryOf(grade, step)}`)
+  return `<span class="${isInChapter(grade, step) ? 'open' : kindOf(step)}" title="${title}"></span>`
+}
+
+function link({ id, name }: SubmissionGrade): string {
+  const shownId = id === name ? '' : ` <small>${escapeMarkup(id)}</small>`
+  return `<a href="${encodeURIComponent(fileNameOf(id))}.html">${escapeMarkup(name)}</a>${shownId}`
+}
+
+/** @param rows cells as HTML */
+function section(title: string, rows: readonly (readonly string[])[], empty: string): string {
+  const lines = rows.map((cells) => `<tr>${cells.map((cell) => `<td>${cell}</td>`).join('')}</tr>`)
+  const body = rows.length > 0 ? `<div class="wide"><table>${lines.join('\n')}</table></div>` : `<p>${empty}</p>`
+  return `<section><h2>${title}</h2>${body}</section>`
+}

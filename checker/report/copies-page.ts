@@ -1,0 +1,46 @@
+/** Submissions with a similar structure, side by side. Whether one was copied is for people to decide. */
+import type { CopiedPair } from './copies/find-copies.ts'
+import type { CopyGroup } from './copies/group-copies.ts'
+import { pageOf } from './page.ts'
+import { escapeMarkup } from './plain-text.ts'
+
+/** Nobody reads more. The most similar come first. */
+const MAX_GROUPS = 100
+const MAX_PAIRS = 30
+
+const MAX_CHECKPOINTS = 500
+const ABOUT_CHECKPOINTS = `<p>Lessons offer their checkpoints as help, and code that follows a lesson's text
+closely is like its checkpoint, too. So this is no sign of copying. What students share with a checkpoint does not count
+as shared between them.</p>`
+
+/** @param checkpoints pairs of a student and a checkpoint */
+export function copiesPage(groups: readonly CopyGroup[], checkpoints: readonly CopiedPair[]): string {
+  const about = `<p>Names, comments and formatting are ignored, and given code does not count. Short steps have few good answers, and the last
+hint of a step contains most of its code. So look at the functions before you decide.</p>`
+  const shown = groups.slice(0, MAX_GROUPS).map(({ lab, names, pairs }) => {
+    const title = `<h2>${escapeMarkup(`Lab ${lab.number}: ${names.join(' · ')}`)}</h2>`
+    const parts = [title, ...pairs.slice(0, MAX_PAIRS).map(pairSection), more(pairs.length - MAX_PAIRS, 'pairs')]
+    return `<section>${parts.join('\n')}</section>`
+  })
+  const end = groups.length === 0 ? '<p>None.</p>' : more(groups.length - MAX_GROUPS, 'groups')
+  return pageOf('Similar code', [about, ...shown, end, checkpointSection(checkpoints)].join('\n'))
+}
+
+function checkpointSection(pairs: readonly CopiedPair[]): string {
+  if (pairs.length === 0) return ''
+  const shown = pairs.slice(0, MAX_CHECKPOINTS).map(pairSection)
+  const parts = ['<h2>Like a checkpoint</h2>', ABOUT_CHECKPOINTS, ...shown, more(pairs.length - shown.length, 'files')]
+  return `<section>${parts.join('\n')}</section>`
+}
+
+function pairSection({ names, share, functions }: CopiedPair): string {
+  const title = `${names.join(' and ')}: ${Math.round(share * 100)} % similar`
+  const columns = functions.map((pair) => {
+    return `<div class="pair">${pair.map((text) => `<pre>${escapeMarkup(text)}</pre>`).join('')}</div>`
+  })
+  return `<details><summary>${escapeMarkup(title)}</summary>${columns.join('\n')}</details>`
+}
+
+function more(count: number, noun: string): string {
+  return count > 0 ? `<p>and ${count} more ${noun}</p>` : ''
+}

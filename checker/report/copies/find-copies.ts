@@ -1,0 +1,202 @@
+/**
+ * Finds submissions with the same structure as another one, as the solution, or as a checkpoint. The pairs are for the
+ * instructor to compare, and no proof: short steps have few good answers, and the last hint is nearly the code.
+ *
+ * Lessons hand out their checkpoints. So what students share with a checkpoint does not count as shared between them.
+ */
+import { existsSync, readFileSync } from 'node:fs'
+import { basename, join } from 'node:path'
+import { readReleasedStubs } from '#course/carry/released-stubs.ts'
+import { RECORDED_STUBS } from '#course/carry/releases.ts'
+import type { Lab } from '#course/catalog.ts'
+import { readCheckpoints } from '#course/lessons/checkpoints.ts'
+import type { Chapter } from '#course/lessons/lesson.ts'
+import { readChapters } from '#course/lessons/read-chapters.ts'
+import { generateStubTree, listFiles } from '#course/stubs/stub-tree.ts'
+import { type Delivery, groupByWork } from '../../intake/deliveries.ts'
+import { createNamer } from '../../intake/roster.ts'
+import { takeIn } from '../../intake/take-in.ts'
+import { type FunctionShape, shapesOf } from './structure.ts'
+
+export interface Author {
+  readonly name: string
+  /** By lab folder name and path under `src`. */
+  readonly labs: ReadonlyMap<string, ReadonlyMap<string, string>>
+}
+
+export interface CopiedPair {
+  readonly lab: Lab
+  readonly names: readonly [string, string]
+  /** The second name is that of a checkpoint. */
+  readonly isCheckpoint?: true
+  /** Of the smaller of the two, from 0 to 1. */
+  readonly share: number
+  /** The functions that are most alike, beside each other. */
+  readonly functions: readonly (readonly [string, string])[]
+}
+
+export const SOLUTION = 'the solution'
+
+/**
+ * Less of one's own code says nothing: about five functions. Two short functions can match the solution by coincidence.
+ */
+const MIN_RUNS = 200
+const MIN_SHARE = 0.6
+/** Code in at least half of the submissions probably comes from the lecture. */
+const COMMON_SHARE = 0.5
+const MIN_CLASS = 10
+const MAX_FUNCTIONS = 4
+
+/** The members of a group are one author. Refused submissions have nothing to compare. */
+export function authorsOf(deliveries: readonly Delivery[], labs: readonly Lab[]): Author[] {
+  const names = labs.map((lab) => lab.name)
+  const nameOf = createNamer(deliveries.map(({ student }) => student))
+  return groupByWork(deliveries).flatMap((members) => {
+    const [{ work }] = members
+    const name = members.map(({ student }) => nameOf(student)).join(' + ')
+    try {
+      return work ? [{ name, ...takeIn(work, names) }] : []
+    } catch {
+      // The grade of this submission has the reason.
+      return []
+    }
+  })
+}
+
+/** The most alike first. */
+export function findCopies(root: string, labs: readonly Lab[], authors: readonly Author[]): CopiedPair[] {
+  // Reading a lab's stubs and solution takes time, and less text cannot have enough runs.
+  const hasCode = (lab: Lab) =>
+    authors.some((author) => [...(author.labs.get(lab.name)?.values() ?? [])].join('').length >= MIN_RUNS)
+  return labs
+    .filter(hasCode)
+    .flatMap((lab) => findInLab(root, lab, authors))
+    .sort((a, b) => b.share - a.share)
+}
+
+interface Work {
+  readonly name: string
+  readonly shapes: readonly FunctionShape[]
+  readonly runs: ReadonlySet<string>
+}
+
+function findInLab(root: string, lab: Lab, authors: readonly Author[]): CopiedPair[] {
+  const chapters = readChapters(root)
+    .filter((chapter) => chapter.lab === lab.name)
+    .map((chapter) => ({ ...chapter, checkpoints: readCheckpoints(root, chapter) }))
+  const given = runsIn([...readGiven(root, lab), ...chapters.map(({ checkpoints }) => checkpoints[0]!)])
+  const handedOut = new Set([...given, ...runsIn(chapters.flatMap(({ checkpoints }) => checkpoints))])
+  return [
+    ...compareAuthors(root, lab, authors, handedOut),
+    ...chapters.flatMap((chapter) => compareWithCheckpoints(lab, chapter, authors, given)),
+  ]
+}
+
+/** Pairs each author with the checkpoint that is closest to their file, if the two are alike. */
+function compareWithCheckpoints(
+  lab: Lab,
+  { id, file, checkpoints: texts }: Chapter & { readonly checkpoints: readonly string[] },
+  authors: readonly Author[],
+  given: ReadonlySet<string>,
+): CopiedPair[] {
+  const checkpoints = texts.map((text, number) => {
+    const name =
+      number === texts.length - 1
+        ? `the last checkpoint of "${id}", which is its solution`
+        : `checkpoint ${number} of "${id}"`
+    return readWork(name, [text], given)
+  })
+  // The code may have moved into files that the student has added.
+  const ofOtherSteps = new Set(lab.steps.flatMap((step) => step.files).filter((path) => path !== basename(file)))
+  return authors.flatMap(({ name, labs }) => {
+    const files = [...(labs.get(lab.name) ?? [])].flatMap(([path, text]) => (ofOtherSteps.has(path) ? [] : [text]))
+    const own = readWork(name, files, given)
+    const [closest] = checkpoints
+      .map((checkpoint) => {
+        const shared = checkpoint.runs.size - difference(checkpoint.runs, own.runs).size
+        return { checkpoint, shared, distance: checkpoint.runs.size + own.runs.size - 2 * shared }
+      })
+      .sort((a, b) => a.distance - b.distance)
+    return pairIfAlike(lab, own, closest!.checkpoint, closest!.shared).map((pair) => ({ ...pair, isCheckpoint: true }))
+  })
+}
+
+/** Compares the authors with each other, and with the solution. */
+function compareAuthors(root: string, lab: Lab, authors: readonly Author[], given: ReadonlySet<string>): CopiedPair[] {
+  const solutions = join(root, 'solutions', lab.name)
+  const solution = listFiles(solutions).map((path) => readFileSync(join(solutions, path), 'utf8'))
+  const students = authors.map(({ name, labs }) => readWork(name, [...(labs.get(lab.name)?.values() ?? [])], given))
+  const works = [...students, readWork(SOLUTION, solution, given)]
+
+  const owners = new Map<string, number[]>()
+  for (const [index, { runs }] of works.entries()) {
+    for (const run of runs) {
+      const known = owners.get(run)
+      if (known) known.push(index)
+      else owners.set(run, [index])
+    }
+  }
+  const shared = new Map<string, number>()
+  for (const indexes of owners.values()) {
+    const common = students.length >= MIN_CLASS && indexes.length > students.length * COMMON_SHARE
+    for (const [at, first] of indexes.entries()) {
+      // The solution is the last.
+      for (const second of indexes.slice(common ? Math.max(at + 1, indexes.length - 1) : at + 1)) {
+        if (common && second !== works.length - 1) continue
+        shared.set(`${first} ${second}`, (shared.get(`${first} ${second}`) ?? 0) + 1)
+      }
+    }
+  }
+  return [...shared].flatMap(([key, count]) => {
+    const [first, second] = key.split(' ').map((index) => works[Number(index)]!) as [Work, Work]
+    return pairIfAlike(lab, first, second, count)
+  })
+}
+
+function pairIfAlike(lab: Lab, first: Work, second: Work, sharedRuns: number): CopiedPair[] {
+  const size = Math.min(first.runs.size, second.runs.size)
+  const share = sharedRuns / size
+  if (size < MIN_RUNS || share < MIN_SHARE) return []
+  return [{ lab, names: [first.name, second.name], share, functions: pairFunctions(first, second) }]
+}
+
+function runsIn(texts: readonly string[]): Set<string> {
+  return new Set(texts.flatMap((text) => shapesOf(text).flatMap((shape) => [...shape.runs])))
+}
+
+function readWork(name: string, texts: readonly string[], given: ReadonlySet<string>): Work {
+  const shapes = texts.flatMap(shapesOf).map(({ text, runs }) => ({ text, runs: difference(runs, given) }))
+  return { name, shapes, runs: new Set(shapes.flatMap((shape) => [...shape.runs])) }
+}
+
+/** Stubs, and what lies in `given/`: in the first release, it lay beside the learner's files. */
+function readGiven(root: string, lab: Lab): string[] {
+  const folder = join(root, 'labs', lab.name, 'given')
+  const files = existsSync(folder) ? listFiles(folder).filter((path) => path.endsWith('.ts')) : []
+  const released = RECORDED_STUBS.map((release) => readReleasedStubs(lab.name, release))
+  const stubs = [generateStubTree(root, lab.name).files, ...released]
+  return [
+    ...stubs.flatMap((each) => [...each.values()]),
+    ...files.map((path) => readFileSync(join(folder, path), 'utf8')),
+  ]
+}
+
+/** To each large function of one the function of the other that shares the most with it. */
+function pairFunctions(first: Work, second: Work): (readonly [string, string])[] {
+  const common = (a: FunctionShape, b: FunctionShape) => [...a.runs].filter((run) => b.runs.has(run)).length
+  return first.shapes
+    .filter((shape) => shape.runs.size > 0)
+    .flatMap((shape) => {
+      const [best] = second.shapes
+        .map((other) => ({ other, count: common(shape, other) }))
+        .sort((a, b) => b.count - a.count)
+      return best && best.count > 0 ? [{ pair: [shape.text, best.other.text] as const, count: best.count }] : []
+    })
+    .sort((a, b) => b.count - a.count)
+    .slice(0, MAX_FUNCTIONS)
+    .map(({ pair }) => pair)
+}
+
+function difference(runs: ReadonlySet<string>, given: ReadonlySet<string>): Set<string> {
+  return new Set([...runs].filter((run) => !given.has(run)))
+}

@@ -1,0 +1,97 @@
+/**
+ * Reports as course platforms take them back: one zip for the whole class, in which the names say whose each file is.
+ *
+ * | platform | reads | shows the student |
+ * |---|---|---|
+ * | Moodle (`mod/assign/feedback/file/importziplib.php`) | `name_ID_plugintype_plugin_file` | the rest as the file's name |
+ * | Canvas (`infer_comment_context_from_filename`) | the first two numbers: the student's and the submitted file's | the name of the submitted file |
+ *
+ * So for Canvas, a report must be what that name promises: a student who handed in `labs.zip` gets a zip.
+ *
+ * A group has one submission, and so one report. All members read it, so it has no decisions about single members.
+ */
+import { join } from 'node:path'
+import { buffer } from 'node:stream/consumers'
+import { gzipSync } from 'node:zlib'
+import { pack } from 'tar-stream'
+import { finalGrade } from '../grade/final-grade.ts'
+import { writeWhole } from '../grade/store.ts'
+import { type ZipEntry, zipOf } from '../intake/zip-of.ts'
+import type { Decisions } from '../shared/decisions.ts'
+import type { SubmissionGrade } from '../shared/results.ts'
+import { plainLine } from './plain-text.ts'
+import { studentPage, studentText } from './student-page.ts'
+
+const REPORT = 'report.html'
+const MOODLE = /^(.+?)(_\d+_assignsubmission_[a-z]+)/
+const CANVAS = /_\d+_\d+_[^/]+$/
+
+/**
+ * Writes the zips, and returns what the instructor should know, as sentences.
+ *
+ * @param folder of the results
+ * @param grades who gets a report: platforms tell a student again when one arrives again
+ */
+export async function writeFeedback(
+  folder: string,
+  grades: readonly SubmissionGrade[],
+  decisions: Decisions = {},
+): Promise<string[]> {
+  const zips = new Map<string, ZipEntry[]>()
+  const missed: string[] = []
+  // The student can do nothing about an error of the grader, or about a question to the instructor.
+  const isOpen = (grade: SubmissionGrade) =>
+    grade.status === 'error' || finalGrade(grade, decisions).questions.length > 0
+  const open = new Set(grades.filter(isOpen).map(({ entry }) => entry))
+  const done = new Set<string | undefined>()
+  for (const grade of grades) {
+    if (done.has(grade.entry)) continue
+    const file = open.has(grade.entry) ? undefined : await feedbackFile(grade, reportOf(grade, decisions))
+    if (file) done.add(grade.entry)
+    if (file) zips.set(file.zip, [...(zips.get(file.zip) ?? []), file.entry])
+    else missed.push(plainLine(grade.name))
+  }
+  const written = [...zips].map(([name, entries]) => {
+    writeWhole(join(folder, name), zipOf(entries))
+    return `Reports to upload (${entries.length}): ${join(folder, name)}`
+  })
+  return missed.length > 0 ? [...written, `In no file to upload: ${missed.join('; ')}`] : written
+}
+
+interface Report {
+  readonly page: Buffer
+  readonly text: Buffer
+}
+
+function reportOf(grade: SubmissionGrade, decisions: Decisions): Report {
+  const { group, ...own } = grade
+  const shown = group === undefined ? grade : { ...own, name: group }
+  const shared = { [grade.id]: { note: 'The points of the group, before decisions about single members' } }
+  const final = finalGrade(shown, group === undefined ? decisions : { ...decisions, students: shared })
+  return { page: Buffer.from(studentPage(shown, final)), text: Buffer.from(studentText(shown, final)) }
+}
+
+/**
+ * Undefined if the platform has not named the submission, or takes nothing back for it, such as for a text that was
+ * typed in.
+ */
+async function feedbackFile({ entry = '' }: SubmissionGrade, { page, text }: Report) {
+  const [, name, rest] = MOODLE.exec(entry) ?? []
+  if (name) {
+    const path = `${name.replaceAll('_', ' ')}${rest}_${REPORT}`
+    return { zip: 'feedback-moodle.zip', entry: { path, content: page } }
+  }
+  if (!CANVAS.test(entry)) return undefined
+  const content = await asNamed(entry, page, text)
+  return { zip: 'feedback-canvas.zip', entry: { path: entry, content } }
+}
+
+async function asNamed(name: string, page: Buffer, text: Buffer): Promise<Buffer> {
+  if (/\.(ts|txt|json)$/i.test(name)) return text
+  if (!/\.(tar|tar\.gz|tgz)$/i.test(name)) return zipOf([{ path: REPORT, content: page }])
+  const archive = pack()
+  archive.entry({ name: REPORT }, page)
+  archive.finalize()
+  const tar = await buffer(archive)
+  return /z$/i.test(name) ? gzipSync(tar) : tar
+}

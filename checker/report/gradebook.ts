@@ -1,0 +1,201 @@
+/** Points for the gradebook: into the platform's own export, which it then takes back, or as a table of our own. */
+
+import { type FinalGrade, type FinalStep, round, totalOf } from '../grade/final-grade.ts'
+import { type Progress, progressOf } from '../grade/lesson-progress.ts'
+import { columnsOf, isBlackboardTitle, named, numberIn } from '../intake/columns.ts'
+import { createNamer, type Roster } from '../intake/roster.ts'
+import { plainTitle, readTable, type Table, writeTable } from '../intake/spreadsheet.ts'
+import type { ClassRow } from './class-page.ts'
+import { matchRows } from './gradebook-rows.ts'
+import { plainLine } from './plain-text.ts'
+
+const NEW_COLUMN = 'Brain & Muscle'
+/** The column for all that is added to the points of the steps. */
+const OTHER_POINTS = 'late, extra and oral'
+const POINTS_POSSIBLE = 'Points Possible'
+/** Canvas writes `EX` for a student who is excused from an assignment. */
+const EXCUSED = /^(ex|excused|exempt)$/i
+
+export function gradesTable(rows: readonly ClassRow[]): string {
+  // To a spreadsheet program, a column "3.10" would be the number 3.1.
+  const titleOf = ({ step }: FinalStep) => `step ${step}`
+  const steps = [...new Set(rows.flatMap(({ final }) => final.steps.map(titleOf)))]
+  const othersOf = (final: FinalGrade) => round(final.points - totalOf(final.steps).points)
+  const others = rows.some(({ final }) => othersOf(final) !== 0) ? [OTHER_POINTS] : []
+  const lines = rows.map(({ grade, final }) => ({
+    id: grade.id,
+    name: plainLine(grade.name),
+    status: grade.status,
+    points: final.questions.length > 0 || final.isExcused ? '' : String(final.points),
+    question: plainLine(final.questions.join('. ')),
+    maximum: String(final.maxPoints),
+    'days late': String(final.lateDays),
+    ...Object.fromEntries(final.steps.map((step) => [titleOf(step), String(step.points)])),
+    [OTHER_POINTS]: String(othersOf(final)),
+    ...Object.fromEntries(progressOf(grade).flatMap(progressCells)),
+  }))
+  const begun = rows.flatMap(({ grade }) => progressOf(grade))
+  const inOrder = begun.toSorted((a, b) => a.step.step.localeCompare(b.step.step, 'en', { numeric: true }))
+  const lessons = new Set(inOrder.flatMap(progressCells).map(([title]) => title))
+  return writeTable(
+    ['id', 'name', 'status', 'points', 'maximum', 'days late', ...steps, ...others, ...lessons, 'question'],
+    lines,
+  )
+}
+
+function progressCells({ step: { step }, passes, checkpoint, written, watched }: Progress): [string, string][] {
+  return [
+    [`${step} lesson`, String(passes?.highest ?? '')],
+    [`${step} lesson name`, passes?.name ?? ''],
+    [`${step} checkpoint`, String(checkpoint || '')],
+    [`${step} written`, String(written ?? '')],
+    [`${step} only watched`, String(watched ?? '')],
+  ]
+}
+
+/** False for points that must reach no gradebook: those in doubt, and those of an earlier run if judging has failed. */
+export function hasGrade({ grade, final }: ClassRow): boolean {
+  return grade.status !== 'error' && final.counts && !final.isExcused && final.questions.length === 0
+}
+
+export interface FilledGradebook {
+  readonly text: string
+  /** The title of the column with the points. */
+  readonly title: string
+  readonly isNew: boolean
+  /** People in the export who get no points from this run. */
+  readonly withoutPoints: readonly string[]
+  /** People with points who are not in the export. */
+  readonly withoutRow: readonly string[]
+  /** People with more points than the platform takes. They get its maximum. */
+  readonly aboveMaximum: readonly string[]
+  /** People who are excused, by the export or by the instructor's decisions. Their cells stay. */
+  readonly excused: readonly string[]
+  /** People who had other points in the export: `Ann Lee (80, now 100)`. */
+  readonly changed: readonly string[]
+}
+
+/**
+ * The export with the points filled in, and everything else as it was. A student without a grade keeps the value of the
+ * export.
+ *
+ * @param column the title of the one for the points, if the export leaves a doubt or has several assignments
+ */
+export function fillGradebook(
+  file: string,
+  rows: readonly ClassRow[],
+  column?: string,
+  roster: Roster = [],
+): FilledGradebook {
+  const table = readTable(file)
+  const { index, title, isNew, maximum } = explainedBy(file, () => targetIn(table, column))
+  const grades = rows.map(({ grade }) => grade)
+  const matches = matchRows(table, grades, roster)
+  const nameOf = createNamer(matches.flatMap((match) => match?.person ?? []))
+  const byId = new Map<string | undefined, ClassRow>(rows.map((row) => [row.grade.id, row]))
+  const [withoutPoints, aboveMaximum, excused, changed]: [string[], string[], string[], string[]] = [[], [], [], []]
+  const points = table.rows.map((cells, at) => {
+    if (isNew && isPointsPossible(cells)) return String(Math.max(0, ...rows.map(({ final }) => final.maxPoints)))
+    const match = matches[at]
+    if (!match) return undefined
+    const name = nameOf(match.person)
+    const row = byId.get(match.id)
+    const old = (cells[index] ?? '').trim()
+    const isExcused = EXCUSED.test(old) || row?.final.isExcused
+    if (isExcused || !row || !hasGrade(row)) {
+      const list = isExcused ? excused : withoutPoints
+      list.push(name)
+      return undefined
+    }
+    const { points: earned, maxPoints } = row.final
+    const scaled = maximum === undefined ? earned : (earned * maximum.value) / maxPoints
+    // Moodle skips what is more, and says nothing.
+    const isAbove = maximum?.isLimit === true && scaled > maximum.value
+    if (isAbove) aboveMaximum.push(name)
+    const value = Math.round((isAbove ? maximum.value : scaled) * 100) / 100
+    if ((numberIn(old) ?? value) !== value) changed.push(`${name} (${old}, now ${value})`)
+    return maximum?.hasComma ? String(value).replace('.', ',') : String(value)
+  })
+  const placed = new Set(matches.map((match) => match?.id))
+  const unplaced = rows.filter((row) => hasGrade(row) && !placed.has(row.grade.id)).map(({ grade }) => grade)
+  const withoutRow = unplaced.map(createNamer(grades))
+  const text = table.withColumn(index, points, title)
+  return { text, title, isNew, withoutPoints, withoutRow, aboveMaximum, excused, changed }
+}
+
+interface Maximum {
+  readonly value: number
+  readonly hasComma: boolean
+  /** True if the platform accepts no higher value. */
+  readonly isLimit: boolean
+}
+
+interface Target {
+  readonly index: number
+  readonly title: string
+  readonly isNew: boolean
+  readonly maximum: Maximum | undefined
+}
+
+function targetIn(table: Table, column: string | undefined): Target {
+  if (table.rows.length === 0) throw new Error('it has no rows below its header')
+  const { platform, grade, maximum } = columnsOf(table)
+  const existing = (index: number, maximum: Maximum | undefined): Target => {
+    return { index, title: table.columns[index]!, isNew: false, maximum }
+  }
+  if (platform === 'Moodle') {
+    const index = column === undefined ? grade : named(table, column)
+    if (index < 0) throw new Error('no column for the points was recognized. Name it with --column.')
+    const beside = maximum >= 0 ? maximum : index + 1
+    const limit = table.rows.map((cells) => maximumIn(cells[beside], true)).find((each) => each !== undefined)
+    if (!limit) throw new Error(`the column "${table.columns[beside]}" does not say the maximum grade. Is it a scale?`)
+    return existing(index, limit)
+  }
+  if (platform === 'Blackboard') {
+    const titles = table.columns.filter(isBlackboardTitle)
+    const title = column === undefined && titles.length === 1 ? titles[0]! : withNumber(table, column ?? '', ' [')
+    if (title === undefined)
+      throw new Error(`several columns could take the points. Name one with --column: ${titles.join(', ')}`)
+    return existing(table.indexOf(title), maximumIn(/\[\D*([\d.,]+)/.exec(title)?.[1], false))
+  }
+  const title = withNumber(table, column ?? NEW_COLUMN, ' (')
+  if (title === undefined) {
+    const assignments = table.columns.filter((each) => /\(\d+\)$/.test(each))
+    if (column && assignments.length > 0) {
+      throw new Error(
+        `no single assignment is named "${column}". There are: ${assignments.join(', ')}. For a new one, create ` +
+          'it on the platform and export again, or leave out --column.',
+      )
+    }
+    if (column && /\(\d+\)$/.test(column)) named(table, column)
+    return { index: table.columns.length, title: column ?? NEW_COLUMN, isNew: true, maximum: undefined }
+  }
+  const index = table.indexOf(title)
+  const possible = table.rows.find(isPointsPossible)?.[index]
+  return existing(index, maximumIn(possible, false))
+}
+
+/** Platforms add a number to an assignment's name: `Lab 6 (5501)`. Undefined when there is none, or more than one. */
+function withNumber(table: Table, name: string, before: string): string | undefined {
+  if (table.indexOf(name) >= 0) return name
+  const fitting = table.columns.filter((title) => plainTitle(title).startsWith(plainTitle(name) + before))
+  return fitting.length === 1 ? fitting[0] : undefined
+}
+
+function maximumIn(cell: string | undefined, isLimit: boolean): Maximum | undefined {
+  const value = numberIn(cell ?? '')
+  return value === undefined || value <= 0 ? undefined : { value, hasComma: cell!.includes(','), isLimit }
+}
+
+/** Canvas has a row for this above the students. */
+function isPointsPossible(cells: readonly string[]): boolean {
+  return cells.some((cell) => cell.trim() === POINTS_POSSIBLE)
+}
+
+function explainedBy<Result>(file: string, read: () => Result): Result {
+  try {
+    return read()
+  } catch (error) {
+    throw new Error(`${file}: ${(error as Error).message}`)
+  }
+}

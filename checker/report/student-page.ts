@@ -1,0 +1,102 @@
+/** The report for a learner: the output of `npm run lab`, as text and as one HTML page without scripts. */
+import { indent } from '#course/terminal/layout.ts'
+import { type FinalGrade, type FinalStep, finalSteps, totalOf } from '../grade/final-grade.ts'
+import { describeProgress, progressIn } from '../grade/lesson-progress.ts'
+import { isHidden } from '../judge/hidden-tests.ts'
+import { INCIDENTS_FOLDER, isIncident } from '../shared/incident-steps.ts'
+import type { LabGrade, StepGrade, SubmissionGrade } from '../shared/results.ts'
+import { pageOf } from './page.ts'
+import { escapeMarkup, plainLine, plainText } from './plain-text.ts'
+import { sandboxNote } from './sandbox-note.ts'
+
+export function studentText(grade: SubmissionGrade, final: FinalGrade): string {
+  const lines = [plainLine(grade.name), ...remarks(grade, final), '']
+  for (const lab of grade.labs) {
+    lines.push(headingOf(lab), '')
+    for (const step of toldSteps(lab, final)) {
+      lines.push(`${MARKS[kindOf(step)]} ${step.step.padEnd(4)} ${titleOf(step)}: ${summaryOf(grade, step)}`)
+      const report = reportOf(step)
+      if (report !== '') lines.push('', ...indent(report.split('\n'), 6), '')
+    }
+    lines.push('')
+  }
+  return lines.join('\n')
+}
+
+export function studentPage(grade: SubmissionGrade, final: FinalGrade): string {
+  const about = remarks(grade, final).map((line) => `<p>${escapeMarkup(line)}</p>`)
+  return pageOf(grade.name, [...about, ...grade.labs.map((lab) => labSection(grade, lab, final))].join('\n'))
+}
+
+function remarks({ status, reason, group, labs, replaced = [] }: SubmissionGrade, final: FinalGrade): string[] {
+  const untold = totalOf(final.steps.filter(({ step }) => final.hidden === 'nothing' && isHidden(step)))
+  return [
+    final.isExcused ? 'Excused: there is no grade' : describePoints(final),
+    ...(untold.points + untold.maxPoints > 0 ? [`Tests that are not listed: ${describePoints(untold)}`] : []),
+    ...(group ? [`Handed in by ${plainLine(group)}`] : []),
+    ...(status === 'graded' ? [] : [`${status}: ${plainLine(reason ?? '')}`]),
+    ...final.notes.map(plainLine),
+    ...(replaced.length > 0 ? [`${replaced.length} earlier submissions do not count`] : []),
+    ...sandboxNote(labs),
+  ]
+}
+
+function labSection(grade: SubmissionGrade, lab: LabGrade, final: FinalGrade): string {
+  const steps = toldSteps(lab, final).map((step) => {
+    const title = `<span class="${kindOf(step)}">${MARKS[kindOf(step)]}</span> ${step.step} ${escapeMarkup(titleOf(step))}`
+    const line = `${title} <small>${escapeMarkup(summaryOf(grade, step))}</small>`
+    const report = reportOf(step)
+    if (report === '') return `<p class="step">${line}</p>`
+    const open = kindOf(step) === 'bad' ? ' open' : ''
+    return `<details${open}><summary>${line}</summary><pre>${escapeMarkup(report)}</pre></details>`
+  })
+  return `<section><h2>${escapeMarkup(headingOf(lab))}</h2>\n${steps.join('\n')}\n</section>`
+}
+
+function headingOf({ lab, name, title }: LabGrade): string {
+  return name === INCIDENTS_FOLDER ? title : `Lab ${lab} · ${title}`
+}
+
+/** The steps as the student may see them. */
+export function toldSteps(lab: LabGrade, final: FinalGrade): (StepGrade & FinalStep)[] {
+  const steps = finalSteps(lab, final)
+  if (final.hidden === 'all') return steps
+  return steps
+    .filter(({ step }) => final.hidden === 'count' || !isHidden(step))
+    .map((step) => (isHidden(step.step) ? { ...step, detail: '', report: '', groups: [] } : step))
+}
+
+const MARKS = { good: '✔', bad: '✖', open: '○' } as const
+
+export function kindOf({ status }: StepGrade): keyof typeof MARKS {
+  if (status === 'passed') return 'good'
+  return status === 'not begun' || status === 'begun' || status === 'skipped' ? 'open' : 'bad'
+}
+
+function titleOf({ title, star }: StepGrade): string {
+  return `${title}${star ? ' ★' : ''}`
+}
+
+export function summaryOf(grade: SubmissionGrade, step: StepGrade & FinalStep): string {
+  const progress = progressIn(grade, step)
+  return `${resultOf(step)}, ${describePoints(step)}${progress ? `; ${describeProgress(progress)}` : ''}`
+}
+
+function resultOf({ status, share, passed, total, leftOut }: StepGrade & FinalStep): string {
+  if (share) return `${share.passed} of ${share.total} ${share.unit} pass`
+  if (status !== 'wrong' || total === 0) return status
+  return `${passed} of ${total} tests pass${leftOut ? ` (the checker leaves out ${leftOut} more)` : ''}`
+}
+
+function describePoints({ points, maxPoints }: Pick<FinalStep, 'points' | 'maxPoints'>): string {
+  return maxPoints === 0 && points > 0 ? `${points} bonus points` : `${points} of ${maxPoints} points`
+}
+
+/** The report of an incident has the commands, which are of interest whatever the result. */
+function reportOf({ step, status, report, detail, share, groups = [] }: StepGrade & FinalStep): string {
+  if (status === 'passed' && !isIncident(step)) return ''
+  const marks = share ? groups.map(({ name, passed }) => `${passed ? MARKS.good : MARKS.bad} ${name}`) : []
+  return plainText(
+    [...(marks.length > 0 ? ['Groups of tests', ...indent(marks, 2), ''] : []), report || detail].join('\n'),
+  )
+}

@@ -1,0 +1,101 @@
+/** Grades as a table in the terminal, after the instructor's decisions. */
+import { padEnd } from '#course/terminal/layout.ts'
+import type { Paint } from '#course/terminal/paint.ts'
+import { finalGrade, finalSteps, totalOf } from '../grade/final-grade.ts'
+import { describeProgress, progressOf } from '../grade/lesson-progress.ts'
+import { createNamer } from '../intake/roster.ts'
+import type { Decisions } from '../shared/decisions.ts'
+import type { LabGrade, StepGrade, SubmissionGrade } from '../shared/results.ts'
+import { plainLine, plainText } from './plain-text.ts'
+import { sandboxNote } from './sandbox-note.ts'
+
+const MIN_CELL = 4
+
+/** Marks in the table for a step without points. */
+const MARKS: Readonly<Record<string, string>> = {
+  'not begun': '·',
+  begun: '○',
+  skipped: '↷',
+  broken: '!',
+  timeout: 'T',
+  output: 'O',
+  memory: 'M',
+  error: 'E',
+}
+const LEGEND =
+  '· not begun  ○ begun  0 wrong  ! does not run  T time limit  O output limit  M memory limit  E error  ↷ not judged'
+
+export function tableOf(grades: readonly SubmissionGrade[], paint: Paint, decisions?: Decisions): string {
+  const nameOf = createNamer(grades)
+  const steps = columnsOf(grades)
+  const rows = grades.map((grade) => ({ grade, final: finalGrade(grade, decisions) }))
+  const titles = steps.map((step) => `.${step}`)
+  const numbers = rows.flatMap(({ final }) => final.steps.map(({ points }) => String(points)))
+  const cellWidth = [...titles, ...numbers].reduce((width, text) => Math.max(width, text.length + 1), MIN_CELL)
+  const columns = titles.map((title) => title.padStart(cellWidth)).join('')
+  const titleWidth = Math.max(24, ...grades.flatMap((grade) => grade.labs.map((lab) => lab.title.length + 7)))
+  const lines = ['', `  ${paint.quiet(`${' '.repeat(titleWidth - 2)}${columns}   points`)}`]
+  for (const { grade, final } of rows) {
+    const name = plainLine(nameOf(grade))
+    const total = final.isExcused
+      ? 'excused'
+      : `${final.questions.length > 0 ? '?' : final.points} of ${final.maxPoints}`
+    const remarks = [
+      ...final.notes.map((note) => `    ${plainLine(note)}`),
+      ...(grade.remarks ?? []).map((remark) => `    ${plainLine(remark)}`),
+      ...final.questions.map((question) => `    ${paint.bad('?')} ${plainText(question).replaceAll('\n', ' ')}`),
+    ]
+    if (grade.status !== 'graded') {
+      lines.push(
+        `  ${padEnd(paint.strong(name), titleWidth)}${paint.bad(grade.status)}: ${plainLine(grade.reason ?? '')}`,
+        ...(final.counts && grade.status === 'rejected' ? [`    ${total}`] : []),
+        ...remarks,
+        '',
+      )
+      continue
+    }
+    lines.push(`  ${padEnd(paint.strong(name), titleWidth - 2 + steps.length * cellWidth)}   ${paint.strong(total)}`)
+    for (const lab of grade.labs) {
+      lines.push(labRow({ ...lab, steps: finalSteps(lab, final) }, titleWidth, cellWidth, steps, paint))
+    }
+    for (const each of progressOf(grade)) lines.push(`    ${each.step.step} ${describeProgress(each)}`)
+    lines.push(...remarks)
+    for (const source of grade.replaced ?? [])
+      lines.push(`    does not count, replaced by a later submission: ${plainLine(source)}`)
+    lines.push('')
+  }
+  const notes = sandboxNote(grades.flatMap(({ labs }) => labs)).map((note) => `  ${note}`)
+  return [...lines, `  ${paint.quiet(LEGEND)}`, ...notes, ''].join('\n')
+}
+
+/** The numbers of all steps after the lab's: `2` of step 3.2, and `2h` of its hidden tests. */
+function columnsOf(grades: readonly SubmissionGrade[]): string[] {
+  const numbers = grades.flatMap(({ labs }) => labs.flatMap((lab) => lab.steps.map(numberOf)))
+  return [...new Set(numbers)].sort((a, b) => a.localeCompare(b, 'en', { numeric: true }))
+}
+
+function numberOf({ step }: StepGrade): string {
+  return step.split('.')[1] ?? step
+}
+
+function labRow(
+  lab: LabGrade,
+  titleWidth: number,
+  cellWidth: number,
+  columns: readonly string[],
+  paint: Paint,
+): string {
+  const cells = columns
+    .map((column) => lab.steps.find((step) => numberOf(step) === column))
+    .map((step) => (step ? cell(step, cellWidth, paint) : ' '.repeat(cellWidth)))
+    .join('')
+  const { points, maxPoints } = totalOf(lab.steps)
+  return `    ${padEnd(`${lab.lab}  ${lab.title}`, titleWidth - 4)}${cells}   ${points} of ${maxPoints}`
+}
+
+function cell(step: StepGrade, width: number, paint: Paint): string {
+  const text = step.points !== 0 ? String(step.points) : (MARKS[step.status] ?? '0')
+  const padded = text.padStart(width)
+  if (step.points > 0) return paint.good(padded)
+  return step.status === 'not begun' ? paint.quiet(padded) : paint.bad(padded)
+}

@@ -1,0 +1,135 @@
+/**
+ * Everything that a run leaves for people and platforms, beside the results that it has kept.
+ *
+ * Reports and the gradebook have only the submissions and steps of this run. `results.json` and `junit.xml` have all
+ * that the folder knows.
+ */
+
+import { join } from 'node:path'
+import { finalGrade } from '../grade/final-grade.ts'
+import { isInChapter } from '../grade/lesson-progress.ts'
+import { fileNameOf, openStore, writeWhole } from '../grade/store.ts'
+import { isFromMoodle } from '../intake/owners.ts'
+import { createNamer, type Roster } from '../intake/roster.ts'
+import type { Isolation } from '../judge/sandbox/isolate.ts'
+import type { Decisions } from '../shared/decisions.ts'
+import type { SubmissionGrade } from '../shared/results.ts'
+import type { Student } from '../shared/submission.ts'
+import { type ClassRow, classPage } from './class-page.ts'
+import type { CopiedPair } from './copies/find-copies.ts'
+import { groupCopies } from './copies/group-copies.ts'
+import { copiesPage } from './copies-page.ts'
+import { jsonOf, junitOf } from './formats.ts'
+import { type FilledGradebook, fillGradebook, gradesTable, hasGrade } from './gradebook.ts'
+import type { ClassLessons } from './lessons-section.ts'
+import { plainJson, plainLine } from './plain-text.ts'
+import { studentPage, studentText } from './student-page.ts'
+
+export interface ReportOptions {
+  readonly decisions?: Decisions | undefined
+  /** Export of Canvas or Moodle to fill in. */
+  readonly gradebook?: string | undefined
+  /** Its column for these points. */
+  readonly column?: string | undefined
+  readonly copies?: readonly CopiedPair[] | undefined
+  readonly lessons?: ClassLessons | undefined
+  readonly roster?: Roster | undefined
+  /** Students who have handed in, but whose work was left out of the run. */
+  readonly unjudged?: readonly Student[]
+  /** Sentences about the run for the class page. */
+  readonly remarks?: readonly string[]
+}
+
+/** Returns what the instructor should know, as sentences. */
+export function writeReports(
+  folder: string,
+  grades: readonly SubmissionGrade[],
+  isolation: Isolation,
+  options: ReportOptions = {},
+): string[] {
+  const { decisions, gradebook, column, copies = [], lessons, roster, remarks = [] } = options
+  const byName = grades.toSorted((a, b) => a.name.localeCompare(b.name))
+  const rows: ClassRow[] = byName.map((grade) => ({ grade, final: finalGrade(grade, decisions) }))
+  const write = (name: string, text: string) => writeWhole(join(folder, name), text)
+  for (const { grade, final } of rows) {
+    write(`${fileNameOf(grade.id)}.html`, studentPage(grade, final))
+    write(`${fileNameOf(grade.id)}.txt`, studentText(grade, final))
+  }
+  const kept = new Map(
+    openStore(folder)
+      .readAll()
+      .map((grade) => [grade.id, grade]),
+  )
+  const all = grades.map((grade) => kept.get(grade.id) ?? grade)
+  for (const { id } of grades) kept.delete(id)
+  all.push(...kept.values())
+
+  const filled = gradebook ? fillGradebook(gradebook, rows, column, roster) : undefined
+  const sentences = [...aboutPeople(rows, [...kept.values()], options), ...(filled ? aboutGradebook(filled) : [])]
+  const groups = groupCopies(copies.filter(({ isCheckpoint }) => !isCheckpoint))
+  const checkpoints = copies.filter(({ isCheckpoint }) => isCheckpoint)
+  const counts = { groups: groups.length, checkpoints: checkpoints.length }
+  write('class.html', classPage(rows, counts, [...sentences, ...remarks], lessons))
+  write('copies.html', copiesPage(groups, checkpoints))
+  write('grades.csv', gradesTable(rows))
+  if (filled) write('gradebook.csv', filled.text)
+  write('junit.xml', junitOf(all))
+  // Last, so that a program that waits for it finds everything else.
+  write('results.json', `${plainJson(jsonOf(all, isolation))}\n`)
+  return sentences
+}
+
+/** @param earlier the grades in the folder that are not from this run */
+function aboutPeople(rows: readonly ClassRow[], earlier: readonly SubmissionGrade[], options: ReportOptions): string[] {
+  const { decisions = {}, roster = [], unjudged = [] } = options
+  const students: readonly Student[] = [...rows.map(({ grade }) => grade), ...unjudged]
+  const nameOf = createNamer([...students, ...roster])
+  const namesOf = (isMeant: (row: ClassRow) => boolean) => rows.filter(isMeant).map(({ grade }) => nameOf(grade))
+  const ids = new Set(students.map(({ id }) => id))
+  const isAbsent = ({ id }: { readonly id: string }) => !ids.has(id)
+  const hasNoTime = ({ grade: { id, submitted, entry }, grade }: ClassRow) => {
+    const own = decisions.students?.[id]
+    // Canvas has no times, but marks late submissions.
+    const isFromCanvas = entry !== undefined && !isFromMoodle(grade)
+    return (own?.late_days ?? own?.submitted ?? submitted) === undefined && !isFromCanvas && !grade.late
+  }
+  const isZero = (row: ClassRow) => hasGrade(row) && row.final.points === 0 && !isOnlyInChapters(row.grade)
+  const unused = [
+    ...Object.keys(decisions.students ?? {}).filter((id) => !ids.has(id)),
+    ...Object.keys(decisions.owners ?? {}).filter((key) => !students.some(({ decidedAs }) => decidedAs === key)),
+  ]
+  return [
+    ...sentence(
+      'In doubt until you answer the questions in class.html',
+      namesOf(({ final }) => final.questions.length > 0),
+    ),
+    ...sentence('With 0 points, although files were handed in', namesOf(isZero)),
+    ...sentence('In your decisions, but without a submission', unused),
+    ...sentence('On the roster, but nothing was handed in', roster.filter(isAbsent).map(nameOf)),
+    ...sentence('Handed in, but not judged yet', unjudged.map(nameOf)),
+    ...sentence('Only in earlier runs, and not counted here', roster.length > 0 ? [] : earlier.map(nameOf)),
+    ...sentence('Without a time of submission, so counted as on time', decisions.due ? namesOf(hasNoTime) : []),
+  ]
+}
+
+/** A chapter gives its points at the end, so 0 points are usual in the middle of one. */
+function isOnlyInChapters(grade: SubmissionGrade): boolean {
+  const steps = grade.labs.flatMap((lab) => lab.steps)
+  const others = steps.filter((step) => !isInChapter(grade, step))
+  return others.length < steps.length && others.every(({ status }) => status === 'not begun')
+}
+
+function aboutGradebook(filled: FilledGradebook): string[] {
+  return [
+    ...sentence('New column in the gradebook', filled.isNew ? [filled.title] : []),
+    ...sentence('Excused, so the gradebook stays as it was', filled.excused),
+    ...sentence(`With other points than before in "${filled.title}"`, filled.changed),
+    ...sentence('In the gradebook, but without points from this run', filled.withoutPoints),
+    ...sentence('With points, but without a row in the gradebook', filled.withoutRow),
+    ...sentence('With more points than the gradebook takes, so they get its maximum', filled.aboveMaximum),
+  ]
+}
+
+function sentence(beginning: string, names: readonly string[]): string[] {
+  return names.length > 0 ? [`${beginning}: ${names.map(plainLine).join('; ')}`] : []
+}

@@ -1,0 +1,98 @@
+/** The results of a step, a lab and a submission, as the judge gives them and the result files keep them. */
+import type { StepStatus } from '#course/runner/outcomes/outcome.ts'
+import type { AmbiguousFile, Doubt, LessonHistory, Student } from './submission.ts'
+
+export type IsolationName = 'process' | 'namespace' | 'docker' | 'pod'
+
+export interface JudgedStep {
+  readonly step: string
+  readonly status: GradeStatus
+  readonly passed: number
+  /** Without the tests that were left out. */
+  readonly total: number
+  /** The number of tests that `npm run lab` runs, and the checker cannot. */
+  readonly leftOut?: number
+  /** The titles of the tests that have found a mistake. */
+  readonly failed?: readonly string[]
+  /** For partial credit. A step that passes has none, and neither has that of a chapter. */
+  readonly groups?: readonly TestGroup[]
+  /** The first failure, for humans. */
+  readonly detail: string
+  /** The output of `npm run lab` for a step that does not pass. */
+  readonly report: string
+}
+
+export type GradeStatus = StepStatus | 'timeout' | 'output' | 'memory' | 'error'
+
+export interface TestGroup {
+  readonly name: string
+  readonly passed: boolean
+}
+
+export interface LessonProgress {
+  /** The position of the highest lesson that passes, or 0. */
+  readonly highest: number
+  /** Its name, which stays when a later version inserts a lesson. */
+  readonly name?: string | undefined
+  /** How many lessons the chapter has. */
+  readonly count: number
+}
+
+export interface StepGrade extends JudgedStep {
+  readonly title: string
+  readonly star: boolean
+  readonly points: number
+  readonly maxPoints: number
+  /** Why the judge leaves the points to the instructor. */
+  readonly doubt?: string
+  /** Only the step of a chapter has it, if its file is begun. It gives points only as partial credit. */
+  readonly lessons?: LessonProgress
+}
+
+export interface LabGrade {
+  readonly lab: number
+  readonly name: string
+  readonly title: string
+  readonly steps: readonly StepGrade[]
+  /** Processor time that the run has used: it tells code that does not finish from a machine that is busy. */
+  readonly processorMs: number
+  /**
+   * False when the tests ran beside the submission's code, which could have tampered with them: the points are
+   * provisional.
+   */
+  readonly judgedApart: boolean
+  /** The sandbox of the code. Undefined if no code ran. */
+  readonly sandbox?: IsolationName
+  /** Lines that reach for more than the lab needs, for the instructor to look at. */
+  readonly reaches?: readonly string[]
+  /** `RUN_SEED=… npm run lab 3.1` gives random tests the same numbers again. */
+  readonly seed?: number
+}
+
+export interface KeptStep extends StepGrade {
+  /** A hash of everything that the result depends on: with the same hash, the step need not be judged again. */
+  readonly key: string
+  /** It did not finish when it was judged alone either, so this is its result. */
+  readonly triedAlone?: true
+}
+
+export interface KeptLab extends LabGrade {
+  readonly steps: readonly KeptStep[]
+}
+
+export interface SubmissionGrade extends Omit<Student, 'claimed'> {
+  readonly path: string
+  /** `rejected`: the submission is at fault. `error`: the grader is, and an earlier grade stays. */
+  readonly status: 'graded' | 'rejected' | 'error'
+  /** Why it was not graded. */
+  readonly reason?: string
+  readonly points: number
+  readonly maxPoints: number
+  readonly labs: readonly KeptLab[]
+  /** Earlier submissions of the same student, which do not count. */
+  readonly replaced?: readonly string[]
+  readonly ambiguous?: readonly AmbiguousFile[]
+  readonly doubts?: readonly Doubt[]
+  readonly remarks?: readonly string[]
+  readonly lessonHistory?: LessonHistory
+}

@@ -1,0 +1,62 @@
+/** What the intake finds out: the files of a submission, whose they are, and what is in doubt about them. */
+
+/** A learner's files as text, by lab folder name and path under `src`. */
+export interface Submission {
+  readonly labs: ReadonlyMap<string, ReadonlyMap<string, string>>
+}
+
+export interface Owner {
+  /** The platform's id of the student. Undefined for other names. */
+  readonly id?: string
+  readonly name: string
+  /** The time of the submission, as the platform writes it. */
+  readonly submitted?: string
+  /** The name of the submission in Moodle or Canvas, for the upload of a report. */
+  readonly entry?: string
+  /** Canvas says that the submission is late, but not by how much. */
+  readonly late?: true
+}
+
+export interface Student extends Owner {
+  readonly id: string
+  /** The student's own due date on the platform. */
+  readonly due?: string
+  /** True if the id is from the submission itself. It must never replace the submission of another student. */
+  readonly claimed?: true
+  /** The reason why the roster has no match. */
+  readonly question?: string
+  /** An assumption behind the match, for the instructor to check. */
+  readonly assumption?: string
+  /** The name of the group that has handed in the submission. */
+  readonly group?: string
+  /** The key under `owners` that has decided whose the submission is. */
+  readonly decidedAs?: string
+}
+
+/** A question about the points of a step that the files raise, whatever the judge says. */
+export interface Doubt {
+  readonly step: string
+  readonly text: string
+  /** The question matters only with this result. */
+  readonly onlyIf?: 'passed' | 'failed'
+}
+
+/** A file in several versions, of which another one may be the intended one. */
+export interface AmbiguousFile {
+  /** Under the lab's `src`. */
+  readonly path: string
+  readonly steps: readonly string[]
+}
+
+/** What the record and the file say about one chapter: see `intake/lesson-history.ts`. */
+export interface ChapterHistory {
+  /** The positions of the lessons whose checkpoint the student has taken, in order. */
+  readonly checkpoints: readonly number[]
+  /** How many lessons the student has passed with their own code. Undefined if the record has nothing on the chapter. */
+  readonly written?: number
+  /** In how many lessons they have only answered, or watched our lines. */
+  readonly watched?: number
+}
+
+/** By the id of the chapter's step. */
+export type LessonHistory = Readonly<Record<string, ChapterHistory>>
