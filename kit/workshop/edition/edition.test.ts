@@ -258,6 +258,35 @@ describe('a kit for a class that is written again', () => {
     expect(readFileSync(join(student, 'README.md'), 'utf8')).toBe('My course, merged')
   })
 
+  it.each([
+    ['kit', true],
+    ['kit/cluster/boot.ts', true],
+    ['solutions', true],
+    ['package.json', true],
+    ['labs', true],
+    ['labs/03-scheduler', true],
+    ['labs/03-scheduler/.stubs', true],
+    ['labs/03-scheduler/given', true],
+    ['labs/03-scheduler/src/queue.ts', true],
+    ['labs/03-scheduler/tests', true],
+    ['labs/03-scheduler/tests/queue-1.test.ts', false],
+    ['labs/03-scheduler/lessons', false],
+    ['labs/03-scheduler/README.md', false],
+  ])('brings back %s only if the edition needs it to run: %s', (path, isNeeded) => {
+    const classroom = join(folder, 'classroom')
+    const files = edition('1', ['pop'])
+    const ofLab = ['given/types.ts', 'lessons/one.yaml', 'README.md'].map((file) => `labs/03-scheduler/${file}`)
+    for (const file of ['kit/cluster/boot.ts', 'solutions/packed.js', 'package.json', ...ofLab]) files.set(file, '')
+    writeEdition(classroom, files, new Map(), 'beside')
+    rmSync(join(classroom, path), { recursive: true })
+    expect(isFree(classroom)).toBe(true)
+
+    const { notes } = writeEdition(classroom, files, new Map(), 'beside')
+
+    expect(existsSync(join(classroom, path))).toBe(isNeeded)
+    expect(notes).toEqual([expect.stringContaining(isNeeded ? 'is back' : 'stays removed')])
+  })
+
   it('does not overwrite other files', () => {
     expect(isFree(join(folder, 'new'))).toBe(true)
     mkdirSync(join(folder, '.git'))

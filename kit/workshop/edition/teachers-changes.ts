@@ -1,6 +1,6 @@
 /**
  * A teacher's folder is handed out as it is. So a new version must not undo what the teacher has changed or removed
- * there, and must leave no files to merge in it.
+ * there, and must leave no files to merge in it. Only what the edition needs to run comes back.
  */
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
@@ -11,6 +11,12 @@ import { WITHOUT_RECIPES } from './recipes.ts'
 export const MINE = /\.mine(-\d+)?$/
 /** These are merged part by part, or generated. */
 const MERGED = /^labs\/[^/]+\/(src\/|\.stubs)/
+const NEEDED = [
+  /^(kit|solutions)(\/|$)/,
+  /^(package(-lock)?\.json|tsconfig.*\.json|vitest\.config\.ts|\.npmrc)$/,
+  // A teacher may take a guide, lessons or a step's tests out of a lab. `--labs` leaves out a whole lab.
+  /^labs(?!.*(\/lessons(\/|$)|\.md$|\.test\.ts$))/,
+]
 
 /** The files that the teacher has changed or added, with their entries. */
 export function changedFiles(base: Tree, mine: Tree): [path: string, entry: Entry][] {
@@ -26,6 +32,10 @@ export function removedPaths(folder: string, handedOut: readonly string[]): stri
   })
   // The flag decides about this one.
   return [...new Set(removed)].filter((path) => path !== WITHOUT_RECIPES)
+}
+
+export function isNeeded(path: string): boolean {
+  return NEEDED.some((pattern) => pattern.test(path))
 }
 
 export function isBelow(path: string, places: readonly string[]): boolean {

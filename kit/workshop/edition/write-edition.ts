@@ -12,7 +12,7 @@ import { renameSync } from '#kit/system/files.mjs'
 import { SHOP_MANIFEST } from '../../examples/shop/releases.ts'
 import { mergeVersions } from '../update/merge-versions.ts'
 import type { Tree } from '../update/repository.ts'
-import { changedFiles, isBelow, MINE, removedPaths } from './teachers-changes.ts'
+import { changedFiles, isBelow, isNeeded, MINE, removedPaths } from './teachers-changes.ts'
 
 const REPLACED = ['checker', 'kit', 'labs', 'solutions']
 /** Hashes of the files as they were handed out: where one differs, somebody has changed it. */
@@ -56,7 +56,9 @@ export function writeEdition(
   const hashes = isOld ? readHashes(folder, notes) : undefined
   const { base, mine } = isOld ? readWork(folder, hashes, treeOf) : { base: new Map(), mine: new Map() }
   const isTeachers = backups === 'beside'
-  const removed = isTeachers ? removedPaths(folder, Object.keys(hashes ?? {})) : []
+  const gone = isTeachers ? removedPaths(folder, Object.keys(hashes ?? {})) : []
+  const removed = gone.filter((path) => !isNeeded(path))
+  const restored = gone.filter((path) => isNeeded(path) && [...target.keys()].some((file) => isBelow(file, [path])))
   const changed = changedFiles(base, mine)
   const ofTeacher = String(edition.get(TEACHERS_VERSIONS) ?? '').split('\n')
   for (const [path, entry] of changed) if (ofTeacher.includes(entry.id)) base.set(path, entry)
@@ -64,7 +66,7 @@ export function writeEdition(
   const newer = kept.filter(([path, { id }]) => ![id, base.get(path)?.id].includes(target.get(path)!.id))
   // The teacher's file wins if the kit's seems not to have changed.
   for (const [path] of kept) base.set(path, target.get(path)!)
-  for (const lab of isOld ? labNames(folder) : []) {
+  for (const lab of existsSync(join(folder, 'labs')) && isOld ? labNames(folder) : []) {
     const own = [...mine.keys()].filter((path) => path.startsWith(`labs/${lab}/src/`))
     if ([...target.keys()].some((path) => path.startsWith(`labs/${lab}/src/`))) continue
     if (own.some((path) => mine.get(path)!.id !== base.get(path)?.id)) {
@@ -104,6 +106,7 @@ export function writeEdition(
     ),
     ...unmerged.map((path) => `${path} is now in the previous version, so that you do not hand it out`),
     ...removed.map((path) => `${path} stays removed`),
+    ...restored.map((path) => `${path} is back, because the edition cannot run without it`),
     ...merged.notes.map((note) => note.replace(/yours is kept as .*/, 'yours is in the previous version')),
   )
   return { previous, carried: [...carried], notes }
@@ -170,6 +173,7 @@ export function isFree(folder: string): boolean {
 }
 
 export function hasEdition(folder: string): boolean {
+  if (existsSync(join(folder, HANDED_OUT))) return true
   return (
     existsSync(join(folder, 'labs')) && labNames(folder).some((lab) => existsSync(join(folder, 'labs', lab, STUBS)))
   )
