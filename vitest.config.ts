@@ -48,7 +48,7 @@ const slow = [
   'kit/verification/etcd/{differential,initial-snapshot,linearizability,membership,move-leader,pre-vote,snapshots}.wire.test.ts',
   'kit/verification/etcd/{etcdctl-maintenance,watch-guarantees}.wire.test.ts',
   'kit/verification/etcd/{soak,soak-mutants}.test.ts',
-  'kit/verification/first-day.wire.test.ts',
+  'kit/verification/{first-day,folder-sequences}.wire.test.ts',
   'kit/verification/guides/*.test.ts',
   'kit/verification/kubelet/{containerd,private-images}.docker.test.ts',
   'kit/verification/recordings/controllers/more-scenarios.test.ts',

@@ -194,7 +194,8 @@ async function runBoot(boot: Boot): Promise<boolean> {
 
 /** A new cluster may have a predecessor in the same place, whose folder was deleted without its volume. */
 async function claimData({ docker, directory, warn }: Boot): Promise<void> {
-  if (volumeOf(directory)) return claimVolume(docker, directory, warn)
+  await claimVolume(docker, directory, warn)
+  if (volumeOf(directory)) return
   for (const leftover of await findLeftovers(docker, [])) {
     if (leftover.folder === directory.root) warn(`This cluster starts empty. ${describeLeftover(leftover)}`)
   }

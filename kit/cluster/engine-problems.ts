@@ -39,7 +39,7 @@ async function missingImages(docker: Dockerode, directory: ClusterDirectory): Pr
   const missing = IMAGES_OF_PODS.filter((image) => !present.some((name) => name.endsWith(image)))
   if (missing.length === 0) return undefined
   return (
-    `The engine lacks images of the kit, as after "docker system prune": ${missing.join(', ')}. Pods cannot pull ` +
+    `The engine lacks images of the kit, as after "docker system prune --all": ${missing.join(', ')}. Pods cannot pull ` +
     `them. To make them again, type "npm run cluster -- down${nameFlag(directory.name)}", and then ` +
     `"${startCommand(directory)}".`
   )

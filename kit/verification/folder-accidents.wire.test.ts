@@ -1,6 +1,6 @@
 /** A cluster's data belongs to one folder and one engine, whatever happens to either. The engines are mocks. */
 import { spawnSync } from 'node:child_process'
-import { cpSync, existsSync, renameSync, rmSync } from 'node:fs'
+import { cpSync, existsSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { clusterDirectory, createDirectories, readJsonFile, writeJsonFile } from '#cluster/cluster-directory.ts'
@@ -8,6 +8,7 @@ import { problemAtEngine } from '#cluster/engine-problems.ts'
 import { claimVolume, ensureVolume } from '#cluster/host/host-volume.ts'
 import { recordFailure, recordStart } from '#cluster/last-start.ts'
 import { CLUSTER_LABEL, FOLDER_LABEL } from '#cluster/network/network.ts'
+import { inodeOf } from '#cluster/other-folders.ts'
 import { runningState } from '#cluster/running-state.ts'
 import type { ClusterState } from '#cluster/supervisor.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
@@ -58,10 +59,13 @@ async function start(kit: string, { docker, address } = engine) {
   return { volume, said: warnings.join('\n') }
 }
 
-function addContainers(kit: string): void {
+function addContainers(kit: string, isStopped = false): void {
   const Labels = { [CLUSTER_LABEL]: 'default' }
   engine.items.networks.push({ Name: 'bm-default', Labels: { ...Labels, [FOLDER_LABEL]: clusterIn(kit).root } })
-  engine.items.containers.push({ Name: 'bm-default-node-1', Labels }, { Name: 'bm-default-node-2', Labels })
+  engine.items.containers.push(
+    { Name: 'bm-default-node-1', Labels, isStopped },
+    { Name: 'bm-default-node-2', Labels, isStopped },
+  )
 }
 
 describe.runIf(process.platform === 'linux')('a copy of the folder', () => {
@@ -87,7 +91,7 @@ describe.runIf(process.platform === 'linux')('a copy of the folder', () => {
     const { volume } = await start('original')
     copy('original', 'copy')
     rename('original', 'renamed')
-    expect(await type('copy', 'down --delete-data')).toContain(`${volume} stays`)
+    expect(await type('copy', 'down --delete-data')).toContain('The data stays')
     expect(await start('renamed')).toMatchObject({ volume })
   })
 
@@ -97,6 +101,26 @@ describe.runIf(process.platform === 'linux')('a copy of the folder', () => {
     rename('original', 'renamed')
     expect(await start('renamed')).toMatchObject({ volume })
     expect((await start('copy')).volume).not.toBe(volume)
+  })
+
+  it('takes the volume of an original that it cannot find only after the command that it names', async () => {
+    const { volume } = await start('original')
+    copy('original', 'copy')
+    expect(await type('copy', `adopt ${volume}`)).toContain('belongs to')
+    rename('original', 'renamed')
+    await expect(start('copy')).rejects.toThrow(`npm run cluster -- adopt ${volume}`)
+    expect(await type('stranger', `adopt ${volume}`)).toContain('has no data in the volume')
+    await type('copy', `adopt ${volume}`)
+    expect(await type('renamed', 'down --delete-data')).toContain(`${volume} stays`)
+    expect(await start('copy')).toEqual({ volume, said: '' })
+  })
+
+  it("does not delete the original's data from the original's path", async () => {
+    const { volume } = await start('kit')
+    rename('kit', 'kit.old')
+    copy('kit.old', 'kit')
+    expect(await type('kit', 'down --delete-data')).toContain('The data stays')
+    expect(await start('kit.old')).toMatchObject({ volume })
   })
 
   it('does not take a volume that is in use, even if it cannot see the original', async () => {
@@ -133,25 +157,63 @@ describe.runIf(process.platform === 'linux')('a renamed folder', () => {
     const claimed = claimVolume(engine.docker, clusterDirectory('backup', pathOf('kit')), () => {})
     await expect(claimed).rejects.toThrow('back to "default"')
   })
+})
 
-  it('opens the volume of a released version', async () => {
+describe.runIf(process.platform === 'linux')('the volume of a released version', () => {
+  const volume = 'bm-default-0a1b2c3d'
+
+  /** As e8ec336a and 2dae8ae9 have written it, or with the inode as d796a670 has. */
+  function writeReleased(hasInode: boolean): void {
     const directory = clusterIn('kit')
     createDirectories(directory)
-    // As e8ec336a and 2dae8ae9 have written them.
-    const volume = 'bm-default-0a1b2c3d'
-    writeJsonFile(join(directory.root, 'volume.json'), { name: volume, etcdMembers: 3 })
+    const later = hasInode ? { engine: engine.address, inode: inodeOf(directory.root) } : {}
+    writeJsonFile(join(directory.root, 'volume.json'), { name: volume, etcdMembers: 3, ...later })
     engine.items.volumes.push({ Name: volume, Labels: { 'brain-and-muscle.folder': directory.root } })
-    copy('kit', 'untouched')
+  }
+
+  it.each([false, true])('is opened and deleted by its folder, and not by a copy (inode: %s)', async (hasInode) => {
+    writeReleased(hasInode)
+    copy('kit', 'copy')
     expect(await start('kit')).toEqual({ volume, said: '' })
-    rmSync(pathOf('kit'), { recursive: true })
-    expect(await start('untouched')).toMatchObject({ volume })
+    rename('kit', 'renamed')
+    rename('copy', 'kit')
+    await expect(start('kit')).rejects.toThrow('may be a copy')
+    await type('renamed', 'down --delete-data')
+    expect(engine.names('volumes')).toEqual([])
+  })
+
+  it('follows a renamed folder that has its inode', async () => {
+    writeReleased(true)
+    rename('kit', 'renamed')
+    copy('renamed', 'kit')
+    await expect(start('kit')).rejects.toThrow('may be a copy')
+    expect(await start('renamed')).toMatchObject({ volume })
+  })
+
+  it('follows a renamed folder without an inode when the user says so', async () => {
+    writeReleased(false)
+    rename('kit', 'renamed')
+    await expect(start('renamed')).rejects.toThrow(`adopt ${volume}`)
+    await type('renamed', `adopt ${volume}`)
+    expect(await start('renamed')).toEqual({ volume, said: '' })
+  })
+})
+
+describe.runIf(process.platform === 'linux')('a damaged volume.json', () => {
+  it.each(['{"na', '{}'])('neither offers the volume for removal nor starts empty: %s', async (text) => {
+    const { volume } = await start('kit')
+    writeFileSync(join(clusterIn('kit').root, 'volume.json'), text)
+    expect(await type('other', `clean ${volume}`)).toContain('nothing was removed')
+    await expect(start('kit')).rejects.toThrow(/is damaged.*adopt VOLUME/)
+    await type('kit', `adopt ${volume}`)
+    expect(await start('kit')).toEqual({ volume, said: '' })
   })
 })
 
 describe.runIf(process.platform === 'linux')('a deleted folder', () => {
   it('has left things that "down" names, and that only "clean" removes', async () => {
     const { volume } = await start('kit')
-    addContainers('kit')
+    addContainers('kit', true)
     const other = await start('other')
     rmSync(pathOf('kit'), { recursive: true })
     const said = await type('other', 'down')
@@ -161,6 +223,15 @@ describe.runIf(process.platform === 'linux')('a deleted folder', () => {
     for (const command of commands) await type('other', command)
     expect(await type('third', `clean ${other.volume}`)).toContain('nothing was removed')
     expect(engine.items).toMatchObject({ volumes: [{ Name: other.volume }], networks: [], containers: [] })
+  })
+
+  it('is not cleaned while its containers run', async () => {
+    await start('kit')
+    addContainers('kit')
+    rmSync(pathOf('kit'), { recursive: true })
+    const said = await type('other', 'clean bm-default')
+    expect(said).toMatch(/still runs.*"docker stop bm-default-node-1 bm-default-node-2"/s)
+    expect(engine.names('containers')).toHaveLength(2)
   })
 
   it('has no data of which "down" could say that it is deleted', async () => {
@@ -196,7 +267,7 @@ describe.runIf(process.platform === 'linux')('an engine', () => {
     for (const image of ['pause:1', 'demo:1', 'shop:1', 'shop:2']) {
       engine.items.images.push({ Name: `brain-and-muscle/${image}`, Labels: {} })
     }
-    expect(await problemAtEngine(engine.docker, directory)).toContain('prune": brain-and-muscle/shop:3.')
+    expect(await problemAtEngine(engine.docker, directory)).toContain('prune --all": brain-and-muscle/shop:3.')
     engine.items.images.push({ Name: 'brain-and-muscle/shop:3', Labels: {} })
     expect(await problemAtEngine(engine.docker, directory)).toBeUndefined()
     vi.stubEnv('DOCKER_HOST', otherEngine.address)

@@ -4,11 +4,12 @@
  *
  * The volume has a random name, which `volume.json` keeps. So a new cluster never finds the data of a deleted one.
  *
- * Guarantee: a volume belongs to one folder. A copy of the folder has the same `volume.json`, so the engine keeps the
- * owner, in a label. Labels cannot be changed: a renamed folder leaves its path on a second, empty volume.
+ * The rule: a volume belongs to the folder that names it in `volume.json` and has the inode number that the engine keeps
+ * for it. A renamed folder keeps its number. A copy has another one, even at the original's path. Only the owner starts
+ * with a volume or deletes it. If the owner is not found, the user decides, with `adopt` or `clean`.
  */
 import { randomBytes } from 'node:crypto'
-import { rmSync } from 'node:fs'
+import { existsSync, rmSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import type Dockerode from 'dockerode'
 import { describeError } from '#kit/contracts/log.ts'
@@ -27,68 +28,96 @@ export interface VolumeRecord {
   readonly inode?: string
 }
 
+/** A volume, and its owner at the last start. Volumes of earlier versions have no `inode`. */
+interface Volume {
+  readonly name: string
+  readonly folder: string
+  readonly inode: string | undefined
+}
+
+const INODE_LABEL = 'brain-and-muscle.inode'
+/** Labels cannot be changed, so newer ones are on a second, empty volume. */
 const OWNER_SUFFIX = '.owner'
 
 export function volumeOf(directory: Pick<ClusterDirectory, 'root'>): VolumeRecord | undefined {
-  return readJsonFile<VolumeRecord>(recordFile(directory))
+  const record = readJsonFile<VolumeRecord>(recordFile(directory))
+  return typeof record?.name === 'string' ? record : undefined
 }
 
-/** The volumes of all clusters at this engine: the folder of each, by its name. */
-export async function volumeOwners(docker: Dockerode): Promise<Map<string, string>> {
+/** The volumes of all clusters at this engine, by name. */
+export async function clusterVolumes(docker: Dockerode): Promise<Map<string, Volume>> {
   const { Volumes } = await docker.listVolumes({ filters: { label: [FOLDER_LABEL] } })
-  const folders = new Map((Volumes ?? []).map(({ Name, Labels }) => [Name, Labels[FOLDER_LABEL]!]))
-  const withData = [...folders].filter(([name]) => !name.endsWith(OWNER_SUFFIX))
-  return new Map(withData.map(([name, folder]) => [name, folders.get(name + OWNER_SUFFIX) ?? folder]))
+  const labels = new Map((Volumes ?? []).map(({ Name, Labels }) => [Name, Labels]))
+  const volumes = new Map<string, Volume>()
+  for (const [name, first] of labels) {
+    const { [FOLDER_LABEL]: folder, [INODE_LABEL]: inode } = labels.get(name + OWNER_SUFFIX) ?? first
+    if (!name.endsWith(OWNER_SUFFIX)) volumes.set(name, { name, folder: folder!, inode })
+  }
+  return volumes
 }
 
-/** Whether the cluster in this folder still has its data in this volume. One of another user may. */
-export function usesVolume(root: string, name: string): boolean {
+/** Whether this folder names the volume, or may do so: its record is damaged, or belongs to another user. */
+export function mayUseVolume(root: string, name: string): boolean {
   try {
     checkAccess({ root })
   } catch {
     return true
   }
-  return volumeOf({ root })?.name === name
+  return volumeOf({ root })?.name === name || isDamaged({ root })
 }
 
-/**
- * Before a start: a renamed folder takes its volume along, and a copy lets go of the original's. Throws if the data is
- * not on this engine, because the cluster would then start empty.
- */
+/** Before a start. Throws if the cluster would start empty without being a copy, or with data that may be another's. */
 export async function claimVolume(docker: Dockerode, directory: ClusterDirectory, warn: (text: string) => void) {
-  const record = volumeOf(directory)
-  if (!record) return
-  const { name } = record
-  const owner = (await volumeOwners(docker)).get(name)
-  if (owner === undefined) {
+  const flag = nameFlag(directory.name)
+  const beginAgain = `To begin again with an empty cluster: npm run cluster -- down --delete-data${flag}`
+  if (isDamaged(directory)) {
     throw new Error(
-      `${notOnThisEngine(record)}\nIf you have changed the Docker context, change it back: "docker context ls" lists ` +
-        'the contexts. If the volume was removed, as by "docker volume prune", the data is lost.\n' +
-        `To begin again with an empty cluster: npm run cluster -- down --delete-data${nameFlag(directory.name)}`,
+      `${recordFile(directory)} is damaged. Find the cluster's volume with "docker volume ls", and type: ` +
+        `npm run cluster -- adopt VOLUME${flag}\n${beginAgain}`,
     )
   }
-  if (isSameFolder(owner, directory.root)) return
-  const users = await docker.listContainers({ filters: { volume: [name] } })
-  if (usesVolume(owner, name)) {
-    rmSync(recordFile(directory))
-    warn(`This cluster starts empty, because its folder is a copy. The data stays with the original, ${owner}.`)
-  } else if (users.length > 0) {
-    throw new Error(`The cluster of ${owner} still uses the Docker volume ${name}. Stop it, then start again.`)
-  } else if (basename(owner) !== directory.name) {
-    // The paths in the volume have the cluster's name.
-    throw new Error(`A cluster cannot get another name. Rename ${directory.root} back to "${basename(owner)}".`)
-  } else {
-    await removeIfPresent(docker, name + OWNER_SUFFIX)
-    await docker.createVolume({ Name: name + OWNER_SUFFIX, Labels: { [FOLDER_LABEL]: directory.root } })
-    warn(`This cluster has moved here from ${owner}, and keeps its data.`)
+  const record = volumeOf(directory)
+  if (!record) return
+  const volume = (await clusterVolumes(docker)).get(record.name)
+  if (!volume) {
+    throw new Error(
+      `${notOnThisEngine(record)}\nIf you have changed the Docker context, change it back: "docker context ls" lists ` +
+        `the contexts. If the volume was removed, as by "docker volume prune --all", the data is lost.\n${beginAgain}`,
+    )
   }
+  const owner = findOwner(volume, directory.root)
+  if (owner === undefined) {
+    throw new Error(
+      `The cluster has not started, because ${doubtAbout(volume)}\n` +
+        `To move the data to this folder: npm run cluster -- adopt ${volume.name}${flag}\n${beginAgain}`,
+    )
+  }
+  if (!isSameFolder(owner, directory.root)) {
+    rmSync(recordFile(directory))
+    return warn(`This cluster starts empty, because its folder is a copy. The data stays with the original, ${owner}.`)
+  }
+  const hasMoved = !isSameFolder(volume.folder, directory.root)
+  if (hasMoved || volume.inode === undefined) await recordOwner(docker, volume, directory)
+  if (hasMoved) warn(`This cluster has moved here from ${volume.folder}, and keeps its data.`)
+}
+
+/** The user's decision that a volume whose owner is not found belongs to this folder. */
+export async function adoptVolume(docker: Dockerode, directory: ClusterDirectory, name: string): Promise<void> {
+  const { root } = directory
+  const volume = (await clusterVolumes(docker)).get(name)
+  if (!volume) throw new Error(notOnThisEngine({ name }))
+  if (!mayUseVolume(root, name)) throw new Error(`The cluster in ${root} has no data in the volume ${name}.`)
+  const owner = findOwner(volume, root) ?? root
+  if (!isSameFolder(owner, root)) throw new Error(`The Docker volume ${name} belongs to ${owner}.`)
+  await recordOwner(docker, volume, directory)
+  writeJsonFile(recordFile(directory), { ...volumeOf(directory), name, inode: inodeOf(root) })
 }
 
 /** After `claimVolume`. @returns the volume's name, and its path on the engine's machine */
 export async function ensureVolume(docker: Dockerode, directory: ClusterDirectory, etcdMembers: number) {
   const known = volumeOf(directory)
   const name = known?.name ?? `bm-${directory.name}-${randomBytes(4).toString('hex')}`
-  if (!known) await docker.createVolume({ Name: name, Labels: { [FOLDER_LABEL]: directory.root } })
+  if (!known) await docker.createVolume({ Name: name, Labels: labelsOf(directory) })
   const record: VolumeRecord = {
     name,
     etcdMembers: etcdMembers || known?.etcdMembers,
@@ -103,18 +132,17 @@ export async function ensureVolume(docker: Dockerode, directory: ClusterDirector
 /** Removes the cluster's volume, if that is certainly its own. @returns why a volume has not been removed */
 export async function removeOwnVolume(docker: Dockerode, directory: ClusterDirectory): Promise<string | undefined> {
   const record = volumeOf(directory)
+  if (isDamaged(directory))
+    return 'Its Docker volume stays, because volume.json was damaged. "npm run doctor" finds it.'
   if (!record) return undefined
   const { name } = record
   const clean = `npm run cluster -- clean ${name}`
   try {
-    const owner = (await volumeOwners(docker)).get(name)
-    if (owner === undefined)
-      return `${notOnThisEngine(record)} If another engine has it, choose that one, and type: ${clean}`
-    if (!isSameFolder(owner, directory.root)) {
-      if (usesVolume(owner, name)) return `The Docker volume ${name} stays, because it belongs to ${owner}.`
-      if (record.inode !== inodeOf(directory.root))
-        return `The Docker volume ${name} stays, because ${owner} may have been renamed, and need it. To remove it: ${clean}`
-    }
+    const volume = (await clusterVolumes(docker)).get(name)
+    if (!volume) return `${notOnThisEngine(record)} If another engine has it, choose that one, and type: ${clean}`
+    const owner = findOwner(volume, directory.root)
+    if (owner === undefined) return `The data stays, because ${doubtAbout(volume)} To remove it: ${clean}`
+    if (!isSameFolder(owner, directory.root)) return `The Docker volume ${name} stays, because it belongs to ${owner}.`
     await removeVolume(docker, name)
     return undefined
   } catch (error) {
@@ -128,6 +156,39 @@ export async function removeOwnVolume(docker: Dockerode, directory: ClusterDirec
 export async function removeVolume(docker: Dockerode, name: string): Promise<void> {
   await removeIfPresent(docker, name)
   await removeIfPresent(docker, name + OWNER_SUFFIX)
+}
+
+/** Applies the rule to the folder of the last start, and then to this one. */
+function findOwner({ name, folder, inode }: Volume, root: string): string | undefined {
+  return [folder, root].find((candidate) => {
+    const record = volumeOf({ root: candidate })
+    if (record?.name !== name) return false
+    // Earlier versions kept the number in the record, or knew only the path.
+    const expected = inode ?? record.inode
+    return expected === undefined ? candidate === folder : expected === inodeOf(candidate)
+  })
+}
+
+async function recordOwner(docker: Dockerode, { name, folder }: Volume, directory: ClusterDirectory): Promise<void> {
+  const users = await docker.listContainers({ filters: { volume: [name] } })
+  if (users.length > 0) throw new Error(`The cluster of ${folder} still uses the Docker volume ${name}. Stop it first.`)
+  // The paths in the volume have the cluster's name.
+  if (basename(folder) !== directory.name)
+    throw new Error(`A cluster cannot get another name. Rename ${directory.root} back to "${basename(folder)}".`)
+  await removeIfPresent(docker, name + OWNER_SUFFIX)
+  await docker.createVolume({ Name: name + OWNER_SUFFIX, Labels: labelsOf(directory) })
+}
+
+function labelsOf({ root }: ClusterDirectory): Record<string, string> {
+  return { [FOLDER_LABEL]: root, [INODE_LABEL]: inodeOf(root) }
+}
+
+function isDamaged(directory: Pick<ClusterDirectory, 'root'>): boolean {
+  return existsSync(recordFile(directory)) && !volumeOf(directory)
+}
+
+function doubtAbout({ name, folder }: Volume): string {
+  return `this folder may be a copy. The original, last seen at ${folder}, may still need the Docker volume ${name}.`
 }
 
 async function removeIfPresent(docker: Dockerode, name: string): Promise<void> {

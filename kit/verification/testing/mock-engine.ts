@@ -10,6 +10,8 @@ interface Item {
   readonly Labels: Readonly<Record<string, string>>
   /** The volume that a container uses. */
   readonly volume?: string
+  /** Such a container is only listed on request. */
+  readonly isStopped?: boolean
 }
 
 type Kind = 'volumes' | 'networks' | 'containers' | 'images'
@@ -30,7 +32,8 @@ export async function startMockEngine() {
     }
     if (name === 'json') {
       const filters: Filters = JSON.parse(searchParams.get('filters') ?? '{}')
-      const list = items[kind].filter((item) => matches(item, filters)).map(shown)
+      const listed = items[kind].filter(({ isStopped }) => !isStopped || searchParams.get('all') === 'true')
+      const list = listed.filter((item) => matches(item, filters)).map(shown)
       return answer(200, kind === 'volumes' ? { Volumes: list } : list)
     }
     const item = items[kind].find(({ Name }) => Name === name)

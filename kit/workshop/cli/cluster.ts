@@ -9,6 +9,8 @@
  *
  * `clean NAME`: removes a volume or network that the cluster of a deleted folder has left. "npm run doctor" lists them.
  *
+ * `adopt VOLUME`: gives the data in a volume to this folder, if it is a copy or a backup of the original.
+ *
  * `status [--json]`: shows its components and nodes.
  *
  * `kubeconfig`: prints the path of its kubeconfig.
@@ -34,7 +36,7 @@ import { offerReport } from '#course/terminal/offer-report.ts'
 import { isUsageError, UsageError } from '#course/terminal/usage-error.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { kill, logs } from './cluster/components.ts'
-import { clean, down } from './cluster/down.ts'
+import { adopt, clean, down } from './cluster/down.ts'
 import { open } from './cluster/open.ts'
 import { explain, journey } from './cluster/pods.ts'
 import { runComponent } from './cluster/run-component.ts'
@@ -62,6 +64,7 @@ interface Subcommand {
 const SUBCOMMANDS = new Map<string, Subcommand>([
   ['down', { options: ['delete-data'], run: down }],
   ['clean', { operand: 'volume or network', run: (_flags, name) => clean(name) }],
+  ['adopt', { operand: 'volume', run: adopt }],
   ['status', { options: ['json'], run: status }],
   ['kubeconfig', { run: kubeconfig }],
   ['logs', { operand: 'component', options: ['follow'], run: (flags, component) => logs(component, flags) }],

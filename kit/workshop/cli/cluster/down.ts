@@ -1,4 +1,4 @@
-/** `npm run cluster -- down` and `clean`: they stop a cluster, and remove what it has left. */
+/** `npm run cluster -- down`, `clean` and `adopt`: they stop a cluster, and remove or take over what one has left. */
 
 import { existsSync } from 'node:fs'
 import {
@@ -8,7 +8,7 @@ import {
   readJsonFile,
 } from '#cluster/cluster-directory.ts'
 import { deleteFolderOfPods } from '#cluster/delete-data.ts'
-import { removeOwnVolume } from '#cluster/host/host-volume.ts'
+import { adoptVolume, removeOwnVolume } from '#cluster/host/host-volume.ts'
 import type { ClusterLayout } from '#cluster/layout.ts'
 import { describeLeftover, findLeftovers } from '#cluster/leftovers.ts'
 import { isGone } from '#cluster/other-folders.ts'
@@ -57,8 +57,14 @@ export async function clean(name: string): Promise<void> {
       `"${name}" is not among the leftovers at this engine, so nothing was removed. They are: ${names}.`,
     )
   }
+  if (leftover.running.length > 0) throw new UsageError(`Nothing was removed. ${describeLeftover(leftover)}`)
   await leftover.remove()
   console.log(`Removed what the cluster in ${leftover.folder} had left: ${leftover.what}.`)
+}
+
+export async function adopt({ name }: { name: string }, volume: string): Promise<void> {
+  await adoptVolume(createDockerClient(), clusterDirectory(name), volume)
+  console.log(`The cluster "${name}" in this folder now has the data in ${volume}. Start it again.`)
 }
 
 /** Returns what has been deleted, and what has not. */
