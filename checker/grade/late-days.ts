@@ -5,7 +5,7 @@
  * the offset of `due`. If the zone stays unknown, so does the exact number of days.
  */
 
-import { offsetMsOf, readTime, zoneIn } from '../intake/platform-time.ts'
+import { offsetMsAt, offsetMsOf, readTime, zoneIn } from '../intake/platform-time.ts'
 import type { Decisions } from '../shared/decisions.ts'
 import type { SubmissionGrade } from '../shared/results.ts'
 
@@ -47,9 +47,17 @@ export function latenessOf(grade: SubmissionGrade, decisions: Decisions): Latene
   const zone = decisions.time_zone ?? offsetIn(due)
   const days = (zone ? [zone] : ANY_ZONE).map((each) => {
     const dueMs = Math.max(instantOf(due, each), instantOf(grade.due ?? due, each))
-    return Math.max(0, Math.ceil((instantOf(submitted, each) - dueMs) / DAY_MS))
+    return daysBetween(dueMs, instantOf(submitted, each), each)
   })
   return between(days, `Whether "${submitted}" is late depends on the time zone. Write time_zone`)
+}
+
+/** Each day ends when the zone's clocks show the time of `due` again, so it can have 23 or 25 hours. */
+function daysBetween(dueMs: number, submittedMs: number, zone: string): number {
+  if (submittedMs <= dueMs) return 0
+  const clockAt = (instantMs: number) => instantMs + offsetMsAt(zone, instantMs)
+  // In the hour that repeats when summer time ends, a later instant can have an earlier time.
+  return Math.max(1, Math.ceil((clockAt(submittedMs) - clockAt(dueMs)) / DAY_MS))
 }
 
 /** A time in `Z` is often a converted one, and says nothing about the zone of the course. */

@@ -37,12 +37,16 @@ export function zoneIn(text: string): string | undefined {
  * @param zone `Europe/Berlin` or `+01:00`. Throws a RangeError if it is unknown
  */
 export function offsetMsOf(zone: string, clockMs: number): number {
+  // The first result can be an hour off when summer time begins or ends.
+  return offsetMsAt(zone, clockMs - offsetMsAt(zone, clockMs))
+}
+
+/** How far the clocks of a zone are ahead of UTC at this instant. */
+export function offsetMsAt(zone: string, instantMs: number): number {
   const [, sign, hours, minutes] = /([+-])(\d\d):?(\d\d)$/.exec(zone) ?? []
   if (sign) return Number(`${sign}1`) * (Number(hours) * 60 + Number(minutes)) * MINUTE_MS
   const format = new Intl.DateTimeFormat('en', { timeZone: zone, timeZoneName: 'longOffset' })
-  const at = (timeMs: number) => offsetMsOf(format.format(timeMs).replace(/GMT$/, '+00:00'), timeMs)
-  // The first result can be an hour off when summer time begins or ends.
-  return at(clockMs - at(clockMs))
+  return offsetMsAt(format.format(instantMs).replace(/GMT$/, '+00:00'), instantMs)
 }
 
 /** In milliseconds. A time without a zone is read as UTC. Undefined for text that is no time, or is ambiguous. */

@@ -455,6 +455,20 @@ describe('what the instructor decided', () => {
     expect(finalGrade({ ...eve, submitted }, { due: '2026-01-10T23:59' }).lateDays).toBe(2)
   })
 
+  it.each([
+    ['a day of 25 hours', '2026-10-24T23:59', 'Sonntag, 25. Oktober 2026, 23:30', 1],
+    ['the same in UTC', '2026-10-24T21:59Z', '2026-10-25T22:30Z', 1],
+    ['the minute after that day', '2026-10-24T23:59', '2026-10-26T00:00', 2],
+    ['a week with that day', '2026-10-20', '2026-10-27T23:30', 7],
+    ['a day of 23 hours', '2026-03-28T23:59', '2026-03-29T23:59', 1],
+    ['the hour after that day', '2026-03-28T23:59', '2026-03-30T00:30', 2],
+    ['late in the hour that repeats', '2026-10-25T02:30+02:00', '2026-10-25T02:15+01:00', 1],
+    ['on time in the hour that repeats', '2026-10-25T02:15+01:00', '2026-10-25T02:30+02:00', 0],
+    ['a day from noon to noon', '2026-10-24T12:00', '2026-10-25T12:00', 1],
+  ])('counts late days by the calendar of the course: %s', (_, due, submitted, days) => {
+    expect(finalGrade({ ...eve, submitted }, { due, time_zone: 'Europe/Berlin' }).lateDays).toBe(days)
+  })
+
   it('counts for a submission that was rejected, too', () => {
     const rejected = gradeOf('108', 'Rej', [step('3.1', 'not begun')], { status: 'rejected', reason: 'a rar archive' })
     const decisions = { students: { 108: { points: { '3.1': 8 } } } }
