@@ -82,6 +82,11 @@ export function finalGrade(grade: SubmissionGrade, decisions: Decisions = {}): F
   }
 }
 
+/** "7.5 of 10", with a question mark for points that are in doubt. */
+export function describeTotal({ points, maxPoints, questions }: FinalGrade): string {
+  return `${questions.length > 0 ? '?' : points} of ${maxPoints}`
+}
+
 /** The steps of a rejected submission are there, but have never been judged. */
 function wasJudged({ status, labs }: SubmissionGrade): boolean {
   return labs.length > 0 && (status !== 'rejected' || labs.some((lab) => lab.steps.some(({ key }) => key !== '')))

@@ -10,7 +10,9 @@ import { type MachineShare, processorTimes, shareSince } from '#kit/processor-ti
 import { type Delivery, groupByWork } from '../intake/deliveries.ts'
 import type { Limit } from '../judge/judge-submission.ts'
 import { readKitParts } from '../judge/pristine-tree.ts'
+import type { Decisions } from '../shared/decisions.ts'
 import type { KeptStep, SubmissionGrade } from '../shared/results.ts'
+import { describeTotal, finalGrade } from './final-grade.ts'
 import { describeDelivery, type GradingOptions, gradeDelivery } from './grade.ts'
 import { limitTo, merge, onlySteps, sum } from './merge.ts'
 import type { Store } from './store.ts'
@@ -21,6 +23,8 @@ export interface RunOptions extends GradingOptions {
   readonly again?: boolean
   readonly labsAtOnce?: number
   readonly progress?: (message: string) => void
+  /** They apply to the points in the lines of progress. Stored results never depend on them. */
+  readonly decisions?: Decisions
 }
 
 const BYTES_PER_LAB = 2 ** 30
@@ -53,20 +57,26 @@ export async function gradeAll(deliveries: readonly Delivery[], run: RunOptions)
 
   const groups = new Map(groupByWork(deliveries).map((members) => [members[0].student.id, members]))
   const judged = [...groups.values()].map(([first]) => first)
-  const settle = ({ id, status, reason, points, maxPoints, labs }: SubmissionGrade) => {
-    for (const member of groups.get(id)!) {
-      const own = {
-        ...describeDelivery(member),
-        status,
-        ...(reason !== undefined && { reason }),
-        points,
-        maxPoints,
-        labs,
-      }
+  const gradesOfMembers = ({ id, status, reason, points, maxPoints, labs }: SubmissionGrade): SubmissionGrade[] =>
+    groups.get(id)!.map((member) => ({
+      ...describeDelivery(member),
+      status,
+      ...(reason !== undefined && { reason }),
+      points,
+      maxPoints,
+      labs,
+    }))
+  const settle = (result: SubmissionGrade) => {
+    for (const own of gradesOfMembers(result)) {
       const whole = merge(store?.read(own.id), own)
       grades.set(own.id, whole)
       store?.write(whole)
     }
+  }
+  /** The instructor's decisions can give the members of a group different points. */
+  const describe = (result: SubmissionGrade) => {
+    const summaries = gradesOfMembers(result).map((own) => summarize(limitTo(own, options.labs), options.decisions))
+    return `${result.group ?? result.name}: ${[...new Set(summaries)].join(', ')}`
   }
   /** The result on disk if the run is stopped. */
   const keep = (partial: SubmissionGrade) =>
@@ -88,7 +98,7 @@ export async function gradeAll(deliveries: readonly Delivery[], run: RunOptions)
         const result = await gradeFirst(delivery)
         if (openSteps(result).length === 0) settle(result)
         else unfinished.push({ delivery, result })
-        progress(progressLine(limitTo(result, options.labs), ++done, judged.length, Date.now() - startedMs))
+        progress(progressLine(describe(result), ++done, judged.length, Date.now() - startedMs))
       }),
     ),
   )
@@ -106,7 +116,7 @@ export async function gradeAll(deliveries: readonly Delivery[], run: RunOptions)
       keep(whole)
     }
     settle(whole)
-    progress(`${result.group ?? result.name}: ${summarize(limitTo(whole, options.labs))}`)
+    progress(describe(whole))
   }
   return deliveries.map(({ student }) => grades.get(student.id)!)
 }
@@ -161,14 +171,16 @@ function problemOf({ status, reason }: SubmissionGrade): Partial<SubmissionGrade
   return status === 'graded' ? {} : { status, ...(reason !== undefined && { reason }) }
 }
 
-function progressLine(result: SubmissionGrade, done: number, all: number, elapsedMs: number): string {
+function progressLine(result: string, done: number, all: number, elapsedMs: number): string {
   const left = Math.ceil(((elapsedMs / done) * (all - done)) / 60_000)
   const estimate = done < all ? `   about ${left} min left` : ''
-  return `${done} of ${all}: ${result.group ?? result.name}: ${summarize(result)}${estimate}`
+  return `${done} of ${all}: ${result}${estimate}`
 }
 
-function summarize({ status, reason, points, maxPoints }: SubmissionGrade): string {
-  return status === 'graded' ? `${points} of ${maxPoints} points` : `${status}: ${reason}`
+function summarize(grade: SubmissionGrade, decisions: Decisions | undefined): string {
+  if (grade.status !== 'graded') return `${grade.status}: ${grade.reason}`
+  const final = finalGrade(grade, decisions)
+  return final.isExcused ? 'excused' : `${describeTotal(final)} points`
 }
 
 /** No more than this many tasks at once, in the order of asking. */

@@ -1,7 +1,7 @@
 /** Grades as a table in the terminal, after the instructor's decisions. */
 import { padEnd } from '#course/terminal/layout.ts'
 import type { Paint } from '#course/terminal/paint.ts'
-import { finalGrade, finalSteps, totalOf } from '../grade/final-grade.ts'
+import { describeTotal, finalGrade, finalSteps, totalOf } from '../grade/final-grade.ts'
 import { describeProgress, progressOf } from '../grade/lesson-progress.ts'
 import { createNamer } from '../intake/roster.ts'
 import type { Decisions } from '../shared/decisions.ts'
@@ -37,9 +37,7 @@ export function tableOf(grades: readonly SubmissionGrade[], paint: Paint, decisi
   const lines = ['', `  ${paint.quiet(`${' '.repeat(titleWidth - 2)}${columns}   points`)}`]
   for (const { grade, final } of rows) {
     const name = plainLine(nameOf(grade))
-    const total = final.isExcused
-      ? 'excused'
-      : `${final.questions.length > 0 ? '?' : final.points} of ${final.maxPoints}`
+    const total = final.isExcused ? 'excused' : describeTotal(final)
     const remarks = [
       ...final.notes.map((note) => `    ${plainLine(note)}`),
       ...(grade.remarks ?? []).map((remark) => `    ${plainLine(remark)}`),

@@ -19,6 +19,8 @@ import { main } from './checker.ts'
 
 const RIGHT = 'right'
 const WRONG = 'wrong'
+/** Code that passes one of two groups of tests. */
+const HALF = 'half'
 const labs = readCatalog()
 let judgedCount = 0
 
@@ -29,7 +31,9 @@ const judge: typeof judgeSubmission = async (submission, asked, _, judged) => {
       const texts = files.map((path) => submission.labs.get(lab.name)?.get(path))
       const begun = texts.every((text) => text === RIGHT) ? 'passed' : 'wrong'
       const status = texts.some(Boolean) ? begun : 'not begun'
-      return { step: id, status, passed: 1, total: 1, detail: '', report: '' } as const
+      const groups = [true, false].map((passed) => ({ name: `${passed}`, passed }))
+      const judgedStep = { step: id, status, passed: 1, total: 1, detail: '', report: '' } as const
+      return texts.includes(HALF) ? { ...judgedStep, groups } : judgedStep
     })
     judged(gradeLab(lab, { steps }))
   }
@@ -402,4 +406,27 @@ it('grades the class beside odd submissions and damaged results, and prints no e
   expect(printed).toMatch(/applied-decisions is damaged.*ann\.json is damaged/s)
   expect(result('ann.json.damaged')).toContain('"steps":[{}]')
   expect(printed).not.toContain('\x1b]')
+})
+
+it.each([
+  ['partial: all', '5 of 10'],
+  ['partial: all\nweights: { 3: 2 }\nstudents: { ann: { extra: 1 } }', '11 of 20'],
+  ['oral: 5', '? of 15'],
+])('tells the same points in the line of progress as in the table: %j', async (decisions, total) => {
+  const paths = [put('class/ann.zip', work(HALF, '3.1')), '--overrides', put('decisions.yaml', decisions)]
+  printed = ''
+  await main([...paths, '--step', '3.1', '--trust'], STAND_INS)
+  const lines = printed.split('\n').map((line) => line.trim().replace(/ +/g, ' '))
+  expect(lines).toContain(`ann ${total}`)
+  expect(lines).toContain(`1 of 1: ann: ${total} points`)
+})
+
+it('tells each result of a group in the line of progress, if its members get different points', async () => {
+  const decisions = put('decisions.yaml', 'owners: { team: [ann, bob, cy] }\nstudents: { ann: { extra: 1 } }')
+  printed = ''
+  await main(
+    [put('class/team.zip', work(RIGHT, '3.1')), '--overrides', decisions, '--step', '3.1', '--trust'],
+    STAND_INS,
+  )
+  expect(printed).toMatch(/^1 of 1: \w+: 11 of 10 points, 10 of 10 points$/m)
 })

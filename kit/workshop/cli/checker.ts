@@ -155,6 +155,7 @@ export async function main(
       hidden,
       store,
       again: values.again,
+      decisions,
       progress,
       ...incidents?.judging,
       ...standIns,
