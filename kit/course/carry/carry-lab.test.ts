@@ -240,3 +240,40 @@ describe('a file that is given now', () => {
     expect(notesOf(lab)).toEqual(['entry.ts keeps what you added to this file: twice.'])
   })
 })
+
+describe('a part that is a chore in the new version', () => {
+  const THROW = /throw new NotImplemented.*/
+  const CHORE = `${stub('#scheduler/given/entry.ts')
+    .replace(/import \{ NotImplemented.*\n/, '')
+    .replace('import type { Entry }', 'import { type Entry, entryOf }')
+    .replace('@lab', '@written')
+    .replace(THROW, 'return entryOf(tries({ tries }.tries(now)))')}
+function tries(now: number): number {
+  return now + 1
+}
+`
+  const carryIntoChore = (text: string) => carry({ 'queue.ts': text }, { 'queue.ts': CHORE })
+
+  it('keeps the version that the learner has written, without a note', () => {
+    const lab = carryIntoChore(WRITTEN)
+    expect(queueOf(lab)).toContain('return remember(entryOf(time));')
+    expect(queueOf(lab)).toContain('@written 3.1')
+    expect(notesOf(lab)).toEqual([])
+  })
+
+  it('keeps a half-written version, and the import that it needs', () => {
+    const text = queueOf(carryIntoChore(RELEASED['queue.ts'].replace('throw', 'const begun = now\n  throw')))
+    expect(text).toMatch(/const begun = now\s+throw new NotImplemented/)
+    expect(text).toContain('import { NotImplemented }')
+  })
+
+  it("becomes our code if it was a stub, and our helpers do not collide with the learner's", () => {
+    const helpers = "const entryOf = () => 'mine'\nconst tries = 'mine'\n"
+    const text = queueOf(carryIntoChore(RELEASED['queue.ts'] + helpers))
+    expect(text).not.toContain('NotImplemented')
+    expect(text).toContain(helpers)
+    expect(text).toContain('return entryOf2(tries2({ tries: tries2 }.tries(now)))')
+    expect(text).toContain("import { entryOf as entryOf2 } from '#scheduler/given/entry.ts'")
+    expect(text).toContain('function tries2(now: number)')
+  })
+})

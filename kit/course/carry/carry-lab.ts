@@ -8,6 +8,7 @@
  */
 
 import { memoize } from '#kit/memoize.ts'
+import { withFreeNames } from './free-names.ts'
 import { componentOf, type Exports, exportsOf, findHome } from './homes.ts'
 import { mentions, mergeParts } from './merge-parts.ts'
 import { type Parts, readParts, saysTheSame } from './parts.ts'
@@ -78,14 +79,14 @@ export function carryLab({ lab, mine, released, stubs, exports }: LabToCarry): C
   }
 
   const merge = (path: string, text: string): Draft => {
-    const stub = stubs.get(path)
-    if (stub === undefined || !isCode(path)) return { text }
+    if (!stubs.has(path) || !isCode(path)) return { text }
     const own = readParts(text)
     if (!own) {
       note(path, 'has a syntax error, so only its imports follow the new version.')
       return { text }
     }
-    const merged = mergeInto(path, own, withUnixLines(stub))
+    const stub = withFreeNames(withUnixLines(stubs.get(path)!), own, released.get(path) ?? '')
+    const merged = mergeInto(path, own, stub)
     if (merged.text !== text && !readParts(merged.text)) {
       note(path, 'could not be merged with the new stub: it is as you had it.')
       return { text }

@@ -190,7 +190,8 @@ class Merge {
   /** New types come along where the learner has left them alone, and the body finds its parameters by their names. */
   #mergeHeads(mine: Part, released: Part, stub: Part, owner: string): void {
     const files = this.#request
-    const isTask = isStub(files.stub, stub)
+    // A chore was a task when the learner wrote it.
+    const isTask = isStub(files.stub, stub) || isStub(files.released!, released)
     const say = (file: Parts, part: Part) => (isTask ? headOf(file, part) : part.meaning)
     const own = say(files.mine, mine)
     const old = say(files.released!, released)

@@ -13,15 +13,15 @@ import { RELEASES } from './releases.ts'
 const exports = readExports(root)
 
 const begun = labNames(root).flatMap((lab) => {
-  const stubs = generateStubTree(root, lab).files
-  return RELEASES.map((release) => ({ lab, release, stubs }))
+  const { files: stubs, tasks } = generateStubTree(root, lab)
+  return RELEASES.map((release) => ({ lab, release, stubs, tasks }))
 })
 
-describe.each(begun)('a learner who began $lab with $release', ({ lab, release, stubs }) => {
+describe.each(begun)('a learner who began $lab with $release', ({ lab, release, stubs, tasks }) => {
   const released = readReleasedStubs(lab, release)
 
   it('has each part with the same name in this version', () => {
-    const parts = new Set(partsToWrite(stubs))
+    const parts = new Set(tasks.map(({ step, symbol }) => `${step} ${symbol}`))
     expect(partsToWrite(released).filter((part) => !parts.has(part))).toEqual([])
   })
 

@@ -44,7 +44,8 @@ export function runStubs(root: string, request: StubsRequest): { ok: boolean; li
         if (state.edited.length > 0) ok = false
       }
       writeStubs(root, tree, request.force ? [] : state.edited)
-      lines.push(`${tree.lab}: ${tree.files.size} files, ${tree.tasks.length} parts to write`)
+      const parts = tree.tasks.filter(({ isChore }) => !isChore)
+      lines.push(`${tree.lab}: ${tree.files.size} files, ${parts.length} parts to write`)
     }
     const guideLine = fillGuide(root, tree.lab, treeOf, request.check)
     if (guideLine) lines.push(guideLine)

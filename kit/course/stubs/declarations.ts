@@ -2,8 +2,8 @@
  * Finds the declarations of a TypeScript file by symbol, with their JSDoc and the tags that steer the stubs.
  *
  * Symbols: `decideVote`, `Raft.step`, `Raft.#becomeLeader`, `nodePorts.filter` (a method of an object literal).
- * Every `@lab` or `@solution-only` tag belongs to exactly one declaration, otherwise reading fails: a tag that nothing
- * listens to would be a part that learners are never asked to write.
+ * Every `@lab`, `@written` or `@solution-only` tag belongs to exactly one declaration, otherwise reading fails: a tag
+ * that nothing listens to would be a part that learners are never asked to write.
  */
 import {
   type ArrowFunctionExpression,
@@ -20,10 +20,12 @@ export interface Span {
   readonly end: number
 }
 
-/** The `@lab 3.2 What to do` tag. */
+/** The tag `@lab 3.2 What to do`, or `@written 3.2 What it does`. */
 export interface LabTag {
   readonly step: string
   readonly task: string
+  /** The tag is `@written`: the function teaches nothing, so the stub has its code. The step's tests still check it. */
+  readonly isChore?: boolean
 }
 
 export interface Declaration extends Span {
@@ -79,7 +81,7 @@ export function parseFile(path: string, source: string): ParsedFile {
   })
 
   const headIsFree = head !== undefined && !used.has(head) && source.slice(0, head.start).trim() === ''
-  const orphan = docs.find((doc) => !used.has(doc) && (hasTag(doc.text, 'lab') || hasTag(doc.text, 'solution-only')))
+  const orphan = docs.find((doc) => !used.has(doc) && hasTag(doc.text, '(lab|written|solution-only)'))
   if (orphan && !(orphan === head && headIsFree && hasTag(orphan.text, 'solution-only'))) {
     throw new Error(`${path}: this tag is not right above a function, method or member:\n  /*${orphan.text}*/`)
   }
@@ -95,7 +97,7 @@ export function parseFile(path: string, source: string): ParsedFile {
 
 /** For a learner's file, in which a tag may stand anywhere and means nothing. */
 export function parseOwnFile(path: string, source: string): ParsedFile {
-  return parseFile(path, source.replaceAll('@lab', '_lab'))
+  return parseFile(path, source.replace(/@(?=lab|written)/g, '_'))
 }
 
 /** The text of a declaration, without the indentation that its lines have in common. */
@@ -114,15 +116,15 @@ function hasTag(doc: string | undefined, tag: string): boolean {
 }
 
 function readLabTag(doc: string): LabTag | undefined {
-  if (!hasTag(doc, 'lab')) return undefined
+  if (!hasTag(doc, '(lab|written)')) return undefined
   const lines = doc.split('\n').map((line) => line.replace(/^\s*\*+\s?/, '').trim())
-  const at = lines.findIndex((line) => line.startsWith('@lab'))
+  const at = lines.findIndex((line) => /^@(lab|written)/.test(line))
   const rest = lines.slice(at + 1)
   const end = rest.findIndex((line) => line === '' || line.startsWith('@'))
   const text = [lines[at]!, ...rest.slice(0, end === -1 ? rest.length : end)].join(' ').trim()
-  const match = /^@lab (\d+\.\d+) (\S.*)$/.exec(text)
-  if (!match) throw new Error(`a @lab tag reads "@lab 3.2 What to do", not "${text}"`)
-  return { step: match[1]!, task: match[2]! }
+  const [, tag, step, task] = /^@(lab|written) (\d+\.\d+) (\S.*)$/.exec(text) ?? []
+  if (!step || !task) throw new Error(`a @lab tag reads "@lab 3.2 What to do", not "${text}"`)
+  return { step, task, ...(tag === 'written' && { isChore: true }) }
 }
 
 function findDeclarations(statement: Statement): Found[] {

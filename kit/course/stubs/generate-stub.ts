@@ -2,6 +2,7 @@
  * One tagged solution file in, the learner's stub out.
  *
  * `@lab 3.2 What to do` replaces the body by `throw new NotImplemented(…)`; JSDoc and signature stay word for word.
+ * `@written 3.2 What it does` marks a chore: it belongs to the step, but keeps its body.
  * `@solution-only` leaves a declaration (or, in the comment at the head of a file, the file) out. Imports that only the
  * removed code used go too. `@whole`, in the comment at the head of a file, keeps only that comment's first paragraph
  * and the exports. Everything else is copied verbatim, so text and stub cannot drift apart.
@@ -11,7 +12,7 @@ import { parseSync } from 'oxc-parser'
 import { type Declaration, type LabTag, type ParsedFile, parseFile, type Span } from './declarations.ts'
 import { bindingsIn, bindingsOf, printImports } from './import-text.ts'
 
-/** A symbol that learners write. */
+/** A symbol that learners write, or a chore. */
 export interface Task extends LabTag {
   readonly symbol: string
   /** From the repository's root, as the learner sees it. */
@@ -59,9 +60,14 @@ export function generateStub(
     }
     const task = { ...lab, symbol, file: stubFile }
     tasks.push(task)
+    if (task.isChore) continue
     output.overwrite(body.start, body.end, throwNotImplemented(task, indentOf(source, declaration.start)))
   }
-  const text = tidyImports(output.toString(), solutionFile, tasks.length > 0)
+  const text = tidyImports(
+    output.toString(),
+    solutionFile,
+    tasks.some(({ isChore }) => !isChore),
+  )
   return { text, tasks }
 }
 

@@ -14,7 +14,7 @@ export interface Passage {
   readonly text: string
 }
 
-/** Returns the solution's text of a step: its parts, and the helpers that they use. */
+/** Returns the solution's text of a step: its parts without the chores, and the helpers that they use. */
 export function readSolution(root: string, lab: string, tasks: readonly Task[]) {
   const folder = `solutions/${lab}`
   const paths = listFiles(join(root, folder)).filter((path) => path.endsWith('.ts'))
@@ -23,7 +23,7 @@ export function readSolution(root: string, lab: string, tasks: readonly Task[]) 
   const all = readHelpers(files)
   return (step: string): { readonly parts: Passage[]; readonly helpers: Passage[] } => {
     const parts = tasks
-      .filter((task) => task.step === step)
+      .filter((task) => task.step === step && !task.isChore)
       .flatMap(({ symbol, file }) => {
         const path = file.replace(`labs/${lab}/src`, folder)
         return passageOf(path, files.get(path) ?? '', symbol) ?? []

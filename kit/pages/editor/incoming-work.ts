@@ -83,12 +83,15 @@ async function withOwnParts(
   around: Surroundings,
 ): Promise<string | undefined> {
   const stub = around.stubs[path]
-  if (stub === undefined || lostParts(mine, text).length === 0) return text
+  const losesNoPart = lostParts(mine, text).length === 0
+  // Only a merge tells whether the learner has written a chore anew.
+  if (stub === undefined || (losesNoPart && !stub.includes('@written'))) return text
   // To the merge, the learner's own version is a newer stub, which has these parts written.
   const work = { files: { [path]: { text, stub } }, stubs: { [path]: mine }, exports: [] }
   // It throws if that version has a syntax error.
   const merged = (await around.carry(work).catch(() => undefined))?.texts[path]
-  return merged !== undefined && lostParts(mine, merged).length === 0 ? merged : undefined
+  if (merged === undefined) return losesNoPart ? text : undefined
+  return lostParts(mine, merged).length === 0 ? merged : undefined
 }
 
 /** The parts that are written in one text, and not in the one that would replace it. */

@@ -73,7 +73,12 @@ export async function run(toRun: StepToRun, host: Host): Promise<JudgedStep> {
 
   host.listen(async (solutions: Texts): Promise<ExaminedStep> => {
     const read = (path: string) => files[path] ?? solutions[path]!
-    const findings = await findByTrials(outcome, { labParts, read, run: (trial) => runTrial(toRun, trial, host) })
+    const findings = await findByTrials(outcome, {
+      labParts,
+      tasks,
+      read,
+      run: (trial) => runTrial(toRun, trial, host),
+    })
     const examined = { ...outcome, ...findings }
     return { ...describeParts(examined), found: { rows: findingRows(examined, createPaint(true)) } }
   })

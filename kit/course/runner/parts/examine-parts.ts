@@ -21,7 +21,7 @@ import {
  */
 export type RunTrial = (replaced: readonly Part[], tests: readonly TestOutcome[]) => Promise<readonly TestOutcome[]>
 
-/** @param otherParts the written parts of the lab's other steps */
+/** @param otherParts the lab's chores, and the written parts of its other steps */
 export async function examineParts(
   outcome: StepOutcome,
   otherParts: readonly Part[],

@@ -5,7 +5,7 @@ import { quickTests } from '../../catalog.ts'
 import type { Findings, StepOutcome, StepRun } from '../outcomes/outcome.ts'
 import type { LabRunner, RunEvents } from '../testing/run-labs.ts'
 import { IS_DEBUGGED } from '../testing/signs-of-life.ts'
-import { readLabParts } from './parts.ts'
+import { readLabParts, tasksOf } from './parts.ts'
 import { readForTrial } from './solution-files.ts'
 import { findByTrials, type Trial } from './trials.ts'
 
@@ -33,7 +33,7 @@ export async function runPartTrials(
   const trace = outcome.shown?.trace && join(root, outcome.shown.trace)
   const page = trace && existsSync(trace) && readFileSync(trace)
   try {
-    return await findByTrials(outcome, { labParts: readLabParts(root, lab), read, run })
+    return await findByTrials(outcome, { labParts: readLabParts(root, lab), tasks: tasksOf(root, lab), read, run })
   } finally {
     if (page) writeFileSync(trace, page)
   }

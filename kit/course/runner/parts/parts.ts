@@ -35,7 +35,7 @@ export function findNotBegun(root: string, lab: Lab): StepOutcome[] {
 /** Solutions do not change while a command runs. */
 const tasks = new Map<string, readonly Task[]>()
 
-function tasksOf(root: string, lab: Lab): readonly Task[] {
+export function tasksOf(root: string, lab: Lab): readonly Task[] {
   const key = join(root, lab.name)
   const known = tasks.get(key) ?? generateStubTree(root, lab.name).tasks
   tasks.set(key, known)

@@ -10,7 +10,13 @@ const SOLUTION = `export class Box {
   take() { return this.#value /* of the solution */ }
 }`
 const step: Step = { id: '3.1', title: 'Box', points: 1, star: false, files: ['box.ts'], tests: [], hints: [] }
-const lab: Lab = { number: 3, name: '03-scheduler', title: 'Boxes', steps: [step] }
+const lab: Lab = {
+  number: 3,
+  name: '03-scheduler',
+  title: 'Boxes',
+  steps: [step],
+  core: { steps: [step.id], built: '' },
+}
 const labParts = ['Box.put', 'Box.take'].map((symbol) => ({ step: '3.1', symbol, task: '', file: FILE, written: true }))
 const failed: TestOutcome = {
   title: 'takes what was put',
@@ -28,7 +34,7 @@ const passesWithTake: TrialPlace['run'] = async ({ texts }) => ({
 async function examine(own: string, run = passesWithTake, test = failed) {
   const outcome = judgeStep({ lab, step, tests: [test] }, () => labParts)
   const read = (path: string) => (path === FILE ? own : SOLUTION)
-  return { ...outcome, ...(await findByTrials(outcome, { labParts, read, run })) }
+  return { ...outcome, ...(await findByTrials(outcome, { labParts, tasks: labParts, read, run })) }
 }
 
 const box = (members: string, before = '') => `${before}\nexport class Box {\n#value = 0\n${members}\n}`
@@ -79,4 +85,12 @@ it('tells of a trial that was given up, and not of mixed code that does not load
     examine(SOLUTION, async () => ({ tests: [], problem: { name: 'Error', message } }))
   expect((await endedBy(stuckMessage('a test', 30_000))).endlessTrial?.message).toContain('within 30 seconds')
   expect((await endedBy('Transform failed')).endlessTrial).toBeUndefined()
+})
+
+it('blames a chore that the learner has written anew', async () => {
+  const [put, take] = labParts
+  const outcome = judgeStep({ lab, step, tests: [failed] }, () => [put!])
+  const read = (path: string) => (path === FILE ? box('put(a) { this.#value = a }\ntake() { return 2 }') : SOLUTION)
+  const place = { labParts: [put!], tasks: [put!, { ...take!, isChore: true }], read, run: passesWithTake }
+  expect(faultOf({ ...outcome, ...(await findByTrials(outcome, place)) })).toBe('Box.take')
 })

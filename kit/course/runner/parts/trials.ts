@@ -2,6 +2,7 @@
 import { solutionFile } from '#loading/whose-file.ts'
 import { withWatchedLoops } from '../../slips/watch-loops.ts'
 import { parseOwnFile } from '../../stubs/declarations.ts'
+import type { Task } from '../../stubs/generate-stub.ts'
 import { mixParts } from '../../stubs/mix-parts.ts'
 import {
   type Findings,
@@ -27,6 +28,8 @@ export interface Trial {
 
 export interface TrialPlace {
   readonly labParts: readonly LabPart[]
+  /** Of the lab. A learner may have written a chore anew, so it can be at fault, too. */
+  readonly tasks: readonly Task[]
   /** A file of the learner's or of the solution, by its path from the root. */
   read(path: string): string
   /** Undefined if the run was stopped. */
@@ -35,8 +38,12 @@ export interface TrialPlace {
 
 /** Undefined if there is nothing to find out. */
 export async function findByTrials(outcome: StepOutcome, place: TrialPlace): Promise<Findings | undefined> {
-  const { labParts, read } = place
-  const otherParts = labParts.filter((part) => part.written && part.step !== outcome.step.id)
+  const { labParts, tasks, read } = place
+  const chores = tasks.filter(({ isChore, symbol }) => isChore && labParts.every((part) => part.symbol !== symbol))
+  const otherParts = [
+    ...chores.map((chore) => ({ ...chore, written: true })),
+    ...labParts.filter((part) => part.written && part.step !== outcome.step.id),
+  ]
   const unwritten = outcome.parts.filter((part) => !part.written)
   const runTrial: RunTrial = async (replaced, tests) => {
     if (tests.length === 0) return []

@@ -47,3 +47,9 @@ it('finds the throw after megabytes of calls that never end', () => {
   const unfinishedCalls = "new NotImplemented('".repeat(200_000)
   expect(partsWith(`// ${unfinishedCalls}\n  ${THROW}`)).toMatchObject([{ written: false, line: 3 }])
 })
+
+it('takes a chore for a part only while it has the throw of an older stub', () => {
+  const choreWith = (body: string) => writtenParts([{ ...TASK, isChore: true }], () => `function fits() {${body}}`)
+  expect(choreWith('return true')).toEqual([])
+  expect(choreWith(`const begun = true; ${THROW}`)).toMatchObject([{ written: false, hasLeftoverThrow: true }])
+})

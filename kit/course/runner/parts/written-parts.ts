@@ -6,10 +6,16 @@ import type { Part } from '../outcomes/outcome.ts'
 
 export type LabPart = Part & { readonly step: string }
 
-/** @param readFile a file of the learner's, from the repository's root; undefined if there is none */
+/**
+ * A chore is no part, unless the learner's file still has the `throw` of an older stub in it.
+ *
+ * @param readFile a file of the learner's, from the repository's root; undefined if there is none
+ */
 export function writtenParts(tasks: readonly Task[], readFile: (file: string) => string | undefined): LabPart[] {
-  return tasks.map(({ step, symbol, task, file }) => {
-    return { step, symbol, task, file, ...progressOf(readFile(file), step, symbol) }
+  return tasks.flatMap(({ step, symbol, task, file, isChore }) => {
+    const text = readFile(file)
+    const progress = progressOf(text, step, symbol)
+    return isChore && (progress.written || text === undefined) ? [] : [{ step, symbol, task, file, ...progress }]
   })
 }
 

@@ -29,10 +29,12 @@ export async function updateWork(): Promise<readonly string[]> {
 export async function importWork(texts: Texts, source: string): Promise<readonly string[]> {
   const stubs = await loadStubs()
   for (const [path, text] of Object.entries(texts)) {
-    // Such a file does not say from which stub it began. If it lacks a part to write, it was an older one.
+    // Such a file does not say from which stub it began. If it has other parts to write, it was an older one.
     const stub = stubs[path] ?? ''
-    const hasAllParts = unwrittenParts(stub).every(({ symbol }) => text.includes(symbol.split('.').at(-1)!))
-    replaceFile(path, { text, stub: hasAllParts ? stub : '' }, source)
+    const symbols = unwrittenParts(stub).map(({ symbol }) => symbol)
+    const hasAllParts = symbols.every((symbol) => text.includes(symbol.split('.').at(-1)!))
+    const hasNoOthers = unwrittenParts(text).every(({ symbol }) => symbols.includes(symbol))
+    replaceFile(path, { text, stub: hasAllParts && hasNoOthers ? stub : '' }, source)
   }
   return updateWork()
 }

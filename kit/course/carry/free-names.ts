@@ -1,0 +1,56 @@
+/**
+ * A chore brings our code into a learner's file, with the helpers and imports that it needs. The learner may have a
+ * helper of the same name that does something else. Ours then gets another name: `isReady2`.
+ */
+import MagicString from 'magic-string'
+import { unwrittenParts } from '#loading/stand-ins.ts'
+import { bindingsOf } from '../stubs/import-text.ts'
+import { type Parts, parse, readParts } from './parts.ts'
+
+/**
+ * Returns the new stub, with other names where they would collide with the learner's.
+ *
+ * @param released the stub that the learner began with
+ */
+export function withFreeNames(stub: string, mine: Parts, released: string): string {
+  const toWrite = unwrittenParts(stub).map(({ symbol }) => symbol)
+  if (unwrittenParts(mine.source).every(({ symbol }) => toWrite.includes(symbol))) return stub
+
+  const own = meaningsOf(mine.source)
+  const old = meaningsOf(released)
+  const collides = (name: string, meaning: string) => own.has(name) && own.get(name) !== meaning && !old.has(name)
+  const exported = parse(stub).module.staticExports.flatMap(({ entries }) => entries.map((each) => each.localName.name))
+  const names = [...meaningsOf(stub)].filter(([name, meaning]) => collides(name, meaning) && !exported.includes(name))
+  // Without the released stub, nothing tells the learner's helpers from ours.
+  return released === '' ? stub : rename(stub, new Set(names.map(([name]) => name)))
+}
+
+/** What each name at the top level of a file stands for. */
+function meaningsOf(source: string): Map<string, string> {
+  const declared = readParts(source)?.parts.filter(({ isImport }) => !isImport) ?? []
+  return new Map([
+    ...bindingsOf(source).map(({ local, name }) => [local, `import ${name}`] as const),
+    ...declared.map(({ key, meaning }) => [key, meaning] as const),
+  ])
+}
+
+function rename(source: string, names: ReadonlySet<string>): string {
+  const output = new MagicString(source)
+  const { program, module } = parse(source)
+  for (const { localName, importName } of module.staticImports.flatMap(({ entries }) => entries)) {
+    const { value, end } = localName
+    if (names.has(value)) output.appendLeft(end, importName.start === localName.start ? ` as ${value}2` : '2')
+  }
+  const visit = (node: unknown): void => {
+    if (node === null || typeof node !== 'object') return
+    const { type, name, end, computed, shorthand, key, property, ...children } = node as Record<string, unknown>
+    if (type === 'ImportDeclaration') return
+    if (type === 'Identifier' && names.has(name as string)) output.appendLeft(end as number, '2')
+    // The name of a field stays: `{ isReady }` becomes `{ isReady: isReady2 }`.
+    const field = key as { name: string; start: number } | undefined
+    if (shorthand && field && names.has(field.name)) output.appendLeft(field.start, `${field.name}: `)
+    for (const child of [...Object.values(children), ...(computed ? [key, property] : [])]) visit(child)
+  }
+  visit(program.body)
+  return output.toString()
+}
