@@ -11,7 +11,9 @@ export interface Step {
   readonly id: string
   readonly title: string
   readonly points: number
-  /** Goes deeper, and is optional. */
+  /** An estimate, which `npm run stubs` writes. A teacher's own step may have none. */
+  readonly hours?: number | undefined
+  /** The step is advanced. */
   readonly star: boolean
   /**
    * The learner writes a whole component from an empty file. It needs no other step, and counts only when it is asked
@@ -30,10 +32,12 @@ export interface Step {
 }
 
 export interface PartHints {
-  /** Undefined if they hold for every part of the step. */
+  /** `stage 2` in a whole component. Undefined if they hold for every part of the step. */
   readonly symbol: string | undefined
   /** It leads to the idea. */
   readonly question?: string | undefined
+  /** It tells the idea in words. */
+  readonly plan?: string | undefined
   /** It is nearly the code. */
   readonly recipe?: string | undefined
 }
@@ -44,6 +48,15 @@ export interface Lab {
   readonly name: string
   readonly title: string
   readonly steps: readonly Step[]
+  readonly core: Core
+}
+
+/** The few steps that hold a lab's big ideas. */
+export interface Core {
+  /** Their ids, in the order in which to do them. */
+  readonly steps: readonly string[]
+  /** What a learner has built at the end, in a few sentences. */
+  readonly built: string
 }
 
 /** A sync program's copy, such as `03-scheduler 2`, is no lab. */
@@ -88,6 +101,7 @@ export function parseLab(name: string, yaml: string): Lab {
       id,
       title: step.title,
       points: step.points,
+      hours: typeof step.hours === 'number' ? step.hours : undefined,
       star: step.star === true,
       ...(step.whole === true && { whole: true }),
       ...(step.encore === true && { encore: true }),
@@ -97,7 +111,17 @@ export function parseLab(name: string, yaml: string): Lab {
       hints: parseHints(step.hints, (what) => wrong(`step ${id}: ${what}`)),
     }
   })
-  return { number, name, title: raw.title, steps }
+  return { number, name, title: raw.title, steps, core: parseCore(raw.core, steps, wrong) }
+}
+
+/** A teacher's own lab.yaml may name no core. All its steps without a star are the core then. */
+function parseCore(value: unknown, steps: readonly Step[], wrong: (what: string) => Error): Core {
+  const possible = steps.filter(({ star, whole }) => !star && !whole).map(({ id }) => id)
+  const { steps: ids = possible, built = '' } = record(value ?? {}, () => wrong('core must be a mapping'))
+  if (!Array.isArray(ids) || !ids.every((id) => possible.includes(id))) {
+    throw wrong(`the steps of the core must be a list of quoted ids, out of ${possible.join(', ')}`)
+  }
+  return { steps: ids, built: String(built).trim() }
 }
 
 /** A teacher's own step may have a list of hints, as in released versions. Its last one is the recipe. */
@@ -107,10 +131,14 @@ function parseHints(value: unknown, wrong: (what: string) => Error): PartHints[]
   }
   const byPart = record(value ?? {}, () => wrong('hints must be a mapping from parts to their hints'))
   return Object.entries(byPart).map(([symbol, hints]) => {
-    const malformed = () => wrong(`the hints of ${symbol} must be a mapping with the strings question and recipe`)
-    const { question = '', recipe = '', ...others } = record(hints ?? {}, malformed)
-    if (typeof question !== 'string' || typeof recipe !== 'string' || Object.keys(others).length > 0) throw malformed()
-    return { symbol, question: question.trim(), recipe: recipe.trim() }
+    const malformed = () => wrong(`the hints of ${symbol} must be a mapping with the strings question, plan and recipe`)
+    const { question = '', plan = '', recipe = '', ...others } = record(hints ?? {}, malformed)
+    if (Object.keys(others).length > 0) throw malformed()
+    const trimmed = (text: unknown) => {
+      if (typeof text !== 'string') throw malformed()
+      return text.trim()
+    }
+    return { symbol, question: trimmed(question), plan: trimmed(plan), recipe: trimmed(recipe) }
   })
 }
 
@@ -138,7 +166,7 @@ export function quickTests(step: Step): string[] {
 /** From the easiest component to the hardest. */
 const SHORT_PATH = [3, 4, 6, 5, 2, 1]
 
-/** The whole components, in the order in which to write them. Optional ones come last, and encores are left out. */
+/** The whole components, in the order in which to write them. Advanced ones come last, and encores are left out. */
 export function shortPath(labs: readonly Lab[]): Step[] {
   const ordered = labs.toSorted((a, b) => SHORT_PATH.indexOf(a.number) - SHORT_PATH.indexOf(b.number))
   const steps = ordered.flatMap((lab) => lab.steps.filter((step) => step.whole && !step.encore))

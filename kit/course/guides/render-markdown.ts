@@ -1,7 +1,5 @@
 /**
  * Markdown for the terminal: headings, paragraphs, lists, quotes, tables and code, wrapped to the page.
- *
- * A terminal cannot fold, so the answers of `<details>` come last, under their questions' names: one can think first.
  */
 import Table from 'cli-table3'
 import MarkdownIt from 'markdown-it'
@@ -17,21 +15,8 @@ interface Page {
 }
 
 export function renderMarkdown(markdown: string, paint: Paint, width: number): string[] {
-  const tokens = new MarkdownIt({ html: true }).parse(answersLast(markdown), {})
+  const tokens = new MarkdownIt({ html: true }).parse(markdown, {})
   return tidyBlankLines(renderBlocks(tokens, { paint, width }))
-}
-
-/** Moves what `<details>` folds to the end of the text. */
-function answersLast(markdown: string): string {
-  const answers: string[] = []
-  const text = markdown.replace(
-    /(?<=^ *)<details>\s*<summary>([\s\S]*?)<\/summary>([\s\S]*?)<\/details>/gm,
-    (_, summary: string, answer: string) => {
-      answers.push(`**${answers.length + 1}. ${plain(summary)}**\n\n${answer.trim()}`)
-      return `*▸ ${plain(summary)}: ${answers.length}, at the end*`
-    },
-  )
-  return answers.length === 0 ? markdown : `${text}\n\n## Folded away above\n\n${answers.join('\n\n')}\n`
 }
 
 /** A list of sibling blocks, each followed by an empty line. */

@@ -1,5 +1,6 @@
 /**
- * `npm run guide 3` or `npm run guide 3.2`: shows the guide of a lab, or of one step, in the terminal.
+ * `npm run guide 3` or `npm run guide 3.2`: shows the guide of a lab, or of one step, in the terminal. Its answers are folded:
+ * `npm run guide 3.2 1` shows the first one, and `npm run guide 3.2 all` the guide with all of them.
  *
  * `npm run guide -- --serve [--port 8000]`: serves all guides to your browser, until you press Ctrl-C. The port stays the same if it is free:
  * the browser keeps what somebody writes there by the address.
@@ -9,15 +10,17 @@ import { existsSync, readFileSync } from 'node:fs'
 import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
-import { readCatalog } from '#course/catalog.ts'
+import { type Lab, readCatalog, type Step } from '#course/catalog.ts'
+import { placeInLab } from '#course/core.ts'
 import { filesAsPaths } from '#course/guides/file-links.ts'
+import { answersOf, withAllAnswers, withoutAnswers } from '#course/guides/folded-answers.ts'
 import { renderMarkdown } from '#course/guides/render-markdown.ts'
 import { selectLab } from '#course/runner/session/selection.ts'
 import { indent, pageWidth } from '#course/terminal/layout.ts'
 import { page } from '#course/terminal/pager.ts'
 import { createPaint, wantsColours } from '#course/terminal/paint.ts'
 import { createProgressLine } from '#course/terminal/progress-line.ts'
-import { wholeNumber } from '#course/terminal/usage-error.ts'
+import { UsageError, wholeNumber } from '#course/terminal/usage-error.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 
 export async function main(args: string[]): Promise<number> {
@@ -37,10 +40,21 @@ export async function main(args: string[]): Promise<number> {
     return 1
   }
   const guide = readFileSync(join(repositoryRoot, file), 'utf8').replaceAll('\r\n', '\n')
-  const text = filesAsPaths(step ? sectionOf(guide, step.id) : guide, file)
+  const folded = filesAsPaths(step ? sectionOf(guide, lab, step) : guide, file)
+  const text = unfold(folded, `npm run guide ${step?.id ?? lab.number}`, positionals[1])
   const lines = renderMarkdown(text, createPaint(wantsColours(process.stdout)), pageWidth(process.stdout) - 4)
   await show(`${indent(['', ...lines, ''], 2).join('\n')}\n`)
   return 0
+}
+
+/** @param wanted the number of an answer, or `all` */
+function unfold(guide: string, command: string, wanted: string | undefined): string {
+  if (wanted === undefined) return withoutAnswers(guide, command)
+  if (wanted === 'all') return withAllAnswers(guide)
+  const answers = answersOf(guide)
+  const answer = answers[Number(wanted) - 1]
+  if (answer) return answer
+  throw new UsageError(`There is no answer "${wanted}". Name 1 to ${answers.length}, or all: ${command} all`)
 }
 
 const USUAL_PORT = '6480'
@@ -67,9 +81,11 @@ async function serve(wanted?: string): Promise<number> {
 }
 
 /** A reader may begin at any step, so each one gets what holds for all of them. */
-function sectionOf(guide: string, id: string): string {
+function sectionOf(guide: string, lab: Lab, step: Step): string {
   const [, ...sections] = guide.split(/^(?=## )/m)
-  const section = sections.find((each) => each.startsWith(`## ${id} `))
+  const section = sections
+    .find((each) => each.startsWith(`## ${step.id} `))
+    ?.replace('\n', `\n\n*${placeInLab(lab, step)}*\n`)
   if (!section) return guide
   const expectations = guide.split(/^(?=###? )/m).find((each) => each.startsWith('### What the tests expect')) ?? ''
   const aboutCommands = /^Each step has questions under[\s\S]*?\n\n/m.exec(guide)?.[0] ?? ''

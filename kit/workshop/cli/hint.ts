@@ -2,7 +2,8 @@
  * `npm run hint [3.2] [FUNCTION] [-- --again]`: shows a hint for a part of a step.
  *
  * The hints are about the function that you name, or else the one that has failed, or else the next one to write. Each
- * call shows one more: first a question, and then nearly the code. `--again` starts with the first hint again.
+ * call shows one more: a question, the plan in words, and nearly the code. `--again` starts with the first hint again.
+ * The hints of a whole component are about the stage that fails. For another stage, name its number.
  * Without a number, the step is that of your last `npm run lab`.
  */
 

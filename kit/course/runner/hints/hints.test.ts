@@ -2,11 +2,12 @@ import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeEach, describe, expect, it } from 'vitest'
 import { createSmallRepository, writeFiles } from '#verification/testing/small-repository.ts'
-import { type Lab, parseLab } from '../../catalog.ts'
+import { type Lab, parseLab, readCatalog } from '../../catalog.ts'
 import { stripAnsi } from '../../terminal/layout.ts'
 import type { Part } from '../outcomes/outcome.ts'
-import { choosePart } from './choose-hints.ts'
+import { choosePart, hintsOf } from './choose-hints.ts'
 import { type HintOptions, hintOffer, nextHint } from './hints.ts'
+import { countOpened } from './opened-hints.ts'
 
 describe('the part that a hint is about', () => {
   const parts = (...written: boolean[]): Part[] =>
@@ -21,7 +22,7 @@ describe('the part that a hint is about', () => {
     ['none, if all are written and nothing has failed', parts(true, true), undefined, undefined],
     ['the only one', parts(true), null, 'a'],
   ])('is %s', (_, all, fault, expected) => {
-    expect(choosePart(all, fault)).toBe(expected)
+    expect(choosePart(readCatalog()[0]!.steps[0]!, all, fault)).toBe(expected)
   })
 })
 
@@ -90,6 +91,37 @@ describe('npm run hint', () => {
     store('hints.json', { '3.2': 2, '3.1 backoffMs': 1 })
     expect(hint(0, { part: 'backoffMs' })).toEqual(['ask backoffMs', 'tell backoffMs'])
     expect(hint(0, { part: 'pop' })).toEqual(['ask pop'])
+  })
+
+  const THREE = { question: '<ask>', plan: '<plan>', recipe: '<tell>' }
+  const withPlans = labWith((symbols) => Object.fromEntries(symbols.map((name) => [name, THREE])))
+
+  it('gives the plan between the question and the recipe', () => {
+    const next = () => textsIn(nextHint(small.root, withPlans, withPlans.steps[1]!))
+    expect([next(), next(), next()]).toEqual([['ask'], ['ask', 'plan'], ['ask', 'plan', 'tell']])
+  })
+
+  it.each([
+    [{ '3.2 forget': 1 }, 'forget', 3],
+    [{ '3.2 assume': 1 }, 'assume', 1],
+    [{ '3.2 assume': 2 }, 'assume', 3],
+    [{ '3.2': 2 }, 'assume', 1],
+    [{ '3.2': 2 }, 'forget', 0],
+  ])('keeps open what d796a670 has shown, and no more: %j, of %s', (shown, name, count) => {
+    // On that release, NodeCache.forget had only a recipe.
+    const symbol = `NodeCache.${name}`
+    store('hints.json', JSON.parse(JSON.stringify(shown).replace(name, symbol)))
+    const cache = labWith(() => ({ [symbol]: THREE }))
+    expect(countOpened(small.root, hintsOf(cache, cache.steps[1]!, symbol))).toBe(count)
+  })
+
+  it('is about the stage at which a whole component fails', () => {
+    const whole = labWith(() => ({ 'stage 1': { question: '<first>' }, 'stage 2': { question: '<second>' } }))
+    const next = (part?: string) => textsIn(nextHint(small.root, whole, whole.steps[1]!, { part }))
+    expect(next()).toEqual(['first'])
+    store('last-run.json', { step: '3.2', faults: { '3.2': 'stage 2' } })
+    expect([next(), next('forget'), next('1')]).toEqual([['second'], ['second'], ['first']])
+    expect(() => next('3')).toThrow('Name 1 to 2.')
   })
 
   it('says that there are none in an edition without hints', () => {

@@ -156,9 +156,12 @@ export function passedParts({
 /**
  * The symbol of the part that has an endless loop, or that the trials have found. Without trials, it is the only part
  * that the failing test has called. Null if there is a mistake in an unknown part, and undefined if there is none.
+ * In a whole component, it is the first stage that fails: `stage 2`.
  */
 export function faultOf(outcome: StepOutcome): string | null | undefined {
   const { lab, status, suspect, isUnclear, shown, parts } = outcome
+  const stage = /^Stage \d+(?= of )/.exec(shown?.title ?? '')?.[0]
+  if (stage) return stage.toLowerCase()
   const loop = (outcome.problem ?? outcome.endlessTrial)?.loop
   if (loop) {
     const symbols = [...parts, ...lab.steps.flatMap(({ hints }) => hints)].map(({ symbol }) => symbol)

@@ -1,6 +1,6 @@
 /** Hints, one after the other, and then the solution. */
 import type { Step } from '#course/catalog.ts'
-import { hintsOf } from '#course/runner/hints/choose-hints.ts'
+import { hintsOf, stagesOf } from '#course/runner/hints/choose-hints.ts'
 import { html } from '../../elements.ts'
 import type { LabData, SolutionText, SolutionTexts } from '../lab-data.ts'
 import { highlighted } from './code-view.ts'
@@ -12,7 +12,8 @@ export function createHelp(data: LabData, step: Step, currentPart: () => string 
   const { lab, hasSolutions } = data
   const panel = html('div', { class: 'help', 'aria-live': 'polite' })
   const button = html('button', { type: 'button', id: 'hint' })
-  const symbols = data.tasks.filter((task) => task.step === step.id).map(({ symbol }) => symbol)
+  const parts = data.tasks.filter((task) => task.step === step.id && !task.isChore).map(({ symbol }) => symbol)
+  const symbols = stagesOf(step).length > 0 ? stagesOf(step) : parts
   const choice = html('select', {
     id: 'hint-part',
     'aria-label': 'The function that the hints are about',

@@ -77,7 +77,7 @@ const cluster = createStepCluster(data, step, parts.writtenSymbols)
 const demoSource = data.demos[step.id]
 /** A demo with commands plays in the cluster instead. */
 const demo = demoSource && 'module' in demoSource ? createStepDemo(data, step, demoSource.module, labTexts) : undefined
-const help = createHelp(data, step, () => choosePart(parts.current(), readResult(step.id)?.fault))
+const help = createHelp(data, step, () => choosePart(step, parts.current(), readResult(step.id)?.fault))
 const panels = {
   tests: panel('Tests', ...runPanel.results),
   ...(demo && { demo: panel('Demo', ...demo.elements) }),

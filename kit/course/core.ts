@@ -1,0 +1,64 @@
+/**
+ * The way through a lab: first its core, and then whichever extensions one likes. The terminal, the pages and the guides
+ * all take the order and the words from here.
+ */
+import { courseSteps, type Lab, type Step } from './catalog.ts'
+
+export function isInCore(lab: Lab, step: Step): boolean {
+  return lab.core.steps.includes(step.id)
+}
+
+/** In the order in which to do them. */
+export function coreSteps(lab: Lab): Step[] {
+  return lab.core.steps.flatMap((id) => lab.steps.filter((step) => step.id === id))
+}
+
+/** Without the whole components, which are a path of their own. */
+export function extensionsOf(lab: Lab): Step[] {
+  return courseSteps(lab).filter((step) => !isInCore(lab, step))
+}
+
+/** All steps: the core, the extensions, and the whole components. */
+export function inLearningOrder(lab: Lab): Step[] {
+  return [...coreSteps(lab), ...extensionsOf(lab), ...lab.steps.filter(({ whole }) => whole)]
+}
+
+export function stepAfter(lab: Lab, { id }: Step): Step | undefined {
+  const steps = inLearningOrder(lab)
+  return steps[steps.findIndex((step) => step.id === id) + 1]
+}
+
+/** The lab's component from a blank file. */
+export function wholeComponentOf(lab: Lab): Step | undefined {
+  return lab.steps.find(({ whole, star }) => whole && !star)
+}
+
+export function labAfter(labs: readonly Lab[], lab: Lab): Lab | undefined {
+  return labs.find(({ number }) => number > lab.number)
+}
+
+/** Runs the learner's code of a lab in a real cluster. */
+export function startCommand({ number }: Lab): string {
+  return `npm start -- --mine ${number}`
+}
+
+/** "about 3 hours". Empty if the steps have no estimate. */
+export function timeOf(steps: readonly Step[]): string {
+  const hours = steps.reduce((sum, step) => sum + (step.hours ?? 0), 0)
+  if (hours === 0) return ''
+  if (hours < 1) return 'about half an hour'
+  // A long sum is not known to half an hour.
+  return hours === 1 ? 'about 1 hour' : `about ${hours < 5 ? hours : Math.round(hours)} hours`
+}
+
+/** "Step 2 of the 4 in the core, about 3 hours" */
+export function placeInLab(lab: Lab, step: Step): string {
+  return [kindOf(lab, step), timeOf([step])].filter((text) => text !== '').join(', ')
+}
+
+function kindOf(lab: Lab, step: Step): string {
+  const { steps } = lab.core
+  if (isInCore(lab, step)) return `Step ${steps.indexOf(step.id) + 1} of the ${steps.length} in the core`
+  if (step.whole) return step.star ? 'An advanced whole component' : 'A whole component'
+  return step.star ? 'An advanced extension' : 'An extension'
+}
