@@ -28,5 +28,5 @@ export function labOfIncidents(all: readonly Incident[], numbers: Iterable<numbe
     const { id, title } = all[number - 1]!
     return { id: `${ALL_INCIDENTS}.${number}`, title, points: POINTS, star: false, files: [id], tests: [], hints: [] }
   })
-  return { number: LAB_NUMBER, name: INCIDENTS_FOLDER, title: 'Incidents', steps }
+  return { number: LAB_NUMBER, name: INCIDENTS_FOLDER, title: 'Incidents', steps, core: { steps: [], built: '' } }
 }

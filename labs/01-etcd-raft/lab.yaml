@@ -1,9 +1,15 @@
 number: 1
 title: etcd with Raft
+core:
+  steps: ["1.1", "1.2", "1.3", "1.9"]
+  built: >-
+    You have built Raft. Your members elect one leader, agree on one log although messages are lost or late, and never
+    answer a read with old data.
 steps:
   - id: "1.1"
     title: Leader election
     points: 10
+    hours: 4.5
     files: [raft/election.ts]
     tests: [tests/step-1-elections.test.ts, tests/scenarios-step-1-elections.test.ts]
     hints:
@@ -61,6 +67,7 @@ steps:
   - id: "1.2"
     title: Log replication
     points: 15
+    hours: 5.5
     files: [raft/log.ts, raft/replication.ts]
     order:
       [
@@ -126,6 +133,7 @@ steps:
   - id: "1.3"
     title: Commit index
     points: 10
+    hours: 2
     files: [raft/commit.ts]
     tests:
       - tests/step-3-commit.test.ts
@@ -159,6 +167,7 @@ steps:
   - id: "1.4"
     title: Write-ahead log
     points: 10
+    hours: 3.5
     files: [wal/record.ts, wal/replay.ts, server/handle-ready.ts]
     tests: [tests/step-4-wal.test.ts, tests/scenarios-step-4-wal.test.ts, tests/scenarios-persistence.test.ts]
     hints:
@@ -196,6 +205,7 @@ steps:
   - id: "1.5"
     title: Snapshots
     points: 15
+    hours: 6.5
     files: [raft/snapshot.ts, wal/replay-after.ts]
     tests:
       - tests/step-5-snapshots.test.ts
@@ -265,6 +275,7 @@ steps:
   - id: "1.6"
     title: MVCC and revisions
     points: 15
+    hours: 4
     files: [mvcc/byte-range.ts, mvcc/versions.ts, mvcc/selection.ts, mvcc/operations.ts]
     tests: [tests/step-6-revisions.test.ts]
     hints:
@@ -324,6 +335,7 @@ steps:
   - id: "1.7"
     title: Transactions and compaction
     points: 10
+    hours: 4
     files: [mvcc/txn.ts, mvcc/versions.ts]
     tests: [tests/step-7-transactions.test.ts]
     hints:
@@ -364,6 +376,7 @@ steps:
   - id: "1.8"
     title: Watch
     points: 10
+    hours: 1.5
     files: [watch/watcher.ts]
     tests: [tests/step-8-watch.test.ts]
     hints:
@@ -394,6 +407,7 @@ steps:
   - id: "1.9"
     title: Linearizable reads
     points: 10
+    hours: 2
     files: [raft/read-index.ts]
     tests: [tests/step-9-reads.test.ts, tests/scenarios-step-9-reads.test.ts]
     hints:
@@ -419,6 +433,7 @@ steps:
   - id: "1.10"
     title: Leases
     points: 10
+    hours: 2.5
     files: [lease/lessor.ts]
     tests: [tests/step-10-leases.test.ts]
     hints:
@@ -465,6 +480,7 @@ steps:
   - id: "1.11"
     title: Pre-vote and check-quorum
     points: 15
+    hours: 3.5
     star: true
     files: [raft/pre-vote.ts, raft/check-quorum.ts, raft/lease-reads.ts]
     tests: [tests/step-11-pre-vote.test.ts, tests/scenarios-step-11-pre-vote.test.ts]
@@ -515,6 +531,7 @@ steps:
   - id: "1.12"
     title: Leadership transfer
     points: 10
+    hours: 2.5
     star: true
     files: [raft/transfer.ts]
     tests: [tests/step-12-transfer.test.ts, tests/scenarios-step-12-transfer.test.ts]
@@ -549,6 +566,7 @@ steps:
   - id: "1.13"
     title: Membership changes
     points: 15
+    hours: 3.5
     star: true
     files: [raft/membership.ts]
     tests: [tests/step-13-membership.test.ts, tests/scenarios-step-13-membership.test.ts]
@@ -599,6 +617,7 @@ steps:
   - id: "1.14"
     title: A whole etcd
     points: 30
+    hours: 5
     whole: true
     files: [small-etcd.ts]
     tests: [tests/step-14-small-etcd.test.ts]

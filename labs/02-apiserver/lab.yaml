@@ -1,9 +1,15 @@
 number: 2
 title: API server
+core:
+  steps: ["2.1", "2.3", "2.7", "2.9"]
+  built: >-
+    You have built the heart of an API server. It finds the object that a path names, loses no update, keeps each
+    watcher's copy true, and deletes an object only when all are done with it.
 steps:
   - id: "2.1"
     title: Request paths
     points: 5
+    hours: 3
     files: [request-info.ts]
     order: [resourceVerb, parseRequestInfo]
     tests: [tests/step-1-request-info.test.ts]
@@ -28,6 +34,7 @@ steps:
   - id: "2.2"
     title: Object metadata
     points: 10
+    hours: 4
     files: [metadata.ts]
     tests: [tests/step-2-metadata.test.ts]
     hints:
@@ -62,6 +69,7 @@ steps:
   - id: "2.3"
     title: Optimistic concurrency
     points: 10
+    hours: 2.5
     files: [storage/object-store.ts]
     tests: [tests/step-3-object-store.test.ts, tests/step-3-object-store.wire.test.ts]
     hints:
@@ -98,6 +106,7 @@ steps:
   - id: "2.4"
     title: Defaulting
     points: 10
+    hours: 6
     files: [kinds/pod-defaults.ts, kinds/deployment.ts, kinds/service-defaults.ts]
     order:
       [
@@ -156,6 +165,7 @@ steps:
   - id: "2.5"
     title: Validation
     points: 10
+    hours: 5
     files: [validation/metadata.ts, validation/pod.ts, validation/template.ts]
     tests: [tests/step-5-validation.test.ts]
     hints:
@@ -203,6 +213,7 @@ steps:
   - id: "2.6"
     title: Label and field selectors
     points: 10
+    hours: 4
     files: [selectors/label-selector.ts, selectors/field-selector.ts]
     order: [parseRequirement, parseLabelSelector, matchesRequirements, parseFieldSelector, matchesFields]
     tests: [tests/step-6-selectors.test.ts]
@@ -247,6 +258,7 @@ steps:
   - id: "2.7"
     title: Watch cache
     points: 15
+    hours: 3
     files: [storage/watch-cache.ts]
     tests: [tests/step-7-watch-cache.test.ts]
     hints:
@@ -282,6 +294,7 @@ steps:
   - id: "2.8"
     title: Merge and strategic merge patch
     points: 15
+    hours: 3.5
     files: [patch/merge-patch.ts, patch/strategic-merge.ts]
     tests: [tests/step-8-patches.test.ts]
     hints:
@@ -315,6 +328,7 @@ steps:
   - id: "2.9"
     title: Graceful deletion and finalizers
     points: 10
+    hours: 4
     files: [deletion.ts]
     tests: [tests/step-9-deletion.test.ts]
     hints:
@@ -352,6 +366,7 @@ steps:
   - id: "2.10"
     title: Subresources
     points: 5
+    hours: 2.5
     files: [subresources/status.ts, subresources/scale.ts, subresources/binding.ts]
     tests: [tests/step-10-subresources.test.ts]
     hints:
@@ -385,6 +400,7 @@ steps:
   - id: "2.11"
     title: Authentication and authorization
     points: 10
+    hours: 5.5
     files: [auth/authenticate.ts, auth/rbac.ts, auth/role-objects.ts, auth/node-authorizer.ts]
     tests: [tests/step-11-access.test.ts]
     hints:
@@ -437,6 +453,7 @@ steps:
   - id: "2.12"
     title: Admission control and ClusterIP allocation
     points: 10
+    hours: 4
     files:
       - admission/namespace-lifecycle.ts
       - admission/service-account.ts
@@ -485,6 +502,7 @@ steps:
   - id: "2.13"
     title: Service account tokens
     points: 5
+    hours: 4
     files: [auth/token-claims.ts, admission/service-account.ts]
     tests: [tests/step-13-tokens.test.ts]
     hints:
@@ -524,6 +542,7 @@ steps:
   - id: "2.14"
     title: Managed fields
     points: 10
+    hours: 4
     star: true
     files: [managed-fields/field-set.ts, managed-fields/compare.ts, managed-fields/update.ts]
     tests: [tests/step-14-managed-fields.test.ts]
@@ -559,6 +578,7 @@ steps:
   - id: "2.15"
     title: Server-side apply
     points: 10
+    hours: 4.5
     star: true
     files: [managed-fields/fields-of.ts, managed-fields/merge.ts, managed-fields/apply.ts]
     tests: [tests/step-15-apply.test.ts]
@@ -607,6 +627,7 @@ steps:
   - id: "2.16"
     title: Quotas and disruption budgets
     points: 10
+    hours: 4
     star: true
     files: [counting/quotas.ts, counting/disruptions.ts]
     tests: [tests/step-16-counting.test.ts]
@@ -655,6 +676,7 @@ steps:
   - id: "2.17"
     title: Custom resources
     points: 10
+    hours: 2.5
     star: true
     files: [custom-resources/defaults-and-pruning.ts]
     tests: [tests/step-17-custom-resources.test.ts]
@@ -680,6 +702,7 @@ steps:
   - id: "2.18"
     title: Admission webhooks
     points: 10
+    hours: 2
     star: true
     files: [admission/webhooks.ts]
     tests: [tests/step-18-webhooks.test.ts]
@@ -710,6 +733,7 @@ steps:
   - id: "2.19"
     title: A whole API server
     points: 30
+    hours: 6
     whole: true
     files: [small-api-server.ts]
     tests: [tests/step-19-small-api-server.test.ts]

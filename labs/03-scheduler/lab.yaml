@@ -1,9 +1,15 @@
 number: 3
 title: Scheduler
+core:
+  steps: ["3.1", "3.2", "3.3", "3.7"]
+  built: >-
+    You have built a scheduler. It never forgets a waiting pod, never promises the same room twice, and picks a node
+    on which the pod fits.
 steps:
   - id: "3.1"
     title: Scheduling queue
     points: 10
+    hours: 4
     files: [queue.ts]
     tests: [tests/step-1-queue.test.ts]
     hints:
@@ -48,6 +54,7 @@ steps:
   - id: "3.2"
     title: Resource requests and the scheduler cache
     points: 10
+    hours: 4
     files: [pod-requests.ts, cache.ts]
     tests: [tests/step-2-cache.test.ts]
     hints:
@@ -93,6 +100,7 @@ steps:
   - id: "3.3"
     title: Filtering by resources and host ports
     points: 10
+    hours: 2
     files: [filters/node-name.ts, filters/resources.ts, filters/ports.ts]
     tests: [tests/step-3-filters.test.ts]
     hints:
@@ -123,6 +131,7 @@ steps:
   - id: "3.4"
     title: Taints and tolerations
     points: 5
+    hours: 1.5
     files: [tolerations.ts, filters/taints.ts, filters/unschedulable.ts]
     tests: [tests/step-4-taints.test.ts]
     hints:
@@ -146,6 +155,7 @@ steps:
   - id: "3.5"
     title: Node selector and node affinity
     points: 10
+    hours: 2.5
     files: [node-selector.ts]
     tests: [tests/step-5-node-affinity.test.ts]
     hints:
@@ -175,6 +185,7 @@ steps:
   - id: "3.6"
     title: Scoring
     points: 10
+    hours: 2.5
     files:
       - scores/normalize.ts
       - scores/least-allocated.ts
@@ -218,6 +229,7 @@ steps:
   - id: "3.7"
     title: Scheduling cycle and binding
     points: 15
+    hours: 5.5
     files: [announcements.ts, fit-error.ts, scheduling-cycle.ts]
     order:
       [
@@ -285,6 +297,7 @@ steps:
   - id: "3.8"
     title: Inter-pod affinity and anti-affinity
     points: 10
+    hours: 5
     star: true
     files: [pod-affinity-terms.ts, filters/pod-affinity.ts, scores/pod-affinity.ts]
     tests: [tests/step-8-pod-affinity.test.ts]
@@ -329,6 +342,7 @@ steps:
   - id: "3.9"
     title: Pod topology spread constraints
     points: 10
+    hours: 4.5
     star: true
     files: [topology-spread.ts, filters/topology-spread.ts, scores/topology-spread.ts]
     tests: [tests/step-9-topology-spread.test.ts]
@@ -367,6 +381,7 @@ steps:
   - id: "3.10"
     title: Preemption
     points: 10
+    hours: 4
     star: true
     files: [preemption.ts]
     tests: [tests/step-10-preemption.test.ts]
@@ -402,6 +417,7 @@ steps:
   - id: "3.11"
     title: Queueing hints
     points: 10
+    hours: 2
     star: true
     files: [queueing-hints.ts]
     tests: [tests/step-11-queueing-hints.test.ts]
@@ -433,6 +449,7 @@ steps:
   - id: "3.12"
     title: Scheduling framework and custom plugins
     points: 10
+    hours: 1
     star: true
     files: [own-plugin.ts]
     tests: [tests/step-12-own-plugin.test.ts]
@@ -454,6 +471,7 @@ steps:
   - id: "3.13"
     title: A whole scheduler
     points: 30
+    hours: 4.5
     whole: true
     files: [small-scheduler.ts]
     tests: [tests/step-13-small-scheduler.test.ts]

@@ -1,9 +1,15 @@
 number: 4
 title: Controllers
+core:
+  steps: ["4.2", "4.3", "4.6"]
+  built: >-
+    You have built controllers that heal a cluster. They keep the right number of pods although their cache lags, and
+    notice a dead node without trusting its clock.
 steps:
   - id: "4.1"
     title: Informers
     points: 15
+    hours: 4
     files: [informer-store.ts]
     order:
       - InformerStore.nextRequest
@@ -52,6 +58,7 @@ steps:
   - id: "4.2"
     title: Workqueue and rate limiting
     points: 10
+    hours: 3
     files: [workqueue.ts, rate-limiter.ts]
     tests: [tests/step-2-workqueue.test.ts]
     hints:
@@ -91,6 +98,7 @@ steps:
   - id: "4.3"
     title: ReplicaSet and ReplicationController
     points: 20
+    hours: 6
     files: [claims.ts, replicaset/slow-start.ts, replicaset/expectations.ts, replicaset/reconcile.ts, replicaset/ranking.ts]
     tests: [tests/step-3-replicaset.test.ts]
     hints:
@@ -143,6 +151,7 @@ steps:
   - id: "4.4"
     title: Deployment and the Recreate strategy
     points: 10
+    hours: 3
     files: [deployment/template-hash.ts, deployment/rollout.ts, deployment/revisions.ts, deployment/recreate.ts]
     tests: [tests/step-4-deployment.test.ts]
     hints:
@@ -182,6 +191,7 @@ steps:
   - id: "4.5"
     title: Rolling updates and rollbacks
     points: 20
+    hours: 6.5
     files: [deployment/fenceposts.ts, deployment/rolling-update.ts, deployment/proportions.ts, deployment/history.ts, deployment/status.ts]
     tests: [tests/step-5-rolling-update.test.ts, tests/step-5-deployment.wire.test.ts]
     hints:
@@ -233,6 +243,7 @@ steps:
   - id: "4.6"
     title: Node heartbeats and taint-based eviction
     points: 15
+    hours: 4.5
     files: [nodes/heartbeat.ts, nodes/taints.ts, nodes/eviction.ts]
     tests: [tests/step-6-nodes.test.ts, tests/step-6-nodes.wire.test.ts]
     hints:
@@ -275,6 +286,7 @@ steps:
   - id: "4.7"
     title: Endpoints and EndpointSlices
     points: 15
+    hours: 5
     files: [endpoints/pod-endpoint.ts, endpoints/pack.ts, endpoints/subsets.ts]
     tests: [tests/step-7-endpoints.test.ts]
     hints:
@@ -310,6 +322,7 @@ steps:
   - id: "4.8"
     title: Garbage collection and namespace deletion
     points: 15
+    hours: 3
     files: [garbage/collect.ts, namespaces/reconcile.ts]
     tests: [tests/step-8-garbage.test.ts, tests/step-8-garbage.wire.test.ts]
     hints:
@@ -345,6 +358,7 @@ steps:
   - id: "4.9"
     title: Cloud controller manager
     points: 5
+    hours: 2
     files: [cloud/load-balancer.ts]
     tests: [tests/step-9-load-balancer.test.ts, tests/step-9-load-balancer.wire.test.ts]
     hints:
@@ -367,6 +381,7 @@ steps:
   - id: "4.10"
     title: Leader election
     points: 10
+    hours: 2
     star: true
     files: [leader-election/election.ts]
     tests: [tests/step-10-leader-election.test.ts, tests/step-10-leader-election.wire.test.ts]
@@ -393,6 +408,7 @@ steps:
   - id: "4.11"
     title: Job
     points: 10
+    hours: 3
     star: true
     files: [workloads/job.ts]
     tests: [tests/step-11-job.test.ts]
@@ -420,6 +436,7 @@ steps:
   - id: "4.12"
     title: CronJob
     points: 10
+    hours: 3
     star: true
     files: [workloads/cron-job.ts]
     tests: [tests/step-12-cron-job.test.ts]
@@ -449,6 +466,7 @@ steps:
   - id: "4.13"
     title: DaemonSet
     points: 10
+    hours: 2
     star: true
     files: [workloads/daemon-set.ts]
     tests: [tests/step-13-daemon-set.test.ts]
@@ -473,6 +491,7 @@ steps:
   - id: "4.14"
     title: StatefulSet
     points: 15
+    hours: 2.5
     star: true
     files: [workloads/stateful-set.ts]
     tests: [tests/step-14-stateful-set.test.ts]
@@ -498,6 +517,7 @@ steps:
   - id: "4.15"
     title: Updating DaemonSets and StatefulSets
     points: 10
+    hours: 1.5
     star: true
     files: [workloads/updates.ts]
     tests: [tests/step-15-updates.test.ts]
@@ -520,6 +540,7 @@ steps:
   - id: "4.16"
     title: Horizontal Pod Autoscaling
     points: 10
+    hours: 2
     star: true
     files: [workloads/autoscaler.ts]
     tests: [tests/step-16-autoscaler.test.ts]
@@ -547,6 +568,7 @@ steps:
   - id: "4.17"
     title: Binding persistent volumes
     points: 10
+    hours: 2.5
     star: true
     files: [volumes/binding.ts]
     tests: [tests/step-17-volumes.test.ts]
@@ -581,6 +603,7 @@ steps:
   - id: "4.18"
     title: A whole controller manager
     points: 30
+    hours: 6
     whole: true
     files: [small-controllers.ts]
     tests: [tests/step-18-small-controllers.test.ts]
@@ -609,6 +632,7 @@ steps:
   - id: "4.19"
     title: An operator of your own
     points: 40
+    hours: 5
     star: true
     whole: true
     files: [operator.ts]
@@ -639,6 +663,7 @@ steps:
   - id: "4.20"
     title: A whole Deployment controller
     points: 15
+    hours: 2.5
     star: true
     whole: true
     encore: true

@@ -1,9 +1,15 @@
 number: 5
 title: Kubelet
+core:
+  steps: ["5.4", "5.2", "5.5"]
+  built: >-
+    You have built the mind of a kubelet. It decides from what really runs, restarts a crashing container with
+    patience, and notices each change even if no event reports it.
 steps:
   - id: "5.1"
     title: Node registration and heartbeats
     points: 10
+    hours: 4.5
     files: [node-status.ts]
     order: [renewedLease, nodeConditions, newNode]
     tests: [tests/step-1-node.test.ts]
@@ -36,6 +42,7 @@ steps:
   - id: "5.2"
     title: Pod sync and restart policy
     points: 20
+    hours: 6
     files: [restart-policy.ts, pod-actions.ts]
     tests: [tests/step-2-pod-actions.test.ts]
     hints:
@@ -83,6 +90,7 @@ steps:
   - id: "5.3"
     title: Pod sandboxes and the container runtime
     points: 15
+    hours: 6.5
     files: [docker-options.ts, docker-status.ts, docker-runtime.ts, pod-ips.ts]
     tests: [tests/step-3-docker.test.ts, tests/step-3-runtime.docker.test.ts]
     hints:
@@ -137,6 +145,7 @@ steps:
   - id: "5.4"
     title: CrashLoopBackOff and restart delay
     points: 10
+    hours: 2.5
     files: [backoff.ts]
     tests: [tests/step-4-backoff.test.ts]
     hints:
@@ -165,6 +174,7 @@ steps:
   - id: "5.5"
     title: Pod lifecycle event generator (PLEG)
     points: 10
+    hours: 1.5
     files: [pleg.ts]
     tests: [tests/step-5-pleg.test.ts]
     hints:
@@ -187,6 +197,7 @@ steps:
   - id: "5.6"
     title: Pod phase, conditions and container states
     points: 20
+    hours: 6
     files:
       - status/container-statuses.ts
       - status/phase.ts
@@ -249,6 +260,7 @@ steps:
   - id: "5.7"
     title: Graceful termination
     points: 10
+    hours: 3.5
     files: [termination.ts, status/settle.ts]
     tests:
       - tests/step-7-termination.test.ts
@@ -285,6 +297,7 @@ steps:
   - id: "5.8"
     title: Container logs and exec
     points: 15
+    hours: 5
     files: [container-logs.ts, remote-command.ts]
     tests: [tests/step-8-logs-exec.test.ts, tests/step-8-server.wire.test.ts]
     hints:
@@ -332,6 +345,7 @@ steps:
   - id: "5.9"
     title: Liveness, readiness and startup probes
     points: 10
+    hours: 1.5
     star: true
     files: [probes.ts]
     tests: [tests/step-9-probes.test.ts, tests/step-9-probes.wire.test.ts]
@@ -361,6 +375,7 @@ steps:
   - id: "5.10"
     title: Sidecar containers
     points: 10
+    hours: 2
     star: true
     files: [sidecars.ts]
     tests: [tests/step-10-sidecars.test.ts]
@@ -390,6 +405,7 @@ steps:
   - id: "5.11"
     title: Node-pressure eviction
     points: 10
+    hours: 1
     star: true
     files: [eviction.ts]
     tests: [tests/step-11-eviction.test.ts]
@@ -412,6 +428,7 @@ steps:
   - id: "5.12"
     title: Image pull policy and ImagePullBackOff
     points: 10
+    hours: 1.5
     star: true
     files: [image-pull.ts]
     tests: [tests/step-12-image-pull.test.ts]
@@ -432,6 +449,7 @@ steps:
   - id: "5.13"
     title: Pod workers
     points: 10
+    hours: 1.5
     star: true
     files: [pod-worker.ts]
     tests: [tests/step-13-pod-worker.test.ts]
@@ -453,6 +471,7 @@ steps:
   - id: "5.14"
     title: Atomic updates of volumes
     points: 10
+    hours: 1
     star: true
     files: [volume-update.ts]
     tests: [tests/step-14-volume-update.test.ts]
@@ -468,6 +487,7 @@ steps:
   - id: "5.15"
     title: A whole kubelet
     points: 30
+    hours: 7.5
     whole: true
     files: [small-kubelet.ts]
     tests: [tests/step-15-small-kubelet.test.ts]

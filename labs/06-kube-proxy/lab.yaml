@@ -1,9 +1,15 @@
 number: 6
 title: kube-proxy
+core:
+  steps: ["6.2", "6.4", "6.6"]
+  built: >-
+    You have built a kube-proxy. It gives a Service an address that no machine has, keeps a client with one pod, and
+    changes live rules at once.
 steps:
   - id: "6.1"
     title: Services and EndpointSlices
     points: 10
+    hours: 3.5
     files: [service-ports.ts, endpoints.ts]
     order: [usableEndpoints, servicePortsOf, endpointsByServicePort]
     tests: [tests/step-1-tracking.test.ts]
@@ -34,6 +40,7 @@ steps:
   - id: "6.2"
     title: Cluster IPs and load balancing
     points: 20
+    hours: 3.5
     files: [cluster-ip.ts]
     tests: [tests/step-2-cluster-ip.test.ts]
     hints:
@@ -70,6 +77,7 @@ steps:
   - id: "6.3"
     title: Node ports, load balancers and external IPs
     points: 20
+    hours: 3
     files: [external.ts]
     tests: [tests/step-3-external.test.ts]
     hints:
@@ -100,6 +108,7 @@ steps:
   - id: "6.4"
     title: Session affinity
     points: 10
+    hours: 1.5
     files: [affinity.ts]
     tests: [tests/step-4-affinity.test.ts]
     hints:
@@ -115,6 +124,7 @@ steps:
   - id: "6.5"
     title: Traffic policies
     points: 20
+    hours: 3
     files: [traffic-policy.ts]
     tests: [tests/step-5-traffic-policy.test.ts]
     hints:
@@ -143,6 +153,7 @@ steps:
   - id: "6.6"
     title: Minimal iptables-restore input
     points: 20
+    hours: 2.5
     files: [minimal-update.ts]
     tests: [tests/step-6-minimal-updates.test.ts, tests/step-6-loop.wire.test.ts, tests/step-6-node.docker.test.ts]
     hints:
@@ -163,6 +174,7 @@ steps:
   - id: "6.7"
     title: Connection tracking of UDP
     points: 10
+    hours: 2
     star: true
     files: [stale-flows.ts]
     tests: [tests/step-7-stale-flows.test.ts]
@@ -179,6 +191,7 @@ steps:
   - id: "6.8"
     title: DNS for Services
     points: 10
+    hours: 1.5
     star: true
     files: [dns/services.ts]
     tests: [tests/step-8-service-names.test.ts]
@@ -199,6 +212,7 @@ steps:
   - id: "6.9"
     title: DNS for headless Services
     points: 10
+    hours: 2
     star: true
     files: [dns/endpoints.ts]
     tests: [tests/step-9-endpoint-names.test.ts]
@@ -223,6 +237,7 @@ steps:
   - id: "6.10"
     title: Network policies
     points: 10
+    hours: 2.5
     star: true
     files: [policies/isolation.ts]
     tests: [tests/step-10-isolation.test.ts]
@@ -248,6 +263,7 @@ steps:
   - id: "6.11"
     title: Network policies as rules
     points: 10
+    hours: 2
     star: true
     files: [policies/policy-rules.ts]
     tests: [tests/step-11-policy-rules.test.ts]
@@ -264,6 +280,7 @@ steps:
   - id: "6.12"
     title: nftables
     points: 10
+    hours: 2.5
     star: true
     files: [nftables.ts]
     tests: [tests/step-12-nftables.test.ts]
@@ -290,6 +307,7 @@ steps:
   - id: "6.13"
     title: IPVS
     points: 10
+    hours: 2.5
     star: true
     files: [ipvs.ts]
     tests: [tests/step-13-ipvs.test.ts]
@@ -311,6 +329,7 @@ steps:
   - id: "6.14"
     title: A whole kube-proxy
     points: 30
+    hours: 4
     whole: true
     files: [small-proxy.ts]
     tests: [tests/step-14-small-proxy.test.ts]

@@ -20,6 +20,9 @@ export interface GuidePage {
   readonly markdown: string
 }
 
+/** The site has a card with the reader's progress in its place. */
+const LIST_OF_CORE = /<!-- core -->[\s\S]*?<!-- \/core -->/
+
 const docs = (...names: string[]) => names.map((name) => `docs/${name}.md`)
 
 const BEFORE_LABS = {
@@ -65,7 +68,9 @@ function withLinkedSolutions(root: string, markdown: string): string {
 
 /** The first page has all that stands before the first step. */
 function labPages(root: string, number: number, source: string): GuidePage[] {
-  const sections = filesAsNames(readFileSync(join(root, source), 'utf8')).split(/^(?=## )/m)
+  const sections = filesAsNames(readFileSync(join(root, source), 'utf8'))
+    .replace(LIST_OF_CORE, '')
+    .split(/^(?=## )/m)
   const firstStep = sections.findIndex((section) => section.startsWith(`## ${number}.`))
   const introduction = sections.slice(0, firstStep).join('')
   const chapter = titleOf(introduction)

@@ -11,12 +11,12 @@
  * `--assignment NAME`: the prefix in the names of repositories. It is known if they lie in the folder that
  * `gh teacher download` makes.
  *
- * `--only ID`, `--lab 3`, `--step 3.2`, `--step 3.1-3.3`: grade only these, and keep all other results. Each may be
- * given more than once. Reports and the gradebook have only the steps that you name. Small components count only if you
+ * `--only ID`, `--lab 3`, `--step 3.2`, `--step 3.1-3.3`, `--step core`: grade only these, and keep all other results.
+ * `core` stands for the cores of all labs. Each may be given more than once. Reports and the gradebook have only the steps that you name. Small components count only if you
  * name their steps, or `--lab small`. For these, the reports also tell the highest lesson that the code passes. Lessons
  * give points only as partial credit.
  *
- * `--star-bonus`: optional steps (★) count on top of the maximum. Without it, they count like all others.
+ * `--star-bonus`: advanced steps (★) count on top of the maximum. Without it, they count like all others.
  *
  * `--again`: judge all submissions again, also those that have not changed since the last run.
  *

@@ -1,18 +1,20 @@
 /**
  * `npm run stubs [-- 3 4] [--check] [--force]`: writes the stubs of the labs and the code in their guides, from the solutions,
- * and the tables of steps in `docs/teaching.md` and `docs/likely-mistakes.md`. If package.json has a `homepage`, the
+ * the hours in `lab.yaml`, and the tables of steps in `docs/teaching.md` and `docs/likely-mistakes.md`. If package.json has a `homepage`, the
  * README gets a link to it.
  *
  * `--check` only says what would change. `--force` overwrites edited stubs too, and keeps a copy of them.
  */
 
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { runStubs } from '#course/stubs/command.ts'
 import { labNames } from '#course/stubs/stub-tree.ts'
 import { UsageError } from '#course/terminal/usage-error.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
+import { outdatedTexts } from '../gate/generated-texts.ts'
 import { writeReadme } from '../gate/readme.ts'
-import { writeTeachingPages } from '../gate/teaching-page.ts'
 
 export function main(args: string[]): number {
   const { values, positionals } = parseArgs({
@@ -27,7 +29,10 @@ export function main(args: string[]): number {
 
   const { ok, lines } = runStubs(repositoryRoot, { labs, check: values.check, force: values.force })
   for (const line of lines) console.log(line)
-  if (!values.check) for (const page of writeTeachingPages(repositoryRoot)) console.log(`${page}: tables of steps`)
+  for (const [path, text] of values.check ? [] : outdatedTexts(repositoryRoot)) {
+    writeFileSync(join(repositoryRoot, path), text)
+    console.log(`${path}: hours and lists of steps`)
+  }
   if (!values.check && writeReadme(repositoryRoot)) console.log('README.md: the address of the site')
   return ok ? 0 : 1
 }

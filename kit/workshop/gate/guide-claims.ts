@@ -1,6 +1,7 @@
 /** Checks that are only for guides: the steps of the lab, their tasks, and the members of classes. */
 
 import type { Lab } from '#course/catalog.ts'
+import { inLearningOrder } from '#course/core.ts'
 import { parseFile } from '#course/stubs/declarations.ts'
 import type { StubTree } from '#course/stubs/stub-tree.ts'
 import { checkPage, codeSpans, headings, type PageWorld, withoutCode } from './page-claims.ts'
@@ -39,15 +40,18 @@ export function checkGuide(guide: string, world: GuideWorld): string[] {
   ]
 }
 
-/** A guide points to the lessons, and soon asks for a part of its first step. */
+/** A guide points to the lessons, and soon asks for a part of its core's first step. */
 function checkOpening(guide: string, { lab, stubs }: GuideWorld): string[] {
   const [opening = '', rest = ''] = guide.split('> **First task**')
   const [named] = codeSpans(rest)
-  if (!stubs.tasks.some(({ step, symbol }) => step === lab.steps[0]?.id && symbol === named)) {
+  if (!stubs.tasks.some(({ step, symbol }) => step === lab.core.steps[0] && symbol === named)) {
     return ['there is no box "> **First task**: write `SYMBOL` …" with a part of the first step']
   }
   const problems: string[] = []
-  const words = opening.split(/\s+/).filter((word) => /\w/.test(word)).length
+  const words = opening
+    .replace(/<!-- core -->[\s\S]*<!-- \/core -->/, '')
+    .split(/\s+/)
+    .filter((word) => /\w/.test(word)).length
   if (words > WORDS_BEFORE_FIRST_TASK)
     problems.push(`more than ${WORDS_BEFORE_FIRST_TASK} words come before the first task`)
   if (!opening.includes('`npm run lesson ')) problems.push('the opening does not point to the lessons')
@@ -74,10 +78,11 @@ function endOfPath(name: string): string {
 function checkSections(prose: string, { lab }: GuideWorld): string[] {
   const problems: string[] = []
   const found = headings(prose).filter(({ level, text }) => level === 2 && /^\d+\.\d+ /.test(text))
-  const wanted = lab.steps.map((step) => `${step.id} ${step.title}`)
+  const wanted = inLearningOrder(lab).map((step) => `${step.id} ${step.title}`)
   const titles = found.map(({ text }) => text.replace(/ ★$/, ''))
   for (const title of wanted) if (!titles.includes(title)) problems.push(`there is no section "## ${title}"`)
   for (const title of titles) if (!wanted.includes(title)) problems.push(`"## ${title}" is no step of lab.yaml`)
+  if (problems.length === 0 && titles.join() !== wanted.join()) problems.push('the core does not come first')
   for (const step of lab.steps) {
     const parts = headings(sectionOf(prose, step.id)).filter(({ level }) => level === 3)
     const missing = RHYTHM.filter((part) => !parts.some(({ text }) => text === part))

@@ -141,7 +141,13 @@ describe('the check of the glossary', () => {
 
 describe('the check of guides', () => {
   const step = { id: '3.1', title: 'The queue', points: 1, star: false, files: ['queue.ts'], tests: [], hints: [] }
-  const lab = { number: 3, name: '03-scheduler', title: 'Scheduler', steps: [step] }
+  const lab = {
+    number: 3,
+    name: '03-scheduler',
+    title: 'Scheduler',
+    core: { steps: ['3.1'], built: '' },
+    steps: [step],
+  }
   const small: GuideWorld = {
     root,
     lab,

@@ -65,7 +65,7 @@ describe.each(sample('gate/part-marks', steps, ({ id }) => id))('step $id', { ti
       else expect(outcome.status).toBe('passed')
       passing.push(outcome.tests.filter(({ called }) => called?.includes(symbol)).filter(isPassed).length)
     }
-    if (step !== lab.steps[0]) return
+    if (step.id !== lab.core.steps[0]) return
     const withoutTest = symbols.filter((_, index) => passing[index + 1] === 0)
     expect(withoutTest, 'the parts of a first step that turn no test green').toEqual([])
   })

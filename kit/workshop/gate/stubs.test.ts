@@ -4,11 +4,14 @@ import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { readCatalog } from '#course/catalog.ts'
+import { coreSteps } from '#course/core.ts'
 import { readMutants } from '#course/mutants.ts'
+import { stagesOf } from '#course/runner/hints/choose-hints.ts'
 import { readParts } from '#course/runner/parts/parts.ts'
 import { runStubs } from '#course/stubs/command.ts'
 import { generateStubTree, labNames } from '#course/stubs/stub-tree.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
+import { outdatedTexts } from './generated-texts.ts'
 
 const labs = readCatalog()
 
@@ -18,6 +21,10 @@ describe('the stubs', () => {
     // Learners edit their stubs, so only the committed files are checked.
     const drift = process.env.CI ? lines : lines.filter((line) => /^(outdated|no longer generated)/.test(line))
     expect(drift).toEqual([])
+  })
+
+  it('have the hours and the lists of steps that `npm run stubs` generates', () => {
+    expect([...outdatedTexts(root)].map(([path]) => path)).toEqual([])
   })
 
   it('belong to labs that all have a lab.yaml', () => {
@@ -36,14 +43,31 @@ describe.each(labs.map((lab) => ({ lab, name: lab.name })))('lab.yaml of $name',
     expect(lab.steps.map((step) => step.id)).toEqual(lab.steps.map((_, index) => `${lab.number}.${index + 1}`))
   })
 
+  it('has a core of three to five steps, which take about twelve hours at most', () => {
+    expect(lab.core.steps.length).toBeGreaterThanOrEqual(3)
+    expect(lab.core.steps.length).toBeLessThanOrEqual(5)
+    expect(coreSteps(lab).reduce((sum, { hours }) => sum + hours!, 0)).toBeLessThanOrEqual(12.5)
+    expect(lab.core.built).not.toBe('')
+  })
+
+  it('has a plan before each recipe, and hints by stage for a whole component', () => {
+    const hints = lab.steps.flatMap((step) => step.hints)
+    expect(hints.filter(({ plan, recipe }) => recipe && !plan).map(({ symbol }) => symbol)).toEqual([])
+    expect(lab.steps.filter((step) => step.whole && stagesOf(step).length === 0).map(({ id }) => id)).toEqual([])
+  })
+
   it('has hints for each part, and a likely mistake names one of these parts', () => {
     const { mutants } = readMutants(root, [lab])
     for (const step of lab.steps) {
       const symbols = readParts(root, lab, step).map(({ symbol }) => symbol)
-      const withHints = step.hints.filter(({ question, recipe }) => question || recipe).map(({ symbol }) => symbol)
-      expect(withHints, step.id).toEqual(symbols)
+      const withHints = step.hints.filter(({ question, plan, recipe }) => question || plan || recipe)
+      const topics = stagesOf(step).length > 0 ? stagesOf(step) : symbols
+      expect(
+        withHints.map(({ symbol }) => symbol),
+        step.id,
+      ).toEqual(topics)
       const likely = mutants.filter((mutant) => mutant.step === step && mutant.hint !== undefined)
-      for (const { name, hint } of likely) expect(symbols, `${step.id} ${name}`).toContain(hint)
+      for (const { name, hint } of likely) expect(topics, `${step.id} ${name}`).toContain(hint)
     }
   })
 
@@ -54,7 +78,8 @@ describe.each(labs.map((lab) => ({ lab, name: lab.name })))('lab.yaml of $name',
       const tagged = tasks.filter((task) => task.step === step.id).map((task) => task.file)
       const named = step.files.map((file) => `labs/${lab.name}/src/${file}`)
       expect([...named].sort(), `the files of step ${step.id}`).toEqual([...new Set(tagged)].sort())
-      const symbols = tasks.filter((task) => task.step === step.id).map((task) => task.symbol)
+      const symbols = tasks.filter((task) => task.step === step.id && !task.isChore).map((task) => task.symbol)
+      expect(symbols, `the parts of step ${step.id}`).not.toEqual([])
       if (step.order) expect([...step.order].sort(), `the order of step ${step.id}`).toEqual(symbols.sort())
     }
   })

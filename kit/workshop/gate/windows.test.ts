@@ -21,7 +21,7 @@ const folder = mkdtempSync(posix.join(tmpdir(), 'C# '))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
 const step: Step = { id: '3.1', title: '', points: 1, star: false, files: [], tests: ['tests/a.test.ts'], hints: [] }
-const lab: Lab = { number: 3, name: '03-scheduler', title: '', steps: [step] }
+const lab: Lab = { number: 3, name: '03-scheduler', title: '', steps: [step], core: { steps: [step.id], built: '' } }
 
 it('finds the outcomes of tests, and the learner’s line, where paths have backslashes', () => {
   expect(join('a', 'b')).toBe('a\\b')

@@ -16,7 +16,13 @@ const step: Step = {
   tests: ['tests/step-3-filters.test.ts'],
   hints: [],
 }
-const lab: Lab = { number: 3, name: '03-scheduler', title: 'Scheduler', steps: [step] }
+const lab: Lab = {
+  number: 3,
+  name: '03-scheduler',
+  title: 'Scheduler',
+  steps: [step],
+  core: { steps: [step.id], built: '' },
+}
 const file = 'labs/03-scheduler/src/filters/resources.ts'
 const part = (symbol: string, written: boolean): Part => {
   return { symbol, task: `Write ${symbol}`, file, written, line: written ? undefined : 40 }

@@ -1,6 +1,7 @@
 /** The lines that list labs and steps with what the tests said about them. */
 
 import { type Lab, namesOf, type Step } from '../../catalog.ts'
+import { timeOf } from '../../core.ts'
 import { indent, spread, visibleWidth, wrap } from '../../terminal/layout.ts'
 import type { Paint } from '../../terminal/paint.ts'
 import { mistakesOf, ranOutOfTime, type StepOutcome, type StepStatus } from '../outcomes/outcome.ts'
@@ -9,7 +10,7 @@ import type { Row } from './difference.ts'
 import { blockLines, printed, reportFailure, rows, testBlocks } from './failure-report.ts'
 
 /** Below a list of steps. */
-export const STAR = '★ Steps that go deeper. They are optional.'
+export const STAR = '★ means advanced. All times are estimates.'
 
 export function labHeading(lab: Lab, paint: Paint): string {
   return `  ${paint.strong(`Lab ${lab.number} · ${lab.title}`)}`
@@ -130,7 +131,7 @@ export function summary(outcome: StepOutcome): string {
     case 'passed':
       return `${count(passed, 'test')}${skipped > 0 ? `, ${skipped} skipped` : ''}   ${points(outcome.step.points)}`
     case 'not begun':
-      return 'not begun'
+      return ['not begun', timeOf([outcome.step])].filter((text) => text !== '').join(', ')
     case 'skipped':
       return 'not tested: a tool is missing (npm run doctor)'
     case 'broken':

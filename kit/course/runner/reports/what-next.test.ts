@@ -1,20 +1,35 @@
-import { expect, it } from 'vitest'
-import { courseSteps, readCatalog } from '../../catalog.ts'
+import { describe, expect, it } from 'vitest'
+import { readCatalog } from '../../catalog.ts'
+import { coreSteps, labAfter, wholeComponentOf } from '../../core.ts'
 import { createPaint } from '../../terminal/paint.ts'
-import { endOfLab, endOfStep, smallComponentAfter } from './what-next.ts'
+import { endOfCore, endOfStep, startOfLab } from './what-next.ts'
 
 const paint = createPaint(false)
+const labs = readCatalog()
 
-it.each(readCatalog())('leads from the required steps of lab $number to its small component', (lab) => {
-  const required = courseSteps(lab).filter(({ star }) => !star)
-  const small = smallComponentAfter(lab, required, lab.steps)
-  expect(small).toBe(lab.steps.find(({ whole }) => whole))
-  expect(smallComponentAfter(lab, required.slice(1), lab.steps), 'a step is open').toBeUndefined()
-  expect(smallComponentAfter(lab, required, []), 'it is begun').toBeUndefined()
+describe.each(labs)('lab $number', (lab) => {
+  const core = coreSteps(lab)
 
-  const offer = `Next: npm run lab ${small!.id} `
-  const lines = endOfStep(lab, required.at(-1)!, small, paint, false)
-  expect(lines[0]).toContain(offer)
-  expect(lines.filter((line) => line.length > 78)).toEqual([])
-  expect(endOfLab(lab, [], small, paint).join('\n')).toContain(offer)
+  it('names its core and the time at its start, and offers the whole component', () => {
+    const text = startOfLab(lab, paint).join('\n')
+    expect(text).toMatch(new RegExp(`${lab.core.steps.join(', ')}. We estimate about \\d+ hours`))
+    expect(text).toContain(`npm run lab ${wholeComponentOf(lab)!.id} `)
+  })
+
+  it('leads from each step of the core to the one that is open', () => {
+    for (const [index, next] of core.slice(1).entries()) {
+      expect(endOfStep(lab, core[index]!, next, paint, false).join('\n')).toContain(`Next: npm run lab ${next.id} `)
+    }
+    expect(endOfStep(lab, core.at(-1)!, core[0], paint, true).join('\n')).toContain(`npm run lab ${core[0]!.id} `)
+  })
+
+  it('ends its core with what one has built, the command that runs it, and what comes next', () => {
+    const lines = endOfCore(lab, labAfter(labs, lab), paint, 76)
+    const text = lines.join(' ')
+    expect(text).toContain(lab.core.built)
+    expect(text).toContain(`npm start -- --mine ${lab.number}`)
+    expect(text.includes(`npm run lab ${lab.number + 1}`)).toBe(lab !== labs.at(-1))
+    expect(text).toContain('extensions')
+    expect(lines.filter((line) => line.length > 78)).toEqual([])
+  })
 })

@@ -1,52 +1,70 @@
-/** What to do after a step or a lab that passes. */
-import { courseSteps, type Lab, type Step, shortPath } from '../../catalog.ts'
-import { PAGE_WIDTH, visibleWidth } from '../../terminal/layout.ts'
+/** What lies ahead: at the start of a lab, and after a step, a core or a lab that passes. */
+import type { Lab, Step } from '../../catalog.ts'
+import { coreSteps, extensionsOf, isInCore, startCommand, stepAfter, timeOf, wholeComponentOf } from '../../core.ts'
+import { PAGE_WIDTH, padEnd, visibleWidth, wrap } from '../../terminal/layout.ts'
 import type { Paint } from '../../terminal/paint.ts'
 import type { StepOutcome } from '../outcomes/outcome.ts'
 import { STAR, scoreOf } from './lab-report.ts'
 
-/**
- * The small component, if the lab is finished but for its optional steps, and the learner has not begun that component.
- */
-export function smallComponentAfter(lab: Lab, green: readonly Step[], notBegun: readonly Step[]): Step | undefined {
-  const isFinished = courseSteps(lab).every((step) => step.star || green.includes(step))
-  return isFinished ? shortPath([lab]).find((step) => !step.star && notBegun.includes(step)) : undefined
+export function startOfLab(lab: Lab, paint: Paint): string[] {
+  const time = timeOf(coreSteps(lab))
+  const whole = wholeComponentOf(lab)
+  return [
+    `The core of this lab is ${lab.core.steps.join(', ')}${time && `. We estimate ${time}`}.`,
+    ...(whole ? [`Do you prefer a blank file? ${paint.link(`npm run lab ${whole.id}`)}  ${whole.title}`] : []),
+  ]
 }
 
-export function smallComponentOffer({ id, title }: Step, paint: Paint): string {
-  return `Next: ${paint.link(`npm run lab ${id}`)}  ${title}`
+export function endOfCore(lab: Lab, next: Lab | undefined, paint: Paint, width: number): string[] {
+  const offer = (label: string, command: string, text: string) =>
+    `${paint.quiet(label.padEnd(8))}${padEnd(paint.link(command), 23)}${text}`
+  const { length } = extensionsOf(lab)
+  return [
+    paint.good(`You have finished the core of lab ${lab.number}.`),
+    ...(lab.core.built ? wrap(lab.core.built, width) : []),
+    '',
+    offer('Run it', startCommand(lab), 'a real cluster with your code'),
+    ...(next ? [offer('Next', `npm run lab ${next.number}`, next.title)] : []),
+    ...(length > 0 ? [offer(next ? 'Or' : 'Next', 'npm run lab', `lists this lab's ${length} extensions`)] : []),
+  ]
 }
 
-/** No step is open, but one may lack a tool. @param small as `smallComponentAfter` returns it */
-export function endOfLab(lab: Lab, outcomes: readonly StepOutcome[], small: Step | undefined, paint: Paint): string[] {
-  const next = small ? [smallComponentOffer(small, paint)] : []
+/** No step is open, but one may lack a tool. */
+export function endOfLab(lab: Lab, outcomes: readonly StepOutcome[], paint: Paint): string[] {
   const star = outcomes.some(({ step }) => step.star) ? [paint.quiet(STAR)] : []
-  if (outcomes.some(({ status }) => status !== 'passed')) return [paint.quiet(scoreOf(outcomes)), ...next, ...star]
+  if (outcomes.some(({ status }) => status !== 'passed')) return [paint.quiet(scoreOf(outcomes)), ...star]
   return [
     `${paint.good(`All ${outcomes.length} steps pass:`)} ${scoreOf(outcomes)}.`,
-    `${paint.link(`npm start -- --mine ${lab.number}`)} starts a cluster that runs your code of this lab.`,
-    ...next,
+    `${paint.link(startCommand(lab))} starts a cluster that runs your code of this lab.`,
     ...star,
   ]
 }
 
-/** The line that matters most comes first. */
-export function endOfStep(lab: Lab, step: Step, small: Step | undefined, paint: Paint, watching: boolean): string[] {
+/**
+ * The line that matters most comes first.
+ *
+ * @param openInCore the first step of the core that does not pass
+ */
+export function endOfStep(
+  lab: Lab,
+  step: Step,
+  openInCore: Step | undefined,
+  paint: Paint,
+  watching: boolean,
+): string[] {
   const passes = paint.good(`Step ${step.id} passes.`)
   if (step.encore) return [`${passes}   ${paint.link('npm run finale')} runs it with real containers.`]
   if (step.whole) {
     const start = `${paint.link(`npm start -- --small --mine ${lab.number}`)} starts a cluster that runs it.`
     return [`${passes}   ${paint.link('npm run lab small')} shows what is next.`, ...(step.star ? [] : [start])]
   }
-  const following = lab.steps[lab.steps.indexOf(step) + 1]
+  const after = stepAfter(lab, step)
+  const following = (isInCore(lab, step) && openInCore) || after
   const [key, command, what] = following
     ? ['n', `npm run lab ${following.id}`, following.title]
     : ['a', `npm run lab ${lab.number}`, 'the whole lab']
-  const onward = `${paint.link(watching ? key : command)}  ${what}`
-  const start = `${paint.link(`npm start -- --mine ${lab.number}`)} runs your code in a real cluster.`
+  const onward = `${paint.link(watching && following === after ? key : command)}  ${what}`
+  const start = `${paint.link(startCommand(lab))} runs your code in a real cluster.`
   const next = `${passes}   Next: ${onward}`
-  if (!small) return [...(visibleWidth(next) <= PAGE_WIDTH - 2 ? [next] : [passes, `Next: ${onward}`]), start]
-  const done = paint.good(`You have finished lab ${lab.number}.`)
-  const deeper = following && !following.whole ? `   Or go deeper: ${paint.link(watching ? key : command)}` : ''
-  return [`${passes}   ${smallComponentOffer(small, paint)}`, `${done}${deeper}`, start]
+  return [...(visibleWidth(next) <= PAGE_WIDTH - 2 ? [next] : [passes, `Next: ${onward}`]), start]
 }

@@ -4,7 +4,8 @@
  */
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { type Lab, namesOf, type Step } from '../../catalog.ts'
+import { type Lab, namesOf, readCatalog, type Step } from '../../catalog.ts'
+import { coreSteps, inLearningOrder, isInCore, labAfter } from '../../core.ts'
 import { indent, pageWidth, spread, wrap } from '../../terminal/layout.ts'
 import { createPaint, type Paint, wantsColours } from '../../terminal/paint.ts'
 import { createProgressLine } from '../../terminal/progress-line.ts'
@@ -24,7 +25,7 @@ import {
   stepsInBrief,
 } from '../reports/lab-report.ts'
 import { unwrittenSteps } from '../reports/stand-in-report.ts'
-import { endOfLab, endOfStep, smallComponentAfter, smallComponentOffer } from '../reports/what-next.ts'
+import { endOfCore, endOfLab, endOfStep, startOfLab } from '../reports/what-next.ts'
 import type { LabRunner } from '../testing/run-labs.ts'
 import { type JudgeOptions, judgeSteps } from './judge-steps.ts'
 import { tellFailure } from './tell-failure.ts'
@@ -90,36 +91,37 @@ export async function runLabOnce(prepare: () => Promise<LabRunner>, options: Ses
   const wasGreen = readLastRun(root)?.green ?? []
   const newlyGreen = outcomes.filter(({ step, status }) => status === 'passed' && !wasGreen.includes(step.id))
   const green = lab.steps.filter((step) => (known.has(step) ? isSettled(known.get(step)!) : wasGreen.includes(step.id)))
-  const small = smallComponentAfter(
-    lab,
-    green,
-    notBegun.map(({ step }) => step),
-  )
-  const shown = chooseShown(outcomes, newlyGreen)
+  const openInCore = coreSteps(lab).find((step) => !green.includes(step))
+  const coreEnding = () => [...indent(endOfCore(lab, labAfter(readCatalog(root), lab), paint, width - 4), 2), '']
+  const shown = chooseShown(lab, outcomes, newlyGreen)
   const score = steps.length > 1 && shown ? paint.quiet(scoreOf(outcomes)) : ''
   say(['', spread(labHeading(lab, paint), score, width - 2), ''])
   if (!shown) {
     say([...outcomes.flatMap((outcome) => stepReport(outcome, paint, width)), ''])
-    say([...indent(endOfLab(lab, outcomes, small, paint), 2), ''])
+    say([...indent(endOfLab(lab, outcomes, paint), 2), ''])
     return outcomes
   }
 
   say(stepsInBrief(lab, outcomes, paint, width))
-  const isFirstStep = shown.step === lab.steps[0]
+  if (steps.length > 1 && !openInCore && shown.status === 'not begun') {
+    writeLastRun(root, shown, outcomes)
+    say(coreEnding())
+    return outcomes
+  }
+
+  const isFirstStep = shown.step.id === lab.core.steps[0]
   if (isFirstStep && shown.status === 'not begun') {
     writeLastRun(root, shown, outcomes)
     say([...firstTaskReport(shown, paint, width, watching), ''])
+    say([...indent(startOfLab(lab, paint), 2), ''])
     if (notBegun.length === lab.steps.length) say(lessonsOffer(root, lab, paint))
     return outcomes
   }
 
   if (!isSettled(shown)) {
-    const lastLines: string[] = []
-    if (lessonPlace) {
-      lastLines.push(`  This step passes at the end of its chapter. You are in ${lessonPlace}: npm run lesson`, '')
-    } else if (small && steps.length > 1 && shown.status === 'not begun') {
-      lastLines.push(`  ${paint.good('Only optional steps are left.')}`, `  ${smallComponentOffer(small, paint)}`, '')
-    }
+    const lastLines = lessonPlace
+      ? [`  This step passes at the end of its chapter. You are in ${lessonPlace}: npm run lesson`, '']
+      : []
     await tellFailure(shown, { root, runner, outcomes, paint, width, line, watching, lastLines, signal })
     return outcomes
   }
@@ -132,7 +134,11 @@ export async function runLabOnce(prepare: () => Promise<LabRunner>, options: Ses
   if (playsDemo) showProgress(shown.step, 'starting its demo')
   const demo = playsDemo ? await demoReport(root, lab, shown.step, { paint, width, signal }) : []
   const isWholeLab = steps.length > 1 && outcomes.every(isSettled)
-  const end = isWholeLab ? endOfLab(lab, outcomes, small, paint) : endOfStep(lab, shown.step, small, paint, watching)
+  if (!isWholeLab && !openInCore && isInCore(lab, shown.step) && newlyGreen.includes(shown)) {
+    say([...demo, ...coreEnding()])
+    return outcomes
+  }
+  const end = isWholeLab ? endOfLab(lab, outcomes, paint) : endOfStep(lab, shown.step, openInCore, paint, watching)
   const hasSkipped = skippedReport(shown, paint, width).length > 0
   say([...demo, ...indent(end.slice(0, demo.length > 0 && hasSkipped ? 1 : LINES_BELOW_DEMO), 2)])
   if (demo.length > 0) return outcomes
@@ -146,9 +152,13 @@ export async function runLabOnce(prepare: () => Promise<LabRunner>, options: Ses
 }
 
 /** The step that the report is about. Undefined if a whole lab has none that is open. */
-function chooseShown(outcomes: readonly StepOutcome[], newlyGreen: readonly StepOutcome[]): StepOutcome | undefined {
+function chooseShown(
+  lab: Lab,
+  outcomes: readonly StepOutcome[],
+  newlyGreen: readonly StepOutcome[],
+): StepOutcome | undefined {
   if (outcomes.length === 1) return outcomes[0]
-  const open = outcomes.filter((outcome) => !isSettled(outcome))
+  const open = inLearningOrder(lab).flatMap((step) => outcomes.filter((each) => each.step === step && !isSettled(each)))
   // A learner who has just finished a step sees it at work.
   const finished = newlyGreen.length === 1 ? newlyGreen[0] : undefined
   return open.find(({ status }) => status !== 'not begun') ?? finished ?? open[0]

@@ -4,13 +4,19 @@ import { stripAnsi } from '../../terminal/layout.ts'
 import type { StepOutcome, StepStatus } from '../outcomes/outcome.ts'
 import { nextStep, printOverview } from './overview.ts'
 
-/** One lab whose steps have these statuses; the last step goes deeper. */
+/** One lab whose steps have these statuses; the last step is an extension. */
 function outcomesOf(number: number, ...statuses: StepStatus[]): StepOutcome[] {
   const steps = statuses.map((_, index): Step => {
     const id = `${number}.${index + 1}`
     return { id, title: id, points: 1, star: index === statuses.length - 1, files: [], tests: [], hints: [] }
   })
-  const lab: Lab = { number, name: `0${number}`, title: '', steps }
+  const lab: Lab = {
+    number,
+    name: `0${number}`,
+    title: '',
+    steps,
+    core: { steps: steps.slice(0, -1).map(({ id }) => id), built: '' },
+  }
   return steps.map((step, index) => ({ lab, step, status: statuses[index]!, tests: [], parts: [] }))
 }
 
@@ -23,7 +29,7 @@ describe('the next command in the overview', () => {
       '3.2',
     ],
     [
-      'the lab after one that is finished but for the steps that go deeper',
+      'the lab after one that is finished but for its extensions',
       [outcomesOf(1, 'passed', 'not begun'), outcomesOf(2, 'not begun', 'not begun')],
       '2.1',
     ],
@@ -62,5 +68,12 @@ describe('the overview', () => {
     expect(text).toContain('✔ 4.20 ')
     expect(text).not.toContain('○ 4.1 ')
     expect(text).toMatch(/Next +npm run lab 3\.2/)
+  })
+
+  it('leads through the core, and lists the extensions after it', () => {
+    const begun = overviewWith('3.1', '3.2', '3.3')
+    expect(begun).toMatch(/Next +npm run lab 3\.7/)
+    expect(begun).not.toContain('○ 3.4 ')
+    expect(overviewWith('3.1', '3.2', '3.3', '3.7')).toMatch(/○ 3\.4 .* about .*hour/)
   })
 })

@@ -1,12 +1,13 @@
 /**
  * `npm run lab`: all labs with their progress, which always comes from the tests. Only a lab that is begun lists its
- * steps.
+ * steps, and its extensions wait until its core is finished.
  *
  * A step all of whose parts still are as the stubs have them has not been begun; the gate proves that its tests fail
  * then, so running them would say nothing new.
  */
 import { countSolved } from '#incidents/progress.ts'
-import { type Lab, shortPath } from '../../catalog.ts'
+import { type Lab, type Step, shortPath } from '../../catalog.ts'
+import { coreSteps, inLearningOrder, timeOf } from '../../core.ts'
 import { padEnd, pageWidth, spread } from '../../terminal/layout.ts'
 import { createPaint, type Paint, wantsColours } from '../../terminal/paint.ts'
 import { createProgressLine } from '../../terminal/progress-line.ts'
@@ -64,6 +65,8 @@ interface Group {
   /** The word after `npm run lab` that stands for these steps. */
   readonly word: string
   readonly outcomes: readonly StepOutcome[]
+  /** Only a lab has one. */
+  readonly core?: readonly Step[]
 }
 
 /** The room for a heading, in front of its command. */
@@ -83,7 +86,8 @@ export function printOverview(
   const labGroups = labs.map((lab) => ({
     heading: labHeading(lab, paint),
     word: String(lab.number),
-    outcomes: course.filter((outcome) => outcome.lab === lab),
+    outcomes: inLearningOrder(lab).flatMap((step) => course.filter((outcome) => outcome.step === step)),
+    core: coreSteps(lab),
   }))
   const groups = [...labGroups, ...smallGroups(labs, outcomes, paint)]
   const begun = groups.filter((group) => group.outcomes.some(isBegun))
@@ -97,9 +101,9 @@ export function printOverview(
     ...(others.length > 0 ? [''] : []),
     ...(isNewcomer ? newcomerLines(course, paint) : []),
     ...(isOnlyOnShortPath ? nextOnShortPath(whole, places, paint) : []),
-    ...(isNewcomer || isOnlyOnShortPath ? [] : nextLines(course, '--mine all', paint)),
+    ...(isNewcomer || isOnlyOnShortPath ? [] : nextLines(course, 'Every core is finished.', '--mine all', paint)),
     commandLine('Also', 'npm run incident', `find out why a cluster is broken: ${countSolved('.')} solved`, paint),
-    ...(begun.length > 0 ? [`  ${paint.quiet(STAR)}`] : []),
+    `  ${paint.quiet(STAR)}`,
   ])
 }
 
@@ -125,8 +129,11 @@ function smallGroups(labs: readonly Lab[], outcomes: readonly StepOutcome[], pai
 }
 
 /** A group in one line, with the command that lists its steps. */
-function groupLine({ heading, word, outcomes }: Group, paint: Paint): string {
-  return withPoints(`${padEnd(heading, HEADING_WIDTH)} ${paint.link(`npm run lab ${word}`)}`, outcomes, paint)
+function groupLine({ heading, word, outcomes, core }: Group, paint: Paint): string {
+  const left = `${padEnd(heading, HEADING_WIDTH)} ${paint.link(`npm run lab ${word}`)}`
+  const time = timeOf(core ?? [])
+  if (time === '') return withPoints(left, outcomes, paint)
+  return spread(left, paint.quiet(`its core takes ${time}`), pageWidth(process.stdout) - 2)
 }
 
 function withPoints(left: string, outcomes: readonly StepOutcome[], paint: Paint): string {
@@ -134,15 +141,26 @@ function withPoints(left: string, outcomes: readonly StepOutcome[], paint: Paint
   return spread(left, paint.quiet(`${earned(outcomes)} of ${points(maximum)}`), pageWidth(process.stdout) - 2)
 }
 
-function section({ heading, outcomes }: Group, paint: Paint, places: LessonPlaces): string[] {
+function section({ heading, outcomes, core }: Group, paint: Paint, places: LessonPlaces): string[] {
   const width = pageWidth(process.stdout)
-  const lines = outcomes.map((outcome) => {
+  const lineOf = (outcome: StepOutcome) => {
     const place = outcome.status !== 'passed' && places.get(outcome.step.id)
     if (place) return outcomeLine({ ...outcome, status: 'begun' }, place, paint, width)
     const right = outcome.status === 'passed' ? points(outcome.step.points) : summary(outcome)
-    return outcomeLine(outcome, outcome.status === 'not begun' ? '' : right, paint, width)
-  })
-  return [withPoints(heading, outcomes, paint), ...lines, '']
+    return outcomeLine(outcome, outcome.status === 'not begun' ? timeOf([outcome.step]) : right, paint, width)
+  }
+  const first = outcomes.filter(({ step }) => core?.includes(step) ?? true)
+  const extensions = outcomes.filter((outcome) => !first.includes(outcome))
+  const isFinished = first.every(({ status }) => status === 'passed')
+  const listed = extensions.filter(({ status }) => isFinished || status !== 'not begun')
+  const between = isFinished ? 'The core is finished. Extensions:' : `${extensions.length} extensions follow the core.`
+  return [
+    withPoints(heading, outcomes, paint),
+    ...first.map(lineOf),
+    ...(extensions.length > 0 ? [`    ${paint.quiet(between)}`] : []),
+    ...listed.map(lineOf),
+    '',
+  ]
 }
 
 function print(lines: readonly string[]): void {
@@ -151,7 +169,7 @@ function print(lines: readonly string[]): void {
 
 function nextOnShortPath(outcomes: readonly StepOutcome[], places: LessonPlaces, paint: Paint): string[] {
   const inLesson = outcomes.find(({ step, status }) => status !== 'passed' && places.has(step.id))?.step
-  if (!inLesson) return nextLines(outcomes, '--small --mine all', paint)
+  if (!inLesson) return nextLines(outcomes, 'Every step passes.', '--small --mine all', paint)
   return [commandLine('Next', 'npm run lesson', `${inLesson.title}, ${places.get(inLesson.id)}`, paint)]
 }
 
@@ -159,7 +177,7 @@ function newcomerLines(course: readonly StepOutcome[], paint: Paint): string[] {
   const first = nextStep(course)?.step
   return [
     commandLine('Start', 'npm run lesson', 'the first lesson: one line of code', paint),
-    ...(first ? [commandLine('Or', `npm run lab ${first.id}`, `go deeper at once: ${first.title}`, paint)] : []),
+    ...(first ? [commandLine('Or', `npm run lab ${first.id}`, `the first core at once: ${first.title}`, paint)] : []),
   ]
 }
 
@@ -168,12 +186,10 @@ function commandLine(label: string, command: string, text: string, paint: Paint)
 }
 
 /** @param flags of `npm start`, for the cluster of this path */
-function nextLines(outcomes: readonly StepOutcome[], flags: string, paint: Paint): string[] {
+function nextLines(outcomes: readonly StepOutcome[], praise: string, flags: string, paint: Paint): string[] {
   const next = nextStep(outcomes)
   if (!next) {
-    return [
-      `  ${paint.good('Every step passes.')} ${paint.link(`npm start -- ${flags}`)} starts the cluster that you built.`,
-    ]
+    return [`  ${paint.good(praise)} ${paint.link(`npm start -- ${flags}`)} starts your cluster.`]
   }
   return [
     commandLine('Next', `npm run lab ${next.step.id}`, next.step.title, paint),
@@ -181,9 +197,14 @@ function nextLines(outcomes: readonly StepOutcome[], flags: string, paint: Paint
   ]
 }
 
-/** The next step: the first open one of a lab that is begun, or else of the first lab. Optional steps do not count. */
+/** The first open step of a lab that is begun, or else of the first lab. Only cores and small components count. */
 export function nextStep(outcomes: readonly StepOutcome[]): StepOutcome | undefined {
-  const open = outcomes.filter(({ status, step }) => status !== 'passed' && !step.star)
+  const labs = [...new Set(outcomes.map(({ lab }) => lab))]
+  const onTheWay = [
+    ...labs.flatMap(coreSteps).flatMap((step) => outcomes.filter((outcome) => outcome.step === step)),
+    ...outcomes.filter(({ step }) => step.whole && !step.star),
+  ]
+  const open = onTheWay.filter(({ status }) => status !== 'passed')
   const begun = new Set(outcomes.filter(({ status }) => status !== 'not begun').map(({ lab }) => lab))
   return open.find(({ lab }) => begun.has(lab)) ?? open[0]
 }

@@ -13,8 +13,14 @@ const step = (id: string, whole = false): Step => ({
   hints: [],
 })
 const labs: Lab[] = [
-  { number: 3, name: '03-a', title: 'A', steps: [step('3.1'), step('3.2'), step('3.3', true)] },
-  { number: 4, name: '04-b', title: 'B', steps: [step('4.1'), step('4.2', true)] },
+  {
+    number: 3,
+    name: '03-a',
+    title: 'A',
+    steps: [step('3.1'), step('3.2'), step('3.3', true)],
+    core: { steps: ['3.2'], built: '' },
+  },
+  { number: 4, name: '04-b', title: 'B', steps: [step('4.1'), step('4.2', true)], core: { steps: ['4.1'], built: '' } },
 ]
 
 describe('a whole component counts only when it is asked for', () => {
@@ -24,6 +30,7 @@ describe('a whole component counts only when it is asked for', () => {
     [['3.2-4.1'], ['3.2', '4.1']],
     [['3.3'], ['3.3']],
     [['3.2-3.3'], ['3.2', '3.3']],
+    [['core'], ['3.2', '4.1']],
     [['small'], ['3.3', '4.2']],
     [
       ['4', 'small'],
@@ -40,7 +47,7 @@ describe("an editor's open file", () => {
     { ...step('3.1'), files: ['queue.ts', 'shared.ts'], tests: ['tests/queue.test.ts'] },
     { ...step('3.2'), files: ['filters/ports.ts', 'shared.ts'] },
   ]
-  const lab: Lab = { number: 3, name: '03-a', title: 'A', steps }
+  const lab: Lab = { number: 3, name: '03-a', title: 'A', steps, core: { steps: [], built: '' } }
 
   it.each([
     ['labs/03-a/src/queue.ts', '3.1'],

@@ -1,10 +1,13 @@
 /** Turns what was typed (`3`, `3.2`) into labs and steps; a typo gets the list of what exists. */
 
 import { type Lab, type Step, shortPath } from '../../catalog.ts'
+import { coreSteps } from '../../core.ts'
 import { UsageError } from '../../terminal/usage-error.ts'
 
 /** The word for the steps of the small components. */
 export const SMALL = 'small'
+/** The word for the cores of all labs. */
+const CORE = 'core'
 
 export interface Selection {
   readonly lab: Lab
@@ -38,7 +41,7 @@ export function selectByFile(labs: readonly Lab[], file: string): Selection {
 }
 
 /**
- * Which steps are meant by `3`, `3.2`, `3.1-3.3` and `small` together; all labs when nothing was typed.
+ * Which steps are meant by `3`, `3.2`, `3.1-3.3`, `core` and `small` together; all labs when nothing was typed.
  *
  * @param stepsOf the steps that a lab stands for. Other steps must be named, also at the end of a range
  */
@@ -53,6 +56,7 @@ export function stepFilter(
 
 function stepsIn(labs: readonly Lab[], word: string, stepsOf: (lab: Lab) => readonly Step[]): readonly Step[] {
   if (word === SMALL) return shortPath(labs)
+  if (word === CORE) return labs.flatMap(coreSteps)
   const [, from, to] = /^(\d+\.\d+) ?[-–] ?(\d+\.\d+)$/.exec(word) ?? []
   if (!from || !to) {
     const { lab, step } = select(labs, word)

@@ -6,6 +6,7 @@
 import { statSync } from 'node:fs'
 import { join } from 'node:path'
 import { courseSteps, type Lab, type Step } from '../../catalog.ts'
+import { inLearningOrder, stepAfter } from '../../core.ts'
 import { listFiles } from '../../stubs/stub-tree.ts'
 import { createPaint, wantsColours } from '../../terminal/paint.ts'
 import { hintOffer, nextHint } from '../hints/hints.ts'
@@ -99,7 +100,7 @@ export async function watchLab(root: string, lab: Lab, first: readonly Step[]): 
     } else process.stdout.write('  A demo plays when its step passes.\n')
   }
   const hint = () => {
-    const step = outcomes.find((outcome) => outcome.status !== 'passed')?.step ?? steps[0]!
+    const step = firstOpen(lab, outcomes) ?? steps[0]!
     const lines = offered === step ? nextHint(root, lab, step) : hintOffer(root, lab, step)
     offered = offered === step ? undefined : step
     process.stdout.write(`\n${lines.join('\n')}\n`)
@@ -120,7 +121,7 @@ export async function watchLab(root: string, lab: Lab, first: readonly Step[]): 
     onKey((key) => {
       if (key === 'q' || key === '\u0003' || key === '\u0004') quit()
       else if (key === '\r' || key === '\n' || key === 'r') startOver()
-      else if (key === 'n') whenIdle(() => choose([stepAfter(lab, outcomes, steps)]))
+      else if (key === 'n') whenIdle(() => choose([nextStep(lab, outcomes, steps)]))
       else if (key === 'a') whenIdle(() => choose(courseSteps(lab)))
       else if (key === 'h') whenIdle(hint)
       else if (key === 'd') whenIdle(showDemo)
@@ -159,11 +160,19 @@ function changedFiles(before: ReadonlyMap<string, number>, now: ReadonlyMap<stri
 }
 
 /** The next step: the first one that does not pass, or else the one after the last that ran. */
-function stepAfter(lab: Lab, outcomes: readonly StepOutcome[], steps: readonly Step[]): Step {
-  const open = outcomes.find((outcome) => outcome.status !== 'passed')?.step
+function nextStep(lab: Lab, outcomes: readonly StepOutcome[], steps: readonly Step[]): Step {
+  const open = firstOpen(lab, outcomes)
   const last = steps.at(-1)!
   if (open && steps.length > 1) return open
-  return lab.steps[lab.steps.indexOf(last) + 1] ?? last
+  return stepAfter(lab, last) ?? last
+}
+
+/** A step that is begun comes first, as in the report. */
+function firstOpen(lab: Lab, outcomes: readonly StepOutcome[]): Step | undefined {
+  const open = inLearningOrder(lab).flatMap((step) =>
+    outcomes.filter((each) => each.step === step && each.status !== 'passed'),
+  )
+  return (open.find(({ status }) => status !== 'not begun') ?? open[0])?.step
 }
 
 /** One call per key; without a terminal, whole lines count by their first letter. */

@@ -5,7 +5,13 @@ import type { Lab, Step } from '../../catalog.ts'
 import { createCollector } from './collect-outcomes.ts'
 
 const step: Step = { id: '3.1', title: '', points: 1, star: false, files: [], tests: ['tests/one.test.ts'], hints: [] }
-const lab: Lab = { number: 3, name: '03-scheduler', title: 'Scheduler', steps: [step] }
+const lab: Lab = {
+  number: 3,
+  name: '03-scheduler',
+  title: 'Scheduler',
+  steps: [step],
+  core: { steps: [step.id], built: '' },
+}
 const path = join('/root', 'labs', lab.name, 'tests/one.test.ts')
 
 /** The step's state after a test that fails in Vitest with this message. */

@@ -1,0 +1,45 @@
+/** Fills in the two places at which a guide tells of its core: at the lab's start, and after the core's last step. */
+import { anchorOf, type Lab, type Step } from '#course/catalog.ts'
+import { coreSteps, inLearningOrder, isInCore, labAfter, startCommand, timeOf, wholeComponentOf } from '#course/core.ts'
+import { wrap } from '#course/terminal/layout.ts'
+
+const START = /(<!-- core -->\n)[\s\S]*?(<!-- \/core -->)/
+const END = /(<!-- end of core -->\n)[\s\S]*?(<!-- \/end of core -->)/
+const LINE_WIDTH = 120
+
+export function fillCore(guide: string, lab: Lab, labs: readonly Lab[]): string {
+  return guide
+    .replace(START, (_, begin: string, end: string) => `${begin}\n${startOf(lab)}\n\n${end}`)
+    .replace(END, (_, begin: string, end: string) => `${begin}\n${endOf(lab, labs)}\n\n${end}`)
+}
+
+function startOf(lab: Lab): string {
+  const steps = coreSteps(lab)
+  const whole = wholeComponentOf(lab)!
+  return [
+    `Begin with the **core**, which takes ${timeOf(steps)}. All times are estimates.`,
+    listOf(steps),
+    `Do you prefer a blank file? Then write ${linkTo(whole)}, in ${timeOf([whole])}.`,
+  ].join('\n\n')
+}
+
+function endOf(lab: Lab, labs: readonly Lab[]): string {
+  const next = labAfter(labs, lab)
+  const onward = next ? `Go on with [lab ${next.number}](../${next.name}/README.md), or pick` : 'Pick'
+  return [
+    '### The end of the core',
+    wrap(lab.core.built, LINE_WIDTH).join('\n'),
+    `\`${startCommand(lab)}\` runs it in a real cluster.`,
+    `${onward} any of the extensions. A ★ means advanced.`,
+    listOf(inLearningOrder(lab).filter((step) => !isInCore(lab, step))),
+  ].join('\n\n')
+}
+
+function listOf(steps: readonly Step[]): string {
+  return steps.map((step) => `- ${linkTo(step)}: ${step.hours} h`).join('\n')
+}
+
+function linkTo({ id, title, star }: Step): string {
+  const heading = `${id} ${title}${star ? ' ★' : ''}`
+  return `[${heading}](#${anchorOf(heading)}${star ? '-' : ''})`
+}
