@@ -61,7 +61,8 @@ function checkLinks(path: string, page: string, { root }: PageWorld): string[] {
     if (linked !== '' && !existsSync(file)) return [`the link ${target} leads nowhere`]
     if (!anchor) return []
     const text = linked === '' ? page : readFileSync(file, 'utf8')
-    return headings(text).some((heading) => anchorOf(heading.text) === anchor)
+    // GitHub's anchor of a heading that ends with a star ends with a hyphen.
+    return headings(text).some((heading) => anchorOf(heading.text) === anchor.replace(/-$/, ''))
       ? []
       : [`the link ${target} names no heading`]
   })
