@@ -88,7 +88,7 @@ export async function claimVolume(docker: Dockerode, directory: ClusterDirectory
   const owner = findOwner(volume, directory.root)
   if (owner === undefined) {
     throw new Error(
-      `The cluster has not started, because ${doubtAbout(volume)}\n` +
+      `Its data has not been opened, because ${doubtAbout(volume)}\n` +
         `To move the data to this folder: npm run cluster -- adopt ${volume.name}${flag}\n${beginAgain}`,
     )
   }
