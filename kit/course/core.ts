@@ -44,11 +44,14 @@ export function startCommand({ number }: Lab): string {
 
 /** "about 3 hours". Empty if the steps have no estimate. */
 export function timeOf(steps: readonly Step[]): string {
-  const hours = steps.reduce((sum, step) => sum + (step.hours ?? 0), 0)
+  return aboutHours(steps.reduce((sum, step) => sum + (step.hours ?? 0), 0))
+}
+
+export function aboutHours(hours: number): string {
   if (hours === 0) return ''
   if (hours < 1) return 'about half an hour'
   // A long sum is not known to half an hour.
-  return hours === 1 ? 'about 1 hour' : `about ${hours < 5 ? hours : Math.round(hours)} hours`
+  return hours === 1 ? 'about 1 hour' : `about ${hours < 10 ? hours : Math.floor(hours)} hours`
 }
 
 /** "Step 2 of the 4 in the core, about 3 hours" */

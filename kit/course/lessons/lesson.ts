@@ -83,10 +83,6 @@ export interface Lesson {
 }
 
 export const PART_NAMES = { 1: 'Part one', 2: 'Part two' } as const
-export const PART_TITLES = {
-  1: `${PART_NAMES[1]}: a cluster that runs your shop`,
-  2: `${PART_NAMES[2]}: a Brain that survives failures`,
-} as const
 
 /** "The scheduler, lesson 4 of 11" */
 export function placeOf(chapter: Chapter, lesson: Lesson): string {

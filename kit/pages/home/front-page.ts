@@ -1,22 +1,25 @@
-/** The front page: one sentence, one button, a living cluster, the chapters, and four doors to all else. */
-import { type Chapter, PART_TITLES } from '#course/lessons/lesson.ts'
+/** The front page: one sentence, one button, a living cluster, and the way: lessons, cores, and doors to all else. */
+import type { Lab } from '#course/catalog.ts'
+import { coreSteps, timeOf } from '#course/core.ts'
+import type { Chapter } from '#course/lessons/lesson.ts'
+import { timeOfChapters } from '#course/lessons/stops.ts'
 import { escapeHtml } from '../escape-html.ts'
 import { lessonPage, openingPage } from '../lessons/chapter-data.ts'
 import { livingClusterMarkup } from './living-cluster-markup.ts'
 
 const DOORS = [
-  [
-    'map.html#labs',
-    'Labs',
-    'Go deeper. Six labs rebuild each component as it really is: Raft, preemption, rolling updates.',
-  ],
+  ['map.html#labs', 'Extensions', 'Go deeper in a lab: snapshots, preemption, rolling updates, network policies.'],
   ['map.html#incidents', 'Incidents', "Find the fault. You get a broken cluster, a colleague's report, and kubectl."],
   ['playground.html', 'Playground', 'Just look. Break a running cluster, wind it back, and ask why.'],
   ['teaching.html', 'Teachers', 'Teach it: a workshop of three hours or two days, or a term with grades.'],
 ] as const
 
 /** @param hasPage an edition for the classroom lacks some pages */
-export function frontPage(chapters: readonly Chapter[], hasPage: (file: string) => boolean): string {
+export function frontPage(
+  chapters: readonly Chapter[],
+  labs: readonly Lab[],
+  hasPage: (file: string) => boolean,
+): string {
   const first = chapters[0]?.lessons[0]
   const doors = DOORS.filter(([link]) => hasPage(link.split('#')[0]!)).map(
     ([link, title, text]) => `<li><a href="${link}"><b>${title}</b> <span>${text}</span></a></li>`,
@@ -33,17 +36,22 @@ harder, and fix it until your own cluster gets the shop through a bad day.</p>
 ${livingClusterMarkup(chapters)}
 </div>
 ${chapters.length > 0 ? chapterCards(chapters) : ''}
-<h2>More to do</h2>
+<h2>${chapters.length > 0 ? 'Then: the' : 'The'} core of each lab <small>the big ideas of each real component. All times are estimates</small></h2>
+<ul class="cards">${labs.map(labCard).join('\n')}</ul>
+<h2>After that: whatever you like</h2>
 <ul class="cards doors">${doors.join('\n')}</ul>
 </div>`
 }
 
 function chapterCards(chapters: readonly Chapter[]): string {
-  const parts = [...new Set(chapters.map(({ part }) => part))].map((part) => {
-    const cards = chapters.filter((chapter) => chapter.part === part).map(chapterCard)
-    return `<h2>${PART_TITLES[part]}</h2>\n<ul class="cards chapters">${cards.join('\n')}</ul>`
-  })
-  return parts.join('\n')
+  return `<h2>First: the lessons <small>a small cluster, a few lines at a time, in ${timeOfChapters(chapters)}</small></h2>
+<ul class="cards chapters">${chapters.map(chapterCard).join('\n')}</ul>`
+}
+
+function labCard(lab: Lab): string {
+  const steps = coreSteps(lab)
+  return `<li><a href="lab-${lab.number}.html"><span>Lab ${lab.number}</span> <b>${escapeHtml(lab.title)}</b>
+<small>${steps.length} steps, ${timeOf(steps)}</small></a></li>`
 }
 
 function chapterCard(chapter: Chapter): string {

@@ -1,13 +1,16 @@
 /**
- * The map of everything: lessons, steps and incidents. The site's script marks what is passed, and adds up the points.
+ * The map of everything: lessons, steps and incidents. The site's script marks what is passed, and unfolds the chapter or
+ * lab at which the reader is.
  */
 
 import type { Lab } from '#course/catalog.ts'
+import { coreSteps, timeOf } from '#course/core.ts'
 import { type Chapter, PART_NAMES } from '#course/lessons/lesson.ts'
-import { stopsOf } from '#course/lessons/stops.ts'
+import { stopsOf, timeOfChapters } from '#course/lessons/stops.ts'
 import { escapeHtml } from '../escape-html.ts'
 import type { IncidentPage } from '../incidents/incident-pages.ts'
 import { lessonPage, openingPage, partEndingPage } from '../lessons/chapter-data.ts'
+import { stepLists } from '../site/lab-parts.ts'
 
 export function mapPage(
   chapters: readonly Chapter[],
@@ -19,25 +22,24 @@ export function mapPage(
   )
   return `<div class="map">
 <h1>The map</h1>
-<p>Begin with the lessons. After a chapter, its lab goes deeper, and incidents test what you know. You can open
-anything at any time.</p>
+<p>Take the lessons first, then the core of each lab, and then whatever you like. You can open anything at any time. All
+times are estimates.</p>
 <section id="lessons" data-counts="lessons">
-<h2>Lessons <span class="count"></span></h2>
-<div class="groups">${chapters.map(chapterGroup).join('\n')}</div>
+<h2>First: the lessons <span class="count"></span></h2>
+<div class="way">${chapters.map(chapterGroup).join('\n')}</div>
 </section>
 <section id="labs" data-counts="points">
-<h2>Labs <span class="count"></span></h2>
-<p>A step takes an hour or more. Steps with ★ are optional. The last lesson of a chapter passes the step for its small
-component.</p>
-<div class="groups">${labs.map(labGroup).join('\n')}</div>
+<h2>Then: the cores of the labs</h2>
+<p>Each lab also has extensions, for later. All steps together: <span class="count"></span></p>
+<div class="way">${labs.map(labGroup).join('\n')}</div>
 </section>
 <section id="incidents" data-counts="incidents">
-<h2>Incidents <span class="count"></span></h2>
+<h2>Whenever you like: incidents <span class="count"></span></h2>
 <p>A cluster is broken, and you find out why, with kubectl in your browser. You need no finished lab.
 <a href="incidents.html">Incidents</a> has the rules, and <a href="incidents.html#finding-faults">a method</a> for finding
 faults. After the shop lessons, begin with <a href="incident-19.html">Monday</a>, in which you put the shop into
 production.</p>
-<ul class="groups">${incidentLinks.join('')}</ul>
+<details><summary>All incidents</summary><ul>${incidentLinks.join('')}</ul></details>
 </section>
 </div>`
 }
@@ -50,17 +52,20 @@ function chapterGroup(chapter: Chapter): string {
   })
   if (chapter.partEnding)
     links.push(`<li><a href="${partEndingPage(chapter)}" data-optional>${PART_NAMES[chapter.part]}: the end</a></li>`)
-  return group(`<a href="${openingPage(chapter)}">${escapeHtml(chapter.title)}</a>`, 'lessons', links)
+  const list = `<ul>${introduction(openingPage(chapter))}${links.join('')}</ul>`
+  return group(escapeHtml(chapter.title), 'lessons', timeOfChapters([chapter]), list)
 }
 
-function labGroup({ number, title, steps }: Lab): string {
-  const links = steps.map(({ id, title, star, points }) => {
-    const name = `${id} ${escapeHtml(title)}${star ? '&nbsp;★' : ''}`
-    return `<li><a href="lab-${id}.html" data-points="${points}">${name}</a></li>`
-  })
-  return group(`<a href="lab-${number}.html">Lab ${number}: ${escapeHtml(title)}</a>`, 'points', links)
+function labGroup(lab: Lab): string {
+  const lists = `<ul>${introduction(`lab-${lab.number}.html`)}</ul>${stepLists(lab)}`
+  return group(`Lab ${lab.number}: ${escapeHtml(lab.title)}`, 'steps', timeOf(coreSteps(lab)), lists)
 }
 
-function group(heading: string, counts: string, items: readonly string[]): string {
-  return `<div data-counts="${counts}"><h3>${heading} <span class="count"></span></h3><ul>${items.join('')}</ul></div>`
+function introduction(page: string): string {
+  return `<li><a class="introduction" href="${page}" data-optional>Introduction</a></li>`
+}
+
+function group(title: string, counts: string, time: string, content: string): string {
+  const summary = `<summary>${title} <span class="count"></span> <small>${time}</small></summary>`
+  return `<details data-counts="${counts}">${summary}${content}</details>`
 }

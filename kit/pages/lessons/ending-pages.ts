@@ -10,7 +10,7 @@ export function partEnding(chapter: Chapter, all: readonly Chapter[], text: stri
   const next = all[all.indexOf(chapter) + 1]
   const onward = next
     ? `<a class="begin" href="${openingPage(next)}">Begin part two: ${escapeHtml(next.title)}</a>`
-    : '<a class="begin" href="map.html#labs">Go deeper in the labs</a>'
+    : '<a class="begin" href="map.html#labs">Go on with the cores of the labs</a>'
   return `<article class="chapter">
 <h1>${PART_NAMES[chapter.part]}: the end</h1>
 ${livingClusterMarkup(all)}

@@ -69,7 +69,7 @@ export async function siteFiles(root: string): Promise<SiteFiles> {
     await yieldToTimers()
     const { lab, findLinks } = guides.get(page.source) ?? {}
     const step = lab?.steps.find(({ id }) => page.file === `lab-${id}.html`)
-    const editorPage = step ? '' : `lab-${lab?.steps[0]?.id}.html`
+    const editorPage = step ? '' : `lab-${lab?.core.steps[0]}.html`
     const guide = render(page, findLinks && { find: (names) => findLinks(names, step?.id), editorPage })
     const article = lab ? withLabParts(guide.html, page.file, { lab, labs: catalog, chapters }) : guide.html
     const text = `<article>\n${linkIncidents(article)}</article>\n${neighbours(page.file, pages)}`
@@ -87,7 +87,7 @@ export async function siteFiles(root: string): Promise<SiteFiles> {
   // In a deeper path, the page could not load a script by its name.
   const findSite = `<script type="module">${bundlePage(new URL('./page/find-site.ts', import.meta.url))}</script>`
   add({ file: '404.html', title: 'No such page', html: NO_SUCH_PAGE + findSite })
-  const front = frontPage(chapters, (file) => files.has(file))
+  const front = frontPage(chapters, catalog, (file) => files.has(file))
   add({ file: 'index.html', title: 'Build Kubernetes yourself', html: front, isWide: true })
   const styles = [
     'site.css',

@@ -16,6 +16,7 @@ it.each([
   'checker/mutants/03-scheduler.yaml',
   'labs/03-scheduler/lab.yaml',
   'labs/03-scheduler/lessons/scheduler/01-bind.diff',
+  'labs/03-scheduler/lessons/scheduler/01-bind.md',
   'kit/incidents/monday/manifest.ts',
   'kit/incidents/workloads/pending-pods/incident.ts',
   'kit/examples/shop/shop.yaml',

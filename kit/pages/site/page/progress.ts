@@ -16,26 +16,43 @@ export function markProgress(): void {
   for (const link of document.querySelectorAll<HTMLElement>('[data-incident]')) {
     mark(link, isIncidentSolved(link.dataset.incident!), 'Solved')
   }
-  for (const group of document.querySelectorAll<HTMLElement>('[data-counts]')) {
-    const sumOf = (selector: string) =>
-      [...group.querySelectorAll<HTMLElement>(selector)].reduce(
-        (sum, link) => sum + Number(link.dataset.points ?? 1),
-        0,
-      )
-    const counted = 'li a:not([data-optional])'
-    const count = `${sumOf(`${counted}.passed`)} of ${sumOf(counted)} ${group.dataset.counts}`
-    group.querySelector('.count')!.textContent = count
-  }
+  for (const group of document.querySelectorAll<HTMLElement>('[data-counts]')) showCount(group)
   for (const lab of document.querySelectorAll('.lab-progress')) showNextStep(lab)
+  showPlaceInMap()
+}
+
+/** A lab counts the steps of its core, and all labs together count their points. */
+function showCount(group: HTMLElement): void {
+  const unit = group.dataset.counts
+  const links = [
+    ...group.querySelectorAll<HTMLElement>(unit === 'steps' ? '[data-required]' : 'li a:not([data-optional])'),
+  ]
+  const passed = links.filter((link) => link.matches('.passed'))
+  const sumOf = (some: readonly HTMLElement[]) =>
+    some.reduce((sum, link) => sum + (unit === 'points' ? Number(link.dataset.points) : 1), 0)
+  group.querySelector('.count')!.textContent = `${sumOf(passed)} of ${sumOf(links)} ${unit}`
+  group.classList.toggle('begun', passed.length > 0)
+  group.classList.toggle('finished', passed.length === links.length)
 }
 
 function showNextStep(lab: Element): void {
   const next = lab.querySelector('[data-required]:not(.passed)')
-  lab.classList.toggle('finished', !next)
-  if (!next || !lab.querySelector('.passed')) return
+  if (!next) lab.querySelector('.extensions')!.setAttribute('open', '')
+  if (!next || !lab.matches('.begun')) return
   const button = lab.querySelector('.begin')!
   button.setAttribute('href', next.getAttribute('href')!)
   button.textContent = `Continue with step ${next.textContent}`
+}
+
+/** The reader is in the furthest chapter or core that is under way, or else in the one after the last finished one. */
+function showPlaceInMap(): void {
+  const groups = [...document.querySelectorAll<HTMLDetailsElement>('.map .way > details')]
+  const here =
+    groups.findLast((group) => group.matches('.begun:not(.finished)')) ??
+    groups[groups.findLastIndex((group) => group.matches('.finished')) + 1] ??
+    groups.find((group) => !group.matches('.finished'))
+  for (const group of groups) group.classList.toggle('here', group === here)
+  if (here) here.open = true
 }
 
 function mark(link: HTMLElement, isPassed: boolean, description: string): void {
