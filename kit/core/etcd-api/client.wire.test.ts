@@ -76,12 +76,13 @@ describeWith(['etcd'], 'the client against a real etcd', () => {
 
   it('watches from a revision, with progress and cancel', async () => {
     const first = (await client.put({ key: 'w/1', value: 'x' })).header!.revision
-    await client.deleteRange({ key: 'w/1' })
     const events: KeyEvent[] = []
     const ended = await new Promise((resolve) => {
       const watch = client.watch(
         { key: 'w/', rangeEnd: 'w0', startRevision: first, prevKv: true },
         {
+          // An event from before the watch was created can lack its previous value in the real etcd.
+          onCreated: () => void client.deleteRange({ key: 'w/1' }),
           onEvents(more) {
             events.push(...more)
             if (events.length === 2) watch.cancel()

@@ -48,7 +48,8 @@ export async function runTrial({ seed, faults, askProgress = true, ...members }:
   const story = () => `Seed ${seed}, ${members.members} members: ${happened.join('; ') || 'nothing happened yet'}.`
   try {
     await cluster.begin(members)
-    watchers.push(...startWatchers(cluster, askProgress))
+    // If a watch begins in the past, the real etcd can send its first events without previous values.
+    watchers.push(...startWatchers(cluster, askProgress, members.program !== 'real'))
     await cluster.answered(30)
     for (const fault of faults) {
       happened.push(fault.name)
@@ -86,10 +87,10 @@ export async function runTrial({ seed, faults, askProgress = true, ...members }:
   }
 }
 
-function startWatchers({ names, endpoints }: TrialCluster, askProgress: boolean): RecordingWatcher[] {
+function startWatchers({ names, endpoints }: TrialCluster, askProgress: boolean, prevKv: boolean): RecordingWatcher[] {
   const watch = (name: string, turn: number, what: Partial<WatchRecording> = {}) => {
     const order = [...endpoints.slice(turn), ...endpoints.slice(0, turn)]
-    return startRecordingWatcher({ name, endpoints: order, askProgressEvery: askProgress ? 5 : 0, ...what })
+    return startRecordingWatcher({ name, endpoints: order, prevKv, askProgressEvery: askProgress ? 5 : 0, ...what })
   }
   return [
     ...names.map((name, turn) => watch(`all keys, first through ${name}`, turn)),

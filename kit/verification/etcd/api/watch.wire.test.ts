@@ -29,6 +29,24 @@ describeApi(
       }
       return revision
     }
+    /**
+     * Returns streams that will hear the change, which begins at the next revision.
+     *
+     * The real etcd can read past events before it has finished creating their watch. It then sends them undivided,
+     * or without previous values (`recvLoop` and `pending` in v3rpc/watch.go). So only ours gets a second stream,
+     * whose watch is created after the change.
+     */
+    const watchChange = async (request: Sparse<WatchCreateRequest>, change: () => Promise<unknown>) => {
+      const live = open()
+      create(live, request)
+      const startRevision = (await live.hear()).header!.revision + 1
+      await change()
+      if (!target.isOurs) return [live]
+      const late = open()
+      create(late, { ...request, startRevision })
+      await late.hear()
+      return [live, late]
+    }
 
     labTest(
       'starts at the requested revision, or now',
@@ -62,11 +80,11 @@ describeApi(
       story('Puts and a deletion are watched with prev_kv and without.'),
       async () => {
         const { prefix, all } = freshPrefix('before')
-        const last = await write(prefix, 'a=1 a=2 a')
-        const stream = open()
-        create(stream, { ...all, startRevision: last - 2, prevKv: true })
-        expect((await events(stream, 3)).map(shown)).toEqual(['PUT a=1', 'PUT a=2 was 1', 'DELETE a= was 2'])
-        stream.end()
+        for (const stream of await watchChange({ ...all, prevKv: true }, () => write(prefix, 'a=1 a=2 a'))) {
+          expect((await events(stream, 3)).map(shown)).toEqual(['PUT a=1', 'PUT a=2 was 1', 'DELETE a= was 2'])
+          stream.end()
+        }
+        const last = (await target.client.range(all)).header!.revision
         const plain = open()
         create(plain, { ...all, startRevision: last - 2 })
         const [, , deletion] = await events(plain, 3)
@@ -235,26 +253,24 @@ describeApi(
       async () => {
         const { prefix, all } = freshPrefix('fragment')
         const value = Buffer.alloc(512 * 1024, 'v')
-        for (let place = 0; place < 6; place++) await target.client.put({ key: `${prefix}${place}`, value })
-        const startRevision = (await target.client.deleteRange(all)).header!.revision
-        const stream = open()
-        create(stream, { ...all, startRevision, prevKv: true, fragment: true })
-        await stream.hear()
-        const fragments: WatchResponse[] = []
-        do fragments.push(await stream.hear())
-        while (fragments.at(-1)!.fragment)
-        expect(fragments.length).toBeGreaterThan(1)
-        expect(fragments.map(({ fragment }) => fragment)).toEqual(
-          fragments.map((_, place) => place < fragments.length - 1),
-        )
-        expect(fragments.flatMap((response) => response.events)).toHaveLength(6)
-        for (const { watchId, header } of fragments) expect([watchId, header!.revision]).toEqual([0, startRevision])
-        stream.end()
-        const whole = open()
-        create(whole, { ...all, startRevision, prevKv: true })
-        await whole.hear()
-        expect(await whole.hear()).toMatchObject({ fragment: false, events: { length: 6 } })
-        whole.end()
+        const watchDeletion = async (fragment: boolean) => {
+          for (let place = 0; place < 6; place++) await target.client.put({ key: `${prefix}${place}`, value })
+          return watchChange({ ...all, prevKv: true, fragment }, () => target.client.deleteRange(all))
+        }
+        for (const stream of await watchDeletion(true)) {
+          const { revision } = (await target.client.range(all)).header!
+          const fragments: WatchResponse[] = []
+          do fragments.push(await stream.hear())
+          while (fragments.at(-1)!.fragment)
+          expect(fragments.length).toBeGreaterThan(1)
+          expect(fragments.flatMap((response) => response.events)).toHaveLength(6)
+          for (const { watchId, header } of fragments) expect([watchId, header!.revision]).toEqual([0, revision])
+          stream.end()
+        }
+        for (const stream of await watchDeletion(false)) {
+          expect(await stream.hear()).toMatchObject({ fragment: false, events: { length: 6 } })
+          stream.end()
+        }
       },
     )
 
