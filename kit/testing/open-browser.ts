@@ -40,6 +40,11 @@ export async function openBrowser(profile: string, options: LaunchOptions = {}):
   const page = await browser.newPage()
   // The test's own limit counts: it knows how busy a machine may be.
   page.setDefaultTimeout(0)
+  // A crashed page answers nothing, so each later test would wait for its whole limit. On a closed page, it fails at once.
+  page.once('error', (error) => {
+    console.error(`The test's page is closed: ${error.message}`)
+    page.close().catch(() => {})
+  })
   const problems: string[] = []
   page.on('pageerror', (error) => problems.push(String(error)))
   return { browser, page, problems }
