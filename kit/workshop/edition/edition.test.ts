@@ -32,7 +32,7 @@ describe('the kit for a class', () => {
     )
   })
 
-  it('has no answers', () => {
+  it('has no answers but the packed parts of its own labs', () => {
     const findAnswers = createAnswerSearch(root)
     const known = [
       'solutions/03-scheduler/queue.ts',
@@ -42,7 +42,10 @@ describe('the kit for a class', () => {
     ].map((path) => [path, readFileSync(join(root, path))] as const)
     expect(findAnswers(known), 'the search finds what it is for').toHaveLength(known.length)
 
-    expect(findAnswers(files)).toEqual([])
+    const offered = readCatalog().filter(({ number }) => number !== 2)
+    expect(findAnswers(files).map((finding) => finding.split(': ')[0])).toEqual(
+      offered.map(({ name }) => `solutions/${name}/${PACKED_PARTS}`),
+    )
     const paths = [...files.keys()]
     expect(paths.filter((path) => /mutants|released-stubs|\.map$|^checker|^kit.*\.test\.ts$/.test(path))).toEqual([])
   })

@@ -2,8 +2,8 @@
  * Finished components that run and cannot be read: the solution of a lab as one packed bundle, and for each of its files a small module
  * that exports the same from there. So every import of the kit finds what it finds beside the solutions.
  *
- * esbuild removes types and comments and shortens names; brotli makes the rest unreadable for people, editors and `grep`. That is no
- * secret: who unpacks the bundle has shortened code. The files of incidents, which hold their answers, are packed, too.
+ * esbuild removes types and comments; brotli hides the rest from people, editors and `grep`. That is no secret. The bundle has
+ * shortened names, but `PACKED_PARTS` has the solution with all its names. The files of incidents are packed, too.
  */
 import { readFileSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'

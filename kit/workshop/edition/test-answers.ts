@@ -1,5 +1,9 @@
-/** For tests: searches files for the solutions' code and the incidents' repairs, in whatever way a format escapes them. */
+/**
+ * For tests: searches files for the solutions' code and the incidents' repairs, also if they are escaped or in a `.br`
+ * file. It does not recognize code whose names are shortened.
+ */
 import { join } from 'node:path'
+import { brotliDecompressSync } from 'node:zlib'
 import { readCheckpoints } from '#course/lessons/checkpoints.ts'
 import { readChapterCode } from '#course/lessons/read-chapter-code.ts'
 import { readChapters } from '#course/lessons/read-chapters.ts'
@@ -35,7 +39,7 @@ export function createAnswerSearch(root: string): (files: Files) => string[] {
   const passages = [MOVES, ...solutions.flatMap(bodiesOf), ...repairs()]
   return (files) =>
     [...files].flatMap(([path, content]) => {
-      const text = unescaped(String(content))
+      const text = unescaped(String(path.endsWith('.br') ? brotliDecompressSync(content) : content))
       const found = new Set(linesOf(text).filter((line) => lines.has(line)))
       if (found.size >= BY_CHANCE) return [`${path}: ${found.size} lines`]
       const dense = squeezed(text)
@@ -68,8 +72,11 @@ function unescaped(text: string): string {
     .replace(/&(lt|gt|amp|quot|#39);/g, (_, name: string) => entities[name]!)
 }
 
+/** Without what esbuild changes when it prints code: white space, semicolons, and the kind of quotes. */
 function squeezed(text: string): string {
-  return unescaped(text).replace(/^\+|[\s\\]/gm, '')
+  return unescaped(text)
+    .replace(/^\+|[\s\\;]/gm, '')
+    .replaceAll("'", '"')
 }
 
 function linesOf(text: string): string[] {
