@@ -217,7 +217,7 @@ function waitForNodes(boot: Boot, { nodes }: ClusterLayout, sinceMs: number): Pr
     nodes: nodes.map(({ name }) => name),
     sinceMs,
     timeoutMs: READY_TIMEOUT_MS,
-    report({ reason }) {
+    report(reason) {
       boot.journal.progress = reason
       boot.report('nodes', reason)
     },
@@ -226,13 +226,15 @@ function waitForNodes(boot: Boot, { nodes }: ClusterLayout, sinceMs: number): Pr
 }
 
 /** A cluster without working controllers is still of use, so it starts with a warning. */
-async function waitForControllers({ options, directory, steps, warn }: Boot, { nodes }: ClusterLayout): Promise<void> {
+async function waitForControllers(boot: Boot, { nodes }: ClusterLayout): Promise<void> {
+  const { options, directory, steps, warn } = boot
   const program = 'kube-controller-manager'
   if (options.without?.includes(program) || options.small?.includes(LAB_OF_PROGRAM[program])) return
   const areAccepted = await untilPodsAreAccepted({
     directory,
     nodes: nodes.map(({ name }) => name),
     timeoutMs: options.mine ? OWN_CONTROLLERS_TIMEOUT_MS : READY_TIMEOUT_MS,
+    report: (reason) => boot.report('nodes', reason),
     hopeless: () => steps.stopped,
   })
   if (areAccepted) return

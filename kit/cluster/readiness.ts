@@ -7,7 +7,7 @@ import type { ApiClient } from '#kit/contracts/api-client.ts'
 import { describeError } from '#kit/contracts/log.ts'
 import type { ClusterDirectory } from './cluster-directory.ts'
 
-export interface Progress {
+interface Progress {
   readonly ready: number
   readonly asked: number
   /** Why it is not further yet, in one sentence. */
@@ -20,7 +20,7 @@ export interface ReadinessOptions {
   /** Only heartbeats after this moment count: a resumed cluster remembers that its nodes were ready once. */
   readonly sinceMs: number
   readonly timeoutMs: number
-  readonly report: (progress: Progress) => void
+  readonly report: (reason: string) => void
   /** Returns a reason to give up early, for instance that the learner has parts to write first. */
   readonly hopeless: () => boolean
 }
@@ -34,7 +34,7 @@ export async function untilNodesReady(options: ReadinessOptions): Promise<boolea
   try {
     while (Date.now() < deadlineMs) {
       const progress = await readProgress(client, options)
-      options.report(progress)
+      options.report(progress.reason)
       if (progress.ready === progress.asked) return true
       if (options.hopeless()) return false
       await new Promise((resolve) => setTimeout(resolve, POLL_MS))
@@ -49,12 +49,13 @@ export async function untilNodesReady(options: ReadinessOptions): Promise<boolea
  * Until the controllers have begun, a new cluster refuses pods because their service account is missing, and its nodes
  * have a taint. Returns whether both were over in time.
  */
-export async function untilPodsAreAccepted(options: Omit<ReadinessOptions, 'sinceMs' | 'report'>): Promise<boolean> {
+export async function untilPodsAreAccepted(options: Omit<ReadinessOptions, 'sinceMs'>): Promise<boolean> {
   const deadlineMs = Date.now() + options.timeoutMs
   const client = createApiClient(loadKubeconfig(options.directory.kubeconfig))
   try {
     while (!(await acceptsPods(client, options.nodes).catch(() => false))) {
       if (Date.now() > deadlineMs || options.hopeless()) return false
+      options.report('waiting for the controllers')
       await new Promise((resolve) => setTimeout(resolve, POLL_MS))
     }
     return true

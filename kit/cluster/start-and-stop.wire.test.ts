@@ -5,13 +5,12 @@ import { existsSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs'
 import { type AddressInfo, connect, createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest'
 import type { Node } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { createApiClient } from '#kit/client/api-client.ts'
 import { loadKubeconfig } from '#kit/client/kubeconfig.ts'
-import { eventually, until } from '#testing/eventually.ts'
+import { until } from '#testing/eventually.ts'
 import { createKitFolder, type KitFolder } from '#verification/testing/kit-folder.ts'
 import { isRunning } from '#verification/testing/test-cluster.ts'
 import { clusterDirectory, readJsonFile } from './cluster-directory.ts'
@@ -77,17 +76,16 @@ describe.runIf(process.platform === 'linux')('a cluster', () => {
     const directory = clusterDirectory('late', folder.path)
     const controllersPid = () =>
       readJsonFile<ClusterState>(directory.stateFile)?.components['kube-controller-manager']?.pid
-    const starting = folder.run(['up', '--detach', '--name', 'late', ...SMALL])
+    const starting = folder.run(['up', '--name', 'late', ...SMALL])
     await until(() => controllersPid() !== undefined, 'the controllers have a process')
     const pid = controllersPid()!
     process.kill(pid, 'SIGSTOP')
     const client = createApiClient(loadKubeconfig(directory.kubeconfig))
     try {
-      await eventually(() => client.get(resources.leases, { namespace: 'kube-node-lease', name: 'node-1' }))
-      // A start that does not wait for the controllers ends now. Then they stay stopped, and the checks below fail.
-      await Promise.race([starting.exitCode, sleep(5_000)])
-      if (starting.process.exitCode === null) process.kill(pid, 'SIGCONT')
-      expect(await starting.exitCode, starting.output()).toBe(0)
+      await starting.says(/waiting for the controllers|Ready/)
+      expect(starting.output()).not.toContain('Ready')
+      process.kill(pid, 'SIGCONT')
+      await starting.says(/Ready/)
       await client.get(resources.serviceAccounts, { namespace: 'default', name: 'default' })
       const { spec } = await client.get<Node>(resources.nodes, { name: 'node-1' })
       expect(spec?.taints ?? []).toEqual([])
@@ -95,6 +93,7 @@ describe.runIf(process.platform === 'linux')('a cluster', () => {
       client.close()
       if (await isRunning(pid)) process.kill(pid, 'SIGCONT')
       await folder.run(['cluster', 'down', '--name', 'late', '--delete-data']).exitCode
+      await starting.exitCode
     }
   })
 
