@@ -30,13 +30,15 @@ export function keptFlags(command, help, environment = process.env) {
 }
 
 /**
- * npm removes the first `--` from a script's arguments. pnpm, yarn and bun may pass it on.
+ * npm removes the first `--` from a script's arguments. pnpm, yarn and bun may pass it on. It stands among the first
+ * three words, or before a flag. Any other one belongs to an inner command, as in `incident run kubectl exec web -- ls`.
  *
  * @param {string[]} words
  */
 export function withoutSeparator(words, environment = process.env) {
   if (!/^(pnpm|yarn|bun)\//.test(environment.npm_config_user_agent ?? '')) return words
   const separator = words.indexOf('--')
+  if (separator > 2 && !words[separator + 1]?.startsWith('-')) return words
   return words.filter((_, at) => at !== separator)
 }
 

@@ -32,3 +32,12 @@ it.each([
   const words = 'lab 3.1 -- --json -- x'.split(' ')
   expect(withoutSeparator(words, { npm_config_user_agent: agent }).join(' ')).toBe(expected)
 })
+
+it.each([
+  ['incident run kubectl exec web -- ls -l', 'incident run kubectl exec web -- ls -l'],
+  ['incident -- run kubectl exec web -- ls -l', 'incident run kubectl exec web -- ls -l'],
+  ['incident run -- kubectl exec web -- ls -l', 'incident run kubectl exec web -- ls -l'],
+  ['cluster logs etcd -- --name other', 'cluster logs etcd --name other'],
+])('under pnpm, an inner command keeps its --: %s', (typed, expected) => {
+  expect(withoutSeparator(typed.split(' '), { npm_config_user_agent: 'pnpm/10.0.0' }).join(' ')).toBe(expected)
+})
