@@ -1,6 +1,6 @@
 /** Says where a file's syntax is wrong, and in a beginner's words if it is one of the usual slips. */
 import { describeInvisible, INVISIBLE } from './invisible.ts'
-import { parseFile } from './syntax-tree.ts'
+import { parseSyntaxTree } from './syntax-tree.ts'
 
 export interface SyntaxProblem {
   readonly line: number
@@ -13,7 +13,7 @@ const BRACKET_OR_TEXT = /\/\/.*|\/\*[^*]*\*+(?:[^/*][^*]*\*+)*\/|'[^'\n]*'|"[^"\
 
 export function findSyntaxError(text: string): SyntaxProblem | undefined {
   try {
-    parseFile(text)
+    parseSyntaxTree(text)
     return undefined
   } catch (error) {
     const { message, loc } = error as SyntaxError & { loc?: { line: number; index: number } }

@@ -34,7 +34,7 @@ export interface Visit {
 export type Wrap = (node: Node, before: string, after: string) => void
 
 /** Throws Babel's SyntaxError, which has the place in `loc`. */
-export function parseFile(text: string): object {
+export function parseSyntaxTree(text: string): object {
   return parse(text, { sourceType: 'module', plugins: ['typescript'], attachComment: false }).program
 }
 
@@ -47,7 +47,7 @@ export function withInsertions(text: string, insert: (visit: Visit, wrap: Wrap) 
     for (const node of childrenOf(visit.node)) walk({ node, parent: visit })
   }
   try {
-    walk({ node: parseFile(text) as Node, parent: undefined })
+    walk({ node: parseSyntaxTree(text) as Node, parent: undefined })
     return code.toString()
   } catch (error) {
     if (error instanceof SyntaxError) return text

@@ -18,7 +18,7 @@ import type { Row } from '../reports/difference.ts'
 import { failureBlocks, nextRows, rows } from '../reports/failure-report.ts'
 import { silenceReport, stepLine, stepReport, verdictReport } from '../reports/lab-report.ts'
 import type { LabRunner, RunEvents } from '../testing/run-labs.ts'
-import { slipRows, withImports } from './find-slips.ts'
+import { slipRows, withImports } from './slip-rows.ts'
 
 export interface Telling {
   readonly root: string

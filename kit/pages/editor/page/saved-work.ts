@@ -9,7 +9,7 @@ import type { StepStatus } from '#course/runner/outcomes/outcome.ts'
 import { crc32 } from '../../linker/node/zlib.ts'
 import type { SavedFile, Texts } from '../lab-data.ts'
 import { isQueued, keysWith, read, write } from './storage.ts'
-import { keepVersion, parseFile, remainsOf } from './versions.ts'
+import { keepVersion, parseSavedFile, remainsOf } from './versions.ts'
 
 const FILE = 'kit.file.'
 const STEP = 'kit.step.'
@@ -18,7 +18,7 @@ const COPY = 'kit.copy.'
 
 /** Undefined for a file that is still its stub, or is damaged. Its lines end as in the editor. */
 export function readFile(path: string): SavedFile | undefined {
-  const saved = parseFile(read(FILE + path) ?? '')
+  const saved = parseSavedFile(read(FILE + path) ?? '')
   return saved && { text: saved.text.replace(/\r\n?/g, '\n'), stub: saved.stub }
 }
 
@@ -53,7 +53,7 @@ export function replaceFile(path: string, file: SavedFile, replacedBy: string): 
 export function keepEditsOfOtherTabs(): void {
   addEventListener('storage', ({ key, newValue }) => {
     if (key?.startsWith(FILE) && newValue && isQueued(key)) {
-      keepVersion(key.slice(FILE.length), parseFile(newValue) ?? remainsOf(newValue), 'another tab')
+      keepVersion(key.slice(FILE.length), parseSavedFile(newValue) ?? remainsOf(newValue), 'another tab')
     }
   })
 }
@@ -108,6 +108,6 @@ function savedPaths(): string[] {
 
 function saveFile(path: string, { text, stub }: SavedFile): void {
   const entry = read(FILE + path)
-  if (entry && !parseFile(entry)) keepVersion(path, remainsOf(entry), 'the stub, because it was damaged')
+  if (entry && !parseSavedFile(entry)) keepVersion(path, remainsOf(entry), 'the stub, because it was damaged')
   write(FILE + path, text === stub ? undefined : JSON.stringify({ text, stub }))
 }

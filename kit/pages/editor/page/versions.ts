@@ -36,7 +36,7 @@ export function deleteVersion({ key }: Version): void {
 }
 
 /** Undefined if the entry is damaged. Without its stub, a file counts as one that began on an unknown stub. */
-export function parseFile(entry: string): SavedFile | undefined {
+export function parseSavedFile(entry: string): SavedFile | undefined {
   try {
     const { text, stub } = JSON.parse(entry) as Record<keyof SavedFile, unknown>
     return typeof text === 'string' ? { text, stub: typeof stub === 'string' ? stub : '' } : undefined
@@ -47,11 +47,11 @@ export function parseFile(entry: string): SavedFile | undefined {
 
 /** The text of an entry that is cut off, or else the entry as it is. */
 export function remainsOf(entry: string): SavedFile {
-  return parseFile(`${entry}"}`) ?? { text: entry, stub: '' }
+  return parseSavedFile(`${entry}"}`) ?? { text: entry, stub: '' }
 }
 
 function parseVersion(key: string, entry: string): Version {
-  const file = parseFile(entry)
+  const file = parseSavedFile(entry)
   const { path, replacedBy, replacedAt } = (file ? JSON.parse(entry) : {}) as Record<keyof Version, unknown>
   return {
     ...(file ?? remainsOf(entry)),
