@@ -4,8 +4,12 @@
  */
 import MagicString from 'magic-string'
 import { unwrittenParts } from '#loading/stand-ins.ts'
+import type { Span } from '../stubs/declarations.ts'
 import { bindingsOf } from '../stubs/import-text.ts'
+import { exportsOf } from './homes.ts'
 import { type Parts, parse, readParts } from './parts.ts'
+
+type Name = Span & { readonly name: string }
 
 /**
  * Returns the new stub, with other names where they would collide with the learner's.
@@ -19,7 +23,7 @@ export function withFreeNames(stub: string, mine: Parts, released: string): stri
   const own = meaningsOf(mine.source)
   const old = meaningsOf(released)
   const collides = (name: string, meaning: string) => own.has(name) && own.get(name) !== meaning && !old.has(name)
-  const exported = parse(stub).module.staticExports.flatMap(({ entries }) => entries.map((each) => each.localName.name))
+  const exported = exportsOf(stub).map(({ name }) => name)
   const names = [...meaningsOf(stub)].filter(([name, meaning]) => collides(name, meaning) && !exported.includes(name))
   // Without the released stub, nothing tells the learner's helpers from ours.
   return released === '' ? stub : rename(stub, new Set(names.map(([name]) => name)))
@@ -36,21 +40,21 @@ function meaningsOf(source: string): Map<string, string> {
 
 function rename(source: string, names: ReadonlySet<string>): string {
   const output = new MagicString(source)
-  const { program, module } = parse(source)
-  for (const { localName, importName } of module.staticImports.flatMap(({ entries }) => entries)) {
-    const { value, end } = localName
-    if (names.has(value)) output.appendLeft(end, importName.start === localName.start ? ` as ${value}2` : '2')
-  }
   const visit = (node: unknown): void => {
     if (node === null || typeof node !== 'object') return
     const { type, name, end, computed, shorthand, key, property, ...children } = node as Record<string, unknown>
-    if (type === 'ImportDeclaration') return
+    if (type === 'ImportSpecifier') {
+      const { imported, local } = node as { imported: Name; local: Name }
+      if (names.has(local.name))
+        output.appendLeft(local.end, imported.start === local.start ? ` as ${local.name}2` : '2')
+      return
+    }
     if (type === 'Identifier' && names.has(name as string)) output.appendLeft(end as number, '2')
     // The name of a field stays: `{ isReady }` becomes `{ isReady: isReady2 }`.
-    const field = key as { name: string; start: number } | undefined
+    const field = key as Name | undefined
     if (shorthand && field && names.has(field.name)) output.appendLeft(field.start, `${field.name}: `)
     for (const child of [...Object.values(children), ...(computed ? [key, property] : [])]) visit(child)
   }
-  visit(program.body)
+  visit(parse(source).program.body)
   return output.toString()
 }
