@@ -1,7 +1,8 @@
 /**
  * A learner's file in which the solution stands in for some parts, also for single methods of a class.
  *
- * What these parts need comes along: the solution's helpers and imports. The result is only run, and never saved.
+ * What these parts need comes along: the solution's helpers and imports. The learner's code cannot call these helpers by
+ * their names. The result is only run, and never saved.
  */
 import MagicString from 'magic-string'
 import { type Declaration, type ParsedFile, parseFile, parseOwnFile, sourceText } from './declarations.ts'
@@ -11,10 +12,11 @@ import { bindingsOf, printImports } from './import-text.ts'
  * Throws if the learner's file is no TypeScript, or does not declare one of the parts.
  *
  * @param symbols the parts to take from the solution
+ * @param suffix for the names of the solution's helpers that the learner's text has, too
  */
-export function mixParts(ownText: string, solutionText: string, symbols: readonly string[]): string {
+export function mixParts(ownText: string, solutionText: string, symbols: readonly string[], suffix = '$'): string {
   const own = parseOwnFile('own.ts', ownText)
-  const solution = withOwnHelperNames(parseFile('solution.ts', solutionText), own)
+  const solution = withOwnHelperNames(parseFile('solution.ts', solutionText), ownText, suffix)
   const output = new MagicString(ownText)
   for (const symbol of symbols) {
     const { start, end } = find(own, symbol)
@@ -25,7 +27,7 @@ export function mixParts(ownText: string, solutionText: string, symbols: readonl
     ...own.declarations.map(({ symbol }) => symbol),
     ...bindingsOf(ownText).map(({ local }) => local),
   ])
-  for (const declaration of solution.declarations.filter(({ symbol }) => !taken.has(symbol))) {
+  for (const declaration of neededBy(symbols, solution, taken)) {
     const text = `\n${sourceText(solution, declaration)}\n`
     const [ownerName] = declaration.symbol.split('.')
     const owner = own.declarations.find(({ symbol, kind }) => symbol === ownerName && kind === 'class')
@@ -36,15 +38,36 @@ export function mixParts(ownText: string, solutionText: string, symbols: readonl
   return `${output}\n${printImports(imports, solutionText, undefined)}\n`
 }
 
-/** A learner's helper may have the name of one of the solution's, and do something else. So those get a `$`. */
-function withOwnHelperNames(solution: ParsedFile, own: ParsedFile): ParsedFile {
-  const isTaken = ({ symbol }: Declaration) => own.declarations.some((each) => each.symbol === symbol)
+/** The solution's declarations that these parts use, directly or through each other, and that the learner's file lacks. */
+function neededBy(symbols: readonly string[], solution: ParsedFile, taken: ReadonlySet<string>): Declaration[] {
+  const lacking = solution.declarations.filter(({ symbol }) => !taken.has(symbol))
+  const needed = new Set(symbols.map((symbol) => find(solution, symbol)))
+  // It grows while it is read.
+  for (const declaration of needed) {
+    const words = wordsOf(sourceText(solution, declaration))
+    for (const each of lacking) if (words.has(nameOf(each))) needed.add(each)
+  }
+  return lacking.filter((each) => needed.has(each))
+}
+
+function wordsOf(text: string): Set<string> {
+  return new Set(text.match(/#?[\w$]+/g))
+}
+
+function nameOf({ symbol }: Declaration): string {
+  return symbol.split('.').at(-1)!
+}
+
+/** A learner's helper may have the name of one of the solution's, and do something else. */
+function withOwnHelperNames(solution: ParsedFile, ownText: string, suffix: string): ParsedFile {
+  const words = wordsOf(ownText)
+  const isTaken = (each: Declaration) => words.has(nameOf(each))
   let text = solution.source
   for (const { symbol, kind } of solution.declarations.filter((each) => each.solutionOnly && isTaken(each))) {
     const name = symbol.split('.').at(-1)!
     // `object.name` is another name than that of a function, but `...name` is the same.
     const before = kind === 'member' ? '(?<![\\w$])' : '(?<![\\w$#]|[^.]\\.)'
-    text = text.replace(new RegExp(`${before}${name}(?![\\w$])`, 'g'), () => `${name}$`)
+    text = text.replace(new RegExp(`${before}${name}(?![\\w$])`, 'g'), () => name + suffix)
   }
   return parseFile(solution.path, text)
 }

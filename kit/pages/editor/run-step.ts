@@ -101,7 +101,12 @@ function describeParts(outcome: StepOutcome): Pick<JudgedStep, 'report' | 'passe
 function runTrial({ lab, step, files }: StepToRun, { texts, titles }: Trial, host: Host) {
   host.unload((path) => DEPENDS_ON_LEARNER.test(path))
   defineFiles(files, texts, host)
-  return runTests(lab, { ...step, tests: quickTests(step) }, { isChosen: (title) => titles.includes(title) }, host)
+  return runTests(
+    lab,
+    { ...step, tests: quickTests(step) },
+    { isChosen: (title) => titles?.includes(title) ?? true },
+    host,
+  )
 }
 
 function defineFiles(files: OwnFiles, replaced: Trial['texts'], host: Host): void {

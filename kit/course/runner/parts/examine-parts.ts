@@ -28,7 +28,7 @@ export async function examineParts(
   runTrial: RunTrial,
 ): Promise<Findings | undefined> {
   const { status, shown } = outcome
-  if (status === 'begun') return confirmParts(outcome, runTrial)
+  if (status === 'begun') return confirmInOrder(outcome, runTrial)
   // Each trial of a test that was given up would take as long again.
   if (status !== 'wrong' || !shown || timeLimitOf(shown.failure) !== undefined) return undefined
   const suspects = suspectsOf(shown, outcome, otherParts)
@@ -41,7 +41,7 @@ export async function examineParts(
 }
 
 /** Runs the tests that wait. While one fails, the learner's parts give way to the solution, from the last one on. */
-async function confirmParts({ parts, tests }: StepOutcome, runTrial: RunTrial): Promise<Findings> {
+async function confirmInOrder({ parts, tests }: StepOutcome, runTrial: RunTrial): Promise<Findings> {
   const written = parts.filter((part) => part.written)
   let failing: readonly TestOutcome[] = tests.filter(({ failure }) => readNotImplemented(failure))
   let suspect: Findings['suspect']

@@ -73,11 +73,12 @@ it('does not guess from the calls if no replacement helps', async () => {
 it("tells of an endless loop in a trial, with its line in the learner's file", async () => {
   const own = 'export class Box {\ntake() {\n\n\n}\nput() { for (;;); }\n}'
   const examined = await examine(own, async ({ texts }) => {
-    const place = JSON.parse(/startLoop\((\{.*?\})/.exec(texts.get(FILE)!)![1]!)
-    return { tests: [], problem: loopFailure(place, failed.title) }
+    const place = /startLoop\((\{.*?\})/.exec(texts.get(FILE)!)?.[1]
+    return { tests: [], problem: place ? loopFailure(JSON.parse(place), failed.title) : undefined }
   })
   expect(examined.endlessTrial?.code).toMatchObject({ file: FILE, line: 6 })
   expect(faultOf(examined)).toBe('Box.put')
+  expect(examined.confirmed?.map(({ symbol }) => symbol)).toEqual(['Box.take'])
 })
 
 it('tells of a trial that was given up, and not of mixed code that does not load', async () => {

@@ -12,18 +12,20 @@ import {
   type StepRun,
   type TestFailure,
   type TestOutcome,
+  timeLimitOf,
   titleWithoutSource,
 } from '../outcomes/outcome.ts'
 import { examineParts, type RunTrial } from './examine-parts.ts'
 import { usesOwnState } from './own-state.ts'
+import { findRightParts, withOurParts } from './right-parts.ts'
 import type { LabPart } from './written-parts.ts'
 
 /** A run of some quick tests, on other code than the learner has saved. */
 export interface Trial {
   /** The texts of some of the learner's files, by path from the root. Their loops are watched. */
   readonly texts: ReadonlyMap<string, string>
-  /** The titles of the tests to run, without their sources. The others are skipped. */
-  readonly titles: readonly string[]
+  /** The titles of the tests to run, without their sources. The others are skipped. Without titles, all run. */
+  readonly titles?: readonly string[]
 }
 
 export interface TrialPlace {
@@ -38,6 +40,36 @@ export interface TrialPlace {
 
 /** Undefined if there is nothing to find out. */
 export async function findByTrials(outcome: StepOutcome, place: TrialPlace): Promise<Findings | undefined> {
+  const findings = await findFault(outcome, place)
+  const written = outcome.parts.filter((part) => part.written)
+  const isSettled = outcome.parts.length < 2 || findings?.confirmed?.length === written.length
+  // Each trial of a test that was given up would take as long again.
+  const isSlow = timeLimitOf(outcome.shown?.failure) !== undefined || isStuck(outcome.problem ?? findings?.endlessTrial)
+  return isSettled || isSlow ? findings : { ...findings, confirmed: await confirmParts(outcome, written, place) }
+}
+
+async function confirmParts(outcome: StepOutcome, written: readonly Part[], place: TrialPlace): Promise<Part[]> {
+  const ofStep = place.tasks.filter(({ step }) => step === outcome.step.id)
+  const read = (path: string) =>
+    solutionFile(path) === path ? place.read(path) : withWatchedLoops(path, place.read(path))
+  let isStopped = false
+  const candidates = written.filter(({ symbol }) => symbol !== outcome.problem?.loop?.symbol)
+  return findRightParts(candidates, async (own) => {
+    const replaced = ofStep.filter((task) => own.every(({ symbol }) => symbol !== task.symbol))
+    const texts = withOurParts(replaced, own, read)
+    if (!texts || isStopped) return false
+    const run = await place.run({ texts })
+    isStopped = !run || isStuck(run.problem)
+    return run !== undefined && !run.problem && run.tests.every(({ state }) => state !== 'failed')
+  })
+}
+
+/** The code has blocked its process, and not in a loop that is watched. */
+function isStuck(problem: TestFailure | undefined): boolean {
+  return isEndless(problem) && !problem?.loop
+}
+
+async function findFault(outcome: StepOutcome, place: TrialPlace): Promise<Findings | undefined> {
   const { labParts, tasks, read } = place
   const chores = tasks.filter(({ isChore, symbol }) => isChore && labParts.every((part) => part.symbol !== symbol))
   const otherParts = [

@@ -74,7 +74,7 @@ export function failureBlocks(outcome: StepOutcome, paint: Paint, width: number,
     blocks.push({ lines: unwritten(outcome, paint, width) })
   }
   const slow: Row[] = outcome.status === 'wrong' && outcome.slowTestsWait ? [['Slow tests', SLOW_TESTS_WAIT]] : []
-  return [...blocks, { rows: [...progress(outcome, paint, width), ...slow, ...next] }]
+  return [...blocks, { rows: [...rightRows(outcome, paint), ...progress(outcome, paint, width), ...slow, ...next] }]
 }
 
 /** The beginning of the report about a test that fails. It needs no trials. */
@@ -194,6 +194,12 @@ function partLines(part: Part, mark: string, symbolWidth: number, paint: Paint, 
   const column = symbolWidth + 6
   const task = wrap(part.task, Math.max(20, width - column)).map(paint.quiet)
   return [`  ${mark} ${padEnd(part.symbol, symbolWidth)}  ${task[0]}`, ...indent(task.slice(1), column)]
+}
+
+/** A step that is only begun lists its parts anyway. */
+function rightRows({ status, confirmed = [] }: StepOutcome, paint: Paint): Row[] {
+  if (status === 'begun' || confirmed.length === 0) return []
+  return [['Right', `${paint.good('✔')} ${confirmed.map(({ symbol }) => symbol).join(', ')}`]]
 }
 
 /** Which part comes next, and what the tests say about those that are written. */

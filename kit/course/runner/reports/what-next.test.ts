@@ -12,7 +12,7 @@ describe.each(labs)('lab $number', (lab) => {
 
   it('names its core and the time at its start, and offers the whole component', () => {
     const text = startOfLab(lab, paint).join('\n')
-    expect(text).toMatch(new RegExp(`${lab.core.steps.join(', ')}. We estimate about \\d+ hours`))
+    expect(text).toMatch(new RegExp(`${lab.core.steps.join(', ')}. We estimate about [\\d.]+ hours`))
     expect(text).toContain(`npm run lab ${wholeComponentOf(lab)!.id} `)
   })
 
