@@ -113,7 +113,7 @@ class ClusterRun {
     const hidden = options.parts.hidden ? [...readFiles(options.parts.hidden, true)] : undefined
     return new Promise((resolve, reject) => {
       const end = (error?: Error) => (error ? reject(error) : resolve())
-      this.#tasks.add({ request: { files, hidden, steps, bounds }, judged, end })
+      this.#tasks.add({ request: { files, hidden, steps, bounds, partial: options.partial }, judged, end })
     })
   }
 

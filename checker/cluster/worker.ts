@@ -33,6 +33,8 @@ export interface JudgeRequest {
   readonly hidden?: Texts | undefined
   /** Ids of the steps to judge. */
   readonly steps: readonly string[]
+  /** Those of them that give partial credit. */
+  readonly partial?: readonly string[] | undefined
   readonly bounds: Omit<Bounds, 'signal'>
 }
 
@@ -68,7 +70,7 @@ for (;;) {
 process.kill(1, 'SIGUSR1')
 process.exit(0)
 
-async function judge({ files, hidden, steps, bounds }: JudgeRequest): Promise<WorkerMessage['ended']> {
+async function judge({ files, hidden, steps, partial, bounds }: JudgeRequest): Promise<WorkerMessage['ended']> {
   const folder = writeTexts(files)
   const tests = hidden && writeTexts(hidden)
   const catalog = readCatalog()
@@ -93,6 +95,7 @@ async function judge({ files, hidden, steps, bounds }: JudgeRequest): Promise<Wo
     root,
     labs,
     bounds,
+    partial,
     store,
     hidden: tests,
     isolation: podIsolation,

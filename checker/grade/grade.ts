@@ -10,10 +10,10 @@ import type { Lab } from '#course/catalog.ts'
 import type { Delivery } from '../intake/deliveries.ts'
 import { findCode } from '../intake/find-code.ts'
 import { type IntakeLimits, NO_CODE, RejectedSubmission, takeIn } from '../intake/take-in.ts'
-import { gradeLab } from '../judge/judge.ts'
+import { gradeLab, mayHaveRightParts } from '../judge/judge.ts'
 import { type JudgingOptions, judgeSubmission, type Limit } from '../judge/judge-submission.ts'
 import { type KitParts, readKitParts } from '../judge/pristine-tree.ts'
-import type { KeptLab, LabGrade, SubmissionGrade } from '../shared/results.ts'
+import type { KeptLab, KeptStep, LabGrade, SubmissionGrade } from '../shared/results.ts'
 import type { Submission } from '../shared/submission.ts'
 import { mergeLab, onlySteps, sum } from './merge.ts'
 
@@ -61,14 +61,20 @@ export async function gradeDelivery(
     if (!work) throw new RejectedSubmission(problem ?? 'there is nothing to grade')
     const submission = takeIn(work, names, options.intakeLimits)
     const keys = new Map(labs.map((lab) => [lab.number, keyOf(lab, submission, options)]))
-    let grades: readonly KeptLab[] = onlySteps(known, ({ key }, { lab }) => key === keys.get(lab))
+    const lacksParts = (step: KeptStep) =>
+      options.partial?.includes(step.step) && mayHaveRightParts(step) && !step.parts
+    let grades: readonly KeptLab[] = onlySteps(
+      known,
+      (step, { lab }) => step.key === keys.get(lab) && !lacksParts(step),
+    )
     const graded = (): SubmissionGrade => ({ ...about, status: 'graded', ...sum(grades), labs: grades })
     const done = new Set(grades.flatMap((lab) => lab.steps).map(({ step }) => step))
     const rest = onlySteps(labs, ({ id }) => !done.has(id))
     if (rest.length > 0) {
       const parts = options.parts ?? readKitParts(root, options.hidden)
       const take = (judged: LabGrade) => {
-        const steps = judged.steps.map((step) => ({ ...step, key: keys.get(judged.lab)! }))
+        const code = hashOf(filesOf(submission, judged.name))
+        const steps = judged.steps.map((step) => ({ ...step, key: keys.get(judged.lab)!, code }))
         grades = mergeLab(grades, { ...judged, steps })
         keep(graded())
       }
@@ -132,9 +138,13 @@ function notJudged(lab: Lab): KeptLab {
 
 /** All walls are equal: a grade from a container counts in a pod. */
 function keyOf(lab: Lab, submission: Submission, { kit = '', isolation }: GradingOptions): string {
-  const files = [...(submission.labs.get(lab.name) ?? [])].sort(([a], [b]) => (a < b ? -1 : 1))
-  return createHash('sha256')
-    .update(JSON.stringify([kit, isolation.name === 'process' ? isolation.name : 'sandbox', files]))
-    .digest('hex')
-    .slice(0, 32)
+  return hashOf([kit, isolation.name === 'process' ? isolation.name : 'sandbox', filesOf(submission, lab.name)])
+}
+
+function filesOf({ labs }: Submission, lab: string): [path: string, text: string][] {
+  return [...(labs.get(lab) ?? [])].sort(([a], [b]) => (a < b ? -1 : 1))
+}
+
+function hashOf(value: unknown): string {
+  return createHash('sha256').update(JSON.stringify(value)).digest('hex').slice(0, 32)
 }

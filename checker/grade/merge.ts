@@ -4,7 +4,8 @@
  */
 import type { Lab as CatalogLab } from '#course/catalog.ts'
 import { isHidden } from '../judge/hidden-tests.ts'
-import type { KeptLab, LabGrade, SubmissionGrade } from '../shared/results.ts'
+import type { KeptLab, KeptStep, LabGrade, SubmissionGrade } from '../shared/results.ts'
+import { withEarlierPoints } from './lost-points.ts'
 
 /** The new grade over the old one. A submission that could not be graded now keeps what it had. */
 export function merge(old: SubmissionGrade | undefined, next: SubmissionGrade): SubmissionGrade {
@@ -20,7 +21,9 @@ export function mergeLab(labs: readonly KeptLab[], next: KeptLab): KeptLab[] {
   return [...labs.filter((lab) => lab !== old), merged].sort((a, b) => a.lab - b.lab)
 }
 
-function mergeSteps(old: KeptLab, next: KeptLab): KeptLab {
+function mergeSteps(old: KeptLab, judged: KeptLab): KeptLab {
+  const before = ({ step }: KeptStep) => old.steps.find((each) => each.step === step)
+  const next = { ...judged, steps: judged.steps.map((step) => withEarlierPoints(before(step), step)) }
   const kept = old.steps.filter(({ step }) => !next.steps.some((each) => each.step === step))
   if (kept.length === 0) return next
   // Hidden tests, `3.2h`, come after their step.

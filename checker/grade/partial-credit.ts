@@ -1,12 +1,10 @@
 /**
- * Partial credit: a step gives points for the share of its groups of tests in which every test passes.
+ * Partial credit: a step gives points for the share of its parts that are right. `judge/judge-parts.ts` finds them.
  *
- * A group is a `describe` of the step's tests, and most groups are about one function. So a right function earns its
- * share while others are not written, and a constant earns nothing for the few cases in which it happens to be right.
- * The rule needs no further run, and so no solution of the step comes near the submission's code.
- *
- * A chapter's step has one function and no groups. It gives points for the share of the lessons that it passes.
+ * A chapter's step has one function. It gives points for the share of the lessons that it passes.
  */
+import type { Lab } from '#course/catalog.ts'
+import { readChapters } from '#course/lessons/read-chapters.ts'
 import type { Decisions } from '../shared/decisions.ts'
 import { isIncident } from '../shared/incident-steps.ts'
 import type { StepGrade } from '../shared/results.ts'
@@ -14,26 +12,37 @@ import type { StepGrade } from '../shared/results.ts'
 export interface Share {
   readonly passed: number
   readonly total: number
-  readonly unit: 'groups of tests' | 'lessons'
+  readonly unit: 'parts' | 'lessons'
 }
 
 /** As the reports state them. */
 export const RULES: Readonly<Record<Share['unit'], string>> = {
-  'groups of tests':
-    'Partial credit: each group of tests is an equal share of its step, and counts if all its tests pass',
+  parts: 'Partial credit: each part is an equal share of its step, and counts if the tests pass with our other parts',
   lessons: 'Partial credit: each lesson is an equal share of its chapter, up to the highest one that the code passes',
 }
 
-/** Whether the instructor gives partial credit for this step, and some of its tests have run. */
-export function earnsShare({ step, status, total }: StepGrade, { partial = [] }: Decisions): boolean {
-  const isChosen = partial === 'all' || partial.includes(step)
-  return isChosen && !isIncident(step) && ['begun', 'wrong', 'timeout'].includes(status) && total > 0
+/** The ids of the steps whose parts must be judged. */
+export function stepsWithPartCredit(root: string, labs: readonly Lab[], decisions: Decisions): string[] {
+  const chapters = readChapters(root).map(({ step }) => step)
+  const ids = labs.flatMap((lab) => lab.steps.map(({ id }) => id))
+  return ids.filter((id) => isChosen(id, decisions) && !chapters.includes(id))
 }
 
-/** Undefined for the result of an earlier version, and for a chapter whose lessons were not played in time. */
-export function shareOf({ groups, lessons }: StepGrade): Share | undefined {
-  // The last lesson is the step itself, which has not passed.
+/** Whether the instructor gives partial credit for this step, and some of its code has been judged. */
+export function earnsShare({ step, status, total, parts }: StepGrade, decisions: Decisions): boolean {
+  const hasRun = ['begun', 'wrong', 'timeout'].includes(status) && total > 0
+  return isChosen(step, decisions) && (hasRun || parts !== undefined)
+}
+
+/** Undefined for the result of an earlier version, and if the parts or lessons were not judged in time. */
+export function shareOf({ parts = [], lessons }: StepGrade): Share | undefined {
+  // The step has not passed, so it never gives all its shares.
   if (lessons) return { passed: Math.min(lessons.highest, lessons.count - 1), total: lessons.count, unit: 'lessons' }
-  if (!groups?.length) return undefined
-  return { passed: groups.filter(({ passed }) => passed).length, total: groups.length, unit: 'groups of tests' }
+  if (parts.length === 0) return undefined
+  const right = parts.filter(({ passed }) => passed).length
+  return { passed: Math.min(right, parts.length - 1), total: parts.length, unit: 'parts' }
+}
+
+function isChosen(step: string, { partial = [] }: Decisions): boolean {
+  return !isIncident(step) && (partial === 'all' || partial.includes(step))
 }

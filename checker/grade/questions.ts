@@ -3,6 +3,7 @@
  * until the decisions answer it. Each question names the field that does.
  */
 
+import { visibleIdOf } from '../judge/hidden-tests.ts'
 import { hasRenamedFile } from '../judge/missing-files.ts'
 import type { Decisions } from '../shared/decisions.ts'
 import type { StepGrade, SubmissionGrade } from '../shared/results.ts'
@@ -15,7 +16,7 @@ export const NO_MAXIMUM =
 
 /** Whoever is excused from a step is excused from its hidden tests, too. */
 export function isExcusedFrom(step: string, excused: readonly string[]): boolean {
-  return excused.includes(step) || excused.includes(step.replace(/h$/, ''))
+  return excused.includes(step) || excused.includes(visibleIdOf(step))
 }
 
 export function questionsAbout(grade: SubmissionGrade, decisions: Decisions): string[] {
@@ -56,7 +57,10 @@ function doubtsAboutPoints(grade: SubmissionGrade, decisions: Decisions): string
       .filter(({ status, doubt }) => !doubt && ['skipped', 'error'].includes(status))
       .map(({ step }) => `${step} was not judged`),
     ...failed
-      .filter((step) => earnsShare(step, decisions) && !shareOf(step))
+      .filter((step) => step.status === 'timeout' && !(step.lessons && earnsShare(step, decisions)))
+      .map(({ step }) => `${step} was not judged within the time limit. --again with a higher --timeout may judge it`),
+    ...failed
+      .filter((step) => step.status !== 'timeout' && earnsShare(step, decisions) && !shareOf(step))
       .map(
         ({ step }) => `${step}: the share for partial credit is not known. --again with a higher --timeout finds it`,
       ),

@@ -9,6 +9,8 @@ import { createSmallRepository, type SmallRepository, writeFiles } from '#verifi
 import { receive } from '../intake/deliveries.ts'
 import { dockerIsolation, namespaceIsolation, podIsolation, processIsolation } from '../judge/sandbox/isolate.ts'
 import type { GradeStatus, LabGrade, SubmissionGrade } from '../shared/results.ts'
+import { finalGrade } from './final-grade.ts'
+import { describeLostPoints } from './lost-points.ts'
 import { decide, gradeAll, type RunOptions } from './run.ts'
 import { fileNameOf, openStore } from './store.ts'
 
@@ -108,6 +110,14 @@ describe('a run', () => {
     judged.length = 0
     expect(points(await run(judge, { again: true }))).toEqual(['ann 30', 'bob 20'])
     expect(judged).toHaveLength(2)
+  })
+
+  it('judges a step that has failed again when it comes to give partial credit', async () => {
+    submit('ann', '// passed wrong')
+    const { judged, judge } = createJudge()
+    await run(judge)
+    await run(judge, { partial: ['3.1', '3.2'] })
+    expect(judged).toEqual(['passed wrong: 3.1 3.2', 'passed wrong: 3.2'])
   })
 
   it('takes a result from any sandbox, but not from a plain process', async () => {
@@ -214,6 +224,17 @@ describe('a time-out', () => {
     expect(store.read('ann')?.status).toBe('graded')
   })
 
+  it('of one step costs no other step its points, and is a question', async () => {
+    submit('ann', '// timeout timeout')
+    const firstBlocks: RunOptions['judge'] = async (lab) => {
+      const second = lab.steps.some(({ id }) => id === '3.1') ? 'timeout' : 'passed'
+      return labGrade(lab, { '3.1': 'timeout', '3.2': second }, Number.POSITIVE_INFINITY)
+    }
+    const [ann] = await run(firstBlocks)
+    expect(ann?.points).toBe(20)
+    expect(finalGrade(ann!).questions).toEqual([expect.stringContaining('3.1 was not judged within the time limit')])
+  })
+
   it('is tried no third time', async () => {
     submit('ann', '// passed timeout')
     const { judged, judge } = createJudge()
@@ -256,6 +277,30 @@ describe('a time-out', () => {
     expect(decided(1_000, 0.9)).toMatchObject({ status: 'graded' })
     expect(decided(1_000, 0)).toMatchObject({ status: 'error', points: 10, labs: [{ steps: [{ step: '3.1' }] }] })
     expect(decided(1_000, 0).reason).toContain('grade again')
+  })
+})
+
+describe('points that fall', () => {
+  const stricter: RunOptions['judge'] = async (lab) => {
+    const grade = labGrade(lab, { '3.1': 'wrong', '3.2': 'passed' })
+    return { ...grade, steps: grade.steps.map((step) => ({ ...step, failed: ['adds 0'] })) }
+  }
+  const told = async () => (await run(stricter, { kit: 'newer' })).flatMap((grade) => describeLostPoints(grade))
+
+  it('are told with the step and the test, until the code changes', async () => {
+    submit('ann', '// passed passed')
+    await run(createJudge().judge)
+    const sentence = '3.1 had 10 points before, with the same code. Now this test fails: adds 0'
+    expect([await told(), await told()]).toEqual([[sentence], [sentence]])
+    submit('ann', '// other code')
+    expect(await told()).toEqual([])
+  })
+
+  it('are told if d796a670 has stored the result', async () => {
+    submit('ann', '// passed passed')
+    const stored = readFileSync(new URL('./result-d796a670.fixture.json', import.meta.url), 'utf8')
+    writeFiles(place, { 'out/ann.json': stored })
+    expect(await told()).toEqual([expect.stringMatching(/^3\.1 had 10 points before, from an older version.*adds 0$/)])
   })
 })
 

@@ -2,8 +2,8 @@
  * A run over many submissions that can be left alone: several labs at once, each grade on disk when it is known, and nothing lost
  * by Ctrl-C or by a machine that is busy.
  *
- * A time-out is no wrong answer. What did not finish runs once more, alone. Only then does it count as "did not finish", and only if
- * the code had the processor; otherwise the submission is to be graded again.
+ * A time-out is no wrong answer. Each step that did not finish runs once more, alone. If it still does not finish although the code had
+ * the processor, it becomes a question; otherwise the submission is to be graded again.
  */
 import { availableParallelism, freemem, totalmem } from 'node:os'
 import { type MachineShare, processorTimes, shareSince } from '#kit/processor-times.ts'
@@ -108,8 +108,8 @@ export async function gradeAll(deliveries: readonly Delivery[], run: RunOptions)
   for (const { delivery, result } of unfinished) {
     progress(`${result.group ?? result.name}: running again, alone, because the time limit was reached`)
     let whole = result
-    const open = openSteps(result).map(({ step }) => step)
-    for (const lab of onlySteps(options.labs, ({ id }) => open.includes(id))) {
+    const open = openSteps(result).flatMap(({ step }) => onlySteps(options.labs, ({ id }) => id === step))
+    for (const lab of open) {
       const before = processorTimes()
       const again = await gradeDelivery(delivery, { ...options, labs: [lab] })
       whole = decide(whole, again, shareSince(before))
@@ -151,7 +151,7 @@ function withoutOpenSteps(result: SubmissionGrade): SubmissionGrade {
   return { ...result, ...sum(labs), labs }
 }
 
-/** Adds the second attempt at one lab. After a second time-out: was it the code, or the machine? */
+/** Adds the second attempt at one step. After a second time-out: was it the code, or the machine? */
 export function decide(first: SubmissionGrade, again: SubmissionGrade, machine: MachineShare): SubmissionGrade {
   const [lab] = again.labs
   if (again.status !== 'graded' || !lab) return { ...withoutOpenSteps(first), ...problemOf(again) }

@@ -17,6 +17,11 @@ export function isHidden(step: string): boolean {
   return step.endsWith('h')
 }
 
+/** `3.2` for `3.2h`, and for `3.2`. */
+export function visibleIdOf(step: string): string {
+  return step.replace(/h$/, '')
+}
+
 /** @param folder with a folder for each step that has such tests */
 export function withHiddenTests(lab: Lab, folder: string | undefined): Lab {
   if (!folder) return lab

@@ -20,6 +20,8 @@ export interface JudgingOptions {
   readonly isolation: Isolation
   /** For each lab. */
   readonly bounds: Bounds
+  /** The ids of the steps whose parts are judged, too, if they do not pass. */
+  readonly partial?: readonly string[] | undefined
   readonly judge?: typeof judgeLab
 }
 
@@ -61,10 +63,10 @@ export async function judgeSubmission(
 
 /** Results of an interrupted judge are dropped, and the earlier ones stay. */
 async function judgeBounded(lab: Lab, folder: string, options: JudgingOptions): Promise<LabGrade> {
-  const { judge = judgeLab, isolation, bounds } = options
+  const { judge = judgeLab, isolation, bounds, partial } = options
   // It may have waited for its turn since before Ctrl-C.
   bounds.signal?.throwIfAborted()
-  const grade = await judge(lab, folder, isolation, bounds)
+  const grade = await judge(lab, folder, isolation, bounds, partial)
   bounds.signal?.throwIfAborted()
   // The path of the tree is useless to the learner, and differs in each run.
   const relative = (text: string) => text.replaceAll(`${withSlashes(folder)}/`, '').replaceAll(folder + sep, '')

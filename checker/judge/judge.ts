@@ -4,7 +4,7 @@
  * A step scores when it passed, with at least one test. A step without a report scores nothing and says why.
  */
 import type { Lab } from '#course/catalog.ts'
-import type { GradeStatus, JudgedStep, LabGrade, LessonProgress, StepGrade } from '../shared/results.ts'
+import type { GradeStatus, JudgedPart, JudgedStep, LabGrade, LessonProgress, StepGrade } from '../shared/results.ts'
 import { isJudgedApart } from './apart/labs.ts'
 import { type Execution, runJudge } from './judge-process.ts'
 import { JUDGE } from './judge-program.ts'
@@ -16,24 +16,48 @@ const MAX_FAILURE = 500
 const MAX_REACH = 200
 const MAX_REPORT = 20_000
 
-/** @param lab only the steps that it names are judged */
-export async function judgeLab(lab: Lab, folder: string, isolation: Isolation, bounds: Bounds): Promise<LabGrade> {
-  const steps = lab.steps.map((step) => step.id)
-  const about = [String(lab.number), String(bounds.stuckAfterMs), isolation.name]
-  const args = [JUDGE, ...about, ...steps]
-  const execution = await runJudge(folder, args, bounds)
-  const report = readReport(execution.report)
-  await isolation.removeLeftovers?.(ownerOf(folder, lab.name)).catch((error: unknown) => {
-    // An engine that has gone has no sandboxes either, and the judge has said so.
-    if (!report.noSandbox) throw error
-  })
-  if (report.noSandbox) throw new Error(`no sandbox could be started: ${report.noSandbox}`)
-  const isWhole = steps.every((id) => report.steps.some(({ step }) => step === id))
+/**
+ * @param lab only the steps that it names are judged
+ * @param partial the ids of the steps that give partial credit
+ */
+export async function judgeLab(
+  lab: Lab,
+  folder: string,
+  isolation: Isolation,
+  bounds: Bounds,
+  partial: readonly string[] = [],
+): Promise<LabGrade> {
+  const run = async (job: 'steps' | 'parts', ids: readonly string[]) => {
+    const args = [JUDGE, job, String(lab.number), String(bounds.stuckAfterMs), isolation.name, ...ids]
+    const execution = await runJudge(folder, args, bounds)
+    const report = readReport(execution.report)
+    await isolation.removeLeftovers?.(ownerOf(folder, lab.name)).catch((error: unknown) => {
+      // An engine that has gone has no sandboxes either, and the judge has said so.
+      if (!report.noSandbox) throw error
+    })
+    if (report.noSandbox) throw new Error(`no sandbox could be started: ${report.noSandbox}`)
+    return { execution, report }
+  }
+  const ids = lab.steps.map((step) => step.id)
+  const { execution, report } = await run('steps', ids)
+  const isWhole = ids.every((id) => report.steps.some(({ step }) => step === id))
   // It runs nothing of a submission, so its failure is no answer to the submission's code.
   if (isJudgedApart() && execution.ended === 'exit' && execution.exitCode !== 0 && !isWhole) {
     throw new Error(`the judge failed: ${causeIn(execution.output).slice(-MAX_FAILURE)}`)
   }
-  return { ...gradeLab(lab, report, execution), sandbox: isolation.name }
+  const grade = gradeLab(lab, report, execution)
+  const steps: StepGrade[] = []
+  for (const step of grade.steps) {
+    // The parts of each step have the whole time limit, so that one step takes none from another.
+    const isWanted = partial.includes(step.step) && mayHaveRightParts(step) && !bounds.signal?.aborted
+    steps.push(isWanted ? { ...step, parts: (await run('parts', [step.step])).report.parts ?? [] } : step)
+  }
+  return { ...grade, steps, sandbox: isolation.name }
+}
+
+/** Whether the code of a step is at fault. After a time-out, that is not known. */
+export function mayHaveRightParts({ status }: StepGrade): boolean {
+  return ['begun', 'wrong', 'broken', 'output', 'memory'].includes(status)
 }
 
 /** Node prints the line of code above an error, and its stack below. */
@@ -81,6 +105,8 @@ export interface Report {
   readonly reaches?: readonly string[]
   /** By the id of a chapter's step. */
   readonly lessons?: Readonly<Record<string, LessonProgress>>
+  /** Of the one step whose parts were judged. */
+  readonly parts?: readonly JudgedPart[]
   /** Why no sandbox could be started. */
   readonly noSandbox?: string
 }
@@ -123,19 +149,9 @@ const STATUSES: readonly unknown[] = [
 ] satisfies GradeStatus[]
 
 function isJudgedStep(word: object | undefined): word is JudgedStep {
-  const {
-    step,
-    status,
-    passed,
-    total,
-    detail,
-    report,
-    failed = [],
-    groups = [],
-  } = (word ?? {}) as Record<string, unknown>
+  const { step, status, passed, total, detail, report, failed = [] } = (word ?? {}) as Record<string, unknown>
   const hasTexts = [step, detail, report].every((text) => typeof text === 'string')
   const hasCounts = [passed, total].every((count) => Number.isInteger(count) && Number(count) >= 0)
   const hasTitles = Array.isArray(failed) && failed.every((title) => typeof title === 'string')
-  const hasGroups = Array.isArray(groups) && groups.every((group) => typeof group?.name === 'string')
-  return hasTexts && hasCounts && hasTitles && hasGroups && STATUSES.includes(status)
+  return hasTexts && hasCounts && hasTitles && STATUSES.includes(status)
 }

@@ -2,6 +2,7 @@
 
 import { type FinalGrade, finalSteps } from '../grade/final-grade.ts'
 import { describeCode, describeWork, isInChapter, progressOf } from '../grade/lesson-progress.ts'
+import { describeLostPoints } from '../grade/lost-points.ts'
 import { fileNameOf } from '../grade/store.ts'
 import type { StepGrade, SubmissionGrade } from '../shared/results.ts'
 import { type ClassLessons, lessonsSection } from './lessons-section.ts'
@@ -92,6 +93,7 @@ function concerns({ grade, final }: ClassRow): string[] {
     ...(status === 'graded' ? [] : [`${status}: ${reason}`]),
     ...(assumption ? [assumption] : []),
     ...(grade.remarks ?? []),
+    ...describeLostPoints(grade),
     ...(isSettled && late && final.lateDays === 0 ? ['Canvas says that it is late; no points were deducted'] : []),
     ...about(only('timeout'), 'did not finish'),
     ...about(only('output', 'memory', 'error'), 'could not be judged completely'),

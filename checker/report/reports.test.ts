@@ -25,8 +25,14 @@ const EVIL = '<script>alert(1)</script>"\'&\u001b[31mred\u001b[0m\u202e'
 
 function step(id: string, status: GradeStatus, more: Partial<KeptStep> = {}): KeptStep {
   const points = status === 'passed' ? 10 : 0
-  const groups = [true, true, true, false].map((passed, at) => ({ name: `group ${at}`, passed }))
-  const counts = { passed: 3, total: 4, groups, detail: '', report: status === 'wrong' ? EVIL : '' }
+  const parts = [true, true, true, false].map((passed, at) => ({ name: `part${at}`, passed }))
+  const counts = {
+    passed: 3,
+    total: 4,
+    ...(status === 'wrong' && { parts }),
+    detail: '',
+    report: status === 'wrong' ? EVIL : '',
+  }
   return { step: id, title: `Step ${id}`, star: false, status, points, maxPoints: 10, key: '', ...counts, ...more }
 }
 
@@ -404,12 +410,12 @@ describe('the ends of the arithmetic', () => {
   })
 
   it('a chapter gives the share of its lessons', () => {
-    const chapter = step('3.13', 'wrong', { groups: [], lessons: { highest: 4, count: 16 } })
+    const chapter = step('3.13', 'wrong', { lessons: { highest: 4, count: 16 } })
     expect(finalGrade(gradeOf('104', 'Lee', [chapter]), { partial: 'all' }).points).toBe(2.5)
   })
 
-  it('a stored result without groups opens, and its partial credit is a question', () => {
-    const { groups: _, ...stored } = step('3.2', 'wrong')
+  it('a stored result without parts opens, and its partial credit is a question', () => {
+    const { parts: _, ...stored } = step('3.2', 'wrong')
     const old = gradeOf('104', 'Lee', [stored])
     expect(finalGrade(old)).toMatchObject({ points: 0, questions: [] })
     expect(finalGrade(old, { partial: 'all' }).questions).toEqual([expect.stringContaining('3.2: the share')])

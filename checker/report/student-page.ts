@@ -2,6 +2,7 @@
 import { indent } from '#course/terminal/layout.ts'
 import { type FinalGrade, type FinalStep, finalSteps, totalOf } from '../grade/final-grade.ts'
 import { describeProgress, progressIn } from '../grade/lesson-progress.ts'
+import { describeLostPoints } from '../grade/lost-points.ts'
 import { isHidden } from '../judge/hidden-tests.ts'
 import { INCIDENTS_FOLDER, isIncident } from '../shared/incident-steps.ts'
 import type { LabGrade, StepGrade, SubmissionGrade } from '../shared/results.ts'
@@ -28,14 +29,15 @@ export function studentPage(grade: SubmissionGrade, final: FinalGrade): string {
   return pageOf(grade.name, [...about, ...grade.labs.map((lab) => labSection(grade, lab, final))].join('\n'))
 }
 
-function remarks({ status, reason, group, labs, replaced = [] }: SubmissionGrade, final: FinalGrade): string[] {
+function remarks(grade: SubmissionGrade, final: FinalGrade): string[] {
+  const { status, reason, group, labs, replaced = [] } = grade
   const untold = totalOf(final.steps.filter(({ step }) => final.hidden === 'nothing' && isHidden(step)))
   return [
     final.isExcused ? 'Excused: there is no grade' : describePoints(final),
     ...(untold.points + untold.maxPoints > 0 ? [`Tests that are not listed: ${describePoints(untold)}`] : []),
     ...(group ? [`Handed in by ${plainLine(group)}`] : []),
     ...(status === 'graded' ? [] : [`${status}: ${plainLine(reason ?? '')}`]),
-    ...final.notes.map(plainLine),
+    ...[...final.notes, ...describeLostPoints(grade, true)].map(plainLine),
     ...(replaced.length > 0 ? [`${replaced.length} earlier submissions do not count`] : []),
     ...sandboxNote(labs),
   ]
@@ -63,7 +65,7 @@ export function toldSteps(lab: LabGrade, final: FinalGrade): (StepGrade & FinalS
   if (final.hidden === 'all') return steps
   return steps
     .filter(({ step }) => final.hidden === 'count' || !isHidden(step))
-    .map((step) => (isHidden(step.step) ? { ...step, detail: '', report: '', groups: [] } : step))
+    .map((step) => (isHidden(step.step) ? { ...step, detail: '', report: '', parts: [] } : step))
 }
 
 const MARKS = { good: '✔', bad: '✖', open: '○' } as const
@@ -93,10 +95,8 @@ function describePoints({ points, maxPoints }: Pick<FinalStep, 'points' | 'maxPo
 }
 
 /** The report of an incident has the commands, which are of interest whatever the result. */
-function reportOf({ step, status, report, detail, share, groups = [] }: StepGrade & FinalStep): string {
+function reportOf({ step, status, report, detail, share, parts = [] }: StepGrade & FinalStep): string {
   if (status === 'passed' && !isIncident(step)) return ''
-  const marks = share ? groups.map(({ name, passed }) => `${passed ? MARKS.good : MARKS.bad} ${name}`) : []
-  return plainText(
-    [...(marks.length > 0 ? ['Groups of tests', ...indent(marks, 2), ''] : []), report || detail].join('\n'),
-  )
+  const marks = share ? parts.map(({ name, passed }) => `${passed ? MARKS.good : MARKS.bad} ${name}`) : []
+  return plainText([...(marks.length > 0 ? ['Parts', ...indent(marks, 2), ''] : []), report || detail].join('\n'))
 }

@@ -3,6 +3,7 @@ import { padEnd } from '#course/terminal/layout.ts'
 import type { Paint } from '#course/terminal/paint.ts'
 import { describeTotal, finalGrade, finalSteps, totalOf } from '../grade/final-grade.ts'
 import { describeProgress, progressOf } from '../grade/lesson-progress.ts'
+import { describeLostPoints } from '../grade/lost-points.ts'
 import { createNamer } from '../intake/roster.ts'
 import type { Decisions } from '../shared/decisions.ts'
 import type { LabGrade, StepGrade, SubmissionGrade } from '../shared/results.ts'
@@ -40,7 +41,7 @@ export function tableOf(grades: readonly SubmissionGrade[], paint: Paint, decisi
     const total = final.isExcused ? 'excused' : describeTotal(final)
     const remarks = [
       ...final.notes.map((note) => `    ${plainLine(note)}`),
-      ...(grade.remarks ?? []).map((remark) => `    ${plainLine(remark)}`),
+      ...[...(grade.remarks ?? []), ...describeLostPoints(grade)].map((remark) => `    ${plainLine(remark)}`),
       ...final.questions.map((question) => `    ${paint.bad('?')} ${plainText(question).replaceAll('\n', ' ')}`),
     ]
     if (grade.status !== 'graded') {

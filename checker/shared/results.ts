@@ -14,8 +14,6 @@ export interface JudgedStep {
   readonly leftOut?: number
   /** The titles of the tests that have found a mistake. */
   readonly failed?: readonly string[]
-  /** For partial credit. A step that passes has none, and neither has that of a chapter. */
-  readonly groups?: readonly TestGroup[]
   /** The first failure, for humans. */
   readonly detail: string
   /** The output of `npm run lab` for a step that does not pass. */
@@ -24,8 +22,9 @@ export interface JudgedStep {
 
 export type GradeStatus = StepStatus | 'timeout' | 'output' | 'memory' | 'error'
 
-export interface TestGroup {
+export interface JudgedPart {
   readonly name: string
+  /** The part is right. */
   readonly passed: boolean
 }
 
@@ -47,6 +46,8 @@ export interface StepGrade extends JudgedStep {
   readonly doubt?: string
   /** Only the step of a chapter has it, if its file is begun. It gives points only as partial credit. */
   readonly lessons?: LessonProgress
+  /** Only a step that was judged for partial credit has them. Empty if the time did not suffice to judge them. */
+  readonly parts?: readonly JudgedPart[]
 }
 
 export interface LabGrade {
@@ -72,6 +73,10 @@ export interface LabGrade {
 export interface KeptStep extends StepGrade {
   /** A hash of everything that the result depends on: with the same hash, the step need not be judged again. */
   readonly key: string
+  /** A hash of the submission's files in the lab. Results of releases up to d796a670 have none. */
+  readonly code?: string
+  /** The higher points that an earlier run has given, for code that is or may be the same. */
+  readonly earlier?: { readonly points: number; readonly isSameCode: boolean }
   /** It did not finish when it was judged alone either, so this is its result. */
   readonly triedAlone?: true
 }

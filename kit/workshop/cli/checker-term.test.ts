@@ -19,7 +19,7 @@ import { main } from './checker.ts'
 
 const RIGHT = 'right'
 const WRONG = 'wrong'
-/** Code that passes one of two groups of tests. */
+/** Code in which one of two parts is right. */
 const HALF = 'half'
 const labs = readCatalog()
 let judgedCount = 0
@@ -31,9 +31,9 @@ const judge: typeof judgeSubmission = async (submission, asked, _, judged) => {
       const texts = files.map((path) => submission.labs.get(lab.name)?.get(path))
       const begun = texts.every((text) => text === RIGHT) ? 'passed' : 'wrong'
       const status = texts.some(Boolean) ? begun : 'not begun'
-      const groups = [true, false].map((passed) => ({ name: `${passed}`, passed }))
+      const parts = [true, false].map((passed) => ({ name: `${passed}`, passed }))
       const judgedStep = { step: id, status, passed: 1, total: 1, detail: '', report: '' } as const
-      return texts.includes(HALF) ? { ...judgedStep, groups } : judgedStep
+      return texts.includes(HALF) ? { ...judgedStep, parts } : judgedStep
     })
     judged(gradeLab(lab, { steps }))
   }

@@ -64,6 +64,7 @@ import { UsageError } from '#course/terminal/usage-error.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import type { GradingCluster } from '../../../checker/cluster/grade-on-cluster.ts'
 import { limitTo } from '../../../checker/grade/merge.ts'
+import { stepsWithPartCredit } from '../../../checker/grade/partial-credit.ts'
 import { gradeAll, type RunOptions } from '../../../checker/grade/run.ts'
 import { warnAboutStars } from '../../../checker/grade/star-steps.ts'
 import { openStore } from '../../../checker/grade/store.ts'
@@ -156,6 +157,7 @@ export async function main(
       store,
       again: values.again,
       decisions,
+      partial: stepsWithPartCredit(root, labs, decisions),
       progress,
       ...incidents?.judging,
       ...standIns,

@@ -1,0 +1,62 @@
+/** Turns the run of a step's tests into what the judge tells about it. */
+import {
+  mistakesOf,
+  ranOutOfTime,
+  type StepOutcome,
+  type TestFailure,
+  type TestOutcome,
+  timeLimitOf,
+  titleWithoutSource,
+} from '#course/runner/outcomes/outcome.ts'
+import { reportFailure } from '#course/runner/reports/failure-report.ts'
+import { createPaint } from '#course/terminal/paint.ts'
+import type { JudgedStep } from '../shared/results.ts'
+import { NoSandbox } from './sandbox/sandbox.ts'
+import type { Ending } from './sandbox/watched-sandbox.ts'
+
+const REPORT_WIDTH = 80
+
+export function notBegun(step: string): JudgedStep {
+  return { step, status: 'not begun', passed: 0, total: 0, detail: '', report: '' }
+}
+
+/** Returns a NoSandbox if the code has never run. */
+export function describeStep(outcome: StepOutcome, ending: Ending | undefined): JudgedStep | NoSandbox {
+  const { step, tests, shown, problem } = outcome
+  // Code that has answered every call, and ends after that, has done what was asked.
+  const end = outcome.status === 'passed' && !ending?.unanswered ? undefined : ending
+  if (end?.status === 'error') return new NoSandbox(end.detail)
+  const limit = ranOutOfTime(outcome, isLate) ? 'timeout' : isOutOfMemory(shown?.failure) ? 'memory' : undefined
+  const status = end?.status ?? limit ?? outcome.status
+  // After its sandbox has ended, each test fails, also those of right functions.
+  const told = end ? { ...outcome, tests: shown ? [shown] : [] } : outcome
+  const page = () =>
+    outcome.status === 'passed' ? '' : reportFailure(told, createPaint(false), REPORT_WIDTH, false).join('\n')
+  const counted = tests.filter((test) => !isLeftOut(test))
+  const leftOut = tests.length - counted.length
+  return {
+    step: step.id,
+    status,
+    passed: tests.filter((test) => test.state === 'passed').length,
+    total: counted.length,
+    ...(leftOut > 0 && { leftOut }),
+    ...(status !== 'passed' && { failed: mistakesOf(told.tests).map(titleWithoutSource) }),
+    detail: end?.detail ?? problem?.message ?? (shown ? `${shown.title}: ${shown.failure?.message ?? ''}` : ''),
+    report: status === 'passed' ? '' : [...(end ? [end.detail, ''] : []), page()].join('\n'),
+  }
+}
+
+/** On a busy machine, what comes late looks like what never comes. Tests of controllers say themselves what they waited for. */
+function isLate(failure: TestFailure | undefined): boolean {
+  return timeLimitOf(failure) !== undefined || failure?.message.startsWith('waited in vain') === true
+}
+
+/** The error of Node if a sandbox without control groups has no memory left for a buffer. */
+function isOutOfMemory(failure: TestFailure | undefined): boolean {
+  return failure?.message.includes('Array buffer allocation failed') ?? false
+}
+
+/** A test is also skipped if a hook before it fails. That one counts, because the code is at fault. */
+function isLeftOut({ state, texts, lacks }: TestOutcome): boolean {
+  return state === 'skipped' && (texts?.watchesGivenCode === true || lacks !== undefined)
+}
