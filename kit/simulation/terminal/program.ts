@@ -14,6 +14,8 @@ export interface Io {
   readonly variables: Map<string, string>
   /** Lets simulated time pass. Throws after Ctrl-C. */
   sleep(ms: number): Promise<void>
+  /** Hears of each command that fails, also inside a script, a loop or a pipe. */
+  readonly onFailure?: ((exitCode: number) => void) | undefined
   readonly edit?: ((text: string, name: string) => Promise<string | undefined>) | undefined
 }
 

@@ -36,6 +36,7 @@ export interface RunOptions {
   write(text: string, stream: 'stdout' | 'stderr'): void
   /** Ctrl-C */
   readonly signal?: AbortSignal
+  readonly onFailure?: Io['onFailure']
 }
 
 export interface Terminal {
@@ -67,7 +68,7 @@ export function createTerminal(options: TerminalOptions): Terminal {
   const shell = new Shell(programs, LINE_PAUSE_MS)
   return {
     files,
-    async run(script, { write, signal = new AbortController().signal }) {
+    async run(script, { write, onFailure, signal = new AbortController().signal }) {
       if (isManifest(script)) {
         files.set(PASTED, `${script.trimEnd()}\n`)
         write(`This is a manifest, not a command. It is saved as a file. Type: kubectl apply -f ${PASTED}\n`, 'stderr')
@@ -79,6 +80,7 @@ export function createTerminal(options: TerminalOptions): Terminal {
         files,
         variables,
         signal,
+        onFailure,
         stdin: [],
         out: (text) => void (text && write(printable(text), 'stdout')),
         err: (text) => void write(printable(text), 'stderr'),

@@ -14,6 +14,12 @@ import { createPaint } from '#course/terminal/paint.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { sample } from '#testing/sampling.ts'
 
+/** Any other command that fails is a mistake in its demo. */
+const FAILS_ON_PURPOSE: Readonly<Record<string, readonly string[]>> = {
+  '2.9': ['$ kubectl get configmap web'],
+  '4.8': ['$ kubectl get configmap shared'],
+}
+
 const labs = readCatalog()
 const proofs = readMutants(root, labs).mutants.filter(({ changesDemo }) => changesDemo)
 const steps = labs.flatMap((lab) => lab.steps.map((step) => ({ id: step.id, lab, step })))
@@ -36,9 +42,15 @@ it.each(chosen)('the demo of step $id fits on a screen, and shows its idea', asy
   const wrong = await play(new Map([[join(root, mutant.file), mutant.source]]))
   if (toRead) console.log([`Step ${id}`, ...right, `With the mutant ${mutant.name}:`, ...wrong].join('\n'))
 
+  expect(failedCommands(right), 'the commands that fail').toEqual(FAILS_ON_PURPOSE[id] ?? [])
   expect(right.length).toBeLessThanOrEqual(MAX_DEMO_LINES)
   expect(right.filter((line) => line.length > PAGE_WIDTH)).toEqual([])
   expect(wrong).not.toEqual(right)
   // Otherwise, the difference could be luck.
   expect(await play()).toEqual(right)
 })
+
+function failedCommands(lines: readonly string[]): string[] {
+  const commands = lines.join('\n').split(/^ *(?=\$ )/m)
+  return commands.filter((text) => /^ *\(exit code \d+\)$/m.test(text)).map((text) => text.split('\n')[0]!)
+}

@@ -17,20 +17,25 @@ export function scriptDemo({ about, setUp, commands }: DemoScript, files: Record
       const terminal = createTerminal({ cluster, files })
       const run = async (script: string) => {
         let output = ''
+        let failure: number | undefined
         await cluster.run(PAUSE_MS)
-        const exitCode = await terminal.run(script, {
+        const lastExitCode = await terminal.run(script, {
           write(text) {
             output += text
           },
+          onFailure(exitCode) {
+            failure ??= exitCode
+          },
         })
-        return { exitCode, output: output.trimEnd() }
+        return { exitCode: failure ?? lastExitCode, output: output.trimEnd() }
       }
       const prepared = await run(setUp)
       if (prepared.exitCode !== 0) throw new Error(`The cluster could not be prepared: ${prepared.output}`)
       for (const command of commands) {
         tell(`$ ${command}`)
-        const { output } = await run(command)
+        const { exitCode, output } = await run(command)
         if (output !== '') tell(output)
+        if (exitCode !== 0) tell(`(exit code ${exitCode})`)
       }
       if (cluster.errors[0]) throw cluster.errors[0]
     },

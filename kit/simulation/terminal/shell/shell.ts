@@ -94,6 +94,7 @@ export class Shell {
       return last
     })
     io.variables.set('?', String(exitCode))
+    if (exitCode !== 0 && exitCode !== EXIT.interrupted) io.onFailure?.(exitCode)
     return exitCode
   }
 
