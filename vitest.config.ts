@@ -64,6 +64,7 @@ const slowSimulations = [
   'kit/verification/shop/lessons.test.ts',
   'kit/pages/cluster/released-links.test.ts',
   'kit/pages/cluster/session.test.ts',
+  'kit/pages/editor/situations.test.ts',
   'kit/simulation/small/in-big-cluster.test.ts',
   'kit/verification/small/first-week.test.ts',
   'kit/verification/lessons/no-false-notes.test.ts',

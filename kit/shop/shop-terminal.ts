@@ -22,7 +22,7 @@ const WAYS_INSTEAD: readonly (readonly [RegExp, string])[] = [
 export async function runWithHints(
   terminal: Terminal,
   script: string,
-  { write, signal }: Required<RunOptions>,
+  { write, signal }: RunOptions & { signal: AbortSignal },
 ): Promise<number> {
   const readsFile = / (-f|--filename)/.test(script) && script.includes(MANIFEST)
   const manifest = (readsFile && terminal.files.get(MANIFEST)) || ''

@@ -116,7 +116,7 @@ export class Shop implements World {
   }
 
   /** Resolves with the exit code. The command ends only while time passes. */
-  run(script: string, options: Required<RunOptions>): Promise<number> {
+  run(script: string, options: RunOptions & { signal: AbortSignal }): Promise<number> {
     return runWithHints(this.terminal, script, options)
   }
 

@@ -22,6 +22,7 @@ export const SAMPLES = {
   'gate/demos': { cases: 'steps', only: [...ONE_STEP_OF_EACH_LAB, '3.13', '4.19'] },
   'cli/green-parts': { cases: 'steps', only: ONE_STEP_OF_EACH_LAB },
   'full-points': { cases: 'steps', only: [...ONE_STEP_OF_EACH_LAB, '3.13', '4.19'] },
+  'editor/situations': { cases: 'steps', only: ['1.1', '2.4', '3.11', '4.10', '5.9', '6.10', '3.13'] },
   'editor/all-steps': { cases: 'steps', only: [...ONE_STEP_OF_EACH_LAB, '3.13'] },
   // The lessons and the simulation run in all three browsers.
   'editor/browsers': { cases: 'browsers', only: ['Chromium'] },

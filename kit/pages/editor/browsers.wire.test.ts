@@ -82,15 +82,16 @@ for (const [name, tools, open] of sample('editor/browsers', BROWSERS, ([name]) =
       expect(await editor.texts('.test-list .skipped'), 'the slow tests have run, too').toEqual([])
       await tab.reload()
       await editor.waitForText('.contents .passed', '1.1')
-      await editor.waitForText('.verdict', /^Step 1.1 passes.*Next: 1.2/)
+      await editor.waitForText('.verdict', /^Step 1.1 passes/)
+      await editor.waitForText('#onward', /^Next: 1.2/)
       expect(await editor.texts('.parts .good')).toHaveLength(8)
       expect(await editor.run()).toMatch(/^Step 1.1 passes/)
     })
 
     it('plays the demo, and runs a cluster with this code', async () => {
       await editor.waitForText('#demo pre', /leader/i)
-      await tab.click('#results-pane [role="tab"]:nth-child(3)')
-      await tab.click('#with-my-code')
+      await tab.click('#results-pane [role="tab"]:nth-child(4)')
+      await tab.click('#play-situation')
       await editor.waitForText('#calls', /^Your code ran: .*decideVote \d+×/)
       await tab.click('#to-cluster')
       await expect.poll(() => tab.evaluate('document.readyState + location.pathname')).toMatch(/^complete.*playground/)
@@ -192,9 +193,8 @@ describeWith(['chromium'], 'the screen of a step', () => {
     await editor.waitForText('#cluster-problems', /mine.*taints\.ts:\d+/)
   })
 
-  it('keeps the contract in view, and names an error of types and an endless loop', async () => {
+  it('names an error of types and an endless loop', async () => {
     await editor.writePart('tolerationCovers', 'return toleration.kye === taint.key;')
-    expect(await editor.text('#contract')).toMatch(/^The contract of tolerationCovers/)
     await editor.run()
     await editor.waitForText('#type-errors', /tolerations\.ts:\d+: Property 'kye' does not exist/)
     await page.click('#type-errors a')
@@ -220,7 +220,7 @@ describeWith(['chromium'], 'the screen of a step', () => {
     await page.goto(addressOf('lab-3.4.html'))
   })
 
-  it('plays the commands of the demo after a pass, and marks what the written code decides', async () => {
+  it('plays the demo command by command and without its set-up, and marks what the written code decides', async () => {
     for (const file of ['tolerations.ts', 'filters/taints.ts', 'filters/unschedulable.ts']) {
       const path = `labs/03-scheduler/src/${file}`
       const text = JSON.stringify(solutionText(`03-scheduler/${file}`))
@@ -230,6 +230,14 @@ describeWith(['chromium'], 'the screen of a step', () => {
     await page.reload()
     await page.waitForSelector('.cm-content')
     await page.click('[data-does="run"]')
+    await editor.waitForText('#demo pre', /^\$ kubectl get pods .*\nPOD[^$]*tolerant +node-1\n\$ kubectl get pod plain/)
+    expect(await page.$eval('.code-frame', (frame) => frame.clientHeight)).toBeGreaterThan(150)
+    await page.locator('[role="tab"]::-p-text(Cluster)').click()
+    await page.locator('#play-situation').click()
+    await editor.waitForText(
+      '.terminal .output',
+      /^kubectl get pods .*\nPOD[^$]*tolerant +node-1\nkubectl get pod plain/,
+    )
     await editor.waitForText('#writes', /bound pod tolerant to node-\dafter your [^:]*tolerationCovers/)
     await page.waitForSelector('#step-picture .decided[data-id="pods/default/tolerant"]')
     expect((await editor.texts('#writes .yours')).filter((text) => !text.includes('The scheduler'))).toEqual([])
@@ -242,8 +250,9 @@ describeWith(['chromium'], 'the screen of a step', () => {
     const steps = await editor.texts('[data-required]')
     for (const step of steps) await page.evaluate(`localStorage.setItem('kit.step.${step.split(' ')[0]}', 'passed')`)
     await page.goto(addressOf('lab-3.2.html'))
-    await page.locator('.verdict ::-p-text(You have finished lab 3)').click()
-    await page.waitForSelector('.lab-progress.finished a[href="lab-4.html"]', { visible: true })
+    await page.locator('#onward ::-p-text(Finish the core of lab 3)').click()
+    await editor.waitForText('#ending', /You have built.*npm start -- --mine 3.*3\.8 .*advanced/s)
+    await page.waitForSelector('#ending a[href="lab-4.html"]', { visible: true })
   })
 
   it('shows the timeline of a whole component that fails, and opens the scene', async () => {

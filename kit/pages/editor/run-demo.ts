@@ -1,16 +1,19 @@
 /** Plays the demo of a step in a page's Worker, on the files that somebody has written there. */
+import type { DemoSource } from '#course/runner/demos/find-demo.ts'
 import { type PlayedDemo, recordDemo } from '#course/runner/demos/record-demo.ts'
+import type { scriptDemo } from '#course/runner/demos/script-demo.ts'
 import type { Demo } from '#testing/demo.ts'
 import type { Host } from '../linker/program.ts'
 import { defineOwnFile, type OwnFiles } from './own-files.ts'
 
 export interface DemoToRun {
-  /** From the root. */
-  readonly module: string
+  readonly source: DemoSource
+  /** The files that commands can read, by path. */
+  readonly manifests: Readonly<Record<string, string>>
   readonly files: OwnFiles
 }
 
-export async function run({ module, files }: DemoToRun, host: Host): Promise<PlayedDemo> {
+export async function run({ source, manifests, files }: DemoToRun, host: Host): Promise<PlayedDemo> {
   for (const [path, text] of Object.entries(files)) {
     try {
       defineOwnFile(path, text, host)
@@ -19,6 +22,8 @@ export async function run({ module, files }: DemoToRun, host: Host): Promise<Pla
       host.define(path, `throw new SyntaxError(${JSON.stringify(`${path} has a syntax error.`)})`)
     }
   }
-  const { demo } = (await host.load(module)) as { demo: Demo }
-  return recordDemo(demo)
+  if ('module' in source) return recordDemo(((await host.load(source.module)) as { demo: Demo }).demo)
+  // It needs the whole cluster, which a page loads only for such a demo.
+  const module = (await host.load('kit/course/runner/demos/script-demo.ts')) as { scriptDemo: typeof scriptDemo }
+  return recordDemo(module.scriptDemo(source.script, manifests))
 }

@@ -1,7 +1,7 @@
 /** What the pages of all kinds of lessons share: the progress bar in the header, and the column with the text. */
 import { escapeHtml } from '../escape-html.ts'
 
-/** A lesson in the progress bar. */
+/** A lesson or a step in the progress bar. */
 export interface Stop {
   readonly id: string
   readonly title: string
@@ -11,13 +11,20 @@ export interface Stop {
 }
 
 /** @param place markup that says where the reader is */
-export function progressBar(place: string, stops: readonly Stop[], currentId: string): string {
+export function progressBar(
+  place: string,
+  stops: readonly Stop[],
+  currentId: string,
+  of: 'chapter' | 'lab' = 'chapter',
+): string {
   const links = stops.map(({ id, title, page, isDot }) => {
     const name = escapeHtml(title)
     const marks = `${isDot ? ' class="dot"' : ''}${id === currentId ? ' aria-current="page"' : ''}`
-    return `<a href="${page}" data-lesson-id="${id}" title="${name}" aria-label="${name}"${marks}></a>`
+    const lesson = of === 'chapter' ? ` data-lesson-id="${id}"` : ''
+    return `<a href="${page}"${lesson} title="${name}" aria-label="${name}"${marks}></a>`
   })
-  return `<nav class="lesson-progress" aria-label="Lessons of this chapter"><p>${place}</p><div>${links.join('')}</div></nav>`
+  const label = of === 'chapter' ? 'Lessons of this chapter' : 'Steps of this lab'
+  return `<nav class="lesson-progress" aria-label="${label}"><p>${place}</p><div>${links.join('')}</div></nav>`
 }
 
 /** A script fills `#help` with buttons, and calls `watchText`. @param article markup, with an h1 */

@@ -5,7 +5,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { readExports } from '#course/carry/homes.ts'
 import { courseSteps, type Lab, type Step } from '#course/catalog.ts'
-import { findDemo } from '#course/runner/demos/find-demo.ts'
+import { type DemoSource, findDemo } from '#course/runner/demos/find-demo.ts'
 import { readSolution } from '#course/stubs/solution-text.ts'
 import { generateStubTree } from '#course/stubs/stub-tree.ts'
 import { bundle } from '#loading/bundle.mjs'
@@ -39,7 +39,7 @@ const RUNNER = [
 ]
 const LANGUAGE_SERVICE = ['kit/pages/editor/language-service.ts', GLOBALS]
 const TAINTED_NODE = 'kit/pages/cluster/tainted-node.yaml'
-const STEP_SCENARIO = 'kit/pages/editor/step-scenario.ts'
+const STEP_SCENARIO = ['kit/pages/editor/step-scenario.ts', 'kit/course/runner/demos/script-demo.ts']
 const CARRY_WORK = ['kit/pages/editor/carry-work.ts', GLOBALS]
 /** These tests need sockets or containers. */
 const NEEDS_TERMINAL = /\.(wire|docker)\.test\.ts$/
@@ -55,7 +55,7 @@ export async function editorFiles(
   const files = new Map([
     ['run-step.js', packChunk('run-step', runner)],
     ['cluster.js', packChunk('cluster', cluster)],
-    ['step-scenario.js', packChunk('step-scenario', without(cluster, await collector.modulesOf([STEP_SCENARIO])))],
+    ['step-scenario.js', packChunk('step-scenario', without(cluster, await collector.modulesOf(STEP_SCENARIO)))],
     ['carry-work.js', packChunk('carry-work', await collector.modulesOf(CARRY_WORK))],
     ['language-service.js', packChunk('language-service', await collector.modulesOf(LANGUAGE_SERVICE))],
     ...sourceChunks(sources),
@@ -138,9 +138,16 @@ export function labContent(root: string, lab: Lab): LabContent {
     testsElsewhere: Object.fromEntries(
       lab.steps.map(({ id, tests }) => [id, tests.length - inPage(tests).length]).filter(([, count]) => count !== 0),
     ),
-    demos: Object.fromEntries(lab.steps.map((step) => [step.id, findDemo(root, lab, step)])),
+    demos: Object.fromEntries(lab.steps.map((step) => [step.id, withoutContexts(findDemo(root, lab, step))])),
     hasSolutions: !existsSync(join(root, 'solutions', lab.name, 'bundle.mjs')),
   }
+}
+
+/** A page's terminal can reach no other cluster, so its commands need no `--context`. */
+function withoutContexts(demo: DemoSource | undefined): DemoSource | undefined {
+  if (!demo || 'module' in demo) return demo
+  const commands = demo.script.commands.map((command) => command.replaceAll(/ --context=\S+/g, ''))
+  return { script: { ...demo.script, commands } }
 }
 
 /** The tests and demos of the steps, and all modules that their stubs import or name, because learners may use them. */

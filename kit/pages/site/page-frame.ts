@@ -13,7 +13,7 @@ export interface FramedPage {
   readonly isScreen?: boolean
   /** The page has the whole width, and scrolls. Its table of contents is a menu, too. */
   readonly isWide?: boolean
-  /** A lesson's progress bar. It stands in the header, in the place of the links to the sections. */
+  /** The progress bar of a lesson or a step. It stands in the header, in the place of the links to the sections. */
   readonly progress?: string
 }
 

@@ -25,7 +25,7 @@ import { fileOf, MOVED_PAGES } from './moved-headings.ts'
 import { type FramedPage, framePage, neighbours } from './page-frame.ts'
 import { createRenderer, type Section } from './render-guide.ts'
 import { readSources } from './source-files.ts'
-import { stepScreen } from './step-screen.ts'
+import { stepProgress, stepScreen } from './step-screen.ts'
 
 export type SiteFiles = ReadonlyMap<string, string | Buffer>
 
@@ -74,7 +74,7 @@ export async function siteFiles(root: string): Promise<SiteFiles> {
     const article = lab ? withLabParts(guide.html, page.file, { lab, labs: catalog, chapters }) : guide.html
     const text = `<article>\n${linkIncidents(article)}</article>\n${neighbours(page.file, pages)}`
     const html = lab && step ? stepScreen(catalog, lab, step, text) : text
-    add({ ...page, html, isScreen: step !== undefined })
+    add({ ...page, html, ...(lab && step && { isScreen: true, progress: stepProgress(lab, step) }) })
     sections.push(...guide.sections)
   }
   for (const [name, text] of await editorFiles(root, labs, sources)) files.set(name, text)
@@ -101,6 +101,7 @@ export async function siteFiles(root: string): Promise<SiteFiles> {
     '../editor/page/editor.css',
     '../editor/page/results.css',
     '../editor/page/step-cluster.css',
+    '../editor/page/step-demo.css',
     '../home/page/home.css',
     '../lessons/page/lesson.css',
     '../lessons/page/chapter.css',

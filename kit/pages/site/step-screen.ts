@@ -2,43 +2,59 @@
  * The page of a step: the guide, and beside it the panes that `step-editor.ts` fills. Without scripts, it is the guide
  * alone.
  */
-import { courseSteps, type Lab, type Step, shortPath } from '#course/catalog.ts'
+import { type Lab, type Step, shortPath } from '#course/catalog.ts'
+import { coreSteps, extensionsOf, isInCore, labAfter, placeInLab, startCommand, timeOf } from '#course/core.ts'
 import { escapeHtml } from '../escape-html.ts'
+import { progressBar } from '../lessons/lesson-frame.ts'
 
 /** @param guide the HTML of the step's text, with the links to the pages around it */
 export function stepScreen(labs: readonly Lab[], lab: Lab, step: Step, guide: string): string {
   return `<div id="workbench" class="panes split" data-step="${step.id}">
 <section id="guide-pane" class="pane" aria-label="Guide" tabindex="0" style="--share:33">
-${stepBar(lab, step)}
 ${guide}
 </section>
 <div class="split down" style="--share:67">
 <section id="editor-pane" class="pane" aria-label="Editor" style="--share:78"></section>
 <section id="results-pane" class="pane" aria-label="Results" style="--share:22"></section>
 </div>
-${nextLink(labs, lab, step)}
+<template id="next-link">${nextLink(labs, lab, step)}</template>
+<template id="core-ending">${coreEnding(labs, lab)}</template>
 </div>
 <script src="lab-${lab.number}.js" defer></script>
 <script src="editor.js" defer></script>`
 }
 
-/** It is shown when the step passes. The whole components are a path of their own, and not what remains of a lab. */
+/** The bar has only the steps of the same kind: the core, the extensions, or the whole components. */
+export function stepProgress(lab: Lab, step: Step): string {
+  const kinds = [coreSteps(lab), extensionsOf(lab), lab.steps.filter(({ whole }) => whole)]
+  const steps = kinds.find((each) => each.some(({ id }) => id === step.id))!
+  const stops = steps.map(({ id, title }) => ({ id, title: `${id} ${title}`, page: `lab-${id}.html` }))
+  const home = `<a href="lab-${lab.number}.html" title="${escapeHtml(lab.title)}">Lab ${lab.number}</a>`
+  return progressBar(`${home} · ${placeInLab(lab, step)}`, stops, step.id, 'lab')
+}
+
+/** For a step outside the core. The whole components are a path of their own, and not what remains of a lab. */
 function nextLink(labs: readonly Lab[], lab: Lab, step: Step): string {
-  const path = step.whole ? shortPath(labs) : courseSteps(lab)
+  if (isInCore(lab, step)) return ''
+  const path = step.whole ? shortPath(labs) : extensionsOf(lab)
   const next = step.encore ? undefined : path[path.findIndex(({ id }) => id === step.id) + 1]
   const last = step.whole ? ['map', 'the map'] : [`lab-${lab.number}-questions`, `the end of lab ${lab.number}`]
   const [file, title] = next ? [`lab-${next.id}`, `${next.id} ${escapeHtml(next.title)}`] : last
-  return `<template><a href="${file}.html">Next: ${title}</a></template>`
+  return `<a class="begin" href="${file}.html">Next: ${title}</a>`
 }
 
-function stepBar(lab: Lab, current: Step): string {
-  const links = lab.steps.map(({ id, title, whole }) => {
-    const here = id === current.id ? ' aria-current="page"' : ''
-    const name = escapeHtml(`${id} ${title}`)
-    const marks = `${whole ? ' class="whole"' : ''}${here}`
-    return `<a href="lab-${id}.html" title="${name}" aria-label="${name}"${marks}>${id.split('.')[1]}</a>`
+function coreEnding(labs: readonly Lab[], lab: Lab): string {
+  const next = labAfter(labs, lab)
+  const onward = next
+    ? `<a class="begin" href="lab-${next.number}.html">Next: lab ${next.number}, ${escapeHtml(next.title)}</a>`
+    : '<a class="begin" href="map.html#labs">Next: the map</a>'
+  const extensions = extensionsOf(lab).map((step) => {
+    const remark = [timeOf([step]), step.star ? 'advanced' : ''].filter((text) => text !== '').join(', ')
+    return `<li><a href="lab-${step.id}.html">${step.id} ${escapeHtml(step.title)}</a> <small>${remark}</small></li>`
   })
-  const home = `<a class="lab" href="lab-${lab.number}.html" title="${escapeHtml(lab.title)}">Lab ${lab.number}</a>`
-  const task = '<a class="task" href="#task">Task</a>'
-  return `<nav class="steps" aria-label="Steps of this lab">${home}<div>${links.join('')}</div>${task}</nav>`
+  return `<div class="demo-head"><h2 tabindex="-1">You have finished the core of lab ${lab.number}</h2>${onward}</div>
+<p>${escapeHtml(lab.core.built)}</p>
+<p>With <a href="browser.html#your-work">your work in the kit</a>, one command runs it in a real cluster:</p>
+<pre>${startCommand(lab)}</pre>
+<details><summary>The ${extensions.length} extensions of this lab</summary><ul>${extensions.join('')}</ul></details>`
 }

@@ -37,6 +37,7 @@ const NOT_SHOWN = /^kit\/(incidents|verification)\/.*\.ts$|\.test\.ts$/
 const ECHOES = [
   'kit/pages/cluster/actions.ts',
   'kit/pages/cluster/page/tour-cards.ts',
+  'kit/pages/editor/situations.ts',
   'kit/pages/home/page/living-cluster.ts',
   'kit/workshop/cli/finale/experiments.ts',
 ]

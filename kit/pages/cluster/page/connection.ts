@@ -6,7 +6,8 @@ import type { ClusterRequest, ClusterSign, ClusterToRun } from '../messages.ts'
 /** The example manifests by path. The build of the site defines it. */
 declare const MANIFESTS: Texts
 
-export const manifestPaths = Object.keys(MANIFESTS)
+export const manifests = MANIFESTS
+export const manifestPaths = Object.keys(manifests)
 
 /** A Worker is silent for some seconds while it loads its modules. */
 const STUCK_AFTER_SECONDS = 30
@@ -32,7 +33,7 @@ export class Connection {
 
   constructor(options: Omit<ClusterToRun, 'manifests'>, listener: Listener) {
     this.#listener = listener
-    this.#program = this.#start({ ...options, manifests: MANIFESTS })
+    this.#program = this.#start({ ...options, manifests })
     this.#program
       .then(({ result }) => result)
       .catch((error: Error) => this.end(`The cluster does not run. ${error.message.split('\n', 1)[0]}`))

@@ -12,7 +12,11 @@ const KEPT_WRITES = 200
 /** @param parts the symbols of the learner's parts that run in the cluster */
 export function createDecisionList(parts: readonly string[], picture: HTMLElement) {
   const problems = html('div', { id: 'cluster-problems', class: 'bad', role: 'alert' })
-  const calls = html('p', { id: 'calls' }, parts.length > 0 ? '' : 'The solution of this step runs here.')
+  const calls = html(
+    'summary',
+    { id: 'calls' },
+    parts.length > 0 ? 'The cluster starts …' : 'The solution of this step runs here.',
+  )
   const list = html('ol', { id: 'writes', tabindex: 0, 'aria-label': 'Writes, the newest first' })
   /** The ids of the objects that the learner's code has decided about. */
   const decided = new Set<string>()
@@ -37,7 +41,7 @@ export function createDecisionList(parts: readonly string[], picture: HTMLElemen
   }
 
   return {
-    element: html('div', { class: 'decisions' }, problems, calls, list),
+    element: html('div', { class: 'decisions' }, problems, html('details', {}, calls, list)),
     add(news: StepNews): void {
       if ('write' in news) addWrite(news.write)
       else if (parts.length > 0) showCalls(news.calls)

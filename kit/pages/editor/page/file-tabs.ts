@@ -22,8 +22,17 @@ export function createFileTabs(
   const tabs = new Map<string, HTMLElement>()
   let shown = fixed[0]!
 
+  /** With its folder, if another tab has a file of this name. */
+  function nameOf(path: string): string {
+    const ending = (each: string, count: number) => each.split('/').slice(-count).join('/')
+    const isAmbiguous = [...fixed, ...tabs.keys()].some(
+      (other) => other !== path && ending(other, 1) === ending(path, 1),
+    )
+    return ending(path, isAmbiguous ? 2 : 1)
+  }
+
   function addTab(path: string): void {
-    const choose = button(path.split('/').at(-1)!, () => open({ path }), { title: path })
+    const choose = button(nameOf(path), () => open({ path }), { title: path })
     const tab = html('span', { class: ownText(path) === undefined ? 'read-only' : '' }, choose)
     if (!fixed.includes(path)) tab.append(button('×', () => close(path), { 'aria-label': `Close ${path}` }))
     tabs.set(path, tab)

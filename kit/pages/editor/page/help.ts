@@ -1,7 +1,7 @@
-/** Hints, one after the other, and then the solution. */
+/** The hints of one part, one after the other, and then its solution. */
 import type { Step } from '#course/catalog.ts'
 import { hintsOf, stagesOf } from '#course/runner/hints/choose-hints.ts'
-import { html } from '../../elements.ts'
+import { button, html } from '../../elements.ts'
 import type { LabData, SolutionText, SolutionTexts } from '../lab-data.ts'
 import { highlighted } from './code-view.ts'
 import { withInlineCode } from './inline-code.ts'
@@ -10,58 +10,69 @@ import { loadJson } from './start-worker.ts'
 /** @param currentPart the symbol of the part that fails, or of the next one. The learner can choose another */
 export function createHelp(data: LabData, step: Step, currentPart: () => string | undefined) {
   const { lab, hasSolutions } = data
-  const panel = html('div', { class: 'help', 'aria-live': 'polite' })
-  const button = html('button', { type: 'button', id: 'hint' })
   const parts = data.tasks.filter((task) => task.step === step.id && !task.isChore).map(({ symbol }) => symbol)
-  const symbols = stagesOf(step).length > 0 ? stagesOf(step) : parts
-  const choice = html('select', {
-    id: 'hint-part',
-    'aria-label': 'The function that the hints are about',
-  }) as HTMLSelectElement
-  /** How many hints are shown, by the part that they are about. */
-  const counts = new Map<string, number>()
-  let offersSolution = hasSolutions
-  const showButton = () => {
-    const symbol = choice.value
-    const { texts } = hintsOf(lab, step, symbol)
-    const shown = counts.get(symbol) ?? 0
-    const hasMore = shown < texts.length
-    const hint = `Show hint ${shown + 1} of ${texts.length} for ${symbol}`
-    button.textContent = hasMore ? hint : 'Show the solution of the whole step'
-    button.hidden = symbol === '' || (!hasMore && !offersSolution)
+  const stages = stagesOf(step)
+  const symbols = stages.length > 0 ? stages : parts
+  const choices = html('p', { class: 'hint-parts', role: 'group', 'aria-label': 'What the hints are about' })
+  const panel = html('div', { class: 'help' })
+  const more = button('', showMore, { id: 'hint' })
+  /** What is open, by the part that it is about: its hints, and then its solution. */
+  const opened = new Map<string, HTMLElement[]>()
+  let chosen = ''
+
+  function choose(symbol: string): void {
+    chosen = symbol
+    for (const each of choices.children) each.setAttribute('aria-pressed', String(each.textContent === symbol))
+    const shown = opened.get(symbol) ?? []
+    const { length } = hintsOf(lab, step, symbol).texts
+    const hasHint = shown.length < length
+    const solution = `Show the solution of ${stages.includes(symbol) ? 'the whole component' : symbol}`
+    panel.replaceChildren(...shown)
+    more.textContent = hasHint ? `Show hint ${shown.length + 1} of ${length} for ${symbol}` : solution
+    more.className = hasHint ? '' : 'link'
+    more.hidden = !hasHint && (!hasSolutions || shown.length > length)
   }
-  const refresh = () => {
-    const current = currentPart() ?? ''
-    const options = [...new Set([current, ...symbols])].sort((a, b) => symbols.indexOf(a) - symbols.indexOf(b))
-    choice.replaceChildren(...options.map((value) => html('option', { value }, value || 'Choose a function')))
-    choice.value = current
-    showButton()
-  }
-  choice.addEventListener('change', showButton)
-  /** The focus goes there: the text comes into view, and a second press of a key reveals nothing more. */
-  const add = (title: string, ...text: HTMLElement[]) => {
-    const heading = html('h3', { tabindex: -1 }, title)
-    panel.append(heading, ...text)
+
+  async function showMore(): Promise<void> {
+    const symbol = chosen
+    const shown = opened.get(symbol) ?? []
+    const hint = hintsOf(lab, step, symbol).texts[shown.length]
+    const heading = html('h3', { tabindex: -1 }, `${symbol}: ${hint?.level ?? 'The solution'}`)
+    const text = hint ? hint.text.split('\n').map(paragraph) : await solutionOf(symbol)
+    opened.set(symbol, [...shown, html('div', {}, heading, ...text)])
+    choose(symbol)
+    // The text comes into view, and a second press of a key reveals nothing more.
     heading.focus({ preventScroll: true })
     heading.scrollIntoView()
   }
-  button.addEventListener('click', async () => {
-    const symbol = choice.value
-    const shown = counts.get(symbol) ?? 0
-    const next = hintsOf(lab, step, symbol).texts[shown]
-    if (next) {
-      add(`${symbol}: ${next.level}`, ...next.text.split('\n').map(paragraph))
-      counts.set(symbol, shown + 1)
-      showButton()
-    } else {
-      offersSolution = false
-      showButton()
-      const texts = await loadJson<SolutionTexts>(`lab-${lab.number}-solutions`)
-      const remark = html('p', {}, 'Your code may look different: the tests check only what it does.')
-      add('The solution', remark, ...(texts[step.id] ?? []).flatMap(solutionText))
-    }
-  })
-  return { elements: [panel, html('p', {}, choice, ' ', button)], refresh }
+
+  async function solutionOf(symbol: string): Promise<HTMLElement[]> {
+    const texts = await loadJson<SolutionTexts>(`lab-${lab.number}-solutions`)
+    // The fault may lie in a part of another step.
+    const ofStep = texts[data.tasks.find((task) => task.symbol === symbol)?.step ?? step.id] ?? []
+    const remark = html('p', {}, 'Your code may look different: the tests check only what it does.')
+    return [remark, ...(stages.includes(symbol) ? ofStep : withHelpers(symbol, ofStep)).flatMap(solutionText)]
+  }
+
+  function refresh(): void {
+    const current = currentPart() ?? (chosen || symbols[0]!)
+    const all = symbols.includes(current) ? symbols : [current, ...symbols]
+    choices.replaceChildren(...all.map((symbol) => button(symbol, () => choose(symbol))))
+    choose(current)
+  }
+
+  return { elements: [choices, panel, html('p', {}, more)], refresh }
+}
+
+/** A part, and the helpers that it or one of those helpers names. */
+function withHelpers(symbol: string, texts: readonly SolutionText[]): SolutionText[] {
+  const needed = new Set(texts.filter((each) => each.symbol === symbol))
+  for (const { text } of needed) {
+    const words: string[] = text.match(/\w+/g) ?? []
+    const isNamed = (helper: SolutionText) => words.includes(helper.symbol.split(/[.#]/).at(-1)!)
+    for (const helper of texts) if (helper.isHelper && isNamed(helper)) needed.add(helper)
+  }
+  return [...needed]
 }
 
 function paragraph(text: string): HTMLElement {

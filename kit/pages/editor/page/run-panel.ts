@@ -18,8 +18,6 @@ export interface RunContext {
   stepTexts(): Texts
   open(place: SourcePlace): unknown
   readonly askTypes: AskTypes
-  /** A link to the step after this one. */
-  readonly next: Node | undefined
   onStart(): void
   /** After a run of all tests. */
   onJudged(judged: JudgedStep): void
@@ -35,7 +33,7 @@ export function createRunPanel(data: LabData, step: Step, context: RunContext) {
   const runButton = button('Run', () => run(), { id: 'run', class: 'begin', 'aria-keyshortcuts': 'Control+Enter' })
   runButton.append(html('kbd', { 'aria-hidden': 'true' }, 'Ctrl+Enter'))
   const stopButton = button('Stop', () => running?.abort(), { id: 'stop', 'aria-disabled': 'true' })
-  const verdict = createVerdict(data.lab, step, context.next)
+  const verdict = createVerdict(step)
   const { say } = verdict
   const typeErrors = createTypeErrors(context.askTypes)
   const tests = createTestList({ runAlone: run, open: context.open })

@@ -1,12 +1,13 @@
 /** The cluster on a step's page: its picture, its terminal, and its writes, with those of the learner's code marked. */
 import type { Step } from '#course/catalog.ts'
 import { withCallRecords } from '#loading/call-records.ts'
-import type { ClusterSign, Frame } from '../../cluster/messages.ts'
+import type { ClusterRequest, ClusterSign, Frame } from '../../cluster/messages.ts'
 import { Connection } from '../../cluster/page/connection.ts'
 import { TerminalView } from '../../cluster/page/terminal.ts'
 import { button, html } from '../../elements.ts'
 import { Picture } from '../../picture/page/picture.ts'
 import { isSmallFile, type LabData, type Texts } from '../lab-data.ts'
+import { situationOf } from '../situations.ts'
 import type { StepInCluster, StepNews } from '../step-scenario.ts'
 import { unseenSteps } from '../unseen-steps.ts'
 import { createDecisionList } from './decision-list.ts'
@@ -16,30 +17,33 @@ import { onStorageChange } from './storage.ts'
 
 /** The guides' commands wait for up to minutes of the cluster's time. */
 const SPEED_OF_COMMANDS = 5
+/** As if somebody typed the commands. Otherwise, no controller would get a turn. */
+const PAUSE = 'sleep 1'
 
 /** @param writtenSymbols those of the step's parts that are written now */
 export function createStepCluster({ lab, demos }: LabData, step: Step, writtenSymbols: () => string[]) {
   const stepPaths = step.files.map((file) => `labs/${lab.name}/src/${file}`)
   const isSmall = step.whole === true
   const lack = unseenSteps[step.id]
-  const demo = demos[step.id]
-  const script = demo && 'script' in demo ? demo.script : undefined
+  const situation = lack ? undefined : situationOf(lab, step, demos[step.id])
   const withMine = html('input', { type: 'checkbox', id: 'with-my-code' }) as HTMLInputElement
   const toPlayground = html('a', { id: 'to-cluster', href: clusterAddress(isSmall) }, 'Open it in the playground')
   const bar = html(
     'div',
     { class: 'terminal-bar' },
-    ...(script ? [button('Play the demo', playDemo, { id: 'play-demo', class: 'run-block' })] : []),
+    ...(situation ? [button('Play a situation', playSituation, { id: 'play-situation', class: 'run-block' })] : []),
     html('label', {}, withMine, ' with my code'),
     button('New cluster', start, { id: 'new-cluster', class: 'link' }),
     toPlayground,
   )
   const notice = html('p', { id: 'unseen' }, `The simulated cluster cannot show this step: ${lack}.`)
-  const about = html('p', { id: 'demo', hidden: '' }, script?.about ?? '')
   const view = html('div', { class: 'cluster-view' })
   let running: { readonly connection: Connection; readonly terminal: TerminalView } | undefined
   /** The learner's files in the cluster that runs, as JSON. */
   let startedWith = ''
+  /** The commands that are being played. Later ones take their place. */
+  let playing: readonly string[] | undefined
+  let isSettingUp = false
 
   function ownFiles(): Texts {
     const files = Object.entries(withMine.checked ? writtenTexts() : {})
@@ -51,16 +55,15 @@ export function createStepCluster({ lab, demos }: LabData, step: Step, writtenSy
 
   function start(): NonNullable<typeof running> {
     running?.connection.end()
-    about.hidden = true
+    playing = undefined
+    isSettingUp = false
     const parts = withMine.checked ? writtenSymbols() : []
     const pictureRoot = html('div', { id: 'step-picture', 'data-yours': parts.length > 0 ? lab.number : '' })
     const terminalRoot = html('div')
     const picture: Picture = new Picture(pictureRoot, (id) => picture.choose(id))
     const decisions = createDecisionList(parts, pictureRoot)
     const terminal = new TerminalView(terminalRoot, (request) => connection.ask(request))
-    // The picture grows, and takes room from the terminal.
-    new ResizeObserver(() => terminalRoot.scrollTo(0, terminalRoot.scrollHeight)).observe(terminalRoot)
-    view.replaceChildren(pictureRoot, decisions.element, terminalRoot)
+    view.replaceChildren(decisions.element, pictureRoot, terminalRoot)
 
     function showFrame({ overview, marks, isFirst, showMs, problems }: Frame): void {
       if (overview) picture.show(overview)
@@ -70,7 +73,7 @@ export function createStepCluster({ lab, demos }: LabData, step: Step, writtenSy
     }
 
     function onSign(sign: ClusterSign): void {
-      terminal.onSign(sign)
+      if (!isSettingUp) terminal.onSign(sign)
       if ('frame' in sign) showFrame(sign.frame)
       if ('news' in sign) decisions.add(sign.news as StepNews)
     }
@@ -92,34 +95,42 @@ export function createStepCluster({ lab, demos }: LabData, step: Step, writtenSy
     return running && startedWith === JSON.stringify(ownFiles()) ? running : start()
   }
 
-  async function play(commands: string, isMine?: boolean): Promise<void> {
+  /** Each command is followed by its output. @param setUp runs first, and is not shown */
+  async function play(commands: readonly string[], isMine?: boolean, setUp = ''): Promise<void> {
     const { connection, terminal } = open(isMine)
+    const own = [...commands]
+    playing = own
     // A cluster that has ended has said so.
-    const setSpeed = (speed: number) => connection.ask({ do: 'pace', speed }).catch(() => {})
-    void setSpeed(SPEED_OF_COMMANDS)
-    await terminal.run(commands)
-    await setSpeed(1)
+    const ask = (request: ClusterRequest) => connection.ask(request).catch(() => {})
+    void ask({ do: 'pace', speed: SPEED_OF_COMMANDS })
+    isSettingUp = setUp !== ''
+    if (isSettingUp) await ask({ do: 'run', script: `${setUp}\n${PAUSE}` })
+    for (const [at, command] of own.entries()) {
+      if (at > 0 && playing === own) await ask({ do: 'run', script: PAUSE })
+      if (playing !== own) return
+      isSettingUp = false
+      await terminal.run(command)
+    }
+    if (playing === own) await ask({ do: 'pace', speed: 1 })
   }
 
-  async function playDemo(): Promise<void> {
-    if (!script) return
+  async function playSituation(): Promise<void> {
     withMine.checked = true
-    start()
-    about.hidden = false
-    await play([script.setUp, ...script.commands].join('\n').trim())
+    start().terminal.print(`${situation!.about}\n`, 'note')
+    await play(situation!.commands, true, situation!.setUp)
   }
 
   withMine.addEventListener('change', start)
   onStorageChange(() => toPlayground.setAttribute('href', clusterAddress(isSmall)))
   return {
-    element: html('div', { class: 'step-cluster' }, bar, lack ? notice : '', about, view),
+    element: html('div', { class: 'step-cluster' }, bar, lack ? notice : '', view),
     play,
-    playDemo,
     open,
     /** A cluster that runs beside the tests would slow them down. */
     end(): void {
       running?.connection.end()
       running = undefined
+      playing = undefined
     },
   }
 }

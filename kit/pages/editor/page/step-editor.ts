@@ -9,17 +9,17 @@ import { arrangePanes, createTabs } from '../../panes/page/panes.ts'
 import type { SiteData, Texts } from '../lab-data.ts'
 import type { JudgedStep } from '../run-step.ts'
 import { parseSourceAddress, type SourcePlace } from '../source-address.ts'
-import { createContract } from './contract.ts'
 import { createFileTabs } from './file-tabs.ts'
 import { flowingComments } from './flowing-comments.ts'
 import { offerCommands } from './guide-terminal.ts'
 import { createHelp } from './help.ts'
 import { createLanguageClient } from './language-client.ts'
 import { createLinkedCode } from './linked-code.ts'
+import { createOnward } from './onward.ts'
 import { createPartList } from './part-list.ts'
 import { createRunPanel } from './run-panel.ts'
 import { readResult } from './saved-results.ts'
-import { keepEditsOfOtherTabs, readFile, replaceFile, saveEdit } from './saved-work.ts'
+import { keepEditsOfOtherTabs, readFile, replaceFile, saveEdit, stepStatus } from './saved-work.ts'
 import { offerSnippets } from './snippets.ts'
 import { createStepCluster } from './step-cluster.ts'
 import { createStepDemo } from './step-demo.ts'
@@ -35,8 +35,8 @@ import { type Say, UNDONE, workTools } from './work-tools.ts'
 const KEYS =
   'Ctrl+Enter runs the tests. Ctrl+Space completes, F12 or Ctrl+click goes to a definition, and Ctrl+Shift+M lists ' +
   'the errors with their fixes. Tab indents; Escape, then Tab leaves the editor.'
-/** The percentage of the height that the results get, by what they show. The editor has the rest. */
-const SHARES = { text: 50, cluster: 76 }
+/** The percentage of the height that the results get once they are used. The editor keeps the rest from then on. */
+const RESULTS_SHARE = 54
 
 const screen = document.getElementById('workbench')!
 const guidePane = document.getElementById('guide-pane')!
@@ -57,43 +57,42 @@ const runPanel = createRunPanel(data, step, {
   stepTexts,
   open,
   askTypes,
-  next: screen.querySelector('template')?.content.firstChild ?? undefined,
   onStart() {
     cluster.end()
-    demo?.end()
+    demo.reset()
     showPanel(panels.tests)
   },
   onJudged,
   onExamined: showResult,
 })
 const codeFrame = html('div', { class: 'code-frame' })
-const contract = createContract(guidePane, codeFrame)
 const files = createFileTabs(paths, ownText, {
   edited: (path, previous, text) => saveEdit(path, previous, { text, stub: data.stubs[path]! }),
   run: runPanel.run,
-  extend: (path) => (path.endsWith('.ts') ? [typedCode(path, askTypes, open), flowingComments, contract] : []),
+  extend: (path) => (path.endsWith('.ts') ? [typedCode(path, askTypes, open), flowingComments] : []),
 })
 const cluster = createStepCluster(data, step, parts.writtenSymbols)
-const demoSource = data.demos[step.id]
-/** A demo with commands plays in the cluster instead. */
-const demo = demoSource && 'module' in demoSource ? createStepDemo(data, step, demoSource.module, labTexts) : undefined
+const demo = createStepDemo(data, step, labTexts)
+const onward = createOnward(data.lab, step, screen)
 const help = createHelp(data, step, () => choosePart(step, parts.current(), readResult(step.id)?.fault))
 const panels = {
   tests: panel('Tests', ...runPanel.results),
-  ...(demo && { demo: panel('Demo', ...demo.elements) }),
-  cluster: panel('Cluster', cluster.element),
   hints: panel('Hints', ...help.elements),
+  demo: panel(
+    'Demo',
+    html('div', { class: 'demo-head' }, html('h2', {}, 'Your code at work'), onward.element),
+    demo.element,
+    onward.ending,
+  ),
+  cluster: panel('Cluster', cluster.element),
   work: panel('Your work'),
 }
 const resultTabs = createTabs(Object.values(panels), 'Results', () => {
-  const showsCluster = !panels.cluster.matches('.behind')
-  const showsDemo = panels.demo?.matches('.behind') === false
-  makeRoom(showsCluster || showsDemo ? SHARES.cluster : SHARES.text)
+  makeRoom()
   // Not at once: the code that has chosen the tab may start a cluster itself.
-  if (showsCluster) queueMicrotask(cluster.open)
+  if (!panels.cluster.matches('.behind')) queueMicrotask(cluster.open)
 })
-/** What this page has last given to the results. Another value was set by the reader, and stays. */
-let givenShare = resultsPane.style.getPropertyValue('--share')
+const firstShare = resultsPane.style.getPropertyValue('--share')
 
 void updateWork().then(start)
 
@@ -116,9 +115,9 @@ async function start(updateNotes: readonly string[]): Promise<void> {
   const resultsBar = html('div', { class: 'bar' }, resultTabs.bar, runPanel.verdict.element)
   resultsPane.append(resultsBar, message, ...Object.values(panels))
   say(...updateNotes)
-  parts.refresh()
-  help.refresh()
+  showResult()
   runPanel.verdict.showResult(stepTexts())
+  if (stepStatus(step.id) === 'passed') resultTabs.choose(panels.demo)
   keepEditsOfOtherTabs()
   onStorageChange(() => {
     files.refresh()
@@ -126,13 +125,10 @@ async function start(updateNotes: readonly string[]): Promise<void> {
     help.refresh()
   })
   codeFrame.addEventListener('focusin', () => codeFrame.classList.add('used'), { once: true })
-  for (const event of ['click', 'input']) {
-    codeFrame.addEventListener(event, () => givenShare === String(SHARES.cluster) && makeRoom(SHARES.text))
-  }
   offerSnippets(chunksOf(data.lab, step))
   offerCommands((script, isMine) => {
     showPanel(panels.cluster)
-    return cluster.play(script, isMine || undefined)
+    return cluster.play([script], isMine || undefined)
   })
   await files.open(parts.firstPlace())
   followLinks()
@@ -140,23 +136,24 @@ async function start(updateNotes: readonly string[]): Promise<void> {
 }
 
 function showResult(): void {
+  onward.refresh()
   parts.refresh()
   help.refresh()
 }
 
 function onJudged(judged: JudgedStep): void {
   showResult()
-  if (judged.status !== 'passed' || !demoSource) return
-  showPanel(panels.demo ?? panels.cluster)
-  void (demo ? demo.play() : cluster.playDemo())
+  if (judged.status !== 'passed') return
+  showPanel(panels.demo)
+  void demo.play()
 }
 
-function makeRoom(share: number): void {
-  if (resultsPane.style.getPropertyValue('--share') !== givenShare) return
-  givenShare = String(share)
-  resultsPane.style.setProperty('--share', givenShare)
-  editorPane.style.setProperty('--share', String(100 - share))
-  resultsPane.previousElementSibling!.setAttribute('aria-valuenow', String(100 - share))
+/** A share that the reader has set stays. */
+function makeRoom(): void {
+  if (resultsPane.style.getPropertyValue('--share') !== firstShare) return
+  resultsPane.style.setProperty('--share', String(RESULTS_SHARE))
+  editorPane.style.setProperty('--share', String(100 - RESULTS_SHARE))
+  resultsPane.previousElementSibling!.setAttribute('aria-valuenow', String(100 - RESULTS_SHARE))
   files.revealCursor()
 }
 

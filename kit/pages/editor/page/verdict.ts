@@ -1,5 +1,5 @@
-/** The line that says how the step stands, and what comes next. After a reload, it says what the last run has found. */
-import type { Lab, Step } from '#course/catalog.ts'
+/** The line that says how the step stands. After a reload, it says what the last run has found. */
+import type { Step } from '#course/catalog.ts'
 import { html } from '../../elements.ts'
 import type { Texts } from '../lab-data.ts'
 import { hasSeen, readResult } from './saved-results.ts'
@@ -7,16 +7,8 @@ import { stepStatus } from './saved-work.ts'
 
 const COLOURS: Readonly<Record<string, string>> = { passed: 'good', wrong: 'bad', broken: 'bad' }
 
-/** @param next a link to the page after this step */
-export function createVerdict(lab: Lab, step: Step, next: Node | undefined) {
+export function createVerdict(step: Step) {
   const element = html('p', { class: 'verdict', role: 'status' })
-
-  function onward(): Node | string {
-    const required = lab.steps.filter(({ star, whole }) => !star && !whole)
-    const isFinished = required.includes(step) && required.every(({ id }) => stepStatus(id) === 'passed')
-    const ending = html('a', { href: `lab-${lab.number}-questions.html` }, `You have finished lab ${lab.number}.`)
-    return isFinished ? ending : (next ?? '')
-  }
 
   return {
     element,
@@ -37,7 +29,7 @@ export function createVerdict(lab: Lab, step: Step, next: Node | undefined) {
         ? `Step ${step.id} passed before your last change.`
         : `Step ${step.id}${hasPassed ? ' passes' : ''}${summary}.`
       element.className = `verdict ${COLOURS[status] ?? 'open'}`
-      element.replaceChildren(sentence, ...(hasPassed ? [' ', onward()] : []))
+      element.textContent = sentence
     },
   }
 }

@@ -8,7 +8,7 @@ import { isIncidentSolved } from '../../incidents/page/saved-game.ts'
 export function markProgress(): void {
   markPassedLessons()
   for (const link of document.querySelectorAll<HTMLAnchorElement>(
-    ':is(#contents, .steps, .map, .lab-progress ul) a[href^="lab-"]',
+    ':is(#contents, .lesson-progress, .map, .lab-progress ul) a[href^="lab-"]',
   )) {
     const [, step] = /^lab-(\d+\.\d+)\.html$/.exec(link.getAttribute('href')!) ?? []
     mark(link, step !== undefined && stepStatus(step) === 'passed', 'Passed')
