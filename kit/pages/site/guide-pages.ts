@@ -5,7 +5,8 @@
  */
 import { existsSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
-import { anchorOf, readCatalog } from '#course/catalog.ts'
+import { anchorOf, type Lab, readCatalog } from '#course/catalog.ts'
+import { inLearningOrder } from '#course/core.ts'
 import { filesAsNames } from '#course/guides/file-links.ts'
 
 export interface GuidePage {
@@ -47,6 +48,13 @@ export function readGuidePages(root: string): GuidePage[] {
     ...readCatalog(root).flatMap(({ number, name }) => labPages(root, number, `labs/${name}/README.md`)),
     ...documents(AFTER_LABS),
   ]
+}
+
+/** The same pages, with the steps of each lab in the order in which to do them. */
+export function withCoresFirst(pages: readonly GuidePage[], labs: readonly Lab[]): GuidePage[] {
+  const files = labs.flatMap(inLearningOrder).map(({ id }) => `lab-${id}.html`)
+  const steps = files.flatMap((file) => pages.filter((page) => page.file === file))
+  return pages.map((page) => (files.includes(page.file) ? steps.shift()! : page))
 }
 
 function documentPage(root: string, source: string, chapter: string): GuidePage {

@@ -19,7 +19,7 @@ import { lessonPages } from '../lessons/lesson-pages.ts'
 import { createLinkFinder } from './code-links.ts'
 import { editorFiles, labContent } from './editor-files.ts'
 import { faceFiles } from './face.ts'
-import { readGuidePages } from './guide-pages.ts'
+import { readGuidePages, withCoresFirst } from './guide-pages.ts'
 import { withLabParts } from './lab-parts.ts'
 import { fileOf, MOVED_PAGES } from './moved-headings.ts'
 import { type FramedPage, framePage, neighbours } from './page-frame.ts'
@@ -64,6 +64,7 @@ export async function siteFiles(root: string): Promise<SiteFiles> {
   const guides = new Map(
     labs.map((data) => [`labs/${data.lab.name}/README.md`, { ...data, findLinks: createLinkFinder(sources, data) }]),
   )
+  const tour = withCoresFirst(pages, catalog)
   for (const page of pages) {
     // The progress line can move.
     await yieldToTimers()
@@ -72,7 +73,7 @@ export async function siteFiles(root: string): Promise<SiteFiles> {
     const editorPage = step ? '' : `lab-${lab?.core.steps[0]}.html`
     const guide = render(page, findLinks && { find: (names) => findLinks(names, step?.id), editorPage })
     const article = lab ? withLabParts(guide.html, page.file, { lab, labs: catalog, chapters }) : guide.html
-    const text = `<article>\n${linkIncidents(article)}</article>\n${neighbours(page.file, pages)}`
+    const text = `<article>\n${linkIncidents(article)}</article>\n${neighbours(page.file, tour)}`
     const html = lab && step ? stepScreen(catalog, lab, step, text) : text
     add({ ...page, html, ...(lab && step && { isScreen: true, progress: stepProgress(lab, step) }) })
     sections.push(...guide.sections)
