@@ -9,7 +9,7 @@ import { join } from 'node:path'
 import { brotliDecompressSync } from 'node:zlib'
 import { unwrittenParts } from '#loading/stand-ins.ts'
 import type { Files } from './carry-lab.ts'
-import { RECORDED_STUBS, type RecordedCommit } from './releases.ts'
+import { RECORDED_STUBS, type RecordedCommit, SAME_STUBS } from './releases.ts'
 
 const texts = new Map<RecordedCommit, Readonly<Record<string, string>>>()
 
@@ -28,7 +28,7 @@ export function partsToWrite(stubs: Files): string[] {
 }
 
 function readRecord(release: RecordedCommit): Record<string, string> {
-  const packed = readFileSync(join(import.meta.dirname, `stubs-${release}.json.br`))
+  const packed = readFileSync(join(import.meta.dirname, `stubs-${SAME_STUBS[release] ?? release}.json.br`))
   return JSON.parse(brotliDecompressSync(packed).toString('utf8')) as Record<string, string>
 }
 
