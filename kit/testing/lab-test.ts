@@ -54,7 +54,7 @@ export function leaveWhenFailing(write: FailurePageWriter): void {
 }
 
 /** What the running test has noted about its present check. */
-let noted: { rule?: string; input?: unknown } = {}
+let noted: { scenario?: string; rule?: string; input?: unknown } = {}
 
 /** The checks after this call are about another rule than the test's first. The input noted before no longer holds. */
 export function noteRule(rule: string): void {
@@ -66,10 +66,15 @@ export function noteInput(input: unknown): void {
   noted = { ...noted, input }
 }
 
+/** The checks after this call, up to the next `noteRule`, are about another situation than the test's first. */
+export function noteScenario(scenario: string): void {
+  noted = { ...noted, scenario, input: undefined }
+}
+
 function withNotes(texts: TestTexts): TestTexts {
-  const { rule = texts.rule, input } = noted
-  if (input === undefined) return { ...texts, rule }
-  return { ...texts, rule, input: typeof input === 'string' ? input : describeValue(input) }
+  const { scenario = texts.scenario, rule = texts.rule, input } = noted
+  if (input === undefined) return { ...texts, scenario, rule }
+  return { ...texts, scenario, rule, input: typeof input === 'string' ? input : describeValue(input) }
 }
 
 declare global {
