@@ -657,7 +657,6 @@
   replace: "createRevision: revision"
 - step: "1.6"
   name: limits-before-sorting
-  hint: selectKvs
   mistake: Sorts after applying the limit, so the newest key is only the newest of the first few.
   file: mvcc/selection.ts
   find: const kept = sorted(found.filter(revisionFilter(selection)), selection)
@@ -736,7 +735,6 @@
   replace: "more: selection.limit > 0 && count > selection.limit"
 - step: "1.7"
   name: missing-key-satisfies-value
-  hint: compareHolds
   mistake: A key that does not exist counts as having an empty value.
   file: mvcc/txn.ts
   find: return kv !== undefined && relates(kv.value, compare.result, compare.value ?? '')
@@ -850,6 +848,13 @@
   find: if (!knowsCommitted(raft)) {
   replace: if (raft.commitIndex < 0) {
 - step: "1.9"
+  name: shares-a-round-that-was-sent
+  hint: beginRead
+  mistake: A read joins the round of an earlier one, so an answer that was already on its way confirms it.
+  file: raft/read-index.ts
+  find: raft.readRound += 1
+  replace: if (raft.pendingReads.length === 0 || !raft.mustAnnounce) raft.readRound += 1
+- step: "1.9"
   name: old-answers-confirm
   mistake: A late answer to an old round replaces the answer to a newer one.
   file: raft/read-index.ts
@@ -948,7 +953,6 @@
   replace: return [...lease.keys].sort((a, b) => a.localeCompare(b))
 - step: "1.11"
   name: asking-raises-the-term
-  hint: becomePreCandidate
   mistake: Increases the term before the pre-vote, so a member that was cut off forces a new election when it returns.
   file: raft/pre-vote.ts
   find: raft.role = 'pre-candidate'
@@ -1029,6 +1033,7 @@
   replace: return raft.leaderTicks - Math.max(...Object.values(raft.heardAt), 0) >= raft.timing.electionTicks
 - step: "1.11"
   name: does-not-hear-itself
+  hint: hasLostQuorum
   mistake: The leader does not count itself, so both other members of three must answer.
   file: raft/check-quorum.ts
   find: "id === raft.id ? raft.leaderTicks : (raft.heardAt[id] ?? 0)"
@@ -1318,7 +1323,7 @@
   replace: if (data === undefined) return
 - step: "1.14"
   name: sends-before-the-disk-has-it
-  hint: startMember
+  hint: stage 6
   mistake: Does not wait for the disk, so a follower confirms an entry that a power failure can still lose.
   file: small-etcd.ts
   find: await disk.append(
@@ -1331,7 +1336,7 @@
   replace: if (entries.length > 0)
 - step: "1.14"
   name: two-loops-at-once
-  hint: startMember
+  hint: stage 4
   mistake: Starts the loop for each message, also while another one waits for the disk.
   file: small-etcd.ts
   find: raft.step(message)
@@ -1344,7 +1349,7 @@
   replace: modRevision < 0
 - step: "1.14"
   name: compares-before-proposing
-  hint: startMember
+  hint: stage 4
   mistake: Compares with its own copy before the proposal, so two writers of the same moment both succeed.
   file: small-etcd.ts
   find: return { compareAndPut, list, watch }
@@ -1367,7 +1372,7 @@
         const command
 - step: "1.14"
   name: lists-its-own-copy
-  hint: startMember
+  hint: stage 5
   mistake: Answers a list from its own copy, which may be behind.
   file: small-etcd.ts
   find: reads.set(id, undefined)
@@ -1381,7 +1386,7 @@
   replace: "reads.set(id, raft.status().role === 'leader' ? 0 : undefined)"
 - step: "1.14"
   name: lists-before-the-index-is-applied
-  hint: startMember
+  hint: stage 5
   mistake: Answers a list as soon as it knows how far the log is committed, although it has not applied that far.
   file: small-etcd.ts
   find: appliedIndex < reads.get(id)!

@@ -68,7 +68,7 @@ for (const [name, tools, open] of sample('editor/browsers', BROWSERS, ([name]) =
       await tab.press('Shift', 'End')
       await editor.insert(ELECTION.isUpToDate!)
       expect(await editor.texts('.parts .good')).toEqual([])
-      expect(await editor.run()).toBe('Step 1.1: 1 of 8 parts written.')
+      expect(await editor.run()).toBe('Step 1.1: 1 of 6 parts written.')
       expect(await editor.texts('.parts .good')).toEqual(['isUpToDate'])
     })
 
@@ -78,13 +78,13 @@ for (const [name, tools, open] of sample('editor/browsers', BROWSERS, ([name]) =
       await editor.typePart('becomeFollower', becomeFollower!)
       for (const [symbol, body] of Object.entries(others)) await editor.writePart(symbol, body)
       expect(await editor.run()).toMatch(/^Step 1.1 passes/)
-      expect(await editor.texts('.parts .good')).toHaveLength(8)
+      expect(await editor.texts('.parts .good')).toHaveLength(6)
       expect(await editor.texts('.test-list .skipped'), 'the slow tests have run, too').toEqual([])
       await tab.reload()
       await editor.waitForText('.contents .passed', '1.1')
       await editor.waitForText('.verdict', /^Step 1.1 passes/)
       await editor.waitForText('#onward', /^Next: 1.2/)
-      expect(await editor.texts('.parts .good')).toHaveLength(8)
+      expect(await editor.texts('.parts .good')).toHaveLength(6)
       expect(await editor.run()).toMatch(/^Step 1.1 passes/)
     })
 
@@ -156,20 +156,20 @@ describeWith(['chromium'], 'the screen of a step', () => {
   })
 
   it('adds an import by a click, explains a name, and goes to its definition', async () => {
-    await editor.writePart('decideVote', 'return freshProgress(1).nextIndex > 0;')
-    await expect.poll(() => editor.texts('.cm-lintRange-error')).toEqual(['freshProgress'])
+    await editor.writePart('decideVote', 'return mustWait(null!);')
+    await expect.poll(() => editor.texts('.cm-lintRange-error')).toEqual(['mustWait'])
     await hover('.cm-lintRange-error')
     await page.locator('.cm-diagnosticAction::-p-text(#etcd/given/raft/progress.ts)').click()
-    await expect.poll(editor.saved).toMatch(/import \{.*freshProgress.*\} from '#etcd\/given\/raft\/progress.ts'/)
+    await expect.poll(editor.saved).toMatch(/import \{.*mustWait.*\} from '#etcd\/given\/raft\/progress.ts'/)
     await expect.poll(() => editor.texts('.cm-lintRange-error')).toEqual([])
-    await hover('.cm-activeLine ::-p-text(freshProgress)')
-    await editor.waitForText('.description', /freshProgress\(nextIndex: number\)/)
+    await hover('.cm-activeLine ::-p-text(mustWait)')
+    await editor.waitForText('.description', /mustWait\(/)
     await page.click('.description button')
-    await editor.waitForText('.cm-activeLine', 'export function freshProgress')
+    await editor.waitForText('.cm-activeLine', 'export function mustWait')
   })
 
   it('shows the recorded run of a test that fails', async () => {
-    await editor.writePart('tickElection', ';')
+    await editor.writePart('becomeCandidate', ';')
     await editor.run()
     // A scenario is slow, so it waits for the quick tests unless it is asked for.
     await page.click('.test-list li:last-child .skipped')

@@ -14,13 +14,8 @@ export const ELECTION: Readonly<Record<string, string>> = {
     'resetRole(raft)',
   becomeCandidate:
     "const r = raft; becomeFollower(r, r.term + 1, null); r.role = 'candidate'; r.votes[r.votedFor = r.id] = true;",
-  becomeLeader:
-    "const r = raft; becomeFollower(r, r.term, r.id); r.role = 'leader'; " +
-    'const next = lastInd^(r.log) + 1; for (const id of everyMem^(r)) r.progress[id] = freshProg^(next); ' +
-    'r.progress[r.id]!.matchIndex = r.stableIndex;',
   handleVoteRequest:
     'const r = raft, granted = decideVote({ ...r, lastLogIndex: lastIndex(r.log), lastLogTerm: ' +
     'lastTer^(r.log) }, request); if (granted) r.votedFor = request.from, r.electionElapsed = 0; ' +
     "send^(r, { type: 'VoteResponse', to: request.from, granted })",
-  tickElection: 'if (++raft.electionElapsed >= raft.electionTimeout) campaign(raft)',
 }

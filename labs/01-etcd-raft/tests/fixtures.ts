@@ -11,6 +11,7 @@ import type {
   Entry,
   InstallSnapshot,
   Message,
+  Ready,
   SnapshotMetadata,
   VoteRequest,
 } from '#etcd/given/raft/messages.ts'
@@ -95,6 +96,18 @@ export function leaderState(situation: Parameters<typeof memberState>[0] = {}): 
     progress: progressOf({ a: all, b: all, c: all }),
     ...situation,
   })
+}
+
+/** Has a member do all its work, and returns that work. */
+export function settle(raft: Raft): Ready[] {
+  const done: Ready[] = []
+  while (raft.hasReady()) {
+    if (done.length === 100) throw new Error('the member still has work after 100 Readys without any input')
+    const ready = raft.ready()
+    raft.advance(ready)
+    done.push(ready)
+  }
+  return done
 }
 
 /** Without these parts of step 1.13, a core works as in step 1.1. A test that needs them says so, and not that an answer is wrong. */

@@ -61,7 +61,8 @@ export class MembersByHand {
 
   /** Persists and delivers until nobody has anything more to say. */
   settle(): void {
-    for (let didWork = true; didWork; ) {
+    for (let didWork = true, turn = 0; didWork; turn++) {
+      if (turn === 1000) throw new Error('the members still have work after 1000 turns without any input')
       didWork = false
       for (const [id, raft] of this.#members) {
         if (!raft.hasReady()) continue

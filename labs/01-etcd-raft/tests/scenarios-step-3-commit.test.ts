@@ -46,7 +46,7 @@ describe('a cluster under faults', () => {
     {
       scenario:
         'Figure 8 of the paper: a was the leader of term 2, and its entry is on two members. e was the leader of term 3 and has another entry. a becomes the leader again, copies its old entry to a third member, and crashes.',
-      rule: 'An entry of an older term that is on a majority may still be overwritten, so it must not be applied.',
+      rule: 'No member applies an entry that a later leader can still overwrite.',
       source: 'Raft §5.4.2, figure 8',
     },
     ({ seed }) => {

@@ -3,7 +3,7 @@ import type { Message, Role } from '#etcd/given/raft/messages.ts'
 import type { Raft } from '#etcd/given/raft/raft.ts'
 import * as electionModule from '#etcd/raft/election.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
+import { labTest, noteInput, noteRule, noteScenario } from '#testing/lab-test.ts'
 import { appendResponse, member, onlyMessage, progressOf, snapshotOf, voteRequest } from './fixtures.ts'
 
 const { decideVote, isUpToDate, tallyVotes } = withFrozenInputs(electionModule)
@@ -36,10 +36,10 @@ describe('decideVote', () => {
   const voter = { term: 4, votedFor: null, lastLogIndex: 0, lastLogTerm: 0 }
 
   labTest(
-    'grants one vote per term, and repeats it if the same candidate asks again',
+    'lets no two candidates win a term, also if one of them asks again',
     {
       scenario: 'Two candidates of term 4 ask the same member. The first one asks twice, because the answer got lost.',
-      rule: 'A member votes for at most one candidate in a term: the first one that asks.',
+      rule: 'Two candidates must never win the same term. A lost answer must not cost a candidate the election.',
       source: 'Raft §5.2',
     },
     () => {
@@ -53,10 +53,10 @@ describe('decideVote', () => {
   )
 
   labTest(
-    'can vote again in a newer term, and never votes in an older one',
+    'keeps no later election from being won, and takes part in no earlier one',
     {
       scenario: 'A member of term 4 has voted for b. Requests of terms 3 and 5 arrive.',
-      rule: 'A vote counts only for its term. Requests of older terms are refused.',
+      rule: 'A term that is over gets no vote. In any other term, the answer is yes whenever that is safe.',
       source: 'Raft §5.1, figure 2 RequestVote rule 1',
     },
     () => {
@@ -70,10 +70,11 @@ describe('decideVote', () => {
   )
 
   labTest(
-    'refuses a candidate whose log is less up to date, even in a newer term',
+    'helps no candidate that may lack a committed entry',
     {
-      scenario: 'The voter has an entry of term 4 that the candidate does not have. This entry may be committed.',
-      rule: 'Vote only for a candidate whose log is at least as up to date as your own.',
+      scenario:
+        'The voter’s log ends with entry 7, of term 4. Any of its entries may be committed. Candidates with different logs ask.',
+      rule: 'The winner must have every committed entry. A candidate that is safe gets the vote.',
       source: 'Raft §5.4.1',
     },
     () => {
@@ -128,10 +129,10 @@ describe('tallyVotes', () => {
 
 describe('changes of role', () => {
   labTest(
-    'becoming a follower clears the vote in a newer term, and keeps it in the same term',
+    'a follower can vote in each term, and helps no second candidate',
     {
       scenario: 'Candidate a of term 1 has voted for itself. It becomes a follower, first in term 1, then in term 2.',
-      rule: 'votedFor is "candidate that received vote in current term": it changes only with the term.',
+      rule: 'votedFor says who has got the member’s vote in its present term.',
       source: 'Raft §5.1, figure 2',
     },
     () => {
@@ -141,7 +142,7 @@ describe('changes of role', () => {
         noteInput({ term, leader })
         raft.becomeFollower(term, leader)
         expect(raft.inspect(), 'the member').toMatchObject({ role: 'follower', term, leader })
-        noteRule('A vote belongs to its term: it survives a change of role, but not a change of term.')
+        noteRule('votedFor says who has got the member’s vote in its present term.')
         noteInput({ term, leader })
         expect(raft.inspect().votedFor, 'votedFor').toBe(votedFor)
       }
@@ -178,7 +179,7 @@ describe('changes of role', () => {
     'becoming a candidate means a new term, and a vote for itself',
     {
       scenario: 'Follower a of term 1 knew leader b. Now it becomes a candidate.',
-      rule: 'A candidate increments its term, votes for itself and starts its election timeout again.',
+      rule: 'A candidate stands in the next term, with a new timeout. Its vote for itself counts and binds like any other.',
       source: 'Raft §5.2, figure 2 "Candidates"',
     },
     () => {
@@ -188,7 +189,7 @@ describe('changes of role', () => {
       expect(raft.inspect(), 'the new candidate').toMatchObject(candidate)
       expect(raft.inspect().votes, 'its votes').toEqual({ a: true })
       noteRule('The answers of an earlier election do not count in the new one.')
-      noteInput('a candidate whose votes are { a: true, b: true, c: false } starts another election')
+      noteScenario('A candidate whose votes are { a: true, b: true, c: false } starts another election.')
       const again = member({ role: 'candidate', votedFor: 'a', votes: { a: true, b: true, c: false } })
       again.becomeCandidate()
       expect(again.inspect().votes, 'its votes').toEqual({ a: true })
@@ -258,7 +259,9 @@ describe('changes of role', () => {
       expect(raft.status().lastIndex, 'its last index').toBe(3)
 
       noteRule('A log need not begin at index 1. lastIndex tells where it ends.')
-      noteInput('a snapshot has replaced entries 1 to 10, and the log has entry 11')
+      noteScenario(
+        'A candidate becomes the leader. A snapshot has replaced its entries 1 to 10, and its log has entry 11.',
+      )
       const compacted = member({ role: 'candidate', term: 2, snapshot: snapshotOf(10, 1), log: '1:x' })
       compacted.becomeLeader()
       expect(compacted.inspect().progress.b?.nextIndex, 'nextIndex of b').toBe(12)
@@ -286,7 +289,7 @@ describe('a member of a cluster', () => {
         'messages of the candidate',
       ).toEqual(['VoteRequest b 2', 'VoteRequest c 2'])
       noteRule('A timeout that has passed stays passed, also if the member could not start an election at once.')
-      noteInput({ electionTimeout: 12, electionElapsed: 15 })
+      noteScenario('A follower has an election timeout of 12 ticks, and 15 have passed.')
       const late = member({ electionTimeout: 12, electionElapsed: 15 })
       late.tick()
       expect(late.status().role, 'role after the next tick').toBe('candidate')
@@ -297,7 +300,7 @@ describe('a member of a cluster', () => {
     'answers a vote request, and stores its vote',
     {
       scenario: 'b asks follower a for its vote, then c does. All are in term 1.',
-      rule: 'A granted vote is stored in votedFor, and the election timeout starts again, to give the candidate time.',
+      rule: 'A candidate that gets the vote can rely on it, and has a whole election timeout to win.',
       source: 'Raft §5.2',
     },
     () => {
@@ -312,7 +315,7 @@ describe('a member of a cluster', () => {
       expect(onlyMessage(raft.inspect().outbox, 'VoteResponse')).toMatchObject({ to: 'c', granted: false })
       expect(raft.inspect().votedFor, 'votedFor, after the second request').toBe('b')
       noteRule('If the same candidate asks again, the answer is yes again, and it gets a whole election timeout.')
-      noteInput('b asks again, 8 ticks after it got the vote')
+      noteScenario('b asks again, 8 ticks after it got the vote.')
       const asked = member({ votedFor: 'b', electionElapsed: 8 })
       asked.step(voteRequest({ from: 'b' }))
       expect(onlyMessage(asked.inspect().outbox, 'VoteResponse')).toMatchObject({ to: 'b', granted: true })
@@ -364,11 +367,11 @@ describe('a member of a cluster', () => {
   )
 
   labTest(
-    'does not restart its election timeout when it refuses a vote',
+    'lets no candidate that it refuses keep the cluster without a leader',
     {
       scenario:
         'A member refuses a candidate, because its own log is more up to date. A member with a better log should start an election soon.',
-      rule: 'A refusal is sent, and changes nothing: no vote is stored, and the election timeout does not start again.',
+      rule: 'Every request is answered. A candidate that is refused must not keep this member from standing, or from voting.',
       source: 'Raft figure 2, "Followers"',
     },
     () => {

@@ -2,7 +2,7 @@ import { describe, expect } from 'vitest'
 import type { Change, KeyEvent } from '#etcd/given/mvcc/types.ts'
 import { Lessor } from '#etcd/lease/lessor.ts'
 import { expectSameItems } from '#testing/by-meaning.ts'
-import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
+import { labTest, noteInput, noteRule, noteScenario } from '#testing/lab-test.ts'
 import { refusal } from '#testing/refusal.ts'
 
 const SECOND = 1000
@@ -163,7 +163,7 @@ describe('time', () => {
       expect(refusal(() => lessor.renew('8', 0))).toContain('etcdserver: requested lease not found')
       expect(lessor.expired(10 * SECOND), 'expired after the refusal').toEqual(['7'])
       noteRule('Until its time is over, a lease can be renewed.')
-      noteInput('a lease of 10 seconds is renewed one millisecond before its end')
+      noteScenario('A lease of 10 seconds is renewed one millisecond before its end.')
       lessor.grant('9', 10, 0)
       expect(
         refusal(() => lessor.renew('9', 10 * SECOND - 1)),
@@ -195,10 +195,10 @@ describe('time', () => {
   )
 
   labTest(
-    'only the leader finds leases expired',
+    'ends no lease that may have been renewed elsewhere',
     {
       scenario: 'By a follower’s clock, a lease expired long ago. But the leader has renewed it.',
-      rule: 'Only the leader’s clock counts.',
+      rule: 'No lease ends early, and only the leader hears of renewals.',
       source: 'etcd server/lease/lessor.go, isPrimary',
     },
     () => {
@@ -210,11 +210,11 @@ describe('time', () => {
   )
 
   labTest(
-    'a new leader gives every lease its full TTL, once',
+    'a change of leader ends no lease early, and keeps none for ever',
     {
       scenario:
         'At 60 seconds, a follower becomes the leader. By its clock, lease 7 (10 seconds) has expired, and lease 8 (70 seconds) has not.',
-      rule: 'Renewals are not in the log, so a new leader assumes that every lease has just been renewed. A lease may last longer than its TTL, but never shorter.',
+      rule: 'A lease ends as early as this member can be sure that its TTL has passed since its last renewal.',
       source: 'etcd server/lease/lessor.go, Promote',
     },
     () => {
@@ -226,15 +226,13 @@ describe('time', () => {
       const secondsLeft = (atMs: number) => ({ 7: lessor.secondsLeft('7', atMs), 8: lessor.secondsLeft('8', atMs) })
       expect(secondsLeft(60 * SECOND), 'seconds left').toEqual({ 7: 10, 8: 70 })
 
-      noteRule(
-        'Only a member that becomes the leader gives the leases their time again. Otherwise, none would ever end.',
-      )
+      noteRule('A lease that nobody renews must end.')
       noteInput('setLeader(true) again, at 65 seconds')
       lessor.setLeader(true, 65 * SECOND)
       expect(lessor.expired(70 * SECOND - 1), 'expired just before 70 seconds').toEqual([])
       expect(lessor.expired(70 * SECOND), 'expired at 70 seconds').toEqual(['7'])
 
-      noteRule('Only the leader’s clock counts.')
+      noteRule('No lease ends early, and only the leader hears of renewals.')
       noteInput('setLeader(false) at 71 seconds')
       lessor.setLeader(false, 71 * SECOND)
       expect(lessor.expired(200 * SECOND), 'expired at 200 seconds').toEqual([])

@@ -8,7 +8,7 @@ import * as leaseReadsModule from '#etcd/raft/lease-reads.ts'
 import * as preVoteModule from '#etcd/raft/pre-vote.ts'
 import { becomePreCandidate, concludePreVote } from '#etcd/raft/pre-vote.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
+import { labTest, noteInput, noteRule, noteScenario } from '#testing/lab-test.ts'
 import {
   appendRequest,
   appendResponse,
@@ -90,7 +90,7 @@ describe('a pre-candidate', () => {
       noteRule('The leader has not asked for this election, so it is no leadership transfer.')
       expect(raft.outbox[0]).toMatchObject({ leadershipTransfer: false })
       noteRule('The majority is one of the voters. Learners do not count.')
-      noteInput('the voters a, b and c, and the learners d and e; a and b say yes')
+      noteScenario('The voters are a, b and c, and the learners d and e. a and b say yes.')
       const withLearners = memberState({ role: 'pre-candidate', learners: ['d', 'e'], votes: { a: true, b: true } })
       concludePreVote(withLearners)
       expect(withLearners.role, 'the role').toBe('candidate')
@@ -220,7 +220,7 @@ describe('hearing from a leader', () => {
     'ends electionTicks after the last message of the leader',
     {
       scenario: 'electionTicks is 10, and the random election timeout of the member is 17 ticks.',
-      rule: 'A member hears from a leader if it is the leader, or knows one and has heard from it less than electionTicks ago. Its random timeout does not count.',
+      rule: 'A leader counts as working until the election timeout of some follower can be over. A member that knows no leader hears from none.',
       source: "Ongaro's thesis §4.2.3",
     },
     () => {
@@ -304,7 +304,7 @@ describe('a leader without answers', () => {
     source: "Ongaro's thesis §6.2",
   }
 
-  labTest('counts a majority of the voters, itself included', story, () => {
+  labTest('notices when it can no longer commit', story, () => {
     const expectLost = (
       isLost: boolean,
       voters: string,
@@ -320,7 +320,7 @@ describe('a leader without answers', () => {
     expectLost(false, 'a b c d e', 30, { b: 30, c: 29, d: 30, e: 28 })
     expectLost(true, 'a b c d e', 30, { b: 30, c: 20, d: 5, e: 5 })
     expectLost(true, 'a b c d', 30, { b: 30, c: 20, d: 20 })
-    noteRule('The leader itself is one of the majority, with the current tick.')
+    noteRule('A leader stays while the members that it is in touch with can commit an entry.')
     expectLost(false, 'a b c d e', 30, { b: 21, c: 21, d: 5, e: 5 })
     expectLost(false, 'a', 30, {})
     noteRule('A voter that has never answered counts as tick 0.')
@@ -361,11 +361,11 @@ describe('lease reads', () => {
   }
 
   labTest(
-    'a lease begins when the heartbeat was sent that a majority has answered',
+    'a lease lasts as long as no other leader can have been elected',
     {
       scenario:
         'a has been the leader for 20 ticks. Its leaseRounds are 5, 6 and 7, sent at ticks 9, 12 and 19. electionTicks is 10.',
-      rule: 'The lease begins when the newest round that a majority has answered was sent, and lasts less than electionTicks - 1 ticks.',
+      rule: 'The lease is valid exactly while it is certain that a majority of the voters is bound by a promise.',
       source: "Ongaro's thesis §6.4.1",
     },
     () => {
@@ -389,7 +389,7 @@ describe('lease reads', () => {
       expectLease(false, { a: 7, b: 7, c: 5, d: 5, e: 5 }, { voters: ['a', 'b', 'c', 'd', 'e'] })
 
       noteRule(
-        'A read starts a round, too. So take the newest of leaseRounds up to the answered one. Without one, there is no lease.',
+        'The lease is valid exactly while it is certain that a majority of the voters is bound by a promise. Reads start rounds, too.',
       )
       expectLease(true, { a: 8, b: 8, c: 0 }, { readRound: 8 })
       expectLease(false, { a: 7, b: 0, c: 0 })

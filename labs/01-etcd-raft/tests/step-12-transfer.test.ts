@@ -2,7 +2,7 @@ import { describe, expect } from 'vitest'
 import { Raft } from '#etcd/given/raft/raft.ts'
 import type { RaftFeatures } from '#etcd/given/raft/state.ts'
 import { continueTransfer, handleTimeoutNow, tickTransfer, transferLeadership } from '#etcd/raft/transfer.ts'
-import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
+import { labTest, noteInput, noteRule, noteScenario } from '#testing/lab-test.ts'
 import {
   appendRequest,
   appendResponse,
@@ -35,7 +35,7 @@ describe('beginning a transfer', () => {
       noteRule('A transfer stores its transferee, begins with 0 ticks, and returns true. The leader still leads.')
       expect(raft).toMatchObject({ role: 'leader', transferee: 'b', transferElapsed: 0 })
       expect(hasBegun, 'the result').toBe(true)
-      noteRule('After a TimeoutNow, another member may win an election at any time: set hasSentTimeoutNow.')
+      noteRule('hasSentTimeoutNow says that a TimeoutNow was sent in this term.')
       expect(raft.hasSentTimeoutNow, 'hasSentTimeoutNow').toBe(true)
     },
   )
@@ -45,7 +45,7 @@ describe('beginning a transfer', () => {
     {
       scenario:
         'Leader a transfers its leadership to c, which lacks the last entry. Its answers arrive one after the other.',
-      rule: 'A candidate without the whole log may lose the election. So ask for a message to everybody, and send TimeoutNow only when the transferee has it.',
+      rule: 'The transferee starts its election as soon as no voter would refuse it, and the transfer waits for no heartbeat.',
       source: "Ongaro's thesis §3.10",
     },
     () => {
@@ -74,7 +74,7 @@ describe('beginning a transfer', () => {
     {
       scenario:
         'Leader a has a snapshot up to index 10, and entries 11 and 12. Entry 12 is neither committed nor on its disk yet. The transferee is b.',
-      rule: 'The transferee has the whole log when its matchIndex is the leader’s lastIndex.',
+      rule: 'TimeoutNow is sent as soon as no voter would refuse the transferee because of its log. The leader is a voter, too.',
       source: "Ongaro's thesis §3.10",
     },
     () => {
@@ -119,7 +119,7 @@ describe('beginning a transfer', () => {
         'nobody known': 'false, transferee null',
         'by a follower': 'false, transferee null',
       })
-      noteInput('a transfer to x, which is no member, while one to c is running')
+      noteScenario('While a transfer to c is running, one to x is requested. x is no member.')
       const running = leaderState({ ...led(), transferee: 'c', transferElapsed: 6 })
       transferLeadership(running, 'x')
       expect(running).toMatchObject({ transferee: 'c', transferElapsed: 6, mustAnnounce: false, outbox: [] })
@@ -148,7 +148,7 @@ describe('beginning a transfer', () => {
     {
       scenario:
         'b has the whole log, and the leader has sent it TimeoutNow. But b answers a later heartbeat, so the message may be lost. c answers, too.',
-      rule: 'After each answer of the transferee, TimeoutNow is sent again, only to it.',
+      rule: 'A lost TimeoutNow must not make the transfer fail.',
       source: 'etcd-io/raft raft.go, MsgAppResp',
     },
     () => {
@@ -156,20 +156,6 @@ describe('beginning a transfer', () => {
       raft.step(appendResponse({ from: 'b', matchIndex: 2 }))
       raft.step(appendResponse({ from: 'c', matchIndex: 2 }))
       expect(onlyMessage(raft.ready().messages, 'TimeoutNow').to).toBe('b')
-    },
-  )
-
-  labTest(
-    'sends no TimeoutNow without a transfer',
-    {
-      scenario: 'All members have the whole log. There is no transfer.',
-      rule: 'TimeoutNow goes to the transferee only.',
-      source: "Ongaro's thesis §3.10",
-    },
-    () => {
-      const raft = leaderState(led())
-      continueTransfer(raft)
-      expect(raft).toMatchObject({ outbox: [], hasSentTimeoutNow: false })
     },
   )
 })

@@ -4,7 +4,7 @@ import { Raft } from '#etcd/given/raft/raft.ts'
 import * as membershipModule from '#etcd/raft/membership.ts'
 import { applyChange, expectUnfinishedChange, type Members, proposeChange } from '#etcd/raft/membership.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
+import { labTest, noteInput, noteRule, noteScenario } from '#testing/lab-test.ts'
 import { logText } from '#testing/simulators/raft/describe-log.ts'
 import {
   appendRequest,
@@ -16,6 +16,7 @@ import {
   needMembershipParts,
   onlyMessage,
   progressOf,
+  settle,
   snapshotOf,
   voteRequest,
 } from './fixtures.ts'
@@ -37,11 +38,6 @@ function changeEntry(index: number, change: MembershipChange, term = 1) {
 /** `'voters a b c, learners d'` */
 function shownMembers({ voters, learners }: Members): string {
   return `voters ${voters.join(' ')}, learners ${learners.join(' ') || 'none'}`
-}
-
-/** Has a member do all that it wants done. */
-function settle(raft: Raft): void {
-  while (raft.hasReady()) raft.advance(raft.ready())
 }
 
 describe('membersAfter', () => {
@@ -102,10 +98,10 @@ describe('membersAfter', () => {
 
 describe('mayChangeMembers', () => {
   labTest(
-    'is true for a leader that has committed an entry of its term and has no open change',
+    'is true when a change cannot split the cluster',
     {
       scenario: 'Members in different situations are asked whether a change may start.',
-      rule: 'A leader begins a change only if an entry of its own term is committed, every earlier change is applied, and no transfer is running. No other member does.',
+      rule: 'A change is committed by the voters that the change before it has made. It needs a leader that knowsCommitted and is not handing over, and nothing else.',
       source: "Ongaro's thesis §4.1; its correction of July 2015",
     },
     () => {
@@ -161,7 +157,9 @@ describe('proposeChange', () => {
       const appended = { term: 2, index: 3, data: 'address of d', change: addVoter('d') }
       expect(raft.log.entries.slice(2), 'the new entries').toEqual([appended])
       expect(raft.pendingChangeIndex, 'pendingChangeIndex').toBe(3)
-      noteInput('a snapshot up to index 10, and entries 11 and 12, of which 12 is not committed')
+      noteScenario(
+        'A leader has a snapshot up to index 10, and entries 11 and 12, of which 12 is not committed. It is asked to add d.',
+      )
       const compacted = leaderState({ snapshot: snapshotOf(10, 1), log: '2: 2:x', commitIndex: 11 })
       proposeChange(compacted, addVoter('d'), 'address of d')
       expect(compacted.log.entries.slice(2), 'the new entries').toEqual([{ ...appended, index: 13 }])
@@ -185,9 +183,9 @@ describe('proposeChange', () => {
       expect(logText(raft.log.entries)).toBe('1:x')
       expect(raft.outbox, 'messages').toEqual([])
       noteRule('If mayChangeMembers says no, for any reason, nothing is appended.')
-      noteInput('a leader during a leadership transfer')
+      noteScenario('A leader is asked to add d during a leadership transfer.')
       expect(proposeChange(leaderState({ ...settled, transferee: 'b' }), addVoter('d'), ''), 'the result').toBe(false)
-      noteInput('a leader that has committed no entry of its term')
+      noteScenario('A leader that has committed no entry of its term is asked to add d.')
       expect(proposeChange(leaderState({ ...settled, commitIndex: 1 }), addVoter('d'), ''), 'the result').toBe(false)
     },
   )
@@ -206,7 +204,7 @@ describe('expectUnfinishedChange', () => {
       const raft = memberState({ term: 3, log: '1:x 1:y 2:z', commitIndex: 1 })
       expectUnfinishedChange(raft)
       expect(raft.pendingChangeIndex, 'pendingChangeIndex').toBe(3)
-      noteInput('a snapshot up to index 10, and entry 11, which is not on disk yet')
+      noteScenario('A new leader has a snapshot up to index 10, and entry 11, which is not on disk yet.')
       const compacted = memberState({ term: 3, snapshot: snapshotOf(10, 1), log: '2:x', stableIndex: 10 })
       expectUnfinishedChange(compacted)
       expect(compacted.pendingChangeIndex, 'pendingChangeIndex').toBe(11)
@@ -311,7 +309,7 @@ describe('applyChange', () => {
     'computes the commit index again when a voter is removed',
     {
       scenario: 'Two of four voters have index 3, which is no majority. Then d, which is down, is removed.',
-      rule: 'A majority may be smaller after a removal, so more entries may be committed: set progressChanged and mustAnnounce.',
+      rule: 'If a change makes more entries committed, the next Ready finds that out and tells all members.',
       source: "Ongaro's thesis §4.1",
     },
     () => {
@@ -324,7 +322,7 @@ describe('applyChange', () => {
       expect(ready.messages.map(({ to }) => to).sort(), 'who hears of it').toEqual(['b', 'c'])
       noteRule('A leader keeps progress for exactly its members.')
       expect(state.progress.d, 'progress of d').toBeUndefined()
-      noteInput('the learner d is removed')
+      noteScenario('The learner d is removed.')
       const all = [2, 3] as const
       const taught = leaderState({
         ...settled,
@@ -401,10 +399,10 @@ describe('applyChange', () => {
 
 describe('mayCampaign', () => {
   labTest(
-    'is true for voters without an unapplied change',
+    'is true for a voter whose list of voters is not out of date',
     {
       scenario: 'Members in different situations are asked whether they may start an election.',
-      rule: 'A candidate must be a voter, and know the current voters: no committed change and no snapshot may wait to be applied.',
+      rule: 'A member may stand unless it is no voter, or can tell for certain that its list of voters is about to be replaced.',
       source: 'etcd-io/raft raft.go, promotable and hup',
     },
     () => {

@@ -3,7 +3,7 @@ import { Raft } from '#etcd/given/raft/raft.ts'
 import * as logModule from '#etcd/raft/log.ts'
 import { appendAsLeader, handleAppendRequest, handleAppendResponse, sendAppend } from '#etcd/raft/replication.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
+import { labTest, noteInput, noteRule, noteScenario } from '#testing/lab-test.ts'
 import { logText } from '#testing/simulators/raft/describe-log.ts'
 import { createRandom, seeds } from '#testing/simulators/random.ts'
 import {
@@ -27,7 +27,7 @@ const COMPACTED = { compactedIndex: 10, compactedTerm: 1, entries: entries('2:a 
 
 function noteCompacted(): void {
   noteRule('A log need not begin at index 1. termAt and lastIndex know where its entries are.')
-  noteInput('a snapshot up to index 10 of term 1, and entries 11 to 14 with the terms 2, 2, 4 and 4')
+  noteScenario('The log has a snapshot up to index 10 of term 1, and entries 11 to 14 with the terms 2, 2, 4 and 4.')
 }
 
 describe('comparing logs', () => {
@@ -60,7 +60,7 @@ describe('comparing logs', () => {
     'findConflict returns the first entry that is missing or different, or 0',
     {
       scenario: 'A follower with entries of terms 1, 1 and 2 receives entries from index 2 on.',
-      rule: 'Entries are replaced only from the first conflict on. A delayed message must not shorten the log.',
+      rule: 'The result is the first entry that the log does not have with the same index and term, or 0.',
       source: 'Raft figure 2, AppendEntries rules 3 and 4',
     },
     () => {
@@ -102,11 +102,11 @@ describe('comparing logs', () => {
   )
 
   labTest(
-    'nextIndexAfterConflict skips a whole term',
+    'nextIndexAfterConflict finds the first entry that the follower certainly lacks',
     {
       scenario:
         'A leader has entries of terms 1, 2, 2 and 5. The conflicts are in a term that it has, in one that it does not have, and at the end of a short log.',
-      rule: 'Continue after the last own entry of the conflicting term. Without such an entry, or if the log was too short, continue at conflict.index.',
+      rule: 'The leader continues at the first index at which the conflict proves that the follower lacks its entry.',
       source: 'Raft §5.3',
     },
     () => {
@@ -143,13 +143,13 @@ describe('the follower', () => {
   const replace = {
     scenario:
       'Follower a has entries of terms 1, 2 and 2, all on its disk. The leader of term 3 sends another entry 2, of term 3.',
-    rule: 'An entry that conflicts with a new one is deleted, with all entries after it.',
+    rule: 'The log keeps no entry that the leader certainly lacks.',
     source,
   }
   const twice = {
     scenario:
       'Follower a has entries of the terms 1, 2 and 2, all on its disk. The leader of term 3 replaces entries 2 and 3 with two requests. Only then does the follower write to its disk.',
-    rule: 'A request never raises stableIndex: entry 2 was replaced, and the new one is not on disk yet.',
+    rule: 'Up to stableIndex, the disk has what the log has.',
     source: 'etcd 3.5 raft/log_unstable.go, truncateAndAppend',
   }
   const unconfirmed = {
@@ -160,7 +160,7 @@ describe('the follower', () => {
   }
   const late = {
     scenario: 'Follower a has entries 1, 2 and 3 of its leader. A delayed request with entry 1 arrives once more.',
-    rule: 'Replace only entries that differ: the later entries may be committed. matchIndex covers only the entries of this request.',
+    rule: 'The log loses no entry that the leader may have, too. An answer claims as much as its request proves.',
     source,
   }
 
@@ -178,10 +178,10 @@ describe('the follower', () => {
     const response = { to: 'b', accepted: true, matchIndex: 3, readRound: 3 }
     const unused = { rejectedIndex: 0, conflict: { index: 0, term: 0 } }
     expect(onlyMessage(raft.outbox, 'AppendResponse')).toMatchObject({ ...response, ...unused })
-    noteRule('The new entries are not on disk yet, so stableIndex does not rise.')
+    noteRule('stableIndex is the last entry up to which the disk has what the log has.')
     expect(raft.stableIndex, 'stableIndex').toBe(1)
     noteRule('Every log has the place before the first entry, also an empty one.')
-    noteInput('the log is empty, and the leader sends entry 1')
+    noteScenario('The log is empty, and the leader sends entry 1.')
     const empty = memberState({ leader: 'b' })
     handleAppendRequest(empty, appendRequest({ entries: entries('1:x') }))
     expect(logText(empty.log.entries), 'log of the follower').toBe('1:x')
@@ -208,7 +208,7 @@ describe('the follower', () => {
     'checks the entry before, also in a heartbeat',
     {
       scenario: 'Follower a has entries of terms 1, 2 and 2. The leader of term 3 sends a request without entries.',
-      rule: 'A heartbeat is checked like every request, and deletes nothing. It confirms the log only up to the entry before.',
+      rule: 'A request is accepted if the log has the entry before. It costs no entry that the leader may have, and its answer claims as much as it proves.',
       source: 'Raft §5.3',
     },
     () => {
@@ -226,11 +226,11 @@ describe('the follower', () => {
     },
   )
 
-  labTest('replaces entries of an older leader, and lowers stableIndex', replace, () => {
+  labTest('replaces entries of an older leader, also on its disk', replace, () => {
     const raft = member({ term: 3, leader: 'b', log: '1:x 2:old 2:older', stableIndex: 3 })
     raft.step(appendRequest({ term: 3, prevLogIndex: 1, prevLogTerm: 1, entries: entries('3:new', 2) }))
     expect(logText(raft.inspect().log.entries), 'log of the follower').toBe('1:x 3:new')
-    noteRule('The new entry is not on disk yet, so stableIndex falls to the entry before it.')
+    noteRule('stableIndex is the last entry up to which the disk has what the log has.')
     expect(raft.inspect().stableIndex, 'stableIndex, the last entry on disk').toBe(1)
     expect(logText(raft.ready().entries), 'to be persisted').toBe('3:new')
   })
@@ -240,7 +240,7 @@ describe('the follower', () => {
     {
       scenario:
         'Follower a has a snapshot up to index 10, and entries 11 to 13 on its disk. The leader sends entries 11 to 14. The first two are equal to the follower’s.',
-      rule: 'The log changes from the first conflict on. The entries of the request before that one are there already.',
+      rule: 'After an acceptance, the log is equal to the leader’s up to the last entry of the request.',
       source: 'Raft §5.3',
     },
     () => {
@@ -250,7 +250,7 @@ describe('the follower', () => {
       expect(logText(raft.log.entries), 'log of the follower').toBe('1:x 1:y 3:v 3:w')
       noteRule('An acceptance confirms the log up to the last entry of the request.')
       expect(onlyMessage(raft.outbox, 'AppendResponse')).toMatchObject({ accepted: true, matchIndex: 14 })
-      noteRule('stableIndex falls to the entry before the first one that is replaced.')
+      noteRule('stableIndex is the last entry up to which the disk has what the log has.')
       expect(raft.stableIndex, 'stableIndex').toBe(12)
     },
   )
@@ -269,13 +269,13 @@ describe('the follower', () => {
     expect(raft.inspect().commitIndex, 'commitIndex of the follower').toBeLessThanOrEqual(1)
   })
 
-  labTest('keeps the entries after matching ones: a late message must not shorten the log', late, () => {
+  labTest('takes no harm from a late request', late, () => {
     const raft = member({ leader: 'b', log: '1:x 1:y 1:z' })
     raft.step(appendRequest({ entries: entries('1:x') }))
     expect(logText(raft.inspect().log.entries), 'log of the follower').toBe('1:x 1:y 1:z')
     const response = onlyMessage(raft.inspect().outbox, 'AppendResponse')
     expect(response.matchIndex, 'matchIndex of the answer').toBe(1)
-    noteRule('stableIndex falls only if an entry is replaced.')
+    noteRule('stableIndex is the last entry up to which the disk has what the log has.')
     expect(raft.inspect().stableIndex, 'stableIndex').toBe(3)
   })
 })
@@ -304,7 +304,7 @@ describe('the leader', () => {
       })
 
       noteRule('A new entry follows the last one of the log, which lastIndex finds. An empty command is an entry, too.')
-      noteInput('a snapshot up to index 10; the command "y", and then the command ""')
+      noteScenario('A leader has a snapshot up to index 10. It receives the command "y", and then the command "".')
       const compacted = leaderState({ snapshot: snapshotOf(10, 1) })
       appendAsLeader(compacted, ['y'])
       appendAsLeader(compacted, [''])
@@ -370,10 +370,10 @@ describe('the leader', () => {
   )
 
   labTest(
-    'raises matchIndex, and never lowers it',
+    'learns from an acceptance, and takes no harm from a late one',
     {
       scenario: 'Follower b accepts entries up to 3. Then an older answer, with matchIndex 2, arrives late.',
-      rule: 'matchIndex never decreases.',
+      rule: 'The leader never forgets what a follower has confirmed.',
       source: 'Raft figure 2, "Volatile state on leaders"',
     },
     () => {
@@ -382,7 +382,7 @@ describe('the leader', () => {
       raft.step(appendResponse({ matchIndex: 3 }))
       raft.step(appendResponse({ matchIndex: 2 }))
       expect(raft.inspect().progress.b, 'progress of b').toMatchObject({ matchIndex: 3, nextIndex: 4 })
-      noteRule('When a matchIndex rises, set progressChanged: the commit index may rise, too.')
+      noteRule('progressChanged says that a follower has more than the leader knew.')
       expect(raft.inspect().progressChanged, 'progressChanged').toBe(true)
     },
   )
@@ -392,7 +392,7 @@ describe('the leader', () => {
     {
       scenario:
         'The leader probes b at index 3, and knows already that their logs are equal up to index 2. b accepts a heartbeat with matchIndex 2.',
-      rule: 'Call noteAccepted after every acceptance. Otherwise, the leader may wait for ever for the answer to a lost request.',
+      rule: 'The modes must hear of every acceptance. Otherwise, the leader may wait for ever for the answer to a lost request.',
       source: 'etcd-io/raft tracker/progress.go',
     },
     () => {
@@ -420,8 +420,8 @@ describe('the leader', () => {
       const again = onlyMessage(raft.ready().messages, 'AppendRequest')
       expect(again, 'next request to b').toMatchObject({ to: 'b', prevLogIndex: 1, prevLogTerm: 1 })
       expect(logText(again.entries), 'entries in it').toBe('2:y 2:z 2:w')
-      noteRule('After a refusal, the leader probes from the index that nextIndexAfterConflict finds.')
-      noteInput('the leader has the terms 1, 1, 2 and 2; b refuses index 4 with the conflict { index: 1, term: 1 }')
+      noteRule('After a refusal, the leader probes at the first entry that the follower certainly lacks.')
+      noteScenario('The leader has the terms 1, 1, 2 and 2; b refuses index 4 with the conflict { index: 1, term: 1 }.')
       const state = leaderState({ log: '1:x 1:y 2:z 2:w', progress: progressOf({ a: [4, 5], b: [0, 5], c: [0, 5] }) })
       handleAppendResponse(
         state,
@@ -448,11 +448,11 @@ describe('the leader', () => {
   )
 
   labTest(
-    'never lowers nextIndex to matchIndex or below',
+    'sends no confirmed entry again after a late refusal',
     {
       scenario:
         'The matchIndex of follower b is 3. A refusal for index 4 arrives late: b sent it when its log still ended at index 1.',
-      rule: 'nextIndex is always greater than matchIndex: entries that match need not be sent again.',
+      rule: 'The leader never sends a follower entries again that it has confirmed.',
       source: 'etcd-io/raft tracker/progress.go',
     },
     () => {

@@ -2,7 +2,7 @@ import { describe, expect } from 'vitest'
 import { Raft } from '#etcd/given/raft/raft.ts'
 import * as commitModule from '#etcd/raft/commit.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
+import { labTest, noteInput, noteRule, noteScenario } from '#testing/lab-test.ts'
 import { logText } from '#testing/simulators/raft/describe-log.ts'
 import { appendRequest, appendResponse, entries, leaderState, log, member, progressOf } from './fixtures.ts'
 
@@ -30,7 +30,7 @@ describe('quorumIndex', () => {
         noteInput({ reached })
         expect(quorumIndex(reached), 'the number').toBe(majority)
       }
-      noteRule('Compare numbers as numbers. Without a function that compares, `sort` puts 10 before 2.')
+      noteRule('More than half of the voters must have reached the result, also if a number has two digits.')
       const withTens = [1, 10, 3, 2, 10]
       noteInput({ reached: withTens })
       expect(quorumIndex(withTens), 'the number').toBe(3)
@@ -56,25 +56,28 @@ describe('leaderCommitIndex', () => {
   const leader = { log: log('1:a 2:b 2:c 4:d'), term: 4, commitIndex: 1 }
 
   labTest(
-    'never commits an entry of an older term by counting',
+    'commits what no later leader can overwrite, and nothing else',
     {
       scenario:
-        'Figure 8 of the paper: the leader of term 4 has an entry of term 2, and a majority has it, too. Another leader could still overwrite it.',
-      rule: 'A leader commits only entries of its own term by counting. Older entries are committed together with them.',
+        'A leader of term 4 knows how much of its log each voter has. The others may have entries of leaders that it has never heard of.',
+      rule: 'An entry is committed as soon as no member without it can win an election, and not before.',
       source: 'Raft §5.4.2, figure 8',
     },
     () => {
       const expectCommit = (state: typeof leader, matchIndexes: number[], commitIndex: number) => {
-        noteInput({ log: logText(state.log.entries), firstIndex: state.log.compactedIndex + 1, matchIndexes })
+        const firstIndex = state.log.compactedIndex + 1
+        noteInput({ log: logText(state.log.entries), firstIndex, commitIndex: state.commitIndex, matchIndexes })
         expect(leaderCommitIndex(state, matchIndexes), 'the commit index').toBe(commitIndex)
       }
       expectCommit(leader, [4, 3, 0], 1)
       expectCommit(leader, [4, 4, 0], 4)
 
-      noteRule('The commit index rises to the index that a majority has reached, and no further.')
       const own = { ...leader, log: log('1:a 4:b 4:c 4:d') }
       expectCommit(own, [4, 3, 0], 3)
       expectCommit(own, [4, 4, 2, 2], 2)
+
+      noteRule('One rule decides what is committed. It makes no exception for an entry that all voters have.')
+      expectCommit(leader, [4, 3, 3], 1)
 
       noteRule('A log need not begin at index 1. termAt knows where its entries are.')
       const compacted = { compactedIndex: 10, compactedTerm: 1, entries: entries('2:a 4:b', 11) }
@@ -99,11 +102,11 @@ describe('leaderCommitIndex', () => {
 
 describe('followerCommitIndex', () => {
   labTest(
-    'follows the leader, but only up to lastConfirmed',
+    'covers the entries that are known to be committed, and no others',
     {
       scenario:
-        'The leader has committed entries up to 9. Its message confirms our log up to 6. Our entries after 6 may be wrong.',
-      rule: 'commitIndex = min(leaderCommit, lastConfirmed), and it never decreases.',
+        'A follower has accepted a message with the leader’s commit index. The message confirms a part of its log.',
+      rule: 'The commit index covers every entry of the follower’s own log that is known to be committed, and no other.',
       source: 'Raft figure 2, AppendEntries rule 5',
     },
     () => {
@@ -139,10 +142,9 @@ describe('entriesToApply', () => {
       expect(handedOut(0, 0), 'entries when nothing is committed').toBe('')
 
       noteRule('A log need not begin at index 1. entriesBetween knows where its entries are.')
-      noteInput('a snapshot up to index 10, and entries 11 to 13: 1:a 1:b 1:c')
+      noteScenario('The log has a snapshot up to index 10, and entries 11 to 13: 1:a 1:b 1:c.')
       const compacted = { compactedIndex: 10, compactedTerm: 1, entries: entries('1:a 1:b 1:c', 11) }
       expect(entriesToApply(compacted, 11, 12), 'entries after 11, up to 12').toEqual(entries('1:b', 12))
-      expect(entriesToApply(compacted, 9, 12), 'entries after 9, up to 12').toEqual(entries('1:a 1:b', 11))
     },
   )
 })
@@ -152,7 +154,7 @@ describe('a running member', () => {
     'commits a command when a majority has it on disk, and tells its followers',
     {
       scenario: 'Leader a of three receives a command and writes it to its disk. Then follower b confirms it.',
-      rule: 'An entry is committed when a majority has it on disk.',
+      rule: 'An entry is committed as soon as no crash and no election can remove it.',
       source: 'Raft §5.3',
     },
     () => {
@@ -173,11 +175,11 @@ describe('a running member', () => {
   )
 
   labTest(
-    'commits older entries together with the first entry of its own term',
+    'a new leader commits the entries of its predecessor when that is safe',
     {
       scenario:
         'a has two entries of term 1 that are not committed. It becomes the leader of term 2. b has these two entries, too, and then receives the new leader’s first one.',
-      rule: 'When an entry of the leader’s own term is committed, all entries before it are committed, too.',
+      rule: 'One rule decides what is committed. It makes no exception for terms that follow each other without a gap.',
       source: 'Raft §5.3, §5.4.2, §8; etcd-io/raft raft_paper_test.go TestLeaderCommitPrecedingEntries',
     },
     () => {

@@ -7,7 +7,7 @@ import { encodeRecord, readRecords } from '#etcd/wal/record.ts'
 import * as replayModule from '#etcd/wal/replay.ts'
 import { isNotImplemented } from '#kit/contracts/not-implemented.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
+import { labTest, noteInput, noteRule, noteScenario } from '#testing/lab-test.ts'
 import { refusal } from '#testing/refusal.ts'
 import { logText } from '#testing/simulators/raft/describe-log.ts'
 import { createRandom, seeds } from '#testing/simulators/random.ts'
@@ -38,10 +38,10 @@ describe('encodeRecord', () => {
     },
     () => {
       expect(Buffer.from(encodeRecord(payload('hello'))).toString('hex')).toBe('0500000086a61036f09e7dbd68656c6c6f')
-      noteInput('"hello" as a part of a larger Uint8Array')
+      noteScenario('The payload is "hello", as a part of a larger Uint8Array.')
       const part = Uint8Array.from(payload('say hello again')).subarray(4, 9)
       expect(Buffer.from(encodeRecord(part)).toString('hex')).toBe('0500000086a61036f09e7dbd68656c6c6f')
-      noteInput('a payload of 70,000 bytes')
+      noteScenario('The payload has 70,000 bytes.')
       expect(Buffer.from(encodeRecord(new Uint8Array(70_000))).readUInt32LE(0), 'the length in the header').toBe(70_000)
     },
   )
@@ -71,7 +71,7 @@ describe('readRecords', () => {
       expect(reading(fileOf('one', ''))).toBe('one (empty) | next at 27 of 27')
       noteInput('the payload of the last record is three zeros')
       expect(readRecords(fileOf('one', '\0\0\0'))).toMatchObject({ ok: true, validBytes: 30 })
-      noteInput('one record with a payload of 70,000 bytes')
+      noteScenario('A file has one record, with a payload of 70,000 bytes.')
       expect(readRecords(fileOf('x'.repeat(70_000)))).toMatchObject({ ok: true, validBytes: 70_012 })
       noteRule('The file may be a part of a larger array: then `file.buffer` has more, and it begins at `byteOffset`.')
       noteInput('the file is no Buffer, but a part of a larger Uint8Array')
@@ -100,7 +100,7 @@ describe('readRecords', () => {
     'ignores an end that the file system has filled with zeros',
     {
       scenario: 'After a crash, the file has its full length, but the part that was not synced contains zeros.',
-      rule: 'A record with a wrong checksum is an interrupted write if only zeros follow it.',
+      rule: 'An interrupted write is dropped: nobody was told about it.',
       source: 'etcd server/storage/wal/decoder.go, isTornEntry',
     },
     () => {
@@ -135,11 +135,11 @@ describe('readRecords', () => {
   )
 
   labTest(
-    'reports a wrong checksum unless only zeros follow',
+    'reports all that an interrupted write cannot explain',
     {
       scenario:
         'A record has a wrong checksum. Something other than zeros follows, but no complete record need follow.',
-      rule: 'A wrong checksum is damage if the rest of the file is not blank. The rest begins after the header if the header is wrong, and otherwise after the payload.',
+      rule: 'What no interrupted write can leave behind is damage.',
       source: 'etcd server/storage/wal/decoder.go, isTornEntry',
     },
     () => {
@@ -188,22 +188,23 @@ describe('replay', () => {
         { entries: entries('2:w', 2) },
       ])
       expect(logText(restored.entries), 'the log').toBe('1:x 2:w')
-      noteInput('a record with entries 1 to 3, and one with entries 3 and 4')
+      noteScenario('One record has entries 1 to 3, and the next one entries 3 and 4.')
       const longer = replay([{ entries: entries('1:x 1:y 1:z') }, { entries: entries('2:v 2:w', 3) }])
       expect(logText(longer.entries), 'the log').toBe('1:x 1:y 2:v 2:w')
-      noteInput('entries 1 to 3, and then entry 2 once more, with the same term')
+      noteScenario('The member wrote entries 1 to 3, and then entry 2 once more, with the same term.')
       const again = replay([{ entries: entries('1:x 1:y 1:z') }, { entries: entries('1:y', 2) }])
       expect(logText(again.entries), 'the log').toBe('1:x 1:y')
 
       noteRule('The last hard state that was written counts. A record without one changes neither term nor vote.')
       noteInput('three records: with the hard state of term 1, with that of term 2, and without one')
       expect(restored.hardState, 'the hard state').toEqual(second)
-      noteInput('two records with a hard state of term 2: without a vote, and then with a vote for b')
+      noteScenario('Two records have a hard state of term 2: without a vote, and then with a vote for b.')
       const voted = { ...second, votedFor: 'b' }
       const records = [second, voted].map((hardState) => ({ hardState, entries: [] }))
       expect(replay(records).hardState, 'the hard state').toEqual(voted)
 
       noteRule('Without records, there is no hard state, and the log is empty.')
+      noteScenario('The member has written nothing.')
       expect(replay([])).toEqual({ hardState: undefined, entries: [] })
     },
   )

@@ -142,8 +142,8 @@ describe('replayAfter', () => {
     'reads the whole of a record that has a snapshot',
     {
       scenario:
-        'One record has a snapshot, a hard state and an entry. Its snapshot is an older one, the member’s own, or one from a leader.',
-      rule: 'The snapshot of a record comes before its entries. Whatever it means, the hard state and the entries of that record count.',
+        'One record has a snapshot, a hard state and perhaps an entry. Its snapshot is an older one, the member’s own, or one from a leader.',
+      rule: 'Whatever the snapshot of a record means, the rest of that record counts.',
       source: 'etcd server/storage/wal ReadAll',
     },
     () => {
@@ -153,7 +153,7 @@ describe('replayAfter', () => {
         { start: [4, 1], named: [2, 1], added: wrote('3:x', 6), log: '1:e 3:x' },
         { start: [4, 1], named: [4, 1], added: wrote('3:x', 6), log: '1:e 3:x' },
         { start: [4, 1], named: [5, 1], added: wrote('3:x', 6), log: '1:e 3:x' },
-        { start: [4, 3], named: [4, 3], added: wrote('3:x', 5), log: '3:x' },
+        { start: [4, 3], named: [4, 3], added: wrote(''), log: '' },
       ] as const
       for (const { start, named, added, log } of rows) {
         const record = { ...snapshotRecord(named[0], named[1]), hardState, entries: added.entries }
@@ -243,9 +243,7 @@ describe('replayAfter', () => {
         'when its entry was read, but is void by now',
       ).toBe('an error')
 
-      noteRule(
-        'If the entries read so far include the entry of a snapshot record, the member took that snapshot itself. Nothing is lost.',
-      )
+      noteRule('A snapshot that the member took itself has cost it no entry.')
       const own = [wrote('1:a 1:b 1:c'), snapshotRecord(2, 1)]
       expect(shown(0, 0, own), 'a snapshot of its own, whose entries are all in the log').toBe('1:a 1:b 1:c')
     },

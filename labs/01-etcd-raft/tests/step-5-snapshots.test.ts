@@ -6,7 +6,7 @@ import { lastIndex, lastTerm, type RaftLog } from '#etcd/raft/log.ts'
 import * as snapshotModule from '#etcd/raft/snapshot.ts'
 import { replaceLog } from '#etcd/raft/snapshot.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
+import { labTest, noteInput, noteRule, noteScenario } from '#testing/lab-test.ts'
 import { logText } from '#testing/simulators/raft/describe-log.ts'
 import {
   appendRequest,
@@ -73,7 +73,7 @@ describe('compacting the log', () => {
       noteInput('the snapshot is at 2, and compactIndex at 4')
       raft.compact(snapshotOf(2, 1), 4)
       expect(shownLog(raft.inspect().log), 'the snapshot ends at 2').toBe('deleted up to 2 of term 1, holds 1:c 1:d')
-      noteInput('four entries are committed and three applied; the snapshot and compactIndex are at 4')
+      noteScenario('Four entries are committed, and three applied. The snapshot and compactIndex are at 4.')
       const early = member({ log: '1:a 1:b 1:c 1:d', commitIndex: 4, appliedIndex: 3 })
       early.compact(snapshotOf(4, 1), 4)
       expect(shownLog(early.inspect().log), 'applied up to 3').toBe('deleted up to 3 of term 1, holds 1:d')
@@ -96,7 +96,7 @@ describe('compacting the log', () => {
       expect(shownLog(raft.inspect().log)).toBe('deleted up to 3 of term 1, holds 1:d')
       noteRule('raft.snapshot is the newest snapshot, because followers may need it.')
       expect(raft.inspect().snapshot, 'raft.snapshot').toEqual(snapshotOf(4, 1))
-      noteInput('the first snapshot ends at index 1, and compactIndex is 0')
+      noteScenario('A member has one entry. Its first snapshot ends at index 1, and compactIndex is 0.')
       const young = member({ log: '1:a', commitIndex: 1 })
       young.compact(snapshotOf(1, 1), 0)
       expect(young.inspect().snapshot, 'raft.snapshot').toEqual(snapshotOf(1, 1))
@@ -360,11 +360,11 @@ describe('the follower', () => {
   )
 
   labTest(
-    'keeps its log if it matches the snapshot',
+    'loses nothing by a snapshot that it does not need',
     {
       scenario:
         'Follower a has entries of terms 1, 2 and 2, and the first one is committed and on its disk. It receives a snapshot up to index 2 of term 2.',
-      rule: 'If an existing entry has the same index and term as the snapshot’s last, retain the entries following it.',
+      rule: 'The log loses no entry that the leader may have, too.',
       source: 'Raft figure 13, InstallSnapshot rule 6',
     },
     () => {
@@ -396,7 +396,7 @@ describe('the follower', () => {
     'ignores a snapshot that is older than its log',
     {
       scenario: 'Follower a has committed four entries. An old snapshot up to 3 arrives late.',
-      rule: 'A snapshot that ends at or before our commit index changes nothing.',
+      rule: 'A late snapshot undoes nothing.',
       source: 'etcd-io/raft raft.go handleSnapshot, restore',
     },
     () => {
@@ -405,7 +405,7 @@ describe('the follower', () => {
         'deleted up to 4 of term 1, holds 1:e': { snapshot: snapshotOf(4, 1), log: '1:e' },
       }
       for (const [held, situation] of Object.entries(logs)) {
-        noteRule('A snapshot that ends at or before our commit index changes nothing.')
+        noteRule('A late snapshot undoes nothing.')
         noteInput({ log: held })
         const raft = member({ leader: 'b', commitIndex: 4, electionElapsed: 7, ...situation })
         raft.step(installSnapshot(snapshotOf(3, 1)))

@@ -7,7 +7,7 @@ import * as selectionModule from '#etcd/mvcc/selection.ts'
 import * as versionsModule from '#etcd/mvcc/versions.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
 import { deleteRequest, putRequest, rangeRequest } from '#testing/etcd-requests.ts'
-import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
+import { labTest, noteInput, noteRule, noteScenario } from '#testing/lab-test.ts'
 import { refusal } from '#testing/refusal.ts'
 import { createRandom, seeds } from '#testing/simulators/random.ts'
 
@@ -59,7 +59,7 @@ describe('isInRange', () => {
 describe('versions of a key', () => {
   const story = {
     scenario: 'A key was created at revision 3, changed at 5, deleted at 8 and created again at 9.',
-    rule: 'A read at a revision sees the newest version at or before it.',
+    rule: 'A read at a revision sees the key as it was then.',
     source: 'etcd server/storage/mvcc/key_index.go',
   }
 
@@ -88,12 +88,14 @@ describe('versions of a key', () => {
   labTest('begin with 1 when the key is created', story, () => {
     noteRule('A new key is created at this revision, with version 1. Its value and lease are those of the put.')
     const put = { key: 'k', value: 'v', lease: '7' }
+    noteScenario('A key that does not exist is put.')
     noteInput({ put, revision: 3 })
     expect(nextKeyValue(undefined, put, 3)).toEqual({ ...put, createRevision: 3, modRevision: 3, version: 1 })
 
-    noteRule('An existing key keeps its createRevision, and its version rises by one. All else is new.')
+    noteRule('createRevision and modRevision are those of the key’s first and last put, and version counts its puts.')
     const previous = { ...put, createRevision: 3, modRevision: 5, version: 2 }
     const again = { key: 'k', value: '', lease: '0' }
+    noteScenario('A key that exists is put again.')
     noteInput({ previous, put: again, revision: 7 })
     expect(nextKeyValue(previous, again, 7)).toEqual({ ...again, createRevision: 3, modRevision: 7, version: 3 })
   })
@@ -203,7 +205,9 @@ describe('the revision asked for', () => {
       }
       expectRead(0, 'reads at 9')
       expectRead(-1, 'reads at 9')
-      noteRule('The compacted revision is the oldest that can be read, and the store’s revision is the newest.')
+      noteRule(
+        'A read at a revision has the same answer for ever. It is refused only where the store cannot promise that.',
+      )
       expectRead(5, 'reads at 5')
       expectRead(9, 'reads at 9')
       expectRead(4, 'etcdserver: mvcc: required revision has been compacted')
@@ -258,10 +262,10 @@ describe('the store', () => {
       expect(store.revision, 'revision after three puts').toBe(4)
       expect(store.get('a'), 'the key a').toEqual(kv('a', 4, { createRevision: 2, version: 2, value: '3' }))
 
-      noteRule(
-        'All changes of one write get its writeRevision, also after an earlier change has raised store.revision.',
+      noteRule('All changes of one write get the same revision.')
+      noteScenario(
+        'A transaction has changed another key already, so revision and writeRevision are both 7. It puts k.',
       )
-      noteInput({ revision: 7, writeRevision: 7 })
       const written: KeyValue[] = []
       const view = { revision: 7, compactRevision: -1, get: () => undefined, keysIn: () => [] }
       const write = {
@@ -321,12 +325,12 @@ describe('the store', () => {
       for (const ignored of ['ignoreValue', 'ignoreLease']) {
         const store = new MvccStore()
         const request = putRequest('x', '', { [ignored]: true })
-        noteInput(`${ignored} for a key that does not exist`)
+        noteScenario(`A key that does not exist is put with ${ignored}.`)
         expect(
           refusal(() => store.put(request)),
           'the error',
         ).toBe('etcdserver: key not found')
-        noteInput(`${ignored} for a key whose value is empty`)
+        noteScenario(`A key whose value is empty is put with ${ignored}.`)
         store.put(putRequest('x', ''))
         expect(
           refusal(() => store.put(request)),
@@ -390,7 +394,7 @@ describe('the store', () => {
       expect(removePrefix(), 'the response').toEqual({ deleted: 2, prevKvs: [kv('a/1', 4), kv('a/2', 2)] })
       expect(store.revision, 'the revision').toBe(5)
 
-      noteRule('A key that is deleted already does not count. A delete that finds nothing uses no revision.')
+      noteRule('A request that changes nothing deletes 0 keys, and uses no revision.')
       expect(removePrefix(), 'the second response').toEqual({ deleted: 0, prevKvs: [] })
       expect(store.revision, 'the revision').toBe(5)
       noteInput('a/2 is put again, and the prefix is deleted once more')

@@ -6,7 +6,7 @@ import type { Versions } from '#etcd/mvcc/versions.ts'
 import * as versionsModule from '#etcd/mvcc/versions.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
 import { deleteRequest, putRequest, rangeRequest, txnRequest } from '#testing/etcd-requests.ts'
-import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
+import { labTest, noteInput, noteRule, noteScenario } from '#testing/lab-test.ts'
 import { refusal } from '#testing/refusal.ts'
 
 const { checkCompaction, checkTxn, checkWritesOnce, chooseBranch, compareHolds } = withFrozenInputs(txnModule)
@@ -110,7 +110,7 @@ describe('compareHolds', () => {
       expectVerdict(false, compare({ target: 'VALUE', value: '' }), undefined)
       expectVerdict(false, compare({ target: 'VALUE', result: 'NOT_EQUAL', value: 'x' }), undefined)
       noteRule('An empty value is a value.')
-      noteInput('the key exists, and its value is empty')
+      noteScenario('The key exists, and its value is empty.')
       expect(compareHolds(compare({ target: 'VALUE', value: '' }), { ...held, value: '' }), 'VALUE EQUAL ""').toBe(true)
     },
   )
@@ -232,7 +232,7 @@ describe('applyTxn', () => {
       expect(second).toEqual({ succeeded: false, operations: chosen, nested: branches })
 
       noteRule('A nested comparison does not see the changes of earlier operations.')
-      noteInput('put new; then a nested transaction that compares: the modRevision of new is 0')
+      noteScenario('A transaction puts the key new. Then a nested transaction compares: the modRevision of new is 0.')
       const absent = txnRequest({ compare: [compare({ key: 'new', modRevision: 0 })], success: [put('yes')] })
       const { responses } = new MvccStore().txn(txnRequest({ success: [put('new'), { requestTxn: absent }] }))
       expect(responses[1]!.responseTxn?.succeeded, 'whether the nested transaction succeeded').toBe(true)
@@ -337,7 +337,7 @@ describe('compaction', () => {
     'keeps the versions of a key that can still be read',
     {
       scenario: 'A key was put and deleted at different revisions. The store is compacted.',
-      rule: 'Keep all versions after the compacted revision, and the newest one at or before it.',
+      rule: 'As few versions as possible remain, and every read at the compacted revision or later has the same answer as before.',
       source: 'etcd server/storage/mvcc/key_index.go compact',
     },
     () => {
@@ -358,9 +358,7 @@ describe('compaction', () => {
       for (const revision of [5, 7]) expectKept(versions, revision, [5, 8, 10])
       for (const revision of [10, 11]) expectKept(versions, revision, [10])
 
-      noteRule(
-        'If the newest version at or before the revision is a deletion, it stays only if it is at that very revision.',
-      )
+      noteRule('As few versions as possible remain, but a watch from the compacted revision on misses no deletion.')
       expectKept(versions, 8, [8, 10])
       expectKept(versions, 9, [10])
       expectKept([at(3), { revision: 4 }], 4, [4])

@@ -110,9 +110,7 @@ describe('seenEvent', () => {
       }
       expect(seen({ prevKv: true }, put('k', 9)), 'the event of a new key').toEqual(put('k', 9))
 
-      noteRule(
-        'prevKv is the key one revision before the event. It is left out if that revision is below compactRevision.',
-      )
+      noteRule('The watcher gets prevKv exactly if a read could still find it.')
       for (const one of [event, deletion]) {
         expect(seen({ prevKv: true }, one, 8)).toEqual(one)
         expect(seen({ prevKv: true }, one, 9)).toEqual({ type: one.type, kv: one.kv })
@@ -137,7 +135,7 @@ describe('stepWatcher', () => {
   )
 
   labTest(
-    'passes each event through seenEvent, and keeps the request',
+    'shows each event as the request asks, and keeps the request',
     {
       scenario:
         'The store is compacted at 4. A watcher of all keys asks for prevKv, and has the filter NODELETE. Revision 4 puts a, and revision 5 deletes b and puts a again.',
@@ -161,18 +159,17 @@ describe('stepWatcher', () => {
   )
 
   labTest(
-    'moves its position also without events',
+    'skips nothing, and is safe from compaction, also if its keys do not change',
     {
-      scenario: 'A watcher of key "z" receives revisions 4 to 6. Then there are no more changes up to 9.',
-      rule: 'The position moves to just after the last change, also if no event was for this watcher. Only if there are no changes does it move to just after history.revision.',
+      scenario:
+        'A watcher of key "z" is at revision 4, and the store at 9. It gets a part of the history in which only other keys change, or there are no changes.',
+      rule: 'A watcher misses no event, and no compaction ends its watch if that can be avoided.',
       source: 'etcd server/storage/mvcc/watchable_store.go',
     },
     () => {
       const watcher = watcherAt(4, { key: 'z' })
       const changes = [change(4, 'a'), change(6, 'b')]
-      noteInput('history.revision is 9, and the last of history.changes has revision 6')
       expect(told(watcher, { revision: 9, compactRevision: -1, changes })).toBe(' | next 7')
-      noteInput('history.revision is 9, and history.changes is empty')
       expect(told(watcher, { revision: 9, compactRevision: -1, changes: [] })).toBe(' | next 10')
     },
   )
@@ -182,7 +179,7 @@ describe('stepWatcher', () => {
     {
       scenario:
         'A watcher with the next revision 6 receives a history that begins at 4. Another watcher waits for revision 20.',
-      rule: 'An event is reported at most once, so the position never decreases.',
+      rule: 'A client gets no event twice, and none from before its start.',
       source: 'etcd, "API guarantees", Watch',
     },
     () => {

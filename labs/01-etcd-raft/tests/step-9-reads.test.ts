@@ -1,108 +1,103 @@
 import { describe, expect } from 'vitest'
+import type { MemberId } from '#etcd/given/raft/messages.ts'
 import { Raft } from '#etcd/given/raft/raft.ts'
-import { beginRead, noteReadRound, releaseReads } from '#etcd/raft/read-index.ts'
+import { beginRead, releaseReads } from '#etcd/raft/read-index.ts'
 import { expectSameItems } from '#testing/by-meaning.ts'
 import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
-import { appendResponse, leaderState, onlyMessage, progressAt, progressOf } from './fixtures.ts'
+import { appendResponse, leaderState, progressAt, progressOf, settle } from './fixtures.ts'
 
 const committed = { log: '1:x 2:', commitIndex: 2 }
+const source = "Ongaro's thesis §6.4"
 
-describe('beginRead', () => {
-  const story = {
-    scenario:
-      'Leader a of term 2 has committed entries up to index 2. It receives a read from follower b, or two of its own.',
-    rule: 'Store the commit index, and start a round of heartbeats to check that we are still the leader.',
-    source: "Ongaro's thesis §6.4",
+/** An append request that a member can answer. Request 1 is the first one that it has got. */
+interface Request {
+  readonly number: number
+  readonly to: MemberId
+  readonly readRound: number
+}
+
+/** Leader a, as its clients and the other members see it. It tells a failed test what has happened so far. */
+function leaderOf(situation: Parameters<typeof leaderState>[0] = {}) {
+  const state = leaderState({ ...committed, ...situation })
+  const raft = new Raft(state)
+  const events: string[] = []
+  const requests: Request[] = []
+  const released: string[] = []
+  const requestsTo = (id: MemberId) => requests.filter(({ to }) => to === id)
+
+  function work(): void {
+    for (const { reads, messages } of settle(raft)) {
+      for (const { context, index } of reads) released.push(`${context} for a at index ${index}`)
+      for (const message of messages) {
+        const { type, to } = message
+        if (type === 'ReadIndexResponse') released.push(`${message.context} for ${to} at index ${message.index}`)
+        if (type === 'AppendRequest')
+          requests.push({ number: requestsTo(to).length + 1, to, readRound: message.readRound })
+      }
+    }
   }
 
-  labTest('stores the commit index and starts a round', story, () => {
-    const raft = leaderState(committed)
-    beginRead(raft, 'r1', 'b')
-    expect(raft.pendingReads, 'pendingReads').toEqual([{ context: 'r1', from: 'b', index: 2, round: 1 }])
-    noteRule('The leader itself has answered the new round, and no other member has.')
-    const { a, b, c } = raft.progress
-    const rounds = { a: a!.readRound, b: b!.readRound, c: c!.readRound }
-    expect(rounds, 'the round that each has answered').toEqual({ a: 1, b: 0, c: 0 })
-    noteRule('The heartbeats of the new round must go out at once: set mustAnnounce.')
-    expect(raft.mustAnnounce, 'mustAnnounce').toBe(true)
-  })
+  return {
+    state,
+    read(context: string, from: MemberId = 'a') {
+      events.push(`${from} asks for read ${context}`)
+      if (from === 'a') raft.readIndex(context)
+      else raft.step({ type: 'ReadIndexRequest', from, to: 'a', term: 2, context })
+    },
+    tick() {
+      events.push('a heartbeat is due')
+      raft.tick()
+    },
+    /** Lets the leader send. Returns a function that finds the newest request to a member, as of now. */
+    send() {
+      events.push('a sends')
+      work()
+      const sent = [...requests]
+      return (id: MemberId): Request => {
+        noteInput(events.join('; '))
+        const request = sent.findLast(({ to }) => to === id)
+        expect(request !== undefined, `whether ${id} has got a request, without waiting for a heartbeat`).toBe(true)
+        return request!
+      }
+    },
+    answer({ number, to, readRound }: Request, matchIndex = 2) {
+      events.push(`${to} answers its request ${number}`)
+      raft.step(appendResponse({ from: to, matchIndex, readRound }))
+    },
+    /** Checks the reads that were released since the last check. */
+    expectReleased(...reads: string[]) {
+      work()
+      noteInput(events.join('; '))
+      expectSameItems(released.splice(0), reads, 'the reads that are released now')
+    },
+  }
+}
 
+describe('beginRead', () => {
   labTest(
-    'does not wait for entries that are not committed',
+    'lets a read wait',
     {
-      scenario:
-        'Leader a of term 2 has four entries, of which two are committed and one is applied. It receives a read.',
-      rule: 'A read stores the commit index: it must see all writes that may have been confirmed, and need not see others.',
-      source: "Ongaro's thesis §6.4",
+      scenario: 'Leader a of three has committed its whole log. Follower b asks for a read.',
+      rule: 'The leader may have been replaced, so the read waits in pendingReads.',
+      source,
     },
     () => {
-      const raft = new Raft(leaderState({ log: '1:x 2: 2:y 2:z', commitIndex: 2, appliedIndex: 1 }))
-      raft.readIndex('r1')
-      expect(raft.inspect().pendingReads, 'reads that wait').toEqual([{ context: 'r1', from: 'a', index: 2, round: 1 }])
-    },
-  )
-
-  labTest('gives each read its own round', story, () => {
-    const raft = new Raft(leaderState(committed))
-    raft.readIndex('r1')
-    noteRule(
-      'Each read starts a new round, because answers to an older one may have been sent before the read arrived.',
-    )
-    raft.readIndex('r2')
-    expect(raft.inspect().pendingReads.map(({ context, round }) => `${context} ${round}`)).toEqual(['r1 1', 'r2 2'])
-    expect(raft.inspect().readRound, 'readRound').toBe(2)
-  })
-
-  labTest(
-    'waits until the leader has committed an entry of its own term',
-    {
-      scenario:
-        'Leader a of term 2 has just been elected. Its commit index is of term 1, and more entries may be committed. It receives a read. Then b confirms the first entry of term 2.',
-      rule: 'A new leader does not know the latest commit index until an entry of its term is committed.',
-      source: 'Raft §8',
-    },
-    () => {
-      const raft = new Raft(
-        leaderState({ log: '1:x 2:', commitIndex: 1, progress: progressOf({ a: [2, 3], b: [1, 3], c: [1, 3] }) }),
-      )
-      raft.readIndex('early')
-      expect(raft.inspect(), 'while only term 1 is committed').toMatchObject({
-        pendingReads: [],
-        earlyReads: [{ context: 'early', from: 'a' }],
-        readRound: 0,
-      })
-      raft.step(appendResponse({ matchIndex: 2 }))
-      raft.ready()
-      expect(raft.inspect(), 'once term 2 is, and nobody has answered the round').toMatchObject({
-        earlyReads: [],
-        pendingReads: [{ context: 'early', index: 2, round: 1 }],
-      })
-      noteRule('An early read is only added to earlyReads, with the member that it came from. Nothing else happens.')
-      noteInput('two early reads: one from b, and one of its own')
-      const early = leaderState({ log: '1:x 2:', commitIndex: 1 })
-      beginRead(early, 'one', 'b')
-      beginRead(early, 'two', 'a')
-      expectSameItems(
-        early.earlyReads,
-        [
-          { context: 'one', from: 'b' },
-          { context: 'two', from: 'a' },
-        ],
-        'earlyReads',
-      )
-      expect(early.mustAnnounce, 'mustAnnounce').toBe(false)
+      const raft = leaderState(committed)
+      beginRead(raft, 'r1', 'b')
+      expect(raft.pendingReads, 'pendingReads').toMatchObject([{ context: 'r1', from: 'b' }])
+      expect([...raft.confirmedReads, ...raft.outbox], 'what is answered at once').toEqual([])
     },
   )
 })
 
-describe('noteReadRound and releaseReads', () => {
+describe('noteReadRound', () => {
   labTest(
-    'count answers to this round or a later one',
+    'knows the newest round that a member has answered',
     {
       scenario:
-        'The leader waits for round 3. Follower b answers round 2, then round 3, then the old answer arrives again.',
-      rule: 'The progress of a follower has the highest round that it has answered. A late answer does not lower it.',
-      source: "Ongaro's thesis §6.4",
+        'The leader has sent rounds 2 and 3. b answers round 2, then round 3, and the old answer arrives again.',
+      rule: 'The progress of a member has the newest round that it has answered.',
+      source,
     },
     () => {
       const raft = new Raft(leaderState({ ...committed, readRound: 3 }))
@@ -112,112 +107,175 @@ describe('noteReadRound and releaseReads', () => {
       raft.step(appendResponse({ matchIndex: 2, readRound: 3 }))
       raft.step(appendResponse({ matchIndex: 2, readRound: 2 }))
       expect(roundOf('b'), 'after answers to rounds 3 and 2').toBe(3)
-      noteRule('An answer of a member that has no progress is ignored.')
-      noteInput('x, which is no member, answers round 3')
-      const state = leaderState({ ...committed, readRound: 3 })
-      noteReadRound(state, 'x', 3)
-      expect(state.progress, 'progress').toEqual(leaderState(committed).progress)
+      expect(roundOf('c'), 'the round of c, which has not answered').toBe(0)
     },
   )
+})
 
+describe('releaseReads', () => {
   labTest(
-    'release the reads that a majority has confirmed, in order',
+    'releases a read for which all members have answered',
     {
       scenario:
-        'Reads of rounds 1 to 4 are waiting. The first one came from follower c. Of three members, a and b have answered round 2.',
-      rule: 'When a majority has answered a round, all reads up to this round are confirmed. A follower receives the index for its read.',
-      source: "Ongaro's thesis §6.4",
+        'Read r1 of leader a waits for round 1, and all members have answered round 5. r0 is in confirmedReads.',
+      rule: 'A read that is safe moves to confirmedReads. The reads there stay until the next Ready takes them.',
+      source,
     },
     () => {
-      const progress = {
-        a: progressAt({ matchIndex: 2, nextIndex: 3, readRound: 4 }),
-        b: progressAt({ matchIndex: 2, nextIndex: 3, readRound: 2 }),
-        c: progressAt({ matchIndex: 2, nextIndex: 3, readRound: 0 }),
-      }
-      const pendingReads = [
-        { context: 'one', from: 'c', index: 1, round: 1 },
-        { context: 'two', from: 'a', index: 1, round: 2 },
-        { context: 'three', from: 'a', index: 2, round: 3 },
-        { context: 'four', from: 'a', index: 2, round: 4 },
-      ]
-      const raft = new Raft(leaderState({ ...committed, readRound: 4, progress, pendingReads }))
-      const { reads, messages } = raft.ready()
-      expect(reads, 'the reads of a itself, with the index that they have stored').toMatchObject([
-        { context: 'two', index: 1 },
-      ])
-      expect(onlyMessage(messages, 'ReadIndexResponse')).toMatchObject({ to: 'c', context: 'one', index: 1 })
-      noteRule('A released read leaves pendingReads. The others stay, in order.')
-      const waiting = raft.inspect().pendingReads.map(({ context }) => context)
-      expect(waiting, 'reads that still wait').toEqual(['three', 'four'])
-      expect(raft.ready().reads, 'served once').toEqual([])
-    },
-  )
-
-  labTest(
-    'release several reads at once, when three of five have answered',
-    {
-      scenario:
-        'There are five voters. Two reads of the leader and two of followers wait, and an earlier one is in confirmedReads. First b answers round 4, and then c.',
-      rule: 'A read is confirmed only when a majority of the voters has answered its round or a later one.',
-      source: "Ongaro's thesis §6.4",
-    },
-    () => {
-      const voters = ['a', 'b', 'c', 'd', 'e']
-      const progress = Object.fromEntries(voters.map((id) => [id, progressAt({ readRound: id < 'c' ? 4 : 0 })]))
-      const pendingReads = ['a', 'd', 'a', 'e'].map((from, at) => ({
-        context: `r${at + 1}`,
-        from,
-        index: 2,
-        round: at + 1,
-      }))
+      const progress = Object.fromEntries(['a', 'b', 'c'].map((id) => [id, progressAt({ readRound: 5 })]))
+      const pendingReads = [{ context: 'r1', from: 'a', index: 2, round: 1 }]
       const confirmedReads = [{ context: 'r0', index: 2 }]
-      const raft = leaderState({ ...committed, voters, readRound: 4, progress, pendingReads, confirmedReads })
+      const raft = leaderState({ ...committed, readRound: 5, progress, pendingReads, confirmedReads })
       releaseReads(raft)
-      expect(raft.pendingReads.length, 'reads that wait after the answer of b').toBe(4)
-      raft.progress.c!.readRound = 4
-      releaseReads(raft)
-      expect(raft.pendingReads, 'reads that wait after the answer of c').toEqual([])
-      noteRule('Each own read is added to confirmedReads. Each read of a follower is sent back to that follower.')
-      expectSameItems(
-        raft.confirmedReads.map(({ context }) => context),
-        ['r0', 'r1', 'r3'],
-        'confirmedReads',
-      )
-      const sent = raft.outbox.map(({ type, to }) => `${type} to ${to}`)
-      expectSameItems(sent, ['ReadIndexResponse to d', 'ReadIndexResponse to e'], 'messages')
+      const contexts = raft.confirmedReads.map(({ context }) => context)
+      expectSameItems(contexts, ['r0', 'r1'], 'confirmedReads')
+      expect(raft.pendingReads, 'pendingReads').toEqual([])
+    },
+  )
+})
+
+describe('a read at the leader', () => {
+  labTest(
+    'is released after one round trip, once, to the member that has asked',
+    {
+      scenario: 'a leads a, b and c, and has committed its whole log, up to index 2. The cluster is idle.',
+      rule: 'A read is released as soon as it is certain that no other leader had been elected when it arrived, and only once.',
+      source,
+    },
+    () => {
+      const leader = leaderOf()
+      leader.read('r1')
+      leader.read('r2', 'c')
+      leader.read('r3')
+      const sent = leader.send()
+      leader.expectReleased()
+      leader.answer(sent('b'))
+      leader.expectReleased('r1 for a at index 2', 'r2 for c at index 2', 'r3 for a at index 2')
+      leader.answer(sent('c'))
+      leader.expectReleased()
     },
   )
 
   labTest(
-    'ignore the answers of learners',
+    'is not released by an answer that proves nothing about it',
     {
-      scenario: 'The voters are a, b and c, and the learners are d and e. Both learners answer the round, then b does.',
-      rule: 'Only voters can elect another leader, so only a majority of the voters can confirm that there is none.',
+      scenario: 'a leads a, b and c, and has committed up to index 2. Answers are on their way for a long time.',
+      rule: 'A read is released exactly when it is certain that no other leader had been elected when it arrived.',
+      source,
+    },
+    () => {
+      const leader = leaderOf()
+      leader.tick()
+      const heartbeat = leader.send()
+      leader.read('r1')
+      const first = leader.send()
+      leader.answer(heartbeat('b'))
+      leader.expectReleased()
+
+      leader.tick()
+      leader.read('r2')
+      leader.read('r3', 'b')
+      const second = leader.send()
+      leader.answer(first('b'))
+      leader.expectReleased('r1 for a at index 2')
+
+      noteRule('The reads that still wait stay in pendingReads, in order.')
+      const waiting = leader.state.pendingReads.map(({ context }) => context)
+      expect(waiting, 'pendingReads, after r1 is released').toEqual(['r2', 'r3'])
+
+      noteRule('A read is released exactly when it is certain that no other leader had been elected when it arrived.')
+      leader.answer(second('c'))
+      leader.expectReleased('r2 for a at index 2', 'r3 for b at index 2')
+      leader.read('r4')
+      const third = leader.send()
+      leader.answer(second('b'))
+      leader.expectReleased()
+      leader.answer(third('b'))
+      leader.expectReleased('r4 for a at index 2')
+    },
+  )
+
+  labTest(
+    'needs enough answers of the right members',
+    {
+      scenario: 'a leads the voters a to e, and has committed up to index 2. The learners f and g have no vote.',
+      rule: 'A read is released exactly when the members that have not answered for it cannot have elected another leader.',
       source: "Ongaro's thesis §6.4, §4.2.1",
     },
     () => {
       const all = [2, 3] as const
-      const progress = progressOf({ a: all, b: all, c: all, d: all, e: all })
-      const raft = new Raft(leaderState({ ...committed, learners: ['d', 'e'], progress }))
-      raft.readIndex('r')
-      for (const from of ['d', 'e']) raft.step(appendResponse({ from, matchIndex: 2, readRound: 1 }))
-      expect(raft.ready().reads, 'after both learners').toEqual([])
-      raft.step(appendResponse({ from: 'b', matchIndex: 2, readRound: 1 }))
-      expect(raft.ready().reads, 'after a voter').toMatchObject([{ context: 'r', index: 2 }])
+      const progress = progressOf({ a: all, b: all, c: all, d: all, e: all, f: all, g: all })
+      const leader = leaderOf({ voters: ['a', 'b', 'c', 'd', 'e'], learners: ['f', 'g'], progress })
+      leader.read('r1')
+      const first = leader.send()
+      leader.read('r2')
+      leader.read('r3', 'e')
+      const second = leader.send()
+      for (const id of ['f', 'g', 'b', 'b']) leader.answer(second(id))
+      leader.answer(first('b'))
+      leader.expectReleased()
+      leader.answer(first('c'))
+      leader.answer(second('d'))
+      leader.expectReleased('r1 for a at index 2', 'r2 for a at index 2', 'r3 for e at index 2')
     },
   )
 
   labTest(
-    'a leader alone reads at once',
+    'sees all that may have been confirmed when it arrived, and no more',
     {
-      scenario: 'The cluster has one member.',
-      rule: 'The majority of one is one.',
-      source: "Ongaro's thesis §6.4",
+      scenario:
+        'a leads a, b and c. It has four entries, of which two are committed and one is applied. A request 0 with the other two is on its way to b.',
+      rule: 'The index of a read covers every write that may have been confirmed when the read arrived, and no other.',
+      source,
     },
     () => {
-      const raft = new Raft(leaderState({ ...committed, voters: ['a'], progress: progressOf({ a: [2, 3] }) }))
-      raft.readIndex('r')
-      expect(raft.ready().reads).toMatchObject([{ context: 'r', index: 2 }])
+      const progress = progressOf({ a: [4, 5], b: [2, 5], c: [2, 5] })
+      const leader = leaderOf({ log: '1:x 2: 2:y 2:z', appliedIndex: 1, progress })
+      leader.read('r1')
+      leader.read('r2', 'c')
+      const sent = leader.send()
+      // The answer to an earlier request commits the entries while the reads wait.
+      leader.answer({ ...sent('b'), number: 0, readRound: 0 }, 4)
+      leader.expectReleased()
+      leader.answer(sent('b'), 4)
+      leader.expectReleased('r1 for a at index 2', 'r2 for c at index 2')
+    },
+  )
+
+  labTest(
+    'sees the writes that an earlier leader has confirmed',
+    {
+      scenario:
+        'a has just been elected in term 2. Its log has the terms 1 1 2, and its commit index is 1. The old leader may have confirmed entry 2. The first answer of b confirms two entries, and its later ones all three.',
+      rule: 'A read sees every write that was confirmed before it arrived, also by an earlier leader.',
+      source: 'Raft §8',
+    },
+    () => {
+      const progress = progressOf({ a: [3, 4], b: [1, 4], c: [1, 4] })
+      const leader = leaderOf({ log: '1:x 1:y 2:', commitIndex: 1, progress })
+      leader.read('r1', 'c')
+      leader.read('r2')
+      leader.tick()
+      const sent = leader.send()
+      leader.answer(sent('b'), 2)
+      leader.expectReleased()
+      leader.answer(sent('b'), 3)
+      leader.answer(leader.send()('b'), 3)
+      leader.expectReleased('r1 for c at index 3', 'r2 for a at index 3')
+    },
+  )
+
+  labTest(
+    'needs no answer in a cluster of one',
+    {
+      scenario: 'a is the only voter, and has committed up to index 2.',
+      rule: 'A read waits for no answer that it does not need.',
+      source,
+    },
+    () => {
+      const leader = leaderOf({ voters: ['a'], progress: progressOf({ a: [2, 3] }) })
+      leader.read('r1')
+      leader.expectReleased('r1 for a at index 2')
     },
   )
 })

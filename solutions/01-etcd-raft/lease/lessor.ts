@@ -1,10 +1,10 @@
 /**
  * Leases: keys that are deleted when their client stops renewing.
  *
- * All members agree, through the log, on which leases exist and which keys are attached to them. A lease also ends
- * through the log. But only the leader's clock decides *when* it ends. A renewal only changes the time on the leader's
- * clock, so it needs no write. A new leader does not know about renewals and gives every lease its full time again. So
- * a lease may live longer than its TTL, but never shorter.
+ * Each member has a lessor. Grants, revocations and changes of keys come through the log, so all members see them.
+ * Renewals are too frequent for that: only the member that leads at that moment hears of them.
+ *
+ * Guarantee: a lease may live longer than its TTL, but never shorter.
  * Source: etcd 3.5 `server/lease/lessor.go`.
  */
 
@@ -100,13 +100,17 @@ export class Lessor {
   }
 
   /**
-   * Tells whether this member is the leader now. It is called again and again, also when nothing has changed. Only the
-   * leader's clock counts, and a new leader does not know which leases the old one has renewed. So each lease gets its
-   * full time again, once, when this member becomes the leader.
+   * Tells whether this member is the leader now. It is called again and again, also when nothing has changed.
    *
-   * @lab 1.10 Start the leases again on a new leader
+   * No lease may end before its TTL has passed since its last renewal, whichever member has received that renewal. But
+   * a lease that nobody renews must end, as early as this member can be sure.
+   *
+   * Example: a lease of 10 seconds was granted an hour ago. Now the leader crashes, and this member is elected.
+   *
+   * @lab 1.10 Take over the leases as the leader
    */
   setLeader(isLeader: boolean, nowMs: number): void {
+    // The old leader may have renewed any lease a moment ago. So each gets its full time again, once.
     if (isLeader && !this.#isLeader) {
       for (const lease of this.#leases.values()) lease.expiresAtMs = nowMs + lease.ttl * 1000
     }
@@ -114,12 +118,13 @@ export class Lessor {
   }
 
   /**
-   * The IDs of the leases that the leader must revoke, because their time is over: a lease of 5 seconds that starts at
-   * 1000 ms is over at 6000 ms. Only the leader's clock counts.
+   * The IDs of the leases of which this member knows that their time is over: a lease of 5 seconds that starts at 1000
+   * ms is over at 6000 ms. The caller proposes to revoke them. That may fail, so they exist until `revoke` is called.
    *
    * @lab 1.10 Find expired leases
    */
   expired(nowMs: number): string[] {
+    // A follower hears of no renewals.
     if (!this.#isLeader) return []
     return [...this.#leases.values()].filter((lease) => lease.expiresAtMs <= nowMs).map((lease) => lease.id)
   }

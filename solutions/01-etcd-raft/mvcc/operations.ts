@@ -18,10 +18,14 @@ import { selectKvs } from './selection.ts'
 import { nextKeyValue } from './versions.ts'
 
 /**
- * Reads a range at `request.revision`; 0 or less means the newest revision. Throws `etcdErrors.futureRevision()` if the
- * store has not reached the revision yet, and `etcdErrors.compacted()` if it is below the compacted revision. The
- * compacted revision itself can still be read. Collect the key-values in key order and pass them to `selectKvs`, which
- * makes the response.
+ * Reads a range as it was at `request.revision`; 0 or less means the newest revision. `selectKvs` makes the response
+ * from the key-values that existed then, in key order.
+ *
+ * A read at a given revision has the same answer for ever, or fails. Where the store cannot promise that, throw
+ * `etcdErrors.futureRevision()` or `etcdErrors.compacted()`.
+ *
+ * Example: a client reads a list in two pages, both at revision 7. In between, others delete one key and create
+ * another. The client notices neither.
  *
  * @lab 1.6 Read a range at a revision
  */
@@ -38,9 +42,11 @@ export function applyRange(store: StoreView, request: RangeRequest): RangeRespon
 }
 
 /**
- * Puts a key at the revision of this write, `store.writeRevision`. With `ignoreValue` or `ignoreLease`, the key keeps
- * its value or its lease; if it does not exist, throws `etcdErrors.keyNotFound()`. With `prevKv`, the response contains
- * the previous key-value, if there was one. The caller has checked that the lease exists.
+ * Puts a key, as one of the changes of this write. A transaction may have made others before it.
+ *
+ * With `ignoreValue` or `ignoreLease`, the key keeps its value or its lease; if it does not exist, throws
+ * `etcdErrors.keyNotFound()`. With `prevKv`, the response contains the previous key-value, if there was one. The caller
+ * has checked that the lease exists.
  *
  * @lab 1.6 Put a key
  */
@@ -54,13 +60,18 @@ export function applyPut(store: StoreWrite, request: PutRequest): PutResponse {
 }
 
 /**
- * Deletes every existing key in the range and returns their number. With `prevKv`, the response contains the deleted
- * key-values in key order; otherwise, `prevKvs` is empty. Call `store.delete` only for keys that exist, so that a write
- * that deletes nothing uses no revision.
+ * Deletes the keys of a range, and returns how many there were. With `prevKv`, the response contains the deleted
+ * key-values in key order; otherwise, `prevKvs` is empty.
+ *
+ * Every call of `store.delete` is a change: it uses the write's revision, and watchers get an event. A request that
+ * changes nothing must cause neither.
+ *
+ * Example: a client gets no answer, and sends the same request again.
  *
  * @lab 1.6 Delete a range
  */
 export function applyDeleteRange(store: StoreWrite, request: DeleteRangeRequest): DeleteRangeResponse {
+  // `keysIn` also has keys that are deleted already.
   const deleted = [...store.keysIn(request)].flatMap((key) => store.get(key) ?? [])
   for (const { key } of deleted) store.delete(key)
   return { deleted: deleted.length, prevKvs: request.prevKv ? deleted : [] }

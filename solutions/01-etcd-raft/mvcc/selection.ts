@@ -18,17 +18,11 @@ export type Selection = Pick<
 >
 
 /**
- * Makes the response to a Range request from the key-values in its range. `found` is in key order. Do this in order,
- * without changing `found`:
+ * Makes the response to a Range request from the key-values in its range. `found` is in key order, and stays as it is.
+ * `count` is the number of all of them. The limit comes after filtering and sorting, and `more` says that it has
+ * removed some. With `countOnly`, there are no `kvs`, and `more` is false. With `keysOnly`, the values are empty.
  *
- * 1. `count` is the number of all key-values in `found`. With `countOnly`, return only this: no `kvs`, and `more`
- *    is false.
- * 2. Filter by the four revision bounds. They are inclusive, and 0 means no bound.
- * 3. Sort by `sortTarget`. The order NONE means ascending. Key-values that are equal stay in key order.
- * 4. Keep the first `limit` key-values; 0 means no limit. `more` is true if the limit removed some.
- * 5. With `keysOnly`, replace the values by empty strings.
- *
- * @lab 1.6 Filter, sort and limit
+ * @written 1.6 Filter, sort and limit
  */
 export function selectKvs(found: readonly KeyValue[], selection: Selection): RangeResponse {
   const count = found.length
@@ -39,7 +33,7 @@ export function selectKvs(found: readonly KeyValue[], selection: Selection): Ran
   return { kvs, more: limited.length < kept.length, count }
 }
 
-/** @solution-only */
+/** The bounds are inclusive, and 0 means no bound. */
 function revisionFilter(bounds: Selection): (kv: KeyValue) => boolean {
   const within = (revision: number, min: number, max: number) => revision >= min && (max === 0 || revision <= max)
   return (kv) =>
@@ -47,7 +41,7 @@ function revisionFilter(bounds: Selection): (kv: KeyValue) => boolean {
     within(kv.createRevision, bounds.minCreateRevision, bounds.maxCreateRevision)
 }
 
-/** @solution-only */
+/** The order NONE means ascending. Key-values that are equal stay in key order. */
 function sorted(kvs: KeyValue[], { sortTarget, sortOrder }: Selection): KeyValue[] {
   if (sortTarget === 'KEY' && sortOrder === 'NONE') return kvs
   const field = SORT_FIELDS[sortTarget]

@@ -34,9 +34,9 @@ const ABSENT = { createRevision: 0, modRevision: 0, version: 0, lease: '0' } as 
  * - If the key does not exist (`kv` is undefined), its version, revisions and lease count as 0 (`ABSENT`). It has no
  *   value, so every comparison of its value is false, even NOT_EQUAL.
  * - If the comparison has no value to compare with, it is 0, or an empty string for VALUE.
- * - Lease IDs are decimal strings. Compare them as numbers, with `BigInt`.
+ * - Lease IDs are decimal strings. They are compared as numbers.
  *
- * @lab 1.7 Compare a key
+ * @written 1.7 Compare a key
  */
 export function compareHolds(compare: Compare, kv: KeyValue | undefined): boolean {
   if (compare.target === 'VALUE') {
@@ -55,7 +55,6 @@ export function compareHolds(compare: Compare, kv: KeyValue | undefined): boolea
   }
 }
 
-/** @solution-only */
 function relates<Value extends string | number | bigint>(have: Value, result: Compare['result'], want: Value): boolean {
   switch (result) {
     case 'EQUAL':
@@ -245,7 +244,7 @@ function clash(puts: readonly string[], deletes: readonly ByteRange[]): boolean 
  * Checks whether the store may be compacted at `revision`. Throws `etcdErrors.compacted()` if it was already compacted
  * at this revision or a later one, and `etcdErrors.futureRevision()` if the store has not reached the revision yet.
  *
- * @lab 1.7 Check a compaction
+ * @written 1.7 Check a compaction
  */
 export function checkCompaction(store: Pick<StoreView, 'revision' | 'compactRevision'>, revision: number): void {
   if (revision <= store.compactRevision) throw etcdErrors.compacted()

@@ -11,9 +11,14 @@ import type { RaftState } from '#etcd/given/raft/state.ts'
 import { quorumIndex } from './commit.ts'
 
 /**
- * Whether there is a leader that works, as far as we can tell: we are the leader, or we know a leader and have heard
- * from it less than `timing.electionTicks` ticks ago. That is the minimum election timeout; our own random one may be
- * longer. Thesis §4.2.3.
+ * Whether there is a leader that works, as far as we can tell. It may be this member. While this is true, we help no
+ * candidate.
+ *
+ * A leader counts as working until it has been silent for so long that some follower's election timeout can be over.
+ * Each follower has its own random timeout, of at least `timing.electionTicks` ticks.
+ *
+ * Example: the leader crashes, and b asks for votes after 10 ticks. Our own timeout is 17 ticks, but b must not have to
+ * wait for it. Nor must it wait for a member that has just started. Thesis §4.2.3.
  *
  * @lab 1.11 Check whether we hear from a leader
  */
@@ -32,7 +37,7 @@ export function hearsFromLeader(raft: RaftState): boolean {
  *
  * Thesis §4.2.3.
  *
- * @lab 1.11 Ignore requests that would disturb a working leader
+ * @written 1.11 Ignore requests that would disturb a working leader
  */
 export function isDisturbance(raft: RaftState, request: VoteRequest | PreVoteRequest): boolean {
   if (request.term <= raft.term || !hearsFromLeader(raft)) return false
@@ -41,13 +46,16 @@ export function isDisturbance(raft: RaftState, request: VoteRequest | PreVoteReq
 }
 
 /**
- * Whether this leader has had no answer from a majority for at least `timing.electionTicks` ticks. `leaderTicks` is the
- * current tick, and `heardAt` has the tick at which each voter last answered. A voter that has never answered counts as
- * tick 0, and the leader itself as the current tick. Thesis §6.2.
+ * Whether this leader must step down, because the members that it was in touch with less than `timing.electionTicks`
+ * ticks ago could not commit an entry. `leaderTicks` is the current tick, and `heardAt` has the tick of each member's
+ * last answer. A member that has never answered counts as tick 0.
+ *
+ * Example: a leads a, b and c. b answers all the time, and c has been down for an hour. a stays. Thesis §6.2.
  *
  * @lab 1.11 Notice that no majority answers
  */
 export function hasLostQuorum(raft: RaftState): boolean {
+  // The leader sends itself no messages, but it is one of the majority.
   const heardAt = raft.voters.map((id) => (id === raft.id ? raft.leaderTicks : (raft.heardAt[id] ?? 0)))
   return raft.leaderTicks - quorumIndex(heardAt) >= raft.timing.electionTicks
 }

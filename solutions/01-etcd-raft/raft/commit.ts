@@ -2,13 +2,11 @@
  * The commit index: up to which entry the log can never change again. Committed entries may be applied, and their
  * clients answered.
  *
- * An entry of the leader's own term is committed when a majority has it on disk, and all entries before it are
- * committed with it. Entries of older terms are never committed by counting: figure 8 of the paper shows one that was
- * on a majority and is still overwritten.
- *
- * From this follows State Machine Safety: no two members apply different entries at the same index.
+ * Guarantees: every future leader has every committed entry, and a committed entry stays committed. From this follows
+ * State Machine Safety: no two members apply different entries at the same index.
  * Source: Raft §5.3, §5.4.2; etcd 3.5 `raft/raft.go` (`maybeCommit`).
  */
+import { coversEarlierLeaders } from '#etcd/given/raft/earlier-leaders.ts'
 import type { Entry } from '#etcd/given/raft/messages.ts'
 import type { RaftState } from '#etcd/given/raft/state.ts'
 import { entriesBetween, type RaftLog, termAt } from './log.ts'
@@ -26,25 +24,41 @@ export function quorumIndex(reached: readonly number[]): number {
 }
 
 /**
- * The leader's new commit index: the index that a majority has reached, if the entry there is of the leader's own term.
- * Otherwise the commit index stays as it is. It never decreases. `matchIndexes` has one number for each voter. Raft
- * §5.4.2.
+ * The leader's new commit index. Clients are told "done" for all entries up to it, so no later leader may overwrite one
+ * of them, whichever members crash. It rises as soon as that is certain, and it never decreases.
  *
- * @lab 1.3 Commit only entries of the leader's own term
+ * Example: the leader of term 4 has the commit index 1, and its four entries have the terms 1 2 2 4.
+ *
+ *     matchIndexes 4, 3, 0  → 1   (the guide shows how an entry on a majority can still be lost)
+ *     matchIndexes 4, 4, 0  → 4
+ *
+ * Find one short and cautious rule, as Raft has it. It makes no exception for an entry that all voters have, or for
+ * terms that follow each other without a gap. Raft §5.4.2.
+ *
+ * @param matchIndexes for each voter, also the leader: up to this index, it has the leader's entries on its disk
+ *
+ * @lab 1.3 Decide which entries can no longer be lost
  */
 export function leaderCommitIndex(
   leader: { readonly log: RaftLog; readonly term: number; readonly commitIndex: number },
   matchIndexes: readonly number[],
 ): number {
   const held = quorumIndex(matchIndexes)
+  // A majority that has an entry of our term refuses every candidate that lacks it. An entry of an older term gives no
+  // such protection (figure 8), so it is committed only together with one of ours.
   const advances = held > leader.commitIndex && termAt(leader.log, held) === leader.term
   return advances ? held : leader.commitIndex
 }
 
 /**
- * A follower's new commit index: the leader's, but at most `lastConfirmed`. That is the last entry that the leader's
- * message confirms. Entries after it in our log may be leftovers of an older leader. The commit index never decreases.
- * Raft figure 2, AppendEntries, rule 5.
+ * A follower's new commit index, after it has accepted a message of the leader. It covers every entry of our log that
+ * is now known to be committed, and no other. Messages may arrive late and in any order. Raft §5.3.
+ *
+ * Example: our log has 8 entries, of which 7 and 8 came from an earlier leader. The leader has committed 9.
+ *
+ * @param commitIndex ours, before the message
+ * @param leaderCommit the leader's, when it sent the message
+ * @param lastConfirmed the message proves that our log is equal to the leader's up to this index
  *
  * @lab 1.3 Follow the leader's commit index
  */
@@ -53,9 +67,9 @@ export function followerCommitIndex(commitIndex: number, leaderCommit: number, l
 }
 
 /**
- * The entries that are committed but not yet applied, in order, as far as the log has them.
+ * The entries that are committed but not yet applied, in order.
  *
- * @lab 1.3 Find the entries to apply
+ * @written 1.3 Find the entries to apply
  */
 export function entriesToApply(log: RaftLog, appliedIndex: number, commitIndex: number): Entry[] {
   return entriesBetween(log, appliedIndex + 1, commitIndex)
@@ -71,7 +85,7 @@ export function advanceCommit(raft: RaftState): void {
   raft.mustAnnounce = true
 }
 
-/** Whether the leader has committed an entry of its own term. Only then does it know the latest commit index. Raft §8. */
+/** For steps 1.9 and 1.13: whether the leader's commit index is certain to cover all that earlier leaders have committed. */
 export function knowsCommitted(raft: RaftState): boolean {
-  return termAt(raft.log, raft.commitIndex) === raft.term
+  return coversEarlierLeaders(raft)
 }

@@ -1,9 +1,8 @@
 /**
  * Lease reads: the leader answers reads without a round of heartbeats. Off by default, because this trusts clocks.
  *
- * With check-quorum, a member that has heard from the leader votes for nobody else for an election timeout. So after
- * answers from a majority, the leader knows that nobody can replace it for that time, counted from when it *sent* the
- * heartbeat that they answered. This time is its lease. Until the lease ends, it answers reads immediately.
+ * With check-quorum, a member that has heard from the leader votes for nobody else for an election timeout. So there
+ * are times at which the leader knows that nobody can have replaced it. Such a time is its lease.
  *
  * This is correct only if all clocks run at about the same speed and no member is paused. A leader whose clock is too
  * slow still trusts its lease when the others have already elected a new leader, and answers with old data.
@@ -15,20 +14,22 @@ import { knowsCommitted, quorumIndex } from './commit.ts'
 import { beginRead } from './read-index.ts'
 
 /**
- * Whether the leader's lease is still valid, so that nobody else can be the leader yet.
+ * Whether it is certain that no other leader can have been elected by now. These are the facts:
  *
- * - Find the highest round that a majority of the voters has answered: `readRound` in their progress.
- * - Take the newest of `leaseRounds` up to that round. Without one there is no lease.
- * - The lease is valid if this round was sent less than `electionTicks - 1` ticks ago, counted in `leaderTicks`. The
- *   one tick less is for rounding, because the ticks of other members fall between ours.
- * - After `hasSentTimeoutNow` there is no lease: another member may start an election at any time.
+ * - A member that receives a request of ours promises to vote for nobody else for `timing.electionTicks` ticks. Its
+ *   ticks fall between ours, so count on one less: with 10, a promise from tick 12 holds at tick 20, and not at 21.
+ * - Requests and answers may be on their way for any time.
+ * - `readRound` in a member's progress is the newest round that it has answered. `leaseRounds` says when the rounds of
+ *   recent heartbeats were sent, in `leaderTicks`. Reads start rounds, too, and those are not in it.
+ * - A `TimeoutNow` (step 1.12) frees all members from their promises for the rest of our term: `hasSentTimeoutNow`.
  *
- * Thesis §6.4.1.
+ * Example: a heartbeat leaves at tick 5, and all answers arrive at tick 20. There is no lease. Thesis §6.4.1.
  *
  * @lab 1.11 Check whether the lease is valid
  */
 export function holdsLease(raft: RaftState): boolean {
   const answered = quorumIndex(raft.voters.map((id) => raft.progress[id]!.readRound))
+  // A majority has received a request that left at this time or later, so none of their promises began earlier.
   const round = raft.leaseRounds.findLast((one) => one.round <= answered)
   if (!round || raft.hasSentTimeoutNow) return false
   return raft.leaderTicks - round.sentAt < raft.timing.electionTicks - 1

@@ -17,10 +17,9 @@ import { becomeFollower, isUpToDate, type LogEnd, resetRole, tallyVotes } from '
 import { lastIndex, lastTerm } from './log.ts'
 
 /**
- * Becomes a pre-candidate, which knows no leader. Call `resetRole`, then add our own yes to `votes`. The term and
- * `votedFor` stay as they are. Thesis §9.6.
+ * Becomes a pre-candidate, which knows no leader and has only its own yes. The term and `votedFor` stay. Thesis §9.6.
  *
- * @lab 1.11 Become a pre-candidate
+ * @written 1.11 Become a pre-candidate
  */
 export function becomePreCandidate(raft: RaftState): void {
   raft.role = 'pre-candidate'
@@ -35,8 +34,8 @@ export interface AskedMember extends LogEnd {
 }
 
 /**
- * Whether we would vote for this member in the next term: not while we hear from a leader, and only if its log is at
- * least as up to date as ours. Our vote in the current term does not matter. Thesis §9.6.
+ * Whether the member that asks should start an election, as far as we can tell. It should not if it would replace a
+ * leader that works, or if we would refuse it our vote in that election. Thesis §9.6.
  *
  * @lab 1.11 Answer a pre-vote request
  */
@@ -45,10 +44,9 @@ export function decidePreVote(asked: AskedMember, request: LogEnd): boolean {
 }
 
 /**
- * Counts the answers so far (`tallyVotes`). `won`: call `standForElection`, with `false` because this is no leadership
- * transfer. `lost`: become a follower again, in the same term and without a leader. `pending`: do nothing.
+ * Starts the election if a majority agrees, and becomes a follower in the same term if that is no longer possible.
  *
- * @lab 1.11 Start the election if a majority agrees
+ * @written 1.11 Start the election if a majority agrees
  */
 export function concludePreVote(raft: RaftState): void {
   const outcome = tallyVotes(raft.votes, raft.voters)

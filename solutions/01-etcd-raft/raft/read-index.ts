@@ -1,9 +1,8 @@
 /**
  * Linearizable reads without writing to the log.
  *
- * A leader may have been replaced without knowing it, so it must not simply answer from its own store. It stores its
- * commit index and sends a heartbeat with a round number. When a majority has answered that round, it was still the
- * leader, and a member that has applied the stored index may answer the read. A read needs one round trip and no disk.
+ * A leader may have been replaced without knowing it, so it must not simply answer from its own store. The functions
+ * here decide when a read is safe, and how much of the log it must see. They use no clock and no disk.
  *
  * Guarantee: a read sees every write that was confirmed before the read began.
  * Source: Ongaro's thesis §6.4; Raft §8; etcd 3.5 `raft/read_only.go`.
@@ -13,20 +12,27 @@ import { type RaftState, send } from '#etcd/given/raft/state.ts'
 import { knowsCommitted, quorumIndex } from './commit.ts'
 
 /**
- * The leader starts a read for `from`, which is this member or a follower.
+ * A read arrives at the leader. `from` is the member whose client asks: this member or a follower.
  *
- * - If the leader has committed no entry of its term yet (`knowsCommitted`), it does not know the latest commit index.
- *   Add the read to `earlyReads`, and do nothing else.
- * - Otherwise increase `readRound`, store it as answered in our own progress, add the read to `pendingReads` with the
- *   current commit index, and set `mustAnnounce`, so that a heartbeat goes to every member.
+ * The read waits in `pendingReads` until `releaseReads` can prove that it is safe. That must take only one round trip
+ * from now, also in an idle cluster (`mustAnnounce`). Your tool is `raft.readRound`: every append request carries its
+ * value at the moment of sending, and the answer repeats it.
  *
- * @lab 1.9 Start a round for a read
+ * The read's `index` covers every write that may have been confirmed by now, and no more. A leader that cannot name
+ * this index yet puts the read into `earlyReads` instead.
+ *
+ * Example: b answers a heartbeat, and the answer is delayed. b and c elect a new leader, which confirms a write. Now a
+ * read arrives here, and then the answer of b. The read must go on waiting.
+ *
+ * @lab 1.9 Let a read wait for its proof
  */
 export function beginRead(raft: RaftState, context: string, from: MemberId): void {
+  // The previous leader may have committed more than it has told us.
   if (!knowsCommitted(raft)) {
     raft.earlyReads.push({ context, from })
     return
   }
+  // Only an answer that was sent after this moment can repeat the new number.
   raft.readRound += 1
   raft.progress[raft.id]!.readRound = raft.readRound
   raft.pendingReads.push({ context, from, index: raft.commitIndex, round: raft.readRound })
@@ -34,23 +40,30 @@ export function beginRead(raft: RaftState, context: string, from: MemberId): voi
 }
 
 /**
- * A follower has answered round `round`, and with it all earlier rounds. Store it in the follower's progress. It never
- * decreases, because answers may arrive late. Ignore a member that has no progress.
+ * An answer of `from` has arrived, and it repeats `round`. Keeps `readRound` in the progress of that member true.
+ * Answers may arrive late, twice and in any order.
  *
  * @lab 1.9 Store which round a follower has answered
  */
 export function noteReadRound(raft: RaftState, from: MemberId, round: number): void {
-  const progress = raft.progress[from]
-  if (progress) progress.readRound = Math.max(progress.readRound, round)
+  const progress = raft.progress[from]!
+  progress.readRound = Math.max(progress.readRound, round)
 }
 
 /**
- * Takes every read whose round a majority of the voters has answered out of `pendingReads`. Our own reads go to
- * `confirmedReads`. A follower's read is sent back to it as a `ReadIndexResponse`. The other reads stay, in order.
+ * Releases every pending read for which it is now certain that no other leader had been elected when the read arrived.
+ * The member whose client asks gets the read's `context` and `index`, once: this member in `confirmedReads`, and a
+ * follower in a `ReadIndexResponse`. The other reads stay in `pendingReads`, in order.
  *
- * @lab 1.9 Release confirmed reads
+ * While reads are pending, given code calls this function after each answer, and before it sends requests.
+ *
+ * Example: a leads the voters a, b and c. One answer of b can release several reads, and c is not needed. If a is the
+ * only voter, a read needs no answer at all.
+ *
+ * @lab 1.9 Release the reads that are safe
  */
 export function releaseReads(raft: RaftState): void {
+  // A new leader needs a majority of the voters. One of them would have refused our term, and not answered this round.
   const confirmed = quorumIndex(raft.voters.map((id) => raft.progress[id]!.readRound))
   const waiting = raft.pendingReads
   raft.pendingReads = waiting.filter((read) => read.round > confirmed)

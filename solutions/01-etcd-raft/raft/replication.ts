@@ -32,7 +32,7 @@ import { needsSnapshot, sendSnapshot } from './snapshot.ts'
  * Appends commands to our own log, as entries of our term. That is all: the next `Raft.ready` sends them, and
  * `Raft.advance` raises our own `matchIndex` when they are on our disk. Raft §5.3.
  *
- * @lab 1.2 Append commands to the leader's log
+ * @written 1.2 Append commands to the leader's log
  */
 export function appendAsLeader(raft: RaftState, commands: readonly ByteString[]): void {
   const first = lastIndex(raft.log) + 1
@@ -62,11 +62,10 @@ export function hasMoreFor(raft: RaftState, id: MemberId): boolean {
 }
 
 /**
- * Sends an `AppendRequest` to one follower. `entries` begin at its `nextIndex`, and may be empty. The request names the
- * entry before `nextIndex`, and carries our commit index and our `readRound`. Change nothing here: the caller,
- * `sendNext`, moves `nextIndex` afterwards.
+ * Sends an `AppendRequest` to one follower. `entries` begin at its `nextIndex`, and may be empty. It changes no
+ * progress: the caller moves `nextIndex` afterwards.
  *
- * @lab 1.2 Send entries to a follower
+ * @written 1.2 Send entries to a follower
  */
 export function sendAppend(raft: RaftState, to: MemberId, entries: readonly Entry[]): void {
   const prevLogIndex = raft.progress[to]!.nextIndex - 1
@@ -98,15 +97,18 @@ export function nextBatch(raft: RaftState, to: MemberId): Entry[] {
 
 /**
  * Handles an append request from the leader of our term, and returns whether we accept it. We accept it if our log has
- * the entry before the new ones; then our log takes over what it lacks. Every request, also a refused one, is a sign of
- * the leader: it sets `electionElapsed` to 0.
+ * the entry before the new ones. Requests may arrive late, twice and in any order, and the leader relies on every
+ * answer that we have given. Afterwards:
  *
- * The answer says what is certain now. Accepted: up to `matchIndex`, our log is equal to the leader's. Refused: our log
- * does not have the entry before the new ones. `rejectedIndex` is its index, and `conflict` comes from
- * `describeConflict`. Both answers repeat the request's `readRound`, and numbers that do not apply are 0.
+ * - If we have accepted, our log is equal to the leader's up to the request's last entry. It has lost no entry that the
+ *   leader may have, too, and keeps none that the leader certainly lacks. A refusal leaves the log alone.
+ * - `stableIndex` is still true: up to there, the disk has what the log has. Given code writes the entries after it,
+ *   but only later, perhaps after several requests.
+ * - `electionElapsed` is 0, because the leader is alive. The commit index is unchanged.
+ * - The leader gets one `AppendResponse`, which repeats `readRound`. An acceptance claims in `matchIndex` as much as
+ *   this request proves, and no more. A refusal has `rejectedIndex` and `conflict`. Numbers that do not apply are 0.
  *
- * `stableIndex` is the last entry on our disk. An entry that replaces another one is not there yet, so `stableIndex`
- * must then be below it.
+ * Example: the leader sends entry 5, then entries 5 to 7, and the second request overtakes the first.
  *
  * @lab 1.2 Append the leader's entries
  */
@@ -119,25 +121,33 @@ export function handleAppendRequest(raft: RaftState, request: AppendRequest): bo
     send(raft, { accepted: false, matchIndex: 0, rejectedIndex: prevLogIndex, conflict, ...answer })
     return false
   }
+  // Entries that match stay, and so do those after them: the request may be an old one, and we may have confirmed them
+  // since then.
   const from = findConflict(raft.log, entries)
   if (from > 0) {
     if (from <= raft.commitIndex) throw new Error(`entry ${from} is committed and must not be replaced`)
     replaceFrom(raft.log, from, entries.slice(from - prevLogIndex - 1))
+    // The disk still has the replaced entries.
     raft.stableIndex = Math.min(raft.stableIndex, from - 1)
   }
+  // Our entries after those of the request may be leftovers of an older leader.
   const matchIndex = prevLogIndex + entries.length
   send(raft, { accepted: true, matchIndex, rejectedIndex: 0, conflict: { index: 0, term: 0 }, ...answer })
   return true
 }
 
 /**
- * Handles a follower's answer to an append request. Accepted: the follower may have confirmed more than before. If so,
- * set `progressChanged`, because the commit index may increase. Then call `noteAccepted`, after every acceptance.
- * Refused: try an earlier `nextIndex` (`nextIndexAfterConflict`, `probeFrom`), unless it is an old refusal
- * (`isOldRefusal`).
+ * Handles a follower's answer to an append request, and keeps its `Progress` true. Send nothing here: the next
+ * `Raft.ready` sends the entries from `nextIndex` on.
  *
- * Answers may arrive late, twice and in any order, but a follower never loses what it has confirmed: `matchIndex` never
- * decreases, and `nextIndex` stays above it. Send nothing here: the next `Raft.ready` does it.
+ * Answers may arrive late, twice and in any order. The leader must never forget what a follower has confirmed, and
+ * never send it those entries again. If it learns that a follower has more, it sets `progressChanged`.
+ *
+ * The modes of `progress.ts` need to hear of every acceptance (`noteAccepted`). A refusal makes the leader probe at an
+ * earlier index (`probeFrom`), unless `isOldRefusal` says that it has been dealt with.
+ *
+ * Example: b has confirmed entry 3. Now a refusal of entry 4 arrives, which is not dealt with. b sent it long ago, when
+ * its log ended at 1.
  *
  * @lab 1.2 Handle a follower's answer
  */
@@ -151,6 +161,7 @@ export function handleAppendResponse(raft: RaftState, response: AppendResponse):
     noteAccepted(progress)
   } else if (!isOldRefusal(progress, response.rejectedIndex)) {
     const next = nextIndexAfterConflict(raft.log, response.conflict)
+    // The conflict may describe a log that the follower had long ago.
     probeFrom(progress, Math.max(progress.matchIndex + 1, Math.min(next, response.rejectedIndex)))
   }
 }

@@ -72,15 +72,17 @@ export function withoutCovered(log: RaftLog, request: AppendRequest): AppendRequ
 }
 
 /**
- * Handles a snapshot from the leader. The leader is alive: set `electionElapsed` to 0. Then there are three cases:
+ * Handles a snapshot from the leader. Afterwards, we have all that it covers, and know that this is committed. The
+ * leader is alive, so `electionElapsed` is 0.
  *
- * - Our commit index is already at the snapshot's last entry or beyond it: change nothing.
- * - Our log has the snapshot's last entry (same index, same term), so it has all entries before it too. Keep the log,
- *   including the entries after the snapshot, and raise the commit index to the snapshot's last entry.
- * - Otherwise call `replaceLog`.
+ * A snapshot may be late, or not needed at all. The commit index never decreases, and the log loses no entry that the
+ * leader may have, too. `replaceLog` throws away the log and the store, so it is only for a member that cannot get
+ * there by applying its own entries. Otherwise, only the commit index may change.
  *
- * In all cases, answer with an accepted AppendResponse whose `matchIndex` is our commit index. Its `readRound` is 0.
- * `rejectedIndex` and `conflict` are not read, so zeros will do. Raft §7.
+ * Always answer with an accepted `AppendResponse` whose `matchIndex` is our commit index. Its other numbers are 0.
+ *
+ * Example: we have confirmed entries 1 to 9 to the leader, and know that 4 are committed. Now its snapshot up to entry
+ * 6 arrives. Raft §7.
  *
  * @lab 1.5 Handle a snapshot from the leader
  */
@@ -88,6 +90,7 @@ export function handleInstallSnapshot(raft: RaftState, request: InstallSnapshot)
   raft.electionElapsed = 0
   const { snapshot, from } = request
   if (snapshot.index > raft.commitIndex) {
+    // By Log Matching, a log with the snapshot's last entry has all entries before it, too.
     if (holdsEntry(raft.log, snapshot.index, snapshot.term)) raft.commitIndex = snapshot.index
     else replaceLog(raft, snapshot)
   }
@@ -96,12 +99,11 @@ export function handleInstallSnapshot(raft: RaftState, request: InstallSnapshot)
 }
 
 /**
- * Replaces our log by an empty one that begins after the snapshot. Everything that the snapshot covers is committed,
- * and it is on our disk already: set `commitIndex` and `stableIndex`. Store the snapshot in `receivedSnapshot`; the
- * next `Raft.ready` returns it. Leave `appliedIndex` and the members alone: given code sets them once the snapshot has
+ * Replaces our log by an empty one that begins after the snapshot. All that the snapshot covers is committed, and on
+ * our disk already. The next `Raft.ready` returns the snapshot. `appliedIndex` and the members stay until it has
  * replaced the store. Raft §7.
  *
- * @lab 1.5 Replace the log by a snapshot
+ * @written 1.5 Replace the log by a snapshot
  */
 export function replaceLog(raft: RaftState, snapshot: SnapshotMetadata): void {
   raft.log = emptyLog(snapshot.index, snapshot.term)

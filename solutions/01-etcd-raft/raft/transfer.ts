@@ -1,10 +1,8 @@
 /**
  * Leadership transfer: a leader can stop without a break of an election timeout.
  *
- * The leader accepts no more commands, waits until the *transferee* has its whole log, and tells it to start an
- * election immediately. The transferee wins because its log is complete and nobody else is a candidate. The flag
- * `leadershipTransfer` in its vote requests tells the others that the leader wants this election, so that they do not
- * ignore it.
+ * The leader accepts no more commands, and tells the *transferee* to start an election. The flag `leadershipTransfer`
+ * in its vote requests tells the others that the leader wants this election, so that they do not ignore it.
  *
  * Safety depends only on the election, as always. If the transferee has not taken over within an election timeout, the
  * leader continues.
@@ -16,11 +14,15 @@ import { otherVoters, type RaftState, send } from '#etcd/given/raft/state.ts'
 import { lastIndex } from './log.ts'
 
 /**
- * Starts a transfer of our leadership to another voter. Returns false, and does nothing, if that is impossible.
+ * Starts a transfer of our leadership to `to`, in place of any other one, and returns true. If we have no leadership to
+ * give, or `to` could not take it over from us, returns false and does nothing.
  *
- * The transferee may lack entries, so ask for a message to everybody (`mustAnnounce`). Or it lacks none:
- * `continueTransfer` knows. A transfer to another member replaces the one that is running. The same transfer again does
- * not get more time.
+ * Nobody can write during a transfer, so it must waste no time: it waits neither for the next heartbeat
+ * (`mustAnnounce`) nor for an answer that it does not need. Each transfer has the full time of `tickTransfer`, and no
+ * more.
+ *
+ * Example: the transferee is down, and an impatient operator repeats the request at every tick. The transfer must still
+ * end.
  *
  * @lab 1.12 Start a leadership transfer
  */
@@ -30,29 +32,33 @@ export function transferLeadership(raft: RaftState, to: MemberId): boolean {
   raft.transferee = to
   raft.transferElapsed = 0
   raft.mustAnnounce = true
+  // The transferee may lack nothing.
   continueTransfer(raft)
   return true
 }
 
 /**
- * Sends `TimeoutNow` to the transferee when it has our whole log. This function is called again after each answer of
- * the transferee, because the message may get lost. `hasSentTimeoutNow` says that another member may win an election at
- * any time from now on.
+ * Sends `TimeoutNow` to the transferee if it is certain that no voter would refuse it because of its log, and notes
+ * that in `hasSentTimeoutNow`. While a transfer is running, given code calls this function after each answer of the
+ * transferee. Any message may get lost.
+ *
+ * Example: the transferee has all committed entries, and we have appended one more. It is too early.
  *
  * @lab 1.12 Tell the transferee to start an election
  */
 export function continueTransfer(raft: RaftState): void {
   const to = raft.transferee
+  // No log is more up to date than ours, and ours does not grow during a transfer.
   if (to === null || raft.progress[to]?.matchIndex !== lastIndex(raft.log)) return
   raft.hasSentTimeoutNow = true
   send(raft, { type: 'TimeoutNow', to })
 }
 
 /**
- * One tick has passed during a transfer. Count it in `transferElapsed`. After `timing.electionTicks` ticks, the
- * transferee has probably crashed: end the transfer, so that the leader accepts commands again.
+ * One tick has passed during a transfer. After `timing.electionTicks` ticks, the transferee has probably crashed. The
+ * transfer ends, so that the leader accepts commands again. A `TimeoutNow` that was sent may still arrive.
  *
- * @lab 1.12 End a transfer that takes too long
+ * @written 1.12 End a transfer that takes too long
  */
 export function tickTransfer(raft: RaftState): void {
   raft.transferElapsed += 1
@@ -60,10 +66,9 @@ export function tickTransfer(raft: RaftState): void {
 }
 
 /**
- * The leader wants us to take over. Start an election immediately, without pre-vote (`standForElection`), if we are
- * a voter.
+ * The leader wants us to take over. A voter starts an election immediately, without pre-vote.
  *
- * @lab 1.12 Start an election for the leader
+ * @written 1.12 Start an election for the leader
  */
 export function handleTimeoutNow(raft: RaftState): void {
   if (raft.role === 'leader' || !raft.voters.includes(raft.id)) return

@@ -5,8 +5,7 @@
  *
  * Guarantee: `readRecords` returns exactly what was written. A write that was interrupted by a crash can only be at the
  * end. It is dropped, because nobody was told about it. Damage anywhere else means that confirmed data is lost. It is
- * reported, never skipped. The header needs a checksum of its own: without it, a damaged length in the middle of the
- * file would look like an interrupted write.
+ * reported, never skipped.
  * Source: etcd 3.5 `server/wal/decoder.go`.
  */
 import { crc32 } from 'node:zlib'
@@ -34,12 +33,15 @@ export function encodeRecord(payload: Uint8Array): Uint8Array {
 }
 
 /**
- * Reads all records of a file, up to the first one that is not complete:
+ * Reads the records of a file, up to the first one that is not as it was written. That one is either an interrupted
+ * write or damage:
  *
- * - The file ends before the record does: an interrupted write. Drop it, and return the records before it.
- * - A checksum is wrong, and the rest of the file contains only zeros (`isBlank`): also an interrupted write. The rest
- *   begins after the header if the header is wrong, and after the payload if only the payload is wrong.
- * - A checksum is wrong, and the rest contains anything else: damage. Return `ok: false` with the offset of the record.
+ * - A crash interrupts only the last write. The header or the payload that was being written may then be cut off or
+ *   wrong, and after that part there is nothing, or only zeros (`isBlank`). Return the records before it.
+ * - Anything else is damage. Return `ok: false` with the offset of the record.
+ *
+ * Example: one bit changes in the length of the second of three records, which now seems to reach beyond the end of the
+ * file. That is damage.
  *
  * @lab 1.4 Distinguish an interrupted write from damage
  */
@@ -48,6 +50,7 @@ export function readRecords(file: Uint8Array): WalReading {
   const payloads: Uint8Array[] = []
   let offset = 0
   while (offset + HEADER_BYTES <= bytes.length) {
+    // The header comes first: a damaged length would look like a file that ends too early.
     if (crc32(bytes.subarray(offset, offset + 8)) !== bytes.readUInt32LE(offset + 8)) {
       if (isBlank(bytes, offset + HEADER_BYTES)) break
       return { ok: false, offset, reason: 'the header of a record does not match its checksum' }

@@ -27,19 +27,21 @@ export function usableSnapshots<Id extends Pick<SnapshotMetadata, 'index' | 'ter
 
 /**
  * Like `replay`, for a member that starts from `snapshot`: the last hard state that was written, and the entries after
- * `snapshot.index`. Entries up to that index are not returned. But like every entry, they replace all entries from
- * their index on: if entry 2 comes again after entries 1 to 5, the old entries 2 to 5 are void. Throws an `Error` if an
- * index after the snapshot is skipped.
+ * `snapshot.index`. They must be exactly those that the member had before it stopped. If some are lost, throws an
+ * `Error`. Entries up to `snapshot.index` may be missing. Those that are there still replace all entries from their
+ * index on.
  *
- * A record may have a `snapshot` of its own, which comes before its entries. Check whether the entries read so far
- * include the entry that it names (same index, same term):
+ * A record may have a `snapshot`, of one of two kinds. The member took it itself, and its log went on. Or a leader sent
+ * it because the log did not have its last entry, and it replaced the whole log (`replaceLog`). The record does not say
+ * which. Snapshots before `snapshot.index` no longer matter.
  *
- * | it names an entry         | included? | meaning                                        | do this                       |
- * |---------------------------|-----------|------------------------------------------------|-------------------------------|
- * | before `snapshot.index`   |           | an older snapshot                              | nothing                       |
- * | at or after it            | yes       | this member took the snapshot itself           | nothing                       |
- * | at `snapshot.index`       | no        | a leader sent it, and it replaced the log      | forget all entries read so far |
- * | after `snapshot.index`    | no        | a leader sent a newer one; its file is missing | throw an `Error`              |
+ * Examples, where S(6, 4) is the record of a snapshot up to entry 6 of term 4:
+ *
+ *     records                              starts from    result
+ *     entries 1 to 9 of term 2, S(6, 2)    S(6, 2)        entries 7 to 9
+ *     entries 1 to 9 of term 2, S(6, 2)    index 0        entries 1 to 9
+ *     entries 1 to 9 of term 2, S(6, 4)    S(6, 4)        no entries
+ *     entries 1 to 9 of term 2, S(6, 4)    index 0        an Error
  *
  * @lab 1.5 Rebuild the log after a snapshot
  */
@@ -55,6 +57,7 @@ export function replayAfter(
   for (const record of records) {
     hardState = record.hardState ?? hardState
     const mark = record.snapshot
+    // The log so far lacks the snapshot's last entry. So a leader sent the snapshot, and it replaced the log.
     if (mark && mark.index >= snapshot.index && termAt(mark.index) !== mark.term) {
       if (mark.index > snapshot.index) throw new Error(`all up to entry ${mark.index} is in a snapshot that is missing`)
       entries.length = 0
@@ -100,7 +103,7 @@ export interface SnapshotPolicy {
  * undefined if not. Otherwise returns up to which index the log in memory may be deleted afterwards: `catchUpEntries`
  * before `appliedIndex`, but never below 0.
  *
- * @lab 1.5 Decide when a snapshot is due
+ * @written 1.5 Decide when a snapshot is due
  */
 export function dueSnapshot(
   appliedIndex: number,

@@ -19,10 +19,16 @@ export interface Watcher {
   readonly nextRevision: number
 }
 
-/** The revisions of the store, and a part of its history that begins at the watcher's `nextRevision`. */
+/** The store's history, as much of it as fits into one message. */
 export interface History {
+  /** The store's newest revision. */
   readonly revision: number
+  /** The oldest revision that can still be read and watched. */
   readonly compactRevision: number
+  /**
+   * The next changes, oldest first, with none left out in between. They may begin before the watcher's position, and end
+   * long before `revision`. Empty only if the store has no change from the watcher's position on.
+   */
   readonly changes: readonly Change[]
 }
 
@@ -36,7 +42,7 @@ export type WatchStep =
  * A new watcher. It starts at `request.startRevision`, which may be in the future. If that is 0 or less, it starts at
  * the revision after the store's current `revision`.
  *
- * @lab 1.8 Find the start of a watch
+ * @written 1.8 Find the start of a watch
  */
 export function openWatcher(request: WatchCreateRequest, revision: number): Watcher {
   return { request, nextRevision: request.startRevision > 0 ? request.startRevision : revision + 1 }
@@ -44,11 +50,11 @@ export function openWatcher(request: WatchCreateRequest, revision: number): Watc
 
 /**
  * The event as this watcher gets it. Undefined if the key is not in its range, or if a filter excludes the event: NOPUT
- * excludes puts, NODELETE excludes deletions.
+ * excludes puts, NODELETE excludes deletions. All watchers share `event`.
  *
- * `prevKv` is the key as it was one revision before the event. Its revision is `kv.modRevision`, also for a deletion.
- * The watcher gets `prevKv` only if it asked for it, and if that earlier revision can still be read: `compactRevision`
- * is the oldest one that can.
+ * An event happens at `kv.modRevision`, also a deletion. Its `prevKv` is the key just before that. The watcher gets
+ * `prevKv` only if it has asked for it, and if a read could still find it: `compactRevision` is the oldest revision
+ * that can be read.
  *
  * @lab 1.8 Filter one event
  */
@@ -61,13 +67,14 @@ export function seenEvent(request: WatchCreateRequest, event: KeyEvent, compactR
 }
 
 /**
- * Sends a watcher the next part of the history. If its `nextRevision` is below `history.compactRevision`, the result is
- * `compacted`. Otherwise the result has the events that this watcher sees (`seenEvent`), without changes below its
- * `nextRevision`, and the watcher with its new position:
+ * Returns what a watcher sees of this part of the history, and the watcher for the next call. Over all calls, the
+ * client gets each of its events exactly once, from its start revision on. If that is no longer certain, the result is
+ * `compacted`.
  *
- * - after the last change in `history.changes`, even if no event was for this watcher;
- * - if there are no changes: after `history.revision`;
- * - but never before the old position.
+ * The store may be compacted between any two calls. The watch must not end then if that could have been avoided.
+ *
+ * Example: a watcher of the key z is at revision 5. For an hour, only other keys change, and the store is compacted
+ * every five minutes. The watch goes on. Another watcher starts at revision 500, while the store is at 9.
  *
  * @lab 1.8 Send the next events to a watcher
  */
@@ -79,6 +86,8 @@ export function stepWatcher(watcher: Watcher, history: History): WatchStep {
   const events = changes.flatMap((change) =>
     change.events.flatMap((event) => seenEvent(watcher.request, event, history.compactRevision) ?? []),
   )
+  // The position also passes changes without an event for this watcher, so that compaction does not overtake it. It
+  // passes no change that we have not seen.
   const reached = changes.at(-1)?.revision ?? history.revision
   return { kind: 'events', events, next: { ...watcher, nextRevision: Math.max(watcher.nextRevision, reached + 1) } }
 }

@@ -53,11 +53,11 @@ function dispatch(raft: RaftState, message: Message): void {
 function dispatchToLeader(raft: RaftState, message: AppendResponse | ReadIndexRequest): void {
   if (message.type === 'ReadIndexRequest') takeRead(raft, message.context, message.from)
   else {
+    // The answer of a member that was removed may still have been on its way.
+    if (!raft.progress[message.from]) return
     noteAnswer(raft, message.from)
     if (message.readRound > 0) noteReadRound(raft, message.from, message.readRound)
     if (raft.pendingReads.length > 0) releaseReads(raft)
-    // The answer of a member that was removed may still have been on its way.
-    if (!raft.progress[message.from]) return
     handleAppendResponse(raft, message)
     if (raft.transferee === message.from) continueTransfer(raft)
   }

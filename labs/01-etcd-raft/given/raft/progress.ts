@@ -26,7 +26,7 @@ export interface Progress {
   matchIndex: number
   /** A guess: the next entry to send. Always greater than `matchIndex`. */
   nextIndex: number
-  /** The newest read round that this member has answered (step 1.9). */
+  /** The newest read round that this member has answered (step 1.9). A leader sends no requests to itself. */
   readRound: number
   /** One append request at a time, many at once, or none while a snapshot is on its way. */
   mode: 'probe' | 'replicate' | 'snapshot'

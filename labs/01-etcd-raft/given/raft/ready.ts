@@ -82,7 +82,7 @@ function noteInstalled(raft: RaftState, snapshot: SnapshotMetadata): void {
 /** The entries that are committed and not applied. Throws if the log lacks them: otherwise, the loop around Raft would never end. */
 function entriesToHandOut({ log, appliedIndex, commitIndex, receivedSnapshot }: RaftState): Entry[] {
   if (commitIndex <= appliedIndex) return []
-  const entries = entriesToApply(log, appliedIndex, commitIndex)
+  const entries = entriesToApply(log, Math.max(appliedIndex, log.compactedIndex), commitIndex)
   if (entries.length > 0 || receivedSnapshot) return entries
   throw new Error(
     `all up to ${commitIndex} is committed and only up to ${appliedIndex} applied, but there is nothing to apply; the log ends at ${lastIndex(log)}`,

@@ -12,14 +12,14 @@ import type { EarlierNames } from './earlier-names.ts'
 import type { HardState, MemberId, Message, ReadState, Role, SnapshotMetadata } from './messages.ts'
 import type { Progress } from './progress.ts'
 
-/** A read that waits until a majority has confirmed that this member is still the leader. */
+/** A read that waits until it is safe to answer. */
 export interface PendingRead {
   readonly context: string
   /** The member whose client wants to read: this member or a follower. */
   readonly from: MemberId
-  /** The commit index when the read arrived. */
+  /** The client is answered when its member has applied the log up to here. */
   readonly index: number
-  /** A majority must answer this round or a later one. */
+  /** The read round that this read waits for. */
   readonly round: number
 }
 
@@ -36,6 +36,7 @@ export interface RaftState extends EarlierNames {
 
   // Written to disk before any message that depends on it is sent.
   term: number
+  /** Who has got our vote in `term`. */
   votedFor: MemberId | null
   log: RaftLog
   /** The newest snapshot on disk; null if there is none. */
@@ -78,7 +79,7 @@ export interface RaftState extends EarlierNames {
   /** Leaders: the index of the last membership change in the log. No other change may start before it is applied. */
   pendingChangeIndex: number
 
-  /** Ticks since we last heard from the leader, granted a vote or started an election. */
+  /** Ticks of the election timeout that have passed. */
   electionElapsed: number
   /** The member starts an election when `electionElapsed` reaches this. It is random, and new each time. */
   electionTimeout: number
@@ -96,10 +97,10 @@ export interface RaftState extends EarlierNames {
   progressChanged: boolean
 
   // Linearizable reads.
-  /** The number of the newest round. */
+  /** Every append request carries this number, and its answer repeats it. It begins at 0 in each term. */
   readRound: number
   pendingReads: PendingRead[]
-  /** Reads that arrived before the leader had committed an entry of its term. */
+  /** Reads that have no index yet. Once `knowsCommitted` is true, given code passes them to `beginRead` again. */
   earlyReads: { readonly context: string; readonly from: MemberId }[]
   /** Reads that the next `ready` returns. */
   confirmedReads: ReadState[]

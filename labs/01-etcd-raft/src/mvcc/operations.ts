@@ -15,10 +15,14 @@ import type {
 } from '#etcd/given/mvcc/types.ts'
 
 /**
- * Reads a range at `request.revision`; 0 or less means the newest revision. Throws `etcdErrors.futureRevision()` if the
- * store has not reached the revision yet, and `etcdErrors.compacted()` if it is below the compacted revision. The
- * compacted revision itself can still be read. Collect the key-values in key order and pass them to `selectKvs`, which
- * makes the response.
+ * Reads a range as it was at `request.revision`; 0 or less means the newest revision. `selectKvs` makes the response
+ * from the key-values that existed then, in key order.
+ *
+ * A read at a given revision has the same answer for ever, or fails. Where the store cannot promise that, throw
+ * `etcdErrors.futureRevision()` or `etcdErrors.compacted()`.
+ *
+ * Example: a client reads a list in two pages, both at revision 7. In between, others delete one key and create
+ * another. The client notices neither.
  *
  * @lab 1.6 Read a range at a revision
  */
@@ -32,9 +36,11 @@ export function applyRange(store: StoreView, request: RangeRequest): RangeRespon
 }
 
 /**
- * Puts a key at the revision of this write, `store.writeRevision`. With `ignoreValue` or `ignoreLease`, the key keeps
- * its value or its lease; if it does not exist, throws `etcdErrors.keyNotFound()`. With `prevKv`, the response contains
- * the previous key-value, if there was one. The caller has checked that the lease exists.
+ * Puts a key, as one of the changes of this write. A transaction may have made others before it.
+ *
+ * With `ignoreValue` or `ignoreLease`, the key keeps its value or its lease; if it does not exist, throws
+ * `etcdErrors.keyNotFound()`. With `prevKv`, the response contains the previous key-value, if there was one. The caller
+ * has checked that the lease exists.
  *
  * @lab 1.6 Put a key
  */
@@ -43,9 +49,13 @@ export function applyPut(store: StoreWrite, request: PutRequest): PutResponse {
 }
 
 /**
- * Deletes every existing key in the range and returns their number. With `prevKv`, the response contains the deleted
- * key-values in key order; otherwise, `prevKvs` is empty. Call `store.delete` only for keys that exist, so that a write
- * that deletes nothing uses no revision.
+ * Deletes the keys of a range, and returns how many there were. With `prevKv`, the response contains the deleted
+ * key-values in key order; otherwise, `prevKvs` is empty.
+ *
+ * Every call of `store.delete` is a change: it uses the write's revision, and watchers get an event. A request that
+ * changes nothing must cause neither.
+ *
+ * Example: a client gets no answer, and sends the same request again.
  *
  * @lab 1.6 Delete a range
  */

@@ -35,12 +35,38 @@ const ABSENT = { createRevision: 0, modRevision: 0, version: 0, lease: '0' } as 
  * - If the key does not exist (`kv` is undefined), its version, revisions and lease count as 0 (`ABSENT`). It has no
  *   value, so every comparison of its value is false, even NOT_EQUAL.
  * - If the comparison has no value to compare with, it is 0, or an empty string for VALUE.
- * - Lease IDs are decimal strings. Compare them as numbers, with `BigInt`.
+ * - Lease IDs are decimal strings. They are compared as numbers.
  *
- * @lab 1.7 Compare a key
+ * @written 1.7 Compare a key
  */
 export function compareHolds(compare: Compare, kv: KeyValue | undefined): boolean {
-  throw new NotImplemented('1.7', 'compareHolds', 'Compare a key', 'labs/01-etcd-raft/src/mvcc/txn.ts')
+  if (compare.target === 'VALUE') {
+    return kv !== undefined && relates(kv.value, compare.result, compare.value ?? '')
+  }
+  const { version, createRevision, modRevision, lease } = kv ?? ABSENT
+  switch (compare.target) {
+    case 'VERSION':
+      return relates(version, compare.result, compare.version ?? 0)
+    case 'CREATE':
+      return relates(createRevision, compare.result, compare.createRevision ?? 0)
+    case 'MOD':
+      return relates(modRevision, compare.result, compare.modRevision ?? 0)
+    case 'LEASE':
+      return relates(BigInt(lease), compare.result, BigInt(compare.lease ?? 0))
+  }
+}
+
+function relates<Value extends string | number | bigint>(have: Value, result: Compare['result'], want: Value): boolean {
+  switch (result) {
+    case 'EQUAL':
+      return have === want
+    case 'NOT_EQUAL':
+      return have !== want
+    case 'GREATER':
+      return have > want
+    case 'LESS':
+      return have < want
+  }
 }
 
 /**
@@ -189,8 +215,9 @@ export function checkWritesOnce(operations: readonly RequestOp[]): void {
  * Checks whether the store may be compacted at `revision`. Throws `etcdErrors.compacted()` if it was already compacted
  * at this revision or a later one, and `etcdErrors.futureRevision()` if the store has not reached the revision yet.
  *
- * @lab 1.7 Check a compaction
+ * @written 1.7 Check a compaction
  */
 export function checkCompaction(store: Pick<StoreView, 'revision' | 'compactRevision'>, revision: number): void {
-  throw new NotImplemented('1.7', 'checkCompaction', 'Check a compaction', 'labs/01-etcd-raft/src/mvcc/txn.ts')
+  if (revision <= store.compactRevision) throw etcdErrors.compacted()
+  if (revision > store.revision) throw etcdErrors.futureRevision()
 }

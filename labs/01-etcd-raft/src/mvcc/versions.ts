@@ -20,8 +20,10 @@ export interface Version {
 export type Versions = readonly Version[]
 
 /**
- * The key at `revision`: its newest version at or before that revision. Undefined if the key did not exist then, or was
- * deleted.
+ * The key as a client saw it when the store was at `revision`; undefined if it did not exist then. Most revisions are
+ * writes to other keys.
+ *
+ * Example: a key was put at 3, deleted at 8, and put at 9. A read at 7 finds it, and a read at 8 does not.
  *
  * @lab 1.6 Read a key at a revision
  */
@@ -30,8 +32,9 @@ export function versionAt(versions: Versions, revision: number): KeyValue | unde
 }
 
 /**
- * The key after a put at `revision`. An existing key keeps its `createRevision`, and its `version` increases by one. If
- * `previous` is undefined, the key is new or was deleted: it is created at this revision, with version 1.
+ * The key after a put at `revision`. `previous` is undefined if the key does not exist, and then a new life of the key
+ * begins. `createRevision` and `modRevision` are the revisions of the first and the last put of this life, and
+ * `version` is the number of its puts.
  *
  * @lab 1.6 Compute the next version of a key
  */
@@ -49,9 +52,11 @@ export function nextKeyValue(
 }
 
 /**
- * The versions that remain when the store is compacted at `revision`: all versions after it, and the newest one at or
- * before it, because reads at `revision` still need that one. Exception: if that newest one is a deletion from before
- * `revision`, no read needs it, and it goes too. The result may be empty.
+ * The versions that remain when the store is compacted at `revision`: as few as possible, perhaps none. Every read at
+ * `revision` or later must get the same answer as before. A watch may begin at `revision`, too, and must see every put
+ * and deletion from there on.
+ *
+ * Example: a key was put at 3 and 5, and deleted at 8. What remains at 7 differs from what remains at 8, and at 9.
  *
  * @lab 1.7 Delete old versions
  */

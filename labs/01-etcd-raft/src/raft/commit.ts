@@ -2,17 +2,15 @@
  * The commit index: up to which entry the log can never change again. Committed entries may be applied, and their
  * clients answered.
  *
- * An entry of the leader's own term is committed when a majority has it on disk, and all entries before it are
- * committed with it. Entries of older terms are never committed by counting: figure 8 of the paper shows one that was
- * on a majority and is still overwritten.
- *
- * From this follows State Machine Safety: no two members apply different entries at the same index.
+ * Guarantees: every future leader has every committed entry, and a committed entry stays committed. From this follows
+ * State Machine Safety: no two members apply different entries at the same index.
  * Source: Raft §5.3, §5.4.2; etcd 3.5 `raft/raft.go` (`maybeCommit`).
  */
 import { NotImplemented } from '#kit/contracts/not-implemented.ts'
+import { coversEarlierLeaders } from '#etcd/given/raft/earlier-leaders.ts'
 import type { Entry } from '#etcd/given/raft/messages.ts'
 import type { RaftState } from '#etcd/given/raft/state.ts'
-import { type RaftLog, termAt } from './log.ts'
+import { entriesBetween, type RaftLog } from './log.ts'
 
 /**
  * The highest number that a majority has reached. `reached` has one number for each voter, in any order. Example: for
@@ -31,11 +29,20 @@ export function quorumIndex(reached: readonly number[]): number {
 }
 
 /**
- * The leader's new commit index: the index that a majority has reached, if the entry there is of the leader's own term.
- * Otherwise the commit index stays as it is. It never decreases. `matchIndexes` has one number for each voter. Raft
- * §5.4.2.
+ * The leader's new commit index. Clients are told "done" for all entries up to it, so no later leader may overwrite one
+ * of them, whichever members crash. It rises as soon as that is certain, and it never decreases.
  *
- * @lab 1.3 Commit only entries of the leader's own term
+ * Example: the leader of term 4 has the commit index 1, and its four entries have the terms 1 2 2 4.
+ *
+ *     matchIndexes 4, 3, 0  → 1   (the guide shows how an entry on a majority can still be lost)
+ *     matchIndexes 4, 4, 0  → 4
+ *
+ * Find one short and cautious rule, as Raft has it. It makes no exception for an entry that all voters have, or for
+ * terms that follow each other without a gap. Raft §5.4.2.
+ *
+ * @param matchIndexes for each voter, also the leader: up to this index, it has the leader's entries on its disk
+ *
+ * @lab 1.3 Decide which entries can no longer be lost
  */
 export function leaderCommitIndex(
   leader: { readonly log: RaftLog; readonly term: number; readonly commitIndex: number },
@@ -44,15 +51,20 @@ export function leaderCommitIndex(
   throw new NotImplemented(
     '1.3',
     'leaderCommitIndex',
-    "Commit only entries of the leader's own term",
+    'Decide which entries can no longer be lost',
     'labs/01-etcd-raft/src/raft/commit.ts',
   )
 }
 
 /**
- * A follower's new commit index: the leader's, but at most `lastConfirmed`. That is the last entry that the leader's
- * message confirms. Entries after it in our log may be leftovers of an older leader. The commit index never decreases.
- * Raft figure 2, AppendEntries, rule 5.
+ * A follower's new commit index, after it has accepted a message of the leader. It covers every entry of our log that
+ * is now known to be committed, and no other. Messages may arrive late and in any order. Raft §5.3.
+ *
+ * Example: our log has 8 entries, of which 7 and 8 came from an earlier leader. The leader has committed 9.
+ *
+ * @param commitIndex ours, before the message
+ * @param leaderCommit the leader's, when it sent the message
+ * @param lastConfirmed the message proves that our log is equal to the leader's up to this index
  *
  * @lab 1.3 Follow the leader's commit index
  */
@@ -66,12 +78,12 @@ export function followerCommitIndex(commitIndex: number, leaderCommit: number, l
 }
 
 /**
- * The entries that are committed but not yet applied, in order, as far as the log has them.
+ * The entries that are committed but not yet applied, in order.
  *
- * @lab 1.3 Find the entries to apply
+ * @written 1.3 Find the entries to apply
  */
 export function entriesToApply(log: RaftLog, appliedIndex: number, commitIndex: number): Entry[] {
-  throw new NotImplemented('1.3', 'entriesToApply', 'Find the entries to apply', 'labs/01-etcd-raft/src/raft/commit.ts')
+  return entriesBetween(log, appliedIndex + 1, commitIndex)
 }
 
 /** Computes the commit index again after a `matchIndex` has changed. Followers learn about a new one immediately. */
@@ -84,7 +96,7 @@ export function advanceCommit(raft: RaftState): void {
   raft.mustAnnounce = true
 }
 
-/** Whether the leader has committed an entry of its own term. Only then does it know the latest commit index. Raft §8. */
+/** For steps 1.9 and 1.13: whether the leader's commit index is certain to cover all that earlier leaders have committed. */
 export function knowsCommitted(raft: RaftState): boolean {
-  return termAt(raft.log, raft.commitIndex) === raft.term
+  return coversEarlierLeaders(raft)
 }

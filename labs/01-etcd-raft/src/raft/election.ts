@@ -1,14 +1,15 @@
 /**
  * Leader election: terms, votes and the election timeout.
  *
- * Election Safety: a term has at most one leader. Two facts guarantee it: a member votes once per term, and any two
- * majorities share a member. Leader Completeness needs one more rule: vote only for a log that is at least as up to
- * date as your own.
+ * Guarantees: a term has at most one leader (Election Safety), and a leader has every committed entry (Leader
+ * Completeness). Both hold although messages are lost, late or repeated.
  * Source: Raft §5.2, §5.4.1; etcd 3.5 `raft/raft.go`.
  */
 import { NotImplemented } from '#kit/contracts/not-implemented.ts'
 import type { MemberId, VoteRequest } from '#etcd/given/raft/messages.ts'
-import { drawElectionTimeout, type RaftState } from '#etcd/given/raft/state.ts'
+import { freshProgress } from '#etcd/given/raft/progress.ts'
+import { drawElectionTimeout, everyMember, type RaftState } from '#etcd/given/raft/state.ts'
+import { lastIndex } from './log.ts'
 
 /** The last entry of a log. It is all that is needed to compare how up to date two logs are. */
 export interface LogEnd {
@@ -35,12 +36,17 @@ export function isUpToDate(candidate: LogEnd, voter: LogEnd): boolean {
 /** What a member must know about itself to answer a vote request. */
 export interface Voter extends LogEnd {
   readonly term: number
+  /** Who has got our vote in `term`. */
   readonly votedFor: MemberId | null
 }
 
 /**
- * Whether to grant the vote. Refuse a request of an older term, a second candidate of the same term, and a candidate
- * whose log is less up to date than ours. If the same candidate asks again, the answer is yes again. Raft §5.2, §5.4.1.
+ * Whether to grant the vote. Every member decides alone, with this function. Two things must never happen: that two
+ * candidates win the same term, and that the winner lacks a committed entry. A term that is older than ours is over,
+ * and gets no vote. In all other cases, say yes whenever it is safe: a cluster without a leader stands still.
+ *
+ * Example: b asks in term 4, and we say yes. The answer is lost, and b asks again. Then c asks in term 4, and later in
+ * term 5. Only one of these four requests must be refused, if all logs are equal. Raft §5.2, §5.4.1.
  *
  * @lab 1.1 Grant or refuse a vote
  */
@@ -62,8 +68,11 @@ export function tallyVotes(
 }
 
 /**
- * Becomes a follower in `term`, which is ours or a newer one. `leader` is null while it is not known. Nothing of the
- * old role remains (`resetRole`), except the vote: it survives a change of role, but not a change of term. Raft §5.1.
+ * Becomes a follower in `term`, which is ours or a newer one. `leader` is null while it is not known. Every change of
+ * role needs `resetRole`. Afterwards, `decideVote` must still get the truth about this member. Raft §5.1.
+ *
+ * Example: a is a candidate in term 4, hears that b has won, and becomes a follower. Then a late request of c for term
+ * 4 arrives. In another run, a becomes a follower because it hears of term 5, and c asks in term 5.
  *
  * @lab 1.1 Become a follower
  */
@@ -72,8 +81,9 @@ export function becomeFollower(raft: RaftState, term: number, leader: MemberId |
 }
 
 /**
- * Becomes a candidate in the next term, in which nobody leads yet. A candidate votes for itself. A vote has two places:
- * `votedFor` goes to the disk, and `votes` is what a candidate has received. Raft §5.2.
+ * Becomes a candidate in the next term, in which nobody leads yet. A candidate votes for itself, and that vote counts
+ * and binds like any other. Given code then asks the others, adds their answers to `votes`, and calls `tallyVotes`.
+ * Raft §5.2.
  *
  * @lab 1.1 Become a candidate
  */
@@ -82,15 +92,19 @@ export function becomeCandidate(raft: RaftState): void {
 }
 
 /**
- * Becomes the leader. Every member that receives the log (`everyMember`, which includes us) gets a fresh `progress`.
- * Its `nextIndex` is a guess: a new leader assumes that everybody has its whole log. Its `matchIndex` is a fact: 0, as
- * long as nothing is certain. About ourselves we are certain of the entries on our own disk (`stableIndex`). Raft
- * figure 2, "Volatile state on leaders". Given code then appends the no-op of the new term.
+ * Becomes the leader. Every member that receives the log gets a `progress` of its own, for step 1.2. Its `nextIndex` is
+ * a guess: a new leader assumes that everybody has its whole log. Its `matchIndex` is a fact: 0 for the others, and for
+ * ourselves the last entry on our disk. Raft figure 2, "Volatile state on leaders".
  *
- * @lab 1.1 Become the leader
+ * @written 1.1 Become the leader
  */
 export function becomeLeader(raft: RaftState): void {
-  throw new NotImplemented('1.1', 'becomeLeader', 'Become the leader', 'labs/01-etcd-raft/src/raft/election.ts')
+  raft.role = 'leader'
+  raft.leader = raft.id
+  resetRole(raft)
+  const nextIndex = lastIndex(raft.log) + 1
+  for (const id of everyMember(raft)) raft.progress[id] = freshProgress(nextIndex)
+  raft.progress[raft.id]!.matchIndex = raft.stableIndex
 }
 
 /**
@@ -117,18 +131,13 @@ export function resetRole(raft: RaftState): void {
 }
 
 /**
- * One tick has passed without a message from the leader. Count it in `electionElapsed`, and call `campaign` when
- * `electionTimeout` ticks have passed. Raft §5.2.
+ * One tick has passed without a message from the leader. After `electionTimeout` ticks, an election starts. Raft §5.2.
  *
- * @lab 1.1 Start an election after a timeout
+ * @written 1.1 Start an election after a timeout
  */
 export function tickElection(raft: RaftState): void {
-  throw new NotImplemented(
-    '1.1',
-    'tickElection',
-    'Start an election after a timeout',
-    'labs/01-etcd-raft/src/raft/election.ts',
-  )
+  raft.electionElapsed += 1
+  if (raft.electionElapsed >= raft.electionTimeout) campaign(raft)
 }
 
 /** Asks for an election. `Raft.tick` starts it right afterwards and sends the vote requests (`given/raft/stand-for-election.ts`). */
@@ -137,9 +146,14 @@ export function campaign(raft: RaftState): void {
 }
 
 /**
- * Answers a vote request with a `VoteResponse`, and remembers a vote that it grants. Then the candidate gets a whole
- * election timeout to win. The request is of our own term: given code refuses older ones, and for a newer one it has
- * already called `becomeFollower`.
+ * Answers every vote request with a `VoteResponse`. The request is of our own term: given code refuses older ones, and
+ * for a newer one it has already called `becomeFollower`. More requests may follow.
+ *
+ * Setting `electionElapsed` to 0 puts off our own election by a whole timeout. A candidate that we say yes to must get
+ * this time to win. But no candidate may keep the cluster without a leader.
+ *
+ * Example: only a and b are running, and a has the better log. b has the shorter timeouts, and asks in one term after
+ * the other. a must still become the leader.
  *
  * @lab 1.1 Answer a vote request
  */

@@ -67,49 +67,53 @@ export function holdsEntry(log: RaftLog, index: number, term: number): boolean {
 }
 
 /**
- * The index of the first of `entries` that the log lacks or has with a different term; 0 when it has all of them.
+ * The index of the first of `entries` that the log does not have; 0 when it has all of them. An entry is known by its
+ * index and its term.
  *
- * Entries that are already in the log must stay, and so must the entries after them: the request may be an old one that
- * was delayed, and the entries after it may be committed already. Raft figure 2, AppendEntries, rules 3 and 4.
- *
- * @lab 1.2 Find the first entry that is missing or different
+ * @lab 1.2 Find the first entry that the log does not have
  */
 export function findConflict(log: RaftLog, entries: readonly Entry[]): number {
   throw new NotImplemented(
     '1.2',
     'findConflict',
-    'Find the first entry that is missing or different',
+    'Find the first entry that the log does not have',
     'labs/01-etcd-raft/src/raft/log.ts',
   )
 }
 
 /**
- * What a follower tells the leader when the entry at `prevLogIndex` does not match: the term of our entry at that index
- * and the first index of that term, so that the leader can skip the whole term. If our log is too short to have that
- * entry: the index after our last entry, and term 0.
+ * What a follower tells the leader when the entry at `prevLogIndex` does not match: the term of our entry at that
+ * index, and the first index of that term. If our log is too short to have that entry: the index after our last entry,
+ * and term 0.
  *
- * @lab 1.2 Describe the conflict to the leader
+ * @written 1.2 Describe the conflict to the leader
  */
 export function describeConflict(log: RaftLog, prevLogIndex: number): Conflict {
-  throw new NotImplemented(
-    '1.2',
-    'describeConflict',
-    'Describe the conflict to the leader',
-    'labs/01-etcd-raft/src/raft/log.ts',
-  )
+  const term = termAt(log, prevLogIndex)
+  if (term === undefined) return { index: lastIndex(log) + 1, term: 0 }
+  let index = prevLogIndex
+  while (index > log.compactedIndex + 1 && termAt(log, index - 1) === term) index--
+  return { index, term }
 }
 
 /**
- * The `nextIndex` that the leader tries after a refusal. If the leader's log has entries of the follower's conflicting
- * term: the index after the last of them. If not, or if the follower's log was too short: `conflict.index`. Raft §5.3.
+ * The `nextIndex` that the leader tries after a refusal: the first index at which `conflict` proves that the follower
+ * lacks the leader's entry. A higher one would cost another refusal, and a lower one may send entries that the follower
+ * has. `log` is the leader's, and `conflict` comes from the follower's `describeConflict`. Raft §5.3.
  *
- * @lab 1.2 Skip a whole term after a conflict
+ * Examples, with the terms of the entries. The follower has refused the leader's entry 5:
+ *
+ *     leader 1 1 4 4 4    follower 1 1 2 2 2    conflict { index: 3, term: 2 }  → 3
+ *     leader 1 2 2 4 4    follower 1 2 2 2 2    conflict { index: 2, term: 2 }  → 4
+ *     leader 1 1 4 4 4    follower 1            conflict { index: 2, term: 0 }  → 2
+ *
+ * @lab 1.2 Find where to continue after a refusal
  */
 export function nextIndexAfterConflict(log: RaftLog, conflict: Conflict): number {
   throw new NotImplemented(
     '1.2',
     'nextIndexAfterConflict',
-    'Skip a whole term after a conflict',
+    'Find where to continue after a refusal',
     'labs/01-etcd-raft/src/raft/log.ts',
   )
 }

@@ -2,12 +2,11 @@
  * Membership changes: one member at a time, while the cluster runs.
  *
  * Raft depends on one fact: any two majorities share a member. For majorities of two *different* sets of voters this is
- * guaranteed only if the sets differ by a single member. So each change must be finished before the next one begins. A
- * change is an entry in the log. The old voters commit it, and each member uses the new set as soon as it applies the
- * entry.
+ * guaranteed only if the sets differ by a single member. A change is an entry in the log. The old voters commit it, and
+ * each member uses the new set as soon as it applies the entry.
  *
- * Guarantee: a member that has a change in its log has applied all changes before it. So the sets of voters that two
- * members use differ by at most one member, and a term never has two leaders.
+ * Guarantee: the sets of voters with which members count majorities differ by at most one member. So a term never has
+ * two leaders.
  * Source: Ongaro's thesis §4, and its correction of July 2015; etcd 3.5 `raft/raft.go` (`pendingConfIndex`),
  * `raft/confchange`.
  */
@@ -17,7 +16,7 @@ import type { MemberId, MembershipChange } from '#etcd/given/raft/messages.ts'
 import { freshProgress } from '#etcd/given/raft/progress.ts'
 import type { RaftState } from '#etcd/given/raft/state.ts'
 import type { ByteString } from '#kit/etcd-api/byte-string.ts'
-import { lastIndex } from './log.ts'
+import { lastIndex, replaceFrom } from './log.ts'
 
 export interface Members {
   /** Members that vote and count in majorities. */
@@ -39,21 +38,25 @@ export const CAUGHT_UP = 0.9
  *
  * The others keep their order, and a new member comes last.
  *
- * @lab 1.13 Compute the members after a change
+ * @written 1.13 Compute the members after a change
  */
 export function membersAfter({ voters, learners }: Members, { kind, member }: MembershipChange): Members {
-  throw new NotImplemented(
-    '1.13',
-    'membersAfter',
-    'Compute the members after a change',
-    'labs/01-etcd-raft/src/raft/membership.ts',
-  )
+  const without = (ids: readonly MemberId[]) => ids.filter((id) => id !== member)
+  if (kind === 'Remove') return { voters: without(voters), learners: without(learners) }
+  if (voters.includes(member)) return { voters, learners }
+  if (kind === 'AddVoter') return { voters: [...voters, member], learners: without(learners) }
+  return { voters, learners: [...without(learners), member] }
 }
 
 /**
- * Whether a change may start now. All of this must be true: we are the leader; no leadership transfer is running; we
- * have committed an entry of our own term (`knowsCommitted`); and we have applied the entry at `pendingChangeIndex`,
- * the last change in our log.
+ * Whether this member may append a change to its log now. Each change must be committed by exactly the voters that the
+ * change before it has made. `pendingChangeIndex` is the index of that earlier change, or 0. Ordinary commands delay no
+ * change.
+ *
+ * Only a leader appends, and not while it hands over to a `transferee`. As a second protection, a new leader also waits
+ * until it `knowsCommitted`.
+ *
+ * Example: "add d" is committed in this very moment, and a client asks for "add e". Whose answers would we count?
  *
  * @lab 1.13 Decide whether a change may start
  */
@@ -70,38 +73,37 @@ export function mayChangeMembers(raft: RaftState): boolean {
  * Appends a change to our own log, stores its index in `pendingChangeIndex`, and returns true. If no change may start
  * now, does nothing and returns false.
  *
- * @lab 1.13 Append a change to the leader's log
+ * @written 1.13 Append a change to the leader's log
  */
 export function proposeChange(raft: RaftState, change: MembershipChange, data: ByteString): boolean {
-  throw new NotImplemented(
-    '1.13',
-    'proposeChange',
-    "Append a change to the leader's log",
-    'labs/01-etcd-raft/src/raft/membership.ts',
-  )
+  if (!mayChangeMembers(raft)) return false
+  const index = lastIndex(raft.log) + 1
+  replaceFrom(raft.log, index, [{ term: raft.term, index, data, change }])
+  raft.pendingChangeIndex = index
+  return true
 }
 
 /**
  * Called for a new leader, before it appends its first entry. Its log may contain an unfinished change of an older
  * leader. It does not search for it: it assumes that its last entry is one (`pendingChangeIndex`).
  *
- * @lab 1.13 Expect an unfinished change as a new leader
+ * @written 1.13 Expect an unfinished change as a new leader
  */
 export function expectUnfinishedChange(raft: RaftState): void {
-  throw new NotImplemented(
-    '1.13',
-    'expectUnfinishedChange',
-    'Expect an unfinished change as a new leader',
-    'labs/01-etcd-raft/src/raft/membership.ts',
-  )
+  raft.pendingChangeIndex = lastIndex(raft.log)
 }
 
 /**
- * The entry of a change is being applied: from now on, this member uses the new voters and learners.
+ * The entry of a change is being applied: from now on, this member uses the new voters and learners. Every member gets
+ * here, in any role. Afterwards:
  *
- * A leader also keeps `progress` for exactly its members; `admitMember` begins with a new one. After a removal, a
- * majority may be smaller, so more entries may be committed: set `progressChanged` and `mustAnnounce`. A leader that
- * was removed becomes a follower in its term, and knows no leader.
+ * - Only a voter leads. A member that stops leading keeps its term, and knows no leader.
+ * - A leader has `progress` for exactly its members, and has forgotten nothing about those that stay. `admitMember`
+ *   begins with a member that it does not know.
+ * - If the change can make more entries committed, the next `Raft.ready` finds that out and tells all members, even if
+ *   no further answer arrives (`progressChanged`, `mustAnnounce`).
+ *
+ * Example: a and b have entry 9, and the voters c and d are down. Entry 8, which removes d, is applied.
  *
  * @lab 1.13 Apply a change
  */
@@ -117,9 +119,14 @@ export function admitMember(raft: RaftState, id: MemberId): void {
 }
 
 /**
- * Whether this member may become a candidate. It must be a voter, and its set of voters must not be outdated. The set
- * is outdated if a committed entry that we have not applied yet (`entriesToApply`) is a change, or if a snapshot has
- * arrived that is not installed yet (`receivedSnapshot`).
+ * Whether this member may become a candidate. A candidate counts a majority of its `voters`, and must be one of them.
+ * It must not stand while it can tell for certain that this list is about to be replaced. Otherwise it may: if all
+ * members hold back, the cluster has no leader.
+ *
+ * The list is replaced when an entry with a `change` is applied, and when a snapshot from the leader is installed.
+ *
+ * Example: the leader sends "add d" to all members and crashes. Nobody knows whether the entry is committed, and only a
+ * new leader can find out.
  *
  * @lab 1.13 Decide who may become a candidate
  */
@@ -137,13 +144,9 @@ export function mayCampaign(raft: RaftState): boolean {
  * `matchIndex`. False if the member has no progress. A learner that is promoted too early would delay every commit that
  * needs its answer.
  *
- * @lab 1.13 Check whether a learner has caught up
+ * @written 1.13 Check whether a learner has caught up
  */
 export function hasCaughtUp(raft: RaftState, id: MemberId): boolean {
-  throw new NotImplemented(
-    '1.13',
-    'hasCaughtUp',
-    'Check whether a learner has caught up',
-    'labs/01-etcd-raft/src/raft/membership.ts',
-  )
+  const progress = raft.progress[id]
+  return progress !== undefined && progress.matchIndex >= CAUGHT_UP * raft.progress[raft.id]!.matchIndex
 }

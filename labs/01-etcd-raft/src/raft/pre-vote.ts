@@ -11,24 +11,22 @@
  */
 import { NotImplemented } from '#kit/contracts/not-implemented.ts'
 import type { PreVoteRequest, PreVoteResponse } from '#etcd/given/raft/messages.ts'
+import { standForElection } from '#etcd/given/raft/stand-for-election.ts'
 import { otherVoters, type RaftState, send } from '#etcd/given/raft/state.ts'
 import { hearsFromLeader } from './check-quorum.ts'
-import type { LogEnd } from './election.ts'
+import { becomeFollower, type LogEnd, resetRole, tallyVotes } from './election.ts'
 import { lastIndex, lastTerm } from './log.ts'
 
 /**
- * Becomes a pre-candidate, which knows no leader. Call `resetRole`, then add our own yes to `votes`. The term and
- * `votedFor` stay as they are. Thesis §9.6.
+ * Becomes a pre-candidate, which knows no leader and has only its own yes. The term and `votedFor` stay. Thesis §9.6.
  *
- * @lab 1.11 Become a pre-candidate
+ * @written 1.11 Become a pre-candidate
  */
 export function becomePreCandidate(raft: RaftState): void {
-  throw new NotImplemented(
-    '1.11',
-    'becomePreCandidate',
-    'Become a pre-candidate',
-    'labs/01-etcd-raft/src/raft/pre-vote.ts',
-  )
+  raft.role = 'pre-candidate'
+  raft.leader = null
+  resetRole(raft)
+  raft.votes = { [raft.id]: true }
 }
 
 /** What a member must know about itself to answer a pre-vote request. */
@@ -37,8 +35,8 @@ export interface AskedMember extends LogEnd {
 }
 
 /**
- * Whether we would vote for this member in the next term: not while we hear from a leader, and only if its log is at
- * least as up to date as ours. Our vote in the current term does not matter. Thesis §9.6.
+ * Whether the member that asks should start an election, as far as we can tell. It should not if it would replace a
+ * leader that works, or if we would refuse it our vote in that election. Thesis §9.6.
  *
  * @lab 1.11 Answer a pre-vote request
  */
@@ -52,18 +50,14 @@ export function decidePreVote(asked: AskedMember, request: LogEnd): boolean {
 }
 
 /**
- * Counts the answers so far (`tallyVotes`). `won`: call `standForElection`, with `false` because this is no leadership
- * transfer. `lost`: become a follower again, in the same term and without a leader. `pending`: do nothing.
+ * Starts the election if a majority agrees, and becomes a follower in the same term if that is no longer possible.
  *
- * @lab 1.11 Start the election if a majority agrees
+ * @written 1.11 Start the election if a majority agrees
  */
 export function concludePreVote(raft: RaftState): void {
-  throw new NotImplemented(
-    '1.11',
-    'concludePreVote',
-    'Start the election if a majority agrees',
-    'labs/01-etcd-raft/src/raft/pre-vote.ts',
-  )
+  const outcome = tallyVotes(raft.votes, raft.voters)
+  if (outcome === 'won') standForElection(raft, false)
+  if (outcome === 'lost') becomeFollower(raft, raft.term, null)
 }
 
 /** Sends a pre-vote request to all other voters. In a cluster of one member, its own yes is already a majority. */

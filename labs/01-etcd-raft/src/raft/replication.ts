@@ -14,24 +14,21 @@
 import { NotImplemented } from '#kit/contracts/not-implemented.ts'
 import type { AppendRequest, AppendResponse, Entry, MemberId } from '#etcd/given/raft/messages.ts'
 import { mustWait, noteSent } from '#etcd/given/raft/progress.ts'
-import { otherMembers, type RaftState } from '#etcd/given/raft/state.ts'
+import { otherMembers, type RaftState, send } from '#etcd/given/raft/state.ts'
 import type { ByteString } from '#kit/etcd-api/byte-string.ts'
-import { entriesBetween, entryAt, lastIndex } from './log.ts'
+import { entriesBetween, entryAt, lastIndex, replaceFrom, termAt } from './log.ts'
 import { needsSnapshot, sendSnapshot } from './snapshot.ts'
 
 /**
  * Appends commands to our own log, as entries of our term. That is all: the next `Raft.ready` sends them, and
  * `Raft.advance` raises our own `matchIndex` when they are on our disk. Raft §5.3.
  *
- * @lab 1.2 Append commands to the leader's log
+ * @written 1.2 Append commands to the leader's log
  */
 export function appendAsLeader(raft: RaftState, commands: readonly ByteString[]): void {
-  throw new NotImplemented(
-    '1.2',
-    'appendAsLeader',
-    "Append commands to the leader's log",
-    'labs/01-etcd-raft/src/raft/replication.ts',
-  )
+  const first = lastIndex(raft.log) + 1
+  const entries = commands.map((data, offset) => ({ term: raft.term, index: first + offset, data }))
+  replaceFrom(raft.log, first, entries)
 }
 
 /** Sends every follower the entries that it lacks; after `mustAnnounce`, also a heartbeat to those that lack none. */
@@ -56,19 +53,23 @@ export function hasMoreFor(raft: RaftState, id: MemberId): boolean {
 }
 
 /**
- * Sends an `AppendRequest` to one follower. `entries` begin at its `nextIndex`, and may be empty. The request names the
- * entry before `nextIndex`, and carries our commit index and our `readRound`. Change nothing here: the caller,
- * `sendNext`, moves `nextIndex` afterwards.
+ * Sends an `AppendRequest` to one follower. `entries` begin at its `nextIndex`, and may be empty. It changes no
+ * progress: the caller moves `nextIndex` afterwards.
  *
- * @lab 1.2 Send entries to a follower
+ * @written 1.2 Send entries to a follower
  */
 export function sendAppend(raft: RaftState, to: MemberId, entries: readonly Entry[]): void {
-  throw new NotImplemented(
-    '1.2',
-    'sendAppend',
-    'Send entries to a follower',
-    'labs/01-etcd-raft/src/raft/replication.ts',
-  )
+  const prevLogIndex = raft.progress[to]!.nextIndex - 1
+  const prevLogTerm = termAt(raft.log, prevLogIndex)!
+  send(raft, {
+    type: 'AppendRequest',
+    to,
+    prevLogIndex,
+    prevLogTerm,
+    entries,
+    commitIndex: raft.commitIndex,
+    readRound: raft.readRound,
+  })
 }
 
 /** The entries for the next message to this follower; none while the leader must wait for its answer. */
@@ -87,15 +88,18 @@ export function nextBatch(raft: RaftState, to: MemberId): Entry[] {
 
 /**
  * Handles an append request from the leader of our term, and returns whether we accept it. We accept it if our log has
- * the entry before the new ones; then our log takes over what it lacks. Every request, also a refused one, is a sign of
- * the leader: it sets `electionElapsed` to 0.
+ * the entry before the new ones. Requests may arrive late, twice and in any order, and the leader relies on every
+ * answer that we have given. Afterwards:
  *
- * The answer says what is certain now. Accepted: up to `matchIndex`, our log is equal to the leader's. Refused: our log
- * does not have the entry before the new ones. `rejectedIndex` is its index, and `conflict` comes from
- * `describeConflict`. Both answers repeat the request's `readRound`, and numbers that do not apply are 0.
+ * - If we have accepted, our log is equal to the leader's up to the request's last entry. It has lost no entry that the
+ *   leader may have, too, and keeps none that the leader certainly lacks. A refusal leaves the log alone.
+ * - `stableIndex` is still true: up to there, the disk has what the log has. Given code writes the entries after it,
+ *   but only later, perhaps after several requests.
+ * - `electionElapsed` is 0, because the leader is alive. The commit index is unchanged.
+ * - The leader gets one `AppendResponse`, which repeats `readRound`. An acceptance claims in `matchIndex` as much as
+ *   this request proves, and no more. A refusal has `rejectedIndex` and `conflict`. Numbers that do not apply are 0.
  *
- * `stableIndex` is the last entry on our disk. An entry that replaces another one is not there yet, so `stableIndex`
- * must then be below it.
+ * Example: the leader sends entry 5, then entries 5 to 7, and the second request overtakes the first.
  *
  * @lab 1.2 Append the leader's entries
  */
@@ -109,13 +113,17 @@ export function handleAppendRequest(raft: RaftState, request: AppendRequest): bo
 }
 
 /**
- * Handles a follower's answer to an append request. Accepted: the follower may have confirmed more than before. If so,
- * set `progressChanged`, because the commit index may increase. Then call `noteAccepted`, after every acceptance.
- * Refused: try an earlier `nextIndex` (`nextIndexAfterConflict`, `probeFrom`), unless it is an old refusal
- * (`isOldRefusal`).
+ * Handles a follower's answer to an append request, and keeps its `Progress` true. Send nothing here: the next
+ * `Raft.ready` sends the entries from `nextIndex` on.
  *
- * Answers may arrive late, twice and in any order, but a follower never loses what it has confirmed: `matchIndex` never
- * decreases, and `nextIndex` stays above it. Send nothing here: the next `Raft.ready` does it.
+ * Answers may arrive late, twice and in any order. The leader must never forget what a follower has confirmed, and
+ * never send it those entries again. If it learns that a follower has more, it sets `progressChanged`.
+ *
+ * The modes of `progress.ts` need to hear of every acceptance (`noteAccepted`). A refusal makes the leader probe at an
+ * earlier index (`probeFrom`), unless `isOldRefusal` says that it has been dealt with.
+ *
+ * Example: b has confirmed entry 3. Now a refusal of entry 4 arrives, which is not dealt with. b sent it long ago, when
+ * its log ended at 1.
  *
  * @lab 1.2 Handle a follower's answer
  */

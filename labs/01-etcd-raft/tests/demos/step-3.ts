@@ -1,20 +1,34 @@
-import { entriesToApply, leaderCommitIndex, quorumIndex } from '#etcd/raft/commit.ts'
+import { leaderCommitIndex } from '#etcd/raft/commit.ts'
+import { isUpToDate } from '#etcd/raft/election.ts'
+import { lastIndex, lastTerm, type RaftLog } from '#etcd/raft/log.ts'
+import { handleAppendRequest } from '#etcd/raft/replication.ts'
 import type { Demo } from '#testing/demo.ts'
 import { logText } from '#testing/simulators/raft/describe-log.ts'
-import { log } from '../fixtures.ts'
+import { appendRequest, entries, log, memberState } from '../fixtures.ts'
+
+const endOf = (held: RaftLog) => ({ lastLogIndex: lastIndex(held), lastLogTerm: lastTerm(held) })
 
 export const demo: Demo = {
   about:
-    'The leader of term 4 has the log 1:a 2:b 2:c 4:d. Entry 3 reaches a majority first, but it is of term 2, so it must wait for entry 4.',
+    'a leads five members in term 4, with the log 1:x 2:old 4:y. It crashes, and e, which has 1:x 3:new, asks for votes. Is "old" safe?',
   play(tell) {
-    const leader = { log: log('1:a 2:b 2:c 4:d'), term: 4, commitIndex: 1 }
-    tell('five matchIndexes   a majority has   commit index   to apply')
-    for (const row of ['4 3 1 1 1', '4 3 3 1 1', '4 4 3 1 1', '4 4 4 1 1']) {
-      const matchIndexes = row.split(' ').map(Number)
-      const applied = leader.commitIndex
-      leader.commitIndex = leaderCommitIndex(leader, matchIndexes)
-      const toApply = logText(entriesToApply(leader.log, applied, leader.commitIndex)) || 'nothing'
-      tell(row.padEnd(20) + `${quorumIndex(matchIndexes)}`.padEnd(17) + `${leader.commitIndex}`.padEnd(15) + toApply)
+    for (const copied of ['1:x 2:old', '1:x 2:old 4:y']) {
+      const b = memberState({ id: 'b', term: 5, log: copied })
+      const held = lastIndex(b.log)
+      const commitIndex = leaderCommitIndex({ log: log('1:x 2:old 4:y'), term: 4, commitIndex: 1 }, [
+        3,
+        held,
+        held,
+        1,
+        1,
+      ])
+      tell(`b and c have ${copied}. The client of "old" ${commitIndex >= 2 ? 'is told "done"' : 'must wait'}.`)
+      if (isUpToDate(endOf(log('1:x 3:new')), endOf(b.log))) {
+        const request = { from: 'e', term: 5, prevLogIndex: 1, prevLogTerm: 1, entries: entries('3:new', 2) }
+        handleAppendRequest(b, appendRequest(request))
+        tell(`  b and c vote for e, and e overwrites "old". b now has ${logText(b.log.entries)}.`)
+        tell(commitIndex >= 2 ? '  A confirmed write is lost.' : '  No confirmed write is lost.')
+      } else tell('  b and c refuse e, so it cannot win. "old" stays.')
     }
   },
 }

@@ -1,4 +1,6 @@
 import type { RaftState } from '#etcd/given/raft/state.ts'
+import { isUpToDate } from '#etcd/raft/election.ts'
+import { lastIndex, lastTerm } from '#etcd/raft/log.ts'
 import { compactLog, handleInstallSnapshot } from '#etcd/raft/snapshot.ts'
 import { replayAfter } from '#etcd/wal/replay-after.ts'
 import type { Demo } from '#testing/demo.ts'
@@ -25,6 +27,11 @@ export const demo: Demo = {
     handleInstallSnapshot(follower, installSnapshot(snapshot, { term: 3 }))
     tell(`  with the snapshot      ${describeLog(follower)}`)
     const restored = replayAfter(snapshot, [written, { snapshot, entries: [] }])
-    tell(`  after a power failure  ${describeLog({ log: { ...follower.log, entries: restored.entries } })}`)
+    const log = { ...follower.log, entries: restored.entries }
+    tell(`  after a power failure  ${describeLog({ log })}`)
+    const end = { lastLogIndex: lastIndex(log), lastLogTerm: lastTerm(log) }
+    const isGranted = isUpToDate({ lastLogIndex: 6, lastLogTerm: 2 }, end)
+    tell(`A candidate with ${logText(written.entries)} asks. If it wins, it overwrites the committed b, c and d.`)
+    tell(`  The follower's log ends in term ${end.lastLogTerm}, so it ${isGranted ? 'votes for it' : 'refuses'}.`)
   },
 }

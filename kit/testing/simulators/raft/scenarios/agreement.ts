@@ -175,7 +175,7 @@ export const agreementScenarios: readonly RaftScenario[] = [
     title: 'a leader quickly finds where the long log of a follower begins to differ',
     scenario:
       'There are five members. Two groups in turn receive fifty commands each that are never committed, while the others commit fifty. In the end, all logs must be equal.',
-    rule: 'After a refusal, the leader goes back by a whole term, not by one entry.',
+    rule: 'The number of refusals depends on the terms in which two logs differ, and not on their entries.',
     source: 'MIT 6.5840, 3B "leader backs up quickly over incorrect follower logs"; Raft §5.3',
     seeds: 3,
     stage: { members: 5 },
@@ -217,10 +217,10 @@ export const agreementScenarios: readonly RaftScenario[] = [
   {
     step: '1.3',
     name: 'old-entry-on-a-majority',
-    title: 'an entry of an older term is not committed by counting',
+    title: 'no later leader overwrites a committed entry',
     scenario:
       'Figure 8 of the paper. a and b have an entry of term 2, and e has another one of term 3 at the same index. a or b is elected and copies its old entry to c, so that three of five members have it. At the moment when the leader commits something, a and b crash, and d and e come back.',
-    rule: 'A leader commits only entries of its own term by counting. Otherwise e can win and overwrite a committed entry.',
+    rule: 'No member can win an election without every committed entry.',
     source: 'Raft §5.4.2, figure 8',
     seeds: 3,
     // One entry in a message, so that the old entry arrives before the first one of the new term.

@@ -99,7 +99,7 @@ export const persistenceScenarios: readonly RaftScenario[] = [
     title: 'members apply the same commands although leaders crash before they commit',
     scenario:
       'First comes exactly what figure 8 of the paper shows. Then leaders of five members crash again and again, mostly before they have committed their commands.',
-    rule: 'An entry of an older term is committed only together with one of the leader’s own term.',
+    rule: 'No later leader overwrites a committed entry.',
     source: 'MIT 6.5840, 3C "Figure 8"; Raft §5.4.2',
     seeds: 2,
     stage: { members: 5, messageBytes: 1 },
