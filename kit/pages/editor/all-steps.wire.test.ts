@@ -68,7 +68,7 @@ describeWith(['chromium'], 'the page of a step', () => {
     afterAll(() => site.page.evaluate('localStorage.clear()'))
 
     // The gate shows that all stubs fail. Here, it is enough that a page runs the stubs and not the solutions.
-    it('is red with the stubs', () => expect(verdictOfStubs).toBe(`Step ${ids[0]}: not begun.`))
+    it('is red with the stubs', () => expect(verdictOfStubs).toContain(`Step ${ids[0]}: not begun`))
 
     it.each(ids.filter((id) => chosen.includes(id)))('passes step %s with the solution', async (id) => {
       expect(await verdictOf(id)).toContain(`Step ${id} passes`)

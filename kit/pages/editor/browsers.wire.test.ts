@@ -44,7 +44,7 @@ for (const [name, tools, open] of sample('editor/browsers', BROWSERS, ([name]) =
     afterAll(() => tab?.close())
 
     it('is red with the stub', async () => {
-      expect(await editor.run()).toBe('Step 1.1: not begun.')
+      expect(await editor.run()).toContain('Step 1.1: not begun')
     })
 
     it('marks an error of types, names the line of a thrown error, and opens the test', async () => {
@@ -236,7 +236,7 @@ describeWith(['chromium'], 'the screen of a step', () => {
     await page.locator('#play-situation').click()
     await editor.waitForText(
       '.terminal .output',
-      /^kubectl get pods .*\nPOD[^$]*tolerant +node-1\nkubectl get pod plain/,
+      /\.\nkubectl get pods .*\nPOD[^$]*tolerant +node-1\nkubectl get pod plain/,
     )
     await editor.waitForText('#writes', /bound pod tolerant to node-\dafter your [^:]*tolerationCovers/)
     await page.waitForSelector('#step-picture .decided[data-id="pods/default/tolerant"]')

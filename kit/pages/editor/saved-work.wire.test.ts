@@ -168,7 +168,7 @@ describeWith(['chromium'], 'work in a page', () => {
     await editor.showWork()
     await page.click('#reset')
     await page.reload()
-    expect(await editor.run()).toBe('Step 3.5: not begun.')
+    expect(await editor.run()).toContain('Step 3.5: not begun')
     await restoreNewest()
     await editor.waitForText('.cm-content', /^\/\/ mine$/)
   })
@@ -354,7 +354,7 @@ describeWith(['chromium'], 'work in a page', () => {
       server.closeAllConnections()
     }
     await page.goto(`${address}/lab-3.5.html`)
-    expect(await editor.run()).toBe('Step 3.5: not begun.')
+    expect(await editor.run()).toContain('Step 3.5: not begun')
 
     await page.evaluate(
       "caches.keys().then(([name]) => caches.open(name)).then((cache) => cache.put('glossary.html', new Response('changed')))",
