@@ -23,8 +23,8 @@
   name: watch-of-one-object
   mistake: Treats a GET of one object as a watch.
   file: request-info.ts
-  find: "      if (name) return 'get'\n"
-  replace: "      if (name && !isTrue(query.watch)) return 'get'\n"
+  find: "return name ? verbForOneObject"
+  replace: "return name && !isTrue(query.watch) ? verbForOneObject"
 - step: "2.1"
   name: discovery-is-a-resource
   mistake: Treats the discovery document of a group as a resource.

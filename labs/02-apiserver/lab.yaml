@@ -4,30 +4,32 @@ core:
   steps: ["2.1", "2.3", "2.7", "2.9"]
   built: >-
     You have built the heart of an API server. It finds the object that a path names, loses no update, keeps each
-    watcher's copy true, and deletes an object only when all are done with it.
+    watcher's copy true, and removes a deleted object only when nothing holds it any more.
 steps:
   - id: "2.1"
     title: Request paths
     points: 5
-    hours: 3
+    hours: 2.5
     files: [request-info.ts]
     order: [resourceVerb, parseRequestInfo]
     tests: [tests/step-1-request-info.test.ts]
     hints:
       resourceVerb:
-        question: >-
-          Make a table of the methods. Most have one verb. For which of them does it matter whether the request has a
-          name?
+        plan: >-
+          If there is a name, ask `verbForOneObject`. Otherwise, ask `verbForCollection`.
         recipe: >-
-          Write one `switch` over the method. Only GET, HEAD and DELETE ask whether there is a name. Without a name,
-          GET and HEAD ask `isTrue(query.watch)`.
+          `return name ? verbForOneObject(method) : verbForCollection(method, query)`
       parseRequestInfo:
         question: >-
-          Cut the path into parts, and take them away one after the other, from the left. After the prefix, the
-          version and perhaps a namespace, what remains is always resource, name, subresource.
+          Write the four paths of the comment below each other. Which parts must you take away, so that each begins with
+          its resource?
+        plan: >-
+          Take the parts of the path from the left: prefix, group, version. If `namespaces` and a name come next, that
+          is the namespace. Drop these two parts only if a resource follows them, and not a subresource of the
+          namespace. What remains is always resource, name, subresource.
         recipe: >-
-          Call `splitPath`, then `shift()` the prefix, the group (only for "apis") and the version. Return
-          `nonResource` if the prefix is neither "api" nor "apis", or if there is nothing after the version. If
+          Call `splitPath`, then `shift()` the prefix, the group (only for "apis") and the version. Return `nonResource`
+          if the prefix is neither "api" nor "apis", or if there is nothing after the version. If
           `parts[0] === 'namespaces' && parts[1]`, store `parts[1]` as the namespace, and call `splice(0, 2)` if
           `parts[2]` exists and is not in `NAMESPACE_SUBRESOURCES`. Then `[resource, name, subresource] = parts`. Call
           `resourceVerb`, and for a list or watch without a name `selectedName`.
@@ -76,29 +78,42 @@ steps:
       encodeObject:
         question: >-
           The object is frozen, so you cannot delete a field. Which two levels must you copy?
+        plan: >-
+          Copy the object and its metadata, leave `resourceVersion` out of that copy, and stringify the result.
         recipe: >-
           `const { resourceVersion, ...metadata } = object.metadata ?? {}`. Then stringify `{ ...object, metadata }`.
       decodeObject:
+        plan: >-
+          Parse the text, and put the revision into the metadata.
         recipe: >-
           Parse the text. The result is your own, so you may set its `metadata.resourceVersion` to
           `String(modRevision)`.
       creation:
         question: >-
           etcd compares and writes in one transaction. Which modRevision does a key have that does not exist?
+        plan: >-
+          Let etcd put the text only if the key does not exist. A key that does not exist has the modRevision 0.
         recipe: >-
           `compare` is `{ key, modRevision: 0 }`, and `success` is `{ put: { key, value: storedText(object), lease } }`.
       change:
         question: >-
-          Nobody uses locks. What must etcd compare, in the same transaction in which it writes, so that it never
-          overwrites a version that the writer has not seen?
+          Nobody uses locks. How can etcd tell that the key is still as the writer has seen it? And if it is not, what
+          does the writer need?
+        plan: >-
+          Compare the key with the version of `current`, or with 0 if there is none. On success, put or delete. On
+          failure, read the key, because the next attempt needs the newer object. A put whose text is that of `current`
+          needs no transaction.
         recipe: >-
           Return undefined for a put if there is a `current` with the same `storedText`. Otherwise, `compare` is `{ key,
-          modRevision: Number(current?.metadata.resourceVersion ?? 0) }`, `success` is `{ put: { key, value, lease } }`
-          or `{ delete: { key } }`, and `failure` is `{ get: { key } }`.
+          modRevision: Number(current?.metadata.resourceVersion ?? 0) }`, `success` is `{ put: { key, value, lease }
+          }` or `{ delete: { key } }`, and `failure` is `{ get: { key } }`.
       afterChange:
         question: >-
           The answer has up to two revisions: that of the whole store, and that of the key which it has read. Which one
           is the version of your write, and which one that of the faster writer's?
+        plan: >-
+          After a success, the version is the revision of the transaction. After a failure, the object is the one that
+          the transaction has read, and its version is its own `modRevision`.
         recipe: >-
           Without `answer.succeeded`, return `{ current }`: `answer.current`, if there is one, decoded with its own
           `modRevision`. Otherwise, `done` is `atRevision(current ?? {}, answer.revision)` for a removal, and
@@ -266,13 +281,20 @@ steps:
         question: >-
           The class has four fields that describe what the cache knows. After a new list, which of them may keep
           anything from before?
+        plan: >-
+          Nothing from before stays. The objects are a copy of the list. Changes before the list are unknown, so the
+          history is empty, and begins at the list.
         recipe: >-
           Copy the objects with `new Map(objects)`, and empty the history. Set both `#historyStart` and `#revision` to
           `revision`.
       WatchCache.apply:
         question: >-
-          The history must contain every change after `#historyStart`. If you delete one change of a revision and keep
-          another, which number could `#historyStart` be?
+          Three changes have the revision 12, and only two of them fit. Which positions can still get all that they have
+          missed?
+        plan: >-
+          Apply each change to the objects, and add it to the history. If the history is too long, find the newest
+          change that has no room. Delete it, all older ones, and all others of its revision. A watcher at that revision
+          misses nothing, so the history now begins there.
         recipe: >-
           For each change, set or delete its key in `#objects`, and push it to the history. Raise `#revision` with
           `Math.max`. If there are more than `#capacity` changes, take the one at the index `length - capacity - 1`. Its
@@ -280,13 +302,20 @@ steps:
       WatchCache.changesAfter:
         question: >-
           A watcher has seen the change at its position. Does a watcher at exactly `#historyStart` miss anything?
+        plan: >-
+          A position before the start of the history is expired. Any other gets the changes with a greater revision, in
+          a new array.
         recipe: >-
-          Return "expired" if `revision < this.#historyStart`. Otherwise, `slice` the history from `firstAfter(history,
-          revision)`.
+          Return "expired" if `revision < this.#historyStart`. Otherwise, `slice` the history from
+          `firstAfter(history, revision)`.
       selectChange:
         question: >-
           The watcher has a copy of all objects that match. Was this object in its copy before, and must it be there
           afterwards?
+        plan: >-
+          Look at the copy of the client. An object that enters it is ADDED, one that stays is MODIFIED, and one that
+          leaves is DELETED, also if it still exists. In that last case, send the previous content, but with the
+          `resourceVersion` of this change.
         recipe: >-
           Handle DELETED first: it is an event only if `matched`. Then, if `matches`, the type is MODIFIED or ADDED,
           depending on `matched`. If only `matched`, return DELETED with a copy of `previous`, whose copied metadata has
@@ -328,38 +357,40 @@ steps:
   - id: "2.9"
     title: Graceful deletion and finalizers
     points: 10
-    hours: 4
+    hours: 3
     files: [deletion.ts]
     tests: [tests/step-9-deletion.test.ts]
     hints:
       gracePeriodSeconds:
         question: >-
-          0 is a grace period, too. Which operator takes the next value only if the first one is missing?
+          Which pods have no kubelet that could end their grace period? And is 0 in a request the same as no number?
+        plan: >-
+          No kubelet will report on a pod that has no node, or that has finished. So its period is 0, as for all other
+          kinds. For other pods, take the first number that is there, also if it is 0.
         recipe: >-
           Return 0 without `traits.gracefulDeletion`, without a `spec.nodeName`, and for the two final phases.
           Otherwise, take `options.gracePeriodSeconds ?? spec.terminationGracePeriodSeconds ?? 30`, and turn a negative
           number into 1.
-      finalizersFor:
-        question: >-
-          In two cases, nothing changes. In all others, at most one of the two finalizers is wanted. What happens to the
-          other one?
-        recipe: >-
-          Return a copy in the two cases in which nothing changes. Otherwise, the policy is `policy ??
-          traits.defaultPropagation ?? 'Background'`. Filter out each of the two finalizers that this policy does not
-          want. Append the wanted one, unless it is there.
       decideDeletion:
         question: >-
           Two things hold an object: finalizers and a grace period. Compute both for this request first. How does the
           grace period of an earlier DELETE limit the new one?
+        plan: >-
+          First compute the finalizers and the grace period after this request. For a marked object, the period is the
+          old one, unless the request names a shorter one. If an old period above 0 stays, wait. If nothing holds the
+          object, remove it. If nothing differs from the stored mark, wait. Otherwise mark it. The first DELETE was at
+          the old `deletionTimestamp` minus the old period, and the new end counts from there.
         recipe: >-
           `before` is the old `deletionGracePeriodSeconds ?? 0`. `grace` is `gracePeriodSeconds(…)` at the first DELETE.
           Later, it is `before` if the request names no period, and otherwise the smaller of the two. Ask in this order.
           Marked, `before > 0` and `grace === before`: wait. No finalizers of either sort, and `grace === 0`: remove.
-          Marked, and neither the period nor the finalizers change: wait. Otherwise mark. The time is `nowMs + grace *
-          1000` at first, and later the old one minus `(before - grace) * 1000`. If `grace < before` and that time is
-          before `nowMs`, take `nowMs` and the period `Math.min(grace, 1)`. `definedOnly` removes the fields that must
-          be missing.
+          Marked, and neither the period nor the finalizers change: wait. Otherwise mark. The time is
+          `nowMs + grace * 1000` at first, and later the old one minus `(before - grace) * 1000`. If `grace < before`
+          and that time is before `nowMs`, take `nowMs` and the period `Math.min(grace, 1)`. `definedOnly` removes the
+          fields that must be missing.
       isReadyToBeRemoved:
+        plan: >-
+          The object must be marked, and nothing may hold it: no finalizer of either sort, and no grace period.
         recipe: >-
           Connect four conditions with "and": there is a `deletionTimestamp`, both lists of finalizers are empty, and
           `deletionGracePeriodSeconds ?? 0` is not above 0.

@@ -1,10 +1,10 @@
 /**
  * Graceful deletion and finalizers. The containers of a pod need time to stop, and a namespace must be emptied first.
- * So a DELETE often only marks the object with a `deletionTimestamp`. The object is removed when nothing holds it any
- * more: it has no **finalizer**, and its **grace period** is 0.
+ * So a DELETE often only *marks* the object with a `deletionTimestamp`. Two things can *hold* a marked object: a
+ * **finalizer**, and a **grace period** above 0. The clock ends neither of them.
  *
- * Guarantees: an object with finalizers is never removed. A deletion is never cancelled; it can only become faster. A
- * marked object is removed as soon as nothing holds it.
+ * Guarantees: an object that is held is never removed. A marked object is removed as soon as nothing holds it. A
+ * deletion is never cancelled, and never becomes slower.
  *
  * Source: apiserver `pkg/registry/rest/delete.go` (BeforeDelete), `pkg/registry/generic/registry/store.go`
  * (deletionFinalizersForGarbageCollection, deleteWithoutFinalizers); kubernetes `pkg/registry/core/pod/strategy.go`.
@@ -35,13 +35,14 @@ export type DeletionDecision =
   | { readonly action: 'wait' }
 
 /**
- * The grace period in seconds. It is 0:
+ * The seconds that this request gives an object to stop. Only kinds with `gracefulDeletion`, which are pods, get any.
  *
- * - if the kind has no grace period (`gracefulDeletion`);
- * - for a pod that no kubelet has to stop, because it has no node yet or has finished (phase Succeeded or Failed).
+ * The request (`options.gracePeriodSeconds`) has priority over the pod's `spec.terminationGracePeriodSeconds`. The
+ * default is 30, and a negative number means 1.
  *
- * Otherwise it is the number in the request (`options.gracePeriodSeconds`); without one, the pod's
- * `terminationGracePeriodSeconds`; without one, 30. A negative number means 1.
+ * Only the kubelet of the pod's node (`spec.nodeName`) ends a grace period, after it has stopped the containers.
+ * Whatever the request says, a pod must not wait for a report that nobody will send. A kubelet has nothing more to do
+ * with a pod whose `status.phase` is Succeeded or Failed.
  *
  * @lab 2.9 Find the grace period
  */
@@ -50,6 +51,7 @@ export function gracePeriodSeconds(object: ApiObject, options: DeleteOptions, tr
   const { spec, status } = object as Pod
   const seconds = options.gracePeriodSeconds ?? spec?.terminationGracePeriodSeconds ?? 30
   const isFinished = status?.phase === 'Succeeded' || status?.phase === 'Failed'
+  // No kubelet has to stop such a pod, so none would ever end its grace period.
   if (!spec?.nodeName || isFinished) return 0
   return seconds < 0 ? 1 : seconds
 }
@@ -66,11 +68,11 @@ export function gracePeriodSeconds(object: ApiObject, options: DeleteOptions, tr
  *
  * - If the request names no policy and the object has one of the two finalizers already, nothing changes.
  * - If the request names no policy and the object has neither, the policy is the kind's default, or Background.
- * - If the kind's default is Unsupported, nothing changes, whatever the request says.
+ * - If the kind's default is Unsupported, the object gets neither, whatever the request says.
  *
  * All other finalizers stay in their order, and a new one comes last. Must not change `finalizers`.
  *
- * @lab 2.9 Turn the propagation policy into a finalizer
+ * @written 2.9 Turn the propagation policy into a finalizer
  */
 export function finalizersFor(
   policy: DeleteOptions['propagationPolicy'],
@@ -92,28 +94,21 @@ export function finalizersFor(
 }
 
 /**
- * What a DELETE request does to an object at the time `nowMs`. Must not change `object`.
+ * What a DELETE request does to an object at the time `nowMs`. It keeps the guarantees at the head of this file. The
+ * same object may get many such requests, and one that changes nothing must cause no write. Must not change `object`.
  *
- * **The first DELETE** (there is no `deletionTimestamp` yet). If there are no finalizers (`otherFinalizers` count, too)
- * and the grace period is 0: `remove`. Otherwise `mark`, with this metadata:
+ * The metadata of a marked object says:
  *
- * - `deletionTimestamp`: now plus the grace period (`toRfc3339`);
- * - `deletionGracePeriodSeconds`: the grace period; missing if the kind has `otherFinalizers`;
- * - `finalizers`: from `finalizersFor`; missing if there are none;
- * - `generation`: one more, if the object has one.
+ * - `deletionTimestamp`: when the grace period ends. A grace period always counts from the first DELETE.
+ * - `deletionGracePeriodSeconds`: its length. It is missing for a kind with `otherFinalizers`, and missing means 0.
+ * - `finalizers`: those of `finalizersFor`; missing if there are none. `otherFinalizers` hold the object, too.
+ * - `generation`, if the object has one: one more than before it was marked.
  *
- * **Another DELETE** of a marked object can only make the deletion faster:
+ * A later DELETE can shorten the grace period by naming a number in `options`. A kubelet names 0 when the containers
+ * have stopped. Kubernetes has two more rules:
  *
- * | the old grace period | the request                          | result                                                                           |
- * |----------------------|--------------------------------------|----------------------------------------------------------------------------------|
- * | above 0              | names none, the same or a longer one | `wait`, whatever its propagation policy                                          |
- * | above 0              | names 0, and there are no finalizers | `remove`: so a kubelet reports that the containers have stopped                  |
- * | above 0              | names another shorter one            | `mark`: the `deletionTimestamp` is earlier by the difference, `generation` stays |
- * | 0                    | changes the finalizers by its policy | `mark`, or `remove` if none are left                                             |
- * | 0                    | changes no finalizers                | `wait`, or `remove` if there are none                                            |
- *
- * The earlier `deletionTimestamp` must not be in the past. If it would be, it is now, and the grace period is at most
- * 1.
+ * - If the shortened period would end before now, it ends now, and its length is at most 1.
+ * - While the grace period is above 0, a DELETE that does not shorten it is ignored, together with its policy.
  *
  * @lab 2.9 Decide what a DELETE does
  */
@@ -129,6 +124,7 @@ export function decideDeletion(
   const onRecord = metadata.deletionTimestamp !== undefined
   const graceBefore = metadata.deletionGracePeriodSeconds ?? 0
 
+  // Compute what holds the object after this request, and then compare that with what is stored.
   const saysNothing = onRecord && options.gracePeriodSeconds === undefined
   const wantedGrace = saysNothing ? graceBefore : gracePeriodSeconds(object, options, traits)
   const grace = onRecord ? Math.min(wantedGrace, graceBefore) : wantedGrace
@@ -137,6 +133,7 @@ export function decideDeletion(
   const finalizersStay = finalizers.join() === (metadata.finalizers ?? []).join()
   if (onRecord && grace === graceBefore && finalizersStay) return { action: 'wait' }
 
+  // The time of the first DELETE is not stored. But the end moves by as much as the period has shrunk.
   const hastenedMs = Date.parse(metadata.deletionTimestamp ?? '') - (graceBefore - grace) * 1000
   const isLate = onRecord && grace < graceBefore && hastenedMs < nowMs
   const overMs = isLate ? nowMs : onRecord ? hastenedMs : nowMs + grace * 1000
@@ -155,10 +152,11 @@ export function decideDeletion(
 }
 
 /**
- * Whether an object must be removed after an update: it has a `deletionTimestamp`, no finalizers (`otherFinalizers`
- * count, too), and no grace period above 0.
+ * Whether the server must remove this object instead of storing it. Given code asks this for the result of every update
+ * of every object. An update is how a controller takes its finalizer away, and no further DELETE will follow.
+ * `otherFinalizers` are those of `DeletionTraits`.
  *
- * @lab 2.9 Notice that nothing holds an object any more
+ * @lab 2.9 Decide what an update does to a deletion
  */
 export function isReadyToBeRemoved(object: ApiObject, otherFinalizers: readonly string[]): boolean {
   const { deletionTimestamp, deletionGracePeriodSeconds = 0, finalizers = [] } = object.metadata ?? {}

@@ -12,18 +12,26 @@
 import { NotImplemented } from '#kit/contracts/not-implemented.ts'
 import type { ApiRequest, RequestInfo } from '#kit/contracts/apiserver.ts'
 
-/** Below `/namespaces/NAME/`, these are subresources of the namespace itself. Everything else there is a resource in the namespace. */
+/** The only subresources that a namespace has. */
 const NAMESPACE_SUBRESOURCES: readonly string[] = ['status', 'finalize']
 
 /**
- * The meaning of a request. The head of this file shows the two forms of a path to a resource. Every other path, such
- * as `/version` or `/apis/apps/v1`, is a `nonResource(request)`.
+ * The meaning of a request. The head of this file shows the two forms of a path to a resource. What follows the
+ * subresource does not count, and a missing part is "". Every other path, such as `/version` or `/apis/apps/v1`, is a
+ * `nonResource(request)`.
  *
- * A namespace is both a place and an object. `…/namespaces/shop/pods` means the pods in shop, but
- * `…/namespaces/shop/status` means the status of the namespace itself. Then `shop` is the name and the namespace.
+ * A namespace is both a place and an object of the resource `namespaces`. And an object may have any name:
  *
- * A list or watch of a single object has the name in its field selector (`selectedName`), so that a rule for this name
- * can allow it.
+ * | after `/api/v1`                | resource   | name       | subresource | namespace |
+ * |--------------------------------|------------|------------|-------------|-----------|
+ * | `/namespaces/shop/pods`        | pods       |            |             | shop      |
+ * | `/namespaces/shop/status`      | namespaces | shop       | status      | shop      |
+ * | `/namespaces/shop/pods/status` | pods       | status     |             | shop      |
+ * | `/nodes/namespaces`            | nodes      | namespaces |             |           |
+ *
+ * A user may be allowed to touch only the pod web. So the result has a name only if the request can reach no other
+ * object. A list or watch reaches only what its query selects (`selectedName`). Other verbs do not get their name from
+ * the query.
  *
  * @lab 2.1 Read verb, resource, namespace and name from the path
  */
@@ -37,9 +45,8 @@ export function parseRequestInfo(request: Pick<ApiRequest, 'method' | 'path' | '
 }
 
 /**
- * The verb of a resource request. Access rules use these words: "get", "list", "watch", "create", "update", "patch",
- * "delete" and "deletecollection". A request without a name is about many objects. The query `watch` (`isTrue`) turns a
- * list into a watch. HEAD is like GET. An unknown method is its own verb, in lower case.
+ * The verb of a resource request. `name` is the name in its path, or "" if it has none. A request with a name is about
+ * one object, and one without is about a collection, such as all pods. The two functions below know the verbs.
  *
  * @lab 2.1 Turn the method into a verb
  */
@@ -50,6 +57,21 @@ export function resourceVerb({ method, query }: Pick<ApiRequest, 'method' | 'que
     'Turn the method into a verb',
     'labs/02-apiserver/src/request-info.ts',
   )
+}
+
+/** "get", "create" or "update". Every other method is its own verb, such as "patch" and "delete". */
+function verbForOneObject(method: string): string {
+  if (method === 'GET' || method === 'HEAD') return 'get'
+  if (method === 'POST') return 'create'
+  if (method === 'PUT') return 'update'
+  return method.toLowerCase()
+}
+
+/** "list", "watch" or "deletecollection". Every other method has the same verb as for one object. */
+function verbForCollection(method: string, query: ApiRequest['query']): string {
+  if (method === 'GET' || method === 'HEAD') return isTrue(query.watch) ? 'watch' : 'list'
+  if (method === 'DELETE') return 'deletecollection'
+  return verbForOneObject(method)
 }
 
 /** Whether a query parameter is true: everything is, except "false" and "0". Python's client sends `?watch=True`. */

@@ -2,6 +2,8 @@
 import { describe, expect } from 'vitest'
 import * as objectStoreModule from '#apiserver/storage/object-store.ts'
 import { ObjectStore } from '#apiserver/storage/object-store.ts'
+import type { ApiObject } from '#kit/api/objects.ts'
+import type { TxnRequest } from '#kit/contracts/key-value-store.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
 import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
 import { createSimEtcdStore } from '#testing/simulators/etcd-store.ts'
@@ -11,6 +13,19 @@ const { afterChange, change, creation, decodeObject, encodeObject } = withFrozen
 
 const SOURCE = 'apiserver pkg/storage/etcd3/store.go'
 const KEY = '/registry/pods/default/web'
+
+/** What etcd must have of an object. */
+function withoutVersion({ metadata, ...rest }: ApiObject): ApiObject {
+  const { resourceVersion: _none, ...others } = metadata ?? {}
+  return { ...rest, metadata: others }
+}
+
+/** The transaction with the text of its put parsed, because the order of fields in it does not matter. */
+function parsed(request: TxnRequest | undefined) {
+  if (!request || !('put' in request.success)) return request
+  const { put } = request.success
+  return { ...request, success: { put: { ...put, value: JSON.parse(put.value) as unknown } } }
+}
 
 describe('the stored form', () => {
   labTest(
@@ -63,61 +78,68 @@ describe('the transactions', () => {
     'create an object only if it does not exist',
     {
       scenario: 'A pod is created, and an event that is deleted when a lease ends.',
-      rule: 'One transaction compares and writes: the key’s modRevision must be 0, which means it does not exist.',
+      rule: 'Of several clients that create the same key, only one may succeed.',
       source: `${SOURCE} (Create)`,
     },
     () => {
-      const value = encodeObject(stored())
-      const { compare, success } = creation(KEY, stored())
-      expect(compare, 'compare').toEqual({ key: KEY, modRevision: 0 })
+      const value = withoutVersion(stored())
+      expect(creation(KEY, stored()).compare, 'compare').toEqual({ key: KEY, modRevision: 0 })
       noteRule('The transaction puts the text of the object, with the lease if there is one.')
-      expect(success).toEqual({ put: { key: KEY, value } })
-      expect(creation(KEY, stored(), 'lease-1').success).toEqual({ put: { key: KEY, value, lease: 'lease-1' } })
+      expect(parsed(creation(KEY, stored()))?.success).toEqual({ put: { key: KEY, value } })
+      noteInput('an object with the lease lease-1')
+      expect(parsed(creation(KEY, stored(), 'lease-1'))?.success).toEqual({
+        put: { key: KEY, value, lease: 'lease-1' },
+      })
     },
   )
 
   labTest(
-    'change an object only if it is unchanged',
+    'never undo the write of another server',
     {
       scenario:
-        'A pod at version 7 gets a label, with and without a lease. Another pod is removed, and a third one does not exist yet.',
-      rule: 'The transaction compares the version from which the update was computed. If it fails, the answer contains the newer object.',
+        'A writer has read a key, and has decided to put or to remove the pod. Others may write before it does.',
+      rule: 'A decision takes effect only on what the caller has seen.',
       source: `${SOURCE} (GuaranteedUpdate)`,
     },
     () => {
       const labelled = stored({ labels: { a: 'b' } })
-      noteInput('current has the version 7; the outcome is a put')
-      expect(change(KEY, stored(), { put: labelled })).toEqual({
-        compare: { key: KEY, modRevision: 7 },
-        success: { put: { key: KEY, value: encodeObject(labelled) } },
-        failure: { get: { key: KEY } },
-      })
-      noteInput('current has the version 7; the outcome is a removal')
-      expect(change(KEY, stored(), { remove: true })).toEqual({
-        compare: { key: KEY, modRevision: 7 },
-        success: { delete: { key: KEY } },
-        failure: { get: { key: KEY } },
-      })
-      noteRule('The put has the lease of the outcome. Without it, the object would stay for ever.')
-      expect(change(KEY, stored(), { put: labelled, lease: 'lease-2' })?.success).toEqual({
-        put: { key: KEY, value: encodeObject(labelled), lease: 'lease-2' },
-      })
-      noteRule(
-        'Without a current object, there must still be none: the modRevision is 0. A failure reads the key here, too.',
-      )
-      expect(change(KEY, undefined, { put: labelled })).toEqual({
-        compare: { key: KEY, modRevision: 0 },
-        success: { put: { key: KEY, value: encodeObject(labelled) } },
-        failure: { get: { key: KEY } },
-      })
+      const put = { key: KEY, value: withoutVersion(labelled) }
+      const cases = [
+        { input: 'a put, after reading version 7', current: stored(), outcome: { put: labelled }, success: { put } },
+        {
+          input: 'a put with a lease, after reading version 7',
+          current: stored(),
+          outcome: { put: labelled, lease: 'lease-2' },
+          success: { put: { ...put, lease: 'lease-2' } },
+        },
+        {
+          input: 'a removal, after reading version 7',
+          current: stored(),
+          outcome: { remove: true } as const,
+          success: { delete: { key: KEY } },
+        },
+        { input: 'a put, after finding no object', current: undefined, outcome: { put: labelled }, success: { put } },
+      ]
+      for (const { input, current, outcome, success } of cases) {
+        const request = parsed(change(KEY, current, outcome))
+        noteRule('A decision takes effect only on what the caller has seen.')
+        noteInput(input)
+        expect(request?.compare, 'compare').toEqual({ key: KEY, modRevision: current ? 7 : 0 })
+        noteRule('A transaction that succeeds carries out the outcome, with its lease.')
+        noteInput(input)
+        expect(request?.success, 'success').toEqual(success)
+        noteRule('If another writer was faster, the caller can decide again without another request.')
+        noteInput(input)
+        expect(request?.failure, 'failure').toEqual({ get: { key: KEY } })
+      }
     },
   )
 
   labTest(
-    'do not write an unchanged object',
+    'let controllers come to rest',
     {
-      scenario: 'kubectl apply of a manifest that has not changed: the update puts exactly what is stored.',
-      rule: 'An update without changes creates no new version and no event.',
+      scenario: 'A controller puts a pod exactly as it is stored. Another one removes it.',
+      rule: 'A controller that changes nothing must not wake the controllers again.',
       source: `${SOURCE} (GuaranteedUpdate: bytes.Equal)`,
     },
     () => {
@@ -127,6 +149,7 @@ describe('the transactions', () => {
       noteInput('the same object, with a lease')
       expect(change(KEY, stored(), { put: stored(), lease: 'lease-2' })).toBeUndefined()
       noteRule('A removal is always a change.')
+      noteInput('a removal of the stored object')
       expect(change(KEY, stored(), { remove: true })).toBeDefined()
     },
   )
@@ -134,9 +157,8 @@ describe('the transactions', () => {
   labTest(
     'return the object with its new version, or the newer object',
     {
-      scenario:
-        'Two transactions succeed: a put at revision 12 and a removal at revision 13. Two others fail: the object was changed at revision 11, or deleted.',
-      rule: 'After a success, the result is the object that was put or removed. Its version is the revision of the transaction.',
+      scenario: 'A put or a removal of the pod at version 7 has succeeded, or another writer was faster.',
+      rule: 'After a success, the client gets the object that was put or removed, with the version of this write.',
       source: `${SOURCE} (GuaranteedUpdate)`,
     },
     () => {
@@ -153,9 +175,10 @@ describe('the transactions', () => {
       expect(afterChange(stored(), { remove: true }, { succeeded: true, revision: 13 })).toEqual({
         done: stored({ resourceVersion: '13' }),
       })
-      const current = { key: KEY, value: encodeObject(stored({ labels: { by: 'another' } })), modRevision: 11 }
+      const value = JSON.stringify(withoutVersion(stored({ labels: { by: 'another' } })))
+      const current = { key: KEY, value, modRevision: 11 }
       noteRule(
-        'After a failure, the result is the object that the transaction has read, with its own modRevision, or undefined.',
+        'After a failure, the caller gets the object as etcd has it now. A change that starts from it must be able to succeed.',
       )
       for (const outcome of [{ put: labelled }, { remove: true }] as const) {
         const failed = `a failed ${'put' in outcome ? 'put' : 'removal'} at revision 12`

@@ -4,9 +4,16 @@ import * as watchCacheModule from '#apiserver/storage/watch-cache.ts'
 import { type CacheChange, WatchCache } from '#apiserver/storage/watch-cache.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
 import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
-import { expectRows, randomFor, stored } from './fixtures.ts'
+import { randomFor, stored } from './fixtures.ts'
 
 const { selectChange } = withFrozenInputs(watchCacheModule)
+
+/** What the client gets of the event. */
+function eventFor(change: CacheChange, matched: boolean, matches: boolean) {
+  noteInput({ type: change.type, matched, matches })
+  const event = selectChange(change, matched, matches)
+  return event && { type: event.type, object: event.object }
+}
 
 const SOURCE = 'apiserver pkg/storage/cacher/watch_cache.go'
 
@@ -38,7 +45,8 @@ describe('the objects', () => {
   labTest(
     'begin with a list and follow the changes',
     {
-      scenario: 'A list at revision 10 holds web. Then db is added, web modified, db deleted.',
+      scenario:
+        'A list at revision 10 holds web. Then db is added, web modified, db deleted. At last, three changes come in one report.',
       rule: 'The cache has the same objects as etcd, and knows its revision.',
       source: SOURCE,
     },
@@ -86,8 +94,9 @@ describe('the objects', () => {
   labTest(
     'are those of the newest list',
     {
-      scenario: 'The connection was lost for long: a new list, at revision 50, no longer holds web.',
-      rule: 'A list has all objects. Others were deleted. The cache must not keep the argument itself.',
+      scenario:
+        'The connection was lost for long: a new list, at revision 50, no longer holds web. Then etcd is restored, and lists at 45.',
+      rule: 'The cache has exactly the objects of the list, whatever the caller does with its map afterwards.',
       source: `${SOURCE} (Replace)`,
     },
     () => {
@@ -108,7 +117,7 @@ describe('the changes for a watcher', () => {
     'stay as they are while the cache continues',
     {
       scenario: 'A watcher gets the changes after revision 10, and is still sending them when the next change arrives.',
-      rule: 'changesAfter returns a new array. If it returned the history itself, the next change would appear in it and be sent twice.',
+      rule: 'A result does not change afterwards. Otherwise the watcher would send the next change twice.',
       source: `${SOURCE} (getAllEventsSinceLocked)`,
     },
     () => {
@@ -195,7 +204,7 @@ describe('the history', () => {
   )
 
   labTest(
-    'is empty after a new list',
+    'knows nothing before a new list',
     {
       scenario: 'Changes at 11 and 12, then a new list at 50.',
       rule: 'The changes between 12 and 50 are unknown, so watchers with a position before 50 must list again.',
@@ -239,8 +248,8 @@ describe('the history', () => {
   labTest(
     'is bounded',
     {
-      scenario: 'A history for three changes gets five: 11 to 15.',
-      rule: 'The oldest changes are deleted. The position of the last deleted change is still valid, because all changes after it exist.',
+      scenario: 'A history for three changes gets 11 to 15, one by one. Later, it gets 20, 22, 24, 26 and 28 at once.',
+      rule: 'A position is expired exactly if the history has no room for all changes after it.',
       source: `${SOURCE} (capacity)`,
     },
     () => {
@@ -253,9 +262,6 @@ describe('the history', () => {
         [12, [13, 14, 15]],
         [13, [14, 15]],
       ])
-      noteRule(
-        'If one call brings many changes, as many are deleted as necessary. Here, 20, 22, 24, 26 and 28 have come at once.',
-      )
       cache.apply(
         [20, 22, 24, 26, 28].map((revision) => change('MODIFIED', 'web', revision)),
         28,
@@ -268,11 +274,11 @@ describe('the history', () => {
   )
 
   labTest(
-    'never divides a revision',
+    'hides no part of a transaction',
     {
       scenario:
-        'A lease ends and takes three events with it, all at revision 12; the history has room for two of the three.',
-      rule: 'All changes of a revision are deleted together, so no watcher gets only some of them.',
+        'The history has room for two changes. One transaction deletes three objects at revision 12. Later, another one adds two at 13.',
+      rule: 'A watcher gets all changes after its position, or "expired". No position expires without need.',
       source: 'etcd: all changes of a transaction have one revision',
     },
     () => {
@@ -287,7 +293,7 @@ describe('the history', () => {
         [11, 'expired'],
         [12, []],
       ])
-      noteRule('Changes with the same revision are all sent if they fit, here two at revision 13.')
+      noteRule('No position expires without need. The two changes at 13 fit into the history.')
       cache.apply([change('ADDED', 'a', 13), change('ADDED', 'b', 13)], 13)
       expectChanges(cache, [[12, [13, 13]]])
     },
@@ -328,28 +334,28 @@ describe('a change, seen through a selector', () => {
   const modified: CacheChange = { type: 'MODIFIED', revision: 8, key: 'k', object: after, previous: before }
 
   labTest(
-    'is ADDED if the object matches now and did not before',
+    'keeps the copy true when an object begins to match',
     {
       scenario: 'A pod gets the label that a watcher selects; another pod is created with it.',
-      rule: 'For a watcher, an object exists from the moment it matches.',
+      rule: 'After the event, the copy has exactly the objects that exist and match. It did not have this one.',
       source: 'apiserver pkg/storage/cacher/cache_watcher.go (convertToWatchEvent)',
     },
     () => {
-      expect(selectChange(modified, false, true)).toEqual({ type: 'ADDED', object: after })
+      expect(eventFor(modified, false, true)).toEqual({ type: 'ADDED', object: after })
       const added: CacheChange = { type: 'ADDED', revision: 8, key: 'k', object: after }
-      expect(selectChange(added, false, true)).toEqual({ type: 'ADDED', object: after })
+      expect(eventFor(added, false, true)).toEqual({ type: 'ADDED', object: after })
     },
   )
 
   labTest(
-    'is DELETED if the object does not match any more',
+    'keeps the copy true when an object stops matching',
     {
-      scenario: 'A pod loses the label that a watcher selects.',
-      rule: 'The watcher gets the old object, with the resourceVersion of the change, so that it can continue from there.',
+      scenario: 'A watcher selects app=old. From version 7 to 8, a pod gets the label app=new, and another node.',
+      rule: 'The copy has only objects that match. The client sees no content that does not match, and must not get this change again.',
       source: 'apiserver pkg/storage/cacher/cache_watcher.go (convertToWatchEvent)',
     },
     () => {
-      expect(selectChange(modified, true, false)).toEqual({
+      expect(eventFor(modified, true, false)).toEqual({
         type: 'DELETED',
         object: stored({ resourceVersion: '8', labels: { app: 'old' } }, { spec: { nodeName: 'node-1' } }),
       })
@@ -358,36 +364,20 @@ describe('a change, seen through a selector', () => {
   )
 
   labTest(
-    'keeps its type if the object matches before and after, and is left out if it never does',
+    'keeps the copy true in all other cases',
     {
-      scenario: 'A selected pod changes; it is deleted; a pod that was never selected changes, and is deleted.',
-      rule: 'Watchers get only changes of objects that they select.',
+      scenario: 'A pod is created, changed or deleted. The watcher selects it all the time, or never.',
+      rule: 'After the event, the copy has exactly the objects that exist and match, in their newest version.',
       source: 'apiserver pkg/storage/cacher/cache_watcher.go (convertToWatchEvent)',
     },
     () => {
-      const eventOf = ({
-        type,
-        matched,
-        matches,
-      }: Pick<CacheChange, 'type'> & { matched: boolean; matches: boolean }) =>
-        selectChange({ ...modified, type, previous: type === 'ADDED' ? undefined : before }, matched, matches)
-      expectRows(eventOf, [
-        [
-          { type: 'MODIFIED', matched: true, matches: true },
-          { type: 'MODIFIED', object: after },
-        ],
-        [
-          { type: 'DELETED', matched: true, matches: true },
-          { type: 'DELETED', object: after },
-        ],
-        [
-          { type: 'DELETED', matched: true, matches: false },
-          { type: 'DELETED', object: after },
-        ],
-        [{ type: 'ADDED', matched: false, matches: false }, undefined],
-        [{ type: 'MODIFIED', matched: false, matches: false }, undefined],
-        [{ type: 'DELETED', matched: false, matches: false }, undefined],
-      ])
+      const added: CacheChange = { type: 'ADDED', revision: 8, key: 'k', object: after }
+      const last = { ...before, metadata: { ...before.metadata, resourceVersion: '8' } }
+      const deleted: CacheChange = { ...modified, type: 'DELETED', object: last }
+      expect(eventFor(modified, true, true)).toEqual({ type: 'MODIFIED', object: after })
+      expect(eventFor(deleted, true, false)).toEqual({ type: 'DELETED', object: last })
+      noteRule('A client hears nothing of an object that it has never selected.')
+      for (const one of [added, modified, deleted]) expect(eventFor(one, false, false)).toBeUndefined()
     },
   )
 })

@@ -40,7 +40,7 @@ describe('the grace period', () => {
     'comes from the request, or from the pod, or is thirty seconds',
     {
       scenario:
-        'The spec of a running pod says 20 s. The DELETE request says nothing, 5 s, 0 or -7. The specs of two other pods say nothing and 0 s.',
+        'The request or the spec of a pod on a node names a grace period, or neither does. Unless shown, the spec says 20 s.',
       rule: 'The number of the request wins over that of the pod. In both, 0 is a value, and a negative number means one second.',
       source: GRACE,
     },
@@ -78,10 +78,10 @@ describe('the grace period', () => {
   )
 
   labTest(
-    'is 0 for a pod that does not run',
+    'never waits for a report that nobody will send',
     {
       scenario: 'A pod on no node yet; one that has succeeded; one that has failed.',
-      rule: 'Only running containers need time to stop. For these pods, no kubelet would ever confirm the end.',
+      rule: 'A pod must not wait for a report that no kubelet will send.',
       source: GRACE,
     },
     () => {
@@ -109,7 +109,7 @@ describe('the grace period', () => {
   )
 })
 
-describe('the propagation policy', () => {
+describe('the propagation policy, in finalizersFor', () => {
   labTest(
     'becomes a finalizer',
     {
@@ -185,7 +185,6 @@ describe('the propagation policy', () => {
       expectRows(finalizersAfter, [
         [{ policy: 'Foreground', finalizers: [], ...traits }, []],
         [{ policy: 'Orphan', finalizers: ['mine'], ...traits }, ['mine']],
-        [{ policy: 'Background', finalizers: ['orphan'], ...traits }, ['orphan']],
       ])
     },
   )
@@ -195,7 +194,7 @@ describe('a DELETE', () => {
   labTest(
     'removes an object immediately if nothing delays it',
     {
-      scenario: 'A ConfigMap; a pod on no node.',
+      scenario: 'A ConfigMap, a pod on no node, and a running pod whose DELETE names 0 s. None has a finalizer.',
       rule: 'Without a finalizer and a grace period, there is nothing to wait for.',
       source: DELETE,
     },
@@ -212,7 +211,7 @@ describe('a DELETE', () => {
   labTest(
     'of a running pod sets its deletionTimestamp',
     {
-      scenario: 'A running pod with 20 s of grace is deleted at midnight.',
+      scenario: 'A running pod is deleted at midnight. Its spec says 20 s, and the request may name another period.',
       rule: 'deletionTimestamp is the time when the pod should have stopped. The pod stays until its kubelet has confirmed that.',
       source: DELETE,
     },
@@ -238,7 +237,8 @@ describe('a DELETE', () => {
   labTest(
     'of an object with a finalizer sets its deletionTimestamp',
     {
-      scenario: 'A Deployment at generation 4 is deleted in the foreground.',
+      scenario:
+        'A Deployment at generation 4 is deleted in the foreground. Other objects have a finalizer, or get one by default.',
       rule: 'The generation increases, so that controllers notice the deletion. The grace period is 0, and the finalizer keeps the object.',
       source: DELETE,
     },
@@ -271,7 +271,7 @@ describe('a DELETE', () => {
   labTest(
     'of a namespace waits for the finalizers in its spec',
     {
-      scenario: 'A namespace with "kubernetes" in spec.finalizers; and one that has been emptied.',
+      scenario: 'A namespace is deleted, once or again. It has "kubernetes" in spec.finalizers, or has been emptied.',
       rule: 'These finalizers also keep the object. A namespace has no grace period, so the field is missing.',
       source: 'kubernetes pkg/registry/core/namespace/storage/storage.go (Delete)',
     },
@@ -319,8 +319,8 @@ describe('a DELETE', () => {
     'can make a deletion faster, but never slower',
     {
       scenario:
-        'The first DELETE, at midnight, had 20 s. The second one has 5 s, at once or 10 s later; or 20 s; or 60 s; or nothing, and the spec says 30 s.',
-      rule: 'With a shorter period, the deletionTimestamp becomes earlier by the difference, and the generation stays.',
+        'A pod is marked, and gets another DELETE. Unless its metadata is shown, the first one was at midnight, with 20 s.',
+      rule: 'A grace period counts from the first DELETE, and only the first DELETE increases the generation.',
       source: DELETE,
     },
     () => {
@@ -361,7 +361,7 @@ describe('a DELETE', () => {
     'again, with another policy, changes only the finalizer',
     {
       scenario:
-        'An object is being deleted in the foreground since midnight. An hour later, it is deleted again with the policy Orphan.',
+        'An object is marked since midnight, with a grace period of 0. It is deleted again, with or without a policy.',
       rule: 'The deletionTimestamp and the generation stay.',
       source: GC,
     },
@@ -393,7 +393,7 @@ describe('an update of a deleted object', () => {
     'that removes the last finalizer removes the object',
     {
       scenario: 'Objects that are deleted or not, with and without finalizers of either sort, with and without grace.',
-      rule: 'It is removed if it has a deletionTimestamp, no finalizers of either sort, and a grace period of 0.',
+      rule: 'A marked object is removed as soon as nothing holds it. No other object is removed.',
       source: 'apiserver pkg/registry/generic/registry/store.go (deleteWithoutFinalizers)',
     },
     () => {

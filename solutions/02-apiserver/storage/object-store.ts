@@ -1,13 +1,11 @@
 /**
- * Objects in etcd, with **optimistic concurrency**: many writers can change them without locks.
+ * Objects in etcd, with **optimistic concurrency**: many API servers change them at the same time, and none takes a
+ * lock.
  *
- * A writer reads the object together with its `modRevision`, decides on a new value, and sends etcd a transaction: "put
- * this if the modRevision of the key is still the one that I have read". If somebody else was faster, nothing is
- * written, and the writer reads and decides again. The API calls the modRevision `resourceVersion`. It is never part of
- * the stored text, because it is only known after the write.
+ * etcd stores a text under each key. It numbers all its writes, and remembers for each key the number of its last
+ * write, the `modRevision`. Clients see this number as the object's `metadata.resourceVersion`.
  *
- * Guarantees: no write is lost, because each update is based on the version that it replaces. An update that changes
- * nothing writes nothing.
+ * Guarantee: no confirmed write is lost.
  *
  * Source: apiserver `pkg/storage/etcd3/store.go` (Create, GuaranteedUpdate, Delete).
  */
@@ -32,7 +30,8 @@ export type UpdateOutcome =
 export type Update = (current: Stored<ApiObject> | undefined) => Promise<UpdateOutcome>
 
 /**
- * The text to store: the object as JSON, without its `resourceVersion`. Must not change `object`.
+ * The JSON text to store for an object. It has all that the object has, except its version: etcd chooses the version
+ * only when it writes the text. Must not change `object`.
  *
  * @lab 2.3 Make the text of an object
  */
@@ -59,13 +58,13 @@ export function storedObject(value: string, modRevision: number): Stored<ApiObje
   return versions.of(modRevision, value, () => rememberStoredText(decodeObject(value, modRevision), value))
 }
 
-/** A copy of the object with another `resourceVersion`. For a removed object: its last content, with the revision of the removal. */
+/** A copy of the object with another `resourceVersion`. */
 export function atRevision(object: ApiObject, revision: number): Stored<ApiObject> {
   return { ...object, metadata: { ...object.metadata, resourceVersion: String(revision) } } as Stored<ApiObject>
 }
 
 /**
- * The object of a stored text. Its `metadata.resourceVersion` is `modRevision`, as a string.
+ * The object that clients see for a stored text, which etcd has last written at `modRevision`. A version is a string.
  *
  * @lab 2.3 Make the object of a stored text
  */
@@ -76,13 +75,15 @@ export function decodeObject(value: string, modRevision: number): Stored<ApiObje
 }
 
 /**
- * The transaction that stores a new object. It must do nothing if the key exists already. (Reading first and writing
- * later would let two clients create the same object.) It needs no `failure`. Use `storedText` for the text.
+ * The transaction that stores the text of a new object (`storedText`). If ten clients create the same key at the same
+ * moment, exactly one transaction succeeds. The others only learn that they have failed.
  *
- * @param lease an etcd lease; the object is deleted when the lease ends
+ * @param lease an etcd lease for the put; etcd deletes the object when the lease ends
+ *
  * @lab 2.3 Make the transaction that creates an object
  */
 export function creation(key: string, object: ApiObject, lease?: string): TxnRequest {
+  // Reading first and writing later would let two clients create the same object. So etcd compares and writes at once.
   return {
     compare: { key, modRevision: 0 },
     success: { put: { key, value: storedText(object), lease } },
@@ -90,14 +91,16 @@ export function creation(key: string, object: ApiObject, lease?: string): TxnReq
 }
 
 /**
- * The transaction for the outcome of an update: it puts an object, with its lease if there is one, or deletes the key.
+ * The transaction that carries out `outcome`: it puts an object, with its lease if there is one, or deletes the key.
  *
- * - It does so only if the key still has the version of `current`. If `current` is undefined, there must still be no
- *   object.
- * - Otherwise it reads the key (`failure`), for the next attempt.
+ * The caller has read `current` (undefined: there was no object), and has decided on `outcome` because of it. Until
+ * etcd gets the transaction, other servers may change, delete or create the object.
  *
- * Returns undefined if there is nothing to do: the object to put has the same text as `current` (`storedText`). Then
- * there is no new version, and no watcher gets an event.
+ * - A decision must never take effect on anything but what the caller has seen. The caller then decides again.
+ * - The caller sends nothing but this transaction between two decisions.
+ * - Each write wakes the controllers, and many of them answer by putting the object again as it should be. That must
+ *   come to an end. Return undefined if etcd need not be asked at all. Another lease or `resourceVersion` alone is no
+ *   reason to ask.
  *
  * @lab 2.3 Make the transaction that changes an object
  */
@@ -106,21 +109,22 @@ export function change(
   current: Stored<ApiObject> | undefined,
   outcome: UpdateOutcome,
 ): TxnRequest | undefined {
+  // etcd writes only if the key still has the version that was read. Otherwise it reads the key, for the next attempt.
   const compare = { key, modRevision: Number(current?.metadata.resourceVersion ?? 0) }
   const failure = { get: { key } }
   if ('remove' in outcome) return { compare, success: { delete: { key } }, failure }
   const value = storedText(outcome.put)
+  // The same text makes no new version, so no watcher gets an event.
   if (current && value === storedText(current)) return undefined
   return { compare, success: { put: { key, value, lease: outcome.lease } }, failure }
 }
 
 /**
- * The result of a `change`.
+ * What the caller does after etcd's `answer` to a `change`: it is `done`, or it decides again about `current`.
  *
- * - It succeeded: return `{ done }` with the object that was put (`storedObject`) or removed (`atRevision`). Its
- *   `resourceVersion` is the revision of the transaction, `answer.revision`.
- * - Somebody else was faster: return `{ current }` with the object that the transaction has read, or undefined if there
- *   is none. It is somebody else's object, so parse it with `decodeObject`.
+ * `done` goes to the client: the object that was put or removed, with the version of this write. `current` is what etcd
+ * has now, and undefined if that is nothing. Either may be the `current` of a later `change`, which must succeed if
+ * nobody touches this key in between. Other keys are written all the time.
  *
  * @lab 2.3 Handle the answer to that transaction
  */
@@ -130,6 +134,7 @@ export function afterChange(
   answer: TxnResponse,
 ): { readonly done: Stored<ApiObject> } | { readonly current: Stored<ApiObject> | undefined } {
   if (!answer.succeeded) {
+    // The winner's version is that of the key. The revision of the store may be higher, because of other keys.
     return { current: answer.current && decodeObject(answer.current.value, answer.current.modRevision) }
   }
   if ('remove' in outcome) return { done: atRevision(current ?? {}, answer.revision) }
@@ -179,7 +184,7 @@ export class ObjectStore {
     throw new Error(`no transaction on ${key} has succeeded in ${MAX_ATTEMPTS} attempts`)
   }
 
-  /** Undefined if the object must be read first. If the guess was outdated, the transaction has already read the current object. */
+  /** One attempt with the guess. Undefined if the object must be read first. */
   async #tryGuess(key: string, update: Update, guess: Stored<ApiObject>) {
     const outcome = await update(guess).catch(() => undefined)
     const request = outcome && change(key, guess, outcome)

@@ -2,12 +2,10 @@
  * The **watch cache**: the objects of one kind in memory, and their most recent changes.
  *
  * A hundred clients may watch pods, but only this cache watches etcd. It stores the current objects for lists, and a
- * limited history of changes for watches. A watcher is only a position in that history: the revision of the last change
- * that it has seen. So a thousand watchers need no more memory than one, and a slow watcher delays nobody. If the
- * changes after its position were deleted, it gets `expired` and must list again.
+ * limited history of changes for watches. A watcher is only a *position*: the revision up to which it has seen
+ * everything.
  *
- * Guarantees: `changesAfter(v)` returns every change after v in order, each once, or "expired". Changes with the same
- * revision stay together. The history has at most `capacity` changes.
+ * Guarantee: a watcher gets every change after its position, in order and once, or it learns that it must list again.
  *
  * Source: apiserver `pkg/storage/cacher/watch_cache.go`.
  */
@@ -27,11 +25,15 @@ export interface CacheChange {
 }
 
 export class WatchCache {
+  /** The history has room for this many changes. */
   #capacity: number
+  /** The objects as they are in etcd at `#revision`, by key. */
   #objects = new Map<string, Stored<ApiObject>>()
-  /** Oldest first. Contains every change with a revision greater than `#historyStart`, and no others. */
+  /** The most recent changes, oldest first. */
   #history: CacheChange[] = []
+  /** The oldest position from which a watcher can continue without missing a change. */
   #historyStart = 0
+  /** The cache knows what has happened in etcd up to this revision. */
   #revision = 0
 
   constructor(capacity: number) {
@@ -67,8 +69,9 @@ export class WatchCache {
   }
 
   /**
-   * Starts again with a list of all objects at `revision`. The cache does not know the changes before the list: the
-   * history is empty, and positions before `revision` are expired. Must not change or keep the map `objects`.
+   * The server has listed all objects at `revision`: at its start, or after it lost its watch on etcd. Anything may
+   * have happened before this list. Afterwards, the cache is at exactly this revision, and the comment of each field is
+   * true. The caller goes on using the map `objects`.
    *
    * @lab 2.7 Start from a list
    */
@@ -82,11 +85,11 @@ export class WatchCache {
   }
 
   /**
-   * Applies the next changes, in order, to the objects and to the history. The cache is then at `revision`, also if
-   * there are no changes; its revision never decreases.
+   * etcd reports its next changes, oldest first, and that there are no others up to `revision`. There may be none, and
+   * a late report must not take the cache back in time. One transaction of etcd can change many keys at one revision.
    *
-   * If the history has more than `#capacity` changes, delete the oldest ones. If a change is deleted, delete all other
-   * changes with the same revision, too. Then `#historyStart` is the revision of the newest deleted change.
+   * Afterwards, the comment of each field is true, and no position has expired without need. With a capacity of 2 and
+   * changes at 11, 14 and 15, a watcher at 11 can continue, and a watcher at 10 cannot.
    *
    * @lab 2.7 Apply changes
    */
@@ -95,8 +98,9 @@ export class WatchCache {
   }
 
   /**
-   * All changes after `revision`, oldest first, in a new array. Returns "expired" if some of them were deleted. For a
-   * revision in the future, the result is empty. `firstAfter` finds the first change.
+   * All changes that a watcher at the position `revision` has not seen, oldest first. "expired" if the cache cannot be
+   * sure that it has all of them. A watcher that comes from another API server may be ahead of this cache: it has
+   * missed nothing. The caller may still be sending the result when the next change is applied.
    *
    * @lab 2.7 Find the changes that a watcher has missed
    */
@@ -123,20 +127,21 @@ export function firstAfter(history: readonly { readonly revision: number }[], re
 }
 
 /**
- * The event that a watcher with a selector gets for a change; undefined if it gets none. `matched` says whether the
- * selector matched the object before the change, and `matches` whether it matches now. (For a deleted object, both are
- * about its last content.)
+ * The event that a watcher with a selector gets for a change; undefined if it needs none.
  *
- * | `change.type`     | `matched` | `matches` | event                                                                                   |
- * |-------------------|-----------|-----------|-----------------------------------------------------------------------------------------|
- * | DELETED           | yes       |           | DELETED                                                                                 |
- * | ADDED or MODIFIED | no        | yes       | ADDED                                                                                   |
- * | ADDED or MODIFIED | yes       | yes       | MODIFIED                                                                                |
- * | ADDED or MODIFIED | yes       | no        | DELETED, with `change.previous`, but with the `resourceVersion` of the new object        |
- * | any               | no        | no        | none                                                                                    |
+ * The client keeps a copy of the objects that match its selector, and only follows the events: ADDED brings an object
+ * that the copy lacks, MODIFIED replaces one that it has, and DELETED removes one that it has.
  *
- * In the fourth case, the client gets the object as it last saw it. With the new `resourceVersion`, it can continue its
- * watch from there.
+ * - After the event, the copy has exactly the objects that exist and match.
+ * - Each event has a whole object, as new as possible. But the client never sees content that its selector does not
+ *   match.
+ * - If the connection breaks, the client continues after the `resourceVersion` of the object in its last event. It must
+ *   neither get this change again, nor miss the next one.
+ *
+ * Must not change `change`.
+ *
+ * @param matched whether the object existed before the change, and matched the selector
+ * @param matches whether the object exists after the change, and matches the selector
  *
  * @lab 2.7 Choose the event for a selector
  */

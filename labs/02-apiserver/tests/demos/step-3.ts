@@ -1,23 +1,29 @@
 import { ObjectStore } from '#apiserver/storage/object-store.ts'
+import type { KeyValueStore } from '#kit/contracts/key-value-store.ts'
 import type { Demo } from '#testing/demo.ts'
 import { createSimEtcdStore } from '#testing/simulators/etcd-store.ts'
 import { stored } from './objects.ts'
 
 export const demo: Demo = {
   about:
-    'Three writers add 1 to a counter at the same moment. A writer that was too slow reads again, so no update is lost.',
+    'Ann and Bob add 1 to a counter at the same moment. Both read 0. If both could write 1, an update would be lost.',
   async play(tell) {
-    const store = new ObjectStore(createSimEtcdStore())
+    const etcd = createSimEtcdStore()
     const key = '/registry/counters/shop/web'
-    await store.create(key, stored({}, { count: 0 }))
+    await new ObjectStore(etcd).create(key, stored({}, { count: 0 }))
     const addOne = async (writer: string) => {
-      const { count, metadata } = await store.guaranteedUpdate(key, async (current) => {
-        tell(`${writer} reads ${current?.count} at version ${current?.metadata.resourceVersion}`)
-        return { put: { ...current, count: Number(current?.count) + 1 } }
+      const txn: KeyValueStore['txn'] = async (request) => {
+        const answer = await etcd.txn(request)
+        tell(`etcd ${answer.succeeded ? 'accepts' : 'refuses'} ${writer}'s write`)
+        return answer
+      }
+      const { count, metadata } = await new ObjectStore({ ...etcd, txn }).guaranteedUpdate(key, async (current) => {
+        const next = Number(current?.count) + 1
+        tell(`${writer} sees ${current?.count} at version ${current?.metadata.resourceVersion}, and wants ${next}`)
+        return { put: { ...current, count: next } }
       })
-      tell(`${writer} has written ${count}, as version ${metadata.resourceVersion}`)
+      return `${writer} has written ${count}, as version ${metadata.resourceVersion}.`
     }
-    await Promise.all(['Ann', 'Bob', 'Eve'].map(addOne))
-    tell(`The counter is ${(await store.get(key))?.count}.`)
+    for (const result of await Promise.all(['Ann', 'Bob'].map(addOne))) tell(result)
   },
 }
