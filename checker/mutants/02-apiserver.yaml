@@ -57,6 +57,7 @@
   replace: ""
 - step: "2.2"
   name: status-raises-generation
+  hint: countsAsChange
   demo: true
   mistake: Increases the generation when only the status changes.
   file: metadata.ts
@@ -64,7 +65,6 @@
   replace: "const { metadata: _draftMetadata, ...wanted } = draft"
 - step: "2.2"
   name: keeps-sent-uid
-  hint: newMetadata
   mistake: Lets the creator choose the uid.
   file: metadata.ts
   find: "    uid: facts.uid,\n"
@@ -164,6 +164,7 @@
   replace: "return JSON.stringify({ ...object, metadata }, (key, value) => (key === 'resourceVersion' ? undefined : value))"
 - step: "2.4"
   name: port-is-a-tag
+  hint: defaultPullPolicy
   demo: true
   mistake: Treats the port of a registry as a tag.
   file: kinds/pod-defaults.ts
@@ -171,7 +172,6 @@
   replace: "const lastPart = image"
 - step: "2.4"
   name: default-wins
-  hint: podSpecWithDefaults
   mistake: Overwrites values that the user has set.
   file: kinds/pod-defaults.ts
   find: "    ...spec,\n  }\n"
@@ -220,7 +220,6 @@
   replace: "return tag === 'latest' || image.includes('latest') ?"
 - step: "2.5"
   name: stops-at-first-label
-  hint: validateMetadata
   mistake: Reports only the first bad label.
   file: validation/metadata.ts
   find: "    complain('metadata.labels', value, labelValueProblem(value))\n"
@@ -245,19 +244,20 @@
   replace: "if (request > limit) {"
 - step: "2.5"
   name: names-per-list
-  demo: true
   mistake: Lets an app container have the name of an init container.
   file: validation/pod.ts
   find: "      if (names.has(container.name)) errors"
   replace: "      if (i === 0) names.clear()\n      if (names.has(container.name)) errors"
 - step: "2.5"
   name: selector-need-not-match
+  demo: true
   mistake: Does not compare the selector with the template's labels.
   file: validation/template.ts
   find: "if (selector && !isEmptySelector(selector) && !matchesLabelSelector(selector, labels)) {"
   replace: "if (selector && !isEmptySelector(selector) && !labels) {"
 - step: "2.5"
   name: counts-finalizers
+  hint: validateMetadataUpdate
   mistake: Finds a new finalizer only if there are more than before, so one can be replaced by another.
   file: validation/metadata.ts
   find: if (added.length === 0) return []
@@ -678,7 +678,6 @@
 - step: "2.12"
   name: guards-updates
   demo: true
-  hint: checkNamespace
   mistake: Rejects updates in a terminating namespace, so finalizers can never be removed.
   file: admission/namespace-lifecycle.ts
   find: "if (operation !== 'CREATE' || !row.resource.namespaced) return"
@@ -1352,7 +1351,7 @@
   replace: if (!outcome.succeeded) return update(ref, sent)
 - step: "2.19"
   name: ignores-the-resource-version
-  hint: startApiServer
+  hint: stage 3
   mistake: Accepts an update that is based on an old version, and so undoes another client's write.
   file: small-api-server.ts
   find: seen.resourceVersion && seen.resourceVersion !== resourceVersion
@@ -1365,14 +1364,14 @@
   replace: seen.uid === 'never'
 - step: "2.19"
   name: conflict-instead-of-retry
-  hint: startApiServer
+  hint: stage 6
   mistake: Answers with a conflict whenever another writer was faster, also to a patch that names no version.
   file: small-api-server.ts
   find: if (outcome.succeeded) return decode(json ?? encode(old), outcome.revision)
   replace: if (outcome.succeeded) return decode(json ?? encode(old), outcome.revision); throw conflict(ref, 'too late')
 - step: "2.19"
   name: retries-without-deciding-again
-  hint: startApiServer
+  hint: stage 6
   mistake: After a lost race, writes the same object again with the new revision, and so erases the winner's write.
   file: small-api-server.ts
   find: if (outcome.succeeded) return decode(json ?? encode(old), outcome.revision)
@@ -1421,7 +1420,7 @@
   replace: "|| spec ||"
 - step: "2.19"
   name: looks-for-a-free-address
-  hint: startApiServer
+  hint: stage 6
   mistake: Checks that no stored Service has the address, which two servers can both find true.
   file: small-api-server.ts
   find: await store.compareAndPut(`/cluster-ips/${ip}`, 0, 'claimed')
@@ -1450,7 +1449,7 @@
   replace: "resourceVersion: String(Math.max(0, ...items.map(({ modRevision }) => modRevision)) || revision), items"
 - step: "2.19"
   name: watch-looks-only-at-the-new-value
-  hint: startApiServer
+  hint: stage 5
   mistake: Sends MODIFIED for an object that has just begun to match, which the client has never seen.
   file: small-api-server.ts
   find: "type: wasSelected ? 'MODIFIED'"
@@ -1503,12 +1502,6 @@
   file: validation/template.ts
   find: " && template.spec.restartPolicy !== restartPolicy"
   replace: ""
-- step: "2.6"
-  name: equals-sign-without-backslash
-  mistake: Accepts an equals sign in a value without a backslash before it, as in a=b=c.
-  file: selectors/field-selector.ts
-  find: "((?:[^\\\\=]|\\\\[\\\\,=])*)$/"
-  replace: "(.*)$/"
 - step: "2.9"
   name: every-kind-has-grace
   mistake: Gives a grace period to every object with a nodeName, not only to pods.

@@ -36,35 +36,16 @@ steps:
   - id: "2.2"
     title: Object metadata
     points: 10
-    hours: 4
+    hours: 1
     files: [metadata.ts]
     tests: [tests/step-2-metadata.test.ts]
     hints:
-      generatedName:
-        recipe: >-
-          Cut the prefix with `slice` to `MAX_GENERATED_PREFIX` characters. Only then append the suffix.
-      newMetadata:
-        question: >-
-          Make two lists: the fields that the user sets, and the fields that the server sets. How do you keep all of the
-          first kind, also those that you have never heard of, and none of the second?
-        recipe: >-
-          Do the two checks first. Check the namespace for every kind: for a node, the parameter is "". Make the 500
-          with `new StatusError(500, 'InternalError', message)`. Then take the server's fields out with a rest pattern:
-          `const { deletionTimestamp, deletionGracePeriodSeconds, managedFields, selfLink, resourceVersion, ...usersPart
-          } = sent`. Return `definedOnly({ ...usersPart, name, namespace, uid, creationTimestamp, generation })`, with
-          undefined for a namespace or generation that the kind does not have.
-      updatedMetadata:
-        question: >-
-          Each field of the result has one source: the draft or the stored object. What must happen to a field of the
-          server that the draft has, and the stored object does not?
-        recipe: >-
-          Write one `if` for each check, in the order of the comment, such as `sent.uid && sent.uid !== kept.uid`. Then
-          return `definedOnly({ ...sent, name: kept.name, uid: kept.uid, … })` with every field of the server, so that
-          an undefined one erases what was sent. `selfLink` is undefined. If the kind has generations, `generation` is
-          `(kept.generation ?? 1) + (countsAsChange(draft, old) ? 1 : 0)`.
       countsAsChange:
         question: >-
           A ConfigMap has no `spec`. Is it easier to name the fields that count, or those that do not?
+        plan: >-
+          Compare everything except the `metadata` and the `status` of the object itself. Compare by value, and not as
+          text.
         recipe: >-
           Take `metadata` and `status` out of both objects with a rest pattern. Return whether the two rests differ, by
           `isSameJson`.
@@ -121,137 +102,85 @@ steps:
   - id: "2.4"
     title: Defaulting
     points: 10
-    hours: 6
+    hours: 0.5
     files: [kinds/pod-defaults.ts, kinds/deployment.ts, kinds/service-defaults.ts]
-    order:
-      [
-        defaultPullPolicy, probeWithDefaults, containerWithDefaults, podSpecWithDefaults,
-        deploymentSpecWithDefaults, serviceSpecWithDefaults,
-      ]
     tests: [tests/step-4-defaults.test.ts]
     hints:
       defaultPullPolicy:
         question: >-
           A colon can begin a port, a tag or a part of a digest. In which part of the image's name can only the colon of
           a tag be?
+        plan: >-
+          A name with a digest never changes its meaning. In other names, look for the tag only after the last slash,
+          because a colon before it belongs to a port.
         recipe: >-
           Return IfNotPresent if there is an "@". Otherwise, take what follows the last slash, and split it at the
           colon. The tag `latest`, or none, means Always.
-      probeWithDefaults:
-        question: >-
-          A default fills in only what is missing. How can you write an object in JavaScript so that the user's fields
-          win over others?
-        recipe: >-
-          Write the four numbers, then `...probe`. If there is an `httpGet`, replace it by `{ path: '/', scheme: 'HTTP',
-          ...probe.httpGet }`.
-      containerWithDefaults:
-        question: >-
-          A spread copies one level. Which parts of a container have defaults further down? What should become of such a
-          part if the user has not sent it?
-        recipe: >-
-          Write the three defaults, then `...container`. `resources` is a copy of the user's, with `canonicalAmounts`
-          for the limits and for the requests, where they exist. Then replace only what exists: `if (ports) filled.ports
-          = ports.map((port) => ({ protocol: 'TCP', ...port }))`. Do the same for `env`, where only a variable with a
-          `valueFrom.fieldRef` changes, and for the three probes.
-      podSpecWithDefaults:
-        question: >-
-          A pod has three lists of containers, and all need the same. Which default of a container depends on the pod
-          around it?
-        recipe: >-
-          Write the five defaults, then `...spec`. If there is a `spec.serviceAccountName || spec.serviceAccount`, set
-          both fields to it. Write one function that calls `containerWithDefaults`, and with `hostNetwork` turns each
-          port into `{ hostPort: port.containerPort, ...port }`. Map each of the three lists with it, if the list
-          exists. Map the volumes with `volumeWithDefaults`.
-      deploymentSpecWithDefaults:
-        question: >-
-          A user may send half a strategy, such as only `maxSurge`. At how many levels can something be missing? Which
-          strategy has no numbers?
-        recipe: >-
-          Write the three numbers, then `...spec`, then `template`, if there is one, and `strategy`. The strategy is `{
-          ...spec.strategy, type }`, where `type` is `spec.strategy?.type ?? 'RollingUpdate'`. Only for RollingUpdate,
-          add `rollingUpdate: { maxSurge: '25%', maxUnavailable: '25%', ...spec.strategy?.rollingUpdate }`.
-      serviceSpecWithDefaults:
-        question: >-
-          Most defaults depend on the type, which may be a default itself. So what do you compute first?
-        recipe: >-
-          Write the defaults, those of some types as `...(isExternal && { externalTrafficPolicy: 'Cluster' })`, and then
-          `...spec`. After it come the two nested parts: `sessionAffinityConfig`, only for ClientIP, and the ports, each
-          as `{ protocol: 'TCP', targetPort: port.port, ...port }`.
   - id: "2.5"
     title: Validation
     points: 10
-    hours: 5
-    files: [validation/metadata.ts, validation/pod.ts, validation/template.ts]
+    hours: 1.5
+    files: [validation/metadata.ts, validation/template.ts, validation/pod.ts]
     tests: [tests/step-5-validation.test.ts]
     hints:
-      validateMetadata:
-        question: >-
-          Collect the errors in a list, and never stop at the first one. The functions of `names.ts` return a problem or
-          undefined. Which small function of your own would turn each such answer into an error, or into none?
-        recipe: >-
-          Write `complain(field, text, problem)`, which adds `invalidValue(field, JSON.stringify(text), problem)` if
-          there is a problem. Call it with `nameProblem(name, nameFormat)`; for each label with
-          `qualifiedNameProblem(key)` and `labelValueProblem(value)`; and for each annotation with
-          `qualifiedNameProblem(key.toLowerCase())`. The size is the `Buffer.byteLength` of all keys and values. Last,
-          loop over the owners and their four fields.
       validateMetadataUpdate:
         question: >-
           An update may remove one finalizer and add another. What must you compare, if not their number? And which of
           the two objects says whether the deletion has begun?
+        plan: >-
+          Only an object whose stored version has a `deletionTimestamp` is checked. The finalizers at fault are those
+          that the stored version lacks.
         recipe: >-
           Return no errors unless `old` has a `deletionTimestamp`. Filter the finalizers of `object` for those that
           `old` lacks. If there are any, return one `forbiddenField`, whose text ends with `goValue(added)`.
-      validatePodSpec:
-        question: >-
-          What must you remember while you go through the volumes and the containers? Does an init container share its
-          names with the others?
-        recipe: >-
-          Use one `Set` for the names of volumes, and one for those of all containers. Loop over `['initContainers',
-          'containers']`, and over each list with `entries()`. Add the errors of `validateContainer(container, at,
-          volumes)`, and then a `duplicate` if the name is already in the set. End with two calls of `oneOf`.
-      validateResources:
-        question: >-
-          "500m" is less than "1", so you must parse both. What does `parseQuantity` do with "lots", and may a
-          validation do that?
-        recipe: >-
-          Begin with the errors of `validateQuantities` for `<path>.limits` and for `<path>.requests`. Then go through
-          the requests. Skip one that has no limit, or if `isQuantity` is false for the request or the limit. It is an
-          error if `compareQuantities(parseQuantity(request), parseQuantity(limit)) > 0`.
       validateSelectorAndTemplate:
         question: >-
           Some checks have a meaning only if an earlier one has found nothing. Which ones need a usable selector, and
           which ones need a template?
+        plan: >-
+          Check that the selector is there and not empty, and that there is a template. Compare the two only if both are
+          usable. Then validate the spec of the template like that of a pod, and check its `restartPolicy`. Collect the
+          errors, and go on after each one.
         recipe: >-
-          Follow the five points with one list of errors. Return early if there is no `template?.spec`. Call
-          `matchesLabelSelector` only with a selector that exists and is not empty, and show the labels as
-          `goValue(labels ?? {})`. The last error is `notSupported(field, found, [restartPolicy])`.
+          Keep one list of errors. `isEmptySelector` finds an empty selector. Return early if there is no
+          `template?.spec`. Call `matchesLabelSelector` only with a selector that exists and is not empty, and show the
+          labels as `goValue(labels ?? {})`. Add `validatePodSpec(template.spec,
+          'spec.template.spec')`. The last error is `notSupported(field, found, [restartPolicy])`.
   - id: "2.6"
     title: Label and field selectors
     points: 10
     hours: 4
     files: [selectors/label-selector.ts, selectors/field-selector.ts]
-    order: [parseRequirement, parseLabelSelector, matchesRequirements, parseFieldSelector, matchesFields]
+    order: [parseRequirement, parseLabelSelector, matchesRequirements, parseFieldSelector]
     tests: [tests/step-6-selectors.test.ts]
     hints:
       parseRequirement:
         question: >-
           Only one form does not begin with its key. For all others, which token tells you the form? How many tokens
           does each form use up?
+        plan: >-
+          Handle `!` first. In all other forms, the token after the key says which form it is. Take only the tokens that
+          belong to this form, and never a comma.
         recipe: >-
-          Handle a leading `!` first. Otherwise, `const [key, operator, ...rest] = tokens`, check the key, and `switch
-          (operator)`. Undefined or "," means exists, and the comma stays in the rest. "=", "==" and "!=" take the next
-          token only if it is a word. ">" and "<" take an integer. "in" and "notin" call `parseValueSet(rest)`. For
-          everything else, throw `unexpected(operator, …)`.
+          Handle a leading `!` first. Otherwise, `const [key, operator, ...rest] = tokens`, check the key, and
+          `switch (operator)`. Undefined or "," means exists, and the comma stays in the rest. "=", "==" and "!=" take
+          the next token only if it is a word. ">" and "<" take an integer. "in" and "notin" call `parseValueSet(rest)`.
+          For everything else, throw `unexpected(operator, …)`.
       parseLabelSelector:
         question: >-
           After a requirement, three things can follow: nothing, a comma, or something else. Which of them may be the
           end of the text?
+        plan: >-
+          Read one requirement after the other. After each, there must be the end, or a comma and another requirement.
         recipe: >-
           Loop while there are tokens, and call `parseRequirement`. If its `rest` begins with anything but a comma,
           throw. If `rest` is only a comma, throw, too. Continue with `rest.slice(1)`.
       matchesRequirements:
         question: >-
           Which operators are true for a label that does not exist? Is a label with the value "" such a label?
+        plan: >-
+          First find out whether the label exists, as a property of the object itself. If not, only `!`, `!=` and
+          `notin` are true. Otherwise, compare its value.
         recipe: >-
           Use `every`. Read the value only if `labels && Object.hasOwn(labels, key)`. Without a value, return whether
           the operator is `!`, `!=` or `notin`. With one, `=` and `in` are `values.includes(value)`, and `!=` and
@@ -259,17 +188,13 @@ steps:
           only `exists` is true.
       parseFieldSelector:
         question: >-
-          A term is a field, an operator and a value. Which characters may be in the value only after a backslash? What
-          remains of the backslash?
+          Where does the field end, if the value has an equals sign, too? What remains of two backslashes?
+        plan: >-
+          The field ends at the first operator, and the rest of the term is the value. Remove the backslashes in one
+          pass from the left, so that an escaped backslash escapes nothing.
         recipe: >-
           Match each term of `splitTerms(text)` with `/^([^=!]+)(!=|==|=)((?:[^\\=]|\\[\\,=])*)$/`, and throw if it does
           not match. `==` becomes `=`. Remove the backslashes from the value with `replace(/\\(.)/g, '$1')`.
-      matchesFields:
-        question: >-
-          `spec.nodeName=` selects the pods without a node. With which value do you compare if the field is missing?
-        recipe: >-
-          Use `every`. Compute whether `fields[field] ?? ''` equals the value. For `=`, that must be true, and for `!=`
-          false.
   - id: "2.7"
     title: Watch cache
     points: 15
@@ -331,6 +256,9 @@ steps:
         question: >-
           The function calls itself for each field of the patch. When does it stop? What is the target if the patch is a
           map, and the target is not?
+        plan: >-
+          A patch that is no map is the result. Otherwise, begin with a copy of the target, or with an empty map. A null
+          deletes its field, and every other field is patched in the same way.
         recipe: >-
           If the patch is no map (`isMap`), return it. Otherwise, start with a copy of the target, or with `{}` if the
           target is no map. For each field of the patch, null deletes it. Any other value sets it to
@@ -339,6 +267,10 @@ steps:
         question: >-
           Apart from directives, this is a merge patch with one more case. Which lists are not replaced, and how do you
           get the rules for the next level?
+        plan: >-
+          Handle `$patch` first, then the two directives that delete. Then go through the fields that the patch changes
+          or orders. A null deletes. A map is merged with the rules of its field, a list with a merge key goes to
+          `mergeList`, and all else replaces the old value, without its directives.
         recipe: >-
           Return early for `$patch`. Apply `$retainKeys` and each `$deleteFromPrimitiveList/…` to a copy of the target.
           Then, for each field, take `rule = schema.fields[field] ?? {}`. Merge a map into the old map or `{}`, with
@@ -349,11 +281,16 @@ steps:
         question: >-
           Keep two questions apart: which items are there afterwards, and in which order? Which data structure finds an
           item by its identity?
+        plan: >-
+          If one item says `$patch: replace`, the others are the new list. Otherwise, keep the items by their identity.
+          Each item of the patch deletes its item, or is merged into it. A new item is merged into an empty map. Put
+          them in order at the end.
         recipe: >-
           If an item is a map with `$patch: replace`, return the other items, through `withoutDirectives`. Otherwise,
           fill a `Map` from `identityOf(item, rule)` to the item with the target's items. For each change, delete the
-          item, or set it to `strategicMerge(before or {}, change, rule.of ?? NO_RULES)`, or to the plain value. At the
-          end, call `arrange(map, identities of the target, identities of order ?? patch)`.
+          item, or set it to `strategicMerge(before or {}, change, rule.of ??
+          NO_RULES)`, or to the plain value. At the end, call `arrange(map, identities of the target, identities of
+          order ?? patch)`.
   - id: "2.9"
     title: Graceful deletion and finalizers
     points: 10
@@ -397,32 +334,33 @@ steps:
   - id: "2.10"
     title: Subresources
     points: 5
-    hours: 2.5
+    hours: 2
     files: [subresources/status.ts, subresources/scale.ts, subresources/binding.ts]
     tests: [tests/step-10-subresources.test.ts]
     hints:
       onlyStatus:
         question: >-
           You build one object from two. From which of them must a field come that you have never heard of?
+        plan: >-
+          Begin with the stored object, so that every unknown field comes from there. Replace its status, and its
+          metadata if the draft has any.
         recipe: >-
           Return `definedOnly({ ...old, metadata: draft.metadata ?? old.metadata, status: draft.status })`.
-      scaleOf:
-        question: >-
-          An autoscaler compares two numbers. Where does the object say what it wants, and where what it has?
-        recipe: >-
-          Return `kind`, `apiVersion`, the five fields of the metadata, `spec: { replicas }` and `status: { replicas,
-          selector }`. The numbers come from the object's `spec` and `status`, each with `?? 0`. Call `selectorText`
-          only if there is a `spec.selector`.
       withScale:
         question: >-
-          Two fields can change, each one level down. Which `resourceVersion` does the result have if the Scale has
-          none?
+          Given code compares two versions. Which one must your result have, so that an old Scale is refused?
+        plan: >-
+          Set the replicas in a copy of the object. If the Scale has a `resourceVersion`, give it to the copy. Then the
+          check of every update sees which version the sender has read.
         recipe: >-
           Copy the object, its metadata and its spec with spreads. Set `replicas` to `scale.spec?.replicas ?? 0`, and
           `resourceVersion` to `scale.metadata?.resourceVersion || object.metadata.resourceVersion`.
       bindPod:
         question: >-
           First check, then build. Three parts of the pod change. What else is in each of them, and must stay?
+        plan: >-
+          Refuse a pod that is being deleted, or that has a node. Then set the node, merge the annotations, and replace
+          the condition PodScheduled, which the scheduler may have set to False before.
         recipe: >-
           Throw `conflict(BINDING, name, why)` if there is a `deletionTimestamp` or a `nodeName`. Then copy the pod, its
           spec and its status with spreads. Set `nodeName` to `binding.target.name`. The conditions are those of other
@@ -431,22 +369,27 @@ steps:
   - id: "2.11"
     title: Authentication and authorization
     points: 10
-    hours: 5.5
+    hours: 3.5
     files: [auth/authenticate.ts, auth/rbac.ts, auth/role-objects.ts, auth/node-authorizer.ts]
     tests: [tests/step-11-access.test.ts]
     hints:
       authenticate:
         question: >-
-          A token can be missing, right or wrong. Which of these is the empty token? And who else reads the user that
-          you find in the table?
+          A token can be missing, right or wrong. Who else reads the user that you find in the table?
+        plan: >-
+          Look at the certificate first, then at the token. A token that is not in the table is an error, and only a
+          request with neither is anonymous. Add the group to a copy of the user.
         recipe: >-
-          Ask `certificate?.commonName`, then `bearerToken !== undefined`. The error is `new StatusError(401,
-          'Unauthorized', 'Unauthorized')`. In both cases, return `{ ...user, groups: [...user.groups,
-          AUTHENTICATED_GROUP] }`, unless the user has that group already.
+          Ask `certificate?.commonName`, then `bearerToken`. The error is `new StatusError(401, 'Unauthorized',
+          'Unauthorized')`. In both cases, return `{ ...user, groups: [...user.groups, AUTHENTICATED_GROUP] }`, unless
+          the user has that group already.
       ruleAllows:
         question: >-
           Verb, group and resource ask the same of a list. Which small function answers all three? For which word do you
           look if the request has a subresource?
+        plan: >-
+          Check the verb first. For a path that is no resource, only `nonResourceURLs` counts. For a resource, the
+          group, the resource with its subresource, and the name must all be allowed.
         recipe: >-
           Write `lists(list, word)`: the list contains `*` or the word. Return false unless the verb is listed. For
           other URLs, use `nonResourceURLs.some(…)`, where a `*` at the end means "begins with". For resources, check
@@ -456,70 +399,43 @@ steps:
         question: >-
           May one binding name the user, and another one have the rule? Is a list of the pods of all namespaces a
           request in the binding's namespace?
+        plan: >-
+          One and the same binding must name the user or one of the groups, apply to the namespace of the request, and
+          have a rule that allows it. A binding with a namespace applies only to resource requests in exactly this
+          namespace.
         recipe: >-
           Return true for the group `system:masters`. Otherwise, use `bindings.some(…)` with the three conditions,
           connected by "and". The second is `namespace === undefined || (info.isResourceRequest && namespace ===
           info.namespace)`.
-      resolveBindings:
-        question: >-
-          Two roles may have the same name. What else tells them apart, and where does a binding say which one it means?
-        recipe: >-
-          Make a `Map` of the roles by namespace (or "") and name. Then `flatMap` over the bindings. Look the role up
-          with the binding's namespace if `roleRef.kind` is Role, and with "" otherwise. Return `[]` if there is none.
-          Sort the subjects into `users` and `groups` by their kind. The rules are `role.rules ?? []`.
-      nodeNameOf:
-        recipe: >-
-          Return undefined unless the groups include `NODES_GROUP` and the name starts with `USER_PREFIX`. Then cut the
-          prefix off. Return the rest, or undefined if it is empty.
-      nodeMay:
-        question: >-
-          Everything that the comment does not allow is forbidden. For each resource, which of verb, subresource,
-          namespace and name decide?
-        recipe: >-
-          Write one `switch` over the resource, joined with its subresource if there is one, as in "pods/status". What
-          has the name of the node: `verb === 'create' || name === nodeName`, and for a lease also the namespace. Its
-          own pod: `pods.some` with the same name and namespace. What pods use: take the pods of this namespace, and
-          look for the name in their `referencedNames` or `serviceAccountName`. In `default`, look the word up in
-          `ALWAYS`.
   - id: "2.12"
     title: Admission control and ClusterIP allocation
     points: 10
-    hours: 4
+    hours: 2.5
     files:
+      - admission/default-tolerations.ts
+      - services/free-offset.ts
       - admission/namespace-lifecycle.ts
       - admission/service-account.ts
       - admission/node-taints.ts
-      - admission/default-tolerations.ts
-      - services/free-offset.ts
     tests: [tests/step-12-admission.test.ts, tests/step-12-server.wire.test.ts]
     hints:
-      checkNamespace:
-        question: >-
-          To empty a namespace, controllers must still update and delete objects in it. So which writes are checked at
-          all?
-        recipe: >-
-          First refuse the DELETE of a Namespace whose name is in `IMMORTAL`. Then return unless it is a CREATE of a
-          namespaced kind. Throw `notFound(NAMESPACES, review.namespace)` without a namespace. If it has a
-          `deletionTimestamp`, call `forbidden(row.resource, review.name, why)`. Throw a new `StatusError` with the
-          code, reason and message of that error, and with `causes` added to its details.
-      withServiceAccount:
-        recipe: >-
-          The account is `spec.serviceAccountName || spec.serviceAccount || 'default'`. Return a copy of the spec with
-          it in both fields.
-      withNotReadyTaint:
-        recipe: >-
-          Ask with `some` whether a taint has both the key `NOT_READY` and the effect NoSchedule. Return a copy of the
-          list, with this taint at its end if there was none.
       withDefaultTolerations:
         question: >-
           Decide for each of the two taints alone. Which keys and which effects of a toleration cover it?
+        plan: >-
+          For each of the two taints, look for one toleration that covers both its key and the effect NoExecute. Add a
+          toleration only if there is none.
         recipe: >-
-          A taint is tolerated if some toleration has `(!key || key === taint) && (!effect || effect === 'NoExecute')`.
-          Filter `TAINTS` for the others, map them to tolerations, and append these to a copy of the list.
+          A taint is tolerated if some toleration has `(!key || key === taint) && (!effect || effect ===
+          'NoExecute')`. Filter `TAINTS` for the others, map them to tolerations, and append these to a copy of the
+          list.
       freeOffset:
         question: >-
           The same search runs twice, in two parts of the range. How do you visit each number of a part once, if you
           start in its middle?
+        plan: >-
+          Search the part above the band, and then the band. In each, begin at the fraction of its length, and wrap
+          around at its own end.
         recipe: >-
           For `[first, length]` of `[[band, size - band], [0, band]]`, start at `Math.floor(fraction * length)`. Try
           `first + ((start + step) % length)` for every step below `length`, and return the first number that is not
@@ -527,53 +443,43 @@ steps:
       withOffset:
         question: >-
           `isTaken` shows where the bit of a number is. Which operations set and clear one bit, whatever it was before?
+        plan: >-
+          Copy the bitmap. Then set or clear one bit of one byte, and leave the other seven as they are.
         recipe: >-
           Copy with `Uint8Array.from(bitmap)`. The byte is at `offset >> 3`, and the bit is `1 << (offset & 7)`. Take it
           with `byte | bit`, and release it with `byte & ~bit`.
   - id: "2.13"
     title: Service account tokens
     points: 5
-    hours: 4
+    hours: 1.5
     files: [auth/token-claims.ts, admission/service-account.ts]
     tests: [tests/step-13-tokens.test.ts]
     hints:
-      claimsFor:
-        recipe: >-
-          Return the eight fields of `TokenClaims`. `iat` and `nbf` are `nowSeconds`, `exp` is `nowSeconds +
-          expirationSeconds`, and `jti` is the `id`.
       acceptedAudiences:
         question: >-
           Nobody can take a token back. So for each way to misuse it, one claim says when to refuse it. Which claim is
           it? In which direction does the leeway move each of the two times?
+        plan: >-
+          Refuse a token of another issuer, and one outside of the time from `nbf` to `exp`. The leeway makes that time
+          longer at both ends. Otherwise, keep the expected audiences that the token names.
         recipe: >-
-          Return `[]` if `iss` is another issuer, if `nowSeconds > exp + LEEWAY_SECONDS`, or if `nowSeconds < nbf -
-          LEEWAY_SECONDS`. Otherwise, filter the expected audiences for those in `aud`.
+          Return `[]` if `iss` is another issuer, if `nowSeconds > exp + LEEWAY_SECONDS`, or if
+          `nowSeconds < nbf - LEEWAY_SECONDS`. Otherwise, filter the expected audiences for those in `aud`.
       bindingHolds:
         question: >-
           What tells an object from an earlier one of the same name? And do `deletionTimestamp` and `nowSeconds` have
           the same unit?
+        plan: >-
+          Check each object that the token names, except the node of a pod. It must be found with the same uid, and its
+          deletion, if there is one, must not be older than the leeway.
         recipe: >-
-          Make `{ serviceaccount, pod, secret, node: pod ? undefined : node }`. For every entry that exists,
-          `found[kind]?.uid` must equal its uid. If the found object has a `deletionTimestamp`,
-          `Date.parse(deletionTimestamp) / 1000` must be at least `nowSeconds - LEEWAY_SECONDS`.
-      userOfClaims:
-        recipe: >-
-          Start `extra` with the key `EXTRA + 'credential-id'`. For the pod and for the node, each if it exists, add the
-          keys that end with `pod-name` and `pod-uid`, or `node-name` and `node-uid`. Each value is a list of one
-          string. Return it with `name`, `uid` and the two groups.
-      withTokenVolume:
-        question: >-
-          Whether the pod needs the volume depends on its containers. So what do you do first? Which name does a mount
-          have if the pod has a token volume already?
-        recipe: >-
-          Return `spec` if `spec.automountServiceAccountToken ?? account.automountServiceAccountToken ?? true` is false.
-          The mount has the name of a volume that starts with the prefix, or else `name`. Write `mountIn(container)`,
-          which returns the container itself or a copy with one more mount, and remembers whether it has added one. Map
-          both lists with it. Append `tokenVolume(name)` only if a mount was added and there was no such volume.
+          Make `{ serviceaccount, pod, secret, node: pod ? undefined : node
+          }`. For every entry that exists, `found[kind]?.uid` must equal its uid. If the found object has a
+          `deletionTimestamp`, `Date.parse(deletionTimestamp) / 1000` must be at least `nowSeconds - LEEWAY_SECONDS`.
   - id: "2.14"
     title: Managed fields
     points: 10
-    hours: 4
+    hours: 3
     star: true
     files: [managed-fields/field-set.ts, managed-fields/compare.ts, managed-fields/update.ts]
     tests: [tests/step-14-managed-fields.test.ts]
@@ -582,34 +488,34 @@ steps:
         question: >-
           A set of fields is a tree. Where do you have to look inside a node, and where can you keep it or leave it out
           as a whole?
+        plan: >-
+          Go through the elements of both trees. A node that only one tree has is kept or left out as a whole. For a
+          node of both, `keep` decides about the node itself, and `combine` about all below it. Leave out a node without
+          members, and notice whether anything differs from `left`.
         recipe: >-
           Go through the elements of `left`, then through those that only `right` has, and skip ".". `keep(true, false)`
           or `keep(false, true)` decides about a node of one tree. For a node of both, compute `member =
-          keep(isMember(mine), isMember(other))` and `below = combine(mine, other, keep)`. The new node is `mine` if
-          `below === mine` and `member === isMember(mine)`, and otherwise `nodeOf(member, below)`. If every node of
-          `left` is still the same object, and none was added, return `left`.
+          keep(isMember(mine), isMember(other))` and `below = combine(mine, other,
+          keep)`. The new node is `mine` if `below === mine` and `member ===
+          isMember(mine)`, and otherwise `nodeOf(member, below)`. If every node of `left` is still the same object, and
+          none was added, return `left`.
       compareFields:
         question: >-
           You build two trees at once. A map of labels and a label in it are different fields. When is the map itself
           written or removed?
+        plan: >-
+          A field without parts is written, removed or unchanged. For one with parts, compare what is in it. The field
+          itself is written only if there was no value before, and removed only if there is none afterwards.
         recipe: >-
           For each pair of `pairsOf(type, before, after)`, use the pair's own `type`. If neither side has parts, put
-          `EMPTY` into `removed` if `after` is undefined, and otherwise into `written` unless `isSameJson(before,
-          after)`. For other pairs, call `compareFields`. The nodes are `nodeOf(before === undefined, inside.written)`
-          and `nodeOf(after === undefined, inside.removed)`. Store a node under `pair.element` unless it is undefined.
-      entriesAfterUpdate:
-        question: >-
-          The writer may have an entry already, and may have removed some of its own fields. Do you look for that entry
-          before or after the entries have lost their fields?
-        recipe: >-
-          `flatMap` the entries with `withoutChanged(entry, changesIn(entry.apiVersion))`. If
-          `changesIn(writer.apiVersion)` has no written fields, return them `inOrder`. Otherwise, find the writer's
-          entry among the remaining ones. Replace it by `entryOf(writer, fields, now)`, where `fields` is the `union` of
-          its fields and the written ones. Return `inOrder(capped(…))`.
+          `EMPTY` into `removed` if `after` is undefined, and otherwise into `written` unless
+          `isSameJson(before, after)`. For other pairs, call `compareFields`. The nodes are
+          `nodeOf(before === undefined, inside.written)` and `nodeOf(after === undefined, inside.removed)`. Store a node
+          under `pair.element` unless it is undefined.
   - id: "2.15"
     title: Server-side apply
     points: 10
-    hours: 4.5
+    hours: 4
     star: true
     files: [managed-fields/fields-of.ts, managed-fields/merge.ts, managed-fields/apply.ts]
     tests: [tests/step-15-apply.test.ts]
@@ -618,6 +524,9 @@ steps:
         question: >-
           Each child has a type, and so has the value around it. Which of the two says whether the child is a field of a
           struct?
+        plan: >-
+          A child without parts is a member, unless it is an empty list that could have items. For a child with parts,
+          collect its fields. It is a member itself unless the value around it is a struct.
         recipe: >-
           Go through each `[element, child]` of `childrenOf(type, value)`. If the child has parts, its node is
           `nodeOf(type.shape !== 'struct', fieldsOf(child.type, child.value))`. An empty array whose type is no leaf has
@@ -626,6 +535,9 @@ steps:
         question: >-
           A merge never removes anything. With which of the two values do you start, so that nothing can get lost? Are 0
           and false applied values?
+        plan: >-
+          Begin with the live value, and merge each applied field into it, with the type of this field. Where nothing is
+          divided, the applied value wins. Lists go to `mergeItems`.
         recipe: >-
           Follow the four cases in order, and compare with `=== undefined`. For the shapes list and set, return
           `mergeItems(type, live, applied)`. Otherwise, copy `live`, and set each applied field to
@@ -634,76 +546,74 @@ steps:
         question: >-
           Play the example of the comment on paper. When you reach b, the queue is x, d, b. Which queued item decides
           whether it is b's turn, and why is it not x?
+        plan: >-
+          Walk through the live items, with the applied ones in a queue. An applied item has its turn when it is the
+          first in the queue that is also live. Then it takes the new items before it along.
         recipe: >-
           Make a `Map` of the live items by `itemElement`, a `Set` of the applied elements, and the queue. Write
-          `putNext()`, which takes the first queued item and adds it; for the shape list, as `mergeApplied(type.items,
-          itsLiveItem, item)`. Add a live item that is not in the set. For one that is, `find` the first queued item
-          that is in the map. If that has the same element, call `putNext()` until it is added. At the end, empty the
-          queue.
+          `putNext()`, which takes the first queued item and adds it; for the shape list, as
+          `mergeApplied(type.items, itsLiveItem, item)`. Add a live item that is not in the set. For one that is, `find`
+          the first queued item that is in the map. If that has the same element, call `putNext()` until it is added. At
+          the end, empty the queue.
       appliedObject:
         question: >-
           Which fields has the manager applied before that nobody wants now? How can a struct be among them, although no
           manager owns it?
+        plan: >-
+          Merge first. Then remove what the manager has applied before and nobody wants now. Add the structs to both
+          sets before you subtract, so that a struct goes as a whole when nothing in it is wanted.
         recipe: >-
-          Merge first. `unwanted` is `difference(withStructs(type, before), withStructs(type, wanted))`. Return
-          `withoutFields(type, merged, unwanted) ?? {}`.
-      entriesAfterApply:
-        question: >-
-          An update adds to the fields of its manager. Why must an apply replace them? What do you still need from the
-          old entry?
-        recipe: >-
-          Find the old entry with `isSameWriter`. `flatMap` all others with `withoutChanged(entry,
-          changesIn(entry.apiVersion))`. Unless `own` is empty, add `entryOf(writer, own, now ?? old?.time)`. Return the
-          entries `inOrder`.
+          Merge first. `unwanted` is `difference(withStructs(type, before), withStructs(type,
+          wanted))`. Return `withoutFields(type, merged, unwanted) ?? {}`.
   - id: "2.16"
     title: Quotas and disruption budgets
     points: 10
-    hours: 4
+    hours: 2.5
     star: true
     files: [counting/quotas.ts, counting/disruptions.ts]
     tests: [tests/step-16-counting.test.ts]
     hints:
       addedBy:
+        plan: >-
+          Subtract the old usage from the new one, and keep only the amounts above 0.
         recipe: >-
           Call `subtractAmounts(usage, before)`. Pass the result through `withoutNegatives` and `withoutZeros`.
       chargeQuota:
         question: >-
           A quota may be above its limit for pods already. Should that stop a ConfigMap? So which names do you compare
           with their limits?
+        plan: >-
+          Keep only the added amounts that the quota limits, and add them to the used ones. Compare only these names
+          with their limits. The other used amounts stay as they are.
         recipe: >-
-          `requested = onlyNamed(added, Object.keys(hard))`, and `total = addAmounts(used, requested)`. The exceeded
-          names are `namesAbove(onlyNamed(total, Object.keys(requested)), hard)`. Without any, return a copy whose
-          `status.used` is `total`. Otherwise, print `requested`, `used` and `hard`, each with only those names.
+          `requested = onlyNamed(added, Object.keys(hard))`, and `total = addAmounts(used,
+          requested)`. The exceeded names are `namesAbove(onlyNamed(total, Object.keys(requested)),
+          hard)`. Without any, return a copy whose `status.used` is `total`. Otherwise, print `requested`, `used` and `hard`,
+          each with only those names.
       chargeAll:
         question: >-
           Two clients that read a number at the same moment see the same number. So where must the decision be made? If
           `decide` is called several times, which call counts?
+        plan: >-
+          First read all quotas, and give up if one has no room. Then update one after the other. Somebody may have been
+          faster, so `decide` checks again, and returns its argument if there is no room. Only its last call counts.
         recipe: >-
           Loop over the names twice. First, return `why` if `chargeQuota(await store.read(name), added)` does not fit.
-          In the second loop, declare `let why`, and await `store.update`. In `decide`, call `chargeQuota(current,
-          added)`, set `why` each time (also to undefined), and return the new quota or `current`. After the update,
-          return `why` if there is one.
-      servesNobody:
-        recipe: >-
-          Return whether there is a `metadata.deletionTimestamp`, or `status?.phase` is one of the three phases. Name
-          these three, because Running is not the only other one.
+          In the second loop, declare `let why`, and await `store.update`. In `decide`, call
+          `chargeQuota(current, added)`, set `why` each time (also to undefined), and return the new quota or `current`.
+          After the update, return `why` if there is one.
       mayGoUnhealthy:
         question: >-
           A pod has several conditions, or none. Which one says that it is healthy? Does AlwaysAllow say anything about
           a healthy pod?
+        plan: >-
+          A ready pod is healthy, whatever the policy. Any other may go with AlwaysAllow, or if the budget has as many
+          healthy pods as it needs, and needs some.
         recipe: >-
           Return false if some condition has the type Ready and the status "True". Then return true for
-          `budget.spec?.unhealthyPodEvictionPolicy === 'AlwaysAllow'`. Otherwise, take both numbers from
-          `budget.status`, with 0 for a missing one, and return `desiredHealthy > 0 && currentHealthy >=
-          desiredHealthy`.
-      takeDisruption:
-        question: >-
-          The function may be called again with a newer budget, so it changes nothing that it gets. Which three levels
-          must you copy? Must the condition see the old number or the new one?
-        recipe: >-
-          Throw in the order of the comment. A missing `observedGeneration` is 0. Then make `taken = { ...status,
-          disruptionsAllowed: disruptionsAllowed - 1, disruptedPods: { ...disruptedPods, [podName]: now } }`. Return `{
-          ...budget, status: withDisruptionCondition(taken, now) }`.
+          `budget.spec?.unhealthyPodEvictionPolicy ===
+          'AlwaysAllow'`. Otherwise, take both numbers from `budget.status`, with 0 for a missing one, and return `desiredHealthy
+          > 0 && currentHealthy >= desiredHealthy`.
   - id: "2.17"
     title: Custom resources
     points: 10
@@ -716,6 +626,10 @@ steps:
         question: >-
           A schema has the same form as its values, so you go through both at once. Is it enough to look at the fields
           that the value has? Or at those that the schema lists?
+        plan: >-
+          Go through the value and its schema together. In a map, take each field that the value has or the schema
+          lists. If it is missing, take its default. Then fill in the defaults of that field in the same way, also if it
+          is a default itself.
         recipe: >-
           Without a schema, return the value. Map a list with `schema.items`. For a map, go through each name in the
           value or in `schema.properties`. `isMissing` is true for undefined, and for a null that has a schema which is
@@ -725,6 +639,10 @@ steps:
         question: >-
           There are three cases: a list, a map, and everything else. A field of a map can stay for three reasons. Which
           of them must you ask about first?
+        plan: >-
+          Go through the value and its schema together. A field of every object stays whole in an embedded resource.
+          Otherwise, a field with a schema is pruned by that schema. A field without one stays whole if unknown fields
+          are kept, and is removed if not.
         recipe: >-
           Map a list with `schema.items`, if there are any, and add `[index]` to the path. For each field of a map, ask
           in this order. Is the schema an embedded resource, and the field one of every object? Keep it. Has it a
@@ -733,7 +651,7 @@ steps:
   - id: "2.18"
     title: Admission webhooks
     points: 10
-    hours: 2
+    hours: 1.5
     star: true
     files: [admission/webhooks.ts]
     tests: [tests/step-18-webhooks.test.ts]
@@ -742,25 +660,26 @@ steps:
         question: >-
           All lists of a rule must match, and in each list, one item is enough. Which small function does that for a
           list? What is the second half of "pods"?
+        plan: >-
+          Ask the same of each list: does it have the word, or a star? Split each item of `resources` into its halves,
+          where a missing second half is "". Both halves of one item must match.
         recipe: >-
-          `const has = (list = [], wanted) => list.includes('*') || list.includes(wanted)`. For some item of
-          `resources`, take `const [resource, subresource = ''] = item.split('/')`, and ask `has([resource],
-          write.resource) && has([subresource], write.subresource)`. The scope matches if `scope === '*' || (scope ===
-          'Namespaced') === write.namespaced`, where a missing one is "*".
+          `const has = (list = [], wanted) => list.includes('*') ||
+          list.includes(wanted)`. For some item of `resources`, take `const [resource, subresource = ''] =
+          item.split('/')`, and ask `has([resource], write.resource) && has([subresource],
+          write.subresource)`. The scope matches if `scope === '*' || (scope === 'Namespaced') === write.namespaced`,
+          where a missing one is "*".
       webhookConcerns:
         question: >-
           A namespace without labels is not the same as no namespace. How does `WriteFacts` tell them apart? Which
           selector matches everything?
+        plan: >-
+          Some rule must cover the write. The namespace selector counts only if there are `namespaceLabels`. For the
+          object selector, one of the sets of labels is enough.
         recipe: >-
           Take `{}` for a missing selector, and `[]` for missing rules. Connect three conditions with "and": some rule
           covers the write; `write.namespaceLabels` is undefined or matches; and some item of `write.objectLabels`
           matches.
-      refusalOf:
-        question: >-
-          There are three kinds of answers: yes, no and none. For which of them does the `failurePolicy` matter?
-        recipe: >-
-          First handle `'problem' in answer`. Then return undefined if the response is `allowed`. Otherwise, the
-          explanation is `status.message || status.reason`, and the code is `Math.max(status.code ?? 0, 400)`.
   - id: "2.19"
     title: A whole API server
     points: 30
@@ -769,30 +688,84 @@ steps:
     files: [small-api-server.ts]
     tests: [tests/step-19-small-api-server.test.ts]
     hints:
-      startApiServer:
+      stage 1:
         question: >-
-          Remember nothing: another server writes to the same store. What do update, patch, delete and bind have in
-          common? Each reads an object, decides, and writes. What can happen between the read and the write, and how
-          does the store tell you?
-
-
-          A watch must tell its client when an object enters or leaves the selection. Which two values does it need for
-          that? And the store compares one key at a time: how can it decide who gets an address?
+          Another server uses the same store, so you can remember nothing. How does the store tell you that a name is
+          taken? And where does an object's version come from?
+        plan: >-
+          Store the object as JSON, with a write that succeeds only if the key does not exist. The version is the
+          revision of that write, so add it when you read. To get one object, list with its key as the prefix, and pick
+          the exact key.
         recipe: >-
-          `decode(json, revision)` parses, and sets `metadata.resourceVersion`. `get` lists with the key as prefix, and
-          picks the exact key. `create` puts with revision 0. For a Service, it first puts a key such as `/ips/ADDRESS`
-          with revision 0, and draws again until that succeeds.
-
-
-          Write `change(ref, edit)` for update, patch, delete and bind: get the object, let `edit` check it and make the
-          next version, and compare-and-put with the revision that you have read. If that does not succeed, begin again
-          with the get. Return early if `isSameJson(next, old)`.
-
-
-          `patch` is a `change`: apply the patch, check `uid` and `resourceVersion` of the result against the old
-          object, then take either only its status, or all but the status and the server's fields. `update` is a patch
-          that returns its argument.
-
-
-          In `watch`, decode both values with the change's revision. If only the new one matches, the event is ADDED; if
-          both do, MODIFIED; if only the old one does, DELETED.
+          `decode(json, revision)` parses, and sets `metadata.resourceVersion`. `create` sets the name, `uid` and
+          `creationTimestamp`, calls `compareAndPut(key, 0, json)`, and throws `alreadyExists` unless that succeeds.
+          `get` calls `store.list(key)`, finds the item with this key, and throws `notFound` without one.
+      stage 2:
+        question: >-
+          A watch will continue from the version of a list. Is that the version of its newest object? And which object
+          does a deletion with a `uid` mean?
+        plan: >-
+          A list has the revision that the store gives it. A deletion reads the object, checks the preconditions against
+          it, and deletes the version that it has read.
+        recipe: >-
+          `list` decodes the items of `store.list(prefix)`, filters them with `matches`, and returns `String(revision)`.
+          `delete` gets the object, throws `conflict` if a given `uid` or `resourceVersion` differs, and calls
+          `compareAndPut(key, Number(resourceVersion), undefined)`.
+      stage 3:
+        question: >-
+          Update and patch both make a next version from the stored one. Which of its fields come from the client, and
+          which from the stored object?
+        plan: >-
+          Read the object, and apply the patch. Check the preconditions of the result. Then take either only its status,
+          or all but the status and the server's fields. Write only if something has changed. An update is a patch that
+          ignores the stored object.
+        recipe: >-
+          `patch` gets `old`, and computes `sent = applyPatch(old)`. Compare its `uid` and `resourceVersion` with those
+          of `old`. With `ref.isStatus`, `next` is `{ ...old, status: sent.status }`. Otherwise it is `sent`, with the
+          status and the server's fields of `old`. Return `old` if `isSameJson(next, old)`, and else compare-and-put
+          with its revision. `update` is `patch(ref, () => object)`.
+      stage 4:
+        question: >-
+          Who knows when the containers of a pod have stopped? And the store compares one key at a time: how can it
+          decide who gets an address?
+        plan: >-
+          A binding sets the node, unless the pod has one. A pod on a node is only marked, until a deletion comes with
+          the period 0. Give each address a key of its own, and let a Service have the address only if it has created
+          that key.
+        recipe: >-
+          `bind` checks the preconditions, throws `conflict` if there is a `spec.nodeName`, and writes the pod with it.
+          `delete` writes the two deletion fields for a pod with a node and a period above 0, unless it has them. For a
+          Service, `create` puts a key such as `/ips/ADDRESS` with revision 0, and draws again until that succeeds. An
+          update keeps the old `clusterIP`.
+      stage 5:
+        question: >-
+          A watch must tell its client when an object enters or leaves the selection. Which two values does it need for
+          that?
+        plan: >-
+          Ask the selector about the value before the change, and about the value after it. The event says what happens
+          to the copy of the client. Its object has the revision of the change, so that the client can resume from
+          there.
+        recipe: >-
+          Return `store.watch(prefix, Number(resourceVersion), …)`. Decode both values with the change's revision. If
+          only the new one matches, the event is ADDED. If both do, it is MODIFIED. If only the old one does, it is
+          DELETED, with the old value.
+      stage 6:
+        question: >-
+          Update, patch, delete and bind each read an object, decide, and write. What can happen between the read and
+          the write? Is your decision still right then?
+        plan: >-
+          If the write does not succeed, another server was faster. That is no conflict for the client. Read again, and
+          decide again, with all checks, as often as it takes. An address, too, is yours only after a write has said so:
+          two servers can both read that it is free.
+        recipe: >-
+          Write `change(ref, edit)` for all four verbs. In a loop: get the object, let `edit` check it and make the next
+          version, and compare-and-put with the revision that you have read. Return when that succeeds.
+      stage 7:
+        question: >-
+          The store has rejected a write. Has the write happened? What would a second try, or a cleanup, do if it has?
+        plan: >-
+          An error of the store is no lost race: the write may have happened. So let the error pass. Do not try again,
+          do not give an address back, and do not report a failed read as a missing object.
+        recipe: >-
+          Catch no error of the store. Repeat a write only after `succeeded: false`. Keep nothing in memory that another
+          server, or this one after a crash, would need.

@@ -3,7 +3,7 @@
  * the user sends.
  *
  * Guarantees: a create or update never changes `uid`, `creationTimestamp` and the two deletion fields. `generation`
- * starts at 1 and counts changes of the spec, not of the status.
+ * starts at 1, and counts how often the user has asked for something new.
  *
  * Source: apiserver `pkg/registry/rest/create.go` (BeforeCreate), `update.go` (BeforeUpdate), `meta.go`,
  * `names/generate.go`.
@@ -31,7 +31,7 @@ const MAX_GENERATED_PREFIX = 63 - 5
 /**
  * The name of an object that has only a `generateName`: at most 58 characters of that prefix, and the suffix.
  *
- * @lab 2.2 Make a name from generateName
+ * @written 2.2 Make a name from generateName
  */
 export function generatedName(prefix: string, suffix: string): string {
   return prefix.slice(0, MAX_GENERATED_PREFIX) + suffix
@@ -44,17 +44,16 @@ export type KindTraits = Pick<KindRow, 'resource' | 'hasGeneration' | 'allowUnco
  * The metadata of a new object. `sent` is what the user has sent.
  *
  * - `name`: as sent; if there is none, it is made from `generateName`, if that was sent.
- * - `namespace`: the one of the path (the parameter). Objects without a namespace, such as nodes, do not have this
- *   field. If the user has sent a different namespace, throw a 400: "the namespace of the provided object does not
- *   match the namespace sent on the request".
+ * - `namespace`: the parameter, which comes from the path. For a kind without namespaces, such as nodes, it is "", and the
+ *   field is missing. If the user has sent another one, also for a node, throw a 400 (`namespaceMismatch`).
  * - `uid` and `creationTimestamp`: from `facts`.
  * - `generation`: 1 if the kind has generations; otherwise the field is missing.
- * - `resourceVersion`: always missing. If the user has sent one other than "" or "0", throw a 500 (`InternalError`):
+ * - `resourceVersion`: always missing. If the user has sent one other than "" or "0", throw a 500:
  *   "resourceVersion should not be set on objects to be created".
  * - The deletion fields, `managedFields` and `selfLink` are always missing.
  * - Everything else, such as labels, is as sent.
  *
- * @lab 2.2 Make the metadata of a new object
+ * @written 2.2 Make the metadata of a new object
  */
 export function newMetadata(sent: ObjectMeta, kind: KindTraits, namespace: string, facts: CreationFacts): ObjectMeta {
   const { deletionTimestamp, deletionGracePeriodSeconds, managedFields, selfLink, generation, ...rest } = sent
@@ -76,24 +75,14 @@ export function newMetadata(sent: ObjectMeta, kind: KindTraits, namespace: strin
 /**
  * The metadata of an object after an update. `draft` is what the user has sent, and `old` is the stored object.
  *
- * First check what was sent, in this order. A field that is missing or "" is always accepted, except for
- * `resourceVersion`:
- * - a different `name`: a 400, "the name of the object (<sent>) does not match the name on the URL (<old>)";
- * - a different `namespace`: the same 400 as for a new object;
- * - a different `uid`: a Conflict, "Precondition failed: UID in precondition: <sent>, UID in object meta: <old>". The
- *   user means another object that had this name before;
- * - no `resourceVersion`: accepted, and every version is overwritten. But if the kind has `allowUnconditionalUpdate:
- *   false`, a 422 (`invalid`) for the field `metadata.resourceVersion`: "Invalid value: 0x0: must be specified for an
- *   update";
- * - a different `resourceVersion`: a Conflict. Only compare whether the two strings are equal.
+ * The draft need not have a `name`, `namespace`, `uid` or `resourceVersion`. But it is refused if it has another one
+ * than `old`: its author means another object, or has not seen the newest version. Some kinds demand a
+ * `resourceVersion`.
  *
- * Then build the result. The server's fields come from `old`: `name`, `namespace`, `uid`, `resourceVersion`,
- * `creationTimestamp`, the deletion fields and `managedFields`. If `old` lacks one of them, the result lacks it, too
- * (`definedOnly`). A `generateName` of `old` stays. `selfLink` is always missing. `generation`, which `old` may lack,
- * increases by one if `countsAsChange` says so; if the kind has no generations, it is missing. All other fields are
- * exactly as sent: a label that was not sent is removed.
+ * The server's fields come from `old`, and are missing if `old` lacks them. `generation` increases by one if
+ * `countsAsChange` says so. All other fields are exactly as sent: a label that was not sent is removed.
  *
- * @lab 2.2 Make the metadata of an updated object
+ * @written 2.2 Make the metadata of an updated object
  */
 export function updatedMetadata(draft: ApiObject, old: Stored<ApiObject>, kind: KindTraits): ObjectMeta {
   const sent = draft.metadata ?? {}
@@ -132,12 +121,18 @@ export function updatedMetadata(draft: ApiObject, old: Stored<ApiObject>, kind: 
 }
 
 /**
- * Whether an update changes anything outside of `metadata` and `status`. The order of fields does not matter
- * (`isSameJson` in `#kit/api/same-json.ts`).
+ * Whether an update asks for something new, so that the object gets a new generation.
+ *
+ * A controller works on each new generation, and then reports in `status`. The `metadata` only describes the object. A
+ * generation too many makes a controller work in vain, and one too few hides the user's request from it.
+ *
+ * The answer must be right for every kind, also for one that you have never seen: a Deployment has a `spec`, but an
+ * EndpointSlice has `endpoints` and `ports`. Two clients may write the fields of the same map in different orders.
  *
  * @lab 2.2 Decide which changes increase the generation
  */
 export function countsAsChange(draft: ApiObject, old: ApiObject): boolean {
+  // Kinds have different fields, so this names the two that never count.
   const { metadata: _draftMetadata, status: _draftStatus, ...wanted } = draft
   const { metadata: _oldMetadata, status: _oldStatus, ...before } = old
   return !isDeepStrictEqual(wanted, before)

@@ -51,8 +51,6 @@ const NOT_DEMANDED: readonly { readonly release: Release; readonly file: string;
 
 /** Where released solutions broke their own comments. They are corrected before the run. */
 const MISTAKES: readonly { readonly file: string; readonly wrong: string; readonly right: string }[] = [
-  // It accepts `a=b=c`.
-  { file: '02-apiserver/selectors/field-selector.ts', wrong: '(.*)$/', right: String.raw`((?:[^\\=]|\\[\\,=])*)$/` },
   // It drops a time that is exactly at the deadline.
   {
     file: '04-controllers/workloads/cron-job.ts',

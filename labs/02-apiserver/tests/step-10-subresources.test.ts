@@ -15,16 +15,19 @@ describe('/status', () => {
   labTest(
     'changes the status, and not the spec',
     {
-      scenario: 'A controller puts a whole object back: with a new status, and with an old spec in it.',
+      scenario:
+        'A controller puts a whole object back: with a new status, an old spec, old data, and a field that the stored object lacks.',
       rule: 'The spec and all other fields stay as they are stored, so that an old copy cannot undo a user’s change.',
       source: 'kubernetes pkg/registry/apps/deployment/strategy.go (deploymentStatusStrategy)',
     },
     () => {
       const old = stored({}, { spec: { replicas: 5 }, data: { a: 'stored' }, status: { replicas: 1 } })
       const draft = stored({}, { spec: { replicas: 3 }, data: { a: 'sent' }, extra: true, status: { replicas: 2 } })
+      noteInput({ draft, old })
       expect(onlyStatus(draft, old)).toEqual({ ...old, status: { replicas: 2 } })
       noteRule('The status is replaced as a whole. A field that the new one lacks is gone.')
       const ready = { ...old, status: { replicas: 1, readyReplicas: 1 } }
+      noteInput({ draft, old: ready })
       expect(onlyStatus(draft, ready).status).toEqual({ replicas: 2 })
     },
   )
@@ -130,16 +133,19 @@ describe('/scale', () => {
   labTest(
     'changes the number of replicas and nothing else',
     {
-      scenario: 'kubectl scale --replicas=0.',
+      scenario:
+        'A Deployment with 3 replicas, at version 7, gets a Scale: with 0 replicas, without a number, or as in the input.',
       rule: 'The rest of the spec stays. 0 is a valid number. The argument is not changed.',
       source: 'kubernetes pkg/registry/apps/deployment/storage/storage.go (ScaleREST.Update)',
     },
     () => {
+      noteInput({ spec: { replicas: 0 } })
       const scaled = withScale(deployment, { spec: { replicas: 0 } })
       expect(scaled.spec).toEqual({ ...(deployment.spec as object), replicas: 0 })
       noteRule('A Scale without a number means 0.')
+      noteInput('a Scale without a spec')
       expect(withScale(deployment, {}).spec).toMatchObject({ replicas: 0 })
-      noteRule('All but the spec stays as it is. If the Scale has no resourceVersion, so does that of the object.')
+      noteRule('A Scale changes only the number of replicas. Without a resourceVersion, it is always accepted.')
       const sent = { metadata: { name: 'web', labels: { c: 'd' } }, spec: { replicas: 4 }, status: { replicas: 9 } }
       noteInput(sent)
       expect(withScale(deployment, sent)).toEqual({
@@ -150,10 +156,11 @@ describe('/scale', () => {
   )
 
   labTest(
-    'takes over the resourceVersion of the Scale',
+    'does not overwrite a change that its sender has not seen',
     {
-      scenario: 'kubectl scale --current-replicas sends the Scale with the resourceVersion that it has read.',
-      rule: 'The object gets the resourceVersion of the Scale, so the update is refused if the object has changed since then.',
+      scenario:
+        'An autoscaler has read the Scale at version 6, and sends it back. The Deployment is at version 7 by now.',
+      rule: 'Given code must be able to refuse this update. It compares the resourceVersion of your result with the stored one.',
       source: 'kubernetes pkg/registry/apps/deployment/storage/storage.go (scaleUpdatedObjectInfo)',
     },
     () => {
@@ -203,6 +210,7 @@ describe('/binding', () => {
         ),
       )
       noteRule('A pod without a status gets the condition, too.')
+      noteInput('a pod without a status')
       expect(bindPod(stored({}, { spec: {} }), binding, NOW).status).toMatchObject({
         conditions: [{ type: 'PodScheduled', status: 'True' }],
       })
@@ -237,15 +245,17 @@ describe('/binding', () => {
       expect(first.metadata?.annotations, 'a single one').toEqual({ b: '2' })
       noteRule('The pod keeps its other metadata, and takes nothing else from that of the binding.')
       const labelled = { ...binding, metadata: { name: 'web', labels: { c: 'd' }, annotations: { b: '2' } } }
+      noteInput({ pod: pod.metadata, binding: labelled.metadata })
       expect(bindPod(pod, labelled, NOW).metadata).toEqual({ ...pod.metadata, annotations: { a: '1', b: '2' } })
-      expect(bindPod(pod, binding, NOW).metadata, 'for a binding without annotations').toEqual(pod.metadata)
+      noteInput({ pod: pod.metadata, binding })
+      expect(bindPod(pod, binding, NOW).metadata).toEqual(pod.metadata)
     },
   )
 
   labTest(
     'is possible only once',
     {
-      scenario: 'Two schedulers have chosen a node for the same pod.',
+      scenario: 'The pod web is on node-1 already. A second scheduler sends a binding for it.',
       rule: 'A pod never moves. The second one gets a Conflict, even for the same node. It names the node that the pod has.',
       source: 'kubernetes pkg/registry/core/pod/storage/storage.go (BindingREST)',
     },

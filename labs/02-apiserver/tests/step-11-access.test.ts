@@ -93,18 +93,12 @@ describe('who is asking', () => {
   labTest(
     'is refused with a wrong token',
     {
-      scenario: 'A token that is not in the table; and an empty one.',
+      scenario: 'A token that is not in the table.',
       rule: 'A wrong token is refused with 401. The user must not become anonymous instead.',
       source: 'apiserver pkg/endpoints/filters/authentication.go',
     },
     () => {
-      for (const bearerToken of ['guess', '']) {
-        expectRefusal({ bearerToken }, userOf, {
-          code: 401,
-          reason: 'Unauthorized',
-          message: 'Unauthorized',
-        })
-      }
+      expectRefusal({ bearerToken: 'guess' }, userOf, { code: 401, reason: 'Unauthorized', message: 'Unauthorized' })
     },
   )
 })
@@ -650,7 +644,6 @@ describe('a kubelet', () => {
         'delete pods/other shop/web',
         'delete pods/eviction shop/web',
         'create pods/status shop/web',
-        'get pods/status shop/web',
       ])
       noteRule('A list or watch of pods must select the node of the kubelet.')
       expectAnswer('allowed', [

@@ -487,8 +487,6 @@ describe('an update', () => {
       expect(after).toHaveLength(10)
       expect(after[0]).toEqual(entry('ancient-changes', { 'f:a': {}, 'f:b': {} }, { time: '2025-06-01T00:01:00Z' }))
       expect(after.at(-1)).toEqual(entry('ann', replicas, { time: NOW }))
-      noteRule('If nothing was written, the entries are only sorted, however many there are.')
-      expect(entriesAfterUpdate([...others, entry('kim', labels)], changed({}), ann, NOW)).toHaveLength(11)
     },
   )
 

@@ -202,7 +202,7 @@ describe('a quota', () => {
     'is not charged if another quota is full',
     {
       scenario: 'Two quotas count pods. The first has room, the second is full.',
-      rule: 'First all quotas are checked, and then all are charged. Otherwise, a client that tries again every second would use up the first one.',
+      rule: 'If one quota is full from the start, no other is charged. Otherwise, a client that tries again every second would use it up.',
       source: `${QUOTA} (checkQuotas, phases 1 and 3)`,
     },
     async () => {
@@ -234,7 +234,7 @@ describe('a quota', () => {
     {
       scenario:
         'The quota had room when it was read, but it is full at the first update, and has room again at the second one. Then the other way round.',
-      rule: 'An update may have to decide several times. Only the decision about the version that is replaced counts. A refused pod is not charged, and an admitted pod is.',
+      rule: 'A refused pod is not counted, and an admitted pod is counted once, whatever other servers do in between.',
       source: `${QUOTA} (checkQuotas: retries)`,
     },
     async () => {

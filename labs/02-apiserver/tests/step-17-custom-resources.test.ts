@@ -33,7 +33,7 @@ describe('Fill in the defaults of a schema', () => {
   labTest(
     'fills in missing fields, and keeps those that are set',
     {
-      scenario: 'A schema has the defaults keep=7 and comment="none". A user sends keep=0.',
+      scenario: 'A schema has the defaults keep=7 and comment="none". A user sets some fields.',
       rule: 'Only a missing field gets its default. A 0 or an empty text is a value, too.',
       source: DEFAULTING,
     },
@@ -67,15 +67,16 @@ describe('Fill in the defaults of a schema', () => {
   )
 
   labTest(
-    'goes into lists, maps, and defaults',
+    'leaves no map incomplete',
     {
       scenario:
         'A port has the default protocol TCP. There are ports in a list and in a map. `retry` has the default {}.',
-      rule: 'Every value is filled in by its own schema, at every depth, also a value that is a default itself.',
+      rule: 'No map in the result lacks a field that has a default, at any depth.',
       source: DEFAULTING,
     },
     () => {
       const sent = { ports: [{ number: 80 }, { number: 53, protocol: 'UDP' }], targets: { main: { number: 1 } } }
+      noteInput(sent)
       expect(withDefaults(sent, backup)).toEqual({
         ports: [
           { number: 80, protocol: 'TCP' },
@@ -87,9 +88,8 @@ describe('Fill in the defaults of a schema', () => {
         retry: { limit: 3 },
       })
       const routes: Schema = { type: 'array', items: { type: 'array', items: port } }
-      expect(withDefaults([[{}, {}]], routes), 'for a list of lists of ports').toEqual([
-        [{ protocol: 'TCP' }, { protocol: 'TCP' }],
-      ])
+      noteInput('a list of lists of ports: [[{}, {}]]')
+      expect(withDefaults([[{}, {}]], routes)).toEqual([[{ protocol: 'TCP' }, { protocol: 'TCP' }]])
     },
   )
 
@@ -110,13 +110,13 @@ describe('Fill in the defaults of a schema', () => {
   labTest(
     'treats a null as missing, unless the schema allows it',
     {
-      scenario:
-        'A user sends keep=null, schedule=null and comment=null. Only `comment` is nullable, and `schedule` has no default.',
+      scenario: 'A user sends nulls. keep, comment, retry and retry.limit have defaults, and only comment is nullable.',
       rule: 'A null that is not allowed is replaced by the default, or removed if there is none. An allowed null stays.',
       source: `${DEFAULTING}; PruneNonNullableNullsWithoutDefaults`,
     },
     () => {
       const sent = { keep: null, schedule: null, comment: null, retry: { limit: 1 } }
+      noteInput(sent)
       expect(withDefaults(sent, backup)).toEqual({ keep: 7, comment: null, retry: { limit: 1 } })
       const fill = (value: object) => withDefaults(value, backup)
       const usual = { keep: 7, comment: 'none', retry: { limit: 3 } }

@@ -40,7 +40,7 @@ describe('Match a rule', () => {
       expectRows(
         (other: Partial<WriteFacts>) => ruleCovers(pods, { ...createPod, ...other }),
         [
-          [{}, true],
+          [{ operation: 'CREATE' }, true],
           [{ operation: 'DELETE' }, false],
           [{ group: 'apps' }, false],
           [{ version: 'v1beta1' }, false],
@@ -191,7 +191,7 @@ describe('Choose the webhooks', () => {
       expectRows(
         (other: Partial<WriteFacts>) => webhookConcerns(both, { ...matching, ...other }),
         [
-          [{}, true],
+          [{ operation: 'CREATE' }, true],
           [{ namespaceLabels: {} }, false],
           [{ objectLabels: [{}] }, false],
           [{ operation: 'DELETE' }, false],
@@ -230,7 +230,7 @@ describe('Read the answer', () => {
           [{ code: 503 }, 503],
           [{ code: 200 }, 400],
           [{ code: 399 }, 400],
-          [{}, 400],
+          [{ reason: 'Forbidden' }, 400],
           [undefined, 400],
         ],
       )
@@ -259,7 +259,7 @@ describe('Read the answer', () => {
         (fields: Partial<Webhook>) => refusalOf(webhook(fields), answer),
         [
           [{ failurePolicy: 'Fail' }, { code: 500, message }],
-          [{}, { code: 500, message }],
+          [{ name: 'check.example.com' }, { code: 500, message }],
           [{ failurePolicy: 'Ignore' }, undefined],
         ],
       )

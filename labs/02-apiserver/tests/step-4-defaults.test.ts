@@ -5,7 +5,7 @@ import * as podDefaultsModule from '#apiserver/kinds/pod-defaults.ts'
 import * as serviceDefaultsModule from '#apiserver/kinds/service-defaults.ts'
 import type { Container, DeploymentSpec, PodSpec, Probe, ServiceSpec } from '#kit/api/objects.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { labTest, noteRule } from '#testing/lab-test.ts'
+import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
 import { expectRows } from './fixtures.ts'
 
 const { deploymentSpecWithDefaults } = withFrozenInputs(deploymentModule)
@@ -22,7 +22,7 @@ describe('when to pull an image', () => {
     {
       scenario:
         'Images with a tag, without one, with latest, with a digest, from a registry with a port. In some, "latest" is a part of another word.',
-      rule: 'Always if the tag is latest or missing, because the image may be a different one tomorrow; otherwise IfNotPresent. A digest never changes. The colon of a port is not the colon of a tag.',
+      rule: 'The policy is Always exactly if the name may mean another image tomorrow: its tag is latest, or it has neither a tag nor a digest.',
       source: `${SOURCE} (SetDefaults_Container)`,
     },
     () => {
@@ -364,9 +364,8 @@ describe('a Deployment’s spec', () => {
         [{ type: 'RollingUpdate' }, rolling('25%', '25%')],
         [{ type: 'Recreate' }, { type: 'Recreate' }],
       ])
-      noteRule('What the user has set stays, also if it is 0, or if validation will refuse it.')
-      const mixed = { type: 'Recreate', rollingUpdate: { maxSurge: 1 } }
-      expectRows(strategyOf, [[mixed, mixed]])
+      noteRule('What the user has set stays, also if it is 0.')
+      noteInput('replicas, revisionHistoryLimit and progressDeadlineSeconds are 0')
       const zeros = { replicas: 0, revisionHistoryLimit: 0, progressDeadlineSeconds: 0 }
       expect(deploymentSpecWithDefaults({ selector, template, ...zeros })).toMatchObject(zeros)
     },

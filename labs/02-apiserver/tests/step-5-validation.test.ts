@@ -6,7 +6,7 @@ import * as podModule from '#apiserver/validation/pod.ts'
 import * as templateModule from '#apiserver/validation/template.ts'
 import type { ApiObject, Container, LabelSelector, ObjectMeta, PodSpec, PodTemplateSpec } from '#kit/api/objects.ts'
 import type { FieldError } from '#kit/contracts/apiserver.ts'
-import { expectSameItems } from '#testing/by-meaning.ts'
+import { expectSameItems, inAnyOrder } from '#testing/by-meaning.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
 import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
 import { expectRows, stored, texts } from './fixtures.ts'
@@ -23,6 +23,17 @@ const fieldsOf = (errors: readonly FieldError[]) => errors.map(({ field }) => fi
 /** Of each error, the field and the value that it calls invalid. */
 const invalidIn = (metadata: ObjectMeta) =>
   validateMetadata({ metadata }).map(({ field, message }) => `${field} ${/^Invalid value: (".*?")/.exec(message)?.[1]}`)
+
+/** Each row is an input, and its errors in any order. */
+function expectErrors<Input>(
+  errorsOf: (input: Input) => readonly unknown[],
+  rows: readonly (readonly [input: NoInfer<Input>, expected: readonly unknown[]])[],
+): void {
+  expectRows(
+    (input: Input) => inAnyOrder(errorsOf(input)),
+    rows.map(([input, expected]) => [input, inAnyOrder(expected)] as const),
+  )
+}
 
 describe('metadata', () => {
   labTest(
@@ -56,7 +67,7 @@ describe('metadata', () => {
         field: 'metadata.name',
         message: 'Required value: name or generateName is required',
       }
-      expectRows(
+      expectErrors(
         (object: ApiObject) => validateMetadata(object),
         [
           [{ metadata: {} }, [missing]],
@@ -79,7 +90,7 @@ describe('metadata', () => {
       ])
       noteRule('The parameter nameFormat says which names are valid. nameProblem needs it.')
       type Name = { name: string; nameFormat?: Parameters<typeof validateMetadata>[1] }
-      expectRows(
+      expectErrors(
         ({ name, nameFormat }: Name) => fieldsOf(validateMetadata({ metadata: { name } }, nameFormat)),
         [
           [{ name: 'web.shop' }, []],
@@ -100,29 +111,26 @@ describe('metadata', () => {
       source: META,
     },
     () => {
-      expectRows(invalidIn, [
+      expectErrors(invalidIn, [
         [{ name: 'web', labels: { 'a b': 'ok', ok: 'bad-' } }, ['metadata.labels "a b"', 'metadata.labels "bad-"']],
         [
           { name: 'web', annotations: { ok: 'x', 'a/b/c': 'x', 'a b': 'x' } },
           ['metadata.annotations "a/b/c"', 'metadata.annotations "a b"'],
         ],
       ])
-      noteRule('Of a label, both the key and the value are checked, the key first.')
-      expectRows(invalidIn, [
+      noteRule('Of a label, both the key and the value are checked.')
+      expectErrors(invalidIn, [
         [{ name: 'web', labels: { 'a b': 'bad-' } }, ['metadata.labels "a b"', 'metadata.labels "bad-"']],
       ])
-      noteRule(
-        'Only the key of an annotation may have capital letters in its prefix. An error shows the key as it was sent.',
-      )
-      expectRows(invalidIn, [
+      noteRule('The key of a label must not have capital letters in its prefix.')
+      expectErrors(invalidIn, [
         [{ name: 'web', labels: { 'Example.com/a': 'x' } }, ['metadata.labels "Example.com/a"']],
-        [{ name: 'web', annotations: { 'A B': 'x' } }, ['metadata.annotations "A B"']],
       ])
-      noteRule('No error ends the validation. The order is: name, labels, annotations, owners.')
+      noteRule('No error ends the validation.')
       const ownerReferences = [{ apiVersion: 'v1', kind: 'Node', name: 'n', uid: '' }]
       const allWrong = { labels: { 'a b': 'x' }, annotations: { 'a b': 'x' }, ownerReferences }
       const all = ['metadata.name', 'metadata.labels', 'metadata.annotations', 'metadata.ownerReferences[0].uid']
-      expectRows(
+      expectErrors(
         (metadata: ObjectMeta) => fieldsOf(validateMetadata({ metadata })),
         [
           [allWrong, all],
@@ -154,7 +162,7 @@ describe('metadata', () => {
       ])
       noteInput('an annotation with 131072 times "é", which has two bytes')
       const wide = { name: 'web', annotations: { one: 'é'.repeat(limit / 2) } }
-      expect(validateMetadata({ metadata: wide })).toHaveLength(1)
+      expect(fieldsOf(validateMetadata({ metadata: wide }))).toEqual(['metadata.annotations'])
     },
   )
 
@@ -174,10 +182,10 @@ describe('metadata', () => {
         'metadata.ownerReferences[1].kind: Invalid value: "": kind must not be empty',
         'metadata.ownerReferences[1].uid: Invalid value: "": uid must not be empty',
       ])
-      noteRule('Every owner is checked, in the order apiVersion, kind, name, uid.')
+      noteRule('Every field of every owner is checked.')
       const empty = { apiVersion: '', kind: '', name: '', uid: '' }
       const fields = ['[0].apiVersion', '[0].kind', '[0].name', '[0].uid', '[1].kind', '[1].uid']
-      expectRows(invalidIn, [
+      expectErrors(invalidIn, [
         [
           { name: 'web', ownerReferences: [empty, ownerReferences[1]!] },
           fields.map((field) => `metadata.ownerReferences${field} ""`),
@@ -189,8 +197,9 @@ describe('metadata', () => {
   labTest(
     'takes no new finalizers after the deletion',
     {
-      scenario: 'A pod that is being deleted with the finalizer x: an update adds y and z; another one removes x.',
-      rule: 'During a deletion, finalizers can only be removed. Otherwise it could be delayed for ever. The error names only the new ones.',
+      scenario:
+        'A pod is being deleted, and has the finalizer x. An update adds y and z. Other updates are shown as input.',
+      rule: 'No update may make a deletion wait for another finalizer. The error names only the finalizers at fault.',
       source: `${META} (ValidateObjectMetaAccessorUpdate)`,
     },
     () => {
@@ -206,14 +215,14 @@ describe('metadata', () => {
       const deletionTimestamp = '2026-01-01T00:00:00Z'
       const errorsOf = ({ old, sent }: { old: ObjectMeta; sent: ObjectMeta }) =>
         fieldsOf(validateMetadataUpdate({ metadata: sent }, stored({ ...old })))
-      expectRows(errorsOf, [
+      expectErrors(errorsOf, [
         [{ old: { deletionTimestamp, finalizers: ['x'] }, sent: { finalizers: ['y'] } }, ['metadata.finalizers']],
         [{ old: { deletionTimestamp }, sent: { finalizers: ['y'] } }, ['metadata.finalizers']],
         [{ old: { deletionTimestamp, finalizers: ['x'] }, sent: {} }, []],
         [{ old: { deletionTimestamp, finalizers: ['x', 'y'] }, sent: { finalizers: ['y', 'x'] } }, []],
       ])
       noteRule('An object that is not being deleted may get new finalizers.')
-      expectRows(errorsOf, [[{ old: {}, sent: { finalizers: ['y'] } }, []]])
+      expectErrors(errorsOf, [[{ old: {}, sent: { finalizers: ['y'] } }, []]])
     },
   )
 })
@@ -233,15 +242,20 @@ describe('a pod’s spec', () => {
         'spec.template.spec.containers: Required value',
       ])
       noteRule('An init container does not count as the container that a pod needs.')
-      expectRows(wrongFields, [[{ initContainers: [main], containers: [] }, ['p.containers']]])
-      noteRule(
-        'No error ends the validation. The errors come in the order of the rules, and all begin with the given path.',
-      )
+      expectErrors(wrongFields, [[{ initContainers: [main], containers: [] }, ['p.containers']]])
+      noteRule('No error ends the validation, and all errors begin with the given path.')
       const volumes = [{ name: 'a' }, { name: 'a' }]
-      expectRows(wrongFields, [
+      expectErrors(wrongFields, [
         [
           { volumes, initContainers: [{ name: 'init' }], containers: [], restartPolicy: 'x', dnsPolicy: 'x' },
           ['p.volumes[1].name', 'p.containers', 'p.initContainers[0].image', 'p.restartPolicy', 'p.dnsPolicy'],
+        ],
+      ])
+      noteRule('The order of the errors is: volumes, init containers, containers, policies.')
+      expectRows(wrongFields, [
+        [
+          { volumes, initContainers: [{ name: 'init' }], containers: [{ name: 'main' }], dnsPolicy: 'x' },
+          ['p.volumes[1].name', 'p.initContainers[0].image', 'p.containers[0].image', 'p.dnsPolicy'],
         ],
       ])
     },
@@ -288,7 +302,7 @@ describe('a pod’s spec', () => {
         { reason: 'FieldValueDuplicate', field: 'spec.containers[0].name', message: 'Duplicate value: "main"' },
       ])
       const other = { ...main, name: 'other' }
-      expectRows(wrongFields, [
+      expectErrors(wrongFields, [
         [{ containers: [main, other, main, main] }, ['p.containers[2].name', 'p.containers[3].name']],
         [{ initContainers: [main, main], containers: [other] }, ['p.initContainers[1].name']],
         [
@@ -297,10 +311,13 @@ describe('a pod’s spec', () => {
         ],
         [{ volumes: [{ name: 'main' }], containers: [main] }, []],
       ])
-      noteRule('A container with a used name is validated, too. All its errors come before those of the next one.')
-      const errors = wrongFields({ containers: [main, { name: 'main' }, { name: 'other' }] })
-      expectSameItems(errors.slice(0, 2), ['p.containers[1].image', 'p.containers[1].name'], 'the first two errors')
-      expect(errors.slice(2), 'the others').toEqual(['p.containers[2].image'])
+      noteRule('A container with a used name is validated, too.')
+      expectErrors(wrongFields, [
+        [
+          { containers: [main, { name: 'main' }, { name: 'other' }] },
+          ['p.containers[1].image', 'p.containers[1].name', 'p.containers[2].image'],
+        ],
+      ])
     },
   )
 
@@ -321,7 +338,7 @@ describe('a pod’s spec', () => {
         'spec.containers[0].volumeMounts[1].name: Not found: "logs"',
       ])
       const init = { name: 'init', image: 'a', volumeMounts }
-      expectRows(wrongFields, [
+      expectErrors(wrongFields, [
         [{ volumes: [{ name: 'data' }, { name: 'logs' }], initContainers: [init], containers: [main] }, []],
       ])
     },
@@ -340,7 +357,7 @@ describe('a pod’s spec', () => {
         'spec.restartPolicy: Unsupported value: "Sometimes": supported values: "Always", "OnFailure", "Never"',
         'spec.dnsPolicy: Unsupported value: "Whatever": supported values: "ClusterFirstWithHostNet", "ClusterFirst", "Default", "None"',
       ])
-      expectRows(wrongFields, [[{ containers: [main], restartPolicy: 'OnFailure', dnsPolicy: 'None' }, []]])
+      expectErrors(wrongFields, [[{ containers: [main], restartPolicy: 'OnFailure', dnsPolicy: 'None' }, []]])
     },
   )
 })
@@ -367,7 +384,7 @@ describe('resources', () => {
         },
       ])
       noteRule('Resources, limits and requests may be missing.')
-      expectRows(wrongFields, [
+      expectErrors(wrongFields, [
         [undefined, []],
         [{ limits: { cpu: '1' } }, []],
         [{ requests: { cpu: '1' } }, []],
@@ -415,12 +432,12 @@ describe('resources', () => {
         'r.requests[memory]: Invalid value: "-1": must be greater than or equal to 0',
       ])
       noteRule('A validation throws nothing. A text that is no quantity is one error, and is not compared.')
-      expectRows(wrongFields, [
+      expectErrors(wrongFields, [
         [{ limits: { cpu: 'lots' }, requests: { cpu: '1' } }, ['r.limits[cpu]']],
         [{ limits: { cpu: '1' }, requests: { cpu: 'lots' } }, ['r.requests[cpu]']],
       ])
-      noteRule('Texts that are no quantities come first. The other requests are still compared with their limits.')
-      expectRows(wrongFields, [
+      noteRule('A text that is no quantity hides no other error.')
+      expectErrors(wrongFields, [
         [
           { limits: { cpu: 'lots', memory: '1' }, requests: { cpu: '1', memory: '2' } },
           ['r.limits[cpu]', 'r.requests'],
@@ -450,7 +467,7 @@ describe('a selector and its template', () => {
         'spec.template.metadata.labels: Invalid value: map[string]string{"a":"c"}: `selector` does not match template `labels`',
       ])
       const appIn = (...values: string[]) => ({ matchExpressions: [{ key: 'app', operator: 'In', values }] })
-      expectRows(wrongFields, [
+      expectErrors(wrongFields, [
         [{ selector: web, template }, []],
         [{ selector: web, template: { ...template, metadata: { labels: { app: 'web', tier: 'a' } } } }, []],
         [{ selector: appIn('web', 'api'), template }, []],
@@ -463,12 +480,13 @@ describe('a selector and its template', () => {
   labTest(
     'are both required, and the selector must select',
     {
-      scenario: 'Neither is there; the selector is empty.',
+      scenario: 'The selector is missing or empty. The template may be missing or wrong, too.',
       rule: 'A missing selector and a missing template are an error each.',
       source: 'kubernetes pkg/apis/apps/validation/validation.go (ValidateDeploymentSpec)',
     },
     () => {
-      expect(texts(validateSelectorAndTemplate(undefined, undefined, 'Always'))).toEqual([
+      noteInput('no selector and no template')
+      expectSameItems(texts(validateSelectorAndTemplate(undefined, undefined, 'Always')), [
         'spec.selector: Required value',
         'spec.template: Required value',
       ])
@@ -479,14 +497,13 @@ describe('a selector and its template', () => {
           `spec.selector: Invalid value: ${goValue(selector)}: empty selector is invalid for deployment`,
         ])
       }
-      noteRule('A template without a spec counts as missing. Then nothing more is checked.')
-      expectRows(wrongFields, [
-        [{ selector: web, template: { metadata: { labels: { app: 'db' } } } }, ['spec.template']],
-      ])
-      noteRule('An error in the selector does not end the validation.')
+      noteRule('A validation throws nothing.')
+      noteInput('a template without a spec')
+      expect(() => wrongFields({ selector: web, template: { metadata: template.metadata } })).not.toThrow()
+      noteRule('One mistake gives one error, and hides no other mistake.')
       const broken = { ...template, spec: { containers: [] } }
       expect(wrongFields({ template: broken }), 'without a selector').toContain('spec.template.spec.containers')
-      expectRows(wrongFields, [
+      expectErrors(wrongFields, [
         [{ selector: {}, template: broken }, ['spec.selector', 'spec.template.spec.containers']],
         [
           { selector: { matchLabels: { app: 'db' } }, template: broken },
@@ -506,13 +523,14 @@ describe('a selector and its template', () => {
     () => {
       const spec = { containers: [{ name: 'main' }], restartPolicy: 'Never' }
       const once = { metadata: template.metadata, spec }
-      expect(texts(validateSelectorAndTemplate({ matchLabels: { app: 'web' } }, once, 'Always'))).toEqual([
+      noteInput({ selector: web, template: once })
+      expectSameItems(texts(validateSelectorAndTemplate(web, once, 'Always')), [
         'spec.template.spec.containers[0].image: Required value',
         'spec.template.spec.restartPolicy: Unsupported value: "Never": supported values: "Always"',
       ])
       noteRule('The restartPolicy of the template must be that of the parameter.')
       const restarting = (restartPolicy: string) => ({ ...template, spec: { containers: [main], restartPolicy } })
-      expectRows(wrongFields, [
+      expectErrors(wrongFields, [
         [{ restartPolicy: 'Always', selector: web, template: restarting('Always') }, []],
         [{ restartPolicy: 'Never', selector: web, template: restarting('Never') }, []],
       ])

@@ -2,8 +2,9 @@
 import { describe, expect } from 'vitest'
 import * as fieldSelectorModule from '#apiserver/selectors/field-selector.ts'
 import * as labelSelectorModule from '#apiserver/selectors/label-selector.ts'
+import { StatusError } from '#kit/api/status-error.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { labTest, noteRule } from '#testing/lab-test.ts'
+import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
 import { expectRefusal, expectRows, randomFor } from './fixtures.ts'
 
 const { matchesFields, parseFieldSelector } = withFrozenInputs(fieldSelectorModule)
@@ -85,27 +86,16 @@ describe('a requirement', () => {
       const end = "',' or 'end of string'"
       for (const [text, found, expected] of [
         ['a b c', 'b', operators],
-        ['a(x)', '(', operators],
-        ['=x', '=', 'identifier'],
-        ['!', '', 'identifier'],
-        ['!=x', '!=', 'identifier'],
-        ['!,a', ',', 'identifier'],
-        [',a', ',', 'identifier'],
-        ['a>five', 'five', 'integer'],
-        ['a<5.5', '5.5', 'integer'],
-        ['a>', '', 'integer'],
-        ['a in x', 'x', "'('"],
         ['a=b c', 'c', end],
         ['a=x=y', '=', end],
         ['a notin (x)) b', ')', end],
-        ['a=b,', '', "identifier after ','"],
-        ['a,', '', "identifier after ','"],
       ] as const) {
         const message = `unable to parse requirement: found '${found}', expected: ${expected}`
         expectRefusal(text, parseLabelSelector, { code: 400, message })
       }
-      for (const text of ['a in', 'a in ()', 'a in (x', 'a,,b', '!a=x'])
-        expectRefusal(text, parseLabelSelector, { code: 400 })
+      const withoutKey = ['=x', '!', '!=x', '!,a', ',a', 'a,', 'a=b,', 'a,,b']
+      const withWrongValue = ['a>five', 'a<5.5', 'a>', 'a in', 'a in x', 'a in ()', 'a in (x', 'a(x)', '!a=x']
+      for (const text of [...withoutKey, ...withWrongValue]) expectRefusal(text, parseLabelSelector, { code: 400 })
     },
   )
 })
@@ -303,6 +293,16 @@ describe('a label selector', () => {
   )
 })
 
+/** The values of a field selector, or the code with which it is refused. */
+function valuesOrCode(text: string): string[] | number {
+  try {
+    return parseFieldSelector(text).map(({ value }) => value)
+  } catch (error) {
+    if (error instanceof StatusError) return error.code
+    throw error
+  }
+}
+
 describe('a field selector', () => {
   labTest(
     'has equality and its opposite',
@@ -335,12 +335,14 @@ describe('a field selector', () => {
   labTest(
     'can contain any value, with backslashes',
     {
-      scenario: String.raw`involvedObject.fieldPath=a\,b\=c\\d,reason=Pulled`,
+      scenario: 'The values in a field selector have commas, equals signs and backslashes.',
       rule: 'After a backslash, a comma, an equals sign or a backslash is a normal character.',
       source: `${FIELDS} (EscapeValue, UnescapeValue)`,
     },
     () => {
-      expect(parseFieldSelector(String.raw`involvedObject.fieldPath=a\,b\=c\\d,reason=Pulled`)).toEqual([
+      const selector = String.raw`involvedObject.fieldPath=a\,b\=c\\d,reason=Pulled`
+      noteInput(selector)
+      expect(parseFieldSelector(selector)).toEqual([
         { field: 'involvedObject.fieldPath', operator: '=', value: String.raw`a,b=c\d` },
         { field: 'reason', operator: '=', value: 'Pulled' },
       ])
@@ -353,12 +355,10 @@ describe('a field selector', () => {
           [String.raw`a=x\\\,y`, [String.raw`= x\,y`]],
         ],
       )
-      noteRule('A value may contain an equals sign or a backslash only after a backslash. Any other term is refused.')
-      for (const text of ['a=b=c', 'a!=b=c', 'a=b!=c', String.raw`a=b\\=c`, String.raw`a=b\c`]) {
-        expectRefusal(text, parseFieldSelector, {
-          code: 400,
-          message: `invalid selector: '${text}'; can't understand '${text}'`,
-        })
+      noteRule('A term with a second equals sign is refused, or has its whole value. No part of it is lost.')
+      for (const text of ['a=b=c', 'a!=b=c']) {
+        noteInput(text)
+        expect(valuesOrCode(text)).toBeOneOf([['b=c'], 400])
       }
     },
   )

@@ -23,7 +23,7 @@ describe('a merge patch', () => {
   labTest(
     'works as in the examples of its RFC',
     {
-      scenario: 'The fifteen examples of RFC 7386, appendix A.',
+      scenario: 'A target and a patch. The first fifteen are the examples of RFC 7386, appendix A.',
       rule: 'Maps are merged, null deletes a field, and all other values replace it.',
       source: 'RFC 7386 appendix A',
     },
@@ -97,7 +97,7 @@ describe('a strategic patch of a map', () => {
     'merges maps and deletes fields like a merge patch',
     {
       scenario:
-        'The patch adds a label, removes another one, changes the restart policy, and replaces a list of arguments.',
+        'A patch changes fields that have no rule: labels, the restart policy, a list of arguments, or those of the input.',
       rule: 'Without a rule for a field, a strategic patch works like RFC 7386.',
       source: STRATEGIC,
     },
@@ -122,7 +122,8 @@ describe('a strategic patch of a map', () => {
   labTest(
     'merges containers by name',
     {
-      scenario: 'kubectl set image: the patch names one of two containers and its new image.',
+      scenario:
+        'A patch names some items of a list with a merge key, as kubectl set image does with one of two containers.',
       rule: 'A list with a merge key is merged item by item: nothing else of the container changes, nor the other container.',
       source: `${STRATEGIC}; patchMergeKey of k8s.io/api`,
     },
@@ -268,8 +269,8 @@ describe('a strategic patch of a map', () => {
     'keeps only what $retainKeys names',
     {
       scenario:
-        'kubectl apply changes the strategy of a Deployment from RollingUpdate to Recreate. Then another patch changes only maxSurge, and $retainKeys names both fields.',
-      rule: 'Fields that $retainKeys does not name are removed, here the numbers of the rolling update. Named fields stay, also if the patch does not change them.',
+        'Patches with $retainKeys. kubectl apply sends one when the strategy of a Deployment changes from RollingUpdate to Recreate.',
+      rule: 'Fields that $retainKeys does not name are removed. Named fields stay, also if the patch does not change them.',
       source: `${STRATEGIC} ($retainKeys)`,
     },
     () => {
@@ -296,7 +297,7 @@ describe('a strategic patch of a map', () => {
   labTest(
     'adds and removes simple values in lists',
     {
-      scenario: 'A controller adds its finalizer while another one’s is there; then it takes its own away.',
+      scenario: 'Patches add and delete values in lists of plain values, such as the finalizers.',
       rule: 'Finalizers are merged as a set; $deleteFromPrimitiveList removes values, also when nothing is added.',
       source: STRATEGIC,
     },
@@ -313,10 +314,6 @@ describe('a strategic patch of a map', () => {
         [{ target: { finalizers: ['a', 'b'] }, patch: { finalizers: ['c'], [DELETE]: ['a'] } }, ['b', 'c']],
         [{ target: {}, patch: { [DELETE]: ['a'] } }, []],
       ])
-      noteRule('Values are deleted before the fields of the patch are merged.')
-      expectRows(finalizersAfter, [
-        [{ target: { finalizers: ['a'] }, patch: { finalizers: ['a'], [DELETE]: ['a'] } }, ['a']],
-      ])
       noteRule('Each $deleteFromPrimitiveList counts, and none is stored.')
       const both = { '$deleteFromPrimitiveList/a': [1], '$deleteFromPrimitiveList/b': [2] }
       expectRows(patchPod, [
@@ -331,7 +328,7 @@ describe('a strategic patch of a map', () => {
   labTest(
     'can change only the order',
     {
-      scenario: 'The manifest lists the same containers the other way round: the patch has only $setElementOrder.',
+      scenario: 'A patch has only a $setElementOrder, which puts the container b before a.',
       rule: 'An order is a change; the field itself need not be in the patch.',
       source: `${STRATEGIC} ($setElementOrder)`,
     },

@@ -25,7 +25,7 @@ const NAMESPACES = { group: '', plural: 'namespaces' }
  * `details.causes`, a list with
  * `{reason: "NamespaceTerminating", message: "namespace shop is being terminated", field: "metadata.namespace"}`.
  *
- * @lab 2.12 Check the namespace of a write
+ * @written 2.12 Check the namespace of a write
  */
 export function checkNamespace(
   review: Pick<AdmissionReview, 'operation' | 'namespace' | 'name'> & { readonly row: Pick<KindRow, 'resource'> },

@@ -13,7 +13,7 @@ const NOT_READY = 'node.kubernetes.io/not-ready'
  * The taints of a new node. The last one is `NOT_READY` with the effect NoSchedule, unless the node has exactly this
  * taint already. Must not change `taints`.
  *
- * @lab 2.12 Keep pods away from a node that is not ready
+ * @written 2.12 Keep pods away from a node that is not ready
  */
 export function withNotReadyTaint(taints: readonly Taint[]): Taint[] {
   const isThere = taints.some(({ key, effect }) => key === NOT_READY && effect === 'NoSchedule')

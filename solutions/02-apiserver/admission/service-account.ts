@@ -22,7 +22,7 @@ export const TOKEN_SECONDS = 3607
  * The spec of a pod with its service account; without one, it is "default". The field has an older name,
  * `serviceAccount`: readers find the same value in both, and the new name wins. Must not change `spec`.
  *
- * @lab 2.12 Give every pod a service account
+ * @written 2.12 Give every pod a service account
  */
 export function withServiceAccount(spec: PodSpec): PodSpec & { serviceAccountName: string } {
   const account = spec.serviceAccountName || spec.serviceAccount || 'default'
@@ -37,7 +37,7 @@ export function withServiceAccount(spec: PodSpec): PodSpec & { serviceAccountNam
  * (`automountServiceAccountToken`). A container may mount something else at this path. If the pod has a token volume
  * already (`TOKEN_VOLUME_PREFIX`), the containers mount that one. And a volume that no container needs is not added.
  *
- * @lab 2.13 Add the token to every container
+ * @written 2.13 Add the token to every container
  */
 export function withTokenVolume(
   spec: PodSpec,

@@ -112,7 +112,7 @@ export function webhookConcerns(webhook: Webhook, write: WriteFacts): boolean {
  * never one below 400: `admission webhook "<name>" denied the request: <message>`. The status may have only a `reason`,
  * or neither; then the text ends with `denied the request without explanation`.
  *
- * @lab 2.18 Read the answer
+ * @written 2.18 Read the answer
  */
 export function refusalOf({ name, failurePolicy }: Webhook, answer: WebhookAnswer): Refusal | undefined {
   if ('problem' in answer) {

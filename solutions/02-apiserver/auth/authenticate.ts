@@ -15,16 +15,13 @@ export const AUTHENTICATED_GROUP = 'system:authenticated'
 export type TokenTable = ReadonlyMap<string, UserInfo>
 
 /**
- * The user who sends the request. Check in this order:
+ * The user who sends the request. A client certificate, which was verified before, has priority: its common name is the
+ * user's name, and its organizations are the groups. Without a common name, it proves nothing. A bearer token stands
+ * for its user in `tokens`.
  *
- * 1. There is a client certificate with a common name: this is the user's name, and the organizations are the groups.
- *    (The certificate was verified before.)
- * 2. There is a bearer token: look it up in `tokens`. If it is not there, throw a 401 with the reason and the message
- *    "Unauthorized". A request with a wrong token does not count as anonymous.
- * 3. There is neither: the user is `ANONYMOUS`.
- *
- * In the first two cases, the user is also in the group `system:authenticated`, but only once. Must not change its
- * arguments.
+ * Only a client that claims nothing is `ANONYMOUS`. One whose claim is false gets a 401 with the reason and the message
+ * "Unauthorized". Every known user is in `AUTHENTICATED_GROUP`, once. All requests share the table, so it must not
+ * change.
  *
  * @lab 2.11 Authenticate the user
  */
@@ -32,7 +29,8 @@ export function authenticate({ certificate, bearerToken }: Credentials, tokens: 
   if (certificate?.commonName) {
     return authenticated({ name: certificate.commonName, groups: certificate.organizations })
   }
-  if (bearerToken !== undefined) {
+  // As upstream, an empty token counts as none.
+  if (bearerToken) {
     const user = tokens.get(bearerToken)
     if (!user) throw new StatusError(401, 'Unauthorized', 'Unauthorized')
     return authenticated(user)

@@ -14,7 +14,7 @@ const NODES_GROUP = 'system:nodes'
  * If the user is a kubelet, the name of its node; otherwise undefined. A kubelet is in the group `system:nodes`, and
  * its user name is `system:node:` followed by the name of the node, which is never empty: that user is no kubelet.
  *
- * @lab 2.11 Recognize a kubelet
+ * @written 2.11 Recognize a kubelet
  */
 export function nodeNameOf(user: UserInfo): string | undefined {
   if (!user.groups.includes(NODES_GROUP) || !user.name.startsWith(USER_PREFIX)) return undefined
@@ -51,7 +51,7 @@ const ALWAYS: Readonly<Record<string, readonly string[]>> = {
  * kubelet could give orders to other kubelets. Given code refuses the subresources of all other resources. Two pods
  * with the same name in different namespaces are different pods.
  *
- * @lab 2.11 Limit a kubelet to its node
+ * @written 2.11 Limit a kubelet to its node
  */
 export function nodeMay(nodeName: string, info: RequestInfo, pods: readonly Pod[]): boolean {
   const { verb, resource, subresource, name, namespace } = info

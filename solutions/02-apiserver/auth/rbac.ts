@@ -62,12 +62,11 @@ export function ruleAllows(rule: PolicyRule, info: RequestInfo): boolean {
 }
 
 /**
- * Whether the user may do this. Members of the group `system:masters` may do everything. For all others, one binding
- * must fulfil three conditions:
+ * Whether the user may do this. Members of the group `system:masters` may do everything, so that administrators cannot
+ * lock themselves out. All others may do only what a binding gives them (`ruleAllows`).
  *
- * - It names the user or one of the user's groups.
- * - It has no namespace, or the request is a resource request in this namespace.
- * - One of its rules allows the request (`ruleAllows`).
+ * A binding with a namespace must open nothing outside of this namespace. Mind the requests that name none, such as a
+ * list of all pods, or `/version`.
  *
  * @lab 2.11 Check all bindings of a user
  */

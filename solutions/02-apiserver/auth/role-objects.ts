@@ -46,7 +46,7 @@ export function serviceAccountUser(namespace: string, name: string): string {
  * - `groups`: the names of the subjects of kind Group.
  * - `namespace`: the namespace of the binding, even if the role is a ClusterRole. A ClusterRoleBinding has none.
  *
- * @lab 2.11 Find the role of each binding
+ * @written 2.11 Find the role of each binding
  */
 export function resolveBindings(bindings: readonly BindingObject[], roles: readonly RoleObject[]): RoleBinding[] {
   const byName = new Map(roles.map((role) => [`${role.metadata?.namespace ?? ''}/${role.metadata?.name}`, role]))

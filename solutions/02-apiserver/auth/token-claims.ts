@@ -4,8 +4,7 @@
  *
  * Nobody can take a token back. So its claims limit it: it is valid for an hour and for one audience, and it is bound
  * to objects. If its pod or its service account is deleted, it is no longer accepted, although the signature is still
- * correct. Names are not enough for this check: a service account that is deleted and created again has the same name,
- * but a different uid.
+ * correct.
  *
  * Source: kubernetes `pkg/serviceaccount/{claims,util}.go`; RFC 7519; KEP-1205.
  */
@@ -70,7 +69,7 @@ export const LEEWAY_SECONDS = 60
  * The claims of a new token. It is issued now, valid from now on, and expires after `expirationSeconds`. `sub` is the
  * user name of the service account (`serviceAccountUser`), and `kubernetes.io` is the binding.
  *
- * @lab 2.13 Make the claims of a token
+ * @written 2.13 Make the claims of a token
  */
 export function claimsFor(binding: TokenBinding, terms: TokenTerms): TokenClaims {
   const { issuer, audiences, expirationSeconds, nowSeconds, id } = terms
@@ -110,10 +109,11 @@ export type FoundObjects = Readonly<
 >
 
 /**
- * Whether all objects that the token is bound to still exist. `found` has the objects that have their names now, but an
- * object that was deleted and created again is a different one. A pod that is being deleted still needs its token. So the
- * `deletionTimestamp` of each object, also of the service account, may be up to `LEEWAY_SECONDS` ago. In the token of a
- * pod, the node is only information.
+ * Whether all objects that the token is bound to still exist. `found` has the objects that have their names now. An
+ * administrator whose token was stolen deletes its service account and creates it again. That must end the token.
+ *
+ * A pod that is being deleted still needs its token. So the `deletionTimestamp` (RFC 3339) of each object, also of the
+ * service account, may be up to `LEEWAY_SECONDS` ago. In the token of a pod, the node is only information.
  *
  * @lab 2.13 Refuse a token when its objects are gone
  */
@@ -123,6 +123,7 @@ export function bindingHolds(binding: TokenBinding, found: FoundObjects, nowSeco
   return Object.entries(wanted).every(([kind, object]) => {
     if (!object) return true
     const { uid, deletionTimestamp } = found[kind as keyof FoundObjects] ?? {}
+    // A name can be used again, and a uid cannot.
     if (uid !== object.uid) return false
     return !deletionTimestamp || Date.parse(deletionTimestamp) / 1000 >= nowSeconds - LEEWAY_SECONDS
   })
@@ -136,7 +137,7 @@ const EXTRA = 'authentication.kubernetes.io/'
  * `credential-id` is "JTI=" and the ID, and a pod or node has a name and a uid there, such as `pod-name`. Every key
  * begins with `EXTRA`, and every value is a list.
  *
- * @lab 2.13 Find the user of a token
+ * @written 2.13 Find the user of a token
  */
 export function userOfClaims(claims: TokenClaims): UserInfo {
   const { namespace, serviceaccount, pod, node } = claims['kubernetes.io']

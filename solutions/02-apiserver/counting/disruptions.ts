@@ -35,7 +35,7 @@ export function budgetsOf(
  * Whether a pod may be evicted without asking any budget, because it does not serve anybody: its phase is Pending,
  * Succeeded or Failed, or it is being deleted already.
  *
- * @lab 2.16 Recognize pods that serve nobody
+ * @written 2.16 Recognize pods that serve nobody
  */
 export function servesNobody({ metadata, status }: Stored<Pod>): boolean {
   return metadata.deletionTimestamp !== undefined || ['Pending', 'Succeeded', 'Failed'].includes(status?.phase ?? '')
@@ -71,7 +71,7 @@ export function mayGoUnhealthy({ status }: Stored<Pod>, budget: Stored<PodDisrup
  * Then change the status: `disruptionsAllowed` is one less, and `disruptedPods` also has the pod's name with the time
  * `now` (RFC 3339). `withDisruptionCondition` updates the condition.
  *
- * @lab 2.16 Take one disruption from the budget
+ * @written 2.16 Take one disruption from the budget
  */
 export function takeDisruption(
   budget: Stored<PodDisruptionBudget>,

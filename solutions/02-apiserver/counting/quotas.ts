@@ -72,12 +72,13 @@ export function chargeQuota(quota: Stored<ResourceQuota>, added: Amounts): Charg
 }
 
 /**
- * Charges all quotas in `names`. Returns undefined, or the reason why one of them has no room.
+ * Charges the quotas in `names`, in this order. Returns undefined, or the reason why one of them has no room. Many
+ * servers do this at the same moment.
  *
- * 1. Read every quota and check with `chargeQuota` whether there is room. If one has none, return the reason and charge
- *    none of them.
- * 2. Update one quota after the other. Somebody else may have been faster, so `decide` must check again with the quota
- *    that it gets. If there is no room any more, it returns that quota unchanged, and you return the reason.
+ * - If the result is undefined, each quota has counted the write once, and none is above its limit because of it.
+ * - A write is refused only if a quota has no room at the last look. That quota does not count it.
+ * - Nobody gives a charge back, and a refused client tries again every second. So if one quota is full from the start,
+ *   no other may be charged. And after a refusal, no more are charged.
  *
  * @lab 2.16 Charge several quotas
  */
@@ -86,11 +87,13 @@ export async function chargeAll(
   added: Amounts,
   store: QuotaStore,
 ): Promise<string | undefined> {
+  // This first look only avoids charges in vain. It proves nothing, because others may be faster.
   for (const name of names) {
     const outcome = chargeQuota(await store.read(name), added)
     if (!outcome.fits) return outcome.why
   }
   for (const name of names) {
+    // Only the last decision counts: it is about the version that is replaced.
     let why: string | undefined
     await store.update(name, (current) => {
       const outcome = chargeQuota(current, added)

@@ -13,13 +13,14 @@ import { isMap } from '../patch/merge-patch.ts'
 const FIELDS_OF_EVERY_OBJECT: readonly string[] = ['apiVersion', 'kind', 'metadata']
 
 /**
- * The value with the defaults of its schema.
+ * The value with the defaults of its schema. `schemaOfField` gives the schema of a map's field, and `schema.items` that
+ * of a list's items.
  *
- * - A map: every field in `schema.properties` that has a `default` and is missing gets it. Then the same for the value of
- *   each field, with the schema of the field (`schemaOfField`). So a default inside of `spec` is only used if there is a
- *   `spec`, and the default of `spec` can get further defaults inside.
- * - A list: the same for each item, with `schema.items`.
- * - A field that is null counts as missing, unless its schema is `nullable`. Without a default, it is removed.
+ * - The result is complete: no map in it lacks a field for which its schema has a `default`. So a second call changes
+ *   nothing.
+ * - Nothing appears that is not a default. With a default for `spec.keep` and none for `spec`, `{}` stays `{}`.
+ * - What the user has set stays, also where there is no schema. But a field that is null counts as not set, unless its
+ *   schema is `nullable`. So it is never stored as null.
  *
  * @lab 2.17 Fill in the defaults of a schema
  */
@@ -37,6 +38,7 @@ export function withDefaults(value: unknown, schema: Schema | undefined): unknow
     const fieldSchema = schemaOfField(schema, name)
     const given = Object.hasOwn(value, name) ? value[name] : undefined
     const isMissing = given === undefined || (given === null && fieldSchema && !fieldSchema.nullable)
+    // A default is a value like any other, and may lack fields that have defaults.
     const result = withDefaults(isMissing ? fieldSchema?.default : given, fieldSchema)
     if (result !== undefined) filled[name] = result
   }
@@ -44,13 +46,15 @@ export function withDefaults(value: unknown, schema: Schema | undefined): unknow
 }
 
 /**
- * The value without the fields that its schema does not know. The path of each removed field is added to `removed`:
- * "spec.colour", "spec.ports[0].nme".
+ * The value without the fields that its schema does not know (`schemaOfField`, `schema.items`), wherever they are. The
+ * user gets a warning for each, so add its path to `removed`: "spec.colour", "spec.ports[0].nme". `path` is that of the
+ * value itself.
  *
- * - A map: a field is known if it has a schema (`schemaOfField`). Prune its value with that schema.
- * - If the schema keeps unknown fields (`keepsUnknownFields`), they stay as they are. The known fields are still pruned.
- * - If the schema is an `x-kubernetes-embedded-resource`, the `FIELDS_OF_EVERY_OBJECT` stay as they are.
- * - A list: prune each item with `schema.items`.
+ * The schema of a map can make two exceptions, each only for the fields of this map:
+ *
+ * - It may allow fields that it does not know (`keepsUnknownFields`). Nobody has said what may be in these.
+ * - An `x-kubernetes-embedded-resource` is a whole object, such as a pod. The server knows its `FIELDS_OF_EVERY_OBJECT`
+ *   better than any schema, so nothing is removed from them here.
  *
  * @lab 2.17 Remove unknown fields
  */

@@ -17,7 +17,7 @@ export function applyDeploymentDefaults(draft: ApiObject): void {
  * the `strategy` RollingUpdate. Such an update may have "25%" more pods (`rollingUpdate.maxSurge`) and "25%" fewer
  * (`maxUnavailable`). The pod template gets its own defaults (`templateWithDefaults`). Must not change `spec`.
  *
- * @lab 2.4 Add the defaults of a Deployment
+ * @written 2.4 Add the defaults of a Deployment
  */
 export function deploymentSpecWithDefaults(spec: DeploymentSpec): DeploymentSpec {
   const type = spec.strategy?.type ?? 'RollingUpdate'

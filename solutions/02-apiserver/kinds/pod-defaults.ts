@@ -49,7 +49,7 @@ export function applyPodDefaults(draft: ApiObject): void {
  * Two fields depend on others. `serviceAccountName` has an older name, `serviceAccount`: readers find the same value in
  * both, and the new name wins. And in the network of the host, a container port is a port of the host (`hostPort`).
  *
- * @lab 2.4 Add the defaults of a pod's spec
+ * @written 2.4 Add the defaults of a pod's spec
  */
 export function podSpecWithDefaults(spec: PodSpec): PodSpec {
   const account = spec.serviceAccountName || spec.serviceAccount
@@ -84,7 +84,7 @@ export function podSpecWithDefaults(spec: PodSpec): PodSpec {
  * variable the `apiVersion` v1, and each of the three probes its own (`probeWithDefaults`). Must not change
  * `container`.
  *
- * @lab 2.4 Add the defaults of a container
+ * @written 2.4 Add the defaults of a container
  */
 export function containerWithDefaults(container: Container): Container {
   const { ports, env, livenessProbe, readinessProbe, startupProbe } = container
@@ -113,14 +113,18 @@ export function containerWithDefaults(container: Container): Container {
 }
 
 /**
- * "Always" if the image may be a different one tomorrow, because its tag is `latest` or missing. Otherwise
- * "IfNotPresent". Not every colon begins a tag: `registry:5000/web` has a port and no tag. A digest
- * (`web@sha256:…`) names the same image for ever.
+ * "Always" if this name may mean another image tomorrow, so that a node must not trust its copy. Otherwise
+ * "IfNotPresent".
+ *
+ * A name has the form `[HOST[:PORT]/]PATH[:TAG][@DIGEST]`, and a path may have slashes. By convention, the tag `latest`
+ * moves to each new image, and other tags never move. A name with neither a tag nor a digest means `latest`. A digest,
+ * such as `sha256:0123`, is computed from the content of the image.
  *
  * @lab 2.4 Choose the pull policy
  */
 export function defaultPullPolicy(image: string): 'Always' | 'IfNotPresent' {
   if (image.includes('@')) return 'IfNotPresent'
+  // A colon before the last slash belongs to a port.
   const lastPart = image.slice(image.lastIndexOf('/') + 1)
   const [, tag = 'latest'] = lastPart.split(':')
   return tag === 'latest' ? 'Always' : 'IfNotPresent'
@@ -130,7 +134,7 @@ export function defaultPullPolicy(image: string): 'Always' | 'IfNotPresent' {
  * A probe with its defaults: `timeoutSeconds` 1, `periodSeconds` 10, `successThreshold` 1, `failureThreshold` 3. If it
  * has an `httpGet`, that has `path` "/" and `scheme` HTTP. Must not change `probe`.
  *
- * @lab 2.4 Add the defaults of a probe
+ * @written 2.4 Add the defaults of a probe
  */
 export function probeWithDefaults(probe: Probe): Probe {
   return {

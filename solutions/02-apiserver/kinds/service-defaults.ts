@@ -24,7 +24,7 @@ export function applyServiceDefaults(draft: ApiObject): void {
  *   `allocateLoadBalancerNodePorts` true.
  * - The affinity ClientIP has an end: `sessionAffinityConfig.clientIP.timeoutSeconds` 10800.
  *
- * @lab 2.4 Add the defaults of a Service
+ * @written 2.4 Add the defaults of a Service
  */
 export function serviceSpecWithDefaults(spec: ServiceSpec): ServiceSpec {
   const type = spec.type ?? 'ClusterIP'

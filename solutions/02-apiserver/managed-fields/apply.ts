@@ -75,7 +75,7 @@ export function conflictsOf(entries: readonly FieldsEntry[], changesIn: ChangesI
  *   keeps its old time.
  * - `inOrder` sorts the entries.
  *
- * @lab 2.15 Update the managed fields after an apply
+ * @written 2.15 Update the managed fields after an apply
  */
 export function entriesAfterApply(
   entries: readonly FieldsEntry[],

@@ -50,15 +50,12 @@ export function isMember(node: FieldSet): boolean {
 }
 
 /**
- * The set of all fields for which `keep` returns true. Go through the elements of both trees:
+ * The set of those members of either set for which `keep` returns true. A field and the fields below it are different
+ * members: `{ "f:labels": { ".": {}, "f:app": {} } }` without `{ "f:labels": {} }` is
+ * `{ "f:labels": { "f:app": {} } }`.
  *
- * - Only one tree has the element: keep its whole node, or leave it out. One call of `keep` is enough, because the
- *   answer is the same for everything below it.
- * - Both trees have it: `keep` decides about the node itself (`isMember`), and `combine` about everything below it.
- *   `nodeOf` makes the new node. Leave the element out if the new node has no members.
- *
- * The "." is not an element; `isMember` and `nodeOf` handle it. If the result is equal to `left`, return `left` itself,
- * at every level.
+ * The result has the form that the head of this file describes (`isMember`, `nodeOf`). Callers compare with `===`. So
+ * if the result is equal to `left`, it is `left` itself, and the same holds for each node in it.
  *
  * @lab 2.14 Combine two sets of fields
  */

@@ -31,9 +31,9 @@ export type ChangesIn = (apiVersion: string) => FieldChanges | undefined
  *    API version. It returns a list with the remaining entry, or an empty list.
  * 2. If the write has written fields, the writer owns them: add them to its entry (`isSameWriter`), or make a new one
  *    (`entryOf`). The time of this entry is `now`.
- * 3. `capped` limits the number of entries, and `inOrder` sorts them. If nothing was written, only sort.
+ * 3. `capped` limits the number of entries, and `inOrder` sorts them.
  *
- * @lab 2.14 Update the managed fields after a write
+ * @written 2.14 Update the managed fields after a write
  */
 export function entriesAfterUpdate(
   entries: readonly FieldsEntry[],

@@ -20,15 +20,17 @@ export interface FieldRequirement {
 
 /**
  * The requirements of a selector. `splitTerms` cuts the text at the commas. Each term is `field=value`, `field==value`
- * or `field!=value`. A value may contain a comma, an equals sign or a backslash only if there is a
- * backslash before it: `a=b\,c` has the value `b,c`.
+ * or `field!=value`. A client can ask for any value, also for "". It writes a backslash before each comma, equals sign
+ * and backslash in it: `a=b\,c` has the value `b,c`.
  *
- * For every other term, throw a 400 (`badRequest`): "invalid selector: '<text>'; can't understand '<term>'".
+ * For a term without an operator, throw a 400 (`badRequest`): "invalid selector: '<text>'; can't understand '<term>'".
+ * Kubernetes refuses `a=b=c`, too. You may refuse it, or read its value as `b=c`.
  *
  * @lab 2.6 Parse a field selector
  */
 export function parseFieldSelector(text: string): FieldRequirement[] {
   return splitTerms(text).map((term) => {
+    // As upstream, this refuses an equals sign without a backslash, and a backslash before any other character.
     const [, field, operator, value = ''] = /^([^=!]+)(!=|==|=)((?:[^\\=]|\\[\\,=])*)$/.exec(term) ?? []
     if (!field) throw badRequest(`invalid selector: '${text}'; can't understand '${term}'`)
     return { field, operator: operator === '!=' ? '!=' : '=', value: value.replace(/\\([\\,=])/g, '$1') }
@@ -49,7 +51,7 @@ export function fieldsOf(row: SelectableKind, object: ApiObject): Readonly<Recor
 /**
  * Whether all requirements are true for these fields. A field that is missing has the value "".
  *
- * @lab 2.6 Match fields
+ * @written 2.6 Match fields
  */
 export function matchesFields(
   requirements: readonly FieldRequirement[],

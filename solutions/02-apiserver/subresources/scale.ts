@@ -25,7 +25,7 @@ interface Scalable {
  * selector as text (`selectorText`). Of the metadata, a Scale has the `name`, `namespace`, `uid`, `resourceVersion` and
  * `creationTimestamp`.
  *
- * @lab 2.10 Show an object as a Scale
+ * @written 2.10 Show an object as a Scale
  */
 export function scaleOf(object: Stored<ApiObject>): Scale {
   const { name, namespace, uid, resourceVersion, creationTimestamp } = object.metadata
@@ -40,13 +40,18 @@ export function scaleOf(object: Stored<ApiObject>): Scale {
 }
 
 /**
- * The object after an update of `/scale`: only its number of replicas changes, to that of the Scale or 0. If the Scale
- * has a `resourceVersion`, its author has read that version of the object. Keep it, so that given code can refuse the
- * update if the object has changed since then. Must not change `object`.
+ * The object after an update of `/scale`. Its sender may change the number of replicas, and nothing else. A Scale
+ * without a number means 0. Must not change `object`.
+ *
+ * An autoscaler reads a Scale, computes a number, and sends the Scale back. If a user has changed the object in
+ * between, this update must fail. A client that sends no `resourceVersion` wants its number in any case. Throw nothing:
+ * given code treats your result like any update, and refuses it unless its `resourceVersion` is that of the stored
+ * object.
  *
  * @lab 2.10 Apply a Scale to its object
  */
 export function withScale(object: Stored<ApiObject>, scale: Scale): ApiObject {
+  // The version that the sender has read becomes the precondition of the update.
   const resourceVersion = scale.metadata?.resourceVersion || object.metadata.resourceVersion
   return {
     ...object,

@@ -26,16 +26,11 @@ export function validatePod(object: ApiObject): readonly FieldError[] {
 }
 
 /**
- * All errors in the spec of a pod, in the order of these rules. `path` is where the spec is in the object: "spec", or
- * "spec.template.spec".
+ * All errors in the spec of a pod: in its volumes, init containers, containers and policies, in this order. No two
+ * volumes, and no two containers of either sort, may have the same name. `path` is where the spec is in the object:
+ * "spec", or "spec.template.spec".
  *
- * 1. Two volumes must not have the same name: `duplicate` for the `name` of the later one, shown as JSON.
- * 2. There must be a container: `required` for `containers`.
- * 3. Each container must be valid (`validateContainer`), and its name must be new (`duplicate`). Init containers come
- *    first, and all errors of one container come before those of the next one.
- * 4. `restartPolicy`, then `dnsPolicy`, must be one of `RESTART_POLICIES` and `DNS_POLICIES` (`oneOf`).
- *
- * @lab 2.5 Validate a pod's spec
+ * @written 2.5 Validate a pod's spec
  */
 export function validatePodSpec(spec: PodSpec, path: string): FieldError[] {
   const errors: FieldError[] = []
@@ -89,12 +84,10 @@ export function validateContainer(container: Container, path: string, volumes: R
 }
 
 /**
- * All errors in the resources of a container: limits, then requests, that are no quantities (`validateQuantities` for
- * `<path>.limits` and `<path>.requests`), then requests above the limit of the same resource. Such an error is
- * `invalidValue` for `<path>.requests`, with the request as JSON: "must be less than or equal to cpu limit of 1". Only
- * quantities can be compared: `compareQuantities` is positive if the first of two parsed ones is greater.
+ * All errors in the resources of a container: limits and requests that are no quantities, and requests above the limit
+ * of the same resource.
  *
- * @lab 2.5 Compare requests with limits
+ * @written 2.5 Compare requests with limits
  */
 export function validateResources(resources: Container['resources'], path: string): FieldError[] {
   const { limits = {}, requests = {} } = resources ?? {}

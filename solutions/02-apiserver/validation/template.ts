@@ -11,17 +11,22 @@ import type { FieldError } from '#kit/contracts/apiserver.ts'
 import { validatePodSpec } from './pod.ts'
 
 /**
- * A controller must find the pods that it has created, or it would create new ones for ever. So it needs a selector,
- * which is not empty, and a template with labels that match. The pods of the template must be valid, and their
- * `restartPolicy`, if there is one, must be that of the parameter.
+ * All errors in the selector and the pod template of a controller's object, in any order.
  *
- * The errors, in this order (`goValue` prints selectors and labels):
+ * The controller creates pods from the template until the selector finds enough of them. That must come to an end, and
+ * the selector must not find the pods of everybody else. The server must accept the pods, too (`validatePodSpec`). They
+ * must restart as the controller expects, if the template says anything about it: that is the parameter
+ * `restartPolicy`.
  *
- * 1. `spec.selector`: `required`, or `invalidValue` with "empty selector is invalid for deployment".
- * 2. `spec.template`: `required`, if it is missing or has no spec. Then nothing more is checked.
- * 3. `spec.template.metadata.labels`: `invalidValue` with "`selector` does not match template `labels`".
- * 4. The errors of `validatePodSpec` for `spec.template.spec`.
- * 5. `spec.template.spec.restartPolicy`: `notSupported`.
+ * One mistake gives one error, and hides no other mistake. These are the errors; `goValue` prints their values:
+ *
+ * | field                              | error                                                                     |
+ * |------------------------------------|---------------------------------------------------------------------------|
+ * | `spec.selector`                    | `required`, or `invalidValue`: "empty selector is invalid for deployment" |
+ * | `spec.template`                    | `required`                                                                |
+ * | `spec.template.metadata.labels`    | `invalidValue`: "`selector` does not match template `labels`"             |
+ * | `spec.template.spec.restartPolicy` | `notSupported`                                                            |
+ * | others below `spec.template.spec`  | those of a pod                                                            |
  *
  * @lab 2.5 Validate a selector and its template
  */
@@ -37,6 +42,7 @@ export function validateSelectorAndTemplate(
   }
   if (!template?.spec) return [...errors, required('spec.template')]
 
+  // Without a usable selector, a mismatch would only repeat the error above.
   const labels = template.metadata?.labels
   if (selector && !isEmptySelector(selector) && !matchesLabelSelector(selector, labels)) {
     const detail = '`selector` does not match template `labels`'

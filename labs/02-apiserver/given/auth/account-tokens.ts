@@ -200,7 +200,8 @@ export class TokenHolders {
 
   async userOf(credentials: Credentials): Promise<UserInfo> {
     // As for the holder of a token.
-    if (credentials.proxied) return authenticate({ bearerToken: '' }, new Map([['', credentials.proxied]]))
+    if (credentials.proxied)
+      return authenticate({ bearerToken: 'proxied' }, new Map([['proxied', credentials.proxied]]))
     const user = authenticate(credentials, await this.#tableFor(credentials))
     const { commonName, fingerprint } = credentials.certificate ?? {}
     if (!commonName || !fingerprint) return user

@@ -7,9 +7,10 @@
  * Source: apiserver `pkg/admission/plugin/namespace/lifecycle/admission.go`.
  */
 
-import { NotImplemented } from '#kit/contracts/not-implemented.ts'
 import type { AdmissionReview } from '#apiserver/given/admission/plugin.ts'
+import { forbidden, notFound } from '#apiserver/given/errors.ts'
 import type { ApiObject } from '#kit/api/objects.ts'
+import { StatusError } from '#kit/api/status-error.ts'
 import type { KindRow } from '#kit/contracts/kinds.ts'
 
 const IMMORTAL: readonly string[] = ['default', 'kube-system', 'kube-public']
@@ -24,16 +25,26 @@ const NAMESPACES = { group: '', plural: 'namespaces' }
  * `details.causes`, a list with
  * `{reason: "NamespaceTerminating", message: "namespace shop is being terminated", field: "metadata.namespace"}`.
  *
- * @lab 2.12 Check the namespace of a write
+ * @written 2.12 Check the namespace of a write
  */
 export function checkNamespace(
   review: Pick<AdmissionReview, 'operation' | 'namespace' | 'name'> & { readonly row: Pick<KindRow, 'resource'> },
   namespace: ApiObject | undefined,
 ): void {
-  throw new NotImplemented(
-    '2.12',
-    'checkNamespace',
-    'Check the namespace of a write',
-    'labs/02-apiserver/src/admission/namespace-lifecycle.ts',
-  )
+  const { operation, row } = review
+  if (operation === 'DELETE' && row.resource.kind === 'Namespace' && IMMORTAL.includes(review.name)) {
+    throw forbidden(NAMESPACES, review.name, 'this namespace may not be deleted')
+  }
+  if (operation !== 'CREATE' || !row.resource.namespaced) return
+  if (!namespace) throw notFound(NAMESPACES, review.namespace)
+
+  if (!namespace.metadata?.deletionTimestamp) return
+  const why = `unable to create new content in namespace ${review.namespace} because it is being terminated`
+  const refusal = forbidden(row.resource, review.name, why)
+  const cause = {
+    reason: 'NamespaceTerminating',
+    message: `namespace ${review.namespace} is being terminated`,
+    field: 'metadata.namespace',
+  }
+  throw new StatusError(refusal.code, refusal.reason, refusal.message, { ...refusal.details, causes: [cause] })
 }

@@ -5,7 +5,6 @@
  *
  * Source: kubernetes `plugin/pkg/admission/nodetaint/admission.go`.
  */
-import { NotImplemented } from '#kit/contracts/not-implemented.ts'
 import type { Taint } from '#kit/api/objects.ts'
 
 const NOT_READY = 'node.kubernetes.io/not-ready'
@@ -14,13 +13,9 @@ const NOT_READY = 'node.kubernetes.io/not-ready'
  * The taints of a new node. The last one is `NOT_READY` with the effect NoSchedule, unless the node has exactly this
  * taint already. Must not change `taints`.
  *
- * @lab 2.12 Keep pods away from a node that is not ready
+ * @written 2.12 Keep pods away from a node that is not ready
  */
 export function withNotReadyTaint(taints: readonly Taint[]): Taint[] {
-  throw new NotImplemented(
-    '2.12',
-    'withNotReadyTaint',
-    'Keep pods away from a node that is not ready',
-    'labs/02-apiserver/src/admission/node-taints.ts',
-  )
+  const isThere = taints.some(({ key, effect }) => key === NOT_READY && effect === 'NoSchedule')
+  return isThere ? [...taints] : [...taints, { key: NOT_READY, effect: 'NoSchedule' }]
 }

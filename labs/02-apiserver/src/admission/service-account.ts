@@ -8,8 +8,8 @@
  * Source: kubernetes `plugin/pkg/admission/serviceaccount/admission.go`; KEP-1205.
  */
 
-import { NotImplemented } from '#kit/contracts/not-implemented.ts'
-import type { PodSpec, ServiceAccount, Volume } from '#kit/api/objects.ts'
+import type { Container, PodSpec, ServiceAccount, Volume } from '#kit/api/objects.ts'
+import { definedOnly } from '#kit/defined-only.ts'
 
 /** Client libraries look for the token here. */
 export const TOKEN_MOUNT_PATH = '/var/run/secrets/kubernetes.io/serviceaccount'
@@ -22,15 +22,11 @@ export const TOKEN_SECONDS = 3607
  * The spec of a pod with its service account; without one, it is "default". The field has an older name,
  * `serviceAccount`: readers find the same value in both, and the new name wins. Must not change `spec`.
  *
- * @lab 2.12 Give every pod a service account
+ * @written 2.12 Give every pod a service account
  */
 export function withServiceAccount(spec: PodSpec): PodSpec & { serviceAccountName: string } {
-  throw new NotImplemented(
-    '2.12',
-    'withServiceAccount',
-    'Give every pod a service account',
-    'labs/02-apiserver/src/admission/service-account.ts',
-  )
+  const account = spec.serviceAccountName || spec.serviceAccount || 'default'
+  return { ...spec, serviceAccountName: account, serviceAccount: account }
 }
 
 /**
@@ -41,19 +37,30 @@ export function withServiceAccount(spec: PodSpec): PodSpec & { serviceAccountNam
  * (`automountServiceAccountToken`). A container may mount something else at this path. If the pod has a token volume
  * already (`TOKEN_VOLUME_PREFIX`), the containers mount that one. And a volume that no container needs is not added.
  *
- * @lab 2.13 Add the token to every container
+ * @written 2.13 Add the token to every container
  */
 export function withTokenVolume(
   spec: PodSpec,
   account: Pick<ServiceAccount, 'automountServiceAccountToken'>,
   name: string,
 ): PodSpec {
-  throw new NotImplemented(
-    '2.13',
-    'withTokenVolume',
-    'Add the token to every container',
-    'labs/02-apiserver/src/admission/service-account.ts',
-  )
+  if (!(spec.automountServiceAccountToken ?? account.automountServiceAccountToken ?? true)) return spec
+  const { initContainers, containers, volumes = [] } = spec
+  const present = volumes.find((volume) => volume.name.startsWith(TOKEN_VOLUME_PREFIX))
+  const mount = { name: present?.name ?? name, readOnly: true, mountPath: TOKEN_MOUNT_PATH }
+  let isMounted = false
+  const mountIn = (container: Container): Container => {
+    const { volumeMounts = [] } = container
+    if (volumeMounts.some(({ mountPath }) => mountPath === TOKEN_MOUNT_PATH)) return container
+    isMounted = true
+    return { ...container, volumeMounts: [...volumeMounts, mount] }
+  }
+  const mounted = definedOnly({
+    ...spec,
+    initContainers: initContainers?.map(mountIn),
+    containers: containers.map(mountIn),
+  })
+  return isMounted && !present ? { ...mounted, volumes: [...volumes, tokenVolume(name)] } : mounted
 }
 
 /** A volume with three files: the token, the CA certificate and the namespace. */

@@ -102,8 +102,16 @@ export function webhookConcerns(webhook: Webhook, write: WriteFacts): boolean {
  * never one below 400: `admission webhook "<name>" denied the request: <message>`. The status may have only a `reason`,
  * or neither; then the text ends with `denied the request without explanation`.
  *
- * @lab 2.18 Read the answer
+ * @written 2.18 Read the answer
  */
 export function refusalOf({ name, failurePolicy }: Webhook, answer: WebhookAnswer): Refusal | undefined {
-  throw new NotImplemented('2.18', 'refusalOf', 'Read the answer', 'labs/02-apiserver/src/admission/webhooks.ts')
+  if ('problem' in answer) {
+    if (failurePolicy === 'Ignore') return undefined
+    return { code: 500, message: `failed calling webhook "${name}": ${answer.problem}` }
+  }
+  const { allowed, status = {} } = answer.response
+  if (allowed) return undefined
+  const why = status.message || status.reason
+  const message = `admission webhook "${name}" denied the request${why ? `: ${why}` : ' without explanation'}`
+  return { code: Math.max(status.code ?? 0, 400), message }
 }

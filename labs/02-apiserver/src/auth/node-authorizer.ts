@@ -4,7 +4,6 @@
  *
  * Source: kubernetes `plugin/pkg/auth/authorizer/node/node_authorizer.go`, `plugin/pkg/admission/noderestriction`.
  */
-import { NotImplemented } from '#kit/contracts/not-implemented.ts'
 import type { Pod, PodSpec } from '#kit/api/objects.ts'
 import type { RequestInfo, UserInfo } from '#kit/contracts/apiserver.ts'
 
@@ -15,10 +14,11 @@ const NODES_GROUP = 'system:nodes'
  * If the user is a kubelet, the name of its node; otherwise undefined. A kubelet is in the group `system:nodes`, and
  * its user name is `system:node:` followed by the name of the node, which is never empty: that user is no kubelet.
  *
- * @lab 2.11 Recognize a kubelet
+ * @written 2.11 Recognize a kubelet
  */
 export function nodeNameOf(user: UserInfo): string | undefined {
-  throw new NotImplemented('2.11', 'nodeNameOf', 'Recognize a kubelet', 'labs/02-apiserver/src/auth/node-authorizer.ts')
+  if (!user.groups.includes(NODES_GROUP) || !user.name.startsWith(USER_PREFIX)) return undefined
+  return user.name.slice(USER_PREFIX.length) || undefined
 }
 
 /** What every kubelet may always do. */
@@ -51,15 +51,38 @@ const ALWAYS: Readonly<Record<string, readonly string[]>> = {
  * kubelet could give orders to other kubelets. Given code refuses the subresources of all other resources. Two pods
  * with the same name in different namespaces are different pods.
  *
- * @lab 2.11 Limit a kubelet to its node
+ * @written 2.11 Limit a kubelet to its node
  */
 export function nodeMay(nodeName: string, info: RequestInfo, pods: readonly Pod[]): boolean {
-  throw new NotImplemented(
-    '2.11',
-    'nodeMay',
-    'Limit a kubelet to its node',
-    'labs/02-apiserver/src/auth/node-authorizer.ts',
-  )
+  const { verb, resource, subresource, name, namespace } = info
+  const reads = verb === 'get' || verb === 'list' || verb === 'watch'
+  const isOwnPod = () => pods.some(({ metadata }) => metadata?.name === name && metadata.namespace === namespace)
+  const podsHere = () => pods.filter(({ metadata }) => metadata?.namespace === namespace)
+
+  switch (resource) {
+    case 'nodes':
+      if (subresource && subresource !== 'status') return false
+      return verb === 'create' || name === nodeName
+    case 'pods':
+      if (subresource === 'status') return (verb === 'patch' || verb === 'update') && isOwnPod()
+      if (subresource === 'eviction') return verb === 'create' && isOwnPod()
+      if (subresource) return false
+      if (verb === 'list' || verb === 'watch') return selectsNode(info, nodeName)
+      return verb === 'create' || ((verb === 'get' || verb === 'delete') && isOwnPod())
+    case 'secrets':
+    case 'configmaps':
+    case 'persistentvolumeclaims':
+      return reads && podsHere().some((pod) => referencedNames(pod, resource).includes(name))
+    case 'serviceaccounts':
+      if (verb !== 'create' || subresource !== 'token') return false
+      return podsHere().some(({ spec }) => spec?.serviceAccountName === name)
+    case 'leases':
+      return namespace === 'kube-node-lease' && (verb === 'create' || name === nodeName)
+    case 'csinodes':
+      return verb === 'create' || name === nodeName
+    default:
+      return Object.hasOwn(ALWAYS, resource) && ALWAYS[resource]!.includes(verb)
+  }
 }
 
 /** Whether a list or watch selects only the pods of this node. */

@@ -6,7 +6,6 @@
  *
  * Source: kubernetes `pkg/registry/rbac/validation/rule.go` (DefaultRuleResolver), `plugin/pkg/auth/authorizer/rbac`.
  */
-import { NotImplemented } from '#kit/contracts/not-implemented.ts'
 import type { ApiObject, LabelSelector } from '#kit/api/objects.ts'
 import type { PolicyRule, RoleBinding } from './rbac.ts'
 
@@ -47,13 +46,20 @@ export function serviceAccountUser(namespace: string, name: string): string {
  * - `groups`: the names of the subjects of kind Group.
  * - `namespace`: the namespace of the binding, even if the role is a ClusterRole. A ClusterRoleBinding has none.
  *
- * @lab 2.11 Find the role of each binding
+ * @written 2.11 Find the role of each binding
  */
 export function resolveBindings(bindings: readonly BindingObject[], roles: readonly RoleObject[]): RoleBinding[] {
-  throw new NotImplemented(
-    '2.11',
-    'resolveBindings',
-    'Find the role of each binding',
-    'labs/02-apiserver/src/auth/role-objects.ts',
-  )
+  const byName = new Map(roles.map((role) => [`${role.metadata?.namespace ?? ''}/${role.metadata?.name}`, role]))
+  return bindings.flatMap(({ metadata, roleRef, subjects = [] }) => {
+    const namespace = metadata?.namespace
+    const role = byName.get(`${roleRef.kind === 'Role' ? (namespace ?? '') : ''}/${roleRef.name}`)
+    if (!role) return []
+    const users = subjects.flatMap((subject) => {
+      if (subject.kind === 'User') return [subject.name]
+      if (subject.kind !== 'ServiceAccount') return []
+      return [serviceAccountUser(subject.namespace ?? namespace ?? '', subject.name)]
+    })
+    const groups = subjects.filter(({ kind }) => kind === 'Group').map(({ name }) => name)
+    return [{ users, groups, namespace, rules: role.rules ?? [] }]
+  })
 }

@@ -4,13 +4,13 @@
  *
  * Nobody can take a token back. So its claims limit it: it is valid for an hour and for one audience, and it is bound
  * to objects. If its pod or its service account is deleted, it is no longer accepted, although the signature is still
- * correct. Names are not enough for this check: a service account that is deleted and created again has the same name,
- * but a different uid.
+ * correct.
  *
  * Source: kubernetes `pkg/serviceaccount/{claims,util}.go`; RFC 7519; KEP-1205.
  */
 import { NotImplemented } from '#kit/contracts/not-implemented.ts'
 import type { UserInfo } from '#kit/contracts/apiserver.ts'
+import { serviceAccountUser } from './role-objects.ts'
 
 /** The name and the uid of an object. */
 export interface NamedObject {
@@ -70,15 +70,20 @@ export const LEEWAY_SECONDS = 60
  * The claims of a new token. It is issued now, valid from now on, and expires after `expirationSeconds`. `sub` is the
  * user name of the service account (`serviceAccountUser`), and `kubernetes.io` is the binding.
  *
- * @lab 2.13 Make the claims of a token
+ * @written 2.13 Make the claims of a token
  */
 export function claimsFor(binding: TokenBinding, terms: TokenTerms): TokenClaims {
-  throw new NotImplemented(
-    '2.13',
-    'claimsFor',
-    'Make the claims of a token',
-    'labs/02-apiserver/src/auth/token-claims.ts',
-  )
+  const { issuer, audiences, expirationSeconds, nowSeconds, id } = terms
+  return {
+    aud: audiences,
+    exp: nowSeconds + expirationSeconds,
+    iat: nowSeconds,
+    iss: issuer,
+    jti: id,
+    'kubernetes.io': binding,
+    nbf: nowSeconds,
+    sub: serviceAccountUser(binding.namespace, binding.serviceaccount.name),
+  }
 }
 
 /**
@@ -107,10 +112,11 @@ export type FoundObjects = Readonly<
 >
 
 /**
- * Whether all objects that the token is bound to still exist. `found` has the objects that have their names now, but an
- * object that was deleted and created again is a different one. A pod that is being deleted still needs its token. So the
- * `deletionTimestamp` of each object, also of the service account, may be up to `LEEWAY_SECONDS` ago. In the token of a
- * pod, the node is only information.
+ * Whether all objects that the token is bound to still exist. `found` has the objects that have their names now. An
+ * administrator whose token was stolen deletes its service account and creates it again. That must end the token.
+ *
+ * A pod that is being deleted still needs its token. So the `deletionTimestamp` (RFC 3339) of each object, also of the
+ * service account, may be up to `LEEWAY_SECONDS` ago. In the token of a pod, the node is only information.
  *
  * @lab 2.13 Refuse a token when its objects are gone
  */
@@ -131,13 +137,16 @@ const EXTRA = 'authentication.kubernetes.io/'
  * `credential-id` is "JTI=" and the ID, and a pod or node has a name and a uid there, such as `pod-name`. Every key
  * begins with `EXTRA`, and every value is a list.
  *
- * @lab 2.13 Find the user of a token
+ * @written 2.13 Find the user of a token
  */
 export function userOfClaims(claims: TokenClaims): UserInfo {
-  throw new NotImplemented(
-    '2.13',
-    'userOfClaims',
-    'Find the user of a token',
-    'labs/02-apiserver/src/auth/token-claims.ts',
-  )
+  const { namespace, serviceaccount, pod, node } = claims['kubernetes.io']
+  const extra: Record<string, readonly string[]> = { [`${EXTRA}credential-id`]: [`JTI=${claims.jti}`] }
+  for (const [kind, object] of Object.entries({ pod, node })) {
+    if (!object) continue
+    extra[`${EXTRA}${kind}-name`] = [object.name]
+    extra[`${EXTRA}${kind}-uid`] = [object.uid]
+  }
+  const groups = ['system:serviceaccounts', `system:serviceaccounts:${namespace}`]
+  return { name: claims.sub, uid: serviceaccount.uid, groups, extra }
 }

@@ -13,8 +13,10 @@
  */
 
 import { NotImplemented } from '#kit/contracts/not-implemented.ts'
+import { budgetIsBusy, budgetIsUsedUp, forbidden } from '#apiserver/given/errors.ts'
 import type { Pod, PodDisruptionBudget, Stored } from '#kit/api/objects.ts'
 import { matchesLabelSelector } from '#kit/api/selectors.ts'
+import { withDisruptionCondition } from '#kit/counting/disruption-condition.ts'
 
 /** The name of the resource in two error messages of Kubernetes. */
 const BUDGET = { group: 'policy', plural: 'poddisruptionbudget' }
@@ -34,15 +36,10 @@ export function budgetsOf(
  * Whether a pod may be evicted without asking any budget, because it does not serve anybody: its phase is Pending,
  * Succeeded or Failed, or it is being deleted already.
  *
- * @lab 2.16 Recognize pods that serve nobody
+ * @written 2.16 Recognize pods that serve nobody
  */
 export function servesNobody({ metadata, status }: Stored<Pod>): boolean {
-  throw new NotImplemented(
-    '2.16',
-    'servesNobody',
-    'Recognize pods that serve nobody',
-    'labs/02-apiserver/src/counting/disruptions.ts',
-  )
+  return metadata.deletionTimestamp !== undefined || ['Pending', 'Succeeded', 'Failed'].includes(status?.phase ?? '')
 }
 
 /**
@@ -77,17 +74,26 @@ export function mayGoUnhealthy({ status }: Stored<Pod>, budget: Stored<PodDisrup
  * Then change the status: `disruptionsAllowed` is one less, and `disruptedPods` also has the pod's name with the time
  * `now` (RFC 3339). `withDisruptionCondition` updates the condition.
  *
- * @lab 2.16 Take one disruption from the budget
+ * @written 2.16 Take one disruption from the budget
  */
 export function takeDisruption(
   budget: Stored<PodDisruptionBudget>,
   podName: string,
   now: string,
 ): Stored<PodDisruptionBudget> {
-  throw new NotImplemented(
-    '2.16',
-    'takeDisruption',
-    'Take one disruption from the budget',
-    'labs/02-apiserver/src/counting/disruptions.ts',
-  )
+  const { metadata, status } = budget
+  if (!status || (status.observedGeneration ?? 0) < (metadata.generation ?? 0)) throw budgetIsBusy(metadata.name)
+  const { disruptionsAllowed, disruptedPods = {} } = status
+  if (disruptionsAllowed < 0) throw forbidden(BUDGET, metadata.name, 'pdb disruptions allowed is negative')
+  if (Object.keys(disruptedPods).length > MAX_UNSEEN) {
+    const why = 'DisruptedPods map too big - too many evictions not confirmed by PDB controller'
+    throw forbidden(BUDGET, metadata.name, why)
+  }
+  if (disruptionsAllowed === 0) throw budgetIsUsedUp(metadata.name, status)
+  const taken = {
+    ...status,
+    disruptedPods: { ...disruptedPods, [podName]: now },
+    disruptionsAllowed: disruptionsAllowed - 1,
+  }
+  return { ...budget, status: withDisruptionCondition(taken, now) }
 }

@@ -1,10 +1,11 @@
 /** Deployments. Source: kubernetes `pkg/apis/apps/v1/defaults.go`, `pkg/apis/apps/validation/validation.go`. */
 
-import { NotImplemented } from '#kit/contracts/not-implemented.ts'
 import { goValue, immutable, invalidValue, notNegative } from '#apiserver/given/validation/field-errors.ts'
 import type { ApiObject, Deployment, DeploymentSpec, Stored } from '#kit/api/objects.ts'
 import type { FieldError } from '#kit/contracts/apiserver.ts'
+import { definedOnly } from '#kit/defined-only.ts'
 import { validateSelectorAndTemplate } from '../validation/template.ts'
+import { templateWithDefaults } from './pod-defaults.ts'
 
 export function applyDeploymentDefaults(draft: ApiObject): void {
   const deployment = draft as Deployment
@@ -16,15 +17,21 @@ export function applyDeploymentDefaults(draft: ApiObject): void {
  * the `strategy` RollingUpdate. Such an update may have "25%" more pods (`rollingUpdate.maxSurge`) and "25%" fewer
  * (`maxUnavailable`). The pod template gets its own defaults (`templateWithDefaults`). Must not change `spec`.
  *
- * @lab 2.4 Add the defaults of a Deployment
+ * @written 2.4 Add the defaults of a Deployment
  */
 export function deploymentSpecWithDefaults(spec: DeploymentSpec): DeploymentSpec {
-  throw new NotImplemented(
-    '2.4',
-    'deploymentSpecWithDefaults',
-    'Add the defaults of a Deployment',
-    'labs/02-apiserver/src/kinds/deployment.ts',
-  )
+  const type = spec.strategy?.type ?? 'RollingUpdate'
+  const rollingUpdate = { maxUnavailable: '25%', maxSurge: '25%', ...spec.strategy?.rollingUpdate }
+  return {
+    replicas: 1,
+    revisionHistoryLimit: 10,
+    progressDeadlineSeconds: 600,
+    ...spec,
+    ...definedOnly({
+      strategy: type === 'RollingUpdate' ? { ...spec.strategy, type, rollingUpdate } : { ...spec.strategy, type },
+      template: spec.template && templateWithDefaults(spec.template),
+    }),
+  }
 }
 
 export function validateDeployment(object: ApiObject): readonly FieldError[] {

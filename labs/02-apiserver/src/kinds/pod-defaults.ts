@@ -12,7 +12,16 @@
  */
 
 import { NotImplemented } from '#kit/contracts/not-implemented.ts'
-import type { ApiObject, Container, ObjectMeta, Pod, PodSpec, PodTemplateSpec, Probe } from '#kit/api/objects.ts'
+import type {
+  ApiObject,
+  Container,
+  EnvVar,
+  ObjectMeta,
+  Pod,
+  PodSpec,
+  PodTemplateSpec,
+  Probe,
+} from '#kit/api/objects.ts'
 import { canonicalQuantity, isQuantity } from '#kit/api/quantity.ts'
 
 type Volume = NonNullable<PodSpec['volumes']>[number]
@@ -41,15 +50,30 @@ export function applyPodDefaults(draft: ApiObject): void {
  * Two fields depend on others. `serviceAccountName` has an older name, `serviceAccount`: readers find the same value in
  * both, and the new name wins. And in the network of the host, a container port is a port of the host (`hostPort`).
  *
- * @lab 2.4 Add the defaults of a pod's spec
+ * @written 2.4 Add the defaults of a pod's spec
  */
 export function podSpecWithDefaults(spec: PodSpec): PodSpec {
-  throw new NotImplemented(
-    '2.4',
-    'podSpecWithDefaults',
-    "Add the defaults of a pod's spec",
-    'labs/02-apiserver/src/kinds/pod-defaults.ts',
-  )
+  const account = spec.serviceAccountName || spec.serviceAccount
+  const containerOf = (container: Container): Container => {
+    const { ports, ...rest } = containerWithDefaults(container)
+    if (!ports) return rest
+    const onHost = (port: ContainerPort) => (spec.hostNetwork ? { hostPort: port.containerPort, ...port } : port)
+    return { ...rest, ports: ports.map(onHost) }
+  }
+  const filled: PodSpec = {
+    restartPolicy: 'Always',
+    dnsPolicy: 'ClusterFirst',
+    terminationGracePeriodSeconds: 30,
+    schedulerName: 'default-scheduler',
+    securityContext: {},
+    ...spec,
+  }
+  if (account) Object.assign(filled, { serviceAccountName: account, serviceAccount: account })
+  if (spec.containers) filled.containers = spec.containers.map(containerOf)
+  if (spec.initContainers) filled.initContainers = spec.initContainers.map(containerOf)
+  if (spec.ephemeralContainers) filled.ephemeralContainers = spec.ephemeralContainers.map(containerOf) as never
+  if (spec.volumes) filled.volumes = spec.volumes.map(volumeWithDefaults)
+  return filled
 }
 
 /**
@@ -61,21 +85,41 @@ export function podSpecWithDefaults(spec: PodSpec): PodSpec {
  * variable the `apiVersion` v1, and each of the three probes its own (`probeWithDefaults`). Must not change
  * `container`.
  *
- * @lab 2.4 Add the defaults of a container
+ * @written 2.4 Add the defaults of a container
  */
 export function containerWithDefaults(container: Container): Container {
-  throw new NotImplemented(
-    '2.4',
-    'containerWithDefaults',
-    'Add the defaults of a container',
-    'labs/02-apiserver/src/kinds/pod-defaults.ts',
-  )
+  const { ports, env, livenessProbe, readinessProbe, startupProbe } = container
+  const { limits, requests } = container.resources ?? {}
+  const envOf = (variable: EnvVar): EnvVar => {
+    const { fieldRef } = variable.valueFrom ?? {}
+    if (!fieldRef) return variable
+    return { ...variable, valueFrom: { ...variable.valueFrom, fieldRef: { apiVersion: 'v1', ...fieldRef } } }
+  }
+  const resources = { ...container.resources }
+  if (limits) resources.limits = canonicalAmounts(limits)
+  if (requests) resources.requests = canonicalAmounts(requests)
+  const filled: Container = {
+    imagePullPolicy: defaultPullPolicy(container.image ?? ''),
+    terminationMessagePath: '/dev/termination-log',
+    terminationMessagePolicy: 'File',
+    ...container,
+    resources,
+  }
+  if (ports) filled.ports = ports.map((port) => ({ protocol: 'TCP', ...port }))
+  if (env) filled.env = env.map(envOf)
+  if (livenessProbe) filled.livenessProbe = probeWithDefaults(livenessProbe)
+  if (readinessProbe) filled.readinessProbe = probeWithDefaults(readinessProbe)
+  if (startupProbe) filled.startupProbe = probeWithDefaults(startupProbe)
+  return filled
 }
 
 /**
- * "Always" if the image may be a different one tomorrow, because its tag is `latest` or missing. Otherwise
- * "IfNotPresent". Not every colon begins a tag: `registry:5000/web` has a port and no tag. A digest
- * (`web@sha256:…`) names the same image for ever.
+ * "Always" if this name may mean another image tomorrow, so that a node must not trust its copy. Otherwise
+ * "IfNotPresent".
+ *
+ * A name has the form `[HOST[:PORT]/]PATH[:TAG][@DIGEST]`, and a path may have slashes. By convention, the tag `latest`
+ * moves to each new image, and other tags never move. A name with neither a tag nor a digest means `latest`. A digest,
+ * such as `sha256:0123`, is computed from the content of the image.
  *
  * @lab 2.4 Choose the pull policy
  */
@@ -92,15 +136,17 @@ export function defaultPullPolicy(image: string): 'Always' | 'IfNotPresent' {
  * A probe with its defaults: `timeoutSeconds` 1, `periodSeconds` 10, `successThreshold` 1, `failureThreshold` 3. If it
  * has an `httpGet`, that has `path` "/" and `scheme` HTTP. Must not change `probe`.
  *
- * @lab 2.4 Add the defaults of a probe
+ * @written 2.4 Add the defaults of a probe
  */
 export function probeWithDefaults(probe: Probe): Probe {
-  throw new NotImplemented(
-    '2.4',
-    'probeWithDefaults',
-    'Add the defaults of a probe',
-    'labs/02-apiserver/src/kinds/pod-defaults.ts',
-  )
+  return {
+    timeoutSeconds: 1,
+    periodSeconds: 10,
+    successThreshold: 1,
+    failureThreshold: 3,
+    ...probe,
+    ...(probe.httpGet && { httpGet: { path: '/', scheme: 'HTTP', ...probe.httpGet } }),
+  }
 }
 
 /** A volume with only a name is an `emptyDir`. Files of ConfigMaps and Secrets get the mode `rw-r--r--`. */

@@ -2,7 +2,6 @@
  * The defaults of a Service. Source: kubernetes `pkg/apis/core/v1/defaults.go` (SetDefaults_Service) and
  * `pkg/registry/core/service/storage/alloc.go` (IP families).
  */
-import { NotImplemented } from '#kit/contracts/not-implemented.ts'
 import type { ApiObject, Service, ServiceSpec } from '#kit/api/objects.ts'
 
 /** Three hours, in seconds. */
@@ -25,13 +24,24 @@ export function applyServiceDefaults(draft: ApiObject): void {
  *   `allocateLoadBalancerNodePorts` true.
  * - The affinity ClientIP has an end: `sessionAffinityConfig.clientIP.timeoutSeconds` 10800.
  *
- * @lab 2.4 Add the defaults of a Service
+ * @written 2.4 Add the defaults of a Service
  */
 export function serviceSpecWithDefaults(spec: ServiceSpec): ServiceSpec {
-  throw new NotImplemented(
-    '2.4',
-    'serviceSpecWithDefaults',
-    'Add the defaults of a Service',
-    'labs/02-apiserver/src/kinds/service-defaults.ts',
-  )
+  const type = spec.type ?? 'ClusterIP'
+  const isExternal = type === 'NodePort' || type === 'LoadBalancer'
+  const timeout = { timeoutSeconds: AFFINITY_TIMEOUT_SECONDS, ...spec.sessionAffinityConfig?.clientIP }
+  return {
+    type,
+    sessionAffinity: 'None',
+    ...(type !== 'ExternalName' && {
+      internalTrafficPolicy: 'Cluster',
+      ipFamilies: ['IPv4'],
+      ipFamilyPolicy: 'SingleStack',
+    }),
+    ...(isExternal && { externalTrafficPolicy: 'Cluster' }),
+    ...(type === 'LoadBalancer' && { allocateLoadBalancerNodePorts: true }),
+    ...spec,
+    ...(spec.sessionAffinity === 'ClientIP' && { sessionAffinityConfig: { clientIP: timeout } }),
+    ...(spec.ports && { ports: spec.ports.map((port) => ({ protocol: 'TCP', targetPort: port.port, ...port })) }),
+  }
 }

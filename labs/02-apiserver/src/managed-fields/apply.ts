@@ -11,10 +11,16 @@
  */
 
 import { NotImplemented } from '#kit/contracts/not-implemented.ts'
-import { type FieldsEntry, isSameWriter, type Writer } from '#apiserver/given/managed-fields/entries.ts'
+import {
+  entryOf,
+  type FieldsEntry,
+  inOrder,
+  isSameWriter,
+  type Writer,
+} from '#apiserver/given/managed-fields/entries.ts'
 import type { FieldType } from '#kit/contracts/field-types.ts'
 import { EMPTY, type FieldSet, intersection, isEmpty } from './field-set.ts'
-import type { ChangesIn } from './update.ts'
+import { type ChangesIn, withoutChanged } from './update.ts'
 
 /**
  * The object after a manager has applied a configuration to it: merged (`mergeApplied`), and without the fields that
@@ -65,7 +71,7 @@ export function conflictsOf(entries: readonly FieldsEntry[], changesIn: ChangesI
  *   keeps its old time.
  * - `inOrder` sorts the entries.
  *
- * @lab 2.15 Update the managed fields after an apply
+ * @written 2.15 Update the managed fields after an apply
  */
 export function entriesAfterApply(
   entries: readonly FieldsEntry[],
@@ -74,10 +80,9 @@ export function entriesAfterApply(
   own: FieldSet,
   now: string | undefined,
 ): readonly FieldsEntry[] {
-  throw new NotImplemented(
-    '2.15',
-    'entriesAfterApply',
-    'Update the managed fields after an apply',
-    'labs/02-apiserver/src/managed-fields/apply.ts',
-  )
+  const before = entries.find((entry) => isSameWriter(entry, writer))
+  const others = entries
+    .filter((entry) => entry !== before)
+    .flatMap((entry) => withoutChanged(entry, changesIn(entry.apiVersion)))
+  return inOrder([...others, ...(isEmpty(own) ? [] : [entryOf(writer, own, now ?? before?.time)])])
 }

@@ -15,14 +15,14 @@ export interface FieldChanges {
 }
 
 /**
- * The fields in which two values of the same type differ. Undefined means that there is no value.
+ * The fields in which two values of the same type differ. Undefined means that there is no value. `pairsOf` (in
+ * `#apiserver/given/managed-fields/elements.ts`) returns the fields directly below both values, and `hasParts` says
+ * whether one is divided further.
  *
- * `pairsOf` (in `#apiserver/given/managed-fields/elements.ts`) returns the fields of both values in pairs. For each:
- *
- * - Neither side is divided into fields (`hasParts`): the field is written, removed, or unchanged if both sides are
- *   equal. The order of keys does not matter (`isSameJson` in `#kit/api/same-json.ts`).
- * - Otherwise call `compareFields` for the pair, and make the nodes of the result with `nodeOf`. If there was no value
- *   before, the field itself is written, too. If there is none afterwards, the field itself is removed, too.
+ * The writer will own what is `written`, so it must get nothing that it has only sent again, perhaps with its keys in
+ * another order. A divided field, such as the map of labels, is a field beside those in it. Whoever creates it writes
+ * both the map and its labels. Whoever changes or removes a label, even the last one, does nothing to the map itself.
+ * `nodeOf` makes the nodes of a set.
  *
  * @lab 2.14 Compare two objects by field
  */

@@ -10,10 +10,16 @@
  * `managedfields/internal/managedfieldsupdater.go`.
  */
 
-import { NotImplemented } from '#kit/contracts/not-implemented.ts'
-import type { FieldsEntry, Writer } from '#apiserver/given/managed-fields/entries.ts'
+import {
+  capped,
+  entryOf,
+  type FieldsEntry,
+  inOrder,
+  isSameWriter,
+  type Writer,
+} from '#apiserver/given/managed-fields/entries.ts'
 import type { FieldChanges } from './compare.ts'
-import { difference, isEmpty } from './field-set.ts'
+import { difference, isEmpty, union } from './field-set.ts'
 
 /** The fields that a write has changed, with their names in this API version. Undefined for a version that the server no longer has. */
 export type ChangesIn = (apiVersion: string) => FieldChanges | undefined
@@ -25,9 +31,9 @@ export type ChangesIn = (apiVersion: string) => FieldChanges | undefined
  *    API version. It returns a list with the remaining entry, or an empty list.
  * 2. If the write has written fields, the writer owns them: add them to its entry (`isSameWriter`), or make a new one
  *    (`entryOf`). The time of this entry is `now`.
- * 3. `capped` limits the number of entries, and `inOrder` sorts them. If nothing was written, only sort.
+ * 3. `capped` limits the number of entries, and `inOrder` sorts them.
  *
- * @lab 2.14 Update the managed fields after a write
+ * @written 2.14 Update the managed fields after a write
  */
 export function entriesAfterUpdate(
   entries: readonly FieldsEntry[],
@@ -35,12 +41,12 @@ export function entriesAfterUpdate(
   writer: Writer,
   now: string,
 ): readonly FieldsEntry[] {
-  throw new NotImplemented(
-    '2.14',
-    'entriesAfterUpdate',
-    'Update the managed fields after a write',
-    'labs/02-apiserver/src/managed-fields/update.ts',
-  )
+  const others = entries.flatMap((entry) => withoutChanged(entry, changesIn(entry.apiVersion)))
+  const written = changesIn(writer.apiVersion)?.written
+  if (!written || isEmpty(written)) return inOrder(others)
+  const own = others.find((entry) => isSameWriter(entry, writer))
+  const fields = own ? union(own.fieldsV1, written) : written
+  return inOrder(capped([...others.filter((entry) => entry !== own), entryOf(writer, fields, now)]))
 }
 
 /**

@@ -23,20 +23,14 @@ import { isMap, type Json, type JsonMap } from './merge-patch.ts'
 const NO_RULES: PatchSchema = { fields: {} }
 
 /**
- * The map after the patch. Must not change its arguments. In this order:
+ * The map after the patch. It works like a merge patch, except that a list whose field has a `mergeKey` is merged
+ * (`mergeList`). `schema.fields` has the rules for the fields of this map, and a field may have none.
  *
- * 1. `$patch: replace`: the result is the patch itself, without directives (`withoutDirectives`). `$patch: delete`: the
- *    result is an empty map.
- * 2. `$retainKeys`: delete all fields that it does not name.
- * 3. `$deleteFromPrimitiveList/<field>`: delete these values from the list.
- * 4. Then each field in `patchedFields(patch)`:
- *    - null deletes the field;
- *    - a map is merged by `strategicMerge`, with the rules of its field (`schema.fields[field].of`);
- *    - a list whose field has a `mergeKey` is merged by `mergeList`. If there is a `$setElementOrder/<field>`, pass it
- *      as the order. It may be there without a list; then only the order changes;
- *    - everything else replaces the old value, without directives.
+ * The head of this file lists the directives. `$patch: delete` in a map leaves an empty map. A directive about a field
+ * also works if the patch does not have that field.
  *
- * Directives and nulls are never stored, at any depth.
+ * The result is stored. So it has no directive and no null of the patch, at any depth, also where the target had
+ * nothing to merge with. Must not change its arguments.
  *
  * @lab 2.8 Merge maps
  */
@@ -45,17 +39,12 @@ export function strategicMerge(target: JsonMap, patch: JsonMap, schema: PatchSch
 }
 
 /**
- * A list with a merge key after the patch. Two items are the same if `identityOf` returns the same text for them. Must
- * not change its arguments.
+ * A list with a merge key after the patch. An item of the patch is about the item with the same `identityOf`, wherever
+ * that is. It changes only what it names, or it is new. The other items stay. The head of this file lists the
+ * directives. As in `strategicMerge`, none is stored, and the arguments must not change.
  *
- * - If the patch contains an item `{"$patch": "replace"}`, the other items of the patch are the whole new list, without
- *   directives.
- * - An item with `$patch: delete` deletes the same item from the list.
- * - Every other item is merged with the same item of the list (`strategicMerge`). If there is none, it is added,
- *   without directives.
- *
- * At the end, `arrange` puts the items in order. Its last argument is the wanted order: the identities of `order`, or
- * of the patch's items if there is no `order`.
+ * `arrange` has Kubernetes' rule for the order. The wanted order is that of `order`, which is the list's
+ * `$setElementOrder`, or else that of the patch. A list that is replaced keeps the order of the patch.
  *
  * @lab 2.8 Merge lists by key
  */

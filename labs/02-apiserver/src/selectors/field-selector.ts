@@ -21,10 +21,11 @@ export interface FieldRequirement {
 
 /**
  * The requirements of a selector. `splitTerms` cuts the text at the commas. Each term is `field=value`, `field==value`
- * or `field!=value`. A value may contain a comma, an equals sign or a backslash only if there is a
- * backslash before it: `a=b\,c` has the value `b,c`.
+ * or `field!=value`. A client can ask for any value, also for "". It writes a backslash before each comma, equals sign
+ * and backslash in it: `a=b\,c` has the value `b,c`.
  *
- * For every other term, throw a 400 (`badRequest`): "invalid selector: '<text>'; can't understand '<term>'".
+ * For a term without an operator, throw a 400 (`badRequest`): "invalid selector: '<text>'; can't understand '<term>'".
+ * Kubernetes refuses `a=b=c`, too. You may refuse it, or read its value as `b=c`.
  *
  * @lab 2.6 Parse a field selector
  */
@@ -51,13 +52,13 @@ export function fieldsOf(row: SelectableKind, object: ApiObject): Readonly<Recor
 /**
  * Whether all requirements are true for these fields. A field that is missing has the value "".
  *
- * @lab 2.6 Match fields
+ * @written 2.6 Match fields
  */
 export function matchesFields(
   requirements: readonly FieldRequirement[],
   fields: Readonly<Record<string, string>>,
 ): boolean {
-  throw new NotImplemented('2.6', 'matchesFields', 'Match fields', 'labs/02-apiserver/src/selectors/field-selector.ts')
+  return requirements.every(({ field, operator, value }) => ((fields[field] ?? '') === value) === (operator === '='))
 }
 
 /** Refuses a selector that uses a field that this kind does not offer. */

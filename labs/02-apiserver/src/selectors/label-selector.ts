@@ -29,15 +29,11 @@ export interface LabelRequirement {
 }
 
 /**
- * The requirements of a selector. An empty text has none.
+ * The requirements of a selector. An empty text has none. `tokenize` cuts the text into tokens.
  *
- * `tokenize` cuts the text into tokens. `parseRequirement` reads the first requirement and returns the remaining
- * tokens. After a requirement there must be a comma and another requirement, or the end. `unexpected` makes the errors:
- *
- * | text    | error                                                                                |
- * |---------|--------------------------------------------------------------------------------------|
- * | `a=b c` | `unexpected('c', "',' or 'end of string'")`                                          |
- * | `a=b,`  | `unexpected(undefined, "identifier after ','")`: a selector must not end with a comma |
+ * Commas stand only between requirements. Throw a 400 (`unexpected`) for a text that is no selector: if a part of it
+ * were ignored, `kubectl delete` would find too much. For `a=b c`, the error is
+ * `unexpected('c', "',' or 'end of string'")`.
  *
  * @lab 2.6 Parse a label selector
  */
@@ -51,16 +47,11 @@ export function parseLabelSelector(text: string): LabelRequirement[] {
 }
 
 /**
- * The first requirement in `tokens`, and the tokens after it. The head of this file lists all forms.
+ * The first requirement in `tokens`, and all tokens after it. The head of this file lists the forms. Keys and values
+ * are words (`isWord`), and `==` becomes the operator `=`. A label may be empty, so `a=` and `a!=` have the value "".
  *
- * - The key must be a word (`isWord`), or throw `unexpected(token, 'identifier')`.
- * - After the key there is an operator, a comma or nothing. For anything else, throw `unexpected(token, 'in, notin, =,
- *   ==, !=, gt, lt')`.
- * - After `=`, `==` and `!=`, the value may be missing (`a=`). Then it is "".
- * - After `>` and `<` there must be an integer (`isInteger`), or throw `unexpected(token, 'integer')`.
- * - After `in` and `notin`, `parseValueSet` reads the values.
- *
- * `==` becomes the operator `=`.
+ * If the tokens begin with none of the forms, throw a 400 (`unexpected`). For `a b`, the error is `unexpected('b', 'in,
+ * notin, =, ==, !=, gt, lt')`. The words of the other errors are yours.
  *
  * @lab 2.6 Parse one requirement
  */
@@ -77,9 +68,8 @@ export function parseRequirement(tokens: readonly string[]): {
 }
 
 /**
- * Whether all requirements are true for these labels. If a label does not exist, only `!`, `!=` and `notin` are true. A
- * label exists only if it is one of the object's own properties: every JavaScript object also inherits a `constructor`.
- * `>` and `<` compare integers; if the value is no integer, they are false.
+ * Whether all requirements are true for these labels, as the head of this file defines them. Users choose the labels: a
+ * key may be `constructor`, and a value may be "" or "1e3", which is no integer (`isInteger`).
  *
  * @lab 2.6 Match labels
  */

@@ -12,13 +12,15 @@ import type { ApiObject, Binding, Stored } from '#kit/api/objects.ts'
 const BINDING = { group: '', plural: 'pods/binding' }
 
 /**
- * The pod after it was assigned to the `target` of the binding. This is possible only once, and not during its
- * deletion: throw a `conflict` for `BINDING`, "pod web is already assigned to node "node-1"" or "pod web is being
- * deleted, cannot be assigned to a host".
+ * The pod after it was assigned to the `target` of the binding (`spec.nodeName`). Must not change `object`.
  *
- * The scheduler may also send annotations, which are added to those of the pod; without any, the metadata stays as it
- * is. The pod's last condition is now `PodScheduled`, which replaces an earlier one of this type: it is True, with the
- * `lastTransitionTime` `now` and the `lastProbeTime` null. Must not change `object`.
+ * Two schedulers may have chosen a node for the same pod, and a user may have deleted it since. Only one binding of a
+ * pod ever succeeds, and no node starts a pod that should end. Throw a `conflict` for `BINDING`:
+ * `pod web is already assigned to node "node-1"`, or `pod web is being deleted, cannot be assigned to a host`.
+ *
+ * The binding's annotations are added to those of the pod, and win. Without any, the metadata stays as it is.
+ * `status.conditions` has at most one condition of each type. Its last one is now `{ type: 'PodScheduled', status:
+ * 'True', lastProbeTime: null, lastTransitionTime: now }`.
  *
  * @lab 2.10 Assign a pod to a node
  */

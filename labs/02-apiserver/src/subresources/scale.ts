@@ -9,6 +9,7 @@ import { NotImplemented } from '#kit/contracts/not-implemented.ts'
 import { notNegative } from '#apiserver/given/validation/field-errors.ts'
 import type { ApiObject, LabelSelector, Stored } from '#kit/api/objects.ts'
 import type { FieldError } from '#kit/contracts/apiserver.ts'
+import { definedOnly } from '#kit/defined-only.ts'
 
 export interface Scale extends ApiObject {
   spec?: { replicas?: number }
@@ -25,21 +26,28 @@ interface Scalable {
  * selector as text (`selectorText`). Of the metadata, a Scale has the `name`, `namespace`, `uid`, `resourceVersion` and
  * `creationTimestamp`.
  *
- * @lab 2.10 Show an object as a Scale
+ * @written 2.10 Show an object as a Scale
  */
 export function scaleOf(object: Stored<ApiObject>): Scale {
-  throw new NotImplemented(
-    '2.10',
-    'scaleOf',
-    'Show an object as a Scale',
-    'labs/02-apiserver/src/subresources/scale.ts',
-  )
+  const { name, namespace, uid, resourceVersion, creationTimestamp } = object.metadata
+  const { spec, status } = object as Scalable
+  return {
+    kind: 'Scale',
+    apiVersion: 'autoscaling/v1',
+    metadata: definedOnly({ name, namespace, uid, resourceVersion, creationTimestamp }),
+    spec: { replicas: spec?.replicas ?? 0 },
+    status: { replicas: status?.replicas ?? 0, selector: spec?.selector && selectorText(spec.selector) },
+  }
 }
 
 /**
- * The object after an update of `/scale`: only its number of replicas changes, to that of the Scale or 0. If the Scale
- * has a `resourceVersion`, its author has read that version of the object. Keep it, so that given code can refuse the
- * update if the object has changed since then. Must not change `object`.
+ * The object after an update of `/scale`. Its sender may change the number of replicas, and nothing else. A Scale
+ * without a number means 0. Must not change `object`.
+ *
+ * An autoscaler reads a Scale, computes a number, and sends the Scale back. If a user has changed the object in
+ * between, this update must fail. A client that sends no `resourceVersion` wants its number in any case. Throw nothing:
+ * given code treats your result like any update, and refuses it unless its `resourceVersion` is that of the stored
+ * object.
  *
  * @lab 2.10 Apply a Scale to its object
  */

@@ -10,9 +10,12 @@ import type { ApiObject, Stored } from '#kit/api/objects.ts'
 import { definedOnly } from '#kit/defined-only.ts'
 
 /**
- * The object after an update of `/status`. A controller sends a whole object, `draft`, perhaps with an old spec in it.
- * Only its status counts, and its metadata, if it has any. A status that was not sent is removed. Must not change its
- * arguments.
+ * The object after an update of `/status`. A controller has read the object some time ago, and now sends its copy,
+ * `draft`. The stored object is `old`.
+ *
+ * The draft's status is the controller's whole report, also if there is none. The controller may also write the
+ * metadata, if it sends any. But it can neither undo nor add anything of what users write, whatever fields the kind
+ * has. Must not change its arguments.
  *
  * @lab 2.10 Update only the status
  */

@@ -5,6 +5,8 @@
  */
 
 import { NotImplemented } from '#kit/contracts/not-implemented.ts'
+import { invalidValue, required, tooLong } from '#apiserver/given/validation/field-errors.ts'
+import { labelValueProblem, nameProblem, qualifiedNameProblem } from '#apiserver/given/validation/names.ts'
 import type { ApiObject, Stored } from '#kit/api/objects.ts'
 import type { FieldError } from '#kit/contracts/apiserver.ts'
 import type { NameFormat } from '#kit/contracts/kinds.ts'
@@ -13,41 +15,56 @@ import type { NameFormat } from '#kit/contracts/kinds.ts'
 const ANNOTATIONS_MAX_BYTES = 256 * 1024
 
 /**
- * All errors in the metadata of an object: in its name, labels, annotations and owners, in this order.
- * `#apiserver/given/validation/names.ts` says what is wrong with a text, and `invalidValue` shows the text as JSON. A
- * key is a qualified name. Of a label, the key is checked before the value, and the field of both errors is
- * `metadata.labels`. For the key of an annotation, it is `metadata.annotations`.
+ * All errors in the metadata of an object. It needs a name of the kind's format. The keys of labels and annotations are
+ * qualified names, and an annotation's key may have capital letters. The values of annotations are free texts, but with
+ * their keys they have at most `ANNOTATIONS_MAX_BYTES`. An owner needs `apiVersion`, `kind`, `name` and `uid`.
  *
- * A missing name is `required`: "name or generateName is required". An owner needs `apiVersion`, `kind`, `name` and
- * `uid`, in this order. Each missing one is an `invalidValue` "" for a field like `metadata.ownerReferences[0].uid`: "uid
- * must not be empty".
- *
- * Annotations are free texts, and their keys may have capital letters. But all keys and values together have at most
- * `ANNOTATIONS_MAX_BYTES` (`tooLong`).
- *
- * @lab 2.5 Validate metadata
+ * @written 2.5 Validate metadata
  */
 export function validateMetadata(object: ApiObject, nameFormat?: NameFormat): FieldError[] {
-  throw new NotImplemented(
-    '2.5',
-    'validateMetadata',
-    'Validate metadata',
-    'labs/02-apiserver/src/validation/metadata.ts',
-  )
+  const { name, labels = {}, annotations = {}, ownerReferences = [] } = object.metadata ?? {}
+  const errors: FieldError[] = []
+  const complain = (field: string, value: string, problem: string | undefined) => {
+    if (problem) errors.push(invalidValue(field, JSON.stringify(value), problem))
+  }
+
+  if (!name) errors.push(required('metadata.name', 'name or generateName is required'))
+  else complain('metadata.name', name, nameProblem(name, nameFormat))
+
+  for (const [key, value] of Object.entries(labels)) {
+    complain('metadata.labels', key, qualifiedNameProblem(key))
+    complain('metadata.labels', value, labelValueProblem(value))
+  }
+  for (const key of Object.keys(annotations)) {
+    complain('metadata.annotations', key, qualifiedNameProblem(key.toLowerCase()))
+  }
+  if (Buffer.byteLength(Object.entries(annotations).flat().join('')) > ANNOTATIONS_MAX_BYTES) {
+    errors.push(tooLong('metadata.annotations', ANNOTATIONS_MAX_BYTES))
+  }
+  for (const [i, owner] of ownerReferences.entries()) {
+    for (const field of ['apiVersion', 'kind', 'name', 'uid'] as const) {
+      if (!owner[field]) complain(`metadata.ownerReferences[${i}].${field}`, '', `${field} must not be empty`)
+    }
+  }
+  return errors
 }
 
 /**
- * An object that is being deleted must not get new finalizers. Otherwise somebody could keep it for ever. The error is
- * `forbiddenField` for `metadata.finalizers`: "no new finalizers can be added if the object is being deleted, found new
- * finalizers []string{"x"}". `goValue` prints the list.
+ * The errors of an update from `old` to `object`. A deletion must come to an end. So once it has begun, no update may
+ * make it wait for a finalizer that it is not waiting for already. Controllers take their finalizers away in any order,
+ * and one update may make several changes.
  *
- * @lab 2.5 Refuse new finalizers during a deletion
+ * There is at most one error, a `forbiddenField` for `metadata.finalizers`. It lists the finalizers at fault
+ * (`goValue`): `no new finalizers can be added if the object is being deleted, found new finalizers []string{"y",
+ * "z"}`.
+ *
+ * @lab 2.5 Let a deletion come to an end
  */
 export function validateMetadataUpdate(object: ApiObject, old: Stored<ApiObject>): FieldError[] {
   throw new NotImplemented(
     '2.5',
     'validateMetadataUpdate',
-    'Refuse new finalizers during a deletion',
+    'Let a deletion come to an end',
     'labs/02-apiserver/src/validation/metadata.ts',
   )
 }

@@ -6,9 +6,9 @@
  *
  * Source: kubernetes `pkg/apis/core/validation/validation.go`.
  */
-import { NotImplemented } from '#kit/contracts/not-implemented.ts'
 import { isDeepStrictEqual } from 'node:util'
 import {
+  duplicate,
   forbiddenField,
   invalidValue,
   notFoundValue,
@@ -17,7 +17,7 @@ import {
 } from '#apiserver/given/validation/field-errors.ts'
 import { dnsLabelProblem } from '#apiserver/given/validation/names.ts'
 import type { ApiObject, Container, Pod, PodSpec, Stored } from '#kit/api/objects.ts'
-import { isQuantity, parseQuantity, QuantityError } from '#kit/api/quantity.ts'
+import { compareQuantities, isQuantity, parseQuantity, QuantityError } from '#kit/api/quantity.ts'
 import type { FieldError } from '#kit/contracts/apiserver.ts'
 
 export function validatePod(object: ApiObject): readonly FieldError[] {
@@ -26,19 +26,33 @@ export function validatePod(object: ApiObject): readonly FieldError[] {
 }
 
 /**
- * All errors in the spec of a pod, in the order of these rules. `path` is where the spec is in the object: "spec", or
- * "spec.template.spec".
+ * All errors in the spec of a pod: in its volumes, init containers, containers and policies, in this order. No two
+ * volumes, and no two containers of either sort, may have the same name. `path` is where the spec is in the object:
+ * "spec", or "spec.template.spec".
  *
- * 1. Two volumes must not have the same name: `duplicate` for the `name` of the later one, shown as JSON.
- * 2. There must be a container: `required` for `containers`.
- * 3. Each container must be valid (`validateContainer`), and its name must be new (`duplicate`). Init containers come
- *    first, and all errors of one container come before those of the next one.
- * 4. `restartPolicy`, then `dnsPolicy`, must be one of `RESTART_POLICIES` and `DNS_POLICIES` (`oneOf`).
- *
- * @lab 2.5 Validate a pod's spec
+ * @written 2.5 Validate a pod's spec
  */
 export function validatePodSpec(spec: PodSpec, path: string): FieldError[] {
-  throw new NotImplemented('2.5', 'validatePodSpec', "Validate a pod's spec", 'labs/02-apiserver/src/validation/pod.ts')
+  const errors: FieldError[] = []
+  const volumes = new Set<string>()
+  for (const [i, { name }] of (spec.volumes ?? []).entries()) {
+    if (volumes.has(name)) errors.push(duplicate(`${path}.volumes[${i}].name`, JSON.stringify(name)))
+    volumes.add(name)
+  }
+  if (!spec.containers?.length) errors.push(required(`${path}.containers`))
+
+  const names = new Set<string>()
+  for (const field of ['initContainers', 'containers'] as const) {
+    for (const [i, container] of (spec[field] ?? []).entries()) {
+      const at = `${path}.${field}[${i}]`
+      errors.push(...validateContainer(container, at, volumes))
+      if (names.has(container.name)) errors.push(duplicate(`${at}.name`, JSON.stringify(container.name)))
+      names.add(container.name)
+    }
+  }
+  errors.push(...oneOf(`${path}.restartPolicy`, spec.restartPolicy, RESTART_POLICIES))
+  errors.push(...oneOf(`${path}.dnsPolicy`, spec.dnsPolicy, DNS_POLICIES))
+  return errors
 }
 
 /**
@@ -70,20 +84,23 @@ export function validateContainer(container: Container, path: string, volumes: R
 }
 
 /**
- * All errors in the resources of a container: limits, then requests, that are no quantities (`validateQuantities` for
- * `<path>.limits` and `<path>.requests`), then requests above the limit of the same resource. Such an error is
- * `invalidValue` for `<path>.requests`, with the request as JSON: "must be less than or equal to cpu limit of 1". Only
- * quantities can be compared: `compareQuantities` is positive if the first of two parsed ones is greater.
+ * All errors in the resources of a container: limits and requests that are no quantities, and requests above the limit
+ * of the same resource.
  *
- * @lab 2.5 Compare requests with limits
+ * @written 2.5 Compare requests with limits
  */
 export function validateResources(resources: Container['resources'], path: string): FieldError[] {
-  throw new NotImplemented(
-    '2.5',
-    'validateResources',
-    'Compare requests with limits',
-    'labs/02-apiserver/src/validation/pod.ts',
-  )
+  const { limits = {}, requests = {} } = resources ?? {}
+  const errors = [...validateQuantities(limits, `${path}.limits`), ...validateQuantities(requests, `${path}.requests`)]
+  for (const [name, request] of Object.entries(requests)) {
+    const limit = limits[name]
+    if (limit === undefined || !isQuantity(limit) || !isQuantity(request)) continue
+    if (compareQuantities(parseQuantity(request), parseQuantity(limit)) > 0) {
+      const detail = `must be less than or equal to ${name} limit of ${limit}`
+      errors.push(invalidValue(`${path}.requests`, JSON.stringify(String(request)), detail))
+    }
+  }
+  return errors
 }
 
 const RESTART_POLICIES = ['Always', 'OnFailure', 'Never']

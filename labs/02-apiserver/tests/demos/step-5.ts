@@ -1,18 +1,16 @@
-import { validateMetadata } from '#apiserver/validation/metadata.ts'
-import { validatePodSpec } from '#apiserver/validation/pod.ts'
+import { validateSelectorAndTemplate } from '#apiserver/validation/template.ts'
 import type { Demo } from '#testing/demo.ts'
 
 export const demo: Demo = {
-  about: 'A pod has five mistakes. Its author learns all of them at once, each with the path of its field.',
+  about:
+    'A Deployment selects app=web, but its pods have app=wbe, so it would create pods for ever. Its author learns of all three mistakes at once.',
   play(tell) {
-    const metadata = { name: 'web', ownerReferences: [{ apiVersion: 'v1', kind: 'Node', name: 'node-1', uid: '' }] }
-    const resources = { requests: { cpu: '2', memory: '512Mi' }, limits: { cpu: '1500m', memory: '1Gi' } }
-    const spec = {
-      initContainers: [{ name: 'web' }],
-      containers: [{ name: 'web', image: 'web:1', resources }],
-      volumes: [{ name: 'data' }, { name: 'data' }],
+    const selector = { matchLabels: { app: 'web' } }
+    const template = {
+      metadata: { labels: { app: 'wbe' } },
+      spec: { containers: [{ name: 'web' }], restartPolicy: 'Never' },
     }
-    for (const { field, message } of [...validateMetadata({ metadata }), ...validatePodSpec(spec, 'spec')]) {
+    for (const { field, message } of validateSelectorAndTemplate(selector, template, 'Always')) {
       tell(field)
       tell(`  ${message}`)
     }
