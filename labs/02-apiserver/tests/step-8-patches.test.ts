@@ -201,7 +201,7 @@ describe('a strategic patch of a map', () => {
       const patch = {
         a: { $patch: 'replace', y: 3 },
         b: { $patch: 'delete' },
-        c: { $retainKeys: ['x'], x: 1, y: null, z: { $patch: 'replace', v: 1 } },
+        c: { $retainKeys: ['x', 'z'], x: 1, y: null, z: { $patch: 'replace', v: 1 } },
       }
       expect(strategicMerge(target, patch, pod)).toEqual({ a: { y: 3 }, b: {}, c: { x: 1, z: { v: 1 } } })
     },
