@@ -53,7 +53,7 @@ it('notes the methods of a class that is not finished', () => {
 it('changes nothing that a test can see', () => {
   const seen = ({ where, outer, Queue }: Exported) => ({
     frames: outer().frames,
-    shape: [where.name, where.length, where.call('me').self],
+    shape: [where.name, where.length, String(where), where.call('me').self],
     queue: [new Queue().size, new Queue().constructor === Queue, Object.keys(Queue.prototype)],
   })
   expect(seen(load(withCallRecords(TEXT)))).toEqual(seen(load(TEXT)))

@@ -8,7 +8,10 @@
  */
 
 const EXPORTED = /^export (?:async )?(function|class)[ *]+(\w+)/gm
-const NOTED = 'const noted$ = (part, name) => new Proxy(part, { get apply() { globalThis.calledParts?.add(name) } })'
+/** Without its own `toString`, a Proxy would hide the text of the function. */
+const NOTED =
+  'const noted$ = (part, name) => new Proxy(part, { get apply() { globalThis.calledParts?.add(name) }, ' +
+  "get: (_, key) => (key === 'toString' ? () => part.toString() : part[key]) })"
 
 /** The parts add their symbols to `globalThis.calledParts`, which each test sets. */
 export function withCallRecords(text: string): string {

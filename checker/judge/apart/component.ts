@@ -112,7 +112,10 @@ function openComponent(pipesFolder: string, methods: ReadonlySet<string>): Compo
     async load(path) {
       await ask('load', path)
       return {
-        function: (name) => named(name, (...args) => ask('call', path, name, ...args)),
+        function(name) {
+          const standIn = named(name, (...args: unknown[]) => ask('call', path, name, ...args))
+          return Object.assign(standIn, { toString: () => String(ask('text', path, name)) })
+        },
         procedure: (name) => named(name, (...args) => peer.call(FIRST, 'call', [path, name, ...args], takeOver)),
         value: (name) => ask('value', path, name),
         class(name) {

@@ -26,6 +26,11 @@ class Submission {
     return Reflect.apply(this.#functionOf(path, name), undefined, args)
   }
 
+  /** The text of a function, which shows its parameters. */
+  text(path: string, name: string): string {
+    return String(this.#functionOf(path, name))
+  }
+
   construct(path: string, name: string, ...args: unknown[]): unknown {
     return Reflect.construct(this.#functionOf(path, name), args)
   }
