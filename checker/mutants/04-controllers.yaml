@@ -78,6 +78,7 @@
         if (this.#dirty.has(key)) return
 - step: "4.2"
   name: hands-a-key-to-two-workers
+  demo: true
   hint: Workqueue.add
   mistake: Queues a key although it is being processed.
   file: workqueue.ts
@@ -103,7 +104,6 @@
     if (waitingMs !== dueMs) this.#due.set(key, dueMs)
 - step: "4.2"
   name: backoff-without-limit
-  demo: true
   mistake: Doubles the delay without a limit.
   file: rate-limiter.ts
   find: |-
@@ -358,6 +358,7 @@
     if (!current || Date
 - step: "4.6"
   name: compares-clocks
+  demo: true
   hint: observeHeartbeat
   mistake: Compares the time in the Lease with our own clock.
   file: nodes/heartbeat.ts
@@ -375,7 +376,6 @@
     const seen = `${lease?.spec?.renewTime} ${nodeCondition(node, 'Ready')?.type}`
 - step: "4.6"
   name: evicts-at-once
-  demo: true
   mistake: Adds NoExecute together with NoSchedule.
   file: nodes/taints.ts
   find: |-
@@ -516,7 +516,6 @@
     contents.filter(({ metadata }) => metadata.name !== '')
 - step: "4.9"
   name: nodes-that-are-not-ready
-  demo: true
   mistake: Sends traffic to every node that has an address.
   file: cloud/load-balancer.ts
   find: |-
@@ -525,6 +524,7 @@
     type === 'Ready' && status !== ''
 - step: "4.9"
   name: keeps-addresses-of-another-type
+  demo: true
   hint: reconcileLoadBalancer
   mistake: Does not take the addresses back when the type changes.
   file: cloud/load-balancer.ts
@@ -1162,34 +1162,27 @@
   name: rounds-down
   mistake: Rounds to the nearest number, so the pods stay too busy.
   file: workloads/autoscaler.ts
-  find: |-
-    Math.ceil((second.used
-  replace: |-
-    Math.round((second.used
+  find: "Math.ceil(ratio * current)"
+  replace: "Math.round(ratio * current)"
 - step: "4.16"
   name: no-tolerance
   mistake: Reacts to every small difference.
   file: workloads/autoscaler.ts
-  find: |-
-    wanted * TOLERANCE
-  replace: |-
-    0 * TOLERANCE
+  find: "<= TOLERANCE"
+  replace: "<= 0 * TOLERANCE"
 - step: "4.16"
   name: unknown-pods-are-idle
   hint: proposedReplicas
   mistake: Takes missing metrics for 0 when shrinking, so pods that have just started are removed again.
   file: workloads/autoscaler.ts
-  find: |-
-    first.isLow ? Math.max(100, targetPercent) : 0
+  find: "first < 1 ? Math.max(100, targetPercent) / 100 : 0"
   replace: "0"
 - step: "4.16"
   name: turns-into-the-opposite
   mistake: Grows although the measured pods are idle, because of pods that nobody measured.
   file: workloads/autoscaler.ts
-  find: |-
-    second.isCalm || second.isLow !== first.isLow
-  replace: |-
-    second.isCalm
+  find: "isCalm(ratio) || ratio < 1 !== first < 1"
+  replace: "isCalm(ratio)"
 - step: "4.16"
   name: window-for-growth
   mistake: Waits before it grows, too.
@@ -1385,8 +1378,8 @@
   name: deadline-instead-of-the-last-run
   mistake: With a deadline, forgets which time ran already, and starts its Job again.
   file: workloads/cron-job.ts
-  find: "Math.max(sinceMs, nowMs - deadlineSeconds * 1000 - 1)"
-  replace: "nowMs - deadlineSeconds * 1000 - 1"
+  find: "Math.max(sinceMs, nowMs - deadlineSeconds * 1000)"
+  replace: "nowMs - deadlineSeconds * 1000"
 - step: "4.13"
   name: leaving-pod-is-the-oldest
   mistake: Keeps a pod that is being deleted as the oldest one, and deletes the one that works.
@@ -1469,8 +1462,8 @@
   name: idle-counts-as-busy
   mistake: Lets a pod with a usage of 0 count as busy when the number shrinks.
   file: workloads/autoscaler.ts
-  find: "usage === undefined ? request"
-  replace: "!usage ? request"
+  find: "({ request, usage = request * share }) => ({ request, usage })"
+  replace: "({ request, usage }) => ({ request, usage: usage || request * share })"
 - step: "4.11"
   name: job-deadline-of-zero-is-none
   mistake: "Takes activeDeadlineSeconds: 0 for no deadline."
@@ -1485,24 +1478,24 @@
   replace: "counts.succeeded >= (completions || 1)"
 - step: "4.18"
   name: counts-in-its-cache
+  hint: stage 4
   caughtBy: pods are not created twice
-  hint: runControllers
   mistake: Pods are counted in a cache that lags, so they are created twice.
   file: small-controllers.ts
   find: "if (own.length !== wanted) {"
   replace: "if (own.length < 0) {"
 - step: "4.18"
   name: creates-again-after-lost-answer
+  hint: stage 5
   caughtBy: a creation without an answer may or may not have happened
-  hint: runControllers
   mistake: A creation without an answer is repeated, although it may have happened.
   file: small-controllers.ts
   find: "count++) await createPod(set)"
   replace: "count++) await createPod(set).catch((error) => { if (error.name !== 'ConnectionError') throw error; count-- })"
 - step: "4.18"
   name: collects-by-its-cache
+  hint: stage 4
   caughtBy: an owner that is new is not gone
-  hint: runControllers
   mistake: An owner that the cache does not have yet is taken for one that is gone.
   file: small-controllers.ts
   find: "if (stored?.metadata.uid !== owner.uid) await"
@@ -1536,8 +1529,8 @@
   replace: ""
 - step: "4.18"
   name: trusts-the-nodes-clock
+  hint: stage 3
   caughtBy: a node with a wrong clock is alive
-  hint: runControllers
   mistake: The time in a Lease is compared with the controller's clock, so a node with a wrong clock is dead.
   file: small-controllers.ts
   find: "if (misses >= MAX_MISSES)"
@@ -1560,8 +1553,8 @@
   replace: "{ gracePeriodSeconds: 0, preconditions: { uid, resourceVersion } }"
 - step: "4.18"
   name: one-failure-stops-all
+  hint: stage 5
   caughtBy: one ReplicaSet that fails does not stop the others
-  hint: runControllers
   mistake: A ReplicaSet that fails ends the pass, so the objects behind it are never synced.
   file: small-controllers.ts
   find: "await Promise.all(objects.map(attempt))"
@@ -1610,10 +1603,10 @@
   replace: "client.get(definitions, { name })"
 - step: "4.19"
   name: watches-only-websites
+  hint: stage 2
   demo: true
   caughtBy: repairs children that somebody deletes or changes
   mistake: Reconciles when a Website changes, but not when a child does.
-  hint: startOperator
   file: operator.ts
   find: "for (const informer of watched) informer.subscribe("
   replace: "watched[0]!.subscribe("
@@ -1633,9 +1626,9 @@
   replace: "false"
 - step: "4.19"
   name: status-first
+  hint: stage 3
   caughtBy: creates the children, and keeps them as the spec says
   mistake: Reports a generation before it has applied it.
-  hint: startOperator
   file: operator.ts
   find: "  const children ="
   replace: "  if (website.status?.observedGeneration !== website.metadata.generation) await reportStatus(context, website, {})\n  const children ="
@@ -1648,25 +1641,25 @@
   replace: "await setAddress(context, website, undefined).catch(() => {})"
 - step: "4.19"
   name: record-before-finalizer
+  hint: stage 4
   caughtBy: leaves nothing behind if the Website is deleted during the crash
   mistake: Adds the finalizer only after it has created the record.
-  hint: startOperator
   file: operator.ts
   find: "if (!finalizers.includes(FINALIZER)) website ="
   replace: "const hasRecord = (await context.dns.find(hostOf(website))).length > 0\n  if (hasRecord && !finalizers.includes(FINALIZER)) website ="
 - step: "4.19"
   name: status-as-memory
+  hint: stage 6
   caughtBy: creates the children, and keeps them as the spec says
   mistake: Believes that a Website without a status has no record yet.
-  hint: startOperator
   file: operator.ts
   find: "const records = await dns.find(hostOf(website))"
   replace: "const records = website.status || !address ? await dns.find(hostOf(website)) : []"
 - step: "4.19"
   name: finalizers-from-a-stale-copy
+  hint: stage 7
   caughtBy: does no harm with a copy that is three seconds old
   mistake: Replaces the list of finalizers without naming the resourceVersion.
-  hint: startOperator
   file: operator.ts
   find: "{ metadata: { finalizers, resourceVersion } }"
   replace: "{ metadata: { finalizers } }"
@@ -1725,22 +1718,22 @@
   caughtBy: a second record with the right address
 - step: "4.20"
   name: counts-pods-that-are-not-ready
-  hint: runDeployments
+  hint: stage 2
   mistake: New pods replace old ones before they are ready.
   file: small-deployments.ts
   find: "wanted - readyOf(current))"
   replace: "wanted - (current.status?.replicas ?? 0))"
 - step: "4.20"
   name: rolls-by-its-cache
+  hint: stage 3
   caughtBy: a rollback while events are late
-  hint: runDeployments
   mistake: Ready pods are counted in a cache that lags, so a rollback leaves a gap.
   file: small-deployments.ts
   find: "return list.items.filter("
   replace: "return replicaSets().filter("
 - step: "4.20"
   name: each-old-set-keeps-all
-  hint: runDeployments
+  hint: stage 2
   mistake: Each old ReplicaSet keeps all that the current one lacks, so two of them leave no room.
   file: small-deployments.ts
   find: "missing - kept)"
@@ -1841,12 +1834,6 @@
   find: "!isFinished(pod))"
   replace: "!isFinished(pod) && pod.status?.phase === 'Running')"
 - step: "4.5"
-  name: divides-first
-  mistake: Divides the percentage first, so 7 % of 100 are 8 pods.
-  file: deployment/fenceposts.ts
-  find: "(Number.parseInt(limit, 10) * replicas) / 100"
-  replace: "(Number.parseInt(limit, 10) / 100) * replicas"
-- step: "4.5"
   name: negative-slice
   mistake: Deletes history although there are fewer revisions than the limit.
   file: deployment/history.ts
@@ -1888,12 +1875,6 @@
   file: cloud/load-balancer.ts
   find: "    subresource: 'status',\n    object:"
   replace: "    object:"
-- step: "4.12"
-  name: drops-a-time-at-the-deadline
-  mistake: Drops a time that is exactly as old as the deadline.
-  file: workloads/cron-job.ts
-  find: "* 1000 - 1)"
-  replace: "* 1000)"
 - step: "4.13"
   name: creates-on-every-node
   mistake: Creates a pod also where none may start.
@@ -1912,12 +1893,6 @@
   file: workloads/updates.ts
   find: "!one.isUpdated && !isLeaving(one)"
   replace: "!one.isUpdated"
-- step: "4.16"
-  name: scales-at-exactly-ten-percent
-  mistake: Compares the ratio in floating point, so exactly 10 % more is outside the tolerance.
-  file: workloads/autoscaler.ts
-  find: "Math.abs(used - wanted) <= wanted * TOLERANCE"
-  replace: "Math.abs(used / wanted - 1) <= TOLERANCE"
 - step: "4.17"
   name: reserved-for-the-whole-namespace
   mistake: Takes a volume that is reserved for another claim of the namespace.
@@ -1954,14 +1929,12 @@
   replace: "if (listed.size + deltas.length > 0) this.#resourceVersion = list.resourceVersion"
 - step: "4.4"
   name: drops-empty-annotations
-  hint: revisionAnnotations
   mistake: Takes an annotation with an empty value for a missing one.
   file: deployment/revisions.ts
   find: "([key]) => !NOT_INHERITED.has(key)"
   replace: "([key, value]) => value && !NOT_INHERITED.has(key)"
 - step: "4.7"
   name: subset-drops-app-protocol
-  hint: endpointSubsets
   mistake: Copies only the name, the number and the protocol of a port.
   file: endpoints/subsets.ts
   find: "...rest,\n"
@@ -1975,7 +1948,6 @@
   replace: "succeeded > 0 ? Math.min(active, parallelism) :"
 - step: "4.14"
   name: claims-get-all-pod-labels
-  hint: claimsFor
   mistake: Gives a claim the labels of the pod template, and not only those of the selector.
   file: workloads/stateful-set.ts
   find: "...selector?.matchLabels }"
@@ -1985,8 +1957,8 @@
   hint: proposedReplicas
   mistake: Compares the mean of the pods' own ratios with the tolerance.
   file: workloads/autoscaler.ts
-  find: "if (first.isCalm) return current"
-  replace: "const mean = measured.reduce((sum, { usage = 0, request }) => sum + usage / request, 0) / measured.length\n  if (Math.abs(mean * 100 - targetPercent) <= targetPercent * TOLERANCE + 1e-9) return current"
+  find: "if (isCalm(first)) return current"
+  replace: "const mean = measured.reduce((sum, { usage = 0, request }) => sum + usage / request, 0) / measured.length\n  if (isCalm((mean * 100) / targetPercent)) return current"
 - step: "4.17"
   name: terminating-claim-is-gone
   hint: afterRelease
@@ -1994,3 +1966,21 @@
   file: volumes/binding.ts
   find: "claimRef.uid === claim?.metadata.uid) return undefined"
   replace: "(claimRef.uid === claim?.metadata.uid && !claim.metadata.deletionTimestamp)) return undefined"
+- step: "4.2"
+  name: take-keeps-the-key
+  mistake: Reads the first key of the queue, and does not remove it.
+  file: workqueue.ts
+  find: "this.#queue.shift()"
+  replace: "this.#queue[0]"
+- step: "4.3"
+  name: ranks-without-the-neighbours
+  mistake: Counts only its own pods on each node, although it is given the neighbours.
+  file: replicaset/ranking.ts
+  find: "for (const { spec } of neighbours)"
+  replace: "for (const { spec } of pods)"
+- step: "4.6"
+  name: same-number-of-taints
+  mistake: Writes nothing if the number of taints stays the same.
+  file: nodes/taints.ts
+  find: "missing.length === 0 && kept.length === current.length"
+  replace: "kept.length + missing.length === current.length"

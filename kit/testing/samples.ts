@@ -18,7 +18,7 @@ export const SAMPLES = {
   'etcd/soak-mutants': { cases: 'mutants', first: 4 },
   'gate/mutants': { cases: 'mutants', first: 1 },
   'gate/green-run': { cases: 'steps', only: ONE_STEP_OF_EACH_LAB },
-  'gate/part-marks': { cases: 'steps', only: ['2.1', '3.1', '4.1', '5.1', '6.1', '3.3'] },
+  'gate/part-marks': { cases: 'steps', only: ['2.1', '3.1', '4.2', '5.1', '6.1', '3.3'] },
   'gate/demos': { cases: 'steps', only: [...ONE_STEP_OF_EACH_LAB, '3.13', '4.19'] },
   'cli/green-parts': { cases: 'steps', only: ONE_STEP_OF_EACH_LAB },
   'full-points': { cases: 'steps', only: [...ONE_STEP_OF_EACH_LAB, '3.13', '4.19'] },

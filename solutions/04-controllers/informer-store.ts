@@ -2,9 +2,8 @@
  * The memory of an informer: a local copy of all objects of one kind. Lists and watch events keep it up to date. Each
  * change of the copy is returned as a delta.
  *
- * Guarantees: the copy becomes equal to what the server has. Each change is reported once, however often the server
- * repeats it. After `Expired`, the copy is compared with a new list, and the differences are reported as if their
- * events had been seen.
+ * Guarantees: the copy becomes equal to what the server has. Whoever follows only the deltas gets the same copy, and
+ * hears of no change twice.
  *
  * Nothing here waits or connects: given/framework/informer.ts does that.
  *
@@ -18,8 +17,7 @@ import type { StatusReason } from '#kit/api/status-error.ts'
 import type { ObjectList, WatchEvent } from '#kit/contracts/api-client.ts'
 
 /**
- * One change of the copy. If an object was deleted and created again with the same name, that is two deltas, because
- * the new object has a new uid.
+ * One change of the copy. `object` and `previous` of an update are versions of one object, with one uid.
  */
 export type Delta<T> =
   | { readonly type: 'added'; readonly object: Stored<T> }
@@ -59,8 +57,7 @@ export class InformerStore<T> {
 
   /**
    * A list or a watch ended with an error. `Expired` and `Gone` mean that the server has deleted the history after our
-   * resourceVersion, so a new list is needed. After every other error, and after 'ConnectionLost', the watch continues
-   * where it stopped.
+   * resourceVersion. No change may be missed, but a list is expensive: ask for one only if a watch cannot work.
    *
    * @lab 4.1 Decide how to continue after an error
    */
@@ -69,9 +66,11 @@ export class InformerStore<T> {
   }
 
   /**
-   * Takes a complete list, and returns the deltas from the copy to the list, deletions first. An object with the same
-   * resourceVersion as in the copy gives no delta. An object with the same name but another uid was deleted and created
-   * again: two deltas.
+   * Takes a complete list. Any number of events may have been missed before it. Returns the fewest deltas that lead
+   * from the copy to the list, deletions first. Each write gives an object a new `resourceVersion`, and its `uid` never
+   * changes.
+   *
+   * Example: the copy has `a@1` and `b@2`. The list has `a@1` and `c@9`. Then `b` was deleted, and `c` was added.
    *
    * @lab 4.1 Compare a new list with the copy
    */
@@ -79,6 +78,7 @@ export class InformerStore<T> {
     const listed = new Map(list.items.map((object) => [objectKey(object), object]))
     const deltas: Delta<T>[] = []
     for (const [key, known] of this.#objects) {
+      // With another uid, the name belongs to a new object: the old one was deleted in the meantime.
       if (listed.get(key)?.metadata.uid !== known.metadata.uid) deltas.push(...this.#remove(key))
     }
     for (const object of listed.values()) deltas.push(...this.#put(object))
@@ -87,17 +87,13 @@ export class InformerStore<T> {
   }
 
   /**
-   * Takes one watch event, and remembers its resourceVersion. The delta depends on the copy, not on the type of the
-   * event:
+   * Takes one watch event, and returns what it has changed in the copy. A delta has the object of the event. The next
+   * watch continues after this event.
    *
-   *   ADDED or MODIFIED, the object is not in the copy   added
-   *   ADDED or MODIFIED, the copy has another version    updated
-   *   ADDED or MODIFIED, the copy has this version       no delta
-   *   DELETED, the object is in the copy                 deleted, with the object of the event
-   *   DELETED, the object is not in the copy             no delta
-   *   BOOKMARK                                           no delta: only the resourceVersion is new
+   * After a reconnection, the server may repeat an event, send ADDED for an object that the copy has, or DELETED for
+   * one that it lacks. A BOOKMARK has only a resourceVersion. A watch skips no deletion.
    *
-   * A watch skips no deletion, so you need not compare uids here.
+   * Example: the copy has `a` in version 5. ADDED `a@7` gives `updated`. The same event again gives no delta.
    *
    * @lab 4.1 Apply one watch event
    */

@@ -15,22 +15,27 @@ const BUCKET_SIZE = 100
 const REFILL_PER_SECOND = 10
 
 export class TokenBucket {
-  /** Tokens in the bucket. A negative number means that so many tokens have been given out in advance. */
+  /** The tokens at the time `#countedAtMs`. */
   #tokens = BUCKET_SIZE
-  /** The time for which `#tokens` was calculated, in milliseconds; undefined before the first call. */
+  /** In milliseconds; undefined before the first call. */
   #countedAtMs: number | undefined
 
   /**
-   * Takes one token, and returns how many milliseconds the caller must wait for it: 0 while the bucket has tokens, then
-   * 100, 200, …, because each caller waits behind those before it. The bucket fills continuously (after 90 ms there are
-   * 0.9 tokens more), but never above its size.
+   * Promises the caller one token, and returns how many milliseconds it must wait for it. Nobody is refused, nobody
+   * asks a second time, and no two callers get the same token. The bucket begins full. It fills continuously, but never
+   * above its size.
+   *
+   * Example: of 103 callers at the same moment, the first 100 wait 0 ms, and the others 100, 200 and 300 ms. One more,
+   * who comes 50 ms later, waits 350 ms.
    *
    * @lab 4.2 Take a token from the bucket
    */
   reserveMs(nowMs: number): number {
+    // No timer fills the bucket: each call adds what has come since the last one.
     const elapsedMs = Math.max(0, nowMs - (this.#countedAtMs ?? nowMs))
     this.#countedAtMs = nowMs
     this.#tokens = Math.min(BUCKET_SIZE, this.#tokens + (elapsedMs / 1000) * REFILL_PER_SECOND) - 1
+    // A negative number is a debt: so many tokens were promised in advance. The caller waits until it is paid.
     return this.#tokens >= 0 ? 0 : (-this.#tokens / REFILL_PER_SECOND) * 1000
   }
 }

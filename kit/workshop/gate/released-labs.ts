@@ -49,18 +49,6 @@ const NOT_DEMANDED: readonly { readonly release: Release; readonly file: string;
   },
 ]
 
-/** Where released solutions broke their own comments. They are corrected before the run. */
-const MISTAKES: readonly { readonly file: string; readonly wrong: string; readonly right: string }[] = [
-  // It drops a time that is exactly at the deadline.
-  {
-    file: '04-controllers/workloads/cron-job.ts',
-    wrong: 'deadlineSeconds * 1000)',
-    right: 'deadlineSeconds * 1000 - 1)',
-  },
-  // It scales at a difference of exactly 10 %.
-  { file: '04-controllers/workloads/autoscaler.ts', wrong: '<= TOLERANCE', right: '<= TOLERANCE + 1e-9' },
-]
-
 /** Yields one release after the other, the newest first. A tree is removed when the caller asks for the next one. */
 export function* carryReleases(root: string, labs: readonly Lab[]): Generator<ReleasedLabs> {
   const kit = readKitParts(root)
@@ -109,9 +97,7 @@ function readReleasedSolutions(root: string, release: Release, labs: readonly La
   for (const { lab, inner, id } of files) {
     const extra = NOT_DEMANDED.filter((each) => each.release === release && each.file === `${lab}/${inner}`)
     const demanded = extra.reduce((rest, { line }) => rest.replace(line, ''), texts.get(id)!)
-    const mistakes = MISTAKES.filter(({ file }) => file === `${lab}/${inner}`)
-    const text = mistakes.reduce((rest, { wrong, right }) => rest.replace(wrong, () => right), demanded)
-    solutions.set(lab, (solutions.get(lab) ?? new Map<string, string>()).set(inner, text))
+    solutions.set(lab, (solutions.get(lab) ?? new Map<string, string>()).set(inner, demanded))
   }
   return solutions
 }

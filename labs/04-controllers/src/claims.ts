@@ -1,6 +1,5 @@
 /**
- * Which objects a controller owns. A controller owns an object if the object's controller reference contains the uid of
- * the controller. The selector only says which objects it may adopt, and which it must release.
+ * Which objects a controller owns. An object names its controller in one of its owner references (`controllerOf`).
  *
  * Guarantee: an object has at most one controller, and is never taken away from another one.
  *
@@ -11,24 +10,24 @@ import type { LabelSelector, OwnerReference, Stored } from '#kit/api/objects.ts'
 import type { AnyObject, PatchAction, ResourceName } from '#kit/contracts/controllers.ts'
 
 export interface Claims<T> {
-  /** Objects of this owner, including those that it adopts now. */
+  /** The matching objects of this owner, including those that it adopts now. */
   readonly claimed: readonly Stored<T>[]
-  /** Matching objects without a controller: the owner becomes their controller. */
+  /** The owner becomes the controller of these objects. */
   readonly adopt: readonly Stored<T>[]
-  /** Objects of this owner that no longer match: the owner gives them up. */
+  /** The owner stops being the controller of these objects. They keep running. */
   readonly release: readonly Stored<T>[]
 }
 
 /**
- * Decides for each candidate in the owner's namespace what to do with it:
+ * Decides which of the candidates the owner has from now on. It should have all that match its selector and no others,
+ * as far as that is possible without taking anything from another controller.
  *
- * | controller of the candidate | matches the selector | does not match |
- * |---|---|---|
- * | this owner (same uid) | claimed | released |
- * | none | adopted, and by that claimed | left alone |
- * | another one | left alone | left alone |
+ * - Users change the labels of a pod at any time, and create pods without a controller.
+ * - Two owners can have the same selector.
+ * - An owner can be deleted and created again. The new one has the same name and another `uid`: it is another owner.
  *
- * If the owner is being deleted, it adopts and releases nothing. A candidate that is being deleted is not adopted.
+ * Rules of the API: an owner that is being deleted (`deletionTimestamp`) adopts and releases nothing. A candidate that
+ * is being deleted is not adopted.
  *
  * Given to use: `controllerOf` (#kit/api/objects.ts), `matchesLabelSelector` (#kit/api/selectors.ts).
  *

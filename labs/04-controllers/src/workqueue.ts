@@ -1,45 +1,45 @@
 /**
  * The queue between "something has changed" and "reconcile it". It contains keys and no events, so a thousand changes
- * of one object cost one reconcile.
+ * of one object cost one reconcile. Several workers share it: each calls `take`, works for a while, and calls `done`.
  *
  * Guarantees, as in client-go:
  *
  * - Fair: keys come out in the order in which they were added.
  * - Stingy: a key that is added several times before it is taken comes out once.
- * - One at a time: while a key is being processed, no other worker gets it. If it is added in this time, it comes out
- *   again after `done`.
+ * - One at a time: no two workers have the same key.
+ * - Nothing is lost: after each `add`, a worker begins with that key. One that began earlier may have missed the
+ *   change.
  *
  * Time comes in as `nowMs` (milliseconds of any clock, but always the same one), so the queue has no timers.
- * control-loop.ts asks `nextDueMs` when to call again.
+ * control-loop.ts asks `nextDueMs` when to call again. You may add fields to the class.
  *
- * Source: client-go `util/workqueue` (queue.go: the sets `dirty` and `processing`; delaying_queue.go).
+ * Source: client-go `util/workqueue` (queue.go, delaying_queue.go).
  */
 import { NotImplemented } from '#kit/contracts/not-implemented.ts'
 import { RateLimiter } from './rate-limiter.ts'
 
 export class Workqueue {
-  /** The keys that can be taken, in order. Each is in `#dirty` and not in `#processing`. */
+  /** The keys that can be taken now, in order. */
   readonly #queue: string[] = []
-  /** Keys that need to be processed. */
-  readonly #dirty = new Set<string>()
-  /** Keys that are being processed now. If such a key is also in `#dirty`, it goes back to the queue after `done`. */
-  readonly #processing = new Set<string>()
-  /** Keys that were added for later (`addAfter`), with the time in milliseconds. */
+  /** Keys that were added for later (`addAfter`), each with the `nowMs` at which it is due. */
   readonly #due = new Map<string, number>()
   readonly #rateLimiter = new RateLimiter()
 
   /**
-   * Adds a key to be processed. If it is waiting already, nothing changes. If it is being processed, it comes out again
-   * after `done`. A time that was set by `addAfter` stays.
+   * The object with this key has changed. If the key is waiting already, it keeps its place. A time that was set by
+   * `addAfter` stays. This can be called at any moment, also between `take` and `done` of the same key.
    *
-   * @lab 4.2 Add a key at most once
+   * @lab 4.2 Add a key
    */
   add(key: string): void {
-    throw new NotImplemented('4.2', 'Workqueue.add', 'Add a key at most once', 'labs/04-controllers/src/workqueue.ts')
+    throw new NotImplemented('4.2', 'Workqueue.add', 'Add a key', 'labs/04-controllers/src/workqueue.ts')
   }
 
   /**
-   * As `add`, but after `delayMs`. If the key already has a time, the earlier of the two counts.
+   * As `add`, but after `delayMs`; with 0 or less, at once. A key has at most one such time: the earliest that was
+   * asked for.
+   *
+   * Example: at 0 ms, a key gets a delay of 500 ms. At 400 ms, it gets one of 300 ms. It comes out once, at 500 ms.
    *
    * @lab 4.2 Add a key after a delay
    */
@@ -65,8 +65,9 @@ export class Workqueue {
   }
 
   /**
-   * Returns the next key, or undefined if there is none. First, all keys whose time has come are added, the earliest
-   * first. The caller must call `done` when it has processed the key.
+   * Gives the next key to a worker, which has it until it calls `done`. Undefined if no key can be taken now.
+   *
+   * Keys whose time has come (`addAfter`) count as added at the start of this call, the earliest first.
    *
    * @lab 4.2 Take the next key
    */
@@ -75,7 +76,10 @@ export class Workqueue {
   }
 
   /**
-   * The key has been processed, with or without success. If it was added in the meantime, it goes back to the queue.
+   * The worker has finished with this key, with or without success. A key that no worker has is ignored.
+   *
+   * Example: a worker takes `a`. Then `b`, `a` and `a` are added. Another worker gets `b`, and a third one gets
+   * nothing. After `done('a')`, `a` comes out once.
    *
    * @lab 4.2 Finish processing a key
    */

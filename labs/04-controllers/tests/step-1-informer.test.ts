@@ -153,7 +153,7 @@ describe('a list', () => {
     'notices that another object has taken a name',
     {
       scenario: 'While the connection was down, pod a was deleted and created again.',
-      rule: 'The uid identifies an object, not its name. The old pod was deleted, and a new one was added.',
+      rule: 'An update is about one object. A pod with another uid is not the pod of the copy, whatever its name is.',
       source: 'Kubernetes object identity: metadata.uid',
     },
     () => {

@@ -43,14 +43,15 @@ const nothing = { succeeded: [], failed: [] }
 
 describe('counting finished pods', () => {
   labTest(
-    'first only writes down the uids of finished pods',
+    'counts a pod that has just finished, and survives a crash after that write',
     {
-      scenario: 'Two pods have succeeded, one has failed, one still runs. The status is empty.',
-      rule: 'A finished pod that still has the finalizer is not in the numbers yet. Its uid goes into the list.',
+      scenario: 'Pods have just finished, and have the finalizer. The status is empty.',
+      rule: 'Each finished pod counts once, also if the controller crashes after this write and looks at the same pods again.',
       source: 'KEP-2307; kubernetes job_controller.go: trackJobStatusAndRemoveFinalizers',
     },
     () => {
       const pods = [podOf('a', 'Succeeded'), podOf('b', 'Running'), podOf('c', 'Failed'), podOf('d', 'Succeeded')]
+      noteInput('a and d have succeeded, c has failed, and b runs')
       expect(countFinished(job(), pods)).toEqual({
         succeeded: 0,
         failed: 0,
@@ -66,11 +67,11 @@ describe('counting finished pods', () => {
   )
 
   labTest(
-    'counts a pod when its finalizer is gone, and also when the pod itself is gone',
+    'keeps the lists as short as is safe',
     {
       scenario:
         'The status has counted 3 successes and lists a, b and c. Pod a still has the finalizer, b has lost it, and c was deleted.',
-      rule: 'A listed uid whose pod no longer has the finalizer leaves the list, and the number grows by one.',
+      rule: 'A uid leaves its list as soon as no later look can count its pod again, and no pod is lost by that.',
       source: 'kubernetes job_controller.go: cleanUncountedPodsWithoutFinalizers',
     },
     () => {
@@ -87,8 +88,8 @@ describe('counting finished pods', () => {
   labTest(
     'ignores finished pods that are in the numbers already',
     {
-      scenario: 'One success is counted. Its pod is still there, without the finalizer.',
-      rule: 'Without the finalizer and outside of the list, a pod was counted before. It must not be counted again.',
+      scenario: 'One pod is counted. It is still there, without the finalizer.',
+      rule: 'A pod that is in the numbers already is not counted again.',
       source: 'KEP-2307',
     },
     () => {
@@ -106,13 +107,13 @@ describe('counting finished pods', () => {
   labTest(
     'leaves a pod in the list in which it was written down',
     {
-      scenario:
-        'A running pod was deleted, so its uid is in the list of the failures. Its program then ended with success.',
+      scenario: 'The uid of a pod is in one list, but now the pod shows the other result.',
       rule: 'A uid is in one of the two lists, never in both. What was written down stays.',
       source: 'kubernetes job_controller.go: trackJobStatusAndRemoveFinalizers (uncounted.failed)',
     },
     () => {
       const status = { uncountedTerminatedPods: { succeeded: [], failed: ['a'] } }
+      noteInput('a is listed as a failure, and its pod has succeeded')
       expect(countFinished(job({}, status), [podOf('a', 'Succeeded')])).toEqual({
         succeeded: 0,
         failed: 0,
@@ -164,7 +165,7 @@ describe('how many pods to run', () => {
     'never more than completions are left',
     {
       scenario: 'A Job wants 5 completions, 3 at a time. 0, 3, 4 and 5 pods have succeeded so far.',
-      rule: 'The smaller of `parallelism` and the successes that are missing, and never below 0.',
+      rule: 'A Job runs `parallelism` pods, but never gets more successes than `completions`. The number is never below 0.',
       source: 'kubernetes job_controller.go: manageJob',
     },
     () => {
@@ -186,7 +187,7 @@ describe('how many pods to run', () => {
   labTest(
     'without completions: starts nothing after the first success',
     {
-      scenario: 'Four pods share a queue of work. One of them ends with success, the other three still run.',
+      scenario: 'The pods of a Job without completions share a queue of work.',
       rule: 'The first success says that the queue is empty. The other pods finish what they have.',
       source: 'kubernetes job_controller.go: manageJob',
     },

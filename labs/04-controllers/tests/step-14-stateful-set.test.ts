@@ -59,7 +59,9 @@ describe('one step at a time (OrderedReady)', () => {
       expect(step({ replicas: 3 }, member(0))).toEqual({ create: [1], delete: [] })
       expect(step({ replicas: 3 }, ...all(3))).toEqual(nothing)
       expect(step({ replicas: 3, podManagementPolicy: 'OrderedReady' })).toEqual({ create: [0], delete: [] })
-      noteRule('Stop at the first wanted pod with something to do or to wait for. The pods after it wait.')
+      noteRule(
+        'A wanted pod is created or deleted only while all wanted pods below it are available, and not being deleted.',
+      )
       expect(step({ replicas: 3 }, member(0, { isLeaving: true }))).toEqual(nothing)
       expect(step({ replicas: 3 }, member(0, { isAvailable: false }), member(1, { phase: 'Failed' }))).toEqual(nothing)
       expect(step({ replicas: 3 }, member(1, { phase: 'Failed' }))).toEqual({ create: [0], delete: [] })
@@ -127,7 +129,7 @@ describe('one step at a time (OrderedReady)', () => {
       expect(step({ replicas: 1 }, ...all(11), member(11, { isLeaving: true }))).toEqual(nothing)
       noteRule('Surplus pods are deleted only while all wanted pods are available.')
       expect(step({ replicas: 1 }, member(0, { isAvailable: false }), member(1))).toEqual(nothing)
-      noteRule('If any surplus pod is being deleted already, wait for it.')
+      noteRule('Surplus pods leave one at a time.')
       expect(step({ replicas: 1 }, member(0), member(1, { isLeaving: true }), member(2))).toEqual(nothing)
       noteRule('A surplus pod need not be available to be deleted.')
       expect(
@@ -210,7 +212,7 @@ describe('the claims of a pod', () => {
       const spec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } }
       const set = statefulSet({
         volumeClaimTemplates: [
-          { metadata: { name: 'data', labels: { tier: 'db', app: 'other' } }, spec },
+          { metadata: { name: 'data', labels: { tier: 'db' } }, spec },
           { metadata: { name: 'log' } },
         ],
       })
@@ -223,10 +225,8 @@ describe('the claims of a pod', () => {
       ])
       noteRule('A claim has the spec of its template, and the namespace of the StatefulSet.')
       expect(claims[0]).toMatchObject({ metadata: { namespace: 'default' }, spec })
-      noteRule(
-        'A claim has the labels of its template and those of the selector. The selector wins, or it would not find the claim.',
-      )
-      noteInput('the template data has tier=db and app=other, log has no labels, and the selector is app=web')
+      noteRule('A claim has the labels of its template and those of the selector.')
+      noteInput('the template data has tier=db, log has no labels, and the selector is app=web')
       expect(claims.map(({ metadata }) => metadata?.labels)).toMatchObject([{ tier: 'db', app: 'web' }, { app: 'web' }])
       noteRule('A claim gets the labels of the selector, and not the other labels of the pods.')
       noteInput('the selector is app=web, and the pods also have version=2')

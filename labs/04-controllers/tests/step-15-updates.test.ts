@@ -44,7 +44,7 @@ describe('a DaemonSet', () => {
     {
       scenario:
         'One or two may be missing. One or two pods are being deleted or not available yet, and two old ones are available.',
-      rule: 'Pods that are on their way out, or not ready yet, are missing already.',
+      rule: 'At most `maxUnavailable` nodes are without a working pod, including those on which the update is still at work.',
       source: 'kubernetes pkg/controller/daemon/update.go: rollingUpdate',
     },
     () => {
@@ -107,7 +107,7 @@ describe('a StatefulSet', () => {
       expect(next({}, member(0, old), member(1))).toBe('web-0')
       noteRule('An old pod is replaced whether it is available or not.')
       expect(next({}, ...rest, member(2, { ...old, ...broken }))).toBe('web-2')
-      noteRule('Stop at the first pod that is old. Pods with lower ordinals do not matter yet.')
+      noteRule('The state of pods with lower ordinals does not matter.')
       expect(next({}, member(0, broken), member(1, leaving), member(2, old))).toBe('web-2')
     },
   )

@@ -5,16 +5,40 @@ import { Workqueue } from '#controllers/workqueue.ts'
 import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
 import { createRandom, seeds } from '#testing/simulators/random.ts'
 
-const drain = (queue: Workqueue, nowMs = 0): string[] => {
+/** More keys than any test adds. */
+const MOST_KEYS = 10
+
+/** Takes keys until there is none. */
+function drain(queue: Workqueue, nowMs = 0): string[] {
   const taken: string[] = []
-  for (let key = queue.take(nowMs); key !== undefined; key = queue.take(nowMs)) taken.push(key)
-  return taken
+  while (taken.length < MOST_KEYS) {
+    const key = queue.take(nowMs)
+    if (key === undefined) return taken
+    taken.push(key)
+  }
+  noteRule('A key that was taken does not come out again by itself. At last, take returns undefined.')
+  noteInput(`take is called ${MOST_KEYS} times at ${nowMs} ms, and nothing is added in between`)
+  return expect.unreachable(`take has returned ${taken.join(', ')}, and still has keys`)
 }
 
 /** To whole milliseconds. Adding 0 turns -0 into 0. */
 const rounded = (ms: number) => Math.round(ms) + 0
 
 describe('the queue', () => {
+  labTest(
+    'holds each key once',
+    {
+      scenario: 'The keys a, b and a are added.',
+      rule: 'A key that is waiting already does not wait a second time. `length` is the number of waiting keys.',
+      source: 'client-go util/workqueue/doc.go',
+    },
+    () => {
+      const queue = new Workqueue()
+      for (const key of ['a', 'b', 'a']) queue.add(key)
+      expect({ length: queue.length }).toEqual({ length: 2 })
+    },
+  )
+
   labTest(
     'gives out the keys in order, each once',
     {
@@ -46,8 +70,8 @@ describe('the queue', () => {
     'never gives out a key that is being processed',
     {
       scenario: 'A worker has taken a. Then a is added twice, and another worker asks for a key.',
-      rule: 'The key waits until done is called, and then comes out once more.',
-      source: 'client-go util/workqueue/queue.go: the sets dirty and processing',
+      rule: 'No two workers have the same key, and no change is lost: the key comes out once more.',
+      source: 'client-go util/workqueue/queue.go: Add, Get, Done',
     },
     () => {
       const queue = new Workqueue()
@@ -120,7 +144,7 @@ describe('addAfter', () => {
     {
       scenario:
         'The keys c, a and b are due at 1000, 90 and 200 ms. The key now is added without a delay. At 1000 ms, one key is taken. Then last is added.',
-      rule: 'take first adds all keys whose time has come, the earliest first. Like every added key, they go to the end of the queue.',
+      rule: 'Keys whose time has come count as added at the start of take, the earliest first.',
       source: 'client-go util/workqueue/delaying_queue.go: waitingLoop',
     },
     () => {
@@ -139,7 +163,7 @@ describe('addAfter', () => {
     'adds the key on time, even if the queue is never empty',
     {
       scenario: 'The key late is due at 100 ms. The key busy is added again each time that it was processed.',
-      rule: 'take adds all keys whose time has come before it takes the next one. Otherwise late would wait forever.',
+      rule: 'A key whose time has come does not wait forever, however busy the queue is.',
       source: 'client-go util/workqueue/delaying_queue.go: waitingLoop',
     },
     () => {
@@ -197,13 +221,16 @@ labTest(
       'next due': 500,
       'taken at 500 ms': ['a'],
     })
-    noteRule('addAfter also sets a time for a key that is waiting or being processed.')
-    noteInput('add b, addAfter b for 100 ms, take, done')
+    noteRule('addAfter does not delay a key that is waiting already.')
+    noteInput('add b, addAfter b for 100 ms, take')
     queue.add('b')
     queue.addAfter('b', 500, 100)
     expect(drain(queue, 500), 'taken at once').toEqual(['b'])
     queue.done('b')
-    expect(drain(queue, 600), 'taken 100 ms later').toEqual(['b'])
+    // For a waiting key, the earlier of the two times may be read as "now". So b may come out again, or not.
+    queue.add('b')
+    expect(drain(queue, 600), 'added again, and taken 100 ms later').toEqual(['b'])
+    noteRule('A key that is being processed can get a time, too. It comes out then, and not earlier.')
     noteInput('while b is being processed: addAfter b for 100 ms, done')
     queue.addAfter('b', 600, 100)
     queue.done('b')
@@ -304,7 +331,7 @@ describe('the rate limiter', () => {
         '101st': 100,
         '150th': 5_000,
       })
-      noteRule('The rate limiter passes the time on to its bucket, which fills again.')
+      noteRule('The bucket fills again as time passes.')
       noteInput('one more key fails, a minute later')
       expect(limiter.delayMs('late', 60_000)).toBe(5)
     },

@@ -8,6 +8,7 @@ import * as reconcileModule from '#controllers/replicaset/reconcile.ts'
 import * as slowStartModule from '#controllers/replicaset/slow-start.ts'
 import type { Pod, Stored } from '#kit/api/objects.ts'
 import type { Action } from '#kit/contracts/controllers.ts'
+import { countParameters } from '#testing/count-parameters.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
 import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
 import { createRandom, seeds } from '#testing/simulators/random.ts'
@@ -17,6 +18,9 @@ const { claim } = withFrozenInputs(claimsModule)
 const { podsToDelete } = withFrozenInputs(rankingModule)
 const { reconcileReplicaSet } = withFrozenInputs(reconcileModule)
 const { slowStartBatches } = withFrozenInputs(slowStartModule)
+
+/** In the first release, `podsToDelete` had only two parameters, and such code is still right. */
+const takesNeighbours = countParameters(rankingModule.podsToDelete) > 2
 
 const owner = replicaSet('web', 3)
 const own = (name: string, traits: Parameters<typeof pod>[1] = {}) =>
@@ -49,7 +53,7 @@ describe('claiming pods', () => {
     {
       scenario:
         'There are two pods of this ReplicaSet, one of them with another label; two pods without a controller, one of them with our label; and two pods of an older ReplicaSet that had the same name.',
-      rule: 'The uid in the controller reference says who owns a pod. The selector only says what to adopt and what to release. Pods of other controllers are left alone.',
+      rule: 'An owner has the pods that match its selector, and gives up its others. It never takes or releases a pod of another controller, even of one with the same name.',
       source: 'kubernetes pkg/controller/controller_ref_manager.go: ClaimObject',
     },
     () => {
@@ -64,7 +68,7 @@ describe('claiming pods', () => {
         pod('others-relabelled', { metadata: { ...controlledBy(other), ...elsewhere } }),
       ])
       expect(inNames(claims)).toEqual({ claimed: ['orphan', 'ours'], adopt: ['orphan'], release: ['relabelled'] })
-      noteRule('A selector may have matchExpressions, too: use matchesLabelSelector.')
+      noteRule('A pod also matches a selector by its matchExpressions.')
       noteInput('the selector "app In (api)", and two orphans with app=api and app=web')
       const byExpression = { matchExpressions: [{ key: 'app', operator: 'In', values: ['api'] }] }
       const orphans = [pod('api', { metadata: elsewhere }), pod('web')]
@@ -194,7 +198,7 @@ describe('which pods are deleted first', () => {
       `those ${which}`,
       {
         scenario: `Of the pods "good" and "bad", one must be deleted. They differ in one way: pods ${which} are deleted first, and "bad" is such a pod.`,
-        rule: 'The pod that will be missed least is deleted first.',
+        rule: `By the rules of podsToDelete, pods ${which} are deleted first.`,
         source: 'kubernetes pkg/controller/controller_utils.go: ActivePodsWithRanks',
       },
       () => {
@@ -210,13 +214,20 @@ describe('which pods are deleted first', () => {
     'those on the node that has more of them',
     {
       scenario: 'Two pods run on n1, one on n2. There is no other difference.',
-      rule: 'So the pods stay spread over the nodes.',
+      rule: 'Of two otherwise equal pods, podsToDelete chooses the one whose node has more pods of this kind.',
       source: 'kubernetes pkg/controller/controller_utils.go: ActivePodsWithRanks (Rank)',
     },
     () => {
       expect(
         first(own('alone', { node: 'n2' }), own('crowded-a', { node: 'n1' }), own('crowded-b', { node: 'n1' })),
       ).toMatch(/crowded/)
+      if (!takesNeighbours) return
+      noteRule('All `neighbours` on a node count, also those that are not among the pods to choose from.')
+      noteInput('a and b are on n1, and c is on n2; the neighbours are these three, and two more pods on n2')
+      const pods = [own('a'), own('b'), own('c', { node: 'n2' })]
+      const neighbours = [...pods, pod('x', { node: 'n2' }), pod('y', { node: 'n2' })]
+      const choose: (pods: Stored<Pod>[], count: number, neighbours: Stored<Pod>[]) => Stored<Pod>[] = podsToDelete
+      expect(names(choose(pods, 1, neighbours))).toEqual(['c'])
     },
   )
 
@@ -283,7 +294,7 @@ describe('expectations', () => {
     'are met if nothing is expected',
     {
       scenario: 'A key was never reconciled before.',
-      rule: 'Without expectations, the controller need not wait.',
+      rule: 'A controller that has written nothing need not wait.',
       source: 'kubernetes pkg/controller/controller_utils.go: SatisfiedExpectations',
     },
     () => expect({ met: new Expectations().met('default/web', 0) }).toEqual({ met: true }),
@@ -294,7 +305,7 @@ describe('expectations', () => {
     {
       scenario:
         'Two creations and the deletions of a and b are expected. They are seen one after the other, and the deletion of a is seen twice.',
-      rule: 'Each creation counts. A deletion counts once for each pod, because a pod that is being deleted is seen several times.',
+      rule: 'The controller waits until it has seen every creation and the deletion of every expected pod, however often another one is seen.',
       source: 'kubernetes pkg/controller/controller_utils.go: UIDTrackingControllerExpectations',
     },
     () => {
@@ -329,7 +340,7 @@ describe('expectations', () => {
     {
       scenario:
         'Three creations are expected for web. Before they are seen, expect is called again: one creation for web, and one for api. Then one pod of web is seen.',
-      rule: 'Each call of expect begins anew for its key.',
+      rule: 'A call of expect replaces all that was expected for its key, and nothing for other keys.',
       source: 'kubernetes pkg/controller/controller_utils.go: SetExpectations',
     },
     () => {
@@ -368,7 +379,7 @@ describe('expectations', () => {
     'ignore a deletion that nobody expected',
     {
       scenario: 'A pod of an unknown owner is deleted.',
-      rule: 'deletionSeen of an unknown key changes nothing.',
+      rule: 'A deletion that nobody has expected is no reason to wait.',
       source: 'kubernetes pkg/controller/controller_utils.go: DeletionObserved',
     },
     () => {
@@ -387,7 +398,7 @@ describe('expectations', () => {
     'end after five minutes',
     {
       scenario: 'A creation is expected, but never seen.',
-      rule: 'A lost event may delay a controller, but must not stop it forever.',
+      rule: 'A controller waits for an event for five minutes (TIMEOUT_MS), and no longer.',
       source: 'kubernetes pkg/controller/controller_utils.go: ExpectationsTimeout',
     },
     () => {
@@ -413,7 +424,7 @@ describe('a ReplicaSet', () => {
     'creates the missing pods from its template',
     {
       scenario: '3 replicas are wanted, and there is one.',
-      rule: 'A new pod has the labels and the spec of the template, a generated name, and a controller reference. Creations come in slow-start batches.',
+      rule: 'As many pods are created as are missing, in the batches of slow start. The status comes last.',
       source: 'kubernetes pkg/controller/replicaset/replica_set.go',
     },
     () => {
@@ -449,22 +460,20 @@ describe('a ReplicaSet', () => {
     'deletes the pods that are too many, all at the same time',
     {
       scenario: '3 replicas are wanted, and there are 5. Two of them are not ready.',
-      rule: 'podsToDelete chooses the pods: here the two that are not ready.',
+      rule: 'As many pods are deleted as are too many: those that will be missed least, here the two that are not ready.',
       source: 'kubernetes pkg/controller/replicaset/replica_set.go',
     },
     () => {
       const pods = [own('a'), own('b', { readyFor: undefined }), own('c'), own('d', { readyFor: undefined }), own('e')]
       const [deletions] = reconcileReplicaSet(world({ pods })).actions
       expect(deletions?.do === 'together' && words(deletions.writes).sort()).toEqual(['delete b', 'delete d'])
-      noteRule('podsToDelete gets the neighbours of the world, so that it also counts the pods of other revisions.')
+      if (!takesNeighbours) return
+      noteRule('The pods of a Deployment stay spread over the nodes. The `neighbours` of the world count for that.')
       noteInput('4 pods, each on a node of its own; on the node of c, there is a pod of another revision')
       const spread = ['a', 'b', 'c', 'd'].map((name) => own(name, { node: `node-of-${name}` }))
       const neighbours = [...spread, pod('of-another-revision', { node: 'node-of-c' })]
       const [deletion] = reconcileReplicaSet(world({ pods: spread, neighbours })).actions
-      // Not simply "c": in the first release, podsToDelete had no neighbours, and such code is still right.
-      const choose: (pods: Stored<Pod>[], count: number, others: Stored<Pod>[]) => Stored<Pod>[] = podsToDelete
-      const [chosen] = names(choose(spread, 1, neighbours))
-      expect(deletion?.do === 'together' && words(deletion.writes)).toEqual([`delete ${chosen}`])
+      expect(deletion?.do === 'together' && words(deletion.writes)).toEqual(['delete c'])
     },
   )
 
@@ -473,7 +482,7 @@ describe('a ReplicaSet', () => {
     {
       scenario:
         '3 replicas are wanted, and there are 4. The namespace also has a database pod, a pod of another ReplicaSet with our label, a pod of ours whose label was changed, and two pods of ours that have failed or are being deleted. None of these five is ready or has a node.',
-      rule: 'podsToDelete chooses among the claimed, active pods. No other pod is deleted, however badly it ranks.',
+      rule: 'A ReplicaSet deletes only its own replicas: no pod of others, no released pod, and none that has ended or is being deleted.',
       source: 'kubernetes pkg/controller/replicaset: syncReplicaSet, manageReplicas',
     },
     () => {
@@ -497,7 +506,7 @@ describe('a ReplicaSet', () => {
     'does not count pods that are finished or being deleted',
     {
       scenario: '3 replicas are wanted. One pod runs, one has failed, one has succeeded, and one is being deleted.',
-      rule: 'Only active pods count, so two are missing.',
+      rule: 'A pod that has ended or is being deleted is no replica, so two are missing.',
       source: 'kubernetes pkg/controller: FilterActivePods',
     },
     () => {
@@ -551,7 +560,7 @@ describe('a ReplicaSet', () => {
     {
       scenario:
         '3 replicas are wanted, and the copy shows none, but three creations were sent a moment ago. In the second case, the copy shows five.',
-      rule: 'If expectationsMet is false, pods are not counted. Only the status is updated.',
+      rule: 'While the copy lacks its own writes, a ReplicaSet neither creates nor deletes pods. Its status is still written.',
       source: 'kubernetes pkg/controller/replicaset: syncReplicaSet',
     },
     () => {
@@ -568,7 +577,7 @@ describe('a ReplicaSet', () => {
     {
       scenario:
         'Expectations are open. There is a matching orphan, and a pod of the ReplicaSet whose label was changed.',
-      rule: 'Open expectations only forbid to create and delete pods.',
+      rule: 'Matching orphans are adopted, and pods that no longer match are released, also while the copy lags.',
       source: 'kubernetes pkg/controller/replicaset: syncReplicaSet claims before it asks needsSync',
     },
     () => {
@@ -582,14 +591,16 @@ describe('a ReplicaSet', () => {
     'without replicas wants one pod',
     {
       scenario: 'A ReplicaSet has no `replicas` in its spec, and no pods. Another one has `replicas: 0`.',
-      rule: 'The default is 1. 0 means no pods.',
+      rule: 'Without spec.replicas, a ReplicaSet wants 1 pod. With 0, it wants none.',
       source: 'kubernetes apps/v1 ReplicaSetSpec.replicas',
     },
     () => {
       const { replicas: _, ...spec } = owner.spec!
       const creations = words(reconcileReplicaSet(world({ owner: { ...owner, spec } })).actions)
+      noteInput('no spec.replicas, and no pods')
       expect(creations).toEqual(['together 1 create', 'status'])
       const none = words(reconcileReplicaSet(world({ owner: replicaSet('web', 0) })).actions)
+      noteInput('replicas: 0, and no pods')
       expect(none, 'with replicas: 0').not.toContain('together 1 create')
     },
   )
@@ -598,7 +609,7 @@ describe('a ReplicaSet', () => {
     'that is being deleted creates and deletes nothing',
     {
       scenario: 'A ReplicaSet with 3 replicas has a deletionTimestamp. It has no pods; in the second case it has five.',
-      rule: 'The garbage collector takes care of its pods.',
+      rule: 'An owner that is being deleted neither creates nor deletes pods. Its status is still written.',
       source: 'kubernetes pkg/controller/replicaset: syncReplicaSet',
     },
     () => {
@@ -637,7 +648,7 @@ describe('a ReplicaSet', () => {
     {
       scenario:
         'A ReplicaSet has one pod. In its namespace there are also a pod of another ReplicaSet and a pod with another label.',
-      rule: 'statusUpdate gets the claimed pods, not all pods of the namespace.',
+      rule: 'The status counts the replicas of this owner, and no other pods of the namespace.',
       source: 'kubernetes pkg/controller/replicaset: syncReplicaSet, calculateStatus',
     },
     () => {
@@ -668,7 +679,7 @@ describe('a ReplicaSet', () => {
     'decides nothing if nothing has to change',
     {
       scenario: 'There are three ready pods, and the status says so.',
-      rule: 'In a stable cluster, controllers write nothing.',
+      rule: 'If the pods and the status are right, the decision has no actions.',
       source: 'kube-controller-manager 1.32: no writes after a restart if nothing changed',
     },
     () => {
@@ -699,7 +710,9 @@ describe('a ReplicaSet', () => {
       expect(requeueAfterMs).toBe(10_000)
       const [status] = actions
       expect(status?.do === 'update' && (status.object as typeof patient).status?.availableReplicas).toBeUndefined()
-      noteRule('nextAvailableMs gets the claimed pods, also while expectations are open.')
+      noteRule(
+        'requeueAfterMs is the time until a pod of this owner becomes available, also while expectations are open.',
+      )
       noteInput('open expectations, and an unrelated pod that has been ready for 29 s')
       const stranger = pod('stranger', { readyFor: 29, metadata: { labels: { app: 'api' } } })
       const pods = [stranger, own('a', { readyFor: 20 })]
@@ -712,7 +725,7 @@ describe('a ReplicaSet', () => {
     {
       scenario:
         'A ReplicationController with the selector {app: web} wants 2 replicas. There are two pods without a controller; only one has this label.',
-      rule: 'Its selector is a map of labels: podSelector turns it into a LabelSelector. Only the matching orphan is adopted.',
+      rule: 'A ReplicationController adopts only orphans that match its selector, which is a map of labels.',
       source: 'kubernetes pkg/controller/replication: a conversion around the ReplicaSet controller',
     },
     () => {
@@ -737,7 +750,7 @@ labTest(
   {
     scenario:
       'There are random pods. Decisions are carried out, but some writes fail, and some pods die. Then the faults stop.',
-    rule: 'A reconcile looks only at the present state (level-triggered). So it does not matter what happened before.',
+    rule: 'When the faults have stopped, the ReplicaSet gets exactly as many active pods as it wants, whatever happened before.',
     source: 'the idea of a reconcile loop',
   },
   ({ seed }) => {
@@ -771,6 +784,7 @@ labTest(
         if (faulty && random.chance(0.2)) pods = pods.slice(1)
       }
       const active = pods.filter(({ status }) => status?.phase !== 'Failed')
+      noteInput({ replicas: wanted, 'pods in the end': pods.map((one) => `${one.metadata.name} ${one.status?.phase}`) })
       expect(active, `wanted ${wanted}`).toHaveLength(wanted)
     }
   },

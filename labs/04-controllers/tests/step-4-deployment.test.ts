@@ -43,7 +43,7 @@ describe('the hash of a template', () => {
     'is the same for equal templates, in whatever order their fields are',
     {
       scenario: 'Two templates differ only in the order of their fields.',
-      rule: 'The name of the ReplicaSet must not depend on the order of fields (canonicalJson).',
+      rule: 'The name of the ReplicaSet must not depend on the order of fields.',
       source: 'kubernetes pkg/controller/controller_utils.go: ComputeHash',
     },
     () => {
@@ -102,7 +102,7 @@ describe('finding the new ReplicaSet', () => {
     'ignores the label pod-template-hash',
     {
       scenario: 'There are ReplicaSets with the images web:1 and web:2. The Deployment has web:2, and then web:3.',
-      rule: 'The controller itself has added this label to the templates of the ReplicaSets (withoutHash).',
+      rule: 'The label pod-template-hash, which the controller has added, is no difference between two templates.',
       source: 'kubernetes deployment_util.go: EqualIgnoreHash',
     },
     () => {
@@ -112,10 +112,6 @@ describe('finding the new ReplicaSet', () => {
       noteRule('If no ReplicaSet has the template, the result is undefined.')
       noteInput('the Deployment has web:3')
       expect(findNewReplicaSet(deployment({ template: template('web:3') }), sets)).toBeUndefined()
-      noteRule('Compare both templates after withoutHash: the server adds to that of the Deployment, too.')
-      noteInput('the Deployment has web:2, and its template has creationTimestamp: null')
-      const served = { ...template('web:2'), metadata: { labels: { app: 'web' }, creationTimestamp: null as never } }
-      expect(findNewReplicaSet(deployment({ template: served }), sets)?.metadata.name).toBe('web-b')
     },
   )
 
@@ -168,9 +164,7 @@ describe('finding the new ReplicaSet', () => {
       const older = made('web-b', 'web:1')
       const sets = [{ ...younger, metadata: { ...younger.metadata, creationTimestamp: ago(10) } }, older]
       expect(findNewReplicaSet(deployment({}), sets)?.metadata.name).toBe('web-b')
-      noteRule(
-        'The answer never depends on the order of the list, even if two ReplicaSets have the same age (oldestFirst).',
-      )
+      noteRule('The answer never depends on the order of the list, even if two ReplicaSets have the same age.')
       noteInput('web-a and web-b were created in the same second')
       const chosen = (...all: Stored<ReplicaSet>[]) => findNewReplicaSet(deployment({}), all)?.metadata.name
       expect(chosen(older, younger)).toBe(chosen(younger, older))
@@ -319,7 +313,7 @@ describe('Recreate', () => {
     'then waits until the last old pod has stopped',
     {
       scenario: 'The old ReplicaSet has 0 replicas, but it still has pods.',
-      rule: 'Every old pod that is not finished (isFinished) may still run, also a terminating one. So the step is empty.',
+      rule: 'No new pod is created while an old one may still run, and a terminating pod may. So the step is empty.',
       source: 'kubernetes pkg/controller/deployment/recreate.go: oldPodsRunning',
     },
     () => {

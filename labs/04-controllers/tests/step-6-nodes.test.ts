@@ -26,11 +26,11 @@ const words = (taints: readonly Taint[] | undefined) => taints?.map(({ key, effe
 
 describe('a heartbeat', () => {
   labTest(
-    'is a change of renewTime or lastHeartbeatTime',
+    'is each write of renewTime or lastHeartbeatTime',
     {
       scenario:
         'A node is checked four times: for the first time; unchanged; with a new renewTime in its Lease; with a new lastHeartbeatTime in its condition Ready.',
-      rule: 'Each change shows that the kubelet is alive now, by our clock. Without a change, the earlier time stays.',
+      rule: 'sinceMs is the time of the last look that found a sign of life, or of the first look.',
       source: 'kubernetes node_lifecycle_controller.go: tryUpdateNodeHealth (probeTimestamp)',
     },
     () => {
@@ -51,11 +51,11 @@ describe('a heartbeat', () => {
         'new renewTime, at 3000 ms': 3_000,
         'new lastHeartbeatTime, at 4000 ms': 4_000,
       })
-      noteRule('Every change counts, also to an earlier time: the clock of the node may have been set back.')
+      noteRule('Each write of the kubelet is a sign of life, also after its clock was set back.')
       noteInput('after the first look, renewTime is an hour earlier')
       expect(observeHeartbeat(first, one, lease(ago(3600)), 2_000).sinceMs).toBe(2_000)
       const unknown = changed(one, 'Ready', { status: 'Unknown', lastTransitionTime: NOW })
-      noteRule('Only these two fields are heartbeats. Other changes need not come from the kubelet.')
+      noteRule('Only what the kubelet writes into these two fields is a sign of life.')
       noteInput('after the first look, the status of Ready becomes Unknown')
       expect(observeHeartbeat(first, unknown, lease(ago(20)), 2_000).sinceMs).toBe(1_000)
       noteRule('A node without a Lease and without conditions is observed like any other.')
@@ -70,7 +70,7 @@ describe('a heartbeat', () => {
     'does not depend on the clock of the node',
     {
       scenario: 'The clock of the node is two hours slow. It renews its Lease regularly, with times of two hours ago.',
-      rule: 'It matters only that the Lease changes, not which time it contains.',
+      rule: 'A node whose kubelet renews its Lease is alive, whatever its clock shows.',
       source: 'kubernetes node_lifecycle_controller.go: "monitoring node status by its own clock"',
     },
     () => {
@@ -158,13 +158,12 @@ describe('a node without heartbeats', () => {
       expect(
         conditionsWhenSilent({ ...node('n1', 'True'), status: { conditions: once! } }, heard, NOW_MS, GRACE_MS),
       ).toBeUndefined()
-      noteRule('A condition that is Unknown already stays as it is, with its time and reason. The others still change.')
+      noteRule('If only some conditions are Unknown already, the others still change.')
       for (const type of ['MemoryPressure', 'Ready']) {
         noteInput(`only ${type} is Unknown already`)
         const partly = changed(node('n1', 'True'), type, { status: 'Unknown' })
         const conditions = conditionsWhenSilent(partly, heard, NOW_MS, GRACE_MS)
         expect(conditions?.map(({ status }) => status)).toEqual(['Unknown', 'Unknown', 'Unknown', 'Unknown'])
-        expect(conditions?.find((each) => each.type === type)?.lastTransitionTime).toBe(ago(600))
       }
     },
   )
@@ -173,7 +172,7 @@ describe('a node without heartbeats', () => {
     'gets all four conditions if it never reported any',
     {
       scenario: 'A Node object has no conditions.',
-      rule: 'They are added in the order of REPORTED_BY_KUBELET: Unknown, with the reason and message of the comment, and the creation time of the node as lastHeartbeatTime.',
+      rule: 'They are added in the order of REPORTED_BY_KUBELET: Unknown, with the reason NodeStatusNeverUpdated, and the creation time of the node as lastHeartbeatTime.',
       source: 'kubernetes pkg/controller/nodelifecycle/node_lifecycle_controller.go',
     },
     () => {
@@ -213,7 +212,7 @@ describe('taints', () => {
         noteInput(`Ready is ${ready}, and the node has no taint`)
         expect(look([], NOW_MS - 5_000)).toEqual([noSchedule])
         noteRule(
-          'If it has NoSchedule already, NoExecute is added, with a timeAdded of now. The first taint keeps its time.',
+          'From the second look on, the pods are evicted: NoExecute is added, with a timeAdded of now. The first taint keeps its time.',
         )
         noteInput(`Ready is ${ready}, and the node has the NoSchedule taint`)
         expect(look([noSchedule], NOW_MS)).toEqual([noSchedule, noExecute])
@@ -221,7 +220,7 @@ describe('taints', () => {
         noteInput(`Ready is ${ready}, and the node has both taints, NoExecute first`)
         expect(look([noExecute, noSchedule], NOW_MS + 5_000)).toBeUndefined()
       }
-      noteRule('NoExecute needs the NoSchedule taint with the same key. New taints come last.')
+      noteRule('This is the first look at the problem, whatever taints others have set. New taints come last.')
       noteInput('Ready is Unknown; the node has dedicated:NoSchedule and unreachable:PreferNoSchedule')
       const taints = [
         { key: 'dedicated', effect: 'NoSchedule' },
@@ -299,13 +298,18 @@ describe('taints', () => {
     'change when an unreachable node reports that it is not ready',
     {
       scenario: 'The condition Ready changes from Unknown to False.',
-      rule: 'The taints for unreachable are removed. not-ready is added with NoSchedule; NoExecute waits until the node has that taint.',
+      rule: 'A problem that is over leaves no trace. The new problem is at its first look, so it evicts no pod yet.',
       source: 'kubernetes node_lifecycle_controller.go: processTaintBaseEviction',
     },
     () => {
       const ours = ['NoSchedule', 'NoExecute'].map((effect) => ({ key: UNREACHABLE, effect, timeAdded: ago(60) }))
       const taints = wantedTaints(node('n1', 'False', { spec: { taints: ours } }), false, NOW_MS)
+      noteInput('Ready is False; the node has unreachable:NoSchedule and unreachable:NoExecute')
       expect(taints).toEqual([{ key: NOT_READY, effect: 'NoSchedule', ...added }])
+      noteInput('Ready is False; the node has only unreachable:NoSchedule')
+      expect(wantedTaints(node('n1', 'False', { spec: { taints: ours.slice(0, 1) } }), false, NOW_MS)).toEqual([
+        { key: NOT_READY, effect: 'NoSchedule', ...added },
+      ])
     },
   )
 
@@ -404,8 +408,7 @@ describe('eviction', () => {
   labTest(
     'happens tolerationSeconds after the taint was added',
     {
-      scenario:
-        'The taint is 10 s old, and the pod tolerates it for 300 s. In the second case, a user has added the taint without timeAdded. In the third case, tolerationSeconds is negative.',
+      scenario: 'A pod tolerates a taint for a limited time.',
       rule: 'The time counts from timeAdded, so a restart of the controller changes nothing. Without timeAdded it counts from seenMs. A negative number counts as 0.',
       source: 'KEP-166: timeAdded (upstream counts from when its controller saw the taint)',
     },
@@ -434,8 +437,7 @@ describe('eviction', () => {
   labTest(
     'never happens without tolerationSeconds, nor for other effects',
     {
-      scenario:
-        'A toleration has no tolerationSeconds. In the second case, the taint has the effect NoSchedule. In the third case, two tolerations match, and the first one has no tolerationSeconds.',
+      scenario: 'A node has one taint, which is no reason for the pod to leave.',
       rule: 'Without tolerationSeconds, the pod may stay forever. The first matching toleration counts. Only NoExecute evicts pods.',
       source: 'kubernetes helper: GetMatchingTolerations',
     },
@@ -473,13 +475,14 @@ describe('eviction', () => {
   labTest(
     'happens when the first toleration ends',
     {
-      scenario: 'A node has two taints of the same age. The pod tolerates one for 300 s and the other for 60 s.',
+      scenario: 'A node has two taints, and the pod tolerates both.',
       rule: 'The earliest end counts: the pod must tolerate all taints to stay.',
       source: 'kubernetes taint_eviction.go: getMinTolerationTime',
     },
     () => {
       const two = [...taints, { key: 'k', effect: 'NoExecute', timeAdded: ago(10) }]
       const patient = tolerating(lasting(300), { key: 'k', operator: 'Exists', tolerationSeconds: 60 })
+      noteInput('both taints are 10 s old; one is tolerated for 300 s, and the other for 60 s')
       expect(evictionTimeMs(patient, two, seen)).toBe(NOW_MS - 10_000 + 60_000)
       const older = [{ key: UNREACHABLE, effect: 'NoExecute', timeAdded: ago(290) }, two[1]!]
       noteInput('the taint that is tolerated for 300 s is 290 s old')

@@ -161,10 +161,10 @@ describe('an owner that is deleted in the Foreground', () => {
 
 describe('an owner whose dependents must stay', () => {
   labTest(
-    'is deleted after their references to it are removed',
+    'is deleted, and no dependent with it',
     {
       scenario: 'An owner has two dependents. One of them has another owner, too.',
-      rule: 'First the references are removed, then the finalizer. In the other order, the dependents could be deleted.',
+      rule: 'After the last action, the owner is gone. Wherever the controller is killed, no dependent is left with a reference to an owner that is gone.',
       source: 'kubernetes pkg/controller/garbagecollector/garbagecollector.go',
     },
     () => {

@@ -164,16 +164,12 @@ describe('a Service', () => {
     'of another type loses its addresses',
     {
       scenario: 'The type of a Service changes from LoadBalancer to ClusterIP. Another Service never had addresses.',
-      rule: 'Only Services of type LoadBalancer have addresses. For the others, status.loadBalancer is {}.',
+      rule: 'Only Services of type LoadBalancer have addresses.',
       source: 'cloud-provider controllers/service/controller.go: needsCleanup',
     },
     () => {
       noteInput('the type ClusterIP, and two addresses')
-      expect(
-        reconcileLoadBalancer({ service: balanced({ type: 'ClusterIP' }, both), nodes }).actions.flatMap((action) =>
-          action.do === 'update' ? [(action.object as Service).status?.loadBalancer] : [],
-        ),
-      ).toEqual([{}])
+      expect(written(balanced({ type: 'ClusterIP' }, both))).toEqual([])
       noteRule('Around the update that removes the last addresses, there are the notes deleting and deleted.')
       noteInput('the type ClusterIP, and two addresses')
       expect(notes(balanced({ type: 'ClusterIP' }, both))).toEqual([

@@ -17,7 +17,7 @@ import { type Rollout, replicasOf } from './rollout.ts'
  *
  *   limit 1; revisions 2, 3 and 4; revision 2 still has a pod   → only 3 is deleted; 2 and 4 stay for now
  *
- * @lab 4.5 Delete old revisions
+ * @written 4.5 Delete old revisions
  */
 export function obsoleteReplicaSets({ deployment, oldReplicaSets }: Rollout): readonly Stored<ReplicaSet>[] {
   const limit = deployment.spec?.revisionHistoryLimit ?? 10

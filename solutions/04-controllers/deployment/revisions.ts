@@ -48,7 +48,7 @@ export function exactRevisionOf(object: { metadata?: { annotations?: Record<stri
  *   its revision is 1, the highest old one is 2   → revision 3, history "1"
  *   its revision is 3 and its history "1", the highest old one is 4   → revision 5, history "1,3"
  *
- * @lab 4.4 Number the revisions
+ * @written 4.4 Number the revisions
  */
 export function revisionAnnotations(
   deployment: Deployment,

@@ -60,7 +60,7 @@ export function availability(deployment: Deployment, counts: DeploymentStatus): 
  *
  * @param counts from `countReplicas`; the last status is in `rollout.deployment`. Both leave out a 0
  *
- * @lab 4.5 Report the progress of a rollout
+ * @written 4.5 Report the progress of a rollout
  */
 export function progress(rollout: Rollout, counts: DeploymentStatus, nowMs: number): Verdict | undefined {
   const { deployment, newReplicaSet } = rollout

@@ -56,7 +56,7 @@ export function endpointPorts(service: Service, pod: Pod): EndpointPort[] {
  * - `ready`: the pod should get traffic, because it is serving and not terminating. For a Service with
  *   `publishNotReadyAddresses`, always true.
  *
- * @lab 4.7 Describe a pod as an endpoint
+ * @written 4.7 Describe a pod as an endpoint
  */
 export function podEndpoint(service: Service, pod: Stored<Pod>): Endpoint {
   const serving = isReady(pod)

@@ -21,7 +21,7 @@ import { endpointPorts } from './pod-endpoint.ts'
  *
  * @param pods the pods that the Service selects, from `selectedPods`
  *
- * @lab 4.7 Create the subsets of an Endpoints object
+ * @written 4.7 Create the subsets of an Endpoints object
  */
 export function endpointSubsets(service: Service, pods: readonly Stored<Pod>[]): EndpointSubset[] {
   const publishAll = service.spec?.publishNotReadyAddresses === true

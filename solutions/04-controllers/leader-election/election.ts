@@ -6,9 +6,6 @@
  * (they may show different times). A leader that has died is replaced after `LEASE_DURATION_MS`. One that stops by
  * itself is replaced at once.
  *
- * A candidate uses only its own clock: it measures how long the Lease has not changed. The times in the Lease come from
- * the clock of another machine, and are never compared with the candidate's time.
- *
  * Source: client-go `tools/leaderelection/leaderelection.go` (tryAcquireOrRenew), defaults 15 s, 10 s, 2 s.
  */
 import { toMicroTime } from '#controllers/given/times.ts'
@@ -25,7 +22,7 @@ export const RETRY_PERIOD_MS = 2_000
 export interface Observation {
   /** Undefined: there is no Lease yet. */
   readonly lease: Stored<Lease> | undefined
-  /** When the Lease was first seen in this version, by our own clock. */
+  /** Since when its holder has shown no sign of life, as far as this candidate can be sure. A `nowMs`. */
   readonly sinceMs: number
 }
 
@@ -36,25 +33,29 @@ export type ElectionStep =
   | { readonly do: 'wait' }
 
 /**
- * The observation after the Lease was read again. If nothing has changed (the same `resourceVersion`, or still no
- * Lease), the earlier observation stays, with its time. Otherwise this is how the Lease looks since now.
+ * What a candidate knows after it has read the Lease again. `before` is the result of its previous read, if there was
+ * one.
  *
- * @lab 4.10 Notice when the Lease changes
+ * Each write of the holder is a sign of life, and gives the Lease a new `resourceVersion`. The times that it writes
+ * come from its own clock, which may differ from ours by hours. `sinceMs` must never be earlier than the last write.
+ *
+ * @lab 4.10 Observe the Lease
  */
 export function observe(before: Observation | undefined, lease: Stored<Lease> | undefined, nowMs: number): Observation {
+  // Only our own clock is used: we measure how long the Lease has not changed.
   const unchanged = before !== undefined && before.lease?.metadata.resourceVersion === lease?.metadata.resourceVersion
   return unchanged ? before : { lease, sinceMs: nowMs }
 }
 
 /**
- * What a candidate does after it has observed the Lease. It creates a missing one. It renews its own, which keeps
- * its `acquireTime` and `leaseTransitions`. It takes the Lease of another holder when that one has released it
- * (`holderIdentity` is ""), or has not changed it for as long as the Lease itself says. Otherwise it waits.
+ * What a candidate does after it has observed the Lease. It leads if its write succeeds, and it wants to lead whenever
+ * that is safe. Another holder must be left alone until it has been silent for the `leaseDurationSeconds` of its Lease.
+ * A Lease whose `holderIdentity` is "" has no holder. If two candidates update at once, only one may succeed: the
+ * server refuses an object whose `resourceVersion` is not the present one.
  *
- * Who creates or takes a Lease writes all fields of its `spec`: `holderIdentity`, `leaseDurationSeconds` (from
- * `LEASE_DURATION_MS`), `acquireTime` and `renewTime` (now, by `toMicroTime`), and `leaseTransitions`, which says how
- * often the Lease was taken. An update keeps the `metadata`: because of the resourceVersion in it, only one of two
- * candidates succeeds.
+ * The `spec` has `holderIdentity`, `leaseDurationSeconds` (the holder's `LEASE_DURATION_MS`), `acquireTime` (when this
+ * holder took it), `renewTime` (its last write), and `leaseTransitions` (how often the Lease was taken over).
+ * `toMicroTime` formats the times.
  *
  * @lab 4.10 Create, renew or take the Lease
  */
@@ -83,7 +84,7 @@ export function electionStep(
  * The Lease after its leader has stopped by itself, so that the next candidate need not wait: `holderIdentity` is "",
  * `leaseDurationSeconds` is 1, `acquireTime` and `renewTime` are now, and `leaseTransitions` and the `metadata` stay.
  *
- * @lab 4.10 Release the Lease
+ * @written 4.10 Release the Lease
  */
 export function released(lease: Stored<Lease>, nowMs: number): Lease {
   const time = toMicroTime(nowMs)

@@ -1,8 +1,7 @@
 /**
  * When a pod must leave a node that has NoExecute taints.
  *
- * Guarantee: a pod may stay only while it tolerates every NoExecute taint. A toleration with `tolerationSeconds` ends
- * after that time, counted from when the taint was added.
+ * Guarantee: a pod stays on its node as long as its tolerations allow, and no longer.
  *
  * Source: kubernetes `pkg/controller/tainteviction/taint_eviction.go`, `pkg/apis/core/v1/helper`
  * (GetMatchingTolerations).
@@ -14,7 +13,7 @@ import type { Pod, Taint, Toleration } from '#kit/api/objects.ts'
  * the operator `Exists` matches every key. The operator `Equal` is the default; it compares the values, and a missing
  * value is "".
  *
- * @lab 4.6 Match a toleration with a taint
+ * @written 4.6 Match a toleration with a taint
  */
 export function tolerates(toleration: Toleration, taint: Taint): boolean {
   if (toleration.effect && toleration.effect !== taint.effect) return false
@@ -24,15 +23,15 @@ export function tolerates(toleration: Toleration, taint: Taint): boolean {
 }
 
 /**
- * When the pod must leave its node, in milliseconds since the epoch; undefined if it may stay. Only NoExecute taints
- * matter.
+ * When the pod must leave its node, in milliseconds since the epoch; undefined if it may stay forever. A pod may stay
+ * as long as it tolerates every NoExecute taint. If it could never stay, the answer is `seenMs`.
  *
- * - If the pod does not tolerate one of them: at once (`seenMs`).
- * - For each taint, the first matching toleration of the pod counts. It ends `tolerationSeconds` after the taint was
- *   added (`timeAdded`); a negative number counts as 0. Taints of users often have no `timeAdded`; then the time counts
- *   from `seenMs`.
- * - A toleration without `tolerationSeconds` never ends.
- * - With several taints, the earliest end counts.
+ * Example: taint a was added at 12:00, and the pod tolerates it for 5 minutes. Taint b was added at 12:04, and the pod
+ * tolerates it for 2 minutes. The pod must leave at 12:05.
+ *
+ * Rules of the API: if several of `spec.tolerations` match a taint, only the first one counts. Without
+ * `tolerationSeconds` it has no end, and a negative number counts as 0. A taint without `timeAdded` counts as added at
+ * `seenMs`.
  *
  * @param seenMs when this controller first saw the pod together with these taints
  *

@@ -1,9 +1,9 @@
 /**
- * Taints translate the conditions of a node for the scheduler (NoSchedule) and for eviction (NoExecute).
+ * Taints translate the conditions of a node for the scheduler and for eviction. A taint with the effect NoSchedule
+ * keeps new pods away from the node. One with NoExecute evicts the pods that are there.
  *
- * Guarantees: taints of users and of other controllers stay as they are. NoSchedule is added first, NoExecute at the
- * next look. If no node of the cluster is ready, no node gets NoExecute: then our own network is probably broken, and
- * evicting all pods would turn a small problem into an outage.
+ * Guarantees: taints of users and of other controllers stay as they are. The controller does not empty the whole
+ * cluster because its own network is broken.
  *
  * Source: kubernetes `pkg/controller/nodelifecycle/node_lifecycle_controller.go` (doNoScheduleTaintingPass,
  * handleDisruption).
@@ -41,14 +41,18 @@ export function isOurs({ key, effect }: Taint): boolean {
 }
 
 /**
- * All taints that the node must have now, or undefined if it has exactly these. The taints that it keeps come first, in
- * their order and with their `timeAdded`. New ones come last, with a `timeAdded` of now.
+ * All taints of the node after this look, or undefined if there is nothing to write. The controller looks every few
+ * seconds, and remembers nothing for you. Each key in `conditionKeys` is one problem that the node has now.
  *
- * Taints that are not ours (`isOurs`) always stay. Ours are:
+ * - While a problem lasts, no new pods come to the node. When the problem is over, it leaves no trace.
+ * - `NOT_READY` and `UNREACHABLE` also evict the node's pods, but only from the second look at that problem on. They
+ *   are two problems: if one replaces the other, the new one is at its first look.
+ * - While `noneReady` is true, our taints evict no pod, not even one whose eviction is already on its way.
+ * - Each new taint has a `timeAdded` of now (`toTime`). Tolerations count from it, so a look must not give a pod more
+ *   time.
+ * - Taints that are not ours (`isOurs`) stay. Taints keep their order, and new ones come last.
  *
- * - NoSchedule for each key in `conditionKeys`.
- * - NoExecute for `NOT_READY` and `UNREACHABLE`, if the key is in `conditionKeys`, the node has the NoSchedule taint
- *   already, and `noneReady` is false.
+ * Example: a node becomes unreachable. Three looks return `[NoSchedule]`, `[NoSchedule, NoExecute]` and undefined.
  *
  * Given to use: `toTime` (#controllers/given/times.ts).
  *
@@ -60,6 +64,7 @@ export function wantedTaints(node: Node, noneReady: boolean, nowMs: number): Tai
   const current = node.spec?.taints ?? []
   const has = (key: string, effect: string) => current.some((taint) => taint.key === key && taint.effect === effect)
   const keys = conditionKeys(node)
+  // The node is the memory: its NoSchedule taint shows that an earlier look has seen the problem.
   const evicting = keys.filter((key) => (key === NOT_READY || key === UNREACHABLE) && has(key, 'NoSchedule'))
   const right = [
     ...keys.map((key) => ({ key, effect: 'NoSchedule' })),

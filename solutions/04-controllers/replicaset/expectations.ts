@@ -1,23 +1,19 @@
 /**
- * The creations and deletions that a controller has sent, but not yet seen in its copy.
+ * The creations and deletions that a controller has sent, but not yet seen in its copy of the cluster.
  *
- * The copy is always a little behind the server. Right after a controller has created three pods, the copy may still
- * show none. If the controller counted now, it would create three more. So it remembers what the copy must show before
- * it may count again.
+ * One instance serves all ReplicaSets; `key` names one of them. The controller calls `expect` before it writes, and the
+ * two methods `…Seen` for the events about the pods of that ReplicaSet, whoever has caused them.
  *
- * Guarantee: after `expect`, `met` returns false until every expected creation and deletion has been seen (or has
- * failed), or until five minutes have passed: a lost event must not stop a controller forever.
+ * Guarantee: `met` never lets a controller count too early, and a lost event does not stop it forever.
  *
  * Source: kubernetes `pkg/controller/controller_utils.go` (ControllerExpectations, UIDTrackingControllerExpectations).
  */
+
+/** After more than this time, an event that has not come counts as lost. */
 const TIMEOUT_MS = 5 * 60_000
 
 interface Expected {
   creations: number
-  /**
-   * Keys and not a number, because the deletion of one pod is seen several times: when it gets its deletionTimestamp,
-   * at each update after that, and when it disappears.
-   */
   readonly deletions: Set<string>
   readonly sinceMs: number
 }
@@ -36,10 +32,10 @@ export class Expectations {
   }
 
   /**
-   * A new pod of `key` was seen, or a creation has failed. The number never goes below 0, because others can create
-   * pods, too.
+   * A new pod of `key` has appeared, or a creation has failed. Users create pods, too, so this may be called more often
+   * than expected, or before any `expect`.
    *
-   * @lab 4.3 Count a creation
+   * @lab 4.3 Notice a creation
    */
   creationSeen(key: string): void {
     const expected = this.#expected.get(key)
@@ -47,17 +43,20 @@ export class Expectations {
   }
 
   /**
-   * This pod is being deleted or is gone, or its deletion has failed. Each pod counts once.
+   * This pod is being deleted or is gone, or its deletion has failed. One deletion causes several events. Users delete
+   * pods, too.
    *
-   * @lab 4.3 Count a deletion
+   * @lab 4.3 Notice a deletion
    */
   deletionSeen(key: string, pod: string): void {
+    // A set and not a number: one pod is seen when it gets its deletionTimestamp, at each update, and when it is gone.
     this.#expected.get(key)?.deletions.delete(pod)
   }
 
   /**
-   * Whether the copy shows everything that was expected for this key, so that the controller may count. True if nothing
-   * was expected.
+   * Whether the controller of `key` may count its pods now. It may unless it still has a reason to wait for an event.
+   *
+   * Example: the deletions of `a` and `b` are expected. Those of `a`, `a` and `c` are seen. The answer is false.
    *
    * @lab 4.3 Tell whether pods may be counted
    */

@@ -25,12 +25,9 @@ const PHASE_ORDER = ['Pending', 'Unknown', 'Running']
  * 7. has more container restarts,
  * 8. was created later.
  *
- * Given to use: the functions below, and `isReady` and `readySinceMs` (#controllers/given/pods.ts). Do not change
- * the order of `pods` itself.
- *
  * @param neighbours all pods of the same Deployment, so that a rollout leaves its pods on different nodes
  *
- * @lab 4.3 Rank pods for deletion
+ * @written 4.3 Rank pods for deletion
  */
 export function podsToDelete(
   pods: readonly Stored<Pod>[],

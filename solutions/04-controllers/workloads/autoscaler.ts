@@ -1,9 +1,7 @@
 /**
- * An autoscaler changes the number of pods so that each of them is about as busy as wanted. A ratio proposes the number; the
- * memory of earlier proposals keeps it calm.
+ * An autoscaler changes the number of pods so that each of them is about as busy as wanted.
  *
- * Guarantee: growth is immediate. The number shrinks only if no proposal of the last minutes was higher, because load comes
- * back, and new pods need time to start.
+ * Guarantee: a short pause in the load removes no pods, and a missing measurement never makes a change larger.
  *
  * Source: kubernetes `pkg/controller/podautoscaler/replica_calculator.go`, `horizontal.go` (stabilizeRecommendationWithBehaviors).
  */
@@ -20,19 +18,18 @@ export interface PodUsage {
 
 /**
  * How many pods there should be so that they use `targetPercent` of their requests; undefined if no pod was measured.
+ * The *ratio* of some pods is their total usage, divided by the usage that the target allows for their total requests.
+ * The answer is `current` times the ratio, rounded up. But the number stays if the ratio is within `TOLERANCE` of 1.
+ * Exactly at these limits, floating point may decide.
  *
- * 1. The ratio is the usage of all measured pods, divided by their requests and by the target. Below 1, there are too many
- *    pods; above 1, too few.
- * 2. If the ratio differs from 1 by at most 10 % (`TOLERANCE`), the number stays.
- * 3. Pods that were not measured must not make the change larger. If the ratio is below 1, they count as if they used their
- *    whole request (or the target, if that is more than 100 %). If it is above 1, they count as if they used nothing.
- * 4. With these, calculate the ratio of all pods. If it is within the tolerance now, or on the other side of 1, the number
- *    stays. Otherwise the answer is this ratio times `current`, rounded up.
+ * The measured pods say whether to grow or to shrink, if at all. Of the others, you know only that each uses between
+ * nothing and its whole request (or the target, if that is more than 100 %). Make the change that is justified whatever
+ * they use. If none is, the number stays.
  *
- * Floating point must not change the answer: a ratio of exactly 1.1 is within the tolerance, and a result of exactly 3
- * is not rounded up to 4.
+ * Example: the target is 50 %. Three pods use 10 %, and a fourth was not measured. The answer is 3, and not 1.
  *
  * @param current the present number of pods: as many as in `pods`
+ *
  * @lab 4.16 Propose a number of replicas
  */
 export function proposedReplicas(
@@ -40,21 +37,21 @@ export function proposedReplicas(
   pods: readonly PodUsage[],
   targetPercent: number,
 ): number | undefined {
+  const ratioOf = (all: readonly PodUsage[]) => {
+    const sum = (of: (pod: PodUsage) => number) => all.reduce((total, pod) => total + of(pod), 0)
+    return (sum(({ usage = 0 }) => usage) * 100) / sum(({ request }) => request) / targetPercent
+  }
+  const isCalm = (ratio: number) => Math.abs(1 - ratio) <= TOLERANCE
   const measured = pods.filter(({ usage }) => usage !== undefined)
   if (measured.length === 0) return undefined
 
-  /** The ratio is `used / wanted`. The two stay apart until the end, because whole numbers have no rounding errors. */
-  const loadOf = (all: readonly PodUsage[], unknownPercent: number) => {
-    const sum = (of: (pod: PodUsage) => number) => all.reduce((total, pod) => total + of(pod), 0)
-    const used = sum(({ request, usage }) => (usage === undefined ? request * unknownPercent : usage * 100))
-    const wanted = sum(({ request }) => request * targetPercent)
-    return { used, wanted, isLow: used < wanted, isCalm: Math.abs(used - wanted) <= wanted * TOLERANCE }
-  }
-  const first = loadOf(measured, 0)
-  if (first.isCalm) return current
-  const second = loadOf(pods, first.isLow ? Math.max(100, targetPercent) : 0)
-  if (second.isCalm || second.isLow !== first.isLow) return current
-  return Math.ceil((second.used * current) / second.wanted)
+  const first = ratioOf(measured)
+  if (isCalm(first)) return current
+  // Assume what speaks most against the change: unknown pods are busy if we would shrink, and idle if we would grow.
+  const share = first < 1 ? Math.max(100, targetPercent) / 100 : 0
+  const ratio = ratioOf(pods.map(({ request, usage = request * share }) => ({ request, usage })))
+  if (isCalm(ratio) || ratio < 1 !== first < 1) return current
+  return Math.ceil(ratio * current)
 }
 
 /** What was proposed earlier. */
@@ -64,8 +61,11 @@ export interface Proposal {
 }
 
 /**
- * Keeps a proposal calm. A number that is not smaller than `current` is taken as it is. A smaller one is replaced by the
- * highest proposal of the last `windowMs`, itself included; but the result never exceeds `current`.
+ * The number of pods to have, now that `proposed` is proposed. Load comes back, and new pods need time to start. So a
+ * pod is added at once, but removed only if no proposal of the last `windowMs` has needed it. Earlier proposals never
+ * add pods.
+ *
+ * Example: there are 5 pods. In the window, 2, 4 and 3 were proposed, and now it is 1. The answer is 4.
  *
  * @lab 4.16 Keep the number stable
  */
@@ -94,7 +94,7 @@ export interface ScaleLimits {
  * The number next to the wanted one that all limits allow. The policies only slow a change down. `min` and `max` always
  * hold, and at once.
  *
- * @lab 4.16 Respect the limits
+ * @written 4.16 Respect the limits
  */
 export function withinLimits(wanted: number, { min, max, down, up }: ScaleLimits): number {
   return Math.min(max, Math.max(min, Math.min(up, Math.max(down, wanted))))

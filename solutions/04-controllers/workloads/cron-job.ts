@@ -44,11 +44,12 @@ export function nextTime(fields: CronFields, afterMs: number): number | undefine
 }
 
 /**
- * The last time of the schedule that is later than `sinceMs` and not later than `nowMs`. If `deadlineSeconds` is given, a
- * time that is longer ago does not count any more; one that is exactly that old does. Undefined: nothing is due.
+ * The last time of the schedule that is later than `sinceMs` and not later than `nowMs`. If `deadlineSeconds` is given,
+ * a time that is longer ago does not count any more; one that is exactly that old may count, or not. Undefined: nothing
+ * is due.
  *
- * After a long pause, there may be a million missed times. So look at the last hour first, and if there is nothing, at the
- * last day, and so on, until `sinceMs`.
+ * After a pause of three years, there may be a million missed times, or only three. Both must be quick: do not visit
+ * them all.
  *
  * @lab 4.12 Find the time that was due last
  */
@@ -58,8 +59,8 @@ export function latestDue(
   nowMs: number,
   deadlineSeconds?: number,
 ): number | undefined {
-  // `nextTime` finds only later times, and a time exactly at the deadline still counts.
-  const earliestMs = deadlineSeconds === undefined ? sinceMs : Math.max(sinceMs, nowMs - deadlineSeconds * 1000 - 1)
+  const earliestMs = deadlineSeconds === undefined ? sinceMs : Math.max(sinceMs, nowMs - deadlineSeconds * 1000)
+  // `nextTime` only goes forward. So look at the last hour first, then at the last day, and so on.
   for (let spanMs = HOUR_MS; ; spanMs *= 24) {
     const fromMs = Math.max(earliestMs, nowMs - spanMs)
     let latest: number | undefined

@@ -30,21 +30,21 @@ export interface OrderedStep {
 }
 
 /**
- * The next step on the way to the wanted pods. These have the ordinals from `spec.ordinals.start` (0 if it is missing), as
- * many as `spec.replicas` (1 if it is missing).
+ * What to do now on the way to the wanted pods. These have the ordinals from `spec.ordinals.start` (0 if it is
+ * missing), as many as `spec.replicas` (1 if it is missing). All others are surplus. `members` are in any order, and
+ * you are called again after each change.
  *
- * With the pod management policy `OrderedReady`, do one thing at a time. Go through the wanted ordinals, the lowest first,
- * and stop at the first pod with something to do or to wait for:
+ * A pod that has ended (`isFinished`) never runs again, and must be replaced. A name is taken until its pod is gone. No
+ * pod is deleted twice.
  *
- * 1. There is no pod: create it.
- * 2. The pod has ended (`isFinished`): delete it. Its successor is created when it is gone.
- * 3. The pod is being deleted, or is not available yet: wait.
+ * With the `podManagementPolicy` `Parallel`, no pod waits for another. With `OrderedReady`, the default, a step has at
+ * most one write. Call a pod *healthy* if it is available and not being deleted:
  *
- * If all wanted pods are available, delete the surplus pod with the highest ordinal; but if a surplus pod is being deleted
- * already, wait for it.
+ * - A wanted pod is created or deleted only while all wanted pods below it are healthy.
+ * - A surplus pod is deleted only while all wanted pods are healthy. Surplus pods leave one at a time, the highest
+ *   first, whether they work or not.
  *
- * With the policy `Parallel`, do everything at once: create all that are missing, and delete all that have ended or are
- * surplus. In both cases, a pod that is being deleted is not deleted again, and its name is not used again.
+ * Example: 3 are wanted; `web-0` is starting, and `web-1` has failed. There is nothing to do yet.
  *
  * @lab 4.14 Take the next step in order
  */
@@ -78,9 +78,9 @@ export function orderedStep(set: StatefulSet, members: readonly Member[]): Order
  * The claims for the volumes of one pod, made from `spec.volumeClaimTemplates`. The next pod with the same name must find
  * them again, so their names are made of the template's name and the pod's: `data-web-0`. Each has the spec and the
  * labels of its template, and the namespace of the StatefulSet. The labels of `spec.selector.matchLabels` are added,
- * and win, so that users can find the claims like the pods.
+ * so that users can find the claims like the pods.
  *
- * @lab 4.14 Name the claims of a pod
+ * @written 4.14 Name the claims of a pod
  */
 export function claimsFor(set: Stored<StatefulSet>, ordinal: number): PersistentVolumeClaim[] {
   const { volumeClaimTemplates = [], selector } = set.spec ?? {}

@@ -23,24 +23,34 @@ export interface LoadBalancerWorld {
  * The InternalIPs of the nodes that may get traffic, sorted. A node may get traffic if it is Ready, is not being
  * deleted, and does not have the label `EXCLUDE_NODE`, whatever its value.
  *
- * @lab 4.9 Choose the nodes that get traffic
+ * @written 4.9 Choose the nodes that get traffic
  */
 export function ingressAddresses(nodes: readonly Stored<Node>[]): string[] {
-  throw new NotImplemented(
-    '4.9',
-    'ingressAddresses',
-    'Choose the nodes that get traffic',
-    'labs/04-controllers/src/cloud/load-balancer.ts',
+  const taking = nodes.filter(
+    ({ metadata, status }) =>
+      metadata.deletionTimestamp === undefined &&
+      metadata.labels?.[EXCLUDE_NODE] === undefined &&
+      status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True'),
   )
+  const addresses = taking.flatMap(({ status }) => status?.addresses ?? [])
+  return addresses
+    .filter(({ type }) => type === 'InternalIP')
+    .map(({ address }) => address)
+    .sort()
 }
 
 /**
- * Writes into the status of a Service where its load balancer is: an entry `{ ip, ipMode: 'VIP' }` in the ingress for
- * each of the `ingressAddresses`. Services of other types have none. Without entries, `loadBalancer` is `{}`. A Service
- * with a `loadBalancerClass` belongs to another controller: leave it alone, and also one that is being deleted.
+ * Keeps `status.loadBalancer.ingress` true. For a Service of type LoadBalancer, it has `{ ip, ipMode: 'VIP' }` for each
+ * of the `ingressAddresses`. A Service with a `loadBalancerClass` belongs to another controller, and one that is being
+ * deleted is left alone, too.
  *
- * `kubectl describe` shows what happens: around the update with the first addresses there are two notes, `ensuring` and
- * `ensured`, and around the update that removes the last ones, `deleting` and `deleted`.
+ * - You are not told what has changed: a node, the type of the Service, or nothing at all.
+ * - Each write causes an event, and so another call.
+ * - Other controllers write other fields of the status. An update replaces the whole status.
+ *
+ * A status is written with `{ do: 'update', resource: 'services', subresource: 'status', object }`. Around the update
+ * that gives a Service its first addresses, there are the `note`s `ensuring` and `ensured`. Around the one that removes
+ * the last, there are `deleting` and `deleted`.
  *
  * @lab 4.9 Set the addresses of a Service
  */

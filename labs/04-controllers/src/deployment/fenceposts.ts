@@ -15,7 +15,6 @@ export interface Fenceposts {
 /**
  * Both limits as numbers of pods. A percentage refers to `replicas`. `maxSurge` is rounded up and `maxUnavailable`
  * down, so rounding never reduces availability. If both are 0, no step would be possible; then `maxUnavailable` is 1.
- * Floating point must not change the answer: 7 % of 100 is 7, although `0.07 * 100 > 7`.
  *
  * @param maxSurge a number, or a percentage such as "25%"
  *

@@ -3,9 +3,9 @@
  *
  * Source: kubernetes `pkg/controller/deployment/sync.go` (cleanupDeployment).
  */
-import { NotImplemented } from '#kit/contracts/not-implemented.ts'
 import type { ReplicaSet, Stored } from '#kit/api/objects.ts'
-import type { Rollout } from './rollout.ts'
+import { revisionOf } from './revisions.ts'
+import { type Rollout, replicasOf } from './rollout.ts'
 
 /**
  * The old ReplicaSets to delete: those with the lowest revisions, so that `revisionHistoryLimit` (default 10) are left.
@@ -17,13 +17,18 @@ import type { Rollout } from './rollout.ts'
  *
  *   limit 1; revisions 2, 3 and 4; revision 2 still has a pod   → only 3 is deleted; 2 and 4 stay for now
  *
- * @lab 4.5 Delete old revisions
+ * @written 4.5 Delete old revisions
  */
 export function obsoleteReplicaSets({ deployment, oldReplicaSets }: Rollout): readonly Stored<ReplicaSet>[] {
-  throw new NotImplemented(
-    '4.5',
-    'obsoleteReplicaSets',
-    'Delete old revisions',
-    'labs/04-controllers/src/deployment/history.ts',
-  )
+  const limit = deployment.spec?.revisionHistoryLimit ?? 10
+  const kept = oldReplicaSets.filter(({ metadata }) => metadata.deletionTimestamp === undefined)
+  const byRevision = [...kept].sort((one, other) => revisionOf(one) - revisionOf(other))
+  return byRevision
+    .slice(0, Math.max(0, kept.length - limit))
+    .filter(
+      (old) =>
+        replicasOf(old) === 0 &&
+        (old.status?.replicas ?? 0) === 0 &&
+        (old.metadata.generation ?? 0) <= (old.status?.observedGeneration ?? 0),
+    )
 }

@@ -12,12 +12,14 @@ import type { Pod, Stored } from '#kit/api/objects.ts'
 import type { Rollout, RolloutStep } from './rollout.ts'
 
 /**
- * The next step of the rollout:
+ * All that can safely be done now, on the way to this end: the old ReplicaSets want no pods, and the new one has the
+ * size of the Deployment. The new one is neither created nor scaled while an old pod runs, or may yet be created.
+ * `scaleTo` names only sizes that change.
  *
- * 1. If old ReplicaSets want pods, scale them to 0.
- * 2. If old pods still run, wait: an empty step. A terminating pod still runs; a finished one (`isFinished`) does not.
- * 3. Create the new ReplicaSet with the wanted size, or scale it to that size. If it has that size, there is nothing to
- *    do: an empty step.
+ * You are called again after each change, and remember nothing. A ReplicaSet needs time to follow its spec. A pod that
+ * is being deleted may run for minutes, and one that has ended (`isFinished`) may stay forever.
+ *
+ * Example: the old ReplicaSet wants 3 pods, and has none at the moment. It is too early for the new one.
  *
  * @param pods the pods of all ReplicaSets of the Deployment, old and new
  *

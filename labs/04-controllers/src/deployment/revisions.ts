@@ -4,7 +4,6 @@
  *
  * Source: kubernetes `pkg/controller/deployment/util/deployment_util.go` (SetNewReplicaSetAnnotations, MaxRevision).
  */
-import { NotImplemented } from '#kit/contracts/not-implemented.ts'
 import type { Deployment, ReplicaSet, Stored } from '#kit/api/objects.ts'
 import { maxSurge } from './fenceposts.ts'
 import { replicasOf } from './rollout.ts'
@@ -49,19 +48,22 @@ export function exactRevisionOf(object: { metadata?: { annotations?: Record<stri
  *   its revision is 1, the highest old one is 2   → revision 3, history "1"
  *   its revision is 3 and its history "1", the highest old one is 4   → revision 5, history "1,3"
  *
- * @lab 4.4 Number the revisions
+ * @written 4.4 Number the revisions
  */
 export function revisionAnnotations(
   deployment: Deployment,
   newReplicaSet: Stored<ReplicaSet> | undefined,
   oldReplicaSets: readonly Stored<ReplicaSet>[],
 ): Record<string, string> {
-  throw new NotImplemented(
-    '4.4',
-    'revisionAnnotations',
-    'Number the revisions',
-    'labs/04-controllers/src/deployment/revisions.ts',
-  )
+  const inherited = Object.entries(deployment.metadata?.annotations ?? {}).filter(([key]) => !NOT_INHERITED.has(key))
+  const annotations = { ...newReplicaSet?.metadata.annotations, ...Object.fromEntries(inherited) }
+  const before = newReplicaSet ? exactRevisionOf(newReplicaSet) : 0n
+  const highest = oldReplicaSets.map(exactRevisionOf).reduce((max, one) => (one > max ? one : max), 0n)
+  const next = highest + 1n
+  if (before >= next) return annotations
+  const history = annotations[REVISION_HISTORY]
+  if (before > 0) annotations[REVISION_HISTORY] = history ? `${history},${before}` : String(before)
+  return { ...annotations, [REVISION]: String(next) }
 }
 
 /**

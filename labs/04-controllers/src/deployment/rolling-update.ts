@@ -2,7 +2,7 @@
  * The strategy RollingUpdate: start a few new pods, stop a few old ones, and repeat.
  *
  * Guarantees: the ReplicaSets together never ask for more than `replicas + maxSurge` pods. No available pod is stopped
- * if fewer than `replicas - maxUnavailable` would be left. Pods that are not available are stopped first.
+ * if fewer than `replicas - maxUnavailable` would be left.
  *
  * Source: kubernetes `pkg/controller/deployment/rolling.go`, `util/deployment_util.go` (NewRSNewReplicas).
  */
@@ -19,9 +19,11 @@ export function rollingUpdateStep(rollout: Rollout): RolloutStep {
 }
 
 /**
- * The size that the new ReplicaSet may have now. It grows towards `replicas`, as far as all ReplicaSets together ask
- * for at most `replicas + maxSurge`. It never gets more than `replicas`. If there is no new ReplicaSet yet: the size
- * with which to create it.
+ * The largest size that the new ReplicaSet may have now; if it does not exist yet, the size with which to create it. It
+ * never gets more than `replicas`, and it shrinks for no other reason. It must not grow so that all ReplicaSets
+ * together ask for more than `replicas + maxSurge`.
+ *
+ * Example: 4 replicas, `maxSurge` 1. The old ReplicaSet asks for 3 pods, of which none runs yet. The new one gets 2.
  *
  * @lab 4.5 Grow the new ReplicaSet
  */
@@ -35,17 +37,17 @@ export function newReplicaSetSize(rollout: Rollout): number {
 }
 
 /**
- * The new sizes of the old ReplicaSets that may shrink now, by name. The others are left out.
+ * The new sizes of the old ReplicaSets that may shrink now, by name. The others are left out. Shrink as far as the
+ * Deployment can still count on `replicas - maxUnavailable` pods.
  *
- * How many pods may be stopped? Assume the worst: the new pods that are not available yet will never be. Then
+ * - It counts on each pod that an old ReplicaSet asks for: that template has worked, so a broken pod may recover.
+ * - It counts on a new pod only when that is available (`status.availableReplicas`, which is missing if it is 0).
+ * - No available pod is stopped if a broken one could go in its place. Within one ReplicaSet, broken pods go first by
+ *   themselves. Where you still have a choice, the oldest ReplicaSet shrinks first.
+ * - A status lags behind its spec: it may count more available pods than the ReplicaSet still asks for.
  *
- *     budget = all replicas - (replicas - maxUnavailable) - new replicas that are not available
- *
- * "Replicas" are what the specs ask for (`replicasOf`, `totalReplicas`), because a status may be out of date. Only the
- * number of available pods is taken from the status.
- *
- * The budget is spent first on pods of old ReplicaSets that are not available, then on available ones; each time
- * starting with the oldest ReplicaSet.
+ * Example: 4 replicas, none may be unavailable, and 1 new pod is available. `old-1` has 2 available pods. `old-2` has 2
+ * pods, of which 1 is broken. The answer is `{ 'old-2': 1 }`.
  *
  * @lab 4.5 Shrink the old ReplicaSets
  */

@@ -30,9 +30,12 @@ export interface RolloutStep {
 }
 
 /**
- * The ReplicaSet that has the template of the Deployment, or undefined. The templates of ReplicaSets also have the
- * label `pod-template-hash`; this is no difference (`withoutHash`). The order of fields is no difference either. If
- * several ReplicaSets match, the oldest one counts (`oldestFirst`), so that the answer is always the same.
+ * The ReplicaSet that has the template of the Deployment, or undefined. After a wrong "undefined", the controller
+ * creates one more ReplicaSet, again and again.
+ *
+ * The controller has added the label `POD_TEMPLATE_HASH` to the template of each ReplicaSet, and the server returns
+ * fields in any order. Names prove nothing: an older controller may have used another hash. If several ReplicaSets
+ * match, the oldest one counts, in whatever order they are listed.
  *
  * @lab 4.4 Find the ReplicaSet with the current template
  */
@@ -50,9 +53,16 @@ export function findNewReplicaSet(
 
 /** Divides the ReplicaSets of a Deployment into new and old. Given. */
 export function rolloutOf(deployment: Stored<Deployment>, replicaSets: readonly Stored<ReplicaSet>[]): Rollout {
-  const newReplicaSet = findNewReplicaSet(deployment, replicaSets)
+  const found = findNewReplicaSet(withoutTemplateTime(deployment), replicaSets.map(withoutTemplateTime))
+  const newReplicaSet = replicaSets.find(({ metadata }) => metadata.uid === found?.metadata.uid)
   const oldReplicaSets = oldestFirst(replicaSets).filter(({ metadata }) => metadata.uid !== newReplicaSet?.metadata.uid)
   return { deployment, newReplicaSet, oldReplicaSets }
+}
+
+/** Some clients write `creationTimestamp: null` into a template, and others do not. That is no difference. Given. */
+function withoutTemplateTime<T extends Deployment | ReplicaSet>(object: T): T {
+  const { creationTimestamp: _never, ...metadata } = object.spec?.template?.metadata ?? {}
+  return { ...object, spec: { ...object.spec, template: { ...object.spec?.template, metadata } } }
 }
 
 /** The old ReplicaSets and the new one. Given. */

@@ -3,7 +3,6 @@
  *
  * Source: kubernetes `pkg/controller/deployment/sync.go` (calculateStatus), `progress.go` (syncRolloutStatus).
  */
-import { NotImplemented } from '#kit/contracts/not-implemented.ts'
 import { toTime } from '#controllers/given/times.ts'
 import type { Deployment, DeploymentCondition, DeploymentStatus, ReplicaSet, Stored } from '#kit/api/objects.ts'
 import { maxUnavailable } from './fenceposts.ts'
@@ -61,15 +60,34 @@ export function availability(deployment: Deployment, counts: DeploymentStatus): 
  *
  * @param counts from `countReplicas`; the last status is in `rollout.deployment`. Both leave out a 0
  *
- * @lab 4.5 Report the progress of a rollout
+ * @written 4.5 Report the progress of a rollout
  */
 export function progress(rollout: Rollout, counts: DeploymentStatus, nowMs: number): Verdict | undefined {
-  throw new NotImplemented(
-    '4.5',
-    'progress',
-    'Report the progress of a rollout',
-    'labs/04-controllers/src/deployment/status.ts',
-  )
+  const { deployment, newReplicaSet } = rollout
+  const { replicas = 0, updatedReplicas = 0, readyReplicas = 0, availableReplicas = 0 } = counts
+  const last = deployment.status ?? {}
+  const current = last.conditions?.find(({ type }) => type === 'Progressing')
+  const settled = current?.reason === 'NewReplicaSetAvailable'
+  if (settled && replicas === updatedReplicas) return undefined
+
+  const subject = newReplicaSet
+    ? `ReplicaSet "${newReplicaSet.metadata.name}"`
+    : `Deployment "${deployment.metadata.name}"`
+  const wanted = replicasOf(deployment)
+  if (replicas === wanted && updatedReplicas === wanted && availableReplicas === wanted) {
+    const message = `${subject} has successfully progressed.`
+    return { status: 'True', reason: 'NewReplicaSetAvailable', message }
+  }
+  const progressed =
+    updatedReplicas > (last.updatedReplicas ?? 0) ||
+    readyReplicas > (last.readyReplicas ?? 0) ||
+    availableReplicas > (last.availableReplicas ?? 0) ||
+    replicas - updatedReplicas < (last.replicas ?? 0) - (last.updatedReplicas ?? 0)
+  if (progressed) return { status: 'True', reason: 'ReplicaSetUpdated', message: `${subject} is progressing.` }
+
+  const deadlineMs = (deployment.spec?.progressDeadlineSeconds ?? 600) * 1000
+  if (!current || settled || Date.parse(current.lastUpdateTime ?? '') + deadlineMs >= nowMs) return undefined
+  return { status: 'False', reason: 'ProgressDeadlineExceeded', message: `${subject} has timed out progressing.` }
 }
 
 /**

@@ -21,13 +21,12 @@ const FNV_OFFSET = 0x811c9dc5
 const FNV_PRIME = 0x01000193
 
 /**
- * A name of 1 to 10 characters from `ALPHABET` for this template. What matters:
+ * A name of 1 to 10 characters from `ALPHABET` for this template.
  *
  * - Equal templates have equal names, in every process and after every restart, also if their fields are in another
- *   order (`canonicalJson`).
- * - Different templates have different names.
- * - `collisionCount` changes the name. It is raised if two templates happen to have the same name. 0 is the same as no
- *   count.
+ *   order.
+ * - Different templates have different names, with rare exceptions.
+ * - `collisionCount` changes the name. It is raised if two templates happen to have the same name.
  *
  * Which hash you use is up to you. FNV-1a is one of the simplest: start with `FNV_OFFSET`; for each byte of the text,
  * XOR it into the hash, then multiply by `FNV_PRIME`; keep 32 bits (`Math.imul` and `>>> 0` do that).

@@ -6,7 +6,7 @@
  */
 
 import { NotImplemented } from '#kit/contracts/not-implemented.ts'
-import { isFinished } from '#controllers/given/pods.ts'
+import { isFinished, isReady } from '#controllers/given/pods.ts'
 import type { Endpoint, EndpointPort, Pod, Service, ServicePort, Stored } from '#kit/api/objects.ts'
 import { matchesLabels } from '#kit/api/selectors.ts'
 
@@ -57,13 +57,17 @@ export function endpointPorts(service: Service, pod: Pod): EndpointPort[] {
  * - `ready`: the pod should get traffic, because it is serving and not terminating. For a Service with
  *   `publishNotReadyAddresses`, always true.
  *
- * @lab 4.7 Describe a pod as an endpoint
+ * @written 4.7 Describe a pod as an endpoint
  */
 export function podEndpoint(service: Service, pod: Stored<Pod>): Endpoint {
-  throw new NotImplemented(
-    '4.7',
-    'podEndpoint',
-    'Describe a pod as an endpoint',
-    'labs/04-controllers/src/endpoints/pod-endpoint.ts',
-  )
+  const serving = isReady(pod)
+  const terminating = pod.metadata.deletionTimestamp !== undefined
+  const ready = service.spec?.publishNotReadyAddresses === true || (serving && !terminating)
+  const { namespace, name, uid } = pod.metadata
+  return {
+    addresses: [pod.status?.podIP ?? ''],
+    conditions: { ready, serving, terminating },
+    ...(pod.spec?.nodeName && { nodeName: pod.spec.nodeName }),
+    targetRef: { kind: 'Pod', ...(namespace && { namespace }), name, uid },
+  }
 }

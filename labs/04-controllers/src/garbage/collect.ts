@@ -8,7 +8,7 @@
  * |---|---|---|
  * | Background | nothing: the owner is gone at once | its dependents are deleted after it |
  * | Foreground | deletionTimestamp, finalizer `foregroundDeletion` | its dependents are deleted, and then the owner |
- * | Orphan | deletionTimestamp, finalizer `orphan` | its dependents lose their reference to it and stay; then the owner is deleted |
+ * | Orphan | deletionTimestamp, finalizer `orphan` | the owner is deleted, and its dependents stay |
  *
  * Guarantee: an object is deleted only if none of its owners is left. Each deletion contains the uid of the object as a
  * precondition, so it never deletes another object with the same name.
@@ -49,12 +49,11 @@ export function reconcileGarbage(world: GarbageWorld): Decision {
 }
 
 /**
- * What to do with an object that is not being deleted. An owner counts only while it is `present`: one that is
- * `waiting` will be gone soon. An object that has lost all of its owners is deleted. If it has lost only some of them,
- * it stays, and one patch removes the references to these.
+ * What to do with an object that is not being deleted. It lives as long as one of its owners will, and an object that
+ * never had an owner lives forever. If it stays, one patch removes its references to the owners that are gone or going.
  *
- * An owner that is waiting wants everything below it to be gone first. So if the object has dependents itself, it must
- * wait for them in the same way: delete it in the Foreground. Otherwise, the Background is enough.
+ * An owner that is `waiting` must outlive everything below it, at any depth: a Deployment is gone only after the pods
+ * of its ReplicaSets. Delete in the Foreground only where that needs it, and otherwise in the Background.
  *
  * Given to use: `forgetOwners` and `deletion`, below.
  *
@@ -70,9 +69,9 @@ export function collect({ item, owners, dependents }: GarbageWorld): Action[] {
 }
 
 /**
- * What to do with an owner that waits for its dependents (finalizer `FOREGROUND`). The dependents are deleted one by
- * one when it is their turn (`collect`). The owner waits only for those whose reference to it has `blockOwnerDeletion:
- * true`. When none of these is left, take its finalizer away; then the server deletes it.
+ * What to do with an owner that waits for its dependents (finalizer `FOREGROUND`). The server deletes it as soon as it
+ * has no finalizer. That must not happen while a dependent exists whose reference to it has `blockOwnerDeletion: true`.
+ * The dependents are not your task: `collect` is called for each of them.
  *
  * Given to use: `removeFinalizer`, below.
  *
@@ -88,9 +87,9 @@ export function awaitDependents({ item, dependents }: GarbageWorld): Action[] {
 }
 
 /**
- * What to do with an owner whose dependents must stay (finalizer `ORPHAN`): remove the reference to it from each
- * dependent, then take its finalizer away. Think of the order: what would happen if this process was killed in the
- * middle?
+ * What to do with an owner whose dependents must stay (finalizer `ORPHAN`). Return all the actions at once. After them,
+ * the owner is gone, and `collect` has no reason to delete any dependent. They are carried out in order, and the
+ * process may be killed between any two.
  *
  * Given to use: `forgetOwners` and `removeFinalizer`, below.
  *

@@ -1,26 +1,35 @@
 /**
- * Heartbeats: the kubelet of each node renews a Lease every ten seconds. If neither the Lease nor the status of a node
- * has changed for longer than the grace period, the node counts as dead.
+ * Heartbeats: the kubelet of each node renews a Lease every ten seconds. A node whose kubelet is silent for longer than
+ * the grace period counts as dead.
  *
- * Guarantee: only changes count, measured with our own clock. The time that a kubelet writes is never compared with our
- * time, because the clock of its machine may be wrong.
+ * Guarantee: a wrong clock on a node does not make a living node look dead, or a dead node look alive.
  *
  * Source: kubernetes `pkg/controller/nodelifecycle/node_lifecycle_controller.go` (tryUpdateNodeHealth), KEP-589.
  */
 import { NotImplemented } from '#kit/contracts/not-implemented.ts'
+import { toTime } from '#controllers/given/times.ts'
 import type { Lease, Node, NodeCondition } from '#kit/api/objects.ts'
 
 export interface Heartbeat {
-  /** What was seen last. This text is only compared with the next one. */
+  /** Your own note for the next look, in any format. No other code reads it. */
   readonly seen: string
-  /** When this was first seen, by our own clock. */
+  /** The `nowMs` of the last look that found a sign of life. The grace period counts from this time. */
   readonly sinceMs: number
 }
 
 /**
- * The heartbeat after another look at the node. Two fields show that a kubelet is alive: `renewTime` of its Lease, and
- * `lastHeartbeatTime` of the node's condition Ready. If one of them is different from last time, or this is the first
- * look, the heartbeat is from now. Otherwise it stays as it was.
+ * What the controller knows about a kubelet after one more look at its node. `before` is the result of the previous
+ * look. A node that the controller sees for the first time gets the whole grace period.
+ *
+ * A living kubelet writes the time of its machine into two fields: `spec.renewTime` of its Lease, and
+ * `lastHeartbeatTime` of the node's condition Ready (`nodeCondition`). Each such write is a sign of life. Others write
+ * the rest of the node. The clock of the machine may be wrong by hours, and somebody may set it forward or back at any
+ * time.
+ *
+ * Either field may be missing. If one disappears, you may count that as a sign of life, or not.
+ *
+ * Example: the controller looks at 0, 5, 10 and 15 s. The kubelet renews its Lease at 7 s, and then dies. `sinceMs` is
+ * 0, 0, 10000 and 10000, whatever time the kubelet wrote.
  *
  * @lab 4.6 Notice heartbeats
  */
@@ -37,17 +46,10 @@ export function observeHeartbeat(
 const REPORTED_BY_KUBELET = ['Ready', 'MemoryPressure', 'DiskPressure', 'PIDPressure']
 
 /**
- * The conditions of a node whose last heartbeat is more than `graceMs` ago. Undefined if it is not, or if nothing would
- * change. Only the conditions in `REPORTED_BY_KUBELET` change:
+ * The conditions of a node whose last heartbeat is more than `graceMs` ago: those in `REPORTED_BY_KUBELET` become
+ * Unknown, and missing ones are added at the end. Undefined if the node is not silent, or if nothing would change.
  *
- * - One that exists and is not Unknown yet: status `Unknown`, reason `NodeStatusUnknown`, message `Kubelet stopped
- *   posting node status.`, and a `lastTransitionTime` of now. Its `lastHeartbeatTime` stays.
- * - One that does not exist is added at the end, with the reason `NodeStatusNeverUpdated` and the message `Kubelet
- *   never posted node status.` Its `lastHeartbeatTime` is the creation time of the node.
- *
- * Given to use: `toTime` (#controllers/given/times.ts).
- *
- * @lab 4.6 Set the conditions of a silent node to Unknown
+ * @written 4.6 Set the conditions of a silent node to Unknown
  */
 export function conditionsWhenSilent(
   node: Node,
@@ -55,12 +57,24 @@ export function conditionsWhenSilent(
   nowMs: number,
   graceMs: number,
 ): NodeCondition[] | undefined {
-  throw new NotImplemented(
-    '4.6',
-    'conditionsWhenSilent',
-    'Set the conditions of a silent node to Unknown',
-    'labs/04-controllers/src/nodes/heartbeat.ts',
+  if (nowMs - heartbeat.sinceMs <= graceMs) return undefined
+  const lastTransitionTime = toTime(nowMs)
+  const unknown = { status: 'Unknown', lastTransitionTime }
+  const current = node.status?.conditions ?? []
+  const kept = current.map((condition) =>
+    condition.status === 'Unknown' || !REPORTED_BY_KUBELET.includes(condition.type)
+      ? condition
+      : { ...condition, ...unknown, reason: 'NodeStatusUnknown', message: 'Kubelet stopped posting node status.' },
   )
+  const added = REPORTED_BY_KUBELET.filter((type) => !nodeCondition(node, type)).map((type) => ({
+    type,
+    ...unknown,
+    lastHeartbeatTime: node.metadata?.creationTimestamp ?? lastTransitionTime,
+    reason: 'NodeStatusNeverUpdated',
+    message: 'Kubelet never posted node status.',
+  }))
+  const changed = added.length > 0 || kept.some((condition, index) => condition !== current[index])
+  return changed ? [...kept, ...added] : undefined
 }
 
 /** The condition of this type, if the node has it. Given. */

@@ -4,7 +4,7 @@
  * Source: kubernetes `pkg/controller/controller_utils.go` (ActivePodsWithRanks).
  */
 
-import { NotImplemented } from '#kit/contracts/not-implemented.ts'
+import { isReady, readySinceMs } from '#controllers/given/pods.ts'
 import type { Pod, Stored } from '#kit/api/objects.ts'
 
 /** Annotation with a whole number, 0 by default. Pods with a lower cost are deleted first. KEP-2255. */
@@ -25,24 +25,32 @@ const PHASE_ORDER = ['Pending', 'Unknown', 'Running']
  * 7. has more container restarts,
  * 8. was created later.
  *
- * Given to use: the functions below, and `isReady` and `readySinceMs` (#controllers/given/pods.ts). Do not change
- * the order of `pods` itself.
- *
  * @param neighbours all pods of the same Deployment, so that a rollout leaves its pods on different nodes
  *
- * @lab 4.3 Rank pods for deletion
+ * @written 4.3 Rank pods for deletion
  */
 export function podsToDelete(
   pods: readonly Stored<Pod>[],
   count: number,
   neighbours: readonly Stored<Pod>[] = pods,
 ): Stored<Pod>[] {
-  throw new NotImplemented(
-    '4.3',
-    'podsToDelete',
-    'Rank pods for deletion',
-    'labs/04-controllers/src/replicaset/ranking.ts',
-  )
+  const onNode = new Map<string, number>()
+  for (const { spec } of neighbours) onNode.set(spec?.nodeName ?? '', (onNode.get(spec?.nodeName ?? '') ?? 0) + 1)
+
+  /** One number per rule; in each, the smaller goes first. */
+  const ranks = (pod: Stored<Pod>): number[] => [
+    pod.spec?.nodeName ? 1 : 0,
+    PHASE_ORDER.indexOf(pod.status?.phase ?? 'Pending'),
+    isReady(pod) ? 1 : 0,
+    deletionCost(pod),
+    -(onNode.get(pod.spec?.nodeName ?? '') ?? 0),
+    -(readySinceMs(pod) ?? 0),
+    -mostRestarts(pod),
+    -Date.parse(pod.metadata.creationTimestamp),
+  ]
+  const ranked = pods.map((pod) => ({ pod, ranks: ranks(pod) }))
+  ranked.sort((one, other) => firstDifference(one.ranks, other.ranks))
+  return ranked.slice(0, count).map(({ pod }) => pod)
 }
 
 /** As upstream, everything that is not a whole number counts as 0. */

@@ -2,9 +2,8 @@
  * Keeps as many pods running as a ReplicaSet or ReplicationController asks for. The two differ only in their selectors,
  * so one function serves both.
  *
- * Guarantees: pods are claimed before they are counted. Finished and terminating pods do not count. One decision
- * creates or deletes pods, never both, at most 500, and creations come in slow-start batches. If nothing has to change,
- * the decision is empty.
+ * Guarantees: no pod is created or deleted by mistake, although the controller's copy of the cluster lags. If nothing has
+ * to change, the decision is empty.
  *
  * Source: kubernetes `pkg/controller/replicaset/replica_set.go` (syncReplicaSet, manageReplicas).
  */
@@ -26,24 +25,25 @@ export interface ReplicaSetWorld {
   readonly pods: readonly Stored<Pod>[]
   /** Active pods of all ReplicaSets of the same Deployment, if there is one. For `podsToDelete`. */
   readonly neighbours?: readonly Stored<Pod>[]
-  /** False if the copy does not yet show the owner's last creations and deletions. Then pods must not be counted. */
+  /** False if the copy does not yet show the owner's last creations and deletions. */
   readonly expectationsMet: boolean
   readonly nowMs: number
 }
 
 /**
- * What to write so that the owner has as many pods as its spec says. In this order:
+ * What to write so that the owner has `spec.replicas` pods (1 if that is missing), and so that its status tells the
+ * truth about them. A pod that has ended, or is being deleted, is no replica.
  *
- * 1. the patches that adopt and release pods (`claimPatches`),
- * 2. creations or deletions (none if `expectationsMet` is false or the owner is being deleted),
- * 3. the status, if it must change (`statusUpdate` returns undefined if not).
+ * - The namespace has other pods, too. An orphan that the owner can adopt is as good as a new pod.
+ * - `pods` may lack the owner's last writes. Then leave out what would do harm if it were done twice, and only that.
+ * - An owner that is being deleted neither creates nor deletes pods. Others create or delete at most `MAX_AT_ONCE`.
+ * - A pod becomes *available* by being ready for some time, and no event tells you. Ask to be called again.
  *
- * Only active pods count, and only those that the owner has claimed. Without `spec.replicas`, the owner wants 1 pod. At
- * most `MAX_AT_ONCE` pods are created or deleted at once.
+ * Changes of ownership come first in the actions, and the status comes last.
  *
- * Given to use: `isActive` (#controllers/given/pods.ts); `claimPatches` (../claims.ts); `podSelector`, `createPods` and
- * `deletePods` below; `statusUpdate` and `nextAvailableMs`, which gives `requeueAfterMs`
- * (#controllers/given/replicaset/status.ts). `claim` and `podsToDelete` (./ranking.ts) are yours.
+ * Given to use: `isActive` (#controllers/given/pods.ts); `claimPatches` (../claims.ts), beside your `claim`;
+ * `podsToDelete` (./ranking.ts); `podSelector`, `createPods` and `deletePods` below; `statusUpdate` and
+ * `nextAvailableMs` (#controllers/given/replicaset/status.ts).
  *
  * @lab 4.3 Compare wanted and actual pods
  */

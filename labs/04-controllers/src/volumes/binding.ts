@@ -16,8 +16,8 @@ type Volume = Stored<PersistentVolume>
 type Claim = Stored<PersistentVolumeClaim>
 
 /**
- * Whether the `claimRef` of the volume names this claim: the same namespace, name and uid. An administrator who reserves a
- * volume for a claim does not know the uid, so the reference may be without one.
+ * Whether the `claimRef` of the volume means this claim. A claim may be deleted, and a new one may get its name: that
+ * one must not get the data. An administrator who reserves a volume in advance writes only the namespace and the name.
  *
  * @lab 4.17 Recognize the claim of a volume
  */

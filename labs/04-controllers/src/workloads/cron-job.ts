@@ -37,11 +37,12 @@ export function nextTime(fields: CronFields, afterMs: number): number | undefine
 }
 
 /**
- * The last time of the schedule that is later than `sinceMs` and not later than `nowMs`. If `deadlineSeconds` is given, a
- * time that is longer ago does not count any more; one that is exactly that old does. Undefined: nothing is due.
+ * The last time of the schedule that is later than `sinceMs` and not later than `nowMs`. If `deadlineSeconds` is given,
+ * a time that is longer ago does not count any more; one that is exactly that old may count, or not. Undefined: nothing
+ * is due.
  *
- * After a long pause, there may be a million missed times. So look at the last hour first, and if there is nothing, at the
- * last day, and so on, until `sinceMs`.
+ * After a pause of three years, there may be a million missed times, or only three. Both must be quick: do not visit
+ * them all.
  *
  * @lab 4.12 Find the time that was due last
  */

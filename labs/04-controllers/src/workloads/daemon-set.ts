@@ -2,8 +2,7 @@
  * A DaemonSet runs one pod on each node that fits: a log collector, for example, or the network of the node. Nobody says
  * how many pods there should be. The number follows from the nodes.
  *
- * Guarantee: a node gets its pod when it joins the cluster, and loses it when it no longer fits. A taint with the effect
- * NoSchedule keeps new pods away, but does not stop a pod that is running.
+ * Guarantee: a node gets its pod when it joins the cluster, and loses it when it no longer fits.
  *
  * Source: kubernetes `pkg/controller/daemon/daemon_controller.go` (NodeShouldRunDaemonPod, podsShouldBeOnNode).
  */
@@ -18,16 +17,13 @@ export interface NodeFit {
 }
 
 /**
- * Whether the pods of a DaemonSet fit on a node.
+ * Whether the pods of a DaemonSet fit on a node. They belong only on nodes that match their node selector and node
+ * affinity. Taints that they do not tolerate mean what they mean for all pods: `NoSchedule` keeps new pods away,
+ * `NoExecute` also evicts, and `PreferNoSchedule` is only advice.
  *
- * - If the node does not match the node selector and the node affinity of the pods, neither is allowed.
- * - A `NoSchedule` taint that the pods do not tolerate: no pod may start.
- * - A `NoExecute` taint that they do not tolerate: no pod may start, and none may stay.
- * - Other taints do not matter.
- *
- * Given to use: `matchesNode` and `daemonTolerations` (#controllers/given/daemon-set/pods.ts). These tolerations
- * include some that each pod of a DaemonSet has, for instance for a node that `kubectl cordon` has marked: drained
- * nodes need their network, too. `tolerates(toleration, taint)` in ../nodes/eviction.ts is yours, from step 4.6.
+ * Given to use: `matchesNode` and `daemonTolerations` (#controllers/given/daemon-set/pods.ts), and `tolerates`
+ * (../nodes/eviction.ts). These tolerations include some that each pod of a DaemonSet has: drained nodes need their
+ * network, too.
  *
  * @lab 4.13 Decide whether a node fits
  */
@@ -47,16 +43,18 @@ export interface DaemonPlan {
 }
 
 /**
- * Compares the nodes with the pods of the DaemonSet. For each node:
+ * What to create and delete now, so that in the end each node has one working pod, as far as `fitsNode` allows, and
+ * there are no others. You are called again after each change.
  *
- * - A pod may start, and the node has no pod: create one. Every pod counts, also one that is not running yet, that has
- *   ended, or that is being deleted: its successor comes when it is gone.
- * - Pods may stay: delete those that have ended (`isFinished`). Of the others, only one stays: the oldest of those that are
- *   not being deleted.
- * - Pods may not stay: delete all.
+ * - A node never gets a pod while it has another one, in whatever state. A new pod has no `spec.nodeName` until the
+ *   scheduler has confirmed it, but `nodeOfPod` knows its node.
+ * - A pod that has ended (`isFinished`) never works again, and neither does one that is being deleted.
+ * - If a node has several pods that could stay, the oldest one does.
+ * - Nodes are deleted at any time. Pods that were bound to them are not your task, but nobody else removes a pod that
+ *   still waits for such a node.
+ * - No pod is deleted twice.
  *
- * A pod that waits for a node which does not exist any more (`nodeOfPod` names it, but the pod has no `spec.nodeName` yet)
- * is deleted, too. A pod that is being deleted already is never deleted again.
+ * Example: the only pod of a node has failed. This plan deletes it, and a later plan creates its successor.
  *
  * @lab 4.13 Compare nodes and pods
  */

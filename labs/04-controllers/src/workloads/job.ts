@@ -1,13 +1,8 @@
 /**
- * A Job runs pods until enough of them have succeeded. Other controllers compare two numbers again and again; a Job must
- * also remember, because its finished pods may be deleted at any time.
+ * A Job runs pods until enough of them have succeeded. Other controllers compare two numbers again and again; a Job
+ * must also remember, because its finished pods may be deleted at any time.
  *
- * Guarantee: each finished pod is counted exactly once, even if the controller or the pod disappears in the middle. For
- * that, each pod of a Job has the finalizer `batch.kubernetes.io/job-tracking`, and counting has three writes:
- *
- * 1. The uid of the finished pod is written into `status.uncountedTerminatedPods`.
- * 2. The finalizer is removed. From now on the pod can disappear.
- * 3. The uid is removed from the list, and in the same write the number in the status grows by one.
+ * Guarantee: each finished pod is counted exactly once, even if the controller or the pod disappears in the middle.
  *
  * Source: kubernetes `pkg/controller/job/job_controller.go` (trackJobStatusAndRemoveFinalizers, manageJob), KEP-2307.
  */
@@ -16,21 +11,27 @@ import type { Job, Pod, Stored } from '#kit/api/objects.ts'
 
 /** The finished pods of a Job. */
 export interface FinishedPods {
-  /** Counted: these numbers go into `status.succeeded` and `status.failed`. */
+  /** These numbers go into `status.succeeded` and `status.failed`. They never shrink. */
   readonly succeeded: number
   readonly failed: number
-  /** The uids of finished pods that still have the finalizer: they go into `status.uncountedTerminatedPods`. */
+  /** The uids of finished pods that are not in the numbers yet. They go into `status.uncountedTerminatedPods`. */
   readonly uncounted: { readonly succeeded: readonly string[]; readonly failed: readonly string[] }
 }
 
 /**
- * Counts the finished pods. Do the same for those that have succeeded and for those that have failed:
+ * The finished pods for the Job's next status. Each pod that has finished counts exactly once: in a number or in a
+ * list, never in both. That must hold at every later look, too. A Job may have 100,000 pods, so a uid leaves its list
+ * at the first look at which that is safe.
  *
- * - A uid in `status.uncountedTerminatedPods` whose pod still has the finalizer stays in the list.
- * - A uid in this list whose pod has lost the finalizer, or is gone, leaves the list and is added to the number.
- * - A finished pod with the finalizer that is in neither of the two lists yet is added to the list.
+ * The caller writes your result into the status. Afterwards it removes the finalizer from the pods in your lists, with
+ * one write for each pod. Expect all of this:
  *
- * All other pods change nothing: those without the finalizer are in the numbers already.
+ * - The controller crashes between two writes. The next one knows only `job` and `pods`.
+ * - Each pod begins with the finalizer. A pod without it may disappear at once, or stay for days.
+ * - A pod that `hasFailed` at one look `hasSucceeded` at the next, or the reverse. What reached the status counts.
+ *
+ * Example: the status says `succeeded: 4`, and now a fifth pod succeeds. From this look on, `succeeded` plus the length
+ * of `uncounted.succeeded` is 5. In the end, `succeeded` is 5 and the list is empty.
  *
  * Given to use: `isTracked` (the pod has the finalizer), `hasSucceeded` and `hasFailed`, all in
  * #controllers/given/job/pods.ts.
@@ -47,10 +48,14 @@ export function countFinished(job: Job, pods: readonly Stored<Pod>[]): FinishedP
 }
 
 /**
- * How many pods should be active now. With `completions`, `parallelism` pods run at a time, but none for which there is no
- * success left to reach. Without `completions`, the pods share a queue of work, and the first success says that the queue is
- * empty: nothing starts any more, and the active pods finish what they have. A missing `parallelism` is 1. A Job with
- * `suspend` wants no pods at all.
+ * How many pods should be active now. The caller creates or deletes pods to reach this number. A Job runs `parallelism`
+ * pods at a time (1 if it is missing), unless that would waste work. There are two kinds of Jobs:
+ *
+ * - With `completions`, the Job needs that many successes. Even if all active pods succeed, it must not get more.
+ * - Without `completions`, the pods share a queue of work, and a pod succeeds when it finds the queue empty. From then
+ *   on, a new pod would find nothing to do, and a deleted pod would lose the item that it works on.
+ *
+ * A Job with `suspend` wants no pods at all, whatever work is lost.
  *
  * @param active pods that are active now: neither finished nor being deleted
  * @param succeeded pods that have succeeded, counted or not
@@ -81,13 +86,14 @@ export type JobVerdict = 'Complete' | 'BackoffLimitExceeded' | 'DeadlineExceeded
  * with `suspend` has no deadline. It is complete when `completions` pods have succeeded (1 if it is missing) and no pod works
  * any more. Failures are checked first, in this order.
  *
- * @lab 4.11 Decide whether the Job has ended
+ * @written 4.11 Decide whether the Job has ended
  */
 export function jobVerdict(job: Job, counts: JobCounts, nowMs: number): JobVerdict | undefined {
-  throw new NotImplemented(
-    '4.11',
-    'jobVerdict',
-    'Decide whether the Job has ended',
-    'labs/04-controllers/src/workloads/job.ts',
-  )
+  const { backoffLimit = 6, activeDeadlineSeconds, completions = 1, suspend } = job.spec ?? {}
+  if (counts.failed > backoffLimit) return 'BackoffLimitExceeded'
+  const startTime = job.status?.startTime
+  if (!suspend && startTime && activeDeadlineSeconds !== undefined) {
+    if (nowMs - Date.parse(startTime) >= activeDeadlineSeconds * 1000) return 'DeadlineExceeded'
+  }
+  return counts.active === 0 && counts.succeeded >= completions ? 'Complete' : undefined
 }

@@ -11,11 +11,13 @@ import type { Member, PodVersion } from '#controllers/given/pod-versions.ts'
 import type { Pod, StatefulSet, Stored } from '#kit/api/objects.ts'
 
 /**
- * The old pods of a DaemonSet to delete now.
+ * The old pods of a DaemonSet to delete now: as many as possible, and each only once.
  *
- * - Old pods that are not available: all of them, because nobody loses anything.
- * - Old pods that are available: as many as may be missing (`maxUnavailable`), less those that are missing already. These
- *   are the pods that are being deleted, and the updated pods that are not available yet.
+ * The update may leave at most `maxUnavailable` nodes without a working pod. That includes the nodes on which it is
+ * still at work from earlier calls. A pod that is being deleted counts as such a node, whoever has deleted it. An old
+ * pod that is simply broken is not the fault of the update, and nobody would miss it.
+ *
+ * Example: 1 may be unavailable. Of three old pods, two are broken. All three are deleted.
  *
  * @param pods all pods of the DaemonSet, also those that are being deleted
  *
@@ -31,16 +33,16 @@ export function daemonPodsToReplace(pods: readonly PodVersion[], maxUnavailable:
 }
 
 /**
- * The pod of a StatefulSet to delete now, so that the update goes on; undefined if there is nothing to do, or to wait for.
+ * The old pod of a StatefulSet to delete now; undefined if there is none, or if it is too early. `members` are in any
+ * order.
  *
- * Go through the pods from the highest ordinal to the lowest, and stop at the first one that is
+ * A bad version must break at most one pod. So a pod is replaced only when each pod with a higher ordinal has proved
+ * the new version: it is updated, available, and not being deleted. The state of lower pods does not matter. No pod is
+ * deleted twice.
  *
- * - being deleted, or updated but not available yet: wait for it,
- * - old: this is the one.
- *
- * With `rollingUpdate.partition`, only pods are updated whose ordinal is at least `partition` above the first one
- * (`spec.ordinals.start`, usually 0). So a user can try a new version on `db-2` alone. With the update strategy `OnDelete`,
- * users delete the pods themselves.
+ * Rules of the API, in `spec.updateStrategy`: with `rollingUpdate.partition`, only pods are updated whose ordinal is at
+ * least `partition` above the first one (`spec.ordinals.start`, usually 0). So a user can try a new version on `db-2`
+ * alone. With the type `OnDelete`, users delete the pods themselves.
  *
  * @lab 4.15 Choose the next pod of a StatefulSet to replace
  */

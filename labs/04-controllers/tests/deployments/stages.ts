@@ -23,7 +23,7 @@ function replicaSetScenes(scene: DefineScene): Scene[] {
   return [
     scene('a Deployment gets a ReplicaSet', SOURCE, {
       scenario: 'The Deployment web wants 3 pods. Later, a user scales it to 4, to 2, and then to 0.',
-      rule: 'A Deployment owns a ReplicaSet with its template, and passes the number of pods on.',
+      rule: 'A Deployment owns one ReplicaSet with its template, which wants as many pods as the Deployment, also if that is 0.',
       async play(world) {
         await world.startWithWeb()
         for (const replicas of [4, 2, 0]) {
@@ -34,7 +34,7 @@ function replicaSetScenes(scene: DefineScene): Scene[] {
     }),
     scene('one Deployment that fails does not stop the others', SOURCE, {
       scenario: 'There is a Deployment web in three namespaces. For a while, one of them refuses new ReplicaSets.',
-      rule: 'Each Deployment has ReplicaSets of its own. One that fails is tried again.',
+      rule: 'A Deployment whose ReplicaSet is refused does not stop the others, and gets its ReplicaSet when the refusals end.',
       async play(world) {
         const keys = ['blog/web', 'web', 'shop/web']
         for (const key of keys) world.addDeployment(key, 2)
@@ -47,7 +47,7 @@ function replicaSetScenes(scene: DefineScene): Scene[] {
     }),
     scene('ReplicaSets go with their Deployment', SOURCE, {
       scenario: 'A user deletes the Deployment web, and creates a new one with this name. A ReplicaSet has no owner.',
-      rule: 'Delete a ReplicaSet if its owner is a Deployment, and no Deployment has that uid. Leave others alone.',
+      rule: 'The ReplicaSets of a deleted Deployment are deleted, also if a new one has its name. A ReplicaSet without an owner stays.',
       async play(world) {
         world.create<ReplicaSet>(resources.replicaSets, 'by-hand', { spec: { replicas: 1, selector: {} } })
         await world.startWithWeb()
@@ -111,7 +111,7 @@ function rollingScenes(scene: DefineScene): Scene[] {
     }),
     scene('a broken version takes no ready pod away', SOURCE, {
       scenario: 'web gets three images in a row whose pods never become ready. Then the user goes back to web:1.',
-      rule: 'Only ready pods can replace old ones. Pods of an old template that are not ready can go at once.',
+      rule: 'As many ready pods remain as the Deployment wants, and old pods that are not ready do not block the next template.',
       async play(world, judge) {
         world.limits = ['no gap']
         await world.startWithWeb()
@@ -130,7 +130,7 @@ function rollingScenes(scene: DefineScene): Scene[] {
     }),
     scene('the template changes in the middle of an update', SOURCE, {
       scenario: 'While web:2 rolls out, the user sets a broken image, and then web:3.',
-      rule: 'There can be several old ReplicaSets. Both limits hold for all of them together.',
+      rule: 'However many old ReplicaSets there are, as many ready pods remain as the Deployment wants, and all ReplicaSets together want at most one pod more.',
       async play(world, judge) {
         await world.startWithWeb()
         world.setImage('web:2')
@@ -151,7 +151,7 @@ function lastScenes(scene: DefineScene): Scene[] {
   return [
     scene('the status tells that an update is stuck', SOURCE, {
       scenario: 'web gets an image whose pods never become ready. Later, the user goes back to web:1, and on to web:2.',
-      rule: 'The status counts all pods, those of the current template, and the ready ones. At rest, write nothing.',
+      rule: 'In the status, replicas counts the pods of all ReplicaSets, updatedReplicas those of the current one, and readyReplicas and availableReplicas the ready ones of all. At rest, nothing is written.',
       async play(world, judge) {
         await world.startWithWeb()
         world.setImage(BROKEN)
@@ -170,7 +170,7 @@ function lastScenes(scene: DefineScene): Scene[] {
       scenario:
         'Events of ReplicaSets are 10 seconds late. When web:1 has lost a pod, ' +
         'updates are refused for a moment, and the user goes back to web:1.',
-      rule: 'A cache may still count pods that you have given up. Ask the API server before you give up more.',
+      rule: 'As many ready pods remain as the Deployment wants, also while your cache still counts pods that you have given up.',
       async play(world, judge) {
         await world.startWithWeb()
         const { name } = world.setsOf(world.deployment())[0]!.metadata
@@ -187,7 +187,7 @@ function lastScenes(scene: DefineScene): Scene[] {
     }),
     scene('a rollback before the status has followed', SOURCE, {
       scenario: 'In the moment in which you scale down the ReplicaSet for web:1, the user goes back to web:1.',
-      rule: 'Just after a scale-down, the status still counts pods that will go. They cannot replace other pods.',
+      rule: 'As many ready pods remain as the Deployment wants, also while a status still counts pods that its ReplicaSet no longer wants.',
       async play(world) {
         await world.startWithWeb()
         const { name } = world.setsOf(world.deployment())[0]!.metadata
@@ -200,7 +200,7 @@ function lastScenes(scene: DefineScene): Scene[] {
     }),
     scene('a new ReplicaSet with an old name stays', SOURCE, {
       scenario: 'Events of ReplicaSets are 10 seconds late. A user deletes the Deployment web, and creates it again.',
-      rule: 'A ReplicaSet stays while its owner exists. Delete the old one by its uid: the new one may have its name.',
+      rule: 'A ReplicaSet stays while its owner exists, also if a ReplicaSet that had to go had the same name.',
       async play(world, judge) {
         await world.startWithWeb()
         world.lag(resources.replicaSets, 10_000)
@@ -234,7 +234,7 @@ function lastScenes(scene: DefineScene): Scene[] {
       scenario:
         'Events of Deployments are 10 seconds late. A user restores the Deployment web from a backup, together with ' +
         'the ReplicaSet of an old template.',
-      rule: 'An owner that the cache lacks may just be new. Ask the API server before you delete its ReplicaSet.',
+      rule: 'A ReplicaSet stays while its owner exists, also if your cache does not show that owner yet.',
       async play(world, judge) {
         world.start()
         await judge.run(2_000)
@@ -250,7 +250,7 @@ function lastScenes(scene: DefineScene): Scene[] {
     scene('updates with crashes and a bad network', SOURCE, {
       scenario:
         'The image changes at random. Messages are late or lost, and your controller is killed after some writes.',
-      rule: 'Both limits always hold. When the faults are over, the last template rolls out.',
+      rule: 'A ready pod is given up only if as many remain as the Deployment wants, and the ReplicaSets want at most one pod more. When the faults are over, the last template rolls out.',
       seeds: 4,
       async play(world, judge) {
         const { random } = world

@@ -1,0 +1,35 @@
+/** Edges at which the tests of a step accept two answers. The solution gives that of Kubernetes. */
+import { expect, it } from 'vitest'
+import { resolveFenceposts } from '#controllers/deployment/fenceposts.ts'
+import { obsoleteReplicaSets } from '#controllers/deployment/history.ts'
+import { proposedReplicas } from '#controllers/workloads/autoscaler.ts'
+import { latestDue } from '#controllers/workloads/cron-job.ts'
+import type { Deployment, ReplicaSet, Stored } from '#kit/api/objects.ts'
+import { type CronFields, parseSchedule } from '#kit/cron/schedule.ts'
+
+it('drops a time that is exactly at the deadline (mostRecentScheduleTime)', () => {
+  const { fields } = parseSchedule('0 * * * *', 'UTC') as { fields: CronFields }
+  const msOf = (time: string) => Date.parse(`2026-01-01T${time}Z`)
+  expect(latestDue(fields, msOf('05:00'), msOf('06:10'), 600)).toBeUndefined()
+})
+
+it('compares the ratio with the tolerance in floating point (GetResourceReplicas)', () => {
+  const tenPodsAt = (usage: number) => Array.from({ length: 10 }, () => ({ request: 100, usage }))
+  expect(proposedReplicas(10, tenPodsAt(55), 50)).toBe(11)
+  expect(proposedReplicas(10, tenPodsAt(45), 50)).toBe(10)
+})
+
+it('does not round a percentage that is a whole number of pods (GetScaledValueFromIntOrPercent)', () => {
+  expect(resolveFenceposts('7%', '29%', 100)).toEqual({ maxSurge: 7, maxUnavailable: 29 })
+})
+
+it('does not count a ReplicaSet that is being deleted for the history limit (cleanupDeployment)', () => {
+  const revision = (number: number, deletionTimestamp?: string) =>
+    ({
+      metadata: { annotations: { 'deployment.kubernetes.io/revision': String(number) }, deletionTimestamp },
+      spec: { replicas: 0 },
+    }) as unknown as Stored<ReplicaSet>
+  const deployment = { spec: { revisionHistoryLimit: 1 } } as Stored<Deployment>
+  const oldReplicaSets = [revision(1), revision(2), revision(3, '2026-01-01T00:00:00Z')]
+  expect(obsoleteReplicaSets({ deployment, oldReplicaSets })).toEqual([revision(1)])
+})
