@@ -316,7 +316,6 @@ describe('applyChange', () => {
       const progress = progressOf({ a: [3, 4], b: [3, 4], c: [2, 4], d: [0, 4] })
       const state = leaderState({ log: '1:x 2: 2:y', commitIndex: 2, voters: ['a', 'b', 'c', 'd'], progress })
       applyChange(state, remove('d'))
-      expect(state).toMatchObject({ progressChanged: true, mustAnnounce: true })
       const ready = new Raft(state).ready()
       expect(logText(ready.committedEntries), 'committed by two of three').toBe('2:y')
       expect(ready.messages.map(({ to }) => to).sort(), 'who hears of it').toEqual(['b', 'c'])

@@ -3,7 +3,7 @@ import type { MemberId } from '#etcd/given/raft/messages.ts'
 import { Raft } from '#etcd/given/raft/raft.ts'
 import { beginRead, releaseReads } from '#etcd/raft/read-index.ts'
 import { expectSameItems } from '#testing/by-meaning.ts'
-import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
+import { labTest, noteInput, noteRule, noteScenario } from '#testing/lab-test.ts'
 import { appendResponse, leaderState, progressAt, progressOf, settle } from './fixtures.ts'
 
 const committed = { log: '1:x 2:', commitIndex: 2 }
@@ -18,8 +18,7 @@ interface Request {
 
 /** Leader a, as its clients and the other members see it. It tells a failed test what has happened so far. */
 function leaderOf(situation: Parameters<typeof leaderState>[0] = {}) {
-  const state = leaderState({ ...committed, ...situation })
-  const raft = new Raft(state)
+  const raft = new Raft(leaderState({ ...committed, ...situation }))
   const events: string[] = []
   const requests: Request[] = []
   const released: string[] = []
@@ -38,7 +37,7 @@ function leaderOf(situation: Parameters<typeof leaderState>[0] = {}) {
   }
 
   return {
-    state,
+    waiting: () => raft.inspect().pendingReads.map(({ context }) => context),
     read(context: string, from: MemberId = 'a') {
       events.push(`${from} asks for read ${context}`)
       if (from === 'a') raft.readIndex(context)
@@ -180,8 +179,7 @@ describe('a read at the leader', () => {
       leader.expectReleased('r1 for a at index 2')
 
       noteRule('The reads that still wait stay in pendingReads, in order.')
-      const waiting = leader.state.pendingReads.map(({ context }) => context)
-      expect(waiting, 'pendingReads, after r1 is released').toEqual(['r2', 'r3'])
+      expect(leader.waiting(), 'pendingReads, after r1 is released').toEqual(['r2', 'r3'])
 
       noteRule('A read is released exactly when it is certain that no other leader had been elected when it arrived.')
       leader.answer(second('c'))
@@ -199,7 +197,7 @@ describe('a read at the leader', () => {
     'needs enough answers of the right members',
     {
       scenario: 'a leads the voters a to e, and has committed up to index 2. The learners f and g have no vote.',
-      rule: 'A read is released exactly when the members that have not answered for it cannot have elected another leader.',
+      rule: 'A read is released exactly when the answers for it rule out that another leader has been elected.',
       source: "Ongaro's thesis §6.4, §4.2.1",
     },
     () => {
@@ -266,7 +264,7 @@ describe('a read at the leader', () => {
   )
 
   labTest(
-    'needs no answer in a cluster of one',
+    'needs no answer in a cluster of one, and one answer in a cluster of two',
     {
       scenario: 'a is the only voter, and has committed up to index 2.',
       rule: 'A read waits for no answer that it does not need.',
@@ -276,6 +274,15 @@ describe('a read at the leader', () => {
       const leader = leaderOf({ voters: ['a'], progress: progressOf({ a: [2, 3] }) })
       leader.read('r1')
       leader.expectReleased('r1 for a at index 2')
+
+      noteRule('A read is released when more than half of the voters have answered for it.')
+      noteScenario('a leads the voters a and b, and has committed up to index 2.')
+      const pair = leaderOf({ voters: ['a', 'b'], progress: progressOf({ a: [2, 3], b: [2, 3] }) })
+      pair.read('r1')
+      const sent = pair.send()
+      pair.expectReleased()
+      pair.answer(sent('b'))
+      pair.expectReleased('r1 for a at index 2')
     },
   )
 })

@@ -58,7 +58,7 @@ export function noteReadRound(raft: RaftState, from: MemberId, round: number): v
  * While reads are pending, given code calls this function after each answer, and before it sends requests.
  *
  * Example: a leads the voters a, b and c. One answer of b can release several reads, and c is not needed. If a is the
- * only voter, a read needs no answer at all.
+ * only voter, a read needs no answer at all. As everywhere in Raft, exactly half is not enough.
  *
  * @lab 1.9 Release the reads that are safe
  */
