@@ -17,7 +17,8 @@ export const demo: Demo = {
         tell(`etcd ${answer.succeeded ? 'accepts' : 'refuses'} ${writer}'s write`)
         return answer
       }
-      const { count, metadata } = await new ObjectStore({ ...etcd, txn }).guaranteedUpdate(key, async (current) => {
+      const store = new ObjectStore({ range: (request) => etcd.range(request), txn } as KeyValueStore)
+      const { count, metadata } = await store.guaranteedUpdate(key, async (current) => {
         const next = Number(current?.count) + 1
         tell(`${writer} sees ${current?.count} at version ${current?.metadata.resourceVersion}, and wants ${next}`)
         return { put: { ...current, count: next } }
