@@ -75,22 +75,26 @@ steps:
     hours: 3
     files: [workqueue.ts, rate-limiter.ts]
     order:
+      - Workqueue.addAfter
       - Workqueue.add
       - Workqueue.take
       - Workqueue.done
-      - Workqueue.addAfter
       - TokenBucket.reserveMs
       - RateLimiter.delayMs
     tests: [tests/step-2-workqueue.test.ts]
     hints:
+      Workqueue.addAfter:
+        plan: >-
+          Only note the time in `#due`; `take` does the rest. Compare times, and not delays.
+        recipe: >-
+          With a delay of 0 or less, call `add`. Otherwise store `nowMs + delayMs` in `#due`, unless the key has an
+          earlier time there.
       Workqueue.add:
         question: >-
-          Begin with a key that no worker has. Later: a worker has the key, and it is added. What goes wrong if it
-          enters `#queue` now, and what if you ignore it?
+          A worker has the key, and it is added. What goes wrong if it enters `#queue` now, and what if you ignore it?
         plan: >-
-          For the first test, push the key to `#queue` unless it is there. For the others, keep two sets: the keys that
-          need to be processed (`#dirty`), and those that workers have (`#processing`). A key can be in both. It belongs
-          into `#queue` only if it is dirty and no worker has it.
+          Keep two sets: the keys that need to be processed (`#dirty`), and those that workers have (`#processing`). A
+          key can be in both. It belongs into `#queue` only if it is dirty and no worker has it.
         recipe: >-
           Declare `readonly #dirty = new Set<string>()`, and `#processing` likewise. Return if the key is dirty.
           Otherwise make it dirty, and push it to the queue unless it is being processed.
@@ -112,12 +116,6 @@ steps:
           the queue.
         recipe: >-
           Delete the key from `#processing`, and return if it was not there. If it is dirty, push it to the queue.
-      Workqueue.addAfter:
-        plan: >-
-          Only note the time in `#due`; `take` does the rest. Compare times, and not delays.
-        recipe: >-
-          With a delay of 0 or less, call `add`. Otherwise store `nowMs + delayMs` in `#due`, unless the key has an
-          earlier time there.
       TokenBucket.reserveMs:
         question: >-
           The bucket is empty, and three callers are waiting. How could one number tell the fourth how long to wait?

@@ -115,6 +115,20 @@ describe('the queue', () => {
 
 describe('addAfter', () => {
   labTest(
+    'notes when the key is due',
+    {
+      scenario: 'At 1000 ms, the key a is added with a delay of 300 ms.',
+      rule: 'nextDueMs tells the caller when the first key is due.',
+      source: 'client-go util/workqueue/delaying_queue.go: AddAfter',
+    },
+    () => {
+      const queue = new Workqueue()
+      queue.addAfter('a', 1000, 300)
+      expect({ 'next due': queue.nextDueMs() }).toEqual({ 'next due': 1300 })
+    },
+  )
+
+  labTest(
     'adds the key after the delay',
     {
       scenario: 'At 1000 ms, b is added with a delay of 300 ms, and a with a delay of 200 ms.',
