@@ -58,10 +58,14 @@ function nameOf({ symbol }: Declaration): string {
   return symbol.split('.').at(-1)!
 }
 
-/** A learner's helper may have the name of one of the solution's, and do something else. */
+/**
+ * A learner's helper may have the name of one of the solution's, and do something else. A field that both declare is
+ * shared, because the methods of a class work together through it.
+ */
 function withOwnHelperNames(solution: ParsedFile, ownText: string, suffix: string): ParsedFile {
   const words = wordsOf(ownText)
-  const isTaken = (each: Declaration) => words.has(nameOf(each))
+  const isField = ({ kind, body }: Declaration) => kind === 'member' && !body
+  const isTaken = (each: Declaration) => words.has(nameOf(each)) && !isField(each)
   let text = solution.source
   for (const { symbol, kind } of solution.declarations.filter((each) => each.solutionOnly && isTaken(each))) {
     const name = symbol.split('.').at(-1)!
