@@ -169,7 +169,7 @@ describeWith(['chromium'], 'the screen of a step', () => {
   })
 
   it('shows the recorded run of a test that fails', async () => {
-    await editor.writePart('becomeCandidate', ';')
+    await editor.writePart('becomeCandidate', 'throw new RangeError();')
     await editor.run()
     // A scenario is slow, so it waits for the quick tests unless it is asked for.
     await page.click('.test-list li:last-child .skipped')

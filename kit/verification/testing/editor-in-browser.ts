@@ -69,7 +69,7 @@ export function editorIn(tab: Tab) {
         const start = /\w+$/.exec(piece)![0]
         await insert(piece.slice(0, -start.length))
         await tab.type(start)
-        await waitForText('.cm-tooltip-autocomplete [aria-selected]', new RegExp(`^${start}\\w*#`))
+        await waitForText('.cm-tooltip-autocomplete [aria-selected]', new RegExp(`^${start}\\w*[#.]`))
         await tab.click('.cm-tooltip-autocomplete [aria-selected]')
         await expect.poll(saved).toMatch(new RegExp(`import \\{[^}]*\\b${start}`))
       }
