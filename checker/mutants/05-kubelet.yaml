@@ -148,8 +148,6 @@
   replace: "RestartPolicy: { Name: 'always' },"
 - step: "5.3"
   name: own-network
-  demo: true
-  hint: containerOptions
   mistake: Every container gets a network of its own instead of the sandbox's.
   file: docker-options.ts
   find: |-
@@ -170,6 +168,8 @@
   replace: "if (container.state === 'CONTAINER_UNKNOWN' && State.Error) {"
 - step: "5.3"
   name: lowest-free-address
+  demo: true
+  hint: nextPodIp
   mistake: A pod gets the address that was set free a moment ago.
   file: pod-ips.ts
   find: "const start = last === undefined ? 0 : toNumber(last) - network - 1"
@@ -266,6 +266,12 @@
   file: backoff.ts
   find: "updatedMs: nowMs"
   replace: "updatedMs: sinceMs"
+- step: "5.4"
+  name: key-without-the-uid-in-front
+  mistake: The key begins with the name of the pod, so the delays of a pod that is gone stay for ever.
+  file: backoff.ts
+  find: "const key = `${podUid}/"
+  replace: "const key = `${podName}/${podUid}/"
 - step: "5.5"
   name: misses-vanished
   hint: diffRelist
@@ -400,7 +406,6 @@
   replace: "return limitBytes === undefined ? bytes : Buffer.from(text.slice(0, limitBytes))"
 - step: "5.8"
   name: resize-crashes
-  hint: decodeFrame
   mistake: A broken frame from the client throws.
   file: remote-command.ts
   find: "  } catch {"
@@ -426,6 +431,7 @@
 - step: "5.8"
   name: previous-skips-the-last-crash
   demo: true
+  hint: attemptForLogs
   mistake: With --previous, skips the attempt that has just crashed, although the container waits for its restart.
   file: container-logs.ts
   find: "newest?.state === 'CONTAINER_EXITED' && waitingReason !== undefined ? newest : beforeThat"
@@ -808,7 +814,7 @@
 - step: "5.15"
   name: takes-created-for-running
   caughtBy: it may crash after any call
-  hint: runKubelet
+  hint: stage 6
   mistake: A container that was created before a crash is never started.
   file: small-kubelet.ts
   find: "if (!last || last.state === 'created') return true\n  if (last.state === 'running' ||"
@@ -816,7 +822,7 @@
 - step: "5.15"
   name: leaves-orphans
   caughtBy: it catches up with what happened while it was away
-  hint: runKubelet
+  hint: stage 4
   mistake: The sandbox of a pod that was removed meanwhile runs for ever.
   file: small-kubelet.ts
   find: "if (!isWanted) work("
@@ -824,7 +830,7 @@
 - step: "5.15"
   name: two-workers-for-a-pod
   caughtBy: the restartPolicy decides
-  hint: runKubelet
+  hint: stage 2
   mistake: A pod gets a second worker while the first one still pulls its image, so its container runs twice.
   file: small-kubelet.ts
   find: "if (busy.has(uid)) return"
@@ -832,7 +838,7 @@
 - step: "5.15"
   name: pods-wait-for-each-other
   caughtBy: pods do not wait for each other
-  hint: runKubelet
+  hint: stage 5
   mistake: Pods are synced one after the other, so one slow image holds up all.
   file: small-kubelet.ts
   find: "work(pod.metadata.uid, () => syncPod(pod))"
@@ -930,12 +936,12 @@
   find: "await context.client.update(resources.nodes, { ...node, status }, 'status')"
   replace: "await context.client.update(resources.nodes, { ...(await context.client.update(resources.nodes, { metadata: { name: machine.name } })), status }, 'status')"
 - step: "5.15"
-  name: orphans-get-a-minute
-  caughtBy: nothing stays of a pod that is removed by force
-  mistake: The containers of a pod that is gone get more than 30 seconds.
+  name: grace-of-zero-is-missing
+  caughtBy: a grace period of 0 is a grace period
+  mistake: Takes a grace period of 0 for a missing one, and gives the containers 30 seconds.
   file: small-kubelet.ts
-  find: "ORPHAN_GRACE_SECONDS = 2"
-  replace: "ORPHAN_GRACE_SECONDS = 45"
+  find: "await killPod(uid, deletionGracePeriodSeconds)"
+  replace: "await killPod(uid, deletionGracePeriodSeconds || 30)"
 - step: "5.15"
   name: ready-before-it-exists
   caughtBy: a pod is Pending until all its containers exist

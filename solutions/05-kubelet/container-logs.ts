@@ -28,12 +28,12 @@ export type Parsed<T> = { readonly ok: true; readonly value: T } | { readonly ok
  * | invalid | message |
  * |---|---|
  * | `tailLines` is no whole number of at least 0 | `tailLines: must be greater than or equal to 0` |
- * | `limitBytes` is no whole number of at least 1 | `limitBytes: must be greater than 0` |
+ * | `limitBytes` is less than 1 | `limitBytes: must be greater than 0` |
  * | `sinceSeconds` and `sinceTime` are both there | `at most one of sinceTime or sinceSeconds may be specified` |
- * | `sinceSeconds` is no whole number of at least 1 | `sinceSeconds: must be greater than 0` |
+ * | `sinceSeconds` is less than 1 | `sinceSeconds: must be greater than 0` |
  * | `sinceTime` is no time | `sinceTime: must be RFC 3339` |
  *
- * @lab 5.8 Read the log options
+ * @written 5.8 Read the log options
  */
 export function parseLogOptions(query: Readonly<Record<string, string>>, nowMs: number): Parsed<LogOptions> {
   const { tailLines, limitBytes, sinceSeconds, sinceTime } = query
@@ -67,16 +67,17 @@ export function parseLogOptions(query: Readonly<Record<string, string>>, nowMs: 
 }
 
 /**
- * The attempt whose output to send. `attempts` are all attempts of the container, newest first. An attempt in the state
- * `CONTAINER_CREATED` has no output, so it does not count.
+ * The attempt whose output to send. An attempt that never started has none.
  *
- * - Without `previous`: the newest one. If there is none, the message is
+ * - Without `previous`, the user wants the latest output that there is. If there is none, the message is
  *   `container "main" in pod "web" is waiting to start: ErrImagePull`, with the `waitingReason` at its end, or
  *   `ContainerCreating` without one.
- * - With `previous`: the one before the newest. But if the newest has exited and the container waits for its restart
- *   (there is a `waitingReason`), then the newest itself. If there is none, the message is
- *   `previous terminated container "main" in pod "web" not found`.
+ * - With `previous`, the user wants to know why the container was last restarted, or why it is about to be. If no run
+ *   has led to a restart, the message is `previous terminated container "main" in pod "web" not found`.
  *
+ * @param attempts all attempts of the container, newest first
+ * @param waitingReason why the kubelet's last try to start the container had to wait. It may be old: the container may
+ * run by now. A container that has ended for good has none.
  * @lab 5.8 Find the attempt whose logs to send
  */
 export function attemptForLogs(
@@ -92,6 +93,7 @@ export function attemptForLogs(
     if (newest) return { ok: true, value: newest }
     return { ok: false, message: `${subject} is waiting to start: ${waitingReason ?? 'ContainerCreating'}` }
   }
+  // A container that waits for its restart is already at its next attempt, which the runtime does not have yet.
   const ended = newest?.state === 'CONTAINER_EXITED' && waitingReason !== undefined ? newest : beforeThat
   if (ended) return { ok: true, value: ended }
   return { ok: false, message: `previous terminated ${subject} not found` }
@@ -101,7 +103,7 @@ export function attemptForLogs(
  * One log entry as text. With `timestamps`, it begins with the entry's time and a space. The entry's text stays as it
  * is.
  *
- * @lab 5.8 Format a log entry
+ * @written 5.8 Format a log entry
  */
 export function formatLogEntry({ time, text }: LogEntry, timestamps: boolean): string {
   return timestamps ? `${time} ${text}` : text
@@ -111,7 +113,7 @@ export function formatLogEntry({ time, text }: LogEntry, timestamps: boolean): s
  * The first `limitBytes` bytes of a text in UTF-8. The cut may be in the middle of a line, or even of a character.
  * Undefined: no limit.
  *
- * @lab 5.8 Apply the byte limit
+ * @written 5.8 Apply the byte limit
  */
 export function cutToLimit(text: string, limitBytes: number | undefined): Uint8Array {
   const bytes = Buffer.from(text, 'utf8')

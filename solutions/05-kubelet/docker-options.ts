@@ -5,9 +5,6 @@
  * the pod's network, and the others join it (`NetworkMode: container:<sandbox>`). They may be replaced, and the pod
  * keeps its address.
  *
- * A container's name consists of the pod's uid and the attempt, among others, and Docker refuses a name that is taken.
- * So nothing is created twice, even if the kubelet was killed between two calls.
- *
  * Source: kubernetes 1.23 `pkg/kubelet/dockershim` (docker_sandbox.go, docker_container.go, naming.go).
  */
 import { type ContainerConfig, criLabels, type PodSandboxConfig } from '#kit/contracts/cri.ts'
@@ -56,15 +53,13 @@ export function containerName(config: ContainerConfig, { metadata }: PodSandboxC
  *
  * With an address (`config.ip`), the sandbox is in the network `place.network`, and makes its node its gateway. For that it
  * needs the variable `NODE_IP` and the capability `NET_ADMIN`. A pod without an address has `hostNetwork: true`: it joins the
- * network of the node's container (`container:<name>`), and must change nothing there. Docker refuses a `Hostname` for it.
- *
- * Docker's fields are `Image`, `Hostname`, `Env` and `Labels`; `NetworkMode`, `IpcMode` and `CapAdd` in `HostConfig`; and for
- * the address `NetworkingConfig.EndpointsConfig[network].IPAMConfig.IPv4Address`.
+ * network of the node's container (`container:<name>`, or `host` if there is none), and must change nothing there. Docker
+ * refuses a `Hostname` for it.
  *
  * The labels are all that the next kubelet knows: `labelsOf`, and of `dockerLabels` the type, the attempt and the address,
  * if there is one.
  *
- * @lab 5.3 Create the Docker options of a pod sandbox
+ * @written 5.3 Create the Docker options of a pod sandbox
  */
 export function sandboxOptions(config: PodSandboxConfig, place: DockerPlace): ContainerCreateBody {
   const { ip } = config
@@ -106,14 +101,14 @@ export function sandboxOptions(config: PodSandboxConfig, place: DockerPlace): Co
  * | the sandbox | `HostConfig.NetworkMode` and `IpcMode`: "container:<id>" |
  * | no restarts | `HostConfig.RestartPolicy`: `{ Name: 'no' }` |
  * | `mounts` | `HostConfig.Binds`, such as "/data/web:/html", or "/data/web:/html:ro" |
- * | `resources` | `HostConfig.CpuShares`, `CpuQuota`, `CpuPeriod` and `Memory`; undefined where there is no limit |
+ * | `resources` | `HostConfig.CpuShares`, `CpuQuota`, `CpuPeriod` and `Memory`; undefined where `resources` has none |
  *
  * Two limits need care: without swap, `MemorySwap` equals `Memory`. And if `config` has a CPU quota but no period, `CpuPeriod` is
  * 100000.
  *
  * The labels are those of `labelsOf` and `sandboxIdentity`, and of `dockerLabels` the type, the sandbox's id and the attempt.
  *
- * @lab 5.3 Create the Docker options of a container
+ * @written 5.3 Create the Docker options of a container
  */
 export function containerOptions(
   config: ContainerConfig,

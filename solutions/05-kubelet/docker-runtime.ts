@@ -138,10 +138,11 @@ export function createDockerRuntime(docker: DockerEngine, place: DockerPlace): R
 }
 
 /**
- * Creates a container and returns its id, also if an earlier kubelet has created it already.
+ * Creates a container and returns its id. A kubelet can be killed at any moment, and the next one then makes the same
+ * call again. It must end up with the same single container.
  *
- * Docker refuses a name that is taken with a `DockerError` of status code 409. The name contains the pod and the attempt, so that
- * is the right container. If there is no container in the end, Docker's error goes to the caller.
+ * `name` contains the pod's uid and the attempt. Docker refuses a name that is taken, with a `DockerError` of status
+ * code 409. If there is no container in the end, the caller must get Docker's error: it appears in the pod's status.
  *
  * @lab 5.3 Create a container only once
  */
@@ -149,6 +150,7 @@ export async function createOnce(docker: DockerEngine, name: string, body: Conta
   try {
     return await docker.createContainer(name, body)
   } catch (error) {
+    // The name identifies the attempt, so a conflict means that an earlier kubelet has created this very container.
     if (!(error instanceof DockerError && error.statusCode === 409)) throw error
     const existing = await docker.inspectContainer(name)
     if (!existing) throw error

@@ -64,13 +64,13 @@ export function sandboxFromSummary({ Id, Created, State, Labels }: ContainerSumm
 
 /**
  * The CRI status of a container, from the answer of `docker inspect`. `ContainerStatus` in `#kit/contracts/cri.ts` says which
- * reasons there are, and what a field contains until the container has started or exited. `OOMKilled` counts with any exit code.
+ * reasons there are. Only a container that has exited has one, and `OOMKilled` counts with any exit code.
  *
  * Docker and CRI disagree about a container whose command does not exist. For Docker it stays "created", with a text in
  * `State.Error`. For CRI it never started, and has exited when it was created: with the code 128, the reason `StartError`,
  * and that text as its `message`.
  *
- * @lab 5.3 Read a container's status from Docker
+ * @written 5.3 Read a container's status from Docker
  */
 export function containerStatus(inspection: ContainerInspection): ContainerStatus {
   const { State, Config } = inspection
@@ -98,7 +98,6 @@ export function containerStatus(inspection: ContainerInspection): ContainerStatu
   }
 }
 
-/** @solution-only */
 function exitReason({ OOMKilled, ExitCode }: ContainerInspection['State']): string {
   if (OOMKilled) return 'OOMKilled'
   return ExitCode === 0 ? 'Completed' : 'Error'

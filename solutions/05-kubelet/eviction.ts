@@ -2,8 +2,6 @@
  * Node-pressure eviction: before a node runs out of memory or disk space, the kubelet ends pods. It chooses them itself, so
  * that the kernel does not kill at random.
  *
- * Guarantee: a pod that uses no more than it has requested is ended only when no other pod is left.
- *
  * Source: kubernetes `pkg/kubelet/eviction/helpers.go` (thresholdsMet, rankMemoryPressure, rankDiskPressure).
  */
 import { memoryBytes } from '#kit/api/quantity.ts'
@@ -29,7 +27,7 @@ export interface EvictionCandidate {
  * Whether less is available than the threshold: a quantity, such as `100Mi`, or a part of the capacity, such as `10%`.
  * `memoryBytes` from `#kit/api/quantity.ts` reads quantities.
  *
- * @lab 5.11 Compare a signal with its threshold
+ * @written 5.11 Compare a signal with its threshold
  */
 export function isBelowThreshold({ availableBytes, capacityBytes }: Signal, threshold: string): boolean {
   const bytes = threshold.endsWith('%') ? (capacityBytes * Number.parseFloat(threshold)) / 100 : memoryBytes(threshold)
@@ -52,18 +50,20 @@ export function hasPressure(lastBelowMs: number | undefined, nowMs: number): boo
 }
 
 /**
- * The pods in the order in which they are evicted, without critical pods. The first of these rules that tells two pods
- * apart decides which of them is evicted first:
+ * The pods that may be evicted, in their order. The kubelet ends one after the other, until enough is available. The
+ * node has made two promises:
  *
- * 1. the pod that uses more than it has requested;
- * 2. the pod with the lower priority;
- * 3. the pod whose use minus its request is larger, even if that is negative.
+ * - A pod may always use what it has requested. The node breaks this promise only when nobody else is left to evict.
+ * - A pod outlasts those with a lower priority, as far as the first promise allows.
+ *
+ * Where these leave a choice, the pod that is more bytes beyond its request goes first.
  *
  * @lab 5.11 Order the pods for eviction
  */
 export function evictionOrder(candidates: readonly EvictionCandidate[]): EvictionCandidate[] {
   const excess = ({ usedBytes, requestedBytes }: EvictionCandidate) => usedBytes - requestedBytes
   const exceeds = (candidate: EvictionCandidate) => Number(excess(candidate) > 0)
+  // Each comparison counts only if those before it give 0. So the stronger promise comes first.
   return candidates
     .filter(({ isCritical }) => !isCritical)
     .sort((a, b) => exceeds(b) - exceeds(a) || a.priority - b.priority || excess(b) - excess(a))

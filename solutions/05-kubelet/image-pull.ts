@@ -42,9 +42,12 @@ export type ImageDecision =
 export const LOOK_AGAIN_MS = 10_000
 
 /**
- * What to do about a container's image now. `Always` asks the registry each time, `IfNotPresent` only for a missing image, and
- * `Never` not at all. After a failed pull, nobody asks the registry until the pause is over. The messages of containers that
- * wait:
+ * What to do about a container's image now. The policy says where the image may come from: `Always` only from a new pull,
+ * `Never` only from the node, and `IfNotPresent` from a pull only if the node lacks it.
+ *
+ * After a failed pull, the registry is left alone until the pause is over. But no container waits a millisecond longer than it
+ * has to. Remember that things change during a pause: somebody may copy the image to the node. The messages of containers
+ * that wait:
  *
  * - `Container image "web:1" is not present with pull policy of Never`
  * - `Back-off pulling image "web:1": ErrImagePull: not found`, with the message of the failure at the end
@@ -57,6 +60,7 @@ export function decideImage(
   failure: PullFailure | undefined,
   nowMs: number,
 ): ImageDecision {
+  // The pause protects the registry, so it matters only after we know that a pull is needed.
   if (isPresent && policy !== 'Always') return { action: 'use' }
   if (policy === 'Never') {
     const message = `Container image "${name}" is not present with pull policy of Never`
@@ -72,7 +76,7 @@ export function decideImage(
  * What to remember when a pull has failed at `nowMs`. The pauses double as those of a crash loop (step 5.4), from
  * `FIRST_BACKOFF_MS` to `MAX_BACKOFF_MS` (both in `./backoff.ts`). Only a successful pull ends them.
  *
- * @lab 5.12 Make the pause longer after each failure
+ * @written 5.12 Make the pause longer after each failure
  */
 export function pullFailure(previous: PullFailure | undefined, message: string, nowMs: number): PullFailure {
   const pauseMs = previous ? Math.min(previous.pauseMs * 2, MAX_BACKOFF_MS) : FIRST_BACKOFF_MS

@@ -45,7 +45,7 @@ export const KUBELET_VERSION = 'v1.32.0'
  * - The only annotation is `volumes.kubernetes.io/controller-managed-attach-detach: "true"`.
  * - In `nodeInfo`, `systemUUID` is the machine's id, too. The versions of kubelet and kube-proxy are `KUBELET_VERSION`.
  *
- * @lab 5.1 Build the Node object
+ * @written 5.1 Build the Node object
  */
 export function newNode(machine: Machine, conditions: readonly NodeCondition[]): Node {
   const { name, ip, podCidr, architecture, machineId, bootId, kernelVersion, osImage, containerRuntimeVersion } =
@@ -120,10 +120,16 @@ function verdicts(notReady: NotReadyReasons): Pick<NodeCondition, 'type' | 'stat
 }
 
 /**
- * The node's conditions now: those of `verdicts(notReady)`, and after them the ones that other components maintain.
+ * The conditions that the kubelet reports now. They replace `previous`, the Node's whole list in the API server. The
+ * list begins with those of `verdicts(notReady)`, in that order, each with `lastHeartbeatTime` now.
  *
- * `lastHeartbeatTime` says when the kubelet last reported, and `lastTransitionTime` when the *status* last changed. A node that
- * became `Ready` at 12:00 still says so at 12:05: the heartbeat is then 12:05, and the transition 12:00.
+ * - Readers subtract `lastTransitionTime` from the current time, to learn for how long a condition has had its
+ *   `status`.
+ * - The kubelet is not the only writer of the list. The node controller sets `Ready` to `Unknown` while the kubelet is
+ *   silent. Other components have conditions of their own, such as `NetworkUnavailable`, and rely on them.
+ *
+ * Example: the runtime is down at 12:00. At 12:05, the network is down, too, so `Ready` gets another message. The node
+ * has then been not ready for five minutes.
  *
  * @lab 5.1 Update the node's conditions
  */
@@ -134,6 +140,7 @@ export function nodeConditions(
 ): NodeCondition[] {
   const now = formatTime(nowMs)
   const own = verdicts(notReady)
+  // The list is replaced as a whole, so what is not copied is deleted.
   const foreign = previous.filter(({ type }) => !own.some((verdict) => verdict.type === type))
   const current = own.map((verdict) => {
     const before = previous.find(({ type }) => type === verdict.type)
@@ -162,7 +169,7 @@ export const LEASE_DURATION_SECONDS = 40
  * metadata stay as they are. The first heartbeat creates the Lease, with the node's name, in the namespace `kube-node-lease`.
  * The owner of a new Lease is the Node, if that is known, so that the Lease is deleted with the Node.
  *
- * @lab 5.1 Renew the Lease
+ * @written 5.1 Renew the Lease
  */
 export function renewedLease(
   existing: Lease | undefined,

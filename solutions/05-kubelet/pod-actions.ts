@@ -25,12 +25,15 @@ export interface ContainerToKill {
 }
 
 export interface PodActions {
-  /** Stop all containers and sandboxes of the pod, before anything else. */
+  /**
+   * Stop all containers and sandboxes of the pod, before anything else. Without `createSandbox`, this also tells the
+   * caller that the pod has ended, even if nothing is left to stop.
+   */
   readonly killPod: boolean
   readonly createSandbox: boolean
-  /** The attempt of the sandbox: of the new one if `createSandbox`, else of the one that is there. */
+  /** The attempt of the sandbox to create. */
   readonly attempt: number
-  /** The newest sandbox that is there. */
+  /** The sandbox to put containers into, unless one is created. */
   readonly sandboxId: string | undefined
   readonly containersToKill: readonly ContainerToKill[]
   /** Names of containers. An init container is started alone. */
@@ -46,11 +49,11 @@ export interface FailedProbes {
 export const noFailedProbes: FailedProbes = { liveness: [], startup: [] }
 
 /**
- * Whether the pod needs a new sandbox, and which attempt that is.
+ * Whether the pod needs a new sandbox. All its containers must share one network that works. So the pod keeps its
+ * newest sandbox only if that is ready, and if no container can be running in the network of another one.
  *
- * The newest sandbox is the pod's current one, and `sandboxId` is its id. The pod needs a new sandbox when it has none
- * (attempt 0), when the newest is not ready, or when several are ready: then its containers may be in two networks. The
- * new attempt is the newest one's plus 1. Without a new sandbox, `attempt` is the newest one's.
+ * If the pod keeps its sandbox, `sandboxId` is the id. Otherwise, `attempt` is the number of the new one. A pod counts
+ * its sandboxes from 0, and the runtime may have removed the older ones.
  *
  * @lab 5.2 Decide whether the pod needs a new sandbox
  */
@@ -72,20 +75,24 @@ export type InitProgress =
   | { readonly kind: 'failed' }
 
 /**
- * What to do about the pod's init containers. They run one after the other, in the order of the spec. The next one
- * starts when the one before has succeeded (exit code 0). A failed one runs again, unless the restart policy is
- * `Never`.
+ * What to do about the pod's init containers. They prepare the newest sandbox for the app containers. They run there
+ * one after the other, in the order of the spec, each until it has succeeded (exit code 0), and then never again. A
+ * failed one runs again, unless the restart policy is `Never`.
  *
- * - Only containers in the newest sandbox count (`podSandboxId`). A new sandbox begins with the first init container.
- * - Containers that have ended may have been removed from the runtime. So look at the last init container that has an
- *   attempt: all before it must have succeeded. And if an app container has an attempt, all init containers are done.
- * - One that was created but never started must be started.
+ * You remember nothing from the last call, and `status` is no complete history:
+ *
+ * - It may still have attempts from an earlier sandbox of the pod (`podSandboxId`).
+ * - An init container that has succeeded may be removed from it, as soon as any later container is there.
+ * - An attempt may have been created, but never started.
+ *
+ * Example: the init containers are i1, i2 and i3. The runtime has only i2, which runs. It would be wrong to start i1.
  *
  * @lab 5.2 Find the next init container
  */
 export function initProgress(pod: Pod, status: RuntimePodStatus): InitProgress {
   const sandboxId = status.sandboxes[0]?.id
   const here = { ...status, containers: status.containers.filter(({ podSandboxId }) => podSandboxId === sandboxId) }
+  // A container is created only when all before it have succeeded. So the last one that exists vouches for them.
   if (pod.spec?.containers.some(({ name }) => latestContainer(here, name))) return { kind: 'done' }
 
   const names = (pod.spec?.initContainers ?? []).map(({ name }) => name)
@@ -100,16 +107,22 @@ export function initProgress(pod: Pod, status: RuntimePodStatus): InitProgress {
 }
 
 /**
- * What to do for this pod now. The caller first kills, then creates the sandbox, then starts containers.
+ * What to do for this pod now. The caller first kills, then creates the sandbox, then starts containers. It calls you
+ * again after each change.
  *
- * 1. The pod needs a new sandbox: kill the pod, create the sandbox, and start the first init container; without init
- *    containers, start the app containers. App containers that succeeded under `OnFailure` have finished. Under
- *    `Never`, a pod that has any container has finished. If nothing is left to start, create no sandbox.
- * 2. The init containers are not done: start the next one, or wait. If one failed under `Never`, kill the pod.
- * 3. Each app container on its own: start it if `shouldRestart` says so. If it runs, but `definitionChanged` or a probe
- *    failed, kill it and start it again. After a failed probe, `Never` forbids the new start; after a changed
- *    definition nothing does. Both functions are in `./restart-policy.ts`.
- * 4. No app container goes on running, and none is to start: the pod has ended. Kill it, so that its sandbox stops.
+ * - A pod that cannot keep its sandbox is killed as a whole, and a container that is killed in this way has failed. The
+ *   same actions create the new sandbox, and start what comes first in it.
+ * - The restart policy holds across sandboxes. One rule is stricter: under `Never`, a pod that has any container in the
+ *   runtime gets no new sandbox.
+ * - No app container starts before the init containers are done in its sandbox.
+ * - A running app container is killed if its probe has failed, and then counts as failed. If `definitionChanged` (in
+ *   `./restart-policy.ts`), it is killed and started again under every policy, whatever its probes say. In both cases,
+ *   it is in `containersToKill`, and its new start is part of the same actions.
+ * - A sandbox holds an address. A pod in which no app container will run any more has ended: it keeps no sandbox, and
+ *   gets no new one.
+ *
+ * Example: under `OnFailure`, the sandbox has stopped. Container a has exited with 0, and b still runs. `shouldRestart`
+ * says no to both, but this pod has not ended.
  *
  * @lab 5.2 Compute the actions for a pod
  */
@@ -118,6 +131,7 @@ export function computePodActions(
   status: RuntimePodStatus,
   failedProbes: FailedProbes = noFailedProbes,
 ): PodActions {
+  // From the outside in: the sandbox, then the init containers, then each app container on its own.
   const { create, attempt, sandboxId } = sandboxToCreate(status)
   const nothing = { killPod: false, createSandbox: false, attempt, sandboxId, containersToKill: [] }
   if (create) {
@@ -159,6 +173,7 @@ export function computePodActions(
 function containersForNewSandbox(pod: Pod, status: RuntimePodStatus, attempt: number): string[] {
   const policy = pod.spec?.restartPolicy
   if (policy === 'Never' && attempt > 0 && status.containers.length > 0) return []
+  // `shouldRestart` does not fit here: what still runs is about to be killed, and must start again.
   const succeeded = (name: string) => {
     const latest = latestContainer(status, name)
     return latest?.state === 'CONTAINER_EXITED' && latest.exitCode === 0

@@ -30,7 +30,7 @@ export const MAX_RETRY_MS = 10_000
  * What a pod worker does next. The kubelet asks after each change and at the end of each sync.
  *
  * - While a sync runs, the worker sleeps without a time: the end of the sync wakes it.
- * - If there are news, it syncs at once, also after a failure.
+ * - If there is news, it syncs at once, also after a failure.
  * - After failures, it sleeps for `FIRST_RETRY_MS`, and twice as long after each further one, but at most `MAX_RETRY_MS`.
  * - Otherwise it sleeps for `resyncAfterMs`.
  *
@@ -44,18 +44,19 @@ export function nextStep({ isSyncing, hasNews, failures, resyncAfterMs }: Worker
 }
 
 /**
- * The pod as its worker must see it after an update: the update, but a termination is never taken back. If `known` is being
- * deleted, then:
+ * The pod as its worker must see it after an update. The update is the newer version, so everything in it counts, with
+ * one exception. If `known` is being deleted, its containers may have got their signal already. No update can save
+ * them, or give them more time. But a user may still ask them to hurry.
  *
- * - `deletionTimestamp` is the update's, or else the known one.
- * - `deletionGracePeriodSeconds` is the shorter of both, or the only one that there is.
+ * A deletion is in two fields of `metadata`. `deletionTimestamp` says that the pod is being deleted; if both versions
+ * have one, the update's counts. `deletionGracePeriodSeconds` says how long the containers have; a missing one sets no
+ * limit.
  *
- * Otherwise the result is the update as it is.
- *
- * @lab 5.13 Never forget a termination
+ * @lab 5.13 Merge an update into the known pod
  */
 export function mergeUpdate(known: Stored<Pod>, update: Stored<Pod>): Stored<Pod> {
   if (!known.metadata.deletionTimestamp) return update
+  // The shorter grace period counts. One of 0 is not missing.
   const seconds = [known, update].flatMap(({ metadata }) => metadata.deletionGracePeriodSeconds ?? [])
   const metadata = {
     ...update.metadata,

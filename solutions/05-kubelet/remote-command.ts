@@ -24,7 +24,7 @@ export type ClientFrame =
 /**
  * A frame: the number of the channel as one byte, then the content.
  *
- * @lab 5.8 Encode a frame
+ * @written 5.8 Encode a frame
  */
 export function encodeFrame(channel: number, bytes: Uint8Array): Uint8Array {
   const frame = new Uint8Array(bytes.length + 1)
@@ -45,7 +45,7 @@ export function encodeFrame(channel: number, bytes: Uint8Array): Uint8Array {
  *
  * This function never throws, because no client may crash the kubelet.
  *
- * @lab 5.8 Decode a frame
+ * @written 5.8 Decode a frame
  */
 export function decodeFrame(frame: Uint8Array): ClientFrame {
   const [channel] = frame
@@ -78,7 +78,7 @@ export interface ExecStatus {
  *   `command terminated with non-zero exit code: exit code 7`, and one cause in `details.causes`. The cause has the
  *   reason `ExitCode` and the message `7`: kubectl reads the exit code there.
  *
- * @lab 5.8 Report the exit code
+ * @written 5.8 Report the exit code
  */
 export function exitStatus(exitCode: number): ExecStatus {
   if (exitCode === 0) return { metadata: {}, status: 'Success' }

@@ -9,13 +9,14 @@ import { criAnnotations } from '#kit/contracts/cri.ts'
 import { latestContainer, type RuntimePodStatus } from '#kubelet/given/runtime/runtime-pod-status.ts'
 
 /**
- * Whether to start this app container now. Only its newest attempt counts.
+ * Whether to start this app container now. The runtime may have several attempts of it, or none.
  *
- * - There is no attempt, or the newest one never started: yes. The restart policy is about *re*starts.
- * - The runtime does not know its state (`CONTAINER_UNKNOWN`): yes.
- * - It runs: no.
- * - It has ended: the pod's `restartPolicy` decides. Without one, the policy is `Always`.
- * - The pod is being deleted (it has a `deletionTimestamp`): no, whatever the rest says.
+ * The pod's `restartPolicy` says whether a container that has exited runs again: `Always` (the default), `OnFailure`
+ * (after an exit code other than 0), or `Never`. Under each policy, a container gets its first start, and never runs
+ * twice at the same time. A pod that is being deleted (it has a `deletionTimestamp`) starts nothing.
+ *
+ * Creating an attempt and starting it are two calls, and the kubelet may have been killed between them. For an attempt
+ * in the state `CONTAINER_UNKNOWN`, the answer is your choice.
  *
  * @lab 5.2 Apply the restart policy
  */
@@ -24,6 +25,7 @@ export function shouldRestart(pod: Pod, containerName: string, status: RuntimePo
   const latest = latestContainer(status, containerName)
   if (!latest) return true
   if (latest.state === 'CONTAINER_RUNNING') return false
+  // The policy is about restarts, and this attempt is not known to have run.
   if (latest.state === 'CONTAINER_CREATED' || latest.state === 'CONTAINER_UNKNOWN') return true
   switch (pod.spec?.restartPolicy) {
     case 'Never':

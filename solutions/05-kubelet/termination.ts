@@ -1,9 +1,6 @@
 /**
  * Graceful termination: a container gets SIGTERM first, then time to finish its work, and SIGKILL only after that.
  *
- * Guarantee: the Pod object is removed only when nothing of the pod runs any more. StatefulSets rely on this: two pods
- * with the same name must never write to the same disk.
- *
  * Source: kubernetes `pkg/kubelet/kubelet.go` (syncTerminatingPod), `pkg/kubelet/kuberuntime/kuberuntime_container.go`
  * (killContainer).
  */
@@ -23,7 +20,7 @@ export const MINIMUM_GRACE_SECONDS = 1
  * another one, in `metadata.deletionGracePeriodSeconds`, which then counts. It is never shorter than
  * `MINIMUM_GRACE_SECONDS`.
  *
- * @lab 5.7 Find the grace period
+ * @written 5.7 Find the grace period
  */
 export function gracePeriodSeconds(pod: Pod): number {
   const { deletionTimestamp, deletionGracePeriodSeconds } = pod.metadata ?? {}
@@ -35,10 +32,10 @@ export function gracePeriodSeconds(pod: Pod): number {
 /**
  * How many seconds are left of the grace period after a preStop hook that ran for `hookMs` milliseconds.
  *
- * The hook's time is rounded down to whole seconds: after 10.4 s of 30 s, 20 s are left. At least
+ * The result is in whole seconds: after 10.4 s of 30 s, 20 s are left. At least
  * `MINIMUM_GRACE_AFTER_HOOK_SECONDS` are left in any case.
  *
- * @lab 5.7 Subtract the preStop hook's time
+ * @written 5.7 Subtract the preStop hook's time
  */
 export function graceAfterHook(graceSeconds: number, hookMs: number): number {
   return Math.max(graceSeconds - Math.floor(hookMs / 1000), MINIMUM_GRACE_AFTER_HOOK_SECONDS)
@@ -52,9 +49,9 @@ export interface TerminationPlan {
 }
 
 /**
- * What to stop, in the order of the runtime's lists. `timeoutSeconds` is the pod's grace period.
+ * What to stop. `timeoutSeconds` is the pod's grace period.
  *
- * @lab 5.7 Plan what to stop
+ * @written 5.7 Plan what to stop
  */
 export function planTermination(pod: Pod, status: RuntimePodStatus): TerminationPlan {
   const timeoutSeconds = gracePeriodSeconds(pod)
@@ -67,12 +64,19 @@ export function planTermination(pod: Pod, status: RuntimePodStatus): Termination
 }
 
 /**
- * Whether the API server may remove the Pod object now: the pod is being deleted, none of its containers runs, and none
- * of its sandboxes is ready. A container that was created but never started does not run.
+ * Whether the kubelet may remove the Pod object now. It asks after each try to stop the pod, and cleans up the runtime
+ * only after you have said yes.
+ *
+ * - Once the object is gone, another pod may take over its name, its disk and its address. Nothing of this pod may
+ *   still be able to use them.
+ * - A deletion must not hang on something that will never change.
+ * - The object has the logs and the result of the pod. It goes only if somebody has asked for that: then it has a
+ *   `deletionTimestamp`.
  *
  * @lab 5.7 Decide when the Pod object may be removed
  */
 export function mayBeDeleted(pod: Pod, status: RuntimePodStatus): boolean {
+  // A ready sandbox still has the address. What has stopped or never started does no harm, and would stay for ever.
   return (
     pod.metadata?.deletionTimestamp !== undefined &&
     status.containers.every(({ state }) => state !== 'CONTAINER_RUNNING') &&

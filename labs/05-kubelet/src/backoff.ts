@@ -1,9 +1,8 @@
 import { NotImplemented } from '#kit/contracts/not-implemented.ts'
 
 /**
- * Exponential back-off: the delay before a container that keeps crashing starts again, or an image is pulled again. The
- * first restart is immediate. Then the delay doubles, from 10 seconds to 5 minutes. After a run of more than 10 minutes
- * it is reset.
+ * Exponential back-off: the delay before a container that keeps crashing starts again. It spares the node, and yet
+ * the kubelet never gives up.
  *
  * The current time is a parameter, so a test can play an hour of crashes in no time.
  *
@@ -12,29 +11,31 @@ import { NotImplemented } from '#kit/contracts/not-implemented.ts'
  */
 export const FIRST_BACKOFF_MS = 10_000
 export const MAX_BACKOFF_MS = 300_000
-/** A container that runs longer than this starts again with the first delay. Twice the longest delay, as upstream. */
+/** A container that has run for longer than this was healthy. Twice the longest delay, as upstream. */
 export const FORGIVEN_AFTER_MS = 2 * MAX_BACKOFF_MS
 
 interface Entry {
+  /** The delay after the next crash. */
   pauseMs: number
-  /** When `next` was last called. */
+  /** When the entry was written. */
   updatedMs: number
 }
 
 export class Backoff {
   readonly #entries = new Map<string, Entry>()
 
-  /** The current delay for this key; 0 if it has not failed yet. */
+  /** The current delay for this key; 0 if it has none yet. */
   pauseMs(key: string): number {
     return this.#entries.get(key)?.pauseMs ?? 0
   }
 
   /**
-   * How many milliseconds are left to wait; 0 means that the container may start. The delay counts from `sinceMs`, the
-   * time of the failure.
+   * A container has crashed at `sinceMs`. Returns how many milliseconds of its delay are left at `nowMs`; 0 means that
+   * it may start. This only answers, and changes nothing.
    *
-   * A key that never failed does not wait. The delay is also reset, and there is nothing to wait for, when `sinceMs` is
-   * more than `FORGIVEN_AFTER_MS` after the last call of `next`. Exactly that long is not enough.
+   * A key without a delay does not wait. Neither does a container that has run for more than `FORGIVEN_AFTER_MS`.
+   *
+   * Example: the delay is 80 s. A container runs for 9 min 30 s, and crashes. 40 s later, 40 s are left.
    *
    * @lab 5.4 Compute the remaining delay
    */
@@ -48,14 +49,21 @@ export class Backoff {
   }
 
   /**
-   * The container starts again at `nowMs`, after its failure at `sinceMs`. This sets the delay for the next failure:
-   * `FIRST_BACKOFF_MS` for a new key, and when the delay is reset (the same rule as in `remainingMs`). Otherwise, it is twice
-   * the previous delay, at most `MAX_BACKOFF_MS`.
+   * A container has crashed at `sinceMs`, and starts again at `nowMs`. Sets the delay for its next crash. The delays of
+   * a key begin with `FIRST_BACKOFF_MS`, and double up to `MAX_BACKOFF_MS`.
    *
-   * @lab 5.4 Double the delay
+   * Old crashes do not count for ever. If the container has *run* for more than `FORGIVEN_AFTER_MS` before this crash,
+   * its delays begin again. Exactly that long is not enough. Nobody tells you how long it has run.
+   *
+   * @lab 5.4 Set the delay for the next crash
    */
   next(key: string, sinceMs: number, nowMs: number): void {
-    throw new NotImplemented('5.4', 'Backoff.next', 'Double the delay', 'labs/05-kubelet/src/backoff.ts')
+    throw new NotImplemented(
+      '5.4',
+      'Backoff.next',
+      'Set the delay for the next crash',
+      'labs/05-kubelet/src/backoff.ts',
+    )
   }
 
   /** Forgets all keys with this prefix, because the pod is gone. */
@@ -69,7 +77,7 @@ export type StartDecision =
   | {
       readonly start: false
       readonly reason: 'CrashLoopBackOff'
-      /** `back-off 10s restarting failed container=main pod=web_default(<uid>)` */
+      /** `back-off 10s restarting failed container=main pod=web_default(<uid>)`, with the whole delay, not its rest. */
       readonly message: string
       /** When to try again, in milliseconds from now. */
       readonly retryAfterMs: number
@@ -79,19 +87,23 @@ export type StartDecision =
 export interface ContainerIdentity {
   readonly podName: string
   readonly podNamespace: string
+  /** A new pod may have the name of an old one, but never its uid. */
   readonly podUid: string
   readonly containerName: string
-  /** A hash of the spec: a container with another image does not wait for the crashes of the old one. */
+  /** A hash of the container's spec. It changes with the image. */
   readonly containerHash: string
 }
 
 /**
- * Whether a container may start now, or must wait (`CrashLoopBackOff`).
+ * Whether a container may start now, or must wait (`CrashLoopBackOff`). The kubelet asks whenever it finds that the
+ * container does not run: perhaps once in a delay, perhaps a hundred times. If you say yes, it starts the container.
  *
- * A container that never ran (`lastFinishedMs` is undefined) may start, and the back-off does not count it. Any other
- * start is a restart: it must wait for the rest of its delay, and when it happens, it sets the next delay. The key is
- * `<pod uid>/<container name>/<hash>`.
+ * - The first start does not wait, and neither does the first restart. The second restart waits for `FIRST_BACKOFF_MS`.
+ * - One `backoff` serves the whole node, but no container waits for the crashes of another. A user who corrects the
+ *   image does not wait for those of the old one.
+ * - When a pod is gone, the kubelet calls `backoff.forget('<pod uid>/')`. Nothing of the pod may be left then.
  *
+ * @param lastFinishedMs when the container last ended; undefined if it never ran
  * @lab 5.4 Decide whether a container may start now
  */
 export function decideStart(

@@ -6,7 +6,6 @@
  *
  * Source: kubernetes 1.23 `pkg/kubelet/dockershim` (convert.go, docker_container.go).
  */
-import { NotImplemented } from '#kit/contracts/not-implemented.ts'
 import {
   type Container,
   type ContainerState,
@@ -65,21 +64,43 @@ export function sandboxFromSummary({ Id, Created, State, Labels }: ContainerSumm
 
 /**
  * The CRI status of a container, from the answer of `docker inspect`. `ContainerStatus` in `#kit/contracts/cri.ts` says which
- * reasons there are, and what a field contains until the container has started or exited. `OOMKilled` counts with any exit code.
+ * reasons there are. Only a container that has exited has one, and `OOMKilled` counts with any exit code.
  *
  * Docker and CRI disagree about a container whose command does not exist. For Docker it stays "created", with a text in
  * `State.Error`. For CRI it never started, and has exited when it was created: with the code 128, the reason `StartError`,
  * and that text as its `message`.
  *
- * @lab 5.3 Read a container's status from Docker
+ * @written 5.3 Read a container's status from Docker
  */
 export function containerStatus(inspection: ContainerInspection): ContainerStatus {
-  throw new NotImplemented(
-    '5.3',
-    'containerStatus',
-    "Read a container's status from Docker",
-    'labs/05-kubelet/src/docker-status.ts',
-  )
+  const { State, Config } = inspection
+  const createdAtMs = parseTime(inspection.Created)
+  const container = containerFromSummary({
+    Id: inspection.Id,
+    Created: 0,
+    State: State.Status,
+    Labels: Config.Labels,
+  })
+  const known = { ...container, createdAtMs, image: Config.Image, imageRef: inspection.Image }
+  if (container.state === 'CONTAINER_CREATED' && State.Error) {
+    const state = 'CONTAINER_EXITED' as const
+    const times = { startedAtMs: 0, finishedAtMs: createdAtMs }
+    return { ...known, ...times, state, exitCode: 128, reason: 'StartError', message: State.Error }
+  }
+  const exited = container.state === 'CONTAINER_EXITED'
+  return {
+    ...known,
+    startedAtMs: parseTime(State.StartedAt),
+    finishedAtMs: exited ? parseTime(State.FinishedAt) : 0,
+    exitCode: exited ? State.ExitCode : 0,
+    reason: exited ? exitReason(State) : '',
+    message: State.Error,
+  }
+}
+
+function exitReason({ OOMKilled, ExitCode }: ContainerInspection['State']): string {
+  if (OOMKilled) return 'OOMKilled'
+  return ExitCode === 0 ? 'Completed' : 'Error'
 }
 
 /** Milliseconds since the epoch; 0 for Docker's zero time. */

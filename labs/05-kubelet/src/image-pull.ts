@@ -7,6 +7,7 @@
  * Source: kubernetes `pkg/kubelet/images/image_manager.go` (EnsureImageExists, shouldPullImage).
  */
 import { NotImplemented } from '#kit/contracts/not-implemented.ts'
+import { FIRST_BACKOFF_MS, MAX_BACKOFF_MS } from './backoff.ts'
 
 /** The image that a container needs. */
 export interface WantedImage {
@@ -42,9 +43,12 @@ export type ImageDecision =
 export const LOOK_AGAIN_MS = 10_000
 
 /**
- * What to do about a container's image now. `Always` asks the registry each time, `IfNotPresent` only for a missing image, and
- * `Never` not at all. After a failed pull, nobody asks the registry until the pause is over. The messages of containers that
- * wait:
+ * What to do about a container's image now. The policy says where the image may come from: `Always` only from a new pull,
+ * `Never` only from the node, and `IfNotPresent` from a pull only if the node lacks it.
+ *
+ * After a failed pull, the registry is left alone until the pause is over. But no container waits a millisecond longer than it
+ * has to. Remember that things change during a pause: somebody may copy the image to the node. The messages of containers
+ * that wait:
  *
  * - `Container image "web:1" is not present with pull policy of Never`
  * - `Back-off pulling image "web:1": ErrImagePull: not found`, with the message of the failure at the end
@@ -69,13 +73,9 @@ export function decideImage(
  * What to remember when a pull has failed at `nowMs`. The pauses double as those of a crash loop (step 5.4), from
  * `FIRST_BACKOFF_MS` to `MAX_BACKOFF_MS` (both in `./backoff.ts`). Only a successful pull ends them.
  *
- * @lab 5.12 Make the pause longer after each failure
+ * @written 5.12 Make the pause longer after each failure
  */
 export function pullFailure(previous: PullFailure | undefined, message: string, nowMs: number): PullFailure {
-  throw new NotImplemented(
-    '5.12',
-    'pullFailure',
-    'Make the pause longer after each failure',
-    'labs/05-kubelet/src/image-pull.ts',
-  )
+  const pauseMs = previous ? Math.min(previous.pauseMs * 2, MAX_BACKOFF_MS) : FIRST_BACKOFF_MS
+  return { atMs: nowMs, pauseMs, message }
 }

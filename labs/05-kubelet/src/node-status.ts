@@ -8,6 +8,7 @@
  */
 import { NotImplemented } from '#kit/contracts/not-implemented.ts'
 import type { Lease, Node, NodeCondition, Stored } from '#kit/api/objects.ts'
+import { nodeResources } from '#kubelet/given/node/node-resources.ts'
 
 /** Facts about the machine. */
 export interface Machine {
@@ -44,10 +45,48 @@ export const KUBELET_VERSION = 'v1.32.0'
  * - The only annotation is `volumes.kubernetes.io/controller-managed-attach-detach: "true"`.
  * - In `nodeInfo`, `systemUUID` is the machine's id, too. The versions of kubelet and kube-proxy are `KUBELET_VERSION`.
  *
- * @lab 5.1 Build the Node object
+ * @written 5.1 Build the Node object
  */
 export function newNode(machine: Machine, conditions: readonly NodeCondition[]): Node {
-  throw new NotImplemented('5.1', 'newNode', 'Build the Node object', 'labs/05-kubelet/src/node-status.ts')
+  const { name, ip, podCidr, architecture, machineId, bootId, kernelVersion, osImage, containerRuntimeVersion } =
+    machine
+  return {
+    apiVersion: 'v1',
+    kind: 'Node',
+    metadata: {
+      name,
+      labels: {
+        'beta.kubernetes.io/arch': architecture,
+        'beta.kubernetes.io/os': 'linux',
+        'kubernetes.io/arch': architecture,
+        'kubernetes.io/hostname': name,
+        'kubernetes.io/os': 'linux',
+      },
+      annotations: { 'volumes.kubernetes.io/controller-managed-attach-detach': 'true' },
+    },
+    spec: { podCIDR: podCidr, podCIDRs: [podCidr] },
+    status: {
+      ...nodeResources(machine),
+      conditions: [...conditions],
+      addresses: [
+        { type: 'InternalIP', address: ip },
+        { type: 'Hostname', address: name },
+      ],
+      daemonEndpoints: { kubeletEndpoint: { Port: machine.kubeletPort } },
+      nodeInfo: {
+        machineID: machineId,
+        systemUUID: machineId,
+        bootID: bootId,
+        kernelVersion,
+        osImage,
+        containerRuntimeVersion,
+        kubeletVersion: KUBELET_VERSION,
+        kubeProxyVersion: KUBELET_VERSION,
+        operatingSystem: 'linux',
+        architecture,
+      },
+    },
+  }
 }
 
 /** Why pods cannot run on this node, as messages. Empty: the node is ready. */
@@ -81,10 +120,16 @@ function verdicts(notReady: NotReadyReasons): Pick<NodeCondition, 'type' | 'stat
 }
 
 /**
- * The node's conditions now: those of `verdicts(notReady)`, and after them the ones that other components maintain.
+ * The conditions that the kubelet reports now. They replace `previous`, the Node's whole list in the API server. The
+ * list begins with those of `verdicts(notReady)`, in that order, each with `lastHeartbeatTime` now.
  *
- * `lastHeartbeatTime` says when the kubelet last reported, and `lastTransitionTime` when the *status* last changed. A node that
- * became `Ready` at 12:00 still says so at 12:05: the heartbeat is then 12:05, and the transition 12:00.
+ * - Readers subtract `lastTransitionTime` from the current time, to learn for how long a condition has had its
+ *   `status`.
+ * - The kubelet is not the only writer of the list. The node controller sets `Ready` to `Unknown` while the kubelet is
+ *   silent. Other components have conditions of their own, such as `NetworkUnavailable`, and rely on them.
+ *
+ * Example: the runtime is down at 12:00. At 12:05, the network is down, too, so `Ready` gets another message. The node
+ * has then been not ready for five minutes.
  *
  * @lab 5.1 Update the node's conditions
  */
@@ -111,7 +156,7 @@ export const LEASE_DURATION_SECONDS = 40
  * metadata stay as they are. The first heartbeat creates the Lease, with the node's name, in the namespace `kube-node-lease`.
  * The owner of a new Lease is the Node, if that is known, so that the Lease is deleted with the Node.
  *
- * @lab 5.1 Renew the Lease
+ * @written 5.1 Renew the Lease
  */
 export function renewedLease(
   existing: Lease | undefined,
@@ -119,5 +164,17 @@ export function renewedLease(
   nodeName: string,
   nowMs: number,
 ): Lease {
-  throw new NotImplemented('5.1', 'renewedLease', 'Renew the Lease', 'labs/05-kubelet/src/node-status.ts')
+  const owner = node && { apiVersion: 'v1', kind: 'Node', name: nodeName, uid: node.metadata.uid }
+  const renewTime = new Date(nowMs).toISOString().replace('Z', '000Z')
+  const metadata = existing?.metadata ?? {
+    name: nodeName,
+    namespace: 'kube-node-lease',
+    ownerReferences: owner && [owner],
+  }
+  return {
+    apiVersion: 'coordination.k8s.io/v1',
+    kind: 'Lease',
+    metadata,
+    spec: { ...existing?.spec, holderIdentity: nodeName, leaseDurationSeconds: LEASE_DURATION_SECONDS, renewTime },
+  }
 }

@@ -8,6 +8,7 @@
 import { NotImplemented } from '#kit/contracts/not-implemented.ts'
 import type { Container, ContainerState, PodSandbox } from '#kit/contracts/cri.ts'
 
+/** An `unknown` container has not ended, as far as PLEG knows. A `non-existent` one is not in the list. */
 export type PlegState = 'running' | 'exited' | 'unknown' | 'non-existent'
 
 /** One container or one sandbox in a list. PLEG treats both alike. */
@@ -19,6 +20,12 @@ export interface PlegRecord {
 
 export interface PodLifecycleEvent {
   readonly podUid: string
+  /**
+   * - `ContainerStarted`: the container is `running` now.
+   * - `ContainerDied`: it has ended, and counts as `exited`.
+   * - `ContainerChanged`: its state is `unknown` now.
+   * - `ContainerRemoved`: the runtime no longer has it.
+   */
   readonly type: 'ContainerStarted' | 'ContainerDied' | 'ContainerRemoved' | 'ContainerChanged'
   readonly id: string
 }
@@ -46,14 +53,14 @@ export function plegRecords(
 }
 
 /**
- * The events of one container between two lists. An unchanged state gives none. Otherwise the new state decides:
+ * The events of one container between two lists. Anything can happen in that second, and the rest of the kubelet learns
+ * of it only from your events. Return as few as possible, in the order in which they happened, so that:
  *
- * | new state | events |
- * |---|---|
- * | `running` | `ContainerStarted` |
- * | `exited` | `ContainerDied` |
- * | `unknown` | `ContainerChanged` |
- * | `non-existent` | `ContainerRemoved`; before it `ContainerDied`, unless the old list showed the container as `exited` |
+ * - a listener that knew the state `before` now knows the state `after`;
+ * - a container that has ended is restarted. That takes a sync of its pod, and `podsToSync` below decides about those;
+ * - no end is reported twice.
+ *
+ * Example: from `non-existent` to `exited`, the container must have started, too. But one event is enough.
  *
  * @lab 5.5 Turn one state change into events
  */
@@ -62,9 +69,10 @@ export function lifecycleEvents(podUid: string, id: string, before: PlegState, a
 }
 
 /**
- * All events between two lists. A container that is missing in one of them is `non-existent` there.
+ * All events between two lists. A listener that knows the old list and hears these events knows the new list. The
+ * runtime lists in any order.
  *
- * The order: first the containers of the old list, then those that are only in the new one, each in the order of its
+ * The events are in the order of the old list. Those of containers that are not in it follow, in the order of the new
  * list.
  *
  * @lab 5.5 Compare two lists
@@ -77,8 +85,8 @@ export function diffRelist(before: readonly PlegRecord[], after: readonly PlegRe
  * The uids of the pods to sync after these events: each one once, in the order of the events. `ContainerRemoved` alone
  * is no reason to sync: the kubelet itself removed that container, and the pod's status does not depend on it.
  *
- * @lab 5.5 Find the pods to sync
+ * @written 5.5 Find the pods to sync
  */
 export function podsToSync(events: readonly PodLifecycleEvent[]): string[] {
-  throw new NotImplemented('5.5', 'podsToSync', 'Find the pods to sync', 'labs/05-kubelet/src/pleg.ts')
+  return [...new Set(events.filter(({ type }) => type !== 'ContainerRemoved').map(({ podUid }) => podUid))]
 }

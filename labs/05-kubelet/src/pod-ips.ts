@@ -2,22 +2,22 @@
  * The addresses of the node's pods. Upstream leaves this to a network plugin (CNI); here the kubelet chooses them
  * itself.
  *
- * A released address is used again as late as possible. Other machines may still have connections to the pod that had
- * it before.
- *
  * Source: containernetworking `plugins/ipam/host-local`.
  */
 import { NotImplemented } from '#kit/contracts/not-implemented.ts'
 
 
 /**
- * The first free address after `last`. After the end of the range, the search continues at its beginning. Undefined
- * when all are taken.
+ * An address of the range for a new pod. Undefined when all are taken.
+ *
+ * Other machines may still send packets to the address of a pod that is gone. So an address should rest: every other
+ * free address gets its turn before it is given out again. A new node gives them out in ascending order.
  *
  * Three addresses are never used: the first of the range (the network), the second (usually a gateway) and the last
  * (broadcast). In 10.244.1.0/29, pods get 10.244.1.2 to 10.244.1.6.
  *
- * @param cidr "10.244.1.0/24"
+ * @param cidr "10.244.1.0/24", or a range of any other size
+ * @param last the address that was given out most recently, even if it is free again; undefined on a new node
  * @lab 5.3 Choose the pod's address
  */
 export function nextPodIp(cidr: string, last: string | undefined, taken: ReadonlySet<string>): string | undefined {

@@ -31,7 +31,7 @@ export const MAX_RETRY_MS = 10_000
  * What a pod worker does next. The kubelet asks after each change and at the end of each sync.
  *
  * - While a sync runs, the worker sleeps without a time: the end of the sync wakes it.
- * - If there are news, it syncs at once, also after a failure.
+ * - If there is news, it syncs at once, also after a failure.
  * - After failures, it sleeps for `FIRST_RETRY_MS`, and twice as long after each further one, but at most `MAX_RETRY_MS`.
  * - Otherwise it sleeps for `resyncAfterMs`.
  *
@@ -42,16 +42,21 @@ export function nextStep({ isSyncing, hasNews, failures, resyncAfterMs }: Worker
 }
 
 /**
- * The pod as its worker must see it after an update: the update, but a termination is never taken back. If `known` is being
- * deleted, then:
+ * The pod as its worker must see it after an update. The update is the newer version, so everything in it counts, with
+ * one exception. If `known` is being deleted, its containers may have got their signal already. No update can save
+ * them, or give them more time. But a user may still ask them to hurry.
  *
- * - `deletionTimestamp` is the update's, or else the known one.
- * - `deletionGracePeriodSeconds` is the shorter of both, or the only one that there is.
+ * A deletion is in two fields of `metadata`. `deletionTimestamp` says that the pod is being deleted; if both versions
+ * have one, the update's counts. `deletionGracePeriodSeconds` says how long the containers have; a missing one sets no
+ * limit.
  *
- * Otherwise the result is the update as it is.
- *
- * @lab 5.13 Never forget a termination
+ * @lab 5.13 Merge an update into the known pod
  */
 export function mergeUpdate(known: Stored<Pod>, update: Stored<Pod>): Stored<Pod> {
-  throw new NotImplemented('5.13', 'mergeUpdate', 'Never forget a termination', 'labs/05-kubelet/src/pod-worker.ts')
+  throw new NotImplemented(
+    '5.13',
+    'mergeUpdate',
+    'Merge an update into the known pod',
+    'labs/05-kubelet/src/pod-worker.ts',
+  )
 }

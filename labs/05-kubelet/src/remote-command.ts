@@ -5,8 +5,6 @@
  * Source: kubernetes `pkg/kubelet/cri/streaming/remotecommand/websocket.go`, apimachinery
  * `pkg/util/remotecommand/constants.go`; KEP-4006 (v5: half-close).
  */
-import { NotImplemented } from '#kit/contracts/not-implemented.ts'
-
 
 /** Versions of the protocol, the preferred one first. In v5, the client can close its stdin. */
 export const PROTOCOLS = ['v5.channel.k8s.io', 'v4.channel.k8s.io'] as const
@@ -26,10 +24,13 @@ export type ClientFrame =
 /**
  * A frame: the number of the channel as one byte, then the content.
  *
- * @lab 5.8 Encode a frame
+ * @written 5.8 Encode a frame
  */
 export function encodeFrame(channel: number, bytes: Uint8Array): Uint8Array {
-  throw new NotImplemented('5.8', 'encodeFrame', 'Encode a frame', 'labs/05-kubelet/src/remote-command.ts')
+  const frame = new Uint8Array(bytes.length + 1)
+  frame[0] = channel
+  frame.set(bytes, 1)
+  return frame
 }
 
 /**
@@ -44,10 +45,19 @@ export function encodeFrame(channel: number, bytes: Uint8Array): Uint8Array {
  *
  * This function never throws, because no client may crash the kubelet.
  *
- * @lab 5.8 Decode a frame
+ * @written 5.8 Decode a frame
  */
 export function decodeFrame(frame: Uint8Array): ClientFrame {
-  throw new NotImplemented('5.8', 'decodeFrame', 'Decode a frame', 'labs/05-kubelet/src/remote-command.ts')
+  const [channel] = frame
+  if (channel === channels.stdin) return { kind: 'stdin', bytes: frame.subarray(1) }
+  if (channel === CLOSE_CHANNEL && frame[1] === channels.stdin) return { kind: 'end-of-stdin' }
+  if (channel !== channels.resize) return { kind: 'unknown' }
+  try {
+    const { Width, Height } = JSON.parse(Buffer.from(frame.subarray(1)).toString('utf8'))
+    return Width > 0 && Height > 0 ? { kind: 'resize', width: Width, height: Height } : { kind: 'unknown' }
+  } catch {
+    return { kind: 'unknown' }
+  }
 }
 
 /** The last message on the error channel. */
@@ -68,10 +78,17 @@ export interface ExecStatus {
  *   `command terminated with non-zero exit code: exit code 7`, and one cause in `details.causes`. The cause has the
  *   reason `ExitCode` and the message `7`: kubectl reads the exit code there.
  *
- * @lab 5.8 Report the exit code
+ * @written 5.8 Report the exit code
  */
 export function exitStatus(exitCode: number): ExecStatus {
-  throw new NotImplemented('5.8', 'exitStatus', 'Report the exit code', 'labs/05-kubelet/src/remote-command.ts')
+  if (exitCode === 0) return { metadata: {}, status: 'Success' }
+  return {
+    metadata: {},
+    status: 'Failure',
+    message: `command terminated with non-zero exit code: exit code ${exitCode}`,
+    reason: 'NonZeroExitCode',
+    details: { causes: [{ reason: 'ExitCode', message: String(exitCode) }] },
+  }
 }
 
 /** The command could not be started. */

@@ -23,30 +23,28 @@ import type { RuntimePodStatus } from '#kubelet/given/runtime/runtime-pod-status
  * | `CONTAINER_EXITED`, with `exitCode` 0 | continues with the next container |
  * | `CONTAINER_EXITED`, with another `exitCode` | starts it again, or ends the pod if its restart policy is `Never` |
  *
- * Return a copy of the sidecar with the state that leads to the right action:
+ * Return a copy of the sidecar with which `initProgress` does the right thing. Only `state` and `exitCode` may differ.
+ * A sidecar must run, however it has ended and whatever the pod's restart policy is. The next container may start as
+ * soon as the sidecar runs and has started.
  *
- * - The sidecar runs and has started (`hasStarted`: its startup probe, if any, has succeeded): the next container may
- *   start.
- * - It runs, but has not started yet: wait.
- * - It does not run: it must start, whatever its exit code and the pod's restart policy.
- *
- * Only `state` and `exitCode` may differ from the sidecar.
- *
- * @lab 5.10 Let a started sidecar count as done
+ * @param hasStarted its startup probe, if any, has succeeded
+ * @lab 5.10 Show a sidecar as an ordinary init container
  */
 export function asInitContainer(sidecar: ContainerStatus, hasStarted: boolean): ContainerStatus {
   throw new NotImplemented(
     '5.10',
     'asInitContainer',
-    'Let a started sidecar count as done',
+    'Show a sidecar as an ordinary init container',
     'labs/05-kubelet/src/sidecars.ts',
   )
 }
 
 /**
- * The names of the sidecars to start again, in the order of the spec. A sidecar starts again if it does not run, although
- * a later container already has an attempt. Containers start in the order of the spec, first `initContainers`, then
- * `containers`. Only attempts in the newest sandbox count.
+ * The names of the sidecars that the kubelet must start besides what `initProgress` starts, in the order of the spec.
+ *
+ * Containers start in the order of the spec, first `initContainers`, then `containers`, and all over again in a new
+ * sandbox. `initProgress` continues at the last one that has an attempt there, and never goes back. But a sidecar must
+ * run in the newest sandbox from its turn on. It must not start before its turn, and not twice.
  *
  * @lab 5.10 Restart sidecars that ended
  */
@@ -63,11 +61,12 @@ export function sidecarsToRestart(pod: Pod, status: RuntimePodStatus): string[] 
  * The order in which the running containers stop: groups of names. All containers of a group stop at the same time, and
  * a group begins when the one before has stopped.
  *
- * All containers that are no sidecars come first, in one group. Then follow the sidecars, each alone, in the reverse
- * order of the spec. There are no empty groups.
+ * A container may need its sidecars until it has stopped. A sidecar may need those before it in the spec, and any other
+ * container may need all of them. The pod has one grace period for everything, so return as few groups as possible.
  *
- * @lab 5.10 Stop sidecars last
+ * @param running the names of the running containers, in any order
+ * @lab 5.10 Order the containers for the stop
  */
 export function stopOrder(pod: Pod, running: readonly string[]): string[][] {
-  throw new NotImplemented('5.10', 'stopOrder', 'Stop sidecars last', 'labs/05-kubelet/src/sidecars.ts')
+  throw new NotImplemented('5.10', 'stopOrder', 'Order the containers for the stop', 'labs/05-kubelet/src/sidecars.ts')
 }

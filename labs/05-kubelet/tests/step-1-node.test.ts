@@ -155,7 +155,7 @@ describe('Node conditions', () => {
     'keep the time at which their status last changed',
     {
       scenario: 'The node has been Ready since midnight. A minute later the kubelet reports again.',
-      rule: 'lastHeartbeatTime is now. lastTransitionTime changes only when the status changes.',
+      rule: 'lastHeartbeatTime is now. lastTransitionTime says since when the condition has had its status.',
       source: KUBELET,
     },
     () => {
@@ -165,7 +165,7 @@ describe('Node conditions', () => {
       for (const condition of second) {
         expect(condition).toMatchObject({ lastHeartbeatTime: A_MINUTE_LATER, lastTransitionTime: MIDNIGHT })
       }
-      noteRule('Each type of condition appears once. The new condition replaces the previous one.')
+      noteRule('Each type of condition appears once.')
       expect(second.map(({ type }) => type)).toEqual(['MemoryPressure', 'DiskPressure', 'PIDPressure', 'Ready'])
       noteRule('Another reason or another message is no transition. Only the status counts.')
       const reworded = [{ type: 'Ready', status: 'True', reason: 'Up', message: 'up', lastTransitionTime: MIDNIGHT }]
@@ -193,7 +193,7 @@ describe('Node conditions', () => {
     'each have their own time of transition',
     {
       scenario: 'Ready is True and DiskPressure is False, since different times. Now the container runtime fails.',
-      rule: 'Compare each condition with the previous one of the same type. From True to False is a transition, too.',
+      rule: 'Each lastTransitionTime says since when that condition has had its status.',
       source: KUBELET,
     },
     () => {
@@ -230,7 +230,7 @@ describe('Node conditions', () => {
         reason: 'KubeletNotReady',
         message: '[runtime is down, no network]',
       })
-      noteRule('All conditions of other components stay as they are, after the four of the kubelet.')
+      noteRule('Other components rely on their conditions. The list begins with the four of the kubelet.')
       noteInput(foreign)
       expectSameItems(conditions.slice(4), foreign)
     },

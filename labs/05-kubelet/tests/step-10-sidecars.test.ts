@@ -38,7 +38,7 @@ describe('A sidecar among init containers', () => {
     'must start again when it has ended',
     {
       scenario: 'A sidecar has ended with exit code 0 or 1, was created and never started, or is in an unknown state.',
-      rule: 'A sidecar that does not run must start, whatever its exit code and the restart policy. Only one state makes `initProgress` do that.',
+      rule: 'A sidecar that does not run must start, whatever its exit code and the restart policy.',
       source: START,
     },
     () => {
@@ -99,7 +99,7 @@ describe('A sidecar that ended', () => {
     },
     () => {
       expect(sidecarsToRestart(shop, runtime(attempt('migrate'), ended('proxy', 1)))).toEqual(['proxy'])
-      noteRule('Any later container with an attempt has had its turn, whatever its state is.')
+      noteRule('A sidecar must run from its turn on, and `initProgress` never goes back.')
       expect(sidecarsToRestart(shop, runtime(ended('migrate', 0), ended('proxy', 1)))).toEqual(['proxy'])
       const web = attempt('web', { state: 'CONTAINER_CREATED' })
       expect(sidecarsToRestart(shop, runtime(web, ended('logs', 1), attempt('proxy')))).toEqual(['logs'])
@@ -113,7 +113,7 @@ describe('A sidecar that ended', () => {
     'is left alone while it runs, or before its turn',
     {
       scenario: 'All containers run; or no container behind a sidecar has an attempt; or nothing has started.',
-      rule: 'A sidecar starts again only if it does not run, and a later container has had its turn.',
+      rule: 'No sidecar starts before its turn, or twice. `initProgress` starts the one whose turn it is.',
       source: START,
     },
     () => {
@@ -162,7 +162,7 @@ describe('A sidecar that ended', () => {
 
 describe('The end of a pod with sidecars', () => {
   labTest(
-    'stops the sidecars last, in the reverse order of their start',
+    'stops nothing that is still needed',
     {
       scenario: 'All containers of the pod run.',
       rule: 'App containers may need their sidecars until they have stopped, and a sidecar those that started before it.',
@@ -182,7 +182,7 @@ describe('The end of a pod with sidecars', () => {
     {
       scenario:
         'All containers run. The runtime lists the newest first, because "proxy" has crashed and started again.',
-      rule: 'The spec says which sidecar needs which: the last one in it stops first.',
+      rule: 'A sidecar may need those before it in the spec, until it has stopped.',
       source: STOP,
     },
     () => {
@@ -197,7 +197,7 @@ describe('The end of a pod with sidecars', () => {
     'skips what does not run',
     {
       scenario: 'The app containers have ended. Or the pod is deleted while "migrate" runs, or "main" alone is left.',
-      rule: 'Only running containers stop: first all that are no sidecars, then each sidecar. Nobody waits for an empty group.',
+      rule: 'Only running containers stop, in as few groups as possible. A container that is no sidecar may need all sidecars.',
       source: STOP,
     },
     () => {

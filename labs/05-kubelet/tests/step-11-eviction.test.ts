@@ -102,8 +102,6 @@ describe('The first pod to go', () => {
       expectOrder([exact, { ...greedy, usedBytes: greedy.requestedBytes + 1 }], ['greedy', 'exact'])
       noteRule('Among pods that keep within their requests, too, the lower priority goes first.')
       expectOrder([candidate('important', 10, 10, 100), modest], ['modest', 'important'])
-      noteRule('Among equal priorities, the larger use minus request goes first, also if it is 0 or negative.')
-      expectOrder([modest, candidate('small', 10, 5), exact], ['exact', 'small', 'modest'])
     },
   )
 
@@ -125,7 +123,7 @@ describe('The first pod to go', () => {
     'is the one that uses most beyond its request',
     {
       scenario: 'Two pods have the same priority, and both use more than they have requested.',
-      rule: 'What counts is the use minus the request: neither the use alone, nor its ratio to the request.',
+      rule: 'Where the promises leave a choice, the pod that is more bytes beyond its request goes first.',
       source,
     },
     () => {

@@ -81,10 +81,10 @@ describe('After a failed pull', () => {
   )
 
   labTest(
-    'only an image that needs the registry waits',
+    'an image may appear on the node',
     {
       scenario: 'A pull has failed a second ago. Now the image is on the node: somebody has copied it there.',
-      rule: 'IfNotPresent and Never use it at once. They do not need the registry, so they do not wait for it.',
+      rule: 'No container waits longer than it has to.',
       source,
     },
     () => {

@@ -17,7 +17,7 @@ describe('A pod worker', () => {
     'syncs its pod when something has changed, but never twice at the same time',
     {
       scenario: 'The pod changes while nothing runs, then during a sync that wants the next one after a second.',
-      rule: 'During a sync the worker sleeps without a time, whatever else is true. Otherwise, it syncs at once if there are news.',
+      rule: 'During a sync the worker sleeps without a time, whatever else is true. Otherwise, it syncs at once if there is news.',
       source,
     },
     () => {
@@ -64,7 +64,7 @@ describe('A pod worker', () => {
     'still waits after many failures',
     {
       scenario: 'The container runtime does not answer for a whole day.',
-      rule: 'The pause stays at ten seconds. A number of 32 bits, as `<<` makes them, becomes negative after 24 failures.',
+      rule: 'The pause stays at ten seconds, after any number of failures.',
       source,
     },
     () => {
@@ -77,7 +77,7 @@ describe('A pod worker', () => {
     'does not wait for the retry when something changes',
     {
       scenario: 'Five syncs have failed because of a wrong volume. Now somebody deletes the pod.',
-      rule: 'News are a reason to sync at once, whatever has failed before.',
+      rule: 'News is a reason to sync at once, whatever has failed before.',
       source,
     },
     () => expect(nextStep({ ...idle, failures: 5, hasNews: true })).toEqual({ action: 'sync' }),
@@ -129,7 +129,7 @@ describe('An update of a pod', () => {
     'can only make the grace period shorter',
     {
       scenario: 'A pod is being deleted. An update has another grace period, or only one of the two has any.',
-      rule: 'The shorter grace period counts, or the only one. The time of the deletion is that of the update, and so is everything else.',
+      rule: 'An update can make the containers hurry, but gives them no more time. Everything else is that of the update.',
       source: `${source}, calculateEffectiveGracePeriod`,
     },
     () => {

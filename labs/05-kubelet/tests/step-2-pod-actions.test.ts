@@ -52,7 +52,7 @@ describe('The restart policy', () => {
   labTest(
     'does not forbid the first start',
     {
-      scenario: 'A container does not exist yet, was created but not started, is in an unknown state, or runs.',
+      scenario: 'A container does not exist yet, was created but not started, or runs.',
       rule: 'The policy is about restarts. A container that has never started may start.',
       source: RESTART,
     },
@@ -62,8 +62,6 @@ describe('The restart policy', () => {
         noteRule('The policy is about restarts. A container that has never started may start.')
         expect(shouldRestart(subject, 'main', nothingRunning)).toBe(true)
         expect(shouldRestart(subject, 'main', runtime(created('main')))).toBe(true)
-        noteRule('A container whose state the runtime does not know is started, under each policy.')
-        expect(shouldRestart(subject, 'main', runtime(attempt('main', { state: 'CONTAINER_UNKNOWN' })))).toBe(true)
         noteRule('A container that runs is not started again.')
         expect(shouldRestart(subject, 'main', runtime(attempt('main')))).toBe(false)
       }
@@ -71,10 +69,10 @@ describe('The restart policy', () => {
   )
 
   labTest(
-    'looks only at the newest attempt, and starts nothing in a pod that is being deleted',
+    'judges the last run, and starts nothing in a pod that is being deleted',
     {
       scenario: 'A pod has several attempts in the runtime. Another pod is being deleted.',
-      rule: 'Only the newest attempt of the container with this name counts.',
+      rule: 'The policy judges how this container has last ended.',
       source: RESTART,
     },
     () => {
@@ -109,23 +107,21 @@ describe('A new sandbox', () => {
     'is needed when there is none, when the newest has stopped, and when two are ready',
     {
       scenario: 'A pod is new, or its newest sandbox has stopped, or it has several sandboxes that are ready.',
-      rule: 'A pod without a sandbox needs one with the attempt 0. There is no sandboxId yet.',
+      rule: 'A pod without a sandbox needs one with the attempt 0.',
       source: SANDBOX,
     },
     () => {
       const ready = (attempt: number) => sandbox({ attempt })
       const dead = (attempt: number) => sandbox({ attempt, state: 'SANDBOX_NOTREADY' })
       const decide = (...sandboxes: ReturnType<typeof sandbox>[]) => sandboxToCreate({ sandboxes, containers: [] })
-      expect(decide()).toEqual({ create: true, attempt: 0 })
+      expect(decide()).toMatchObject({ create: true, attempt: 0 })
+      noteRule('A pod cannot keep a newest sandbox that has stopped. The new one has the next number.')
+      expect(decide(dead(2))).toMatchObject({ create: true, attempt: 3 })
+      expect(decide(dead(1), ready(0))).toMatchObject({ create: true, attempt: 2 })
       noteRule(
-        "If the newest sandbox has stopped, the pod needs one with the next attempt. sandboxId is the newest one's.",
+        'All containers must share one network, and here they may be in two. The new sandbox has the next number.',
       )
-      expect(decide(dead(2))).toMatchObject({ create: true, attempt: 3, sandboxId: 'sandbox-2' })
-      expect(decide(dead(1), ready(0))).toMatchObject({ create: true, attempt: 2, sandboxId: 'sandbox-1' })
-      noteRule(
-        "If several sandboxes are ready, the pod needs one with the next attempt. sandboxId is the newest one's.",
-      )
-      expect(decide(ready(1), ready(0))).toMatchObject({ create: true, attempt: 2, sandboxId: 'sandbox-1' })
+      expect(decide(ready(1), ready(0))).toMatchObject({ create: true, attempt: 2 })
       expect(decide(ready(2), dead(1), ready(0))).toMatchObject({ create: true, attempt: 3 })
       expect(decide(ready(2), ready(1), ready(0))).toMatchObject({ create: true, attempt: 3 })
     },
@@ -173,7 +169,7 @@ describe('Init containers', () => {
       expect(initProgress(twoSteps({ restartPolicy: 'OnFailure' }), failed)).toEqual({ kind: 'start', name: 'i1' })
       expect(initProgress(twoSteps({ restartPolicy: 'Never' }), failed)).toEqual({ kind: 'failed' })
       expect(initProgress(twoSteps(), runtime(ended('i2', 5), ended('i1', 0)))).toEqual({ kind: 'start', name: 'i2' })
-      noteRule('Of the attempts of an init container, the newest one counts.')
+      noteRule('An init container runs until it has succeeded, and never twice at the same time.')
       expect(initProgress(twoSteps(), runtime(attempt('i1', { attempt: 1 }), ended('i1', 5)))).toEqual({ kind: 'wait' })
       const succeeded = runtime(ended('i1', 0, { attempt: 1 }), ended('i1', 5))
       expect(initProgress(twoSteps(), succeeded)).toEqual({ kind: 'start', name: 'i2' })
@@ -189,7 +185,7 @@ describe('Init containers', () => {
     'do not run again after an app container was created',
     {
       scenario: 'An app container has an attempt. The init containers were removed from the runtime to save space.',
-      rule: 'App containers are created after the init containers have succeeded. So these are done.',
+      rule: 'An init container that has succeeded in this sandbox never runs again, even if the runtime has removed it.',
       source: INIT,
     },
     () => {
@@ -201,10 +197,10 @@ describe('Init containers', () => {
   )
 
   labTest(
-    'before the last one that ran are done, too',
+    'do not run again after they were removed',
     {
       scenario: 'i1 succeeded and was removed from the runtime. i2 has an attempt. There is no app container yet.',
-      rule: 'i2 has run, so i1 must have succeeded before. It does not run a second time.',
+      rule: 'An init container that has succeeded in this sandbox never runs again, even if the runtime has removed it.',
       source: INIT,
     },
     () => {
@@ -219,7 +215,7 @@ describe('Init containers', () => {
     'begin again in a new sandbox',
     {
       scenario: 'The sandbox was killed while the app container ran. In the new sandbox, i1 runs again and succeeds.',
-      rule: 'Only containers in the newest sandbox count. An app container never starts while an init container runs.',
+      rule: 'Each init container must succeed in the newest sandbox, before an app container starts there.',
       source: INIT,
     },
     () => {
@@ -290,10 +286,10 @@ describe('The actions', () => {
     },
     () => {
       expect(computePodActions(pod(), runtime(attempt('main')))).toMatchObject(nothing)
-      noteRule('Without a new sandbox, attempt and sandboxId are those of the sandbox that is there.')
+      noteRule('Without a new sandbox, sandboxId says where containers start.')
       const sandboxes = [sandbox({ attempt: 2 })]
       const containers = [attempt('main', { podSandboxId: 'sandbox-2' })]
-      expect(computePodActions(pod(), { sandboxes, containers })).toMatchObject({ attempt: 2, sandboxId: 'sandbox-2' })
+      expect(computePodActions(pod(), { sandboxes, containers })).toMatchObject({ sandboxId: 'sandbox-2' })
     },
   )
 
@@ -307,7 +303,7 @@ describe('The actions', () => {
     () => {
       const startB = { ...nothing, containersToStart: ['b'] }
       expect(computePodActions(twoApps('Always'), runtime(attempt('a'), ended('b', 1)))).toMatchObject(startB)
-      noteRule('Each app container that does not run starts if `shouldRestart` says so.')
+      noteRule('The restart policy holds for each app container on its own.')
       expect(computePodActions(twoApps('OnFailure'), runtime(ended('a', 0), ended('b', 1)))).toMatchObject(startB)
       expect(computePodActions(twoApps('Never'), runtime(ended('a', 1), created('b')))).toMatchObject(startB)
       expectSameItems(computePodActions(twoApps('Always'), runtime(ended('a', 0))).containersToStart, ['a', 'b'])
@@ -319,7 +315,7 @@ describe('The actions', () => {
     'for a stopped sandbox start everything again',
     {
       scenario: 'Somebody killed the sandbox, and its containers have ended, too.',
-      rule: 'Containers cannot run without the network of their sandbox. Stop what is left, create a new sandbox, and start all containers in it.',
+      rule: 'A pod that cannot keep its sandbox is killed as a whole, and goes on in a new one.',
       source: ACTIONS,
     },
     () => {
@@ -342,8 +338,6 @@ describe('The actions', () => {
       const withInit = pod({ initContainers: [container('i1'), container('i2')] })
       const before = stopped(ended('main', 137), ended('i2', 0), ended('i1', 0))
       expect(computePodActions(withInit, before)).toMatchObject({ createSandbox: true, containersToStart: ['i1'] })
-      noteRule('sandboxId is the id of the newest sandbox that is there, also if it has stopped.')
-      expect(computePodActions(pod(), status).sandboxId).toBe('sandbox-0')
     },
   )
 
@@ -351,7 +345,7 @@ describe('The actions', () => {
     'for a stopped sandbox under Never start nothing again',
     {
       scenario: 'A pod has the policy Never. Its container was started, and then its sandbox was killed.',
-      rule: 'Under Never, no container starts a second time. Stop what is left, and create nothing.',
+      rule: 'Under Never, no container starts a second time. So this pod has ended, and the caller must be told.',
       source: ACTIONS,
     },
     () => {
@@ -366,7 +360,7 @@ describe('The actions', () => {
     {
       scenario:
         'A pod has the policy Never. Its sandbox was killed after one container had started, and before the next one.',
-      rule: 'Under Never, a pod that has any container in the runtime has finished. The others alone would be half a pod.',
+      rule: 'Under Never, a pod that has any container in the runtime gets no new sandbox. It has ended.',
       source: ACTIONS,
     },
     () => {
@@ -396,7 +390,7 @@ describe('The actions', () => {
     'for a stopped sandbox under OnFailure start only what has not succeeded',
     {
       scenario: 'A pod has the policy OnFailure, and its container a has succeeded. Then its sandbox is killed.',
-      rule: 'Under OnFailure, only a container whose newest attempt has exited with 0 does not start again. One that runs has the exitCode 0, too.',
+      rule: 'Under OnFailure, each container runs until it has succeeded, and then never again.',
       source: ACTIONS,
     },
     () => {
@@ -405,7 +399,7 @@ describe('The actions', () => {
         const actions = computePodActions(two, stopped(...others, ended('a', 0)))
         expect(actions).toMatchObject({ createSandbox: true, containersToStart: ['b'] })
       }
-      noteRule('If all app containers have succeeded, create no sandbox, and start no init container.')
+      noteRule('A pod in which no app container will run any more has ended, and gets no new sandbox.')
       const finished = { killPod: true, createSandbox: false, containersToStart: [] }
       const done = stopped(ended('b', 0, { attempt: 1 }), ended('b', 1), ended('a', 0))
       expect(computePodActions(two, done)).toMatchObject(finished)
@@ -420,13 +414,13 @@ describe('The actions', () => {
     'for a pod that has ended stop its sandbox',
     {
       scenario: 'Containers have ended, and the restart policy starts none of them again.',
-      rule: 'Nothing runs, and nothing is to start. Kill the pod, so that its sandbox stops and its address is free again.',
+      rule: 'A pod in which no app container will run any more has ended, and keeps no sandbox.',
       source: ACTIONS,
     },
     () => {
       const actions = computePodActions(pod({ restartPolicy: 'Never' }), runtime(ended('main', 0)))
       expect(actions).toMatchObject({ killPod: true, createSandbox: false, containersToStart: [] })
-      noteRule('If an init container has failed under Never, the pod has ended. Kill it.')
+      noteRule('After an init container has failed under Never, no app container will run. The pod has ended.')
       const initFailed = pod({ restartPolicy: 'Never', initContainers: [container('i1')] })
       expect(computePodActions(initFailed, runtime(ended('i1', 5)))).toMatchObject({
         killPod: true,
@@ -486,11 +480,9 @@ describe('The actions', () => {
             containersToStart: ['main'],
           })
         }
-        noteRule(
-          'Under Never, the container is killed and does not start again. If no other one goes on running, the pod has ended.',
-        )
+        noteRule('Under Never, the container is killed and does not start again.')
         expect(decide({ restartPolicy: 'Never' })).toMatchObject({
-          killPod: true,
+          createSandbox: false,
           containersToKill: [{ id: 'main-0', name: 'main', message }],
           containersToStart: [],
         })

@@ -20,18 +20,16 @@ describe('The delay', () => {
   labTest(
     'doubles from ten seconds to five minutes',
     {
-      scenario: 'A container fails ten times, each time as soon as it has started again.',
+      scenario: 'A container crashes ten times, each time a minute after its start.',
       rule: 'The delays are 10, 20, 40, 80 and 160 seconds, then always 300.',
       source: BACKOFF,
     },
     () => {
       const backoff = new Backoff()
-      let nowMs = NOW
-      const pauses = Array.from({ length: 10 }, () => {
-        backoff.next('key', nowMs, nowMs)
-        const pauseMs = backoff.remainingMs('key', nowMs, nowMs)
-        nowMs += pauseMs
-        return pauseMs / SECOND
+      noteInput('ten calls of next, a minute apart. After each one, pauseMs in seconds')
+      const pauses = Array.from({ length: 10 }, (_, restart) => {
+        backoff.next('key', NOW + restart * MINUTE, NOW + restart * MINUTE)
+        return backoff.pauseMs('key') / SECOND
       })
       expect(pauses).toEqual([10, 20, 40, 80, 160, 300, 300, 300, 300, 300])
     },
@@ -40,21 +38,38 @@ describe('The delay', () => {
   labTest(
     'counts from the failure',
     {
-      scenario: 'The delay is 10 seconds. 4 seconds have passed since the container failed.',
-      rule: 'The remaining time is the delay minus the time since the failure, and never less than zero.',
+      scenario: 'A container fails, and the kubelet asks some time later. At first, the delay is 10 seconds.',
+      rule: 'The delay begins with the failure. When it is over, nothing is left of it.',
       source: BACKOFF,
     },
     () => {
       const backoff = new Backoff()
       backoff.next('key', NOW, NOW)
+      noteInput('4 seconds have passed since the failure.')
       expect(backoff.remainingMs('key', NOW, NOW + 4 * SECOND)).toBe(6 * SECOND)
       noteInput('60 seconds have passed since the failure.')
       expect(backoff.remainingMs('key', NOW, NOW + 60 * SECOND)).toBe(0)
+      for (let restart = 0; restart < 6; restart++) backoff.next('key', NOW, NOW)
+      noteInput('The delay has grown to 300 seconds. One second has passed since the failure.')
+      expect(backoff.remainingMs('key', NOW, NOW + SECOND)).toBe(299 * SECOND)
     },
   )
 
   labTest(
     'does not exist for a key that never failed',
+    {
+      scenario: 'A container has crashed for the first time.',
+      rule: 'A key without a delay does not wait.',
+      source: BACKOFF,
+    },
+    () => {
+      noteInput('a new Backoff')
+      expect(new Backoff().remainingMs('key', NOW, NOW)).toBe(0)
+    },
+  )
+
+  labTest(
+    'belongs to one key',
     {
       scenario: 'Another container has failed. This one has not.',
       rule: 'Each key has its own delay.',
@@ -62,8 +77,8 @@ describe('The delay', () => {
     },
     () => {
       const backoff = new Backoff()
-      expect(backoff.remainingMs('key', NOW, NOW)).toBe(0)
       backoff.next('other', NOW, NOW)
+      noteInput('next for "other", then remainingMs for "key"')
       expect(backoff.remainingMs('key', NOW, NOW)).toBe(0)
     },
   )
@@ -72,20 +87,22 @@ describe('The delay', () => {
     'is reset after a run of more than ten minutes',
     {
       scenario: 'The delay is 40 seconds. The container starts, runs for ten minutes and a millisecond, and fails.',
-      rule: 'If the failure comes more than FORGIVEN_AFTER_MS after the start, the container starts again at once, and the next delay is 10 seconds.',
+      rule: 'After a run of more than FORGIVEN_AFTER_MS, old crashes do not count: the container starts again at once.',
       source: BACKOFF,
     },
     () => {
       const backoff = new Backoff()
       for (const seconds of [0, 10, 30]) backoff.next('key', NOW + seconds * SECOND, NOW + seconds * SECOND)
+      noteInput('restarts at 0, 10 and 30 s, and a crash at 630.001 s')
       expect(backoff.pauseMs('key')).toBe(40 * SECOND)
       const failedMs = NOW + 30 * SECOND + 10 * MINUTE + 1
       expect(backoff.remainingMs('key', failedMs, failedMs), 'remainingMs').toBe(0)
-      noteRule('`remainingMs` changes nothing. Only `next` sets the delay.')
+      noteRule('`remainingMs` only answers, and changes nothing.')
       expect(backoff.pauseMs('key'), 'the delay after remainingMs').toBe(40 * SECOND)
-      noteRule('When the delay is reset, `next` begins again with FIRST_BACKOFF_MS.')
+      noteRule('After such a run, the delays begin again with FIRST_BACKOFF_MS.')
+      noteInput('restarts at 0, 10 and 30 s, and a crash and a restart at 630.001 s')
       backoff.next('key', failedMs, failedMs)
-      expect(backoff.pauseMs('key')).toBe(10 * SECOND)
+      expect(backoff.pauseMs('key'), 'the next delay, in ms').toBe(10 * SECOND)
     },
   )
 
@@ -113,7 +130,7 @@ describe('The delay', () => {
   )
 })
 
-describe('The ten minutes', () => {
+describe('A run of nine and a half minutes', () => {
   /** The delay is 80 s, and the container starts at `NOW`. It runs for nine and a half minutes, then crashes. */
   const crashedInTime = () => {
     const backoff = new Backoff()
@@ -123,15 +140,16 @@ describe('The ten minutes', () => {
   }
 
   labTest(
-    'end with the failure',
+    'does not shorten the wait',
     {
       scenario:
         'The delay is 80 seconds. The container runs for nine and a half minutes and crashes. 40 seconds later, the kubelet syncs the pod.',
-      rule: 'Only the time from the start to the failure counts. The time that the container has waited since then does not.',
+      rule: 'Old crashes stop counting only when the container has run for more than ten minutes. This one has not.',
       source: BACKOFF,
     },
     () => {
       const { backoff, failedMs } = crashedInTime()
+      noteInput('a restart at 0 s, a crash at 570 s, and remainingMs at 610 s')
       const lookMs = failedMs + 40 * SECOND
       expect({ 'still to wait, in ms': backoff.remainingMs('key', failedMs, lookMs) }).toEqual({
         'still to wait, in ms': 40 * SECOND,
@@ -140,30 +158,32 @@ describe('The ten minutes', () => {
   )
 
   labTest(
-    'end with the failure for the next delay, too',
+    'does not reset the next delay',
     {
       scenario:
         'The delay is 80 seconds. The container runs for nine and a half minutes, crashes, waits, and starts again.',
-      rule: 'The delay was not reset, so it doubles. `next` uses the same rule as `remainingMs`.',
+      rule: 'Old crashes stop counting only when the container has run for more than ten minutes. This one has not.',
       source: BACKOFF,
     },
     () => {
       const { backoff, failedMs } = crashedInTime()
+      noteInput('a restart at 0 s, a crash at 570 s, and a restart at 650 s')
       backoff.next('key', failedMs, failedMs + 80 * SECOND)
       expect({ 'next delay, in ms': backoff.pauseMs('key') }).toEqual({ 'next delay, in ms': 160 * SECOND })
     },
   )
 
   labTest(
-    'begin with the restart',
+    'does not reset the delay after a long wait',
     {
       scenario:
         'A container waits for 80 seconds, and starts again, which sets the delay to 160 seconds. It runs for nine and a half minutes, and crashes.',
-      rule: 'The ten minutes count from `nowMs` of the last call of `next`. The time that the container has waited before it does not count.',
+      rule: 'Old crashes stop counting only when the container has run for more than ten minutes. This one has not.',
       source: BACKOFF,
     },
     () => {
       const { backoff, failedMs } = crashedInTime()
+      noteInput('a crash at 570 s, a restart at 650 s, and a crash at 1220 s')
       const restartMs = failedMs + 80 * SECOND
       backoff.next('key', failedMs, restartMs)
       const failedAgainMs = restartMs + 9.5 * MINUTE
@@ -174,22 +194,37 @@ describe('The ten minutes', () => {
 
 describe('A start', () => {
   labTest(
-    'does not wait, and neither does the first restart',
+    'of a new container does not wait',
     {
-      scenario: 'A container starts, crashes at once, and starts again.',
-      rule: 'The first start does not count. The first restart does not wait, but it sets the delay for the second one.',
+      scenario: 'A pod is new, and its container has never run.',
+      rule: 'The first start does not wait.',
+      source: DO_BACKOFF,
+    },
+    () => {
+      noteInput('lastFinishedMs is undefined')
+      expect(decideStart(new Backoff(), main, undefined, NOW)).toEqual({ start: true })
+    },
+  )
+
+  labTest(
+    'waits from the second restart on',
+    {
+      scenario: 'A container starts, and crashes twice.',
+      rule: 'The first start and the first restart do not wait. The second restart does.',
       source: DO_BACKOFF,
     },
     () => {
       const backoff = new Backoff()
       const start = (lastFinishedMs: number | undefined, nowMs: number) =>
         decideStart(backoff, main, lastFinishedMs, nowMs).start
+      noteInput('a start at 0 s, and crashes at 1 s and 2 s')
       expect({
         'first start': start(undefined, NOW),
         'first restart': start(NOW + SECOND, NOW + SECOND),
         'second restart': start(NOW + 2 * SECOND, NOW + 2 * SECOND),
       }).toEqual({ 'first start': true, 'first restart': true, 'second restart': false })
       noteRule('A container that never ran does not wait, even if its key has a delay.')
+      noteInput('lastFinishedMs is undefined, after two crashes with the same identity')
       expect(start(undefined, NOW + 2 * SECOND)).toBe(true)
       noteRule('Only undefined means that a container never ran. The time 0 is a time, too.')
       noteInput('two restarts, each with lastFinishedMs 0 and nowMs 0')
@@ -203,12 +238,13 @@ describe('A start', () => {
     'that has to wait says why, and for how long',
     {
       scenario: 'A container has crashed for the second time. Three seconds later, the kubelet wants to start it.',
-      rule: 'The reason is CrashLoopBackOff. The message has the delay, the container and the pod.',
+      rule: 'The message has the whole delay, the container and the pod. retryAfterMs is the rest of the delay.',
       source: DO_BACKOFF,
     },
     () => {
       const backoff = new Backoff()
       decideStart(backoff, main, NOW, NOW)
+      noteInput('The delay is 10 seconds, and the crash was 3 seconds ago.')
       expect(decideStart(backoff, main, NOW + SECOND, NOW + 4 * SECOND)).toEqual({
         start: false,
         reason: 'CrashLoopBackOff',
@@ -219,10 +255,10 @@ describe('A start', () => {
   )
 
   labTest(
-    'makes the delay longer only when it happens',
+    'comes on time, however often the kubelet asks',
     {
       scenario: 'While the container waits, the kubelet syncs the pod every second.',
-      rule: 'Only a container that really starts gets a longer delay.',
+      rule: 'The second restart waits for 10 seconds, however often the kubelet asks.',
       source: DO_BACKOFF,
     },
     () => {
@@ -233,6 +269,7 @@ describe('A start', () => {
         expect(decideStart(backoff, main, NOW, NOW + waitedMs)).toMatchObject({ retryAfterMs: 10 * SECOND - waitedMs })
       }
       noteRule('When nothing is left of the delay, the container starts, and the next delay is twice as long.')
+      noteInput('The delay of 10 seconds is over. The container crashes again, and a second passes.')
       expect(decideStart(backoff, main, NOW, NOW + 10 * SECOND)).toEqual({ start: true })
       expect(decideStart(backoff, main, NOW + 10 * SECOND, NOW + 11 * SECOND)).toMatchObject({
         retryAfterMs: 19 * SECOND,
@@ -241,11 +278,11 @@ describe('A start', () => {
   )
 
   labTest(
-    'counts the run from the restart to the crash',
+    'waits longer after each run that is too short',
     {
       scenario:
         'A container runs for nine and a half minutes each time. The kubelet starts it again a minute after each crash.',
-      rule: '`remainingMs` and `next` get the time of the crash as `sinceMs`, and the current time as `nowMs`. The message has the delay as `formatDuration` writes it.',
+      rule: 'No run has lasted for more than ten minutes, so the delay keeps doubling. The message has it as `formatDuration` writes it.',
       source: DO_BACKOFF,
     },
     () => {
@@ -263,15 +300,16 @@ describe('A start', () => {
   )
 
   labTest(
-    'of a changed container does not wait',
+    'does not wait for the crashes of others',
     {
-      scenario: 'A container crashes because of a wrong image. The image is changed.',
-      rule: 'The key contains the pod, the container and the hash of its spec. So each of them has its own delay.',
+      scenario: 'A container is in a crash loop. Other containers crash for the first time.',
+      rule: 'No container waits for the crashes of another one, or for those of its old spec.',
       source: DO_BACKOFF,
     },
     () => {
       const backoff = new Backoff()
       decideStart(backoff, main, NOW, NOW)
+      noteInput('main of the pod uid-1 has a delay. The others differ in containerHash, containerName or podUid.')
       const start = (changes: object) => decideStart(backoff, { ...main, ...changes }, NOW, NOW).start
       expect({
         'the same again': start({}),
@@ -279,10 +317,15 @@ describe('A start', () => {
         'another container': start({ containerName: 'side' }),
         'another pod': start({ podUid: 'uid-2' }),
       }).toEqual({ 'the same again': false, 'another spec': true, 'another container': true, 'another pod': true })
-      noteRule(
-        'The key is "<pod uid>/<container name>/<hash>". The kubelet forgets the delays of a pod by this prefix.',
-      )
-      expect(backoff.pauseMs('uid-1/main/h1'), 'the delay of "uid-1/main/h1"').toBe(10 * SECOND)
+      noteInput('the container mainh with the hash 1, after main with the hash h1')
+      expect(start({ containerName: 'mainh', containerHash: '1' })).toBe(true)
+      noteRule('When the kubelet forgets a pod, nothing of that pod is left. Other pods keep their delays.')
+      noteInput('forget("uid-1/"), and then a crash in each pod')
+      backoff.forget('uid-1/')
+      expect({ 'uid-1 starts': start({}), 'uid-2 starts': start({ podUid: 'uid-2' }) }).toEqual({
+        'uid-1 starts': true,
+        'uid-2 starts': false,
+      })
     },
   )
 })

@@ -3,7 +3,7 @@ import { describe, expect } from 'vitest'
 import type { PlegRecord, PlegState, PodLifecycleEvent } from '#kubelet/pleg.ts'
 import * as plegModule from '#kubelet/pleg.ts'
 import { deepFreeze } from '#testing/deep-freeze.ts'
-import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
+import { labTest, noteInput, noteRule, noteScenario } from '#testing/lab-test.ts'
 import { createRandom } from '#testing/simulators/random.ts'
 import { withNotedInputs } from './noted-inputs.ts'
 
@@ -18,7 +18,7 @@ describe('One container', () => {
     'has an event for its new state',
     {
       scenario: 'A container has another state in the new list than in the old one.',
-      rule: 'running gives ContainerStarted, exited ContainerDied, unknown ContainerChanged, and non-existent ContainerRemoved.',
+      rule: 'With as few events as possible, a listener that knew the old state learns the new one.',
       source: PLEG,
     },
     () => {
@@ -35,11 +35,10 @@ describe('One container', () => {
   )
 
   labTest(
-    'that disappears before it was seen as exited has died first',
+    'that vanishes is restarted',
     {
-      scenario:
-        'Between two lists, a container exited and was removed. In the old list it was running, or just created.',
-      rule: 'Report ContainerDied before ContainerRemoved, unless the old state was exited. Otherwise nobody restarts the container.',
+      scenario: 'A container is missing in the new list. In the old list it was running, or just created.',
+      rule: 'A container that has ended is restarted, and that takes a sync. The events are in the order in which they happened.',
       source: PLEG,
     },
     () => {
@@ -71,10 +70,10 @@ describe('One container', () => {
 
 describe('Two lists', () => {
   labTest(
-    'give events for all containers in either of them',
+    'give an event for each difference',
     {
       scenario: 'Container a keeps running, b has exited, c was removed, and d is new.',
-      rule: 'A container that is missing in one list is non-existent there. First come the containers of the old list, then the new ones.',
+      rule: 'A listener that knows the old list learns the new one. The events are in the order of the old list, and those of new containers follow.',
       source: PLEG,
     },
     () => {
@@ -88,6 +87,7 @@ describe('Two lists', () => {
       noteRule(
         'The events of the old list come first, in its order. Those of new containers follow, in the order of the new list.',
       )
+      noteScenario('Three containers were running. The new list has another order.')
       const old = [record('z', 'running'), record('y', 'running'), record('x', 'running')]
       const events = diffRelist(old, [
         record('b', 'running'),

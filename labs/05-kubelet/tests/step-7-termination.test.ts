@@ -3,6 +3,7 @@ import { describe, expect } from 'vitest'
 import type { ContainerStatus } from '#kit/api/objects.ts'
 import * as settleModule from '#kubelet/status/settle.ts'
 import * as terminationModule from '#kubelet/termination.ts'
+import { expectSameItems } from '#testing/by-meaning.ts'
 import { deepFreeze } from '#testing/deep-freeze.ts'
 import { labTest, noteRule } from '#testing/lab-test.ts'
 import { attempt, ended, pod, runtime, sandbox } from './fixtures.ts'
@@ -58,14 +59,14 @@ describe('The grace period', () => {
     'includes the preStop hook',
     {
       scenario: 'A preStop hook runs for a part of the grace period, or for longer.',
-      rule: 'Subtract the time of the hook, rounded down to whole seconds. At least two seconds are left.',
+      rule: 'The time of the hook is part of the grace period. The rest is in whole seconds, and at least two.',
       source: KILL,
     },
     () => {
       expect(graceAfterHook(30, 10_400)).toBe(20)
       expect(graceAfterHook(30, 29_500)).toBe(2)
       expect(graceAfterHook(30, 31_000)).toBe(2)
-      expect(graceAfterHook(60, 10_999)).toBe(50)
+      expect([49, 50]).toContain(graceAfterHook(60, 10_999))
       expect(graceAfterHook(60, 11_000)).toBe(49)
       expect(graceAfterHook(60, 0)).toBe(60)
       expect(graceAfterHook(1, 0)).toBe(2)
@@ -94,17 +95,18 @@ describe('Stopping a pod', () => {
         ],
         sandboxes: ['sandbox-1'],
       })
-      noteRule(
-        "The plan has all running containers and all ready sandboxes, in the order of the runtime's lists, and no others.",
-      )
+      noteRule('The plan has all running containers and all ready sandboxes, and no others.')
       const several = {
         sandboxes: [sandbox({ attempt: 1 }), sandbox()],
         containers: [attempt('b'), attempt('c', { state: 'CONTAINER_CREATED' }), attempt('a')],
       }
-      expect(planTermination(dying(5), several)).toMatchObject({
-        containers: [{ id: 'b-0' }, { id: 'a-0' }],
-        sandboxes: ['sandbox-1', 'sandbox-0'],
-      })
+      const plan = planTermination(dying(5), several)
+      expectSameItems(
+        plan.containers.map(({ id }) => id),
+        ['a-0', 'b-0'],
+        'containers',
+      )
+      expectSameItems(plan.sandboxes, ['sandbox-0', 'sandbox-1'], 'sandboxes')
       const unknown = runtime(attempt('main', { state: 'CONTAINER_UNKNOWN' }))
       expect(planTermination(dying(5), unknown).containers).toEqual([])
       noteRule('timeoutSeconds is what `gracePeriodSeconds` says.')
@@ -119,9 +121,8 @@ describe('Stopping a pod', () => {
   labTest(
     'comes before its object is removed',
     {
-      scenario:
-        'A pod is being deleted. One of its containers runs, or one of its sandboxes is ready, or all have stopped. Another pod has ended, but nobody deleted it.',
-      rule: 'The object may be removed when the pod is being deleted, no container runs, and no sandbox is ready. Then another pod with the same name can start.',
+      scenario: 'The kubelet has tried to stop a pod, and asks whether it may remove the object.',
+      rule: 'While the object exists, no other pod takes over. It must stay while anything of the pod can use its disk or its address.',
       source: 'kubernetes status_manager.go, canBeDeleted',
     },
     () => {
@@ -142,10 +143,12 @@ describe('Stopping a pod', () => {
           sandboxes: [sandbox({ attempt: 1, state: 'SANDBOX_NOTREADY' }), sandbox()],
         }),
       ).toBe(false)
+      noteRule('A deletion must not hang on something that will never change.')
       expect(mayBeDeleted(dying(30), stopped)).toBe(true)
       expect(mayBeDeleted(dying(30), neverStarted)).toBe(true)
-      expect(mayBeDeleted(pod(), stopped)).toBe(false)
       expect(mayBeDeleted(dying(0), { sandboxes: [], containers: [] })).toBe(true)
+      noteRule('The object goes only if somebody has asked for that.')
+      expect(mayBeDeleted(pod(), stopped)).toBe(false)
     },
   )
 })

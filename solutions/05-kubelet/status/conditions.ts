@@ -29,7 +29,7 @@ type Verdict = Pick<PodCondition, 'status' | 'reason' | 'message'>
  * | some are not | `False` | `ContainersNotInitialized` | `containers with incomplete status: [i1 i2]` |
  * | the pod's phase is `Succeeded` | `True` | `PodCompleted` | |
  *
- * @lab 5.6 Compute the condition Initialized
+ * @written 5.6 Compute the condition Initialized
  */
 export function initialized(phase: PodPhase, initContainers: readonly ContainerStatus[]): Verdict {
   if (phase === 'Succeeded') return { status: 'True', reason: 'PodCompleted' }
@@ -49,7 +49,7 @@ export function initialized(phase: PodPhase, initContainers: readonly ContainerS
  * | the pod's phase is `Succeeded` | `False` | `PodCompleted` | |
  * | the pod's phase is `Failed` | `False` | `PodFailed` | |
  *
- * @lab 5.6 Compute the condition ContainersReady
+ * @written 5.6 Compute the condition ContainersReady
  */
 export function containersReady(phase: PodPhase, containers: readonly ContainerStatus[]): Verdict {
   if (phase === 'Succeeded') return { status: 'False', reason: 'PodCompleted' }
@@ -76,13 +76,13 @@ export function podReady(pod: Pod, containers: Verdict): Verdict {
 }
 
 /**
- * A condition as the API shows it: type, verdict and times.
+ * A condition as the API shows it: type, verdict and times. `previous` has all conditions of the pod, from the last
+ * report.
  *
- * `lastTransitionTime` is the time at which the *status* last changed. If only the reason or the message is new, the
- * previous condition's time stays. `lastProbeTime` is always `NO_TIME` (from `#kit/api/no-time.ts`), which is `null` in
- * JSON.
+ * A Deployment subtracts `lastTransitionTime` from the current time, to learn for how long a condition has had its
+ * `status`. `lastProbeTime` is always `NO_TIME` (from `#kit/api/no-time.ts`), which is `null` in JSON.
  *
- * @lab 5.6 Keep the time of the last status change
+ * @lab 5.6 Give a condition its times
  */
 export function condition(
   type: string,

@@ -43,9 +43,9 @@ export interface ContainerStatusInput {
  * - It runs: `running`, with `startedAt`.
  * - It has exited: `terminated`, with `exitCode`, `reason`, `startedAt`, `finishedAt`, `containerID`, and the `message`
  *   if it is not empty.
- * - Anything else, or no attempt at all: `waiting`, with `waitingReason` as the reason.
+ * - It was only created, or there is no attempt: `waiting`, with `waitingReason` as the reason.
  *
- * @lab 5.6 Compute the state of one attempt
+ * @written 5.6 Compute the state of one attempt
  */
 export function apiState(
   attempt: ContainerStatus | undefined,
@@ -69,18 +69,22 @@ export function apiState(
 }
 
 /**
- * The status of one app container.
+ * The status of one app container. A user must see in it what the container does now, and why it was last restarted.
  *
- * - `state` is the state of the newest attempt. While it waits, the reason is `ContainerCreating`, or `PodInitializing`
- *   if the pod has init containers. `lastState` is the state of the attempt before, if that one has exited; else it is
- *   `{}`.
- * - Exception: the container should run (`shouldRestart` from `../restart-policy.ts`), but does not, and `waiting` has
- *   a reason for its name. Then `state` is `waiting` with that reason, and its message if it is not empty. If the newest
- *   attempt has exited, `lastState` says how.
- * - `restartCount` is the number of the newest attempt. `started`: it runs, and its startup probe, if any, has
- *   succeeded. `ready`: it is started, and its readiness probe, if any, succeeds.
- * - `image`, `imageID` and `containerID` come from the newest attempt: `imageID` contains its `imageRef`. Before the
- *   first attempt, `image` is the one in the spec, `imageID` is empty, and there is no `containerID`.
+ * - `state` is what it does now. Before its first start, it waits as `ContainerCreating`, or as `PodInitializing` if
+ *   the pod has init containers.
+ * - `waiting` says why the last try to start it has failed. This reason and its message are the `state`, but only while
+ *   they are true: the container should run (`shouldRestart` from `../restart-policy.ts`), and does not.
+ * - `lastState` says how the run before the present one has ended, or before the one that the container waits for. It
+ *   is `{}` if there is no such attempt, or if that one has not exited.
+ * - `restartCount` counts all restarts, although the runtime keeps only the last few attempts.
+ * - `started`: it runs, and its startup probe, if any, has succeeded. `ready`: it is started, and its readiness probe,
+ *   if any, succeeds.
+ * - `image`, `imageID` (see `imageId` below) and `containerID` come from the newest attempt. Before the first attempt,
+ *   `image` is the one in the spec, `imageID` is empty, and there is no `containerID`.
+ *
+ * Example: attempt 5 has exited with 3, and attempt 6 with 4. The container waits as `CrashLoopBackOff`. The user must
+ * not take 3 for the last exit code.
  *
  * @lab 5.6 Compute the status of an app container
  */
@@ -94,6 +98,7 @@ export function containerStatus(container: Container, input: ContainerStatusInpu
 
   const failure = waiting[name]
   if (failure && !state.running && shouldRestart(pod, name, runtime)) {
+    // The container waits for its next attempt, so the newest one is already the one before.
     if (state.terminated) lastState = state
     state = { waiting: { reason: failure.reason, message: failure.message || undefined } }
   }
@@ -114,9 +119,9 @@ export function containerStatus(container: Container, input: ContainerStatusInpu
 
 /**
  * The status of one init container. It is computed like that of an app container, with two differences: init containers
- * have no probes, and `ready` means that the container has succeeded: its state is `terminated` with exit code 0.
+ * have no probes, and `ready` means that the container has succeeded, with exit code 0.
  *
- * @lab 5.6 Compute the status of an init container
+ * @written 5.6 Compute the status of an init container
  */
 export function initContainerStatus(container: Container, input: ContainerStatusInput): ApiContainerStatus {
   const status = containerStatus(container, { ...input, probes: {} })

@@ -17,7 +17,7 @@ import type { ContainerStatus } from '#kit/api/objects.ts'
  *   `#kit/api/no-time.ts`).
  * - It is neither `ready` nor `started`.
  *
- * @lab 5.7 End the containers that still wait
+ * @written 5.7 End the containers that still wait
  */
 export function settleStatuses(statuses: readonly ContainerStatus[]): ContainerStatus[] {
   return statuses.map((status) => {

@@ -52,7 +52,8 @@ export async function startContainers(
   }
 
   const memoryVolumes = memoryVolumesOf(pod, volumes)
-  const config = { ...sandboxConfig(pod, actions.attempt, podIp), memoryVolumes, ipv6: secondAddresses(parts, podIp) }
+  const attempt = actions.createSandbox ? actions.attempt : (before.sandboxes[0]?.metadata.attempt ?? 0)
+  const config = { ...sandboxConfig(pod, attempt, podIp), memoryVolumes, ipv6: secondAddresses(parts, podIp) }
   let sandboxId = actions.sandboxId ?? ''
   if (actions.createSandbox) {
     try {

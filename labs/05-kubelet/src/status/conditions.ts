@@ -28,15 +28,14 @@ type Verdict = Pick<PodCondition, 'status' | 'reason' | 'message'>
  * | some are not | `False` | `ContainersNotInitialized` | `containers with incomplete status: [i1 i2]` |
  * | the pod's phase is `Succeeded` | `True` | `PodCompleted` | |
  *
- * @lab 5.6 Compute the condition Initialized
+ * @written 5.6 Compute the condition Initialized
  */
 export function initialized(phase: PodPhase, initContainers: readonly ContainerStatus[]): Verdict {
-  throw new NotImplemented(
-    '5.6',
-    'initialized',
-    'Compute the condition Initialized',
-    'labs/05-kubelet/src/status/conditions.ts',
-  )
+  if (phase === 'Succeeded') return { status: 'True', reason: 'PodCompleted' }
+  const incomplete = initContainers.filter(({ ready }) => !ready).map(({ name }) => name)
+  if (incomplete.length === 0) return { status: 'True' }
+  const message = `containers with incomplete status: [${incomplete.join(' ')}]`
+  return { status: 'False', reason: 'ContainersNotInitialized', message }
 }
 
 /**
@@ -49,15 +48,15 @@ export function initialized(phase: PodPhase, initContainers: readonly ContainerS
  * | the pod's phase is `Succeeded` | `False` | `PodCompleted` | |
  * | the pod's phase is `Failed` | `False` | `PodFailed` | |
  *
- * @lab 5.6 Compute the condition ContainersReady
+ * @written 5.6 Compute the condition ContainersReady
  */
 export function containersReady(phase: PodPhase, containers: readonly ContainerStatus[]): Verdict {
-  throw new NotImplemented(
-    '5.6',
-    'containersReady',
-    'Compute the condition ContainersReady',
-    'labs/05-kubelet/src/status/conditions.ts',
-  )
+  if (phase === 'Succeeded') return { status: 'False', reason: 'PodCompleted' }
+  if (phase === 'Failed') return { status: 'False', reason: 'PodFailed' }
+  const unready = containers.filter(({ ready }) => !ready).map(({ name }) => name)
+  if (unready.length === 0) return { status: 'True' }
+  const message = `containers with unready status: [${unready.join(' ')}]`
+  return { status: 'False', reason: 'ContainersNotReady', message }
 }
 
 /** The condition `Ready`: true if `ContainersReady` is, and all conditions that the spec's readiness gates name. */
@@ -76,13 +75,13 @@ export function podReady(pod: Pod, containers: Verdict): Verdict {
 }
 
 /**
- * A condition as the API shows it: type, verdict and times.
+ * A condition as the API shows it: type, verdict and times. `previous` has all conditions of the pod, from the last
+ * report.
  *
- * `lastTransitionTime` is the time at which the *status* last changed. If only the reason or the message is new, the
- * previous condition's time stays. `lastProbeTime` is always `NO_TIME` (from `#kit/api/no-time.ts`), which is `null` in
- * JSON.
+ * A Deployment subtracts `lastTransitionTime` from the current time, to learn for how long a condition has had its
+ * `status`. `lastProbeTime` is always `NO_TIME` (from `#kit/api/no-time.ts`), which is `null` in JSON.
  *
- * @lab 5.6 Keep the time of the last status change
+ * @lab 5.6 Give a condition its times
  */
 export function condition(
   type: string,
@@ -90,12 +89,7 @@ export function condition(
   previous: readonly PodCondition[],
   nowMs: number,
 ): PodCondition {
-  throw new NotImplemented(
-    '5.6',
-    'condition',
-    'Keep the time of the last status change',
-    'labs/05-kubelet/src/status/conditions.ts',
-  )
+  throw new NotImplemented('5.6', 'condition', 'Give a condition its times', 'labs/05-kubelet/src/status/conditions.ts')
 }
 
 /** All conditions of the pod. Those that other components maintain stay as they are. */

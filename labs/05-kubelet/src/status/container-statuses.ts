@@ -11,6 +11,7 @@ import { NotImplemented } from '#kit/contracts/not-implemented.ts'
 import type { ContainerStatus as ApiContainerStatus, Container, ContainerState, Pod } from '#kit/api/objects.ts'
 import type { ContainerStatus } from '#kit/contracts/cri.ts'
 import type { RuntimePodStatus } from '#kubelet/given/runtime/runtime-pod-status.ts'
+import { formatTime } from '#kubelet/given/status/times.ts'
 
 /** Why the kubelet could not start a container when it last tried. */
 export interface WaitingReason {
@@ -42,36 +43,48 @@ export interface ContainerStatusInput {
  * - It runs: `running`, with `startedAt`.
  * - It has exited: `terminated`, with `exitCode`, `reason`, `startedAt`, `finishedAt`, `containerID`, and the `message`
  *   if it is not empty.
- * - Anything else, or no attempt at all: `waiting`, with `waitingReason` as the reason.
+ * - It was only created, or there is no attempt: `waiting`, with `waitingReason` as the reason.
  *
- * @lab 5.6 Compute the state of one attempt
+ * @written 5.6 Compute the state of one attempt
  */
 export function apiState(
   attempt: ContainerStatus | undefined,
   waitingReason: string,
   runtimeName: string,
 ): ContainerState {
-  throw new NotImplemented(
-    '5.6',
-    'apiState',
-    'Compute the state of one attempt',
-    'labs/05-kubelet/src/status/container-statuses.ts',
-  )
+  if (attempt?.state === 'CONTAINER_RUNNING') return { running: { startedAt: formatTime(attempt.startedAtMs) } }
+  if (attempt?.state === 'CONTAINER_EXITED') {
+    return {
+      terminated: {
+        exitCode: attempt.exitCode,
+        reason: attempt.reason,
+        message: attempt.message || undefined,
+        startedAt: formatTime(attempt.startedAtMs),
+        finishedAt: formatTime(attempt.finishedAtMs),
+        containerID: `${runtimeName}://${attempt.id}`,
+      },
+    }
+  }
+  return { waiting: { reason: waitingReason } }
 }
 
 /**
- * The status of one app container.
+ * The status of one app container. A user must see in it what the container does now, and why it was last restarted.
  *
- * - `state` is the state of the newest attempt. While it waits, the reason is `ContainerCreating`, or `PodInitializing`
- *   if the pod has init containers. `lastState` is the state of the attempt before, if that one has exited; else it is
- *   `{}`.
- * - Exception: the container should run (`shouldRestart` from `../restart-policy.ts`), but does not, and `waiting` has
- *   a reason for its name. Then `state` is `waiting` with that reason, and its message if it is not empty. If the newest
- *   attempt has exited, `lastState` says how.
- * - `restartCount` is the number of the newest attempt. `started`: it runs, and its startup probe, if any, has
- *   succeeded. `ready`: it is started, and its readiness probe, if any, succeeds.
- * - `image`, `imageID` and `containerID` come from the newest attempt: `imageID` contains its `imageRef`. Before the
- *   first attempt, `image` is the one in the spec, `imageID` is empty, and there is no `containerID`.
+ * - `state` is what it does now. Before its first start, it waits as `ContainerCreating`, or as `PodInitializing` if
+ *   the pod has init containers.
+ * - `waiting` says why the last try to start it has failed. This reason and its message are the `state`, but only while
+ *   they are true: the container should run (`shouldRestart` from `../restart-policy.ts`), and does not.
+ * - `lastState` says how the run before the present one has ended, or before the one that the container waits for. It
+ *   is `{}` if there is no such attempt, or if that one has not exited.
+ * - `restartCount` counts all restarts, although the runtime keeps only the last few attempts.
+ * - `started`: it runs, and its startup probe, if any, has succeeded. `ready`: it is started, and its readiness probe,
+ *   if any, succeeds.
+ * - `image`, `imageID` (see `imageId` below) and `containerID` come from the newest attempt. Before the first attempt,
+ *   `image` is the one in the spec, `imageID` is empty, and there is no `containerID`.
+ *
+ * Example: attempt 5 has exited with 3, and attempt 6 with 4. The container waits as `CrashLoopBackOff`. The user must
+ * not take 3 for the last exit code.
  *
  * @lab 5.6 Compute the status of an app container
  */
@@ -86,17 +99,13 @@ export function containerStatus(container: Container, input: ContainerStatusInpu
 
 /**
  * The status of one init container. It is computed like that of an app container, with two differences: init containers
- * have no probes, and `ready` means that the container has succeeded: its state is `terminated` with exit code 0.
+ * have no probes, and `ready` means that the container has succeeded, with exit code 0.
  *
- * @lab 5.6 Compute the status of an init container
+ * @written 5.6 Compute the status of an init container
  */
 export function initContainerStatus(container: Container, input: ContainerStatusInput): ApiContainerStatus {
-  throw new NotImplemented(
-    '5.6',
-    'initContainerStatus',
-    'Compute the status of an init container',
-    'labs/05-kubelet/src/status/container-statuses.ts',
-  )
+  const status = containerStatus(container, { ...input, probes: {} })
+  return { ...status, ready: status.state?.terminated?.exitCode === 0 }
 }
 
 /** In the spec's order. */

@@ -10,19 +10,20 @@ import type { ContainerStatus, Pod } from '#kit/api/objects.ts'
 export type PodPhase = 'Pending' | 'Running' | 'Succeeded' | 'Failed'
 
 /**
- * The pod's phase. The first rule that applies decides.
+ * The pod's phase. A Job replaces a pod that has `Failed`, so the wrong word makes work run twice.
  *
- * 1. The pod was stopped because it is being deleted (`isTerminal`): `Succeeded` if all containers, init containers
- *    included, ended with exit code 0, else `Failed`.
- * 2. An init container failed, and the restart policy is `Never`: `Failed`.
- * 3. An init container has not succeeded yet: `Pending`.
- * 4. An app container waits for its first start: `Pending`.
- * 5. An app container runs, or will be restarted: `Running`. `Always` (the default) restarts every container,
- *    `OnFailure` those that failed, and `Never` none.
- * 6. All have ended for good: `Succeeded` if all exit codes are 0, else `Failed`.
+ * - `Succeeded` and `Failed` are final: nothing of the pod runs, and nothing will run again. It has `Succeeded` if the
+ *   last run of each container, init containers included, ended with exit code 0.
+ * - Before that, it is `Pending` while an init container has not succeeded, or an app container has never run.
+ * - Otherwise it is `Running`.
  *
- * A container that waits for its restart has its last exit code in `lastState`. `exitCode` below finds it there.
+ * The restart policy says what will run again: `Always` (the default) restarts every app container, `OnFailure` those
+ * that failed, and `Never` none. Init containers run until they succeed, but only once under `Never`. App containers
+ * start only after all of them have succeeded.
  *
+ * Example: a pod's only container is `waiting`. That alone does not tell you the phase.
+ *
+ * @param isTerminal the pod was stopped because it is being deleted, so nothing will start in it any more
  * @lab 5.6 Compute the pod's phase
  */
 export function podPhase(

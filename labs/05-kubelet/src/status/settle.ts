@@ -4,7 +4,7 @@
  *
  * Source: kubernetes `pkg/kubelet/status/status_manager.go` (TerminatePod).
  */
-import { NotImplemented } from '#kit/contracts/not-implemented.ts'
+import { NO_TIME } from '#kit/api/no-time.ts'
 import type { ContainerStatus } from '#kit/api/objects.ts'
 
 /**
@@ -17,13 +17,18 @@ import type { ContainerStatus } from '#kit/api/objects.ts'
  *   `#kit/api/no-time.ts`).
  * - It is neither `ready` nor `started`.
  *
- * @lab 5.7 End the containers that still wait
+ * @written 5.7 End the containers that still wait
  */
 export function settleStatuses(statuses: readonly ContainerStatus[]): ContainerStatus[] {
-  throw new NotImplemented(
-    '5.7',
-    'settleStatuses',
-    'End the containers that still wait',
-    'labs/05-kubelet/src/status/settle.ts',
-  )
+  return statuses.map((status) => {
+    if (!status.state?.waiting) return status
+    const terminated = status.lastState?.terminated ?? {
+      exitCode: 137,
+      reason: 'ContainerStatusUnknown',
+      message: 'The container could not be located when the pod was terminated',
+      startedAt: NO_TIME,
+      finishedAt: NO_TIME,
+    }
+    return { ...status, state: { terminated }, lastState: {}, ready: false, started: false }
+  })
 }

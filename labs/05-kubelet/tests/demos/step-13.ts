@@ -18,7 +18,8 @@ export const demo: Demo = {
       state.isSyncing &&= !hasEnded
       const { action } = nextStep({ ...state })
       const event = isChanged ? 'the pod changes' : 'the sync ends'
-      tell(`${event}: ${action === 'sync' ? 'a sync begins' : 'the worker sleeps'}`, second * 1000)
+      const withoutSync = state.isSyncing ? 'the sync goes on, and no second one begins' : 'the worker sleeps'
+      tell(`${event}: ${action === 'sync' ? 'a sync begins' : withoutSync}`, second * 1000)
       if (action === 'sleep') continue
       Object.assign(state, { isSyncing: true, hasNews: false })
       endSecond = second + SYNC_SECONDS

@@ -38,6 +38,23 @@ export function deletionScenes(scene: DefineScene): Scene[] {
         }, 60_000 + REACTION_MS)
       },
     }),
+    scene('a grace period of 0 is a grace period', TERMINATION, {
+      scenario: 'A pod is deleted with a grace period of 0. Its object stays, because it has a finalizer.',
+      rule: 'While a pod exists, its containers get its grace period.',
+      async play(world, judge) {
+        const pod = world.addPod('web', ['stubborn'])
+        world.change<Pod>(resources.pods, 'web', ({ metadata }) =>
+          Object.assign(metadata, { finalizers: ['a.io/keep'] }),
+        )
+        world.start()
+        await world.running([pod])
+        world.deletePod(pod, 0)
+        await judge.eventually(() => {
+          const late = world.runtime.containersOf(pod.metadata.uid).find(({ state }) => state === 'running')
+          return late && `The pod is being deleted, and the container "${late.name}" still runs.`
+        }, REACTION_MS)
+      },
+    }),
     scene('nothing stays of a pod that is removed by force', CLEANUP, {
       scenario: 'A pod runs. A user removes its object at once, without a grace period.',
       rule: 'A sandbox whose pod is gone is an orphan. Look for orphans in the runtime, and remove them.',

@@ -6,7 +6,8 @@ import { about, type Finding } from '#simulation/judge/finding.ts'
 import type { SceneContainer, SceneSandbox } from './runtime.ts'
 import type { KubeletWorld } from './world.ts'
 
-const MAX_ORPHAN_GRACE_SECONDS = 30
+/** Upstream gives a container this long, even if its pod has a shorter grace period. */
+const MINIMUM_GRACE_SECONDS = 2
 
 export function sandboxProblem(world: KubeletWorld, { id, podUid, podName }: SceneSandbox): Finding | undefined {
   const pod = world.podOf(podUid)
@@ -44,16 +45,13 @@ export function stopProblem(
   graceSeconds: number,
 ): Finding | undefined {
   const pod = world.podOf(podUid)
-  if (!pod) {
-    if (graceSeconds <= MAX_ORPHAN_GRACE_SECONDS) return undefined
-    const limit = `Its pod ${podName} is gone, so it gets ${MAX_ORPHAN_GRACE_SECONDS} seconds at most.`
-    return about(id, `You give ${id} ${graceSeconds} seconds to end. ${limit}`)
-  }
+  if (!pod) return undefined
   const { deletionTimestamp, deletionGracePeriodSeconds } = pod.metadata
   if (!deletionTimestamp) return about(id, `You stop ${id}, but its pod ${podName} should still run.`)
   // The deletionTimestamp is the end of the grace period.
   const leftSeconds = (Date.parse(deletionTimestamp) - world.clock.now()) / 1000
-  if (graceSeconds >= leftSeconds - 1 && graceSeconds <= deletionGracePeriodSeconds!) return undefined
+  const longestSeconds = Math.max(deletionGracePeriodSeconds!, MINIMUM_GRACE_SECONDS)
+  if (graceSeconds >= leftSeconds - 1 && graceSeconds <= longestSeconds) return undefined
   const given = graceSeconds === 0 ? `You kill ${id} at once` : `You give ${id} ${graceSeconds} seconds to end`
   return about(id, `${given}. Its pod ${podName} has the deletionGracePeriodSeconds ${deletionGracePeriodSeconds}.`)
 }
