@@ -138,10 +138,10 @@ describeWith(['chromium'], 'the screen of a step', () => {
   })
 
   it('opens a symbol of the guide, and does not let it be changed', async () => {
-    await page.locator('article a[href$=":everyMember"]').click()
+    await page.locator('article a[href$=":send"]').click()
     await editor.waitForText('.caption', 'given/raft/state.ts (read-only)')
     await page.keyboard.type('zz')
-    expect(await editor.text('.cm-activeLine')).toMatch(/^export function everyMember/)
+    expect(await editor.text('.cm-activeLine')).toMatch(/^export function send/)
   })
 
   it('shows what a test that passes has printed, runs it alone, and opens it', async () => {

@@ -79,7 +79,7 @@ describe('the site', () => {
     )
     expect(unlinked.filter((each) => /^lab-\d/.test(each))).toEqual([])
     expect(files.get('lab-1.1.html')).toContain('state.ts"><code>given/raft/state.ts</code>')
-    expect(files.get('lab-1.1.html')).toContain('href="#open=labs/01-etcd-raft/given/raft/progress.ts:freshProgress"')
+    expect(files.get('lab-1.1.html')).toContain('href="#open=labs/01-etcd-raft/given/raft/state.ts:send"')
   })
 
   it('marks the blocks that its terminal runs, and those that it cannot run', () => {

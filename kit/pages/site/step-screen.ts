@@ -54,7 +54,7 @@ function coreEnding(labs: readonly Lab[], lab: Lab): string {
   })
   return `<div class="demo-head"><h2 tabindex="-1">You have finished the core of lab ${lab.number}</h2>${onward}</div>
 <p>${escapeHtml(lab.core.built)}</p>
-<p>With <a href="browser.html#your-work">your work in the kit</a>, one command runs it in a real cluster:</p>
-<pre>${startCommand(lab)}</pre>
+<p class="needs-kit">With <a href="browser.html#your-work">your work in the kit</a> on your machine,
+<code>${startCommand(lab)}</code> runs it in a real cluster.</p>
 <details><summary>The ${extensions.length} extensions of this lab</summary><ul>${extensions.join('')}</ul></details>`
 }
