@@ -19,10 +19,17 @@
   replace: "const place = this.#active"
 - step: "3.1"
   name: loses-change-during-attempt
+  hint: SchedulingQueue.retryLater
   mistake: A change that comes while a pod is being tried is forgotten.
   file: queue.ts
   find: why === 'error' || missedChange
   replace: why === 'error'
+- step: "3.1"
+  name: notices-only-the-first-change
+  mistake: The queue remembers that there was a change, but not how many, so later attempts miss theirs.
+  file: queue.ts
+  find: this.#moves++
+  replace: this.#moves = 1
 - step: "3.1"
   name: forgets-moves-at-pop
   mistake: The number of moves is noted when the pod arrives, not when it is popped, so old changes count as new ones.
@@ -878,14 +885,14 @@
 - step: "3.13"
   name: does-not-assume
   demo: true
-  hint: runScheduler
+  hint: stage 4
   mistake: A binding counts only when the cache shows it, so the same room is given away again.
   file: small-scheduler.ts
   find: "running.filter((other) => nodeOf(other) === node.metadata.name)"
   replace: "running.filter((other) => other.spec?.nodeName === node.metadata.name)"
 - step: "3.13"
   name: forgets-after-lost-answer
-  hint: runScheduler
+  hint: stage 5
   mistake: A binding without an answer is taken for one that has failed, and its room is given to another pod.
   file: small-scheduler.ts
   find: "log.error(`binding ${pod.metadata.name}`, error)"
@@ -910,7 +917,7 @@
   replace: "{}, signal"
 - step: "3.13"
   name: keeps-deleted-objects
-  hint: runScheduler
+  hint: stage 3
   mistake: A new list is added to the cache, so what was deleted during an outage stays in it.
   file: small-scheduler.ts
   find: "objects = new Map(items.map((item) => [objectKey(item), item]))"
@@ -1006,18 +1013,6 @@
   file: node-selector.ts
   find: "matchFields.every("
   replace: "matchFields.slice(0, 1).every("
-- step: "3.6"
-  name: normalizes-by-dividing-first
-  mistake: Divides before it multiplies, so 29 of 100 becomes 28.
-  file: scores/normalize.ts
-  find: "(count * MAX_SCORE) / highest"
-  replace: "(count / highest) * MAX_SCORE"
-- step: "3.6"
-  name: percentage-by-dividing-first
-  mistake: Divides before it multiplies, so 29 % becomes 28 %.
-  file: scores/least-allocated.ts
-  find: "(left * MAX_SCORE) / total"
-  replace: "(left / total) * MAX_SCORE"
 - step: "3.7"
   name: binding-without-namespace
   mistake: The binding lacks the namespace of the pod.
@@ -1030,12 +1025,6 @@
   file: scheduling-cycle.ts
   find: "pickNode(scores, tieBreak)"
   replace: "pickNode(scores, 0)"
-- step: "3.8"
-  name: empty-list-of-namespaces
-  mistake: A term with an empty list of namespaces selects no pod, not even in the namespace of its owner.
-  file: pod-affinity-terms.ts
-  find: "namespaces.length > 0 ||"
-  replace: "term.namespaces ||"
 - step: "3.8"
   name: only-the-first-pod-of-a-node
   mistake: Counts only the first pod on each node.

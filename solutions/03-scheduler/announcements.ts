@@ -13,7 +13,7 @@ export const SCHEDULER_NAME = 'default-scheduler'
  * The body of the request POST `pods/<name>/binding`: a `Binding` of apiVersion `v1`, whose `target` has the kind `Node` and
  * the node's name. Its `metadata` has the pod's namespace, name and uid, so it cannot bind a newer pod of the same name.
  *
- * @lab 3.7 Create the Binding
+ * @written 3.7 Create the Binding
  */
 export function bindingOf(pod: Pod, nodeName: string): Binding {
   const { namespace, name, uid } = pod.metadata ?? {}
@@ -29,7 +29,7 @@ export function bindingOf(pod: Pod, nodeName: string): Binding {
  * The condition of a pod that could not be scheduled: type `PodScheduled`, status `False`. The reason is `Unschedulable` if
  * no node was feasible, and `SchedulerError` if something went wrong.
  *
- * @lab 3.7 Create the PodScheduled condition
+ * @written 3.7 Create the PodScheduled condition
  */
 export function notScheduled(reason: 'Unschedulable' | 'SchedulerError', message: string): PodCondition {
   return { type: 'PodScheduled', status: 'False', reason, message }
@@ -48,7 +48,7 @@ export interface Announcement {
  * The Event after a pod was bound: type `Normal`, reason `Scheduled`, action `Binding`, and the note "Successfully assigned
  * <namespace>/<name> to <node>".
  *
- * @lab 3.7 Create the Event for a success
+ * @written 3.7 Create the Event for a success
  */
 export function scheduledAnnouncement(pod: Pod, nodeName: string): Announcement {
   const note = `Successfully assigned ${objectKey(pod)} to ${nodeName}`
@@ -59,7 +59,7 @@ export function scheduledAnnouncement(pod: Pod, nodeName: string): Announcement 
  * The Event after a pod could not be scheduled: type `Warning`, reason `FailedScheduling`, action `Scheduling`, and the
  * message as note.
  *
- * @lab 3.7 Create the Event for a failure
+ * @written 3.7 Create the Event for a failure
  */
 export function failedAnnouncement(message: string): Announcement {
   return { type: 'Warning', reason: 'FailedScheduling', action: 'Scheduling', note: message }

@@ -1,15 +1,14 @@
 /**
- * What the scheduler knows about the nodes: what the API server has reported, and the scheduler's own decisions that the API
- * server has not confirmed yet.
+ * What the scheduler knows about the nodes: what the API server has reported, and the scheduler's own decisions that
+ * the API server has not confirmed yet.
  *
- * Binding a pod takes time. Until the API server reports the pod on its node, the scheduler *assumes* that it is there.
- * Otherwise the next pod would be given the same room. What the API server reports always replaces an assumption (`setPod`).
- * If the binding fails, `forget` removes the assumption.
+ * Reports of nodes, reports of pods and the answers to bindings arrive independently, in any order. After each call:
+ * - Each pod counts once, on its node, if the cache has that node. It does not matter which of the two came first.
+ * - What the API server has reported about a pod wins against what the scheduler has assumed.
+ * - Earlier snapshots are unchanged.
  *
  * This class does not add up resources itself: `createNodeInfo`, `withPod` and `withoutPod`
  * (`#scheduler/given/node-info.ts`) return new NodeInfos with the right sums.
- *
- * Invariants: a pod counts on at most one node, and at most once. A confirmed pod is never forgotten.
  *
  * Source: kube-scheduler `pkg/scheduler/backend/cache/cache.go`; `interface.go` beside it draws the life of a pod.
  */
@@ -30,7 +29,7 @@ export class NodeCache {
   readonly #pods = new Map<string, CachedPod>()
 
   /**
-   * The node is new or has changed. Pods that were reported on this node before the node itself count from now on.
+   * The API server reports a node: a new one, one that has changed, or one that is back after `removeNode`.
    *
    * @lab 3.2 Add and update nodes
    */
@@ -57,8 +56,8 @@ export class NodeCache {
   }
 
   /**
-   * The binding failed: removes the assumed pod. Does nothing if the API server has confirmed the pod in the meantime, or if
-   * the pod is not in the cache.
+   * The request to bind this pod has failed, so its room is free again. But the failure may be only a lost answer, and
+   * the API server may have reported the pod on its node in the meantime. The pod may also be gone already.
    *
    * @lab 3.2 Forget a pod whose binding failed
    */
@@ -72,19 +71,24 @@ export class NodeCache {
   }
 
   /**
-   * The API server reports that the pod is on `pod.spec.nodeName`. This replaces everything that the cache knew about the
-   * pod. A pod that has finished (phase `Succeeded` or `Failed`) needs no resources any more.
+   * The API server reports that the pod is on `pod.spec.nodeName`. The pod may be unknown, or assumed here or on
+   * another node, or reported before with other requests.
    *
-   * @lab 3.2 Replace an assumption with what the API server reports
+   * A pod needs its room until it has finished (`status.phase` is `Succeeded` or `Failed`) or is gone. A pod whose
+   * deletion has only begun still runs.
+   *
+   * @lab 3.2 Take in what the API server reports about a pod
    */
   setPod(pod: Pod): void {
     this.removePod(pod)
+    // Now the pod is unknown, whatever it was before. So one case is left.
     if (pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed') return
     this.#put({ pod, nodeName: pod.spec?.nodeName ?? '', assumed: false })
   }
 
   /**
-   * The pod was deleted, whether assumed or confirmed: its resources are free again.
+   * The pod is gone, and its room is free again. `pod` may be any version of it: with other requests, or without a
+   * `spec.nodeName`. The cache may never have heard of it.
    *
    * @lab 3.2 Free the resources of a deleted pod
    */
@@ -92,6 +96,7 @@ export class NodeCache {
     const known = this.#pods.get(podIdentity(pod))
     if (!known) return
     this.#pods.delete(podIdentity(pod))
+    // Only the cache knows where an assumed pod counts.
     const node = this.#nodes.get(known.nodeName)
     if (node) this.#nodes.set(known.nodeName, withoutPod(node, pod))
   }

@@ -20,7 +20,7 @@ import type { NodeRejection } from '#kit/contracts/scheduling.ts'
  *
  * @param rejections one for each node of the cluster
  *
- * @lab 3.7 Explain why no node fits
+ * @written 3.7 Explain why no node fits
  */
 export function fitErrorMessage(pod: Pod, rejections: readonly NodeRejection[]): string {
   if (rejections.length === 0) return 'no nodes available to schedule pods'
@@ -39,7 +39,7 @@ export function fitErrorMessage(pod: Pod, rejections: readonly NodeRejection[]):
  *
  * @param reasonsByNode the reasons of each node; a node may have several
  *
- * @lab 3.7 Count the reasons
+ * @written 3.7 Count the reasons
  */
 export function summarize(reasonsByNode: readonly (readonly string[])[]): string {
   const counts = new Map<string, number>()

@@ -15,7 +15,7 @@ import { matchesLabels } from '#kit/api/selectors.ts'
  * this key: `undefined` if it does not have the label at all, which is not the same as "".
  *
  * The operators are `In`, `NotIn`, `Exists`, `DoesNotExist`, `Gt` and `Lt`. The last two compare whole numbers
- * (`wholeNumber`) with the first of the `values`. Without the label, only `NotIn` and `DoesNotExist` hold.
+ * (`wholeNumber`), and have one value. Without the label, only `NotIn` and `DoesNotExist` hold.
  *
  * @lab 3.5 Evaluate one requirement
  */

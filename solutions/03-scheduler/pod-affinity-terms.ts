@@ -20,15 +20,16 @@ import type { NodeInfo } from '#kit/contracts/scheduling.ts'
 export type DomainCounts = Map<string, Map<string, number>>
 
 /**
- * Whether the term selects the pod `candidate`, by its labels and by its namespace. `owner` is the pod whose spec has the
- * term: if `namespaces` is missing or empty and there is no `namespaceSelector`, the term is about the namespace of the
- * owner. If it has both, one of them is enough. A term without `labelSelector` selects nothing.
+ * Whether the term selects the pod `candidate`, by its labels and by its namespace. `owner` is the pod whose spec has
+ * the term: a term with neither `namespaces` nor a `namespaceSelector` is about the namespace of the owner. If it has
+ * both, one of them is enough. A term without `labelSelector` selects nothing.
  *
  * @lab 3.8 Decide which pods a term selects
  */
 export function termSelects(term: PodAffinityTerm, owner: Pod, candidate: Pod): boolean {
   const namespace = candidate.metadata?.namespace ?? 'default'
   const { namespaces = [], namespaceSelector, labelSelector } = term
+  // For kube-scheduler, an empty list is the same as none.
   const inNamespaces =
     namespaces.length > 0 || namespaceSelector
       ? namespaces.includes(namespace) || (namespaceSelector !== undefined && isEmptySelector(namespaceSelector))

@@ -1,9 +1,8 @@
 /**
  * Preemption: if an important pod fits on no node, less important pods are evicted to make room for it.
  *
- * For each node, the search starts from the other end: all less important pods are gone. If the new pod still does not fit,
- * the node is no candidate. If it fits, the pods come back one by one, as long as the new pod still fits beside them. Those
- * that cannot come back are the *victims*. Then the candidate that does the least harm is chosen.
+ * The pods that must leave a node are its *victims*, and a node on which that makes enough room is a *candidate*. The
+ * candidate that does the least harm is chosen.
  *
  * Nothing is evicted here: these functions only decide. `given/preemption/` runs them and sends the requests.
  *
@@ -38,7 +37,7 @@ export interface Candidate {
  *
  * @param nominated the node on which the pod has preempted others before, if there is one
  *
- * @lab 3.10 Decide whether the pod may preempt others
+ * @written 3.10 Decide whether the pod may preempt others
  */
 export function whyNotEligible(pod: Pod, nominated: NodeInfo | undefined): string | undefined {
   if (pod.spec?.preemptionPolicy === 'Never') return 'not eligible due to preemptionPolicy=Never.'
@@ -47,9 +46,11 @@ export function whyNotEligible(pod: Pod, nominated: NodeInfo | undefined): strin
 }
 
 /**
- * Those of the pods that a budget does not allow to evict, if all of them were evicted in this order. A budget allows
- * `status.disruptionsAllowed` evictions of pods that it protects (`protects`); a missing number is 0. A pod may have several
- * budgets: it uses up one eviction of each, and one that has none left is enough.
+ * Those of the pods whose eviction would violate a budget, if all of them were evicted in this order, whatever the
+ * budgets say. A budget allows `status.disruptionsAllowed` evictions of the pods that it `protects`; a missing number
+ * is 0. A pod may have several budgets, and its eviction counts for each of them.
+ *
+ * Example: a, b and c have one budget, which allows one eviction. The result is b and c.
  *
  * @lab 3.10 Find the pods whose eviction violates a budget
  */
@@ -63,18 +64,23 @@ export function violatingPods(pods: readonly Pod[], budgets: readonly PodDisrupt
 }
 
 /**
- * Finds the victims on one node:
+ * The pods that must leave this node so that the new pod fits. Only pods with a lower priority than the new pod may be
+ * victims. Undefined if the node has no such pod, or if evictions cannot make room.
  *
- * 1. Remove all pods with a lower priority than the new pod. If there are none, or if the new pod does not fit even then,
- *    the node is no candidate: return undefined.
- * 2. Let the removed pods come back, one by one, if the new pod still fits beside them. Sort them with the most important
- *    pod first (`compareImportance`). Those whose eviction in this order would violate a budget (`violatingPods`) come back
- *    before the others.
- * 3. The pods that could not come back are the victims. List them with the most important one first.
+ * Often several sets of victims would make room. The *rank* of the possible victims decides: a pod is never evicted to
+ * spare pods of a lower rank, however many they are. And no pod is evicted if it could have stayed.
  *
- * Given to use: `createNodeInfo` and `withPod` (`#scheduler/given/node-info.ts`).
+ * The more important pod has the higher rank (`compareImportance` sorts it first). But *guarded* pods rank above all
+ * others: these are the `violatingPods` if all possible victims were evicted, in an order of your choice. Each guarded
+ * victim is one violation.
  *
- * @param check runs all filters for the new pod on this node, with the pods that the NodeInfo has
+ * Examples, on a full node, for a new pod that requests 2 CPUs. The highest rank comes first:
+ *
+ *     A (2 CPUs), B (1), C (1)  → B and C, although A alone would be enough
+ *     A (3 CPUs), B (1)         → only A
+ *
+ * @param check whether the new pod fits beside the pods of a NodeInfo. It runs all filters, not only the one for
+ *   resources. You may assume that a pod which leaves never turns a yes into a no.
  *
  * @lab 3.10 Select the victims on a node
  */
@@ -84,6 +90,7 @@ export function selectVictims(
   budgets: readonly PodDisruptionBudget[],
   check: (node: NodeInfo) => FilterResult,
 ): Candidate | undefined {
+  // Ask which pods can stay, and not which must go: remove all possible victims, and let them come back by rank.
   const isLess = (other: Pod) => priorityOf(other) < priorityOf(pod)
   const removed = node.pods.filter(isLess).sort(compareImportance)
   let remaining = createNodeInfo(
@@ -121,7 +128,7 @@ export function selectVictims(
  *
  * @param candidates at least one
  *
- * @lab 3.10 Choose the candidate that does the least harm
+ * @written 3.10 Choose the candidate that does the least harm
  */
 export function pickCandidate(candidates: readonly Candidate[]): Candidate {
   const highest = ({ victims }: Candidate) => Math.max(...victims.map(priorityOf))

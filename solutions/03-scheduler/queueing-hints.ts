@@ -1,10 +1,11 @@
 /**
  * Queueing hints: the cluster has changed; which unschedulable pods are worth another attempt?
  *
- * The scheduler remembers which filters rejected a pod. Each of these filters is asked whether the change could make it accept
- * some node. If all of them say no, the pod keeps waiting, because the attempt would fail for the same reasons. A wrong
- * "yes" costs one attempt in vain. A wrong "no" leaves a pod waiting although there is a node for it. So when in doubt, the
- * answer is yes.
+ * The *hint* of a filter sees only the waiting pod and the one object that has changed. It says yes if, in some
+ * cluster, this change could turn the filter's rejection of a node into an acceptance. Otherwise it says no, because
+ * the attempt would be in vain.
+ *
+ * The requests and the host ports of a pod are taken to be fixed.
  *
  * Source: kube-scheduler `pkg/scheduler/backend/queue/scheduling_queue.go` (isPodWorthRequeuing), KEP-4247.
  */
@@ -46,13 +47,17 @@ function hintFor(filter: FilterPlugin): QueueingHint {
 }
 
 /**
- * Whether the pod is worth another attempt: at least one of the filters that rejected it has a hint that says yes. A filter
- * without a hint always says yes. If no filter rejected the pod, because there was no node at all, the answer is yes, too.
+ * Whether the change may have made the pod schedulable. A wrong "yes" costs one attempt, and a wrong "no" leaves the
+ * pod waiting although there is a node for it. So the answer is no only if the hints prove that the attempt would fail
+ * again.
  *
- * @param rejectedBy the names of the filters that rejected the pod, each on at least one node
- * @param hints as `HINTS`
+ * Example: A rejected one node, and B another. The hint of A says no, and that of B says yes. The pod may fit now.
  *
- * @lab 3.11 Ask the filters that rejected the pod
+ * @param rejectedBy the names of the filters that rejected the pod, each on at least one node. Empty if there was no
+ *   node.
+ * @param hints as `HINTS`. Some filters have none.
+ *
+ * @lab 3.11 Decide whether a pod is worth another attempt
  */
 export function isWorthRequeuing(
   pod: Pod,
@@ -64,10 +69,12 @@ export function isWorthRequeuing(
 }
 
 /**
- * The hint of filters that look at nothing but the node: it helps if a node is accepted now and was not accepted before,
- * because it was different or did not exist. Changes of pods never help.
+ * The hint of a filter that looks at nothing but the node object, such as its labels. A node is reported again for many
+ * reasons, and most of them do not matter to this filter.
  *
- * @lab 3.11 Notice nodes that are accepted now
+ * @param accepts whether the filter lets the waiting pod onto this node
+ *
+ * @lab 3.11 The hint of filters that look only at the node
  */
 export function isNewlyAccepted(change: ClusterChange, accepts: (node: Node) => boolean): boolean {
   if (change.kind === 'Pod' || !change.after || !accepts(change.after)) return false
@@ -75,16 +82,18 @@ export function isNewlyAccepted(change: ClusterChange, accepts: (node: Node) => 
 }
 
 /**
- * The hint of the filter for resources. These changes help:
+ * The hint of the filter for resources (`fitsResources`). You do not know which other pods are on a node: there may be
+ * none, or it may be full in any way. `createNodeInfo(node)` is the node without pods.
  *
- * - A pod has left its node.
- * - A node was added on which the pod would fit if the node were empty (`fitsResources`).
- * - A node has changed, the pod would fit there if it were empty, and it has more than before of something that counts: a
- *   resource that the pod requests, or `pods`, the number of pods that it may run.
+ * Examples, for a pod that requests 3 CPUs:
  *
- * `createNodeInfo(node)` is an empty node. Other pods may be on the real one, so "would have fitted before" says nothing.
+ *     a node grows from 1 to 2 CPUs    → no
+ *     a node grows from 4 to 5 CPUs    → yes
+ *     a node gets more memory          → no
  *
- * @lab 3.11 Notice free resources
+ * Remember that this filter has one more reason than "Insufficient <resource>".
+ *
+ * @lab 3.11 The hint of the filter for resources
  */
 export function helpsWithResources(pod: Pod, change: ClusterChange): boolean {
   if (change.kind === 'Pod') return !change.after
@@ -93,16 +102,16 @@ export function helpsWithResources(pod: Pod, change: ClusterChange): boolean {
   const empty = createNodeInfo(change.after)
   if (!fitsResources(requests, empty).fits) return false
   if (!change.before) return true
+  // The real node may have been full, so it says nothing that the pod would have fitted on the empty one before.
   const before = createNodeInfo(change.before).allocatable
   const counting = ['pods', ...Object.keys(requests).filter((name) => requests[name]! > 0)]
   return counting.some((name) => (empty.allocatable[name] ?? 0) > (before[name] ?? 0))
 }
 
 /**
- * The hint of the filter for host ports. It helps if a node was added, or if a pod has left its node that used one of the
- * ports that the pod wants (`hostPortsOf`, `portsCollide`).
+ * The hint of the filter for host ports (`hasFreePorts`). You do not know which ports the other pods use.
  *
- * @lab 3.11 Notice free host ports
+ * @lab 3.11 The hint of the filter for host ports
  */
 export function helpsWithPorts(pod: Pod, change: ClusterChange): boolean {
   if (change.kind === 'Node') return !change.before

@@ -46,7 +46,7 @@ export function countsNode(constraint: TopologySpreadConstraint, pod: Pod, { nod
  * The number of pods on the node that the constraint counts: pods in the namespace of the new pod whose labels match
  * `labelSelector`. Pods that are being deleted do not count.
  *
- * @lab 3.9 Count the matching pods on a node
+ * @written 3.9 Count the matching pods on a node
  */
 export function countSelected(constraint: TopologySpreadConstraint, pod: Pod, node: NodeInfo): number {
   return node.pods.filter(

@@ -43,7 +43,7 @@ export interface QueuedPod {
   readonly attempts: number
   /** When the pod was added, or when its last attempt failed. Milliseconds since the Unix epoch. */
   readonly sinceMs: number
-  /** How many times `moveAll` had been called when the pod was popped. */
+  /** For the queue's own use: what `pop` puts here, `retryLater` gets back. 0 for a pod that was never popped. */
   readonly movesSeen: number
 }
 
@@ -59,8 +59,8 @@ export type FilterResult =
 export interface FilterPlugin {
   readonly name: string
   /**
-   * Called once per scheduling cycle, with all nodes, so that a plugin can count pods in the whole cluster once. The
-   * function that it returns is then called for each node.
+   * Returns the rule for this pod, as a function that checks one node. That function is fast. `forPod` itself may be slow:
+   * it gets all nodes of the cluster, and may look at each pod on them.
    */
   forPod(pod: Pod, nodes: readonly NodeInfo[]): (node: NodeInfo) => FilterResult
 }

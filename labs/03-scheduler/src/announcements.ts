@@ -4,8 +4,7 @@
  *
  * Source: kube-scheduler `plugins/defaultbinder`, `schedule_one.go` (handleSchedulingFailure), client-go `tools/events`.
  */
-import { NotImplemented } from '#kit/contracts/not-implemented.ts'
-import type { Binding, Event, Pod, PodCondition } from '#kit/api/objects.ts'
+import { type Binding, type Event, objectKey, type Pod, type PodCondition } from '#kit/api/objects.ts'
 
 /** Pods that have this name in `spec.schedulerName` are ours. It is also the name under which Events are reported. */
 export const SCHEDULER_NAME = 'default-scheduler'
@@ -14,25 +13,26 @@ export const SCHEDULER_NAME = 'default-scheduler'
  * The body of the request POST `pods/<name>/binding`: a `Binding` of apiVersion `v1`, whose `target` has the kind `Node` and
  * the node's name. Its `metadata` has the pod's namespace, name and uid, so it cannot bind a newer pod of the same name.
  *
- * @lab 3.7 Create the Binding
+ * @written 3.7 Create the Binding
  */
 export function bindingOf(pod: Pod, nodeName: string): Binding {
-  throw new NotImplemented('3.7', 'bindingOf', 'Create the Binding', 'labs/03-scheduler/src/announcements.ts')
+  const { namespace, name, uid } = pod.metadata ?? {}
+  return {
+    apiVersion: 'v1',
+    kind: 'Binding',
+    metadata: { namespace, name, uid },
+    target: { kind: 'Node', name: nodeName },
+  }
 }
 
 /**
  * The condition of a pod that could not be scheduled: type `PodScheduled`, status `False`. The reason is `Unschedulable` if
  * no node was feasible, and `SchedulerError` if something went wrong.
  *
- * @lab 3.7 Create the PodScheduled condition
+ * @written 3.7 Create the PodScheduled condition
  */
 export function notScheduled(reason: 'Unschedulable' | 'SchedulerError', message: string): PodCondition {
-  throw new NotImplemented(
-    '3.7',
-    'notScheduled',
-    'Create the PodScheduled condition',
-    'labs/03-scheduler/src/announcements.ts',
-  )
+  return { type: 'PodScheduled', status: 'False', reason, message }
 }
 
 /** The content of an Event of the scheduler. */
@@ -48,30 +48,21 @@ export interface Announcement {
  * The Event after a pod was bound: type `Normal`, reason `Scheduled`, action `Binding`, and the note "Successfully assigned
  * <namespace>/<name> to <node>".
  *
- * @lab 3.7 Create the Event for a success
+ * @written 3.7 Create the Event for a success
  */
 export function scheduledAnnouncement(pod: Pod, nodeName: string): Announcement {
-  throw new NotImplemented(
-    '3.7',
-    'scheduledAnnouncement',
-    'Create the Event for a success',
-    'labs/03-scheduler/src/announcements.ts',
-  )
+  const note = `Successfully assigned ${objectKey(pod)} to ${nodeName}`
+  return { type: 'Normal', reason: 'Scheduled', action: 'Binding', note }
 }
 
 /**
  * The Event after a pod could not be scheduled: type `Warning`, reason `FailedScheduling`, action `Scheduling`, and the
  * message as note.
  *
- * @lab 3.7 Create the Event for a failure
+ * @written 3.7 Create the Event for a failure
  */
 export function failedAnnouncement(message: string): Announcement {
-  throw new NotImplemented(
-    '3.7',
-    'failedAnnouncement',
-    'Create the Event for a failure',
-    'labs/03-scheduler/src/announcements.ts',
-  )
+  return { type: 'Warning', reason: 'FailedScheduling', action: 'Scheduling', note: message }
 }
 
 /** The Event object about the pod with this content. */

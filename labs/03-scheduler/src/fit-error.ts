@@ -6,7 +6,6 @@
  *
  * Source: kube-scheduler `framework/types.go` (FitError), `framework/preemption/preemption.go`.
  */
-import { NotImplemented } from '#kit/contracts/not-implemented.ts'
 import type { Pod } from '#kit/api/objects.ts'
 import type { NodeRejection } from '#kit/contracts/scheduling.ts'
 
@@ -21,10 +20,16 @@ import type { NodeRejection } from '#kit/contracts/scheduling.ts'
  *
  * @param rejections one for each node of the cluster
  *
- * @lab 3.7 Explain why no node fits
+ * @written 3.7 Explain why no node fits
  */
 export function fitErrorMessage(pod: Pod, rejections: readonly NodeRejection[]): string {
-  throw new NotImplemented('3.7', 'fitErrorMessage', 'Explain why no node fits', 'labs/03-scheduler/src/fit-error.ts')
+  if (rejections.length === 0) return 'no nodes available to schedule pods'
+  const why = summarize(rejections.map(({ reasons }) => reasons))
+  if (pod.spec?.preemptionPolicy === 'Never') return `${why} preemption: not eligible due to preemptionPolicy=Never.`
+  const verdicts = rejections.map(({ evictionMayHelp }) =>
+    evictionMayHelp ? 'No preemption victims found for incoming pod' : 'Preemption is not helpful for scheduling',
+  )
+  return `${why} preemption: ${summarize(verdicts.map((verdict) => [verdict]))}`
 }
 
 /**
@@ -34,8 +39,11 @@ export function fitErrorMessage(pod: Pod, rejections: readonly NodeRejection[]):
  *
  * @param reasonsByNode the reasons of each node; a node may have several
  *
- * @lab 3.7 Count the reasons
+ * @written 3.7 Count the reasons
  */
 export function summarize(reasonsByNode: readonly (readonly string[])[]): string {
-  throw new NotImplemented('3.7', 'summarize', 'Count the reasons', 'labs/03-scheduler/src/fit-error.ts')
+  const counts = new Map<string, number>()
+  for (const reason of reasonsByNode.flat()) counts.set(reason, (counts.get(reason) ?? 0) + 1)
+  const parts = [...counts].map(([reason, count]) => `${count} ${reason}`).sort()
+  return `0/${reasonsByNode.length} nodes are available: ${parts.join(', ')}.`
 }

@@ -1,11 +1,6 @@
 /**
  * How much of a node's resources a pod reserves: its *requests*. That is neither what it uses nor its limits.
  *
- * Ordinary init containers run one after the other, before the app containers. So the pod needs the larger of two amounts:
- * that of its biggest init container, or that of all app containers together. Sidecar containers (init containers with
- * `restartPolicy: Always`) keep running: they are added to the app containers, and to every init container that starts after
- * them.
- *
  * Source: kubernetes `staging/src/k8s.io/component-helpers/resource/helpers.go` (PodRequests), KEP-753 (sidecar containers).
  */
 import { NotImplemented } from '#kit/contracts/not-implemented.ts'
@@ -19,10 +14,18 @@ import type { ResourceAmounts } from '#kit/contracts/scheduling.ts'
 export const SCORING_DEFAULTS: ResourceAmounts = { cpu: 100, memory: 200 * 1024 * 1024 }
 
 /**
- * The effective requests of the pod, for each resource: the larger of what app containers and sidecars need together and of
- * what the init containers need at their peak; plus `spec.overhead`.
+ * For each resource, the least amount that is enough at every moment of the pod's life. A container needs its
+ * `resources.requests` while it runs, and the pod itself needs `spec.overhead` all the time.
  *
- * @param defaults for each container: the amounts of resources for which it has no request
+ * The `initContainers` start in their order, and each one ends before the next one starts. Only a *sidecar*
+ * (`isSidecar`) does not end: it runs as long as the pod. After the last init container, all `containers` start
+ * together.
+ *
+ * Example: an init container with 2 CPUs, then a sidecar with 1, and an app container with 500m. The pod needs 2 CPUs.
+ * With the sidecar first, it needs 3.
+ *
+ * @param defaults for each container: the amounts of resources for which it has no request. A request of 0 is a
+ *   request.
  *
  * @lab 3.2 Calculate the requests of a pod
  */

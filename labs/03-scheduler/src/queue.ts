@@ -1,14 +1,17 @@
 /**
  * The pods that wait for a node, in three places:
  *
- *   active         ready to be scheduled; `pop` takes the pod with the highest priority
- *   back-off       failed a short time ago; becomes active when its back-off ends
- *   unschedulable  fitted on no node; trying again is useless until something in the cluster changes
+ *   active         ready to be scheduled
+ *   back-off       failed a short time ago, and waits only for its back-off to end
+ *   unschedulable  fitted on no node; trying again is useless until something changes
  *
- * Guarantees: a pod is in at most one place. A pod that keeps failing does not delay the others. No change in the cluster is
- * missed: if one happens while a pod is being scheduled, that pod is tried again.
+ * Guarantees:
+ * - A pod is in at most one place. During its attempt, it is in none.
+ * - After a failure, no pod is active before its back-off has ended, whatever happens in the meantime.
+ * - A pod that stops being unschedulable after its back-off has ended is active at once.
+ * - No pod waits for a change that has happened already.
  *
- * The queue has no clock. Every call gets the current time as `nowMs`, so a test decides what time it is.
+ * The queue has no clock and no timer. Every call gets the current time as `nowMs`.
  *
  * Source: kube-scheduler `pkg/scheduler/backend/queue/scheduling_queue.go`.
  */
@@ -51,15 +54,17 @@ export class SchedulingQueue {
   readonly #active = new Map<string, QueuedPod>()
   readonly #backoff = new Map<string, QueuedPod>()
   readonly #unschedulable = new Map<string, QueuedPod>()
-  /** How many times `moveAll` was called. */
-  #moves = 0
 
   /**
-   * The API server reported a pod without a node: a new pod, or one that has changed.
+   * The API server reported a pod without a node. A new pod is active, has no attempts, and waits from now on.
    *
-   * - A pod that is not in the queue becomes active, with `sinceMs: nowMs`.
-   * - A pod that is in the queue stays in its place. Only its content (`pod`) is replaced; its attempts and times stay.
-   * - Exception: if the pod is unschedulable and its spec or labels have changed, it is tried again, as after `moveAll`.
+   * A pod is reported again after each write, by its user or by the scheduler. Its next attempt must see the newest
+   * version. But it does not begin anew: a pod that is patched every second keeps its turn, its attempts and its
+   * back-off.
+   *
+   * A user may repair an unschedulable pod, for example by asking for another kind of node. Such a pod stops waiting
+   * for a change in the cluster. But after a failure, the scheduler writes the reason into the pod's status, and that
+   * must not lead to the next attempt.
    *
    * @lab 3.1 Add new pods and update known ones
    */
@@ -80,11 +85,14 @@ export class SchedulingQueue {
   }
 
   /**
-   * Removes and returns the active pod that comes first by `goesBefore` (of equal pods, the one that was added first).
-   * Returns undefined if no pod is active.
+   * Begins an attempt: takes the next pod out of the queue, and counts the attempt in its `attempts`. Undefined if no
+   * pod is ready.
    *
-   * The returned pod counts this attempt in `attempts` and has the present number of `moveAll` calls in `movesSeen`. Pods
-   * whose back-off has ended count as active, and pods that have been unschedulable for five minutes are tried again.
+   * Of all pods that are ready at `nowMs`, the next is the first by `goesBefore`; of equal pods, the one that was added
+   * first. A pod is ready from the very millisecond at which its back-off ends, or at which it has been unschedulable
+   * for five minutes.
+   *
+   * Example: web is active, and the back-off of db has just ended. If db has the higher priority, it is the next.
    *
    * @lab 3.1 Choose the next pod to schedule
    */
@@ -98,11 +106,15 @@ export class SchedulingQueue {
   }
 
   /**
-   * Takes back a pod whose attempt failed at `nowMs`. Its back-off starts now: `sinceMs` becomes `nowMs`.
+   * Takes back a pod whose attempt failed at `nowMs`. Its back-off and its waiting time (`sinceMs`) begin now.
    *
-   * - `why` is `error` (the API server refused, the connection broke): the pod goes to back-off.
-   * - `why` is `unschedulable` (no node was feasible): the pod becomes unschedulable. But if `moveAll` was called since the
-   *   pod was popped, it goes to back-off, because the attempt may not have seen that change.
+   * After an `error`, such as a broken connection, time alone can help. With `unschedulable`, the pod fitted on no
+   * node, in the cluster as it was at its `pop`. It must be tried again after its back-off if there is a change
+   * that this attempt has not seen. Otherwise it must wait for one.
+   *
+   * Attempts of several pods can overlap, and any number of calls can have the same `nowMs`.
+   *
+   * @param failed what `pop` returned. Tests also pass pods that were never popped, to a queue that has seen no change.
    *
    * @lab 3.1 Decide where a failed pod waits
    */
@@ -116,8 +128,9 @@ export class SchedulingQueue {
   }
 
   /**
-   * Something changed in the cluster that may make room. Every unschedulable pod is tried again: it becomes active, or goes
-   * to back-off if its back-off has not ended yet.
+   * Something changed in the cluster that may make room, for example a node joined. No pod that failed without seeing
+   * this change goes on waiting for one. A busy cluster has thousands of changes in a minute, and the guarantees at the
+   * head of this file hold there, too.
    *
    * @lab 3.1 Let a change in the cluster wake unschedulable pods
    */
@@ -161,10 +174,7 @@ function pauseEndMs({ sinceMs, attempts }: QueuedPod): number {
   return sinceMs + backoffMs(attempts)
 }
 
-/**
- * The parts of a pod that decide where it can run. The status is not among them: the scheduler writes it itself, and must
- * not wake the pod by that.
- */
+/** The parts of a pod that decide where it can run, its spec and its labels, as a string that `===` can compare. */
 function wishesOf({ spec, metadata }: Pod): string {
   // The order of fields can change with any write, so they are sorted.
   const sorted = (fields: object) => Object.fromEntries(Object.entries(fields).sort(([a], [b]) => (a < b ? -1 : 1)))

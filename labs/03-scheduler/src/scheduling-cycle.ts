@@ -1,21 +1,22 @@
 /**
- * One scheduling cycle: a pod and a snapshot of the nodes go in, a decision comes out. The decision depends on nothing else,
- * so the same input gives the same decision on every machine.
+ * One scheduling cycle: a pod and a snapshot of the nodes go in, a decision comes out. The decision depends on nothing
+ * else, so the same input gives the same decision on every machine.
  *
- *     all nodes ──filters──▶ feasible nodes ──scores × weights──▶ totals ──▶ one of the best
+ * Filters are rules: a node that passes all of them is *feasible*. Scores are preferences.
  *
  * Source: kube-scheduler `pkg/scheduler/schedule_one.go` (schedulePod, prioritizeNodes, selectHost).
  */
 import { NotImplemented } from '#kit/contracts/not-implemented.ts'
 import type { Pod } from '#kit/api/objects.ts'
 import type { NodeInfo, NodeRejection, SchedulingDecision, ScoreCard } from '#kit/contracts/scheduling.ts'
+import { SCORES } from '#scheduler/given/registry.ts'
 
 /**
- * Chooses a node for the pod:
+ * Chooses the best node on which the pod may run. No score makes up for a broken rule, but a node that is not feasible
+ * can still matter to the scores of the others.
  *
- * - No node is feasible: the decision contains the message of `fitErrorMessage` and all rejections.
- * - One node is feasible: that one, without scores.
- * - Several are feasible: one of those with the highest total (`scoreNodes`, `pickNode`).
+ * Scores are expensive, so a decision has them only if there was a choice. If the pod can run nowhere, the decision has
+ * all rejections, and their `fitErrorMessage`.
  *
  * @param tieBreak a random number in [0, 1) from the caller, for `pickNode`
  *
@@ -26,10 +27,12 @@ export function schedulePod(pod: Pod, nodes: readonly NodeInfo[], tieBreak: numb
 }
 
 /**
- * Runs the filter plugins of the registry (`FILTERS`) on every node, in their order. The first filter that rejects a node is
- * the last one to run on that node. The feasible nodes keep their order.
+ * Divides the nodes into those that all `FILTERS` accept, in their order, and one rejection for each other node. If
+ * several filters would reject a node, the rejection is that of the first one in `FILTERS`.
  *
- * Each plugin's `forPod` is called once, with all nodes. It returns the function that is then called for each node.
+ * This runs for every pod, in clusters of 5,000 nodes, so no plugin may be given work whose result is known already or
+ * is not needed. `FilterPlugin` says what each call costs. A rule can depend on nodes that other filters reject: a pod
+ * on a full node can keep the new pod out of its whole zone.
  *
  * @lab 3.7 Run the filter plugins
  */
@@ -52,15 +55,25 @@ export function findFeasibleNodes(
  *
  * @param all every node of the cluster, feasible or not: some plugins count the pods on all of them
  *
- * @lab 3.7 Run the score plugins
+ * @written 3.7 Run the score plugins
  */
 export function scoreNodes(pod: Pod, feasible: readonly NodeInfo[], all: readonly NodeInfo[]): ScoreCard {
-  throw new NotImplemented('3.7', 'scoreNodes', 'Run the score plugins', 'labs/03-scheduler/src/scheduling-cycle.ts')
+  const byPlugin: Record<string, readonly number[]> = {}
+  const totals = feasible.map(() => 0)
+  for (const { plugin, weight } of SCORES) {
+    const weighted = plugin.score(pod, feasible, all)?.map((score) => score * weight)
+    if (!weighted) continue
+    byPlugin[plugin.name] = weighted
+    for (const [position, score] of weighted.entries()) totals[position]! += score
+  }
+  return { nodes: feasible.map(({ name }) => name), byPlugin, totals }
 }
 
 /**
- * One of the nodes with the highest total. If n nodes have it, each is chosen for an equal part of the range of `tieBreak`:
- * the first for [0, 1/n), the second for [1/n, 2/n), and so on. If the first one always won, it would get all the pods.
+ * One of the nodes with the highest total. In a new cluster, hundreds of nodes are equally good, and none of them may
+ * be preferred: each gets an equal share of the range of `tieBreak`, [0, 1), in the order of `nodes`.
+ *
+ * Example: a, b and c have the totals 7, 9 and 9. With 0.4, the answer is b, and with 0.5 it is c.
  *
  * @lab 3.7 Choose among the best nodes
  */

@@ -6,9 +6,9 @@
  *
  * Source: kube-scheduler `plugins/podtopologyspread/common.go`, KEP-895, KEP-3094 (node inclusion policies).
  */
-import { NotImplemented } from '#kit/contracts/not-implemented.ts'
 import type { TopologySpreadConstraint } from 'kubernetes-types/core/v1.js'
 import type { Pod } from '#kit/api/objects.ts'
+import { matchesLabelSelector } from '#kit/api/selectors.ts'
 import type { NodeInfo } from '#kit/contracts/scheduling.ts'
 import { matchesNodeRequirements } from './node-selector.ts'
 import { domainOf } from './pod-affinity-terms.ts'
@@ -46,15 +46,15 @@ export function countsNode(constraint: TopologySpreadConstraint, pod: Pod, { nod
  * The number of pods on the node that the constraint counts: pods in the namespace of the new pod whose labels match
  * `labelSelector`. Pods that are being deleted do not count.
  *
- * @lab 3.9 Count the matching pods on a node
+ * @written 3.9 Count the matching pods on a node
  */
 export function countSelected(constraint: TopologySpreadConstraint, pod: Pod, node: NodeInfo): number {
-  throw new NotImplemented(
-    '3.9',
-    'countSelected',
-    'Count the matching pods on a node',
-    'labs/03-scheduler/src/topology-spread.ts',
-  )
+  return node.pods.filter(
+    ({ metadata }) =>
+      metadata?.namespace === pod.metadata?.namespace &&
+      !metadata?.deletionTimestamp &&
+      matchesLabelSelector(constraint.labelSelector, metadata?.labels),
+  ).length
 }
 
 function withOwnLabels(constraint: TopologySpreadConstraint, pod: Pod): TopologySpreadConstraint {

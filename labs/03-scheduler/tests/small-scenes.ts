@@ -384,12 +384,15 @@ export function stagesOf(scheduler: Scheduler): Stages {
           world.addPod('large', [{ cpu: '2' }])
           world.start()
           await judge.run(2_000)
+          judge.note('large needs both CPUs of node-1, and waits')
           world.lag(resources.pods, 10_000)
           world.addPod('small', ONE_CPU)
           await judge.run(3_000)
           world.removePod('old')
           await world.allBound(60_000)
           await judge.run(25_000)
+          if (!world.get<Pod>(resources.pods, 'large')?.spec?.nodeName)
+            judge.note('large still waits: small has one CPU')
         },
       }),
       scene('a new pod does not inherit the binding of an old one', UIDS, {

@@ -4,7 +4,7 @@ import type { QueuedPod } from '#kit/contracts/scheduling.ts'
 import * as queueModule from '#scheduler/queue.ts'
 import { SchedulingQueue } from '#scheduler/queue.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
+import { labTest, noteInput, noteRule, noteScenario } from '#testing/lab-test.ts'
 import { createRandom } from '#testing/simulators/random.ts'
 import { expectFor } from './checks.ts'
 import { inNamespace, pod, queued } from './fixtures.ts'
@@ -48,8 +48,8 @@ describe('the active pods', () => {
       expect(queue.sizes(), 'after web and db').toEqual({ active: 2, backoff: 0, unschedulable: 0 })
       queue.add(pod('web'), 10)
       expect(queue.sizes(), 'after web again').toEqual({ active: 2, backoff: 0, unschedulable: 0 })
-      noteRule('The key of a pod is objectKey(pod): a name is unique only within its namespace.')
-      noteInput('A pod web of the namespace shop is added, too.')
+      noteRule('A name is unique only within its namespace.')
+      noteScenario('A pod web of the namespace shop is added, too.')
       queue.add(inNamespace('shop', pod('web')), 20)
       expect(queue.sizes()).toEqual({ active: 3, backoff: 0, unschedulable: 0 })
     },
@@ -125,7 +125,7 @@ describe('the active pods', () => {
     'a pod whose back-off has ended counts as active',
     {
       scenario: 'A pod fails with an error at 0 s, for the first time. So its back-off ends at 1 s.',
-      rule: 'The queue has no timer. pop itself makes a pod active when its back-off has ended.',
+      rule: 'A pod is ready from the millisecond at which its back-off ends.',
       source: QUEUE,
     },
     () => {
@@ -139,7 +139,7 @@ describe('the active pods', () => {
     'a popped pod has the number of its attempts, including the one that starts now',
     {
       scenario: 'A pod is tried, fails, and is tried again.',
-      rule: 'pop increases attempts by one; otherwise the back-off never grows.',
+      rule: 'Each attempt of a pod is counted; otherwise its back-off never grows.',
       source: QUEUE,
     },
     () => {
@@ -187,7 +187,7 @@ describe('the active pods', () => {
       queue.add(pod('first', {}, { patched: 'yes' }), 2000)
       expect([queue.pop(3000), queue.pop(3000)].map(name)).toEqual(['first', 'second'])
       noteRule('Of pods that have waited equally long, the one that was added first comes first, also after a change.')
-      noteInput('first and second are both added at 4 s. Then the labels of first change.')
+      noteScenario('first and second are both added at 4 s. Then the labels of first change.')
       queue.add(pod('first'), 4000)
       queue.add(pod('second'), 4000)
       queue.add(pod('first', {}, { patched: 'yes' }), 5000)
@@ -261,7 +261,7 @@ describe('a pod whose attempt failed', () => {
     {
       scenario:
         'Three pods wait in the same place. The time of not-yet has not come, but that of plain and of vital (priority 1000) has. A new pod is active.',
-      rule: 'pop first wakes every pod whose time has come, and only then chooses among the active pods.',
+      rule: 'The next pod is the first by goesBefore of all pods that are ready, wherever they have waited.',
       source: QUEUE,
     },
     () => {
@@ -333,7 +333,7 @@ describe('a pod whose attempt failed', () => {
     'a failed pod does not miss a change that happened during its attempt',
     {
       scenario: 'A pod is popped. During its attempt a node joins. The attempt did not see that node, and fails.',
-      rule: 'If moveAll was called since the pod was popped, the pod goes to back-off and does not wait for another change.',
+      rule: 'A pod waits for a change only if its attempt has seen all changes so far. Otherwise it waits only for its back-off.',
       source: `${QUEUE} (moveRequestCycle)`,
     },
     () => {
@@ -343,6 +343,16 @@ describe('a pod whose attempt failed', () => {
       queue.moveAll(1)
       queue.retryLater(attempt, 2, 'unschedulable')
       expect(queue.sizes()).toEqual({ active: 0, backoff: 1, unschedulable: 0 })
+      noteScenario(
+        'Within one millisecond, web is popped again, another node joins, and db is popped. Both attempts fail.',
+      )
+      queue.add(pod('db'), 5000)
+      const beforeChange = queue.pop(5000)!
+      queue.moveAll(5000)
+      const afterChange = queue.pop(5000)!
+      queue.retryLater(afterChange, 5000, 'unschedulable')
+      queue.retryLater(beforeChange, 5000, 'unschedulable')
+      expect(poppedAt(queue, 20_000, 20_001)).toEqual({ 'popped at 20000 ms': 'web', 'popped at 20001 ms': 'nobody' })
     },
   )
 
@@ -350,7 +360,7 @@ describe('a pod whose attempt failed', () => {
     'a failed pod is not tried again because of a change before its attempt',
     {
       scenario: 'A node joins. After that, a pod is popped. Its attempt sees the node, but the pod does not fit.',
-      rule: 'Only changes since pop count. Otherwise every failed pod would be tried again and again.',
+      rule: 'A pod whose attempt has seen all changes so far waits for the next one.',
       source: `${QUEUE} (moveRequestCycle)`,
     },
     () => {
@@ -359,10 +369,10 @@ describe('a pod whose attempt failed', () => {
       queue.moveAll(1)
       queue.retryLater(queue.pop(2)!, 3, 'unschedulable')
       expect(queue.sizes()).toEqual({ active: 0, backoff: 0, unschedulable: 1 })
-      noteRule('movesSeen of a popped pod is the number of all calls of moveAll so far.')
-      noteInput('moveAll is called for the second time. Then the pod is popped.')
+      noteScenario('A second node joins. After that, the pod is popped again, and does not fit.')
       queue.moveAll(20_000)
-      expect({ movesSeen: queue.pop(20_000)?.movesSeen }).toEqual({ movesSeen: 2 })
+      queue.retryLater(queue.pop(20_000)!, 20_000, 'unschedulable')
+      expect(queue.sizes()).toEqual({ active: 0, backoff: 0, unschedulable: 1 })
     },
   )
 
@@ -382,7 +392,7 @@ describe('a pod whose attempt failed', () => {
       noteInput('It gets a toleration.')
       queue.add(pod('web', { tolerations: [{ operator: 'Exists' }] }), 30_000)
       expect(queue.sizes()).toEqual({ active: 1, backoff: 0, unschedulable: 0 })
-      noteRule('add replaces the content of a known pod, so the next attempt sees the toleration.')
+      noteRule('The next attempt sees the newest version of the pod.')
       expect({ tolerations: queue.pop(30_000)?.pod.spec?.tolerations }).toEqual({
         tolerations: [{ operator: 'Exists' }],
       })
@@ -409,7 +419,7 @@ describe('a pod whose attempt failed', () => {
     'a pod that waits gets its newest content, wherever it is',
     {
       scenario: 'A pod has failed. While it waits, the API server reports it with a new resourceVersion.',
-      rule: 'add replaces the content of a known pod, also if the change does not wake it.',
+      rule: 'The next attempt sees the newest version of the pod, also if the change did not wake it.',
       source: QUEUE,
     },
     () => {
@@ -430,7 +440,7 @@ describe('a pod whose attempt failed', () => {
     {
       scenario:
         'A pod failed for the fourth time at 0 s, so its back-off is 8 s. Its labels are patched at 1 s and at 2 s.',
-      rule: 'For a known pod, add replaces only the content. Otherwise the back-off of a pod that is patched often would never grow.',
+      rule: 'A pod that is reported again keeps its attempts and its back-off.',
       source: QUEUE,
     },
     () => {
@@ -512,7 +522,11 @@ describe('any sequence of calls', () => {
       }
       nowMs += 10 * MINUTE
       const left = new Set<string | undefined>()
-      for (let popped = queue.pop(nowMs); popped; popped = queue.pop(nowMs)) left.add(name(popped))
+      for (let count = 0; count <= open.size; count++) {
+        const popped = queue.pop(nowMs)
+        if (popped) left.add(name(popped))
+      }
+      expect(queue.sizes(), 'at last').toEqual({ active: 0, backoff: 0, unschedulable: 0 })
       expect({ 'popped at last': [...left].sort() }).toEqual({ 'popped at last': [...open].sort() })
     },
   )

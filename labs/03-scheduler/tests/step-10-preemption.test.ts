@@ -6,7 +6,7 @@ import { FITS, unschedulable } from '#scheduler/given/filters/filter-result.ts'
 import type { Candidate } from '#scheduler/preemption.ts'
 import * as preemptionModule from '#scheduler/preemption.ts'
 import { deepFreeze, withFrozenInputs } from '#testing/deep-freeze.ts'
-import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
+import { labTest, noteInput, noteRule, noteScenario } from '#testing/lab-test.ts'
 import { createRandom } from '#testing/simulators/random.ts'
 import { expectFor } from './checks.ts'
 import { container, inNamespace, nodeInfo, pod } from './fixtures.ts'
@@ -232,21 +232,24 @@ describe('the victims on a node', () => {
     {
       scenario:
         'A node with 4 CPUs has four pods with 1 CPU each and the priorities 1, 4, 2 and 3. The new pod requests 2.',
-      rule: 'The removed pods come back in the order of their importance, as long as the new pod still fits.',
+      rule: 'A pod is never evicted to spare pods of a lower rank, however many they are.',
       source: DEFAULT_PREEMPTION,
     },
     () => {
       const pods = [running('p1', 1), running('p4', 4), running('p2', 2), running('p3', 3)]
       expect(victimsOf(incoming(10, '2'), nodeWith(4, ...pods))?.victims).toEqual(['p1', 'p2'])
+      noteScenario('A full node has p3 with 2 CPUs, and p2 and p1 with 1 CPU each. The new pod requests 2.')
+      const uneven = nodeWith(4, running('p3', 3, { cpu: '2' }), running('p2', 2), running('p1', 1))
+      expect(victimsOf(incoming(10, '2'), uneven)?.victims).toEqual(['p1', 'p2'])
     },
   )
 
   labTest(
-    'a small pod may come back after a large one could not',
+    'a small pod stays if a large one must go anyway',
     {
       scenario:
         'A node with 4 CPUs has a pod with 3 CPUs and priority 5, and one with 1 CPU and priority 1. The new pod requests 2.',
-      rule: 'Each removed pod gets its chance, also after another one did not fit.',
+      rule: 'No pod is evicted if it could have stayed.',
       source: DEFAULT_PREEMPTION,
     },
     () => {
@@ -273,11 +276,11 @@ describe('the victims on a node', () => {
   )
 
   labTest(
-    'pods that a budget protects come back first',
+    'pods that a budget guards are spared first',
     {
       scenario:
         'A node with 2 CPUs has a web pod with priority 1 and a database with priority 5. The budget of the web pods allows no eviction. The new pod requests 1 CPU, then 2.',
-      rule: 'Pods whose eviction violates a budget come back before all others. If there is no other way, they are evicted, and count as violations.',
+      rule: 'Guarded pods rank above all others. If there is no other way, they are evicted, and count as violations.',
       source: DEFAULT_PREEMPTION,
     },
     () => {
@@ -294,11 +297,11 @@ describe('the victims on a node', () => {
   )
 
   labTest(
-    'among the pods of a budget, the most important one comes back first',
+    'among the pods of a budget, the most important one is spared first',
     {
       scenario:
         'A node is full with pods of 1 CPU each. The web pods have a budget. Each name ends with the priority of its pod. The new pod has 10.',
-      rule: 'In both groups, the most important pod is the first. Each victim that violates a budget counts as one violation.',
+      rule: 'Of two guarded pods, the more important one has the higher rank. Each victim that violates a budget counts as one violation.',
       source: DEFAULT_PREEMPTION,
     },
     () => {
@@ -311,13 +314,14 @@ describe('the victims on a node', () => {
       expectFor('web-1, web-2 and db-5; no eviction is allowed; the new pod requests 3 CPUs', () =>
         victimsOf(incoming(10, '3'), guarded, [budget('web', 0)]),
       ).toEqual({ victims: ['db-5', 'web-1', 'web-2'], violations: 2 })
-      noteRule('Only the removed pods use up a budget, and they use it up together.')
+      noteRule('Only the possible victims use up a budget, and they use it up together.')
       expectFor('web-20, db-5 and web-1; one eviction is allowed; the new pod requests 1 CPU', () =>
         victimsOf(incoming(10), nodeWith(3, web(20), db, web(1)), [budget('web', 1)]),
       ).toEqual({ victims: ['web-1'], violations: 0 })
-      expectFor('db-5, web-2 and web-1; one eviction is allowed; the new pod requests 1 CPU', () =>
-        victimsOf(incoming(10), nodeWith(3, db, web(2), web(1)), [budget('web', 1)]),
-      ).toEqual({ victims: ['web-2'], violations: 0 })
+      // Which of the two web pods is guarded is open.
+      expectFor('db-5, web-2 and web-1; one eviction is allowed; the new pod requests 2 CPUs', () =>
+        victimsOf(incoming(10, '2'), nodeWith(3, db, web(2), web(1)), [budget('web', 1)]),
+      ).toEqual({ victims: ['db-5', expect.toBeOneOf(['web-1', 'web-2'])], violations: 0 })
     },
   )
 
@@ -326,7 +330,7 @@ describe('the victims on a node', () => {
     {
       scenario:
         'All pods of a node must go: web with priority 1, whose budget allows no eviction, job with 3, and db with 5.',
-      rule: 'The victims of a Candidate are sorted by compareImportance. That is not always the order in which they failed to come back.',
+      rule: 'The victims of a Candidate are sorted by compareImportance. Budgets do not matter to this order.',
       source: DEFAULT_PREEMPTION,
     },
     () => {
@@ -339,7 +343,7 @@ describe('the victims on a node', () => {
   )
 
   labTest(
-    'on random nodes, the new pod fits without the victims, and with none of them back',
+    'on random nodes, the new pod fits without the victims, and none of them could have stayed',
     {
       scenario: 'Two hundred nodes with random pods, and a new pod that does not fit.',
       rule: 'The victims are enough, and each of them is necessary.',

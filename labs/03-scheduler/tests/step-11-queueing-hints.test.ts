@@ -24,7 +24,7 @@ describe('which pods are tried again', () => {
     {
       scenario:
         'Filter A says yes to the change, B and C say no, and D has no hint. The input names the filters that rejected the pod.',
-      rule: 'One yes of a filter that rejected the pod is enough. A filter without a hint says yes.',
+      rule: 'The answer is no exactly if the hints prove that each node would be rejected again.',
       source: QUEUE,
     },
     () => {
@@ -50,7 +50,7 @@ describe('filters that look at nothing but the node', () => {
     {
       scenario:
         'The filter accepts only nodes with the label disk=ssd. Nodes are added, changed and deleted; a pod is deleted.',
-      rule: 'Only a node that is accepted now helps, and only if it is new or was not accepted before. Changes of pods never help.',
+      rule: 'A hint says yes exactly if the change could give the pod a node that the filter did not accept before.',
       source: NODES,
     },
     () => {
@@ -108,7 +108,7 @@ describe('resources', () => {
     'a node that is too small even when it is empty does not help',
     {
       scenario: 'The pod requests 3 CPUs. Nodes are added, changed and deleted.',
-      rule: 'A node that is new or has grown helps if the pod would fit on it without any other pod.',
+      rule: 'A hint says yes exactly if, with some pods on the node or with none, the change could make the pod fit.',
       source: FIT,
     },
     () => {
@@ -135,7 +135,7 @@ describe('resources', () => {
     {
       scenario:
         'The pod requests 1 CPU and 0 memory. A node with 4 CPUs, 8 GiB and room for 110 pods changes in one of these numbers, or gets a label.',
-      rule: 'The node may have been full. More of a requested resource helps, and so does room for more pods. Nothing else does.',
+      rule: 'The node may have been full in any way. A hint says yes exactly if the change could make the pod fit.',
       source: FIT,
     },
     () => {

@@ -64,7 +64,7 @@ describe('the contract of a score plugin', () => {
         expectScores(ownScores(pod, nodes), nodes)
       }
       noteRule('A node gets a whole number from 0 to 100, whatever is in your label.')
-      for (const text of ['nonsense', '', '0', '-5', '1.5', '1000000']) {
+      for (const text of ['nonsense', '', '0', '-5', '1.5', '1000000', 'Infinity', '1e999']) {
         noteInput(`All labels of one node have the value "${text}".`)
         for (const nodes of [
           [withText(better, text), worse],

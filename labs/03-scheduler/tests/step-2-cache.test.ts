@@ -4,7 +4,7 @@ import type { Container, Pod } from '#kit/api/objects.ts'
 import { NodeCache } from '#scheduler/cache.ts'
 import * as podRequestsModule from '#scheduler/pod-requests.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
+import { labTest, noteInput, noteRule, noteScenario } from '#testing/lab-test.ts'
 import { createRandom } from '#testing/simulators/random.ts'
 import { expectFor } from './checks.ts'
 import { container, GIB, MIB, node, pod, podOn } from './fixtures.ts'
@@ -49,7 +49,7 @@ describe('the requests of a pod', () => {
     'a pod requests at least what its biggest init container needs',
     {
       scenario: 'Two init containers request 2 CPUs, and 1 CPU with 2 GiB. The app container requests 500m and 1 GiB.',
-      rule: 'Init containers run one after the other, before the app containers. For each resource, the larger of two numbers counts: the biggest init container, or all app containers together.',
+      rule: 'For each resource, a pod requests what it needs at its busiest moment, and no more. Init containers run one after the other, before the app containers.',
       source: REQUESTS,
     },
     () => {
@@ -111,7 +111,7 @@ describe('the requests of a pod', () => {
     {
       scenario:
         'A pod runs in a small virtual machine, which needs 120 MiB for itself. Its app container requests 1 GiB. In a second pod, an init container requests 2 GiB.',
-      rule: 'spec.overhead is added last, also when the init containers need the most.',
+      rule: 'The pod needs spec.overhead all the time, also while an init container runs.',
       source: 'KEP-688',
     },
     () => {
@@ -230,7 +230,7 @@ describe('the cache', () => {
     {
       scenario:
         'The binding of pod a fails. The binding of pod b seems to fail, but the watch has already reported b on its node.',
-      rule: 'forget removes only pods that are still assumed.',
+      rule: 'A failed binding frees its room, but what the API server has reported wins.',
       source: CACHE,
     },
     () => {
@@ -265,7 +265,7 @@ describe('the cache', () => {
       expect(() => cache.assume(pod('web'), 'n2')).toThrow(Error)
       expect(podsOf(cache)).toEqual({ 'pods on n1': ['web'], 'pods on n2': [] })
       noteRule('assume throws an Error for every pod that is in the cache, also for a confirmed one.')
-      noteInput('The pod db is reported on n1, and then assumed on n2.')
+      noteScenario('The pod db is reported on n1, and then assumed on n2.')
       cache.setPod(podOn('n1', 'db'))
       expect(() => cache.assume(pod('db'), 'n2')).toThrow(Error)
     },
@@ -290,7 +290,7 @@ describe('the cache', () => {
     'pods of the same name in two namespaces both count',
     {
       scenario: 'team-a/web runs on n1, and team-b/web is assumed there, with 1 CPU each. Then team-a/web is deleted.',
-      rule: 'A name is unique only within its namespace. Use podIdentity as the key of a pod.',
+      rule: 'Each pod counts by itself. A name is unique only within its namespace.',
       source: CACHE,
     },
     () => {
@@ -310,7 +310,7 @@ describe('the cache', () => {
     {
       scenario:
         'db-0 runs on n1. It is deleted and created again with the same name. The new db-0 is on n2 before the watch reports that the old one is deleted.',
-      rule: 'The two pods have different uids, and each counts by itself. Use podIdentity as the key of a pod.',
+      rule: 'The two pods have different uids, and each counts by itself.',
       source: CACHE,
     },
     () => {
@@ -384,8 +384,8 @@ describe('the cache', () => {
     () => {
       const cache = new NodeCache()
       cache.removePod(podOn('n9', 'ghost', { cpu: '1' }))
-      noteRule('removePod also removes a pod whose node is not known yet.')
-      noteInput('A pod on n9 is reported and deleted. Then n9 is reported.')
+      noteRule('A pod that is gone counts nowhere, also if its node was not known yet.')
+      noteScenario('A pod on n9 is reported and deleted. Then n9 is reported.')
       cache.setPod(podOn('n9', 'ghost', { cpu: '1' }))
       cache.removePod(podOn('n9', 'ghost'))
       cache.setNode(node('n9'))
@@ -444,7 +444,7 @@ describe('the cache', () => {
       cache.setPod({ ...podOn('n1', 'crashed', { cpu: '1' }), status: { phase: 'Failed' } })
       expect(booked(cache)).toEqual({ 'requested cpu of n1': 0 })
       noteRule('A pod counts while it is Pending, Running or Unknown.')
-      noteInput('Three pods with these phases and 1 CPU each are reported.')
+      noteScenario('Three pods with these phases and 1 CPU each are reported.')
       for (const phase of ['Pending', 'Running', 'Unknown'] as const) {
         cache.setPod({ ...podOn('n1', phase.toLowerCase(), { cpu: '1' }), status: { phase } })
       }

@@ -45,7 +45,7 @@ describe('resources', () => {
     'resources may be used up to the last millicore',
     {
       scenario: 'A node has 1000m and 1 GiB; 400m and half a GiB are requested. A pod asks for exactly the rest.',
-      rule: 'A pod fits when its request is not larger than allocatable minus requested.',
+      rule: 'A node may promise all that it has, and no more.',
       source: FIT,
     },
     () => {
@@ -79,7 +79,7 @@ describe('resources', () => {
       const full = smallNode({ requested: { cpu: 900, memory: GIB }, pods })
       const result = fitsResources({ cpu: 200, memory: GIB }, full)
       expectSameItems(result.fits ? [] : result.reasons, ['Insufficient cpu', 'Insufficient memory', 'Too many pods'])
-      noteRule('If a node is short of anything, the answer is unschedulable(…): evicting pods may help.')
+      noteRule('If other pods have taken the room, evicting them may help.')
       expect(result).toMatchObject({ evictionMayHelp: true })
       expectFor('The only reason is the number of pods.', () => fitsResources({}, full)).toMatchObject({
         evictionMayHelp: true,
@@ -112,8 +112,8 @@ describe('resources', () => {
     'a resource that the pod does not request cannot be insufficient',
     {
       scenario:
-        'The pods on a node request 1500m of CPU, but the node has only 1000m left since its kubelet was configured again. A new pod requests only memory.',
-      rule: 'Only resources that the pod requests are compared. A request of 0 is no request.',
+        'The pods on a node request 1500m of CPU, but the node has only 1000m since it has lost a CPU. New pods request only memory, 0 CPUs, or 1m.',
+      rule: 'A node that has promised too much still takes a pod that does not make this worse.',
       source: FIT,
     },
     () => {
@@ -166,7 +166,7 @@ describe('host ports', () => {
     'two host ports collide if number, protocol and address match',
     {
       scenario: 'One host port is in use on the node, and a pod wants another one. Do they collide?',
-      rule: 'They collide if number and protocol are equal and the addresses overlap. 0.0.0.0 overlaps with every address, any other address only with itself.',
+      rule: 'Two ports collide if one packet could be meant for both. 0.0.0.0 receives on all addresses.',
       source: 'kube-scheduler framework/types.go (HostPortInfo.CheckConflict)',
     },
     () => {

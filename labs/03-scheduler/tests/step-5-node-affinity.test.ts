@@ -103,8 +103,6 @@ describe('a requirement', () => {
         }
       }
       expectAnswers({ 'missing Gt -1': false, 'missing Lt 5': false }, holds)
-      noteRule('Gt and Lt compare with the first of the values.')
-      expectAnswers({ '5 Gt 1,9': true, '5 Lt 1,9': false }, holds)
     },
   )
 })

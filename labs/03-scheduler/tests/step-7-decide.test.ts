@@ -8,7 +8,7 @@ import { FILTERS } from '#scheduler/given/registry.ts'
 import * as schedulingCycleModule from '#scheduler/scheduling-cycle.ts'
 import { expectSameItems } from '#testing/by-meaning.ts'
 import { deepFreeze, withFrozenInputs } from '#testing/deep-freeze.ts'
-import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
+import { labTest, noteRule, noteScenario } from '#testing/lab-test.ts'
 import { createRandom } from '#testing/simulators/random.ts'
 import { expectAnswers, expectFor } from './checks.ts'
 import { container, GIB, inNamespace, MIB, nodeInfo, pod } from './fixtures.ts'
@@ -57,7 +57,7 @@ describe('the filters', () => {
         },
       ])
       noteRule('A rejection has all reasons of its filter.')
-      noteInput('The pod requests 5 CPUs and 9 GiB, and the node has 4 CPUs and 8 GiB.')
+      noteScenario('The pod requests 5 CPUs and 9 GiB, and the node has 4 CPUs and 8 GiB.')
       const huge = pod('huge', { containers: [container({ cpu: '5', memory: '9Gi' })] })
       expectSameItems(
         findFeasibleNodes(huge, [nodeInfo('n1')]).rejections.flatMap(({ reasons }) => reasons),
@@ -81,11 +81,11 @@ describe('the filters', () => {
   )
 
   labTest(
-    'each filter plugin is prepared once, with all nodes',
+    'no filter plugin does needless work',
     {
       scenario:
         'A pod is scheduled in a cluster of three nodes. The first filter rejects n1, which is cordoned. The test watches the last filter.',
-      rule: 'forPod may count the pods of the whole cluster, so it is called once for each pod and not once for each node.',
+      rule: 'A plugin must see all nodes, and is not asked for a result that is known already.',
       source: 'kube-scheduler framework/interface.go (PreFilterPlugin)',
       watchesGivenCode: true,
     },
@@ -105,7 +105,7 @@ describe('the filters', () => {
         forPod.mockRestore()
       }
       expect({ 'calls of forPod': prepared }).toEqual({ 'calls of forPod': ['with 3 nodes'] })
-      noteRule('After a filter has rejected a node, no other filter runs on this node.')
+      noteRule('A plugin is not asked about a node whose rejection is known already.')
       expect({ 'the last filter ran on': [...new Set(asked)].sort() }).toEqual({
         'the last filter ran on': ['n2', 'n3'],
       })
@@ -208,7 +208,7 @@ describe('the decision', () => {
     'score plugins see all nodes, not only the feasible ones',
     {
       scenario: 'Two nodes are feasible, and one of them has the image of the pod (900 MiB). A third node is cordoned.',
-      rule: 'The plugin ImageLocality divides by the number of all nodes: 900 MiB / 3. score gets the feasible nodes and all nodes.',
+      rule: 'A node that is not feasible still matters to the scores. Here, the plugin ImageLocality divides by the number of all nodes: 900 MiB / 3.',
       source: `${CYCLE} (prioritizeNodes)`,
     },
     () => {

@@ -15,9 +15,9 @@ export const nodeNameFilter: FilterPlugin = {
 
 /**
  * Whether the pod may run on this node, as far as `spec.nodeName` is concerned. The reason if not: "node(s) didn't match the
- * requested node name". Choose the answer that fits: could evicting other pods help?
+ * requested node name". No eviction changes the name of a node.
  *
- * @lab 3.3 Filter by node name
+ * @written 3.3 Filter by node name
  */
 export function hasRequestedName(pod: Pod, node: NodeInfo): FilterResult {
   const wanted = pod.spec?.nodeName

@@ -21,7 +21,7 @@ export const nodeUnschedulableFilter: FilterPlugin = {
  * Whether the node takes new pods. A cordon is a taint in another form: `CORDON_TAINT`. The reason if not: "node(s) were
  * unschedulable".
  *
- * @lab 3.4 Filter out cordoned nodes
+ * @written 3.4 Filter out cordoned nodes
  */
 export function isOpenFor(pod: Pod, node: NodeInfo): FilterResult {
   const closed = node.node.spec?.unschedulable === true && !tolerates(pod, CORDON_TAINT)

@@ -29,7 +29,7 @@ export const balancedAllocationScore: ScorePlugin = {
  *
  * @param requests of the pod, without default amounts
  *
- * @lab 3.6 Prefer nodes on which cpu and memory are in balance
+ * @written 3.6 Prefer nodes on which cpu and memory are in balance
  */
 export function balancedScore(requests: ResourceAmounts, node: NodeInfo): number {
   const fractions: number[] = []

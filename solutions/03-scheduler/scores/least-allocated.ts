@@ -17,15 +17,15 @@ export const nodeResourcesScore: ScorePlugin = {
 }
 
 /**
- * How much of cpu and memory would be left with this pod on the node, in percent: the mean of the two. Each percentage is
- * rounded down, and then the mean is rounded down.
+ * How much of cpu and memory would be left with this pod on the node, in percent: the mean of the two. kube-scheduler
+ * rounds down each percentage, and then the mean.
  *
- *   node: 4 CPUs, 8 GiB; requested so far: 500m and 4 GiB; the pod: 1 CPU and 1 GiB
- *   left: 2.5 of 4 CPUs = 62 %, 3 of 8 GiB = 37 %; score: 49
+ *   node: 4 CPUs, 8 GiB; taken so far: 500m and 4 GiB; the pod: 1 CPU and 1 GiB
+ *   left: 62 % of the CPUs, 37 % of the memory; score: 49
  *
- * If more is requested than the node has, 0 % is left. A resource that the node does not have at all is ignored; if it has
- * neither, the score is 0. What is requested so far comes from `requestedForScoring`, in which containers without requests
- * are not free.
+ * - A node with a hundred pods that request nothing must not look empty, or it would get the next hundred, too.
+ * - A shortage of one resource takes nothing from the points for the other.
+ * - A node is judged only by the resources that it has. With neither, its score is 0.
  *
  * @param requests of the pod, with the default amounts
  *

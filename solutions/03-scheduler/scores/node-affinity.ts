@@ -19,7 +19,7 @@ export const nodeAffinityScore: ScorePlugin = {
 /**
  * The sum of the weights of those preferred terms (`preferredDuringSchedulingIgnoredDuringExecution`) that match the node.
  *
- * @lab 3.6 Add up the weights of matching preferences
+ * @written 3.6 Add up the weights of matching preferences
  */
 export function preferenceWeight(pod: Pod, node: NodeInfo): number {
   const matching = preferencesOf(pod).filter(({ preference }) => termMatches(preference, node.node))

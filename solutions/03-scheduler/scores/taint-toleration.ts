@@ -20,7 +20,7 @@ export const taintTolerationScore: ScorePlugin = {
 /**
  * The number of `PreferNoSchedule` taints of the node that the pod does not tolerate.
  *
- * @lab 3.6 Count untolerated PreferNoSchedule taints
+ * @written 3.6 Count untolerated PreferNoSchedule taints
  */
 export function untoleratedAdvice(pod: Pod, node: NodeInfo): number {
   const advice = (node.node.spec?.taints ?? []).filter(({ effect }) => effect === 'PreferNoSchedule')

@@ -32,7 +32,7 @@ export const topologySpreadScore: ScorePlugin = {
  * not. `domains` is the number of domains with a feasible node. For `HOSTNAME_KEY`, each node is a domain of its own. A node
  * that lacks the label of any `ScheduleAnyway` constraint takes no part, and gets 0.
  *
- * @lab 3.9 Score by the number of matching pods
+ * @written 3.9 Score by the number of matching pods
  */
 export function spreadScores(pod: Pod, feasible: readonly NodeInfo[], all: readonly NodeInfo[]): number[] {
   const constraints = spreadConstraints(pod, 'ScheduleAnyway')
@@ -57,11 +57,7 @@ export function spreadScores(pod: Pod, feasible: readonly NodeInfo[], all: reado
   })
 }
 
-/**
- * The part of a node's cost that comes from one constraint.
- *
- * @solution-only
- */
+/** The part of a node's cost that comes from one constraint. */
 function costOfConstraint(
   constraint: TopologySpreadConstraint,
   pod: Pod,

@@ -4,9 +4,9 @@
  *
  * Source: kube-scheduler `plugins/nodename`.
  */
-import { NotImplemented } from '#kit/contracts/not-implemented.ts'
 import type { Pod } from '#kit/api/objects.ts'
 import type { FilterPlugin, FilterResult, NodeInfo } from '#kit/contracts/scheduling.ts'
+import { FITS, unschedulableAndUnresolvable } from '#scheduler/given/filters/filter-result.ts'
 
 export const nodeNameFilter: FilterPlugin = {
   name: 'NodeName',
@@ -15,15 +15,13 @@ export const nodeNameFilter: FilterPlugin = {
 
 /**
  * Whether the pod may run on this node, as far as `spec.nodeName` is concerned. The reason if not: "node(s) didn't match the
- * requested node name". Choose the answer that fits: could evicting other pods help?
+ * requested node name". No eviction changes the name of a node.
  *
- * @lab 3.3 Filter by node name
+ * @written 3.3 Filter by node name
  */
 export function hasRequestedName(pod: Pod, node: NodeInfo): FilterResult {
-  throw new NotImplemented(
-    '3.3',
-    'hasRequestedName',
-    'Filter by node name',
-    'labs/03-scheduler/src/filters/node-name.ts',
-  )
+  const wanted = pod.spec?.nodeName
+  return !wanted || wanted === node.name
+    ? FITS
+    : unschedulableAndUnresolvable("node(s) didn't match the requested node name")
 }

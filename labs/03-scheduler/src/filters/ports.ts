@@ -31,8 +31,8 @@ export function hasFreePorts(pod: Pod, node: NodeInfo): FilterResult {
 }
 
 /**
- * Whether two pods with these host ports exclude each other on one node. `hostIP: "0.0.0.0"` stands for all addresses of the
- * node: 127.0.0.1:53/UDP and 0.0.0.0:53/UDP collide.
+ * Whether one packet could be meant for both ports, so that they cannot be on the same node. A packet has one protocol,
+ * and goes to one address and port number. `hostIP: "0.0.0.0"` receives on all addresses of the node.
  *
  * @lab 3.3 Decide whether two host ports collide
  */

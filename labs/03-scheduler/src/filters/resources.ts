@@ -1,6 +1,6 @@
 /**
- * The node must have enough unreserved resources for the requests of the pod, and must be allowed to run one more pod. What
- * counts is what pods have *requested*, not what they use: a node whose pods are all idle can be full.
+ * A node promises each of its pods the resources that this pod requests. This filter keeps it from promising more than
+ * it has.
  *
  * Source: kube-scheduler `plugins/noderesources/fit.go` (fitsRequest).
  */
@@ -18,19 +18,21 @@ export const nodeResourcesFilter: FilterPlugin = {
 }
 
 /**
- * Whether the node can still give what the pod requests, and may run one more pod. If not, the answer has every reason that
- * applies: "Too many pods", and "Insufficient cpu" for a resource (here cpu) of which too little is left. A request of
- * 0 always fits. If removing pods could make room, the rejection is `unschedulable`.
+ * Whether the node can keep its promises to this pod and to those that it has, and may run one more pod. What a node
+ * does not list in `allocatable`, it does not have. There are more resources than cpu and memory, such as
+ * "example.com/gpu".
  *
- * @param requests the effective requests of the pod (`podRequests`)
+ * A node can have promised too much already, for example after it has lost a CPU. It still takes a pod that does not
+ * make this worse.
  *
- * @lab 3.3 Compare requests with what is left
+ * A rejection has every reason that applies: "Too many pods", and "Insufficient <resource>". It is `unschedulable`,
+ * because evictions can make room. (If the pod would not fit even on the empty node, `unschedulableAndUnresolvable` is
+ * right, too.)
+ *
+ * @param requests what the new pod needs (`podRequests`)
+ *
+ * @lab 3.3 Filter by resources
  */
 export function fitsResources(requests: ResourceAmounts, node: NodeInfo): FilterResult {
-  throw new NotImplemented(
-    '3.3',
-    'fitsResources',
-    'Compare requests with what is left',
-    'labs/03-scheduler/src/filters/resources.ts',
-  )
+  throw new NotImplemented('3.3', 'fitsResources', 'Filter by resources', 'labs/03-scheduler/src/filters/resources.ts')
 }

@@ -4,9 +4,10 @@
  *
  * Source: kube-scheduler `plugins/nodeunschedulable`.
  */
-import { NotImplemented } from '#kit/contracts/not-implemented.ts'
 import type { Pod, Taint } from '#kit/api/objects.ts'
 import type { FilterPlugin, FilterResult, NodeInfo } from '#kit/contracts/scheduling.ts'
+import { FITS, unschedulableAndUnresolvable } from '#scheduler/given/filters/filter-result.ts'
+import { tolerates } from '../tolerations.ts'
 
 /** The taint that stands for a cordon. */
 export const CORDON_TAINT: Taint = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' }
@@ -20,13 +21,9 @@ export const nodeUnschedulableFilter: FilterPlugin = {
  * Whether the node takes new pods. A cordon is a taint in another form: `CORDON_TAINT`. The reason if not: "node(s) were
  * unschedulable".
  *
- * @lab 3.4 Filter out cordoned nodes
+ * @written 3.4 Filter out cordoned nodes
  */
 export function isOpenFor(pod: Pod, node: NodeInfo): FilterResult {
-  throw new NotImplemented(
-    '3.4',
-    'isOpenFor',
-    'Filter out cordoned nodes',
-    'labs/03-scheduler/src/filters/unschedulable.ts',
-  )
+  const closed = node.node.spec?.unschedulable === true && !tolerates(pod, CORDON_TAINT)
+  return closed ? unschedulableAndUnresolvable('node(s) were unschedulable') : FITS
 }

@@ -3,9 +3,9 @@
  *
  * Source: kube-scheduler `plugins/noderesources/balanced_allocation.go`.
  */
-import { NotImplemented } from '#kit/contracts/not-implemented.ts'
 import type { NodeInfo, ResourceAmounts, ScorePlugin } from '#kit/contracts/scheduling.ts'
 import { podRequests } from '../pod-requests.ts'
+import { MAX_SCORE } from './normalize.ts'
 
 export const balancedAllocationScore: ScorePlugin = {
   name: 'NodeResourcesBalancedAllocation',
@@ -29,13 +29,15 @@ export const balancedAllocationScore: ScorePlugin = {
  *
  * @param requests of the pod, without default amounts
  *
- * @lab 3.6 Prefer nodes on which cpu and memory are in balance
+ * @written 3.6 Prefer nodes on which cpu and memory are in balance
  */
 export function balancedScore(requests: ResourceAmounts, node: NodeInfo): number {
-  throw new NotImplemented(
-    '3.6',
-    'balancedScore',
-    'Prefer nodes on which cpu and memory are in balance',
-    'labs/03-scheduler/src/scores/balanced-allocation.ts',
-  )
+  const fractions: number[] = []
+  for (const name of ['cpu', 'memory']) {
+    const total = node.allocatable[name] ?? 0
+    if (total === 0) continue
+    fractions.push(Math.min(1, ((node.requested[name] ?? 0) + (requests[name] ?? 0)) / total))
+  }
+  const [first = 0, second = first] = fractions
+  return Math.floor((1 - Math.abs((first - second) / 2)) * MAX_SCORE)
 }

@@ -3,9 +3,9 @@
  *
  * Source: kube-scheduler `plugins/nodeaffinity` (Score).
  */
-import { NotImplemented } from '#kit/contracts/not-implemented.ts'
 import type { Pod } from '#kit/api/objects.ts'
 import type { NodeInfo, ScorePlugin } from '#kit/contracts/scheduling.ts'
+import { termMatches } from '../node-selector.ts'
 import { normalizeScores } from './normalize.ts'
 
 export const nodeAffinityScore: ScorePlugin = {
@@ -19,15 +19,11 @@ export const nodeAffinityScore: ScorePlugin = {
 /**
  * The sum of the weights of those preferred terms (`preferredDuringSchedulingIgnoredDuringExecution`) that match the node.
  *
- * @lab 3.6 Add up the weights of matching preferences
+ * @written 3.6 Add up the weights of matching preferences
  */
 export function preferenceWeight(pod: Pod, node: NodeInfo): number {
-  throw new NotImplemented(
-    '3.6',
-    'preferenceWeight',
-    'Add up the weights of matching preferences',
-    'labs/03-scheduler/src/scores/node-affinity.ts',
-  )
+  const matching = preferencesOf(pod).filter(({ preference }) => termMatches(preference, node.node))
+  return matching.reduce((sum, { weight }) => sum + weight, 0)
 }
 
 function preferencesOf(pod: Pod) {

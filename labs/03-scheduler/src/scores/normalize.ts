@@ -11,12 +11,13 @@ import { NotImplemented } from '#kit/contracts/not-implemented.ts'
 export const MAX_SCORE = 100
 
 /**
- * Brings counts to a scale from 0 to 100: the highest count becomes 100, the others become less in proportion, rounded down.
- * With `lowestIsBest` the result is reversed: each score becomes 100 minus itself.
+ * Brings counts to a scale of whole numbers from 0 to 100, and keeps their proportions. With `lowestIsBest`, the scale
+ * is reversed. These are the answers of kube-scheduler:
  *
  *   [3, 7, 0]                  → [42, 100, 0]
- *   [29, 100]                  → [29, 100], and not 28
+ *   [2, 4]                     → [50, 100]
  *   [0, 1, 3], lowestIsBest    → [100, 67, 0]
+ *   [2, 4], lowestIsBest       → [50, 0]
  *   [0, 0]                     → [0, 0]
  *   [0, 0], lowestIsBest       → [100, 100]
  *

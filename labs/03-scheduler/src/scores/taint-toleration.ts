@@ -3,9 +3,9 @@
  *
  * Source: kube-scheduler `plugins/tainttoleration` (Score).
  */
-import { NotImplemented } from '#kit/contracts/not-implemented.ts'
 import type { Pod } from '#kit/api/objects.ts'
 import type { NodeInfo, ScorePlugin } from '#kit/contracts/scheduling.ts'
+import { tolerates } from '../tolerations.ts'
 import { normalizeScores } from './normalize.ts'
 
 export const taintTolerationScore: ScorePlugin = {
@@ -20,13 +20,9 @@ export const taintTolerationScore: ScorePlugin = {
 /**
  * The number of `PreferNoSchedule` taints of the node that the pod does not tolerate.
  *
- * @lab 3.6 Count untolerated PreferNoSchedule taints
+ * @written 3.6 Count untolerated PreferNoSchedule taints
  */
 export function untoleratedAdvice(pod: Pod, node: NodeInfo): number {
-  throw new NotImplemented(
-    '3.6',
-    'untoleratedAdvice',
-    'Count untolerated PreferNoSchedule taints',
-    'labs/03-scheduler/src/scores/taint-toleration.ts',
-  )
+  const advice = (node.node.spec?.taints ?? []).filter(({ effect }) => effect === 'PreferNoSchedule')
+  return advice.filter((taint) => !tolerates(pod, taint)).length
 }

@@ -9,6 +9,6 @@ kubectl run web --image=web --overrides='{"spec": {"containers": [{"name": "web"
   "resources": {"requests": {"cpu": "2"}}, "ports": [{"containerPort": 80, "hostPort": 80}]}]}}'
 sleep 2
 
-npm run cluster -- explain web | grep -E '^(FILTER|NodePorts|NodeRes)'
+kubectl get pod web -o jsonpath='{.status.conditions[0].message}'
 kubectl --context=brain-and-muscle-default delete pod batch
 kubectl get pods -o custom-columns=POD:.metadata.name,NODE:.spec.nodeName

@@ -1,0 +1,42 @@
+/** Inputs for which the tests of lab 3 accept several answers. Here, the solution keeps to that of kube-scheduler 1.32. */
+import { expect, it } from 'vitest'
+import type { Pod, PodDisruptionBudget } from '#kit/api/objects.ts'
+import { fitsResources } from '#scheduler/filters/resources.ts'
+import { createNodeInfo } from '#scheduler/given/node-info.ts'
+import { termSelects } from '#scheduler/pod-affinity-terms.ts'
+import { selectVictims } from '#scheduler/preemption.ts'
+import { leastAllocatedScore } from '#scheduler/scores/least-allocated.ts'
+import { normalizeScores } from '#scheduler/scores/normalize.ts'
+
+const web = (priority: number): Pod => ({
+  metadata: { name: `web-${priority}`, namespace: 'default', labels: { app: 'web' } },
+  spec: { priority, containers: [] },
+})
+const nodeWith = (...pods: Pod[]) => createNodeInfo({ status: { allocatable: { cpu: '1', pods: '2' } } }, pods)
+
+// framework/types.go (getNamespacesFromPodAffinityTerm)
+it('takes an empty list of namespaces for the namespace of the owner', () => {
+  expect(termSelects({ labelSelector: {}, namespaces: [], topologyKey: 'zone' }, web(1), web(2))).toBe(true)
+})
+
+// plugins/noderesources/fit.go (Filter)
+it('calls a node unschedulable, and not unresolvable, if it is too small even when it is empty', () => {
+  expect(fitsResources({ cpu: 2000 }, nodeWith())).toMatchObject({ evictionMayHelp: true })
+})
+
+// plugins/helper/normalize_score.go, plugins/noderesources/least_allocated.go
+it('computes scores as with whole numbers', () => {
+  expect(normalizeScores([29, 100])).toEqual([29, 100])
+  expect(leastAllocatedScore({ cpu: 710 }, nodeWith())).toBe(29)
+})
+
+// plugins/defaultpreemption/default_preemption.go (SelectVictimsOnNode)
+it('lets the most important pods use up a budget first', () => {
+  const budget = {
+    metadata: { namespace: 'default' },
+    spec: { selector: { matchLabels: { app: 'web' } } },
+    status: { disruptionsAllowed: 1 },
+  } as unknown as PodDisruptionBudget
+  const found = selectVictims(web(10), nodeWith(web(1), web(2)), [budget], (node) => fitsResources({}, node))
+  expect(found?.victims).toEqual([web(2)])
+})
