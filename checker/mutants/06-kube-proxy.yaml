@@ -1,6 +1,5 @@
 - step: "6.1"
   name: captures-headless
-  hint: servicePortsOf
   mistake: Treats "None" as an address, so headless Services get rules.
   file: service-ports.ts
   find: "if (type === 'ExternalName' || !clusterIP || clusterIP === 'None') return []"
@@ -43,6 +42,7 @@
   replace: "const { ready = false, serving = true, terminating = false } = conditions"
 - step: "6.1"
   name: duplicate-endpoints
+  hint: endpointsByServicePort
   mistake: Counts an endpoint twice while it is in two slices, so it gets a double share.
   file: endpoints.ts
   find: "if (!ip || endpoints.has(`${ip}:${port}`)) continue"
@@ -94,6 +94,12 @@
   file: cluster-ip.ts
   find: "const chance = left > 1 ? ` ${withProbability(1 / left)}` : ''"
   replace: "const chance = ` ${withProbability(1 / (left + 1))}`"
+- step: "6.2"
+  name: skips-the-chain-of-the-endpoint
+  mistake: Replaces the destination at once, so hairpin traffic and session affinity do not work.
+  file: cluster-ip.ts
+  find: "${about}${chance} -j ${endpointChain(service, endpoint)}`"
+  replace: "-p ${service.protocol.toLowerCase()} ${about}${chance} -j DNAT --to-destination ${endpoint.ip}:${endpoint.port}`"
 - step: "6.2"
   name: masquerades-pods
   mistake: Inverts the match of the source, so endpoints never see the address of the client pod.
@@ -237,6 +243,12 @@
   find: "const rules = endpoints.map("
   replace: "const rules = endpoints.filter(({ ready }) => ready).map("
 - step: "6.4"
+  name: known-clients-without-hairpin
+  mistake: Sends a known client to its endpoint directly, so a pod reaches itself only once.
+  file: affinity.ts
+  find: "return `${about} ${known} -j ${list}`"
+  replace: "return `-p ${service.protocol.toLowerCase()} ${about} ${known} ${rememberClient(list)} -j DNAT --to-destination ${endpoint.ip}:${endpoint.port}`"
+- step: "6.4"
   name: never-forgets
   mistake: Leaves the time out, so a client belongs to its endpoint forever.
   file: affinity.ts
@@ -365,7 +377,6 @@
   replace: "...stale.map((chain) => `:${chain} - [0:0]`),\n    ...changed.flatMap((chain) => [`:${chain} - [0:0]`, ...wanted[chain]!.map((rule) => `-A ${chain} ${rule}`)]),"
 - step: "6.7"
   name: tcp-too
-  demo: true
   mistake: Deletes TCP connections, which would have ended by themselves.
   file: stale-flows.ts
   find: "    if (flow.protocol !== 'UDP') return false\n"
@@ -379,6 +390,7 @@
 - step: "6.7"
   name: forgets-deleted-services
   hint: staleFlows
+  demo: true
   mistake: Looks only at Services that exist, so the flows of a deleted one stay.
   file: stale-flows.ts
   find: "if (!service) return !toNode && flow.replySource !== flow.destination"
@@ -477,7 +489,6 @@
   replace: "type === question.type)"
 - step: "6.9"
   name: pods-that-are-not-ready
-  demo: true
   mistake: Gives out the addresses of pods that are still starting.
   file: dns/endpoints.ts
   find: "flatMap(({ addresses = [] }) => addresses)"
@@ -490,13 +501,14 @@
   replace: "const hostnames = ready.map(({ ip, hostname }): [string, string | undefined] => [ip, hostname])"
 - step: "6.9"
   name: loses-hostnames
-  hint: headlessRecords
   mistake: Names all pods by their address, so the members of a StatefulSet do not find each other.
   file: dns/endpoints.ts
   find: "const own = ownName(ip, hostname, name)"
   replace: "const own = ownName(ip, hostname && undefined, name)"
 - step: "6.9"
   name: port-of-the-service
+  demo: true
+  hint: portRecords
   mistake: Tells clients of a headless Service the port of the Service, where no pod listens.
   file: dns/endpoints.ts
   find: "ports.flatMap((port) => portRecord(port, name, ownName(ip, hostname, name)))"
@@ -783,7 +795,7 @@
   replace: "stale.map("
 - step: "6.14"
   name: same-probability
-  hint: runProxy
+  hint: stage 1
   mistake: Every rule has the probability 1/n, so the first pod gets more than the others.
   file: small-proxy.ts
   find: "1 / (count - at)"
@@ -791,7 +803,7 @@
 - step: "6.14"
   name: adds-jumps-again
   caughtBy: rules do not pile up
-  hint: runProxy
+  hint: stage 3
   mistake: The jumps are added with each write, so they pile up in the kernel's chains.
   file: small-proxy.ts
   find: "if (present[table][start]?.includes(`-j ${chain}`)) continue"
@@ -799,7 +811,7 @@
 - step: "6.14"
   name: acts-before-both-lists
   caughtBy: a restart disturbs no connection
-  hint: runProxy
+  hint: stage 3
   mistake: After a restart, rules are written before the slices are listed, so all connections are rejected.
   file: small-proxy.ts
   find: "await loop.cache<EndpointSlice>(resources.endpointSlices)"
@@ -808,7 +820,7 @@
   name: trusts-its-memory
   demo: true
   caughtBy: lost rules come back
-  hint: runProxy
+  hint: stage 4
   mistake: Rules are written only after a change, so rules that the node has lost never come back.
   file: small-proxy.ts
   find: " && clock.now() < written.atMs + REWRITE_MS"
@@ -816,7 +828,7 @@
 - step: "6.14"
   name: takes-any-port
   caughtBy: a bad port harms no other Service
-  hint: runProxy
+  hint: stage 5
   mistake: A port that the kernel refuses gets into the text, and no Service is updated any more.
   file: small-proxy.ts
   find: " && port <= 65_535"

@@ -1,8 +1,7 @@
 /**
  * Session affinity: all connections of a client go to the same endpoint.
  *
- * The kernel's match `recent` keeps lists of client addresses, each with the time at which it was last seen. Every
- * endpoint has its own list, with the name of the endpoint's chain.
+ * The kernel's match `recent` keeps named lists of client addresses. The guide has a table of its options.
  *
  * Source: kubernetes `pkg/proxy/iptables/proxier.go` (writeServiceToEndpointRules); iptables-extensions(8), "recent".
  */
@@ -17,11 +16,10 @@ import { comment } from '#proxy/given/rule-text.ts'
 const WHOLE_SOURCE = '--mask 255.255.255.255 --rsource'
 
 /**
- * A match that writes the client's address into the list `list`. `-m recent --set --name <list>` does that, and it
- * always matches. You may add `WHOLE_SOURCE`.
+ * A match, without a target, that writes the client's address into the list `list`. It applies to every packet.
  *
- * This match becomes part of the endpoint's DNAT rule (`extraMatch` in step 6.2): a client is remembered where it is
- * sent.
+ * The caller puts it into each DNAT rule of a Service with affinity (`extraMatch` in step 6.2). As `list`, it passes
+ * the name of the chain that contains the rule.
  *
  * @lab 6.4 Remember the client
  */
@@ -30,14 +28,17 @@ export function rememberClient(list: string): string {
 }
 
 /**
- * Rules in `chain` that send a known client to its endpoint again. They come before the rules that choose at random.
+ * Rules in `chain`, in table `nat`, that keep a client with its endpoint until it has not connected for
+ * `service.affinitySeconds`. The caller adds the rules that choose at random after yours. With 600 seconds:
  *
- * Say that 10.244.1.99 is in the list of the second endpoint, and was last seen 60 seconds ago. With
- * `affinitySeconds: 600` it must go to the second endpoint's chain. With `affinitySeconds: 30`, no rule here applies to
- * it. The same is true for a client that is in no list.
+ * | a client connects at | what must happen |
+ * |---|---|
+ * | 0 s | your rules do nothing, and chance picks the endpoint B |
+ * | 500 s | it reaches B |
+ * | 1000 s | it reaches B, because its last connection was only 500 s ago |
+ * | 1700 s | your rules do nothing: it is a new client again |
  *
- * `-m recent --rcheck --seconds <n> --reap --name <list>` matches clients that are in the list and were seen in the
- * last n seconds. It writes nothing; the optional `--reap` removes old entries.
+ * Each of the `endpoints` keeps its clients. A pod that uses its own Service can open its later connections, too.
  *
  * @lab 6.4 Send a known client to its endpoint
  */
@@ -47,6 +48,8 @@ export function affinityRules(
   endpoints: readonly EndpointInfo[],
 ): Partial<Rules> {
   const rules = endpoints.map((endpoint) => {
+    // An entry has no room for an endpoint, but the name of its list tells it. A known client passes the endpoint's
+    // chain like a new one, and that chain writes it into the list again.
     const list = endpointChain(service, endpoint)
     const about = comment(`${service.name} -> ${endpoint.ip}:${endpoint.port}`)
     const known = `-m recent --rcheck --seconds ${service.affinitySeconds} --reap --name ${list} ${WHOLE_SOURCE}`

@@ -14,17 +14,15 @@ import { endpointChain } from '#proxy/given/chain-names.ts'
 import { comment, toAddress, withProbability } from '#proxy/given/rule-text.ts'
 
 /**
- * Rules in table `nat` that lead traffic for the cluster IP into `chain`, which chooses an endpoint. Every packet walks
- * through `KUBE-SERVICES`.
+ * Rules in table `nat` that lead traffic for the cluster IP into `chain`. Every packet walks through `KUBE-SERVICES`.
+ * The caller adds the rules that choose an endpoint to `chain`, after yours.
  *
- * | packet | what must happen |
- * |---|---|
- * | from a pod (`config.clusterCidr`) to the cluster IP and the Service's port | it enters `chain` |
- * | from a node or from outside the cluster, to the same | it enters `chain`, and goes through `KUBE-MARK-MASQ` on its way |
- * | to another port, over another protocol, or to another address | no rule applies to it |
+ * - A packet with the cluster IP, the port and the protocol of `service` enters `chain`.
+ * - If the client is a pod (`config.clusterCidr`), the endpoint sees the client's address.
+ * - Any other client, such as a node or a machine outside, must get its replies through this node, too.
+ * - Your rules do nothing to other packets, even if another rule leads them into `chain`.
  *
- * `KUBE-MARK-MASQ` marks the packet for masquerading. Later steps lead packets for other addresses into `chain`, too:
- * do not mark those. The rules for choosing an endpoint are added to `chain` after yours.
+ * A packet that has passed the chain `KUBE-MARK-MASQ` leaves with the node's address as its source.
  *
  * @lab 6.2 Capture traffic for the cluster IP
  */
@@ -33,16 +31,17 @@ export function clusterIPRules(service: ServicePortInfo, chain: string, config: 
   return {
     nat: {
       'KUBE-SERVICES': [`${captured} -j ${chain}`],
+      // An endpoint replies to the source, and only this node can put the cluster IP back into the reply.
       [chain]: [`! -s ${config.clusterCidr} ${captured} -j KUBE-MARK-MASQ`],
     },
   }
 }
 
 /**
- * Rules in `chain` that choose an endpoint at random. Each endpoint gets the same share of the connections, and no
- * connection gets past the last rule.
+ * Rules in `chain` that send each packet on to the chain of one endpoint, `endpointChain(service, endpoint)`. Each
+ * endpoint gets the same share of the connections, and no connection gets past your rules.
  *
- * Write one rule for each endpoint, in the order given. It jumps to the endpoint's own chain, `endpointChain`.
+ * The caller has chosen the endpoints: there is at least one, and all of them count.
  *
  * @lab 6.2 Balance the connections
  */
@@ -52,6 +51,7 @@ export function balancingRules(
   endpoints: readonly EndpointInfo[],
 ): Partial<Rules> {
   const rules = endpoints.map((endpoint, position) => {
+    // A rule sees only what the rules before it have left. So three endpoints need 1/3, 1/2, and all the rest.
     const left = endpoints.length - position
     const about = comment(`${service.name} -> ${endpoint.ip}:${endpoint.port}`)
     const chance = left > 1 ? ` ${withProbability(1 / left)}` : ''
@@ -61,14 +61,12 @@ export function balancingRules(
 }
 
 /**
- * The chain of one endpoint, `endpointChain(service, endpoint)`: sends packets to this endpoint. For the endpoint
- * 10.244.1.5:8080 of a TCP Service:
+ * The chain of one endpoint in table `nat`, `endpointChain(service, endpoint)`.
  *
- * | packet | what must happen |
- * |---|---|
- * | TCP, from any other address | its new destination is 10.244.1.5:8080 |
- * | TCP, from 10.244.1.5 itself | the same, and it goes through `KUBE-MARK-MASQ` first |
- * | UDP | it keeps its destination |
+ * - Each packet with the protocol of `service` gets the endpoint's address and port as its destination. Packets of
+ *   other protocols keep theirs.
+ * - Every client can open its connection, also the endpoint itself: a pod may use its own Service. But a pod that gets
+ *   a packet from its own address replies without the node. Do not hide the address of any other client.
  *
  * `extraMatch` is empty, or one more match, such as `-m mark --mark 0x7`. Put it into the rule with the new
  * destination, and into no other rule. Step 6.4 needs it.
@@ -81,6 +79,7 @@ export function endpointRules(service: ServicePortInfo, endpoint: EndpointInfo, 
   const matches = [`-p ${protocol}`, about, extraMatch, `-m ${protocol}`].filter((match) => match !== '').join(' ')
   return {
     nat: {
+      // DNAT ends the packet's way through the table, so hairpin traffic is marked first.
       [endpointChain(service, endpoint)]: [
         `-s ${endpoint.ip}/32 ${about} -j KUBE-MARK-MASQ`,
         `${matches} -j DNAT --to-destination ${endpoint.ip}:${endpoint.port}`,
@@ -90,16 +89,13 @@ export function endpointRules(service: ServicePortInfo, endpoint: EndpointInfo, 
 }
 
 /**
- * Two chains for masquerading. The decision is made early, and the source address can only be replaced at the very end.
- * The bit 0x4000 of the packet's mark carries the decision from one chain to the other.
+ * Two chains in table `nat`. Other rules decide early that a packet needs the node's address as its source, but
+ * `MASQUERADE` works only at the very end. The bit 0x4000 of the packet's mark carries the decision.
  *
- * | chain | packet arrives with the mark | what must happen |
- * |---|---|---|
- * | `KUBE-MARK-MASQ` | 0x1 or 0x4001 | its mark is 0x4001 |
- * | `KUBE-POSTROUTING` | 0x4001 | its mark is 0x1 again, and its source is the node's address (`MASQUERADE`) |
- * | `KUBE-POSTROUTING` | 0x1 | nothing, and the rules after the jump to this chain still see it |
- *
- * Other programs use the other bits of the mark. Upstream adds `--random-fully` to `MASQUERADE`, which is optional.
+ * - After `KUBE-MARK-MASQ`, a packet has the bit, even if it passes this chain twice. The caller's next rule applies.
+ * - Every packet that leaves passes `KUBE-POSTROUTING`. One with the bit is masqueraded, and leaves without the bit.
+ *   Any other stays as it is, and the rules of other programs after the jump to this chain still see it.
+ * - Other programs use the other bits. A packet that arrives with the mark 0x4001 leaves with 0x1.
  *
  * @lab 6.2 Mark packets, and masquerade marked ones
  */
@@ -107,6 +103,7 @@ export function masqueradeRules(): Partial<Rules> {
   return {
     nat: {
       'KUBE-MARK-MASQ': ['-j MARK --set-xmark 0x4000/0x4000'],
+      // No rule runs after MASQUERADE, and no rule can see the bit once it is cleared. So unmarked packets leave first.
       'KUBE-POSTROUTING': [
         '-m mark ! --mark 0x4000/0x4000 -j RETURN',
         '-j MARK --set-xmark 0x4000/0x0',

@@ -1,9 +1,6 @@
 /**
  * The endpoints of each Service port: collected from EndpointSlices, then reduced to those that may get traffic.
  *
- * Guarantee: new connections go to ready endpoints. Only if there are none, they go to endpoints that are terminating
- * but still serve. So a rolling update that is a little too fast loses no requests.
- *
  * Source: kubernetes `pkg/proxy/endpointslicecache.go`, `pkg/proxy/topology.go`, KEP-1669.
  */
 import type { EndpointSlice } from '#kit/api/objects.ts'
@@ -20,13 +17,16 @@ const SERVICE_NAME_LABEL = 'kubernetes.io/service-name'
  * the port `http` (8080) and the address 10.244.1.5, gives
  * `{ 'default/web:http': [{ ip: '10.244.1.5', port: 8080, ready: true, … }] }`. The result is a plain object, no Map.
  *
+ * The caller gives each entry of a list the same share of the connections, and each "ip:port" must get the same share.
+ * But slices change one at a time, so an endpoint that moves is in two of them for a moment. If they disagree about
+ * its conditions, either may win. Each list is sorted by the text "ip:port".
+ *
+ * Rules of the API:
+ *
  * - The Service's name is in the slice's label `kubernetes.io/service-name`. Slices without this label are ignored, and
  *   so are slices with another `addressType` than IPv4, and ports without a number.
- * - Use the first of an endpoint's `addresses`. A missing condition means `ready: true`, `serving: true` and
+ * - The first of an endpoint's `addresses` counts. A missing condition means `ready: true`, `serving: true` and
  *   `terminating: false`. An endpoint is local if its `nodeName` is this node's name.
- * - An endpoint that moves from one slice to another may be in both for a moment. It counts once. If the two slices
- *   disagree about its conditions, either may win: the next update corrects it.
- * - Sort each list by the text "ip:port". Then equal endpoints give equal rules, in whatever order the slices came.
  *
  * @lab 6.1 Collect the endpoints of each Service port
  */
@@ -59,19 +59,13 @@ function inOrder(endpoints: ReadonlyMap<string, EndpointInfo>): EndpointInfo[] {
 /**
  * The endpoints that may get new connections, in the order given.
  *
- * | endpoints | result |
- * |---|---|
- * | a ready, b not ready, c terminating and serving | a |
- * | b not ready, c terminating and serving | c |
- * | b not ready, d terminating and not serving | none |
- * | e ready and terminating, c terminating and serving | e |
- *
- * Terminating endpoints are normally not ready. The last line happens in Services with `publishNotReadyAddresses`,
- * where every endpoint is `ready`.
+ * A `ready` endpoint always may, whatever its other conditions say. One that is `terminating` and still `serving` may
+ * stop at any moment: it should get no new client, but it is better than a refused connection. No other endpoint may.
  *
  * @lab 6.1 Choose the endpoints that may get traffic
  */
 export function usableEndpoints(endpoints: readonly EndpointInfo[]): EndpointInfo[] {
   const ready = endpoints.filter((endpoint) => endpoint.ready)
+  // In a rolling update that is a little too fast, only the old pods answer.
   return ready.length > 0 ? ready : endpoints.filter((endpoint) => endpoint.serving && endpoint.terminating)
 }

@@ -1,8 +1,6 @@
 /**
  * IPVS: the kernel has a load balancer of its own, with a table of *virtual servers* and their *real servers*.
  *
- * Guarantee: an endpoint that is gone gets no new connections, and its open connections are not cut.
- *
  * Source: kubernetes `pkg/proxy/ipvs/proxier.go` (syncService, syncEndpoint), `pkg/proxy/ipvs/graceful_termination.go`.
  */
 import type { EndpointsByServicePort, ServicePortInfo } from '#kit/contracts/proxy.ts'
@@ -15,7 +13,7 @@ import { usableEndpoints } from './endpoints.ts'
  *
  * The real servers are the endpoints that may get traffic, each with the weight 1.
  *
- * @lab 6.13 List the virtual servers
+ * @written 6.13 List the virtual servers
  */
 export function virtualServers(
   services: readonly ServicePortInfo[],
@@ -35,19 +33,23 @@ export function virtualServers(
 }
 
 /**
- * The text for `ipvsadm --restore` that turns `present` into `wanted`, one command a line; empty if nothing has to change.
+ * The text for `ipvsadm --restore` that brings `present` closer to `wanted`, one command a line. The caller reads the
+ * table and calls you again every few seconds.
  *
- * | command | for |
+ * | command | what it does |
  * |---|---|
- * | `-A -t 10.96.5.1:80 -s rr` | a new virtual server. With session affinity of 600 seconds, add `-p 600`. `-E` instead of `-A` changes it |
- * | `-D -t 10.96.5.1:80` | a virtual server that is not wanted any more. Its real servers go with it, and so do their connections |
- * | `-a -t 10.96.5.1:80 -r 10.244.1.5:8080 -m -w 1` | a new real server |
- * | `-e -t 10.96.5.1:80 -r 10.244.1.5:8080 -m -w 0` | a real server that is not wanted any more, as long as it has open `connections` |
- * | `-d -t 10.96.5.1:80 -r 10.244.1.5:8080` | the same, without open connections |
+ * | `-A -t 10.96.5.1:80 -s rr` | adds a virtual server. With session affinity of 600 seconds, add `-p 600`. `-E` instead of `-A` changes one |
+ * | `-D -t 10.96.5.1:80` | deletes a virtual server, with its real servers and their connections |
+ * | `-a -t 10.96.5.1:80 -r 10.244.1.5:8080 -m -w 1` | adds a real server with the weight 1. `-e` instead of `-a` changes one |
+ * | `-d -t 10.96.5.1:80 -r 10.244.1.5:8080` | deletes a real server, and cuts its connections |
  *
- * - `-t` is for TCP. For UDP it is `-u`, and for SCTP `--sctp-service`. Two virtual servers may differ only in this.
- * - `-m` lets IPVS replace the address and the port. Without it, the endpoint would get packets for the cluster IP.
- * - A real server that is wanted again gets its weight back, with `-e`.
+ * `-t` is for TCP. For UDP it is `-u`, and for SCTP `--sctp-service`. `-m` lets IPVS replace the address and the port.
+ * The kernel refuses to add what exists, and to change or delete what does not.
+ *
+ * - New connections go where `wanted` says, at once. A virtual server that is not wanted goes at once, too.
+ * - As long as a virtual server is wanted, none of its open `connections` is cut, not even to a pod that is leaving.
+ * - Nothing stays in the table that is neither wanted nor in use.
+ * - Each command changes something, so the text is empty if there is nothing to do.
  *
  * @lab 6.13 Write only what has changed
  */
@@ -84,6 +86,7 @@ function serverChanges(present: VirtualServer | undefined, wanted: VirtualServer
     }),
     ...[...before.values()].flatMap(({ address, weight, connections = 0 }) => {
       if (after.has(address)) return []
+      // With the weight 0, it keeps its connections and gets no new ones. A later call deletes it.
       if (connections === 0) return [`-d ${name} -r ${address}`]
       return weight === 0 ? [] : [`-e ${name} -r ${address} -m -w 0`]
     }),

@@ -17,7 +17,7 @@ import { nftEndpointChain } from '#proxy/given/nftables/chain-names.ts'
  *
  *     numgen random mod 2 vmap { 0 : goto A, 1 : goto B }
  *
- * @lab 6.12 Choose an endpoint by number
+ * @written 6.12 Choose an endpoint by number
  */
 export function numberedChoice(service: ServicePortInfo, endpoints: readonly EndpointInfo[]): string {
   const choices = endpoints.map((endpoint, number) => `${number} : goto ${nftEndpointChain(service, endpoint)}`)
@@ -30,7 +30,7 @@ export function numberedChoice(service: ServicePortInfo, endpoints: readonly End
  *
  *     ip daddr 10.96.5.1 tcp dport 80 ip saddr != 10.244.0.0/16 jump mark-for-masquerade
  *
- * @lab 6.12 Find the Service with one look-up
+ * @written 6.12 Find the Service with one look-up
  */
 export function serviceTable(
   service: ServicePortInfo,
@@ -48,14 +48,14 @@ export function serviceTable(
 }
 
 /**
- * The commands for `nft -f` that turn `present` into `wanted`, one a line; empty if nothing has to change. All commands are one
- * transaction. Each of them names the table, `ip kube-proxy`:
+ * The commands for `nft -f` that turn `present` into `wanted`, one a line; empty if nothing has to change. The kernel checks
+ * them one after the other, and applies all or none. Each of them names the table, `ip kube-proxy`:
  *
  * | command | what it does |
  * |---|---|
  * | `add chain ip kube-proxy A` | creates the chain, unless it exists |
  * | `flush chain ip kube-proxy A` | removes its rules |
- * | `add rule ip kube-proxy A <rule>` | adds a rule at its end |
+ * | `add rule ip kube-proxy A <rule>` | adds a rule at its end. The chains to which the rule leads must exist |
  * | `delete chain ip kube-proxy A` | works only if the chain has no rules, and nothing leads to it |
  * | `add element ip kube-proxy service-ips { <key> : <verdict> }` | works only if the key is not there, and the chain in the verdict exists. In a set: `{ <key> }` |
  * | `delete element ip kube-proxy service-ips { <key> }` | works only if the key is there |
@@ -69,6 +69,7 @@ export function nftChanges(present: NftTable, wanted: NftTable): string {
     (chain) => !isDeepStrictEqual(present.chains[chain], wanted.chains[chain]),
   )
   const stale = Object.keys(present.chains).filter((chain) => !(chain in wanted.chains))
+  // A chain exists before anything leads to it, and is deleted only when all rules and elements that led to it are gone.
   const commands = [
     ...changed.map((chain) => `add chain ip kube-proxy ${chain}`),
     ...[...changed, ...stale].map((chain) => `flush chain ip kube-proxy ${chain}`),

@@ -24,18 +24,12 @@ export function servicePortName(namespace: string, service: string, port: string
  * One record for each port of the Service, in the Service's order. A Service without a cluster IP gives none: the types
  * ExternalName and headless (`clusterIP: None`), and one whose address is not assigned yet.
  *
- * | the Service says | the record says |
- * |---|---|
- * | a port without `protocol` or `nodePort` | `protocol: 'TCP'`, `nodePort: 0` |
- * | `sessionAffinity: ClientIP` | `affinitySeconds: 10800`, or the `timeoutSeconds` of its `sessionAffinityConfig` |
- * | `type: LoadBalancer`, `status` with the ingress address 203.0.113.7 | `loadBalancerIPs: ['203.0.113.7']` |
- * | the same, but the ingress has `ipMode: Proxy`, or only a `hostname` | `loadBalancerIPs: []` |
- * | `loadBalancerSourceRanges` | `sourceRanges`, but only for `type: LoadBalancer` |
- * | `externalIPs`, `healthCheckNodePort` | the same; if they are missing, `[]` and 0 |
- * | `internalTrafficPolicy: Local` | `internalPolicyLocal: true` |
- * | `externalTrafficPolicy: Local` | `externalPolicyLocal: true`, but only if clients outside can reach it: type NodePort or LoadBalancer, or any `externalIPs` |
+ * - What the Service does not say is 0, false or empty. The default protocol is TCP.
+ * - `sessionAffinity: ClientIP` lasts for its `timeoutSeconds`, or for `DEFAULT_AFFINITY_SECONDS`.
+ * - Only the type LoadBalancer has `sourceRanges` and `loadBalancerIPs`: each ingress `ip` without `ipMode: Proxy`.
+ * - `externalTrafficPolicy` counts only with the type NodePort or LoadBalancer, or with `externalIPs`.
  *
- * @lab 6.1 Reduce a Service to one record for each port
+ * @written 6.1 Reduce a Service to one record for each port
  */
 export function servicePortsOf(service: Service): ServicePortInfo[] {
   const { spec = {}, metadata = {}, status } = service

@@ -27,16 +27,16 @@ export function isFirewalled(service: ServicePortInfo): boolean {
 }
 
 /**
- * Rules in table `nat` that lead traffic from outside to the Service port. For port 80 with the node port 30080:
+ * Rules in table `nat` that lead traffic from outside into the chain `serviceChain('EXT', service)`. Clients use the
+ * Service's protocol, and connect to:
  *
- * | packet to | in the chain | jumps to |
- * |---|---|---|
- * | an external IP, port 80 | `KUBE-SERVICES` | `KUBE-EXT-…` |
- * | a load balancer's address, port 80 | `KUBE-SERVICES` | `KUBE-EXT-…`; if `isFirewalled(service)`, `KUBE-FW-…` |
- * | port 30080 | `KUBE-NODEPORTS` | `KUBE-EXT-…` |
+ * - an external IP or a load balancer's address, with the Service's port;
+ * - any address of this node, with the node port, if there is one.
  *
- * Only packets to the node's own addresses enter `KUBE-NODEPORTS`, so your rule need not check the address.
- * `serviceChain('EXT', service)` gives the name of the chain.
+ * Every packet walks through `KUBE-SERVICES`. Those to the node's own addresses then walk through `KUBE-NODEPORTS`.
+ *
+ * If `isFirewalled(service)`, traffic for a load balancer's address goes to `serviceChain('FW', service)` instead.
+ * Your rules do nothing else to a packet.
  *
  * @lab 6.3 Capture traffic from outside
  */
@@ -50,11 +50,11 @@ export function externalCaptureRules(service: ServicePortInfo): Partial<Rules> {
 }
 
 /**
- * The chain `KUBE-EXT-…` of a Service with `externalTrafficPolicy: Cluster`. A client outside connects, and an endpoint
- * on another node may get the connection. That endpoint must see this node's address, and not the client's. Otherwise
- * it would answer the client directly, and the client would not know the address that answers.
+ * The chain `KUBE-EXT-…` in table `nat`, for a Service with `externalTrafficPolicy: Cluster`. The chain `KUBE-SVC-…`
+ * chooses the endpoint, as it does for pods.
  *
- * `KUBE-SVC-…` chooses the endpoint, as it does for pods.
+ * That endpoint may be on another node, with its own route to the client. The client accepts replies only from the
+ * address to which it has connected, and must get them.
  *
  * @lab 6.3 Send traffic from outside to any endpoint
  */
@@ -68,22 +68,17 @@ export function clusterPolicyRules(service: ServicePortInfo): Partial<Rules> {
 }
 
 /**
- * Only clients in `service.sourceRanges` may use the load balancer's addresses. Take the address 203.0.113.7, port 80,
- * and the ranges 198.51.100.0/24 and 10.244.0.0/24:
+ * Only clients in one of the `service.sourceRanges` may use the load balancer's addresses: their packets go on to
+ * `KUBE-EXT-…`. The packets of all other clients to these addresses, with the Service's port and protocol, are dropped.
+ * Such a client may still use the node port or an external IP, which lead to the same endpoints.
  *
- * | packet to 203.0.113.7:80 from | what must happen |
- * |---|---|
- * | 198.51.100.7 | it goes on to `KUBE-EXT-…` |
- * | 192.0.2.1 | it is dropped |
- * | 203.0.113.7 itself, on the node 10.244.0.11 | it goes on, because the node's address (`config.nodeIp`) is in a range |
- * | 203.0.113.7 itself, on a node outside all ranges | it is dropped |
+ * You have two chains:
  *
- * The node may have the load balancer's address, and then uses it as its source. That is what the last two lines are
- * about.
+ * - `KUBE-FW-…` in table `nat`. The packets for the load balancer's addresses enter it. This table cannot drop packets.
+ * - `KUBE-PROXY-FIREWALL` in table `filter`, which all Services share. Every packet passes it, after the table `nat`.
  *
- * Table `nat` cannot drop packets, so this takes two chains. `KUBE-FW-…` in `nat` lets allowed packets go on; all
- * others keep their destination. Later, `KUBE-PROXY-FIREWALL` in `filter` drops what *still* has the load balancer's
- * address and port as its destination. Helper: `isInCidr`.
+ * The node may have a load balancer's address as one of its own, and then uses it as its source. So these addresses
+ * are allowed clients, too, but only if `config.nodeIp` is there and is in one of the ranges (`isInCidr`).
  *
  * @lab 6.3 Restrict who may use a load balancer
  */
@@ -106,15 +101,17 @@ export function firewallRules(service: ServicePortInfo, config: ProxyConfig): Pa
  *
  * Do not use `--reject-with tcp-reset`: the kernel accepts it only for TCP.
  *
- * @lab 6.3 Reject traffic for a Service without endpoints
+ * @written 6.3 Reject traffic for a Service without endpoints
  */
 export function rejectRules(service: ServicePortInfo): Partial<Rules> {
-  throw new NotImplemented(
-    '6.3',
-    'rejectRules',
-    'Reject traffic for a Service without endpoints',
-    'labs/06-kube-proxy/src/external.ts',
-  )
+  const about = `${service.name} has no endpoints`
+  const reject = '-j REJECT --reject-with icmp-port-unreachable'
+  return {
+    filter: {
+      'KUBE-SERVICES': [`${toAddress(service.clusterIP, service, about)} ${reject}`],
+      'KUBE-EXTERNAL-SERVICES': externalDestinations(service, about).map((destination) => `${destination} ${reject}`),
+    },
+  }
 }
 
 /**

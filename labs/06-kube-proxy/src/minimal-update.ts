@@ -10,25 +10,21 @@ import { NotImplemented } from '#kit/contracts/not-implemented.ts'
 import type { Rules } from '#kit/contracts/proxy-rules.ts'
 
 /**
- * The text for `iptables-restore --noflush` that turns `present` into `wanted`. Empty if nothing has to change. For
- * example, the Service port A is new, and B is gone (the chains of their endpoints are left out here):
+ * The text for `iptables-restore --noflush` that turns `present` into `wanted`. Every line ends with a newline. The
+ * kernel checks the lines one after the other, and one line that it refuses fails the whole table.
  *
- *     *nat
- *     :KUBE-SERVICES - [0:0]              changed: empty it, and write all of its rules again
- *     :KUBE-SVC-A - [0:0]                 new: create it
- *     :KUBE-SVC-B - [0:0]                 stale: empty it …
- *     -A KUBE-SERVICES … -j KUBE-SVC-A
- *     -A KUBE-SVC-A … -j KUBE-SEP-A
- *     -X KUBE-SVC-B                       … and delete it, now that no rule jumps to it
- *     COMMIT
+ * | line | what it does |
+ * |---|---|
+ * | `*nat` or `*filter`, and later `COMMIT` | begin and end the lines of one table |
+ * | `:A - [0:0]` | creates the chain A, or empties it. It is not for the kernel's own chains |
+ * | `-A A <rule>` | adds a rule at the end of A. A must exist, and so must a chain to which the rule jumps |
+ * | `-X A` | deletes A. It must have no rules, and no rule may jump to it |
  *
- * - Each table has its own part, from `*nat` or `*filter` to `COMMIT`. A table without changes has none. Every line
- *   ends with a newline. A chain must exist before the first line that jumps to it.
- * - Two chains are equal if they have the same rules in the same order. Compare the texts: the caller has given
- *   equal rules equal texts.
- * - The kernel's own chains (`BUILT_IN_CHAINS`) also contain rules of other programs. Never empty them. Only add wanted
- *   rules that are missing, with `-A`.
- * - Delete only chains that `isServiceChain` knows. All other chains that are not in `wanted` belong to other programs.
+ * - Afterwards, each wanted chain has exactly the wanted rules, in their order. Equal rules have equal texts.
+ * - The kernel's own chains (`BUILT_IN_CHAINS`) are the exception: they always exist, and other programs have rules in
+ *   them. They keep all their rules, and have each wanted rule once, at any position.
+ * - A chain that `isServiceChain` knows is gone, unless it is wanted. Other unwanted chains belong to other programs.
+ * - The text has no line for a chain or a table that stays the same. If nothing changes, it is empty.
  *
  * @lab 6.6 Write only what has changed
  */

@@ -9,6 +9,7 @@
 import { NotImplemented } from '#kit/contracts/not-implemented.ts'
 import type { NftTable } from '#kit/contracts/nft-table.ts'
 import type { EndpointInfo, ProxyConfig, ServicePortInfo } from '#kit/contracts/proxy.ts'
+import { nftEndpointChain } from '#proxy/given/nftables/chain-names.ts'
 
 /**
  * The rule that chooses one of the endpoints. The kernel takes a random number, and looks up what follows. With two endpoints,
@@ -16,15 +17,11 @@ import type { EndpointInfo, ProxyConfig, ServicePortInfo } from '#kit/contracts/
  *
  *     numgen random mod 2 vmap { 0 : goto A, 1 : goto B }
  *
- * @lab 6.12 Choose an endpoint by number
+ * @written 6.12 Choose an endpoint by number
  */
 export function numberedChoice(service: ServicePortInfo, endpoints: readonly EndpointInfo[]): string {
-  throw new NotImplemented(
-    '6.12',
-    'numberedChoice',
-    'Choose an endpoint by number',
-    'labs/06-kube-proxy/src/nftables.ts',
-  )
+  const choices = endpoints.map((endpoint, number) => `${number} : goto ${nftEndpointChain(service, endpoint)}`)
+  return `numgen random mod ${endpoints.length} vmap { ${choices.join(', ')} }`
 }
 
 /**
@@ -33,7 +30,7 @@ export function numberedChoice(service: ServicePortInfo, endpoints: readonly End
  *
  *     ip daddr 10.96.5.1 tcp dport 80 ip saddr != 10.244.0.0/16 jump mark-for-masquerade
  *
- * @lab 6.12 Find the Service with one look-up
+ * @written 6.12 Find the Service with one look-up
  */
 export function serviceTable(
   service: ServicePortInfo,
@@ -41,23 +38,24 @@ export function serviceTable(
   endpoints: readonly EndpointInfo[],
   config: ProxyConfig,
 ): NftTable {
-  throw new NotImplemented(
-    '6.12',
-    'serviceTable',
-    'Find the Service with one look-up',
-    'labs/06-kube-proxy/src/nftables.ts',
-  )
+  const { clusterIP, port } = service
+  const protocol = service.protocol.toLowerCase()
+  const fromOutside = `ip daddr ${clusterIP} ${protocol} dport ${port} ip saddr != ${config.clusterCidr}`
+  return {
+    maps: { 'service-ips': { [`${clusterIP} . ${protocol} . ${port}`]: `goto ${chain}` } },
+    chains: { [chain]: [`${fromOutside} jump mark-for-masquerade`, numberedChoice(service, endpoints)] },
+  }
 }
 
 /**
- * The commands for `nft -f` that turn `present` into `wanted`, one a line; empty if nothing has to change. All commands are one
- * transaction. Each of them names the table, `ip kube-proxy`:
+ * The commands for `nft -f` that turn `present` into `wanted`, one a line; empty if nothing has to change. The kernel checks
+ * them one after the other, and applies all or none. Each of them names the table, `ip kube-proxy`:
  *
  * | command | what it does |
  * |---|---|
  * | `add chain ip kube-proxy A` | creates the chain, unless it exists |
  * | `flush chain ip kube-proxy A` | removes its rules |
- * | `add rule ip kube-proxy A <rule>` | adds a rule at its end |
+ * | `add rule ip kube-proxy A <rule>` | adds a rule at its end. The chains to which the rule leads must exist |
  * | `delete chain ip kube-proxy A` | works only if the chain has no rules, and nothing leads to it |
  * | `add element ip kube-proxy service-ips { <key> : <verdict> }` | works only if the key is not there, and the chain in the verdict exists. In a set: `{ <key> }` |
  * | `delete element ip kube-proxy service-ips { <key> }` | works only if the key is there |

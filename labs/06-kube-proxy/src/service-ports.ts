@@ -5,9 +5,8 @@
  *
  * Source: kubernetes `pkg/proxy/serviceport.go`, `pkg/proxy/util/utils.go` (ShouldSkipService).
  */
-import { NotImplemented } from '#kit/contracts/not-implemented.ts'
 import type { Service } from '#kit/api/objects.ts'
-import type { ServicePortInfo, ServicePortName } from '#kit/contracts/proxy.ts'
+import type { Protocol, ServicePortInfo, ServicePortName } from '#kit/contracts/proxy.ts'
 
 /**
  * Session affinity lasts three hours if the Service does not say how long.
@@ -25,26 +24,39 @@ export function servicePortName(namespace: string, service: string, port: string
  * One record for each port of the Service, in the Service's order. A Service without a cluster IP gives none: the types
  * ExternalName and headless (`clusterIP: None`), and one whose address is not assigned yet.
  *
- * | the Service says | the record says |
- * |---|---|
- * | a port without `protocol` or `nodePort` | `protocol: 'TCP'`, `nodePort: 0` |
- * | `sessionAffinity: ClientIP` | `affinitySeconds: 10800`, or the `timeoutSeconds` of its `sessionAffinityConfig` |
- * | `type: LoadBalancer`, `status` with the ingress address 203.0.113.7 | `loadBalancerIPs: ['203.0.113.7']` |
- * | the same, but the ingress has `ipMode: Proxy`, or only a `hostname` | `loadBalancerIPs: []` |
- * | `loadBalancerSourceRanges` | `sourceRanges`, but only for `type: LoadBalancer` |
- * | `externalIPs`, `healthCheckNodePort` | the same; if they are missing, `[]` and 0 |
- * | `internalTrafficPolicy: Local` | `internalPolicyLocal: true` |
- * | `externalTrafficPolicy: Local` | `externalPolicyLocal: true`, but only if clients outside can reach it: type NodePort or LoadBalancer, or any `externalIPs` |
+ * - What the Service does not say is 0, false or empty. The default protocol is TCP.
+ * - `sessionAffinity: ClientIP` lasts for its `timeoutSeconds`, or for `DEFAULT_AFFINITY_SECONDS`.
+ * - Only the type LoadBalancer has `sourceRanges` and `loadBalancerIPs`: each ingress `ip` without `ipMode: Proxy`.
+ * - `externalTrafficPolicy` counts only with the type NodePort or LoadBalancer, or with `externalIPs`.
  *
- * @lab 6.1 Reduce a Service to one record for each port
+ * @written 6.1 Reduce a Service to one record for each port
  */
 export function servicePortsOf(service: Service): ServicePortInfo[] {
-  throw new NotImplemented(
-    '6.1',
-    'servicePortsOf',
-    'Reduce a Service to one record for each port',
-    'labs/06-kube-proxy/src/service-ports.ts',
-  )
+  const { spec = {}, metadata = {}, status } = service
+  const { clusterIP, type = 'ClusterIP', externalIPs = [] } = spec
+  if (type === 'ExternalName' || !clusterIP || clusterIP === 'None') return []
+
+  const isLoadBalancer = type === 'LoadBalancer'
+  const ingress = isLoadBalancer ? (status?.loadBalancer?.ingress ?? []) : []
+  const fromOutside = isLoadBalancer || type === 'NodePort' || externalIPs.length > 0
+  const shared = {
+    clusterIP,
+    externalIPs,
+    // With `ipMode: Proxy` the load balancer ends the connection, and its own goes to a node port. A host name is no address.
+    loadBalancerIPs: ingress.flatMap(({ ip, ipMode }) => (ip && ipMode !== 'Proxy' ? [ip] : [])),
+    sourceRanges: isLoadBalancer ? (spec.loadBalancerSourceRanges ?? []) : [],
+    healthCheckNodePort: spec.healthCheckNodePort ?? 0,
+    affinitySeconds: spec.sessionAffinity === 'ClientIP' ? affinitySecondsOf(service) : 0,
+    externalPolicyLocal: fromOutside && spec.externalTrafficPolicy === 'Local',
+    internalPolicyLocal: spec.internalTrafficPolicy === 'Local',
+  }
+  return (spec.ports ?? []).map(({ name, port, protocol = 'TCP', nodePort = 0 }) => ({
+    name: servicePortName(metadata.namespace ?? 'default', metadata.name ?? '', name),
+    port,
+    protocol: protocol as Protocol,
+    nodePort,
+    ...shared,
+  }))
 }
 
 function affinitySecondsOf({ spec }: Service): number {

@@ -1,9 +1,8 @@
 /**
  * UDP flows that lead to an endpoint which is gone.
  *
- * The rules decide only about the first packet of a flow. TCP says when a connection ends, and a client that loses its
- * endpoint opens a new one. UDP has no end: as long as a client keeps sending from the same port, the kernel sends its
- * packets to the old endpoint. So kube-proxy deletes such flows, and the next packet counts as a first one.
+ * The rules decide only about the first packet of a flow, and a UDP flow has no end. So kube-proxy deletes stale flows,
+ * and the next packet counts as a first one.
  *
  * Source: kubernetes `pkg/proxy/conntrack/cleanup.go` (CleanStaleEntries).
  */
@@ -11,16 +10,17 @@ import { NotImplemented } from '#kit/contracts/not-implemented.ts'
 import type { EndpointsByServicePort, Flow, ProxyConfig, ServicePortInfo } from '#kit/contracts/proxy.ts'
 
 /**
- * The flows to delete, in the order given. `services` and `endpoints` are those of now. Only UDP flows can be stale:
+ * The flows to delete, in the order given. `services` and `endpoints` are those of now: nobody tells you what has
+ * changed, and kube-proxy may just have restarted.
  *
- * | a client sends to | the flow is stale if |
- * |---|---|
- * | the cluster IP, an external IP or a load balancer's address of a UDP Service, and its port | `replySource` is none of the Service's endpoints that are ready or serving |
- * | the node itself (`config.nodeIp`), at the node port of a UDP Service | the same |
- * | the node itself, at any other port | never: the port belongs to another program |
- * | anything else | another address replies (`replySource`). Only kube-proxy replaces destinations, so its Service was deleted |
+ * - No client of a UDP Service port stays with an address that does not answer for this Service port. An endpoint
+ *   answers if it is ready or serving. Clients use the cluster IP, an external IP or a load balancer's address with
+ *   the Service's port, or `config.nodeIp` with the node port.
+ * - No UDP client stays with a pod of a Service port that was deleted.
+ * - All other flows stay: those of TCP and SCTP, and those of a client that asks a pod or a server outside directly.
  *
- * A Service without endpoints has only stale flows.
+ * Only kube-proxy replaces destinations, with one exception: other programs lead ports of the node to pods, too. So a
+ * flow to `config.nodeIp` stays, unless it uses a port that a UDP Service has now.
  *
  * @lab 6.7 Find the flows that lead to nobody
  */

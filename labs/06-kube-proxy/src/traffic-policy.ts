@@ -10,7 +10,8 @@
 import { NotImplemented } from '#kit/contracts/not-implemented.ts'
 import type { ChosenEndpoints, EndpointInfo, ProxyConfig, ServicePortInfo } from '#kit/contracts/proxy.ts'
 import type { Rules } from '#kit/contracts/proxy-rules.ts'
-import { isExternallyReachable } from './external.ts'
+import { toAddress } from '#proxy/given/rule-text.ts'
+import { externalDestinations, isExternallyReachable } from './external.ts'
 
 /**
  * Whether some of the Service port's traffic must stay on this node.
@@ -28,21 +29,16 @@ export function usesClusterEndpoints(service: ServicePortInfo): boolean {
 }
 
 /**
- * Which endpoints get which traffic. A node has the endpoint a, and another node has b. Both are ready, unless the
- * table says otherwise:
+ * Which endpoints get which traffic: `ChosenEndpoints` says what each list is for. All lists keep the order given.
  *
- * | Service | `cluster` | `local` | `reachable` | `anywhere` |
- * |---|---|---|---|---|
- * | no policy is `Local` | a, b | | a, b | true |
- * | node port, external policy `Local` | a, b | a | a, b | true |
- * | no node port, internal policy `Local` | | a | a | true |
- * | the same, and there is only b | | | | true |
- * | the same, and there is no endpoint | | | | false |
- * | external policy `Local`, a is terminating and serving | b | a | a, b | true |
- * | external policy `Local`, a is not ready | b | | b | true |
+ * - `cluster` is empty unless `usesClusterEndpoints`, and `local` is empty unless `usesLocalEndpoints`.
+ * - Traffic goes only to endpoints that `usableEndpoints` would allow, and is not lost while such an endpoint is
+ *   within its reach.
+ * - `anywhere` does not depend on the policies.
  *
- * `usesClusterEndpoints` and `usesLocalEndpoints` say which lists the Service needs. `usableEndpoints` decides about
- * readiness, and `local` needs a decision of its own, as the last two lines show. All lists keep the order given.
+ * Take a rolling update with the external policy `Local`. This node's only endpoint is terminating and serving, and
+ * another node has a ready one. Pods must avoid the terminating endpoint. But the load balancer still sends clients to
+ * this node, and they must be served.
  *
  * @lab 6.5 Choose the endpoints for each policy
  */
@@ -56,16 +52,16 @@ export function chooseEndpoints(service: ServicePortInfo, endpoints: readonly En
 }
 
 /**
- * The chain `KUBE-EXT-…` of a Service with `externalTrafficPolicy: Local`:
+ * The chain `KUBE-EXT-…` in table `nat`, for a Service with `externalTrafficPolicy: Local`. `KUBE-SVC-…` chooses among
+ * all endpoints, and `KUBE-SVL-…` among those on this node.
  *
- * | packet from | goes to | masqueraded? |
- * |---|---|---|
- * | a pod (`config.clusterCidr`) | `KUBE-SVC-…`: any endpoint | no |
- * | the node itself (`-m addrtype --src-type LOCAL`) | `KUBE-SVC-…`: any endpoint | yes |
- * | anywhere else | `KUBE-SVL-…`: an endpoint on this node | no |
+ * - A client outside reaches an endpoint on this node, which sees the client's address.
+ * - The policy does not apply to pods (`config.clusterCidr`), nor to the node itself: they reach any endpoint.
+ * - An endpoint sees the address of a pod. The node may send from any of its addresses, also from one that no other
+ *   node can reach, and must get its replies.
  *
- * If `hasLocalEndpoints` is false, the chain `KUBE-SVL-…` does not exist, and no rule may name it. Packets from outside
- * then keep their destination, and `dropRules` drops them.
+ * If `hasLocalEndpoints` is false, the chain `KUBE-SVL-…` does not exist. Packets from outside then keep their
+ * destination, and `dropRules` drops them.
  *
  * @lab 6.5 Keep traffic from outside on its node
  */
@@ -93,13 +89,16 @@ export function localPolicyRules(
  *
  * Why not `REJECT`? Other nodes do have endpoints. A client or a load balancer that gets no answer tries another node.
  *
- * @lab 6.5 Drop traffic that this node cannot answer
+ * @written 6.5 Drop traffic that this node cannot answer
  */
 export function dropRules(service: ServicePortInfo): Partial<Rules> {
-  throw new NotImplemented(
-    '6.5',
-    'dropRules',
-    'Drop traffic that this node cannot answer',
-    'labs/06-kube-proxy/src/traffic-policy.ts',
-  )
+  const about = `${service.name} has no local endpoints`
+  const internal = service.internalPolicyLocal ? [toAddress(service.clusterIP, service, about)] : []
+  const external = service.externalPolicyLocal ? externalDestinations(service, about) : []
+  return {
+    filter: {
+      'KUBE-SERVICES': internal.map((destination) => `${destination} -j DROP`),
+      'KUBE-EXTERNAL-SERVICES': external.map((destination) => `${destination} -j DROP`),
+    },
+  }
 }

@@ -45,7 +45,6 @@ export function stagesOf(proxy: KubeProxy): Stages {
         rule:
           'DNAT replaces the Service’s address and port by the pod’s. ' +
           'Packets of pods begin in the chain PREROUTING of the table nat.',
-        // The simulated iptables refuses more of what the real one refuses.
         play: (world) => serve(world, [A]),
       }),
       scene('the node itself reaches the Service', VIRTUAL_IPS, {
@@ -398,8 +397,11 @@ export function stagesOf(proxy: KubeProxy): Stages {
         async play(world, judge) {
           await serve(world, [A, B])
           await judge.run(5_000)
+          world.noteEnds(WEB)
           world.loseRules()
+          world.noteEnds(WEB)
           await world.expect([world.leadsTo(WEB, at(A, B))], MINUTE_MS + CHANGE_MS)
+          world.noteEnds(WEB)
         },
       }),
       scene('rules come back if only some are lost', PROXIER, {

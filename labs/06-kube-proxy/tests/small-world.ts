@@ -151,17 +151,28 @@ export class ProxyWorld extends FakeCluster {
     const sender = from === 'node' ? 'the node itself' : 'a pod'
     const subject = `${protocol.toUpperCase()} connections from ${sender} to ${destination}:${port}`
     return () => {
-      const shares = new Map<string, number>()
-      for (const walk of this.walks(connection)) {
-        const end = endOf(walk, `${destination}:${port}`)
-        shares.set(end, (shares.get(end) ?? 0) + walk.probability)
-      }
+      const shares = this.#sharesOf(connection)
       const isFair = (end: string) => Math.abs((shares.get(end) ?? 0) - 1 / ends.length) <= SHARE_TOLERANCE
       if (shares.size === ends.length && ends.every(isFair)) return undefined
       const surplusOf = (end: string) => shares.get(end)! - (expected.get(end) ?? 0)
       const fullest = [...shares.keys()].reduce((most, end) => (surplusOf(end) > surplusOf(most) ? end : most))
       return about(placeOf(fullest), `${subject}: ${describeShares(shares)}. Expected: ${describeShares(expected)}.`)
     }
+  }
+
+  /** Writes into the timeline where a pod's connections to this address end now. */
+  noteEnds(connection: Connection): void {
+    const address = `${connection.destination}:${connection.port ?? 80}`
+    this.judge.note(`a pod connects to ${address}: ${describeShares(this.#sharesOf(connection))}`)
+  }
+
+  #sharesOf(connection: Connection): Map<string, number> {
+    const shares = new Map<string, number>()
+    for (const walk of this.walks(connection)) {
+      const end = endOf(walk, `${connection.destination}:${connection.port ?? 80}`)
+      shares.set(end, (shares.get(end) ?? 0) + walk.probability)
+    }
+    return shares
   }
 
   /** Waits until all checks hold. */

@@ -353,7 +353,7 @@ describe('EndpointSlices', () => {
     'the order of the slices makes no difference',
     {
       scenario: 'Five endpoints are spread over two slices at random. One of them is in both.',
-      rule: 'Equal endpoints must give equal rules. So sort them by the text "ip:port", and count each one once.',
+      rule: 'Each "ip:port" gets the same share of the connections, and the list is sorted by this text.',
       source: 'pkg/proxy/endpointslicecache.go',
     },
     (context) => {

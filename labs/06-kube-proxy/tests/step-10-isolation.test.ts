@@ -125,17 +125,23 @@ function describedPolicy({ metadata, spec }: NetworkPolicy): object {
 }
 
 describe('what a pod may do', () => {
-  const inOrder = (allowed: readonly AllowedTraffic[] | undefined) =>
-    allowed &&
-    inAnyOrder(allowed.map(({ peers, ports }) => ({ peers: asSet(peers), ports: ports && inAnyOrder(ports) })))
+  /** Each allowed pair of a peer and a range of ports. How entries group these pairs makes no difference. */
+  function pairsOf(allowed: readonly AllowedTraffic[] | undefined): string[] | 'open' {
+    if (!allowed) return 'open'
+    const pairs = allowed.flatMap(({ peers, ports }) => {
+      const ranges = ports?.map(({ protocol, first, last }) => `${protocol} ${first}-${last}`) ?? ['all ports']
+      return peers.flatMap((peer) => ranges.map((range) => `${peer} at ${range}`))
+    })
+    return asSet(pairs)
+  }
 
   /** The pod is `db`, unless said otherwise. */
   function expectIsolation(policies: readonly NetworkPolicy[], expected: Isolation, of = db, pods = PODS): void {
     noteInput(`Pod ${of.namespace}/${of.name}. Policies: ${describeValue(policies.map(describedPolicy))}`)
     const { ingress, egress } = isolationOf(of, policies, pods, NAMESPACES)
-    expect({ ingress: inOrder(ingress), egress: inOrder(egress) }).toEqual({
-      ingress: inOrder(expected.ingress),
-      egress: inOrder(expected.egress),
+    expect({ ingress: pairsOf(ingress), egress: pairsOf(egress) }).toEqual({
+      ingress: pairsOf(expected.ingress),
+      egress: pairsOf(expected.egress),
     })
   }
 
@@ -143,7 +149,7 @@ describe('what a pod may do', () => {
     'is everything, as long as no policy selects it',
     {
       scenario: 'There is no policy, or one that selects another pod, or one in another namespace.',
-      rule: 'A pod is open until a policy of its own namespace selects it. Then neither direction has a list.',
+      rule: 'A pod is open until a policy of its own namespace selects it.',
       source,
     },
     () => {
@@ -174,7 +180,7 @@ describe('what a pod may do', () => {
     'is what any of the policies allows',
     {
       scenario: 'Several policies select the pod, or one policy has several rules.',
-      rule: 'Each rule of each policy that selects the pod gives one entry. What one allows, no other can take away.',
+      rule: 'What one rule of a policy for this pod allows, no other can take away.',
       source,
     },
     () => {
@@ -226,7 +232,7 @@ describe('what a pod may do', () => {
     'is limited to ports',
     {
       scenario: 'The port `http` is 9000 at db, and 8080 at the other pods. No pod has a port `admin`.',
-      rule: 'Each entry has the ports of its own rule. A named port is one of the pod itself for ingress, and of all pods for egress.',
+      rule: 'A rule allows its peers only at its own ports. A named port is a port of the pod that is connected to.',
       source,
     },
     () => {
@@ -248,7 +254,7 @@ describe('what a pod may do', () => {
         { policyTypes: ['Egress'], egress: [range] },
         { egress: [{ peers: [WEB], ports: [{ protocol: 'UDP', first: 5000, last: 5010 }, tcp(80)] }] },
       )
-      noteRule('Keep what portRanges returns. An empty list allows no port, and undefined allows all.')
+      noteRule('A name that no pod has allows no port. A rule that lists no ports allows all.')
       expectPorts({ ingress: [{ ports: [{ port: 'admin' }] }] }, { ingress: [{ peers: [ANYWHERE], ports: [] }] })
       expectPorts({ ingress: [{ ports: [] }] }, { ingress: [allPortsOf(ANYWHERE)] })
     },

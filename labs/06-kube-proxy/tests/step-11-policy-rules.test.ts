@@ -25,7 +25,8 @@ function describeIsolations(isolations: { db?: Isolation; web?: Isolation }): st
     `${peers.join(', ') || 'no peers'} at ${ports ? ports.map(range).join(', ') || 'no ports' : 'all ports'}`
   const described = [db, web].flatMap(({ name, ip }) =>
     Object.entries(isolations[name as 'db' | 'web'] ?? {}).map(
-      ([direction, allowed]) => `${direction} of ${name} (${ip}): [${allowed.map(entry).join('; ')}]`,
+      ([direction, allowed]) =>
+        `${direction} of ${name} (${ip}): ${allowed ? `[${allowed.map(entry).join('; ')}]` : 'open'}`,
     ),
   )
   return described.join(', ')
@@ -61,7 +62,7 @@ describe('the rules of an isolated pod', () => {
     'reject connections that are not allowed',
     {
       scenario: 'Only web may connect to db. Then web and other clients try.',
-      rule: 'Packets from an address in peers return, and all others are rejected.',
+      rule: 'A connection from an address in peers passes, and all others are rejected.',
       source,
     },
     () => {
@@ -89,25 +90,23 @@ describe('the rules of an isolated pod', () => {
       expectThat(ALLOWED, db.ip, OUTSIDER)
       expectThat(ALLOWED, OUTSIDER, web.ip)
       expectThat(REJECTED, web.ip, OUTSIDER)
+      nodeOf({ db: { egress: [], ingress: undefined } })(ALLOWED, OUTSIDER, db.ip)
       noteRule('A pod can always reach itself, whichever direction is closed.')
       expectThat(ALLOWED, db.ip, db.ip)
       expectThat(ALLOWED, web.ip, web.ip)
 
-      noteRule(
-        "A closed direction has the chain policyChain('IN', pod) or policyChain('OUT', pod). An open one has no rules.",
-      )
-      const rows = [
-        [{}, []],
-        [{ ingress: [] }, ['IN']],
-        [{ egress: [], ingress: undefined }, ['OUT']],
-      ] as const
-      for (const [isolation, directions] of rows) {
+      noteRule("Your own chains are policyChain('IN', pod) and policyChain('OUT', pod). An open pod has no rules.")
+      const allowedChains = ['KUBE-FORWARD', policyChain('IN', db), policyChain('OUT', db)]
+      for (const isolation of [{ ingress: [] }, { egress: [], ingress: undefined }]) {
         noteInput(isolation)
-        const chains = Object.entries(policyRules(db, deepFreeze(isolation)).filter ?? {})
-        const withRules = chains.filter(([, rules]) => rules.length > 0).map(([chain]) => chain)
-        const expected = directions.flatMap((direction) => ['KUBE-FORWARD', policyChain(direction, db)])
-        expect(withRules.sort(), 'chains with rules').toEqual(expected)
+        const chains = Object.keys(policyRules(db, deepFreeze(isolation)).filter ?? {})
+        expect(
+          chains.filter((chain) => !allowedChains.includes(chain)),
+          'other chains',
+        ).toEqual([])
       }
+      noteInput('The pod is open in both directions')
+      expect(Object.values(policyRules(db, deepFreeze({})).filter ?? {}).flat(), 'its rules').toEqual([])
     },
   )
 
@@ -115,7 +114,7 @@ describe('the rules of an isolated pod', () => {
     'close both directions of one pod',
     {
       scenario: 'Only web may connect to db, and db may connect to nobody.',
-      rule: 'Each direction has its own rule in `KUBE-FORWARD` and its own chain, and neither replaces the other.',
+      rule: 'Each closed direction allows only what its own entries allow.',
       source,
     },
     () => {
@@ -141,9 +140,7 @@ describe('the rules of an isolated pod', () => {
         expectThat(expected, OUTSIDER, db.ip, { port: 40_000, protocol: 'udp' }, { connection })
       }
       for (const connection of ['ESTABLISHED', 'RELATED'] as const) {
-        noteRule(
-          `A packet in the state ${connection} returns, in both directions: who may connect also gets an answer.`,
-        )
+        noteRule(`A packet in the state ${connection} passes, in both directions: who may connect also gets an answer.`)
         expectInState(ALLOWED, connection)
       }
       noteRule('A packet in the state INVALID belongs to no connection that exists.')
@@ -155,7 +152,7 @@ describe('the rules of an isolated pod', () => {
     'ask the policies of both pods',
     {
       scenario: 'db and web are on the same node. One of them allows a connection, or both do.',
-      rule: 'A connection needs the permission of both sides. So an allowed packet returns, and is not accepted.',
+      rule: 'A connection needs the permission of both pods, in whichever order their rules come.',
       source,
     },
     () => {

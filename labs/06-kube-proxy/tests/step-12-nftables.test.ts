@@ -1,7 +1,7 @@
 /** Step 6.12 ★: Services in maps of nftables. */
 import { describe, expect } from 'vitest'
 import type { NftTable } from '#kit/contracts/nft-table.ts'
-import type { EndpointInfo } from '#kit/contracts/proxy.ts'
+import type { EndpointInfo, ServicePortInfo } from '#kit/contracts/proxy.ts'
 import { nftEndpointChain } from '#proxy/given/nftables/chain-names.ts'
 import { applyNft } from '#proxy/given/nftables/nft-commands.ts'
 import { withNftSpaces } from '#proxy/given/nftables/rule-spelling.ts'
@@ -15,18 +15,21 @@ import { describeService } from './packets.ts'
 const source = 'pkg/proxy/nftables/proxier.go (writeServiceToEndpointRules)'
 const service = servicePort()
 
-describe('choosing an endpoint', () => {
-  /** The result for each number that `numgen` can give. */
-  function choices(endpoints: readonly EndpointInfo[], of = service): (string | undefined)[] {
-    noteInput(`${describeService(of)}, endpoints: ${endpoints.length}`)
-    const rule = withNftSpaces(numberedChoice(of, endpoints))
-    const [, modulus, list = ''] = /^numgen random mod (\d+) vmap \{ (.*) \}$/.exec(rule) ?? []
-    expect(modulus, `the rule has another form: ${rule}`).toBeDefined()
-    const byNumber = new Map(list.split(', ').map((choice) => choice.split(' : ') as [string, string]))
-    expect(list.split(', '), 'elements of the map').toHaveLength(endpoints.length)
-    return Array.from({ length: Number(modulus) }, (_, number) => byNumber.get(String(number)))
-  }
+/** Each number that `numgen` can give in this rule leads to another one of the endpoints. */
+function expectChoice(text: string, of: ServicePortInfo, endpoints: readonly EndpointInfo[]): void {
+  const rule = withNftSpaces(text)
+  const [, modulus, list = ''] = /^numgen random mod (\d+) vmap \{ (.*) \}$/.exec(rule) ?? []
+  expect(modulus, `the rule has another form: ${rule}`).toBeDefined()
+  const byNumber = new Map(list.split(', ').map((choice) => choice.split(' : ') as [string, string]))
+  expect(list.split(', '), 'elements of the map').toHaveLength(endpoints.length)
+  expect(Number(modulus), 'the modulus').toBe(endpoints.length)
+  expectSameItems(
+    endpoints.map((_, number) => byNumber.get(String(number))),
+    endpoints.map((each) => `goto ${nftEndpointChain(of, each)}`),
+  )
+}
 
+describe('choosing an endpoint', () => {
   labTest(
     'each number leads to an endpoint, and each endpoint has one number',
     {
@@ -41,10 +44,8 @@ describe('choosing an endpoint', () => {
         [THREE.slice(2), service],
         [five, DNS],
       ] as const) {
-        expectSameItems(
-          choices(endpoints, of),
-          endpoints.map((each) => `goto ${nftEndpointChain(of, each)}`),
-        )
+        noteInput(`${describeService(of)}, endpoints: ${endpoints.length}`)
+        expectChoice(numberedChoice(of, endpoints), of, endpoints)
       }
     },
   )
@@ -87,10 +88,9 @@ describe('the map of the Services', () => {
         noteInput(`${describeService(each)}, chain ${chain}, pods in ${settings.clusterCidr}`)
         const { chains } = serviceTable(each, chain, endpoints, settings)
         expect(Object.keys(chains), 'the chains').toEqual([chain])
-        expect(chains[chain]?.map(withNftSpaces)).toEqual([
-          `${matches} jump mark-for-masquerade`,
-          withNftSpaces(numberedChoice(each, endpoints)),
-        ])
+        const rules = chains[chain]!.map(withNftSpaces)
+        expect(rules).toEqual([`${matches} jump mark-for-masquerade`, expect.any(String)])
+        expectChoice(rules[1]!, each, endpoints)
       }
     },
   )
@@ -127,7 +127,7 @@ describe('the changes', () => {
     'turn any table into any other one',
     {
       scenario: 'Services come, and go again.',
-      rule: 'The kernel must accept each command in its turn: add a chain before anything leads to it, and flush a chain before you delete it. The result is the wanted table.',
+      rule: 'The kernel accepts each command in its turn, and the result is the wanted table.',
       source: 'nft(8)',
     },
     () => {
@@ -146,7 +146,7 @@ describe('the changes', () => {
     'delete chains that lead to each other',
     {
       scenario: 'A Service with a node port is deleted. The chain for its node port leads to the chain of the Service.',
-      rule: 'A chain can be deleted only when no rule leads to it. So all stale chains lose their rules before the first one is deleted.',
+      rule: 'The kernel accepts each command in its turn, in whatever order the chains come.',
       source: 'nft(8)',
     },
     () => {
@@ -157,6 +157,7 @@ describe('the changes', () => {
         [nodePort, ...chains],
       ]) {
         const present: NftTable = deepFreeze({ maps: first.maps, chains: Object.fromEntries(order) })
+        noteInput({ 'deleted, and then added again': present })
         expect(filled(applyNft(present, nftChanges(present, empty)))).toEqual(empty)
         expect(filled(applyNft(empty, nftChanges(empty, present)))).toEqual(present)
       }
@@ -184,12 +185,13 @@ describe('the changes', () => {
     'replace the rules of a chain that has changed',
     {
       scenario: 'The chain of an endpoint stays, but its rule has another address now.',
-      rule: '`add rule` appends, and `add chain` keeps the rules that are there. So flush a changed chain before you add its rules.',
+      rule: 'Afterwards, a chain has exactly the wanted rules.',
       source: 'nft(8)',
     },
     () => {
       const chains = { ...first.chains, 'endpoint-1': ['meta l4proto tcp dnat to 10.244.1.9:80'] }
       const moved: NftTable = deepFreeze({ ...first, chains })
+      noteInput({ present: first.chains, wanted: chains })
       expect(applyNft(first, nftChanges(first, moved)).chains).toEqual(chains)
       noteRule('A chain has changed unless it has the same rules in the same order. A chain without rules exists, too.')
       const versions = [undefined, [], ['counter'], ['counter', 'accept'], ['accept', 'counter']]
@@ -208,7 +210,7 @@ describe('the changes', () => {
     {
       scenario:
         'The Service A loses its endpoint, so its address leads to another chain. The rules of that chain change, too.',
-      rule: 'A map has one verdict for each key. So the old element is deleted before the new one is added. A chain that changes or goes is flushed first.',
+      rule: 'The kernel accepts each command in its turn. Afterwards, each key has the wanted verdict.',
       source: 'nft(8)',
     },
     () => {
@@ -219,6 +221,7 @@ describe('the changes', () => {
           'endpoint-1': first.chains['endpoint-1']!,
         },
       })
+      noteInput({ present: both, wanted: other })
       expect(filled(applyNft(both, nftChanges(both, other)))).toEqual(filled(other))
       noteRule(
         'Each map has its own elements, even if their keys are the same. Elements may change while all chains stay.',

@@ -157,7 +157,7 @@ describe('the changes', () => {
           [[], [first, second], [third], [second, third]].map((realServers) => [udp, server({ realServers })]),
         ],
         [
-          'Session affinity is part of a virtual server. -E changes it.',
+          'Afterwards, each virtual server has the wanted session affinity.',
           [[], [server()], [server({ affinitySeconds: 600 })], [server({ affinitySeconds: 1, realServers: [third] })]],
         ],
       ] as const
@@ -180,7 +180,7 @@ describe('the changes', () => {
       expect(changes([server()], [server()])).toBe('')
       expect(changes([sticky], [structuredClone(sticky)])).toBe('')
       expect(changes([server({ realServers: [{ ...second, connections: 3 }, first] })], [server()])).toBe('')
-      noteRule('One difference needs one command.')
+      noteRule('Each command changes something, and nothing that is wanted is deleted.')
       expect(commandCount(changes([server({ realServers: [first] })], [server()])), 'commands').toBe(1)
       expect(commandCount(changes([server()], [sticky])), 'commands').toBe(1)
     },
@@ -190,7 +190,7 @@ describe('the changes', () => {
     'do not cut open connections',
     {
       scenario: 'An endpoint with open connections is gone. Later, the connections have ended.',
-      rule: 'The endpoint gets the weight 0, so nothing new reaches it. It is deleted when it has no connections.',
+      rule: 'A real server that is not wanted gets no new connections, and keeps its open ones. Without any, it leaves the table.',
       source: graceful,
     },
     () => {
@@ -202,7 +202,7 @@ describe('the changes', () => {
       expectResult(withSecond(0, 3), wanted, withSecond(0, 3))
       expectResult(withSecond(0, 0), wanted)
       expectResult(withSecond(1, 0), wanted)
-      noteRule('A real server that has the weight 0 already needs no command.')
+      noteRule('Each command changes something.')
       expect(changes(withSecond(0, 3), wanted)).toBe('')
       noteRule('A change of session affinity keeps the virtual server, with its real servers and their connections.')
       const sticky = { affinitySeconds: 600 }
@@ -213,10 +213,10 @@ describe('the changes', () => {
   )
 
   labTest(
-    'give an endpoint its weight back',
+    'let an endpoint come back',
     {
       scenario: 'An endpoint was gone, and still has connections. Now it is ready again.',
-      rule: 'It is in the table already, so its weight changes.',
+      rule: 'New connections go where the wanted table says, and no open connection is cut.',
       source: graceful,
     },
     () => {

@@ -2,10 +2,9 @@ import { describe, expect } from 'vitest'
 import { mergeRules } from '#kit/contracts/proxy-rules.ts'
 import * as clusterIpModule from '#proxy/cluster-ip.ts'
 import { endpointChain } from '#proxy/given/chain-names.ts'
-import { parseRule } from '#proxy/given/iptables-rule.ts'
 import { buildRules } from '#proxy/given/rules.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
+import { labTest, noteRule } from '#testing/lab-test.ts'
 import { createRandom } from '#testing/simulators/random.ts'
 import {
   config,
@@ -41,14 +40,13 @@ describe('capturing the cluster IP', () => {
     'traffic for the cluster IP enters the chain of the Service port',
     {
       scenario: 'A pod connects to 10.96.5.1:80. In this test, the chain leads to 10.244.1.5:8080.',
-      rule: 'A rule in KUBE-SERVICES matches cluster IP, protocol and port, and jumps to the chain. Traffic from a pod is not masqueraded.',
+      rule: 'A packet with the cluster IP, the port and the protocol of the Service enters the chain. A pod keeps its address.',
       source,
     },
     () => {
       captured().expectEnd(packet(), '10.244.1.5:8080')
       noteRule('The traffic enters the chain that the caller names. Here, this is KUBE-SVL-….')
       captured(servicePort(), SVL).expectEnd(packet(), '10.244.1.5:8080')
-      captured(servicePort(), SVL).expectEnd(packet({ source: OUTSIDER }), '10.244.1.5:8080, masqueraded')
     },
   )
 
@@ -65,9 +63,7 @@ describe('capturing the cluster IP', () => {
         captured().expectEnd(packet({ ...different, source: OUTSIDER }), UNCHANGED)
       }
 
-      noteRule(
-        'Packets to a node port or an external IP enter the chain, too. Mark only those to the cluster IP and the port.',
-      )
+      noteRule('Your rules do nothing to a packet for another address, even if another rule leads it into the chain.')
       const node = nodeWith('Another rule leads the packet into the chain', () =>
         frame(masquerading, entering(SVC), clusterIPRules(servicePort(), SVC, config), leadsTo(SVC, '10.244.1.5')),
       )
@@ -96,7 +92,7 @@ describe('capturing the cluster IP', () => {
     'an endpoint sees the address of a pod, and no address from outside the cluster',
     {
       scenario: 'A pod, a process on the node, and a machine outside the cluster connect to the cluster IP.',
-      rule: 'Traffic from config.clusterCidr keeps its source. All other traffic is masqueraded, so that the reply comes back through this node.',
+      rule: 'An endpoint sees the address of a pod (config.clusterCidr). The replies to all other clients come back through this node.',
       source: `${source} (IfNotLocal)`,
     },
     () => {
@@ -104,6 +100,7 @@ describe('capturing the cluster IP', () => {
       node.expectEnd(packet({ source: '10.244.200.9' }), '10.244.1.5:8080')
       node.expectEnd(packet({ source: OUTSIDER }), '10.244.1.5:8080, masqueraded')
       node.expectEnd(packet({ source: '192.168.7.4', from: 'node' }), '10.244.1.5:8080, masqueraded')
+      captured(servicePort(), SVL).expectEnd(packet({ source: OUTSIDER }), '10.244.1.5:8080, masqueraded')
       const other = captured(servicePort(), SVC, otherConfig)
       other.expectEnd(packet({ source: '172.20.1.9' }), '10.244.1.5:8080')
       other.expectEnd(packet(), '10.244.1.5:8080, masqueraded')
@@ -146,17 +143,22 @@ describe('balancing connections', () => {
   )
 
   labTest(
-    'there is one rule for each endpoint, in the order given',
+    'a connection passes the chain of its endpoint',
     {
-      scenario: 'A Service has three endpoints.',
-      rule: "Each endpoint has one rule, which jumps to the endpoint's chain. The rules have the order of the endpoints.",
+      scenario: 'A Service has three terminating endpoints. In this test, their chains lead to port 9000.',
+      rule: "Each endpoint that the caller passes gets its share, and the endpoint's own chain decides what happens then.",
       source,
     },
     () => {
-      const endpoints = [THREE[1]!, THREE[2]!, THREE[0]!]
-      noteInput(endpoints.map(({ ip }) => `${ip} (${SEP[ip]})`).join(', '))
-      const targets = balancingRules(servicePort(), SVC, endpoints).nat?.[SVC]?.map((rule) => parseRule(rule).target)
-      expect(targets).toEqual(endpoints.map(({ ip }) => ({ kind: 'chain', chain: SEP[ip] })))
+      const endpoints = THREE.map(({ ip }) => endpoint(ip, { ready: false, terminating: true }))
+      const ends = endpoints.map(({ ip }) => leadsTo(SEP[ip]!, ip, 9000))
+      const node = nodeWith('Three terminating endpoints', () =>
+        frame(entering(SVC), balancingRules(servicePort(), SVC, endpoints), ...ends),
+      )
+      node.expectEnd(
+        packet(),
+        endpoints.map(({ ip }) => `${ip}:9000`),
+      )
     },
   )
 })
@@ -184,10 +186,10 @@ describe('the chain of an endpoint', () => {
   )
 
   labTest(
-    'a pod that is sent to itself is masqueraded',
+    'a pod can reach itself through its Service',
     {
       scenario: 'A pod connects to its own Service, and is chosen as the endpoint.',
-      rule: 'Such a packet goes through KUBE-MARK-MASQ before DNAT. Otherwise the pod would answer itself directly.',
+      rule: 'An endpoint never gets a packet from its own address: it would reply without the node, and the connection would not open.',
       source: `${source} (hairpin)`,
     },
     () => {
@@ -203,7 +205,7 @@ describe('the chain of an endpoint', () => {
     'the chain of an endpoint changes only packets of its protocol',
     {
       scenario: 'Packets of several protocols enter the chain of an endpoint.',
-      rule: 'The DNAT rule matches the protocol of the Service port: the kernel accepts a new port only together with a protocol.',
+      rule: 'Packets with the protocol of the Service port get a new destination, and all others keep theirs.',
       source,
     },
     () => {
@@ -287,7 +289,7 @@ describe('masquerading', () => {
     'unmarked packets reach the rules of other programs',
     {
       scenario: 'Behind the jump to KUBE-POSTROUTING, another program has a masquerading rule of its own.',
-      rule: 'KUBE-POSTROUTING returns to its caller for packets without the mark. ACCEPT would end the whole table for them.',
+      rule: 'A packet without the bit stays as it is, and the rules of other programs still see it.',
       source,
     },
     () => {

@@ -118,10 +118,10 @@ describe('capturing traffic from outside', () => {
 
 describe('external traffic with the policy Cluster', () => {
   labTest(
-    'traffic from outside is masqueraded, then goes to any endpoint',
+    'a client outside gets the replies of an endpoint on any node',
     {
       scenario: 'The connection of a client outside enters the chain KUBE-EXT. The chosen endpoint is on another node.',
-      rule: 'The packet goes through KUBE-MARK-MASQ, and then to KUBE-SVC. So the endpoint replies through this node.',
+      rule: 'KUBE-SVC chooses the endpoint, and its replies come back through this node.',
       source,
     },
     () => {
@@ -162,19 +162,17 @@ describe('source ranges', () => {
     {
       scenario:
         'There are two source ranges. Clients in the first, in the second and in none of them connect to the load balancer address.',
-      rule: 'KUBE-FW lets clients in the ranges go on. In table filter, packets that still go to the load balancer address are dropped.',
+      rule: 'Only clients in the source ranges may use the addresses of the load balancer.',
       source,
     },
     () => {
       for (const service of [servicePort(), DNS]) {
         const node = guarded(RANGES, service)
         for (const destination of loadBalancerIPs) {
-          noteRule('KUBE-FW sends the packets of clients in any of the ranges on to KUBE-EXT.')
+          noteRule('A client in any of the ranges reaches KUBE-EXT, at each address of the load balancer.')
           for (const source of [OUTSIDER, '192.0.2.127'])
             node.expectEnd(packetFor(service, { source, destination }), ARRIVES)
-          noteRule(
-            'All other packets keep their destination. KUBE-PROXY-FIREWALL in table filter drops them, for each address.',
-          )
+          noteRule('The packets of a client in none of the ranges are dropped, at each address of the load balancer.')
           for (const source of ['192.0.2.128', CLIENT_POD])
             node.expectEnd(packetFor(service, { source, destination }), 'dropped')
         }
@@ -186,7 +184,7 @@ describe('source ranges', () => {
     'source ranges apply only to load balancer addresses',
     {
       scenario: 'A client outside of all ranges uses the node port, an external IP, another port, or another protocol.',
-      rule: "Drop only packets to a load balancer address, with the Service's port and protocol.",
+      rule: "The ranges apply only to a load balancer address, with the Service's port and protocol.",
       source,
     },
     () => {

@@ -34,7 +34,7 @@ const second = SEP['10.244.2.7']!
 
 describe('remembering a client', () => {
   labTest(
-    "the match writes the client into the endpoint's list",
+    'the match writes the client into the list',
     {
       scenario: 'A client is sent to an endpoint for the first time. The DNAT rule of the endpoint contains the match.',
       rule: "The match matches every packet. Afterwards the client's address is in the list that the caller names.",
@@ -58,7 +58,7 @@ describe('sending a known client back', () => {
   const nodeOf = (input: string, service = sticky, chain = SVC, endpoints = THREE) => {
     const ends = endpoints.map((each) => leadsTo(endpointChain(service, each), each.ip))
     return nodeWith(`${describeService(service)}. ${input}`, () =>
-      frame(entering(chain), affinityRules(service, chain, endpoints), ...ends),
+      frame(entering(chain), { nat: { [chain]: [] } }, affinityRules(service, chain, endpoints), ...ends),
     )
   }
   /** The client was last seen in this list so many seconds ago. */
@@ -68,26 +68,26 @@ describe('sending a known client back', () => {
   })
 
   labTest(
-    'a client goes to the endpoint that has it in its list',
+    'a client comes back to its endpoint',
     {
       scenario: 'A Service has three endpoints. A minute ago, the client was sent to one of them.',
-      rule: 'Each endpoint has its own list, with the name of its chain. A client in the list goes to that chain.',
+      rule: 'A client whose last connection is less than affinitySeconds ago reaches the same endpoint again.',
       source,
     },
     () => {
       for (const service of [sticky, servicePort({ ...DNS, affinitySeconds: 600 })]) {
         for (const each of THREE) {
-          const node = nodeOf(`The client is in the list of ${each.ip}`, service)
+          const node = nodeOf(`60 s ago, the client was sent to ${each.ip}`, service)
           node.expectEnd(packetFor(service), `${each.ip}:8080`, seen(endpointChain(service, each), 60))
         }
       }
       noteRule('The caller has chosen the endpoints. Each of them keeps its clients, also one that is terminating.')
       const leaving = [endpoint('10.244.2.7', { ready: false, terminating: true })]
-      const lastPod = nodeOf('The client is in the list of 10.244.2.7, which is terminating', sticky, SVC, leaving)
+      const lastPod = nodeOf('60 s ago, the client was sent to 10.244.2.7, which is terminating', sticky, SVC, leaving)
       lastPod.expectEnd(packet(), '10.244.2.7:8080', seen(second, 60))
       noteRule('The rules apply to all packets that enter the chain, also to those that came to a node port.')
       const toNodePort = packet({ source: OUTSIDER, destination: '192.0.2.9', port: 30080 })
-      nodeOf('The client is in the list of 10.244.2.7').expectEnd(
+      nodeOf('60 s ago, the client was sent to 10.244.2.7').expectEnd(
         toNodePort,
         '10.244.2.7:8080',
         seen(second, 60, OUTSIDER),
@@ -96,30 +96,31 @@ describe('sending a known client back', () => {
   )
 
   labTest(
-    'a client that is in no list is a new client',
+    'a new client gets past the rules',
     {
-      scenario: 'Another client is in a list, or nobody is. In this test, the chain has only your rules.',
+      scenario: 'Only another client has connected before, or nobody has. In this test, the chain has only your rules.',
       rule: 'No affinity rule applies to a new client, so that later rules can choose an endpoint at random.',
       source,
     },
     () => {
-      nodeOf('10.244.1.100 is in a list').expectEnd(packet(), UNCHANGED, seen(second, 60, '10.244.1.100'))
-      nodeOf('All lists are empty').expectEnd(packet(), UNCHANGED)
+      nodeOf('60 s ago, 10.244.1.100 was sent to 10.244.2.7').expectEnd(
+        packet(),
+        UNCHANGED,
+        seen(second, 60, '10.244.1.100'),
+      )
+      nodeOf('Nobody has connected yet').expectEnd(packet(), UNCHANGED)
     },
   )
 
   labTest(
     'the rules are in the chain that the caller names',
     {
-      scenario:
-        'A Service with externalTrafficPolicy: Local and session affinity. Its local endpoints have the chain KUBE-SVL.',
-      rule: 'affinityRules gets the name of the chain as an argument. It is KUBE-SVC for all endpoints, and KUBE-SVL for the local ones.',
+      scenario: 'The caller passes the chain KUBE-SVL-… in the place of KUBE-SVC-…. A known client enters it.',
+      rule: 'A known client reaches its endpoint from whichever chain the caller names.',
       source,
     },
     () => {
-      const chains = Object.keys(affinityRules(sticky, SVL, TWO).nat ?? {})
-      expect(chains, 'chains with affinity rules').toContain(SVL)
-      nodeOf('The client is in the list of 10.244.2.7', sticky, SVL).expectEnd(
+      nodeOf('60 s ago, the client was sent to 10.244.2.7', sticky, SVL).expectEnd(
         packet(),
         '10.244.2.7:8080',
         seen(second, 60),
@@ -149,15 +150,15 @@ describe('sending a known client back', () => {
   )
 
   labTest(
-    'the affinity rules write nothing into the lists',
+    'a new client belongs to no endpoint yet',
     {
-      scenario: 'A new client passes all affinity rules.',
-      rule: 'Only the DNAT rule of the chosen endpoint writes the client into a list.',
+      scenario: 'A new client passes all affinity rules, and no endpoint is chosen.',
+      rule: 'A client is remembered only when it is sent to an endpoint.',
       source,
     },
     () => {
       const recent: RecentClients = new Map()
-      walkPacket(nodeOf('All lists are empty').rules, packet(), { recent, nowSeconds: 5 })
+      walkPacket(nodeOf('Nobody has connected yet').rules, packet(), { recent, nowSeconds: 5 })
       expect(recent).toEqual(new Map())
     },
   )
@@ -168,7 +169,7 @@ describe('all rules of a node', () => {
     'a client comes back to the endpoint that was first chosen for it',
     {
       scenario: 'Two clients connect to a Service with affinity, and each gets another endpoint. Both connect again.',
-      rule: 'Within affinitySeconds, every connection of a client goes to the same endpoint.',
+      rule: 'A client keeps its endpoint until it has not connected for affinitySeconds. The time counts from its last connection, and not from its first.',
       source,
     },
     () => {
@@ -176,19 +177,34 @@ describe('all rules of a node', () => {
       const recent: RecentClients = new Map()
       const connect = (client: string, dice: boolean, nowSeconds: number) =>
         walkPacket(rules, packet({ source: client }), { recent, nowSeconds, choose: () => dice }).destination
-      // After the first visits, the random choice would be the other endpoint. Each visit starts the time again, and 2100 is too late.
-      const visits = [0, 300, 850, 1400].map((nowSeconds) => ({
-        nowSeconds,
-        one: connect('10.244.1.50', nowSeconds === 0, nowSeconds),
-        other: connect('10.244.1.51', nowSeconds !== 0, nowSeconds),
-      }))
-      expect(visits).toEqual(
-        [0, 300, 850, 1400].map((nowSeconds) => ({ nowSeconds, one: '10.244.1.5', other: '10.244.2.7' })),
-      )
+      const clients = [
+        { client: '10.244.1.50', dice: true },
+        { client: '10.244.1.51', dice: false },
+      ].map((each) => ({ ...each, firstEndpoint: connect(each.client, each.dice, 0) }))
+      noteInput('Two new clients connect, and chance decides differently for them')
+      expect(clients.map(({ firstEndpoint }) => firstEndpoint).sort()).toEqual(TWO.map(({ ip }) => ip))
+      let lastSeconds = 0
+      for (const nowSeconds of [300, 850, 1400]) {
+        for (const { client, dice, firstEndpoint } of clients) {
+          noteInput(
+            `affinitySeconds 600. ${client} was sent to ${firstEndpoint} at 0 s, and last connected at ${lastSeconds} s. ` +
+              `It connects at ${nowSeconds} s, and chance would pick the other endpoint`,
+          )
+          expect(connect(client, !dice, nowSeconds)).toBe(firstEndpoint)
+        }
+        lastSeconds = nowSeconds
+      }
       noteRule('A client that was not seen in the last affinitySeconds is a new client.')
-      noteInput('The first client comes back after 700 s, and the random choice is 10.244.2.7')
-      const late = connect('10.244.1.50', false, 2100)
-      expect(late).toBe('10.244.2.7')
+      noteInput('10.244.1.50 comes back after 700 s, and chance picks the other endpoint')
+      expect(connect('10.244.1.50', false, 2100)).toBe(clients[1]!.firstEndpoint)
+
+      noteRule('A pod can reach itself through its Service, also as a known client.')
+      const alone = nodeWith('The only endpoint is 10.244.1.5, and it has connected to its Service before', () =>
+        buildRules([sticky], { [sticky.name]: [endpoint('10.244.1.5')] }, config),
+      )
+      const toItself = packet({ source: '10.244.1.5' })
+      walkPacket(alone.rules, toItself, { recent, nowSeconds: 3000, choose: () => true })
+      alone.expectEnd(toItself, '10.244.1.5:8080, masqueraded', { recent, nowSeconds: 3060 })
     },
   )
 

@@ -116,7 +116,7 @@ describe('choosing endpoints', () => {
     'a node without a ready endpoint uses its terminating one',
     {
       scenario: 'The only endpoint on this node is terminating and still serves. Another node has a ready endpoint.',
-      rule: 'Traffic that must stay on this node goes to the terminating endpoint. All other traffic goes to the ready one.',
+      rule: 'Traffic is not lost while an endpoint within its reach still serves. Traffic that can reach a ready endpoint avoids the terminating one.',
       source: 'KEP-1669',
     },
     () => {
@@ -189,7 +189,7 @@ describe('external traffic with the policy Local', () => {
     'traffic from outside goes to an endpoint of this node, which sees the client',
     {
       scenario: 'A client outside connects to the node port, or to an external IP.',
-      rule: 'Traffic from outside goes to KUBE-SVL. It is not masqueraded: the reply comes back through this node anyway.',
+      rule: "A client outside reaches an endpoint on this node, which sees the client's address.",
       source,
     },
     () => {
@@ -203,7 +203,7 @@ describe('external traffic with the policy Local', () => {
     'the external policy does not apply to pods',
     {
       scenario: 'A pod connects to the node port.',
-      rule: 'Traffic from a pod (config.clusterCidr) goes to KUBE-SVC, and is not masqueraded.',
+      rule: "A pod (config.clusterCidr) reaches any endpoint, which sees the pod's address.",
       source,
     },
     () => {
@@ -217,7 +217,7 @@ describe('external traffic with the policy Local', () => {
     'the external policy does not apply to the node itself',
     {
       scenario: 'A process on the node connects to the node port.',
-      rule: 'Traffic from any address of the node goes to KUBE-SVC, and is masqueraded: other nodes may not reach its source.',
+      rule: 'The node reaches any endpoint and gets its replies, even if other nodes cannot reach its source address.',
       source,
     },
     () => nodeOf().expectEnd(fromNode, `${ANY}, masqueraded`, ofNode),

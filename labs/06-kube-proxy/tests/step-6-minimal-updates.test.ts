@@ -59,13 +59,13 @@ describe('from nothing', () => {
     },
     () => {
       const wanted = rules({ [A]: ['-p tcp -j DNAT --to-destination 10.244.1.5:8080'] })
+      noteInput({ wanted })
       const text = changesBetween(NO_RULES, wanted)
       expect(text.slice(-7), 'the end of the text').toBe('COMMIT\n')
       noteRule('Each table with a change has its own part. A new chain is a change, even if it has no rules.')
       expectSameItems(text.match(/^\*\S*/gm) ?? [], ['*nat', '*filter'], 'the parts of the text')
-      noteRule(
-        'iptables-restore accepts the text, and afterwards the wanted rules are there. A chain must exist before the first line that jumps to it.',
-      )
+      noteRule('iptables-restore accepts the text, and afterwards the wanted rules are there.')
+      noteInput({ wanted })
       expect(restoreChecked(NO_RULES, text)).toMatchObject(wanted)
     },
   )
@@ -74,7 +74,7 @@ describe('from nothing', () => {
     'chains without rules are created, too',
     {
       scenario: 'KUBE-NODEPORTS has no rules, but another chain jumps to it.',
-      rule: 'Each wanted chain is created, also an empty one, before the first line that jumps to it.',
+      rule: 'iptables-restore accepts the text, in whatever order the chains come. Afterwards, each wanted chain exists.',
       source: 'iptables-restore(8)',
     },
     () => {
@@ -101,6 +101,7 @@ describe('when nothing changed', () => {
     },
     () => {
       const same = rules({ [A]: ['-j KUBE-MARK-MASQ'] })
+      noteInput({ 'present and wanted': same })
       expect(changesBetween(same, structuredClone(same))).toBe('')
     },
   )
@@ -157,6 +158,7 @@ describe('when one Service changed', () => {
     () => {
       const one = rules({ [A]: ['-j RETURN', '-j KUBE-MARK-MASQ'] })
       const other = rules({ [A]: ['-j KUBE-MARK-MASQ', '-j RETURN'] })
+      noteInput({ present: one.nat[A], wanted: other.nat[A] })
       expect(update(one, other).after.nat[A]).toEqual(other.nat[A])
     },
   )
@@ -164,11 +166,11 @@ describe('when one Service changed', () => {
 
 describe('when a Service is gone', () => {
   labTest(
-    'the chains of a deleted Service are deleted, after the last jump to them',
+    'the chains of a deleted Service are deleted',
     {
       scenario:
         'A Service is deleted. A rule in KUBE-SERVICES jumps to its chain, and a rule there jumps to the chain of its endpoint.',
-      rule: 'Stale chains are deleted. The kernel deletes a chain only if it has no rules, and no rule jumps to it.',
+      rule: 'iptables-restore accepts the text, in whatever order the chains come. Afterwards, the chains of the Service are gone.',
       source: 'iptables(8), -X',
     },
     () => {
@@ -180,6 +182,7 @@ describe('when a Service is gone', () => {
       const wanted = rules({ [B]: ['-j KUBE-MARK-MASQ'] })
       for (const order of [stale, stale.toReversed()]) {
         const before = rules({ ...Object.fromEntries(order), [B]: ['-j KUBE-MARK-MASQ'] })
+        noteInput({ 'present, and not wanted': Object.fromEntries(order) })
         expect(ownChains(update(before, wanted).after)).toEqual(ownChains(wanted))
       }
 
@@ -198,6 +201,7 @@ describe('when a Service is gone', () => {
       }
       noteRule('A wanted chain stays, even if it has no rules.')
       const withEmpty = rules({ [A]: [] })
+      noteInput(`${A} is present and wanted, and has no rules`)
       expect(changesBetween(withEmpty, structuredClone(withEmpty))).toBe('')
     },
   )
@@ -209,12 +213,13 @@ describe('rules of other programs', () => {
     {
       scenario:
         'Other programs have a rule in PREROUTING and chains of their own. The name of one chain begins with KUBE-.',
-      rule: "Never empty the kernel's own chains, and delete only chains that isServiceChain knows.",
+      rule: "The rules and chains of other programs stay. No line that begins with a colon names one of the kernel's own chains.",
       source: 'iptables-restore(8), --noflush',
     },
     () => {
       const others = { PREROUTING: ['-j NODE-KUBELET'], 'NODE-KUBELET': ['-j RETURN'], 'KUBE-KUBELET-CANARY': [] }
       const before: Rules = { nat: others, filter: { FORWARD: ['-j OTHERS'], OTHERS: [] } }
+      noteInput({ present: before })
       const { text, after } = update(before, rules({ [A]: ['-j KUBE-MARK-MASQ'] }))
       expect(after.nat).toMatchObject({ 'NODE-KUBELET': ['-j RETURN'], 'KUBE-KUBELET-CANARY': [] })
       expect([...(after.nat.PREROUTING ?? [])].sort()).toEqual(['-j KUBE-SERVICES', '-j NODE-KUBELET'])
@@ -231,12 +236,13 @@ describe('rules of other programs', () => {
     {
       scenario:
         "kube-proxy starts again. Some or all of its jumps are in the kernel's chains, beside rules of another program.",
-      rule: "Add each wanted rule to one of the kernel's own chains only if it is missing there. All other rules stay.",
+      rule: 'Afterwards, a chain of the kernel has each wanted rule once, and all rules that it had.',
       source: 'pkg/proxy/iptables/proxier.go (EnsureRule)',
     },
     () => {
       const wanted = rules({ [A]: ['-j KUBE-MARK-MASQ'] })
       const before: Rules = { ...wanted, nat: { ...wanted.nat, PREROUTING: ['-j NODE-KUBELET', '-j KUBE-SERVICES'] } }
+      noteInput({ chain: 'PREROUTING', present: before.nat.PREROUTING, wanted: wanted.nat.PREROUTING })
       expect(changesBetween(before, wanted)).toBe('')
       const jumps = ['-j KUBE-SERVICES', '-j KUBE-FORWARD', '-j KUBE-FIREWALL']
       const chains = { 'KUBE-SERVICES': [], 'KUBE-FORWARD': [], 'KUBE-FIREWALL': [] }

@@ -5,6 +5,7 @@ import { staleFlows } from '#proxy/stale-flows.ts'
 import { deepFreeze } from '#testing/deep-freeze.ts'
 import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
 import { CLIENT_POD, config, endpoint, NODE, servicePort } from './fixtures.ts'
+import { describeService } from './packets.ts'
 
 const source = 'pkg/proxy/conntrack/cleanup.go (CleanStaleEntries)'
 const HERE = '10.244.1.5'
@@ -27,7 +28,12 @@ const flow = (different: Partial<Flow> = {}): Flow =>
 function expectStale(isStale: boolean, flows: readonly Flow[], endpoints = [endpoint(HERE)], services = [dns]): void {
   const others = { 'default/other': [endpoint(GONE)] }
   for (const each of flows) {
-    noteInput(`${each.protocol} to ${each.destination}:${each.port}, and ${each.replySource} replies`)
+    const ports = services.map(describeService).join('; ') || 'No Service'
+    const addresses = endpoints.map(({ ip }) => ip).join(', ') || 'none'
+    noteInput(
+      `${ports}. Endpoints: ${addresses}. ` +
+        `Flow: ${each.protocol} to ${each.destination}:${each.port}, and ${each.replySource} replies`,
+    )
     const stale = staleFlows(
       deepFreeze([each]),
       deepFreeze(services),
@@ -44,7 +50,7 @@ describe('a UDP flow to a Service', () => {
     {
       scenario:
         'One client was sent to 10.244.1.5, and another one to 10.244.1.6. Now 10.244.1.6 belongs to another Service.',
-      rule: 'A flow is stale if none of the endpoints of its own Service port replies. The other client keeps its endpoint.',
+      rule: 'No client stays with an address that does not answer for its Service port. Other clients keep their endpoints.',
       source,
     },
     () => {
@@ -105,7 +111,7 @@ describe('a UDP flow to a Service', () => {
     {
       scenario:
         'A client was faster than kube-proxy: its packets still go to the cluster IP itself, which is the address of no machine.',
-      rule: 'The cluster IP is none of the endpoints, so the flow is stale. The next packet then meets the rules.',
+      rule: 'No client stays with an address that does not answer for its Service port.',
       source,
     },
     () => {
@@ -176,13 +182,13 @@ describe('a UDP flow to a Service', () => {
     'is stale if the Service is deleted',
     {
       scenario: 'A client sends to a cluster IP that no Service has any more. A pod still gets its packets.',
-      rule: 'The destination was replaced, and no Service explains it. So the Service was deleted.',
+      rule: 'No UDP client stays with a pod of a Service port that was deleted.',
       source: 'iptables(8): the table nat sees only packets that create a new connection',
     },
     () => {
       expectStale(true, [flow({ destination: '10.96.0.99' })])
       expectStale(true, [flow()], [], [])
-      noteRule('A TCP Service does not explain a UDP flow, even if it has the same address, port and endpoint.')
+      noteRule('The UDP port was deleted, even if a TCP port with the same address, number and endpoint is left.')
       expectStale(true, [flow()], [endpoint(HERE)], [{ ...dns, protocol: 'TCP' }])
     },
   )
@@ -214,7 +220,7 @@ describe('a flow that is not stale', () => {
     {
       scenario:
         'A pod asks a name server outside the cluster. Another client uses port 5353 of the node, which leads to a pod.',
-      rule: 'Without a new destination, no rule was involved. And a port of the node that is no node port is not ours.',
+      rule: 'A flow that no Service has ever led to a pod stays. So does one to a port of the node that is no node port.',
       source,
     },
     () => {

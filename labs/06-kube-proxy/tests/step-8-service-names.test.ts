@@ -108,7 +108,7 @@ describe('a question', () => {
     'is answered with the records of its type',
     {
       scenario: 'A client asks for the address (A) of a Service, and another one for the name of an address (PTR).',
-      rule: 'Look up the name, and return the records of the wanted type.',
+      rule: 'The client gets the records of its name that have the wanted type.',
       source: 'RFC 1034 §4.3.2',
     },
     () => {
@@ -135,11 +135,11 @@ describe('a question', () => {
   )
 
   labTest(
-    'for a missing type gets an empty answer',
+    'for a missing type does not make the client give up',
     {
       scenario:
         'A client asks for the IPv6 address (AAAA) of the Service. Another one asks for the name of its namespace.',
-      rule: 'The name exists, so the answer is `found` without records. After "no such name", clients give up.',
+      rule: 'A client must not give up a name that this server knows, and gets no records of another type.',
       source: 'RFC 2308 §2.2',
     },
     () => {

@@ -49,10 +49,9 @@ describe('a headless Service', () => {
       expectSameItems(lines(headlessRecords(headless, members, 'k8s.test'), 'A'), expected('db.shop.svc.k8s.test'))
       noteRule('Pods that are not ready are in notReadyAddresses. They get no records.')
       noteInput('10.244.2.4 and 10.244.2.5 are in notReadyAddresses')
-      expectSameItems(
-        lines(headlessRecords(headless, starting, DOMAIN)),
-        lines(headlessRecords(headless, members, DOMAIN)),
-      )
+      const records = headlessRecords(headless, starting, DOMAIN)
+      expectSameItems(lines(records, 'A'), expected(NAME))
+      expect(lines(records, 'PTR'), 'PTR records').toHaveLength(2)
     },
   )
 
@@ -98,7 +97,7 @@ describe('a headless Service', () => {
     'has the ports of all subsets',
     {
       scenario: 'During an update, the old pod listens at 5432 and the new one at 5433. So they are in two subsets.',
-      rule: 'A subset is a group of pods with the same ports. Each ready pod has the ports of its subset.',
+      rule: 'Whichever record a client picks, it reaches a ready pod at the port where this pod listens.',
       source: 'staging/src/k8s.io/api/core/v1/types.go (EndpointSubset)',
     },
     () => {
@@ -107,12 +106,13 @@ describe('a headless Service', () => {
         { addresses: [first], ports: [{ name: 'sql', port: 5432 }] },
         { addresses: [{ ip: '10.244.2.3', hostname: 'db-1' }], ports: [{ name: 'sql', port: 5433 }] },
       )
+      noteInput(groups)
       expectSameItems(lines(portRecords(headless, groups, DOMAIN)), [
         `_sql._tcp.${NAME} SRV 5432 db-0.${NAME}`,
         `_sql._tcp.${NAME} SRV 5433 db-1.${NAME}`,
       ])
 
-      noteRule('A pod gets an SRV record for each named port of each of its subsets, with the protocol of this port.')
+      noteRule('A client can find each named port of each ready pod, under the protocol of this port.')
       const many = subsets(
         {
           addresses: [first],
@@ -162,7 +162,7 @@ describe('a named port', () => {
     {
       scenario:
         'A Service has the ports http (80), dns (53 over UDP) and calls (5060 over SCTP). Its pods listen at other ports.',
-      rule: "One SRV record for each named port: the Service's port and name. Clients do not see what pods use.",
+      rule: 'Clients of a Service with a cluster IP use that address, and learn nothing about the pods.',
       source,
     },
     () => {
@@ -176,6 +176,7 @@ describe('a named port', () => {
         `_dns._udp.${name} SRV 53 ${name}`,
         `_calls._sctp.${name} SRV 5060 ${name}`,
       ]
+      noteInput({ clusterIP: '10.96.0.7', ports })
       expectSameItems(lines(portRecords(service({ clusterIP: '10.96.0.7', ports }), members, DOMAIN)), expected(NAME))
       noteInput({ type: 'NodePort', domain: 'k8s.test', endpoints: 'none' })
       const open = service({ type: 'NodePort', clusterIP: '10.96.0.7', ports })
@@ -195,7 +196,7 @@ describe('a named port', () => {
     'of a headless Service leads to each ready pod',
     {
       scenario: 'The headless Service has the port 80, but its two ready pods listen at 5432.',
-      rule: "Each record has the pod's own name, and the port at which the pod listens: without a cluster IP, no rule replaces the port.",
+      rule: 'A client can choose each single ready pod, and reaches it at the port where it listens.',
       source,
     },
     () => {
@@ -203,6 +204,7 @@ describe('a named port', () => {
         `_sql._tcp.${name} SRV 5432 db-0.${name}`,
         `_sql._tcp.${name} SRV 5432 10-244-2-3.${name}`,
       ]
+      noteInput(members)
       expectSameItems(lines(portRecords(headless, members, DOMAIN)), expected(NAME))
       noteInput({ domain: 'k8s.test' })
       expectSameItems(lines(portRecords(headless, members, 'k8s.test')), expected('db.shop.svc.k8s.test'))

@@ -18,7 +18,7 @@ import { type DnsRecord, reverseName, serviceName } from '#proxy/given/dns/recor
  *
  * Ready pods are the `addresses` of the subsets of `endpoints`. One that is in several subsets gets its records only once.
  *
- * @lab 6.9 Write the records of a headless Service
+ * @written 6.9 Write the records of a headless Service
  */
 export function headlessRecords(service: Service, endpoints: Endpoints | undefined, domain: string): DnsRecord[] {
   if (service.spec?.clusterIP !== 'None') return []
@@ -36,12 +36,16 @@ export function headlessRecords(service: Service, endpoints: Endpoints | undefin
 }
 
 /**
- * SRV records, which tell the host and the number of a named port. The port `http` of the Service `web` has the name
- * "_http._tcp.web.shop.svc.cluster.local". A port without `protocol` uses TCP.
+ * The SRV records of the named ports. Those of the port `http` of the Service `web` have the name
+ * "_http._tcp.web.shop.svc.cluster.local". A port without `protocol` uses TCP. An ExternalName has no such records.
  *
- * Clients of a cluster IP connect to the Service's name and port. Clients of a headless Service connect to a ready pod: to its own
- * name, and the port at which it listens. Each subset of `endpoints` has the ports of its pods. An ExternalName has no ports
- * here.
+ * A client picks any record, looks up the addresses of its `target`, and connects to any of them at its `port`.
+ *
+ * - Whatever it picks, it reaches a ready pod, at the port where this pod listens.
+ * - If the Service has a cluster IP, the client uses it, and learns nothing about the pods.
+ * - If the Service is headless, the client can choose each single ready pod that has the port.
+ *
+ * Mind that the Service may say `port: 80`, while its old pods listen at 5432 and its new ones at 5433.
  *
  * @lab 6.9 Write the records of named ports
  */
@@ -50,6 +54,7 @@ export function portRecords(service: Service, endpoints: Endpoints | undefined, 
   if (type === 'ExternalName') return []
   const name = serviceName(service, domain)
   if (clusterIP !== 'None') return ports.flatMap((port) => portRecord(port, name, name))
+  // Without a cluster IP, no rule replaces the port. So a record names one pod, and the port of that pod's subset.
   return (endpoints?.subsets ?? []).flatMap(({ addresses = [], ports = [] }) =>
     addresses.flatMap(({ ip, hostname }) =>
       ports.flatMap((port) => portRecord(port, name, ownName(ip, hostname, name))),
@@ -57,7 +62,7 @@ export function portRecords(service: Service, endpoints: Endpoints | undefined, 
   )
 }
 
-/** @solution-only */
+/** The name of one pod, below the name of its Service. */
 function ownName(ip: string, hostname: string | undefined, service: string): string {
   return `${hostname ?? ip.replaceAll('.', '-')}.${service}`
 }

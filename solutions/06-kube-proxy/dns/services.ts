@@ -3,7 +3,7 @@
  *
  * Guarantee: an answer depends only on the Services and endpoints of now. There is nothing to store and nothing to update.
  *
- * Source: kubernetes/dns `docs/specification.md`; RFC 2308 (no data is not "no such name").
+ * Source: kubernetes/dns `docs/specification.md`; RFC 2308.
  */
 import type { Service } from '#kit/api/objects.ts'
 import {
@@ -20,7 +20,7 @@ import {
  * "web.shop.svc.cluster.local" (A), and for the name of its address (PTR, from `reverseName`). An ExternalName has no address,
  * and leads to its other name, `spec.externalName` (CNAME). Any other Service without a cluster IP has no records.
  *
- * @lab 6.8 Write the records of a Service
+ * @written 6.8 Write the records of a Service
  */
 export function recordsOf(service: Service, domain: string): DnsRecord[] {
   const name = serviceName(service, domain)
@@ -34,17 +34,23 @@ export function recordsOf(service: Service, domain: string): DnsRecord[] {
 }
 
 /**
- * Answers one question. The names in `records` are in small letters and have no dot at the end; the client's name may have both.
+ * Answers one question. `records` has all names that this server knows, in small letters and without a dot at the end.
+ * The client's name may have both.
  *
- * - `found`: the name exists. The answer has its records of the wanted type, and perhaps there are none. A CNAME answers
- *   questions of every type.
- * - `no such name`: the name would be one of this cluster. It is `domain`, or ends with a dot and `domain`.
- * - `elsewhere`: another name server must know it.
+ * | result | what follows |
+ * |---|---|
+ * | `found` | the client gets your records: all of the wanted type, and no others. A CNAME fits every type |
+ * | `no such name` | the client gives up this name, and any name below it, for all types |
+ * | `elsewhere` | a name server outside is asked. It knows all other names, but not `domain` and the names below it |
+ *
+ * Most clients ask for the IPv4 address (A) and the IPv6 address (AAAA) at once. They must reach a Service that has
+ * only one of both.
  *
  * @lab 6.8 Answer a question
  */
 export function answer(question: Question, records: DnsRecords, domain: string): ZoneAnswer {
   const name = question.name.toLowerCase().replace(/\.$/, '')
+  // A name without a record of the wanted type still exists: the answer is an empty list.
   const known = records.get(name)
   if (known) {
     return { result: 'found', records: known.filter(({ type }) => type === question.type || type === 'CNAME') }

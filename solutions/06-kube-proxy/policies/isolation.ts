@@ -1,8 +1,7 @@
 /**
  * Which traffic NetworkPolicies allow.
  *
- * Guarantee: a pod that no policy selects is open. The first policy that selects it closes it in one or both directions, and
- * each rule opens something again. So policies never contradict each other, and their order does not matter.
+ * Guarantee: policies never contradict each other, and their order does not matter.
  *
  * Source: kubernetes `staging/src/k8s.io/api/networking/v1/types.go` (NetworkPolicySpec, NetworkPolicyPeer).
  */
@@ -49,17 +48,16 @@ export function peerAddresses(
 }
 
 /**
- * What `pod` may do, by all policies of its namespace whose `podSelector` matches it:
+ * What `pod` may do. A policy is about the pods of its own namespace that its `podSelector` matches, and only about the
+ * directions in its `policyTypes`: "Ingress" (rules in `ingress`, with `from`) and "Egress" (`egress`, with `to`).
  *
- * | `policyTypes` of these policies | then |
- * |---|---|
- * | none has "Ingress" | `ingress` is undefined: everybody may connect to the pod |
- * | one or more have "Ingress" | `ingress` has one entry for each rule in their `ingress` lists, and nothing else is allowed |
- * | the same for "Egress" | `egress` has one entry for each rule in their `egress` lists |
+ * - A direction that no policy is about is open. In any other, a connection needs a rule that allows it.
+ * - A rule allows each of its peers at each of its ports. A rule that lists no peers allows all addresses.
+ * - What one rule allows, no other rule or policy takes away. Nor do two rules together allow more than each does.
+ * - A named port is a port of the pod that is connected to. If that is another pod, any of `pods` counts.
+ *   `portRanges(rule.ports, somePods)` gives the `ports` of a rule, and looks up names in `somePods`.
  *
- * For each rule:
- * - `peers`: the addresses of all entries in `from` (or `to`). If the list is missing or empty, `ANYWHERE`.
- * - `ports`: `portRanges(rule.ports, [pod])`. For `egress`, the traffic goes to others: `portRanges(rule.ports, pods)`.
+ * Two cases must not open anything by accident: a policy without rules, and a rule whose peers match no pod today.
  *
  * @lab 6.10 Find out what a pod may do
  */
@@ -72,6 +70,7 @@ export function isolationOf(
   const selecting = policies.flatMap(({ metadata, spec }) =>
     spec && metadata?.namespace === pod.namespace && matchesLabelSelector(spec.podSelector, pod.labels) ? [spec] : [],
   )
+  // What counts is whether the rule lists peers, and not whether they have addresses.
   const addresses = (peers: readonly Peer[] = []) =>
     peers.length === 0 ? [ANYWHERE] : peers.flatMap((peer) => peerAddresses(peer, pod.namespace, pods, namespaces))
 
@@ -79,6 +78,7 @@ export function isolationOf(
   const egress = selecting.filter(({ policyTypes }) => policyTypes?.includes('Egress'))
   const inbound = ingress.flatMap((spec) => spec.ingress ?? [])
   const outbound = egress.flatMap((spec) => spec.egress ?? [])
+  // Policies close a direction, and rules open it again. So a policy without rules gives an empty list.
   return {
     ...(ingress.length > 0 && {
       ingress: inbound.map(({ from, ports }) => ({ peers: addresses(from), ports: portRanges(ports, [pod]) })),

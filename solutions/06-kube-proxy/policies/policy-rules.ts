@@ -1,34 +1,25 @@
 /**
- * NetworkPolicies as rules in the node's network stack.
+ * NetworkPolicies as rules in the node's network stack. All traffic of a pod passes its node, and there the chain
+ * `KUBE-FORWARD`.
  *
- * All traffic of a pod passes its node, and there the chain `KUBE-FORWARD`. Each isolated pod has a chain for each direction.
- * Allowed packets return from it, and its last rule rejects all others.
- *
- * Source: kube-router `pkg/controllers/netpol/pod.go` works in the same way, with marks.
+ * Source: kube-router `pkg/controllers/netpol/pod.go`.
  */
 import type { AllowedTraffic, Isolation, PodInfo, PortRange } from '#kit/contracts/network-policy.ts'
 import { mergeRules, type Rules } from '#kit/contracts/proxy-rules.ts'
 import { policyChain } from '#proxy/given/chain-names.ts'
 
 /**
- * The rules of one pod, in the table `filter`. A direction that is open (undefined) has no rules.
+ * The rules of one pod, in the table `filter`. You may add rules to `KUBE-FORWARD`, and use the chains
+ * `policyChain('IN', pod)` and `policyChain('OUT', pod)`. A pod that is open in both directions has no rules.
  *
- * | packet | what must happen |
- * |---|---|
- * | to the pod, if `ingress` is closed | it leaves `KUBE-FORWARD` for the chain `policyChain('IN', pod)` |
- * | from the pod, if `egress` is closed | the same, with `policyChain('OUT', pod)` |
- * | from the pod to itself | neither: nobody can forbid that |
+ * - In a closed direction, a connection is rejected (`REJECT`), unless one entry has both its peer and its port.
+ * - Policies are about connections: all later packets of an allowed connection pass, in both directions, and so do
+ *   errors about it. A packet that belongs to no connection is judged like a first one.
+ * - A pod can always reach itself.
+ * - The caller puts the rules of all pods on this node into `KUBE-FORWARD`, in any order, and more rules after them.
+ *   Each of these must be able to refuse a packet that you allow.
  *
- * In these chains:
- *
- * | packet | what must happen |
- * |---|---|
- * | of a connection that exists (`-m conntrack --ctstate RELATED,ESTABLISHED`) | it returns |
- * | from an address in an entry's `peers` (for `OUT`: to one), to one of its `ports` | it returns |
- * | any other | `-j REJECT` |
- *
- * Return, and do not `ACCEPT`: the other pod may be on this node, too, and its policies come next. The destination was
- * replaced before, so a packet for a Service has the address and the port of a pod here. `--dport 8000:8080` matches a range.
+ * The destination was replaced before, so a packet for a Service has the address and the port of a pod here.
  *
  * @lab 6.11 Write the rules of an isolated pod
  */
@@ -54,6 +45,7 @@ function closedBy(
   return {
     filter: {
       'KUBE-FORWARD': [`${captured} -j ${chain}`],
+      // ACCEPT would end the table, and the other pod's rules would never see the packet. So allowed packets return.
       [chain]: [
         '-m conntrack --ctstate RELATED,ESTABLISHED -j RETURN',
         ...matches.map((match) => `${match.trimEnd()} -j RETURN`),

@@ -8,7 +8,7 @@
  */
 import { NotImplemented } from '#kit/contracts/not-implemented.ts'
 import type { Endpoints, Service } from '#kit/api/objects.ts'
-import type { DnsRecord } from '#proxy/given/dns/records.ts'
+import { type DnsRecord, reverseName, serviceName } from '#proxy/given/dns/records.ts'
 
 /**
  * The records of a headless Service (`clusterIP: None`); none for any other Service. Its name leads to the addresses of all ready
@@ -19,24 +19,34 @@ import type { DnsRecord } from '#proxy/given/dns/records.ts'
  *
  * Ready pods are the `addresses` of the subsets of `endpoints`. One that is in several subsets gets its records only once.
  *
- * @lab 6.9 Write the records of a headless Service
+ * @written 6.9 Write the records of a headless Service
  */
 export function headlessRecords(service: Service, endpoints: Endpoints | undefined, domain: string): DnsRecord[] {
-  throw new NotImplemented(
-    '6.9',
-    'headlessRecords',
-    'Write the records of a headless Service',
-    'labs/06-kube-proxy/src/dns/endpoints.ts',
-  )
+  if (service.spec?.clusterIP !== 'None') return []
+  const name = serviceName(service, domain)
+  const ready = (endpoints?.subsets ?? []).flatMap(({ addresses = [] }) => addresses)
+  const hostnames = new Map(ready.map(({ ip, hostname }) => [ip, hostname]))
+  return [...hostnames].flatMap(([ip, hostname]): DnsRecord[] => {
+    const own = ownName(ip, hostname, name)
+    return [
+      { name, type: 'A', data: ip },
+      { name: own, type: 'A', data: ip },
+      { name: reverseName(ip), type: 'PTR', data: own },
+    ]
+  })
 }
 
 /**
- * SRV records, which tell the host and the number of a named port. The port `http` of the Service `web` has the name
- * "_http._tcp.web.shop.svc.cluster.local". A port without `protocol` uses TCP.
+ * The SRV records of the named ports. Those of the port `http` of the Service `web` have the name
+ * "_http._tcp.web.shop.svc.cluster.local". A port without `protocol` uses TCP. An ExternalName has no such records.
  *
- * Clients of a cluster IP connect to the Service's name and port. Clients of a headless Service connect to a ready pod: to its own
- * name, and the port at which it listens. Each subset of `endpoints` has the ports of its pods. An ExternalName has no ports
- * here.
+ * A client picks any record, looks up the addresses of its `target`, and connects to any of them at its `port`.
+ *
+ * - Whatever it picks, it reaches a ready pod, at the port where this pod listens.
+ * - If the Service has a cluster IP, the client uses it, and learns nothing about the pods.
+ * - If the Service is headless, the client can choose each single ready pod that has the port.
+ *
+ * Mind that the Service may say `port: 80`, while its old pods listen at 5432 and its new ones at 5433.
  *
  * @lab 6.9 Write the records of named ports
  */
@@ -47,4 +57,9 @@ export function portRecords(service: Service, endpoints: Endpoints | undefined, 
     'Write the records of named ports',
     'labs/06-kube-proxy/src/dns/endpoints.ts',
   )
+}
+
+/** The name of one pod, below the name of its Service. */
+function ownName(ip: string, hostname: string | undefined, service: string): string {
+  return `${hostname ?? ip.replaceAll('.', '-')}.${service}`
 }

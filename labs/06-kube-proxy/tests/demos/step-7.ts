@@ -1,23 +1,32 @@
-import type { Flow } from '#kit/contracts/proxy.ts'
+import type { Flow, ServicePortInfo } from '#kit/contracts/proxy.ts'
+import { buildRules } from '#proxy/given/rules.ts'
 import { staleFlows } from '#proxy/stale-flows.ts'
 import type { Demo } from '#testing/demo.ts'
-import { CLIENT_POD, config, DNS, endpoint } from '../fixtures.ts'
+import { walkPacket } from '#testing/simulators/packet-walk.ts'
+import { CLIENT_POD, config, DNS, endpoint, packetFor } from '../fixtures.ts'
 
 const query = { protocol: 'UDP', source: CLIENT_POD, sourcePort: 40_000, destination: DNS.clusterIP, port: 53 } as const
-const flows: Flow[] = [
-  { ...query, replySource: '10.244.1.5' },
-  { ...query, replySource: '10.244.1.6' },
-  { ...query, replySource: '10.244.1.6', protocol: 'TCP' },
-  { ...query, replySource: '192.0.2.53', destination: '192.0.2.53' },
+const STAGES: readonly { story: string; services: ServicePortInfo[]; pod: string }[] = [
+  { story: 'The name server is the pod 10.244.1.5.', services: [DNS], pod: '10.244.1.5' },
+  { story: 'The pod 10.244.1.6 replaces it.', services: [DNS], pod: '10.244.1.6' },
+  { story: 'The Service is deleted.', services: [], pod: '10.244.1.6' },
 ]
 
 export const demo: Demo = {
-  about: 'The name server 10.96.0.10 had two pods, and 10.244.1.6 is gone. The kernel still remembers four flows.',
+  about: 'A client keeps asking the name server 10.96.0.10 from the same port, so the kernel never forgets its flow.',
   play(tell) {
-    for (const flow of flows) {
-      const stale = staleFlows([flow], [DNS], { [DNS.name]: [endpoint('10.244.1.5')] }, config)
-      const fate = stale.length > 0 ? 'deleted' : 'stays'
-      tell(`${flow.protocol} to ${flow.destination}:${flow.port}, sent to ${flow.replySource}: ${fate}`)
+    let flow: Flow | undefined
+    for (const { story, services, pod } of STAGES) {
+      const endpoints = { [DNS.name]: [endpoint(pod)] }
+      tell(story)
+      if (flow) {
+        tell(`  The rules are new, but a packet still goes to ${flow.replySource}.`)
+        if (staleFlows([flow], services, endpoints, config).length > 0) flow = undefined
+        tell(flow ? '  Your code keeps the flow.' : '  Your code deletes the flow.')
+      }
+      const { destination } = walkPacket(buildRules(services, endpoints, config), packetFor(DNS))
+      flow ??= { ...query, replySource: destination }
+      tell(`  The next packet goes to ${flow.replySource === DNS.clusterIP ? 'no pod' : flow.replySource}.`)
     }
   },
 }

@@ -1,32 +1,24 @@
-import { headlessRecords, portRecords } from '#proxy/dns/endpoints.ts'
-import type { DnsRecord } from '#proxy/given/dns/records.ts'
+import { portRecords } from '#proxy/dns/endpoints.ts'
 import type { Demo } from '#testing/demo.ts'
 
-const ports = [{ name: 'sql', port: 5432 }]
-const service = { metadata: { namespace: 'shop', name: 'db' }, spec: { clusterIP: 'None', ports } }
-const first = { ip: '10.244.1.2', hostname: 'db-0' }
-const second = { ip: '10.244.2.9', hostname: 'db-1' }
-const STAGES = [
-  { story: 'db-1 is starting:', subset: { addresses: [first], notReadyAddresses: [second], ports } },
-  { story: 'db-1 is ready:', subset: { addresses: [first, second], ports } },
-]
-
-function describeRecord({ type, name, data }: DnsRecord): string {
-  const short = (host: string) => host.replace('.svc.cluster.local', '')
-  const value = typeof data === 'string' ? data : `${short(data.target)}, port ${data.port}`
-  return `  ${type.padEnd(5)}${short(name).padEnd(20)}${value}`
+const service = {
+  metadata: { namespace: 'shop', name: 'db' },
+  spec: { clusterIP: 'None', ports: [{ name: 'sql', port: 80 }] },
 }
+const PODS = [
+  { ip: '10.244.1.2', hostname: 'db-0', port: 5432 },
+  { ip: '10.244.2.9', hostname: 'db-1', port: 5433 },
+]
+const subsets = PODS.map(({ port, ...address }) => ({ addresses: [address], ports: [{ name: 'sql', port }] }))
 
 export const demo: Demo = {
-  about:
-    'A member of a headless Service gets its records as soon as it is ready. All names end with .svc.cluster.local.',
+  about: 'A headless Service has the port 80. During an update, db-0 listens at 5432, and db-1 at 5433.',
   play(tell) {
-    for (const { story, subset } of STAGES) {
-      const records = [headlessRecords, portRecords].flatMap((make) =>
-        make(service, { subsets: [subset] }, 'cluster.local'),
-      )
-      const lines = records.filter(({ type }) => type !== 'PTR').map(describeRecord)
-      for (const line of [story, ...lines.sort()]) tell(line)
+    tell('A client asks for _sql._tcp.db.shop.svc.cluster.local, and tries each answer:')
+    for (const { data } of portRecords(service, { subsets }, 'cluster.local')) {
+      if (typeof data === 'string') continue
+      const listens = PODS.some(({ hostname, port }) => data.target.startsWith(`${hostname}.`) && data.port === port)
+      tell(`  ${data.target}:${data.port}: ${listens ? 'connected' : 'connection refused'}`)
     }
   },
 }
