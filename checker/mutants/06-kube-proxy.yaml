@@ -656,6 +656,12 @@
   find: "  return mergeRules(\n"
   replace: "  return ((...parts: Partial<Rules>[]) => ({ filter: Object.assign({}, ...parts.reverse().map(({ filter }) => filter)) }))(\n"
 - step: "6.11"
+  name: one-chain-for-both-directions
+  mistake: Puts the rules of both directions into one chain, so the first REJECT hides the second direction.
+  file: policies/policy-rules.ts
+  find: "policyChain('OUT', pod)\n"
+  replace: "inbound\n"
+- step: "6.11"
   name: first-peer-only
   mistake: Allows only the first peer of an entry.
   file: policies/policy-rules.ts

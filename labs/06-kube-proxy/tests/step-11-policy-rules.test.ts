@@ -113,7 +113,7 @@ describe('the rules of an isolated pod', () => {
   labTest(
     'close both directions of one pod',
     {
-      scenario: 'Only web may connect to db, and db may connect to nobody.',
+      scenario: 'Only web may connect to db. db may connect to nobody, or only to port 8080.',
       rule: 'Each closed direction allows only what its own entries allow.',
       source,
     },
@@ -123,6 +123,10 @@ describe('the rules of an isolated pod', () => {
       expectThat(REJECTED, OUTSIDER, db.ip)
       expectThat(REJECTED, db.ip, web.ip)
       expectThat(REJECTED, db.ip, OUTSIDER)
+      const withEgress = nodeOf({ db: { ingress: [fromWeb], egress: [toHttp] } })
+      withEgress(ALLOWED, db.ip, OUTSIDER)
+      withEgress(ALLOWED, web.ip, db.ip, { port: 22 })
+      withEgress(REJECTED, OUTSIDER, db.ip)
     },
   )
 
