@@ -82,7 +82,6 @@ describe('capturing the cluster IP', () => {
     () => {
       for (const service of [DNS, servicePort({ protocol: 'SCTP' })]) {
         captured(service).expectEnd(packetFor(service), '10.244.1.5:8080')
-        captured(service).expectEnd(packetFor(service, { source: OUTSIDER }), '10.244.1.5:8080, masqueraded')
         captured(service).expectEnd(packetFor(service, { protocol: 'tcp' }), UNCHANGED)
       }
     },
@@ -101,6 +100,9 @@ describe('capturing the cluster IP', () => {
       node.expectEnd(packet({ source: OUTSIDER }), '10.244.1.5:8080, masqueraded')
       node.expectEnd(packet({ source: '192.168.7.4', from: 'node' }), '10.244.1.5:8080, masqueraded')
       captured(servicePort(), SVL).expectEnd(packet({ source: OUTSIDER }), '10.244.1.5:8080, masqueraded')
+      for (const service of [DNS, servicePort({ protocol: 'SCTP' })]) {
+        captured(service).expectEnd(packetFor(service, { source: OUTSIDER }), '10.244.1.5:8080, masqueraded')
+      }
       const other = captured(servicePort(), SVC, otherConfig)
       other.expectEnd(packet({ source: '172.20.1.9' }), '10.244.1.5:8080')
       other.expectEnd(packet(), '10.244.1.5:8080, masqueraded')
