@@ -5,7 +5,6 @@ import {
   type StepOutcome,
   type TestFailure,
   type TestOutcome,
-  timeLimitOf,
   titleWithoutSource,
 } from '#course/runner/outcomes/outcome.ts'
 import { reportFailure } from '#course/runner/reports/failure-report.ts'
@@ -26,7 +25,7 @@ export function describeStep(outcome: StepOutcome, ending: Ending | undefined): 
   // Code that has answered every call, and ends after that, has done what was asked.
   const end = outcome.status === 'passed' && !ending?.unanswered ? undefined : ending
   if (end?.status === 'error') return new NoSandbox(end.detail)
-  const limit = ranOutOfTime(outcome, isLate) ? 'timeout' : isOutOfMemory(shown?.failure) ? 'memory' : undefined
+  const limit = ranOutOfTime(outcome) ? 'timeout' : isOutOfMemory(shown?.failure) ? 'memory' : undefined
   const status = end?.status ?? limit ?? outcome.status
   // After its sandbox has ended, each test fails, also those of right functions.
   const told = end ? { ...outcome, tests: shown ? [shown] : [] } : outcome
@@ -44,11 +43,6 @@ export function describeStep(outcome: StepOutcome, ending: Ending | undefined): 
     detail: end?.detail ?? problem?.message ?? (shown ? `${shown.title}: ${shown.failure?.message ?? ''}` : ''),
     report: status === 'passed' ? '' : [...(end ? [end.detail, ''] : []), page()].join('\n'),
   }
-}
-
-/** On a busy machine, what comes late looks like what never comes. Tests of controllers say themselves what they waited for. */
-function isLate(failure: TestFailure | undefined): boolean {
-  return timeLimitOf(failure) !== undefined || failure?.message.startsWith('waited in vain') === true
 }
 
 /** The error of Node if a sandbox without control groups has no memory left for a buffer. */

@@ -8,7 +8,7 @@
 
 import { readFileSync, writeFileSync, writeSync } from 'node:fs'
 import { join } from 'node:path'
-import { readCatalog, type Step } from '#course/catalog.ts'
+import { readCatalog, type Step, withoutContainerTests } from '#course/catalog.ts'
 import type { Chapter } from '#course/lessons/lesson.ts'
 import { readChapters } from '#course/lessons/read-chapters.ts'
 import { judgeStep, type StepRun } from '#course/runner/outcomes/outcome.ts'
@@ -45,7 +45,9 @@ const known = readCatalog().find((each) => each.number === Number(number))
 if (!known) throw new Error(`there is no lab ${number}`)
 const folder = join(repositoryRoot, 'labs', known.name)
 const lab = withHiddenTests(known, hiddenTestsOf(folder))
-const steps = lab.steps.filter((step) => stepIds.includes(step.id)).map(withoutEngine)
+// Tests with real containers hand the code the machine's engine, and whoever has that has the machine. Without a sandbox they are left
+// out, too, so that the same code gets the same points everywhere.
+const steps = lab.steps.filter((step) => stepIds.includes(step.id)).map(withoutContainerTests)
 const bench: Bench = { lab, isolation: isolationNamed(isolation), answerWithinMs: Number(answerWithin) }
 process.env.SEED_SHARE = String(lab.number === 1 ? SEED_SHARE_OF_SIMULATIONS : SEED_SHARE)
 
@@ -191,12 +193,4 @@ function playScenes(step: Step, chapter: Chapter, titles: readonly string[]): Pr
     if (ending?.status === 'error') throw new NoSandbox(ending.detail)
     return results
   })
-}
-
-/**
- * Tests with real containers hand the component a connection to the machine's engine, and whoever has that has the machine. Without a
- * sandbox they are left out, too, so that the same code gets the same points everywhere.
- */
-function withoutEngine(step: Step): Step {
-  return { ...step, tests: step.tests.filter((test) => !test.endsWith('.docker.test.ts')) }
 }

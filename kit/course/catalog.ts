@@ -163,6 +163,15 @@ export function quickTests(step: Step): string[] {
   return step.tests.filter((test) => !/\.(docker|wire)\.test\.ts$|\/scenarios-[^/]*$/.test(test))
 }
 
+/** The tests with real containers take many seconds. No verdict waits for them, and the checker leaves them out. */
+export function containerTests(step: Step): string[] {
+  return step.tests.filter((test) => test.endsWith('.docker.test.ts'))
+}
+
+export function withoutContainerTests(step: Step): Step {
+  return { ...step, tests: step.tests.filter((test) => !containerTests(step).includes(test)) }
+}
+
 /** From the easiest component to the hardest. */
 const SHORT_PATH = [3, 4, 6, 5, 2, 1]
 

@@ -179,7 +179,7 @@ export class Machine implements SimulatedNode {
 }
 
 /** Volumes need their ConfigMaps, Secrets, tokens and claims as on a real host, but no file is written. */
-function hostWithoutDisk(size: MachineSize): Host {
+export function hostWithoutDisk(size: MachineSize): Host {
   return {
     machine: (given) => ({
       ...given,

@@ -54,7 +54,7 @@ steps:
     points: 10
     hours: 2.5
     files: [storage/object-store.ts]
-    tests: [tests/step-3-object-store.test.ts, tests/step-3-object-store.wire.test.ts]
+    tests: [tests/step-3-object-store.test.ts]
     hints:
       encodeObject:
         question: >-
@@ -410,14 +410,14 @@ steps:
   - id: "2.12"
     title: Admission control and ClusterIP allocation
     points: 10
-    hours: 2.5
+    hours: 2
     files:
       - admission/default-tolerations.ts
       - services/free-offset.ts
       - admission/namespace-lifecycle.ts
       - admission/service-account.ts
       - admission/node-taints.ts
-    tests: [tests/step-12-admission.test.ts, tests/step-12-server.wire.test.ts]
+    tests: [tests/step-12-admission.test.ts, tests/scenarios-step-12-server.test.ts]
     hints:
       withDefaultTolerations:
         question: >-

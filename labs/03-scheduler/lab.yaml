@@ -271,7 +271,7 @@ steps:
     hours: 3
     files: [scheduling-cycle.ts, fit-error.ts, announcements.ts]
     order: [findFeasibleNodes, pickNode, schedulePod]
-    tests: [tests/step-7-decide.test.ts, tests/step-7-loop.wire.test.ts]
+    tests: [tests/step-7-decide.test.ts, tests/scenarios-step-7-loop.test.ts]
     hints:
       findFeasibleNodes:
         question: >-

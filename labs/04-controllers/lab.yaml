@@ -17,7 +17,7 @@ steps:
       - InformerStore.interrupted
       - InformerStore.apply
       - InformerStore.byIndex
-    tests: [tests/step-1-informer.test.ts, tests/step-1-informer.wire.test.ts]
+    tests: [tests/step-1-informer.test.ts, tests/scenarios-step-1-informer.test.ts]
     hints:
       InformerStore.nextRequest:
         question: >-
@@ -240,7 +240,7 @@ steps:
     points: 20
     hours: 4.5
     files: [deployment/fenceposts.ts, deployment/rolling-update.ts, deployment/proportions.ts, deployment/history.ts, deployment/status.ts]
-    tests: [tests/step-5-rolling-update.test.ts, tests/step-5-deployment.wire.test.ts]
+    tests: [tests/step-5-rolling-update.test.ts, tests/scenarios-step-5-deployment.test.ts]
     hints:
       resolveFenceposts:
         plan: >-
@@ -287,7 +287,7 @@ steps:
     points: 15
     hours: 3
     files: [nodes/heartbeat.ts, nodes/taints.ts, nodes/eviction.ts]
-    tests: [tests/step-6-nodes.test.ts, tests/step-6-nodes.wire.test.ts]
+    tests: [tests/step-6-nodes.test.ts, tests/scenarios-step-6-nodes.test.ts]
     hints:
       observeHeartbeat:
         question: >-
@@ -353,7 +353,7 @@ steps:
     points: 15
     hours: 3
     files: [garbage/collect.ts, namespaces/reconcile.ts]
-    tests: [tests/step-8-garbage.test.ts, tests/step-8-garbage.wire.test.ts]
+    tests: [tests/step-8-garbage.test.ts, tests/scenarios-step-8-garbage.test.ts]
     hints:
       collect:
         question: >-
@@ -400,7 +400,7 @@ steps:
     points: 5
     hours: 1.5
     files: [cloud/load-balancer.ts]
-    tests: [tests/step-9-load-balancer.test.ts, tests/step-9-load-balancer.wire.test.ts]
+    tests: [tests/step-9-load-balancer.test.ts, tests/scenarios-step-9-load-balancer.test.ts]
     hints:
       reconcileLoadBalancer:
         question: >-
@@ -422,7 +422,7 @@ steps:
     hours: 1.5
     star: true
     files: [leader-election/election.ts]
-    tests: [tests/step-10-leader-election.test.ts, tests/step-10-leader-election.wire.test.ts]
+    tests: [tests/step-10-leader-election.test.ts, tests/scenarios-step-10-leader-election.test.ts]
     hints:
       observe:
         question: >-

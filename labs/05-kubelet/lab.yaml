@@ -251,7 +251,7 @@ steps:
     files: [termination.ts, status/settle.ts]
     tests:
       - tests/step-7-termination.test.ts
-      - tests/step-7-kubelet.wire.test.ts
+      - tests/scenarios-step-7-kubelet.test.ts
       - tests/step-7-kubelet.docker.test.ts
     hints:
       mayBeDeleted:
@@ -270,7 +270,7 @@ steps:
     points: 15
     hours: 2
     files: [container-logs.ts, remote-command.ts]
-    tests: [tests/step-8-logs-exec.test.ts, tests/step-8-server.wire.test.ts]
+    tests: [tests/step-8-logs-exec.test.ts]
     hints:
       attemptForLogs:
         question: >-
@@ -290,7 +290,7 @@ steps:
     hours: 1.5
     star: true
     files: [probes.ts]
-    tests: [tests/step-9-probes.test.ts, tests/step-9-probes.wire.test.ts]
+    tests: [tests/step-9-probes.test.ts, tests/scenarios-step-9-probes.test.ts]
     hints:
       initialProbeState:
         question: >-

@@ -177,7 +177,7 @@ steps:
     points: 20
     hours: 2.5
     files: [minimal-update.ts]
-    tests: [tests/step-6-minimal-updates.test.ts, tests/step-6-loop.wire.test.ts, tests/step-6-node.docker.test.ts]
+    tests: [tests/step-6-minimal-updates.test.ts, tests/scenarios-step-6-loop.test.ts, tests/step-6-node.docker.test.ts]
     hints:
       changesBetween:
         question: >-

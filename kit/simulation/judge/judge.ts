@@ -157,7 +157,7 @@ export class Judge {
   async eventually(check: Check, withinMs: number): Promise<void> {
     const missingSinceMs = this.nowMs
     this.activity.writes.clear()
-    if (await this.#runUntil(() => check() === undefined, withinMs)) return
+    if (await this.runUntil(() => check() === undefined, withinMs)) return
     const finding = inFull(check() ?? 'It has taken too long.')
     const message = `After ${withinMs / 1000} seconds: ${finding.message}`
     this.#problem ??= { ...finding, message, atMs: this.nowMs, caller: undefined, missingSinceMs }
@@ -165,7 +165,7 @@ export class Judge {
   }
 
   async run(ms: number): Promise<void> {
-    await this.#runUntil(() => false, ms)
+    await this.runUntil(() => false, ms)
   }
 
   /** Fails the scene, and ends the present wait. For listeners, which must not throw. */
@@ -197,7 +197,8 @@ export class Judge {
     else if (this.nowMs - sentMs > LATE_MS) this.record(`reaches ${to} ${waySeconds} s late: ${text}`)
   }
 
-  async #runUntil(isDone: () => boolean, timeoutMs: number): Promise<boolean> {
+  /** Returns false if the time has run out first. */
+  async runUntil(isDone: () => boolean, timeoutMs: number): Promise<boolean> {
     if (!this.#world) throw new Error('The scene waits before it has called judge.follow.')
     const world = this.#world
     this.onMoment?.(world)

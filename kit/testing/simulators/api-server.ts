@@ -1,6 +1,6 @@
 /**
- * A small API server in memory, over real HTTP. Only the tests of labs 3 to 6 use it. All other tests use the simulated
- * cluster (`kit/simulation`) or the real API server.
+ * A small API server in memory, over real HTTP, for tests with real containers or processes. The steps of labs 3 to 6 have
+ * the same server without sockets: `kit/simulation/judge/memory-api-server.ts`.
  *
  * The real core cannot take its place in those tests:
  * - Their steps are released, and must stay green with the same code. The core would default, validate and admit their
@@ -16,111 +16,76 @@
  */
 import http from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { type ApiObject, objectKey } from '#kit/api/objects.ts'
-import type { Resource } from '#kit/api/resources.ts'
 import { StatusError } from '#kit/api/status-error.ts'
 import { createApiClient } from '#kit/client/api-client.ts'
 import type { ApiClient } from '#kit/contracts/api-client.ts'
 import { type Clock, systemClock } from '#kit/contracts/clock.ts'
-import { answerTo, parseTarget, type SeenRequest } from './api-server/answer.ts'
-import { SimStore, storeName } from './api-server/store.ts'
-import { watch } from './api-server/watch.ts'
-
-export interface SimApiServer {
-  /** "http://127.0.0.1:<port>" */
-  readonly url: string
-  readonly store: SimStore
-  /** Every POST, PUT, PATCH and DELETE so far, in order. */
-  readonly writes: SeenRequest[]
-  client(): ApiClient
-  /** Answers the next request that the predicate accepts with this error. */
-  failNext(error: StatusError, accepts?: (request: SeenRequest) => boolean): void
-  /** Breaks every open connection, as a crash of the server would; the objects stay. */
-  dropConnections(): void
-  /** Resolves with the object as soon as it satisfies the predicate. It has no timeout of its own. */
-  until<T = ApiObject>(resource: Resource, key: string, satisfies: (object: T) => boolean): Promise<T>
-  /** As `until`, for a whole list. */
-  untilList<T = ApiObject>(resource: Resource, satisfies: (objects: readonly T[]) => boolean): Promise<readonly T[]>
-  stop(): Promise<void>
-}
+import { parseTarget } from './api-server/answer.ts'
+import { TestDouble } from './api-server/test-double.ts'
+import { follow } from './api-server/watch.ts'
 
 export async function startSimApiServer({ clock = systemClock }: { clock?: Clock } = {}): Promise<SimApiServer> {
-  const store = new SimStore(clock)
-  const writes: SeenRequest[] = []
-  const faults: { error: StatusError; accepts: (request: SeenRequest) => boolean }[] = []
-  const clients: ApiClient[] = []
+  const server = new SimApiServer(clock)
+  await server.listen()
+  return server
+}
 
+export class SimApiServer extends TestDouble {
+  readonly #clients: ApiClient[] = []
   // Idle connections stay open: otherwise, a request that arrives at that moment would fail.
-  const server = http.createServer({ keepAliveTimeout: 0 }, async (request, response) => {
-    const url = new URL(request.url ?? '/', 'http://sim')
+  readonly #server = http.createServer({ keepAliveTimeout: 0 }, (request, response) => this.#serve(request, response))
+
+  /** "http://127.0.0.1:<port>" */
+  get url(): string {
+    return `http://127.0.0.1:${(this.#server.address() as AddressInfo).port}`
+  }
+
+  listen(): Promise<void> {
+    return new Promise((resolve) => this.#server.listen(0, '127.0.0.1', resolve))
+  }
+
+  client(): ApiClient {
+    const client = createApiClient({ server: this.url })
+    this.#clients.push(client)
+    return client
+  }
+
+  /** Breaks every open connection, as a crash of the server would; the objects stay. */
+  dropConnections(): void {
+    this.#server.closeAllConnections()
+  }
+
+  async stop(): Promise<void> {
+    for (const client of this.#clients) client.close()
+    const closed = new Promise<void>((resolve) => this.#server.close(() => resolve()))
+    this.#server.closeAllConnections()
+    await closed
+  }
+
+  async #serve(request: http.IncomingMessage, response: http.ServerResponse): Promise<void> {
+    const { pathname: path, searchParams: query } = new URL(request.url ?? '/', 'http://sim')
     try {
-      const body = await readJson(request)
-      const seen = { method: request.method ?? 'GET', path: url.pathname, body }
-      if (seen.method !== 'GET') writes.push(seen)
-      const fault = faults.findIndex(({ accepts }) => accepts(seen))
-      if (fault >= 0) throw faults.splice(fault, 1)[0]!.error
-      if (url.pathname === '/apis') return send(response, 200, NO_CUSTOM_KINDS)
-      const target = parseTarget(url.pathname)
-      if (url.searchParams.get('watch') === 'true') return watch(store, target, url.searchParams, response)
-      const answer = answerTo(store, target, seen, url.searchParams, request.headers['content-type'] ?? '')
-      send(response, seen.method === 'POST' ? 201 : 200, answer)
+      const seen = { method: request.method ?? 'GET', path, body: await readJson(request) }
+      this.receive(seen)
+      if (query.get('watch') === 'true') return this.#watch(path, query, response)
+      send(response, seen.method === 'POST' ? 201 : 200, this.answer(seen, query, request.headers['content-type']))
     } catch (error) {
       const status =
         error instanceof StatusError ? error : new StatusError(500, 'InternalError', (error as Error).message)
       send(response, status.code, status.toStatus())
     }
-  })
-  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
-  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
-
-  function until<T>(read: () => T | undefined): Promise<T> {
-    return new Promise((resolve) => {
-      const found = read()
-      if (found !== undefined) return resolve(found)
-      const unsubscribe = store.subscribe(() => {
-        const now = read()
-        if (now === undefined) return
-        unsubscribe()
-        resolve(now)
-      })
-    })
   }
 
-  return {
-    url,
-    store,
-    writes,
-    client() {
-      const client = createApiClient({ server: url })
-      clients.push(client)
-      return client
-    },
-    failNext: (error, accepts = () => true) => void faults.push({ error, accepts }),
-    dropConnections: () => server.closeAllConnections(),
-    until<T>(resource: Resource, key: string, satisfies: (object: T) => boolean) {
-      return until(() => {
-        const all = store.list(storeName(resource))
-        const found = all.find((object) => objectKey(object) === key)
-        return found && satisfies(found as unknown as T) ? (found as unknown as T) : undefined
-      })
-    },
-    untilList<T>(resource: Resource, satisfies: (objects: readonly T[]) => boolean) {
-      return until(() => {
-        const all = store.list(storeName(resource)) as unknown as readonly T[]
-        return satisfies(all) ? all : undefined
-      })
-    },
-    async stop() {
-      for (const client of clients) client.close()
-      const closed = new Promise<void>((resolve) => server.close(() => resolve()))
-      server.closeAllConnections()
-      await closed
-    },
+  #watch(path: string, query: URLSearchParams, response: http.ServerResponse): void {
+    const target = parseTarget(path)
+    response.writeHead(200, { 'content-type': 'application/json' })
+    response.flushHeaders()
+    const write = (type: string, object: unknown) => response.write(`${JSON.stringify({ type, object })}\n`)
+    const stop = follow(this.store, target, query, write)
+    if (stop) response.on('close', stop)
+    else response.end()
   }
 }
-
-/** For controllers that look for custom kinds. */
-const NO_CUSTOM_KINDS = { kind: 'APIGroupDiscoveryList', apiVersion: 'apidiscovery.k8s.io/v2', items: [] }
 
 async function readJson(request: http.IncomingMessage): Promise<unknown> {
   const chunks: Buffer[] = []

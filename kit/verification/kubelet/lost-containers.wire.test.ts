@@ -1,6 +1,7 @@
 /** After the stop of a cluster, its containers are gone. Its pods run again, and their restart counts increase. */
 import { expect, it } from 'vitest'
-import { isRunning, startRig } from '../../../labs/05-kubelet/tests/kubelet-rig.ts'
+import { isRunning } from '../../../labs/05-kubelet/tests/fixtures.ts'
+import { startRig } from '../../../labs/05-kubelet/tests/kubelet-rig.ts'
 
 it('a container that the runtime has lost counts as a restart', async () => {
   const rig = await startRig()

@@ -3,7 +3,8 @@ import { afterEach, expect, it } from 'vitest'
 import type { Node, Pod } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { parseThresholds } from '#kubelet/given/eviction/thresholds.ts'
-import { isRunning, type Rig, startRig } from '../../../labs/05-kubelet/tests/kubelet-rig.ts'
+import { isRunning } from '../../../labs/05-kubelet/tests/fixtures.ts'
+import { type Rig, startRig } from '../../../labs/05-kubelet/tests/kubelet-rig.ts'
 
 const MEBIBYTE = 1024 * 1024
 const hasEnded = ({ status }: Pod) => status?.phase === 'Failed'

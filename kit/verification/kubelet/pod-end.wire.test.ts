@@ -2,7 +2,8 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { Pod } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
-import { isRunning, mainState, type Rig, startRig } from '../../../labs/05-kubelet/tests/kubelet-rig.ts'
+import { isRunning, mainState } from '../../../labs/05-kubelet/tests/fixtures.ts'
+import { type Rig, startRig } from '../../../labs/05-kubelet/tests/kubelet-rig.ts'
 
 const isFailed = ({ status }: Pod) => status?.phase === 'Failed'
 

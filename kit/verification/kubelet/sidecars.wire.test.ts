@@ -1,8 +1,8 @@
 /** Pods with sidecars: the order of their start, their status, and their termination. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { Container, Pod } from '#kit/api/objects.ts'
-import { container } from '../../../labs/05-kubelet/tests/fixtures.ts'
-import { isRunning, mainState, type Rig, startRig } from '../../../labs/05-kubelet/tests/kubelet-rig.ts'
+import { container, isRunning, mainState } from '../../../labs/05-kubelet/tests/fixtures.ts'
+import { type Rig, startRig } from '../../../labs/05-kubelet/tests/kubelet-rig.ts'
 
 const UNTIL_STOPPED = 'trap "exit 3" TERM; sleep 1000'
 const sidecar = (name: string, changes: Partial<Container> = {}) =>

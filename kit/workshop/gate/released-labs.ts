@@ -123,10 +123,8 @@ function readOwnCode(kit: KitParts, tree: string, lab: Lab): (step: Step) => str
   })
   return (step) => {
     const loaded = graph.loadedBy(step.tests.map((test) => `labs/${lab.name}/${test}`))
-    // These tests may start programs, which can load any file.
-    const loadsAll = step.tests.some((test) => test.endsWith('.wire.test.ts'))
     return differing
-      .filter(({ path, isStub }) => step.files.includes(path) || (!isStub && (loadsAll || loaded.has(folder + path))))
+      .filter(({ path, isStub }) => step.files.includes(path) || (!isStub && loaded.has(folder + path)))
       .map(({ path, code }) => `${path}\n${code}`)
       .join('\n')
   }

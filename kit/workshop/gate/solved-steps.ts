@@ -5,7 +5,7 @@
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Lab, Step } from '#course/catalog.ts'
+import { type Lab, type Step, withoutContainerTests } from '#course/catalog.ts'
 import { judgeStep, type StepOutcome } from '#course/runner/outcomes/outcome.ts'
 import { readParts } from '#course/runner/parts/parts.ts'
 import type { LabSteps } from '#course/runner/testing/lab-projects.ts'
@@ -57,12 +57,8 @@ export function carry(kit: KitParts, labs: Submission['labs']): PristineTree {
 
 /** Tests that need Docker find no other mistakes than the rest, and are left out. */
 export async function runSolved(root: string, solved: readonly LabSteps[], report: Report): Promise<void> {
-  const withoutDocker = (step: Step) => ({
-    ...step,
-    tests: step.tests.filter((test) => !test.endsWith('.docker.test.ts')),
-  })
   const selection = solved
-    .map(({ lab, steps }) => ({ lab, steps: steps.map(withoutDocker) }))
+    .map(({ lab, steps }) => ({ lab, steps: steps.map(withoutContainerTests) }))
     .filter(({ steps }) => steps.length > 0)
   if (selection.length === 0) return
   process.env.TEST_TIMEOUT_FACTOR ??= String(TIMEOUT_FACTOR)

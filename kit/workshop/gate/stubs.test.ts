@@ -88,9 +88,13 @@ describe.each(labs.map((lab) => ({ lab, name: lab.name })))('lab.yaml of $name',
     const folder = join(root, 'labs', lab.name)
     const found = readdirSync(join(folder, 'tests'), { recursive: true, encoding: 'utf8' })
       .map((path) => `tests/${path.replaceAll('\\', '/')}`)
-      .filter((path) => /\/step-[^/]*\.test\.ts$/.test(path))
+      .filter((path) => /\/(scenarios-)?step-[^/]*\.test\.ts$/.test(path))
     const named = lab.steps.flatMap((step) => step.tests)
     expect(new Set(named).size).toBe(named.length)
+    expect(
+      named.filter((path) => path.endsWith('.wire.test.ts')),
+      'no verdict waits for a socket',
+    ).toEqual([])
     expect(found.filter((path) => !named.includes(path))).toEqual([])
     expect(named.filter((path) => !existsSync(join(folder, path)))).toEqual([])
   })

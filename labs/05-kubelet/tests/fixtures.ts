@@ -90,3 +90,17 @@ export function ended(name: string, exitCode: number, changes: Parameters<typeof
 export function runtime(...containers: ContainerStatus[]): RuntimePodStatus {
   return deepFreeze({ sandboxes: [sandbox()], containers })
 }
+
+/** A pod on node-1 whose one container runs a shell script. */
+export function podWithScript(name: string, script: string, spec: Partial<NonNullable<Pod['spec']>> = {}): Pod {
+  const containers = [container('main', { command: ['sh', '-c', script] })]
+  return {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name, namespace: 'default' },
+    spec: { nodeName: 'node-1', terminationGracePeriodSeconds: 1, containers, ...spec },
+  }
+}
+
+export const isRunning = (pod: Pod) => pod.status?.phase === 'Running'
+export const mainState = (pod: Pod) => pod.status?.containerStatuses?.find(({ name }) => name === 'main')?.state

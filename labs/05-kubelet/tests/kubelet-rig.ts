@@ -1,4 +1,4 @@
-/** A whole kubelet for tests, between a simulated API server and a fake container runtime. */
+/** A whole kubelet for tests with real sockets and files, between a simulated API server and a fake container runtime. */
 import { mkdtempSync } from 'node:fs'
 import { rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -10,7 +10,7 @@ import { isNotImplemented } from '#kit/contracts/not-implemented.ts'
 import { createFakeRuntime, type FakeRuntime } from '#kubelet/given/fake-runtime/fake-runtime.ts'
 import { type KubeletOptions, type RunningKubelet, startKubelet } from '#kubelet/given/kubelet.ts'
 import { type SimApiServer, startSimApiServer } from '#testing/simulators/api-server.ts'
-import { container } from './fixtures.ts'
+import { podWithScript } from './fixtures.ts'
 
 export interface Rig {
   readonly api: SimApiServer
@@ -67,16 +67,7 @@ export async function startRig(options: Partial<KubeletOptions> = {}, images?: r
     async startKubelet() {
       rig.kubelet = await start()
     },
-    create(name, script, spec = {}) {
-      const containers = [container('main', { command: ['sh', '-c', script] })]
-      const object: Pod = {
-        apiVersion: 'v1',
-        kind: 'Pod',
-        metadata: { name, namespace: 'default' },
-        spec: { nodeName: 'node-1', terminationGracePeriodSeconds: 1, containers, ...spec },
-      }
-      return client.create(resources.pods, object, { namespace: 'default' })
-    },
+    create: (name, script, spec) => client.create(resources.pods, podWithScript(name, script, spec)),
     delete: (name, gracePeriodSeconds) =>
       client.delete(
         resources.pods,
@@ -101,6 +92,3 @@ export async function startRig(options: Partial<KubeletOptions> = {}, images?: r
   }
   return rig
 }
-
-export const isRunning = (pod: Pod) => pod.status?.phase === 'Running'
-export const mainState = (pod: Pod) => pod.status?.containerStatuses?.find(({ name }) => name === 'main')?.state

@@ -10,7 +10,8 @@ import { connectDocker } from '#kubelet/given/docker/docker-engine.ts'
 import { labTest } from '#testing/lab-test.ts'
 import { timeoutFactor } from '#testing/timeout-factor.ts'
 import { describeWith } from '#testing/tools.ts'
-import { isRunning, mainState, type Rig, startRig } from './kubelet-rig.ts'
+import { isRunning, mainState } from './fixtures.ts'
+import { type Rig, startRig } from './kubelet-rig.ts'
 
 const clusterName = `kubelet-step-7-${process.pid}`
 const timeoutMs = 60_000

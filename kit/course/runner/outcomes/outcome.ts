@@ -201,13 +201,10 @@ export function readNotImplemented(
  * Whether all that went wrong is that time was short: on a busy machine, this happens to right code, too. A hook that
  * is given up is no failure of a test, but a problem of the file.
  */
-export function ranOutOfTime(
-  { status, tests, problem }: Pick<StepOutcome, 'status' | 'tests' | 'problem'>,
-  isLate = (failure: TestFailure | undefined) => timeLimitOf(failure) !== undefined,
-): boolean {
+export function ranOutOfTime({ status, tests, problem }: Pick<StepOutcome, 'status' | 'tests' | 'problem'>): boolean {
   if (status !== 'wrong' && status !== 'broken') return false
   const failures = [...mistakesOf(tests).map(({ failure }) => failure), ...(problem ? [problem] : [])]
-  return failures.length > 0 && failures.every(isLate)
+  return failures.length > 0 && failures.every((failure) => timeLimitOf(failure) !== undefined)
 }
 
 /** The milliseconds after which a test was given up, if that is why it failed. */

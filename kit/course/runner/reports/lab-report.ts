@@ -92,6 +92,14 @@ export function verdictReport(outcome: StepOutcome, paint: Paint, width: number)
   return [line, '', ...indent(blockLines(testBlocks(outcome.shown, paint, width - 8), paint, width - 8), 6)]
 }
 
+/** @param outcome of only the tests with real containers */
+export function containerReport(outcome: StepOutcome, paint: Paint, width: number): string[] {
+  const about = `The tests of ${outcome.step.id} with real containers`
+  if (outcome.status === 'passed') return [`  ${paint.good('✔')} ${about} pass, too.`]
+  if (outcome.status === 'skipped') return [`  ${paint.quiet(`${about} need Docker:`)} ${paint.link('npm run doctor')}`]
+  return ['', `  ${about} have found a mistake.`, '', ...stepReport(outcome, paint, width), '']
+}
+
 /** Why tests were skipped, and what that means. */
 export function skippedReport({ status, tests }: StepOutcome, paint: Paint, width: number): string[] {
   const lacked = tests.flatMap(({ state, lacks }) => (state === 'skipped' && lacks ? lacks : []))

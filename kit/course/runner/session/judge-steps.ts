@@ -1,10 +1,10 @@
 /**
  * Runs and judges steps for a learner. The slow test files of a step run only once its quick ones pass, so a failure is
- * told at once. A step still passes only if all its tests do.
+ * told at once. Tests with real containers are no part of the verdict: see `container-tests.ts`.
  */
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { quickTests, type Step } from '../../catalog.ts'
+import { quickTests, type Step, withoutContainerTests } from '../../catalog.ts'
 import { explainSyntax } from '../outcomes/explain-syntax.ts'
 import { judgeStep, type StepOutcome, type StepRun } from '../outcomes/outcome.ts'
 import { readParts } from '../parts/parts.ts'
@@ -26,7 +26,8 @@ export async function judgeSteps(
   { runsAllTests, failed, ...events }: JudgeOptions = {},
 ): Promise<StepOutcome[]> {
   const firstTests = (step: Step) => (runsAllTests || quickTests(step).length === 0 ? step.tests : quickTests(step))
-  const laterTests = (step: Step) => step.tests.filter((test) => !firstTests(step).includes(test))
+  const laterTests = (step: Step) =>
+    withoutContainerTests(step).tests.filter((test) => !firstTests(step).includes(test))
   const outcomes = new Map<Step, StepOutcome>()
 
   /** @param passed the outcomes of the test files that have run before */

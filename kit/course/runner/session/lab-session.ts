@@ -14,6 +14,7 @@ import { readLastRun, writeLastRun } from '../hints/last-run.ts'
 import type { StepOutcome } from '../outcomes/outcome.ts'
 import { findNotBegun } from '../parts/parts.ts'
 import {
+  containerReport,
   firstTaskReport,
   isSettled,
   labHeading,
@@ -27,6 +28,7 @@ import {
 import { unwrittenSteps } from '../reports/stand-in-report.ts'
 import { endOfCore, endOfLab, endOfStep, startOfLab } from '../reports/what-next.ts'
 import type { LabRunner } from '../testing/run-labs.ts'
+import { hasContainerTests, runContainerTests } from './container-tests.ts'
 import { type JudgeOptions, judgeSteps } from './judge-steps.ts'
 import { tellFailure } from './tell-failure.ts'
 
@@ -56,6 +58,29 @@ export interface SessionOptions {
  * @param prepare is called only if there is something to run
  */
 export async function runLabOnce(prepare: () => Promise<LabRunner>, options: SessionOptions): Promise<StepOutcome[]> {
+  let runner: LabRunner | undefined
+  const outcomes = await tellVerdict(async () => {
+    runner = await prepare()
+    return runner
+  }, options)
+  // A script has got all tests at once, and a failure keeps the screen.
+  const isAllWell = outcomes.every((outcome) => isSettled(outcome) || outcome.status === 'not begun')
+  if (!runner || !options.print || !isAllWell) return outcomes
+  const paint = createPaint(wantsColours(process.stdout))
+  const line = createProgressLine(process.stdout)
+  for (const outcome of outcomes.filter(hasContainerTests)) {
+    if (options.signal?.aborted) break
+    line.show(`  Step ${outcome.step.id} also has tests with real containers. They are running.`)
+    const later = await runContainerTests(options.root, runner, outcome)
+    line.clear()
+    if (!later) break
+    process.stdout.write(`${containerReport(later, paint, pageWidth(process.stdout)).join('\n')}\n`)
+    if (!isSettled(later)) return outcomes.map((each) => (each === outcome ? later : each))
+  }
+  return outcomes
+}
+
+async function tellVerdict(prepare: () => Promise<LabRunner>, options: SessionOptions): Promise<StepOutcome[]> {
   const { root, lab, steps, print, watching = false, wantsDemo = false, lessonPlace, signal } = options
   const paint = createPaint(wantsColours(process.stdout))
   const width = pageWidth(process.stdout)

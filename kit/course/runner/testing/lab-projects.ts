@@ -8,6 +8,7 @@
 import type { Plugin } from 'vite'
 import type { TestProjectInlineConfiguration } from 'vitest/config'
 import { learnersFiles } from '#loading/component-sources.ts'
+import { timeoutFactor } from '#testing/timeout-factor.ts'
 import type { Lab, Step } from '../../catalog.ts'
 import { withWatchedLoops } from '../../slips/watch-loops.ts'
 import { IS_DEBUGGED } from './signs-of-life.ts'
@@ -46,7 +47,9 @@ export function labProjects(selection: readonly LabSteps[], options: ProjectOpti
   const { root, plugins = [], replaced, cleanUp } = options
   // A debugger would step into the added code.
   const prepare = options.watchesLoops && !IS_DEBUGGED ? withWatchedLoops : undefined
-  const timeoutMs = IS_DEBUGGED ? TEST_TIMEOUT_MS * DEBUGGER_FACTOR : (options.testTimeoutMs ?? TEST_TIMEOUT_MS)
+  const timeoutMs = IS_DEBUGGED
+    ? TEST_TIMEOUT_MS * DEBUGGER_FACTOR
+    : (options.testTimeoutMs ?? TEST_TIMEOUT_MS * timeoutFactor)
   return selection.flatMap(splitWholeSteps).map(({ lab, steps }) => {
     const whole = steps.find((step) => step.whole)
     const only = whole?.files.map((path) => `labs/${lab.name}/src/${path}`)

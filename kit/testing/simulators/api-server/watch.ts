@@ -2,18 +2,9 @@
  * A watch on the simulated API server: the history from the requested revision on, then new events, filtered by the selectors. An
  * object that starts or stops matching is reported as added or deleted, as upstream does it.
  */
-import type http from 'node:http'
 import { StatusError } from '#kit/api/status-error.ts'
 import { isSelected, type Target } from './answer.ts'
 import type { HistoryEntry, SimObject, SimStore } from './store.ts'
-
-export function watch(store: SimStore, target: Target, query: URLSearchParams, response: http.ServerResponse): void {
-  response.writeHead(200, { 'content-type': 'application/json' })
-  response.flushHeaders()
-  const stop = follow(store, target, query, (type, object) => response.write(`${JSON.stringify({ type, object })}\n`))
-  if (stop) response.on('close', stop)
-  else response.end()
-}
 
 /** Returns a function that ends the watch, or undefined if it has ended with an error. */
 export function follow(

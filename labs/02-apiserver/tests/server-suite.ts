@@ -1,23 +1,20 @@
-/**
- * The whole server over HTTP, with the client that all components use: on an etcd in memory, and on a real one.
- */
-import { afterAll, beforeAll, describe, expect } from 'vitest'
-import type { HttpServer } from '#apiserver/given/http/http-server-options.ts'
-import { startApiServer } from '#apiserver/given/server.ts'
+/** The tests of the whole server. Step 2.12 runs them in simulated time, and the kit over HTTP and on a real etcd. */
+import { beforeAll, expect } from 'vitest'
 import type { ApiObject, Deployment, Pod, Service, Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { hasReason } from '#kit/api/status-error.ts'
-import { createApiClient } from '#kit/client/api-client.ts'
 import type { ApiClient, WatchEvent } from '#kit/contracts/api-client.ts'
-import { silentLog } from '#kit/contracts/log.ts'
-import { isNotImplemented } from '#kit/contracts/not-implemented.ts'
-import { type RealEtcd, startRealEtcd } from '#kit/etcd-api/real-etcd.ts'
-import { labTest } from '#testing/lab-test.ts'
-import { createSimEtcdStore } from '#testing/simulators/etcd-store.ts'
-import { timeoutFactor } from '#testing/timeout-factor.ts'
-import { describeWith } from '#testing/tools.ts'
+import { labTest, type TestTexts } from '#testing/lab-test.ts'
 
-const USERS = new Map([
+export interface TestedServer {
+  clientOf(token: string | undefined): ApiClient
+  /** Runs a test, and lets the server's time pass meanwhile. */
+  play(test: () => Promise<void>): Promise<void>
+}
+
+export const CLUSTER = { advertiseAddress: '10.244.0.1', serviceClusterIpRange: '10.96.0.0/16' }
+
+export const USERS = new Map([
   ['admin', { name: 'admin', groups: ['system:masters'] }],
   ['scheduler', { name: 'system:kube-scheduler', groups: [] }],
   ['node-1', { name: 'system:node:node-1', groups: ['system:nodes'] }],
@@ -29,63 +26,23 @@ const podOf = (name: string, more: Partial<Pod['spec'] & object> = {}): ApiObjec
   spec: { containers: [{ name: 'main', image: 'web:1' }], ...more },
 })
 
-describe('the server without extensions, on an etcd in memory', () => {
-  serverSuite(async () => ({ etcd: createSimEtcdStore(), stop: async () => {} }), [])
-})
-
-describeWith(['etcd'], 'the server on a real etcd', () => {
-  let etcd: RealEtcd | undefined
-  serverSuite(async () => {
-    etcd = await startRealEtcd()
-    return { etcd: { endpoints: [etcd.endpoint] }, stop: () => etcd!.stop() }
-  })
-})
-
-type Options = Parameters<typeof startApiServer>[0]
-
-/** @param extensions all, unless it says which */
-function serverSuite(
-  startEtcd: () => Promise<{ etcd: Options['etcd']; stop(): Promise<void> }>,
-  extensions?: Options['extensions'],
-): void {
-  let server: HttpServer
+/** @param start resolves when the server has made what every cluster has */
+export function serverSuite(start: () => Promise<TestedServer>): void {
+  let server: TestedServer
   let admin: ApiClient
-  const clients: ApiClient[] = []
-  let stopEtcd = async () => {}
-
-  const clientOf = (token: string | undefined) => {
-    const client = createApiClient({ server: `http://127.0.0.1:${server.port}`, ...(token && { token }) })
-    clients.push(client)
-    return client
-  }
+  const clientOf = (token: string | undefined) => server.clientOf(token)
+  const serverTest = (title: string, texts: TestTexts, test: () => Promise<void>) =>
+    labTest(title, texts, () => server.play(test))
 
   beforeAll(async () => {
-    const { etcd, stop } = await startEtcd()
-    stopEtcd = stop
-    let isUnwritten = false
-    server = await startApiServer({
-      etcd,
-      extensions,
-      bindAddresses: ['127.0.0.1'],
-      port: 0,
-      advertiseAddress: '10.244.0.1',
-      serviceClusterIpRange: '10.96.0.0/16',
-      tokens: USERS,
-      log: { ...silentLog, error: (_what, cause) => (isUnwritten ||= isNotImplemented(cause)) },
-    })
+    server = await start()
     admin = clientOf('admin')
-    await untilReady(admin, () => isUnwritten)
     // A controller's work in a whole cluster.
-    await admin.create(resources.serviceAccounts, { metadata: { name: 'default', namespace: 'default' } })
+    const account = { metadata: { name: 'default', namespace: 'default' } }
+    await server.play(async () => void (await admin.create(resources.serviceAccounts, account)))
   })
 
-  afterAll(async () => {
-    for (const client of clients) client.close()
-    await server?.stop()
-    await stopEtcd()
-  })
-
-  labTest(
+  serverTest(
     'has its namespaces and the Service kubernetes from the start',
     {
       scenario: 'A new cluster.',
@@ -105,7 +62,7 @@ function serverSuite(
     },
   )
 
-  labTest(
+  serverTest(
     'creates, defaults, updates, patches and deletes',
     {
       scenario: 'The life of a Deployment.',
@@ -144,7 +101,7 @@ function serverSuite(
     },
   )
 
-  labTest(
+  serverTest(
     'reports all errors in one answer',
     {
       scenario: 'A pod with a bad name and no containers.',
@@ -165,14 +122,13 @@ function serverSuite(
     },
   )
 
-  labTest(
+  serverTest(
     'lets a watch see every change after a list, exactly once',
     {
       scenario:
         'List, then create, change and delete a pod, and only then watch from the list’s version with a selector.',
       rule: 'Nothing is lost between list and watch.',
       source: 'KEP-365, apiserver pkg/storage/cacher',
-      timeoutMs: 20_000,
     },
     async () => {
       const { resourceVersion } = await admin.list(resources.pods)
@@ -194,7 +150,7 @@ function serverSuite(
     },
   )
 
-  labTest(
+  serverTest(
     'lists in pages of one revision',
     {
       scenario: 'Seven config maps, listed three at a time, while an eighth is created.',
@@ -208,6 +164,7 @@ function serverSuite(
       const names: string[] = []
       let token = ''
       const remaining: unknown[] = []
+      // Seven objects need three pages.
       do {
         const query = `limit=3${token && `&continue=${token}`}`
         const page = (await admin.raw('GET', `/api/v1/namespaces/kube-public/configmaps?${query}`)) as {
@@ -219,13 +176,13 @@ function serverSuite(
         if (!token)
           await admin.create(resources.configMaps, { metadata: { name: 'page-3a', namespace: 'kube-public' } })
         token = page.metadata.continue ?? ''
-      } while (token)
+      } while (token && remaining.length < 4)
       expect(names).toEqual(['page-0', 'page-1', 'page-2', 'page-3', 'page-4', 'page-5', 'page-6'])
       expect(remaining).toEqual([4, 1, undefined])
     },
   )
 
-  labTest(
+  serverTest(
     'gives each Service an address of its own, and takes it back',
     {
       scenario: 'Ten Services at once; one asks for an address that is taken; it is deleted, and another asks again.',
@@ -248,7 +205,7 @@ function serverSuite(
     },
   )
 
-  labTest(
+  serverTest(
     'deletes a pod in two steps',
     {
       scenario: 'A pod is bound to node-1 and deleted; its kubelet confirms.',
@@ -271,7 +228,7 @@ function serverSuite(
     },
   )
 
-  labTest(
+  serverTest(
     'shows one Event in two groups',
     {
       scenario: 'An event is written to events.k8s.io and read from the core group, by field.',
@@ -302,7 +259,7 @@ function serverSuite(
     },
   )
 
-  labTest(
+  serverTest(
     'authenticates and authorizes requests',
     {
       scenario: 'Anonymous, a known user without roles, and the scheduler ask for namespaces, version and secrets.',
@@ -342,16 +299,4 @@ async function collect<T>(
   }
   controller.abort()
   return events
-}
-
-/** Until the server has made what every cluster has, or cannot, because a part is not written. */
-async function untilReady(client: ApiClient, isHopeless: () => boolean): Promise<void> {
-  for (let attempt = 0; attempt < 100 * timeoutFactor && !isHopeless(); attempt++) {
-    try {
-      await client.get(resources.endpointSlices, { namespace: 'default', name: 'kubernetes' })
-      return
-    } catch {
-      await new Promise((resolve) => setTimeout(resolve, 50))
-    }
-  }
 }

@@ -1,11 +1,11 @@
-/** Step 4.6 over the wire: a node dies while the controllers run. */
+/** Step 4.6: a node dies while the controllers run. */
 import { expect } from 'vitest'
 import type { Node, Pod, ReplicaSet } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { labTest } from '#testing/lab-test.ts'
 import { onStage } from './support/stage.ts'
 
-const quick = { nodeMonitorGracePeriodMs: 2_000, nodeMonitorPeriodMs: 50 }
+const quick = { nodeMonitorGracePeriodMs: 5_000, nodeMonitorPeriodMs: 1_000 }
 const toleration = {
   key: 'node.kubernetes.io/unreachable',
   operator: 'Exists',
@@ -32,13 +32,12 @@ labTest(
   'the pods of a dead node are replaced on another node',
   {
     scenario:
-      'There are two nodes. The one that runs the pods stops sending heartbeats. The grace period is two seconds.',
+      'There are two nodes. The one that runs the pods stops sending heartbeats. The grace period is five seconds.',
     rule: 'The node becomes Unknown and gets both taints. Its pods become not ready and are deleted, and their ReplicaSet creates new ones.',
     source: 'kubernetes pkg/controller/nodelifecycle/node_lifecycle_controller.go',
-    timeoutMs: 30_000,
   },
   () =>
-    onStage('4.6', async ({ server, client, manage, addNode, runPods }) => {
+    onStage(async ({ server, client, manage, addNode, runPods }) => {
       const dying = await addNode('node-1')
       await addNode('node-2')
       await manage(quick)
@@ -75,10 +74,9 @@ labTest(
     scenario: 'Both nodes stop sending heartbeats at the same time.',
     rule: 'The nodes become Unknown and get the taint NoSchedule, but not NoExecute.',
     source: 'kubernetes node_lifecycle_controller.go: handleDisruption',
-    timeoutMs: 30_000,
   },
   () =>
-    onStage('4.6', async ({ server, client, manage, addNode, runPods, quiet }) => {
+    onStage(async ({ server, client, manage, addNode, runPods }) => {
       const nodes = [await addNode('node-1'), await addNode('node-2')]
       await manage(quick)
       runPods('node-1', 'node-2')
@@ -88,7 +86,7 @@ labTest(
       await server.untilList<Node>(resources.nodes, (all) =>
         all.every((node) => isUnknown(node) && taints(node).join() === 'node.kubernetes.io/unreachable NoSchedule'),
       )
-      await quiet(300)
+      await server.quiet()
       const pods = (await client.list<Pod>(resources.pods)).items
       expect(pods.map(({ metadata }) => metadata.deletionTimestamp)).toEqual([undefined, undefined])
     }),

@@ -1,4 +1,4 @@
-/** Step 4.9 over the wire: the cloud controller manager. */
+/** Step 4.9: the cloud controller manager. */
 import { expect } from 'vitest'
 import type { Service } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
@@ -14,10 +14,9 @@ labTest(
     scenario: 'There are two nodes and a Service of type LoadBalancer. Then its type changes to ClusterIP.',
     rule: 'The addresses in the status always match the type and the nodes.',
     source: 'cloud-provider controllers/service/controller.go',
-    timeoutMs: 15_000,
   },
   () =>
-    onStage('4.9', async ({ server, client, manageCloud, addNode }) => {
+    onStage(async ({ server, client, manageCloud, addNode }) => {
       await manageCloud()
       await client.create(resources.services, { metadata: web, spec: { type: 'LoadBalancer', ports: [{ port: 80 }] } })
       await addNode('node-1', '10.0.0.1')

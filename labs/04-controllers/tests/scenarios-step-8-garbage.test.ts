@@ -1,4 +1,4 @@
-/** Step 4.8 over the wire: deletions, and what happens to dependents. */
+/** Step 4.8: deletions, and what happens to dependents. */
 import { expect } from 'vitest'
 import type { Deployment, EndpointSlice, Namespace, Pod, ReplicaSet } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
@@ -24,10 +24,9 @@ labTest(
     scenario: 'A Deployment with 2 running pods is deleted in the background.',
     rule: 'None of its dependents is left.',
     source: 'kubernetes pkg/controller/garbagecollector/garbagecollector.go',
-    timeoutMs: 15_000,
   },
   () =>
-    onStage('4.8', async ({ server, client, manage, runPods }) => {
+    onStage(async ({ server, client, manage, runPods }) => {
       await manage()
       runPods('node-1')
       await create(client)
@@ -44,10 +43,9 @@ labTest(
     scenario: 'A Deployment with 2 running pods is deleted with propagationPolicy Foreground.',
     rule: 'When the Deployment is gone, none of its dependents is left.',
     source: 'kubernetes pkg/controller/garbagecollector/garbagecollector.go',
-    timeoutMs: 15_000,
   },
   () =>
-    onStage('4.8', async ({ server, client, manage, runPods }) => {
+    onStage(async ({ server, client, manage, runPods }) => {
       await manage()
       runPods('node-1')
       await create(client)
@@ -65,17 +63,16 @@ labTest(
     scenario: 'A Deployment with 2 running pods is deleted with propagationPolicy Orphan.',
     rule: 'The ReplicaSet loses its reference to the Deployment, and stays.',
     source: 'kubernetes pkg/controller/garbagecollector/garbagecollector.go',
-    timeoutMs: 15_000,
   },
   () =>
-    onStage('4.8', async ({ server, client, manage, runPods, quiet }) => {
+    onStage(async ({ server, client, manage, runPods }) => {
       await manage()
       runPods('node-1')
       await create(client)
       await server.untilList<Pod>(resources.pods, running(2))
       await client.delete(resources.deployments, web, { propagationPolicy: 'Orphan' })
       await server.untilList(resources.deployments, (all) => all.length === 0)
-      await quiet()
+      await server.quiet()
       const sets = (await client.list<ReplicaSet>(resources.replicaSets)).items
       expect(sets.map(({ metadata }) => metadata.ownerReferences ?? [])).toEqual([[]])
       expect((await client.list(resources.pods)).items).toHaveLength(2)
@@ -89,10 +86,9 @@ labTest(
       'A namespace with a Deployment, a Service and a ConfigMap is deleted. It also has a ServiceAccount, which every namespace gets.',
     rule: 'Everything in the namespace is deleted, and then the namespace. Other namespaces stay as they are.',
     source: 'kubernetes pkg/controller/namespace/deletion/namespaced_resources_deleter.go',
-    timeoutMs: 20_000,
   },
   () =>
-    onStage('4.8', async ({ server, client, manage, runPods }) => {
+    onStage(async ({ server, client, manage, runPods }) => {
       await manage()
       runPods('node-1')
       for (const name of ['shop', 'neighbour'])
@@ -130,10 +126,9 @@ labTest(
     scenario: 'A Deployment, a Service and their pods are stable. The controllers are stopped and started again.',
     rule: 'If nothing has to change, every decision is empty.',
     source: 'kube-controller-manager 1.32: no writes after a restart if nothing changed',
-    timeoutMs: 20_000,
   },
   () =>
-    onStage('4.8', async ({ server, client, manage, runPods, quiet }) => {
+    onStage(async ({ server, client, manage, runPods }) => {
       const manager = await manage()
       runPods('node-1')
       await client.create(resources.namespaces, { metadata: { name: 'shop' } })
@@ -149,11 +144,11 @@ labTest(
         resources.endpointSlices,
         ([slice]) => slice !== undefined && allReady(slice),
       )
-      await quiet(300)
+      await server.quiet()
       await manager.stop()
       const before = server.writes.length
       await manage()
-      await quiet(400)
+      await server.quiet()
       expect(server.writes.slice(before).map(({ method, path }) => `${method} ${path}`)).toEqual([])
     }),
 )

@@ -1,4 +1,4 @@
-/** Step 4.5 over the wire: the controllers with a simulated API server and simulated kubelets. */
+/** Step 4.5: the controllers with a simulated API server and simulated kubelets. */
 import { describe, expect } from 'vitest'
 import type { Deployment, Pod, ReplicaSet } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
@@ -26,17 +26,16 @@ const isComplete = (replicas: number, image: string) => (found: Deployment) =>
   found.status?.replicas === replicas &&
   found.status?.availableReplicas === replicas
 
-describe('a Deployment over the wire', () => {
+describe('a Deployment', () => {
   labTest(
     'creates a ReplicaSet, which creates the pods',
     {
       scenario: 'A Deployment with 3 replicas is created while the controllers run.',
       rule: 'The Deployment owns the ReplicaSet, and the ReplicaSet owns the pods.',
       source: 'kubernetes pkg/controller/deployment/sync.go',
-      timeoutMs: 10_000,
     },
     () =>
-      onStage('4.5', async ({ server, client, manage }) => {
+      onStage(async ({ server, client, manage }) => {
         await manage()
         await create(client, 3)
         const pods = await server.untilList<Pod>(resources.pods, (all) => all.length === 3)
@@ -56,10 +55,9 @@ describe('a Deployment over the wire', () => {
       scenario: 'A Deployment with 2 replicas is created and its pods become ready.',
       rule: 'The Events and conditions have the same texts as upstream.',
       source: 'kubernetes pkg/controller/deployment/sync.go',
-      timeoutMs: 10_000,
     },
     () =>
-      onStage('4.5', async ({ server, client, manage, runPods }) => {
+      onStage(async ({ server, client, manage, runPods }) => {
         await manage()
         runPods('node-1')
         await create(client, 2)
@@ -88,10 +86,9 @@ describe('a Deployment over the wire', () => {
       scenario: 'A Deployment with 4 replicas (maxSurge and maxUnavailable are 25 %) gets a new image.',
       rule: 'At any time, at least 3 pods are ready, and the ReplicaSets ask for at most 5.',
       source: 'kubernetes pkg/controller/deployment/rolling.go',
-      timeoutMs: 20_000,
     },
     () =>
-      onStage('4.5', async ({ server, client, manage, runPods }) => {
+      onStage(async ({ server, client, manage, runPods }) => {
         await manage()
         runPods('node-1', 'node-2')
         await create(client, 4)
@@ -130,10 +127,9 @@ describe('a Deployment over the wire', () => {
         'After an update from web:1 to web:2, the template gets the image web:1 again. `kubectl rollout undo` does the same.',
       rule: 'The old ReplicaSet is scaled up again. It is now revision 3, and its history says that it was revision 1.',
       source: 'kubernetes pkg/controller/deployment/sync.go',
-      timeoutMs: 20_000,
     },
     () =>
-      onStage('4.5', async ({ server, client, manage, runPods }) => {
+      onStage(async ({ server, client, manage, runPods }) => {
         await manage()
         runPods('node-1')
         await create(client, 2)
@@ -164,10 +160,9 @@ describe('a Deployment over the wire', () => {
         'The server answers the first update of the status with Conflict. Then it closes all connections, twice.',
       rule: 'A failed reconcile is repeated, a lost watch continues, and nothing is created twice.',
       source: 'client-go: workqueue and reflector',
-      timeoutMs: 20_000,
     },
     () =>
-      onStage('4.5', async ({ server, client, manage, runPods, quiet }) => {
+      onStage(async ({ server, client, manage, runPods }) => {
         await manage()
         runPods('node-1')
         const conflict = new StatusError(409, 'Conflict', 'the object has been modified')
@@ -178,7 +173,7 @@ describe('a Deployment over the wire', () => {
         await server.untilList(resources.pods, (all) => all.length === 3)
         server.dropConnections()
         await server.until<Deployment>(resources.deployments, 'default/web', isComplete(3, 'web:1'))
-        await quiet()
+        await server.quiet()
         expect((await client.list(resources.pods)).items).toHaveLength(3)
         expect((await client.list(resources.replicaSets)).items).toHaveLength(1)
       }),

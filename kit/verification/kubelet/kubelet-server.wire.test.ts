@@ -1,4 +1,4 @@
-/** Step 5.8 over the wire: a whole kubelet, its HTTPS server, and clients with and without certificates. */
+/** A whole kubelet, its HTTPS server, and clients with and without certificates. */
 import https from 'node:https'
 import { afterAll, beforeAll, describe, expect } from 'vitest'
 import WebSocket from 'ws'
@@ -7,7 +7,8 @@ import { textOf } from '#kit/streams/remote-command.ts'
 import { SpdySession } from '#kit/streams/spdy/session.ts'
 import { kubeletServer } from '#kubelet/given/server/kubelet-server.ts'
 import { labTest } from '#testing/lab-test.ts'
-import { isRunning, type Rig, startRig } from './kubelet-rig.ts'
+import { isRunning } from '../../../labs/05-kubelet/tests/fixtures.ts'
+import { type Rig, startRig } from '../../../labs/05-kubelet/tests/kubelet-rig.ts'
 
 const SERVER = 'kubernetes pkg/kubelet/server/server.go'
 const CHANNELS = 'kubernetes remotecommand/constants.go'
