@@ -10,7 +10,7 @@ export function withStarBonus(decisions: Decisions, labs: readonly Lab[]): Decis
   return { ...decisions, bonus: [...(decisions.bonus ?? []), ...stars] }
 }
 
-/** A sentence for the instructor, if a student who does all required steps would not get full points. */
+/** A sentence for the instructor, if a student who does all steps without a star would not get full points. */
 export function warnAboutStars(labs: readonly Lab[], { bonus = [], weights = {} }: Decisions): string[] {
   const steps = labs
     .flatMap((lab) => lab.steps.map((step) => ({ ...step, weight: weights[step.id] ?? weights[lab.number] ?? 1 })))
@@ -21,7 +21,7 @@ export function warnAboutStars(labs: readonly Lab[], { bonus = [], weights = {} 
   const total = (some: typeof steps) => some.reduce((sum, { points, weight }) => sum + points * weight, 0)
   const percent = Math.round((100 * total(required)) / total(steps))
   return [
-    `Optional steps (★) count in the maximum, so all required steps give ${percent} %. With --star-bonus, they ` +
+    `Advanced steps (★) count in the maximum, so all other steps give ${percent} %. With --star-bonus, they ` +
       'count on top.',
   ]
 }

@@ -8,10 +8,10 @@
 
 import { readFileSync, writeFileSync, writeSync } from 'node:fs'
 import { join } from 'node:path'
-import { readCatalog, type Step, withoutContainerTests } from '#course/catalog.ts'
+import { quickTests, readCatalog, type Step, withoutContainerTests } from '#course/catalog.ts'
 import type { Chapter } from '#course/lessons/lesson.ts'
 import { readChapters } from '#course/lessons/read-chapters.ts'
-import { judgeStep, type StepRun } from '#course/runner/outcomes/outcome.ts'
+import { judgeStep, type StepOutcome, type StepRun } from '#course/runner/outcomes/outcome.ts'
 import { tasksOf } from '#course/runner/parts/parts.ts'
 import { partsOfStep, writtenParts } from '#course/runner/parts/written-parts.ts'
 import { wasNotRun } from '#course/runner/testing/collect-outcomes.ts'
@@ -117,45 +117,64 @@ function withoutOtherSteps(step: Step): LabTexts | undefined {
   return replaced.length > 0 ? replaceParts(completeLab(own, lab, parts, [step]), replaced, kept) : undefined
 }
 
-/**
- * Vitest's start costs more than most steps, so they share one. Code that blocks its process or leaves something running must cost no
- * other step: what may have suffered from it gets a run of its own.
- */
 async function judgeRound(round: readonly Step[], texts = completeLab(own, lab, parts, round)): Promise<void> {
   if (round.length === 0) return
   await withSandboxes(bench, texts, round, async (sandboxed) => {
-    for (const step of await judgeTogether(sandboxed, round)) await judgeTogether(sandboxed, [step])
+    // As in `npm run lab`, slow tests wait until the quick ones pass. Wrong code would keep them busy for long.
+    const quickRuns = new Map<string, StepRun>()
+    const stepOf = (run: StepRun) => round.find(({ id }) => id === run.step.id)!
+    const slowTests = (step: Step) => step.tests.filter((test) => !firstTests(step).includes(test))
+    await runSteps(
+      sandboxed,
+      round.map((step) => ({ ...step, tests: firstTests(step) })),
+      (ended) => {
+        const run = { ...ended, step: stepOf(ended), slowTestsWait: slowTests(stepOf(ended)).length > 0 }
+        quickRuns.delete(run.step.id)
+        if (run.slowTestsWait && outcomeOf(run).status === 'passed') quickRuns.set(run.step.id, run)
+        else tellStep(run, sandboxed)
+      },
+    )
+    const later = [...quickRuns.values()].map(({ step }) => ({ ...step, tests: slowTests(step) }))
+    await runSteps(sandboxed, later, (ended) => {
+      const tests = [...quickRuns.get(ended.step.id)!.tests, ...ended.tests]
+      tellStep({ ...ended, step: stepOf(ended), tests }, sandboxed)
+    })
   })
 }
 
+function firstTests(step: Step): readonly string[] {
+  return quickTests(step).length > 0 ? quickTests(step) : step.tests
+}
+
+function outcomeOf(run: StepRun): StepOutcome {
+  return judgeStep(run, (step) => partsOfStep(parts, lab, step))
+}
+
 /**
- * Judges steps in one run of Vitest. Returns those to judge alone: their turn never came, because others blocked all processes, or an error
- * came that no test waited for.
+ * Vitest's start costs more than most steps, so they share one. Code that blocks its process or leaves something running must cost no
+ * other step. So a step gets a run of its own if its turn never came, or if an error came that no test waited for.
  */
-async function judgeTogether(sandboxed: Sandboxed, together: readonly Step[]): Promise<Step[]> {
+async function runSteps(sandboxed: Sandboxed, together: readonly Step[], take: (run: StepRun) => void): Promise<void> {
+  if (together.length === 0) return
   const again: Step[] = []
-  const take = (run: StepRun) => {
-    if (together.length > 1 && wasNotRun(run.problem)) again.push(run.step)
-    else tellStep(run, sandboxed)
-  }
   await sandboxed.run(together, {
-    stepEnded: take,
+    stepEnded(run) {
+      if (together.length > 1 && wasNotRun(run.problem)) again.push(run.step)
+      else take(run)
+    },
     errorEscaped(run) {
       // Test files share threads, so the error may be what is left of another step.
       if (isJudgedApart() && together.length > 1) again.push(run.step)
       else take(run)
     },
   })
-  return again
+  for (const step of again) await runSteps(sandboxed, [step], take)
 }
 
 function tellStep(run: StepRun, { endingOf }: Sandboxed): void {
   const { step, tests } = run
   const ending = endingOf(step)
-  const judged = describeStep(
-    judgeStep(run, (each) => partsOfStep(parts, lab, each)),
-    ending,
-  )
+  const judged = describeStep(outcomeOf(run), ending)
   if (judged instanceof NoSandbox) tellNoSandbox(judged)
   const hangs = judged.status === 'timeout' || (judged.status === 'broken' && ending !== undefined)
   if (hangs && !step.whole && !hanging.includes(step) && withoutOtherSteps(step)) hanging.push(step)

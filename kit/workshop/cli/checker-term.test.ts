@@ -309,7 +309,7 @@ it('Gradescope, with optional steps', async () => {
   const ids = required.map(({ id }) => id)
   const points = total(required)
   expect(await week(ids, '2026-12-01 10:00:00', '--lab', '3')).toEqual([`${points}`, `${points}`, ''])
-  expect(printed).toContain(`all required steps give ${Math.round((100 * points) / total(courseSteps(labs[2]!)))} %`)
+  expect(printed).toContain(`all other steps give ${Math.round((100 * points) / total(courseSteps(labs[2]!)))} %`)
   await week(ids, '2026-12-01 10:00:00', '--lab', '3', '--star-bonus')
   expect(printed).toContain(`${points} of ${points}`)
   expect(printed).not.toContain('--star-bonus')
