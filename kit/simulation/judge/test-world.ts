@@ -18,6 +18,9 @@ const SEED = 1
 /** Of one test. Right code needs less than half of it. */
 const LIMIT_MS = 120_000
 const LOOK_EVERY_MS = 100
+/** Of one test. Given code looks at the clock in each round of its loops, and right code needs a tenth of this. */
+const MAX_CLOCK_READS = 10_000
+const NO_REST = 'The component does not come to rest: it works on and on, although nothing changes.'
 
 export class TestWorld {
   readonly loop: EventLoop = new EventLoop()
@@ -33,10 +36,19 @@ export class TestWorld {
     },
   }
   readonly #process = new Process(this.loop, this.log)
-  readonly clock: Clock = this.#process.clock
+  readonly clock: Clock = {
+    ...this.#process.clock,
+    now: () => {
+      if (++this.#clockReads <= MAX_CLOCK_READS) return this.loop.now()
+      this.judge.report(NO_REST)
+      // Only this ends a loop that never waits.
+      throw new Error(NO_REST)
+    },
+  }
   /** Each says what it waits for. */
   readonly #waits = new Set<() => string>()
   #missingPart: Error | undefined
+  #clockReads = 0
 
   constructor() {
     const { loop } = this
@@ -50,6 +62,7 @@ export class TestWorld {
 
   /** Lets time pass until the test has ended. If it fails and a part is not written, it waits for that part. */
   async play(test: () => Promise<void>): Promise<void> {
+    this.#clockReads = 0
     let hasEnded = false
     const ended = test().finally(() => {
       hasEnded = true

@@ -96,8 +96,13 @@ describe('the scheduler', () => {
     },
     () =>
       world.play(async () => {
-        const message =
-          '0/1 nodes are available: 1 Insufficient cpu. preemption: 0/1 nodes are available: 1 No preemption victims found for incoming pod.'
+        // The node is too small even when it is empty. Whether evictions "may help" there is open.
+        const message = expect.toBeOneOf(
+          ['No preemption victims found for incoming pod', 'Preemption is not helpful for scheduling'].map(
+            (verdict) =>
+              `0/1 nodes are available: 1 Insufficient cpu. preemption: 0/1 nodes are available: 1 ${verdict}.`,
+          ),
+        )
         await createNode('small', '1')
         await start()
         await createPod('big', '2')
