@@ -268,7 +268,7 @@ steps:
   - id: "5.8"
     title: Container logs and exec
     points: 15
-    hours: 2
+    hours: 1
     files: [container-logs.ts, remote-command.ts]
     tests: [tests/step-8-logs-exec.test.ts]
     hints:
