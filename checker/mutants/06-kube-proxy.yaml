@@ -659,8 +659,8 @@
   name: one-chain-for-both-directions
   mistake: Puts the rules of both directions into one chain, so the first REJECT hides the second direction.
   file: policies/policy-rules.ts
-  find: "policyChain('OUT', pod)\n"
-  replace: "inbound\n"
+  find: "outbound = policyChain('OUT', pod)\n"
+  replace: "outbound = inbound\n"
 - step: "6.11"
   name: first-peer-only
   mistake: Allows only the first peer of an entry.

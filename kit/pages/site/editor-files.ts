@@ -67,9 +67,9 @@ export async function editorFiles(
     const { lab } = data
     for (const { symbol, step, file } of data.tasks) steps[symbol] ??= { step, file }
     Object.assign(stubs, data.stubs)
-    const tests = await testModules(collector, data, courseSteps(lab))
+    const tests = await testModules(root, collector, data, courseSteps(lab))
     const wholeSteps = lab.steps.filter(({ whole }) => whole)
-    const wholeTests = without(tests, await testModules(collector, data, wholeSteps))
+    const wholeTests = without(tests, await testModules(root, collector, data, wholeSteps))
     const importable = importableOf(lab, tests)
     const importableInWhole = importableOf(lab, new Map([...wholeTests, ...without(tests, kitOf(cluster))]))
     const labData: LabData = { ...data, importable, importableInWhole }
@@ -150,13 +150,18 @@ function withoutContexts(demo: DemoSource | undefined): DemoSource | undefined {
   return { script: { ...demo.script, commands } }
 }
 
-/** The tests and demos of the steps, and all modules that their stubs import or name, because learners may use them. */
-function testModules(collector: Collector, { lab, demos, stubs }: LabContent, steps: readonly Step[]) {
+/** The tests and demos of the steps, and all modules that their stubs, hints and tasks name: learners may use them. */
+function testModules(root: string, collector: Collector, { lab, demos, stubs }: LabContent, steps: readonly Step[]) {
   const tests = steps.flatMap((step) => step.tests.map((test) => `labs/${lab.name}/${test}`))
   const modules = steps.map(({ id }) => demos[id]).flatMap((demo) => (demo && 'module' in demo ? [demo.module] : []))
   const texts = steps.flatMap(({ files }) => files.map((file) => stubs[`labs/${lab.name}/src/${file}`]))
-  const named = (texts.join('\n').match(/#(kit|\w+\/given)\/[\w/-]+\.ts/g) ?? []).map((specifier) =>
-    specifier.replace('#kit/', 'kit/core/').replace(/^#\w+/, `labs/${lab.name}`),
+  const guide = readFileSync(join(root, 'labs', lab.name, 'README.md'), 'utf8').split(/^(?=## )/m)
+  const tasks = steps.flatMap(
+    ({ id }) => guide.find((section) => section.startsWith(`## ${id} `))?.match(/^>.*/gm) ?? [],
+  )
+  const hints = JSON.stringify(steps.map((step) => step.hints))
+  const named = ([...texts, ...tasks, hints].join('\n').match(/#(kit|\w+\/given)\/[\w/-]+\.ts/g) ?? []).map(
+    (specifier) => specifier.replace('#kit/', 'kit/core/').replace(/^#\w+/, `labs/${lab.name}`),
   )
   return collector.modulesOf([...tests, ...modules, ...named])
 }

@@ -25,7 +25,7 @@ describe('the site', () => {
     expect(Object.keys(unseenSteps).filter((id) => !steps.includes(`lab-${id}.html`))).toEqual([])
   })
 
-  it('has a helper that only the comment of a stub names', async () => {
+  it('has a helper that only the task in a guide names', async () => {
     const modules = await textsIn('lab-2-tests.js')
     expect([...modules.keys()]).toContain('kit/core/api/same-json.ts')
   })
