@@ -163,10 +163,11 @@ describe('Choose the webhooks', () => {
   )
 
   labTest(
-    'selects objects by their new or their old labels',
+    'lets nobody get around a webhook by changing a label',
     {
-      scenario: 'A webhook wants only objects with the label checked=yes. An update removes this label.',
-      rule: 'The object selector must match the new or the old object. Otherwise, users could escape from the webhook.',
+      scenario:
+        'A webhook wants only objects with the label checked=yes. Updates remove, add or change this label, or never have it.',
+      rule: 'No object enters or leaves the selection of a webhook unseen. Objects outside of it do not concern the webhook.',
       source: SELECTORS,
     },
     () => {

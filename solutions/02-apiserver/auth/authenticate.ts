@@ -16,10 +16,10 @@ export type TokenTable = ReadonlyMap<string, UserInfo>
 
 /**
  * The user who sends the request. A client certificate, which was verified before, has priority: its common name is the
- * user's name, and its organizations are the groups. Without a common name, it proves nothing. A bearer token stands
- * for its user in `tokens`.
+ * user's name, and its organizations are the groups. Without a common name, it counts as no certificate. A bearer
+ * token stands for its user in `tokens`.
  *
- * Only a client that claims nothing is `ANONYMOUS`. One whose claim is false gets a 401 with the reason and the message
+ * Only a client that shows neither is `ANONYMOUS`. One whose claim is false gets a 401 with the reason and the message
  * "Unauthorized". Every known user is in `AUTHENTICATED_GROUP`, once. All requests share the table, so it must not
  * change.
  *

@@ -19,8 +19,8 @@ const FIELDS_OF_EVERY_OBJECT: readonly string[] = ['apiVersion', 'kind', 'metada
  * - The result is complete: no map in it lacks a field for which its schema has a `default`. So a second call changes
  *   nothing.
  * - Nothing appears that is not a default. With a default for `spec.keep` and none for `spec`, `{}` stays `{}`.
- * - What the user has set stays, also where there is no schema. But a field that is null counts as not set, unless its
- *   schema is `nullable`. So it is never stored as null.
+ * - What the user has set stays, also where there is no schema. But if a field has a schema that is not `nullable`,
+ *   null counts as not set, and is never stored.
  *
  * @lab 2.17 Fill in the defaults of a schema
  */

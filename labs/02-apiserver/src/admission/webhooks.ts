@@ -80,8 +80,10 @@ export function ruleCovers(rule: WebhookRule, write: WriteFacts): boolean {
 /**
  * Whether the server must ask a webhook about a write: one of its rules covers the write, and both of its selectors
  * match. A missing selector matches everything. An object without a namespace has nothing that a `namespaceSelector`
- * could exclude. And nobody may escape from a webhook by changing a label: the old labels count as much as the new
- * ones.
+ * could exclude.
+ *
+ * A webhook with the `objectSelector` checked=yes guards the objects with this label, and no others. But the write
+ * itself may change the labels. Nobody may use that to get around the webhook, in either direction.
  *
  * @lab 2.18 Choose the webhooks
  */
