@@ -3,7 +3,7 @@ import type { WalRecord } from '#etcd/wal/replay.ts'
 import * as replayAfterModule from '#etcd/wal/replay-after.ts'
 import { expectSameItems } from '#testing/by-meaning.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
+import { labTest, noteInput, noteRule, noteScenario } from '#testing/lab-test.ts'
 import { refusal } from '#testing/refusal.ts'
 import { logText } from '#testing/simulators/raft/describe-log.ts'
 import { createRandom, seeds } from '#testing/simulators/random.ts'
@@ -214,6 +214,9 @@ describe('replayAfter', () => {
       const before = [wrote('2:a 2:b 2:c 2:d 2:e 2:f 2:g 2:h 2:i'), snapshotRecord(6, 4)]
       expect(shown(6, 4, [...before, wrote('4:z', 7)])).toBe('4:z')
       expect(shown(6, 4, before), 'when the crash came right after the snapshot record').toBe('')
+      noteScenario(
+        'The oldest segments are deleted, so the records begin with entries 7 and 8 of term 2. Then the follower installed a snapshot up to 6 of term 4.',
+      )
       expect(shown(6, 4, [wrote('2:g 2:h', 7), snapshotRecord(6, 4)]), 'when the old entries begin after it').toBe('')
     },
   )

@@ -167,8 +167,8 @@ export function campaign(raft: RaftState): void {
  * Setting `electionElapsed` to 0 puts off our own election by a whole timeout. A candidate that we say yes to must get
  * this time to win. But no candidate may keep the cluster without a leader.
  *
- * Example: only a and b are running, and a has the better log. b has the shorter timeouts, and asks in one term after
- * the other. a must still become the leader.
+ * Example: only a and b are running, and a has the better log. A request of b arrives one tick before a's timeout is
+ * over, in the term that a has already. The cluster needs a leader as soon as possible.
  *
  * @lab 1.1 Answer a vote request
  */

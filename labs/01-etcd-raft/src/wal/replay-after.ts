@@ -45,6 +45,7 @@ export function usableSnapshots<Id extends Pick<SnapshotMetadata, 'index' | 'ter
  *     entries 1 to 9 of term 2, S(6, 2)    index 0        entries 1 to 9
  *     entries 1 to 9 of term 2, S(6, 4)    S(6, 4)        no entries
  *     entries 1 to 9 of term 2, S(6, 4)    index 0        an Error
+ *     entries 7 to 9 of term 2, S(6, 4)    S(6, 4)        no entries
  *
  * @lab 1.5 Rebuild the log after a snapshot
  */
