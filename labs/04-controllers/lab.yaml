@@ -343,11 +343,12 @@ steps:
           For each group, make a draft of each slice with its ports, with the endpoints that are still wanted. Put the
           other endpoints into these drafts, or into new ones. Only at the end, compare the drafts with the slices.
         recipe: >-
-          For each group, make a draft of each existing slice with its ports (`isDeepStrictEqual`). The draft gets those
-          of its endpoints that are still in the Map, in their form from the Map; delete them there. Each endpoint that
-          is left goes into the draft with the most endpoints below 100, or else into a new draft. Remove drafts without
-          endpoints, but if the group has none at all, keep or make exactly one. A draft without a slice is a creation,
-          and one whose endpoints differ from its slice is an update. Slices without a draft are deletions.
+          Put the endpoints of a group into a Map by uid. Make a draft of each existing slice with its ports
+          (`isDeepStrictEqual`). The draft gets those of its endpoints that are still in the Map, in their form from the
+          Map; delete them there. Each endpoint that is left goes into the draft with the most endpoints below 100, or
+          else into a new draft. Remove drafts without endpoints, but if the group has none at all, keep or make exactly
+          one. A draft without a slice is a creation, and one whose endpoints differ from its slice is an update. Slices
+          without a draft are deletions.
   - id: "4.8"
     title: Garbage collection and namespace deletion
     points: 15

@@ -391,7 +391,12 @@ describe('one look at a Job', () => {
     () => {
       const owner = job({ backoffLimit: 0, completions: 2, parallelism: 2 }, { startTime: ago(9) as never, active: 2 })
       const pods = [podOf('a', 'Failed'), podOf('b', 'Running')]
-      expect(look(owner, pods)).toEqual(['delete b', 'status', 'patch a', 'patch b'])
+      noteInput({ backoffLimit: 0, pods: 'a (Failed), b (Running)' })
+      // The finalizers are removed at the same time, so their order means nothing.
+      expect(look(owner, pods).join(', ')).toBeOneOf([
+        'delete b, status, patch a, patch b',
+        'delete b, status, patch b, patch a',
+      ])
     },
   )
 })

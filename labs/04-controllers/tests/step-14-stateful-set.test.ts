@@ -6,7 +6,7 @@ import * as statefulSetModule from '#controllers/workloads/stateful-set.ts'
 import type { StatefulSetSpec } from '#kit/api/objects.ts'
 import { inAnyOrder } from '#testing/by-meaning.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
+import { labTest, noteInput, noteRule, noteScenario } from '#testing/lab-test.ts'
 import { describeMembers, type MemberTraits, member, statefulSet } from './support/stateful-set.ts'
 
 const { claimsFor, orderedStep, ordinalOf } = withFrozenInputs(statefulSetModule)
@@ -128,10 +128,13 @@ describe('one step at a time (OrderedReady)', () => {
       expect(step({ replicas: 1 }, ...all(12))).toEqual({ create: [], delete: ['web-11'] })
       expect(step({ replicas: 1 }, ...all(11), member(11, { isLeaving: true }))).toEqual(nothing)
       noteRule('Surplus pods are deleted only while all wanted pods are available.')
+      noteScenario('One pod is wanted. It is not available, and there is a second one.')
       expect(step({ replicas: 1 }, member(0, { isAvailable: false }), member(1))).toEqual(nothing)
       noteRule('Surplus pods leave one at a time.')
+      noteScenario('Of three pods, one is wanted. Somebody has deleted web-1, which is still stopping.')
       expect(step({ replicas: 1 }, member(0), member(1, { isLeaving: true }), member(2))).toEqual(nothing)
       noteRule('A surplus pod need not be available to be deleted.')
+      noteScenario('Of three pods, one is wanted. Neither of the other two works.')
       expect(
         step({ replicas: 1 }, member(0), member(1, { phase: 'Failed' }), member(2, { isAvailable: false })),
       ).toEqual({ create: [], delete: ['web-2'] })

@@ -34,7 +34,7 @@ export function daemonPodsToReplace(pods: readonly PodVersion[], maxUnavailable:
 
 /**
  * The old pod of a StatefulSet to delete now; undefined if there is none, or if it is too early. `members` are in any
- * order.
+ * order. You are called only while each wanted ordinal has a pod, and no other pod exists.
  *
  * A bad version must break at most one pod. So a pod is replaced only when each pod with a higher ordinal has proved
  * the new version: it is updated, available, and not being deleted. The state of lower pods does not matter. No pod is

@@ -22,18 +22,16 @@ export interface SlicePlan {
 }
 
 /**
- * How the slices of a Service must change so that they contain exactly the endpoints of these groups. Slices that do
- * not change are not in the plan.
+ * The writes after which each endpoint of these groups is in exactly one slice with its ports, as the group describes
+ * it now, and no other endpoint is left. No endpoint moves without need, and a slice that can stay as it is gets no
+ * write. Two endpoints are the same if they have the same `targetRef.uid`, the uid of the pod.
  *
- * For each group, look at the existing slices with its ports:
+ * A group lists its endpoints in any order. The controller may have been killed between any two writes of a plan.
  *
- * - An endpoint that is still wanted stays in its slice, as the group describes it now. Others are removed.
- * - New endpoints go into the slice that has the most endpoints but still has room; if there is none, into a new slice.
- * - A slice without endpoints is deleted. But if the group has no endpoints at all, one empty slice stays or is
- *   created: it says "this Service has no endpoints".
+ * Rules of Kubernetes: a new endpoint goes into the fullest slice that has room, and endpoints that leave do not count.
+ * No slice is empty, but a group without endpoints has exactly one: it says "this Service has no endpoints".
  *
- * Slices with ports that no group has are deleted. Two endpoints are the same if they have the same `targetRef.uid`,
- * the uid of the pod.
+ * Example: 200 endpoints fill two slices, and the first pod is deleted. The plan has one write, and not two.
  *
  * @lab 4.7 Pack endpoints into slices
  */
