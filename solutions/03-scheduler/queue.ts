@@ -66,6 +66,8 @@ export class SchedulingQueue {
    * for a change in the cluster. But after a failure, the scheduler writes the reason into the pod's status, and that
    * must not lead to the next attempt.
    *
+   * The scheduler does not call `add` for a pod whose attempt is under way.
+   *
    * @lab 3.1 Add new pods and update known ones
    */
   add(pod: Pod, nowMs: number): void {
@@ -91,9 +93,9 @@ export class SchedulingQueue {
    * Begins an attempt: takes the next pod out of the queue, and counts the attempt in its `attempts`. Undefined if no
    * pod is ready.
    *
-   * Of all pods that are ready at `nowMs`, the next is the first by `goesBefore`; of equal pods, the one that was added
-   * first. A pod is ready from the very millisecond at which its back-off ends, or at which it has been unschedulable
-   * for five minutes.
+   * Of all pods that are ready at `nowMs`, the next is the first by `goesBefore`. Of equal pods that were never tried,
+   * it is the one that was added first; any other tie is your choice. A pod is ready from the very millisecond at which
+   * its back-off ends, or at which it has been unschedulable for five minutes.
    *
    * Example: web is active, and the back-off of db has just ended. If db has the higher priority, it is the next.
    *

@@ -48,9 +48,10 @@ export function countDomains(pod: Pod, nodes: readonly NodeInfo[]): CountedConst
 }
 
 /**
- * Whether the pods would still be spread evenly: with the new pod, the domain of the node may have at most `maxSkew` pods
- * more than the domain with the fewest has now. With fewer domains than `minDomains` (default 1), the fewest is taken
- * as 0. A domain that was not counted has 0 pods.
+ * Whether the pods would still be spread evenly. A constraint is only about the pods that match its `labelSelector`. If
+ * the new pod runs on this node, the node's domain may have at most `maxSkew` such pods more than the domain with the
+ * fewest has now. With fewer domains than `minDomains` (default 1), the fewest is taken as 0. A domain that was not
+ * counted has 0 pods.
  *
  * The reason if not: "node(s) didn't match pod topology spread constraints". If the node lacks the label, " (missing
  * required label)" follows, and evicting pods does not help. The first constraint that does not hold decides.
