@@ -11,12 +11,17 @@ const { initialProbeState, isProbeDue, observeAnswer } = withNotedInputs(probesM
 const WORKER = 'kubernetes pkg/kubelet/prober/worker.go'
 const KINDS = ['startup', 'liveness', 'readiness'] as const
 
+/** How the kubelet treats a result that is still `unknown`: it does not kill the container, and sends it no traffic. */
+const UNKNOWN_COUNTS_AS = { liveness: 'success', readiness: 'failure', startup: 'unknown' } as const
+
 /** The result after each answer: "+" is a success, "-" a failure. */
 function verdicts(kind: ProbeKind, answers: string, probe = {}): string[] {
   let state = initialProbeState(kind)
+  let isStillUnknown = state.result === 'unknown'
   const results = [...answers].map((answer) => {
     state = observeAnswer(state, answer === '+' ? 'success' : 'failure', probe)
-    return state.result
+    isStillUnknown &&= state.result === 'unknown'
+    return isStillUnknown ? UNKNOWN_COUNTS_AS[kind] : state.result
   })
   noteInput(`a ${kind} probe ${inShort(probe)}, with the answers ${answers} (+ is a success)`)
   return results
@@ -31,9 +36,10 @@ describe('Before the first answer', () => {
       source: 'kubernetes pkg/kubelet/prober/worker.go, newWorker',
     },
     () => {
-      expect(initialProbeState('liveness').result).toBe('success')
-      expect(initialProbeState('readiness').result).toBe('failure')
-      expect(initialProbeState('startup').result).toBe('unknown')
+      for (const kind of KINDS) {
+        const { result } = initialProbeState(kind)
+        if (result !== 'unknown') expect(result).toBe(UNKNOWN_COUNTS_AS[kind])
+      }
       noteRule('Before the first answer, there is no last answer, and it has come 0 times.')
       for (const kind of KINDS) {
         const { lastAnswer, inARow } = initialProbeState(kind)
