@@ -22,7 +22,8 @@ import { comment, toAddress, withProbability } from '#proxy/given/rule-text.ts'
  * - Any other client, such as a node or a machine outside, must get its replies through this node, too.
  * - Your rules do nothing to other packets, even if another rule leads them into `chain`.
  *
- * A packet that has passed the chain `KUBE-MARK-MASQ` leaves with the node's address as its source.
+ * A packet that has passed the chain `KUBE-MARK-MASQ` leaves with the node's address as its source. The guide explains
+ * how to write a rule, under "iptables in three minutes".
  *
  * @lab 6.2 Capture traffic for the cluster IP
  */

@@ -77,8 +77,8 @@ export function clusterPolicyRules(service: ServicePortInfo): Partial<Rules> {
  * - `KUBE-FW-…` in table `nat`. The packets for the load balancer's addresses enter it. This table cannot drop packets.
  * - `KUBE-PROXY-FIREWALL` in table `filter`, which all Services share. Every packet passes it, after the table `nat`.
  *
- * The node may have a load balancer's address as one of its own, and then uses it as its source. So these addresses
- * are allowed clients, too, but only if `config.nodeIp` is there and is in one of the ranges (`isInCidr`).
+ * The node may have a load balancer's address as one of its own, and then uses it as its source. So a packet from
+ * one of these addresses may pass, too, but only if `config.nodeIp` is set and is in one of the ranges (`isInCidr`).
  *
  * @lab 6.3 Restrict who may use a load balancer
  */

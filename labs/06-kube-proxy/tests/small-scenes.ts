@@ -42,14 +42,12 @@ export function stagesOf(proxy: KubeProxy): Stages {
       scene('a cluster IP leads to its pod', VIRTUAL_IPS, {
         scenario:
           'A Service has the address 10.96.0.10:80, and one pod at port 8080. Another pod connects to the Service.',
-        rule:
-          'DNAT replaces the Service’s address and port by the pod’s. ' +
-          'Packets of pods begin in the chain PREROUTING of the table nat.',
+        rule: 'A connection to a Service’s address and port arrives at the address and port of its pod.',
         play: (world) => serve(world, [A]),
       }),
       scene('the node itself reaches the Service', VIRTUAL_IPS, {
         scenario: 'A program on the node, outside of any pod, connects to the Service.',
-        rule: 'Packets of the node itself do not pass PREROUTING. They begin in the chain OUTPUT of the table nat.',
+        rule: 'A Service works for every client on the node, also for one that is in no pod.',
         async play(world) {
           await serve(world, [A])
           await world.expect([world.leadsTo({ ...WEB, from: 'node' }, at(A))])
@@ -73,14 +71,12 @@ export function stagesOf(proxy: KubeProxy): Stages {
       }),
       scene('each pod gets the same share', VIRTUAL_IPS, {
         scenario: 'A Service has three pods.',
-        rule:
-          'Each pod gets a third of the connections. ' +
-          'A rule sees only the packets that the rules before it have left.',
+        rule: 'Each pod of a Service gets the same share of the connections, and no connection is lost.',
         play: (world) => serve(world, [A, B, C]),
       }),
       scene('the rules follow the changes', VIRTUAL_IPS, {
         scenario: 'A pod is replaced. Then the Service is deleted.',
-        rule: 'The rules are a function of the present Services and slices. No old rule stays in the way.',
+        rule: 'Within ten seconds of a change, connections go only where the present Services and slices say.',
         async play(world) {
           await serve(world, [A, B])
           world.setSlice('web-1', [B, C])
@@ -108,8 +104,8 @@ export function stagesOf(proxy: KubeProxy): Stages {
       scene('the chain KUBE-SERVICES shows that the proxy runs', PROXIER, {
         scenario: 'Your proxy starts in a new cluster, which has no Service yet.',
         rule:
-          'npm start waits until the table nat has a chain KUBE-SERVICES. ' +
-          'So create it at once, also if it stays empty.',
+          'While the proxy runs, the table nat has a chain KUBE-SERVICES, also without Services. ' +
+          'npm start waits for it.',
         async play(world) {
           world.start()
           const hasChain = () => 'KUBE-SERVICES' in world.rules.nat
@@ -210,9 +206,7 @@ export function stagesOf(proxy: KubeProxy): Stages {
       }),
       scene('a Service without pods refuses connections', PROXIER, {
         scenario: 'The only pod of a Service stops being ready, and later is ready again.',
-        rule:
-          'Without a ready pod, REJECT tells the client at once. ' +
-          'It works in the table filter, where packets of pods pass FORWARD, and those of the node OUTPUT.',
+        rule: 'While a Service has no ready pod, its connections are rejected: those of pods, and those of the node.',
         async play(world) {
           await serve(world, [A])
           world.setSlice('web-1', [notReady(A)])
@@ -234,9 +228,7 @@ export function stagesOf(proxy: KubeProxy): Stages {
       }),
       scene('a UDP port without pods refuses packets', PROXIER, {
         scenario: 'A Service has a UDP port, and no pod.',
-        rule:
-          'Only TCP has resets, so the kernel refuses --reject-with tcp-reset in a rule for UDP. ' +
-          'Use a plain REJECT there.',
+        rule: 'A port without a ready pod rejects its clients, over UDP as over TCP.',
         async play(world) {
           world.addService('dns', WEB.destination, [{ protocol: 'UDP', port: 53, targetPort: 53 }])
           world.setSlice('dns-1', [], [{ name: '', protocol: 'UDP', port: 53 }])
@@ -247,8 +239,8 @@ export function stagesOf(proxy: KubeProxy): Stages {
       scene('a pod can reach itself through its Service', PROXIER, {
         scenario: 'A pod connects to its own Service, and is chosen as the server.',
         rule:
-          'Such a packet gets the node as its sender, by MASQUERADE in the chain POSTROUTING. ' +
-          'Otherwise, the pod would answer itself directly, from an address that it has not asked.',
+          'A pod that is sent to itself sees the node as the sender. ' +
+          'Otherwise, it would answer itself directly, from an address that it has not asked.',
         async play(world) {
           await serve(world, [A, B])
           for (const pod of [A, B]) {
@@ -264,7 +256,9 @@ export function stagesOf(proxy: KubeProxy): Stages {
         scenario:
           'Two Services have the port 53 over TCP and UDP. One has five pods, and the other has none. ' +
           'A third has only the TCP port, and no pod.',
-        rule: 'Equal shares, MASQUERADE for a pod that is sent to itself, and REJECT hold for every port, and only for its protocol.',
+        rule:
+          'At every port, and only for its protocol, the pods get equal shares and can reach themselves. ' +
+          'A port without pods rejects its clients.',
         async play(world) {
           const ports = ['TCP', 'UDP'].map((protocol) => ({ name: protocol.toLowerCase(), protocol, port: 53 }))
           const pods = [A, B, C, '10.244.1.20', '10.244.1.21']
@@ -293,7 +287,7 @@ export function stagesOf(proxy: KubeProxy): Stages {
       }),
       scene('a packet that goes to no Service keeps its sender', PROXIER, {
         scenario: 'One pod connects directly to the address of another pod.',
-        rule: 'MASQUERADE hides the sender. It is only for connections to a Service: other packets stay as they are.',
+        rule: 'A packet that goes to no Service stays as it is, and so does its sender.',
         async play(world) {
           await serve(world, [A, B])
           const isHidden = () =>
@@ -309,9 +303,7 @@ export function stagesOf(proxy: KubeProxy): Stages {
         scenario:
           'Your proxy is killed and starts again, twice. The first time, the list of slices takes 5 seconds. ' +
           'The second time, that of Services does.',
-        rule:
-          'The kernel keeps the rules while the proxy is down. Write nothing before both lists have come: ' +
-          'an empty cache does not mean that there are no pods.',
+        rule: 'A restart of the proxy changes nothing for clients, however slowly the API server answers.',
         async play(world, judge) {
           await serve(world, [A, B])
           judge.always(world.leadsTo(WEB, at(A, B)))
@@ -325,9 +317,7 @@ export function stagesOf(proxy: KubeProxy): Stages {
       }),
       scene('the rules outlast the API server', PROXIER, {
         scenario: 'Your proxy cannot reach the API server for a while. In that time, a pod is replaced.',
-        rule:
-          'A request that has failed does not mean that there are no Services. ' +
-          'Keep the rules, and catch up afterwards.',
+        rule: 'While the API server is away, the rules stay. When it is back, they follow what has changed.',
         async play(world, judge) {
           await serve(world, [A])
           const reconnect = world.disconnect()
@@ -341,7 +331,7 @@ export function stagesOf(proxy: KubeProxy): Stages {
       }),
       scene('the rules of other programs stay', PROXIER, {
         scenario: 'Another program has a rule in each of the kernel’s chains. Your proxy starts, writes, and restarts.',
-        rule: 'Never empty a chain of the kernel. Keep your rules in chains of your own, and add only the jumps.',
+        rule: 'The rules of other programs stay as they are, in every chain.',
         async play(world, judge) {
           judge.always(world.addForeignRules())
           await serve(world, [A])
@@ -353,9 +343,7 @@ export function stagesOf(proxy: KubeProxy): Stages {
       scene('rules do not pile up', PROXIER, {
         scenario:
           'While your proxy is down, one Service is deleted. Then a pod comes and goes, and the proxy restarts again.',
-        rule:
-          'The kernel has what earlier writes and earlier lives have left. ' +
-          'The same Services give the same number of rules: a jump is added only if it is missing.',
+        rule: 'Rules do not pile up: the same Services need no more rules after changes and restarts than before.',
         async play(world, judge) {
           await serve(world, [A])
           await judge.run(5_000)
@@ -381,7 +369,7 @@ export function stagesOf(proxy: KubeProxy): Stages {
     'rules that vanish': [
       scene('a write that fails is repeated', PROXIER, {
         scenario: 'A pod is replaced. The next two calls of restore fail, and no other event follows.',
-        rule: 'Rules count as written only when restore has succeeded. After a failure, write again within a minute.',
+        rule: 'A write that fails is repeated within a minute, also if nothing else changes.',
         async play(world) {
           await serve(world, [A])
           world.failures = 2
@@ -393,7 +381,7 @@ export function stagesOf(proxy: KubeProxy): Stages {
         scenario:
           'The node’s firewall is reloaded, and all your chains and jumps are gone. ' +
           'No object changes, and no event comes.',
-        rule: 'Do not trust your memory of the kernel. Within a minute, the rules are back.',
+        rule: 'Rules that vanish are back within a minute, also if no object changes.',
         async play(world, judge) {
           await serve(world, [A, B])
           await judge.run(5_000)
@@ -406,9 +394,7 @@ export function stagesOf(proxy: KubeProxy): Stages {
       }),
       scene('rules come back if only some are lost', PROXIER, {
         scenario: 'Another program removes your rules from the kernel’s chains. Later, it empties your own chains.',
-        rule:
-          'That a chain or a jump exists does not prove that the other rules do. ' +
-          'Within a minute, all rules are back.',
+        rule: 'Rules that vanish are back within a minute, also if your other rules are still there.',
         async play(world) {
           await serve(world, [A, B])
           for (const place of ["the kernel's chains", 'your chains'] as const) {
@@ -419,7 +405,7 @@ export function stagesOf(proxy: KubeProxy): Stages {
       }),
       scene('a single lost jump comes back', PROXIER, {
         scenario: 'Another program removes your rules from the chain OUTPUT of nat. Later, it does so in PREROUTING.',
-        rule: 'A jump in one of the kernel’s chains says nothing about the others. Each is back within a minute.',
+        rule: 'Rules that vanish are back within a minute, also if only one chain has lost them.',
         async play(world) {
           await serve(world, [A])
           const checks = [world.leadsTo(WEB, at(A)), world.leadsTo({ ...WEB, from: 'node' }, at(A))]
@@ -459,7 +445,7 @@ export function stagesOf(proxy: KubeProxy): Stages {
     'a Service that makes no sense': [
       scene('a bad port harms no other Service', PROXIER, {
         scenario: 'The small API server validates nothing. Services and slices have the ports 65536 and -1.',
-        rule: 'One line that the kernel refuses fails the whole table. Leave out a port that is not from 1 to 65535.',
+        rule: 'A port that is not from 1 to 65535 harms no other Service.',
         play: (world) =>
           survive(world, () => {
             world.addService('high', '10.96.0.21', [{ protocol: 'TCP', port: 65_536, targetPort: 8080 }])
@@ -482,7 +468,7 @@ export function stagesOf(proxy: KubeProxy): Stages {
       }),
       scene('an unknown protocol harms no other Service', PROXIER, {
         scenario: 'The port of a Service has the protocol HTTP.',
-        rule: 'The kernel refuses a protocol that it does not know. Leave out a port that is neither TCP nor UDP.',
+        rule: 'A port that is neither TCP nor UDP harms no other Service.',
         play: (world) =>
           survive(world, () => {
             world.addService('odd', '10.96.0.20', [{ protocol: 'HTTP', port: 80, targetPort: 8080 }])
@@ -492,7 +478,7 @@ export function stagesOf(proxy: KubeProxy): Stages {
       scene('a bad address harms no other Service', PROXIER, {
         scenario:
           'Three slices have the addresses "pod-7", "10.244.1.256" and "fd00::7". A Service has the cluster IP "any".',
-        rule: 'One line that the kernel refuses fails the whole table. Leave out each address that is no IPv4 address.',
+        rule: 'An address that is no IPv4 address harms no other Service.',
         play: (world) =>
           survive(world, () => {
             for (const [index, address] of ['pod-7', '10.244.1.256', 'fd00::7'].entries()) {
@@ -544,7 +530,7 @@ export function stagesOf(proxy: KubeProxy): Stages {
       }),
       scene('an address cannot add words to a rule', PROXIER, {
         scenario: 'The address of an endpoint has a space and more options behind it.',
-        rule: 'What users write becomes part of a script that runs as root. Check that the whole of it is an address.',
+        rule: 'Whatever a user writes as an address, it harms no other Service.',
         play: (world) =>
           survive(world, () => {
             world.addService('odd', '10.96.0.20')

@@ -17,7 +17,7 @@ import type { Rules } from '#kit/contracts/proxy-rules.ts'
  *   errors about it. A packet that belongs to no connection is judged like a first one.
  * - A pod can always reach itself.
  * - The caller puts the rules of all pods on this node into `KUBE-FORWARD`, in any order, and more rules after them.
- *   Each of these must be able to refuse a packet that you allow.
+ *   The rules of other pods, and those after them, must still be able to refuse a packet that you allow.
  *
  * The destination was replaced before, so a packet for a Service has the address and the port of a pod here.
  *
