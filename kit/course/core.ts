@@ -51,7 +51,7 @@ export function aboutHours(hours: number): string {
   if (hours === 0) return ''
   if (hours < 1) return 'about half an hour'
   // A long sum is not known to half an hour.
-  return hours === 1 ? 'about 1 hour' : `about ${hours < 10 ? hours : Math.floor(hours)} hours`
+  return hours === 1 ? 'about 1 hour' : `about ${hours < 15 ? hours : Math.floor(hours)} hours`
 }
 
 /** "Step 2 of the 4 in the core, about 3 hours" */

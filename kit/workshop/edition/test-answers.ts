@@ -51,7 +51,9 @@ export function createAnswerSearch(root: string): (files: Files) => string[] {
 function bodiesOf([path, text]: [string, string]): string[] {
   if (!path.endsWith('.ts')) return []
   return parseFile(path, text)
-    .declarations.flatMap(({ lab, body }) => (lab && body ? squeezed(text.slice(body.start, body.end)) : []))
+    .declarations.flatMap(({ lab, body }) =>
+      lab && !lab.isChore && body ? squeezed(text.slice(body.start, body.end)) : [],
+    )
     .filter((body) => body.length >= TELLING_BODY)
 }
 

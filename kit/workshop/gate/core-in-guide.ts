@@ -25,7 +25,8 @@ function startOf(lab: Lab): string {
 
 function endOf(lab: Lab, labs: readonly Lab[]): string {
   const next = labAfter(labs, lab)
-  const onward = next ? `Go on with [lab ${next.number}](../${next.name}/README.md), or pick` : 'Pick'
+  // No link, because an edition may lack that lab.
+  const onward = next ? `Go on with lab ${next.number}, or pick` : 'Pick'
   return [
     '### The end of the core',
     wrap(lab.core.built, LINE_WIDTH).join('\n'),

@@ -55,7 +55,7 @@ export function firstTaskReport(outcome: StepOutcome, paint: Paint, width: numbe
   const hint = watching ? '' : `${paint.link(`npm run hint ${step.id}`)}, or `
   const list: Row[] = [
     ['Begin with', [paint.strong(symbol), paint.link(`${file}:${line}`)]],
-    ['', `${task}. The comment above it is all that you need.`],
+    ['', `${task}. The comment above it says what must hold.`],
     ['Then', watching ? 'Save the file, and the tests run.' : [watch]],
     ['If stuck', [`${hint}the guide: ${paint.link(`npm run guide ${step.id}`)}`]],
   ]
