@@ -2,14 +2,11 @@
  * A chore brings our code into a learner's file, with the helpers and imports that it needs. The learner may have a
  * helper of the same name that does something else. Ours then gets another name: `isReady2`.
  */
-import MagicString from 'magic-string'
 import { unwrittenParts } from '#loading/stand-ins.ts'
-import type { Span } from '../stubs/declarations.ts'
 import { bindingsOf } from '../stubs/import-text.ts'
+import { rename } from '../stubs/rename.ts'
 import { exportsOf } from './homes.ts'
-import { type Parts, parse, readParts } from './parts.ts'
-
-type Name = Span & { readonly name: string }
+import { type Parts, readParts } from './parts.ts'
 
 /**
  * Returns the new stub, with other names where they would collide with the learner's.
@@ -26,7 +23,7 @@ export function withFreeNames(stub: string, mine: Parts, released: string): stri
   const exported = exportsOf(stub).map(({ name }) => name)
   const names = [...meaningsOf(stub)].filter(([name, meaning]) => collides(name, meaning) && !exported.includes(name))
   // Without the released stub, nothing tells the learner's helpers from ours.
-  return released === '' ? stub : rename(stub, new Set(names.map(([name]) => name)))
+  return released === '' ? stub : rename(stub, new Set(names.map(([name]) => name)), '2')
 }
 
 /** What each name at the top level of a file stands for. */
@@ -36,25 +33,4 @@ function meaningsOf(source: string): Map<string, string> {
     ...bindingsOf(source).map(({ local, name }) => [local, `import ${name}`] as const),
     ...declared.map(({ key, meaning }) => [key, meaning] as const),
   ])
-}
-
-function rename(source: string, names: ReadonlySet<string>): string {
-  const output = new MagicString(source)
-  const visit = (node: unknown): void => {
-    if (node === null || typeof node !== 'object') return
-    const { type, name, end, computed, shorthand, key, property, ...children } = node as Record<string, unknown>
-    if (type === 'ImportSpecifier') {
-      const { imported, local } = node as { imported: Name; local: Name }
-      if (names.has(local.name))
-        output.appendLeft(local.end, imported.start === local.start ? ` as ${local.name}2` : '2')
-      return
-    }
-    if (type === 'Identifier' && names.has(name as string)) output.appendLeft(end as number, '2')
-    // The name of a field stays: `{ isReady }` becomes `{ isReady: isReady2 }`.
-    const field = key as Name | undefined
-    if (shorthand && field && names.has(field.name)) output.appendLeft(field.start, `${field.name}: `)
-    for (const child of [...Object.values(children), ...(computed ? [key, property] : [])]) visit(child)
-  }
-  visit(parse(source).program.body)
-  return output.toString()
 }

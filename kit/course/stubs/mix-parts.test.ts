@@ -61,3 +61,41 @@ it('replaces a written part, too', () => {
 it('throws if the learner has removed the part', () => {
   expect(() => mixParts('export {}', SOLUTION, ['Stack.show'])).toThrow('does not declare Stack.show')
 })
+
+const WITH_CHORE = `import { join } from 'node:path'
+
+/** @written 3.1 Describe */
+export function describe(name: string): string {
+  const parts = { label }
+  return join(parts.label(name), label(name))
+}
+
+function label(name: string): string {
+  return \`label \${name}\`
+}
+`
+
+it("gives our code its own helper and import, if the learner's file uses their names for something else", () => {
+  const own = `export function describe(): string { return '' }
+export function mine(): string { return join() + label() }
+function label(): string { return 'label' }
+function join(): string { return 'my ' }`
+  const exports: Record<string, (name?: string) => string> = {}
+  const path = { join: (...parts: string[]) => parts.join('/') }
+  new Function('exports', 'require', compileModule(mixParts(own, WITH_CHORE, ['describe']), 'a.ts'))(
+    exports,
+    () => path,
+  )
+  expect([exports.describe!('a'), exports.mine!()]).toEqual(['label a/label a', 'my label'])
+})
+
+it('leaves strings and fields alone that have the name of a renamed helper', () => {
+  const solution = `/** @lab 2.11 Groups */
+export function groups(): object { return { member: member(), also: 'system:member' } }
+/** @solution-only */
+function member(): boolean { return true }`
+  const own = '// Is the user a member?\nexport function groups(): object { return {} }'
+  const exports: { groups?: () => object } = {}
+  new Function('exports', compileModule(mixParts(own, solution, ['groups']), 'a.ts'))(exports)
+  expect(exports.groups!()).toEqual({ member: true, also: 'system:member' })
+})

@@ -7,6 +7,7 @@
 import MagicString from 'magic-string'
 import { type Declaration, type ParsedFile, parseFile, parseOwnFile, sourceText } from './declarations.ts'
 import { bindingsOf, printImports } from './import-text.ts'
+import { rename } from './rename.ts'
 
 /**
  * Throws if the learner's file is no TypeScript, or does not declare one of the parts.
@@ -16,7 +17,8 @@ import { bindingsOf, printImports } from './import-text.ts'
  */
 export function mixParts(ownText: string, solutionText: string, symbols: readonly string[], suffix = '$'): string {
   const own = parseOwnFile('own.ts', ownText)
-  const solution = withOwnHelperNames(parseFile('solution.ts', solutionText), ownText, suffix)
+  const renamed = withOwnHelperNames(parseFile('solution.ts', solutionText), ownText, suffix)
+  const solution = parseFile(renamed.path, rename(renamed.source, collidingNames(renamed, own), suffix))
   const output = new MagicString(ownText)
   for (const symbol of symbols) {
     const { start, end } = find(own, symbol)
@@ -34,8 +36,32 @@ export function mixParts(ownText: string, solutionText: string, symbols: readonl
     if (declaration.kind !== 'member') output.append(text)
     else if (owner) output.appendLeft(owner.end - 1, text)
   }
-  const imports = bindingsOf(solutionText).filter(({ local }) => !taken.has(local))
-  return `${output}\n${printImports(imports, solutionText, undefined)}\n`
+  const imports = bindingsOf(solution.source).filter(({ local }) => !taken.has(local))
+  return `${output}\n${printImports(imports, solution.source, undefined)}\n`
+}
+
+/**
+ * The solution's imports and unexported helpers whose names mean something else in the learner's file. An older stub did
+ * not have what a chore needs, so its learner was free to use these names.
+ */
+function collidingNames(solution: ParsedFile, own: ParsedFile): Set<string> {
+  const meanings = new Map([...importsOf(own), ...own.declarations.map((each) => textOf(own, each))])
+  const hasParts = (name: string) =>
+    solution.declarations.some(({ symbol, lab }) => lab && symbol.split('.')[0] === name)
+  const helpers = solution.declarations
+    .filter(({ symbol, kind }) => (kind === 'function' || kind === 'variable') && !hasParts(symbol))
+    .map((each) => textOf(solution, each))
+    .filter(([, text]) => !text.startsWith('export '))
+  const colliding = [...importsOf(solution), ...helpers].filter(([name, text]) => (meanings.get(name) ?? text) !== text)
+  return new Set(colliding.map(([name]) => name))
+}
+
+function importsOf({ source }: ParsedFile): [name: string, meaning: string][] {
+  return bindingsOf(source).map(({ local, name }) => [local, `import ${name}`])
+}
+
+function textOf(file: ParsedFile, declaration: Declaration): [name: string, text: string] {
+  return [declaration.symbol, sourceText(file, declaration)]
 }
 
 /** The solution's declarations that these parts use, directly or through each other, and that the learner's file lacks. */
@@ -66,12 +92,11 @@ function withOwnHelperNames(solution: ParsedFile, ownText: string, suffix: strin
   const words = wordsOf(ownText)
   const isField = ({ kind, body }: Declaration) => kind === 'member' && !body
   const isTaken = (each: Declaration) => words.has(nameOf(each)) && !isField(each)
-  let text = solution.source
-  for (const { symbol, kind } of solution.declarations.filter((each) => each.solutionOnly && isTaken(each))) {
-    const name = symbol.split('.').at(-1)!
-    // `object.name` is another name than that of a function, but `...name` is the same.
-    const before = kind === 'member' ? '(?<![\\w$])' : '(?<![\\w$#]|[^.]\\.)'
-    text = text.replace(new RegExp(`${before}${name}(?![\\w$])`, 'g'), () => name + suffix)
+  const helpers = solution.declarations.filter((each) => each.solutionOnly && isTaken(each))
+  const isMember = ({ kind }: Declaration) => kind === 'member'
+  let text = rename(solution.source, new Set(helpers.filter((each) => !isMember(each)).map(nameOf)), suffix)
+  for (const name of helpers.filter(isMember).map(nameOf)) {
+    text = text.replace(new RegExp(`(?<![\\w$])${name}(?![\\w$])`, 'g'), () => name + suffix)
   }
   return parseFile(solution.path, text)
 }
