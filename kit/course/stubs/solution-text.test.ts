@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { helpersOf, passageOf, readHelpers } from './solution-text.ts'
+import { repositoryRoot } from '#kit/repository-root.ts'
+import { helpersOf, passageOf, readHelpers, readSolution } from './solution-text.ts'
+import { generateStubTree } from './stub-tree.ts'
 
 const QUEUE = `export class Queue {
   /**
@@ -66,4 +68,11 @@ describe('the solution of a symbol', () => {
   it('is undefined if the file has a syntax error', () => {
     expect(passageOf('queue.ts', 'export class {', 'Queue.pop')).toBeUndefined()
   })
+})
+
+it('has the code of a chore for a learner who has begun it, apart from the parts', () => {
+  const { tasks } = generateStubTree(repositoryRoot, '03-scheduler')
+  const { parts, chores } = readSolution(repositoryRoot, '03-scheduler', tasks)('3.3')
+  expect(chores.find(({ symbol }) => symbol === 'hasRequestedName')?.text).toContain('pod.spec?.nodeName')
+  expect(parts.map(({ symbol }) => symbol)).not.toContain('hasRequestedName')
 })

@@ -14,21 +14,22 @@ export interface Passage {
   readonly text: string
 }
 
-/** Returns the solution's text of a step: its parts without the chores, and the helpers that they use. */
+/** Returns the solution's text of a step: its parts, the helpers that they use, and its chores. */
 export function readSolution(root: string, lab: string, tasks: readonly Task[]) {
   const folder = `solutions/${lab}`
   const paths = listFiles(join(root, folder)).filter((path) => path.endsWith('.ts'))
   const read = (path: string) => readFileSync(join(root, folder, path), 'utf8').replaceAll('\r\n', '\n')
   const files = new Map(paths.map((path) => [`${folder}/${path}`, read(path)]))
   const all = readHelpers(files)
-  return (step: string): { readonly parts: Passage[]; readonly helpers: Passage[] } => {
-    const parts = tasks
-      .filter((task) => task.step === step && !task.isChore)
-      .flatMap(({ symbol, file }) => {
-        const path = file.replace(`labs/${lab}/src`, folder)
-        return passageOf(path, files.get(path) ?? '', symbol) ?? []
-      })
-    return { parts, helpers: helpersOf(parts, all) }
+  const passagesOf = (some: readonly Task[]) =>
+    some.flatMap(({ symbol, file }) => {
+      const path = file.replace(`labs/${lab}/src`, folder)
+      return passageOf(path, files.get(path) ?? '', symbol) ?? []
+    })
+  return (step: string): { readonly parts: Passage[]; readonly chores: Passage[]; readonly helpers: Passage[] } => {
+    const parts = passagesOf(tasks.filter((task) => task.step === step && !task.isChore))
+    const chores = passagesOf(tasks.filter((task) => task.step === step && task.isChore))
+    return { parts, chores, helpers: helpersOf(parts, all) }
   }
 }
 

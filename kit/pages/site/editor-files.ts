@@ -175,9 +175,9 @@ function solutionFiles(root: string, { tasks }: LabContent): Texts {
 function solutionTexts(root: string, { lab, tasks }: LabContent): SolutionTexts {
   const solutionOf = readSolution(root, lab.name, tasks)
   const textsOf = (step: string): SolutionText[] => {
-    const { parts, helpers } = solutionOf(step)
+    const { parts, chores, helpers } = solutionOf(step)
     return [
-      ...parts.map((passage) => ({ ...passage, isHelper: false })),
+      ...[...parts, ...chores].map((passage) => ({ ...passage, isHelper: false })),
       ...helpers.map((passage) => ({ ...passage, isHelper: true })),
     ]
   }

@@ -19,7 +19,7 @@ export function main(args: string[]): number {
   const { lab, step } = selectStep(readCatalog(), args[0], 'solution')
   const paint = createPaint(wantsColours(process.stdout))
   const width = pageWidth(process.stdout)
-  const { parts, helpers } = readSolution(root, lab.name, generateStubTree(root, lab.name).tasks)(step.id)
+  const { parts, chores, helpers } = readSolution(root, lab.name, generateStubTree(root, lab.name).tasks)(step.id)
   const lines = ['', `  ${paint.strong(`${step.id}  ${step.title}`)}`, '']
   const heading = (symbol: string, remark = '') =>
     lines.push(paint.quiet('─'.repeat(width)), `  ${paint.strong(symbol)}${remark}`, '')
@@ -32,7 +32,8 @@ export function main(args: string[]): number {
   for (const { symbol, file, written } of step.whole ? [] : readParts(root, lab, step)) {
     const path = file.replace(`labs/${lab.name}/src/`, `solutions/${lab.name}/`)
     const yours = existsSync(join(root, file)) ? passageOf(file, readText(file), symbol) : undefined
-    const ours = parts.find((each) => each.symbol === symbol)
+    // A chore that the learner has half written is a part for them.
+    const ours = [...parts, ...chores].find((each) => each.symbol === symbol)
     heading(symbol)
     if (yours && yours.text === ours?.text) {
       lines.push(`  ${paint.good('Yours is the same.')}`, '')
