@@ -101,7 +101,8 @@ async function examFor(
   options.progress?.(`${name}: preparing the oral exam`)
   const judge: JudgeStep = async (changed, lab) => {
     let grade: StepGrade | undefined
-    await (options.judgeSubmission ?? judgeSubmission)(changed, [lab], options, ({ steps }) => {
+    // Only the verdict counts here. Partial credit would take a further run for each part.
+    await (options.judgeSubmission ?? judgeSubmission)(changed, [lab], { ...options, partial: [] }, ({ steps }) => {
       grade = steps[0]
     })
     return grade
