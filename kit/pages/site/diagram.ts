@@ -19,6 +19,8 @@ const SHAPES = '─│▶◀▲▼┌┐└┘├┤┬┴┼●○'
 const SHADES = '░▒▓█'
 const NO_SHAPE = new RegExp(`[^${SHAPES}\n]`, 'g')
 const NO_WORD = new RegExp(`[${SHAPES}${SHADES}]`, 'g')
+const SIGNS: Readonly<Record<string, string>> = { '▶': '→', '◀': '←', '▲': '↑', '▼': '↓', '●': 'dot', '○': 'ring' }
+const SIGN = new RegExp(`[${Object.keys(SIGNS).join('')}]`, 'g')
 const BAR = new RegExp(`([${SHADES}])\\1*`, 'g')
 
 export function renderDiagram(text: string): string {
@@ -28,7 +30,19 @@ export function renderDiagram(text: string): string {
   const height = (lines.length + 1) * CELL.height
   const size = `width="${width}" height="${height}" viewBox="${-CELL.width} ${-CELL.height / 2} ${width} ${height}"`
   const parts = [drawShapes(text), ...lines.flatMap(drawBars), ...lines.flatMap(placeWords)]
-  return `<svg class="diagram" ${size}>${parts.join('')}</svg>\n`
+  return `<svg class="diagram" role="img" aria-label="${escapeHtml(describe(lines))}" ${size}>${parts.join('')}</svg>\n`
+}
+
+/** For a screen reader: the words and arrows, row by row. */
+function describe(lines: readonly string[]): string {
+  const rows = lines.map((line) =>
+    line
+      .replace(SIGN, (sign) => ` ${SIGNS[sign]} `)
+      .replace(NO_WORD, ' ')
+      .replace(/ +/g, ' ')
+      .trim(),
+  )
+  return `Diagram: ${rows.filter((row) => row !== '').join('; ')}`
 }
 
 function drawShapes(text: string): string {

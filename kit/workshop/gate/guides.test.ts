@@ -8,6 +8,7 @@ import { readAddresses } from '#course/addresses.ts'
 import { readCatalog } from '#course/catalog.ts'
 import { generateStubTree } from '#course/stubs/stub-tree.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
+import { escapeHtml } from '#pages/escape-html.ts'
 import { MAX_COLUMNS, renderDiagram } from '#pages/site/diagram.ts'
 import { readGuidePages } from '#pages/site/guide-pages.ts'
 import { checkGuide, type GuideWorld } from './guide-claims.ts'
@@ -83,6 +84,11 @@ describe('the other pages', () => {
       const undrawn = words.filter((word) => /[←-⇿─-◿]/.test(word))
       expect(undrawn, `${file}: characters that are not drawn (see CONTRIBUTING.md)`).toEqual([])
     }
+  })
+
+  it('a diagram has its words and arrows as alternative text', () => {
+    const svg = renderDiagram('┌─────┐\n│ "a" ├──▶ pod\n└─────┘\n ● ready\n')
+    expect(svg).toContain(`role="img" aria-label="${escapeHtml('Diagram: "a" → pod; dot ready')}"`)
   })
 
   it('docs/compatibility.md lists the resources that have no controller', () => {
