@@ -1,5 +1,5 @@
 /**
- * Steps with a ★ are optional for students. They count in the maximum like all others, unless the instructor makes them
+ * Steps with a ★ are advanced. They count in the maximum like all others, unless the instructor makes them
  * a bonus.
  */
 import type { Lab } from '#course/catalog.ts'

@@ -19,7 +19,7 @@ export interface TestTexts {
   readonly input?: string
   /** Where the rule comes from: `Raft §5.2`, `KEP-3866`, an upstream file or symbol. */
   readonly source: string
-  /** Milliseconds before the test is given up; only tests over real sockets or containers need it. */
+  /** Milliseconds before the test is given up; only slow tests need it. */
   readonly timeoutMs?: number
   /**
    * The test watches given code that the learner's calls. The checker runs both in a sandbox, and leaves such a test
