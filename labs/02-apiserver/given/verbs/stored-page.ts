@@ -126,12 +126,14 @@ const LATEST = -1
 const VERSION = 'meta.k8s.io/v1'
 
 function encodeContinueToken({ revision, startKey }: ContinueToken): string {
-  return Buffer.from(JSON.stringify({ v: VERSION, rv: revision, start: startKey })).toString('base64url')
+  const base64 = Buffer.from(JSON.stringify({ v: VERSION, rv: revision, start: startKey })).toString('base64')
+  // This makes it base64url, which the Buffer of a page can read, but not write.
+  return base64.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')
 }
 
 function decodeContinueToken(text: string): ContinueToken {
   try {
-    const { v, rv, start } = JSON.parse(Buffer.from(text, 'base64url').toString('utf8')) as Record<string, unknown>
+    const { v, rv, start } = JSON.parse(Buffer.from(text, 'base64').toString('utf8')) as Record<string, unknown>
     if (v !== VERSION) throw new Error(`server does not recognize this encoded version ${v}`)
     if (!Number.isSafeInteger(rv) || rv === 0)
       throw new Error(`incorrect encoded start resourceVersion (version ${VERSION})`)
