@@ -11,7 +11,7 @@ import { readMutants } from '#course/mutants.ts'
 
 const STEPS = /(<!-- steps -->\n)[\s\S]*?(<!-- \/steps -->)/
 /** `| 3 | 1.4–1.6, 1.8 | 12 |` */
-const WEEK = /^(\| [\d–]+ \| (?:core: )?((?:\d\.\d+[–, ]*)+) \| )\d+ \|/gm
+const WEEK = /^(\| [\d–]+ \| (?:core: )?((?:\d\.\d+[–, ]*)+) \| )[\d.]+ \|/gm
 /** The steps of a week that is a lab's core. */
 const CORE = /(?<=\| core: )(\d)[\d., ]+(?= \|)/g
 /** The end of a row of a workshop: the command that opens a chapter, perhaps its last lesson, and the minutes. */
@@ -53,7 +53,7 @@ export function fillTeachingPage(page: string, root: string): string {
     .replace(STEPS, (_, begin: string, end: string) => `${begin}\n${sections.join('\n')}\n${end}`)
     .replace(CHAPTER, (_, before: string, id: string, last?: string) => `${before}${minutesOf(id, last)} |`)
     .replace(CORE, (_, number: string) => labs[Number(number) - 1]!.core.steps.join(', '))
-    .replace(WEEK, (_, before: string, steps: string) => `${before}${Math.round(sum(steps))} |`)
+    .replace(WEEK, (_, before: string, steps: string) => `${before}${sum(steps)} |`)
 }
 
 const row = (cells: readonly string[]) => `| ${cells.map(escaped).join(' | ')} |`

@@ -32,13 +32,13 @@ function releasedLevel(stored: Stored, hints: Hints): Level | undefined {
   const { step, symbol } = hints
   const isCount = (key: string) => Number.isInteger(stored[key]) && Number(stored[key]) > 0
   const isStage = symbol.startsWith('stage ')
-  // The hints of a whole component were those of its one function.
+  // The hints of a whole component were those of its one function. The last one told the design, but no code.
   const key = Object.keys(stored)
     .filter(isCount)
     .find((each) => (isStage ? each.startsWith(`${step.id} `) : each === keyOf(hints)))
   const count = Number(stored[key ?? step.id])
   if (!isCount(key ?? step.id)) return undefined
-  if (count >= (key ? 2 : HINTS_OF_STEP)) return 'recipe'
+  if (count >= (key ? 2 : HINTS_OF_STEP)) return isStage ? 'plan' : 'recipe'
   if (BEGAN_WITH_RECIPE.has(keyOf(hints))) return key ? 'recipe' : undefined
   return isStage && symbol !== 'stage 1' ? undefined : 'question'
 }
