@@ -157,7 +157,9 @@ async function tellVerdict(prepare: () => Promise<LabRunner>, options: SessionOp
 
   const playsDemo = wantsDemo || newlyGreen.includes(shown)
   if (playsDemo) showProgress(shown.step, 'starting its demo')
-  const demo = playsDemo ? await demoReport(root, lab, shown.step, { paint, width, signal }) : []
+  const demo = playsDemo
+    ? await demoReport(root, lab, shown.step, { paint, width, rows: process.stdout.rows || undefined, signal })
+    : []
   const isWholeLab = steps.length > 1 && outcomes.every(isSettled)
   if (!isWholeLab && !openInCore && isInCore(lab, shown.step) && newlyGreen.includes(shown)) {
     say([...demo, ...coreEnding()])
