@@ -43,10 +43,10 @@ describe('the kit for a class', () => {
     expect(findAnswers(known), 'the search finds what it is for').toHaveLength(known.length)
 
     const offered = readCatalog().filter(({ number }) => number !== 2)
-    expect(findAnswers(files).map((finding) => finding.split(': ')[0])).toEqual(
-      offered.map(({ name }) => `solutions/${name}/${PACKED_PARTS}`),
-    )
+    const packed = offered.map(({ name }) => `solutions/${name}/${PACKED_PARTS}`)
     const paths = [...files.keys()]
+    expect(paths.filter((path) => path.endsWith(PACKED_PARTS))).toEqual(packed)
+    expect(findAnswers([...files].filter(([path]) => !packed.includes(path)))).toEqual([])
     expect(paths.filter((path) => /mutants|released-stubs|\.map$|^checker|^kit.*\.test\.ts$/.test(path))).toEqual([])
   })
 
