@@ -65,9 +65,11 @@ describeWith(['chromium'], 'its site', () => {
     const longLines = (text: string) => text.split('\n').filter((line) => line.trim().length > 90)
 
     expect(longLines(stubOf('queue.ts')).every(has), 'the search finds a stub').toBe(true)
-    const secrets = steps
-      .flatMap((step) => step.files)
-      .flatMap((file) => longLines(solutionOf(file)).filter((line) => !stubOf(file).includes(line.trim())))
+    const ofSteps = steps.flatMap((step) => step.files)
+    const stubs = ofSteps.map(stubOf).join('\n')
+    const secrets = ofSteps
+      .flatMap((file) => longLines(solutionOf(file)))
+      .filter((line) => !stubs.includes(line.trim()))
     expect(secrets.length).toBeGreaterThan(20)
     expect(secrets.filter(has)).toEqual([])
     expect(scripts.filter((name) => name.includes('solutions'))).toEqual([])
