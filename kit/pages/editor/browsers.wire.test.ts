@@ -274,9 +274,9 @@ describeWith(['chromium'], 'the screen of a step', () => {
     expect(await editor.texts('.help h3')).toEqual(['backoffMs: A question'])
 
     await editor.writePart('backoffMs', 'return 1000;')
-    await editor.waitForText('#hint', 'Show hint 1 of 2 for SchedulingQueue.add')
+    await editor.waitForText('#hint', 'Show hint 1 of 3 for SchedulingQueue.add')
     await editor.run()
-    await editor.waitForText('#hint', 'Show hint 2 of 2 for backoffMs')
+    await editor.waitForText('#hint', 'Show hint 2 of 3 for backoffMs')
   })
 
   it('runs all snippets of the guides', async () => {
