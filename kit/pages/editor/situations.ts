@@ -31,9 +31,20 @@ const OF_LAB: Readonly<Record<number, DemoScript>> = {
     ],
   },
   3: {
-    about: 'The pod fast needs a node with the label disk=ssd. It waits until there is one.',
-    setUp: `kubectl run fast --image=web --overrides='{"spec": {"nodeSelector": {"disk": "ssd"}}}'`,
-    commands: [...DEPLOY, 'kubectl get pods', 'kubectl label node node-2 disk=ssd', 'kubectl get pods'],
+    about: 'The pod fast waits for a node with the label disk=ssd. Later, the pod urgent needs its place.',
+    setUp: `kubectl run fast --image=web --overrides='{"spec": {"nodeSelector": {"disk": "ssd"},
+      "containers": [{"name": "fast", "image": "web", "resources": {"requests": {"cpu": "3"}}}]}}'`,
+    commands: [
+      ...DEPLOY,
+      'kubectl get pods',
+      'kubectl label node node-2 disk=ssd',
+      'kubectl get pods',
+      `kubectl run urgent --image=web --overrides='{"spec": {"nodeSelector": {"disk": "ssd"},
+        "priorityClassName": "system-cluster-critical",
+        "containers": [{"name": "urgent", "image": "web", "resources": {"requests": {"cpu": "3"}}}]}}'`,
+      'kubectl wait --for=condition=Ready pod/urgent',
+      'kubectl get pods',
+    ],
   },
   4: {
     about: 'Several workloads start. Then the controller manager is killed, and a taint drives the pods off node-1.',
