@@ -1,5 +1,6 @@
 /** The releases, the newest first. CONTRIBUTING.md lists what is kept for each. */
 export const RELEASES = [
+  '50903fef',
   'd796a670',
   '2dae8ae9',
   'e8ec336a',
