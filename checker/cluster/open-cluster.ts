@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto'
 import { hostname } from 'node:os'
 import { resolve } from 'node:path'
-import { clusterDirectory } from '#cluster/cluster-directory.ts'
+import { clusterDirectory } from '#cluster/data/cluster-directory.ts'
 import { createApiClient } from '#kit/client/api-client.ts'
 import { type Connection, loadKubeconfig } from '#kit/client/kubeconfig.ts'
 import { ConnectionError } from '#kit/contracts/api-client.ts'

@@ -4,8 +4,9 @@
  *
  * Guarantee: the same options and the same moves give the same writes. Time passes only during a move.
  */
-import { DNS_SERVICE, dnsEndpoints } from '#cluster/cluster-services.ts'
-import { IDENTITIES } from '#cluster/component-list.ts'
+
+import { IDENTITIES } from '#cluster/components/component-list.ts'
+import { DNS_SERVICE, dnsEndpoints } from '#cluster/network/cluster-services.ts'
 import type { RaftStatus } from '#etcd/given/raft/messages.ts'
 import type { ApiObject, CustomResourceDefinition, Node, Stored } from '#kit/api/objects.ts'
 import { type Resource, resources } from '#kit/api/resources.ts'

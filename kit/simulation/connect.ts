@@ -5,7 +5,7 @@
  *
  * It changes nothing in the run: it takes no time, and has random numbers of its own.
  */
-import { CLUSTER_DNS_IP, CLUSTER_DOMAIN } from '#cluster/cluster-services.ts'
+import { CLUSTER_DNS_IP, CLUSTER_DOMAIN } from '#cluster/network/cluster-services.ts'
 import { parseIp } from '#kit/api/ip-address.ts'
 import type { Pod, Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'

@@ -6,7 +6,7 @@
  * end.
  */
 import { expired } from '#apiserver/given/errors.ts'
-import type { Identity } from '#cluster/component-list.ts'
+import type { Identity } from '#cluster/components/component-list.ts'
 import { type Status, StatusError } from '#kit/api/status-error.ts'
 import { type ApiCall, createRestClient, type Transport } from '#kit/client/rest-client.ts'
 import { withRetries } from '#kit/client/retry.ts'

@@ -2,7 +2,7 @@
  * The composition root: makes etcd, the API server, the machines and a component for each entry of the cluster's list.
  * Nothing runs yet.
  */
-import { CLUSTER_DOMAIN } from '#cluster/cluster-services.ts'
+
 import {
   IDENTITIES,
   type Identity,
@@ -10,7 +10,8 @@ import {
   nodeIdentity,
   type Program,
   SMALL_PROGRAM_NAMES,
-} from '#cluster/component-list.ts'
+} from '#cluster/components/component-list.ts'
+import { CLUSTER_DOMAIN } from '#cluster/network/cluster-services.ts'
 import type { Stored } from '#kit/api/objects.ts'
 import type { Resource } from '#kit/api/resources.ts'
 import { StatusError } from '#kit/api/status-error.ts'

@@ -2,8 +2,9 @@
  * How the clients of the API server start in a simulated cluster. `kit/cluster/programs/` starts the same code as
  * processes.
  */
-import { CLUSTER_DNS_IP, CLUSTER_DOMAIN } from '#cluster/cluster-services.ts'
-import type { Program } from '#cluster/component-list.ts'
+
+import type { Program } from '#cluster/components/component-list.ts'
+import { CLUSTER_DNS_IP, CLUSTER_DOMAIN } from '#cluster/network/cluster-services.ts'
 import { startCloudControllerManager } from '#controllers/given/cloud-controller-manager.ts'
 import { startControllerManager } from '#controllers/given/controller-manager.ts'
 import { runAsLeader } from '#controllers/given/leader-election/elector.ts'

@@ -33,7 +33,7 @@ const LOADER = new URL('../loading/register.mjs', import.meta.url).href
 /** Tests reach containers directly, and mount folders of this machine. An engine such as Docker Desktop allows neither. */
 const ENGINE_PROBE = `
   import Dockerode from 'dockerode'
-  import { isEngineHere } from '#cluster/host/engine-place.ts'
+  import { isEngineHere } from '#cluster/engine/engine-place.ts'
   process.exit((await isEngineHere(new Dockerode())) ? 0 : 1)`
 
 const probes: Record<Tool, readonly [string, ...string[]]> = {

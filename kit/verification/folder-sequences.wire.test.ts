@@ -8,7 +8,7 @@
 import { cpSync, mkdirSync, renameSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { clusterDirectory, createDirectories, writeJsonFile } from '#cluster/cluster-directory.ts'
+import { clusterDirectory, createDirectories, writeJsonFile } from '#cluster/data/cluster-directory.ts'
 import { claimVolume, ensureVolume } from '#cluster/host/host-volume.ts'
 import { UsageError } from '#course/terminal/usage-error.ts'
 import { createRandom, type Random } from '#testing/simulators/random.ts'

@@ -2,8 +2,8 @@
 import { readdirSync } from 'node:fs'
 import { basename, join, relative, sep } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import type { BootOptions } from '../boot-options.ts'
-import type { ClusterDirectory } from '../cluster-directory.ts'
+import type { BootOptions } from '../boot/boot-options.ts'
+import type { ClusterDirectory } from '../data/cluster-directory.ts'
 
 export const CHORES = 'host-chores'
 

@@ -13,10 +13,10 @@ import { existsSync, rmSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import type Dockerode from 'dockerode'
 import { describeError } from '#kit/contracts/log.ts'
-import { type ClusterDirectory, checkAccess, nameFlag, readJsonFile, writeJsonFile } from '../cluster-directory.ts'
+import { type ClusterDirectory, checkAccess, nameFlag, readJsonFile, writeJsonFile } from '../data/cluster-directory.ts'
+import { inodeOf, isSameFolder } from '../data/other-folders.ts'
+import { engineAddress } from '../engine/engine-place.ts'
 import { FOLDER_LABEL } from '../network/network.ts'
-import { inodeOf, isSameFolder } from '../other-folders.ts'
-import { engineAddress } from './engine-place.ts'
 
 export interface VolumeRecord {
   readonly name: string

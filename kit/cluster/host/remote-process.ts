@@ -1,7 +1,7 @@
 /** A program in the host container, which looks to the supervisor like a child process. */
 import { EventEmitter } from 'node:events'
 import { appendFileSync } from 'node:fs'
-import type { ComponentProcess } from '../supervisor.ts'
+import type { ComponentProcess } from '../processes/supervisor.ts'
 import type { ProgramEnd, RemoteProgram } from '../tunnel/tunnel.ts'
 
 const NOT_STARTED: ProgramEnd = [1, null]

@@ -7,10 +7,10 @@
  */
 import { createHash } from 'node:crypto'
 import type Dockerode from 'dockerode'
-import { SERVICE_CIDR_V6 } from '../dual-stack.ts'
 import { NODE_IMAGE } from '../images/recipes.ts'
-import { SERVICE_CIDR } from '../layout.ts'
 import { execInContainer } from './container-exec.ts'
+import { SERVICE_CIDR_V6 } from './dual-stack.ts'
+import { SERVICE_CIDR } from './layout.ts'
 import { CLUSTER_LABEL, networkName } from './network.ts'
 
 export interface NodeContainerOptions {

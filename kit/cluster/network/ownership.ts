@@ -8,9 +8,9 @@
  */
 import { createHash } from 'node:crypto'
 import type Dockerode from 'dockerode'
-import { type ClusterDirectory, readJsonFile } from '../cluster-directory.ts'
-import { lastStartOf } from '../last-start.ts'
-import { isGone } from '../other-folders.ts'
+import { type ClusterDirectory, readJsonFile } from '../data/cluster-directory.ts'
+import { lastStartOf } from '../data/last-start.ts'
+import { isGone } from '../data/other-folders.ts'
 import { CLUSTER_LABEL, type ClusterNetwork, claimNetwork, FOLDER_LABEL, NetworkTaken, networkName } from './network.ts'
 import { removeCluster } from './remove-cluster.ts'
 

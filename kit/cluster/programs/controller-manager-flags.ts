@@ -37,7 +37,7 @@ export async function startFromFlags(argv: readonly string[], disabled?: readonl
       : connection.certificateAuthority,
     localVolumeDirectory: flags.localVolumeDir,
     // The client of Docker is loaded only when a volume is deleted.
-    removeFolder: async (path) => (await import('../delete-data.ts')).deleteFolderOfPods(path),
+    removeFolder: async (path) => (await import('../images/delete-data.ts')).deleteFolderOfPods(path),
     signingAuthority: signingAuthority(flags.clusterSigningCertFile, flags.clusterSigningKeyFile),
     signingSeconds: millisecondsOf(flags.clusterSigningDuration) / 1000,
     signToken: tokenSigner(flags.serviceAccountPrivateKeyFile),
@@ -127,7 +127,7 @@ function signingAuthority(certFile?: string, keyFile?: string): SigningAuthority
   const pem = { cert: readFileSync(certFile, 'utf8'), key: readFileSync(keyFile, 'utf8') }
   let loaded: Promise<SigningAuthority> | undefined
   const authority = () => {
-    loaded ??= import('../pki.ts').then(({ loadAuthority }) => loadAuthority(pem))
+    loaded ??= import('../certificates/pki.ts').then(({ loadAuthority }) => loadAuthority(pem))
     return loaded
   }
   return {

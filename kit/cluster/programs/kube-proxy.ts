@@ -13,7 +13,7 @@ import { startKubeProxy } from '#proxy/given/proxier.ts'
 import { createNodeConntrack } from '../network/node-conntrack.ts'
 import { createNodeIptables } from '../network/node-iptables.ts'
 import { createNodeNftables } from '../network/node-nftables.ts'
-import { PROXY_MODES } from '../proxy-mode.ts'
+import { PROXY_MODES } from '../network/proxy-mode.ts'
 import { connectionOf } from './api-server-connection.ts'
 import { parseFlags, REQUIRED, runAsProgram } from './program.ts'
 

@@ -48,7 +48,7 @@ export const start: StartProgram = async (argv) => {
     engineFiles: hostVolume ? engineFiles(createDockerClient(), flags.clusterName, hostVolume) : undefined,
     podManifestPath: flags.podManifestPath,
     // Loaded with the first manifest: most kubelets have none.
-    checkStaticPod: async (pod) => (await import('../check-static-pod.ts')).checkStaticPod(pod),
+    checkStaticPod: async (pod) => (await import('./check-static-pod.ts')).checkStaticPod(pod),
     evictionHard: parseThresholds(flags.evictionHard),
     shutdownGrace: shutdownGrace(flags),
     imageThresholds: { high: Number(flags.imageGcHighThreshold), low: Number(flags.imageGcLowThreshold) },

@@ -5,7 +5,7 @@ import { clientForBigCluster } from '#controllers/given/small-client.ts'
 import { runControllers } from '#controllers/small-controllers.ts'
 import { runDeployments } from '#controllers/small-deployments.ts'
 import { runComponent } from '#kit/contracts/component-end.ts'
-import { REPLACED_CONTROLLERS } from '../component-list.ts'
+import { REPLACED_CONTROLLERS } from '../components/component-list.ts'
 import { REQUIRED, runAsProgram, type StartProgram } from './program.ts'
 import { parseSmallFlags, startSmall } from './small-program.ts'
 

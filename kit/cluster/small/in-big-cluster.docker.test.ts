@@ -8,8 +8,8 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import { eventually } from '#testing/eventually.ts'
 import { describeWith } from '#testing/tools.ts'
 import { createTestCluster } from '#verification/testing/test-cluster.ts'
-import { readJsonFile } from '../cluster-directory.ts'
-import type { ClusterLayout } from '../layout.ts'
+import { readJsonFile } from '../data/cluster-directory.ts'
+import type { ClusterLayout } from '../network/layout.ts'
 import { nodeContainerName } from '../network/node-container.ts'
 
 const flags = ['--small', '3,4,5,6', '--nodes', '1', '--etcd-members', '1']

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { readUpFlags } from '#workshop/cli/cluster-options.ts'
-import { clusterDirectory, createDirectories } from '../cluster-directory.ts'
+import { clusterDirectory, createDirectories } from '../data/cluster-directory.ts'
 import { openFileDisk } from './file-disk.ts'
 import { claimDirectory, startCommand } from './small-cluster.ts'
 

@@ -1,8 +1,8 @@
 /** What `--small` means: which components are the small ones, and what cannot work with them. */
 import { existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { type ClusterDirectory, clusterDirectory, createDirectories, readJsonFile } from '../cluster-directory.ts'
-import type { ClusterState } from '../supervisor.ts'
+import { type ClusterDirectory, clusterDirectory, createDirectories, readJsonFile } from '../data/cluster-directory.ts'
+import type { ClusterState } from '../processes/supervisor.ts'
 
 /** The labs whose components are the small ones. */
 export type SmallLabs = readonly number[]

@@ -1,7 +1,7 @@
 /**
  * The dashboard's view of a cluster, as plain data: the server makes it, the page draws it.
  */
-import type { Program } from '#cluster/components.ts'
+import type { Program } from '#cluster/components/components.ts'
 import type { Mark, Outage, Overview, OverviewComponent } from '../picture/overview.ts'
 
 export interface ClusterView extends Overview {

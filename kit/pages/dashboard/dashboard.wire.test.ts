@@ -1,6 +1,6 @@
 /** `npm run dashboard` on a running cluster, asked as its page asks it. Pods only pretend to run. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { clusterDirectory } from '#cluster/cluster-directory.ts'
+import { clusterDirectory } from '#cluster/data/cluster-directory.ts'
 import { resources } from '#kit/api/resources.ts'
 import { createApiClient } from '#kit/client/api-client.ts'
 import { loadKubeconfig } from '#kit/client/kubeconfig.ts'

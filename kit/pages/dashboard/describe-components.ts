@@ -4,8 +4,8 @@
  * A process that runs may still do nothing. So where a component reports its health, that report counts: members answer for etcd, the
  * API server answers itself, a node's condition `Ready` speaks for its kubelet, and a fresh Lease for the scheduler and the controllers.
  */
-import type { Program } from '#cluster/components.ts'
-import type { ClusterState } from '#cluster/supervisor.ts'
+import type { Program } from '#cluster/components/components.ts'
+import type { ClusterState } from '#cluster/processes/supervisor.ts'
 import type { Lease, Node } from '#kit/api/objects.ts'
 import type { ComponentView, Health } from './cluster-view.ts'
 

@@ -1,5 +1,5 @@
 /** Puts the dashboard together: a client of the API server, what it sees, the page, and the server for the page. */
-import type { ClusterDirectory } from '#cluster/cluster-directory.ts'
+import type { ClusterDirectory } from '#cluster/data/cluster-directory.ts'
 import { createApiClient } from '#kit/client/api-client.ts'
 import { loadKubeconfig } from '#kit/client/kubeconfig.ts'
 import { journeyOf } from '../journey/journey-of.ts'

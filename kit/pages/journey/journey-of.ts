@@ -1,5 +1,5 @@
 /** Finds a pod in what a cluster has recorded, and tells its journey. */
-import type { ClusterDirectory } from '#cluster/cluster-directory.ts'
+import type { ClusterDirectory } from '#cluster/data/cluster-directory.ts'
 import { readRecording } from './read-spans.ts'
 import { type Story, storyOf } from './story.ts'
 

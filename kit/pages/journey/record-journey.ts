@@ -1,5 +1,5 @@
 /** A journey for the picture and the timeline: a mark for each step, and the pod as it was after it. */
-import { PROGRAMS } from '#cluster/component-list.ts'
+import { PROGRAMS } from '#cluster/components/component-list.ts'
 import { type Mark, type Overview, type OverviewComponent, type OverviewPod, objectId } from '../picture/overview.ts'
 import { type Recording, withoutRepeats } from '../picture/recording.ts'
 import { componentStories } from '../picture/stories.ts'

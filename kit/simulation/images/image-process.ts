@@ -1,7 +1,7 @@
 /**
  * One run of a pretend image: the container that the image's function gets, and the process that the fake runtime sees.
  */
-import type { Identity } from '#cluster/component-list.ts'
+import type { Identity } from '#cluster/components/component-list.ts'
 import type { PersistentVolume, PersistentVolumeClaim, Pod, Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { ApiClient } from '#kit/contracts/api-client.ts'

@@ -2,7 +2,7 @@
  * The pretend images of a cluster, and their running containers. Every other image runs without doing anything, and
  * passes all probes.
  */
-import type { Identity } from '#cluster/component-list.ts'
+import type { Identity } from '#cluster/components/component-list.ts'
 import type { Pod, Stored } from '#kit/api/objects.ts'
 import type { ApiClient } from '#kit/contracts/api-client.ts'
 import { DEFAULT_REGISTRY, type PretendProbe } from '#kit/contracts/cri.ts'

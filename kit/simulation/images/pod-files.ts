@@ -2,7 +2,7 @@
  * The files of a simulated container: its `resolv.conf`, and the volumes that the kubelet fills from objects. Files that
  * its user may not read are left out.
  */
-import { CLUSTER_DNS_IP, CLUSTER_DOMAIN } from '#cluster/cluster-services.ts'
+import { CLUSTER_DNS_IP, CLUSTER_DOMAIN } from '#cluster/network/cluster-services.ts'
 import type { ConfigMap, Container, Node, Pod, Secret, Stored } from '#kit/api/objects.ts'
 import { type Resource, resources } from '#kit/api/resources.ts'
 import { findContainer } from '#kubelet/given/sync/pod-containers.ts'

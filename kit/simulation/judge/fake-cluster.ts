@@ -3,7 +3,7 @@
  * and all other components, by writing directly into the store. So a fake cluster starts in a millisecond, and loads no
  * other component.
  */
-import { IDENTITIES } from '#cluster/component-list.ts'
+import { IDENTITIES } from '#cluster/components/component-list.ts'
 import { type ApiObject, type Stored, splitKey } from '#kit/api/objects.ts'
 import { apiVersionOf, type Resource, resources } from '#kit/api/resources.ts'
 import type { DeleteOptions } from '#kit/contracts/api-client.ts'

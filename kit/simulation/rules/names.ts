@@ -1,5 +1,5 @@
 /** The rule for the name server: what a pod finds when it looks for a Service. */
-import { CLUSTER_DOMAIN } from '#cluster/cluster-services.ts'
+import { CLUSTER_DOMAIN } from '#cluster/network/cluster-services.ts'
 import { reverseName } from '#kit/api/ip-address.ts'
 import type { Service, Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'

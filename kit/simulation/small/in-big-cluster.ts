@@ -1,5 +1,5 @@
 /** Small components in the place of their big ones: `createCluster({ components: smallComponents([3, 5]) })`. */
-import { REPLACED_CONTROLLERS } from '#cluster/component-list.ts'
+import { REPLACED_CONTROLLERS } from '#cluster/components/component-list.ts'
 import { clientForBigCluster } from '#controllers/given/small-client.ts'
 import { runControllers } from '#controllers/small-controllers.ts'
 import { runComponent } from '#kit/contracts/component-end.ts'

@@ -1,7 +1,7 @@
 /**
  * The programs of a simulated container. Its connections walk through the cluster's names, policies and proxy rules.
  */
-import { CLUSTER_DNS_IP } from '#cluster/cluster-services.ts'
+import { CLUSTER_DNS_IP } from '#cluster/network/cluster-services.ts'
 import type { Pod } from '#kit/api/objects.ts'
 import { type Connect, connectBy, httpClients } from './http-clients.ts'
 import { fail, type Program, type Programs } from './program.ts'

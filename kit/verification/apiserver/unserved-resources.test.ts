@@ -1,6 +1,6 @@
 /** Clients get a warning if they write an object that has no controller. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { UNSERVED_RESOURCES } from '#cluster/unserved-resources.ts'
+import { UNSERVED_RESOURCES } from '#cluster/components/unserved-resources.ts'
 import { createSimEtcdStore } from '#testing/simulators/etcd-store.ts'
 import { kindRows } from '#verification/apiserver/testing/all-kinds.ts'
 import { type InMemoryHandler, startHandler } from './testing/handler-in-memory.ts'

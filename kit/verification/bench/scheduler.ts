@@ -5,7 +5,7 @@
  * If the real kube-scheduler is installed, it does the same after ours, on an API server and an etcd of the same kind. Otherwise, the four
  * constrained workloads are compared with recordings.
  */
-import type { ClusterDirectory } from '#cluster/cluster-directory.ts'
+import type { ClusterDirectory } from '#cluster/data/cluster-directory.ts'
 import type { Node, Pod, PodSpec, Taint } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { ApiClient } from '#kit/contracts/api-client.ts'

@@ -4,7 +4,7 @@
 import { open, readFile, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeAll, describe, expect } from 'vitest'
-import { type EtcdProcesses, startEtcdProcesses } from '#cluster/etcd-processes.ts'
+import { type EtcdProcesses, startEtcdProcesses } from '#cluster/processes/etcd-processes.ts'
 import { createEtcdClient, type EtcdClient } from '#kit/etcd-api/client.ts'
 import type { KeyEvent } from '#kit/etcd-api/messages.ts'
 import { eventually } from '#testing/eventually.ts'

@@ -2,7 +2,7 @@
  * The same requests to our member and to a real etcd must give equal answers, including all fields and error messages.
  */
 import { afterAll, beforeAll, expect } from 'vitest'
-import { type EtcdProcesses, startEtcdProcesses } from '#cluster/etcd-processes.ts'
+import { type EtcdProcesses, startEtcdProcesses } from '#cluster/processes/etcd-processes.ts'
 import { createEtcdClient, type EtcdClient, type WatchHandle } from '#kit/etcd-api/client.ts'
 import { EtcdError } from '#kit/etcd-api/errors.ts'
 import type { Compare, KeyEvent, RequestOp, Sparse } from '#kit/etcd-api/messages.ts'

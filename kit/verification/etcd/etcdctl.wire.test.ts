@@ -2,7 +2,7 @@
  * etcdctl with our member: keys, transactions, watches, leases, locks and elections.
  */
 import { afterAll, beforeAll, expect } from 'vitest'
-import { type EtcdProcesses, startEtcdProcesses } from '#cluster/etcd-processes.ts'
+import { type EtcdProcesses, startEtcdProcesses } from '#cluster/processes/etcd-processes.ts'
 import { createEtcdClient } from '#kit/etcd-api/client.ts'
 import { eventually } from '#testing/eventually.ts'
 import { labTest } from '#testing/lab-test.ts'

@@ -2,7 +2,7 @@
  * A leader that hangs: its process is stopped (SIGSTOP), and its connections stay open.
  */
 import { afterAll, beforeAll, describe, expect } from 'vitest'
-import { type EtcdProcesses, startEtcdProcesses } from '#cluster/etcd-processes.ts'
+import { type EtcdProcesses, startEtcdProcesses } from '#cluster/processes/etcd-processes.ts'
 import { createEtcdClient, type EtcdClient } from '#kit/etcd-api/client.ts'
 import { eventually } from '#testing/eventually.ts'
 import { labTest } from '#testing/lab-test.ts'

@@ -5,7 +5,11 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect } from 'vitest'
-import { type EtcdProcesses, STEADY_ELECTION_TIMEOUT_MS, startEtcdProcesses } from '#cluster/etcd-processes.ts'
+import {
+  type EtcdProcesses,
+  STEADY_ELECTION_TIMEOUT_MS,
+  startEtcdProcesses,
+} from '#cluster/processes/etcd-processes.ts'
 import { createEtcdClient, type EtcdClient } from '#kit/etcd-api/client.ts'
 import { labTest } from '#testing/lab-test.ts'
 import { describeWith } from '#testing/tools.ts'

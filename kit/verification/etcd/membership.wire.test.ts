@@ -6,8 +6,12 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect } from 'vitest'
-import { type EtcdProcesses, STEADY_ELECTION_TIMEOUT_MS, startEtcdProcesses } from '#cluster/etcd-processes.ts'
-import { createAuthority } from '#cluster/pki.ts'
+import { createAuthority } from '#cluster/certificates/pki.ts'
+import {
+  type EtcdProcesses,
+  STEADY_ELECTION_TIMEOUT_MS,
+  startEtcdProcesses,
+} from '#cluster/processes/etcd-processes.ts'
 import { createEtcdClient, type EtcdClient } from '#kit/etcd-api/client.ts'
 import { eventually } from '#testing/eventually.ts'
 import { labTest } from '#testing/lab-test.ts'

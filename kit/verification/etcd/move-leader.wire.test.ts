@@ -4,7 +4,7 @@
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, describe, expect } from 'vitest'
-import { STEADY_ELECTION_TIMEOUT_MS, startEtcdProcesses } from '#cluster/etcd-processes.ts'
+import { STEADY_ELECTION_TIMEOUT_MS, startEtcdProcesses } from '#cluster/processes/etcd-processes.ts'
 import { createEtcdClient } from '#kit/etcd-api/client.ts'
 import { eventually } from '#testing/eventually.ts'
 import { labTest } from '#testing/lab-test.ts'

@@ -3,7 +3,11 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll, describe, expect } from 'vitest'
-import { type EtcdProcesses, STEADY_ELECTION_TIMEOUT_MS, startEtcdProcesses } from '#cluster/etcd-processes.ts'
+import {
+  type EtcdProcesses,
+  STEADY_ELECTION_TIMEOUT_MS,
+  startEtcdProcesses,
+} from '#cluster/processes/etcd-processes.ts'
 import { createEtcdClient, type EtcdClient } from '#kit/etcd-api/client.ts'
 import { askUntil, eventually } from '#testing/eventually.ts'
 import { labTest } from '#testing/lab-test.ts'

@@ -2,7 +2,7 @@
 import https from 'node:https'
 import { afterAll, beforeAll, describe, expect } from 'vitest'
 import WebSocket from 'ws'
-import { type Authority, createAuthority } from '#cluster/pki.ts'
+import { type Authority, createAuthority } from '#cluster/certificates/pki.ts'
 import { textOf } from '#kit/streams/remote-command.ts'
 import { SpdySession } from '#kit/streams/spdy/session.ts'
 import { kubeletServer } from '#kubelet/given/server/kubelet-server.ts'

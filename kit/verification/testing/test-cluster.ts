@@ -3,8 +3,8 @@ import { execFile } from 'node:child_process'
 import { rmSync } from 'node:fs'
 import { promisify } from 'node:util'
 import { expect } from 'vitest'
-import { type ClusterDirectory, clusterDirectory, readJsonFile } from '#cluster/cluster-directory.ts'
-import type { ClusterState } from '#cluster/supervisor.ts'
+import { type ClusterDirectory, clusterDirectory, readJsonFile } from '#cluster/data/cluster-directory.ts'
+import type { ClusterState } from '#cluster/processes/supervisor.ts'
 
 const run = promisify(execFile)
 

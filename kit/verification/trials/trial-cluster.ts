@@ -1,7 +1,7 @@
 /**
  * The cluster of a trial: member processes, clients that use all of them, and a network between them that can be cut.
  */
-import { type EtcdProcesses, type EtcdProcessesOptions, startEtcdProcesses } from '#cluster/etcd-processes.ts'
+import { type EtcdProcesses, type EtcdProcessesOptions, startEtcdProcesses } from '#cluster/processes/etcd-processes.ts'
 import { createEtcdClient, type EtcdClient } from '#kit/etcd-api/client.ts'
 import { eventually, until } from '#testing/eventually.ts'
 import type { Random } from '#testing/simulators/random.ts'

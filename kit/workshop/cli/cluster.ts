@@ -30,7 +30,7 @@
  * `run COMPONENT`: runs one component here, on the API server of any --kubeconfig. Add --help for its flags.
  */
 import { parseArgs } from 'node:util'
-import { explained } from '#cluster/diagnosis.ts'
+import { explained } from '#cluster/readiness/diagnosis.ts'
 import { usualCluster } from '#cluster/small/small-cluster.ts'
 import { offerReport } from '#course/terminal/offer-report.ts'
 import { isUsageError, UsageError } from '#course/terminal/usage-error.ts'

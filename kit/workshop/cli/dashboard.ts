@@ -5,8 +5,8 @@
  * --kubeconfig, it shows any other cluster. Ctrl-C ends it.
  */
 import { parseArgs } from 'node:util'
-import { clusterDirectory } from '#cluster/cluster-directory.ts'
-import { runningState } from '#cluster/running-state.ts'
+import { clusterDirectory } from '#cluster/data/cluster-directory.ts'
+import { runningState } from '#cluster/processes/running-state.ts'
 import { startCommand, usualCluster } from '#cluster/small/small-cluster.ts'
 import { wholeNumber } from '#course/terminal/usage-error.ts'
 import { startDashboard } from '#pages/dashboard/start-dashboard.ts'

@@ -22,7 +22,7 @@
 import { relative, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import chalk from 'chalk'
-import { type CertificateFiles, type EtcdAlone, startEtcdAlone } from '#cluster/etcd-alone.ts'
+import { type CertificateFiles, type EtcdAlone, startEtcdAlone } from '#cluster/processes/etcd-alone.ts'
 import { standIns } from '#course/runner/reports/stand-in-report.ts'
 import { offerReport } from '#course/terminal/offer-report.ts'
 import { isUsageError, UsageError, wholeNumber } from '#course/terminal/usage-error.ts'

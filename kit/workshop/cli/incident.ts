@@ -24,7 +24,7 @@
  */
 import { randomInt } from 'node:crypto'
 import { relative } from 'node:path'
-import { writeJsonFile } from '#cluster/cluster-directory.ts'
+import { writeJsonFile } from '#cluster/data/cluster-directory.ts'
 import { oneOf, UsageError } from '#course/terminal/usage-error.ts'
 import { CODE_FOLDERS } from '#incidents/components/bug.ts'
 import { movesToCheck, seedOf } from '#incidents/hand-in.ts'

@@ -3,8 +3,8 @@
  * Ubuntu as root); with CI set the other tools are installed too, and without it only named, since the tests that need
  * them skip and say so.
  */
-import { ensureDockerEngine } from '#cluster/ensure-docker-engine.ts'
-import { aptInstall, hasProgram } from '#cluster/host-packages.ts'
+import { ensureDockerEngine } from '#cluster/engine/ensure-docker-engine.ts'
+import { aptInstall, hasProgram } from '#cluster/engine/host-packages.ts'
 import { describeError } from '#kit/contracts/log.ts'
 import type { Tool } from '#testing/tools.ts'
 

@@ -44,9 +44,9 @@
 
 import { readFileSync } from 'node:fs'
 import { relative } from 'node:path'
-import { clusterDirectory, createDirectories, nameFlag } from '#cluster/cluster-directory.ts'
-import { explained } from '#cluster/diagnosis.ts'
-import { runningState } from '#cluster/running-state.ts'
+import { clusterDirectory, createDirectories, nameFlag } from '#cluster/data/cluster-directory.ts'
+import { runningState } from '#cluster/processes/running-state.ts'
+import { explained } from '#cluster/readiness/diagnosis.ts'
 import { claimDirectory, isAllSmall } from '#cluster/small/small-cluster.ts'
 import { ownSteps } from '#course/runner/reports/stand-in-report.ts'
 import { offerReport } from '#course/terminal/offer-report.ts'
@@ -87,7 +87,7 @@ async function up(flags: UpFlags): Promise<number> {
 async function bootHere(flags: UpFlags): Promise<number> {
   const startedMs = Date.now()
   // With --detach, another process needs them.
-  const { createCluster } = await import('#cluster/boot.ts')
+  const { createCluster } = await import('#cluster/boot/boot.ts')
   const { bootWithProgress } = await import('./up/progress.ts')
   const cluster = createCluster({ ...flags, apiServerPort: flags.port })
   const interruption = stopOnSignal(cluster)

@@ -263,7 +263,7 @@ describe('a kit for a class that is written again', () => {
 
   it.each([
     ['kit', true],
-    ['kit/cluster/boot.ts', true],
+    ['kit/cluster/boot/boot.ts', true],
     ['solutions', true],
     ['package.json', true],
     ['labs', true],
@@ -279,7 +279,8 @@ describe('a kit for a class that is written again', () => {
     const classroom = join(folder, 'classroom')
     const files = edition('1', ['pop'])
     const ofLab = ['given/types.ts', 'lessons/one.yaml', 'README.md'].map((file) => `labs/03-scheduler/${file}`)
-    for (const file of ['kit/cluster/boot.ts', 'solutions/packed.js', 'package.json', ...ofLab]) files.set(file, '')
+    for (const file of ['kit/cluster/boot/boot.ts', 'solutions/packed.js', 'package.json', ...ofLab])
+      files.set(file, '')
     writeEdition(classroom, files, new Map(), 'beside')
     rmSync(join(classroom, path), { recursive: true })
     expect(isFree(classroom)).toBe(true)

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { join, matchesGlob } from 'node:path'
 import { expect, it } from 'vitest'
-import { clusterDirectory } from '#cluster/cluster-directory.ts'
+import { clusterDirectory } from '#cluster/data/cluster-directory.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 
 function readSettings(name: string) {

@@ -3,7 +3,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { UNSERVED_RESOURCES } from '#cluster/unserved-resources.ts'
+import { UNSERVED_RESOURCES } from '#cluster/components/unserved-resources.ts'
 import { readAddresses } from '#course/addresses.ts'
 import { readCatalog } from '#course/catalog.ts'
 import { generateStubTree } from '#course/stubs/stub-tree.ts'

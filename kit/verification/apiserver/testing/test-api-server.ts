@@ -3,7 +3,7 @@
  * administrator's kubectl.
  */
 import type { ApiServerOptions } from '#apiserver/given/server.ts'
-import { type Authority, createAuthority } from '#cluster/pki.ts'
+import { type Authority, createAuthority } from '#cluster/certificates/pki.ts'
 import type { ApiObject, Deployment, Node, ReplicaSet } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { createApiClient } from '#kit/client/api-client.ts'

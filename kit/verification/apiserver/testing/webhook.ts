@@ -2,7 +2,7 @@
 import { once } from 'node:events'
 import { createServer } from 'node:https'
 import type { AddressInfo } from 'node:net'
-import { createAuthority } from '#cluster/pki.ts'
+import { createAuthority } from '#cluster/certificates/pki.ts'
 import type { ApiObject } from '#kit/api/objects.ts'
 
 /** The part `request` of an AdmissionReview. */

@@ -1,7 +1,7 @@
 /** Answers of a member without a leader, to clients that require a leader (`hasleader`) and to others. */
 import { Client, credentials, Metadata } from '@grpc/grpc-js'
 import { afterAll, beforeAll, expect } from 'vitest'
-import { type EtcdProcesses, startEtcdProcesses } from '#cluster/etcd-processes.ts'
+import { type EtcdProcesses, startEtcdProcesses } from '#cluster/processes/etcd-processes.ts'
 import { createEtcdClient } from '#kit/etcd-api/client.ts'
 import { serviceDefinition } from '#kit/etcd-api/services.ts'
 import { eventually } from '#testing/eventually.ts'

@@ -3,7 +3,7 @@
  *
  * The token "admin" belongs to the cluster administrator.
  */
-import { type CertificateAndKey, createAuthority } from '#cluster/pki.ts'
+import { type CertificateAndKey, createAuthority } from '#cluster/certificates/pki.ts'
 import { startControllerManager } from '#controllers/given/controller-manager.ts'
 import { UsageError } from '#course/terminal/usage-error.ts'
 import { createApiClient } from '#kit/client/api-client.ts'

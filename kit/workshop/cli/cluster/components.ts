@@ -1,8 +1,8 @@
 /** `npm run cluster -- logs` and `kill`: the subcommands about one component. */
 import { createReadStream, existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
-import { readPart } from '#cluster/boot-journal.ts'
-import { type ClusterDirectory, clusterDirectory, nameFlag } from '#cluster/cluster-directory.ts'
-import { noSuchComponent } from '#cluster/running-state.ts'
+import { type ClusterDirectory, clusterDirectory, nameFlag } from '#cluster/data/cluster-directory.ts'
+import { noSuchComponent } from '#cluster/processes/running-state.ts'
+import { readPart } from '#cluster/readiness/boot-journal.ts'
 
 const FOLLOWED_LINES = 100
 const FOLLOW_EVERY_MS = 200
@@ -39,7 +39,7 @@ function followLog(file: string): void {
 
 export async function kill(component: string, { name }: { name: string }): Promise<void> {
   // It brings the bundler, which other subcommands do not need.
-  const { killComponent } = await import('#cluster/kill-component.ts')
+  const { killComponent } = await import('#cluster/operations/kill-component.ts')
   console.log(await killComponent(clusterDirectory(name), component))
   console.log(`To see it: npm run cluster -- status${nameFlag(name)}`)
 }

@@ -6,15 +6,15 @@ import {
   clusterDirectories,
   clusterDirectory,
   readJsonFile,
-} from '#cluster/cluster-directory.ts'
-import { deleteFolderOfPods } from '#cluster/delete-data.ts'
+} from '#cluster/data/cluster-directory.ts'
+import { isGone } from '#cluster/data/other-folders.ts'
 import { adoptVolume, removeOwnVolume } from '#cluster/host/host-volume.ts'
-import type { ClusterLayout } from '#cluster/layout.ts'
-import { describeLeftover, findLeftovers } from '#cluster/leftovers.ts'
-import { isGone } from '#cluster/other-folders.ts'
-import { runningState } from '#cluster/running-state.ts'
+import { deleteFolderOfPods } from '#cluster/images/delete-data.ts'
+import type { ClusterLayout } from '#cluster/network/layout.ts'
+import { describeLeftover, findLeftovers } from '#cluster/operations/leftovers.ts'
+import { tearDown } from '#cluster/operations/teardown.ts'
+import { runningState } from '#cluster/processes/running-state.ts'
 import { startCommand } from '#cluster/small/small-cluster.ts'
-import { tearDown } from '#cluster/teardown.ts'
 import { UsageError } from '#course/terminal/usage-error.ts'
 import { createDockerClient } from '#kubelet/given/docker/docker-client.ts'
 import { unmountBelow } from '#kubelet/given/volumes/run-as-root.ts'

@@ -1,7 +1,7 @@
 /** `npm run cluster -- explain` and `journey`: the subcommands about one pod. */
 import { writeFileSync } from 'node:fs'
-import { clusterDirectory } from '#cluster/cluster-directory.ts'
-import { runningState } from '#cluster/running-state.ts'
+import { clusterDirectory } from '#cluster/data/cluster-directory.ts'
+import { runningState } from '#cluster/processes/running-state.ts'
 import { hasSmallData, startCommand } from '#cluster/small/small-cluster.ts'
 import { createApiClient } from '#kit/client/api-client.ts'
 import { loadKubeconfig } from '#kit/client/kubeconfig.ts'

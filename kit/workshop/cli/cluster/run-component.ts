@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import chalk from 'chalk'
-import { PROGRAMS } from '#cluster/components.ts'
+import { PROGRAMS } from '#cluster/components/components.ts'
 
 export async function runComponent([component = '', ...flags]: readonly string[]): Promise<void> {
   if (!(PROGRAMS as readonly string[]).includes(component))

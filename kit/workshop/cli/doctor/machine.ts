@@ -4,7 +4,7 @@ import { accessSync, constants, existsSync, readdirSync, statfsSync } from 'node
 import { createServer } from 'node:net'
 import { availableParallelism, devNull, freemem } from 'node:os'
 import { join } from 'node:path'
-import { otherClusterWarning } from '#cluster/other-cluster.ts'
+import { otherClusterWarning } from '#cluster/operations/other-cluster.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 
 /** One thing that something needs, and whether this machine has it. */

@@ -1,10 +1,10 @@
 /** What a learner can do to the cluster of the finale, with one letter each. */
 import { readFileSync } from 'node:fs'
 import type Dockerode from 'dockerode'
-import { type ClusterDirectory, nameFlag } from '#cluster/cluster-directory.ts'
-import { killComponent } from '#cluster/kill-component.ts'
-import type { ClusterLayout } from '#cluster/layout.ts'
+import { type ClusterDirectory, nameFlag } from '#cluster/data/cluster-directory.ts'
+import type { ClusterLayout } from '#cluster/network/layout.ts'
 import { nodeContainerName } from '#cluster/network/node-container.ts'
+import { killComponent } from '#cluster/operations/kill-component.ts'
 import type { Container, Deployment, Pod } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { ApiClient } from '#kit/contracts/api-client.ts'

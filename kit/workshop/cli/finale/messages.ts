@@ -1,7 +1,7 @@
 /** What `npm run finale` says. */
 import { relative } from 'node:path'
 import chalk from 'chalk'
-import type { ClusterDirectory } from '#cluster/cluster-directory.ts'
+import type { ClusterDirectory } from '#cluster/data/cluster-directory.ts'
 import { SHOP, SHOP_MANIFEST } from '../../../examples/shop/releases.ts'
 import { useKubeconfig } from '../user-shell.mjs'
 import { EXPERIMENTS } from './experiments.ts'

@@ -2,7 +2,7 @@
  * The certificates of an incident's cluster. Each start has an authority of its own, which signs for one server and one
  * client.
  */
-import { type CertificateAndKey, createAuthority } from '#cluster/pki.ts'
+import { type CertificateAndKey, createAuthority } from '#cluster/certificates/pki.ts'
 import { yamlText } from '#kit/yaml.ts'
 
 export interface Credentials {

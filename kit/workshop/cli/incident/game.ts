@@ -1,5 +1,5 @@
 /** An incident with its seed and its saved moves: how the commands find it, and how they start its server. */
-import { readJsonFile, writeJsonFile } from '#cluster/cluster-directory.ts'
+import { readJsonFile, writeJsonFile } from '#cluster/data/cluster-directory.ts'
 import { writeFiles } from '#course/stubs/stub-tree.ts'
 import { UsageError } from '#course/terminal/usage-error.ts'
 import { type Bug, needsCode, WHY_NO_CODE } from '#incidents/components/bug.ts'

@@ -1,7 +1,7 @@
 /** Commands that start or stop the server take turns, also from different terminals. So there is only one server. */
 import { linkSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { readJsonFile } from '#cluster/cluster-directory.ts'
+import { readJsonFile } from '#cluster/data/cluster-directory.ts'
 import { commandLine } from '#kit/system/processes.ts'
 import { FOLDER, LOCK } from './places.ts'
 

@@ -5,7 +5,7 @@
  */
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { relative } from 'node:path'
-import { readJsonFile, writeJsonFile } from '#cluster/cluster-directory.ts'
+import { readJsonFile, writeJsonFile } from '#cluster/data/cluster-directory.ts'
 import { type HandIn, isSeed, parseHandIn } from '#incidents/hand-in.ts'
 import { renameSync } from '#kit/system/files.mjs'
 import { placesOf } from './places.ts'

@@ -7,7 +7,7 @@
  */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { writeJsonFile } from '#cluster/cluster-directory.ts'
+import { writeJsonFile } from '#cluster/data/cluster-directory.ts'
 import { MAX_PLAYED_MS } from '#incidents/check.ts'
 import type { HandIn } from '#incidents/hand-in.ts'
 import type { Run } from '#incidents/start.ts'

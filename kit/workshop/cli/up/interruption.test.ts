@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { clusterDirectory } from '#cluster/cluster-directory.ts'
+import { clusterDirectory } from '#cluster/data/cluster-directory.ts'
 import { stopOnSignal } from './interruption.ts'
 
 const handlers = new Map<string | symbol, () => void>()

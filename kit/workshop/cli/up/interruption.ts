@@ -4,8 +4,8 @@
  * Other signals often come twice without anybody being impatient: a closed window, `timeout` and a cancelled CI job
  * signal the process group, and the parent passes its own signal on.
  */
-import type { Cluster } from '#cluster/boot.ts'
-import { nameFlag } from '#cluster/cluster-directory.ts'
+import type { Cluster } from '#cluster/boot/boot.ts'
+import { nameFlag } from '#cluster/data/cluster-directory.ts'
 import { describeError } from '#kit/contracts/log.ts'
 
 export interface Interruption {

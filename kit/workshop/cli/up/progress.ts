@@ -1,6 +1,7 @@
 /** The phases of a boot on the screen: a line for each one that is over, and the moving line for the current one. */
 import chalk from 'chalk'
-import type { BootPhase, BootResult, Cluster } from '#cluster/boot.ts'
+import type { BootResult, Cluster } from '#cluster/boot/boot.ts'
+import type { BootPhase } from '#cluster/boot/boot-context.ts'
 import { createProgressLine } from '#course/terminal/progress-line.ts'
 import type { UpFlags } from '../cluster-options.ts'
 

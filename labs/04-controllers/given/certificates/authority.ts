@@ -1,4 +1,4 @@
-/** The certificate authority as the certificate controllers use it. Given. The cluster's own is in kit/cluster/pki.ts. */
+/** The certificate authority as the certificate controllers use it. Given. The cluster's own is in kit/cluster/certificates/pki.ts. */
 
 /** The fields of a PKCS #10 request. */
 export interface RequestedCertificate {

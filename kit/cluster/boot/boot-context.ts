@@ -1,0 +1,27 @@
+/** The context that `boot.ts` passes to each step of a boot. */
+import type Dockerode from 'dockerode'
+import type { ClusterDirectory } from '../data/cluster-directory.ts'
+import type { BootJournal } from '../readiness/boot-journal.ts'
+import type { BootOptions } from './boot-options.ts'
+import type { StoppableSteps } from './stoppable-steps.ts'
+
+/** `host` comes only where the components run in a container. */
+export type BootPhase = 'runtime' | 'files' | 'host' | 'components' | 'nodes'
+/** Called when a phase begins, and with a detail whenever there is news within it. */
+export type ReportProgress = (phase: BootPhase, detail?: string) => void
+
+/** What all steps of one boot use. Their results are not here: `runBoot` passes them on. */
+export interface Boot {
+  readonly options: BootOptions
+  readonly directory: ClusterDirectory
+  /** The path at which other commands reach this process. */
+  readonly controlSocket: string | undefined
+  readonly docker: Dockerode
+  readonly steps: StoppableSteps
+  readonly journal: BootJournal
+  readonly report: ReportProgress
+  /** Records a limitation that does not keep the cluster from running. */
+  readonly warn: (limitation: string) => void
+  /** Says that the cluster cannot go on. */
+  readonly giveUp: (reason: string) => void
+}

@@ -1,0 +1,241 @@
+/**
+ * Boots a cluster. This is the composition root of the whole kit: `runBoot` tells the story from top to bottom.
+ *
+ * The caller (the command line, a test) passes the options and shows the progress.
+ * Guarantee: `stop` undoes all that a boot has started, also in the middle of it.
+ */
+import { rmSync } from 'node:fs'
+import { loadKubeconfig } from '#kit/client/kubeconfig.ts'
+import { describeError } from '#kit/contracts/log.ts'
+import { createDockerClient } from '#kubelet/given/docker/docker-client.ts'
+import { parseMine } from '#loading/component-sources.ts'
+import { ensureCredentials } from '../certificates/credentials.ts'
+import { bundlePrograms } from '../components/bundle-programs.ts'
+import { LAB_OF_PROGRAM } from '../components/components.ts'
+import { type ClusterDirectory, clusterDirectory, nameFlag } from '../data/cluster-directory.ts'
+import { recordFailure, recordStart } from '../data/last-start.ts'
+import { isGone } from '../data/other-folders.ts'
+import { engineAddress, isEngineHere } from '../engine/engine-place.ts'
+import { ensureDockerEngine } from '../engine/ensure-docker-engine.ts'
+import { ensureHostImage } from '../host/host-image.ts'
+import { claimVolume, volumeOf } from '../host/host-volume.ts'
+import { ensureShopImages } from '../images/shop-images.ts'
+import { isAddressHere } from '../network/host-access.ts'
+import type { ClusterLayout } from '../network/layout.ts'
+import { formerFolder, removeClusterOf } from '../network/ownership.ts'
+import { describeLeftover, findLeftovers } from '../operations/leftovers.ts'
+import { killLeftoverProcesses } from '../operations/teardown.ts'
+import { openControlSocket } from '../processes/control-socket.ts'
+import { BootJournal } from '../readiness/boot-journal.ts'
+import type { Diagnosis } from '../readiness/diagnosis.ts'
+import { untilRulesWritten } from '../readiness/proxy-readiness.ts'
+import { untilNodesReady, untilPodsAreAccepted } from '../readiness/readiness.ts'
+import { isAllSmall } from '../small/small-cluster.ts'
+import type { Boot, ReportProgress } from './boot-context.ts'
+import { type BootOptions, checkOptions } from './boot-options.ts'
+import { chooseLayout } from './choose-layout.ts'
+import { type HostContainer, startHostContainer } from './host-container.ts'
+import { prepareImages, startNodeContainers } from './node-containers.ts'
+import { publishDns } from './publish-dns.ts'
+import { startComponents } from './start-components.ts'
+import { StoppableSteps } from './stoppable-steps.ts'
+
+export type BootResult =
+  /** Each limitation comes with its remedy. */
+  | { readonly ready: true; readonly limits: readonly string[] }
+  /** The cause, as far as the components' logs tell. */
+  | { readonly ready: false; readonly diagnosis: Diagnosis }
+
+export interface Cluster {
+  readonly directory: ClusterDirectory
+  /** Rejects if the components cannot be started. */
+  start(report?: ReportProgress): Promise<BootResult>
+  /** Resolves with the reason if the running cluster breaks for good. It must then be stopped. */
+  readonly broken: Promise<string>
+  /** Resolves when another command, such as `down`, asks to stop the cluster. */
+  readonly stopRequested: Promise<void>
+  /** Ends all processes, and removes containers and network. The data stays. */
+  stop(): Promise<void>
+}
+
+const READY_TIMEOUT_MS = 240_000
+/** A learner's code may never get there. */
+const OWN_CONTROLLERS_TIMEOUT_MS = 30_000
+const FOLDER_CHECK_MS = 500
+
+export function createCluster(options: BootOptions): Cluster {
+  const directory = clusterDirectory(options.name, options.base)
+  const steps = new StoppableSteps()
+  let giveUp: Boot['giveUp']
+  const broken = new Promise<string>((resolve) => {
+    giveUp = (reason) => {
+      if (steps.stopped) return
+      recordFailure(directory, reason)
+      resolve(isGone(directory.root) ? folderIsGone(directory) : reason)
+    }
+  })
+  let requestStop: () => void
+  const stopRequested = new Promise<void>((resolve) => {
+    requestStop = resolve
+  })
+  return {
+    directory,
+    broken,
+    stopRequested,
+    async start(report = () => {}) {
+      // It is opened first, so it is closed last.
+      const controlSocket = await steps.run(async () => {
+        const socket = await openControlSocket(requestStop)
+        steps.onStop(() => socket?.close())
+        return socket?.path
+      })
+      const journal = new BootJournal(directory)
+      const limits: string[] = []
+      const warn = (limitation: string) => void limits.push(limitation)
+      const docker = createDockerClient()
+      const ready = await runBoot({ options, directory, controlSocket, docker, steps, journal, report, warn, giveUp })
+      return ready ? { ready, limits } : { ready, diagnosis: journal.diagnose() }
+    },
+    async stop() {
+      await steps.stop()
+      rmSync(directory.stateFile, { force: true })
+    },
+  }
+}
+
+/** Returns whether the cluster has become ready. A step that is not awaited at once runs beside the next ones. */
+async function runBoot(boot: Boot): Promise<boolean> {
+  const { options, directory, docker, steps, report } = boot
+  const withDocker = options.runtime === 'docker'
+
+  report('runtime')
+  if (withDocker) await ensureDockerEngine((line) => report('runtime', line))
+  const inContainer = withDocker && !(await steps.run(() => isEngineHere(docker)))
+  await checkOptions(options, inContainer)
+  // Before ports are chosen: the processes of a crashed predecessor would hold them.
+  await steps.run(() => killLeftoverProcesses(directory))
+  // Its host container may still be cleaning up, and would remove what this boot makes. And the containers of a
+  // renamed folder have the old paths.
+  if (inContainer || (withDocker && formerFolder(directory))) await steps.run(() => removeClusterOf(docker, directory))
+  if (inContainer) {
+    await steps.run(() => claimData(boot))
+    // Not a step: Ctrl-C must not wait for a download. The engine ends a build whose client is gone.
+    await ensureHostImage(docker, (detail) => report('runtime', detail))
+  }
+  const programs = options.inProcess
+    ? undefined
+    : steps.run(() => bundlePrograms(directory, options.mine, options.small, options.ownFiles))
+
+  if (withDocker) {
+    report('runtime', 'network')
+    steps.onStop(() => removeClusterOf(docker, directory))
+  }
+  const layout = await steps.run(() => chooseLayout(boot, inContainer))
+  if (withDocker) recordStart(directory, engineAddress())
+  stopWithFolder(boot)
+  const files = Promise.all([programs, steps.run(() => ensureCredentials(directory, layout))])
+  // Its error is thrown where it is awaited.
+  files.catch(() => {})
+
+  let host: HostContainer | undefined
+  if (inContainer) {
+    report('files')
+    await files
+    report('host')
+    host = await steps.run(() => startHostContainer(boot, layout))
+  } else if (withDocker) {
+    await steps.run(() => prepareImages(boot))
+    report('runtime', 'node containers')
+  }
+  const nodeContainers = steps.run(async () => (withDocker ? startNodeContainers(boot, layout, inContainer) : []))
+  const shopImages = withDocker && steps.run(() => ensureShopImages(docker))
+  if (!inContainer) {
+    // The control plane listens on the bridge, which Podman makes only for the first container.
+    if (!(await isAddressHere(layout.network.gateway))) await nodeContainers
+    report('files')
+    await files
+  }
+
+  report('components')
+  const startedMs = await (host?.now() ?? Date.now())
+  await steps.run(() => startComponents(boot, layout, nodeContainers, host))
+  await shopImages
+
+  report('nodes')
+  if (!(await waitForNodes(boot, layout, startedMs))) return false
+  if (isAllSmall(options.small)) return waitForServiceRules(boot, await nodeContainers)
+  await publishDns(loadKubeconfig(directory.kubeconfig), layout).catch((error: unknown) =>
+    boot.warn(`Pods have no DNS: the Service kube-dns could not be written. ${describeError(error)}`),
+  )
+  await waitForControllers(boot, layout)
+  return !steps.stopped && waitForServiceRules(boot, await nodeContainers)
+}
+
+/** A new cluster may have a predecessor in the same place, whose folder was deleted without its volume. */
+async function claimData({ docker, directory, warn }: Boot): Promise<void> {
+  await claimVolume(docker, directory, warn)
+  if (volumeOf(directory)) return
+  for (const leftover of await findLeftovers(docker, [])) {
+    if (leftover.folder === directory.root) warn(`This cluster starts empty. ${describeLeftover(leftover)}`)
+  }
+}
+
+/** The components know their files by their paths, so they cannot follow a folder that is renamed. */
+function stopWithFolder({ directory, steps, giveUp }: Boot): void {
+  const timer = setInterval(() => isGone(directory.root) && giveUp(folderIsGone(directory)), FOLDER_CHECK_MS).unref()
+  steps.onStop(() => clearInterval(timer))
+}
+
+function folderIsGone({ root }: ClusterDirectory): string {
+  return `The cluster's folder, ${root}, has been moved or deleted. If it was moved, start the cluster in its new place.`
+}
+
+function waitForNodes(boot: Boot, { nodes }: ClusterLayout, sinceMs: number): Promise<boolean> {
+  return untilNodesReady({
+    directory: boot.directory,
+    nodes: nodes.map(({ name }) => name),
+    sinceMs,
+    timeoutMs: READY_TIMEOUT_MS,
+    report(reason) {
+      boot.journal.progress = reason
+      boot.report('nodes', reason)
+    },
+    hopeless: () => isHopeless(boot),
+  })
+}
+
+/** A cluster without working controllers is still of use, so it starts with a warning. */
+async function waitForControllers(boot: Boot, { nodes }: ClusterLayout): Promise<void> {
+  const { options, directory, steps, warn } = boot
+  const program = 'kube-controller-manager'
+  if (options.without?.includes(program) || options.small?.includes(LAB_OF_PROGRAM[program])) return
+  const areAccepted = await untilPodsAreAccepted({
+    directory,
+    nodes: nodes.map(({ name }) => name),
+    timeoutMs: options.mine ? OWN_CONTROLLERS_TIMEOUT_MS : READY_TIMEOUT_MS,
+    report: (reason) => boot.report('nodes', reason),
+    hopeless: () => steps.stopped,
+  })
+  if (areAccepted) return
+  warn(
+    'Pods cannot run yet: the controllers have not created the default service account, or a node still has the ' +
+      `taint not-ready. See their log: npm run cluster -- logs ${program}${nameFlag(directory.name)}`,
+  )
+}
+
+async function waitForServiceRules(boot: Boot, nodeContainers: readonly string[]): Promise<boolean> {
+  const { mine, without, ipFamily, proxyMode = 'iptables' } = boot.options
+  // A learner's kube-proxy may be unfinished, and somebody else's may write other rules.
+  if (without?.includes('kube-proxy') || parseMine(mine).includes(LAB_OF_PROGRAM['kube-proxy'])) return true
+  boot.journal.progress = 'the rules of Services are not written yet'
+  return untilRulesWritten(boot.docker, nodeContainers, {
+    proxyMode,
+    isDual: ipFamily === 'dual',
+    timeoutMs: READY_TIMEOUT_MS,
+    hopeless: () => isHopeless(boot),
+  })
+}
+
+function isHopeless({ steps, journal }: Boot): boolean {
+  return steps.stopped || journal.isHopeless()
+}

@@ -1,0 +1,69 @@
+/** Addresses, ports and etcd members of a cluster: those of its last start, as far as they are still free. */
+import { existsSync } from 'node:fs'
+import { join } from 'node:path'
+import { createDirectories, nameFlag, readJsonFile } from '../data/cluster-directory.ts'
+import { volumeOf } from '../host/host-volume.ts'
+import { clusterCidrV6 } from '../network/dual-stack.ts'
+import { type ClusterLayout, decideLayout, storedEtcdMembers } from '../network/layout.ts'
+import { hostContainerIpOf, nodeIpOf, podCidrOf } from '../network/network.ts'
+import { claimClusterNetwork } from '../network/ownership.ts'
+import type { Boot } from './boot-context.ts'
+
+/** With simulated pods, all addresses are on loopback. */
+const PRETENDED_NETWORK = { subnet: '10.244.0.0/16', gateway: '127.0.0.1' }
+
+/** With Docker, this also creates the cluster's network. */
+export async function chooseLayout(
+  { options, directory, docker, warn }: Boot,
+  inContainer: boolean,
+): Promise<ClusterLayout> {
+  const withDocker = options.runtime === 'docker'
+  const secondRange = options.ipFamily === 'dual' ? clusterCidrV6 : undefined
+  createDirectories(directory)
+  const portBefore = readJsonFile<ClusterLayout>(directory.layoutFile)?.apiServerPort
+  const volume = volumeOf(directory)
+  const hasOtherData = inContainer ? !volume && existsSync(join(directory.data, 'etcd-1')) : volume !== undefined
+  if (hasOtherData) warn(otherDataWarning(inContainer))
+  const storedMembers = inContainer ? volume?.etcdMembers : storedEtcdMembers(directory)
+  const etcdMembers = options.etcdEndpoints ? 0 : (storedMembers ?? options.etcdMembers ?? 3)
+  const layout = await decideLayout(directory, {
+    etcdMembers,
+    nodes: options.nodes,
+    apiServerPort: options.apiServerPort,
+    async claimNetwork(lastTime) {
+      if (!withDocker) return { ...PRETENDED_NETWORK, dockerName: options.name }
+      const network = await claimClusterNetwork(docker, directory, lastTime, secondRange)
+      return inContainer ? { ...network, gateway: hostContainerIpOf(network) } : network
+    },
+    nodeAddresses: (network, ordinal) => ({
+      ip: withDocker ? nodeIpOf(network, ordinal) : '127.0.0.1',
+      podCidr: withDocker ? podCidrOf(network, ordinal) : `10.244.${ordinal}.0/24`,
+    }),
+  })
+  const { apiServerPort } = layout
+  if (options.apiServerPort === undefined && portBefore !== undefined && portBefore !== apiServerPort)
+    warn(movedWarning(portBefore, apiServerPort))
+  if (etcdMembers > 0 && options.etcdMembers !== undefined && options.etcdMembers !== etcdMembers)
+    warn(membersWarning(etcdMembers, options.name))
+  return layout
+}
+
+function otherDataWarning(inContainer: boolean): string {
+  const [now, other] = inContainer ? ['a Docker volume', 'its folder'] : ['its folder', 'a Docker volume']
+  return `This cluster now keeps its objects in ${now}. Those of its other starts stay in ${other}, and are not shown.`
+}
+
+/** The cluster's own kubeconfig is written anew at every start. */
+function movedWarning(before: number, now: number): string {
+  return (
+    `The API server listens on port ${now} now, because port ${before} is taken. ` +
+    'If you have copied the kubeconfig to another place, copy it again.'
+  )
+}
+
+function membersWarning(members: number, name: string): string {
+  return (
+    `The number of etcd members is still ${members}, because they hold the data of this cluster. For another number, ` +
+    `delete the data first: npm run cluster -- down --delete-data${nameFlag(name)}`
+  )
+}

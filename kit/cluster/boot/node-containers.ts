@@ -1,0 +1,73 @@
+/** The machines of the cluster: a node container for each node of its layout. */
+import { mkdirSync } from 'node:fs'
+import { ignoredLimitsWarning } from '../images/engine-limits.ts'
+import { ensureImages } from '../images/ensure-images.ts'
+import { findProgram } from '../images/host-program.ts'
+import { nodeNetworkV6 } from '../network/dual-stack.ts'
+import { containerReachesHost, firewallWarning } from '../network/host-access.ts'
+import type { ClusterLayout, NodeLayout } from '../network/layout.ts'
+import { ensureNodeContainer } from '../network/node-container.ts'
+import type { Boot } from './boot-context.ts'
+
+type Addresses = Pick<NodeLayout, 'ip' | 'podCidr'>
+
+const NO_NC =
+  'This machine has no busybox, so "kubectl port-forward" does not reach servers that listen only on the ' +
+  'loopback address of their pod. ' +
+  'On Debian or Ubuntu: sudo apt-get install busybox-static, then start again.'
+
+/** Makes the images of nodes and pods from the programs of this machine. */
+export async function prepareImages({ docker, report, warn }: Boot): Promise<void> {
+  await ensureImages(docker, ({ reference, step }) => report('runtime', `${step} ${reference}`))
+  if (!(await findProgram('busybox')) && !(await findProgram('nc'))) warn(NO_NC)
+}
+
+/** Resolves with the containers' names when every node's network stack is ready. */
+export async function startNodeContainers(
+  boot: Boot,
+  layout: ClusterLayout,
+  inContainer: boolean,
+): Promise<readonly string[]> {
+  const { docker, warn } = boot
+  const { gateway, subnet } = layout.network
+  const containers = await ensureNodeContainers(boot, layout, inContainer || process.getuid?.() === 0)
+  const [node] = containers
+  if (node && !inContainer && !(await containerReachesHost(docker, node, gateway))) warn(firewallWarning(subnet))
+  const ignoredLimits = ignoredLimitsWarning(await docker.info())
+  if (ignoredLimits) warn(ignoredLimits)
+  return containers
+}
+
+/** @param isRoot whether the kubelets run as root */
+async function ensureNodeContainers(
+  { docker, directory, options }: Boot,
+  layout: ClusterLayout,
+  isRoot: boolean,
+): Promise<string[]> {
+  const isDual = options.ipFamily === 'dual'
+  const { network, nodes, dockerName } = layout
+  if (dockerName === undefined) throw new Error('The cluster has no network yet.')
+  const peersOf = (node: NodeLayout, addresses: (peer: NodeLayout) => Addresses = (peer) => peer) =>
+    nodes
+      .filter((peer) => peer !== node)
+      .map(addresses)
+      .map(({ ip, podCidr }) => ({ nodeIp: ip, podCidr }))
+  // The engine would make missing folders root's own.
+  for (const { name } of isRoot ? [] : nodes) mkdirSync(directory.kubeletFolder(name), { recursive: true, mode: 0o700 })
+  return Promise.all(
+    nodes.map((node) =>
+      ensureNodeContainer(docker, {
+        clusterName: dockerName,
+        nodeName: node.name,
+        nodeIp: node.ip,
+        podCidr: node.podCidr,
+        clusterCidr: network.subnet,
+        gateway: network.gateway,
+        kubeletPort: node.kubeletPort,
+        peers: peersOf(node),
+        kubeletFolder: isRoot ? undefined : directory.kubeletFolder(node.name),
+        ipv6: isDual ? { nodeIp: nodeNetworkV6(node).ip, peers: peersOf(node, nodeNetworkV6) } : undefined,
+      }),
+    ),
+  )
+}

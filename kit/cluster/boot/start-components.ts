@@ -1,0 +1,107 @@
+/**
+ * Starts the components of a cluster: as supervised processes, or all in this process. There is no order among them,
+ * because each waits for what it needs by itself.
+ */
+import { describeError } from '#kit/contracts/log.ts'
+import { startRenewal } from '../certificates/renewal.ts'
+import { programFile } from '../components/bundle-programs.ts'
+import { type Component, isOfNode, nodeOptionsOf, planComponents } from '../components/components.ts'
+import { traceFileOf, tracingOf } from '../components/tracing.ts'
+import { writeJsonFile } from '../data/cluster-directory.ts'
+import type { ClusterLayout } from '../network/layout.ts'
+import { type ClusterState, startSupervisor } from '../processes/supervisor.ts'
+import type { Boot } from './boot-context.ts'
+import type { HostContainer } from './host-container.ts'
+
+/**
+ * @param nodeContainers resolves when they run. Kubelets and kube-proxies need them.
+ * @param host absent if the components run on this machine
+ */
+export async function startComponents(
+  boot: Boot,
+  layout: ClusterLayout,
+  nodeContainers: Promise<unknown>,
+  host?: HostContainer,
+): Promise<void> {
+  const { options, directory, journal } = boot
+  const planned = planComponents({ ...options, directory, layout })
+  const components = planned.filter(({ program }) => !options.without?.includes(program))
+  journal.begin(components)
+  if (options.inProcess) {
+    await nodeContainers
+    return startInThisProcess(boot, components)
+  }
+  const supervisor = startProcesses(
+    boot,
+    layout,
+    components.filter((component) => !isOfNode(component)),
+    host,
+  )
+  if (options.auditPolicyFile) await host?.follow(directory.logFile('audit'))
+  if (options.trace) for (const { name } of components) await host?.follow(traceFileOf(directory, name))
+  await nodeContainers
+  boot.steps.throwIfStopped()
+  supervisor.add(components.filter(isOfNode))
+}
+
+function startProcesses(
+  { options, directory, steps, controlSocket, giveUp }: Boot,
+  layout: ClusterLayout,
+  components: readonly Component[],
+  host?: HostContainer,
+) {
+  const tracing = options.trace ? tracingOf(directory, options.mine) : undefined
+  const supervisor = startSupervisor({
+    directory,
+    components,
+    commandFor: ({ program }) => [
+      process.execPath,
+      ...nodeOptionsOf(program).flags,
+      programFile(directory, program, options.small),
+    ],
+    environmentFor: (component) => ({ ...nodeOptionsOf(component.program).environment, ...tracing?.(component) }),
+    about: {
+      controlSocket,
+      folder: directory.root,
+      ...recordedOptions(options),
+      ...(host && { container: host.name }),
+    },
+    spawn: host?.spawn,
+    onFailure: (error) => giveUp(`A component cannot be started again: ${describeError(error)}`),
+  })
+  steps.onStop(() => supervisor.stop())
+  const renewal = startRenewal(directory, layout, supervisor.restartOneByOne)
+  steps.onStop(() => renewal.stop())
+  return supervisor
+}
+
+async function startInThisProcess(
+  { options, directory, steps, controlSocket }: Boot,
+  components: readonly Component[],
+): Promise<void> {
+  // Loaded only now: it brings the code of all components, which a cluster of processes does not need here.
+  const { startInProcess } = await import('./in-process.ts')
+  const startedAt = new Date().toISOString()
+  const state: ClusterState = {
+    supervisorPid: process.pid,
+    controlSocket,
+    folder: directory.root,
+    startedAt,
+    ...recordedOptions(options),
+    components: {},
+  }
+  writeJsonFile(directory.stateFile, state)
+  const running = await startInProcess(components)
+  steps.onStop(() => running.stop())
+}
+
+/** The options that other commands read from the state file. */
+function recordedOptions({ runtime, mine, ownFiles, small, schedulerConfig }: Boot['options']) {
+  return {
+    runtime,
+    ...(mine && { mine }),
+    ...(ownFiles && { ownFiles }),
+    ...(small && { small }),
+    ...(schedulerConfig && { schedulerConfig }),
+  }
+}

@@ -1,0 +1,344 @@
+/**
+ * The processes of the components in `component-list.ts`, with their flags. Pure, so that it can be read and tested as
+ * a table.
+ *
+ * Flags have upstream's names: each line here could start the real component.
+ */
+import { join } from 'node:path'
+import type { ClusterDirectory } from '../data/cluster-directory.ts'
+import { CLUSTER_DNS_IP, CLUSTER_DOMAIN, SERVICE_CIDR, TOKEN_ISSUER } from '../network/cluster-services.ts'
+import {
+  clusterCidrV6,
+  type IpFamilies,
+  NODE_MASK_SIZE_V6,
+  nodeNetworkV6,
+  SERVICE_CIDR_V6,
+} from '../network/dual-stack.ts'
+import type { ClusterLayout, NodeLayout } from '../network/layout.ts'
+import { networkName } from '../network/network.ts'
+import { nodeContainerName } from '../network/node-container.ts'
+import type { ProxyMode } from '../network/proxy-mode.ts'
+import { isAllSmall, type SmallLabs } from '../small/small-cluster.ts'
+import { type ListedComponent, listComponents, PROGRAMS, type Program, SMALL_PROGRAM_NAMES } from './component-list.ts'
+import { UNSERVED_RESOURCES } from './unserved-resources.ts'
+
+export { PROGRAMS, type Program } from './component-list.ts'
+
+/** Its program is a file in kit/cluster/programs. */
+export interface Component extends Pick<ListedComponent, 'name' | 'program'> {
+  readonly args: readonly string[]
+}
+
+export const LAB_OF_PROGRAM: Readonly<Record<Program, number>> = {
+  etcd: 1,
+  'kube-apiserver': 2,
+  'kube-scheduler': 3,
+  'kube-controller-manager': 4,
+  'cloud-controller-manager': 4,
+  kubelet: 5,
+  'kube-proxy': 6,
+  'cluster-dns': 6,
+}
+
+export interface ComponentOptions {
+  readonly directory: ClusterDirectory
+  readonly layout: ClusterLayout
+  readonly runtime: 'docker' | 'fake'
+  /** Use these instead of members of our own: `http://127.0.0.1:2379`. */
+  readonly etcdEndpoints?: readonly string[] | undefined
+  readonly proxyMode?: ProxyMode | undefined
+  readonly ipFamily?: IpFamilies | undefined
+  /** The path of a KubeSchedulerConfiguration. */
+  readonly schedulerConfig?: string | undefined
+  readonly encryptionProviderConfig?: string | undefined
+  readonly auditPolicyFile?: string | undefined
+  readonly evictionHard?: string | undefined
+  readonly small?: SmallLabs | undefined
+}
+
+/** So a second one may run elsewhere with the same kubeconfig, and waits. */
+const LEADER_ELECT = ['--leader-elect=true']
+
+export function planComponents(options: ComponentOptions): Component[] {
+  const { etcdMembers, nodes } = options.layout
+  const members = options.etcdEndpoints ? [] : etcdMembers.map(({ name }) => name)
+  const nodeNames = nodes.map(({ name }) => name)
+  return listComponents(members, nodeNames)
+    .filter(({ program }) => programsOf(options.small).includes(program))
+    .map((component) => plan(options, component))
+}
+
+export function programsOf(small: SmallLabs | undefined): readonly Program[] {
+  return isAllSmall(small) ? SMALL_PROGRAM_NAMES : PROGRAMS
+}
+
+/** The name of the program's file in kit/cluster/programs. A small one takes the same flags as its big one. */
+export function sourceOf(program: Program, small: SmallLabs | undefined): string {
+  return SMALL_PROGRAM_NAMES.includes(program) && small?.includes(LAB_OF_PROGRAM[program])
+    ? `small-${program}`
+    : program
+}
+
+function plan(options: ComponentOptions, { name, program, node }: ListedComponent): Component {
+  const { layout, directory, schedulerConfig } = options
+  const ownNode = () => layout.nodes.find((each) => each.name === node)!
+  switch (program) {
+    case 'etcd':
+      return etcdMember(options, layout.etcdMembers.find((member) => member.name === name)!)
+    case 'kube-apiserver':
+      return apiServer(options)
+    case 'kube-scheduler':
+      return clientOfApiServer(options, program, [
+        ...LEADER_ELECT,
+        ...(schedulerConfig ? ['--config', schedulerConfig] : []),
+      ])
+    case 'kube-controller-manager':
+      return clientOfApiServer(options, program, [
+        ...LEADER_ELECT,
+        '--allocate-node-cidrs=true',
+        '--cluster-cidr',
+        clusterCidr(options),
+        ...(isDual(options) ? ['--node-cidr-mask-size-ipv6', String(NODE_MASK_SIZE_V6)] : []),
+        '--cluster-signing-cert-file',
+        join(directory.pki, 'ca.crt'),
+        '--cluster-signing-key-file',
+        join(directory.pki, 'ca.key'),
+        '--service-account-private-key-file',
+        join(directory.pki, 'service-account.key'),
+        '--local-volume-dir',
+        directory.volumes,
+        ...(options.small?.includes(4) && !isAllSmall(options.small) ? ['--with-big=true'] : []),
+      ])
+    case 'cloud-controller-manager':
+      return clientOfApiServer(options, program, LEADER_ELECT)
+    case 'cluster-dns':
+      return clusterDns(options)
+    case 'kubelet':
+      return kubelet(options, ownNode())
+    case 'kube-proxy':
+      return kubeProxy(options, ownNode())
+  }
+}
+
+export function isOfNode({ program }: Component): boolean {
+  return program === 'kubelet' || program === 'kube-proxy'
+}
+
+/**
+ * How Node.js runs a program. The API server calls webhooks, and the kubelet runs credential helpers, which call registries. The other
+ * programs talk only within the cluster. They do not read the public certificate authorities, which takes longer than the rest of Node's start.
+ */
+export function nodeOptionsOf(program: Program): { readonly flags: string[]; readonly environment: NodeJS.ProcessEnv } {
+  // DEP0123: the gRPC client puts etcd's address where TLS wants a name; nothing that a reader of the log could do about it.
+  const flags = ['--disable-warning=DEP0123']
+  if (program === 'kube-apiserver' || program === 'kubelet') return { flags, environment: {} }
+  const environment = { NODE_EXTRA_CA_CERTS: undefined, SSL_CERT_FILE: '', SSL_CERT_DIR: '' }
+  return { flags: [...flags, '--use-openssl-ca'], environment }
+}
+
+type Member = ClusterLayout['etcdMembers'][number]
+
+function etcdMember({ directory, layout }: ComponentOptions, member: Member): Component {
+  const pki = (file: string) => join(directory.pki, file)
+  const peerUrl = ({ peerPort }: Member) => `https://127.0.0.1:${peerPort}`
+  const members = layout.etcdMembers.map((one) => `${one.name}=${peerUrl(one)}`).join(',')
+  return {
+    name: member.name,
+    program: 'etcd',
+    args: [
+      '--name',
+      member.name,
+      '--data-dir',
+      join(directory.data, member.name),
+      '--listen-client-urls',
+      `https://127.0.0.1:${member.clientPort}`,
+      '--listen-peer-urls',
+      peerUrl(member),
+      // A port that another program has taken since the last start was replaced.
+      '--initial-cluster',
+      members,
+      '--current-cluster',
+      members,
+      '--cert-file',
+      pki('etcd.crt'),
+      '--key-file',
+      pki('etcd.key'),
+      '--trusted-ca-file',
+      pki('etcd-ca.crt'),
+      '--client-cert-auth',
+      '--peer-cert-file',
+      pki('etcd.crt'),
+      '--peer-key-file',
+      pki('etcd.key'),
+      '--peer-trusted-ca-file',
+      pki('etcd-ca.crt'),
+    ],
+  }
+}
+
+function apiServer(options: ComponentOptions): Component {
+  const { directory, layout, etcdEndpoints, encryptionProviderConfig } = options
+  const pki = (file: string) => join(directory.pki, file)
+  const { gateway } = layout.network
+  const ownEtcd = [
+    '--etcd-servers',
+    layout.etcdMembers.map(({ clientPort }) => `https://127.0.0.1:${clientPort}`).join(','),
+    '--etcd-cafile',
+    pki('etcd-ca.crt'),
+    '--etcd-certfile',
+    pki('apiserver-etcd-client.crt'),
+    '--etcd-keyfile',
+    pki('apiserver-etcd-client.key'),
+  ]
+  const auditLog = ['--audit-log-path', join(directory.logs, 'audit.log'), '--audit-log-maxbackup', '3']
+  return {
+    name: 'kube-apiserver',
+    program: 'kube-apiserver',
+    args: [
+      ...(etcdEndpoints ? ['--etcd-servers', etcdEndpoints.join(',')] : ownEtcd),
+      ...(encryptionProviderConfig ? ['--encryption-provider-config', encryptionProviderConfig] : []),
+      ...(options.auditPolicyFile ? ['--audit-policy-file', options.auditPolicyFile, ...auditLog] : []),
+      '--bind-address',
+      [...new Set(['127.0.0.1', gateway])].join(','),
+      '--secure-port',
+      String(layout.apiServerPort),
+      '--advertise-address',
+      gateway,
+      '--tls-cert-file',
+      pki('apiserver.crt'),
+      '--tls-private-key-file',
+      pki('apiserver.key'),
+      '--client-ca-file',
+      pki('ca.crt'),
+      '--service-cluster-ip-range',
+      isDual(options) ? `${SERVICE_CIDR},${SERVICE_CIDR_V6}` : SERVICE_CIDR,
+      '--unserved-resources',
+      UNSERVED_RESOURCES.join(','),
+      '--service-account-issuer',
+      TOKEN_ISSUER,
+      '--service-account-signing-key-file',
+      pki('service-account.key'),
+      '--service-account-key-file',
+      pki('service-account.pub'),
+      '--proxy-client-cert-file',
+      pki('front-proxy-client.crt'),
+      '--proxy-client-key-file',
+      pki('front-proxy-client.key'),
+      '--requestheader-client-ca-file',
+      pki('front-proxy-ca.crt'),
+      '--requestheader-allowed-names',
+      'front-proxy-client',
+      '--kubelet-certificate-authority',
+      pki('ca.crt'),
+      '--kubelet-client-certificate',
+      pki('apiserver-kubelet-client.crt'),
+      '--kubelet-client-key',
+      pki('apiserver-kubelet-client.key'),
+    ],
+  }
+}
+
+function clientOfApiServer({ directory }: ComponentOptions, program: Program, more: readonly string[] = []): Component {
+  return { name: program, program, args: ['--kubeconfig', directory.kubeconfigOf(program), ...more] }
+}
+
+function clusterDns(options: ComponentOptions): Component {
+  const { network, dnsPort } = options.layout
+  const listen = ['--address', network.gateway, '--port', String(dnsPort), '--cluster-domain', CLUSTER_DOMAIN]
+  return clientOfApiServer(options, 'cluster-dns', listen)
+}
+
+function isDual({ ipFamily }: ComponentOptions): boolean {
+  return ipFamily === 'dual'
+}
+
+function clusterCidr(options: ComponentOptions): string {
+  const { subnet } = options.layout.network
+  return isDual(options) ? `${subnet},${clusterCidrV6(subnet)}` : subnet
+}
+
+/** The addresses of a node and the ranges of its pods, in the form of the flags. */
+function networksOf(options: ComponentOptions, node: NodeLayout): { readonly ips: string; readonly podCidrs: string } {
+  const networks = isDual(options) ? [node, nodeNetworkV6(node)] : [node]
+  return { ips: networks.map(({ ip }) => ip).join(','), podCidrs: networks.map(({ podCidr }) => podCidr).join(',') }
+}
+
+function kubelet(options: ComponentOptions, node: NodeLayout): Component {
+  const { directory, layout, runtime, evictionHard } = options
+  const { ips, podCidrs } = networksOf(options, node)
+  const pki = (file: string) => join(directory.pki, file)
+  const name = `kubelet-${node.name}`
+  const { dockerName = directory.name } = layout
+  return {
+    name,
+    program: 'kubelet',
+    args: [
+      '--kubeconfig',
+      directory.kubeconfigOf(name),
+      '--hostname-override',
+      node.name,
+      '--node-ip',
+      ips,
+      '--pod-cidr',
+      podCidrs,
+      '--address',
+      layout.network.gateway,
+      '--port',
+      String(node.kubeletPort),
+      '--tls-cert-file',
+      pki(`${name}-serving.crt`),
+      '--tls-private-key-file',
+      pki(`${name}-serving.key`),
+      '--client-ca-file',
+      pki('ca.crt'),
+      '--runtime',
+      runtime,
+      '--cluster-name',
+      dockerName,
+      '--network',
+      networkName(dockerName),
+      '--gateway',
+      layout.network.gateway,
+      '--cluster-dns',
+      CLUSTER_DNS_IP,
+      '--cluster-domain',
+      CLUSTER_DOMAIN,
+      '--root-dir',
+      directory.kubeletFolder(node.name),
+      '--local-volume-dir',
+      directory.volumes,
+      '--pod-manifest-path',
+      join(directory.kubeletFolder(node.name), 'manifests'),
+      ...(evictionHard ? ['--eviction-hard', evictionHard] : []),
+    ],
+  }
+}
+
+function kubeProxy(options: ComponentOptions, node: NodeLayout): Component {
+  const { directory, layout, runtime, proxyMode } = options
+  const { dockerName = directory.name } = layout
+  const { gateway } = layout.network
+  const { ips, podCidrs } = networksOf(options, node)
+  const container =
+    runtime === 'docker'
+      ? ['--node-container', nodeContainerName(dockerName, node.name), '--healthz-bind-address', gateway]
+      : []
+  return {
+    name: `kube-proxy-${node.name}`,
+    program: 'kube-proxy',
+    args: [
+      '--kubeconfig',
+      directory.kubeconfigOf('kube-proxy'),
+      '--hostname-override',
+      node.name,
+      // Only this node's pods, as upstream's `--detect-local-mode NodeCIDR`: the nodes and this machine also have addresses in the
+      // cluster's range, and the pods of other nodes ask their own node for Services.
+      '--node-ip',
+      ips,
+      '--cluster-cidr',
+      podCidrs,
+      ...container,
+      ...(proxyMode ? ['--proxy-mode', proxyMode] : []),
+    ],
+  }
+}

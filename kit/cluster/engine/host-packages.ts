@@ -1,0 +1,26 @@
+/** Programs of this machine, and how to get more where apt-get has them. */
+import { findProgram, runProgram } from '../images/host-program.ts'
+
+export async function hasProgram(name: string): Promise<boolean> {
+  return (await findProgram(name)) !== undefined
+}
+
+/**
+ * @param ifKnown packages that not every version of Debian has
+ * @returns what apt-get complained about, or undefined when all are installed.
+ */
+export async function aptInstall(
+  packages: readonly string[],
+  ifKnown: readonly string[] = [],
+): Promise<string | undefined> {
+  const aptGet = (...args: string[]) => runProgram('apt-get', ['-q', ...args], { DEBIAN_FRONTEND: 'noninteractive' })
+  await aptGet('update')
+  const wanted = [...packages]
+  for (const name of ifKnown) if ((await runProgram('apt-cache', ['show', name])).ok) wanted.push(name)
+  const result = await aptGet('-y', 'install', '--no-install-recommends', ...wanted)
+  return result.ok ? undefined : result.stderr.trimEnd()
+}
+
+export function lastLines(text: string): string {
+  return text.trimEnd().split('\n').slice(-10).join('\n')
+}

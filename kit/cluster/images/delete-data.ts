@@ -1,0 +1,40 @@
+/**
+ * Deletes a folder that pods have written to.
+ *
+ * Most images run as root, so their files belong to root, and an ordinary user cannot delete them. Then a short-lived
+ * container does it. That container has no network, and sees only the folder's parent.
+ */
+import { realpath, rm } from 'node:fs/promises'
+import { basename, dirname } from 'node:path'
+import { createDockerClient } from '#kubelet/given/docker/docker-client.ts'
+import { NODE_IMAGE } from './recipes.ts'
+
+const PARENT = '/parent'
+
+/** Rejects with the error of the file system if the folder is still there. */
+export async function deleteFolderOfPods(folder: string): Promise<void> {
+  const remove = () => rm(folder, { recursive: true, force: true })
+  try {
+    await remove()
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException
+    if (code !== 'EACCES' && code !== 'EPERM') throw error
+    // Without an engine, the next attempt fails as the first one did, and names the file.
+    await deleteInContainer(folder).catch(() => {})
+    await remove()
+  }
+}
+
+async function deleteInContainer(folder: string): Promise<void> {
+  const container = await createDockerClient().createContainer({
+    Image: NODE_IMAGE,
+    Entrypoint: ['rm', '-rf', `${PARENT}/${basename(folder)}`],
+    HostConfig: {
+      AutoRemove: true,
+      NetworkMode: 'none',
+      Mounts: [{ Type: 'bind', Source: await realpath(dirname(folder)), Target: PARENT }],
+    },
+  })
+  await container.start()
+  await container.wait({ condition: 'removed' })
+}

@@ -1,0 +1,81 @@
+/**
+ * Removes what a cluster left on the machine: processes, containers, network. Its data stays, so that the next start resumes.
+ *
+ * Ids are reused after a crash or a reboot. So a process of `state.json` is only ended when it is certainly ours: it
+ * listens on the control socket, or its command line names this cluster's directory.
+ */
+import { rmSync } from 'node:fs'
+import { setTimeout as sleep } from 'node:timers/promises'
+import type Dockerode from 'dockerode'
+import { isAlive } from '#kit/system/processes.ts'
+import { createDockerClient } from '#kubelet/given/docker/docker-client.ts'
+import type { ClusterDirectory } from '../data/cluster-directory.ts'
+import { lastStartOf, recordFailure } from '../data/last-start.ts'
+import { engineAddress } from '../engine/engine-place.ts'
+import { ownerElsewhere, removeClusterOf } from '../network/ownership.ts'
+import { askToStop } from '../processes/control-socket.ts'
+import { orphanedComponents, runningState } from '../processes/running-state.ts'
+
+const SUPERVISOR_GRACE_MS = 30_000
+const KILLED_GRACE_MS = 10_000
+
+export interface TearDownReport {
+  readonly found: 'running' | 'leftovers' | 'nothing'
+  /** Another folder whose cluster has the same name. It is left alone. */
+  readonly sameNameElsewhere?: string | undefined
+  /** The address of the engine of the last start, if containers may be left there. */
+  readonly unreachedEngine?: string | undefined
+}
+
+/** Stops a running cluster and cleans up after a crashed one. */
+export async function tearDown(directory: ClusterDirectory): Promise<TearDownReport> {
+  const running = await runningState(directory)
+  if (running) {
+    if (!(await askToStop(running.controlSocket))) signal(running.supervisorPid, 'SIGTERM')
+    await untilGone([running.supervisorPid], SUPERVISOR_GRACE_MS)
+    if (isAlive(running.supervisorPid)) signal(running.supervisorPid, 'SIGKILL')
+    await untilGone([running.supervisorPid], KILLED_GRACE_MS)
+  }
+  const processes = await killLeftoverProcesses(directory)
+  const docker = createDockerClient()
+  const withDocker = await answers(docker)
+  const containers = withDocker ? await removeClusterOf(docker, directory) : 0
+  rmSync(directory.stateFile, { force: true })
+  recordFailure(directory, undefined)
+  const lastEngine = lastStartOf(directory)?.engine
+  // A supervisor removes the containers from its own engine.
+  const isReached = running || containers > 0 || (withDocker && lastEngine === engineAddress())
+  return {
+    found: running ? 'running' : processes + containers > 0 ? 'leftovers' : 'nothing',
+    sameNameElsewhere: withDocker ? await ownerElsewhere(docker, directory) : undefined,
+    unreachedEngine: isReached ? undefined : lastEngine,
+  }
+}
+
+/** Ends components that outlived their supervisor, and waits until their ports are free. @returns how many there were. */
+export async function killLeftoverProcesses(directory: ClusterDirectory): Promise<number> {
+  const pids = (await orphanedComponents(directory)).map(({ pid }) => pid)
+  for (const pid of pids) signal(pid, 'SIGKILL')
+  await untilGone(pids, KILLED_GRACE_MS)
+  return pids.length
+}
+
+function signal(pid: number, name: NodeJS.Signals): void {
+  try {
+    process.kill(pid, name)
+  } catch {
+    // It has ended already.
+  }
+}
+
+async function untilGone(pids: readonly number[], timeoutMs: number): Promise<void> {
+  const deadlineMs = Date.now() + timeoutMs
+  while (Date.now() < deadlineMs && pids.some(isAlive)) await sleep(50)
+}
+
+async function answers(docker: Dockerode): Promise<boolean> {
+  return docker.ping().then(
+    () => true,
+    () => false,
+  )
+}

@@ -1,0 +1,101 @@
+import { spawn, spawnSync } from 'node:child_process'
+import { once } from 'node:events'
+import { chmodSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, it, onTestFinished, vi } from 'vitest'
+import { repositoryRoot } from '#kit/repository-root.ts'
+import { bundle } from '#loading/bundle.mjs'
+import { clusterDirectory, createDirectories, writeJsonFile } from '../data/cluster-directory.ts'
+import { tearDown } from '../operations/teardown.ts'
+import { openControlSocket } from './control-socket.ts'
+import { orphanedComponents, runningState } from './running-state.ts'
+
+it.runIf(process.platform === 'linux')('finds processes of the cluster on a machine without ps', async () => {
+  const base = mkdtempSync(join(tmpdir(), 'teardown-'))
+  const directory = clusterDirectory('small', base)
+  createDirectories(directory)
+  const wait = 'setInterval(() => {}, 1000)'
+  const ours = spawn(process.execPath, ['-e', wait, directory.root])
+  const stranger = spawn(process.execPath, ['-e', wait])
+  onTestFinished(() => {
+    ours.kill()
+    stranger.kill()
+    vi.unstubAllEnvs()
+    rmSync(base, { recursive: true })
+  })
+  const components = { etcd: { pid: ours.pid }, kubelet: { pid: stranger.pid } }
+  writeJsonFile(directory.stateFile, { supervisorPid: stranger.pid, components })
+  vi.stubEnv('PATH', '')
+  await expect.poll(() => orphanedComponents(directory)).toEqual([{ name: 'etcd', pid: ours.pid }])
+})
+
+/** A cluster whose `state.json` names a process that runs with these arguments. */
+function clusterWith(args: readonly string[], controlSocket?: string) {
+  const base = mkdtempSync(join(tmpdir(), 'running-state-'))
+  const directory = clusterDirectory('finale', base)
+  createDirectories(directory)
+  const supervisor = spawn(process.execPath, ['-e', 'setInterval(() => {}, 1000)', ...args])
+  onTestFinished(() => {
+    supervisor.kill()
+    vi.unstubAllEnvs()
+    rmSync(base, { recursive: true })
+  })
+  // `tearDown` also looks for containers.
+  vi.stubEnv('DOCKER_HOST', `unix://${join(base, 'no-engine')}`)
+  writeJsonFile(directory.stateFile, { supervisorPid: supervisor.pid, controlSocket, components: {} })
+  return { directory, supervisor }
+}
+
+it('a supervisor is found by its socket, whatever its command line, and only while it listens', async () => {
+  const socket = await openControlSocket(() => expect.fail('Nobody has asked to stop.'))
+  const { directory, supervisor } = clusterWith([], socket!.path)
+  expect(await runningState(directory)).toMatchObject({ supervisorPid: supervisor.pid })
+  socket!.close()
+  expect(await runningState(directory)).toBeUndefined()
+})
+
+it('a supervisor is asked to stop through its socket', async () => {
+  const onStop = vi.fn(() => void supervisor.kill('SIGKILL'))
+  const socket = await openControlSocket(onStop)
+  onTestFinished(() => socket!.close())
+  const { directory, supervisor } = clusterWith([], socket!.path)
+  expect(await tearDown(directory)).toMatchObject({ found: 'running' })
+  expect(onStop).toHaveBeenCalledOnce()
+})
+
+it.runIf(process.getuid)('only the owner may use the socket of a supervisor, whatever the umask', async () => {
+  const umask = process.umask(0)
+  onTestFinished(() => void process.umask(umask))
+  const socket = await openControlSocket(() => expect.fail('Nobody has asked to stop.'))
+  onTestFinished(() => socket!.close())
+  expect(statSync(socket!.path).mode & 0o777).toBe(0o700)
+  expect(process.umask(0)).toBe(0)
+})
+
+it.runIf(process.platform !== 'win32')('a supervisor of an earlier release, without a socket, is stopped', async () => {
+  const { directory, supervisor } = clusterWith([join(repositoryRoot, '.lab/commands/up.mjs')])
+  // A process has its command line only a moment after its start.
+  await expect.poll(() => runningState(directory)).toBeDefined()
+  const exit = once(supervisor, 'exit')
+  expect(await tearDown(directory)).toMatchObject({ found: 'running' })
+  expect(await exit).toEqual([null, 'SIGTERM'])
+})
+
+it.runIf(process.getuid)('a cluster of another user is not taken for one that does not run', async () => {
+  const base = mkdtempSync(join(tmpdir(), 'another-user-'))
+  onTestFinished(() => rmSync(base, { recursive: true }))
+  const directory = clusterDirectory('small', base)
+  createDirectories(directory)
+  chmodSync(directory.root, 0o555)
+  // The other user need not be able to read the repository.
+  const program = join(base, 'program.mjs')
+  chmodSync(base, 0o755)
+  const contents = `import { runningState } from './running-state.ts'\nawait runningState(${JSON.stringify(directory)})`
+  const stdin = { contents, resolveDir: import.meta.dirname }
+  writeFileSync(program, (await bundle({ runsIn: 'node', stdin })).text)
+  const user = process.getuid?.() === 0 ? { uid: 65_534, gid: 65_534 } : {}
+  const { stderr } = spawnSync(process.execPath, [program], { ...user, cwd: base, encoding: 'utf8' })
+  chmodSync(directory.root, 0o755)
+  expect(stderr).toContain(`EACCES: permission denied, access '${directory.root}'`)
+})

@@ -1,0 +1,53 @@
+/** Which processes of a cluster run. Nothing here talks to Docker, so that commands which only look start quickly. */
+import { join } from 'node:path'
+import { repositoryRoot } from '#kit/repository-root.ts'
+import { commandLine } from '#kit/system/processes.ts'
+import { type ClusterDirectory, checkAccess, readJsonFile } from '../data/cluster-directory.ts'
+import { isGone, isSameFolder } from '../data/other-folders.ts'
+import { isListening } from './control-socket.ts'
+import type { ClusterState } from './supervisor.ts'
+
+/** The state of a cluster whose supervisor runs, or undefined. Throws if it belongs to another user. */
+export async function runningState(directory: ClusterDirectory): Promise<ClusterState | undefined> {
+  checkAccess(directory)
+  const state = readState(directory)
+  return state && (await hasSupervisor(state)) ? state : undefined
+}
+
+/**
+ * Components that still run after their supervisor was killed. They are not restarted when they exit. On Windows, there
+ * are none: they end with their supervisor.
+ */
+export async function orphanedComponents(
+  directory: ClusterDirectory,
+): Promise<{ readonly name: string; readonly pid: number }[]> {
+  const state = readState(directory)
+  if (!state || state.container || (await hasSupervisor(state))) return []
+  return Object.entries(state.components).flatMap(([name, { pid }]) =>
+    pid !== undefined && commandLine(pid).includes(state.folder ?? directory.root) ? [{ name, pid }] : [],
+  )
+}
+
+/** A damaged file counts as none, and so does one that was copied from another cluster. The next start replaces it. */
+export function readState({ root, stateFile }: ClusterDirectory): ClusterState | undefined {
+  const state = readJsonFile<ClusterState>(stateFile)
+  const isWhole = Number.isInteger(state?.supervisorPid) && Object.values(state?.components ?? [null]).every(Boolean)
+  const folder = state?.folder ?? root
+  const isOwn = isSameFolder(folder, root) || isGone(folder)
+  return isWhole && isOwn ? state : undefined
+}
+
+/** The folders for a supervisor's program, as TypeScript and compiled. Its command line names one of them. */
+const SUPERVISOR_PROGRAMS = ['kit/workshop/cli/', '.lab/commands/'].map((folder) => join(repositoryRoot, folder))
+
+/** Supervisors of earlier versions have no socket, and a program that cleans up temporary files may have removed it. */
+async function hasSupervisor({ supervisorPid, controlSocket }: ClusterState): Promise<boolean> {
+  if (supervisorPid === process.pid || (await isListening(controlSocket))) return true
+  const line = commandLine(supervisorPid)
+  return SUPERVISOR_PROGRAMS.some((folder) => line.includes(folder))
+}
+
+export function noSuchComponent(component: string, known: readonly string[]): string {
+  const list = known.length > 0 ? `It has ${known.join(', ')}.` : 'It has none yet.'
+  return `The cluster has no component "${component}". ${list}`
+}

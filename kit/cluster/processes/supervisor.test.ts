@@ -1,0 +1,124 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { bundle } from '#loading/bundle.mjs'
+import { until } from '#testing/eventually.ts'
+import type { Component } from '../components/components.ts'
+import { type ClusterDirectory, clusterDirectory, createDirectories, readJsonFile } from '../data/cluster-directory.ts'
+import { type ClusterState, type Supervisor, startSupervisor } from './supervisor.ts'
+
+let base: string
+let directory: ClusterDirectory
+let supervisor: Supervisor | undefined
+
+beforeEach(() => {
+  base = mkdtempSync(join(tmpdir(), 'supervisor-'))
+  directory = clusterDirectory('test', base)
+  createDirectories(directory)
+})
+afterEach(async () => {
+  await supervisor?.stop()
+  rmSync(base, { recursive: true })
+})
+
+/** A component whose program is this JavaScript. */
+function run(script: string, names = ['part']) {
+  const components = names.map((name): Component => ({ name, program: 'etcd', args: [] }))
+  const commandFor = () => [process.execPath, '-e', script] as const
+  supervisor = startSupervisor({ directory, components, commandFor, about: { runtime: 'fake' } })
+  return supervisor
+}
+
+const FOREVER = `console.log('running'); setInterval(() => {}, 1000)`
+
+describe('the supervisor', () => {
+  it('restarts a component that was killed', async () => {
+    const { state } = run(FOREVER)
+    const { pid } = state().components.part!
+    process.kill(pid!, 'SIGKILL')
+    await until(
+      () => state().components.part?.restarts === 1 && state().components.part?.pid !== undefined,
+      'the component runs again',
+    )
+    expect(state().components.part?.pid).not.toBe(pid)
+    expect(readFileSync(directory.logFile('part'), 'utf8')).toContain('was killed by SIGKILL')
+  })
+
+  it('restarts all components on request, one by one', async () => {
+    const { state, restartOneByOne } = run(FOREVER, ['first', 'second'])
+    const before = state().components
+    await restartOneByOne(0)
+    await until(() => Object.values(state().components).every(({ pid }) => pid !== undefined), 'all components run')
+    for (const [name, { pid, restarts }] of Object.entries(state().components)) {
+      expect(pid).not.toBe(before[name]!.pid)
+      expect(restarts).toBe(1)
+    }
+  })
+
+  it('keeps state.json up to date, so that a clean-up after a crash finds every process', async () => {
+    const { state } = run(FOREVER)
+    const written = () => readJsonFile<ClusterState>(directory.stateFile)
+    expect(written()).toEqual(state())
+    const { pid } = state().components.part!
+    process.kill(pid!, 'SIGKILL')
+    await until(() => ![undefined, pid].includes(state().components.part?.pid), 'the component has a new process')
+    expect(written()).toEqual(state())
+    expect(written()?.components.part?.restarts).toBe(1)
+  })
+
+  it('stops clients before the API server, and the API server before etcd', async () => {
+    const components = (['etcd', 'kube-apiserver', 'kubelet'] as const).map((program) => {
+      return { name: program, program, args: [] }
+    })
+    const file = JSON.stringify(join(base, 'stopped'))
+    const commandFor = ({ name }: Component) =>
+      [
+        process.execPath,
+        '-e',
+        `process.on('SIGTERM', () => {
+          require('fs').appendFileSync(${file}, '${name} ')
+          process.exit()
+        }); ${FOREVER}`,
+      ] as const
+    supervisor = startSupervisor({ directory, components, commandFor, about: { runtime: 'fake' } })
+    const isRunning = ({ name }: Component) => readFileSync(directory.logFile(name), 'utf8').includes('running')
+    await until(() => components.every(isRunning), 'all components run')
+    await supervisor.stop()
+    expect(readFileSync(join(base, 'stopped'), 'utf8')).toBe('kubelet kube-apiserver etcd ')
+  })
+
+  it.runIf(process.platform !== 'win32')('is alone in acting on a Ctrl-C that reaches a component, too', async () => {
+    const program = join(base, 'program.mjs')
+    const contents = `import { runAsProgram } from '../programs/program.ts'
+      runAsProgram(import.meta.url, 'part', async () => {
+        setImmediate(() => {
+          process.on('SIGINT', () => console.log('got Ctrl-C'))
+          ${FOREVER}
+        })
+        return { stop: async () => console.log('stopping') }
+      })`
+    writeFileSync(
+      program,
+      (await bundle({ runsIn: 'node', stdin: { contents, resolveDir: import.meta.dirname } })).text,
+    )
+    const components: Component[] = [{ name: 'part', program: 'etcd', args: [] }]
+    const commandFor = () => [process.execPath, program] as const
+    supervisor = startSupervisor({ directory, components, commandFor, about: { runtime: 'fake' } })
+    const log = () => readFileSync(directory.logFile('part'), 'utf8')
+    await until(() => log().includes('running'), 'the component has logged')
+    process.kill(supervisor.state().components.part!.pid!, 'SIGINT')
+    await until(() => log().includes('got Ctrl-C'), 'the signal has arrived')
+    await supervisor.stop()
+    expect(log()).toBe('running\ngot Ctrl-C\nstopping\n')
+  })
+
+  it('stops a component that ignores SIGTERM, and does not start it again', async () => {
+    const { state, stop } = run(`process.on('SIGTERM', () => {}); ${FOREVER}`)
+    const { pid } = state().components.part!
+    await until(() => readFileSync(directory.logFile('part'), 'utf8').includes('running'), 'the component has logged')
+    await stop()
+    expect(() => process.kill(pid!, 0)).toThrow()
+    expect(state().components.part?.restarts).toBe(0)
+  })
+})

@@ -1,0 +1,221 @@
+/**
+ * Runs the cluster's processes and brings back the ones that die, as an init system does for the real components.
+ *
+ * Guarantees: a component that exits is started again, at once the first time, later with a growing pause; each process
+ * writes to its own log file; `stop` returns only when none is left; `state.json` always names every live process, so that
+ * `cluster down` can clean up even after this process itself was killed.
+ */
+import { spawn } from 'node:child_process'
+import type { EventEmitter } from 'node:events'
+import { appendFileSync, closeSync, openSync, renameSync, statSync } from 'node:fs'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { OWN_GROUP } from '#kit/system/processes.ts'
+import type { Component } from '../components/components.ts'
+import { type ClusterDirectory, writeJsonFile } from '../data/cluster-directory.ts'
+
+export interface ComponentState {
+  /** Undefined while it waits to be started again. */
+  readonly pid?: number
+  readonly restarts: number
+}
+
+export interface ClusterState {
+  readonly supervisorPid: number
+  /** Where the supervisor listens: see control-socket.ts. */
+  readonly controlSocket?: string | undefined
+  /** The cluster's folder. A copy of the folder has a copy of this state. Absent in what earlier versions wrote. */
+  readonly folder?: string
+  readonly startedAt: string
+  /** "3,4" when labs 3 and 4 are the learner's own. */
+  readonly mine?: string
+  /** Of these labs, only these files run. */
+  readonly ownFiles?: readonly string[]
+  /** The labs whose components are the small ones. */
+  readonly small?: readonly number[]
+  readonly schedulerConfig?: string
+  readonly runtime: 'docker' | 'fake'
+  /** The name of the container in which the components run. Their process ids are then those in there. */
+  readonly container?: string
+  readonly components: Readonly<Record<string, ComponentState>>
+}
+
+/** The part of a child process that the supervisor needs, with the events `spawn`, `error` and `exit`. */
+export interface ComponentProcess extends EventEmitter {
+  readonly pid?: number | undefined
+  readonly exitCode: number | null
+  readonly signalCode: NodeJS.Signals | null
+  kill(signal: NodeJS.Signals): unknown
+}
+
+/** @param environment changes to the usual one */
+export type SpawnComponent = (
+  command: readonly [string, ...string[]],
+  environment: NodeJS.ProcessEnv,
+  logFile: string,
+) => ComponentProcess
+
+export interface SupervisorOptions {
+  readonly directory: Pick<ClusterDirectory, 'stateFile' | 'logFile'>
+  readonly components: readonly Component[]
+  /** Command and first arguments that run a component's program. */
+  readonly commandFor: (component: Component) => readonly [string, ...string[]]
+  /** Changes to the environment of this process. `undefined` removes a variable. */
+  readonly environmentFor?: ((component: Component) => NodeJS.ProcessEnv) | undefined
+  readonly about: Omit<ClusterState, 'supervisorPid' | 'startedAt' | 'components'>
+  /** Default: on this machine. */
+  readonly spawn?: SpawnComponent | undefined
+  /** A component has ended by itself, and is about to be started again. */
+  readonly onExit?: (component: string, how: string) => void
+  /** A log or the state cannot be written, so a component cannot be started again. Default: the error is thrown. */
+  readonly onFailure?: (error: unknown) => void
+}
+
+export type Supervisor = ReturnType<typeof startSupervisor>
+
+const RESTART_FIRST_MS = 100
+const RESTART_LAST_MS = 5_000
+/** A component that ran this long is healthy: its next restart is quick again. */
+const HEALTHY_AFTER_MS = 10_000
+/** How long a component may take to stop before it is killed. */
+const STOP_GRACE_MS = 3_000
+/** Clients stop before their server, so that a leader can release its Lease. */
+const STOP_PHASES: readonly ((component: Component) => boolean)[] = [
+  ({ program }) => program !== 'kube-apiserver' && program !== 'etcd',
+  ({ program }) => program === 'kube-apiserver',
+  ({ program }) => program === 'etcd',
+]
+const LOG_ROTATE_BYTES = 10 * 1024 * 1024
+
+export function startSupervisor(options: SupervisorOptions) {
+  const { directory, commandFor, environmentFor, about, onExit, onFailure } = options
+  const startedAt = new Date().toISOString()
+  const components: Component[] = []
+  const running = new Map<string, { child?: ComponentProcess | undefined; restarts: number }>()
+  const pauses = new Set<NodeJS.Timeout>()
+  let stopping = false
+
+  function state(): ClusterState {
+    const entries = [...running].map(([name, { child, restarts }]) => [
+      name,
+      { ...(child?.pid && { pid: child.pid }), restarts },
+    ])
+    return { supervisorPid: process.pid, startedAt, ...about, components: Object.fromEntries(entries) }
+  }
+
+  /** For listeners and timers: an error there would end this process, and leave the components running. */
+  function guarded<Args extends unknown[]>(listener: (...args: Args) => void): (...args: Args) => void {
+    return (...args) => {
+      try {
+        listener(...args)
+      } catch (error) {
+        if (!onFailure) throw error
+        onFailure(error)
+      }
+    }
+  }
+
+  function start(component: Component, restarts: number, pauseMs: number): void {
+    const command = [...commandFor(component), ...component.args] as const
+    const child = (options.spawn ?? spawnHere)(
+      command,
+      environmentFor?.(component) ?? {},
+      directory.logFile(component.name),
+    )
+    const startedMs = Date.now()
+    running.set(component.name, { child, restarts })
+    const onSpawn = () => writeJsonFile(directory.stateFile, state())
+    const onError = (error: Error) => note(directory, component.name, `could not be started: ${error.message}`)
+    const onEnd = (code: number | null, signal: NodeJS.Signals | null) => {
+      if (stopping) return
+      const nextPauseMs = Date.now() - startedMs > HEALTHY_AFTER_MS ? RESTART_FIRST_MS : pauseMs
+      const how = signal ? `was killed by ${signal}` : `exited with code ${code}`
+      note(directory, component.name, `${how}; starting it again in ${nextPauseMs} ms`)
+      onExit?.(component.name, how)
+      running.set(component.name, { restarts: restarts + 1 })
+      writeJsonFile(directory.stateFile, state())
+      const startAgain = () => {
+        pauses.delete(pause)
+        start(component, restarts + 1, Math.min(nextPauseMs * 2, RESTART_LAST_MS))
+      }
+      const pause = setTimeout(guarded(startAgain), nextPauseMs)
+      pauses.add(pause)
+    }
+    // The id of a process in a container comes later.
+    if (child.pid === undefined) child.on('spawn', guarded(onSpawn))
+    child.on('error', guarded(onError))
+    child.on('exit', guarded(onEnd))
+    writeJsonFile(directory.stateFile, state())
+  }
+
+  function add(more: readonly Component[]): void {
+    for (const component of more) {
+      components.push(component)
+      rotateLog(directory.logFile(component.name))
+      start(component, 0, RESTART_FIRST_MS)
+    }
+  }
+
+  add(options.components)
+  return {
+    state,
+    /** Starts more components. */
+    add,
+    /** Ends one component after the other, each when the one before has had time to come back. */
+    async restartOneByOne(pauseMs = HEALTHY_AFTER_MS): Promise<void> {
+      for (const { name } of components) {
+        const child = running.get(name)?.child
+        if (stopping) return
+        if (child) await stopChild(child)
+        await sleep(pauseMs, undefined, { ref: false })
+      }
+    },
+    async stop(): Promise<void> {
+      stopping = true
+      for (const pause of pauses) clearTimeout(pause)
+      for (const isInPhase of STOP_PHASES) {
+        const children = components.filter(isInPhase).map(({ name }) => running.get(name)?.child)
+        await Promise.all(children.map((child) => child && stopChild(child)))
+      }
+    },
+  }
+}
+
+const spawnHere: SpawnComponent = ([program, ...args], environment, logFile) => {
+  const log = openSync(logFile, 'a')
+  // Ctrl-C is for the supervisor, which then stops the components in order. So each has a process group of its own.
+  // On Windows, they share the console, and get Ctrl-C, too. There, the variable makes them ignore it.
+  const child = spawn(program, args, {
+    stdio: ['ignore', log, log],
+    ...OWN_GROUP,
+    windowsHide: true,
+    env: { ...process.env, ...environment, CLUSTER_SUPERVISED: '1' },
+  })
+  closeSync(log)
+  return child
+}
+
+/** SIGTERM, and SIGKILL for who does not listen. */
+function stopChild(child: ComponentProcess): Promise<void> {
+  if (child.exitCode !== null || child.signalCode !== null) return Promise.resolve()
+  return new Promise((resolve) => {
+    const kill = setTimeout(() => child.kill('SIGKILL'), STOP_GRACE_MS)
+    child.once('exit', () => {
+      clearTimeout(kill)
+      resolve()
+    })
+    child.kill('SIGTERM')
+  })
+}
+
+function note(directory: SupervisorOptions['directory'], component: string, what: string): void {
+  appendFileSync(directory.logFile(component), `${new Date().toISOString()} warn  supervisor ${component} ${what}\n`)
+}
+
+/** Keeps one earlier file. A small log is continued after a restart. */
+function rotateLog(file: string): void {
+  try {
+    if (statSync(file).size > LOG_ROTATE_BYTES) renameSync(file, `${file}.1`)
+  } catch {
+    // There is no log yet.
+  }
+}

@@ -1,0 +1,118 @@
+/**
+ * Why a cluster does not become ready, in one sentence, with the way out.
+ *
+ * Everything waits for etcd, then for the API server, then for the kubelets and kube-proxies. So the first of them that complains has
+ * the cause: its last error since the start. What people meet often has a sentence of its own here.
+ */
+import { describeError } from '#kit/contracts/log.ts'
+import type { Component, Program } from '../components/components.ts'
+import { nameFlag } from '../data/cluster-directory.ts'
+
+export interface Diagnosis {
+  /** What happened, and where. */
+  readonly cause: string
+  /** What to do next. */
+  readonly remedy: string
+}
+
+/** The log of one component since the start. */
+export interface ComponentLog {
+  readonly component: Pick<Component, 'name' | 'program'>
+  readonly text: string
+}
+
+const IN_ORDER_OF_NEED: readonly Program[] = ['etcd', 'kube-apiserver', 'kubelet', 'kube-proxy']
+
+/** @param clusterName for hints at commands */
+export function diagnose(logs: readonly ComponentLog[], clusterName = 'default'): Diagnosis | undefined {
+  for (const program of IN_ORDER_OF_NEED) {
+    for (const { component, text } of logs) {
+      if (component.program !== program) continue
+      const complaint = lastError(text)
+      if (complaint) return explainError(complaint, component.name) ?? quote(complaint, component.name, clusterName)
+    }
+  }
+  return undefined
+}
+
+function quote(complaint: string, component: string, clusterName: string): Diagnosis {
+  return {
+    cause: `${component} says: ${complaint}`,
+    remedy: `See its log: npm run cluster -- logs ${component}${nameFlag(clusterName)}`,
+  }
+}
+
+type KnownCause = readonly [sign: RegExp, cause: (who: string, found: string) => string, remedy: string]
+
+const KNOWN_CAUSES: readonly KnownCause[] = [
+  [
+    /ENOSPC|no space left|NOSPACE|database space exceeded/i,
+    (who) => `${who} cannot write: the disk is full, or was full a moment ago.`,
+    'Free space on the disk of this folder ("docker system df" shows the size of images), then start again.',
+  ],
+  [
+    /EADDRINUSE[^\n]*?:(\d+)/,
+    (who, port) => `${who} cannot listen: another program uses port ${port}.`,
+    'Start again: the cluster then chooses another port.',
+  ],
+  [
+    /EADDRNOTAVAIL[^\n]*?([\d.]+):\d+/,
+    (who, address) => `${who} cannot listen on ${address}: this machine does not have that address.`,
+    'The Docker engine seems to run on another machine: "npm run doctor" says more.',
+  ],
+  [
+    /certificate (?:is not yet valid|has expired)|CERT_(?:NOT_YET_VALID|HAS_EXPIRED)/i,
+    (who) => `${who} got a certificate that is not valid at this machine's time, ${new Date().toISOString()}.`,
+    'Correct the clock if it is wrong, then start again: certificates are renewed at each start.',
+  ],
+  [
+    /EMFILE|ENFILE|too many open files/i,
+    (who) => `${who} has reached its limit of open files.`,
+    'Raise the limit in this terminal ("ulimit -n 4096"), then start again.',
+  ],
+  [
+    /(?:EACCES|EPERM)[^\n]*?'([^\n]+?)'(?= -> '|[^'\n]*$)/m,
+    (who, path) => `${who} has no permission for ${path}: it belongs to another user, perhaps after a start with sudo.`,
+    'Stop that cluster if it still runs ("sudo npm run cluster -- down"), take ownership of the data ("sudo chown -R $USER .cluster"), then try again.',
+  ],
+  [
+    /EROFS/,
+    (who) => `${who} cannot write: the disk is read-only.`,
+    'Move this folder to a writable disk, then start again.',
+  ],
+  [
+    /heap out of memory|ENOMEM|was killed by SIGKILL/,
+    (who) => `${who} was killed while it started, most likely because memory ran out.`,
+    'Close other programs, or start a smaller cluster: npm start -- --nodes 1 --etcd-members 1',
+  ],
+]
+
+/** @param who met the error: "kube-apiserver" */
+export function explainError(message: string, who: string): Diagnosis | undefined {
+  for (const [sign, cause, remedy] of KNOWN_CAUSES) {
+    const match = sign.exec(message)
+    if (match) return { cause: cause(who, match[1] ?? ''), remedy }
+  }
+  return undefined
+}
+
+/** An error for people to read: with its cause and what to do, if they are known. */
+export function explained(error: unknown, who = 'This command'): string {
+  const message = describeError(error)
+  const known = explainError(message, who)
+  return known ? [message, known.cause, known.remedy].join('\n') : message
+}
+
+/** As `createLog` writes a line: time, level, component, message. The supervisor's notes are warnings. */
+const LOG_LINE = /^\d{4}-\d\d-\d\dT\S+ (error|warn ) (.*)$/
+const DEATH = /was killed by SIGKILL|heap out of memory/
+
+/** Without time and name. */
+function lastError(text: string): string | undefined {
+  const complaints = text.split('\n').flatMap((line) => {
+    if (DEATH.test(line)) return line
+    const [, level, message = ''] = LOG_LINE.exec(line) ?? []
+    return level === 'error' ? message.replace(/^\S+ (?:node-\d+ )?/, '') : []
+  })
+  return complaints.at(-1)
+}

@@ -1,0 +1,100 @@
+/** Waiting for a cluster to be ready: every node that was asked for says Ready, and pods are accepted. */
+import type { Lease, Node } from '#kit/api/objects.ts'
+import { resources } from '#kit/api/resources.ts'
+import { createApiClient } from '#kit/client/api-client.ts'
+import { loadKubeconfig } from '#kit/client/kubeconfig.ts'
+import type { ApiClient } from '#kit/contracts/api-client.ts'
+import { describeError } from '#kit/contracts/log.ts'
+import type { ClusterDirectory } from '../data/cluster-directory.ts'
+
+interface Progress {
+  readonly ready: number
+  readonly asked: number
+  /** Why it is not further yet, in one sentence. */
+  readonly reason: string
+}
+
+export interface ReadinessOptions {
+  readonly directory: ClusterDirectory
+  readonly nodes: readonly string[]
+  /** Only heartbeats after this moment count: a resumed cluster remembers that its nodes were ready once. */
+  readonly sinceMs: number
+  readonly timeoutMs: number
+  readonly report: (reason: string) => void
+  /** Returns a reason to give up early, for instance that the learner has parts to write first. */
+  readonly hopeless: () => boolean
+}
+
+const POLL_MS = 100
+
+/** @returns whether all nodes became ready in time. */
+export async function untilNodesReady(options: ReadinessOptions): Promise<boolean> {
+  const deadlineMs = Date.now() + options.timeoutMs
+  const client = createApiClient(loadKubeconfig(options.directory.kubeconfig))
+  try {
+    while (Date.now() < deadlineMs) {
+      const progress = await readProgress(client, options)
+      options.report(progress.reason)
+      if (progress.ready === progress.asked) return true
+      if (options.hopeless()) return false
+      await new Promise((resolve) => setTimeout(resolve, POLL_MS))
+    }
+    return false
+  } finally {
+    client.close()
+  }
+}
+
+/**
+ * Until the controllers have begun, a new cluster refuses pods because their service account is missing, and its nodes
+ * have a taint. Returns whether both were over in time.
+ */
+export async function untilPodsAreAccepted(options: Omit<ReadinessOptions, 'sinceMs'>): Promise<boolean> {
+  const deadlineMs = Date.now() + options.timeoutMs
+  const client = createApiClient(loadKubeconfig(options.directory.kubeconfig))
+  try {
+    while (!(await acceptsPods(client, options.nodes).catch(() => false))) {
+      if (Date.now() > deadlineMs || options.hopeless()) return false
+      options.report('waiting for the controllers')
+      await new Promise((resolve) => setTimeout(resolve, POLL_MS))
+    }
+    return true
+  } finally {
+    client.close()
+  }
+}
+
+async function acceptsPods(client: ApiClient, nodes: readonly string[]): Promise<boolean> {
+  await client.get(resources.serviceAccounts, { namespace: 'default', name: 'default' })
+  const { items } = await client.list<Node>(resources.nodes)
+  const taints = items.filter(({ metadata }) => nodes.includes(metadata.name)).flatMap(({ spec }) => spec?.taints ?? [])
+  return !taints.some(({ key }) => key === 'node.kubernetes.io/not-ready')
+}
+
+async function readProgress(client: ApiClient, { nodes, sinceMs }: ReadinessOptions): Promise<Progress> {
+  const asked = nodes.length
+  try {
+    const [all, leases] = await Promise.all([
+      client.list<Node>(resources.nodes),
+      client.list<Lease>(resources.leases, { namespace: 'kube-node-lease' }),
+    ])
+    const alive = new Set(
+      leases.items.filter((lease) => renewedSince(lease, sinceMs)).map((lease) => lease.metadata.name),
+    )
+    const ready = all.items.filter(
+      (node) => nodes.includes(node.metadata.name) && alive.has(node.metadata.name) && isReady(node),
+    ).length
+    return { ready, asked, reason: `${ready} of ${asked} nodes are ready` }
+  } catch (error) {
+    return { ready: 0, asked, reason: `the API server does not answer yet: ${describeError(error)}` }
+  }
+}
+
+function isReady({ status }: Pick<Node, 'status'>): boolean {
+  return status?.conditions?.find(({ type }) => type === 'Ready')?.status === 'True'
+}
+
+/** A node's Lease is its heartbeat. */
+function renewedSince({ spec }: Pick<Lease, 'spec'>, sinceMs: number): boolean {
+  return Date.parse(String(spec?.renewTime)) >= sinceMs
+}

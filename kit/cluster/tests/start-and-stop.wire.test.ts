@@ -1,0 +1,134 @@
+/** How a cluster begins and ends on a machine with people at it. Real processes; pods only pretend, so no engine is needed. */
+import { execFileSync } from 'node:child_process'
+import { once } from 'node:events'
+import { existsSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs'
+import { type AddressInfo, connect, createServer } from 'node:net'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest'
+import type { Node } from '#kit/api/objects.ts'
+import { resources } from '#kit/api/resources.ts'
+import { createApiClient } from '#kit/client/api-client.ts'
+import { loadKubeconfig } from '#kit/client/kubeconfig.ts'
+import { until } from '#testing/eventually.ts'
+import { createKitFolder, type KitFolder } from '#verification/testing/kit-folder.ts'
+import { isRunning } from '#verification/testing/test-cluster.ts'
+import { clusterDirectory, readJsonFile } from '../data/cluster-directory.ts'
+import type { ClusterState } from '../processes/supervisor.ts'
+
+const SMALL = ['--runtime', 'fake', '--nodes', '1', '--etcd-members', '1']
+
+let folder: KitFolder
+let otherDisk: string
+// All starts use the programs that the first one compiles.
+beforeAll(() => {
+  folder = createKitFolder()
+  otherDisk = mkdtempSync(join(tmpdir(), 'other-disk-'))
+  symlinkSync(otherDisk, join(folder.path, '.cluster'))
+  // No test here looks for the machine's engine.
+  vi.stubEnv('DOCKER_HOST', `unix://${join(folder.path, 'docker.sock')}`)
+})
+afterEach(async () => {
+  if (existsSync(stateFile())) await folder.run(['cluster', 'down']).exitCode
+})
+afterAll(() => {
+  vi.unstubAllEnvs()
+  folder.remove()
+  rmSync(otherDisk, { recursive: true, force: true })
+})
+
+const stateFile = () => clusterDirectory('default', folder.path).stateFile
+const state = () => readJsonFile<ClusterState>(stateFile())!
+
+/** Command lines that name the folder: its components, and nothing else. */
+function components(): string[] {
+  const lines = execFileSync('ps', ['-eo', 'args'], { encoding: 'utf8' }).split('\n')
+  return lines.filter((line) => line.includes(join(folder.path, '.cluster')))
+}
+
+// The running cluster needs Linux.
+describe.runIf(process.platform === 'linux')('a cluster', () => {
+  it('works on another disk, survives its supervisor, and ends with the terminal window', async () => {
+    const first = folder.run(['up', '--detach', ...SMALL])
+    expect(await first.exitCode, first.output()).toBe(0)
+    const healthy = folder.run(['cluster', 'status'])
+    expect(await healthy.exitCode).toBe(0)
+    expect(healthy.output()).toMatch(/^node-1 +Ready +127\.0\.0\.1/m)
+
+    const { supervisorPid } = state()
+    process.kill(supervisorPid, 'SIGKILL')
+    await expect.poll(() => isRunning(supervisorPid)).toBe(false)
+    const status = folder.run(['cluster', 'status'])
+    expect(await status.exitCode).toBe(1)
+    const before = components()
+    expect(before.length).toBeGreaterThan(0)
+    expect(status.output()).toContain(`${before.length} components are still running`)
+
+    const second = folder.runInTerminal(['up', ...SMALL])
+    await second.says(/Ready/)
+    await expect.poll(components).toHaveLength(before.length)
+    second.process.kill('SIGKILL')
+    await expect.poll(components).toEqual([])
+    await expect.poll(() => existsSync(stateFile())).toBe(false)
+  })
+
+  it('says Ready only when the controllers have begun', async () => {
+    const directory = clusterDirectory('late', folder.path)
+    const controllersPid = () =>
+      readJsonFile<ClusterState>(directory.stateFile)?.components['kube-controller-manager']?.pid
+    const starting = folder.run(['up', '--name', 'late', ...SMALL])
+    await until(() => controllersPid() !== undefined, 'the controllers have a process')
+    const pid = controllersPid()!
+    process.kill(pid, 'SIGSTOP')
+    const client = createApiClient(loadKubeconfig(directory.kubeconfig))
+    try {
+      await starting.says(/waiting for the controllers|Ready/)
+      expect(starting.output()).not.toContain('Ready')
+      process.kill(pid, 'SIGCONT')
+      await starting.says(/Ready/)
+      await client.get(resources.serviceAccounts, { namespace: 'default', name: 'default' })
+      const { spec } = await client.get<Node>(resources.nodes, { name: 'node-1' })
+      expect(spec?.taints ?? []).toEqual([])
+    } finally {
+      client.close()
+      if (await isRunning(pid)) process.kill(pid, 'SIGCONT')
+      await folder.run(['cluster', 'down', '--name', 'late', '--delete-data']).exitCode
+      await starting.exitCode
+    }
+  })
+
+  it('is removed after Ctrl-C during a start in the background', async () => {
+    // Without a kubelet, no node becomes ready. So the start cannot end before the signal comes.
+    const starting = folder.run(['up', '--detach', ...SMALL, '--without', 'kubelet'])
+    await expect.poll(() => existsSync(stateFile())).toBe(true)
+    // A terminal sends it to every process in front.
+    const [child] = execFileSync('pgrep', ['-P', String(starting.process.pid)], { encoding: 'utf8' }).split('\n')
+    for (const pid of [Number(child), starting.process.pid!]) process.kill(pid, 'SIGINT')
+    expect(await starting.exitCode).toBe(130)
+    expect(components()).toEqual([])
+  })
+})
+
+it('an etcd that does not answer is named', async () => {
+  const server = createServer().listen(0, '127.0.0.1')
+  await once(server, 'listening')
+  const client = connect((server.address() as AddressInfo).port, '127.0.0.1')
+  await once(client, 'connect')
+  // The client has this port, so nobody else can listen there.
+  const endpoint = `http://127.0.0.1:${client.localPort}`
+  const start = folder.run(['up', ...SMALL, '--etcd-endpoints', endpoint])
+  expect(await start.exitCode).toBe(1)
+  expect(start.output()).toContain(`No etcd answers at ${endpoint}.`)
+  client.destroy()
+  server.close()
+})
+
+it('without a Docker engine, "npm start" and "down" only say what to do', async () => {
+  const start = folder.run(['up'])
+  expect(await start.exitCode).toBe(1)
+  expect(start.output()).toContain('No Docker engine answers')
+  expect(start.output()).toContain('--runtime fake')
+  const down = folder.run(['cluster', 'down'])
+  expect(await down.exitCode).toBe(0)
+  expect(start.output() + down.output()).not.toMatch(/^\s+at |^connect /m)
+})
