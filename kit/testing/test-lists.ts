@@ -1,0 +1,99 @@
+/**
+ * Which test files run together, and which are slow. `kit-projects.ts` makes a Vitest project of each group.
+ * `samples.ts` lists the slow tests of which CI runs only a sample.
+ */
+
+export const everything = ['labs/*/tests/**/*.test.ts', 'kit/**/*.test.ts', 'checker/**/*.test.ts']
+/** Each of these gets its own process: the gate runs tools, and the other files replace modules. */
+export const alone = [
+  'kit/workshop/gate/**/*.test.ts',
+  'kit/verification/*/interrupted-*.test.ts',
+  'kit/cluster/programs/small-program.test.ts',
+]
+/** Minutes of processor time, for checks that rarely change: `npm run soak -- tests` runs them, and `npm test -- <word>` one of them. */
+export const slow = [
+  'checker/{judge/hostile.docker,interrupt,full-points,cluster/*.docker}.test.ts',
+  'kit/cluster/tests/{real-components.wire,real-etcd.wire,sleep.wire,stubs.wire}.test.ts',
+  'kit/cluster/tests/{engine-restart,examples,dual-stack,public-apps,stop}.docker.test.ts',
+  'kit/cluster/{small,host}/*.docker.test.ts',
+  'checker/incidents/replay.test.ts',
+  'kit/course/lessons/shop/find-cause.wire.test.ts',
+  'checker/lessons-in-sandbox.test.ts',
+  'kit/workshop/cli/{incident,lesson}.wire.test.ts',
+  'kit/incidents/causes.test.ts',
+  'kit/pages/dashboard/dashboard.wire.test.ts',
+  'kit/testing/simulators/etcd-members.test.ts',
+  'kit/verification/apiserver/{counting,kms-upstream,streams}.wire.test.ts',
+  'kit/verification/apiserver/{hostile-connections,internal-errors}.test.ts',
+  'kit/verification/apiserver/kubectl/{discovery,change}.wire.test.ts',
+  'kit/verification/apiserver/kubectl/create-each-kind.wire.test.ts',
+  'kit/verification/controllers/example-operator.wire.test.ts',
+  'kit/verification/etcd/{differential,initial-snapshot,linearizability,membership,move-leader,pre-vote,snapshots}.wire.test.ts',
+  'kit/verification/etcd/{etcdctl-maintenance,watch-guarantees}.wire.test.ts',
+  'kit/verification/etcd/{soak,soak-mutants}.test.ts',
+  'kit/verification/{first-day,folder-sequences}.wire.test.ts',
+  'kit/verification/guides/*.test.ts',
+  'kit/verification/kubelet/{containerd,private-images}.docker.test.ts',
+  'kit/verification/recordings/controllers/more-scenarios.test.ts',
+  'kit/verification/recordings/kubectl/page-kubectl.wire.test.ts',
+  'kit/verification/released/later-day.wire.test.ts',
+  'kit/verification/simulation/{engines,examples}.wire.test.ts',
+  'kit/verification/soak/{cluster.wire,simulation-report,soak}.test.ts',
+  'kit/workshop/cli/{first-step,green-parts}.test.ts',
+  'kit/workshop/gate/{demos,lesson-variants,mutants,green-run,part-marks,released-steps,released-work}.test.ts',
+]
+/** Slow tests that run simulated clusters. Without Vite, and in a warm process, they take less than half the time. */
+export const slowSimulations = [
+  'kit/verification/shop/lessons.test.ts',
+  'kit/pages/cluster/released-links.test.ts',
+  'kit/pages/cluster/session.test.ts',
+  'kit/pages/editor/situations.test.ts',
+  'kit/simulation/small/in-big-cluster.test.ts',
+  'kit/verification/small/first-week.test.ts',
+  'kit/verification/lessons/no-false-notes.test.ts',
+  'kit/verification/small/other-shapes-nodes.test.ts',
+  'kit/verification/small/others-in-big-cluster.test.ts',
+  'kit/verification/small/released-designs.test.ts',
+  'kit/incidents/components/components.test.ts',
+  'kit/simulation/cluster.test.ts',
+  'kit/simulation/rules/valid-manifests.test.ts',
+  'kit/simulation/terminal/terminal.test.ts',
+  'kit/verification/controllers/polling-operator.test.ts',
+  'kit/verification/soak/simulation.test.ts',
+]
+/**
+ * In these slow tests, a browser talks to a server. They begin when all tests with Docker have ended: containers change
+ * the machine's network addresses, and Chromium then cancels requests, even to 127.0.0.1 (ERR_NETWORK_CHANGED).
+ */
+export const slowPages = [
+  'kit/pages/{cluster,editor,lessons,shop}/*.wire.test.ts',
+  'kit/pages/{dashboard,incidents}/page.wire.test.ts',
+  'kit/pages/site/{bad-hosts,in-browser,update}.wire.test.ts',
+]
+/**
+ * These slow tests install packages, perhaps through a proxy with a certificate authority of its own. One of them opens
+ * a site, so they run together with `slowPages`.
+ */
+export const slowInstalls = ['kit/workshop/cli/node-versions.wire.test.ts', 'kit/workshop/edition/*.wire.test.ts']
+export const docker = ['{labs,kit,checker}/**/*.docker.test.ts']
+/**
+ * Files that take minutes, in the order in which they begin. Those that mostly wait stand between those that compute.
+ */
+export const LONGEST = [
+  'soak/simulation.test.ts',
+  'edition/package.wire.test.ts',
+  'guides/lab-4.docker.test.ts',
+  'editor/all-steps.wire.test.ts',
+  'grade-on-cluster.docker.test.ts',
+  'editor/browsers.wire.test.ts',
+  'cluster/page.wire.test.ts',
+  'guides/lab-1.wire.test.ts',
+  'incidents/causes.test.ts',
+  'guides/lab-3.docker.test.ts',
+  'checker/full-points.test.ts',
+  'guides/lab-5.docker.test.ts',
+  'gate/mutants.test.ts',
+]
+/** These start processes of their own. */
+export const LONG =
+  /\.(wire|docker)\.test\.ts$|\/checker\.test\.ts$|\/workshop\/(cli|update)\/|\/gate\/(source|red-run|released|green-run)/
