@@ -85,6 +85,15 @@ export function movedAddress(address: string): string | undefined {
   return place && anchor ? `${fileOf(place)}#${anchor}` : place
 }
 
+/**
+ * All steps were released with these headings, but a step of a core now chooses its own. Such an address needs no new
+ * place: a browser shows the heading if the step still has it, and otherwise the top of the step's page.
+ */
+export function leadsToItsPage(address: string, coreSteps: readonly string[]): boolean {
+  const step = /^lab-(\d\.\d+)\.html#(why-it-exists|the-idea|invariants|predict)$/.exec(address)?.[1]
+  return step !== undefined && coreSteps.includes(step)
+}
+
 export function fileOf(address: string): string {
   return address.replace(/#.*/, '')
 }

@@ -6,7 +6,7 @@ import { parseSourceAddress } from '../editor/source-address.ts'
 import { unseenSteps } from '../editor/unseen-steps.ts'
 import { unpackChunk } from '../linker/chunk.ts'
 import { findSections } from './find-sections.ts'
-import { fileOf, MOVED_PAGES, movedAddress } from './moved-headings.ts'
+import { fileOf, leadsToItsPage, MOVED_PAGES, movedAddress } from './moved-headings.ts'
 import type { SiteFiles } from './site-files.ts'
 
 let files: SiteFiles
@@ -63,7 +63,9 @@ describe('the site', () => {
       return files.has(file) && (anchor === undefined || String(files.get(file)).includes(`id="${anchor}"`))
     }
     expect(released.length).toBeGreaterThan(1_000)
-    expect(released.filter((address) => !exists(movedAddress(address) ?? address))).toEqual([])
+    const coreSteps = readCatalog().flatMap((lab) => lab.core.steps)
+    const missing = released.filter((address) => !exists(movedAddress(address) ?? address))
+    expect(missing.filter((address) => !leadsToItsPage(address, coreSteps))).toEqual([])
     // Only a page that loads can lead on to the new place.
     expect(released.map(fileOf).filter((file) => !files.has(file))).toEqual([])
     // Otherwise, nobody could link to a new heading that has an old name.
