@@ -2,10 +2,16 @@
 import { readdirSync } from 'node:fs'
 import { basename, join, relative, sep } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import type { BootOptions } from '../boot/boot-options.ts'
 import type { ClusterDirectory } from '../data/cluster-directory.ts'
 
 export const CHORES = 'host-chores'
+
+/** The paths of the configuration files that the user has named. */
+interface SettingsFiles {
+  readonly schedulerConfig?: string | undefined
+  readonly encryptionProviderConfig?: string | undefined
+  readonly auditPolicyFile?: string | undefined
+}
 
 export interface HostFiles {
   /** The path in the container of the program `host-chores`. */
@@ -18,7 +24,7 @@ export interface HostFiles {
 }
 
 /** @param volume the path of the cluster's volume, which is the same in the container and on the engine's machine */
-export function hostFiles(directory: ClusterDirectory, options: BootOptions, volume: string): HostFiles {
+export function hostFiles(directory: ClusterDirectory, options: SettingsFiles, volume: string): HostFiles {
   const { schedulerConfig, encryptionProviderConfig, auditPolicyFile } = options
   const settings = [schedulerConfig, encryptionProviderConfig, auditPolicyFile].filter((path) => path !== undefined)
   const choresFolder = choresFolderOf(directory)

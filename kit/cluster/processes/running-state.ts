@@ -3,9 +3,9 @@ import { join } from 'node:path'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { commandLine } from '#kit/system/processes.ts'
 import { type ClusterDirectory, checkAccess, readJsonFile } from '../data/cluster-directory.ts'
+import type { ClusterState } from '../data/cluster-state.ts'
 import { isGone, isSameFolder } from '../data/other-folders.ts'
 import { isListening } from './control-socket.ts'
-import type { ClusterState } from './supervisor.ts'
 
 /** The state of a cluster whose supervisor runs, or undefined. Throws if it belongs to another user. */
 export async function runningState(directory: ClusterDirectory): Promise<ClusterState | undefined> {

@@ -6,7 +6,8 @@ import { bundle } from '#loading/bundle.mjs'
 import { until } from '#testing/eventually.ts'
 import type { Component } from '../components/components.ts'
 import { type ClusterDirectory, clusterDirectory, createDirectories, readJsonFile } from '../data/cluster-directory.ts'
-import { type ClusterState, type Supervisor, startSupervisor } from './supervisor.ts'
+import type { ClusterState } from '../data/cluster-state.ts'
+import { type Supervisor, startSupervisor } from './supervisor.ts'
 
 let base: string
 let directory: ClusterDirectory

@@ -12,32 +12,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { OWN_GROUP } from '#kit/system/processes.ts'
 import type { Component } from '../components/components.ts'
 import { type ClusterDirectory, writeJsonFile } from '../data/cluster-directory.ts'
-
-export interface ComponentState {
-  /** Undefined while it waits to be started again. */
-  readonly pid?: number
-  readonly restarts: number
-}
-
-export interface ClusterState {
-  readonly supervisorPid: number
-  /** Where the supervisor listens: see control-socket.ts. */
-  readonly controlSocket?: string | undefined
-  /** The cluster's folder. A copy of the folder has a copy of this state. Absent in what earlier versions wrote. */
-  readonly folder?: string
-  readonly startedAt: string
-  /** "3,4" when labs 3 and 4 are the learner's own. */
-  readonly mine?: string
-  /** Of these labs, only these files run. */
-  readonly ownFiles?: readonly string[]
-  /** The labs whose components are the small ones. */
-  readonly small?: readonly number[]
-  readonly schedulerConfig?: string
-  readonly runtime: 'docker' | 'fake'
-  /** The name of the container in which the components run. Their process ids are then those in there. */
-  readonly container?: string
-  readonly components: Readonly<Record<string, ComponentState>>
-}
+import type { ClusterState, ComponentState } from '../data/cluster-state.ts'
 
 /** The part of a child process that the supervisor needs, with the events `spawn`, `error` and `exit`. */
 export interface ComponentProcess extends EventEmitter {

@@ -2,7 +2,7 @@
 import { existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type ClusterDirectory, clusterDirectory, createDirectories, readJsonFile } from '../data/cluster-directory.ts'
-import type { ClusterState } from '../processes/supervisor.ts'
+import type { ClusterState } from '../data/cluster-state.ts'
 
 /** The labs whose components are the small ones. */
 export type SmallLabs = readonly number[]

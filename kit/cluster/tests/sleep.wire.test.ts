@@ -19,7 +19,7 @@ import { describeWith } from '#testing/tools.ts'
 import { createKitFolder, type KitFolder } from '#verification/testing/kit-folder.ts'
 import { despiteElections } from '#verification/testing/test-cluster.ts'
 import { type ClusterDirectory, clusterDirectory, readJsonFile } from '../data/cluster-directory.ts'
-import type { ClusterState } from '../processes/supervisor.ts'
+import type { ClusterState } from '../data/cluster-state.ts'
 
 const LIMIT_MS = 400_000
 /** A node may be silent for 50 seconds; no lease of the cluster's own lasts longer. */

@@ -14,7 +14,7 @@ import { until } from '#testing/eventually.ts'
 import { createKitFolder, type KitFolder } from '#verification/testing/kit-folder.ts'
 import { isRunning } from '#verification/testing/test-cluster.ts'
 import { clusterDirectory, readJsonFile } from '../data/cluster-directory.ts'
-import type { ClusterState } from '../processes/supervisor.ts'
+import type { ClusterState } from '../data/cluster-state.ts'
 
 const SMALL = ['--runtime', 'fake', '--nodes', '1', '--etcd-members', '1']
 

@@ -5,7 +5,7 @@
  * API server answers itself, a node's condition `Ready` speaks for its kubelet, and a fresh Lease for the scheduler and the controllers.
  */
 import type { Program } from '#cluster/components/components.ts'
-import type { ClusterState } from '#cluster/processes/supervisor.ts'
+import type { ClusterState } from '#cluster/data/cluster-state.ts'
 import type { Lease, Node } from '#kit/api/objects.ts'
 import type { ComponentView, Health } from './cluster-view.ts'
 

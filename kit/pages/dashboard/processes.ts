@@ -1,6 +1,6 @@
 /** What the dashboard can do beyond the API: look at the processes behind it, and end them. */
 import type { Program } from '#cluster/components/components.ts'
-import type { ClusterState } from '#cluster/processes/supervisor.ts'
+import type { ClusterState } from '#cluster/data/cluster-state.ts'
 import type { MemberReport } from './describe-components.ts'
 
 export interface Processes {

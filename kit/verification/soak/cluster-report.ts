@@ -1,6 +1,6 @@
 /** The report of `npm run soak -- cluster`. */
 import { readdirSync, readFileSync } from 'node:fs'
-import type { ClusterState } from '#cluster/processes/supervisor.ts'
+import type { ClusterState } from '#cluster/data/cluster-state.ts'
 
 export interface Fault {
   /** A component. */

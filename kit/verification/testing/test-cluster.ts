@@ -4,7 +4,7 @@ import { rmSync } from 'node:fs'
 import { promisify } from 'node:util'
 import { expect } from 'vitest'
 import { type ClusterDirectory, clusterDirectory, readJsonFile } from '#cluster/data/cluster-directory.ts'
-import type { ClusterState } from '#cluster/processes/supervisor.ts'
+import type { ClusterState } from '#cluster/data/cluster-state.ts'
 
 const run = promisify(execFile)
 

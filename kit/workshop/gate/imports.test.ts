@@ -1,8 +1,8 @@
 /**
  * The gate, part five: imports point one way, and never in a circle.
  *
- * `ROOMS` has their order. Tests may import anything. Outside the checker, files of one folder may import each other's
- * types.
+ * `ROOMS` has their order. Tests may import anything. Outside the checker and the cluster, files of one folder may
+ * import each other's types.
  */
 import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
@@ -26,8 +26,22 @@ const SIMULATION_PARTS: Readonly<Record<string, readonly string[]>> = {
   judge: ['engine', 'rules'],
 }
 
-/** The folders of `checker`, from the bottom up. A folder imports only those in the rows before its own. */
-const CHECKER_LAYERS = [['shared'], ['intake'], ['judge'], ['grade'], ['report'], ['cluster', 'incidents', 'oral']]
+/** The folders of two rooms, from the bottom up. A folder imports only those in the rows before its own. */
+const LAYERS = {
+  'checker/': [['shared'], ['intake'], ['judge'], ['grade'], ['report'], ['cluster', 'incidents', 'oral']],
+  'kit/cluster/': [
+    ['data', 'images'],
+    ['small'],
+    ['network'],
+    ['engine', 'components', 'tunnel'],
+    ['certificates', 'processes', 'readiness'],
+    ['host'],
+    ['programs', 'operations'],
+    ['boot'],
+  ],
+}
+type LayeredRoom = keyof typeof LAYERS
+const LAYERED_ROOMS = Object.keys(LAYERS) as LayeredRoom[]
 
 const graph = createImportGraph((path) => readFileSync(join(root, path), 'utf8'))
 const sources = ['kit', 'checker', 'solutions', 'labs']
@@ -50,17 +64,17 @@ describe('imports', () => {
     expect(mayImportPart('engine', 'rules')).toBe(false)
   })
 
-  it('lead within the checker only from a stage to earlier ones', () => {
-    const within = all.filter(({ from, to }) => [from, to].every((path) => path.startsWith('checker/')))
-    const wrong = within.filter(({ from, to }) => !mayImportInChecker(from, to))
+  it.each(LAYERED_ROOMS)('lead within %s only from a layer to lower ones', (room) => {
+    const within = all.filter(({ from, to }) => [from, to].every((path) => path.startsWith(room)))
+    const wrong = within.filter(({ from, to }) => !mayImportLayer(room, from, to))
     expect(wrong.map(({ from, to }) => `${from} imports ${to}`)).toEqual([])
     expect(circlesIn(within)).toEqual([])
-    expect(mayImportInChecker('checker/judge/a.ts', 'checker/grade/b.ts')).toBe(false)
-    expect(mayImportInChecker('checker/oral/a.ts', 'checker/cluster/b.ts')).toBe(false)
   })
 
-  it('start in the checker only from its layers, and from the command that makes a class', () => {
-    const outside = sources.filter((path) => path.startsWith('checker/') && layerOf(path) === -1)
+  it('start in the checker and the cluster only from their layers, and from the command that makes a class', () => {
+    const outside = LAYERED_ROOMS.flatMap((room) =>
+      sources.filter((path) => path.startsWith(room) && layerOf(room, path) === -1),
+    )
     expect(outside).toEqual(['checker/make-class.ts'])
   })
 
@@ -135,6 +149,8 @@ describe('imports', () => {
     expect(imports.length).toBeGreaterThan(sources.length)
     expect(mayImport('core', 'cluster')).toBe(false)
     expect(mayImport('pages', 'workshop')).toBe(false)
+    expect(mayImportLayer('checker/', 'checker/oral/a.ts', 'checker/cluster/b.ts')).toBe(false)
+    expect(mayImportLayer('kit/cluster/', 'kit/cluster/host/a.ts', 'kit/cluster/boot/b.ts')).toBe(false)
     expect(mayImport('lab 3', 'lab 4')).toBe(false)
   })
 })
@@ -161,14 +177,18 @@ function mayImportPart(from: string, to: string): boolean {
   return from === to || SIMULATION_PARTS[from]!.includes(to)
 }
 
-/** The row of a file's folder in `CHECKER_LAYERS`, or -1. */
-function layerOf(path: string): number {
-  return CHECKER_LAYERS.findIndex((folders) => folders.includes(path.split('/')[1]!))
+function folderIn(room: LayeredRoom, path: string): string {
+  return path.slice(room.length).split('/')[0]!
 }
 
-function mayImportInChecker(from: string, to: string): boolean {
-  const isSameFolder = from.split('/')[1] === to.split('/')[1]
-  return isSameFolder || (layerOf(to) !== -1 && layerOf(to) < layerOf(from))
+/** The row of a file's folder in `LAYERS`, or -1. */
+function layerOf(room: LayeredRoom, path: string): number {
+  return LAYERS[room].findIndex((folders) => folders.includes(folderIn(room, path)))
+}
+
+function mayImportLayer(room: LayeredRoom, from: string, to: string): boolean {
+  if (folderIn(room, from) === folderIn(room, to)) return true
+  return layerOf(room, to) !== -1 && layerOf(room, to) < layerOf(room, from)
 }
 
 /** True for modules with access to a network, files or processes. */

@@ -1,0 +1,27 @@
+/** What the supervisor writes into the state file of a running cluster, and other commands read there. */
+
+export interface ComponentState {
+  /** Undefined while it waits to be started again. */
+  readonly pid?: number
+  readonly restarts: number
+}
+
+export interface ClusterState {
+  readonly supervisorPid: number
+  /** Where the supervisor listens: see control-socket.ts. */
+  readonly controlSocket?: string | undefined
+  /** The cluster's folder. A copy of the folder has a copy of this state. Absent in what earlier versions wrote. */
+  readonly folder?: string
+  readonly startedAt: string
+  /** "3,4" when labs 3 and 4 are the learner's own. */
+  readonly mine?: string
+  /** Of these labs, only these files run. */
+  readonly ownFiles?: readonly string[]
+  /** The labs whose components are the small ones. */
+  readonly small?: readonly number[]
+  readonly schedulerConfig?: string
+  readonly runtime: 'docker' | 'fake'
+  /** The name of the container in which the components run. Their process ids are then those in there. */
+  readonly container?: string
+  readonly components: Readonly<Record<string, ComponentState>>
+}
