@@ -7,7 +7,7 @@ import { clusterDirectory, createDirectories, readJsonFile, writeJsonFile } from
 import type { ClusterState } from '#cluster/data/cluster-state.ts'
 import { recordFailure, recordStart } from '#cluster/data/last-start.ts'
 import { inodeOf } from '#cluster/data/other-folders.ts'
-import { claimVolume, ensureVolume } from '#cluster/host/host-volume.ts'
+import { claimVolume, ensureVolume, volumeOf } from '#cluster/host/host-volume.ts'
 import { CLUSTER_LABEL, FOLDER_LABEL } from '#cluster/network/network.ts'
 import { problemAtEngine } from '#cluster/operations/engine-problems.ts'
 import { runningState } from '#cluster/processes/running-state.ts'
@@ -109,7 +109,6 @@ describe.runIf(process.platform === 'linux')('a copy of the folder', () => {
     expect(await type('copy', `adopt ${volume}`)).toContain('belongs to')
     rename('original', 'renamed')
     await expect(start('copy')).rejects.toThrow(`npm run cluster -- adopt ${volume}`)
-    expect(await type('stranger', `adopt ${volume}`)).toContain('has no data in the volume')
     await type('copy', `adopt ${volume}`)
     expect(await type('renamed', 'down --delete-data')).toContain(`${volume} stays`)
     expect(await start('copy')).toEqual({ volume, said: '' })
@@ -142,12 +141,13 @@ describe.runIf(process.platform === 'linux')('a renamed folder', () => {
   })
 
   it('names the cause and the containers after a restart of the engine, and removes them', async () => {
-    await start('kit')
+    const { volume } = await start('kit')
     addContainers('kit')
     recordFailure(clusterIn('kit'), 'The engine has restarted.')
     rename('kit', 'renamed')
     expect(await type('renamed', 'status')).toMatch(/The engine has restarted.*has left 2 containers/s)
-    expect(await type('renamed', 'down --delete-data')).toContain('its data is deleted')
+    expect(await type('renamed', 'down --delete-data')).toContain(`npm run cluster -- clean ${volume}`)
+    await type('renamed', `clean ${volume}`)
     expect(engine.items).toEqual({ volumes: [], networks: [], containers: [], images: [] })
   })
 
@@ -178,6 +178,7 @@ describe.runIf(process.platform === 'linux')('the volume of a released version',
     rename('kit', 'renamed')
     rename('copy', 'kit')
     await expect(start('kit')).rejects.toThrow('may be a copy')
+    await start('renamed')
     await type('renamed', 'down --delete-data')
     expect(engine.names('volumes')).toEqual([])
   })
@@ -196,6 +197,29 @@ describe.runIf(process.platform === 'linux')('the volume of a released version',
     await expect(start('renamed')).rejects.toThrow(`adopt ${volume}`)
     await type('renamed', `adopt ${volume}`)
     expect(await start('renamed')).toEqual({ volume, said: '' })
+  })
+})
+
+describe.runIf(process.platform === 'linux')('adopt', () => {
+  it("gives a copy that has started the deleted original's data, and can be undone", async () => {
+    const { volume } = await start('original')
+    await ensureVolume(engine.docker, clusterIn('original'), 5)
+    copy('original', 'copy')
+    const own = await start('copy')
+    rmSync(pathOf('original'), { recursive: true })
+    expect(await type('copy', `adopt ${volume}`)).toContain(`${own.volume}, has not been changed`)
+    expect(volumeOf(clusterIn('copy'))).toMatchObject({ name: volume, etcdMembers: 5 })
+    await type('copy', `adopt ${own.volume}`)
+    expect(await start('copy')).toEqual({ volume: own.volume, said: '' })
+  })
+
+  it('is offered to a new clone, and gives it the data under the same name only', async () => {
+    const { volume } = await start('kit')
+    rmSync(pathOf('kit'), { recursive: true })
+    expect(await type('kit', 'down')).toContain(`npm run cluster -- adopt ${volume}`)
+    expect(await type('kit', `adopt ${volume} --name other`)).toContain('with another name')
+    expect(await type('kit', `adopt ${volume}`)).toContain('--etcd-members')
+    expect(await start('kit')).toEqual({ volume, said: '' })
   })
 })
 

@@ -3,16 +3,18 @@
  * own folder asks for that.
  *
  * There is one exception. From elsewhere, a renamed folder looks like a deleted one until it starts again. So `clean`
- * with the name of its volume removes that, as the user has decided.
+ * with the name of its volume removes that, as the user has decided, and `adopt` takes it.
+ *
+ * And there is always a way back: `adopt` must accept every volume whose folder is gone.
  */
-import { cpSync, mkdirSync, renameSync, rmSync } from 'node:fs'
+import { closeSync, cpSync, mkdirSync, openSync, renameSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { clusterDirectory, createDirectories, writeJsonFile } from '#cluster/data/cluster-directory.ts'
 import { claimVolume, ensureVolume } from '#cluster/host/host-volume.ts'
 import { UsageError } from '#course/terminal/usage-error.ts'
 import { createRandom, type Random } from '#testing/simulators/random.ts'
-import { clean, down } from '../workshop/cli/cluster/down.ts'
+import { adopt, clean, down } from '../workshop/cli/cluster/down.ts'
 import { createKitFolder, type KitFolder } from './testing/kit-folder.ts'
 import { type MockEngine, startMockEngine } from './testing/mock-engine.ts'
 
@@ -24,7 +26,7 @@ const PLACES = ['a', 'b', 'c', 'd']
 /** What the test knows about a folder, and the kit has to find out. */
 interface Folder {
   place: string
-  /** The volume of its last start. A copy has none. */
+  /** The volume that it has last started with or adopted. A copy has none. */
   volume?: string
   startedAt?: string
 }
@@ -32,6 +34,8 @@ interface Folder {
 let home: KitFolder
 let engine: MockEngine
 let folders: Folder[]
+/** An open folder keeps its inode number when it is deleted. So the seed alone decides when a number is reused. */
+const openFolders: number[] = []
 
 beforeEach(async () => {
   home = createKitFolder()
@@ -41,13 +45,14 @@ beforeEach(async () => {
   vi.spyOn(console, 'log').mockImplementation(() => {})
 })
 afterEach(() => {
+  for (const descriptor of openFolders.splice(0)) closeSync(descriptor)
   vi.restoreAllMocks()
   vi.unstubAllEnvs()
   engine.stop()
   home.remove()
 })
 
-describe.runIf(process.platform === 'linux')('copy, rename, delete, start, down and clean', () => {
+describe.runIf(process.platform === 'linux')('copy, move, restore, delete, start, down, clean and adopt', () => {
   it.each(SEEDS)('lose no data in the order of seed %i', async (seed) => {
     const random = createRandom(seed, 0)
     const history: string[] = []
@@ -78,12 +83,27 @@ function possibleActions(random: Random): Action[] {
     [`down --delete-data ${place}`, () => stop(folder, true)],
     [`clean everything from ${place}`, () => cleanEverything(folder)],
     [`delete ${place}`, () => remove(folder)],
+    [`restore ${place} from a backup`, () => moveByCopy(folder, place)],
+    [`clone ${place} again`, () => cloneAgain(folder)],
   ]
+  const volumes = dataVolumes()
+  if (volumes.length > 0) {
+    const volume = random.pick(volumes)
+    actions.push([`adopt ${volume} in ${place}`, () => tryToAdopt(folder, volume)])
+  }
   const free = PLACES.filter((each) => folders.every((other) => other.place !== each))
   for (const to of free) {
-    actions.push([`copy ${place} ${to}`, () => copy(folder, to)], [`rename ${place} ${to}`, () => rename(folder, to)])
+    actions.push(
+      [`copy ${place} ${to}`, () => copy(folder, to)],
+      [`rename ${place} ${to}`, () => rename(folder, to)],
+      [`move ${place} to ${to} on another disk`, () => moveByCopy(folder, to)],
+    )
   }
   return actions
+}
+
+function dataVolumes(): string[] {
+  return engine.names('volumes').filter((name) => !name.endsWith('.owner'))
 }
 
 function pathOf(place: string): string {
@@ -114,6 +134,50 @@ function remove(folder: Folder): void {
   folders = folders.filter((other) => other !== folder)
 }
 
+/**
+ * Copies the folder and deletes the original. In the worst case, a scratch copy then gets the freed inode number, and
+ * deletes its data. Here the renamed original plays that scratch copy.
+ */
+async function moveByCopy(folder: Folder, to: string): Promise<void> {
+  stopContainers(folder)
+  const scratch = { place: 'scratch' }
+  renameSync(pathOf(folder.place), pathOf(scratch.place))
+  cpSync(pathOf(scratch.place), pathOf(to), { recursive: true })
+  await stop(scratch, true)
+  remove(scratch)
+  folder.place = to
+  if (folder.volume) await adoptIn(folder, folder.volume)
+}
+
+function cloneAgain(folder: Folder): void {
+  remove(folder)
+  mkdirSync(pathOf(folder.place))
+  folders.push({ place: folder.place })
+}
+
+async function tryToAdopt(folder: Folder, volume: string): Promise<void> {
+  const owner = folders.find((other) => other.volume === volume)
+  if (!owner || owner === folder) return adoptIn(folder, volume)
+  if (!looksDeleted(owner)) await expect(adoptIn(folder, volume)).rejects.toThrow(/belongs to|still uses/)
+}
+
+async function adoptIn(folder: Folder, volume: string): Promise<void> {
+  stopContainers(folder)
+  vi.spyOn(process, 'cwd').mockReturnValue(pathOf(folder.place))
+  await adopt({ name: 'default' }, volume)
+  own(folder, volume)
+}
+
+function own(folder: Folder, volume: string): void {
+  folder.volume = volume
+  folder.startedAt = folder.place
+  openFolders.push(openSync(clusterDirectory('default', pathOf(folder.place)).root, 'r'))
+}
+
+function looksDeleted({ place, startedAt, volume }: Folder): boolean {
+  return place !== startedAt && !engine.items.containers.some((container) => container.volume === volume)
+}
+
 async function start(folder: Folder): Promise<void> {
   const directory = clusterDirectory('default', pathOf(folder.place))
   stopContainers(folder)
@@ -128,27 +192,25 @@ async function start(folder: Folder): Promise<void> {
   writeJsonFile(directory.layoutFile, {})
   const { name } = await ensureVolume(engine.docker, directory, 3)
   expect(name, 'The cluster has started without its data').toBe(folder.volume ?? name)
-  folder.volume = name
-  folder.startedAt = folder.place
+  own(folder, name)
   engine.items.containers.push({ Name: `${name}-host`, Labels: {}, volume: name })
 }
 
 async function stop(folder: Folder, deleteData: boolean): Promise<void> {
   stopContainers(folder)
   vi.spyOn(process, 'cwd').mockReturnValue(pathOf(folder.place))
+  const deleted = deleteData && folder.place === folder.startedAt ? folder.volume : undefined
+  const remaining = dataVolumes().filter((name) => name !== deleted)
   await down({ name: 'default', deleteData })
-  if (!deleteData) return
-  expect(engine.names('volumes'), 'The data is not deleted').not.toContain(folder.volume)
-  folder.volume = undefined
+  expect(dataVolumes(), 'Only the owner deletes its data, at the recorded path').toEqual(remaining)
+  if (deleteData) folder.volume = undefined
 }
 
 async function cleanEverything(from: Folder): Promise<void> {
   vi.spyOn(process, 'cwd').mockReturnValue(pathOf(from.place))
   for (const name of engine.names('volumes')) {
     const owner = folders.find(({ volume }) => volume === name)
-    const isRunning = engine.items.containers.some(({ volume }) => volume === name)
-    const looksDeleted = owner && owner !== from && owner.place !== owner.startedAt && !isRunning
-    if (looksDeleted) continue
+    if (owner && owner !== from && looksDeleted(owner)) continue
     await clean(name).catch((error: unknown) => expect(error).toBeInstanceOf(UsageError))
   }
 }

@@ -5,10 +5,14 @@
 import { realpathSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 
-/** Also if one of the paths leads through a link. */
+/** Also if one of the paths leads through a link or a bind mount. */
 export function isSameFolder(one: string, other: string): boolean {
   try {
-    return one === other || realpathSync.native(one) === realpathSync.native(other)
+    if (one === other || realpathSync.native(one) === realpathSync.native(other)) return true
+    const first = statSync(one, { bigint: true })
+    const second = statSync(other, { bigint: true })
+    // File systems without inode numbers report 0 for every folder.
+    return first.ino !== 0n && first.ino === second.ino && first.dev === second.dev
   } catch {
     return false
   }

@@ -6,14 +6,27 @@
  *
  * The rule: a volume belongs to the folder that names it in `volume.json` and has the inode number that the engine keeps
  * for it. A renamed folder keeps its number. A copy has another one, even at the original's path. Only the owner starts
- * with a volume or deletes it. If the owner is not found, the user decides, with `adopt` or `clean`.
+ * with a volume. To delete it, the owner must also be at the recorded path, because a copy can get the number of a
+ * deleted folder.
+ *
+ * The rule can be wrong, so there is a way back: `adopt` gives a volume whose owner is not found to any folder, and a
+ * record that is no longer used is renamed instead of removed.
  */
 import { randomBytes } from 'node:crypto'
-import { existsSync, rmSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import type Dockerode from 'dockerode'
 import { describeError } from '#kit/contracts/log.ts'
-import { type ClusterDirectory, checkAccess, nameFlag, readJsonFile, writeJsonFile } from '../data/cluster-directory.ts'
+import { renameSync } from '#kit/system/files.mjs'
+import {
+  type ClusterDirectory,
+  checkAccess,
+  createDirectories,
+  nameFlag,
+  readJsonFile,
+  setAside,
+  writeJsonFile,
+} from '../data/cluster-directory.ts'
 import { inodeOf, isSameFolder } from '../data/other-folders.ts'
 import { engineAddress } from '../engine/engine-place.ts'
 import { FOLDER_LABEL } from '../network/network.ts'
@@ -88,12 +101,12 @@ export async function claimVolume(docker: Dockerode, directory: ClusterDirectory
   const owner = findOwner(volume, directory.root)
   if (owner === undefined) {
     throw new Error(
-      `Its data has not been opened, because ${doubtAbout(volume)}\n` +
+      `Its data has not been opened, because ${doubtAbout(volume, directory)}\n` +
         `To move the data to this folder: npm run cluster -- adopt ${volume.name}${flag}\n${beginAgain}`,
     )
   }
   if (!isSameFolder(owner, directory.root)) {
-    rmSync(recordFile(directory))
+    retireRecord(directory)
     return warn(`This cluster starts empty, because its folder is a copy. The data stays with the original, ${owner}.`)
   }
   const hasMoved = !isSameFolder(volume.folder, directory.root)
@@ -106,11 +119,24 @@ export async function adoptVolume(docker: Dockerode, directory: ClusterDirectory
   const { root } = directory
   const volume = (await clusterVolumes(docker)).get(name)
   if (!volume) throw new Error(notOnThisEngine({ name }))
-  if (!mayUseVolume(root, name)) throw new Error(`The cluster in ${root} has no data in the volume ${name}.`)
   const owner = findOwner(volume, root) ?? root
   if (!isSameFolder(owner, root)) throw new Error(`The Docker volume ${name} belongs to ${owner}.`)
+  // A folder that this user may not read may still own the volume.
+  checkAccess({ root: volume.folder })
+  if (basename(volume.folder) !== directory.name) {
+    throw new Error(
+      `The Docker volume ${name} has the data of a cluster with another name. Type: ${adoptCommand(volume)}`,
+    )
+  }
+  createDirectories(directory)
   await recordOwner(docker, volume, directory)
-  writeJsonFile(recordFile(directory), { ...volumeOf(directory), name, inode: inodeOf(root) })
+  retireRecord(directory)
+  const earlier = readJsonFile<VolumeRecord>(retiredFile(directory, name))
+  writeJsonFile(recordFile(directory), { ...earlier, name, inode: inodeOf(root) })
+}
+
+export function adoptCommand({ name, folder }: Pick<Volume, 'name' | 'folder'>): string {
+  return `npm run cluster -- adopt ${name}${nameFlag(basename(folder))}`
 }
 
 /** After `claimVolume`. @returns the volume's name, and its path on the engine's machine */
@@ -141,8 +167,11 @@ export async function removeOwnVolume(docker: Dockerode, directory: ClusterDirec
     const volume = (await clusterVolumes(docker)).get(name)
     if (!volume) return `${notOnThisEngine(record)} If another engine has it, choose that one, and type: ${clean}`
     const owner = findOwner(volume, directory.root)
-    if (owner === undefined) return `The data stays, because ${doubtAbout(volume)} To remove it: ${clean}`
+    if (owner === undefined) return `The data stays, because ${doubtAbout(volume, directory)} To remove it: ${clean}`
     if (!isSameFolder(owner, directory.root)) return `The Docker volume ${name} stays, because it belongs to ${owner}.`
+    if (!isSameFolder(volume.folder, directory.root)) {
+      return `The data stays, because it was last used in another folder, ${volume.folder}. To remove it: ${clean}`
+    }
     await removeVolume(docker, name)
     return undefined
   } catch (error) {
@@ -187,7 +216,20 @@ function isDamaged(directory: Pick<ClusterDirectory, 'root'>): boolean {
   return existsSync(recordFile(directory)) && !volumeOf(directory)
 }
 
-function doubtAbout({ name, folder }: Volume): string {
+/** Keeps the record under another name. After `adopt`, it tells again how many etcd members the volume has. */
+function retireRecord(directory: ClusterDirectory): void {
+  const record = volumeOf(directory)
+  if (record) renameSync(recordFile(directory), retiredFile(directory, record.name))
+  else if (isDamaged(directory)) setAside(recordFile(directory), 'A new record replaces it.')
+}
+
+function doubtAbout({ name, folder }: Volume, { root }: ClusterDirectory): string {
+  if (isSameFolder(folder, root)) {
+    return (
+      'this folder has been replaced since its last start: it may be a copy, or a restored backup. ' +
+      `If the original still exists elsewhere, it needs the Docker volume ${name}.`
+    )
+  }
   return `this folder may be a copy. The original, last seen at ${folder}, may still need the Docker volume ${name}.`
 }
 
@@ -202,6 +244,10 @@ async function removeIfPresent(docker: Dockerode, name: string): Promise<void> {
 function notOnThisEngine({ name, engine }: VolumeRecord): string {
   const missing = `The engine at ${engineAddress()} does not have the Docker volume ${name} with the cluster's data.`
   return engine && engine !== engineAddress() ? `${missing} It was last on the engine at ${engine}.` : missing
+}
+
+function retiredFile({ root }: ClusterDirectory, volume: string): string {
+  return join(root, `volume.${encodeURIComponent(volume)}.json`)
 }
 
 function recordFile({ root }: Pick<ClusterDirectory, 'root'>): string {

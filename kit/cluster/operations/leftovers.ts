@@ -7,7 +7,7 @@
 import type Dockerode from 'dockerode'
 import type { ClusterDirectory } from '../data/cluster-directory.ts'
 import { isGone } from '../data/other-folders.ts'
-import { clusterVolumes, mayUseVolume, removeVolume } from '../host/host-volume.ts'
+import { adoptCommand, clusterVolumes, mayUseVolume, removeVolume } from '../host/host-volume.ts'
 import { CLUSTER_LABEL, FOLDER_LABEL } from '../network/network.ts'
 import { removeCluster } from '../network/remove-cluster.ts'
 
@@ -18,6 +18,8 @@ export interface Leftover {
   readonly what: string
   /** The names of the containers that still run with it. */
   readonly running: readonly string[]
+  /** For a volume: the command that gives its data to the current folder. */
+  readonly adopt?: string
   remove(): Promise<unknown>
 }
 
@@ -35,12 +37,13 @@ export async function findLeftovers(docker: Dockerode, own: readonly ClusterDire
     if ([folder, ...own.map(({ root }) => root)].some((root) => mayUseVolume(root, name))) continue
     const running = await runningContainers(docker, { volume: [name] })
     const remove = () => removeVolume(docker, name)
-    leftovers.push({ name, folder, what: `its data in the volume ${name}`, running, remove })
+    const adopt = adoptCommand({ name, folder })
+    leftovers.push({ name, folder, what: `its data in the volume ${name}`, running, adopt, remove })
   }
   return leftovers
 }
 
-export function describeLeftover({ name, folder, what, running }: Leftover): string {
+export function describeLeftover({ name, folder, what, running, adopt }: Leftover): string {
   if (running.length > 0) {
     return (
       `The cluster of ${folder} still runs, and uses ${what}. Stop it in its folder. If that folder is deleted, type ` +
@@ -49,6 +52,7 @@ export function describeLeftover({ name, folder, what, running }: Leftover): str
   }
   return (
     `An earlier cluster in ${folder} has left ${what}. If that folder was renamed, start the cluster there. ` +
+    (adopt ? `To use the data in this folder, type "${adopt}". ` : '') +
     `Otherwise, remove what is left: npm run cluster -- clean ${name}`
   )
 }

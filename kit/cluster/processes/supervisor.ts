@@ -12,7 +12,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { OWN_GROUP } from '#kit/system/processes.ts'
 import type { Component } from '../components/components.ts'
 import { type ClusterDirectory, writeJsonFile } from '../data/cluster-directory.ts'
-import type { ClusterState, ComponentState } from '../data/cluster-state.ts'
+import type { ClusterState } from '../data/cluster-state.ts'
 
 /** The part of a child process that the supervisor needs, with the events `spawn`, `error` and `exit`. */
 export interface ComponentProcess extends EventEmitter {

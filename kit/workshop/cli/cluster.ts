@@ -9,7 +9,8 @@
  *
  * `clean NAME`: removes a volume or network that the cluster of a deleted folder has left. "npm run doctor" lists them.
  *
- * `adopt VOLUME`: gives the data in a volume to this folder, if it is a copy or a backup of the original.
+ * `adopt VOLUME`: gives the data in a Docker volume to the cluster in this folder, for example after you have cloned
+ * the kit again. It refuses while the folder that owns the volume is still in its place.
  *
  * `status [--json]`: shows its components and nodes.
  *

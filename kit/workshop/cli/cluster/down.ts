@@ -5,10 +5,11 @@ import {
   type ClusterDirectory,
   clusterDirectories,
   clusterDirectory,
+  nameFlag,
   readJsonFile,
 } from '#cluster/data/cluster-directory.ts'
 import { isGone } from '#cluster/data/other-folders.ts'
-import { adoptVolume, removeOwnVolume } from '#cluster/host/host-volume.ts'
+import { adoptVolume, removeOwnVolume, volumeOf } from '#cluster/host/host-volume.ts'
 import { deleteFolderOfPods } from '#cluster/images/delete-data.ts'
 import type { ClusterLayout } from '#cluster/network/layout.ts'
 import { describeLeftover, findLeftovers } from '#cluster/operations/leftovers.ts'
@@ -63,8 +64,17 @@ export async function clean(name: string): Promise<void> {
 }
 
 export async function adopt({ name }: { name: string }, volume: string): Promise<void> {
-  await adoptVolume(createDockerClient(), clusterDirectory(name), volume)
+  const directory = clusterDirectory(name)
+  if (await runningState(directory)) {
+    throw new UsageError(`The cluster "${name}" is running. Stop it first: npm run cluster -- down${nameFlag(name)}`)
+  }
+  const before = volumeOf(directory)?.name
+  await adoptVolume(createDockerClient(), directory, volume)
   console.log(`The cluster "${name}" in this folder now has the data in ${volume}. Start it again.`)
+  if (volumeOf(directory)?.etcdMembers === undefined) {
+    console.log('If the data was created with --etcd-members or --small, use the same flags for that start.')
+  }
+  if (before && before !== volume) console.log(`The volume that it had before, ${before}, has not been changed.`)
 }
 
 /** Returns what has been deleted, and what has not. */
