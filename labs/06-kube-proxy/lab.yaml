@@ -358,7 +358,7 @@ steps:
   - id: "6.14"
     title: A whole kube-proxy
     points: 30
-    hours: 4
+    hours: 4.5
     whole: true
     files: [small-proxy.ts]
     tests: [tests/step-14-small-proxy.test.ts]
