@@ -29,6 +29,8 @@ export interface Mutant {
   readonly file: string
   /** The whole text of the file with the mistake. */
   readonly source: string
+  /** The whole lines of that text in which the replacement stands. A guide prints them as the obvious code. */
+  readonly changedLines: string
 }
 
 /** Reads all mutants. Invalid ones are returned as problems, so that all of them can be reported at once. */
@@ -75,7 +77,8 @@ function readMutant(root: string, lab: Lab, entry: Record<string, unknown>): Mut
   if (parts.length !== 2) {
     throw new Error(`"${name}": its text occurs ${parts.length - 1} times in ${path}, it must be exactly once`)
   }
-  const source = parts.join(replace!.replace(/\n$/, ''))
+  const replacement = replace!.replace(/\n$/, '')
+  const source = parts.join(replacement)
   const failure = parseSync(path, source).errors[0]
   if (failure) throw new Error(`"${name}": does not parse: ${failure.message}`)
   const { hint } = entry
@@ -94,5 +97,6 @@ function readMutant(root: string, lab: Lab, entry: Record<string, unknown>): Mut
     hangs,
     file: path,
     source,
+    changedLines: parts[0]!.split('\n').at(-1) + replacement + parts[1]!.split('\n')[0],
   }
 }

@@ -1,5 +1,6 @@
 /** One test as a page shows it: its state, and a report in the words of `npm run lab`. */
 
+import type { Figure } from '#course/runner/demos/figure.ts'
 import { readNotImplemented, type StepOutcome, type TestOutcome } from '#course/runner/outcomes/outcome.ts'
 import { type Block, failureBlocks } from '#course/runner/reports/failure-report.ts'
 import { createPaint } from '#course/terminal/paint.ts'
@@ -18,6 +19,8 @@ export interface JudgedTest extends Pick<NamedTest, 'file' | 'names'> {
   readonly state: TestOutcome['state'] | 'waiting'
   /** It begins with a heading. */
   readonly report: readonly Block[]
+  /** What the mistake that this test finds does to a cluster. */
+  readonly harm?: Figure
   readonly hasPrinted: boolean
   /** A page that shows what happened. */
   readonly trace?: string | undefined

@@ -1,8 +1,7 @@
 /** Plays the demo of a step in a page's Worker, on the files that somebody has written there. */
 import type { DemoSource } from '#course/runner/demos/find-demo.ts'
-import { type PlayedDemo, recordDemo } from '#course/runner/demos/record-demo.ts'
+import { type DemoModule, type PlayedDemo, recordDemo } from '#course/runner/demos/record-demo.ts'
 import type { scriptDemo } from '#course/runner/demos/script-demo.ts'
-import type { Demo } from '#testing/demo.ts'
 import type { Host } from '../linker/program.ts'
 import { defineOwnFile, type OwnFiles } from './own-files.ts'
 
@@ -18,12 +17,12 @@ export async function run({ source, manifests, files }: DemoToRun, host: Host): 
     try {
       defineOwnFile(path, text, host)
     } catch {
-      // The step has passed, so this file belongs to another one. It throws only if the demo imports it.
+      // This file may belong to another step. It throws only if the demo imports it.
       host.define(path, `throw new SyntaxError(${JSON.stringify(`${path} has a syntax error.`)})`)
     }
   }
-  if ('module' in source) return recordDemo(((await host.load(source.module)) as { demo: Demo }).demo)
+  if ('module' in source) return recordDemo((await host.load(source.module)) as DemoModule)
   // It needs the whole cluster, which a page loads only for such a demo.
   const module = (await host.load('kit/course/runner/demos/script-demo.ts')) as { scriptDemo: typeof scriptDemo }
-  return recordDemo(module.scriptDemo(source.script, manifests))
+  return recordDemo({ demo: module.scriptDemo(source.script, manifests) })
 }

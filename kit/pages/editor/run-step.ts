@@ -43,6 +43,12 @@ export interface JudgedStep {
   readonly fault?: string | null | undefined
 }
 
+export interface StepToExamine {
+  readonly solutions: Texts
+  /** The index of the test that the page shows. It may have chosen another one, to go with a demo. */
+  readonly shown: number | undefined
+}
+
 /** What trials change of a verdict. `found` adds to the report about the test that fails. */
 export type ExaminedStep = Pick<JudgedStep, 'report' | 'passedParts' | 'fault'> & { readonly found: Block }
 
@@ -71,15 +77,16 @@ export async function run(toRun: StepToRun, host: Host): Promise<JudgedStep> {
   const problem = results.problem && explainSyntax(results.problem, (file) => files[file])
   const outcome = judgeStep({ lab, step, tests: results.tests, problem, slowTestsWait }, () => parts)
 
-  host.listen(async (solutions: Texts): Promise<ExaminedStep> => {
+  host.listen(async ({ solutions, shown }: StepToExamine): Promise<ExaminedStep> => {
+    const reported = shown === undefined ? outcome : { ...outcome, shown: outcome.tests[shown] }
     const read = (path: string) => files[path] ?? solutions[path]!
-    const findings = await findByTrials(outcome, {
+    const findings = await findByTrials(reported, {
       labParts,
       tasks,
       read,
       run: (trial) => runTrial(toRun, trial, host),
     })
-    const examined = { ...outcome, ...findings }
+    const examined = { ...reported, ...findings }
     return { ...describeParts(examined), found: { rows: findingRows(examined, createPaint(true)) } }
   })
 

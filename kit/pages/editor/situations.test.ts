@@ -56,7 +56,9 @@ it.each(chosen.filter(({ id }) => !unseenSteps[id]))('calls the code of step $id
   expect(errors).toEqual([])
   expect(called, "the step's parts that were called").not.toEqual([])
   // The gate for demos checks the commands of a demo.
-  if (demo && 'module' in demo) expect(failed).toEqual(lab.number === 6 && !step.whole ? REFUSED : [])
+  if (!demo || 'script' in demo) return
+  if (demo.situation) expect(failed).toEqual(step.id === '2.9' ? ['kubectl get configmap web'] : [])
+  else expect(failed).toEqual(lab.number === 6 && !step.whole ? REFUSED : [])
 })
 
 async function play(lab: Lab, step: Step, { setUp, commands }: DemoScript) {

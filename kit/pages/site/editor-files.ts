@@ -5,7 +5,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { readExports } from '#course/carry/homes.ts'
 import { courseSteps, type Lab, type Step } from '#course/catalog.ts'
-import { type DemoSource, findDemo } from '#course/runner/demos/find-demo.ts'
+import { type DemoScript, type DemoSource, findDemo } from '#course/runner/demos/find-demo.ts'
 import { readSolution } from '#course/stubs/solution-text.ts'
 import { generateStubTree } from '#course/stubs/stub-tree.ts'
 import { bundle } from '#loading/bundle.mjs'
@@ -145,9 +145,12 @@ export function labContent(root: string, lab: Lab): LabContent {
 
 /** A page's terminal can reach no other cluster, so its commands need no `--context`. */
 function withoutContexts(demo: DemoSource | undefined): DemoSource | undefined {
-  if (!demo || 'module' in demo) return demo
-  const commands = demo.script.commands.map((command) => command.replaceAll(/ --context=\S+/g, ''))
-  return { script: { ...demo.script, commands } }
+  const shortened = (script: DemoScript) => ({
+    ...script,
+    commands: script.commands.map((command) => command.replaceAll(/ --context=\S+/g, '')),
+  })
+  if (demo && 'script' in demo) return { script: shortened(demo.script) }
+  return demo?.situation ? { ...demo, situation: shortened(demo.situation) } : demo
 }
 
 /** The tests and demos of the steps, and all modules that their stubs, hints and tasks name: learners may use them. */

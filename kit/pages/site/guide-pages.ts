@@ -8,6 +8,7 @@ import { basename, join } from 'node:path'
 import { anchorOf, type Lab, readCatalog } from '#course/catalog.ts'
 import { inLearningOrder } from '#course/core.ts'
 import { filesAsNames } from '#course/guides/file-links.ts'
+import { readWithFigures } from '../figure/drawn-figures.ts'
 
 export interface GuidePage {
   /** `lab-3.2.html`. All pages are in one folder. */
@@ -76,7 +77,7 @@ function withLinkedSolutions(root: string, markdown: string): string {
 
 /** The first page has all that stands before the first step. */
 function labPages(root: string, number: number, source: string): GuidePage[] {
-  const sections = filesAsNames(readFileSync(join(root, source), 'utf8'))
+  const sections = filesAsNames(readWithFigures(root, source))
     .replace(LIST_OF_CORE, '')
     .split(/^(?=## )/m)
   const firstStep = sections.findIndex((section) => section.startsWith(`## ${number}.`))

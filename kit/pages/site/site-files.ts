@@ -93,6 +93,7 @@ export async function siteFiles(root: string): Promise<SiteFiles> {
   const styles = [
     'site.css',
     'lab-parts.css',
+    '../figure/figure.css',
     '../panes/page/panes.css',
     '../picture/page/picture.css',
     '../picture/page/view.css',

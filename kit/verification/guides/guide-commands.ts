@@ -1,5 +1,5 @@
 /**
- * Types the commands that a guide gives under "Predict" and "Check your work", in order, and holds what they print
+ * Types the commands that a guide gives under "Predict", "Check your work" and "Experiment", in order, and holds what they print
  * against the guide.
  *
  * Each block runs on the cluster that its step names: the last `npm start` or `npm run etcd` above it, or that of "Before you begin".
@@ -39,6 +39,8 @@ interface Block {
   readonly cluster: string | undefined
 }
 
+/** Their headings may go on after a colon. */
+const TYPED_PARTS = ['Predict', 'Check your work', 'Experiment']
 const WATCHES = /^kubectl .*(--watch|-w)( |$)|^etcdctl watch /
 const STAYS_OPEN = /in a \w+ terminal|terminal of its own/
 const SETS_VARIABLE = /^(export )?\w+=(\$\(.*\)|\S+)( +#.*)?$/
@@ -67,7 +69,8 @@ export function testGuideCommands(lab: 1 | 2 | 3 | 4 | 5 | 6, tools: readonly To
       const expected: Expected = Object.entries(outputs[place] ?? {}).flatMap(([start, shows]) =>
         [shows].flat().map((each): Expected[number] => [start, each]),
       )
-      if (place.endsWith('Predict')) expect(expected.length, 'outputs that the answer promises').toBeGreaterThan(0)
+      if (!place.endsWith('Check your work'))
+        expect(expected.length, 'outputs that the answer promises').toBeGreaterThan(0)
       for (const block of blocks) if (block.place === place) await terminal.type(block, expected)
       expect(expected, 'no command begins like this').toEqual([])
     })
@@ -193,8 +196,8 @@ function commandBlocks(lab: number): Block[] {
   return steps.flatMap((step) =>
     [...step.matchAll(/^( *)```(\w*)\n([\s\S]*?)^ *```$/gm)].flatMap(([, indent, language, text], at, all) => {
       const above = step.slice(0, all[at]!.index)
-      const part = above.slice(above.lastIndexOf('\n### ') + 5).split('\n')[0]
-      if ((part !== 'Predict' && part !== 'Check your work') || !['', 'sh'].includes(language!)) return []
+      const part = above.slice(above.lastIndexOf('\n### ') + 5).split(/[\n:]/)[0]!
+      if (!TYPED_PARTS.includes(part) || !['', 'sh'].includes(language!)) return []
       const commands = splitCommands(text!.replaceAll(`\n${indent}`, '\n').trim(), language === 'sh')
       const cluster = lastStart(above) ?? lastStart(beginning)
       const needsCluster =

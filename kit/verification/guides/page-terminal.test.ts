@@ -39,7 +39,8 @@ const guides = labs.map((lab) => ({
 const canRun = ({ script }: { script: string }) => whyNotRunnable(script, Object.keys(files)) === undefined
 
 it('runs at least nine in ten of the blocks that use kubectl', () => {
-  const all = guides.flatMap(({ blocks }) => blocks)
+  // An experiment is meant for a real cluster.
+  const all = guides.flatMap(({ blocks }) => blocks).filter(({ step }) => !step.endsWith('Experiment'))
   const others = all
     .filter((block) => !canRun(block))
     .map(({ step, script }) => `${step}: ${whyNotRunnable(script, Object.keys(files))}`)
@@ -82,7 +83,7 @@ function blocksOf(guide: string): { step: string; script: string }[] {
     [...section.matchAll(/^ *```(\w*)\n([\s\S]*?)^ *```$/gm)]
       .filter(([, language, text]) => /^(sh)?$/.test(language!) && text!.includes('kubectl '))
       .map(({ 1: language, 2: text, index }) => ({
-        step: `${section.split(/\s/)[0]} ${section.slice(0, index).split('\n### ').at(-1)!.split('\n')[0]}`,
+        step: `${section.split(/\s/)[0]} ${section.slice(0, index).split('\n### ').at(-1)!.split(/[\n:]/)[0]}`,
         script: scriptOf(text!, language!),
       })),
   )

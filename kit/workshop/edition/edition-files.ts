@@ -12,6 +12,7 @@ import { readChapters } from '#course/lessons/read-chapters.ts'
 import { PACKED_PARTS } from '#course/runner/parts/solution-files.ts'
 import { generateStubTree, labNames, listFiles, STUBS } from '#course/stubs/stub-tree.ts'
 import { kitVersion, VERSION_FILE } from '#incidents/kit-version.ts'
+import { guideFiles } from './guide-files.ts'
 import { createImportGraph } from './import-graph.ts'
 import { chapterFiles, withoutBrokenLinks } from './lesson-files.ts'
 import { packIncidents, packParts, packSolution } from './pack-solutions.ts'
@@ -105,11 +106,13 @@ export async function editionFiles(
     for (const [path, text] of await packSolution(root, name)) files.set(`solutions/${name}/${path}`, text)
     if (!isOffered) continue
     files.set(`solutions/${name}/${PACKED_PARTS}`, await packParts(root, name))
-    for (const path of ['lab.yaml', 'README.md', '.stubs.json']) copy(`labs/${name}/${path}`)
+    for (const path of ['lab.yaml', '.stubs.json']) copy(`labs/${name}/${path}`)
     copyFolder(`labs/${name}/tests`)
     const labYaml = `labs/${name}/lab.yaml`
     if (!withRecipes) files.set(labYaml, withoutRecipes(String(files.get(labYaml))))
   }
+  const guides = guideFiles(root, offered)
+  for (const [path, text] of guides) files.set(path, text)
   const chapters = readChapters(root).filter((chapter) => offered.some(({ name }) => name === chapter.lab))
   const lessons = chapters.flatMap((chapter) => [...chapterFiles(root, chapter, withCheckpoints)])
   for (const [path, text] of lessons) files.set(path, text)
@@ -127,7 +130,8 @@ export async function editionFiles(
   files.set('package.json', packageFor(root))
   for (const folder of ['kit', 'labs']) files.set(`${folder}/tsconfig.json`, typesFor(root, folder, offered))
   const pages = [...files.keys()].filter((path) => /^(docs|labs\/[^/]+\/lessons)\/.*\.md$/.test(path))
-  for (const path of pages) {
+  const guidePages = [...guides.keys()].filter((path) => path.endsWith('.md'))
+  for (const path of [...pages, ...guidePages]) {
     const page = withoutBrokenLinks(path, read(path), (target) => files.has(target))
     files.set(path, page)
   }

@@ -31,7 +31,7 @@ function endOf(lab: Lab, labs: readonly Lab[]): string {
     '### The end of the core',
     wrap(lab.core.built, LINE_WIDTH).join('\n'),
     `\`${startCommand(lab)}\` runs it in a real cluster.`,
-    `${onward} any of the extensions. A ★ means advanced.`,
+    `${onward} any of this lab's other steps. A ★ means advanced.`,
     listOf(inLearningOrder(lab).filter((step) => !isInCore(lab, step))),
   ].join('\n\n')
 }

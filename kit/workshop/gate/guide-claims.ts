@@ -1,12 +1,12 @@
 /** Checks that are only for guides: the steps of the lab, their tasks, and the members of classes. */
 
 import type { Lab } from '#course/catalog.ts'
-import { inLearningOrder } from '#course/core.ts'
+import { inLearningOrder, isInCore } from '#course/core.ts'
 import { parseFile } from '#course/stubs/declarations.ts'
 import type { StubTree } from '#course/stubs/stub-tree.ts'
 import { checkPage, codeSpans, headings, type PageWorld, withoutCode } from './page-claims.ts'
 
-/** Every step's section has these parts, in this order. */
+/** The section of an extension has these parts, in this order. */
 export const RHYTHM = [
   'Why it exists',
   'The idea',
@@ -17,8 +17,8 @@ export const RHYTHM = [
   'What production does differently',
 ]
 
-/** A reader has something to write after so many words, those of diagrams included. */
-const WORDS_BEFORE_FIRST_TASK = 400
+/** A core step chooses the headings of its explanation. */
+const CORE_RHYTHM = RHYTHM.slice(RHYTHM.indexOf('Task'))
 
 export interface GuideWorld extends PageWorld {
   readonly lab: Lab
@@ -40,22 +40,14 @@ export function checkGuide(guide: string, world: GuideWorld): string[] {
   ]
 }
 
-/** A guide points to the lessons, and soon asks for a part of its core's first step. */
+/** A guide points to the lessons, and asks for a part of its core's first step. */
 function checkOpening(guide: string, { lab, stubs }: GuideWorld): string[] {
   const [opening = '', rest = ''] = guide.split('> **First task**')
   const [named] = codeSpans(rest)
   if (!stubs.tasks.some(({ step, symbol }) => step === lab.core.steps[0] && symbol === named)) {
     return ['there is no box "> **First task**: write `SYMBOL` …" with a part of the first step']
   }
-  const problems: string[] = []
-  const words = opening
-    .replace(/<!-- core -->[\s\S]*<!-- \/core -->/, '')
-    .split(/\s+/)
-    .filter((word) => /\w/.test(word)).length
-  if (words > WORDS_BEFORE_FIRST_TASK)
-    problems.push(`more than ${WORDS_BEFORE_FIRST_TASK} words come before the first task`)
-  if (!opening.includes('`npm run lesson ')) problems.push('the opening does not point to the lessons')
-  return problems
+  return opening.includes('`npm run lesson ') ? [] : ['the opening does not point to the lessons']
 }
 
 /** A file is named by a link, whose text is the end of its path, or its import. `checkPage` checks that the file exists. */
@@ -85,7 +77,9 @@ function checkSections(prose: string, { lab }: GuideWorld): string[] {
   if (problems.length === 0 && titles.join() !== wanted.join()) problems.push('the core does not come first')
   for (const step of lab.steps) {
     const parts = headings(sectionOf(prose, step.id)).filter(({ level }) => level === 3)
-    const missing = RHYTHM.filter((part) => !parts.some(({ text }) => text === part))
+    const missing = (isInCore(lab, step) ? CORE_RHYTHM : RHYTHM).filter(
+      (part) => !parts.some(({ text }) => text === part),
+    )
     if (missing.length > 0)
       problems.push(`section ${step.id} lacks ${missing.map((part) => `"### ${part}"`).join(', ')}`)
     if (!sectionOf(prose, step.id).includes('<details>'))

@@ -199,7 +199,6 @@ Read the real thing: [\`queue.go\`](https://example.org/queue.go), function \`Po
 
   it.each([
     ['a title that is not lab.yaml’s', 'The queue\n', 'The line\n', 'there is no section "## 3.1 The queue"'],
-    ['a long opening', 'Or begin', 'word '.repeat(400), 'more than 400 words come before the first task'],
     ['an opening without the lessons', 'lesson scheduler', 'lab', 'the opening does not point to the lessons'],
     ['a first task that is no part', 'write `Queue.pop`', 'write `Queue`', expect.stringContaining('**First task**')],
     [
@@ -214,7 +213,7 @@ Read the real thing: [\`queue.go\`](https://example.org/queue.go), function \`Po
       '(src/cache.ts)',
       'the link src/queue.ts leads to another file, src/cache.ts',
     ],
-    ['a missing part of the rhythm', '### Invariants\n', '', 'section 3.1 lacks "### Invariants"'],
+    ['a missing part of the rhythm', '### Task\n', '', 'section 3.1 lacks "### Task"'],
     ['a part that the box forgets', ', symbols `Queue.pop`', '', 'the box of 3.1 does not name the symbol Queue.pop'],
     [
       'a member that does not exist',

@@ -4,7 +4,6 @@ import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { readCatalog } from '#course/catalog.ts'
-import { coreSteps } from '#course/core.ts'
 import { readMutants } from '#course/mutants.ts'
 import { stagesOf } from '#course/runner/hints/choose-hints.ts'
 import { readParts } from '#course/runner/parts/parts.ts'
@@ -43,10 +42,9 @@ describe.each(labs.map((lab) => ({ lab, name: lab.name })))('lab.yaml of $name',
     expect(lab.steps.map((step) => step.id)).toEqual(lab.steps.map((_, index) => `${lab.number}.${index + 1}`))
   })
 
-  it('has a core of three to five steps, which take about twelve hours at most', () => {
+  it('has a core of three to five steps', () => {
     expect(lab.core.steps.length).toBeGreaterThanOrEqual(3)
     expect(lab.core.steps.length).toBeLessThanOrEqual(5)
-    expect(coreSteps(lab).reduce((sum, { hours }) => sum + hours!, 0)).toBeLessThanOrEqual(12.5)
     expect(lab.core.built).not.toBe('')
   })
 

@@ -11,15 +11,18 @@ export interface DemoScript {
   readonly commands: readonly string[]
 }
 
-/** A module is given by its path from the root. */
-export type DemoSource = { readonly script: DemoScript } | { readonly module: string }
+/** A module is given by its path from the root. Its `situation` plays in the picture of the cluster. */
+export type DemoSource =
+  | { readonly script: DemoScript }
+  | { readonly module: string; readonly situation?: DemoScript | undefined }
 
 /** Undefined if the step has none, as a teacher's own step may. */
 export function findDemo(root: string, lab: Lab, step: Step): DemoSource | undefined {
   const path = `labs/${lab.name}/tests/demos/step-${step.id.split('.')[1]}`
-  if (existsSync(join(root, `${path}.ts`))) return { module: `${path}.ts` }
   const file = join(root, `${path}.sh`)
-  return existsSync(file) ? { script: parseScript(readFileSync(file, 'utf8')) } : undefined
+  const script = existsSync(file) ? parseScript(readFileSync(file, 'utf8')) : undefined
+  if (existsSync(join(root, `${path}.ts`))) return { module: `${path}.ts`, situation: script }
+  return script && { script }
 }
 
 /** The first paragraph is a comment about the demo, and the last one has a command in each line. */

@@ -13,6 +13,9 @@ import type { PlayedDemo } from './record-demo.ts'
 /** Whose code plays: see `bundle`. */
 export type DemoCode = Pick<Parameters<typeof bundle>[0], 'mine' | 'only' | 'replaced'>
 
+/** Wrong code may fill the memory. That must end only its own thread. */
+const LIMITS = { maxOldGenerationSizeMb: 1024 }
+
 let played = 0
 
 /** @param signal ends the demo, which then rejects */
@@ -27,7 +30,7 @@ export async function playDemo(
   const text = await bundleDemo(root, source, code)
   signal?.throwIfAborted()
   writeFileSync(file, text)
-  const worker = new Worker(file, { execArgv: [], stdout: true, stderr: true })
+  const worker = new Worker(file, { execArgv: [], stdout: true, stderr: true, resourceLimits: LIMITS })
   let timer: NodeJS.Timeout | undefined
   try {
     return await new Promise<PlayedDemo>((resolve, reject) => {
@@ -48,9 +51,9 @@ export async function playDemo(
 async function bundleDemo(root: string, source: DemoSource, code: DemoCode): Promise<string> {
   const definition =
     'module' in source
-      ? `import { demo } from './${source.module}'`
+      ? `import * as demos from './${source.module}'`
       : `import { scriptDemo } from '#course/runner/demos/script-demo.ts'
-        const demo = scriptDemo(${JSON.stringify(source.script)}, ${JSON.stringify(exampleFiles(root))})`
+        const demos = { demo: scriptDemo(${JSON.stringify(source.script)}, ${JSON.stringify(exampleFiles(root))}) }`
   const { text } = await bundle({
     ...code,
     runsIn: 'node',
@@ -58,7 +61,7 @@ async function bundleDemo(root: string, source: DemoSource, code: DemoCode): Pro
       contents: `import { parentPort } from 'node:worker_threads'
         import { recordDemo } from '#course/runner/demos/record-demo.ts'
         ${definition}
-        parentPort.postMessage(await recordDemo(demo))`,
+        parentPort.postMessage(await recordDemo(demos))`,
       resolveDir: root,
     },
     // The fixtures of the tests import it.

@@ -7,6 +7,7 @@
 import type { TestTexts } from '#testing/lab-test.ts'
 import type { Lab, Step } from '../../catalog.ts'
 import { LOOP_LIMIT_MS, type LoopPlace } from '../../slips/loop-limit.ts'
+import type { Figure } from '../demos/figure.ts'
 
 export interface SourceLine {
   /** From the root. */
@@ -101,6 +102,8 @@ export interface StepOutcome extends StepRun, Findings {
   readonly status: StepStatus
   /** The test to show; only a `wrong` step has one. */
   readonly shown?: TestOutcome | undefined
+  /** What the mistake does to a cluster, if the step's demo shows that. */
+  readonly harm?: Figure | undefined
   /** Known when the step did not pass. */
   readonly parts: readonly Part[]
 }

@@ -6,6 +6,7 @@ import { rows } from './failure-report.ts'
 
 /** By their labels. Other rows come after these. */
 const BY_IMPORTANCE = [
+  'Effect',
   ...['Your code', 'Expected', 'Difference', 'Result', 'Problem', 'Try this', 'Fault in', 'Check again', 'Where'],
   ...['Slip', 'Because', 'To remove', 'Check', 'Input', 'Printed', 'Rule', 'Scenario', 'Look at it', 'Next', 'Test'],
 ]

@@ -2,8 +2,10 @@
 
 import { type Lab, namesOf, type Step } from '../../catalog.ts'
 import { timeOf } from '../../core.ts'
-import { indent, spread, visibleWidth, wrap } from '../../terminal/layout.ts'
+import { indent, printable, spread, visibleWidth, wrap } from '../../terminal/layout.ts'
 import type { Paint } from '../../terminal/paint.ts'
+import { figureLines } from '../demos/figure-lines.ts'
+import { WITH_YOUR_CODE } from '../demos/harm.ts'
 import { mistakesOf, ranOutOfTime, type StepOutcome, type StepStatus } from '../outcomes/outcome.ts'
 import { STUCK_AFTER_MS } from '../testing/signs-of-life.ts'
 import type { Row } from './difference.ts'
@@ -82,14 +84,28 @@ export function stepReport(
     const verdict = [line, ...skippedReport(outcome, paint, width)]
     return showOutput && output.length > 0 ? [...verdict, '', ...indent(printed(output, paint), 6)] : verdict
   }
-  return [line, '', ...indent(reportFailure(outcome, paint, width - 8, watching, guideLine), 6)]
+  return [
+    line,
+    '',
+    ...harmLines(outcome, paint, width),
+    ...indent(reportFailure(outcome, paint, width - 8, watching, guideLine), 6),
+  ]
 }
 
 /** The first lines of `stepReport`: those that no trial changes. */
 export function verdictReport(outcome: StepOutcome, paint: Paint, width: number): string[] {
   const line = outcomeLine(outcome, summary(outcome), paint, width)
   if (outcome.status !== 'wrong' || !outcome.shown) return [line]
-  return [line, '', ...indent(blockLines(testBlocks(outcome.shown, paint, width - 8), paint, width - 8), 6)]
+  const test = blockLines(testBlocks(outcome.shown, paint, width - 8), paint, width - 8)
+  return [line, '', ...harmLines(outcome, paint, width), ...indent(test, 6)]
+}
+
+/** What the mistake does to a cluster: the outcome first, and then the run that has led to it. */
+export function harmLines({ harm }: StepOutcome, paint: Paint, width: number): string[] {
+  if (!harm) return []
+  const outcome = wrap(printable(harm.outcome), width - 8).map((line) => paint.strong(paint.bad(line)))
+  const about = wrap(`${harm.about} ${WITH_YOUR_CODE}`, width - 8)
+  return [...indent([...outcome, '', ...about, ''], 6), ...indent(figureLines(harm, paint), 4), '']
 }
 
 /** @param outcome of only the tests with real containers */

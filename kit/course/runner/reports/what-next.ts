@@ -1,6 +1,6 @@
 /** What lies ahead: at the start of a lab, and after a step, a core or a lab that passes. */
 import type { Lab, Step } from '../../catalog.ts'
-import { coreSteps, extensionsOf, isInCore, startCommand, stepAfter, timeOf, wholeComponentOf } from '../../core.ts'
+import { coreSteps, isInCore, startCommand, stepAfter, timeOf, wholeComponentOf } from '../../core.ts'
 import { PAGE_WIDTH, padEnd, visibleWidth, wrap } from '../../terminal/layout.ts'
 import type { Paint } from '../../terminal/paint.ts'
 import type { StepOutcome } from '../outcomes/outcome.ts'
@@ -18,14 +18,15 @@ export function startOfLab(lab: Lab, paint: Paint): string[] {
 export function endOfCore(lab: Lab, next: Lab | undefined, paint: Paint, width: number): string[] {
   const offer = (label: string, command: string, text: string) =>
     `${paint.quiet(label.padEnd(8))}${padEnd(paint.link(command), 23)}${text}`
-  const { length } = extensionsOf(lab)
+  const length = lab.steps.length - lab.core.steps.length
   return [
     paint.good(`You have finished the core of lab ${lab.number}.`),
     ...(lab.core.built ? wrap(lab.core.built, width) : []),
     '',
     offer('Run it', startCommand(lab), 'a real cluster with your code'),
+    offer('Try it', `npm run guide ${lab.core.steps.at(-1)}`, 'ends with an experiment for that cluster'),
     ...(next ? [offer('Next', `npm run lab ${next.number}`, next.title)] : []),
-    ...(length > 0 ? [offer(next ? 'Or' : 'Next', 'npm run lab', `lists this lab's ${length} extensions`)] : []),
+    ...(length > 0 ? [offer(next ? 'Or' : 'Next', 'npm run lab', `lists this lab's ${length} other steps`)] : []),
   ]
 }
 
@@ -66,5 +67,20 @@ export function endOfStep(
   const onward = `${paint.link(watching && following === after ? key : command)}  ${what}`
   const start = `${paint.link(startCommand(lab))} runs your code in a real cluster.`
   const next = `${passes}   Next: ${onward}`
-  return [...(visibleWidth(next) <= PAGE_WIDTH - 2 ? [next] : [passes, `Next: ${onward}`]), start]
+  return [
+    ...(visibleWidth(next) <= PAGE_WIDTH - 2 ? [next] : [passes, `Next: ${onward}`]),
+    explanationOffer(step, paint),
+    start,
+  ]
+}
+
+export function explanationOffer({ id }: Step, paint: Paint): string {
+  return `${paint.link(`npm run guide ${id} all`)} explains our solution.`
+}
+
+/** Below the demo of a step that does not pass. */
+export function afterEarlyDemo({ step, parts }: StepOutcome, paint: Paint, watching: boolean): string[] {
+  const tests = watching ? 'Save a file to see why.' : `${paint.link(`npm run lab ${step.id}`)} says why.`
+  const standIns = ['The solution stood in for your unwritten functions and unfinished classes.']
+  return [...(parts.every(({ written }) => written) ? [] : standIns), `The step does not pass yet. ${tests}`]
 }

@@ -10,12 +10,14 @@ import { indent, pageWidth, spread, wrap } from '../../terminal/layout.ts'
 import { createPaint, type Paint, wantsColours } from '../../terminal/paint.ts'
 import { createProgressLine } from '../../terminal/progress-line.ts'
 import { demoReport } from '../demos/demo-report.ts'
+import { startHarmSearch } from '../demos/harm-search.ts'
 import { readLastRun, writeLastRun } from '../hints/last-run.ts'
 import type { StepOutcome } from '../outcomes/outcome.ts'
 import { findNotBegun } from '../parts/parts.ts'
 import {
   containerReport,
   firstTaskReport,
+  harmLines,
   isSettled,
   labHeading,
   scoreOf,
@@ -24,9 +26,10 @@ import {
   stepLine,
   stepReport,
   stepsInBrief,
+  verdictReport,
 } from '../reports/lab-report.ts'
 import { unwrittenSteps } from '../reports/stand-in-report.ts'
-import { endOfCore, endOfLab, endOfStep, startOfLab } from '../reports/what-next.ts'
+import { afterEarlyDemo, endOfCore, endOfLab, endOfStep, explanationOffer, startOfLab } from '../reports/what-next.ts'
 import type { LabRunner } from '../testing/run-labs.ts'
 import { hasContainerTests, runContainerTests } from './container-tests.ts'
 import { type JudgeOptions, judgeSteps } from './judge-steps.ts'
@@ -44,7 +47,7 @@ export interface SessionOptions {
   readonly print: boolean
   /** The learner is watching: the run comes again by itself, and keys stand for commands. */
   readonly watching?: boolean
-  /** The learner has asked for the demo of a step that passed before. */
+  /** The learner has asked for the demo of a step that passed before, or that does not pass. */
   readonly wantsDemo?: boolean
   /** "lesson 4 of 11", if the learner is writing the one step in its chapter. */
   readonly lessonPlace?: string | undefined
@@ -107,18 +110,24 @@ async function tellVerdict(prepare: () => Promise<LabRunner>, options: SessionOp
     },
   }
   if (begun[0]) showProgress(begun[0], 'running')
+  const harmSearch = startHarmSearch(root, lab, print && begun.length === 1 ? begun[0] : undefined)
   const runner = begun.length > 0 ? await prepare() : undefined
   for (const outcome of runner ? await judgeSteps(root, runner, begun, events) : []) known.set(outcome.step, outcome)
   line.clear()
   const outcomes = steps.flatMap((step) => known.get(step) ?? [])
-  if (outcomes.length < steps.length || signal?.aborted || !print) return outcomes
+  if (outcomes.length < steps.length || signal?.aborted || !print) {
+    await harmSearch.end()
+    return outcomes
+  }
 
   const wasGreen = readLastRun(root)?.green ?? []
   const newlyGreen = outcomes.filter(({ step, status }) => status === 'passed' && !wasGreen.includes(step.id))
   const green = lab.steps.filter((step) => (known.has(step) ? isSettled(known.get(step)!) : wasGreen.includes(step.id)))
   const openInCore = coreSteps(lab).find((step) => !green.includes(step))
   const coreEnding = () => [...indent(endOfCore(lab, labAfter(readCatalog(root), lab), paint, width - 4), 2), '']
-  const shown = chooseShown(lab, outcomes, newlyGreen)
+  const chosen = chooseShown(lab, outcomes, newlyGreen)
+  const shown = chosen && (await harmSearch.withHarm(chosen))
+  await harmSearch.end()
   const score = steps.length > 1 && shown ? paint.quiet(scoreOf(outcomes)) : ''
   say(['', spread(labHeading(lab, paint), score, width - 2), ''])
   if (!shown) {
@@ -131,6 +140,16 @@ async function tellVerdict(prepare: () => Promise<LabRunner>, options: SessionOp
   if (steps.length > 1 && !openInCore && shown.status === 'not begun') {
     writeLastRun(root, shown, outcomes)
     say(coreEnding())
+    return outcomes
+  }
+
+  const playDemo = () => {
+    showProgress(shown.step, 'starting its demo')
+    return demoReport(root, lab, shown.step, { paint, width, rows: process.stdout.rows || undefined, signal })
+  }
+  if (wantsDemo && !isSettled(shown)) {
+    const demo = shown.harm ? harmLines(shown, paint, width) : await playDemo()
+    say([verdictReport(shown, paint, width)[0]!, '', ...demo, ...indent(afterEarlyDemo(shown, paint, watching), 2), ''])
     return outcomes
   }
 
@@ -156,13 +175,10 @@ async function tellVerdict(prepare: () => Promise<LabRunner>, options: SessionOp
   if (shown.status !== 'passed') return outcomes
 
   const playsDemo = wantsDemo || newlyGreen.includes(shown)
-  if (playsDemo) showProgress(shown.step, 'starting its demo')
-  const demo = playsDemo
-    ? await demoReport(root, lab, shown.step, { paint, width, rows: process.stdout.rows || undefined, signal })
-    : []
+  const demo = playsDemo ? await playDemo() : []
   const isWholeLab = steps.length > 1 && outcomes.every(isSettled)
-  if (!isWholeLab && !openInCore && isInCore(lab, shown.step) && newlyGreen.includes(shown)) {
-    say([...demo, ...coreEnding()])
+  if (!isWholeLab && !openInCore && isInCore(lab, shown.step)) {
+    say([...demo, `  ${explanationOffer(shown.step, paint)}`, '', ...coreEnding()])
     return outcomes
   }
   const end = isWholeLab ? endOfLab(lab, outcomes, paint) : endOfStep(lab, shown.step, openInCore, paint, watching)

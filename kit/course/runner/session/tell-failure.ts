@@ -7,7 +7,7 @@
  */
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { indent } from '../../terminal/layout.ts'
+import { indent, printable } from '../../terminal/layout.ts'
 import type { Paint } from '../../terminal/paint.ts'
 import type { ProgressLine } from '../../terminal/progress-line.ts'
 import { writeLastRun } from '../hints/last-run.ts'
@@ -54,7 +54,8 @@ export async function tellFailure(judged: StepOutcome, telling: Telling): Promis
     if (!hasMistake(outcome)) return []
     const blocks = failureBlocks(outcome, paint, width - 8, nextRows(outcome, paint, watching, guideLine))
     const printed: Row = ['Printed', shown?.output.slice(-room.rows) ?? []]
-    const all = [...blocks.flatMap((block) => ('rows' in block ? block.rows : [])), printed, ...slips]
+    const effect: Row = ['Effect', printable(outcome.harm?.outcome ?? '')]
+    const all = [effect, ...blocks.flatMap((block) => ('rows' in block ? block.rows : [])), printed, ...slips]
     return briefReport(verdict[0]!, all, paint, width, room)
   })
   add(verdict)

@@ -93,11 +93,11 @@ export async function watchLab(root: string, lab: Lab, first: readonly Step[]): 
     startOver()
   }
   const showDemo = () => {
-    const step = outcomes.findLast(({ status }) => status === 'passed')?.step
+    const step = outcomes.findLast(({ status }) => status !== 'not begun')?.step
     if (step) {
       wantsDemo = true
       void choose([step])
-    } else process.stdout.write('  A demo plays when its step passes.\n')
+    } else process.stdout.write('  A demo plays your code, so begin a step first.\n')
   }
   const hint = () => {
     const step = firstOpen(lab, outcomes) ?? steps[0]!

@@ -1,6 +1,9 @@
 /** The report about a step as elements. Its words are those of the terminal. */
+import type { Figure } from '#course/runner/demos/figure.ts'
+import { WITH_YOUR_CODE } from '#course/runner/demos/harm.ts'
 import type { Block } from '#course/runner/reports/failure-report.ts'
 import { html } from '../../elements.ts'
+import { figureHtml } from '../../figure/figure-html.ts'
 import { sourceAddress } from '../source-address.ts'
 import { withInlineCode } from './inline-code.ts'
 
@@ -26,6 +29,18 @@ export function reportElements(report: readonly Block[]): HTMLElement[] {
     ])
     return [html('dl', {}, ...cells)]
   })
+}
+
+/** What a mistake does to a cluster. It stands above the report about the test that finds this mistake. */
+export function harmElement(figure: Figure): HTMLElement {
+  const about = html('p', {}, ...withInlineCode(`${figure.about} ${WITH_YOUR_CODE}`))
+  return html('div', { class: 'harm' }, html('h3', {}, figure.outcome), about, figureElement(figure))
+}
+
+export function figureElement(figure: Figure): HTMLElement {
+  const element = html('div', {})
+  element.innerHTML = figureHtml(figure)
+  return element
 }
 
 /** A paragraph of several lines, such as a timeline, keeps its layout. */

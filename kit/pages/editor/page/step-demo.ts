@@ -1,13 +1,13 @@
 /** The demo of a step: the same lines as in a terminal, and the way onward. */
 import type { Step } from '#course/catalog.ts'
+import { hasHarm } from '#course/runner/demos/figure.ts'
 import type { PlayedDemo } from '#course/runner/demos/record-demo.ts'
-import { manifests } from '../../cluster/page/connection.ts'
 import { button, html } from '../../elements.ts'
 import type { LabData, Texts } from '../lab-data.ts'
-import type { DemoToRun } from '../run-demo.ts'
 import { withInlineCode } from './inline-code.ts'
-import { type RunningProgram, startProgram } from './start-worker.ts'
-import { chunksOf, judgedTexts } from './step-run.ts'
+import { figureElement } from './show-report.ts'
+import type { RunningProgram } from './start-worker.ts'
+import { startDemo } from './step-run.ts'
 
 /** The style sheet lets a command with its output, or else a line, appear so long after the one before. */
 const PAUSE_MS = { command: 900, line: 150 }
@@ -26,19 +26,15 @@ export function createStepDemo({ lab, demos }: LabData, step: Step, labTexts: ()
     if (!source) return
     running?.end()
     element.replaceChildren(html('p', {}, 'Your code is running …'))
-    const isScript = 'script' in source
-    const program = startProgram<PlayedDemo, never>({
-      chunks: [...chunksOf(lab, step), ...(isScript ? ['cluster', 'step-scenario'] : [])],
-      moved: { [`solutions/${lab.name}`]: `labs/${lab.name}/src` },
-      program: 'kit/pages/editor/run-demo.ts',
-      input: { source, manifests, files: judgedTexts(lab, step, labTexts()) } satisfies DemoToRun,
-      onSign() {},
-    })
+    const program = startDemo(lab, step, source, labTexts())
     running = program
     try {
-      const { about, lines } = await program.result
-      const output = html('pre', { tabindex: 0 }, ...drawLines(lines, isScript))
-      element.replaceChildren(html('p', {}, ...withInlineCode(about)), output)
+      const { about, lines, figures } = await program.result
+      const figure = Object.values(figures).find(hasHarm) ?? figures.demo
+      const output = figure
+        ? figureElement(figure)
+        : html('pre', { tabindex: 0 }, ...drawLines(lines, 'script' in source))
+      element.replaceChildren(html('p', {}, ...withInlineCode(figure?.about ?? about)), output)
     } catch (error) {
       offer(`Your code could not be shown at work. ${(error as Error).message}`)
     } finally {

@@ -1,11 +1,17 @@
 /** One run of a step's tests with the trials after it, and what stops them when the code does not come back. */
 import type { Lab, Step } from '#course/catalog.ts'
+import { isInCore } from '#course/core.ts'
+import type { DemoSource } from '#course/runner/demos/find-demo.ts'
+import { findHarm, HARM_WAIT_MS } from '#course/runner/demos/harm.ts'
+import type { PlayedDemo } from '#course/runner/demos/record-demo.ts'
 import { stuckMessage, type TestFailure } from '#course/runner/outcomes/outcome.ts'
 import type { Row } from '#course/runner/reports/difference.ts'
+import { manifests } from '../../cluster/page/connection.ts'
 import type { LabData, Texts } from '../lab-data.ts'
-import type { ExaminedStep, JudgedStep, StepToRun } from '../run-step.ts'
+import type { DemoToRun } from '../run-demo.ts'
+import type { ExaminedStep, JudgedStep, StepToExamine, StepToRun } from '../run-step.ts'
 import type { EndlessLoop, TestBegins } from '../run-tests.ts'
-import { loadChunk, loadJson, startProgram } from './start-worker.ts'
+import { loadChunk, loadJson, type RunningProgram, startProgram } from './start-worker.ts'
 
 /** A test that only computes takes milliseconds, and one that waits is given up earlier by Vitest. */
 const STUCK_AFTER_MS = 30_000
@@ -26,7 +32,7 @@ export interface StepRun extends JudgedStep {
 
 /** Resolves with the verdict of the tests. Rejects with the signal's reason if the run is stopped. */
 export async function runStep(
-  { lab, tasks, hasSolutions }: LabData,
+  { lab, tasks, demos, hasSolutions }: LabData,
   step: Step,
   texts: Texts,
   { signal, only, testBegins }: StepRunOptions,
@@ -64,15 +70,19 @@ export async function runStep(
     clearTimeout(timer)
     program.end()
   }
-  const examine = async ({ passedParts }: JudgedStep): Promise<ExaminedStep> => {
+  const examine = async ({ passedParts, shown }: JudgedStep): Promise<ExaminedStep> => {
     clearTimeout(timer)
     const solutions = await Promise.race([loadJson<Texts>(`lab-${lab.number}-solution-files`), stopped])
     restartTimer()
     const endless = stuck.then(({ report, fault }) => ({ report, fault, passedParts, found: report.at(-1)! }))
-    return Promise.race([program.ask<ExaminedStep>(solutions), endless, stopped])
+    return Promise.race([program.ask<ExaminedStep>({ solutions, shown } satisfies StepToExamine), endless, stopped])
   }
 
-  const judged = await Promise.race([program.result, stuck, stopped]).catch((error) => {
+  const demo = only === undefined && isInCore(lab, step) ? demos[step.id] : undefined
+  const verdict = program.result.then((result) =>
+    demo && result.status === 'wrong' ? withHarm(result, startDemo(lab, step, demo, texts)) : result,
+  )
+  const judged = await Promise.race([verdict, stuck, stopped]).catch((error) => {
     end()
     throw error
   })
@@ -84,6 +94,28 @@ export async function runStep(
   }
   end()
   return judged
+}
+
+/** The same verdict. If the demo shows harm in time, the test about that mistake is shown, below its figure. */
+async function withHarm(judged: JudgedStep, demo: RunningProgram<PlayedDemo>): Promise<JudgedStep> {
+  const tooLate = new Promise<undefined>((resolve) => setTimeout(resolve, HARM_WAIT_MS))
+  const played = await Promise.race([demo.result.catch(() => undefined), tooLate])
+  demo.end()
+  const failing = judged.tests.filter(({ state }) => state === 'failed')
+  const harm = findHarm(played, failing, ({ names }) => names.join(' '))
+  if (!harm) return judged
+  const shown = harm.test ? judged.tests.indexOf(harm.test) : judged.shown!
+  return { ...judged, shown, tests: judged.tests.with(shown, { ...judged.tests[shown]!, harm: harm.figure }) }
+}
+
+export function startDemo(lab: Lab, step: Step, source: DemoSource, texts: Texts): RunningProgram<PlayedDemo> {
+  return startProgram<PlayedDemo, never>({
+    chunks: [...chunksOf(lab, step), ...('script' in source ? ['cluster', 'step-scenario'] : [])],
+    moved: { [`solutions/${lab.name}`]: `labs/${lab.name}/src` },
+    program: 'kit/pages/editor/run-demo.ts',
+    input: { source, manifests, files: judgedTexts(lab, step, texts) } satisfies DemoToRun,
+    onSign() {},
+  })
 }
 
 /** A whole component needs no other step: the solutions are used for all other files. */

@@ -3,7 +3,7 @@ import type { Block } from '#course/runner/reports/failure-report.ts'
 import { button, html } from '../../elements.ts'
 import type { JudgedTest } from '../judge-test.ts'
 import { lineAt, type SourcePlace } from '../source-address.ts'
-import { reportElements } from './show-report.ts'
+import { harmElement, reportElements } from './show-report.ts'
 import { readSourcesAround } from './sources.ts'
 
 export interface TestActions {
@@ -36,6 +36,7 @@ export function createTestList(actions: TestActions) {
     if (trace) tools.prepend(button('Look at it', () => showTrace(trace), { id: 'look-at-it', class: 'begin' }))
     const [heading, ...rest] = reportElements(test.report)
     report.replaceChildren(html('div', { class: 'report-head' }, heading!, tools), ...rest)
+    if (test.harm) report.prepend(harmElement(test.harm))
     report.scrollTop = 0
   }
 

@@ -1,0 +1,12 @@
+/** How a guide holds a figure. `kit/workshop/gate/guide-figures.ts` generates the text between the two comments. */
+
+/** The group is the figure's name, such as "4.3 obvious". */
+export const FIGURE_BLOCK = /<!-- figure: (.+?) -->\n[\s\S]*?<!-- \/figure -->/g
+
+/** The file beside a guide that has the recorded runs of its figures, by name. */
+export function figuresFile(guide: string): string {
+  return guide.replace(/\.md$/, '.figures.json')
+}
+
+/** The prologue and the epilogue. */
+export const AROUND_LABS = ['labs/README.md', 'labs/epilogue.md']

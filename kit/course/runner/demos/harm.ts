@@ -1,0 +1,31 @@
+/**
+ * What a learner's mistake does to a cluster: a figure of the step's demo in which something goes wrong, and the failing
+ * test that is about the same mistake. It only chooses what a report shows first, and never changes a verdict.
+ */
+import { type Figure, hasHarm } from './figure.ts'
+import type { PlayedDemo } from './record-demo.ts'
+
+/** A verdict waits at most this long for its demo, which usually needs a fraction of a second. */
+export const HARM_WAIT_MS = 4_000
+
+/** It stands between the situation and its figure. */
+export const WITH_YOUR_CODE = 'This happens with your code:'
+
+export interface Harm<Test> {
+  readonly figure: Figure
+  /** Undefined if the figure names none of the tests that fail. */
+  readonly test: Test | undefined
+}
+
+export function findHarm<Test>(
+  played: PlayedDemo | undefined,
+  failing: readonly Test[],
+  titleOf: (test: Test) => string,
+): Harm<Test> | undefined {
+  const figures = Object.values(played?.figures ?? {}).filter(hasHarm)
+  const harms = figures.map((figure) => {
+    const [test] = figure.tests.flatMap((words) => failing.filter((each) => titleOf(each).includes(words)))
+    return { figure, test }
+  })
+  return harms.find(({ test }) => test !== undefined) ?? harms[0]
+}

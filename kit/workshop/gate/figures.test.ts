@@ -1,0 +1,65 @@
+/**
+ * The gate for the demos of the core steps. The obvious code shows harm, and right code of two designs shows none. The
+ * guides have the figures of these runs. To check only some steps or labs: `DEMOS=4.3,5 npm test -- gate/figures`.
+ */
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { quickTests, readCatalog } from '#course/catalog.ts'
+import { coreSteps } from '#course/core.ts'
+import { AROUND_LABS } from '#course/guides/figure-blocks.ts'
+import { readMutants } from '#course/mutants.ts'
+import { hasHarm } from '#course/runner/demos/figure.ts'
+import { findDemo } from '#course/runner/demos/find-demo.ts'
+import { playDemo } from '#course/runner/demos/play-demo.ts'
+import { repositoryRoot as root } from '#kit/repository-root.ts'
+import { parseYaml } from '#kit/yaml.ts'
+import { outdatedFigures } from './guide-figures.ts'
+
+const wanted = process.env.DEMOS?.split(',')
+const isWanted = (id: string) => !wanted || wanted.includes(id) || wanted.includes(id.split('.')[0]!)
+const read = (path: string) => readFileSync(join(root, path), 'utf8')
+const labs = readCatalog()
+const { mutants } = readMutants(root, labs)
+const steps = labs.flatMap((lab) => coreSteps(lab).map((step) => ({ id: step.id, lab, step })))
+
+describe.each(steps.filter(({ id }) => isWanted(id)))('the demo of step $id', ({ lab, step }) => {
+  const source = findDemo(root, lab, step) as { module: string }
+  const play = async (replaced?: ReadonlyMap<string, string>) => (await playDemo(root, source, { replaced })).figures
+
+  async function expectNoHarm(replaced?: ReadonlyMap<string, string>) {
+    const figures = await play(replaced)
+    const exported = read(source.module).match(/(?<=^export const )\w+/gm)!
+    expect(Object.keys(figures).sort(), 'the figures that play without an error').toEqual(exported.sort())
+    expect(Object.values(figures).filter(hasHarm)).toEqual([])
+    return Object.values(figures)
+  }
+
+  it('shows harm with the obvious code', async () => {
+    const mutant = mutants.find((each) => each.step === step && each.changesDemo)!
+    const { demo } = await play(new Map([[join(root, mutant.file), mutant.source]]))
+    expect(hasHarm(demo!), demo!.outcome).toBe(true)
+    expect(demo!.tests).not.toEqual([])
+  })
+
+  it('shows no harm with the solution, and names tests that exist', async () => {
+    const named = (await expectNoHarm()).flatMap(({ tests }) => tests)
+    const tests = quickTests(step).map((path) => read(`labs/${lab.name}/${path}`))
+    expect(named.filter((words) => !tests.some((text) => text.includes(words)))).toEqual([])
+  })
+
+  it('shows no harm with a second design', async () => {
+    const design = parseYaml(read(`kit/verification/second-designs/${lab.name}.yaml`)) as Record<string, string>
+    expect(Object.keys(design)).toEqual(expect.arrayContaining([...step.files]))
+    await expectNoHarm(new Map(step.files.map((file) => [join(root, 'solutions', lab.name, file), design[file]!])))
+  })
+})
+
+const guides = labs.filter(({ number }) => isWanted(String(number))).map(({ name }) => `labs/${name}/README.md`)
+
+it.each([...guides, ...(wanted ? [] : AROUND_LABS)])(
+  '%s has current figures (if not: npm run stubs)',
+  async (guide) => {
+    expect([...(await outdatedFigures(root, guide)).keys()]).toEqual([])
+  },
+)
