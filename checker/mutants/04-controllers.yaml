@@ -145,6 +145,29 @@
   replace: |-
     if (owner.metadata.deletionTimestamp === undefined)
 - step: "4.3"
+  name: counts-its-cache
+  demo: true
+  mistake: Creates or deletes the difference between the wanted number and the cache, whenever it is called.
+  file: replicaset/reconcile.ts
+  find: |-
+    const missing = (owner.spec?.replicas ?? 1) - claims.claimed.length
+      // Patches and the status can safely be repeated. A creation cannot, and a second choice may delete another pod.
+      if (expectationsMet && owner.metadata.deletionTimestamp === undefined) {
+        if (missing > 0) actions.push(...createPods(owner, Math.min(missing, MAX_AT_ONCE)))
+        if (missing < 0) {
+          const surplus = podsToDelete(claims.claimed, Math.min(-missing, MAX_AT_ONCE), world.neighbours)
+          actions.push(...deletePods(owner, surplus))
+        }
+      }
+  replace: |-
+    const wanted = owner.spec?.replicas ?? 1
+      const own = claims.claimed // the pods that belong to the shop
+      if (own.length < wanted) {
+        actions.push(...createPods(owner, wanted - own.length))
+      } else if (own.length > wanted) {
+        actions.push(...deletePods(owner, own.slice(wanted)))
+      }
+- step: "4.3"
   name: counts-finished-pods
   mistake: Failed and terminating pods count as replicas.
   file: replicaset/reconcile.ts
@@ -1901,7 +1924,6 @@
   replace: ""
 - step: "4.3"
   name: never-releases
-  demo: true
   mistake: Keeps a pod whose label was changed, so it is deleted with the ReplicaSet.
   file: claims.ts
   find: "else if (!ownerLeaves) release.push(candidate)"

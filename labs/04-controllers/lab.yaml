@@ -136,7 +136,7 @@ steps:
   - id: "4.3"
     title: ReplicaSet and ReplicationController
     points: 20
-    hours: 5
+    hours: 5.5
     files: [claims.ts, replicaset/slow-start.ts, replicaset/expectations.ts, replicaset/reconcile.ts, replicaset/ranking.ts]
     tests: [tests/step-3-replicaset.test.ts]
     hints:

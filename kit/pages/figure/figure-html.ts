@@ -68,7 +68,7 @@ function barHtml(bar: Bar, scale: number): string {
     drawn.push(span('run-limit', 0, limit))
     if (end > limit) drawn.push(span('run-excess', limit, end))
   }
-  return `<div class="run-bar"><span>${escapeHtml(bar.label)} </span><div>${drawn.join('')}</div></div>`
+  return `<div class="run-bar"><span>${escapeHtml(bar.label)} </span><div class="run-track">${drawn.join('')}</div></div>`
 }
 
 /** A lane has two columns of the grid, so that an arrow can begin at the grid line between them. */

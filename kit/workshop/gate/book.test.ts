@@ -1,0 +1,60 @@
+/** The guides serve three readers: one who only reads, one who writes the code with the folds closed, and a class. */
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { readCatalog } from '#course/catalog.ts'
+import { coreSteps } from '#course/core.ts'
+import { withoutAnswers } from '#course/guides/folded-answers.ts'
+import { SOLUTION_BLOCK } from '#course/stubs/guide-includes.ts'
+import { generateStubTree } from '#course/stubs/stub-tree.ts'
+import { repositoryRoot as root } from '#kit/repository-root.ts'
+import { withoutSolutions } from '../edition/guide-files.ts'
+
+/** A shorter line, such as `return undefined`, gives nothing away. */
+const TELLING_LENGTH = 30
+const FOR_BUILDERS = /<!-- builder -->[\s\S]*?<!-- \/builder -->/g
+
+const read = (path: string) => readFileSync(join(root, path), 'utf8').replaceAll('\r\n', '\n')
+const linesOf = (text: string) => text.split('\n').map((line) => line.trim())
+
+describe.each(readCatalog())('the guide of lab $number', (lab) => {
+  const guide = read(`labs/${lab.name}/README.md`)
+  const sectionOf = (id: string) => guide.split(/^(?=## )/m).find((section) => section.startsWith(`## ${id} `))!
+
+  it('marks what only a builder needs', () => {
+    expect(guide.match(/<!-- \/?builder -->/g)?.join('')).toMatch(/^(<!-- builder --><!-- \/builder -->)+$/)
+    expect(guide.replace(FOR_BUILDERS, '').match(/^> \*\*(First task|Task ).*/gm)).toBeNull()
+  })
+
+  it('links each step to our solution', () => {
+    expect(lab.steps.map(({ id }) => id).filter((id) => !/^Our solution: \[/m.test(sectionOf(id)))).toEqual([])
+  })
+
+  it('ends its core with an experiment', () => {
+    expect(sectionOf(lab.core.steps.at(-1)!)).toMatch(/^### Experiment: /m)
+  })
+
+  it.each(coreSteps(lab))('shows the obvious code of $id failing, and folds ours', ({ id }) => {
+    const section = sectionOf(id).replace(FOR_BUILDERS, '')
+    const closed = withoutAnswers(section, '')
+    expect(closed.match(/<!-- (obvious|figure): .* -->/g) ?? []).toEqual(
+      expect.arrayContaining([`<!-- obvious: ${id} -->`, `<!-- figure: ${id} obvious -->`]),
+    )
+    expect([section, closed].map((text) => text.includes(`<!-- figure: ${id} ours`))).toEqual([true, false])
+    expect([section, closed].map((text) => text.match(SOLUTION_BLOCK) !== null)).toEqual([true, false])
+  })
+
+  it("has no line of the core's solution in an edition, also not in the obvious code", () => {
+    const given = new Set([...generateStubTree(root, lab.name).files.values()].flatMap(linesOf))
+    const ours = coreSteps(lab).flatMap(({ files }) =>
+      files.flatMap((file) => linesOf(read(`solutions/${lab.name}/${file}`))),
+    )
+    const secrets = ours.filter(
+      (line) => line.length >= TELLING_LENGTH && !given.has(line) && !line.startsWith('import '),
+    )
+    const foundIn = (text: string) => secrets.filter((line) => text.includes(line))
+    expect(foundIn(guide)).not.toEqual([])
+    expect(foundIn(withoutSolutions(guide))).toEqual([])
+    expect(withoutSolutions(guide).match(/\]\(\.\.\/\.\.\/solutions\/.*/g)).toBeNull()
+  })
+})
