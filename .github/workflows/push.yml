@@ -68,7 +68,7 @@ jobs:
         with:
           node-version: 24
           cache: npm
-      - run: npm ci
+      - run: npm ci --omit=dev --ignore-scripts
       - run: npm run site -- --out "$RUNNER_TEMP/site"
       - uses: actions/upload-pages-artifact@v5
         with:

@@ -1,35 +1,48 @@
-/** Installs the packages that the kit uses, when they are missing or another version wants others. Plain JavaScript, without any of them. */
+/**
+ * Installs the packages that the kit uses, when they are missing or another version wants others. This file is plain
+ * JavaScript, and imports none of them.
+ *
+ * Learners and teachers get only `dependencies`. The tools in `devDependencies` are about half of the whole size, so
+ * they are added when a command needs them.
+ */
 import { spawnSync } from 'node:child_process'
-import { copyFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
-import { basename, join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { Worker } from 'node:worker_threads'
 import { renameSync } from '#kit/system/files.mjs'
 
 /**
  * @typedef {{ name?: string, version?: string, integrity?: string, resolved?: string, optional?: boolean,
- *   os?: string[], cpu?: string[], dependencies?: Record<string, string> }} LockedPackage
+ *   dev?: boolean, os?: string[], cpu?: string[], dependencies?: Record<string, string> }} LockedPackage
  * @typedef {Record<string, LockedPackage>} Packages by path, such as `node_modules/chalk`
  */
 
+/** npm's own record of what it has installed. */
+const RECORD = join('node_modules', '.package-lock.json')
+const PROGRAMS = join('node_modules', '.bin')
 const MAX_CAUSE_LINES = 6
 const INTERRUPTED = 130
 /** npm puts the registry that it is set up for in the place of this host. */
 const ANY_REGISTRY = 'registry.invalid'
 
 /** @param {string} root the folder with package.json */
-export function installPackages(root) {
+export function installPackages(root, { needsTools = false } = {}) {
   const installed = installedPackages(root)
   const wanted = wantedPackages(root)
-  if (installed && wanted && hasAll(installed, wanted)) return
-  console.error(installed ? 'Updating dependencies …' : 'Installing dependencies (once) …')
+  if (installed && wanted && hasAll(installed, needsTools ? wanted : withoutTools(wanted))) return
+  const hasTools = Object.values(installed ?? {}).some(({ dev }) => dev)
+  const lacksOnlyTools =
+    installed && wanted && !hasTools && hasAll(installed, withoutTools(wanted)) && hasAll(wanted, installed)
+  if (lacksOnlyTools) console.error('Installing the development tools (once) …')
+  else console.error(installed ? 'Updating dependencies …' : 'Installing dependencies (once) …')
   // In a folder of its own: npm removes the old packages first, and cannot fetch the new ones without a network.
   const draft = join(root, '.lab', 'installation')
   prepareDraft(root, draft, wanted)
-  const failure = runNpm(draft, wanted)
+  const failure = runNpm(draft, wanted, needsTools || hasTools)
   if (failure === undefined) {
-    rmSync(join(root, 'node_modules'), { recursive: true, force: true })
-    renameSync(join(draft, 'node_modules'), join(root, 'node_modules'))
+    if (lacksOnlyTools) addPackages(draft, root)
+    else replacePackages(draft, root)
     if (!wanted) copyFileSync(join(draft, 'package-lock.json'), join(root, 'package-lock.json'))
   }
   rmSync(draft, { recursive: true, force: true })
@@ -39,6 +52,32 @@ export function installPackages(root) {
     : 'Solve this problem, then run the command again.'
   console.error(`${failure}\n\nThe installation failed (see above). ${next}`)
   if (!installed) process.exit(1)
+}
+
+/** @param {string} draft @param {string} root */
+function replacePackages(draft, root) {
+  rmSync(join(root, 'node_modules'), { recursive: true, force: true })
+  renameSync(join(draft, 'node_modules'), join(root, 'node_modules'))
+}
+
+/**
+ * Leaves the present packages in place: a cluster or an editor may be using them, and Windows cannot delete them then.
+ * @param {string} draft @param {string} root
+ */
+function addPackages(draft, root) {
+  const programs = existsSync(join(draft, PROGRAMS)) ? readdirSync(join(draft, PROGRAMS)) : []
+  const packages = Object.keys(readJson(join(draft, RECORD)).packages)
+  for (const path of [...packages, ...programs.map((name) => join(PROGRAMS, name))]) {
+    if (existsSync(join(root, path))) continue
+    mkdirSync(dirname(join(root, path)), { recursive: true })
+    renameSync(join(draft, path), join(root, path))
+  }
+  renameSync(join(draft, RECORD), join(root, RECORD))
+}
+
+/** @param {Packages} packages */
+function withoutTools(packages) {
+  return Object.fromEntries(Object.entries(packages).filter(([, { dev }]) => !dev))
 }
 
 /** @param {string} root @param {string} draft @param {Packages | undefined} wanted */
@@ -52,16 +91,20 @@ function prepareDraft(root, draft, wanted) {
   if (lock) writeFileSync(join(draft, 'package-lock.json'), JSON.stringify(lock))
 }
 
-/** Returns the cause if it fails. @param {string} folder @param {Packages | undefined} wanted */
-function runNpm(folder, wanted) {
+/**
+ * Returns the cause if it fails.
+ * @param {string} folder @param {Packages | undefined} wanted @param {boolean} withTools
+ */
+function runNpm(folder, wanted, withTools) {
+  const tools = withTools ? '--include=dev' : '--omit=dev'
   const way = wanted ? ['ci', `--replace-registry-host=${ANY_REGISTRY}`] : ['install', '--package-lock']
   // No package needs its scripts: ssh2 would compile code for ten seconds that it can do without.
-  const install = [...way, '--ignore-scripts', '--no-audit', '--no-fund', '--no-progress', '--loglevel=error']
+  const install = [...way, tools, '--ignore-scripts', '--no-audit', '--no-fund', '--no-progress', '--loglevel=error']
   // Ctrl-C ends npm first. This process tidies up before it ends, too.
   const end = () => process.exit(INTERRUPTED)
   process.once('SIGINT', end)
   setImmediate(() => process.off('SIGINT', end))
-  const progress = showProgress(folder, wanted)
+  const progress = showProgress(folder, wanted && !withTools ? withoutTools(wanted) : wanted)
   const options = { cwd: folder, encoding: /** @type {const} */ ('utf8') }
   // Other package managers set this variable to their own program.
   const npm = process.env.npm_execpath ?? ''
@@ -119,7 +162,7 @@ function causeOf(output) {
  * @returns {Packages | undefined}
  */
 function installedPackages(root) {
-  const record = join(root, 'node_modules', '.package-lock.json')
+  const record = join(root, RECORD)
   if (!existsSync(record)) return undefined
   /** @type {Packages} */
   const packages = readJson(record).packages

@@ -12,9 +12,13 @@ const READ_LOCK = `import { mkdirSync, readFileSync, writeFileSync } from 'node:
 const lock = readFileSync('package-lock.json', 'utf8')`
 const NPM = {
   online: `${READ_LOCK}
-mkdirSync('node_modules/@some/tool', { recursive: true })
-writeFileSync('node_modules/@some/tool/package.json', '{}')
-writeFileSync('node_modules/.package-lock.json', lock)`,
+const wanted = Object.entries(JSON.parse(lock).packages)
+const chosen = wanted.filter(([path, { dev }]) => path && !(dev && process.argv.includes('--omit=dev')))
+for (const [path] of chosen) {
+  mkdirSync(path, { recursive: true })
+  writeFileSync(path + '/package.json', '{}')
+}
+writeFileSync('node_modules/.package-lock.json', JSON.stringify({ packages: Object.fromEntries(chosen) }))`,
   offline: `${READ_LOCK}
 console.error('npm error cannot reach', JSON.parse(lock).packages['node_modules/@some/tool'].resolved)
 process.exit(1)`,
@@ -38,13 +42,13 @@ const have = (packages: object) =>
     'node_modules/earlier': '',
   })
 
-function install(npm: keyof typeof NPM, environment: NodeJS.ProcessEnv = {}) {
+function install(npm: keyof typeof NPM, environment: NodeJS.ProcessEnv = {}, options = { needsTools: false }) {
   writeFiles(root, { 'npm.js': NPM[npm] })
   const code = `import { installPackages } from '${new URL('./install-packages.mjs', import.meta.url)}'
-installPackages(process.cwd())`
+installPackages(process.cwd(), ${JSON.stringify(options)})`
   const env = { ...process.env, npm_execpath: join(root, 'npm.js'), ...environment }
-  const options = { cwd: root, encoding: 'utf8', env } as const
-  const { status, stderr } = spawnSync(process.execPath, ['--input-type=module', '-e', code], options)
+  const how = { cwd: root, encoding: 'utf8', env } as const
+  const { status, stderr } = spawnSync(process.execPath, ['--input-type=module', '-e', code], how)
   return { status, stderr, hasEarlier: existsSync(join(root, 'node_modules/earlier')) }
 }
 
@@ -70,6 +74,25 @@ it.each([
 ])('a command does not continue with %s if the installation fails', (_, prepare) => {
   prepare()
   expect(install('offline')).toMatchObject({ status: 1, stderr: expect.stringContaining('Solve this problem') })
+})
+
+it('development tools are added only for a command that needs them, and then stay through an update', () => {
+  const packages = { ...WANTED, 'node_modules/@dev/linter': { version: '1.0.0', dev: true } }
+  const hasLinter = () => existsSync(join(root, 'node_modules/@dev/linter'))
+  writeFiles(root, { 'package-lock.json': JSON.stringify({ packages }) })
+  install('online')
+  expect(hasLinter()).toBe(false)
+  expect(install('offline')).toMatchObject({ status: 0, stderr: '' })
+
+  writeFiles(root, { 'node_modules/earlier': '' })
+  expect(install('online', {}, { needsTools: true })).toMatchObject({ status: 0, hasEarlier: true })
+  expect(hasLinter()).toBe(true)
+  expect(install('offline', {}, { needsTools: true })).toMatchObject({ status: 0, stderr: '' })
+
+  const newer = { ...packages, 'node_modules/new': { version: '1.0.0' } }
+  writeFiles(root, { 'package-lock.json': JSON.stringify({ packages: newer }) })
+  expect(install('online')).toMatchObject({ status: 0, hasEarlier: false })
+  expect(hasLinter()).toBe(true)
 })
 
 it('a package that has been deleted is installed again', () => {

@@ -63,6 +63,8 @@ const COMPILED = ['up', 'etcd', 'test', 'lab', 'hint', 'incident', 'reset', 'sol
 const COMPILED_SUBCOMMANDS = ['down', 'clean', 'status', 'kubeconfig', 'logs', 'kill', 'open']
 /** They need labs to work on, which the installed package does not have. */
 const FOR_LEARNERS = ['lesson', 'finale', 'lab', 'hint', 'reset', 'import', 'solution', 'test', 'update']
+/** Only these commands may use the packages in `devDependencies`. */
+const FOR_MAINTAINERS = ['test', 'bench', 'soak', 'compat', 'stubs', 'checkpoints', 'mutants', 'red', 'green']
 /** As a shell reports a process that SIGPIPE has ended. */
 const NOBODY_READS = 141
 
@@ -102,7 +104,7 @@ checkKeptFlags()
 if (kind === 'vitest') checkFolder()
 if (kind === 'bare') await runBare()
 else {
-  if (!isPackage) installPackages(root)
+  if (!isPackage) installPackages(root, { needsTools: FOR_MAINTAINERS.includes(command) })
   // Only now: it makes its folder, and an empty node_modules would look like an earlier installation.
   if (!isPackage) Reflect.get(modules, 'enableCompileCache')?.(compiledCode)
   useDockerContext()

@@ -9,6 +9,8 @@ import { LAB_OF } from '#loading/component-sources.ts'
 export const IGNORED = 'node_modules/\n.cluster/\n.lab/\n'
 /** The same line ends on every system. */
 export const ATTRIBUTES = '* text=auto eol=lf\n'
+/** A script that calls tsc begins with this command. */
+export const INSTALL_TOOLS = 'node kit/workshop/cli/install-tools.mjs'
 
 export function template(name: string): string {
   return readFileSync(join(import.meta.dirname, 'files', name), 'utf8')
@@ -57,7 +59,7 @@ function browserCode(root: string): string[] {
 
 export function packageFor(root: string): string {
   const settings = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { scripts: Record<string, string> }
-  settings.scripts.typecheck = 'tsc -p kit && tsc -p labs && tsc -p tsconfig.browser.json'
+  settings.scripts.typecheck = `${INSTALL_TOOLS} && tsc -p kit && tsc -p labs && tsc -p tsconfig.browser.json`
   return json(settings)
 }
 

@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { generateStubTree, labNames, listFiles, STUBS } from '#course/stubs/stub-tree.ts'
 import { EDITOR_FILES, type EditionFiles } from './edition-files.ts'
-import { ATTRIBUTES, IGNORED } from './texts.ts'
+import { ATTRIBUTES, IGNORED, INSTALL_TOOLS } from './texts.ts'
 
 const FOLDERS = ['checker', 'docs', 'kit', 'solutions']
 const ROOT_FILES = [
@@ -65,5 +65,6 @@ function packageOf(root: string): string {
     Object.fromEntries(Object.entries(entries).filter(([name, value]) => isKept(name, value)))
   const scripts = only(settings.scripts, (_name, script) => isHere(script))
   const devDependencies = only(settings.devDependencies, (name) => name === 'typescript' || name.startsWith('@types/'))
-  return `${JSON.stringify({ ...settings, scripts: { ...scripts, typecheck: 'tsc -p labs' }, devDependencies }, null, 2)}\n`
+  const typecheck = `${INSTALL_TOOLS} && tsc -p labs`
+  return `${JSON.stringify({ ...settings, scripts: { ...scripts, typecheck }, devDependencies }, null, 2)}\n`
 }

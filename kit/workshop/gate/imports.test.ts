@@ -142,6 +142,21 @@ describe('imports', () => {
     expect(missing.map(({ from, to }) => `${from} imports ${to}`)).toEqual([])
   })
 
+  it('of development tools are only in the checks of the kit, because learners do not install them', () => {
+    const tools = Object.keys(JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')).devDependencies)
+    const checks = /^kit\/(verification|testing|workshop\/(gate|cli\/(bench|soak|compat)))\b|\.fixture\./
+    const loaded = new Set(
+      graph.loadedBy(
+        sources.filter((path) => !checks.test(path)),
+        true,
+      ),
+    )
+    const ofTools = all.filter(({ to }) => tools.some((name) => `${to}/`.startsWith(`${name}/`)))
+    const wrong = ofTools.filter(({ from }) => loaded.has(from))
+    expect(wrong.map(({ from, to }) => `${from} imports ${to}`)).toEqual([])
+    expect(ofTools).not.toEqual([])
+  })
+
   it('are found by this test', () => {
     const circles = (...pairs: string[]) => circlesIn(pairs.map(([from, to]) => ({ from: from!, to: to! })))
     expect(circles('ab', 'bc', 'cd')).toEqual([])

@@ -14,7 +14,7 @@ jobs:
         with:
           node-version: 24
           cache: npm
-      - run: npm ci
+      - run: npm ci --omit=dev --ignore-scripts
       - run: npm run lab
       - name: Points
         run: |

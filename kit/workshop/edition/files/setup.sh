@@ -16,4 +16,4 @@ if ! node -e 'const [major, minor] = process.versions.node.split("."); process.e
 fi
 
 cd "$autograder/source"
-npm ci --no-progress --loglevel=error
+npm ci --omit=dev --ignore-scripts --no-progress --loglevel=error
