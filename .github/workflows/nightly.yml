@@ -22,7 +22,7 @@ jobs:
           persist-credentials: false
       # The runner's own kubectl has another version than the recordings.
       - id: kubectl
-        uses: azure/setup-kubectl@v4
+        uses: azure/setup-kubectl@v5
         with:
           version: v1.32.4
       - name: Allow the user namespaces of the checker's sandbox
@@ -36,4 +36,4 @@ jobs:
           docker run --rm --init --privileged
           --volume /var/lib/docker --volume /var/lib/containerd --volume /tmp
           --volume "$GITHUB_WORKSPACE:/checkout:ro" --volume "$KUBECTL:/usr/local/bin/kubectl:ro"
-          node:20-bookworm bash -c 'cp -r /checkout /kit && /kit/.ci/run --all'
+          node:24-bookworm bash -c 'cp -r /checkout /kit && /kit/.ci/run --all'

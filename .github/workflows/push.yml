@@ -35,6 +35,17 @@ jobs:
           node-version: 24
           cache: npm
       - run: .ci/portable
+  # The oldest version that `engines` in package.json allows.
+  oldest-node:
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 20.19.0
+          cache: npm
+      - run: .ci/portable
   # On the runner's own engine, which is newer than Debian's.
   docker:
     runs-on: ubuntu-24.04
@@ -46,7 +57,7 @@ jobs:
           node-version: 24
           cache: npm
       # The runner's own kubectl has another version than the recordings.
-      - uses: azure/setup-kubectl@v4
+      - uses: azure/setup-kubectl@v5
         with:
           version: v1.32.4
       - run: npm ci --ignore-scripts
