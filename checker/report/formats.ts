@@ -2,7 +2,9 @@
  * The formats of `--format`: grades for people, programs and course platforms. Their tests are our steps. All texts are
  * text there, never HTML.
  */
+
 import { createPaint, wantsColours } from '#course/terminal/paint.ts'
+import { versionNumber } from '#course/version-number.ts'
 import { type FinalStep, finalGrade } from '../grade/final-grade.ts'
 import { writeTable } from '../intake/spreadsheet.ts'
 import type { Isolation } from '../judge/sandbox/isolate.ts'
@@ -96,6 +98,7 @@ function outputOf({ grade: { status, reason, labs }, final }: ClassRow): string 
 export function jsonOf(grades: readonly SubmissionGrade[], isolation: Isolation): unknown {
   return {
     version: 1,
+    checkerVersion: versionNumber(),
     isolation: isolation.name,
     provisional: isolation.name === 'process' || isProvisional(grades.flatMap(({ labs }) => labs)),
     submissions: grades,

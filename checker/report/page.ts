@@ -1,4 +1,5 @@
 /** One HTML file without scripts, which loads nothing: it opens everywhere, and what a submission wrote can do nothing in it. */
+import { versionNumber } from '#course/version-number.ts'
 import { escapeMarkup } from './plain-text.ts'
 
 const POLICY = "default-src 'none'; style-src 'unsafe-inline'"
@@ -40,6 +41,7 @@ export function pageOf(title: string, body: string): string {
 <body>
 <h1>${escapeMarkup(title)}</h1>
 ${body}
+<p><small>Brain &amp; Muscle ${escapeMarkup(versionNumber())}</small></p>
 </body>
 </html>
 `

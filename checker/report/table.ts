@@ -1,6 +1,8 @@
 /** Grades as a table in the terminal, after the instructor's decisions. */
+
 import { padEnd } from '#course/terminal/layout.ts'
 import type { Paint } from '#course/terminal/paint.ts'
+import { versionNumber } from '#course/version-number.ts'
 import { describeTotal, finalGrade, finalSteps, totalOf } from '../grade/final-grade.ts'
 import { describeProgress, progressOf } from '../grade/lesson-progress.ts'
 import { describeLostPoints } from '../grade/lost-points.ts'
@@ -64,7 +66,8 @@ export function tableOf(grades: readonly SubmissionGrade[], paint: Paint, decisi
     lines.push('')
   }
   const notes = sandboxNote(grades.flatMap(({ labs }) => labs)).map((note) => `  ${note}`)
-  return [...lines, `  ${paint.quiet(LEGEND)}`, ...notes, ''].join('\n')
+  const version = paint.quiet(`Brain & Muscle ${versionNumber()}`)
+  return [...lines, `  ${paint.quiet(LEGEND)}`, ...notes, `  ${version}`, ''].join('\n')
 }
 
 /** The numbers of all steps after the lab's: `2` of step 3.2, and `2h` of its hidden tests. */

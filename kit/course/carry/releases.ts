@@ -1,15 +1,17 @@
-/** The releases, the newest first. CONTRIBUTING.md lists what is kept for each. */
-export const RELEASES = [
-  '50903fef',
-  'd796a670',
-  '2dae8ae9',
-  'e8ec336a',
-  '53904300',
-  'df213787',
-  '7865fecc',
-  'dbe8a5c',
-  '7e68a58',
-] as const
+/** The commit of each release by its version, the newest first. CONTRIBUTING.md lists what is kept for each. */
+export const COMMIT_OF_VERSION = {
+  '0.9.0': '50903fef',
+  '0.8.0': 'd796a670',
+  '0.7.0': '2dae8ae9',
+  '0.6.0': 'e8ec336a',
+  '0.5.0': '53904300',
+  '0.4.0': 'df213787',
+  '0.3.0': '7865fecc',
+  '0.2.0': 'dbe8a5c',
+  '0.1.0': '7e68a58',
+} as const
+
+export const RELEASES = Object.values(COMMIT_OF_VERSION)
 export type Release = (typeof RELEASES)[number]
 
 /** The commits whose stubs are recorded: the releases, and one more commit that people could download. */

@@ -1,6 +1,6 @@
 /**
  * `npm run doctor [-- --json]`: checks whether this machine has everything that the labs and the cluster need, and says what to do
- * if something is missing.
+ * if something is missing. Its first line shows the kit's version.
  *
  * Exit code: 0 if `npm start` can start a cluster here, 1 if not.
  */
@@ -9,13 +9,14 @@ import { parseArgs } from 'node:util'
 import { indent, padEnd, pageWidth, wrap } from '#course/terminal/layout.ts'
 import { createPaint, type Paint, wantsColours } from '#course/terminal/paint.ts'
 import { engine } from './doctor/engine.ts'
-import { disk, type Finding, memory, node, otherCluster, port, program, rights } from './doctor/machine.ts'
+import { disk, type Finding, kit, memory, node, otherCluster, port, program, rights } from './doctor/machine.ts'
 
 const API_SERVER_PORT = 6443
 
 export async function main(args: string[]): Promise<number> {
   const { values } = parseArgs({ args, options: { json: { type: 'boolean', default: false } } })
   const findings = [
+    kit(),
     node(),
     ...(await engine()),
     program(

@@ -1,10 +1,12 @@
 /** Programs, room and rights on this machine. (No zx here: the labs also run on Windows, which has no Bash.) */
+
 import { spawnSync } from 'node:child_process'
 import { accessSync, constants, existsSync, readdirSync, statfsSync } from 'node:fs'
 import { createServer } from 'node:net'
 import { availableParallelism, devNull, freemem } from 'node:os'
 import { join } from 'node:path'
 import { otherClusterWarning } from '#cluster/operations/other-cluster.ts'
+import { versionNumber } from '#course/version-number.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 
 /** One thing that something needs, and whether this machine has it. */
@@ -20,6 +22,10 @@ export interface Finding {
 const MIB = 2 ** 20
 const NEEDED_DISK_MIB = 1024
 const NEEDED_MEMORY_MIB = 1500
+
+export function kit(): Finding {
+  return { what: 'Brain & Muscle', verdict: 'fine', found: `version ${versionNumber()}` }
+}
 
 export function node(): Finding {
   return { what: 'Node.js', verdict: 'fine', found: `${process.versions.node}, ${availableParallelism()} processors` }

@@ -1,0 +1,20 @@
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, it } from 'vitest'
+import { repositoryRoot } from '#kit/repository-root.ts'
+import { COMMIT_OF_VERSION, RELEASES } from './carry/releases.ts'
+import { versionNumber } from './version-number.ts'
+
+it('the version in package.json is higher than that of every recorded release', () => {
+  const isNotLower = (version: string) => version.localeCompare(versionNumber(), 'en', { numeric: true }) >= 0
+  expect(Object.keys(COMMIT_OF_VERSION).filter(isNotLower)).toEqual([])
+})
+
+it('the manual names releases by their versions, and never by their commits', () => {
+  const docs = join(repositoryRoot, 'docs')
+  for (const page of readdirSync(docs).filter((name) => name.endsWith('.md'))) {
+    const text = readFileSync(join(docs, page), 'utf8')
+    const named = RELEASES.filter((commit) => text.includes(commit))
+    expect(named, page).toEqual([])
+  }
+})
