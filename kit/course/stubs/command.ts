@@ -5,6 +5,7 @@
  */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { AROUND_LABS } from '../guides/figure-blocks.ts'
 import { fillIncludes } from './guide-includes.ts'
 import { compareStubs, generateStubTree, keepCopies, labNames, type StubTree, writeStubs } from './stub-tree.ts'
 
@@ -47,7 +48,10 @@ export function runStubs(root: string, request: StubsRequest): { ok: boolean; li
       const parts = tree.tasks.filter(({ isChore }) => !isChore)
       lines.push(`${tree.lab}: ${tree.files.size} files, ${parts.length} parts to write`)
     }
-    const guideLine = fillGuide(root, tree.lab, treeOf, request.check)
+  }
+  const guides = wanted.map((name) => `labs/${name}/README.md`)
+  for (const guide of request.labs.length === 0 ? [...guides, ...AROUND_LABS] : guides) {
+    const guideLine = fillGuide(root, guide, treeOf, request.check)
     if (guideLine) lines.push(guideLine)
     if (guideLine && request.check) ok = false
   }
@@ -62,8 +66,7 @@ export function runStubs(root: string, request: StubsRequest): { ok: boolean; li
 }
 
 /** Fills the includes of one guide; returns a line when that changed (or would change) something. */
-function fillGuide(root: string, lab: string, treeOf: (lab: string) => StubTree, check: boolean): string | undefined {
-  const name = `labs/${lab}/README.md`
+function fillGuide(root: string, name: string, treeOf: (lab: string) => StubTree, check: boolean): string | undefined {
   const file = join(root, name)
   if (!existsSync(file)) return undefined
   const guide = readFileSync(file, 'utf8').replaceAll('\r\n', '\n')

@@ -1,4 +1,4 @@
-# The shop of the lessons: three pods, and one address for all of them.
+# The shop: three pods, and one address for all of them.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
