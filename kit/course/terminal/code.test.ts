@@ -31,6 +31,17 @@ describe('code in a narrow terminal', () => {
 `)
   })
 
+  it('keeps a string whole, and lets a comment of several lines flow', () => {
+    expect(wrapped("  throw conflict(name, 'the object has been modified')")).toBe(`
+  throw conflict(name,
+      'the object has been modified')
+`)
+    expect(wrapped('// A set and not a number, because one pod\n// is seen twice.')).toBe(`
+// A set and not a number, because one
+// pod is seen twice.
+`)
+  })
+
   it('moves a comment from the end of a line above it', () => {
     expect(wrapped("  get('a // b')    // 'a' is the namespace of b")).toBe(`
   // 'a' is the namespace of b

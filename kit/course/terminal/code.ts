@@ -1,11 +1,25 @@
 /**
- * Code for reading in a terminal: lines that are too long break between words, never within one.
+ * Code for reading in a terminal: lines that are too long break between words, never within a word or a string.
  *
  * The comment sign is repeated on every line. A comment at the end of a line moves above it. Other code continues with
  * four more columns of indentation.
  */
 export function wrapCode(code: string, width: number): string[] {
-  return code.split('\n').flatMap((line) => (line.length <= width ? [line] : wrapLine(line, width)))
+  return withJoinedComments(code.split('\n'), width).flatMap((line) =>
+    line.length <= width ? [line] : wrapLine(line, width),
+  )
+}
+
+/** A comment's line that must be broken takes in the next one. Otherwise, long and short lines would alternate. */
+function withJoinedComments(lines: readonly string[], width: number): string[] {
+  const joined: string[] = []
+  for (const line of lines) {
+    const [, sign, words] = /^( *(?:\/\/|\*) )([\w`(].*)$/.exec(line) ?? []
+    const previous = joined.at(-1) ?? ''
+    if (sign && previous.startsWith(sign) && previous.length > width) joined.push(`${joined.pop()} ${words}`)
+    else joined.push(line)
+  }
+  return joined
 }
 
 /** A comment sign within a string begins no comment. */
@@ -19,7 +33,7 @@ function wrapLine(line: string, width: number): string[] {
   const lines: string[] = []
   let current = line.slice(0, line.length - rest.length)
   let words = 0
-  for (const word of rest.split(/ (?!\*\/$)/)) {
+  for (const word of wordsOf(rest, opening.trim() !== '')) {
     if (words > 0 && current.length + 1 + word.length > width) {
       lines.push(current)
       current = `${indentation}${opening}${word}`
@@ -29,6 +43,11 @@ function wrapLine(line: string, width: number): string[] {
     words++
   }
   return [...lines, current]
+}
+
+/** In code, a string counts as one word. In a comment, a quotation mark may be an apostrophe. */
+function wordsOf(text: string, isComment: boolean): string[] {
+  return isComment ? text.split(/ (?!\*\/$)/) : (text.match(/(?:(['"`])(?:\\.|(?!\1)[^\\])*\1|\S)+/g) ?? [])
 }
 
 /** The beginning of continuation lines, after the line's own indentation, and the text that may be broken. */

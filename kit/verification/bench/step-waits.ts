@@ -7,6 +7,7 @@ import { once } from 'node:events'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { readCatalog } from '#course/catalog.ts'
+import { isInCore } from '#course/core.ts'
 import { type Mutant, readMutants } from '#course/mutants.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import type { BenchContext } from './benchmark.ts'
@@ -19,17 +20,19 @@ const KEYS = 'run again'
 export async function measureSteps(context: BenchContext, root: string): Promise<void> {
   const mutants = readMutants(repositoryRoot, readCatalog()).mutants.filter(({ changesDemo }) => changesDemo)
   const chosen = mutants.filter(({ lab, step }) => !context.quick || step === lab.steps[1])
-  const steps: { id: string; seconds: number[] }[] = []
+  const steps: { id: string; isCore: boolean; seconds: number[] }[] = []
   for (const mutant of chosen) {
     context.signal.throwIfAborted()
     context.progress(`step ${mutant.step.id}`)
-    steps.push({ id: mutant.step.id, seconds: await waitsOf(root, mutant) })
+    steps.push({ id: mutant.step.id, isCore: isInCore(mutant.lab, mutant.step), seconds: await waitsOf(root, mutant) })
   }
   for (const [index, what] of CASES.entries()) {
     const waits = steps.map(({ id, seconds }) => ({ id, value: seconds[index]! }))
     const worst = waits.reduce((a, b) => (b.value > a.value ? b : a))
     for (const { value } of waits)
       context.measured({ what: `${what}: the median of ${waits.length}`, unit: 's', value })
+    for (const { seconds } of steps.filter(({ isCore }) => isCore))
+      context.measured({ what: `${what}: the median of the core steps`, unit: 's', value: seconds[index]! })
     context.measured({ what: `${what}: the worst (${worst.id})`, unit: 's', value: worst.value })
   }
 }

@@ -47,7 +47,7 @@ export function main(args: string[]): number {
     if (ours) code(ours)
   }
   for (const helper of step.whole ? [] : helpers) {
-    heading(helper.symbol, '   a helper function of the solution; your code can do without it')
+    heading(helper.symbol, '   the solution adds this, and uses it in the code above')
     lines.push(`  ${paint.good('Solution')}  ${paint.link(helper.path)}`)
     code(helper)
   }

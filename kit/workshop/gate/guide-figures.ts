@@ -6,7 +6,7 @@
  *     <!-- figure: 4.3 ours -->                        the same demo with the solution
  *     <!-- figure: 4.3 ours rest -->                   without the beginning that it shares with the obvious code
  *     <!-- figure: 4.3#lostEvent waits-for-ever -->    another export of the demo's file, with another mutant
- *     <!-- figure: labs/figures/apply.ts ours -->      a demo that belongs to no step
+ *     <!-- figure: kit/…/apply.ts ours -->             a demo that belongs to no step
  *
  * Each is followed by `<!-- /obvious -->` or `<!-- /figure -->`. The text between the two comments is generated.
  */

@@ -53,6 +53,8 @@ describe('the other pages', () => {
   it.each([
     'README.md',
     'CONTRIBUTING.md',
+    'labs/README.md',
+    'labs/epilogue.md',
     'kit/README.md',
     'kit/loading/README.md',
     'kit/course/lessons/README.md',

@@ -8,7 +8,7 @@ import { type Diagnosis, explained } from '#cluster/readiness/diagnosis.ts'
 import { isAllSmall } from '#cluster/small/small-cluster.ts'
 import { standIns } from '#course/runner/reports/stand-in-report.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
-import { withSlashes } from '#loading/component-sources.ts'
+import { parseMine, withSlashes } from '#loading/component-sources.ts'
 import type { UpFlags } from '../cluster-options.ts'
 import { useKubeconfig } from '../user-shell.mjs'
 
@@ -16,6 +16,22 @@ export interface Outcome {
   readonly tookMs: number
   /** What does not work although all nodes are ready, each with what to do. */
   readonly limits: readonly string[]
+}
+
+/** One process for each lab, from lab 1 on. */
+const COMPONENTS = [
+  'etcd-1',
+  'kube-apiserver',
+  'kube-scheduler',
+  'kube-controller-manager',
+  'kubelet-node-1',
+  'kube-proxy-node-1',
+]
+
+/** A process that runs the learner's code, if there is one. */
+function componentToKill(mine: string | undefined): string {
+  const [lab = 3] = parseMine(mine)
+  return COMPONENTS[lab - 1]!
 }
 
 export function sayHowToUse(directory: ClusterDirectory, flags: UpFlags, outcome: Outcome): void {
@@ -39,7 +55,7 @@ export function sayHowToUse(directory: ClusterDirectory, flags: UpFlags, outcome
     ...(flags.runtime === 'fake'
       ? []
       : [`    npm run cluster -- open ${service}${name}   (shows this Service in the browser)`]),
-    `    npm run cluster -- kill kube-scheduler${name}${flags.mine ? '   (it restarts with your newest code)' : ''}`,
+    `    npm run cluster -- kill ${componentToKill(flags.mine)}${name}${flags.mine ? '   (it restarts with your newest code)' : ''}`,
     `    npm run cluster -- status${name}   (it is running again)`,
     `    npm run dashboard${flags.name === 'default' ? '' : ` --${name}`}   (shows the cluster in the browser)`,
     '',
