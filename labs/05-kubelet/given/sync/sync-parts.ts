@@ -1,7 +1,7 @@
 /** The parts that the syncs of all pods share, and the data of each pod that is kept between two syncs. */
 import type { ConfigMap, Pod, Secret, Service } from '#kit/api/objects.ts'
 import { type Resource, resources } from '#kit/api/resources.ts'
-import { unlessMissing } from '#kit/api/status-error.ts'
+import { StatusError, unlessMissing } from '#kit/api/status-error.ts'
 import type { EventRecorder } from '#kit/client/event-recorder.ts'
 import type { ApiClient } from '#kit/contracts/api-client.ts'
 import type { Clock } from '#kit/contracts/clock.ts'
@@ -92,6 +92,7 @@ export function createSyncParts({ images, machine, services, ...given }: Surroun
 
 /**
  * An immutable object is read only once. So a pod keeps its data, even if another object takes the name.
+ * While the API server cannot answer, the pod gets what was read last, so that a crashed container can still restart.
  *
  * Source: kubernetes `pkg/kubelet/util/manager/watch_based_manager.go`.
  */
@@ -102,11 +103,18 @@ async function readForPod<T extends ConfigMap | Secret>(
   place: { readonly namespace: string; readonly name: string },
 ): Promise<T | undefined> {
   const key = `${resource.plural}/${place.name}`
-  const known = memory.immutable?.get(key)
-  if (known) return known as T
-  const found = await unlessMissing(client.get<T>(resource, place))
-  if (found?.immutable) memory.immutable = (memory.immutable ?? new Map()).set(key, found)
-  return found as T | undefined
+  memory.lastRead ??= new Map()
+  const known = memory.lastRead.get(key) as T | undefined
+  if (known?.immutable) return known
+  try {
+    const found = await unlessMissing(client.get<T>(resource, place))
+    memory.lastRead.set(key, found)
+    return found as T | undefined
+  } catch (error) {
+    const isRefusal = error instanceof StatusError && error.code < 500
+    if (isRefusal || !memory.lastRead.has(key)) throw error
+    return known
+  }
 }
 
 /** When the volumes were made, and from which labels and annotations, because some volumes show these as files. */
@@ -122,8 +130,8 @@ export interface PodMemory {
   /** Why containers could not be started, by name. */
   waiting: Record<string, WaitingReason>
   volumes?: MadeVolumes
-  /** The immutable ConfigMaps and Secrets that the pod uses, by resource and name. */
-  immutable?: Map<string, ConfigMap | Secret>
+  /** The ConfigMaps and Secrets that the pod uses, by resource and name. Undefined stands for one that was missing. */
+  lastRead?: Map<string, ConfigMap | Secret | undefined>
   mountFailures: number
   /** When its empty directories were last measured. */
   measuredMs?: number
