@@ -7,9 +7,11 @@ import { posix } from 'node:path'
 /** The groups are the name and the target. */
 const FILE_LINK = /\[(`[^`]+`)\]\(([\w./-]+\.(?:ts|yaml))\)/g
 
-/** Leaves only the names. The site makes links of them that open its own editor. */
+/** Leaves only the names, of which the site makes links that open its editor. Links to our solution stay: it has pages. */
 export function filesAsNames(markdown: string): string {
-  return markdown.replace(FILE_LINK, '$1')
+  return markdown.replace(FILE_LINK, (link, name: string, target: string) =>
+    target.includes('../solutions/') ? link : name,
+  )
 }
 
 /**

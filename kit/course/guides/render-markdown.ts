@@ -64,7 +64,7 @@ function renderBlock(token: Token, inner: readonly Token[], page: Page): string[
 /** Pictures and output are left as they are drawn; only source text may be wrapped. */
 function code(token: Token, width: number): string[] {
   const text = token.content.trimEnd()
-  return ['ts', 'yaml'].includes(token.info) ? wrapCode(text, width) : text.split('\n')
+  return ['ts', 'yaml'].includes(token.info.split(' ')[0]!) ? wrapCode(text, width) : text.split('\n')
 }
 
 function heading(level: number, text: string, { paint, width }: Page): string[] {

@@ -1,10 +1,11 @@
-/** The front page: one sentence, one button, a living cluster, and the way: lessons, cores, and doors to all else. */
+/** The front page: one sentence, a button to build and one to read, a living cluster, and the way: lessons, cores, and doors to all else. */
 import type { Lab } from '#course/catalog.ts'
-import { coreSteps, timeOf } from '#course/core.ts'
 import type { Chapter } from '#course/lessons/lesson.ts'
 import { timeOfChapters } from '#course/lessons/stops.ts'
+import { type Book, readingTime } from '../book/book.ts'
 import { escapeHtml } from '../escape-html.ts'
 import { lessonPage, openingPage } from '../lessons/chapter-data.ts'
+import { labCard } from '../site/lab-parts.ts'
 import { livingClusterMarkup } from './living-cluster-markup.ts'
 
 const DOORS = [
@@ -18,6 +19,7 @@ const DOORS = [
 export function frontPage(
   chapters: readonly Chapter[],
   labs: readonly Lab[],
+  book: Book,
   hasPage: (file: string) => boolean,
 ): string {
   const first = chapters[0]?.lessons[0]
@@ -28,15 +30,19 @@ export function frontPage(
 <div class="hero">
 <div>
 <h1>Build Kubernetes yourself</h1>
-<p class="lead">Begin with one line of code, and run a shop on it ten minutes later. Watch it fail as the world gets
-harder, and fix it until your own cluster gets the shop through a bad day.</p>
-<p><a class="begin" id="start" href="${first ? lessonPage(first) : 'map.html#labs'}">Start</a></p>
-<p class="notes">In your browser, in TypeScript. No installation, no account.</p>
+<p class="lead">Begin with one line of code, and run a shop on it a quarter of an hour later. Or simply read how
+Kubernetes works inside.</p>
+<div class="ways-in">
+<p><a class="begin" id="start" href="${first ? lessonPage(first) : 'map.html#labs'}">Start building</a>
+<span class="notes">In your browser, in TypeScript. No installation, no account.</span></p>
+<p><a class="begin" data-continue-reading href="${book.path[0]!.file}">Read the book</a>
+<span class="notes">About ${readingTime(book.path)}, with no code to write. <a href="read.html">Contents</a></span></p>
+</div>
 </div>
 ${livingClusterMarkup(chapters)}
 </div>
 ${chapters.length > 0 ? chapterCards(chapters) : ''}
-<h2>${chapters.length > 0 ? 'Then: the' : 'The'} core of each lab <small>the big ideas of each real component. All times are estimates</small></h2>
+<h2>${chapters.length > 0 ? 'Then: the' : 'The'} core of each lab <small>the big ideas of each real component, and our estimate of the time to write them</small></h2>
 <ul class="cards">${labs.map(labCard).join('\n')}</ul>
 <h2>After that: whatever you like</h2>
 <ul class="cards doors">${doors.join('\n')}</ul>
@@ -46,12 +52,6 @@ ${chapters.length > 0 ? chapterCards(chapters) : ''}
 function chapterCards(chapters: readonly Chapter[]): string {
   return `<h2>First: the lessons <small>a small cluster, a few lines at a time, in ${timeOfChapters(chapters)}</small></h2>
 <ul class="cards chapters">${chapters.map(chapterCard).join('\n')}</ul>`
-}
-
-function labCard(lab: Lab): string {
-  const steps = coreSteps(lab)
-  return `<li><a href="lab-${lab.number}.html"><span>Lab ${lab.number}</span> <b>${escapeHtml(lab.title)}</b>
-<small>${steps.length} steps, ${timeOf(steps)}</small></a></li>`
 }
 
 function chapterCard(chapter: Chapter): string {

@@ -24,6 +24,7 @@ export function mapPage(
 <h1>The map</h1>
 <p>Take the lessons first, then the core of each lab, and then whatever you like. You can open anything at any time. All
 times are estimates.</p>
+<p>You can also follow the labs without writing code. <a href="read.html" data-continue-reading>Read the book</a></p>
 <section id="lessons" data-counts="lessons">
 <h2>First: the lessons <span class="count"></span></h2>
 <div class="way">${chapters.map(chapterGroup).join('\n')}</div>

@@ -55,7 +55,7 @@ function drawBars(line: string, row: number): string[] {
   return [...line.matchAll(BAR)].map(({ 0: bar, index }) => {
     const opacity = (SHADES.indexOf(bar[0]!) + 1) / SHADES.length
     const place = `x="${index * CELL.width}" y="${row * CELL.height + 2}"`
-    return `<rect class="filled" ${place} width="${bar.length * CELL.width}" height="12" opacity="${opacity}"/>`
+    return `<rect class="shaded" ${place} width="${bar.length * CELL.width}" height="12" fill-opacity="${opacity}"/>`
   })
 }
 

@@ -20,6 +20,10 @@ const FROM_PACKAGES = {
   'fonts/inter-licence.txt': '@fontsource-variable/inter/LICENSE',
   'fonts/jetbrains-mono.woff2': '@fontsource-variable/jetbrains-mono/files/jetbrains-mono-latin-wght-normal.woff2',
   'fonts/jetbrains-mono-licence.txt': '@fontsource-variable/jetbrains-mono/LICENSE',
+  'fonts/source-serif.woff2': '@fontsource/source-serif-4/files/source-serif-4-latin-400-normal.woff2',
+  'fonts/source-serif-italic.woff2': '@fontsource/source-serif-4/files/source-serif-4-latin-400-italic.woff2',
+  'fonts/source-serif-bold.woff2': '@fontsource/source-serif-4/files/source-serif-4-latin-600-normal.woff2',
+  'fonts/source-serif-licence.txt': '@fontsource/source-serif-4/LICENSE',
 }
 /** The picture of the README. An edition does not have it. */
 const PREVIEW = 'docs/front-page.png'

@@ -22,8 +22,8 @@ export interface GuidePage {
   readonly markdown: string
 }
 
-/** The site has a card with the reader's progress in its place. */
-const LIST_OF_CORE = /<!-- core -->[\s\S]*?<!-- \/core -->/
+/** In their place, the site has a card with the reader's progress, and a page for the core's ending. */
+const ABOUT_CORE = /<!-- (core|end of core) -->[\s\S]*?<!-- \/\1 -->/g
 
 const docs = (...names: string[]) => names.map((name) => `docs/${name}.md`)
 
@@ -58,13 +58,18 @@ export function withCoresFirst(pages: readonly GuidePage[], labs: readonly Lab[]
   return pages.map((page) => (files.includes(page.file) ? steps.shift()! : page))
 }
 
+/** The text of a guide, with its figures and its names of files as the site needs them. */
+export function readMarkdown(root: string, source: string): string {
+  return filesAsNames(readWithFigures(root, source))
+}
+
 function documentPage(root: string, source: string, chapter: string): GuidePage {
   const markdown = withLinkedSolutions(root, readFileSync(join(root, source), 'utf8'))
   const name = basename(source.replace('/README', ''))
   return { file: name.replace(/\.md$/, '.html'), title: titleOf(markdown), chapter, source, markdown }
 }
 
-/** The site has no files of solutions. Those that a page links to follow at its end, folded. */
+/** The files of our solution that a document links to follow at its end, folded. */
 function withLinkedSolutions(root: string, markdown: string): string {
   const sections = new Set<string>()
   const page = markdown.replace(/\]\(\.\.\/(solutions\/[\w/-]+\.ts)\)/g, (_, path: string) => {
@@ -77,8 +82,8 @@ function withLinkedSolutions(root: string, markdown: string): string {
 
 /** The first page has all that stands before the first step. */
 function labPages(root: string, number: number, source: string): GuidePage[] {
-  const sections = filesAsNames(readWithFigures(root, source))
-    .replace(LIST_OF_CORE, '')
+  const sections = readMarkdown(root, source)
+    .replace(ABOUT_CORE, '')
     .split(/^(?=## )/m)
   const firstStep = sections.findIndex((section) => section.startsWith(`## ${number}.`))
   const introduction = sections.slice(0, firstStep).join('')
@@ -91,6 +96,6 @@ function labPages(root: string, number: number, source: string): GuidePage[] {
   return [{ file: `lab-${number}.html`, title: chapter, chapter, source, markdown: introduction }, ...steps]
 }
 
-function titleOf(markdown: string): string {
+export function titleOf(markdown: string): string {
   return /^#+ (.+)$/m.exec(markdown)![1]!
 }

@@ -2,6 +2,7 @@
  * Adds HTML to the pages that are made from a lab's guide:
  *
  * - the lab's first page and its last one get a card with the core, the extensions, and a button that starts the lab;
+ * - each page gets a link to its twin in the book;
  * - the first page, and the page of a step that has a chapter, get a link to that chapter's lessons.
  *
  * The HTML is the same for all readers. In the browser, `page/progress.ts` marks the steps that have passed, and points
@@ -9,7 +10,7 @@
  */
 
 import type { Lab, Step } from '#course/catalog.ts'
-import { coreSteps, inLearningOrder, isInCore, labAfter, startCommand, timeOf, wholeComponentOf } from '#course/core.ts'
+import { coreSteps, inLearningOrder, isInCore, labAfter, timeOf, wholeComponentOf } from '#course/core.ts'
 import type { Chapter } from '#course/lessons/lesson.ts'
 import { escapeHtml } from '../escape-html.ts'
 import { openingPage } from '../lessons/chapter-data.ts'
@@ -22,14 +23,26 @@ export interface LabInCourse {
 
 /** @param html the guide's text for the page with this file name */
 export function withLabParts(html: string, file: string, { lab, labs, chapters }: LabInCourse): string {
+  const twin = `<p class="to-book"><a href="${file.replace('lab-', 'read-')}">Read this page in the book</a></p>`
   // With a function as the replacement, a `$` in the addition has no special meaning.
-  const afterTitle = (addition: string) => html.replace('</h1>', (end) => `${end}\n${addition}`)
+  const afterTitle = (addition: string) => html.replace('</h1>', (end) => `${end}\n${twin}\n${addition}`)
   if (file === `lab-${lab.number}.html`) {
     const card = coreCard(lab, labs, linkToLessons(chapters.find((each) => each.lab === lab.name)))
-    return html.replace(/(?=<h2)|$/, () => card)
+    return afterTitle('').replace(/(?=<h2 id="before-you-begin")|$/, () => card)
   }
   if (file === `lab-${lab.number}-questions.html`) return afterTitle(coreCard(lab, labs, ''))
   return afterTitle(linkToLessons(chapters.find(({ step }) => file === `lab-${step}.html`)))
+}
+
+export function endingPage({ number }: Lab): string {
+  return `lab-${number}-end.html`
+}
+
+/** A small card with a bar, which shows how much of the lab's core has passed. */
+export function labCard(lab: Lab): string {
+  const steps = coreSteps(lab)
+  return `<li><a href="lab-${lab.number}.html" data-core="${lab.core.steps.join(' ')}"><span>Lab ${lab.number}</span>
+<b>${escapeHtml(lab.title)}</b> <small>${steps.length} steps, ${timeOf(steps)}</small><i></i></a></li>`
 }
 
 /** The steps of the core, and below them the others, folded. */
@@ -65,7 +78,7 @@ function coreCard(lab: Lab, labs: readonly Lab[], offer: string): string {
 <p><a class="begin" href="lab-${firstId}.html">Start with step ${firstId}</a></p>
 </div>
 <div class="if-finished">
-<p>${escapeHtml(lab.core.built)} With the kit on your machine, <code>${startCommand(lab)}</code> runs it in a real cluster.</p>
+<p>${escapeHtml(lab.core.built)} <a href="${endingPage(lab)}">The end of the core</a> leads to an experiment with your code.</p>
 <p>${onward}</p>
 </div>
 ${stepLists(lab)}

@@ -79,6 +79,8 @@ export const MOVED_PAGES: ReadonlyMap<string, string> = new Map([
 export function movedAddress(address: string): string | undefined {
   const step = /^(lab-\d\.\d+\.html)#checkpoint$/.exec(address)?.[1]
   if (step) return `${step}#check-your-work`
+  const lab = /^(lab-\d)\.\d+\.html#the-end-of-the-core$/.exec(address)?.[1]
+  if (lab) return `${lab}-end.html`
   if (Object.hasOwn(MOVED, address)) return MOVED[address]
   const [file = '', anchor] = address.split('#')
   const place = MOVED_PAGES.get(file)

@@ -1,95 +1,86 @@
-/**
- * Markdown as HTML: highlighted code, headings that can be linked to, and links between the pages of the site.
- *
- * Colours of code are CSS variables (`--code-keyword`), which `site.css` sets for light and dark pages.
- */
-import { posix } from 'node:path'
+/** Markdown as HTML: highlighted code, headings that can be linked to, and links between the pages of the site. */
 import MarkdownIt from 'markdown-it'
-import { createCssVariablesTheme, createHighlighter } from 'shiki'
 import type { Addresses } from '#course/addresses.ts'
 import { anchorOf } from '#course/catalog.ts'
-import { type SourcePlace, sourceAddress } from '../editor/source-address.ts'
+import { isReadingPage } from '../book/book.ts'
+import { termsOf } from '../book/mentions.ts'
 import { unseenSteps } from '../editor/unseen-steps.ts'
-import { escapeHtml } from '../escape-html.ts'
+import { type Section, sectionsOf } from '../search/sections.ts'
+import { codeBlock } from './code-block.ts'
 import { renderDiagram } from './diagram.ts'
+import { type CodeLinks, linkCode, linkMentions, linkPages } from './guide-links.ts'
 import type { GuidePage } from './guide-pages.ts'
 import { renderBlock } from './runnable-blocks.ts'
 import { controlFor, kitNote, needsMachine, withoutShellPhrases } from './without-shell.ts'
 
-type Token = ReturnType<InstanceType<typeof MarkdownIt>['parse']>[number]
-
-/** What a search finds: a heading and the text up to the next one. */
-export interface Section {
-  readonly page: string
-  readonly heading: string
-  readonly link: string
-  readonly text: string
-}
+export type Token = ReturnType<InstanceType<typeof MarkdownIt>['parse']>[number]
 
 export interface RenderedGuide {
   readonly html: string
   readonly sections: readonly Section[]
 }
 
-export interface CodeLinks {
-  find(names: readonly string[]): ReadonlyMap<string, SourcePlace>
-  /** The page that opens the files. Empty for a page that has an editor itself. */
-  readonly editorPage: string
-}
+export type Renderer = (page: GuidePage, links?: CodeLinks) => RenderedGuide
 
-type Renderer = (page: GuidePage, links?: CodeLinks) => RenderedGuide
-
-/** The symbols under this heading are upstream's. */
-const ABOUT_UPSTREAM = 'What production does differently'
 /** The commands of other pages are about a cluster on the reader's machine. */
-const RUNS_IN_PAGE = /^labs\//
+const RUNS_IN_PAGE = /^labs\/\d/
 /** Under these headings, a guide's commands run on a cluster with the learner's code. */
 const ABOUT_OWN_CODE = /^(Check your work|Your .* in a cluster)$/
-const LANGUAGES = ['ts', 'yaml', 'sh', 'json']
-const THEME = createCssVariablesTheme({ name: 'site', variablePrefix: '--code-', fontStyle: false })
+/** An experiment is for a real cluster, so its commands stay as they are written. It is the last section of its step. */
+const EXPERIMENT = /^### Experiment: .*\n/m
 
 /**
  * @param pages all pages of the site, for the links between them
  * @param terminalFiles the paths of the files that a page's terminal has
  */
-export async function createRenderer(
+export function createRenderer(
   pages: readonly GuidePage[],
   terminalFiles: readonly string[],
   addresses: Addresses,
-): Promise<Renderer> {
-  const highlighter = await createHighlighter({ themes: [THEME], langs: LANGUAGES })
-  const highlight = (code: string, language: string) =>
-    highlighter.codeToHtml(code.trimEnd(), { theme: 'site', lang: LANGUAGES.includes(language) ? language : 'text' })
-  const markdown = new MarkdownIt({ html: true, highlight })
-  const places = placesOf(pages)
-  const { fence } = markdown.renderer.rules
+): Renderer {
+  const markdown = new MarkdownIt({ html: true })
+  const terms = termsOf(pages.find(({ file }) => file === 'glossary.html')?.markdown ?? '')
   return (page, links) => {
     const isLab = page.file.startsWith('lab-')
+    const isGuide = isLab || isReadingPage(page.file)
     const step = /^lab-(\d+\.\d+)\.html$/.exec(page.file)?.[1]
-    markdown.renderer.rules.fence = (tokens, at, ...rest) => {
-      const text = tokens[at]!.content
-      const language = tokens[at]!.info.split(' ')[0]!
-      if (language === 'diagram') return renderDiagram(text)
-      if (!RUNS_IN_PAGE.test(page.source)) return fence!(tokens, at, ...rest)
+    // Only the book has curly quotation marks. Its dashes and dots stay as they are written.
+    markdown.set({ typographer: isReadingPage(page.file) }).disable('replacements')
+    const parse = (text: string) => markdown.parse(text, {}).filter((token) => !isComment(token))
+    const end = EXPERIMENT.exec(page.markdown)?.index ?? page.markdown.length
+    const text = page.markdown.slice(0, end)
+    const body = parse(isLab ? withoutShellPhrases(text, step) : text)
+    const experiment = parse(page.markdown.slice(end).replace(EXPERIMENT, (line) => `${line}\n${kitNote(addresses)}\n`))
+    const tokens = [...body, ...experiment]
+
+    markdown.renderer.rules.fence = (_tokens, at) => {
+      const { content, info } = tokens[at]!
+      const language = info.split(' ')[0]!
+      if (language === 'diagram') return renderDiagram(content)
+      if (!RUNS_IN_PAGE.test(page.source) || at >= body.length) return codeBlock(content, language)
       const heading = tokens.findLast((_, index) => index < at && tokens[index - 1]?.type === 'heading_open')
       const isMine = step !== undefined && !unseenSteps[step] && ABOUT_OWN_CODE.test(heading?.content ?? '')
-      return renderBlock({ text, language, isMine }, { files: terminalFiles, addresses, highlight })
+      return renderBlock({ text: content, language, isMine }, { files: terminalFiles, addresses })
     }
-    const text = isLab ? withoutShellPhrases(page.markdown, step) : page.markdown
-    const tokens = markdown.parse(text, {}).filter((token) => !isComment(token))
     // A step is a part of a lab's guide, and a page of its own here.
-    const levelUp = page.markdown.startsWith('## ') ? 1 : 0
-    for (const [at, token] of tokens.entries()) {
-      if (token.type === 'heading_open') token.attrSet('id', anchorOf(tokens[at + 1]!.content))
-      if (token.type.startsWith('heading_')) token.tag = `h${Number(token.tag.slice(1)) - levelUp}`
-      for (const child of token.children ?? []) relink(child, page, places)
-    }
+    nameHeadings(tokens, page.markdown.startsWith('## ') ? 1 : 0)
     const sections = sectionsOf(tokens, page)
+    linkPages(tokens, page, pages)
     if (links) linkCode(tokens, links)
-    if (isLab) replaceCommands(tokens, step, kitNote(addresses))
+    if (isGuide) {
+      replaceCommands(body, step, kitNote(addresses))
+      linkMentions(tokens, page, pages, terms)
+    }
     // An empty corner of a table is no header: a screen reader would announce nothing for its column.
     const html = markdown.renderer.render(tokens, markdown.options, {}).replaceAll('<th></th>', '<td></td>')
     return { html, sections }
+  }
+}
+
+function nameHeadings(tokens: readonly Token[], levelsUp: number): void {
+  for (const [at, token] of tokens.entries()) {
+    if (token.type === 'heading_open') token.attrSet('id', anchorOf(tokens[at + 1]!.content))
+    if (token.type.startsWith('heading_')) token.tag = `h${Number(token.tag.slice(1)) - levelsUp}`
   }
 }
 
@@ -111,74 +102,6 @@ function replaceCommands(tokens: readonly Token[], step: string | undefined, not
   }
 }
 
-/** Turns the names of files and symbols into links. Headings and the texts of other links stay as they are. */
-function linkCode(tokens: readonly Token[], { find, editorPage }: CodeLinks): void {
-  const spans: Token[] = []
-  let heading = ''
-  for (const [at, token] of tokens.entries()) {
-    if (tokens[at - 1]?.type === 'heading_open') heading = token.content
-    else {
-      let depth = 0
-      for (const child of token.children ?? []) {
-        if (child.type.startsWith('link_')) depth += child.nesting
-        const isOurs = heading !== ABOUT_UPSTREAM || child.content.endsWith('.ts')
-        if (child.type === 'code_inline' && depth === 0 && isOurs) spans.push(child)
-      }
-    }
-  }
-  const links = find(spans.map(({ content }) => content))
-  for (const span of spans) {
-    const link = links.get(span.content)
-    if (!link) continue
-    span.type = 'html_inline'
-    const code = `<code>${escapeHtml(span.content)}</code>`
-    span.content = `<a class="source" href="${editorPage}${sourceAddress(link)}">${code}</a>`
-  }
-}
-
-/** Where a link to a Markdown file leads: by `docs/labs.md`, and by `docs/labs.md#what-is-in-a-lab`. */
-function placesOf(pages: readonly GuidePage[]): ReadonlyMap<string, string> {
-  const places = new Map<string, string>()
-  for (const { source, file, markdown } of pages) {
-    if (!places.has(source)) places.set(source, file)
-    for (const [, heading] of markdown.matchAll(/^#+ (.+)$/gm)) {
-      const anchor = anchorOf(heading!)
-      places.set(`${source}#${anchor}`, `${file}#${anchor}`)
-    }
-  }
-  return places
-}
-
-function relink(token: Token, { source }: GuidePage, places: ReadonlyMap<string, string>): void {
-  if (token.type !== 'link_open') return
-  const [path = '', anchor] = String(token.attrGet('href')).split('#')
-  if (/^[a-z]+:/.test(path)) return
-  const target = path === '' ? source : posix.join(posix.dirname(source), path)
-  // GitHub's anchor of a heading that ends with a star ends with a hyphen.
-  const place = places.get(anchor ? `${target}#${anchor.replace(/-$/, '')}` : target)
-  if (place !== undefined) token.attrSet('href', place)
-}
-
 function isComment(token: Token): boolean {
   return token.type === 'html_block' && token.content.startsWith('<!--')
-}
-
-function sectionsOf(tokens: readonly Token[], { title, file }: GuidePage): Section[] {
-  const sections: { page: string; heading: string; link: string; text: string }[] = []
-  for (const [at, token] of tokens.entries()) {
-    if (token.type === 'heading_open') {
-      const heading = textOf(tokens[at + 1]!)
-      sections.push({ page: title, heading, link: `${file}#${token.attrGet('id')}`, text: '' })
-    } else if (tokens[at - 1]?.type !== 'heading_open' && sections.length > 0) {
-      const text = textOf(token).replace(/\s+/g, ' ').trim()
-      if (text !== '') sections.at(-1)!.text += `${text} `
-    }
-  }
-  return sections
-}
-
-function textOf(token: Token): string {
-  // A search must not give a solution away.
-  if (token.type === 'fence') return token.info.endsWith(' solution') ? '' : token.content
-  return (token.children ?? []).map((child) => (child.type === 'softbreak' ? ' ' : child.content)).join('')
 }

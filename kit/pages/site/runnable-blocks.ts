@@ -4,6 +4,7 @@
 import type { Addresses } from '#course/addresses.ts'
 import { scriptOf, whyNotRunnable } from '#simulation/terminal/can-run.ts'
 import { escapeHtml } from '../escape-html.ts'
+import { codeBlock } from './code-block.ts'
 import { kitNote, needsMachine } from './without-shell.ts'
 
 const SNIPPET = /^npx tsx -e "((?:[^"\\]|\\.)*)"(?: +#.*)?$/
@@ -11,6 +12,8 @@ const SNIPPET = /^npx tsx -e "((?:[^"\\]|\\.)*)"(?: +#.*)?$/
 const SHELL = /^(sh)?$/
 /** A page's cluster runs already, and its terminal is connected. */
 const STARTS_CLUSTER = /^ *(npm start|export KUBECONFIG)\b.*\n/gm
+/** A page's terminal can reach no other cluster. */
+const CONTEXT = / --context=\S+/g
 const ONLY_STARTS_CLUSTER = /^npm start -- --mine \d( --runtime fake)?( +#.*)?\n$/
 const START_BUTTON = '<p><button type="button" data-does="cluster">Start a cluster with your code</button></p>\n'
 const ABOUT_TERMINALS = / +(# )?in a terminal of its own$|(?<= {2}|# )in a terminal of its own[:;] /gm
@@ -26,23 +29,25 @@ export interface BlockContext {
   /** The paths of the files that the page's terminal has. */
   readonly files: readonly string[]
   readonly addresses: Addresses
-  highlight(text: string, language: string): string
 }
 
 export function renderBlock({ text, language, isMine }: CodeBlock, context: BlockContext): string {
-  const { files, addresses, highlight } = context
+  const { files, addresses } = context
   // As the shell would pass it on.
   const snippet = SNIPPET.exec(text.trim())?.[1]?.replace(/\\(["$`\\])/g, '$1')
   if (snippet !== undefined) {
-    return `<div class="runnable" data-snippet="${escapeHtml(snippet)}">${highlight(snippet.trim(), 'ts')}</div>\n`
+    return `<div class="runnable" data-snippet="${escapeHtml(snippet)}">${codeBlock(snippet.trim(), 'ts')}</div>\n`
   }
   if (isMine && ONLY_STARTS_CLUSTER.test(text)) return START_BUTTON
   const script = scriptOfBlock(text, language, files)
   if (script !== undefined) {
-    const shown = highlight(text.replace(STARTS_CLUSTER, '').replace(ABOUT_TERMINALS, ''), language)
+    const shown = codeBlock(
+      text.replace(STARTS_CLUSTER, '').replace(CONTEXT, '').replace(ABOUT_TERMINALS, ''),
+      language,
+    )
     return `<div class="runnable" data-commands="${escapeHtml(script)}"${isMine ? ' data-mine' : ''}>${shown}</div>\n`
   }
-  const asWritten = highlight(text, language)
+  const asWritten = codeBlock(text, language)
   if (!SHELL.test(language)) return asWritten
   const obstacle = text.includes('kubectl ') ? whyNotRunnable(scriptOf(text, language), files) : undefined
   const needsKit = obstacle !== undefined || text.split('\n').some((line) => needsMachine(line.trim()))
@@ -50,8 +55,8 @@ export function renderBlock({ text, language, isMine }: CodeBlock, context: Bloc
 }
 
 /** What a page's terminal runs for a block. Undefined if it has no commands for a cluster, or cannot run them. */
-export function scriptOfBlock(text: string, language: string, files: readonly string[]): string | undefined {
+function scriptOfBlock(text: string, language: string, files: readonly string[]): string | undefined {
   if (!SHELL.test(language) || !text.includes('kubectl ')) return undefined
   if (whyNotRunnable(scriptOf(text, language), files) !== undefined) return undefined
-  return scriptOf(text.replace(STARTS_CLUSTER, ''), language).replace(ABOUT_TERMINALS, '')
+  return scriptOf(text.replace(STARTS_CLUSTER, '').replace(CONTEXT, ''), language).replace(ABOUT_TERMINALS, '')
 }

@@ -5,27 +5,26 @@
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { setImmediate as yieldToTimers } from 'node:timers/promises'
 import { readAddresses } from '#course/addresses.ts'
 import { readCatalog } from '#course/catalog.ts'
 import { readChapters } from '#course/lessons/read-chapters.ts'
 import { bundlePage } from '#loading/bundle-page.ts'
 import { exampleFiles } from '#simulation/terminal/example-files.ts'
+import { readBook } from '../book/book.ts'
+import { solutionPages } from '../book/solution-pages.ts'
 import { playgroundPage } from '../cluster/playground-page.ts'
 import { frontPage } from '../home/front-page.ts'
 import { mapPage } from '../home/map-page.ts'
 import { incidentPages, linkIncidents } from '../incidents/incident-pages.ts'
 import { lessonPages } from '../lessons/lesson-pages.ts'
-import { createLinkFinder } from './code-links.ts'
 import { editorFiles, labContent } from './editor-files.ts'
 import { faceFiles } from './face.ts'
 import { readGuidePages, withCoresFirst } from './guide-pages.ts'
-import { withLabParts } from './lab-parts.ts'
 import { fileOf, MOVED_PAGES } from './moved-headings.ts'
-import { type FramedPage, framePage, neighbours } from './page-frame.ts'
-import { createRenderer, type Section } from './render-guide.ts'
+import { type FramedPage, framePage } from './page-frame.ts'
+import { createRenderer } from './render-guide.ts'
+import { renderGuides } from './rendered-guides.ts'
 import { readSources } from './source-files.ts'
-import { stepProgress, stepScreen } from './step-screen.ts'
 
 export type SiteFiles = ReadonlyMap<string, string | Buffer>
 
@@ -45,39 +44,28 @@ function movedPage(place: string): string {
 }
 
 export async function siteFiles(root: string): Promise<SiteFiles> {
-  const pages = readGuidePages(root)
+  const catalog = readCatalog(root)
+  const pages = withCoresFirst(readGuidePages(root), catalog)
+  const book = readBook(root, catalog, pages)
   const addresses = readAddresses(root)
-  const render = await createRenderer(pages, Object.keys(exampleFiles(root)), addresses)
+  const render = createRenderer(
+    [...pages, ...book.path, ...book.extensions],
+    Object.keys(exampleFiles(root)),
+    addresses,
+  )
   const files = faceFiles(root)
   const incidents = incidentPages(root)
   const renderText = (markdown: string, source: string) =>
     linkIncidents(render({ markdown, source, file: '', title: '', chapter: '' }).html)
   const chapters = readChapters(root)
   const lessons = lessonPages({ root, chapters, addresses }, renderText)
-  const contents = [...lessons, ...pages, ...incidents]
-  const add = (page: FramedPage) => files.set(page.file, framePage(page, contents, addresses))
-  for (const page of [...lessons, ...incidents]) add(page)
-  const sections: Section[] = []
-  const catalog = readCatalog(root)
   const labs = catalog.map((lab) => labContent(root, lab))
   const sources = await readSources(root, catalog)
-  const guides = new Map(
-    labs.map((data) => [`labs/${data.lab.name}/README.md`, { ...data, findLinks: createLinkFinder(sources, data) }]),
-  )
-  const tour = withCoresFirst(pages, catalog)
-  for (const page of pages) {
-    // The progress line can move.
-    await yieldToTimers()
-    const { lab, findLinks } = guides.get(page.source) ?? {}
-    const step = lab?.steps.find(({ id }) => page.file === `lab-${id}.html`)
-    const editorPage = step ? '' : `lab-${lab?.core.steps[0]}.html`
-    const guide = render(page, findLinks && { find: (names) => findLinks(names, step?.id), editorPage })
-    const article = lab ? withLabParts(guide.html, page.file, { lab, labs: catalog, chapters }) : guide.html
-    const text = `<article>\n${linkIncidents(article)}</article>\n${neighbours(page.file, tour)}`
-    const html = lab && step ? stepScreen(catalog, lab, step, text) : text
-    add({ ...page, html, ...(lab && step && { isScreen: true, progress: stepProgress(lab, step) }) })
-    sections.push(...guide.sections)
-  }
+  const guides = await renderGuides({ root, pages, book, labs, chapters, sources }, render)
+  const contents = [...lessons, ...guides.listed, ...incidents]
+  const add = (page: FramedPage) => files.set(page.file, framePage(page, contents, addresses))
+  for (const page of [...contents, ...guides.ofBook]) add(page)
+  for (const page of labs.flatMap((lab) => solutionPages(root, lab, book))) add(page)
   for (const [name, text] of await editorFiles(root, labs, sources)) files.set(name, text)
   add({ file: 'playground.html', title: 'Playground', html: playgroundPage(), isScreen: true })
   add({ file: 'map.html', title: 'The map', html: mapPage(chapters, catalog, incidents), isWide: true })
@@ -88,10 +76,11 @@ export async function siteFiles(root: string): Promise<SiteFiles> {
   // In a deeper path, the page could not load a script by its name.
   const findSite = `<script type="module">${bundlePage(new URL('./page/find-site.ts', import.meta.url))}</script>`
   add({ file: '404.html', title: 'No such page', html: NO_SUCH_PAGE + findSite })
-  const front = frontPage(chapters, catalog, (file) => files.has(file))
+  const front = frontPage(chapters, catalog, book, (file) => files.has(file))
   add({ file: 'index.html', title: 'Build Kubernetes yourself', html: front, isWide: true })
   const styles = [
     'site.css',
+    'code-block.css',
     'lab-parts.css',
     '../figure/figure.css',
     '../panes/page/panes.css',
@@ -111,11 +100,14 @@ export async function siteFiles(root: string): Promise<SiteFiles> {
     '../lessons/page/lesson-player.css',
     '../shop/page/shop.css',
     '../lessons/page/lesson-picture.css',
+    '../book/page/book.css',
+    '../book/page/print.css',
   ].map((path) => readFileSync(join(import.meta.dirname, path), 'utf8'))
   files.set('site.css', styles.join(''))
   files.set('site.js', bundlePage(new URL('./page/main.ts', import.meta.url)))
   // A page that was opened as a file may load scripts, but no other data.
-  files.set('sections.js', `guideSections = ${JSON.stringify(sections)}`)
+  const search = bundlePage(new URL('../search/page/main.ts', import.meta.url))
+  files.set('search.js', `const SECTIONS = ${JSON.stringify(guides.sections)};\n${search}`)
   files.set('service-worker.js', serviceWorker(files))
   return files
 }

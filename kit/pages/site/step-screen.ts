@@ -3,22 +3,21 @@
  * alone.
  */
 import { type Lab, type Step, shortPath } from '#course/catalog.ts'
-import { coreSteps, extensionsOf, isInCore, labAfter, placeInLab, startCommand, timeOf } from '#course/core.ts'
+import { coreSteps, extensionsOf, isInCore, placeInLab } from '#course/core.ts'
 import { escapeHtml } from '../escape-html.ts'
 import { progressBar } from '../lessons/lesson-frame.ts'
 
 /** @param guide the HTML of the step's text, with the links to the pages around it */
 export function stepScreen(labs: readonly Lab[], lab: Lab, step: Step, guide: string): string {
   return `<div id="workbench" class="panes split" data-step="${step.id}">
-<section id="guide-pane" class="pane" aria-label="Guide" tabindex="0" style="--share:33">
+<section id="guide-pane" class="pane" aria-label="Guide" tabindex="0" style="--share:38">
 ${guide}
 </section>
-<div class="split down" style="--share:67">
+<div class="split down" style="--share:62">
 <section id="editor-pane" class="pane" aria-label="Editor" style="--share:78"></section>
 <section id="results-pane" class="pane" aria-label="Results" style="--share:22"></section>
 </div>
 <template id="next-link">${nextLink(labs, lab, step)}</template>
-<template id="core-ending">${coreEnding(labs, lab)}</template>
 </div>
 <script src="lab-${lab.number}.js" defer></script>
 <script src="editor.js" defer></script>`
@@ -41,20 +40,4 @@ function nextLink(labs: readonly Lab[], lab: Lab, step: Step): string {
   const last = step.whole ? ['map', 'the map'] : [`lab-${lab.number}-questions`, `the end of lab ${lab.number}`]
   const [file, title] = next ? [`lab-${next.id}`, `${next.id} ${escapeHtml(next.title)}`] : last
   return `<a class="begin" href="${file}.html">Next: ${title}</a>`
-}
-
-function coreEnding(labs: readonly Lab[], lab: Lab): string {
-  const next = labAfter(labs, lab)
-  const onward = next
-    ? `<a class="begin" href="lab-${next.number}.html">Next: lab ${next.number}, ${escapeHtml(next.title)}</a>`
-    : '<a class="begin" href="map.html#labs">Next: the map</a>'
-  const extensions = extensionsOf(lab).map((step) => {
-    const remark = [timeOf([step]), step.star ? 'advanced' : ''].filter((text) => text !== '').join(', ')
-    return `<li><a href="lab-${step.id}.html">${step.id} ${escapeHtml(step.title)}</a> <small>${remark}</small></li>`
-  })
-  return `<div class="demo-head"><h2 tabindex="-1">You have finished the core of lab ${lab.number}</h2>${onward}</div>
-<p>${escapeHtml(lab.core.built)}</p>
-<p class="needs-kit">With <a href="browser.html#your-work">your work in the kit</a> on your machine,
-<code>${startCommand(lab)}</code> runs it in a real cluster.</p>
-<details><summary>The ${extensions.length} extensions of this lab</summary><ul>${extensions.join('')}</ul></details>`
 }

@@ -1,4 +1,7 @@
 /**
+ * `npm run guide`: shows the prologue in the terminal. Each page names the next one: the opening of a lab (`3.0`), the steps of
+ * its core, and at last the `epilogue`.
+ *
  * `npm run guide 3` or `npm run guide 3.2`: shows the guide of a lab, or of one step, in the terminal. Its answers are folded:
  * `npm run guide 3.2 1` shows the first one, and `npm run guide 3.2 all` the guide with all of them.
  *
@@ -14,6 +17,7 @@ import { type Lab, readCatalog, type Step } from '#course/catalog.ts'
 import { placeInLab } from '#course/core.ts'
 import { filesAsPaths } from '#course/guides/file-links.ts'
 import { answersOf, withAllAnswers, withoutAnswers } from '#course/guides/folded-answers.ts'
+import { EPILOGUE, guideOf, openingId, PROLOGUE, readingPath, type Stop, withoutBuilderParts } from '#course/guides/reading-path.ts'
 import { renderMarkdown } from '#course/guides/render-markdown.ts'
 import { selectLab } from '#course/runner/session/selection.ts'
 import { indent, pageWidth } from '#course/terminal/layout.ts'
@@ -31,20 +35,41 @@ export async function main(args: string[]): Promise<number> {
   })
   // PowerShell may drop the `--`. Then npm keeps the flag for itself, and tells.
   if (values.serve || process.env.npm_config_serve === 'true') return serve(values.port)
-  const { lab, step } = selectLab(readCatalog(), positionals[0], 'guide')
-  const file = `labs/${lab.name}/README.md`
-  if (!existsSync(join(repositoryRoot, file))) {
-    console.error(
-      `Lab ${lab.number} has no guide here: ${file} is missing. Git brings it back: git checkout -- ${file}`,
-    )
+  const [name, answer] = positionals
+  const labs = readCatalog()
+  const path = readingPath(repositoryRoot, labs)
+  const { id, source, cut } = choosePage(labs, path, name)
+  if (!existsSync(join(repositoryRoot, source))) {
+    console.error(`This guide is not here: ${source} is missing. Git brings it back: git checkout -- ${source}`)
     return 1
   }
-  const guide = readFileSync(join(repositoryRoot, file), 'utf8').replaceAll('\r\n', '\n')
-  const folded = filesAsPaths(step ? sectionOf(guide, lab, step) : guide, file)
-  const text = unfold(folded, `npm run guide ${step?.id ?? lab.number}`, positionals[1])
+  const guide = readFileSync(join(repositoryRoot, source), 'utf8').replaceAll('\r\n', '\n')
+  const text = unfold(filesAsPaths(cut(guide), source), `npm run guide ${id}`, answer) + wayOn(path, id, answer)
   const lines = renderMarkdown(text, createPaint(wantsColours(process.stdout)), pageWidth(process.stdout) - 4)
   await show(`${indent(['', ...lines, ''], 2).join('\n')}\n`)
   return 0
+}
+
+interface ChosenPage extends Pick<Stop, 'id' | 'source'> {
+  /** Takes the text of the source, and returns the part to show. */
+  cut(guide: string): string
+}
+
+function choosePage(labs: readonly Lab[], path: readonly Stop[], name: string | undefined): ChosenPage {
+  const stop = path.find(({ id }) => id === (name ?? PROLOGUE.id))
+  const isOpening = labs.some((lab) => openingId(lab) === name)
+  if (stop && isOpening) return { ...stop, cut: (guide) => withoutBuilderParts(guide).split(/^## \d/m)[0]! }
+  if (stop === PROLOGUE || stop === EPILOGUE) return { ...stop, cut: (guide) => guide }
+  const { lab, step } = selectLab(labs, name, 'guide')
+  const cut = (guide: string) => (step ? sectionOf(guide, lab, step) : guide)
+  return { id: step?.id ?? String(lab.number), source: guideOf(lab), cut }
+}
+
+/** The last line of a page on the reading path. A single answer has none. */
+function wayOn(path: readonly Stop[], id: string, answer: string | undefined): string {
+  const next = path.find((_, at) => path[at - 1]?.id === id)
+  if (!next || (answer !== undefined && answer !== 'all')) return ''
+  return `\n\n---\n\n**Next:** ${next.title}, with \`npm run guide ${next.id}\`\n`
 }
 
 /** @param wanted the number of an answer, or `all` */
@@ -54,6 +79,7 @@ function unfold(guide: string, command: string, wanted: string | undefined): str
   const answers = answersOf(guide)
   const answer = answers[Number(wanted) - 1]
   if (answer) return answer
+  if (answers.length === 0) throw new UsageError(`This page has no folded answers. Read it with: ${command}`)
   throw new UsageError(`There is no answer "${wanted}". Name 1 to ${answers.length}, or all: ${command} all`)
 }
 

@@ -92,8 +92,8 @@ function checkOptions(page: string, { options }: PageWorld): string[] {
  * @param sourcesOf gets a section's title and returns the text of its component's files
  */
 export function checkGlossary(glossary: string, sourcesOf: (section: string) => string): string[] {
-  return glossary.split(/^## /m).flatMap((section, index) => {
-    if (index === 0) return []
+  return glossary.split(/^## /m).flatMap((section) => {
+    if (!section.includes('\n| here |')) return []
     const source = sourcesOf(section.slice(0, section.indexOf('\n')))
     const [, , ...rows] = section.split('\n').filter((line) => line.startsWith('|'))
     return rows.flatMap((row) => {

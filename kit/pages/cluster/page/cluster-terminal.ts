@@ -1,13 +1,13 @@
-/** The script `cluster-terminal.js`: a terminal for any page, on a cluster of its own. */
+/** The script `cluster-terminal.js`: a terminal for any page, on a cluster of its own, and a Worker for snippets. */
 import { isSmallFile } from '../../editor/lab-data.ts'
 import { writtenTexts } from '../../editor/page/saved-work.ts'
+import { startProgram } from '../../editor/page/start-worker.ts'
 import { updateWork } from '../../editor/page/update-work.ts'
 import { Connection } from './connection.ts'
 import { TerminalView } from './terminal.ts'
 
 export interface MountedTerminal {
-  /** Resolves with the exit code. */
-  run(script: string): Promise<number>
+  run(script: string): Promise<void>
   end(): void
 }
 
@@ -35,7 +35,7 @@ const mount: MountTerminal = (element, { withOwnCode }) => {
         },
       ),
   )
-  return { run: (script) => terminal.run(script), end: () => void connection.then((each) => each.end()) }
+  return { run: (script) => terminal.runBlock(script), end: () => void connection.then((each) => each.end()) }
 }
 
-Object.assign(globalThis, { kitTerminal: mount })
+Object.assign(globalThis, { kitTerminal: mount, kitStartProgram: startProgram })

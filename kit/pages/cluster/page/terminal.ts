@@ -42,6 +42,8 @@ export class TerminalView {
   /** Whether the next frame of the browser scrolls to the end. It is undefined until something is printed. */
   #scrollsToEnd: boolean | undefined
   #last: Promise<unknown> = Promise.resolve()
+  /** The commands of the block that is being run. */
+  #block: readonly string[] | undefined
 
   constructor(root: HTMLElement, ask: Ask) {
     this.#ask = ask
@@ -62,6 +64,17 @@ export class TerminalView {
   run(script: string): Promise<number> {
     if (this.#root.matches('.busy')) this.#interrupt()
     return this.#enqueue(script)
+  }
+
+  /** Runs a guide's block, so that each command is followed by its output. An interrupt ends the whole block. */
+  async runBlock(script: string): Promise<void> {
+    const block = commandsOf(script)
+    for (const command of block) {
+      const result = this.run(command)
+      this.#block = block
+      await result
+      if (this.#block !== block) return
+    }
   }
 
   /** Puts a text at the prompt, and does not run it. */
@@ -179,6 +192,7 @@ export class TerminalView {
   }
 
   #interrupt(): void {
+    this.#block = undefined
     if (this.#root.matches('.busy')) this.#ask({ do: 'interrupt' }).catch(() => {})
     else this.type('')
   }
@@ -211,6 +225,17 @@ export class TerminalView {
     document.body.append(dialog)
     dialog.showModal()
   }
+}
+
+/** A script waits for its background jobs when it ends, so all that follows such a job stays together with it. */
+function commandsOf(script: string): string[] {
+  const commands: string[] = []
+  for (const line of script.split('\n')) {
+    const last = commands.at(-1)
+    const continues = last !== undefined && (!isComplete(last) || / &(\s|$)/.test(last))
+    commands.push(continues ? `${commands.pop()}\n${line}` : line)
+  }
+  return commands
 }
 
 /** "c" for Ctrl-C, also with Caps Lock. In a layout without Latin letters, the place of the key counts. */

@@ -1,37 +1,31 @@
-/** The one button that follows a pass. It leads through the lab's core first, and at last to the core's ending. */
+/** What follows a pass: the explanation of our solution, and one button that leads through the core to its ending. */
 import type { Lab, Step } from '#course/catalog.ts'
-import { button, html } from '../../elements.ts'
+import { html } from '../../elements.ts'
 import { stepStatus } from './saved-work.ts'
 
-/** @param screen has the templates of `site/step-screen.ts` */
+/** @param screen has the template of `site/step-screen.ts` */
 export function createOnward(lab: Lab, step: Step, screen: HTMLElement) {
-  const copyOf = (id: string) => screen.querySelector<HTMLTemplateElement>(`#${id}`)!.content.cloneNode(true)
   const element = html('span', { id: 'onward' })
-  const ending = html('div', { id: 'ending' })
-
-  function showEnding(): void {
-    ending.replaceChildren(copyOf('core-ending'))
-    ending.querySelector('h2')!.focus()
-  }
+  const explanation = html('a', { href: `read-${step.id}.html?answers` }, 'Read how we solved it')
 
   function control(): Node {
     const core = lab.core.steps
     const at = core.indexOf(step.id)
-    if (at < 0) return copyOf('next-link')
+    if (at < 0) return screen.querySelector<HTMLTemplateElement>('#next-link')!.content.cloneNode(true)
     // A step that was skipped comes last.
     const nextId = [...core.slice(at), ...core.slice(0, at)].find((id) => stepStatus(id) !== 'passed')
     const next = lab.steps.find(({ id }) => id === nextId)
-    if (!next) return button(`Finish the core of lab ${lab.number}`, showEnding, { class: 'begin' })
+    if (!next)
+      return html('a', { class: 'begin', href: `lab-${lab.number}-end.html` }, `Finish the core of lab ${lab.number}`)
     return html('a', { class: 'begin', href: `lab-${next.id}.html` }, `Next: ${next.id} ${next.title}`)
   }
 
   return {
     element,
-    /** It takes the place of the demo. */
-    ending,
+    /** The core's ending is a page of its own. */
+    ending: html('div'),
     refresh(): void {
-      element.replaceChildren(stepStatus(step.id) === 'passed' ? control() : '')
-      ending.replaceChildren()
+      element.replaceChildren(...(stepStatus(step.id) === 'passed' ? [explanation, ' ', control()] : []))
     },
   }
 }

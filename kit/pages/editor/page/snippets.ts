@@ -1,6 +1,7 @@
 /** Gives each `npx tsx` snippet of the guide a button that runs it. The output appears below it. */
 import { button, html } from '../../elements.ts'
-import { startProgram } from './start-worker.ts'
+import { loadScript } from './load-script.ts'
+import type { startProgram } from './start-worker.ts'
 
 /** @param chunks the scripts that have the lab's modules */
 export function offerSnippets(chunks: readonly string[]): void {
@@ -8,15 +9,21 @@ export function offerSnippets(chunks: readonly string[]): void {
     const output = html('pre', { class: 'output', role: 'status' })
     const run = async () => {
       output.textContent = 'Running …'
-      const program = startProgram<string, never>({
-        chunks,
-        moved: {},
-        program: 'kit/pages/editor/run-snippet.ts',
-        input: block.dataset.snippet,
-        onSign() {},
-      })
-      output.textContent = await program.result.catch(String).finally(program.end)
+      output.textContent = await runSnippet(block.dataset.snippet!, chunks).catch(String)
     }
     block.append(button('Run', run, { class: 'run-block' }), output)
   }
+}
+
+async function runSnippet(code: string, chunks: readonly string[]): Promise<string> {
+  // A reading page has no Worker until the reader asks for one.
+  await loadScript('cluster-terminal')
+  const program = (globalThis as { kitStartProgram?: typeof startProgram }).kitStartProgram!<string, never>({
+    chunks,
+    moved: {},
+    program: 'kit/pages/editor/run-snippet.ts',
+    input: code,
+    onSign() {},
+  })
+  return program.result.finally(program.end)
 }

@@ -109,15 +109,15 @@ export function createStepCluster({ lab, demos }: LabData, step: Step, writtenSy
       if (at > 0 && playing === own) await ask({ do: 'run', script: PAUSE })
       if (playing !== own) return
       isSettingUp = false
-      await terminal.run(command)
+      await terminal.runBlock(command)
     }
     if (playing === own) await ask({ do: 'pace', speed: 1 })
   }
 
   async function playSituation(): Promise<void> {
-    withMine.checked = true
+    withMine.checked = writtenSymbols().length > 0
     start().terminal.print(`${situation!.about}\n`, 'note')
-    await play(situation!.commands, true, situation!.setUp)
+    await play(situation!.commands, withMine.checked, situation!.setUp)
   }
 
   withMine.addEventListener('change', start)

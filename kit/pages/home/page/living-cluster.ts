@@ -14,6 +14,7 @@ import { componentId, componentTitle, type Overview } from '../../picture/overvi
 import { Picture } from '../../picture/page/picture.ts'
 import { componentStories, kindStories } from '../../picture/stories.ts'
 import type { ChapterOutline } from '../living-cluster-markup.ts'
+import { STARTING_OVERVIEW } from '../starting-overview.ts'
 
 const OPENING = 'kit/examples/small/web.yaml'
 const DELETE_EVERY_MS = 12_000
@@ -30,10 +31,11 @@ export function startLivingCluster(chapters: readonly ChapterOutline[]): void {
     tell(...storyOf(id))
   })
   let own = chapters.filter(isFinished)
-  let overview: Overview | undefined
+  let overview = STARTING_OVERVIEW
   let isPaused = false
   let deletions = 0
   let connection = connect()
+  picture.show(overview)
 
   function connect(): Connection {
     const files = Object.fromEntries(own.map(({ file }) => [file, readFile(file)!.text]))
@@ -76,8 +78,8 @@ export function startLivingCluster(chapters: readonly ChapterOutline[]): void {
   }
 
   function storyOf(id: string): (string | Node)[] {
-    const component = overview?.components.find(({ name }) => componentId(name) === id)
-    const object = [...(overview?.pods ?? []), ...(overview?.objects ?? [])].find((each) => each.id === id)
+    const component = overview.components.find(({ name }) => componentId(name) === id)
+    const object = [...overview.pods, ...overview.objects].find((each) => each.id === id)
     if (object) return [html('b', {}, `${object.kind} ${object.name}. `), kindStories[object.kind] ?? '']
     if (id.startsWith('nodes/')) return [html('b', {}, 'Node. '), kindStories.Node!]
     if (!component) return [componentStories.user!.does]
@@ -97,7 +99,7 @@ export function startLivingCluster(chapters: readonly ChapterOutline[]): void {
 
   hold.addEventListener('click', () => setPaused(!isPaused))
   setInterval(() => {
-    const pod = overview?.pods.find(({ health }) => health === 'ready')
+    const pod = overview.pods.find(({ health }) => health === 'ready')
     if (isPaused || !pod) return
     if (++deletions > MAX_DELETIONS) return setPaused(true)
     connection.ask({ do: 'run', script: `kubectl delete pod ${pod.name} --wait=false` }).catch(() => {})

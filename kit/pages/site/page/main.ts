@@ -2,12 +2,20 @@
  * What all pages can do beyond HTML: search, progress, copy buttons, and a choice between light and dark. Without this,
  * one can still read all.
  */
+
+import { offerAnswers } from '../../book/page/answers.ts'
+import { offerDefinitions } from '../../book/page/definitions.ts'
+import { keepPlace, offerBookmark } from '../../book/page/place.ts'
 import { dockGuideTerminal } from '../../editor/page/guide-terminal.ts'
+import { offerSnippets } from '../../editor/page/snippets.ts'
 import { onStorageChange } from '../../editor/page/storage.ts'
+import { button } from '../../elements.ts'
 import { standInWhileLoading } from '../../lessons/page/while-loading.ts'
+import { markFound } from '../../search/page/mark-found.ts'
+import { offerSearch } from '../../search/page/search-field.ts'
 import { movedAddress } from '../moved-headings.ts'
+import { offerOfflineCopy } from './offline.ts'
 import { markProgress } from './progress.ts'
-import { offerSearch } from './search.ts'
 
 const root = document.documentElement
 /** Where the table of contents has a column of its own. */
@@ -29,11 +37,27 @@ document.addEventListener('DOMContentLoaded', () => {
   offerSearch()
   markProgress()
   onStorageChange(markProgress)
-  for (const code of document.querySelectorAll('article pre')) addCopyButton(code)
-  if (document.querySelector('body:not(.screen) .runnable')) dockGuideTerminal()
+  offerBookmark()
+  onStorageChange(offerBookmark)
+  for (const block of document.querySelectorAll('article .code')) addCopyButton(block)
+  if (document.querySelector('body:not(.screen) [data-commands]')) dockGuideTerminal()
+  prepareGuide()
 })
 
-addEventListener('load', keepOfflineCopy)
+addEventListener('load', offerOfflineCopy)
+
+function prepareGuide(): void {
+  const lab = /\/read-(\d)[^/]*$/.exec(location.pathname)?.[1]
+  if (lab) offerSnippets(['run-step', `lab-${lab}-tests`])
+  offerDefinitions()
+  offerAnswers()
+  markFound()
+  // Last, because the others change the height of the text.
+  const article = document.querySelector<HTMLElement>('[data-bookmark], #guide-pane article')
+  if (article) keepPlace(article)
+  // So that Space and PageDown scroll the guide of a step.
+  if (document.activeElement === document.body) document.getElementById('guide-pane')?.focus({ preventScroll: true })
+}
 
 /** A released link may name a heading that has moved, or the cluster of the old front page: `index.html#moment=…`. */
 function followReleasedLink(): void {
@@ -63,9 +87,9 @@ function closeLikeMenu(contents: HTMLDetailsElement): void {
   })
 }
 
-function offerColours(button: HTMLButtonElement): void {
-  button.hidden = false
-  button.addEventListener('click', () => {
+function offerColours(toggle: HTMLButtonElement): void {
+  toggle.hidden = false
+  toggle.addEventListener('click', () => {
     const now = root.style.colorScheme || (matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light')
     root.style.colorScheme = now === 'dark' ? 'light' : 'dark'
     try {
@@ -73,14 +97,6 @@ function offerColours(button: HTMLButtonElement): void {
     } catch {
       // Some browsers store nothing for pages that were opened as files. The choice then lasts as long as the page.
     }
-  })
-}
-
-/** Browsers allow it for HTTPS and for this machine. A site that was opened as files needs no copy. */
-function keepOfflineCopy(): void {
-  if (!location.protocol.startsWith('http')) return
-  navigator.serviceWorker?.register('service-worker.js').catch((error) => {
-    console.warn(`These pages will not work offline: ${error}`)
   })
 }
 
@@ -92,22 +108,17 @@ function chosenColours(): string {
   }
 }
 
-function addCopyButton(code: Element): void {
-  const frame = document.createElement('div')
-  const button = document.createElement('button')
-  frame.className = 'code'
-  button.type = 'button'
-  button.textContent = 'Copy'
-  button.addEventListener('click', async () => {
+function addCopyButton(block: Element): void {
+  const code = block.querySelector('pre')!
+  const copy: HTMLElement = button('Copy', async () => {
     try {
       await navigator.clipboard.writeText(code.textContent)
-      button.textContent = 'Copied'
+      copy.textContent = 'Copied'
     } catch {
       // Pages from another machine may not use the clipboard.
       getSelection()?.selectAllChildren(code)
-      button.textContent = 'Selected'
+      copy.textContent = 'Selected'
     }
   })
-  code.replaceWith(frame)
-  frame.append(code, button)
+  block.append(copy)
 }

@@ -8,7 +8,7 @@ import { isIncidentSolved } from '../../incidents/page/saved-game.ts'
 export function markProgress(): void {
   markPassedLessons()
   for (const link of document.querySelectorAll<HTMLAnchorElement>(
-    ':is(#contents, .lesson-progress, .map, .lab-progress ul) a[href^="lab-"]',
+    ':is(#contents, .lesson-progress, .map, .lab-progress ul:not(.cards)) a[href^="lab-"]',
   )) {
     const [, step] = /^lab-(\d+\.\d+)\.html$/.exec(link.getAttribute('href')!) ?? []
     mark(link, step !== undefined && stepStatus(step) === 'passed', 'Passed')
@@ -18,7 +18,18 @@ export function markProgress(): void {
   }
   for (const group of document.querySelectorAll<HTMLElement>('[data-counts]')) showCount(group)
   for (const lab of document.querySelectorAll('.lab-progress')) showNextStep(lab)
+  for (const card of document.querySelectorAll<HTMLElement>('[data-core]')) showCore(card)
   showPlaceInMap()
+}
+
+function showCore(card: HTMLElement): void {
+  const steps = card.dataset.core!.split(' ')
+  const passed = steps.filter((step) => stepStatus(step) === 'passed').length
+  if (passed === 0) return
+  const isFinished = passed === steps.length
+  card.style.setProperty('--done', `${(100 * passed) / steps.length}%`)
+  card.classList.toggle('finished', isFinished)
+  card.querySelector('small')!.textContent = isFinished ? 'finished ✔' : `${passed} of ${steps.length} passed`
 }
 
 /** A lab counts the steps of its core, and all labs together count their points. */
@@ -37,7 +48,6 @@ function showCount(group: HTMLElement): void {
 
 function showNextStep(lab: Element): void {
   const next = lab.querySelector('[data-required]:not(.passed)')
-  if (!next) lab.querySelector('.extensions')!.setAttribute('open', '')
   if (!next || !lab.matches('.begun')) return
   const button = lab.querySelector('.begin')!
   button.setAttribute('href', next.getAttribute('href')!)

@@ -1,5 +1,5 @@
 /**
- * Keeps a copy of a hosted site, so that it works offline after the first visit.
+ * Keeps a copy of a hosted site, so that it works offline. `offline.ts` decides when.
  *
  * The network comes first, so a reader who is online sees the newest pages. The copy stands in if the connection fails,
  * the server has an error, or it stalls. Code that runs in the editor's Worker can write to the same cache, so a copy

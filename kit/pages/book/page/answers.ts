@@ -1,0 +1,20 @@
+/** The switch that opens all answers. Only reading pages have it, so it gives nothing away where one writes a step. */
+import { read, write } from '../../editor/page/storage.ts'
+
+const KEY = 'kit.book.answers'
+
+export function offerAnswers(): void {
+  const toggle = document.querySelector<HTMLInputElement>('#all-answers')
+  if (!toggle) return
+  const showAnswers = () => {
+    for (const fold of document.querySelectorAll<HTMLDetailsElement>('article details')) fold.open = toggle.checked
+  }
+  toggle.parentElement!.hidden = false
+  // The link that follows a pass opens the answers of that step alone.
+  toggle.checked = read(KEY) === 'open' || new URLSearchParams(location.search).has('answers')
+  showAnswers()
+  toggle.addEventListener('change', () => {
+    write(KEY, toggle.checked ? 'open' : undefined)
+    showAnswers()
+  })
+}

@@ -1,0 +1,50 @@
+/** Each file of our solution as a page to read. An edition for the classroom has none. */
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { solutionFile } from '#loading/whose-file.ts'
+import { lineOfSymbol, type SourcePlace } from '../editor/source-address.ts'
+import { escapeHtml } from '../escape-html.ts'
+import { codeBlock } from '../site/code-block.ts'
+import type { LabContent } from '../site/editor-files.ts'
+import type { FramedPage } from '../site/page-frame.ts'
+import { type Book, readingPage } from './book.ts'
+import { sidebar } from './book-pages.ts'
+
+/** The line of a comment that marks a part for the generator of stubs, and the empty line before it. */
+const MARK_OF_PART = /^( *\*\r?\n)? *\* @lab .*\r?\n/gm
+
+/** `solution-4-nodes-taints.html` for `solutions/04-controllers/nodes/taints.ts`. Undefined for any other kind of path. */
+export function solutionPage(path: string): string | undefined {
+  const [, lab, name] = /^solutions\/0?(\d+)-[^/]+\/(.+)\.ts$/.exec(path) ?? []
+  return name && `solution-${lab}-${name.replaceAll('/', '-')}.html`
+}
+
+/** Takes a place in a learner's file, and returns the address of the same place in our solution. */
+export function solutionAddress(root: string, { path, at }: SourcePlace): string {
+  const file = solutionFile(path)
+  const line = typeof at === 'string' ? `#L${lineOfSymbol(readCode(root, file), at)}` : ''
+  return solutionPage(file) + line
+}
+
+export function solutionPages(root: string, { lab, stubs, hasSolutions }: LabContent, book: Book): FramedPage[] {
+  const folder = `solutions/${lab.name}/`
+  const paths = hasSolutions ? Object.keys(stubs).map(solutionFile) : []
+  return paths.map((path) => {
+    const name = path.slice(folder.length)
+    const steps = lab.steps.filter(({ files }) => files.includes(name))
+    const stepLinks = steps.map(({ id, title }) => `<a href="${readingPage(id)}">${id} ${escapeHtml(title)}</a>`)
+    const others = [...new Set(steps.flatMap(({ files }) => files))].filter((other) => other !== name)
+    const otherLinks = others.map((other) => `<a href="${solutionPage(folder + other)}">${other}</a>`)
+    const html = `<article>
+<p class="above-title">${['Our solution', ...stepLinks].join(' · ')}</p>
+<h1>${name}</h1>
+${others.length > 0 ? `<p class="byline">Other files: ${otherLinks.join(' ')}</p>` : ''}
+${codeBlock(readCode(root, path), 'ts', true)}</article>`
+    const bookContents = sidebar(book, readingPage(steps[0]?.id ?? String(lab.number)))
+    return { file: solutionPage(path)!, title: `Our solution: ${name}`, html, bookContents }
+  })
+}
+
+function readCode(root: string, path: string): string {
+  return readFileSync(join(root, path), 'utf8').replace(MARK_OF_PART, '')
+}

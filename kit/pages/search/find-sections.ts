@@ -1,0 +1,75 @@
+/**
+ * The search of the site. It runs in the browser. MiniSearch finds and scores the sections, but knows nothing about the
+ * order of words. People paste error messages, so this file prefers the sections that have the words side by side.
+ */
+import MiniSearch from 'minisearch'
+import type { Section } from './sections.ts'
+import { MAX_QUERY_LENGTH, wordsOf } from './words.ts'
+
+/** Returns the best section first. */
+export type Search = (query: string) => Section[]
+
+/** Further sections of a page come after those of all other pages. */
+const MAX_PER_PAGE = 2
+/** A pasted message has names of its own, so a section need not have all its words if it has so many in a row. */
+const ENOUGH_IN_A_ROW = 4
+const QUOTED = /["“„]([^"“”]+)["”“]/g
+
+export function createSearch(sections: readonly Section[]): Search {
+  const index = new MiniSearch({ fields: ['page', 'heading', 'text'], tokenize: wordsOf })
+  index.addAll(sections.map((section, id) => ({ ...section, id })))
+  const texts = sections.map(({ heading, text }) => spaced(`${heading} ${text}`))
+
+  return (typed) => {
+    const query = typed.slice(0, MAX_QUERY_LENGTH)
+    const words = wordsOf(query)
+    const matches = index.search(query, {
+      boost: { page: 2, heading: 2 },
+      boostDocument: (id: number) => sections[id]!.weight ?? 1,
+      // The last word may not be finished.
+      prefix: (_word, at) => at === words.length - 1,
+    })
+    const ranked = matches
+      .map(({ id, score, queryTerms }) => {
+        const inARow = longestRun(words, texts[id]!)
+        return { id, inARow, score: score * inARow ** 2, hasAll: queryTerms.length === new Set(words).size }
+      })
+      .sort((a, b) => b.score - a.score)
+    const phrases = [...query.matchAll(QUOTED)].map(([, phrase]) => spaced(phrase!))
+    const exact = ranked.filter(({ id }) => phrases.every((phrase) => texts[id]!.includes(phrase)))
+    const close = ranked.filter(({ hasAll, inARow }) => hasAll || inARow >= ENOUGH_IN_A_ROW)
+    // In a pasted message, quotation marks stand around a name, and ask for no phrase.
+    const asksForPhrase = phrases.length > 0 && wordsOf(query.replace(QUOTED, ' ')).length < ENOUGH_IN_A_ROW
+    const found = asksForPhrase ? exact : close.length > 0 ? close : ranked
+    return spreadOverPages(found.map(({ id }) => sections[id]!))
+  }
+}
+
+/** The words of a text, each with a space on both sides. */
+function spaced(text: string): string {
+  return ` ${wordsOf(text).join(' ')} `
+}
+
+/** The largest number of the words that follow each other in the text, too. At least 1. */
+function longestRun(words: readonly string[], text: string): number {
+  let longest = 1
+  let start = 0
+  while (start + longest < words.length) {
+    if (text.includes(` ${words.slice(start, start + longest + 1).join(' ')}`)) longest++
+    else start++
+  }
+  return longest
+}
+
+function spreadOverPages(found: readonly Section[]): Section[] {
+  const counts = new Map<string, number>()
+  const best: Section[] = []
+  const further: Section[] = []
+  for (const section of found) {
+    const count = (counts.get(section.page) ?? 0) + 1
+    counts.set(section.page, count)
+    if (count <= MAX_PER_PAGE) best.push(section)
+    else further.push(section)
+  }
+  return [...best, ...further]
+}

@@ -1,0 +1,45 @@
+/** Cuts a page into what a search can find: each heading, with the text up to the next one. */
+import type { GuidePage } from '../site/guide-pages.ts'
+import type { Token } from '../site/render-guide.ts'
+import { wordsOf } from './words.ts'
+
+export interface Section {
+  readonly page: string
+  readonly heading: string
+  readonly link: string
+  /** A line for each paragraph. */
+  readonly text: string
+  /** How much a match counts here. Default: 1. */
+  readonly weight?: number
+}
+
+export function sectionsOf(tokens: readonly Token[], { title, file }: GuidePage): Section[] {
+  const sections: { page: string; heading: string; link: string; text: string }[] = []
+  for (const [at, token] of tokens.entries()) {
+    if (token.type === 'heading_open') {
+      const heading = textOf(tokens[at + 1]!)
+      sections.push({ page: title, heading, link: `${file}#${token.attrGet('id')}`, text: '' })
+    } else if (tokens[at - 1]?.type !== 'heading_open' && sections.length > 0) {
+      const text = textOf(token).replace(/\s+/g, ' ').trim()
+      if (text !== '') sections.at(-1)!.text += `${text}\n`
+    }
+  }
+  return sections
+}
+
+/** A step has two pages, and a search should find each of its paragraphs once. */
+export function withoutParagraphsOf(known: readonly Section[], sections: readonly Section[]): Section[] {
+  // The two pages differ in their quotation marks.
+  const keyOf = (paragraph: string) => wordsOf(paragraph).join(' ')
+  const paragraphs = new Set(known.flatMap(({ text }) => text.split('\n').map(keyOf)))
+  return sections.flatMap((section) => {
+    const own = section.text.split('\n').filter((paragraph) => !paragraphs.has(keyOf(paragraph)))
+    return own.length === 0 ? [] : { ...section, text: own.join('\n') }
+  })
+}
+
+function textOf(token: Token): string {
+  // A search must not give a solution away.
+  if (token.type === 'fence') return token.info.endsWith(' solution') ? '' : token.content
+  return (token.children ?? []).map((child) => (child.type === 'softbreak' ? ' ' : child.content)).join('')
+}

@@ -1,0 +1,44 @@
+/**
+ * Starts the download of the offline copy, which `service-worker.ts` keeps. It is large, so a reader is asked. Somebody
+ * who works on lessons or steps gets it unasked, because their work should not depend on the connection.
+ */
+import { readRecords } from '../../editor/page/saved-lessons.ts'
+import { hasRunSteps } from '../../editor/page/saved-work.ts'
+import { onStorageChange } from '../../editor/page/storage.ts'
+import { button } from '../../elements.ts'
+
+const OFFER = 'Keep this site for offline use (about 16 MB)'
+
+export function offerOfflineCopy(): void {
+  // Browsers allow it for HTTPS and for this machine. A site that was opened as files needs no copy.
+  if (!location.protocol.startsWith('http') || !navigator.serviceWorker) return
+  const tell = (...words: (string | Node)[]) => document.getElementById('offline')?.replaceChildren(...words)
+  const offer = button(OFFER, download, { class: 'link' })
+  let hasBegun = false
+
+  async function download(): Promise<void> {
+    hasBegun = true
+    tell('Downloading this site for offline use …')
+    const fail = () => tell('The download has failed. ', offer)
+    try {
+      const { installing } = await navigator.serviceWorker.register('service-worker.js')
+      installing?.addEventListener('statechange', () => {
+        if (installing.state === 'redundant') fail()
+      })
+      await navigator.serviceWorker.ready
+      tell('This site also works offline.')
+    } catch {
+      fail()
+    }
+  }
+
+  function downloadIfNeeded(): void {
+    if (hasBegun) return
+    const hasWork = hasRunSteps() || Object.values(readRecords()).some(({ passed }) => passed)
+    if (hasWork || navigator.serviceWorker.controller) void download()
+  }
+
+  tell(offer)
+  downloadIfNeeded()
+  onStorageChange(downloadIfNeeded)
+}
