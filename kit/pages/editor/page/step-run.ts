@@ -1,6 +1,5 @@
 /** One run of a step's tests with the trials after it, and what stops them when the code does not come back. */
 import type { Lab, Step } from '#course/catalog.ts'
-import { isInCore } from '#course/core.ts'
 import type { DemoSource } from '#course/runner/demos/find-demo.ts'
 import { findHarm, HARM_WAIT_MS } from '#course/runner/demos/harm.ts'
 import type { PlayedDemo } from '#course/runner/demos/record-demo.ts'
@@ -78,7 +77,7 @@ export async function runStep(
     return Promise.race([program.ask<ExaminedStep>({ solutions, shown } satisfies StepToExamine), endless, stopped])
   }
 
-  const demo = only === undefined && isInCore(lab, step) ? demos[step.id] : undefined
+  const demo = only === undefined && lab.core.steps.includes(step.id) ? demos[step.id] : undefined
   const verdict = program.result.then((result) =>
     demo && result.status === 'wrong' ? withHarm(result, startDemo(lab, step, demo, texts)) : result,
   )
