@@ -7,6 +7,7 @@ import { gunzipSync } from 'node:zlib'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { fromBufferPromise } from 'yauzl'
 import { createPaint } from '#course/terminal/paint.ts'
+import { versionNumber } from '#course/version-number.ts'
 import { finalGrade } from '../grade/final-grade.ts'
 import { sum } from '../grade/merge.ts'
 import { readDecisions } from '../grade/read-decisions.ts'
@@ -79,6 +80,12 @@ describe('reports', () => {
     for (const value of [gradescopeOf, prairieLearnOf].map((of) => of({ grade: eve, final: finalGrade(eve) }))) {
       expect(JSON.stringify(value)).not.toContain('\\u001b')
     }
+  })
+
+  it('name the version of the kit that has written them', () => {
+    writeReports(place, [ann, eve, bob], processIsolation)
+    expect(JSON.parse(read('results.json')).checkerVersion).toBe(versionNumber())
+    expect(read('class.html')).toContain(`Muscle ${versionNumber()}`)
   })
 
   it('tell of hidden tests what the instructor allows', () => {

@@ -1,6 +1,6 @@
 /**
  * Where the components of a cluster run. They must be on the bridge of its nodes and pods. If the engine makes its bridges
- * on this machine, they run here. Otherwise, as with Docker Desktop, they run in a container: see ../host-container.ts.
+ * on this machine, they run here. Otherwise, as with Docker Desktop, they run in a container: see ../boot/host-container.ts.
  */
 import { randomInt } from 'node:crypto'
 import type Dockerode from 'dockerode'

@@ -11,6 +11,7 @@ import { makeBaseImage, mayStartEngine, startOtherEngine } from '#verification/t
 import { createTestCluster } from '#verification/testing/test-cluster.ts'
 import { DEMO_IMAGE } from '../images/recipes.ts'
 import { type ImageFile, tarStream } from '../images/root-filesystem.ts'
+import { clusterVolumes } from './host-volume.ts'
 
 const WITHIN_MS = 180_000
 const START = 'kit/workshop/cli/start.mjs'
@@ -145,6 +146,15 @@ describe.runIf(canRun)('a Docker engine that is somewhere else', () => {
     expect(await visit()).toBe('visit 2')
   })
 
+  it('has the data after its folder was deleted, with the command that doctor names', async () => {
+    await cluster.down()
+    cluster.forget()
+    const [, volume] = /adopt\s+(bm-\S+)/.exec((await npmRun('doctor', '--json')).stdout)!
+    await cluster.npmScript('cluster', 'adopt', volume!, '--name', name)
+    await cluster.up()
+    expect(await visit()).toBe('visit 3')
+  })
+
   it('leaves nothing if its starter is killed', async () => {
     process.kill(cluster.state().supervisorPid, 'SIGKILL')
     await eventually(expectNothingLeft, WITHIN_MS)
@@ -160,7 +170,7 @@ describe.runIf(canRun)('a Docker engine that is somewhere else', () => {
 
   it('leaves no data after --delete-data', async () => {
     await small.npmScript('cluster', 'down', '--delete-data', '--name', small.directory.name)
-    expect((await engine.docker.listVolumes()).Volumes).toHaveLength(1)
+    expect((await clusterVolumes(engine.docker)).size).toBe(1)
     await cluster.npmScript('cluster', 'down', '--delete-data', '--name', name)
     expect((await engine.docker.listVolumes()).Volumes).toEqual([])
     expect(existsSync(cluster.directory.root)).toBe(false)

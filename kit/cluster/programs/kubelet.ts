@@ -35,7 +35,7 @@ export const start: StartProgram = async (argv) => {
   const client = createApiClient(connectionOf(flags.kubeconfig), 'kubelet')
   const port = Number(flags.port)
   const [network, secondNetwork] = networksOf(flags)
-  // Set in the host container: see ../host-container.ts.
+  // Set in the host container: see ../boot/host-container.ts.
   const hostVolume = process.env.CLUSTER_HOST_VOLUME
   return startKubelet({
     client: flags.localVolumeDir ? withVolumesIn(flags.localVolumeDir, client) : client,

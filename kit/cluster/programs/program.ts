@@ -84,7 +84,7 @@ export function runAsProgram(moduleUrl: string, name: string, start: StartProgra
   const log = createLog(name)
   process.on('uncaughtException', (error) => log.error('unexpected', error))
   process.on('unhandledRejection', (error) => log.error('unexpected', error))
-  // The supervisor stops its components in order: see ../supervisor.ts.
+  // The supervisor stops its components in order: see ../processes/supervisor.ts.
   const isSupervised = Boolean(process.env.CLUSTER_SUPERVISED)
   if (isSupervised) process.on('SIGINT', () => {})
   start(process.argv.slice(2)).then(
