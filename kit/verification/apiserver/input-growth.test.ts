@@ -152,7 +152,7 @@ const withHeader = (name: string, text: string) =>
 const PARSERS: Readonly<Record<string, (text: string) => void>> = {
   'request line': (text) => parseTarget(`/${text}`),
   path: (text) => requestInfoOf({ method: 'GET', path: `/api/v1/${text}`, query: {} }),
-  'path of an old watch': (text) => withoutWatchPath({ path: `/api/v1/watch/${text}`, query: {} }),
+  'path of an old watch': (text) => withoutWatchPath({ method: 'GET', path: `/api/v1/watch/${text}`, query: {} }),
   'path of a proxy': (text) => isProxyPath(`/api/v1/${text}`),
   timeout: (text) => timeoutMs({ path: '/', query: { timeout: [text] } }),
   'field selector of authorizers': (text) =>

@@ -43,7 +43,7 @@ describe('bindings (kubernetes LegacyBindingREST)', () => {
     ['POST', path, { ...binding, metadata: { name: 'nobody' } }, 404],
     ['POST', 'v1/bindings', binding, 405],
     ['GET', path, undefined, 405],
-    ['GET', `${path}/web`, undefined, 405],
+    ['GET', `${path}/web`, undefined, 404],
   ])('%s %s %j is no binding', async (method, url, body, code) => {
     expect((await server.send(method, url, body)).code).toBe(code)
   })

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { defaultClass, ownChoice, SYSTEM_CLASSES, withPriority } from '#apiserver/given/admission/plugins/new-pods.ts'
+import { defaultClass, ownChoice, withPriority } from '#apiserver/given/admission/plugins/new-pods.ts'
+import { SYSTEM_CLASSES } from '#apiserver/given/kinds/priority-class.ts'
 import { resources } from '#kit/api/resources.ts'
 import { describeWith } from '#testing/tools.ts'
 import { startTestApiServer } from './testing/test-api-server.ts'

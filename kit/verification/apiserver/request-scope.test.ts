@@ -14,6 +14,7 @@ afterAll(() => handler.stop())
 it.each([
   ['GET', 'nodes'],
   ['GET', 'namespaces/other'],
+  ['GET', 'namespaces/default'],
   ['GET', 'nodes/node-1/status'],
   ['DELETE', 'nodes/node-1'],
 ])('%s of %s below a namespace finds nothing (CVE-2019-11247)', async (method, path) => {

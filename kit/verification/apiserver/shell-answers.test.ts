@@ -102,9 +102,10 @@ describe('the API server', () => {
     expect(short.headers['content-encoding']).toBeUndefined()
   })
 
-  it('answers HEAD without a body, and OPTIONS with a refusal', async () => {
-    const head = await server.ask('/api/v1/namespaces/default', { method: 'HEAD' })
+  it('answers HEAD of a document without a body, and refuses HEAD and OPTIONS of objects', async () => {
+    const head = await server.ask('/version', { method: 'HEAD' })
     expect({ status: head.status, text: head.text }).toEqual({ status: 200, text: '' })
+    expect((await server.ask('/api/v1/namespaces/default', { method: 'HEAD' })).status).toBe(405)
     expect((await server.ask('/api/v1/namespaces', { method: 'OPTIONS' })).status).toBe(405)
   })
 })

@@ -20,7 +20,7 @@ beforeAll(async () => {
   const metadata = { name: 'web', finalizers: ['example.com/hold'] }
   const { object } = await earlier.send('POST', DEPLOYMENTS, { metadata, spec })
   earlier.stop()
-  const text = JSON.stringify(object).replace('"name":"A"', '"name":"A=b"')
+  const text = JSON.stringify({ ...object, status: { collisionCount: -1 } }).replace('"name":"A"', '"name":"A=b"')
   const key = '/registry/deployments/default/web'
   const { modRevision } = await store.versionOf(key)
   await store.txn({ compare: { key, modRevision }, success: { put: { key, value: text } } })
@@ -35,6 +35,12 @@ it('keeps its mistake through other changes, also at another index, but gets no 
   expect(await change({ spec: { template: template('FIRST', 'A=b') } })).toBe(200)
   expect(await change({ spec: { template: template('A=b', 'C=d') } })).toBe(422)
   expect(await change({ spec: { template: template('A=b', 'A=b') } })).toBe(422)
+})
+
+it('takes a new status despite mistakes in its spec and its status, but no new mistake', async () => {
+  const report = async (status: object) => (await handler.send('PATCH', `${DEPLOYMENTS}/web/status`, { status })).code
+  expect(await report({ replicas: 1 })).toBe(200)
+  expect(await report({ replicas: -1 })).toBe(422)
 })
 
 it('can be deleted, and can lose its finalizer', async () => {

@@ -1,5 +1,7 @@
 /** Approval and signing of CertificateSigningRequests: a role must name the signer, not only the resource. */
+
 import { afterAll, beforeAll, expect, it } from 'vitest'
+import { createAuthority } from '#cluster/pki.ts'
 import type { ApiObject } from '#kit/api/objects.ts'
 import { type InMemoryHandler, startHandler } from '../testing/handler-in-memory.ts'
 
@@ -65,7 +67,7 @@ it('a request is approved only by users with the verb "approve" on its signer', 
 it('a certificate is written only by users with the verb "sign" on its signer, or on all of its domain', async () => {
   const own = await create('s1', 'example.org/one')
   const other = await create('s2', 'example.com/one')
-  const signed = { certificate: Buffer.from('a certificate').toString('base64') }
+  const signed = { certificate: Buffer.from((await createAuthority()).cert).toString('base64') }
   expect(await update('approver', 'status', own, signed)).toBe(refusal('s1', 'sign', 'example.org/one'))
   expect(await update('signer', 'status', other, signed)).toBe(refusal('s2', 'sign', 'example.com/one'))
   expect(await update('clerk', 'status', own, {}), 'a write that changes nothing').toBe('done')

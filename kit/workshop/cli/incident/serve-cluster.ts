@@ -5,6 +5,7 @@
  * The HTTP shell is that of lab 2, with its discovery, OpenAPI, tables and protobuf. Each request for a resource
  * becomes a move, so a session with the real kubectl replays like one in the page.
  */
+
 import { setTimeout as sleep } from 'node:timers/promises'
 import { requestInfoOf } from '#apiserver/given/auth/authorize.ts'
 import { documentPath } from '#apiserver/given/documents/documents.ts'
@@ -13,6 +14,7 @@ import { sendOpenApi } from '#apiserver/given/extensions/openapi/extension.ts'
 import { protobuf } from '#apiserver/given/extensions/protobuf/extension.ts'
 import { startHttpServer } from '#apiserver/given/http/http-server.ts'
 import type { HttpServer } from '#apiserver/given/http/http-server-options.ts'
+import { withoutWatchPath } from '#apiserver/given/http/request-query.ts'
 import type { ApiObject } from '#kit/api/objects.ts'
 import { type Status, StatusError } from '#kit/api/status-error.ts'
 import type { ApiRequest, ApiResponse, RequestInfo, WatchStreamEvent } from '#kit/contracts/apiserver.ts'
@@ -35,8 +37,9 @@ const FOLLOW_MS = 1_000
 export function serveCluster({ cluster, credentials, onRequest }: ServeOptions): Promise<HttpServer> {
   const time = new MachineTime(() => cluster.clock.now())
 
-  async function handle(request: ApiRequest): Promise<ApiResponse> {
-    if (!request.credentials.certificate) throw new StatusError(401, 'Unauthorized', 'Unauthorized')
+  async function handle(sent: ApiRequest): Promise<ApiResponse> {
+    if (!sent.credentials.certificate) throw new StatusError(401, 'Unauthorized', 'Unauthorized')
+    const request = withoutWatchPath(sent)
     const answered = await onRequest(request)
     if (answered) return answered
     if (request.path.startsWith('/openapi/')) {

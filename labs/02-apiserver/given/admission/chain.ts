@@ -4,6 +4,7 @@
  *
  * Source: apiserver `pkg/admission`; names and order are upstream's (`pkg/kubeapiserver/options/plugins.go`).
  */
+
 import { checkNamespace } from '#apiserver/admission/namespace-lifecycle.ts'
 import { resources } from '#kit/api/resources.ts'
 import { inSpan } from '#kit/tracing/trace.ts'
@@ -20,6 +21,7 @@ import {
   storageObjectInUseProtection,
 } from './plugins/storage.ts'
 import { podSecurity } from './pod-security/pod-security.ts'
+import { checkParameters } from './policy-parameters.ts'
 
 /** NamespaceLifecycle: asks the store for the namespace, and lets `checkNamespace` decide. */
 const namespaceLifecycle: AdmissionPlugin = {
@@ -92,6 +94,10 @@ async function admitByAll(review: AdmissionReview, cluster: ClusterView): Promis
 /** Throws a StatusError when a valid write is not admitted. */
 export async function approve(review: AdmissionReview, cluster: ClusterView): Promise<void> {
   if (!review.user) return
+  // Like the check of roles above, this one cannot be disabled.
+  if (review.row.resource.group === resources.validatingAdmissionPolicies.group) {
+    await checkParameters(review, review.user, cluster)
+  }
   await runAll(validatingPlugins, review, cluster)
   for (const { validating } of cluster.extensions) await runAll(validating, review, cluster)
 }

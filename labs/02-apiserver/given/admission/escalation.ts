@@ -50,7 +50,7 @@ function contentOf({ metadata = {}, ...content }: ApiObject): object {
 /** The rules that the role would grant. Empty if the user has the verb `escalate`. */
 function rulesOfRole(
   draft: ApiObject,
-  { row, namespace, name, old }: AdmissionReview,
+  { row, namespace, name, nameInPath = name, old }: AdmissionReview,
   user: UserInfo,
   policy: Policy,
 ): readonly PolicyRule[] {
@@ -60,7 +60,7 @@ function rulesOfRole(
     apiGroup: row.resource.group,
     resource: row.resource.plural,
     namespace,
-    name,
+    name: nameInPath,
   })
   if (isAllowed(user, asked, policy.bindings)) return []
   // An aggregated role may get any rules later, from roles that do not exist yet.

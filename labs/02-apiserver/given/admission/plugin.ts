@@ -38,12 +38,16 @@ export interface AdmissionReview {
   readonly subresource: string
   readonly namespace: string
   readonly name: string
+  /** For a creation, the name that was authorized. A POST has its name only in the body, so this is "". */
+  readonly nameInPath?: string
   /** The user. Missing if the server itself writes. */
   readonly user?: UserInfo | undefined
   /** The current object, for an update. */
   readonly old?: Stored<ApiObject>
   /** The object that will be stored. Plugins may change it. Missing for a deletion. */
   readonly draft?: ApiObject
+  /** For an update, the client's object, including the changes that a subresource ignores. */
+  readonly sent?: ApiObject
   readonly dryRun?: boolean | undefined
   /** The options of the request, as a webhook gets them. */
   readonly options?: Readonly<Record<string, unknown>> | undefined

@@ -1,22 +1,18 @@
 /** Calls the authorizers: the node authorizer for kubelets, and RBAC for all others. */
-import { nodeMay, nodeNameOf } from '#apiserver/auth/node-authorizer.ts'
+import { nodeNameOf } from '#apiserver/auth/node-authorizer.ts'
 import { isAllowed } from '#apiserver/auth/rbac.ts'
 import { parseRequestInfo } from '#apiserver/request-info.ts'
 import { parseFieldSelector } from '#apiserver/selectors/field-selector.ts'
-import type { PersistentVolume, Pod } from '#kit/api/objects.ts'
 import { StatusError } from '#kit/api/status-error.ts'
 import type { ApiRequest, RequestInfo, UserInfo } from '#kit/contracts/apiserver.ts'
-import { nodeRules } from '../bootstrap/roles.ts'
 import { forbidden } from '../errors.ts'
+import { watchedPath } from '../http/request-query.ts'
+import { kubeletMay, type NodeSources } from './kubelet-rights.ts'
 import type { PolicyView } from './policy-view.ts'
-import { uncoveredRules } from './rule-cover.ts'
 
 /** The data for authorizers. */
-export interface AuthorizerSources {
+export interface AuthorizerSources extends NodeSources {
   readonly policy: PolicyView
-  /** The pods bound to a node. */
-  podsOn(nodeName: string): readonly Pod[]
-  persistentVolume(name: string): PersistentVolume | undefined
 }
 
 /** Throws Forbidden when the user may not do this. Source: apiserver `pkg/endpoints/filters/authorization.go`. */
@@ -30,29 +26,6 @@ export async function mayDo(user: UserInfo, info: RequestInfo, sources: Authoriz
   if (nodeName !== undefined && kubeletMay(nodeName, info, sources)) return true
   // First without any binding: administrators need none, so they can work even if the roles cannot be read.
   return isAllowed(user, info, []) || isAllowed(user, info, (await sources.policy.now()).bindingsOf(user))
-}
-
-/**
- * Upstream's rules say what kubelets may do at all, and `nodeMay` says with which objects. For example, no kubelet may
- * delete its Node: it would come back without its taints and without the labels that only administrators may set.
- */
-function kubeletMay(nodeName: string, info: RequestInfo, { podsOn, persistentVolume }: AuthorizerSources): boolean {
-  const { verb, apiGroup, resource, subresource, name } = info
-  const wanted = {
-    verbs: [verb],
-    apiGroups: [apiGroup],
-    resources: [subresource ? `${resource}/${subresource}` : resource],
-  }
-  if (uncoveredRules(nodeRules, [wanted]).length > 0) return false
-  const claim =
-    resource === 'persistentvolumes'
-      ? (persistentVolume(name)?.spec?.claimRef ?? {})
-      : `${resource}/${subresource}` === 'persistentvolumeclaims/status' && info
-  if (!claim) return nodeMay(nodeName, info, podsOn(nodeName))
-  // `nodeMay` knows neither volumes nor this status. Who may read the claim may read the one and write the other.
-  const { namespace = '', name: claimName = '' } = claim
-  const ofClaim = { verb: 'get', resource: 'persistentvolumeclaims', subresource: '', namespace, name: claimName }
-  return nodeMay(nodeName, { ...info, ...ofClaim }, podsOn(nodeName))
 }
 
 function refusal(user: UserInfo, info: RequestInfo): StatusError {
@@ -77,6 +50,10 @@ function pathRefusal(user: UserInfo, { verb, path }: RequestInfo): StatusError {
  * Source: apiserver `pkg/endpoints/request/requestinfo.go` (NewRequestInfo), `pkg/authorization/authorizer` (GetFieldSelector).
  */
 export function requestInfoOf(request: Pick<ApiRequest, 'method' | 'path' | 'query'>): RequestInfo {
+  const watched = watchedPath(request.path)
+  // Below `/watch/`, only the path counts: neither the method nor the query.
+  if (watched)
+    return { ...parseRequestInfo({ method: 'GET', path: watched, query: {} }), verb: 'watch', path: request.path }
   const [sent] = request.query.fieldSelector ?? []
   if (!sent) return parseRequestInfo(request)
   const fieldSelector = plainTerms(sent)
@@ -84,12 +61,16 @@ export function requestInfoOf(request: Pick<ApiRequest, 'method' | 'path' | 'que
   return { ...parseRequestInfo({ ...request, query }), fieldSelector }
 }
 
-/** The terms that demand a value, without those that could be read in two ways. Fewer terms never allow more. */
+/**
+ * The terms that demand a value, without those that could be read in two ways. Fewer terms never allow more. They are
+ * sorted as in upstream, so their order in the request does not matter.
+ */
 function plainTerms(selector: string): string {
   try {
     return parseFieldSelector(selector)
       .filter(({ field, operator, value }) => operator === '=' && !/[\\,=!]/.test(field + value))
       .map(({ field, value }) => `${field}=${value}`)
+      .sort()
       .join(',')
   } catch (error) {
     // The storage refuses it, too, with the reason, if the user may list at all.

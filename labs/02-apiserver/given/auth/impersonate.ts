@@ -12,6 +12,7 @@ import { ANONYMOUS, AUTHENTICATED_GROUP } from '#apiserver/auth/authenticate.ts'
 import { StatusError } from '#kit/api/status-error.ts'
 import type { Impersonation, RequestInfo, UserInfo } from '#kit/contracts/apiserver.ts'
 import { definedOnly } from '#kit/defined-only.ts'
+import { dnsLabelProblem, subdomainProblem } from '../validation/names.ts'
 import { type AuthorizerSources, authorize } from './authorize.ts'
 import { attributes } from './rule-cover.ts'
 
@@ -53,10 +54,11 @@ function partsOf({ user, uid, groups, extra }: Impersonation): RequestInfo[] {
   ]
 }
 
-/** The service account of a user name. */
+/** The service account of a user name. A name that no account could have belongs to an ordinary user. */
 function accountOf(user: string): { readonly namespace: string; readonly name: string } | undefined {
   const [, namespace, name] = /^system:serviceaccount:([^:]+):([^:]+)$/.exec(user) ?? []
-  return namespace && name ? { namespace, name } : undefined
+  if (!namespace || !name || dnsLabelProblem(namespace) || subdomainProblem(name)) return undefined
+  return { namespace, name }
 }
 
 /** Of a service account, by its user name. */

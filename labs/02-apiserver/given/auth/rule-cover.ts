@@ -59,10 +59,8 @@ function coversPath(held: readonly string[], url: string): boolean {
 }
 
 const coversResource = (held: readonly string[]) => (resource: string) => {
-  const [, subresource] = resource.split('/')
-  return (
-    held.includes('*') || held.includes(resource) || (subresource !== undefined && held.includes(`*/${subresource}`))
-  )
+  const slash = resource.indexOf('/')
+  return held.includes('*') || held.includes(resource) || (slash >= 0 && held.includes(`*${resource.slice(slash)}`))
 }
 
 /** One line per resource, verbs together: `{APIGroups:["apps"], Resources:["deployments"], Verbs:["get" "list"]}`. */

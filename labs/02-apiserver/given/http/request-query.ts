@@ -4,8 +4,12 @@
  * Guarantee: the path stays percent-encoded (the core decodes each segment by itself, so that "%2F" is no separator);
  * a parameter given twice keeps both values in order.
  */
+
 import { parseFieldSelector } from '#apiserver/selectors/field-selector.ts'
 import { StatusError } from '#kit/api/status-error.ts'
+import { unknownResource } from '../errors.ts'
+
+const WATCH_PATH = /^(\/api\/[^/]+|\/apis\/[^/]+\/[^/]+)\/watch\/([^/].*)$/
 
 export type Query = Readonly<Record<string, readonly string[]>>
 
@@ -48,22 +52,28 @@ export function isProxyPath(path: string): boolean {
   return /^\/+api\/+v1(\/+namespaces\/+[^/]+)?\/+(nodes|pods|services)\/+[^/]+\/+proxy(\/|$)/.test(path)
 }
 
+/** What an old watch path names: `/api/v1/pods` for `/api/v1/watch/pods`. Undefined for all other paths. */
+export function watchedPath(path: string): string | undefined {
+  const [, prefix, rest] = WATCH_PATH.exec(path) ?? []
+  return rest && `${prefix}/${rest}`
+}
+
 /**
  * The same request in today's form, if it asks for a watch in the old way: `/api/v1/watch/pods` instead of
- * `/api/v1/pods?watch=true`. Deprecated since 1.11, and still served.
+ * `/api/v1/pods?watch=true`. Deprecated since 1.11, and still served. Only a GET can be such a watch.
  *
  * Source: apiserver `pkg/endpoints/installer.go` (WATCH, WATCHLIST), `pkg/endpoints/handlers/get.go` (a name is a selector).
  */
-export function withoutWatchPath(target: RequestTarget): RequestTarget {
-  const [, prefix = '', rest = ''] = /^(\/api\/[^/]+|\/apis\/[^/]+\/[^/]+)\/watch\/(.+)$/.exec(target.path) ?? []
-  if (!rest) return target
-  const parts = rest.split('/')
-  const within = parts[0] === 'namespaces' && parts.length > 2 ? parts.splice(0, 2) : []
+export function withoutWatchPath<T extends RequestTarget & { readonly method: string }>(request: T): T {
+  const [, prefix = '', rest = ''] = WATCH_PATH.exec(request.path) ?? []
+  if (!rest || request.method !== 'GET') return request
+  const parts = rest.split('/').filter((part) => part !== '')
+  const within = parts.length > 2 && decodeURIComponent(parts[0] ?? '') === 'namespaces' ? parts.splice(0, 2) : []
   const [resource = '', name, ...more] = parts
-  // Only collections and single objects can be watched: let it be a path that is not found.
-  if (more.length > 0) return target
-  const query = { ...target.query, watch: ['true'], ...(name && { fieldSelector: [onlyNamed(name, target)] }) }
-  return { path: [prefix, ...within, resource].join('/'), query }
+  // Only collections and single objects can be watched.
+  if (more.length > 0) throw unknownResource()
+  const query = { ...request.query, watch: ['true'], ...(name && { fieldSelector: [onlyNamed(name, request)] }) }
+  return { ...request, path: [prefix, ...within, resource].join('/'), query }
 }
 
 function onlyNamed(encodedName: string, { query }: RequestTarget): string {

@@ -12,7 +12,7 @@ import { credentialsOf } from './credentials.ts'
 import { negotiate, negotiateStatus, type Offer, type Representation, represent } from './negotiation.ts'
 import { readRequestBody } from './request-body.ts'
 import type { RequestObserver } from './request-observer.ts'
-import { isProxyPath, parseTarget, type RequestTarget, withoutWatchPath } from './request-query.ts'
+import { isProxyPath, parseTarget, type RequestTarget } from './request-query.ts'
 import { timeoutMs, withTimeout } from './request-timeout.ts'
 import { logInternalError, type Shell } from './shell.ts'
 import { sendWatch } from './watch-answer.ts'
@@ -20,8 +20,8 @@ import { sendWatch } from './watch-answer.ts'
 /** Answers one request. Never rejects. */
 export async function serveRequest(shell: Shell, request: IncomingMessage, response: ServerResponse): Promise<void> {
   const exchange: Exchange = { request, response, protobuf: shell.protobuf }
-  const asked = parseTarget(request.url ?? '/')
-  const observer = shell.observe(request, asked)
+  const target = parseTarget(request.url ?? '/')
+  const observer = shell.observe(request, target)
   shell.unanswered++
   response.once('close', () => {
     shell.unanswered--
@@ -31,7 +31,6 @@ export async function serveRequest(shell: Shell, request: IncomingMessage, respo
   // Connections may break. Code that writes to one checks `destroyed`.
   response.on('error', () => {})
   try {
-    const target = withoutWatchPath(asked)
     const answer = await withTimeout(decide(shell, request, target, observer.notes), timeoutMs(target))
     if (answer.kind === 'object') observer.answers?.(answer.object)
     else if (answer.kind !== 'document') observer.streams?.(answer, 200)

@@ -12,7 +12,7 @@ import type { ApiResponse } from '#kit/contracts/apiserver.ts'
 import { toStatusError } from '../errors.ts'
 import type { Upgrade } from './answer.ts'
 import { negotiate } from './negotiation.ts'
-import { parseTarget, type RequestTarget, withoutWatchPath } from './request-query.ts'
+import { parseTarget, type RequestTarget } from './request-query.ts'
 import { REQUEST_TIMEOUT_MS, withTimeout } from './request-timeout.ts'
 import { decide } from './serve-request.ts'
 import { logInternalError, type Shell } from './shell.ts'
@@ -22,12 +22,11 @@ import { eventLine, eventPresenter, STALLED_AFTER_MS } from './watch-answer.ts'
 export async function serveUpgrade(shell: Shell, client: Upgrade): Promise<void> {
   const { request, socket } = client
   socket.on('error', () => socket.destroy())
-  const asked = parseTarget(request.url ?? '/')
-  const observer = shell.observe(request, asked)
+  const target = parseTarget(request.url ?? '/')
+  const observer = shell.observe(request, target)
   let code = 101
   socket.once('close', () => observer.ends(code))
   try {
-    const target = withoutWatchPath(asked)
     const answer = await withTimeout(decide(shell, request, target, observer.notes, false), REQUEST_TIMEOUT_MS)
     if (answer.kind === 'object') {
       code = answer.code

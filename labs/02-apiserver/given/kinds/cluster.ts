@@ -1,26 +1,17 @@
 /**
- * Namespaces, nodes, limits, priorities, leases, certificates, and other kinds for the whole cluster.
+ * Namespaces, nodes, limits, leases, certificates, and other kinds for the whole cluster.
  *
  * Source: kubernetes `pkg/registry/core/{namespace,node}/strategy.go`, `pkg/apis/{core,flowcontrol,scheduling}/v1/defaults.go`,
- * `pkg/apis/{coordination,scheduling}/validation/validation.go`.
+ * `pkg/apis/coordination/validation/validation.go`.
  */
 import { canonicalAmounts } from '#apiserver/kinds/pod-defaults.ts'
-import type {
-  CertificateSigningRequest,
-  LimitRange,
-  Namespace,
-  Node,
-  PriorityClass,
-  ResourceQuota,
-} from '#kit/api/objects.ts'
+import type { CertificateSigningRequest, LimitRange, Namespace, Node, ResourceQuota } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { KindRow } from '#kit/contracts/kinds.ts'
 import { userFields } from '../auth/user-fields.ts'
-import { forbiddenField } from '../validation/field-errors.ts'
 import { validateLimitRange, validateResourceQuota, validateResourceQuotaUpdate } from '../validation/quota.ts'
+import { priorityClassRow } from './priority-class.ts'
 import { ALL_VERBS, keepStatus, own, plainRow, proxy, rowWithStatus } from './row-parts.ts'
-
-const HIGHEST_USER_PRIORITY = 1_000_000_000
 
 /** The one kind that has finalizers in its spec, and that says in its status that it is being deleted. */
 const namespaceRow = plainRow<Namespace>(resources.namespaces, {
@@ -83,6 +74,7 @@ const limitRangeRow = plainRow<LimitRange>(resources.limitRanges, {
     }
   },
   validate: validateLimitRange,
+  allowCreateOnUpdate: true,
 })
 
 const resourceQuotaRow = rowWithStatus<ResourceQuota>(resources.resourceQuotas, {
@@ -94,17 +86,6 @@ const resourceQuotaRow = rowWithStatus<ResourceQuota>(resources.resourceQuotas, 
   validate: validateResourceQuota,
   validateUpdate: validateResourceQuotaUpdate,
   returnsDeletedObject: true,
-})
-
-const priorityClassRow = plainRow<PriorityClass>(resources.priorityClasses, {
-  validate: ({ metadata, value = 0 }) =>
-    value > HIGHEST_USER_PRIORITY && !metadata?.name?.startsWith('system-')
-      ? [forbiddenField('value', `maximum allowed value of a user defined priority is ${HIGHEST_USER_PRIORITY}`)]
-      : [],
-  // Pods carry the number, not the name, so the number behind a name must stay.
-  validateUpdate: ({ value }, before) =>
-    value === before.value ? [] : [forbiddenField('value', 'may not be changed in an update.')],
-  hasGeneration: true,
 })
 
 const { certificateSigningRequests } = resources
@@ -130,7 +111,7 @@ export const clusterRows: readonly KindRow[] = [
   priorityClassRow,
   signingRequestRow,
   plainRow(resources.leases, { allowCreateOnUpdate: true, allowUnconditionalUpdate: false }),
-  plainRow(resources.runtimeClasses, { allowUnconditionalUpdate: false }),
+  plainRow(resources.runtimeClasses, { allowCreateOnUpdate: true, allowUnconditionalUpdate: false }),
   // Stored only: this server takes all requests as they come.
   ...[resources.flowSchemas, resources.priorityLevelConfigurations].map((resource) =>
     rowWithStatus(resource, { nameFormat: 'path-segment', hasGeneration: true }),

@@ -18,6 +18,7 @@ const TOPOLOGY_MODE = 'service.kubernetes.io/topology-mode'
 export const serviceRow = plainRow<Service>(resources.services, {
   subresources: [proxy('ServiceProxyOptions'), own(resources.services, 'status')],
   storagePrefix: 'services/specs',
+  allowCreateOnUpdate: true,
   applyDefaults: applyDefaultsButFamilies,
   prepareForCreate(draft) {
     draft.status = { loadBalancer: {} }

@@ -3,6 +3,7 @@
  *
  * Source: kubernetes `pkg/registry/core/pod/strategy.go`, `pkg/apis/core/v1/helper/qos`.
  */
+
 import { isDeepStrictEqual } from 'node:util'
 import { allContainers, applyPodDefaults, templateWithDefaults } from '#apiserver/kinds/pod-defaults.ts'
 import { validatePod, validatePodSpec } from '#apiserver/validation/pod.ts'
@@ -13,6 +14,7 @@ import type { FieldError } from '#kit/contracts/apiserver.ts'
 import { definedOnly } from '#kit/defined-only.ts'
 import { conflict } from '../errors.ts'
 import { forbiddenField } from '../validation/field-errors.ts'
+import { validateAnnotationChanges } from '../validation/pod-annotations.ts'
 import { validateNewPod, validatePodChanges } from '../validation/pod-update.ts'
 import { type Draft, keepStatus, other, own, plainRow, proxy } from './row-parts.ts'
 
@@ -34,7 +36,7 @@ export const podRow = plainRow<Pod>(resources.pods, {
   prepareForUpdate,
   validateCreate: validateNewPodWithGates,
   validate: validatePod,
-  validateUpdate: validatePodChanges,
+  validateUpdate: (draft, old) => [...validateAnnotationChanges(draft, old), ...validatePodChanges(draft, old)],
   selectableFields,
   gracefulDeletion: true,
   returnsDeletedObject: true,

@@ -26,6 +26,7 @@ export const rbacRows: readonly KindRow[] = [
 function roleRow(resource: Resource): KindRow {
   return plainRow<RoleObject>(resource, {
     nameFormat: 'path-segment',
+    allowCreateOnUpdate: true,
     applyDefaults(draft) {
       draft.rules ??= null
     },
@@ -64,6 +65,7 @@ function validateRule(rule: Rule, index: number, namespaced: boolean): FieldErro
 function bindingRow(resource: Resource): KindRow {
   return plainRow<BindingObject>(resource, {
     nameFormat: 'path-segment',
+    allowCreateOnUpdate: true,
     applyDefaults: applyBindingDefaults,
     validate: (binding) => validateBinding(binding, resource.namespaced),
     validateUpdate: validateBindingUpdate,

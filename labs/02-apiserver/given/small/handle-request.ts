@@ -4,6 +4,7 @@
  *
  * Guarantee: the handler never rejects. What the small server cannot do is refused in words that say so.
  */
+
 import { parseRequestInfo } from '#apiserver/request-info.ts'
 import { type Scale, scaleOf, validateScale, withScale } from '#apiserver/subresources/scale.ts'
 import type { ApiObject, Binding } from '#kit/api/objects.ts'
@@ -14,6 +15,7 @@ import type { Clock } from '#kit/contracts/clock.ts'
 import type { KindRow } from '#kit/contracts/kinds.ts'
 import type { Log } from '#kit/contracts/log.ts'
 import { badRequest, failure, invalid, methodNotAllowed } from '../errors.ts'
+import { withoutWatchPath } from '../http/request-query.ts'
 import { applyPatch } from '../patch/apply-patch.ts'
 import { storageKey } from '../storage/keys.ts'
 import { dnsLabelProblem } from '../validation/names.ts'
@@ -37,7 +39,8 @@ export function createSmallHandler(
   log: Log,
   wrap?: (api: Api, target: Target) => Api,
 ): RequestHandler {
-  async function answer(sent: ApiRequest): Promise<ApiResponse> {
+  async function answer(received: ApiRequest): Promise<ApiResponse> {
+    const sent = withoutWatchPath(received)
     const { isResourceRequest, verb, apiGroup, apiVersion, resource, subresource, ...path } = parseRequestInfo(sent)
     if (!isResourceRequest) return { kind: 'document' }
     const row = SMALL_KINDS.find(

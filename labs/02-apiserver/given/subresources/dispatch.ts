@@ -3,16 +3,20 @@
  *
  * A kind's row lists its subresources and their verbs. This file implements them for all kinds.
  */
+
 import { checkPreconditions, toRfc3339 } from '#apiserver/deletion.ts'
 import { bindPod } from '#apiserver/subresources/binding.ts'
 import type { Binding, Node, Pod, Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { ApiResponse, KubeletStream } from '#kit/contracts/apiserver.ts'
-import { badRequest, methodNotAllowed, notFound, unknownResource } from '../errors.ts'
+import { badRequest, invalid, methodNotAllowed, notFound, unknownResource } from '../errors.ts'
 import { refuseBindingOfGated } from '../kinds/pod.ts'
 import { NODES, storageKey } from '../storage/keys.ts'
+import { notSupported } from '../validation/field-errors.ts'
+import { validateAnnotationChanges } from '../validation/pod-annotations.ts'
 import { type Call, keyOf, success } from '../verbs/context.ts'
 import { decodeBody } from '../verbs/decode-body.ts'
+import { matchNamespace } from '../verbs/target.ts'
 import { type NewObject, type UpdateStrategy, updateObject } from '../verbs/update.ts'
 import { handleEviction } from './eviction.ts'
 import { handleScale } from './handle-scale.ts'
@@ -67,7 +71,7 @@ const bindingStrategy: UpdateStrategy = {
   subresource: 'binding',
   keepsManagedFields: true,
   prepare: (pod) => pod,
-  validate: () => [],
+  validate: validateAnnotationChanges,
 }
 
 async function handleBinding(call: SubresourceCall): Promise<ApiResponse> {
@@ -75,8 +79,11 @@ async function handleBinding(call: SubresourceCall): Promise<ApiResponse> {
   const { draft } = decodeBody(context, subresource.kind, request.body, options)
   const binding = draft as Stored<Binding>
   if (!binding.target?.name) throw badRequest('target.name: Required value')
-  const { name = target.name } = binding.metadata ?? {}
-  if (name !== target.name) throw badRequest('name in URL does not match name in Binding object')
+  matchNamespace(draft, target)
+  if (binding.metadata?.name !== target.name) throw badRequest('name in URL does not match name in Binding object')
+  const { kind } = binding.target
+  if (kind && kind !== 'Node')
+    throw invalid(subresource.kind, target.name, [notSupported('target.kind', kind, ['Node', '<empty>'])])
   const now = toRfc3339(context.clock.now())
   const bound: NewObject = (pod) => {
     // The pod that was decided about may be gone, and another one have its name.

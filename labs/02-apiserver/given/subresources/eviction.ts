@@ -22,6 +22,7 @@ import { storageKey } from '../storage/keys.ts'
 import { type ApiContext, keyOf, success, type Target } from '../verbs/context.ts'
 import { decodeBody } from '../verbs/decode-body.ts'
 import { type DeletionOptions, deleteObject, deleteOptionsOf } from '../verbs/delete.ts'
+import { matchNamespace } from '../verbs/target.ts'
 import { admitSubresource, type SubresourceCall } from './subresource-call.ts'
 
 const BUDGETS = { storagePrefix: resources.podDisruptionBudgets.plural }
@@ -148,6 +149,7 @@ function decodedEviction({ context, request: { body }, target, options, subresou
   const isOlder = (body as ApiObject | undefined)?.apiVersion === 'policy/v1beta1'
   const sent = isOlder ? { ...(body as ApiObject), apiVersion: 'policy/v1' } : body
   const { draft } = decodeBody(context, subresource.kind, sent, options)
+  matchNamespace(draft, target)
   if (draft.metadata?.name !== target.name) throw badRequest('name in URL does not match name in Eviction object')
   return draft
 }

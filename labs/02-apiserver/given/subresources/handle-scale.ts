@@ -3,6 +3,7 @@
  *
  * Source: kubernetes `pkg/registry/apps/deployment/storage/storage.go` (ScaleREST), `pkg/registry/…/scale`.
  */
+
 import { type Scale, scaleOf, validateScale, withScale } from '#apiserver/subresources/scale.ts'
 import type { ApiObject, Stored } from '#kit/api/objects.ts'
 import { apiVersionOf } from '#kit/api/resources.ts'
@@ -17,7 +18,8 @@ import { answer, type Written } from '../verbs/context.ts'
 import { decodeBody } from '../verbs/decode-body.ts'
 import { applyObject, readConfiguration } from '../verbs/patch.ts'
 import { getObject } from '../verbs/read.ts'
-import { checkName, type Draft, mainStrategy, type UpdateStrategy, updateObject } from '../verbs/update.ts'
+import { checkName, matchNamespace } from '../verbs/target.ts'
+import { type Draft, mainStrategy, type UpdateStrategy, updateObject } from '../verbs/update.ts'
 import { APPLY_PATCH } from '../verbs/write-options.ts'
 import type { SubresourceCall } from './subresource-call.ts'
 
@@ -56,7 +58,8 @@ function scaled(
   const wanted =
     info.verb === 'update' ? request.body : applyPatch(scaleIn(target.row, current), request.contentType, request.body)
   const { draft, warnings } = decodeBody(context, subresource.kind, wanted, options)
-  if (info.verb === 'update') checkName(draft, target)
+  checkName(draft, target)
+  matchNamespace(draft, target)
   const errors = validateScale(draft as Scale)
   if (errors.length > 0) throw invalid(subresource.kind, target.name, errors)
   return { draft: structuredClone(rescaled(target.row, current, draft as Scale)), warnings }
@@ -73,7 +76,9 @@ export function rescaled({ resource }: KindRow, current: Stored<ApiObject>, scal
 function configurationOf({ sent, object }: Configuration, { resource }: KindRow): Configuration {
   const { replicas } = (object as Scale).spec ?? {}
   const kind = { apiVersion: apiVersionOf(resource), kind: resource.kind }
-  const scaled = { ...kind, metadata: object.metadata ?? {} }
+  // The right to scale is no right to write labels, finalizers or owners.
+  const { name, namespace, uid, resourceVersion } = object.metadata ?? {}
+  const scaled = { ...kind, metadata: definedOnly({ name, namespace, uid, resourceVersion }) }
   const custom = customKindOf(resource)?.scale
   if (custom) return { sent, object: custom.withReplicas(scaled, replicas) }
   const spec = replicas === undefined ? undefined : { replicas }

@@ -8,13 +8,16 @@
  * Source: kubernetes `pkg/registry/core/pod/strategy.go` (podEphemeralContainersStrategy, podResizeStrategy); KEP-277,
  * KEP-1287.
  */
+
 import { isDeepStrictEqual } from 'node:util'
 import { validatePod } from '#apiserver/validation/pod.ts'
 import type { ApiObject, Container, Pod, PodSpec, Stored } from '#kit/api/objects.ts'
 import type { FieldError } from '#kit/contracts/apiserver.ts'
 import { definedOnly } from '#kit/defined-only.ts'
 import { qosClass } from '../kinds/pod.ts'
+import { withFieldChecks } from '../validation/field-checks.ts'
 import { forbiddenField, invalidValue } from '../validation/field-errors.ts'
+import { isMirrorPod } from '../validation/pod-annotations.ts'
 import { validateEphemeralContainers, validateEphemeralContainersUpdate } from '../validation/pod-update.ts'
 import type { UpdateStrategy } from '../verbs/update.ts'
 
@@ -26,11 +29,15 @@ export const ephemeralContainersStrategy: UpdateStrategy = {
     const { ephemeralContainers } = specOf(draft)
     return onlySpec(draft, old, definedOnly({ ...spec, ephemeralContainers }))
   },
-  validate: (draft, old) => [
-    ...validatePod(draft),
-    ...validateEphemeralContainers(specOf(draft), 'spec.ephemeralContainers'),
-    ...validateEphemeralContainersUpdate(specOf(draft), specOf(old), 'spec.ephemeralContainers'),
-  ],
+  validate(draft, old) {
+    if (isMirrorPod(old)) return [forbiddenField('spec', 'static pods do not support ephemeral containers')]
+    const errors = [
+      ...validatePod(draft),
+      ...validateEphemeralContainers(specOf(draft), 'spec.ephemeralContainers'),
+      ...validateEphemeralContainersUpdate(specOf(draft), specOf(old), 'spec.ephemeralContainers'),
+    ]
+    return withFieldChecks(draft, errors, old)
+  },
 }
 
 export const resizeStrategy: UpdateStrategy = {
@@ -45,7 +52,10 @@ export const resizeStrategy: UpdateStrategy = {
     const isProposed = !isDeepStrictEqual(specOf(prepared), specOf(old))
     return isProposed ? { ...prepared, status: { ...(old.status as object), resize: 'Proposed' } } : prepared
   },
-  validate: (draft, old) => [...validatePod(draft), ...validateResize(specOf(draft), specOf(old))],
+  validate(draft, old) {
+    if (isMirrorPod(old)) return [forbiddenField('spec', 'static pods cannot be resized')]
+    return withFieldChecks(draft, [...validatePod(draft), ...validateResize(specOf(draft), specOf(old))], old)
+  },
 }
 
 /** The old pod with another spec, and as much of the draft's metadata as says which pod is meant. */
@@ -112,5 +122,5 @@ function isAnyRemoved(before: Record<string, string> = {}, now: Record<string, s
 function fixedPart({ resources }: Container): unknown {
   const others = (amounts: Record<string, string> = {}) =>
     Object.fromEntries(Object.entries(amounts).filter(([name]) => !RESIZABLE.includes(name)))
-  return { limits: others(resources?.limits), requests: others(resources?.requests) }
+  return { limits: others(resources?.limits), requests: others(resources?.requests), claims: resources?.claims }
 }

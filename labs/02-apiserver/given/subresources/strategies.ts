@@ -5,11 +5,14 @@
  */
 
 import { onlyConditions, onlyFinalizers, onlyStatus } from '#apiserver/subresources/status.ts'
-import type { ApiObject, Stored } from '#kit/api/objects.ts'
-import type { ApiResponse } from '#kit/contracts/apiserver.ts'
+import type { ApiObject, Namespace, Stored } from '#kit/api/objects.ts'
+import type { ApiResponse, FieldError } from '#kit/contracts/apiserver.ts'
 import type { KindRow } from '#kit/contracts/kinds.ts'
 import { definedOnly } from '#kit/defined-only.ts'
 import { customKindOf } from '../kinds/custom-kind.ts'
+import { addedErrors, finalizerErrors } from '../validation/field-checks.ts'
+import { validateApproval } from '../validation/signing-request.ts'
+import { validateStatus } from '../validation/status.ts'
 import { answer, type Call, writtenAnswer } from '../verbs/context.ts'
 import { patchObject } from '../verbs/patch.ts'
 import { getObject } from '../verbs/read.ts'
@@ -17,29 +20,33 @@ import { putObject, type UpdateStrategy } from '../verbs/update.ts'
 
 type MetadataField = keyof Stored<ApiObject>['metadata']
 
-const USERS_METADATA: readonly MetadataField[] = ['labels', 'annotations', 'finalizers', 'ownerReferences']
+const ALL_METADATA: readonly MetadataField[] = [
+  'labels',
+  'annotations',
+  'finalizers',
+  'ownerReferences',
+  'deletionTimestamp',
+  'deletionGracePeriodSeconds',
+]
 
 /** The metadata that an update of the status cannot change. For custom kinds it is all, and for other kinds nothing. */
 const PROTECTED_METADATA: ReadonlyMap<string, readonly MetadataField[]> = new Map([
   ['deployments', ['labels']],
-  ['pods', ['ownerReferences']],
-  ['volumeattachments', USERS_METADATA],
-  ['flowschemas', USERS_METADATA],
-  ['prioritylevelconfigurations', USERS_METADATA],
-  ['apiservices', USERS_METADATA],
-  ['customresourcedefinitions', USERS_METADATA],
+  ['pods', ['ownerReferences', 'deletionTimestamp']],
+  ['volumeattachments', ALL_METADATA],
+  ['flowschemas', ALL_METADATA],
+  ['prioritylevelconfigurations', ALL_METADATA],
+  ['apiservices', ALL_METADATA],
+  ['validatingadmissionpolicies', ALL_METADATA],
 ])
 
-/**
- * An update of the status does not validate the spec. Otherwise a newer rule could prevent controllers from writing the
- * status of old objects.
- */
 export function statusStrategy({ resource, validateUpdate }: KindRow): UpdateStrategy {
-  const protectedFields = customKindOf(resource) ? USERS_METADATA : (PROTECTED_METADATA.get(resource.plural) ?? [])
+  const protectedFields = customKindOf(resource) ? ALL_METADATA : (PROTECTED_METADATA.get(resource.plural) ?? [])
   return {
     subresource: 'status',
     // Only the schema of a custom kind knows its status, so the whole object is checked. Unchanged values pass.
-    validate: (draft, old) => (customKindOf(resource) && validateUpdate?.(draft, old)) || [],
+    validate: (draft, old) =>
+      customKindOf(resource) ? (validateUpdate?.(draft, old) ?? []) : validateStatus(resource.kind, draft, old),
     prepare(draft, old) {
       const object = onlyStatus(draft, old)
       const kept = protectedFields.map((field) => [field, old.metadata[field]])
@@ -47,8 +54,22 @@ export function statusStrategy({ resource, validateUpdate }: KindRow): UpdateStr
     },
   }
 }
-export const finalizeStrategy: UpdateStrategy = { subresource: 'finalize', prepare: onlyFinalizers, validate: () => [] }
-export const approvalStrategy: UpdateStrategy = { subresource: 'approval', prepare: onlyConditions, validate: () => [] }
+
+export const approvalStrategy: UpdateStrategy = {
+  subresource: 'approval',
+  prepare: onlyConditions,
+  validate: validateApproval,
+}
+
+export const finalizeStrategy: UpdateStrategy = {
+  subresource: 'finalize',
+  prepare: onlyFinalizers,
+  validate: (draft, old) => addedErrors(namespaceFinalizerErrors, draft, old),
+}
+
+function namespaceFinalizerErrors(namespace: ApiObject): FieldError[] {
+  return finalizerErrors((namespace as Namespace).spec?.finalizers ?? [], 'spec.finalizers')
+}
 
 /** Handles get, update and patch of such a subresource. */
 export async function handleWithStrategy(call: Call, strategy: UpdateStrategy): Promise<ApiResponse> {

@@ -4,6 +4,7 @@
  *
  * Source: kubernetes `pkg/registry/core/serviceaccount/storage/token.go`, `pkg/apis/authentication/validation`.
  */
+
 import type { TokenBinding } from '#apiserver/auth/token-claims.ts'
 import { toRfc3339 } from '#apiserver/deletion.ts'
 import type { ApiObject, Pod, TokenRequestSpec } from '#kit/api/objects.ts'
@@ -13,6 +14,7 @@ import { badRequest, conflict, invalid, notFound, unknownResource } from '../err
 import { invalidValue } from '../validation/field-errors.ts'
 import type { ApiContext } from '../verbs/context.ts'
 import { decodeBody } from '../verbs/decode-body.ts'
+import { matchNamespace } from '../verbs/target.ts'
 import { admitSubresource, type SubresourceCall } from './subresource-call.ts'
 
 const HOUR_SECONDS = 3600
@@ -25,10 +27,11 @@ export async function handleTokenRequest(call: SubresourceCall): Promise<ApiResp
   const tokens = context.accountTokens
   if (!tokens) throw unknownResource()
   const { draft } = decodeBody(context, subresource.kind, request.body, options)
+  matchNamespace(draft, target)
   const spec = (draft.spec ?? {}) as Partial<TokenRequestSpec>
   const { expirationSeconds = HOUR_SECONDS, boundObjectRef } = spec
   const audiences = spec.audiences?.length ? spec.audiences : tokens.audiences
-  const errors = lifetimeProblems(expirationSeconds)
+  const errors = [...nameProblems(draft, name), ...lifetimeProblems(expirationSeconds)]
   if (errors.length > 0) throw invalid(subresource.kind, '', errors)
 
   const account = await findBound(context, 'serviceaccount', namespace, name)
@@ -47,6 +50,13 @@ export async function handleTokenRequest(call: SubresourceCall): Promise<ApiResp
     status: { token, expirationTimestamp: toRfc3339(nowMs + expirationSeconds * 1000) },
   }
   return { kind: 'object', code: 201, row, object }
+}
+
+function nameProblems({ metadata }: ApiObject, account: string): FieldError[] {
+  if (!metadata?.name || metadata.name === account) return []
+  return [
+    invalidValue('metadata.name', JSON.stringify(metadata.name), 'must match the service account name if specified'),
+  ]
 }
 
 function lifetimeProblems(seconds: number): FieldError[] {

@@ -68,12 +68,19 @@ const plans = new Map<string, Plan>()
 /** Status and most metadata have rules of their own. The object is in the version that is stored. */
 export function checkFields(object: ApiObject): FieldError[] {
   const { status: _status, ...rest } = object
-  const schemaName = schemaNameOfObject(object)
-  const isBuiltIn = schemaName.startsWith('io.k8s.api.')
-  const errors = isBuiltIn ? finalizerErrors(object.metadata?.finalizers ?? []) : []
-  errors.push(...controllerErrors(object.metadata?.ownerReferences ?? []))
-  checkPart(rest, schemaName, '', errors)
+  const errors = checkMetadata(object)
+  checkPart(rest, schemaNameOfObject(object), '', errors)
   return errors
+}
+
+/** Checks finalizers and owners, which some subresources can change, too. */
+export function checkMetadata(object: ApiObject): FieldError[] {
+  const { finalizers, ownerReferences = [] } = object.metadata ?? {}
+  const needsCheck = finalizers && schemaNameOfObject(object).startsWith('io.k8s.api.')
+  return [
+    ...(needsCheck ? finalizerErrors(finalizers, 'metadata.finalizers') : []),
+    ...controllerErrors(ownerReferences),
+  ]
 }
 
 /**
@@ -87,7 +94,7 @@ function controllerErrors(owners: readonly OwnerReference[]): FieldError[] {
 }
 
 /** The name of a finalizer must show its owner. Custom resources may have others. */
-function finalizerErrors(finalizers: readonly string[]): FieldError[] {
+export function finalizerErrors(finalizers: readonly string[], path: string): FieldError[] {
   const both = finalizers.includes('orphan') && finalizers.includes('foregroundDeletion')
   const exclusive = 'finalizer orphan and foregroundDeletion cannot be both set'
   return [
@@ -96,9 +103,9 @@ function finalizerErrors(finalizers: readonly string[]): FieldError[] {
       const problem =
         qualifiedNameProblem(finalizer) ??
         (isKnown ? undefined : 'name is neither a standard finalizer name nor is it fully qualified')
-      return problem ? [invalidValue(`metadata.finalizers[${i}]`, JSON.stringify(finalizer), problem)] : []
+      return problem ? [invalidValue(`${path}[${i}]`, JSON.stringify(finalizer), problem)] : []
     }),
-    ...(both ? [invalidValue('metadata.finalizers', goValue(finalizers), exclusive)] : []),
+    ...(both ? [invalidValue(path, goValue(finalizers), exclusive)] : []),
   ]
 }
 
@@ -159,6 +166,16 @@ export function withFieldChecks(
   const known = new Set(own.map(topicOf))
   const added = old && found.length > 0 ? withoutStored(found, checkFields(old)) : found
   return [...own, ...added.filter((error) => !known.has(topicOf(error))), ...fixed]
+}
+
+/** The errors that a check finds in the draft, but not in the stored object. */
+export function addedErrors(
+  check: (object: ApiObject) => readonly FieldError[],
+  draft: ApiObject,
+  old: ApiObject,
+): readonly FieldError[] {
+  const found = check(draft)
+  return found.length > 0 ? withoutStored(found, check(old)) : found
 }
 
 /** An update may keep an invalid value that is already stored, even if the value moves to another index of its list. */

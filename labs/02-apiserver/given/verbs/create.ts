@@ -4,6 +4,7 @@
  *
  * Source: apiserver `pkg/registry/generic/registry/store.go` (Create), `pkg/registry/rest/create.go`.
  */
+
 import { toRfc3339 } from '#apiserver/deletion.ts'
 import { newMetadata } from '#apiserver/metadata.ts'
 import { validateMetadata } from '#apiserver/validation/metadata.ts'
@@ -20,14 +21,18 @@ import { podWarnings } from '../validation/pod-warnings.ts'
 import { type ApiContext, keyOf, present, type Target, type Written } from './context.ts'
 import { decodeBody, toStorage } from './decode-body.ts'
 import { randomSuffix } from './random-suffix.ts'
+import { matchNamespace } from './target.ts'
 import { admissionOptions, type WriteOptions } from './write-options.ts'
 
 /** Generated names can collide; this many collisions mean a bug. */
 const MAX_ATTEMPTS = 8
 
+/** The path of a POST has no name. That of a PUT or an apply has one. */
+type CreationTarget = Omit<Target, 'name'> & { readonly name?: string }
+
 export async function createObject(
   context: ApiContext,
-  target: Omit<Target, 'name'>,
+  target: CreationTarget,
   body: unknown,
   options: WriteOptions,
 ): Promise<Written> {
@@ -49,7 +54,7 @@ export async function createObject(
  */
 export async function createDraft(
   context: ApiContext,
-  { row, namespace }: Omit<Target, 'name'>,
+  { row, namespace, name: nameInPath = '' }: CreationTarget,
   draft: ApiObject,
   options: WriteOptions,
   entries?: readonly FieldsEntry[],
@@ -60,6 +65,7 @@ export async function createDraft(
     suffix: randomSuffix(context.random),
   }
   const sent = draft.metadata?.managedFields
+  matchNamespace(draft, { namespace })
   draft.metadata = newMetadata(draft.metadata ?? {}, row, namespace, facts)
   // The client owns the defaults of the fields in its request, but not fields that the kind and admission add later.
   applyDefaults(row, draft)
@@ -68,7 +74,7 @@ export async function createDraft(
   prepareForCreate(row, draft, options)
   const sentName = draft.metadata?.name ?? ''
   const place = { operation: 'CREATE', row, subresource: '', namespace, name: sentName } as const
-  const review = { draft, ...place, ...admissionOptions(options) }
+  const review = { draft, nameInPath, ...place, ...admissionOptions(options) }
   // A webhook may have added fields that no client may set, or parts without their defaults.
   if (await admit(review, context.cluster)) prepareForCreate(row, draft, options)
   chooseServiceFamilies(context, row, draft)

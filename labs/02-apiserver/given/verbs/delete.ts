@@ -3,16 +3,19 @@
  *
  * Source: apiserver `pkg/registry/generic/registry/store.go` (Delete, DeleteCollection), `pkg/endpoints/handlers/delete.go`.
  */
+
 import { checkPreconditions, decideDeletion, deletionTraits, toRfc3339 } from '#apiserver/deletion.ts'
 import { isTrue } from '#apiserver/request-info.ts'
 import type { UpdateOutcome } from '#apiserver/storage/object-store.ts'
 import type { ApiObject, Stored } from '#kit/api/objects.ts'
+import { resources } from '#kit/api/resources.ts'
 import type { DeleteOptions } from '#kit/contracts/api-client.ts'
 import type { ApiRequest, FieldError } from '#kit/contracts/apiserver.ts'
 import type { KindRow } from '#kit/contracts/kinds.ts'
 import { definedOnly } from '#kit/defined-only.ts'
 import { admit, approve } from '../admission/chain.ts'
-import { badRequest, invalid, notFound } from '../errors.ts'
+import { badRequest, forbidden, invalid, notFound } from '../errors.ts'
+import { systemClassNamed } from '../kinds/priority-class.ts'
 import { afterServiceRemoval, takesAddresses } from '../services/service-writes.ts'
 import { dryRunErrors, invalidValue, notSupported } from '../validation/field-errors.ts'
 import { type ApiContext, keyOf, present, type Target } from './context.ts'
@@ -105,6 +108,9 @@ function problemsOf({ propagationPolicy, orphanDependents }: SentOptions, dryRun
 
 export async function deleteObject(context: ApiContext, target: Target, options: DeletionOptions): Promise<Deletion> {
   const { row, namespace, name } = target
+  if (row.resource === resources.priorityClasses && systemClassNamed(name)) {
+    throw forbidden(row.resource, name, 'this is a system priority class and cannot be deleted')
+  }
   const key = keyOf(target)
   const place = { operation: 'DELETE', row, subresource: '', namespace, name } as const
 

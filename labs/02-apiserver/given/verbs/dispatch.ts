@@ -36,7 +36,8 @@ const handlers: Readonly<Record<string, (call: Call) => Promise<ApiResponse>>> =
 export function handleVerb(call: Call): Promise<ApiResponse> {
   const { info, target } = call
   const handler = handlers[info.verb]
-  const isRightPath = info.verb === 'create' ? !target.name : info.verb !== 'update' || target.name
+  const needsName = info.verb === 'update' || info.verb === 'patch'
+  const isRightPath = info.verb === 'create' ? !target.name : !needsName || target.name
   if (!handler || !isRightPath || !target.row.verbs.some((verb) => verb === info.verb)) throw methodNotAllowed()
   return handler(call)
 }

@@ -17,16 +17,18 @@ import type { KindRow } from '#kit/contracts/kinds.ts'
 import { definedOnly } from '#kit/defined-only.ts'
 import { admit, approve, charge } from '../admission/chain.ts'
 import type { AdmissionReview } from '../admission/plugin.ts'
-import { badRequest, invalid, notFound } from '../errors.ts'
+import { conflict, invalid, notFound } from '../errors.ts'
 import { applyDefaults } from '../kinds/defaults.ts'
 import type { FieldsEntry } from '../managed-fields/entries.ts'
 import { chooseServiceFamilies, showAddresses, takesAddresses, updateService } from '../services/service-writes.ts'
-import { withFieldChecks } from '../validation/field-checks.ts'
+import { addedErrors, checkMetadata, withFieldChecks } from '../validation/field-checks.ts'
+import { goValue, invalidValue } from '../validation/field-errors.ts'
 import { newerValueWarnings } from '../validation/newer-fields.ts'
 import { podWarnings } from '../validation/pod-warnings.ts'
 import { type ApiContext, keyOf, present, type Target, type Written } from './context.ts'
 import { createObject } from './create.ts'
 import { decodeBody, inOrder, toStorage } from './decode-body.ts'
+import { checkName, matchNamespace } from './target.ts'
 import { admissionOptions, type WriteOptions } from './write-options.ts'
 
 /** Which part of an object an update may change, and how it is validated. Each subresource has its own strategy. */
@@ -73,10 +75,18 @@ export async function putObject(
   const { row } = target
   const sent = decodeBody(context, row.resource, body, options)
   checkName(sent.draft, target)
+  matchNamespace(sent.draft, target)
   if (row.allowCreateOnUpdate && strategy.subresource === '' && !(await exists(context, target))) {
+    const { uid, resourceVersion: _ignored, ...metadata } = sent.draft.metadata ?? {}
+    // The writer means an object that has been deleted since, and must not bring it back.
+    if (uid)
+      throw conflict(
+        row.resource,
+        target.name,
+        `Precondition failed: UID in precondition: ${uid}, UID in object meta: `,
+      )
     await options.authorizeCreation?.()
-    sent.draft.metadata = { ...sent.draft.metadata, name: target.name }
-    return createObject(context, target, sent.draft, options)
+    return createObject(context, target, { ...sent.draft, metadata }, options)
   }
   let unused: Draft | undefined = sent
   const fromBody: NewObject = () => {
@@ -85,13 +95,6 @@ export async function putObject(
     return { draft: toStorage(row, draft), warnings }
   }
   return updateObject(context, target, fromBody, options, strategy)
-}
-
-/** An object that names another one, or none, is probably sent to the wrong place. Source: apiserver `rest.go` (checkName). */
-export function checkName({ metadata }: ApiObject, { name }: Pick<Target, 'name'>): void {
-  const sent = metadata?.name
-  if (!sent) throw badRequest(`the name of the object (${name} based on URL) was undeterminable: name must be provided`)
-  if (sent !== name) throw badRequest(`the name of the object (${sent}) does not match the name on the URL (${name})`)
 }
 
 /** If the object is in the cache, it exists, or did a moment ago. If it is not, it may be new. */
@@ -180,7 +183,9 @@ async function prepareDraft(
 ): Promise<ApiObject> {
   const { row, name } = target
   const sentEntries = sent.metadata?.managedFields
+  matchNamespace(sent, target)
   let draft = inOrder(strategy.prepare(sent, current))
+  const deletionErrors = validateDeletionFields(draft, current)
   if (strategy.subresource !== 'scale') applyDefaults(row, draft, current)
   draft.metadata = updatedMetadata(draft, current, row)
   if (row.annotationsRaiseGeneration && !strategy.subresource)
@@ -191,15 +196,18 @@ async function prepareDraft(
     const { manager } = options
     await context.fields.record({ row, subresource, manager, live: current, draft, sent: sentEntries })
   }
-  const review = reviewOf(target, strategy, options, current, draft)
+  const review = { ...reviewOf(target, strategy, options, current, draft), sent }
   if (await admit(review, context.cluster)) draft = preparedAgain(draft, current, row, strategy)
   if (!strategy.subresource) chooseServiceFamilies(context, row, draft, current)
   const ownErrors = [
     ...validateMetadata(draft, row.nameFormat),
+    ...deletionErrors,
     ...validateMetadataUpdate(draft, current),
     ...strategy.validate(draft, current),
   ]
-  const errors = strategy.subresource ? ownErrors : withFieldChecks(draft, ownErrors, current)
+  const errors = strategy.subresource
+    ? [...ownErrors, ...addedErrors(checkMetadata, draft, current)]
+    : withFieldChecks(draft, ownErrors, current)
   for (const warning of newerValueWarnings(errors)) options.warn?.(warning)
   if (errors.length > 0) throw invalid(row.resource, name, errors)
   // A pod itself is updated by programs.
@@ -207,6 +215,14 @@ async function prepareDraft(
   if (isNew && !strategy.subresource) for (const warning of podWarnings(draft)) options.warn?.(warning)
   await approve({ ...review, draft }, context.cluster)
   return draft
+}
+
+/** Only a DELETE can begin a deletion. */
+function validateDeletionFields({ metadata = {} }: ApiObject, old: Stored<ApiObject>): FieldError[] {
+  if (old.metadata.deletionTimestamp) return []
+  return (['deletionTimestamp', 'deletionGracePeriodSeconds'] as const)
+    .filter((field) => metadata[field] !== undefined && metadata[field] !== null)
+    .map((field) => invalidValue(`metadata.${field}`, goValue(metadata[field]), 'field is immutable'))
 }
 
 /** A webhook can change only the fields that this request may change. */

@@ -17,11 +17,12 @@ import { parseListOptions } from '../verbs/list-options.ts'
 const DEPRECATION = 'v1 ComponentStatus is deprecated in v1.19+'
 
 export function answerLegacy(call: Call): Promise<ApiResponse> {
-  const { row, namespace } = call.target
-  if (call.info.subresource) throw unknownResource()
+  const { row, name } = call.target
+  const isBinding = row.resource.kind === 'Binding'
+  // A name in the path would be authorized, while the body chooses the pod.
+  if (call.info.subresource || (isBinding && name)) throw unknownResource()
   if (!row.verbs.some((verb) => verb === call.info.verb)) throw methodNotAllowed()
-  if (row.resource.namespaced && !namespace) throw methodNotAllowed()
-  return row.resource.kind === 'Binding' ? bindNamedPod(call) : answerComponentStatuses(call)
+  return isBinding ? bindNamedPod(call) : answerComponentStatuses(call)
 }
 
 function bindNamedPod(call: Call): Promise<ApiResponse> {

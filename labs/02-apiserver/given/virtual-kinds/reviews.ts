@@ -4,6 +4,7 @@
  *
  * Source: kubernetes `pkg/registry/{authentication,authorization}`, `pkg/apis/authorization/validation`.
  */
+
 import { nodeNameOf } from '#apiserver/auth/node-authorizer.ts'
 import type { ApiObject, ObjectMeta } from '#kit/api/objects.ts'
 import type { ApiResponse, FieldError, RequestInfo, UserInfo } from '#kit/contracts/apiserver.ts'
@@ -17,6 +18,7 @@ import { badRequest, invalid, methodNotAllowed, unknownResource } from '../error
 import { invalidValue } from '../validation/field-errors.ts'
 import type { Call } from '../verbs/context.ts'
 import { decodeBody } from '../verbs/decode-body.ts'
+import { matchNamespace } from '../verbs/target.ts'
 import { answerLegacy } from './legacy.ts'
 
 export interface ReviewSources extends AuthorizerSources {
@@ -54,15 +56,19 @@ async function answerReview(call: Call, sources: ReviewSources): Promise<ApiResp
   const { row, namespace } = target
   const review = answers[row.resource.kind]
   if (!review || info.subresource || info.name) throw unknownResource()
-  if (info.verb !== 'create' || (row.resource.namespaced && !namespace)) throw methodNotAllowed()
+  if (info.verb !== 'create') throw methodNotAllowed()
   const { draft, warnings } = decodeBody(context, row.resource, request.body, options)
+  matchNamespace(draft, target)
   const { kind = '', apiVersion, metadata = {}, spec = {} } = draft
+  if (metadata.name && kind.endsWith('AccessReview')) {
+    throw invalid(row.resource, '', [invalidValue('metadata.name', JSON.stringify(metadata.name), 'must be empty')])
+  }
   const question = { spec: spec as Question['spec'], user, namespace, sources }
   const status = await review(question)
   const object: ApiObject = {
     kind,
     apiVersion: apiVersion ?? '',
-    metadata: { ...reviewMetadata(kind, context.clock.now()), ...metadata, namespace: namespace || metadata.namespace },
+    metadata: { ...reviewMetadata(kind, context.clock.now()), ...metadata, namespace: namespace || undefined },
     spec: shownSpec(kind, spec),
     status,
   }

@@ -3,12 +3,14 @@
  * beside it does: it records the Events of `kubectl describe`, and gives a pod that fits nowhere the condition
  * `PodScheduled: False`.
  */
-import type { Node, Pod, PodCondition, Stored } from '#kit/api/objects.ts'
+
+import type { Binding, Node, Pod, PodCondition, Stored } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { unlessMissing } from '#kit/api/status-error.ts'
 import { createControlLoop } from '#kit/client/control-loop.ts'
 import { createEventRecorder, eventSubjectOf } from '#kit/client/event-recorder.ts'
 import { startListWatch } from '#kit/client/list-watch.ts'
+import type { ApiClient } from '#kit/contracts/api-client.ts'
 import type { Context } from '#kit/contracts/component-context.ts'
 import { runComponent } from '#kit/contracts/component-end.ts'
 import { roomsOf, whyUnschedulable } from './why-pending.ts'
@@ -20,7 +22,19 @@ const OVERDUE = 'A node has room for this pod, but the scheduler has not bound t
 
 export function schedulerInCluster(run: (context: Context) => Promise<void>, context: Context): Promise<void> {
   void explainWaitingPods(context)
-  return runComponent(run, context)
+  return runComponent(run, { ...context, client: withNamedBindings(context.client) })
+}
+
+/** The big API server demands the pod's name in the Binding as well as in the path. Step 3.13 does not. */
+function withNamedBindings(client: ApiClient): ApiClient {
+  return {
+    ...client,
+    create(resource, object, ref) {
+      if (ref?.subresource !== 'binding') return client.create(resource, object, ref)
+      const { metadata } = object as Binding
+      return client.create(resource, { ...object, metadata: { name: ref.name, ...metadata } }, ref)
+    },
+  }
 }
 
 async function explainWaitingPods(context: Context): Promise<void> {

@@ -5,7 +5,7 @@
 import 'reflect-metadata'
 import { Pkcs10CertificateRequest } from '@peculiar/x509'
 
-/** The groups that the certificate would have. Throws if this is no request. */
-export function organizationsOf(base64: string): string[] {
-  return new Pkcs10CertificateRequest(Buffer.from(base64, 'base64').toString()).subjectName.getField('O')
+/** The user names (CN) or the groups (O) that the certificate would have. Throws if this is no request. */
+export function subjectField(base64: string, field: 'CN' | 'O'): string[] {
+  return new Pkcs10CertificateRequest(Buffer.from(base64, 'base64').toString()).subjectName.getField(field)
 }

@@ -36,20 +36,28 @@ export const certificateSigning: AdmissionPlugin = {
 
 export const certificateSubjectRestriction: AdmissionPlugin = {
   name: 'CertificateSubjectRestriction',
-  async admit({ operation, row, subresource, name, draft }, cluster) {
+  async admit(review, cluster) {
+    const { operation, row, subresource, name, draft } = review
     if (operation !== 'CREATE' || !isRequest(row) || subresource !== '') return
-    const { signerName, request } = csrOf(draft).spec
-    if (signerName !== CLIENT_SIGNER) return
-    const { organizationsOf } = await cluster.whenLoaded(import('./certificate-request.ts'))
-    let groups: readonly string[]
-    try {
-      groups = organizationsOf(request)
-    } catch (error) {
-      throw forbidden(row.resource, name, `failed to parse CSR: ${(error as Error).message}`)
-    }
+    if (csrOf(draft).spec.signerName !== CLIENT_SIGNER) return
+    const groups = await requestedSubject('O', review, cluster)
     if (!groups.includes('system:masters')) return
     throw forbidden(row.resource, name, `use of ${CLIENT_SIGNER} signer with system:masters group is not allowed`)
   },
+}
+
+/** The values of one field in the subject of a new request. Throws Forbidden if the request cannot be read. */
+export async function requestedSubject(
+  field: 'CN' | 'O',
+  { row, name, draft }: AdmissionReview,
+  cluster: ClusterView,
+): Promise<string[]> {
+  const { subjectField } = await cluster.whenLoaded(import('./certificate-request.ts'))
+  try {
+    return subjectField(csrOf(draft).spec.request, field)
+  } catch (error) {
+    throw forbidden(row.resource, name, `failed to parse CSR: ${(error as Error).message}`)
+  }
 }
 
 const csrOf = (object: ApiObject | undefined) => object as unknown as CertificateSigningRequest

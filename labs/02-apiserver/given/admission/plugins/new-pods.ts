@@ -9,10 +9,13 @@ import { withDefaultTolerations } from '#apiserver/admission/default-tolerations
 import { TOKEN_VOLUME_PREFIX, withServiceAccount, withTokenVolume } from '#apiserver/admission/service-account.ts'
 import type { Pod, PodSpec, PriorityClass, RuntimeClass, ServiceAccount } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
+import { secretsOfPod } from '../../auth/secret-references.ts'
 import { forbidden } from '../../errors.ts'
+import { systemClassNamed } from '../../kinds/priority-class.ts'
+import { isMirrorPod } from '../../validation/pod-annotations.ts'
 import { type AdmissionPlugin, type AdmissionReview, type ClusterView, createdObject } from '../plugin.ts'
+import { unlistedSecretProblem } from './mountable-secrets.ts'
 
-export const MIRROR_ANNOTATION = 'kubernetes.io/config.mirror'
 /** A new namespace gets its default account a moment later. */
 const ATTEMPTS_FOR_DEFAULT = 10
 const RETRY_MS = 150
@@ -26,12 +29,13 @@ export const serviceAccount: AdmissionPlugin = {
   async admit(review, cluster) {
     const pod = createdObject<Pod>('Pod', review)
     if (pod) await giveAccount(review, pod, cluster)
+    if (review.subresource === 'ephemeralcontainers') await checkEphemeralContainers(review, cluster)
   },
 }
 
 async function giveAccount(review: AdmissionReview, pod: Pod, cluster: ClusterView): Promise<void> {
   if (!pod.spec) return
-  if (pod.metadata?.annotations?.[MIRROR_ANNOTATION] !== undefined) return checkMirrorPod(review, pod.spec)
+  if (isMirrorPod(pod)) return checkMirrorPod(review, pod)
   const spec = withServiceAccount(pod.spec)
   const account = await accountOf(review, spec.serviceAccountName, cluster)
   pod.spec = withTokenVolume(spec, account, `${TOKEN_VOLUME_PREFIX}${cluster.newSuffix()}`)
@@ -39,6 +43,19 @@ async function giveAccount(review: AdmissionReview, pod: Pod, cluster: ClusterVi
   if (imagePullSecrets.length > 0 && !spec.imagePullSecrets?.length) {
     pod.spec.imagePullSecrets = structuredClone(imagePullSecrets)
   }
+  checkSecrets(review, pod.spec, account)
+}
+
+/** A container that is added later must keep to the account's Secrets, too (CVE-2023-2728). */
+async function checkEphemeralContainers(review: AdmissionReview, cluster: ClusterView): Promise<void> {
+  const { serviceAccountName, ephemeralContainers = [] } = (review.draft as Pod).spec ?? {}
+  if (!serviceAccountName) return
+  checkSecrets(review, { ephemeralContainers }, await accountOf(review, serviceAccountName, cluster))
+}
+
+function checkSecrets({ row, name }: AdmissionReview, spec: Partial<PodSpec>, account: ServiceAccount): void {
+  const problem = unlistedSecretProblem(spec, account)
+  if (problem) throw forbidden(row.resource, name, problem)
 }
 
 async function accountOf(review: AdmissionReview, name: string, cluster: ClusterView): Promise<ServiceAccount> {
@@ -53,10 +70,11 @@ async function accountOf(review: AdmissionReview, name: string, cluster: Cluster
   throw forbidden(row.resource, podName, why)
 }
 
-function checkMirrorPod({ row, name }: AdmissionReview, { serviceAccountName, volumes = [] }: PodSpec): void {
+function checkMirrorPod({ row, name }: AdmissionReview, pod: Pod): void {
+  const { serviceAccountName, volumes = [] } = pod.spec ?? {}
   const refuse = (what: string) => forbidden(row.resource, name, `a mirror pod may not ${what}`)
   if (serviceAccountName) throw refuse('reference service accounts')
-  if (volumes.some(({ secret }) => secret)) throw refuse('reference secrets')
+  if (secretsOfPod(pod).length > 0) throw refuse('reference secrets')
   const usesTokens = volumes.some(({ projected }) => projected?.sources?.some((source) => source.serviceAccountToken))
   if (usesTokens) throw refuse('use ServiceAccountToken volume projections')
 }
@@ -78,30 +96,9 @@ export const priority: AdmissionPlugin = {
   },
 }
 
-/** The classes for components of the cluster. Users cannot create higher ones. */
-export const SYSTEM_CLASSES: readonly PriorityClass[] = [
-  {
-    apiVersion: 'scheduling.k8s.io/v1',
-    kind: 'PriorityClass',
-    metadata: { name: 'system-node-critical' },
-    value: 2_000_001_000,
-    description: 'Used for system critical pods that must not be moved from their current node.',
-  },
-  {
-    apiVersion: 'scheduling.k8s.io/v1',
-    kind: 'PriorityClass',
-    metadata: { name: 'system-cluster-critical' },
-    value: 2_000_000_000,
-    description:
-      'Used for system critical pods that must run in the cluster, but can be moved to another node if necessary.',
-  },
-]
-
 async function classOf({ priorityClassName: wanted }: PodSpec, { row, name }: AdmissionReview, cluster: ClusterView) {
   if (!wanted) return defaultClass(cluster.all<PriorityClass>(resources.priorityClasses))
-  const found =
-    SYSTEM_CLASSES.find(({ metadata }) => metadata?.name === wanted) ??
-    (await cluster.find<PriorityClass>(resources.priorityClasses, wanted))
+  const found = systemClassNamed(wanted) ?? (await cluster.find<PriorityClass>(resources.priorityClasses, wanted))
   if (!found) throw forbidden(row.resource, name, `no PriorityClass with name ${wanted} was found`)
   return found
 }

@@ -4,7 +4,7 @@
  *
  * An attacker who controls a kubelet must not attract pods with their secrets. So a kubelet may not set the labels by
  * which pods choose trusted nodes, or remove taints. It may create only mirror pods, and get only tokens of its own
- * pods.
+ * pods. These limits also hold if a role gives the kubelet more rights.
  *
  * Source: kubernetes `plugin/pkg/admission/noderestriction/admission.go`, `staging/src/k8s.io/kubelet/pkg/apis`.
  */
@@ -14,9 +14,12 @@ import { withNotReadyTaint } from '#apiserver/admission/node-taints.ts'
 import { nodeNameOf, referencedNames } from '#apiserver/auth/node-authorizer.ts'
 import type { ApiObject, Node, OwnerReference, Pod, Stored, TokenRequestSpec } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
-import { forbidden, notFound } from '../../errors.ts'
+import { isSameJson } from '#kit/api/same-json.ts'
+import { secretsOfPod } from '../../auth/secret-references.ts'
+import { forbidden, notFound, qualifiedName } from '../../errors.ts'
+import { isMirrorPod, MIRROR_ANNOTATION } from '../../validation/pod-annotations.ts'
 import { type AdmissionPlugin, type AdmissionReview, type ClusterView, createdObject } from '../plugin.ts'
-import { MIRROR_ANNOTATION } from './new-pods.ts'
+import { requestedSubject } from './certificates.ts'
 
 /** Why not, or undefined. */
 type NodeRestriction = (
@@ -25,50 +28,106 @@ type NodeRestriction = (
   cluster: ClusterView,
 ) => Promise<string | undefined> | string | undefined
 
-/** By operation, resource and subresource. */
-const checks: Readonly<Record<string, NodeRestriction>> = {
-  'CREATE pods': checkMirrorPod,
-  'UPDATE pods/status': (node, { draft, old }) =>
-    isDeepStrictEqual(draft?.metadata?.labels ?? {}, old?.metadata.labels ?? {})
-      ? undefined
-      : `node "${node}" cannot update labels through pod status`,
-  'CREATE nodes': checkNewNode,
-  'UPDATE nodes': checkNode,
-  'UPDATE nodes/status': checkNode,
-  'CREATE serviceaccounts/token': checkToken,
-  'CREATE leases': (node, { draft }) =>
-    draft?.metadata?.name === node ? undefined : 'can only access node lease with the same name as the requesting node',
-  'CREATE csinodes': (node, { draft }) =>
-    draft?.metadata?.name === node ? undefined : 'can only access CSINode with the same name as the requesting node',
-}
+/** By resource. Each check also gets the writes to subresources. */
+const checks: ReadonlyMap<string, NodeRestriction> = new Map<string, NodeRestriction>([
+  ['pods', checkPod],
+  ['nodes', checkNode],
+  ['persistentvolumeclaims', checkClaim],
+  ['serviceaccounts', checkToken],
+  ['leases.coordination.k8s.io', checkLease],
+  ['csinodes.storage.k8s.io', checkCsiNode],
+  ['certificatesigningrequests.certificates.k8s.io', checkSigningRequest],
+])
 
 export const nodeRestriction: AdmissionPlugin = { name: 'NodeRestriction', admit: restrictNode }
 
 /** Throws Forbidden if a kubelet may not write this. */
 async function restrictNode(review: AdmissionReview, cluster: ClusterView): Promise<void> {
   const node = review.user && nodeNameOf(review.user)
-  if (node === undefined) return
-  const { operation, row, subresource, name } = review
-  const check = checks[`${operation} ${row.resource.plural}${subresource && `/${subresource}`}`]
+  if (node === undefined || review.operation === 'CONNECT') return
+  const { row, name } = review
+  const check = checks.get(qualifiedName(row.resource))
   const why = await check?.(node, review, cluster)
   if (why !== undefined) throw forbidden(row.resource, name, why)
 }
 
-/** A mirror pod only shows a pod that the kubelet runs by itself. */
+function checkLease(node: string, { namespace, name }: AdmissionReview): string | undefined {
+  if (namespace !== 'kube-node-lease') return 'can only access leases in the "kube-node-lease" system namespace'
+  return name === node ? undefined : 'can only access node lease with the same name as the requesting node'
+}
+
+function checkCsiNode(node: string, { name }: AdmissionReview): string | undefined {
+  return name === node ? undefined : 'can only access CSINode with the same name as the requesting node'
+}
+
+const KUBELET_SIGNERS: readonly string[] = [
+  'kubernetes.io/kube-apiserver-client-kubelet',
+  'kubernetes.io/kubelet-serving',
+]
+
+async function checkSigningRequest(
+  node: string,
+  review: AdmissionReview,
+  cluster: ClusterView,
+): Promise<string | undefined> {
+  const { signerName = '' }: { signerName?: string } = review.draft?.spec ?? {}
+  if (review.operation !== 'CREATE' || !KUBELET_SIGNERS.includes(signerName)) return undefined
+  const ownName = `system:node:${node}`
+  const names = await requestedSubject('CN', review, cluster)
+  return isDeepStrictEqual(names, [ownName]) ? undefined : `can only create a node CSR with CN=${ownName}`
+}
+
+/** A kubelet reports that it has resized a volume, and nothing else. With a wrong owner, the claim would be deleted. */
+function checkClaim(node: string, { subresource, draft = {}, old }: AdmissionReview): string | undefined {
+  if (subresource !== 'status' || !old) return 'may only update PVC status'
+  if (isSameJson(withoutResizing(draft), withoutResizing(old))) return undefined
+  return `node "${node}" is not allowed to update fields other than status.quantity and status.conditions`
+}
+
+function withoutResizing(claim: ApiObject): object {
+  const { managedFields, ...metadata } = claim.metadata ?? {}
+  const reported = (claim.status ?? {}) as Record<string, unknown>
+  const { capacity, conditions, allocatedResources, allocatedResourceStatuses, ...status } = reported
+  return { metadata, status }
+}
+
+async function checkPod(node: string, review: AdmissionReview, cluster: ClusterView): Promise<string | undefined> {
+  const { operation, subresource, namespace, name, draft, old } = review
+  const unlessOwn = (pod: Pod | undefined, action: string): string | undefined =>
+    pod?.spec?.nodeName === node ? undefined : `node "${node}" can only ${action} pods with spec.nodeName set to itself`
+
+  if (subresource === 'status')
+    return unlessOwn(old as Pod, 'update pod status for') ?? checkPodStatus(node, draft as Pod, old as Pod)
+  if (subresource === 'eviction') return unlessOwn(await cluster.find<Pod>(resources.pods, name, namespace), 'evict')
+  if (subresource) return `unexpected pod subresource "${subresource}", only 'status' and 'eviction' are allowed`
+  if (operation === 'CREATE') return checkMirrorPod(node, review, cluster)
+  if (operation === 'DELETE') return unlessOwn(old as Pod, 'delete')
+  return `unexpected operation "${operation}", node "${node}" can only create and delete mirror pods`
+}
+
+function checkPodStatus(node: string, pod: Pod, old: Pod): string | undefined {
+  if (!isDeepStrictEqual(pod.metadata?.labels ?? {}, old.metadata?.labels ?? {})) {
+    return `node "${node}" cannot update labels through pod status`
+  }
+  const keepsClaims = isDeepStrictEqual(pod.status?.resourceClaimStatuses, old.status?.resourceClaimStatuses)
+  return keepsClaims ? undefined : `node "${node}" cannot update resource claim statuses`
+}
+
 async function checkMirrorPod(
   node: string,
   { draft }: AdmissionReview,
   cluster: ClusterView,
 ): Promise<string | undefined> {
   const pod = draft as Pod
-  if (pod.metadata?.annotations?.[MIRROR_ANNOTATION] === undefined) {
+  if (!isMirrorPod(pod)) {
     return `pod does not have "${MIRROR_ANNOTATION}" annotation, node "${node}" can only create mirror pods`
   }
   if (pod.spec?.nodeName !== node) return `node "${node}" can only create pods with spec.nodeName set to itself`
-  const owned = checkOwner(node, pod.metadata.ownerReferences ?? [], await cluster.find({ plural: 'minions' }, node))
+  const owned = checkOwner(node, pod.metadata?.ownerReferences ?? [], await cluster.find({ plural: 'minions' }, node))
   if (owned !== undefined) return owned
   if (pod.spec.serviceAccountName) return `node "${node}" can not create pods that reference a service account`
-  const referred = (['secrets', 'configmaps', 'persistentvolumeclaims'] as const).find(
+  if (secretsOfPod(pod).length > 0) return `node "${node}" can not create pods that reference secrets`
+  const referred = (['configmaps', 'persistentvolumeclaims'] as const).find(
     (kind) => referencedNames(pod, kind).length > 0,
   )
   return referred && `node "${node}" can not create pods that reference ${referred}`
@@ -92,17 +151,27 @@ function checkOwner(
   return owner.uid === uid ? undefined : `node ${node} UID mismatch: expected ${owner.uid} got ${uid}`
 }
 
+function checkNode(node: string, review: AdmissionReview): string | undefined {
+  if (review.name !== node) return `node "${node}" is not allowed to modify node "${review.name}"`
+  if (review.operation === 'DELETE') return undefined
+  return review.operation === 'CREATE' ? checkNewNode(node, review) : checkNodeUpdate(node, review)
+}
+
 function checkNewNode(node: string, { draft }: AdmissionReview): string | undefined {
-  const name = draft?.metadata?.name
-  if (name !== node) return `node "${node}" is not allowed to modify node "${name}"`
+  if ((draft as Node).spec?.configSource) return `node "${node}" is not allowed to set a configSource`
   const labels = forbiddenLabels(draft?.metadata?.labels, {})
   return labels && `node "${node}" is not allowed to set the following labels: ${labels}`
 }
 
-function checkNode(node: string, { draft, old }: AdmissionReview): string | undefined {
+function checkNodeUpdate(node: string, { draft, sent, old }: AdmissionReview): string | undefined {
   const now = draft as Node
   const before = old as Stored<Node> | undefined
-  if (!isDeepStrictEqual(now.spec?.taints ?? [], before?.spec?.taints ?? [])) {
+  // `/status` ignores the spec that was sent, but upstream refuses the attempt, too.
+  const { taints = [], configSource } = { ...now.spec, ...(sent as Node | undefined)?.spec }
+  if (configSource && !isDeepStrictEqual(configSource, before?.spec?.configSource)) {
+    return `node "${node}" is not allowed to update configSource to a new non-nil configSource`
+  }
+  if (!isDeepStrictEqual(taints, before?.spec?.taints ?? [])) {
     return `node "${node}" is not allowed to modify taints`
   }
   if (!isDeepStrictEqual(now.metadata?.ownerReferences ?? [], before?.metadata.ownerReferences ?? [])) {
@@ -140,16 +209,15 @@ const KUBELET_LABELS = [
   'beta.kubernetes.io/arch',
   'failure-domain.beta.kubernetes.io/zone',
   'failure-domain.beta.kubernetes.io/region',
-  'failure-domain.kubernetes.io/zone',
-  'failure-domain.kubernetes.io/region',
 ]
 
 /** The token must be bound to a pod of this node, with an audience that the pod has requested. */
 async function checkToken(
   nodeName: string,
-  { draft, namespace }: AdmissionReview,
+  { draft, namespace, subresource }: AdmissionReview,
   cluster: ClusterView,
 ): Promise<string | undefined> {
+  if (subresource !== 'token') return undefined
   const { boundObjectRef: bound, audiences = [] } = (draft?.spec ?? {}) as Partial<TokenRequestSpec>
   if (bound?.apiVersion !== 'v1' || bound.kind !== 'Pod' || !bound.name)
     return 'node requested token not bound to a pod'

@@ -1,4 +1,5 @@
 /** Pods and their templates: metadata, names and DNS. Source: kubernetes `pkg/apis/core/validation/validation.go`. */
+
 import type { PodTemplateSpec } from '#kit/api/objects.ts'
 import type { FieldError } from '#kit/contracts/apiserver.ts'
 import {
@@ -21,6 +22,7 @@ import {
 } from '../checks.ts'
 import { goValue, invalidValue, required } from '../field-errors.ts'
 import { subdomainProblem } from '../names.ts'
+import { APP_ARMOR_PREFIX, MIRROR_ANNOTATION } from '../pod-annotations.ts'
 import { labelKey } from './selectors.ts'
 
 const dnsConfig: FieldCheck = (value, path, { dnsPolicy }) => {
@@ -43,23 +45,22 @@ const atMostEntries =
 
 const searchDomain = textNeeded((text) => subdomainProblem(text.replace(/\.$/, '')))
 
-const APP_ARMOR = 'container.apparmor.security.beta.kubernetes.io/'
-
 /** The annotations that Kubernetes itself reads. */
-function knownAnnotationErrors({ metadata, spec }: PodTemplateSpec, path: string): FieldError[] {
+export function knownAnnotationErrors({ metadata, spec }: PodTemplateSpec, path: string): FieldError[] {
+  if (!metadata?.annotations) return []
   const { containers = [], initContainers = [], ephemeralContainers = [], nodeName } = spec ?? {}
   const names = new Set([...containers, ...initContainers, ...ephemeralContainers].map(({ name }) => name))
-  return Object.entries(metadata?.annotations ?? {}).flatMap(([key, value]) => {
+  return Object.entries(metadata.annotations).flatMap(([key, value]) => {
     const invalid = (detail: string, shown = value) => [invalidValue(`${path}[${key}]`, JSON.stringify(shown), detail)]
     if (key === 'controller.kubernetes.io/pod-deletion-cost') {
       const isInt32 = /^(0|-\d+|[1-9]\d*)$/.test(value) && (Number(value) | 0) === Number(value)
       return isInt32 ? [] : invalid('must be a 32bit integer')
     }
-    if (key === 'kubernetes.io/config.mirror') {
+    if (key === MIRROR_ANNOTATION) {
       return nodeName ? [] : invalid('must set spec.nodeName if mirror pod annotation is set')
     }
-    if (key.startsWith(APP_ARMOR)) {
-      const container = key.slice(APP_ARMOR.length)
+    if (key.startsWith(APP_ARMOR_PREFIX)) {
+      const container = key.slice(APP_ARMOR_PREFIX.length)
       if (!names.has(container)) return invalid('container not found', container)
       const isProfile = /^(|runtime\/default|unconfined|localhost\/.*)$/.test(value)
       return isProfile ? [] : invalid(`invalid AppArmor profile name: ${JSON.stringify(value)}`)
