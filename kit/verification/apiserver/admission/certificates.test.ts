@@ -1,7 +1,7 @@
 /** Approval and signing of CertificateSigningRequests: a role must name the signer, not only the resource. */
 
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { createAuthority } from '#cluster/pki.ts'
+import { createAuthority } from '#cluster/certificates/pki.ts'
 import type { ApiObject } from '#kit/api/objects.ts'
 import { type InMemoryHandler, startHandler } from '../testing/handler-in-memory.ts'
 
