@@ -9,7 +9,10 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { Page } from 'puppeteer-core'
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest'
+import { readCatalog } from '#course/catalog.ts'
+import { readMutants } from '#course/mutants.ts'
 import { writeFiles } from '#course/stubs/stub-tree.ts'
+import { repositoryRoot } from '#kit/repository-root.ts'
 import { BROWSERS, LAPTOP } from '#testing/browsers.ts'
 import { type OpenBrowser, openBrowser } from '#testing/open-browser.ts'
 import { sample } from '#testing/sampling.ts'
@@ -83,13 +86,13 @@ for (const [name, tools, open] of sample('editor/browsers', BROWSERS, ([name]) =
       await tab.reload()
       await editor.waitForText('.contents .passed', '1.1')
       await editor.waitForText('.verdict', /^Step 1.1 passes/)
-      await editor.waitForText('#onward', /^Next: 1.2/)
+      await editor.waitForText('#onward', /^Read how we solved it Next: 1.2/)
       expect(await editor.texts('.parts .good')).toHaveLength(6)
       expect(await editor.run()).toMatch(/^Step 1.1 passes/)
     })
 
     it('plays the demo, and runs a cluster with this code', async () => {
-      await editor.waitForText('#demo pre', /leader/i)
+      await editor.waitForText('#demo figure.run', /leader/i)
       await tab.click('#results-pane [role="tab"]:nth-child(4)')
       await tab.click('#play-situation')
       await editor.waitForText('#calls', /^Your code ran: .*decideVote \d+×/)
@@ -251,8 +254,9 @@ describeWith(['chromium'], 'the screen of a step', () => {
     for (const step of steps) await page.evaluate(`localStorage.setItem('kit.step.${step.split(' ')[0]}', 'passed')`)
     await page.goto(addressOf('lab-3.2.html'))
     await page.locator('#onward ::-p-text(Finish the core of lab 3)').click()
-    await editor.waitForText('#ending', /You have built.*npm start -- --mine 3.*3\.8 .*advanced/s)
-    await page.waitForSelector('#ending a[href="lab-4.html"]', { visible: true })
+    await page.waitForSelector('#ending.finished .finished[href="lab-3.html"]')
+    await editor.waitForText('#ending', /You have built.*npm start -- --mine 3.*Experiment: .*3\.8 /s)
+    await page.waitForSelector('#ending .begin[href="lab-4.html"]', { visible: true })
   })
 
   it('shows the timeline of a whole component that fails, and opens the scene', async () => {
@@ -277,6 +281,44 @@ describeWith(['chromium'], 'the screen of a step', () => {
     await editor.waitForText('#hint', 'Show hint 1 of 3 for SchedulingQueue.add')
     await editor.run()
     await editor.waitForText('#hint', 'Show hint 2 of 3 for backoffMs')
+    await page.reload()
+    await editor.waitForText('.help h3', 'backoffMs: A question')
+  })
+
+  it('selects the stub of a part that the guide names, and gives the editor its room back after a run', async () => {
+    await page.goto(addressOf('lab-4.2.html'))
+    await editor.run()
+    const height = () => page.$eval('.code-frame', (frame) => frame.clientHeight)
+    const afterRun = await height()
+    await page.click('.source[href$="Workqueue.addAfter"]')
+    await expect.poll(() => page.evaluate('String(getSelection())')).toMatch(/^throw new NotImplemented/)
+    await page.keyboard.type('return')
+    expect(await height()).toBeGreaterThan(afterRun + 100)
+  })
+
+  it('shows the harm of the obvious code above the test about it, and the figure after a pass', async () => {
+    const { step, file, source } = readMutants(repositoryRoot, readCatalog()).mutants.find(
+      ({ name }) => name === 'counts-its-cache',
+    )!
+    const runWith = async (textOf: (name: string) => string) => {
+      for (const name of step.files) {
+        const path = `labs/04-controllers/src/${name}`
+        const saved = `JSON.stringify({ text: ${JSON.stringify(textOf(name))}, stub: kitLab.stubs['${path}'] })`
+        await page.evaluate(`localStorage.setItem('kit.file.${path}', ${saved})`)
+      }
+      await page.reload()
+      await editor.run()
+    }
+    const ours = (name: string) => solutionText(`04-controllers/${name}`)
+    await page.evaluate('localStorage.clear()')
+    await page.goto(addressOf('lab-4.3.html'))
+    await runWith((name) => (file.endsWith(name) ? source : ours(name)))
+    await editor.waitForText('.report .harm', 'has 6')
+    expect(await editor.text('.report')).toMatch(/has 6.*while expectations are open/s)
+    await runWith(ours)
+    await editor.waitForText('#demo figure.run', 'has 3')
+    await page.locator('[role="tab"]::-p-text(Cluster)').click()
+    await page.waitForSelector('#with-my-code:checked')
   })
 
   it('runs all snippets of the guides', async () => {

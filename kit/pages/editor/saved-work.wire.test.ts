@@ -343,11 +343,12 @@ describeWith(['chromium'], 'work in a page', () => {
     expect(await editor.text('#problem')).toBe(problem)
   })
 
-  it('goes on offline after one visit to a hosted site', async () => {
+  it('goes on offline once a step has run on a hosted site', async () => {
     const server = await serveSite(new Map([...files].map(([name, content]) => [`fork/${name}`, content])), 0)
     const address = `http://127.0.0.1:${(server.address() as AddressInfo).port}/fork`
     try {
-      await page.goto(`${address}/index.html`)
+      await page.goto(`${address}/lab-3.4.html`)
+      await editor.run()
       await expect.poll(() => page.evaluate('navigator.serviceWorker.controller?.state')).toBe('activated')
     } finally {
       server.close()

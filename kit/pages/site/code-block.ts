@@ -12,7 +12,7 @@ const THEME = createCssVariablesTheme({ name: 'site', variablePrefix: '--code-',
 const COMMENT = /^\s*(\/\*\*|\*|\/\/) /
 const ALIGNED_COLUMNS = /\S {2,}\S/
 /** How much further than its beginning the rest of a line is indented, in characters. */
-const WRAP_INDENT = 2
+const WRAP_INDENT = 4
 
 const highlighter = await createHighlighter({ themes: [THEME], langs: [...LANGUAGES] })
 

@@ -40,6 +40,13 @@ describeWith(['chromium'], 'the site in a browser', () => {
     expect(await page.$eval('#explanation h2', (title) => title.textContent)).toBe('kubelet node-1')
   })
 
+  it('shows the picture of the front page without a cluster', async () => {
+    const { identifier } = await page.evaluateOnNewDocument('Worker.prototype.postMessage = () => {}')
+    await open('index.html')
+    await page.removeScriptToEvaluateOnNewDocument(identifier)
+    expect(await page.$$('#living-picture .node')).toHaveLength(3)
+  })
+
   it('leads a released link from the front page to the playground', async () => {
     await open('index.html#etcd')
     await page.waitForSelector('#explanation h2')
@@ -98,7 +105,7 @@ describeWith(['chromium'], 'the site in a browser', () => {
     await page.evaluate('document.fonts.ready.then(() => true)')
     expect(await page.$eval('.report pre', (box) => box.scrollWidth - box.clientWidth)).toBe(0)
     const rightEdge = (selector: string) => page.$eval(selector, (box) => box.getBoundingClientRect().right)
-    expect(await rightEdge('.diagram')).toBeLessThanOrEqual(await rightEdge('#guide-pane'))
+    expect(await rightEdge('#guide-pane :is(.diagram, figure)')).toBeLessThanOrEqual(await rightEdge('#guide-pane'))
     await page.evaluate('localStorage.clear()')
   })
 
@@ -113,6 +120,11 @@ describeWith(['chromium'], 'the site in a browser', () => {
   it.each([
     ['index.html', '.pod.ready'],
     ['map.html', '.count'],
+    ['read.html', '.book-chapter'],
+    ['read-prologue.html', 'figure'],
+    ['read-4.3.html?answers', 'details[open] figure'],
+    ['solution-4-workqueue.html', '.code button'],
+    ['lab-4-end.html', '.count'],
     ['lesson-scheduler-10.html', '#verdict p'],
     ['lab-3.4.html', '.cm-content'],
     ['playground.html#etcd', '#explanation h2'],

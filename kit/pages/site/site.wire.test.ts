@@ -5,7 +5,6 @@ import { builtSite } from '#verification/testing/built-site.ts'
 import { parseSourceAddress } from '../editor/source-address.ts'
 import { unseenSteps } from '../editor/unseen-steps.ts'
 import { unpackChunk } from '../linker/chunk.ts'
-import { findSections } from './find-sections.ts'
 import { fileOf, leadsToItsPage, MOVED_PAGES, movedAddress } from './moved-headings.ts'
 import type { SiteFiles } from './site-files.ts'
 
@@ -97,7 +96,9 @@ describe('the site', () => {
     const steps = pages().filter(([name]) => /^lab-\d\.\d/.test(name))
     const unexplained = steps.flatMap(([name, text]) =>
       text
-        .split(/(?<=<\/(?:p|pre|li)>)(?!\s*<p class="needs-kit")/)
+        // An experiment says it once, below its heading.
+        .replace(/<h2 id="experiment-.*\s*<p class="needs-kit"[\s\S]*/, '')
+        .split(/(?<=<\/(?:p|div|li)>)(?!\s*<p class="needs-kit")/)
         .filter((piece) => !piece.includes('needs-kit'))
         .map((piece) => piece.replace(/<[^>]*>/g, ''))
         .filter((words) => /npx |npm (start|run (?!cluster))|KUBECONFIG/.test(words))
@@ -114,15 +115,4 @@ describe('the site', () => {
     ])
     expect(loaded).toEqual([])
   })
-})
-
-it('finds sections with all words: first those with the words in their headings, or side by side', () => {
-  const section = (heading: string, text: string) => ({ page: heading, heading, text, link: '' })
-  const all = [
-    section('Scores', 'a node for all'),
-    section('Cache', 'of all nodes'),
-    section('All nodes', ''),
-    section('Queue', 'pods'),
-  ]
-  expect(findSections(all, 'all Node').map(({ heading }) => heading)).toEqual(['All nodes', 'Cache', 'Scores'])
 })

@@ -10,7 +10,7 @@ import { progressBar } from '../lessons/lesson-frame.ts'
 /** @param guide the HTML of the step's text, with the links to the pages around it */
 export function stepScreen(labs: readonly Lab[], lab: Lab, step: Step, guide: string): string {
   return `<div id="workbench" class="panes split" data-step="${step.id}">
-<section id="guide-pane" class="pane" aria-label="Guide" tabindex="0" style="--share:38">
+<section id="guide-pane" class="pane" aria-label="Guide" tabindex="0" data-home style="--share:38">
 ${guide}
 </section>
 <div class="split down" style="--share:62">

@@ -17,7 +17,15 @@ import { type Lab, readCatalog, type Step } from '#course/catalog.ts'
 import { placeInLab } from '#course/core.ts'
 import { filesAsPaths } from '#course/guides/file-links.ts'
 import { answersOf, withAllAnswers, withoutAnswers } from '#course/guides/folded-answers.ts'
-import { EPILOGUE, guideOf, openingId, PROLOGUE, readingPath, type Stop, withoutBuilderParts } from '#course/guides/reading-path.ts'
+import {
+  EPILOGUE,
+  guideOf,
+  openingId,
+  PROLOGUE,
+  readingPath,
+  type Stop,
+  withoutBuilderParts,
+} from '#course/guides/reading-path.ts'
 import { renderMarkdown } from '#course/guides/render-markdown.ts'
 import { selectLab } from '#course/runner/session/selection.ts'
 import { indent, pageWidth } from '#course/terminal/layout.ts'

@@ -321,6 +321,16 @@ describe('a server', () => {
     expect(exitCode).toBe(0)
   })
 
+  it.each([
+    [[], '1.0'],
+    [['4.0'], '4.2'],
+    [['4.6', 'all'], '5.0'],
+    [['6.6'], 'epilogue'],
+  ])('is led from the guide %j to %s', async (args, next) => {
+    const { stdout } = await runCommand(['guide', ...args], repositoryRoot)
+    expect(stdout.trim().split(/\s+/).slice(-2)).toEqual(['guide', next])
+  })
+
   it('gives the guide of a later step what holds for all steps', async () => {
     const { stdout } = await runCommand(['guide', '4.3'], repositoryRoot)
     expect(stdout).toMatch(/4\.3 .*For all steps of this lab.*KUBECONFIG.*What the tests expect/s)

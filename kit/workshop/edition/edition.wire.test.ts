@@ -75,6 +75,12 @@ describeWith(['chromium'], 'its site', () => {
     expect(scripts.filter((name) => name.includes('solutions'))).toEqual([])
   })
 
+  it('has the book of its lab, and no pages with our code', () => {
+    expect(readFileSync(inSite('read-prologue.html'), 'utf8')).toContain('rel="next" href="read-3.html"')
+    expect(readFileSync(inSite('read-all.html'), 'utf8')).not.toMatch(/href="(solution-|read-4|[^":]*\.md)/)
+    expect(readdirSync(inSite()).filter((name) => name.startsWith('solution-'))).toEqual([])
+  })
+
   it('plays a packed incident', async ({ onTestFinished }) => {
     const { browser, page } = await openBrowser(join(folder, 'incident-profile'), {
       defaultViewport: { width: 1280, height: 720 },

@@ -6,7 +6,11 @@ import { describe, expect, it } from 'vitest'
 import { UNSERVED_RESOURCES } from '#cluster/components/unserved-resources.ts'
 import { readAddresses } from '#course/addresses.ts'
 import { readCatalog } from '#course/catalog.ts'
+import { figuresFile } from '#course/guides/figure-blocks.ts'
+import type { StepOutcome } from '#course/runner/outcomes/outcome.ts'
+import { harmLines } from '#course/runner/reports/lab-report.ts'
 import { generateStubTree } from '#course/stubs/stub-tree.ts'
+import { createPaint } from '#course/terminal/paint.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { escapeHtml } from '#pages/escape-html.ts'
 import { MAX_COLUMNS, renderDiagram } from '#pages/site/diagram.ts'
@@ -125,6 +129,18 @@ describe('the README', () => {
 
   it('has the address of the site that package.json has (if not: npm run stubs)', () => {
     expect(readme).toBe(fillReadme(readme, readAddresses(root).site))
+  })
+
+  it('shows the obvious code of step 4.3, and lines of the report that it gets', () => {
+    // figures.test.ts checks that the guide's code and its recorded run are up to date.
+    const guide = 'labs/04-controllers/README.md'
+    const fenced = (language: string) => readme.split(`\`\`\`${language}\n`)[1]!.split('```')[0]!
+    expect(readFileSync(join(root, guide), 'utf8')).toContain(`<!-- obvious: 4.3 -->\n\`\`\`ts\n${fenced('ts')}\`\`\``)
+    const harm = JSON.parse(readFileSync(join(root, figuresFile(guide)), 'utf8'))['4.3 obvious']
+    const report = harmLines({ harm } as StepOutcome, createPaint(false), 80)
+      .join('\n')
+      .replace(/^ {4}/gm, '')
+    for (const excerpt of fenced('text').split('\n\n')) expect(report).toContain(excerpt)
   })
 
   it('links to the site only while its address is set', () => {

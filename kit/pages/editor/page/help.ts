@@ -1,6 +1,8 @@
 /** The hints of one part, one after the other, and then its solution. */
 import type { Step } from '#course/catalog.ts'
 import { hintsOf, stagesOf } from '#course/runner/hints/choose-hints.ts'
+import type { Part } from '#course/runner/outcomes/outcome.ts'
+import { readFromTab, storeInTab } from '../../cluster/page/tab-storage.ts'
 import { button, html } from '../../elements.ts'
 import type { LabData, SolutionText, SolutionTexts } from '../lab-data.ts'
 import { highlighted } from './code-view.ts'
@@ -8,11 +10,10 @@ import { withInlineCode } from './inline-code.ts'
 import { loadJson } from './start-worker.ts'
 
 /** @param currentPart the symbol of the part that fails, or of the next one. The learner can choose another */
-export function createHelp(data: LabData, step: Step, currentPart: () => string | undefined) {
+export function createHelp(data: LabData, step: Step, parts: readonly Part[], currentPart: () => string | undefined) {
   const { lab, hasSolutions } = data
-  const parts = data.tasks.filter((task) => task.step === step.id && !task.isChore).map(({ symbol }) => symbol)
   const stages = stagesOf(step)
-  const symbols = stages.length > 0 ? stages : parts
+  const symbols = stages.length > 0 ? stages : parts.map(({ symbol }) => symbol)
   const choices = html('p', { class: 'hint-parts', role: 'group', 'aria-label': 'What the hints are about' })
   const panel = html('div', { class: 'help' })
   const more = button('', showMore, { id: 'hint' })
@@ -20,10 +21,16 @@ export function createHelp(data: LabData, step: Step, currentPart: () => string 
   const opened = new Map<string, HTMLElement[]>()
   let chosen = ''
 
+  /** Hints stay open over a reload. */
+  function openedOf(symbol: string): HTMLElement[] {
+    const taken = hintsOf(lab, step, symbol).texts.slice(0, Number(readFromTab(`hints.${symbol}`) ?? 0))
+    return opened.get(symbol) ?? taken.map(({ level, text }) => entry(`${symbol}: ${level}`, paragraphs(text)))
+  }
+
   function choose(symbol: string): void {
     chosen = symbol
     for (const each of choices.children) each.setAttribute('aria-pressed', String(each.textContent === symbol))
-    const shown = opened.get(symbol) ?? []
+    const shown = openedOf(symbol)
     const { length } = hintsOf(lab, step, symbol).texts
     const hasHint = shown.length < length
     const solution = `Show the solution of ${stages.includes(symbol) ? 'the whole component' : symbol}`
@@ -35,13 +42,15 @@ export function createHelp(data: LabData, step: Step, currentPart: () => string 
 
   async function showMore(): Promise<void> {
     const symbol = chosen
-    const shown = opened.get(symbol) ?? []
+    const shown = openedOf(symbol)
     const hint = hintsOf(lab, step, symbol).texts[shown.length]
-    const heading = html('h3', { tabindex: -1 }, `${symbol}: ${hint?.level ?? 'The solution'}`)
-    const text = hint ? hint.text.split('\n').map(paragraph) : await solutionOf(symbol)
-    opened.set(symbol, [...shown, html('div', {}, heading, ...text)])
+    const text = hint ? paragraphs(hint.text) : await solutionOf(symbol)
+    const added = entry(`${symbol}: ${hint?.level ?? 'The solution'}`, text)
+    opened.set(symbol, [...shown, added])
+    storeInTab(`hints.${symbol}`, shown.length + 1)
     choose(symbol)
     // The text comes into view, and a second press of a key reveals nothing more.
+    const heading = added.querySelector('h3')!
     heading.focus({ preventScroll: true })
     heading.scrollIntoView()
   }
@@ -75,11 +84,15 @@ function withHelpers(symbol: string, texts: readonly SolutionText[]): SolutionTe
   return [...needed]
 }
 
-function paragraph(text: string): HTMLElement {
-  return html('p', {}, ...withInlineCode(text))
+function entry(title: string, text: readonly HTMLElement[]): HTMLElement {
+  return html('div', {}, html('h3', { tabindex: -1 }, title), ...text)
+}
+
+function paragraphs(text: string): HTMLElement[] {
+  return text.split('\n').map((line) => html('p', {}, ...withInlineCode(line)))
 }
 
 function solutionText({ symbol, path, text, isHelper }: SolutionText): HTMLElement[] {
-  const remark = isHelper ? ', a helper function of the solution' : ''
+  const remark = isHelper ? ', which the solution adds' : ''
   return [html('p', {}, html('b', {}, symbol), `${remark} (${path})`), highlighted(text)]
 }

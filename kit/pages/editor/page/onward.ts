@@ -22,8 +22,6 @@ export function createOnward(lab: Lab, step: Step, screen: HTMLElement) {
 
   return {
     element,
-    /** The core's ending is a page of its own. */
-    ending: html('div'),
     refresh(): void {
       element.replaceChildren(...(stepStatus(step.id) === 'passed' ? [explanation, ' ', control()] : []))
     },

@@ -53,6 +53,11 @@ export function createPartList(
           parts().findIndex(({ written }) => !written),
         ),
       ),
+    /** A link to a part leads to its `throw`, so that typing replaces it. */
+    placeToWrite(place: SourcePlace): SourcePlace {
+      const index = parts().findIndex(({ file, symbol }) => file === place.path && symbol === place.at)
+      return index === -1 ? place : placeOf(index)
+    },
     refresh,
     current: () => parts(),
     /** The solution stands in for a whole class until all its methods are written. */

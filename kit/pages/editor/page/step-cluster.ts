@@ -11,7 +11,7 @@ import { situationOf } from '../situations.ts'
 import type { StepInCluster, StepNews } from '../step-scenario.ts'
 import { unseenSteps } from '../unseen-steps.ts'
 import { createDecisionList } from './decision-list.ts'
-import { writtenTexts } from './saved-work.ts'
+import { stepStatus, writtenTexts } from './saved-work.ts'
 import { clusterAddress } from './share.ts'
 import { onStorageChange } from './storage.ts'
 
@@ -126,6 +126,8 @@ export function createStepCluster({ lab, demos }: LabData, step: Step, writtenSy
     element: html('div', { class: 'step-cluster' }, bar, lack ? notice : '', view),
     play,
     open,
+    /** For a click on its tab. After a pass, a new cluster runs the learner's code. */
+    show: () => open(withMine.checked || (!running && stepStatus(step.id) === 'passed')),
     /** A cluster that runs beside the tests would slow them down. */
     end(): void {
       running?.connection.end()

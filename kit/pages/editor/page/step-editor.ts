@@ -17,6 +17,7 @@ import { createLanguageClient } from './language-client.ts'
 import { createLinkedCode } from './linked-code.ts'
 import { createOnward } from './onward.ts'
 import { createPartList } from './part-list.ts'
+import { keepWidth, shareHeight } from './room.ts'
 import { createRunPanel } from './run-panel.ts'
 import { readResult } from './saved-results.ts'
 import { keepEditsOfOtherTabs, readFile, replaceFile, saveEdit, stepStatus } from './saved-work.ts'
@@ -35,8 +36,6 @@ import { type Say, UNDONE, workTools } from './work-tools.ts'
 const KEYS =
   'Ctrl+Enter runs the tests. Ctrl+Space completes, F12 or Ctrl+click goes to a definition, and Ctrl+Shift+M lists ' +
   'the errors with their fixes. Tab indents; Escape, then Tab leaves the editor.'
-/** The percentage of the height that the results get once they are used. The editor keeps the rest from then on. */
-const RESULTS_SHARE = 54
 
 const screen = document.getElementById('workbench')!
 const guidePane = document.getElementById('guide-pane')!
@@ -73,27 +72,27 @@ const files = createFileTabs(paths, ownText, {
 })
 const cluster = createStepCluster(data, step, parts.writtenSymbols)
 const demo = createStepDemo(data, step, labTexts)
+const demoTitle = html('h2')
 const onward = createOnward(data.lab, step, screen)
-const help = createHelp(data, step, () => choosePart(step, parts.current(), readResult(step.id)?.fault))
+const help = createHelp(data, step, parts.current(), () =>
+  choosePart(step, parts.current(), readResult(step.id)?.fault),
+)
 const panels = {
   tests: panel('Tests', ...runPanel.results),
   hints: panel('Hints', ...help.elements),
-  demo: panel(
-    'Demo',
-    html('div', { class: 'demo-head' }, html('h2', {}, 'Your code at work'), onward.element),
-    demo.element,
-    onward.ending,
-  ),
+  demo: panel('Demo', html('div', { class: 'demo-head' }, demoTitle, onward.element), demo.element),
   cluster: panel('Cluster', cluster.element),
   work: panel('Your work'),
 }
 const resultTabs = createTabs(Object.values(panels), 'Results', () => {
-  makeRoom()
+  enlargeResults()
+  files.revealCursor()
   // Not at once: the code that has chosen the tab may start a cluster itself.
-  if (!panels.cluster.matches('.behind')) queueMicrotask(cluster.open)
+  if (!panels.cluster.matches('.behind')) queueMicrotask(cluster.show)
 })
-const firstShare = resultsPane.style.getPropertyValue('--share')
+const enlargeResults = shareHeight(editorPane, resultsPane, codeFrame)
 
+keepWidth(guidePane)
 void updateWork().then(start)
 
 async function start(updateNotes: readonly string[]): Promise<void> {
@@ -136,6 +135,7 @@ async function start(updateNotes: readonly string[]): Promise<void> {
 }
 
 function showResult(): void {
+  demoTitle.textContent = parts.writtenSymbols().length > 0 ? 'Your code at work' : 'Our solution at work'
   onward.refresh()
   parts.refresh()
   help.refresh()
@@ -146,15 +146,6 @@ function onJudged(judged: JudgedStep): void {
   if (judged.status !== 'passed') return
   showPanel(panels.demo)
   void demo.play()
-}
-
-/** A share that the reader has set stays. */
-function makeRoom(): void {
-  if (resultsPane.style.getPropertyValue('--share') !== firstShare) return
-  resultsPane.style.setProperty('--share', String(RESULTS_SHARE))
-  editorPane.style.setProperty('--share', String(100 - RESULTS_SHARE))
-  resultsPane.previousElementSibling!.setAttribute('aria-valuenow', String(100 - RESULTS_SHARE))
-  files.revealCursor()
 }
 
 function panel(label: string, ...children: HTMLElement[]): HTMLElement {
@@ -181,7 +172,7 @@ function stepTexts(): Texts {
 async function open(place: SourcePlace): Promise<void> {
   try {
     panes.reveal(editorPane)
-    await files.open(place)
+    await files.open(parts.placeToWrite(place))
     files.focus()
   } catch (error) {
     say((error as Error).message)

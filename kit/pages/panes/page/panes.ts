@@ -6,6 +6,7 @@
  * - `.split` puts its children in a row, and `.split.down` in a column. Splits can be nested. The style `--share` is a
  *   child's share.
  * - `.pane` is a leaf. Its `aria-label` names its tab. A pane with `data-stays` has no tab, and is always shown.
+ * - A pane with `data-home` is a long text. It keeps its place while another tab is in front, and Back returns to it.
  */
 import { html } from '../../elements.ts'
 
@@ -19,7 +20,7 @@ export interface Tabs {
   choose(panel: Element): void
 }
 
-const MIN_PIXELS = 96
+const MIN_PIXELS = { height: 96, width: 280 }
 const KEY_PIXELS = 32
 
 export function arrangePanes(root: HTMLElement): Panes {
@@ -27,7 +28,9 @@ export function arrangePanes(root: HTMLElement): Panes {
     const parts = [...split.children].filter((child) => child.matches('.pane, .split')) as HTMLElement[]
     for (const [at, after] of parts.entries()) if (at > 0) after.before(divider(split, parts[at - 1]!, after))
   }
-  const tabs = createTabs([...root.querySelectorAll<HTMLElement>('.pane:not([data-stays])')], 'Panes')
+  const panes = [...root.querySelectorAll<HTMLElement>('.pane:not([data-stays])')]
+  const home = root.querySelector('[data-home]')
+  const tabs = home ? createTabsAround(home, panes) : createTabs(panes, 'Panes')
   tabs.bar.classList.add('pane-tabs')
   root.prepend(tabs.bar)
   // The page keeps a title for screen readers while the pane with its h1 is hidden.
@@ -36,8 +39,42 @@ export function arrangePanes(root: HTMLElement): Panes {
   return { reveal: (element) => tabs.choose(element.closest('.pane')!) }
 }
 
+function createTabsAround(home: Element, panes: readonly HTMLElement[]): Tabs {
+  /** How far the window was scrolled when the reader left the home pane. */
+  let leftAt: number | undefined
+  const tabs = createTabs(panes, 'Panes', afterChoice, beforeChoice)
+
+  function beforeChoice(pane: Element): void {
+    const hasTabs = tabs.bar.offsetHeight > 0
+    if (!hasTabs || pane === home || leftAt !== undefined) return
+    leftAt = scrollY
+    // One entry in the history is enough, however often the reader changes tabs.
+    if (!history.state?.hasLeftHome) history.pushState({ ...history.state, hasLeftHome: true }, '')
+  }
+
+  function afterChoice(): void {
+    if (leftAt === undefined || home.matches('.behind')) return
+    const top = leftAt
+    leftAt = undefined
+    scrollTo({ top })
+  }
+
+  addEventListener('popstate', ({ state }) => {
+    const top = leftAt
+    tabs.choose(home)
+    // After Back, the browser scrolls to the place where the reader left for the first time. A new link has no state.
+    if (state && top !== undefined) requestAnimationFrame(() => scrollTo({ top }))
+  })
+  return tabs
+}
+
 /** A tab for each panel, named by its `aria-label`. All panels but the chosen one get the class `behind`. */
-export function createTabs(panels: readonly HTMLElement[], label: string, onChoose?: () => void): Tabs {
+export function createTabs(
+  panels: readonly HTMLElement[],
+  label: string,
+  onChoose?: () => void,
+  beforeChoose?: (panel: Element) => void,
+): Tabs {
   const tabs = panels.map((panel) => html('button', { type: 'button', role: 'tab' }, panel.getAttribute('aria-label')!))
   const show = (chosen: number) => {
     for (const [at, tab] of tabs.entries()) {
@@ -48,6 +85,7 @@ export function createTabs(panels: readonly HTMLElement[], label: string, onChoo
   }
   const choose = (at: number) => {
     if (at < 0) return
+    beforeChoose?.(panels[at]!)
     show(at)
     onChoose?.()
   }
@@ -86,7 +124,8 @@ function divider(split: HTMLElement, before: HTMLElement, after: HTMLElement): H
   function resize(pixels: number): void {
     const room = sizeOf(before) + sizeOf(after)
     const shares = shareOf(before) + shareOf(after)
-    const share = (shares * Math.max(MIN_PIXELS, Math.min(room - MIN_PIXELS, pixels))) / room
+    const least = Math.min(room / 2, isDown ? MIN_PIXELS.height : MIN_PIXELS.width)
+    const share = (shares * Math.max(least, Math.min(room - least, pixels))) / room
     before.style.setProperty('--share', String(share))
     after.style.setProperty('--share', String(shares - share))
     element.setAttribute('aria-valuenow', String(percent()))

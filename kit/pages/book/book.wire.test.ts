@@ -1,0 +1,223 @@
+/** The book in a real browser, as a reader uses it. */
+import type { AddressInfo } from 'node:net'
+import { gzipSync } from 'node:zlib'
+import type { Page } from 'puppeteer-core'
+import { afterAll, afterEach, beforeAll, beforeEach, expect, it, onTestFinished } from 'vitest'
+import { readCatalog } from '#course/catalog.ts'
+import { readingPath } from '#course/guides/reading-path.ts'
+import { repositoryRoot } from '#kit/repository-root.ts'
+import { describeWith } from '#testing/tools.ts'
+import { builtSite } from '#verification/testing/built-site.ts'
+import { type OpenSite, openSite } from '#verification/testing/site-in-browser.ts'
+import { serveSite } from '../site/serve-site.ts'
+import type { SiteFiles } from '../site/site-files.ts'
+import { PRINT_PAGE, readingPage } from './book.ts'
+
+const LAPTOP = { width: 1366, height: 768 }
+const PHONE = { width: 390, height: 844 }
+const MAX_PAGE_BYTES = 250_000
+const PATH = readingPath(repositoryRoot, readCatalog()).map(({ id }) => readingPage(id))
+const LATE_HEADING = '#what-production-does-differently'
+
+describeWith(['chromium'], 'the book', () => {
+  let files: SiteFiles
+  let site: OpenSite
+  let page: Page
+
+  beforeAll(async () => {
+    files = await builtSite()
+    site = await openSite(files)
+    page = site.page
+  })
+  afterAll(() => site?.close())
+  beforeEach(async () => {
+    await page.setViewport(LAPTOP)
+    await open('glossary.html')
+    await page.evaluate('localStorage.clear()')
+  })
+  afterEach(() => expect(site.problems).toEqual([]))
+
+  async function open(name: string): Promise<void> {
+    await site.open(name)
+    await page.evaluate('document.fonts.ready.then(() => {})')
+  }
+  const countVisible = (selector: string) =>
+    page.$$eval(selector, (all) => all.filter((each) => each.checkVisibility()).length)
+  const topOf = (selector: string) => page.$eval(selector, (element) => element.getBoundingClientRect().top)
+  const expectAt = (selector: string, top: number) => expect.poll(() => topOf(selector)).toBeCloseTo(top, -1)
+  const follow = (selector: string) => Promise.all([page.waitForNavigation(), page.click(selector)])
+  const compressedSize = (names: Iterable<string>) =>
+    [...names].reduce((sum, name) => sum + gzipSync(files.get(name)!).length, 0)
+
+  /** Opens an answer, and scrolls past it. Resolves with the place of the late heading, once the page has saved it. */
+  async function readForAWhile(): Promise<number> {
+    await page.$eval('article summary', (summary) => summary.click())
+    await page.$eval(LATE_HEADING, (heading) => heading.scrollIntoView({ block: 'end' }))
+    await page.waitForFunction('history.state?.place.block > 8')
+    return topOf(LATE_HEADING)
+  }
+
+  it('leads from the prologue through the cores to the epilogue, without tasks', () => {
+    const texts = PATH.map((name) => String(files.get(name)))
+    expect(texts.map((text) => /rel="next" href="(.*?)"/.exec(text)![1])).toEqual([...PATH.slice(1), 'read.html'])
+    expect(PATH.filter((_, at) => /id="(task|before-you-begin)"/.test(texts[at]!))).toEqual([])
+  })
+
+  it('opens all answers with one switch, but not where one writes a step', async () => {
+    await open('read-4.2.html')
+    expect(await countVisible('article details[open]')).toBe(0)
+    await page.click('#all-answers')
+    await follow('[rel="next"]')
+    expect(await countVisible('article details:not([open])')).toBe(0)
+    await follow('.byline a[href="lab-4.3.html"]')
+    expect(await countVisible('article details[open]')).toBe(0)
+  })
+
+  it.each([
+    ['read-4.3.html', LAPTOP],
+    ['read-4.3.html', PHONE],
+    ['lab-4.3.html', LAPTOP],
+    ['lab-4.3.html', PHONE],
+  ])('keeps the place in %s at %j after a reload, and after Back', async (name, viewport) => {
+    await page.setViewport(viewport)
+    await open(name)
+    const top = await readForAWhile()
+    await page.reload()
+    await expectAt(LATE_HEADING, top)
+    await open('glossary.html')
+    await page.goBack()
+    await expectAt(LATE_HEADING, top)
+    expect(await countVisible('article details[open]')).toBe(1)
+  })
+
+  it('continues from the front page where the reader has stopped', async () => {
+    await open('read-4.3.html')
+    const top = await readForAWhile()
+    await open('index.html')
+    await follow('::-p-text(Continue reading: 4.3)')
+    await expectAt(LATE_HEADING, top)
+  })
+
+  it.each([
+    ['its tab', () => page.click('.pane-tabs button')],
+    ['Back', () => page.evaluate('history.back()')],
+  ])("returns on a phone from the editor to the place in a step's guide, by %s", async (_, goBack) => {
+    await page.setViewport(PHONE)
+    await open('lab-4.3.html#task')
+    await page.waitForSelector('.cm-content')
+    await page.$eval('#task', (heading) => heading.scrollIntoView())
+    const top = await topOf('#task')
+    expect(top).toBeGreaterThan(await page.$eval('.pane-tabs', (tabs) => tabs.getBoundingClientRect().bottom))
+    await page.click('#task ~ blockquote .source')
+    await page.waitForSelector('#task', { hidden: true })
+    await goBack()
+    await expectAt('#task', top)
+  })
+
+  it.each(['read-1.2.html', 'lab-1.2.html'])('scrolls %s with Space', async (name) => {
+    await open(name)
+    await page.keyboard.press('Space')
+    await expect.poll(() => topOf('article h1')).toBeLessThan(0)
+  })
+
+  it('shows the definition of a term in place', async () => {
+    await open('read-4.3.html')
+    await page.click('.glossary-term[title^="pod:"]')
+    await page.waitForSelector('#definition::-p-text(One or more containers)', { visible: true })
+    expect(page.url()).toMatch(/read-4\.3\.html$/)
+  })
+
+  it.each([
+    ['the object has been modified', 'read-2.3.html', LAPTOP],
+    ['too old resource version', 'read-2.7.html', PHONE],
+    ['split brain', 'read-1.1.html', LAPTOP],
+    ['"notes expectations"', 'read-4.3.html', PHONE],
+  ])('leads by keyboard from %s to these words in %s', async (query, name, viewport) => {
+    await page.setViewport(viewport)
+    await open('lab-1.2.html')
+    await page.click('#query')
+    await page.keyboard.sendCharacter(query)
+    await page.waitForSelector('#found a')
+    expect(await topOf('#found')).toBeGreaterThan(
+      await page.$eval('#query', (field) => field.getBoundingClientRect().bottom),
+    )
+    await page.keyboard.press('ArrowDown')
+    await Promise.all([page.waitForNavigation(), page.keyboard.press('Enter')])
+    expect(page.url()).toContain(name)
+    const marked = await page.$$eval('mark.found', (marks) => marks.map((mark) => mark.innerText).join(''))
+    expect(marked.toLowerCase()).toContain(query.replaceAll('"', ''))
+    await expect.poll(async () => (await page.$('mark.found'))!.isIntersectingViewport()).toBe(true)
+  })
+
+  it.each([PRINT_PAGE, 'lab-4.3.html'])('cuts off no code and no figure in %s', async (name) => {
+    const cutOff = (selector: string) =>
+      page.$$eval(selector, (all) =>
+        all.filter((box) => box.scrollWidth > box.clientWidth).map((box) => box.textContent.slice(0, 80)),
+      )
+    await open(name)
+    expect(await cutOff('html, article pre, figure')).toEqual([])
+    await page.setViewport(PHONE)
+    expect(await cutOff('html, article pre:not(.aligned), figure')).toEqual([])
+  })
+
+  it.each([PRINT_PAGE, 'lab-4.3.html'])(
+    'prints %s from dark colours, with its answers and no controls',
+    async (name) => {
+      const textColour = () => page.evaluate('getComputedStyle(document.body).color')
+      await open(name)
+      const dark = await textColour()
+      await page.click('#colours')
+      expect(await textColour()).not.toBe(dark)
+      await page.emulateMediaType('print')
+      onTestFinished(() => page.emulateMediaType())
+      expect(await textColour()).toBe(dark)
+      expect(await countVisible('nav, input, button:not([data-does])')).toBe(0)
+      expect(await countVisible('article figure')).toBe((await page.$$('article figure')).length)
+      expect(await page.evaluate('document.body.offsetHeight')).toBeGreaterThan(await topOf('article > p:last-of-type'))
+    },
+  )
+
+  it('shows its answers and figures without scripts', async () => {
+    await page.setJavaScriptEnabled(false)
+    onTestFinished(() => page.setJavaScriptEnabled(true))
+    await site.open('read-4.3.html')
+    const before = await countVisible('figure')
+    await page.focus('article summary')
+    await page.keyboard.press('Enter')
+    expect(await countVisible('figure')).toBeGreaterThan(before)
+  })
+
+  it('runs a snippet and a block of commands when the reader asks', async () => {
+    const withSnippet = [...files.keys()].find(
+      (name) => /^read-\d/.test(name) && String(files.get(name)).includes('data-snippet'),
+    )
+    await open(`${withSnippet}?answers`)
+    await page.click('[data-snippet] .run-block')
+    const output = (selector: string) => page.$eval(`${selector} .output`, (element) => element.textContent)
+    await expect.poll(() => output('[data-snippet]')).not.toMatch(/^$|Running|Error: /)
+    await open('read-3.4.html')
+    await page.click('[data-commands] .run-block')
+    await expect.poll(() => output('.dock')).toMatch(/tainted\nkubectl /)
+  })
+
+  it('is light, and downloads the offline copy only when the reader asks', async () => {
+    const server = await serveSite(files, 0)
+    onTestFinished(() => server.close().closeAllConnections())
+    const loaded = new Set<string>()
+    server.on('request', ({ url }) => loaded.add(url!.slice(1)))
+    // This page has the texts of all others, and so it needs each font that one of them needs.
+    await page.goto(`http://127.0.0.1:${(server.address() as AddressInfo).port}/${PRINT_PAGE}`, {
+      waitUntil: 'networkidle0',
+    })
+    loaded.delete(PRINT_PAGE)
+    expect([...loaded].filter((name) => name.endsWith('.js'))).toEqual(['site.js'])
+    const pages = [...files.keys()].filter((name) => name.startsWith('read-') && name !== PRINT_PAGE)
+    const largest = Math.max(...pages.map((name) => compressedSize([name])))
+    expect(compressedSize(loaded) + largest).toBeLessThan(MAX_PAGE_BYTES)
+
+    const offer = await page.$eval('#offline button', (button) => button.textContent)
+    expect(Math.abs(Number(/(\d+) MB/.exec(offer)![1]) - compressedSize(files.keys()) / 1e6)).toBeLessThan(2)
+    await page.click('#offline button')
+    await page.waitForSelector('#offline::-p-text(also works offline)')
+  })
+})

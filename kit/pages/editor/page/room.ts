@@ -1,0 +1,39 @@
+/** How the panes of a step share the window. */
+import { read, write } from './storage.ts'
+
+/** The percentage of the height that the results get: while one looks at them, and while one writes again. */
+const RESULTS_SHARE = { looking: 54, writing: 34 }
+const GUIDE_SHARE_KEY = 'kit.panes.guide'
+
+const shareOf = (pane: HTMLElement): number => Number(pane.style.getPropertyValue('--share'))
+
+/** Returns the function that enlarges the results. They shrink when the learner returns to the code. */
+export function shareHeight(editor: HTMLElement, results: HTMLElement, code: HTMLElement): () => void {
+  let expected = shareOf(results)
+  const resize = (share: number) => {
+    // A share that the learner has set stays.
+    if (shareOf(results) !== expected) return
+    expected = share
+    setShare(editor, 100 - share)
+  }
+  const shrink = () => resize(Math.min(expected, RESULTS_SHARE.writing))
+  for (const event of ['click', 'beforeinput']) code.addEventListener(event, shrink)
+  return () => resize(RESULTS_SHARE.looking)
+}
+
+/** The guide has the same width in all steps. */
+export function keepWidth(guide: HTMLElement): void {
+  const kept = Number(read(GUIDE_SHARE_KEY))
+  if (kept > 0 && kept < 100) setShare(guide, kept)
+  const save = () => write(GUIDE_SHARE_KEY, String(shareOf(guide)))
+  for (const event of ['pointerup', 'keyup']) guide.nextElementSibling!.addEventListener(event, save)
+}
+
+/** The pane after its divider gets the rest. */
+function setShare(pane: HTMLElement, share: number): void {
+  const divider = pane.nextElementSibling!
+  const rest = divider.nextElementSibling as HTMLElement
+  pane.style.setProperty('--share', String(share))
+  rest.style.setProperty('--share', String(100 - share))
+  divider.setAttribute('aria-valuenow', String(Math.round(share)))
+}

@@ -1,0 +1,31 @@
+import { expect, it } from 'vitest'
+import { createSearch } from './find-sections.ts'
+import { placesOf } from './words.ts'
+
+const TEXTS = {
+  Tools: 'Old tools give each resource a version.',
+  Watches: 'A client that comes back late gets the error “too old resource version”, and must list again.',
+  Conflicts: 'Operation cannot be fulfilled on pods "shop": the object has been modified.',
+  Elections: 'Two leaders would be a split-brain.',
+  Components: 'The brain is split into four programs.',
+}
+const search = createSearch(Object.entries(TEXTS).map(([page, text]) => ({ page, heading: page, text, link: '' })))
+
+it.each([
+  ['too old resource version', ['Watches']],
+  ['split brain', ['Elections', 'Components']],
+  ['"split brain"', ['Elections']],
+  ['“split brain” leaders', ['Elections']],
+  ['"brain split"', []],
+  ['Operation cannot be fulfilled on deployments.apps "my-api": the object has been modified', ['Conflicts']],
+  ['electi', ['Elections']],
+  ['(*[', []],
+])('finds for %s: %j', (query, pages) => {
+  expect(search(query).map(({ page }) => page)).toEqual(pages)
+})
+
+it('marks a phrase as a whole, and otherwise its longer words', () => {
+  const marked = (query: string, text: string) => placesOf(query, text).map(({ start, end }) => text.slice(start, end))
+  expect(marked('"Split brain"', TEXTS.Elections)).toEqual(['split-brain'])
+  expect(marked('the split brain', TEXTS.Components)).toEqual(['brain', 'split'])
+})
