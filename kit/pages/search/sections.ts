@@ -1,6 +1,5 @@
 /** Cuts a page into what a search can find: each heading, with the text up to the next one. */
-import type { GuidePage } from '../site/guide-pages.ts'
-import type { Token } from '../site/render-guide.ts'
+import type { GuidePage, Token } from '../site/guide-pages.ts'
 import { wordsOf } from './words.ts'
 
 export interface Section {

@@ -15,6 +15,7 @@ const ALIGNED_COLUMNS = /\S {2,}\S/
 const WRAP_INDENT = 4
 
 const highlighter = await createHighlighter({ themes: [THEME], langs: [...LANGUAGES] })
+const theme = highlighter.getTheme('site')
 
 interface Line {
   /** In the source, from 1. */
@@ -26,7 +27,7 @@ interface Line {
 export function codeBlock(code: string, language: string, hasAnchors = false): string {
   const lang = LANGUAGES.find((each) => each === language) ?? 'text'
   const lines = linesOf(code.trimEnd(), lang === 'ts')
-  const tokens = highlighter.codeToTokensBase(lines.map(({ text }) => text).join('\n'), { theme: 'site', lang })
+  const tokens = highlighter.codeToTokensBase(lines.map(({ text }) => text).join('\n'), { theme, lang })
   const rows = lines.map(({ number, text }, at) => {
     const indent = COMMENT.exec(text)?.[0].length ?? text.length - text.trimStart().length + WRAP_INDENT
     const id = hasAnchors ? ` id="L${number}"` : ''

@@ -6,8 +6,7 @@ import { createMentionLinker, type Term } from '../book/mentions.ts'
 import { solutionPage } from '../book/solution-pages.ts'
 import type { SourcePlace } from '../editor/source-address.ts'
 import { escapeHtml } from '../escape-html.ts'
-import type { GuidePage } from './guide-pages.ts'
-import type { Token } from './render-guide.ts'
+import type { GuidePage, Token } from './guide-pages.ts'
 
 export interface CodeLinks {
   find(names: readonly string[]): ReadonlyMap<string, SourcePlace>

@@ -5,6 +5,7 @@
  */
 import { existsSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
+import type MarkdownIt from 'markdown-it'
 import { anchorOf, type Lab, readCatalog } from '#course/catalog.ts'
 import { inLearningOrder } from '#course/core.ts'
 import { filesAsNames } from '#course/guides/file-links.ts'
@@ -21,6 +22,9 @@ export interface GuidePage {
   /** The part of this file that the page shows. */
   readonly markdown: string
 }
+
+/** A piece of a page's parsed Markdown. */
+export type Token = ReturnType<InstanceType<typeof MarkdownIt>['parse']>[number]
 
 /** In their place, the site has a card with the reader's progress, and a page for the core's ending. */
 const ABOUT_CORE = /<!-- (core|end of core) -->[\s\S]*?<!-- \/\1 -->/g

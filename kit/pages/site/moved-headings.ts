@@ -39,6 +39,7 @@ const MOVED: Readonly<Record<string, string>> = {
   'grading.html#thousands-of-submissions': 'grading-on-a-cluster.html',
   'grading.html#time-cost-and-load': 'grading-on-a-cluster.html#time-and-load',
   'grading.html#whom-you-can-grade': 'grading.html#sandboxes',
+  'kit.html#cluster': 'kit.html',
   'lab-5.1.html#what-the-tests-expect': 'lab-5.4.html#what-the-tests-expect',
   'lab-4.1.html#what-the-tests-expect': 'lab-4.2.html#what-the-tests-expect',
   'lab-6.1.html#what-the-tests-expect': 'lab-6.2.html#what-the-tests-expect',

@@ -9,11 +9,9 @@ import { type Section, sectionsOf } from '../search/sections.ts'
 import { codeBlock } from './code-block.ts'
 import { renderDiagram } from './diagram.ts'
 import { type CodeLinks, linkCode, linkMentions, linkPages } from './guide-links.ts'
-import type { GuidePage } from './guide-pages.ts'
+import type { GuidePage, Token } from './guide-pages.ts'
 import { renderBlock } from './runnable-blocks.ts'
 import { controlFor, kitNote, needsMachine, withoutShellPhrases } from './without-shell.ts'
-
-export type Token = ReturnType<InstanceType<typeof MarkdownIt>['parse']>[number]
 
 export interface RenderedGuide {
   readonly html: string
