@@ -5,7 +5,7 @@ import { getLibFiles, libFolderInMemoryPath, ts } from '@ts-morph/common'
 import { findSlips } from './find-slips.ts'
 import type { Remark } from './remark.ts'
 
-/** Node's own types are only a development package. A Worker has the same globals, as far as lessons use them. */
+/** Node's own types are not loaded. A Worker has the same globals, as far as lessons use them. */
 const OPTIONS: ts.CompilerOptions = {
   target: ts.ScriptTarget.ES2023,
   module: ts.ModuleKind.ESNext,
