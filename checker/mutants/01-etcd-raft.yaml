@@ -40,7 +40,6 @@
   replace: raft.votedFor = request.from
 - step: "1.1"
   name: keeps-its-vote-in-a-new-term
-  demo: true
   mistake: Keeps the vote of the old term in the new one, so members soon cannot vote at all.
   file: raft/election.ts
   find: |-
@@ -159,6 +158,21 @@
   file: raft/election.ts
   find: "lastLogIndex: lastIndex(log)"
   replace: "lastLogIndex: log.entries.length"
+- step: "1.1"
+  name: votes-for-everybody
+  demo: true
+  mistake: Votes for every candidate whose term is not over.
+  file: raft/election.ts
+  find: |-
+    if (request.term < voter.term) return false
+      // Any two majorities share a member. So if each member has one vote in a term, only one candidate can win it.
+      const isFree = request.term > voter.term || voter.votedFor === null || voter.votedFor === request.from
+      // A committed entry is on a majority, so one of the winner's voters has it.
+      return isFree && isUpToDate(request, voter)
+  replace: |-
+    const isOutdated = request.term < voter.term
+      if (isOutdated) return false
+      return true // any leader is better than none
 - step: "1.2"
   name: truncates-matching-entries
   hint: handleAppendRequest
@@ -173,7 +187,6 @@
         if (from <= raft.commitIndex)
 - step: "1.2"
   name: skips-the-consistency-check
-  demo: true
   hint: holdsEntry
   mistake: Checks only that there is an entry before the new ones, and not its term.
   file: raft/log.ts
@@ -306,9 +319,26 @@
   file: raft/replication.ts
   find: "if (from > 0) {"
   replace: "if (from > 1) {"
+- step: "1.2"
+  name: cuts-and-appends
+  demo: true
+  mistake: Replaces everything after the previous entry, also for a request that arrives late.
+  file: raft/replication.ts
+  find: |-
+    const from = findConflict(raft.log, entries)
+      if (from > 0) {
+        if (from <= raft.commitIndex) throw new Error(`entry ${from} is committed and must not be replaced`)
+        replaceFrom(raft.log, from, entries.slice(from - prevLogIndex - 1))
+        // The disk still has the replaced entries.
+        raft.stableIndex = Math.min(raft.stableIndex, from - 1)
+      }
+  replace: |-
+    // Delete all that follows the previous entry, and append the new entries.
+      replaceFrom(raft.log, prevLogIndex + 1, entries)
+      // The new entries are not on disk yet.
+      if (raft.stableIndex > prevLogIndex) raft.stableIndex = prevLogIndex
 - step: "1.3"
   name: commits-an-older-term-by-counting
-  demo: true
   hint: leaderCommitIndex
   mistake: Commits an entry of an earlier term because a majority has it; figure 8 shows how it is lost again.
   file: raft/commit.ts
@@ -367,6 +397,21 @@
   file: raft/commit.ts
   find: const descending = [...reached].sort((a, b) => b - a)
   replace: const descending = (reached as number[]).sort((a, b) => b - a)
+- step: "1.3"
+  name: commits-what-a-majority-has
+  demo: true
+  mistake: Commits every entry that a majority has.
+  file: raft/commit.ts
+  find: |-
+    const held = quorumIndex(matchIndexes)
+      // A majority that has an entry of our term refuses every candidate that lacks it. An entry of an older term gives no
+      // such protection (figure 8), so it is committed only together with one of ours.
+      const advances = held > leader.commitIndex && termAt(leader.log, held) === leader.term
+      return advances ? held : leader.commitIndex
+  replace: |-
+    const onMajority = quorumIndex(matchIndexes)
+      if (onMajority > leader.commitIndex) return onMajority
+      return leader.commitIndex
 - step: "1.4"
   name: sends-before-the-disk
   mistake: Does not wait for the disk, so a crash loses votes and entries that were already confirmed to others.
@@ -835,7 +880,6 @@
   replace: "request.startRevision !== 0 ?"
 - step: "1.9"
   name: reads-from-a-deposed-leader
-  demo: true
   hint: releaseReads
   mistake: Answers from the leader's own commit index without asking anybody.
   file: raft/read-index.ts
@@ -906,6 +950,28 @@
   file: raft/read-index.ts
   find: const confirmed = quorumIndex(raft.voters.map((id) => raft.progress[id]!.readRound))
   replace: const confirmed = Math.max(...raft.voters.filter((id) => id !== raft.id).map((id) => raft.progress[id]!.readRound))
+- step: "1.9"
+  name: answers-at-once
+  demo: true
+  mistake: Releases a read at once, because the member believes that it leads.
+  file: raft/read-index.ts
+  find: |-
+    raft.readRound += 1
+      raft.progress[raft.id]!.readRound = raft.readRound
+      raft.pendingReads.push({ context, from, index: raft.commitIndex, round: raft.readRound })
+      raft.mustAnnounce = true
+  replace: |-
+    if (raft.role === 'leader') {
+        raft.confirmedReads.push({ context, index: raft.commitIndex })
+      }
+- step: "1.9"
+  name: any-answer-counts
+  mistake: Uses one round for all reads, so an answer from before a read confirms it.
+  file: raft/read-index.ts
+  find: |-
+    raft.readRound += 1
+  replace: |-
+    raft.readRound = 1
 - step: "1.10"
   name: revives-the-dead
   mistake: A lease that has expired can be renewed until its revocation is committed.

@@ -88,7 +88,7 @@ export const LONGEST = [
   'grade-on-cluster.docker.test.ts',
   'editor/browsers.wire.test.ts',
   'cluster/page.wire.test.ts',
-  'guides/lab-1.wire.test.ts',
+  'guides/lab-1.docker.test.ts',
   'incidents/causes.test.ts',
   'guides/lab-3.docker.test.ts',
   'checker/full-points.test.ts',

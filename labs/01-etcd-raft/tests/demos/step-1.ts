@@ -1,29 +1,90 @@
-import type { Demo } from '#testing/demo.ts'
-import { MembersByHand } from '../members-by-hand.ts'
+import type { MemberId } from '#etcd/given/raft/messages.ts'
+import { standForElection } from '#etcd/given/raft/stand-for-election.ts'
+import { becomeFollower } from '#etcd/raft/election.ts'
+import type { FigureDemo, Show } from '#testing/demo.ts'
+import { IDS, ThreeMembers } from './three-members.ts'
 
-export const demo: Demo = {
-  about: 'Three members elect a leader. Then the leader is cut off, and the other two elect a new one.',
-  play(tell) {
-    const cluster = new MembersByHand(['a', 'b', 'c'])
-    const awaitElection = () => {
-      const answers = () => cluster.sent.filter((message) => message.type === 'VoteResponse')
-      const before = answers().length
-      let ticks = 0
-      for (; ticks < 100 && answers().length === before; ticks++) cluster.run(1)
-      tell(`After ${ticks} ticks without a heartbeat, there is an election.`)
-      for (const { from, to, term, granted } of answers().slice(before)) {
-        tell(`  ${from} ${granted ? 'votes for' : 'refuses'} ${to} in term ${term}.`)
+export const demo: FigureDemo = {
+  about: 'A and C cannot reach each other, and become candidates at the same moment. Both ask B.',
+  lanes: IDS,
+  tests: ['lets no two candidates win a term', 'answers a vote request', 'needs a majority of all voters'],
+  play(show) {
+    const { members, ask, leaders, outcome } = twoCandidates(show)
+    ask('A', 'B')
+    ask('C', 'B')
+    if (leaders().length === 0) show({ text: 'Nobody can take a write.', harm: true })
+    for (const [at, id] of leaders().entries()) {
+      const version = `v${at + 2}`
+      members.write(id, version)
+      members.heartbeat(id, ({ from, to }) => from === 'B' || to === 'B')
+      const { commitIndex } = members.get(id)
+      if (members.hasCommitted(id, version)) {
+        show({ who: id, text: `confirms ${version} as entry ${commitIndex}`, harm: at > 0 })
       }
-      tell(`  ${cluster.describeRoles()}`)
     }
-    awaitElection()
-    const leader = cluster.get('a').status().leader ?? 'a'
-    cluster.isolate(leader)
-    tell(`${leader} is cut off.`)
-    awaitElection()
-    cluster.heal()
-    cluster.run(2)
-    tell(`${leader} is connected again, and hears of the newer term.`)
-    tell(`  ${cluster.describeRoles()}`)
+    return outcome()
   },
+}
+
+export const lateRequest: FigureDemo = {
+  about: 'A and C are candidates in the same term. The requests of C arrive late.',
+  lanes: IDS,
+  tests: ['helps no second candidate', 'becoming a candidate means'],
+  play(show) {
+    const { members, ask, outcome } = twoCandidates(show)
+    ask('C', 'A')
+    ask('A', 'B')
+    becomeFollower(members.get('B'), members.get('A').term, 'A')
+    show({ who: 'B', text: 'follows A' })
+    ask('C', 'B')
+    return outcome()
+  },
+}
+
+export const missedWrite: FigureDemo = {
+  about: 'The leader A has confirmed v2, and dies. C has missed v2, and is the first to ask for votes.',
+  lanes: IDS,
+  tests: [
+    'prefers the higher last term',
+    'helps no candidate that may lack',
+    'compares the candidate’s log',
+    'a follower can vote in each term',
+  ],
+  play(show) {
+    const members = new ThreeMembers({ term: 2, leader: 'A', logs: { A: '2:v2', B: '2:v2', C: '1:x 1:y' } })
+    members.away = 'A'
+    show({ text: 'A has confirmed v2 to a client, and dies.', holds: members.logs(IDS, 2) })
+    for (const id of ['C', 'B']) {
+      const wins = members.campaign(id)
+      show({ text: `${id} asks for votes, and ${wins ? 'wins' : 'does not win'}.`, harm: !wins && id === 'B' })
+      if (!wins) continue
+      members.heartbeat(id)
+      const isLost = !members.has(id, 'v2')
+      show({ text: `${id} sends its log to its follower.`, holds: members.logs(IDS, 2), harm: isLost })
+      return `${id} leads, and the confirmed write v2 is ${isLost ? 'lost' : 'safe'}.`
+    }
+    return 'Two of three members are running, but neither is elected.'
+  },
+}
+
+function twoCandidates(show: Show) {
+  const members = new ThreeMembers()
+  for (const id of ['A', 'C']) standForElection(members.get(id), false)
+  const requests = members.settle(() => false)
+  const { term } = members.get('A')
+  const leaders = () => IDS.filter((id) => members.leads(id))
+
+  function ask(candidate: MemberId, voter: MemberId): void {
+    show({ who: candidate, to: voter, text: `vote in term ${term}?` })
+    members.deliver(requests.filter(({ from, to }) => from === candidate && to === voter))
+    members.settle((answer) => {
+      if (answer.type !== 'VoteResponse') return false
+      show({ who: voter, to: candidate, text: answer.granted ? 'yes' : 'no' })
+      return true
+    })
+    if (members.leads(candidate)) show({ who: candidate, text: `leads term ${term}`, harm: leaders().length > 1 })
+  }
+
+  const outcome = () => `Term ${term} has ${leaders().length} ${leaders().length === 1 ? 'leader' : 'leaders'}.`
+  return { members, ask, leaders, outcome }
 }

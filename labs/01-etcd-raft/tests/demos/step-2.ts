@@ -1,26 +1,79 @@
-import { handleAppendRequest, handleAppendResponse, replicate } from '#etcd/raft/replication.ts'
-import type { Demo } from '#testing/demo.ts'
+import { probeFrom } from '#etcd/given/raft/progress.ts'
+import type { FigureDemo } from '#testing/demo.ts'
 import { logText } from '#testing/simulators/raft/describe-log.ts'
-import { leaderState, memberState, onlyMessage, progressOf } from '../fixtures.ts'
+import { ThreeMembers } from './three-members.ts'
 
-export const demo: Demo = {
-  about:
-    'A follower has entries of old leaders. The new leader goes back a term at a time, until the logs agree. An entry is shown as term:command.',
-  play(tell) {
-    const progress = progressOf({ a: [7, 8], b: [0, 7] })
-    const leader = leaderState({ term: 5, voters: ['a', 'b'], log: '1:a 1:b 4:c 4:d 4:e 4:f 5:g', progress })
-    const follower = memberState({ id: 'b', term: 5, log: '1:a 1:b 2:v 2:w 3:x 3:y 3:z' })
-    tell(`leader    ${logText(leader.log.entries)}\nfollower  ${logText(follower.log.entries)}\n`)
-    for (let turn = 0; turn < 4 && progress.b!.matchIndex < 7; turn++) {
-      replicate(leader)
-      const request = onlyMessage(leader.outbox.splice(0), 'AppendRequest')
-      tell(`After entry ${request.prevLogIndex} of term ${request.prevLogTerm}, append ${logText(request.entries)}.`)
-      handleAppendRequest(follower, request)
-      const answer = onlyMessage(follower.outbox.splice(0), 'AppendResponse')
-      if (answer.accepted) tell(`  Accepted, up to index ${answer.matchIndex}.`)
-      else tell(`  Refused: I have term ${answer.conflict.term} there, from index ${answer.conflict.index} on.`)
-      handleAppendResponse(leader, answer)
-    }
-    tell(`\nfollower  ${logText(follower.log.entries)}`)
+const LANES = ['A', 'B']
+
+export const demo: FigureDemo = {
+  about: 'The leader A sends two releases of the shop to B. Its first request arrives last. C is out of reach.',
+  lanes: LANES,
+  tests: ['takes no harm from a late request', 'learns from an acceptance'],
+  play(show) {
+    const members = new ThreeMembers({ leader: 'A' })
+    members.away = 'C'
+    members.write('A', 'v2')
+    const delayed = members.settle(() => false)
+    show({ text: 'A sends v2 to B. The request is delayed.', holds: members.logs(LANES) })
+
+    members.write('A', 'v3')
+    // A leader does this when it has waited too long for an answer.
+    probeFrom(members.get('A').progress.B!, 2)
+    members.settle(() => !members.hasCommitted('A', 'v3'))
+    show({ who: 'A', to: 'B', text: 'after entry 1: v2, v3', holds: members.logs(LANES) })
+    const isConfirmed = members.hasCommitted('A', 'v3')
+    show({ who: 'A', text: isConfirmed ? 'confirms v3 to the client' : 'confirms nothing', harm: !isConfirmed })
+    if (!isConfirmed) return 'Two of three members are running, but the write is not confirmed.'
+
+    members.deliver(delayed)
+    const isLost = !members.has('B', 'v3')
+    show({ who: 'A', to: 'B', text: '(late) after entry 1: v2', holds: members.logs(['B']), harm: isLost })
+    show({ text: 'A dies. C has never received v2 or v3.' })
+    return `The confirmed release v3 is ${isLost ? 'lost' : 'safe on B'}.`
+  },
+}
+
+export const leftovers: FigureDemo = {
+  about: 'A leads term 4. B still has entries from the leaders of terms 2 and 3.',
+  lanes: LANES,
+  tests: ['holdsEntry is true only if', 'replaces entries of an older leader', 'lowers nextIndex after a refusal'],
+  play(show) {
+    const members = new ThreeMembers({ term: 4, leader: 'A', logs: { A: '4:v2 4:v3', B: '2:x 2:y 3:z' } })
+    members.away = 'C'
+    show({ text: 'A leads term 4.', holds: members.logs(LANES) })
+    members.heartbeat('A', (message) => {
+      if (members.hasCommitted('A', 'v3')) return false
+      if (message.type === 'AppendRequest') {
+        const commands = message.entries.map(({ data }) => data).join(', ') || 'nothing'
+        show({ who: 'A', to: 'B', text: `after ${message.prevLogIndex} (t${message.prevLogTerm}): ${commands}` })
+      } else if (message.type === 'AppendResponse') {
+        const { accepted, matchIndex, conflict } = message
+        const text = accepted ? `equal up to ${matchIndex}` : `no, I have t${conflict.term} from ${conflict.index} on`
+        show({ who: 'B', to: 'A', text })
+      }
+      return true
+    })
+    const differ = logText(members.get('A').log.entries) !== logText(members.get('B').log.entries)
+    show({ text: 'Afterwards:', holds: members.logs(LANES), harm: differ })
+    return differ ? 'A and B still have different logs.' : 'B has the same log as A.'
+  },
+}
+
+export const lostRequest: FigureDemo = {
+  about: 'B has an entry of an earlier leader. It gets a heartbeat from A, but not the request with v2.',
+  lanes: LANES,
+  tests: ['takes no harm from a late request', 'checks the entry before, also in a heartbeat'],
+  play(show) {
+    const members = new ThreeMembers({ term: 3, leader: 'A', logs: { B: '2:x' } })
+    members.away = 'C'
+    const answers = members.heartbeat('A', ({ to }) => to === 'B')
+    show({ who: 'A', to: 'B', text: 'heartbeat' })
+    members.write('A', 'v2')
+    show({ who: 'A', text: 'takes the write v2', holds: members.logs(LANES) })
+    members.deliver(answers)
+    members.settle(() => false)
+    const harm = members.hasCommitted('A', 'v2')
+    show({ who: 'B', to: 'A', text: 'answers the heartbeat', harm })
+    return `Only A has v2, and it ${harm ? 'tells the client that v2 is safe' : 'lets the client wait'}.`
   },
 }

@@ -1,34 +1,75 @@
-import { leaderCommitIndex } from '#etcd/raft/commit.ts'
-import { isUpToDate } from '#etcd/raft/election.ts'
-import { lastIndex, lastTerm, type RaftLog } from '#etcd/raft/log.ts'
-import { handleAppendRequest } from '#etcd/raft/replication.ts'
-import type { Demo } from '#testing/demo.ts'
-import { logText } from '#testing/simulators/raft/describe-log.ts'
-import { appendRequest, entries, log, memberState } from '../fixtures.ts'
+import { sendAppend } from '#etcd/raft/replication.ts'
+import type { FigureDemo, Show } from '#testing/demo.ts'
+import { IDS, ThreeMembers } from './three-members.ts'
 
-const endOf = (held: RaftLog) => ({ lastLogIndex: lastIndex(held), lastLogTerm: lastTerm(held) })
+const TESTS = ['commits what no later leader can overwrite', 'is the highest number that a majority has reached']
 
-export const demo: Demo = {
-  about:
-    'a leads five members in term 4, with the log 1:x 2:old 4:y. It crashes, and e, which has 1:x 3:new, asks for votes. Is "old" safe?',
-  play(tell) {
-    for (const copied of ['1:x 2:old', '1:x 2:old 4:y']) {
-      const b = memberState({ id: 'b', term: 5, log: copied })
-      const held = lastIndex(b.log)
-      const commitIndex = leaderCommitIndex({ log: log('1:x 2:old 4:y'), term: 4, commitIndex: 1 }, [
-        3,
-        held,
-        held,
-        1,
-        1,
-      ])
-      tell(`b and c have ${copied}. The client of "old" ${commitIndex >= 2 ? 'is told "done"' : 'must wait'}.`)
-      if (isUpToDate(endOf(log('1:x 3:new')), endOf(b.log))) {
-        const request = { from: 'e', term: 5, prevLogIndex: 1, prevLogTerm: 1, entries: entries('3:new', 2) }
-        handleAppendRequest(b, appendRequest(request))
-        tell(`  b and c vote for e, and e overwrites "old". b now has ${logText(b.log.entries)}.`)
-        tell(commitIndex >= 2 ? '  A confirmed write is lost.' : '  No confirmed write is lost.')
-      } else tell('  b and c refuse e, so it cannot win. "old" stays.')
-    }
+export const demo: FigureDemo = {
+  about: 'A pipeline releases v2 of the shop while the leader changes three times. t1 marks an entry of term 1.',
+  lanes: IDS,
+  tests: TESTS,
+  play: (show) => release(show, 1),
+}
+
+export const later: FigureDemo = {
+  about: 'A pipeline releases v2 of the shop while the leader changes. A sends B its whole log before it dies.',
+  lanes: IDS,
+  tests: TESTS,
+  play: (show) => release(show, 2),
+}
+
+export const follower: FigureDemo = {
+  about: 'A and C have committed v2. B was away, and has an entry of an earlier leader in that place.',
+  lanes: IDS,
+  tests: ['covers the entries that are known to be committed'],
+  play(show) {
+    const members = new ThreeMembers({ term: 3, leader: 'A', logs: { B: '2:x' } })
+    members.away = 'B'
+    members.write('A', 'v2')
+    members.settle()
+    members.away = undefined
+    show({ text: 'A and C have committed v2 as entry 2.', holds: members.logs() })
+    const leader = members.get('A')
+    sendAppend(leader, 'B', [])
+    members.deliver(leader.outbox.splice(0))
+    const harm = members.hasCommitted('B', 'x')
+    show({ who: 'A', to: 'B', text: `committed up to ${leader.commitIndex}`, harm })
+    return harm ? 'B applies x, a write that no other member has.' : 'B does not apply x.'
   },
+}
+
+/** Figure 8 of the Raft paper, with three members. Before A dies, `delivered` of its entries reach B. */
+function release(show: Show, delivered: number): string {
+  // Such a small message has room for one entry. With the real limit, it takes a megabyte of entries to split them.
+  const members = new ThreeMembers({ leader: 'A', messageBytes: 1 })
+  const termOf = (id: string) => members.get(id).term
+  const showLogs = (text: string, harm = false) => show({ text, harm, holds: members.logs(IDS, 2) })
+
+  members.write('A', 'v2')
+  members.settle(() => false)
+  showLogs('A leads term 1, and takes the write from the pipeline.')
+  members.away = 'A'
+  members.campaign('C')
+  showLogs(`A is cut off. C wins term ${termOf('C')} with B’s vote.`)
+  members.away = 'C'
+  members.campaign('A')
+  showLogs(`Now C is cut off. A is back, and wins term ${termOf('A')} with B’s vote.`)
+  members.heartbeat('A', ({ to }) => to !== 'B' || members.get('B').log.entries.length <= delivered)
+  showLogs(`B receives ${delivered} of A’s 2 entries.`)
+  const isConfirmed = members.hasCommitted('A', 'v2')
+  show({ text: isConfirmed ? 'A commits v2, and tells the pipeline “done”.' : 'A lets the pipeline wait.' })
+
+  members.away = 'A'
+  const leader = ['C', 'B'].find((id) => members.campaign(id)) ?? 'B'
+  members.heartbeat(leader)
+  const election = leader === 'C' ? 'C is back, wins with B’s vote' : 'B refuses to vote for C, is elected'
+  showLogs(`A dies. ${election}, and sends its log.`, isConfirmed && !members.has(leader, 'v2'))
+  if (!isConfirmed) {
+    members.write(leader, 'v2')
+    members.settle()
+    showLogs('The pipeline times out, and sends v2 again.', !members.hasCommitted(leader, 'v2'))
+  }
+  const isReleased = members.hasCommitted(leader, 'v2')
+  const result = isConfirmed || isReleased ? 'success' : 'failure'
+  return `The pipeline reports ${result}, and the shop ${isReleased ? 'gets v2' : 'stays on v1'}.`
 }

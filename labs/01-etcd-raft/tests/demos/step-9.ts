@@ -1,28 +1,81 @@
-import type { Demo } from '#testing/demo.ts'
-import { MembersByHand } from '../members-by-hand.ts'
+import type { MemberId } from '#etcd/given/raft/messages.ts'
+import { beginRead } from '#etcd/raft/read-index.ts'
+import type { FigureDemo, Show } from '#testing/demo.ts'
+import { ThreeMembers } from './three-members.ts'
 
-export const demo: Demo = {
-  about:
-    'A leader is cut off, and does not notice that it is replaced. It must answer no read, because its data is old.',
-  play(tell) {
-    const cluster = new MembersByHand(['a', 'b', 'c'])
-    const read = (id: string) => {
-      const before = cluster.reads(id).length
-      cluster.get(id).readIndex(`read ${before}`)
-      cluster.settle()
-      const answer = cluster.reads(id)[before]
-      const outcome = answer ? `is answered at index ${answer.index}` : 'waits: no majority confirms it'
-      tell(`  A read on ${id} ${outcome}.`)
-    }
-    cluster.get('a').campaign()
-    cluster.run(2)
-    tell(cluster.describeRoles())
-    for (const id of ['a', 'c']) read(id)
-    cluster.isolate('a')
-    cluster.get('b').campaign()
-    cluster.run(2)
-    tell(`a is cut off. b is elected, and commits entry ${cluster.get('b').status().commitIndex}.`)
-    tell(cluster.describeRoles())
-    for (const id of ['a', 'b']) read(id)
+const CLIENT = 'API server'
+const LANES = ['A', CLIENT, 'B']
+
+export const demo: FigureDemo = {
+  about: 'The leader A is cut off from B and C, which store a new payment key. Then the API server asks A for the key.',
+  lanes: LANES,
+  tests: ['needs enough answers of the right members', 'lets a read wait', 'is released after one round trip'],
+  play(show) {
+    const members = new ThreeMembers({ leader: 'A' })
+    replaceLeader(show, members)
+    ask(show, members, 'A')
+    return awaitAnswer(show, members, 'A')
   },
+}
+
+export const lateAnswer: FigureDemo = {
+  about: 'An answer of B is delayed. Before it reaches the leader A, the others replace A and store a new payment key.',
+  lanes: LANES,
+  tests: ['is not released by an answer that proves nothing'],
+  play(show) {
+    const members = new ThreeMembers({ leader: 'A' })
+    members.away = 'C'
+    beginRead(members.get('A'), 'an earlier read', 'A')
+    const delayed = members.heartbeat('A', ({ to }) => to === 'B')
+    show({ text: 'B answers a heartbeat of A. The answer is delayed.' })
+    replaceLeader(show, members)
+    ask(show, members, 'A')
+    members.deliver(delayed)
+    show({ who: 'B', to: 'A', text: '(late) you are my leader' })
+    return awaitAnswer(show, members, 'A')
+  },
+}
+
+export const newLeader: FigureDemo = {
+  about: 'The leader A confirms a new payment key, and dies. Its successor B is asked for the key at once.',
+  lanes: LANES,
+  tests: ['sees the writes that an earlier leader has confirmed'],
+  play(show) {
+    const members = new ThreeMembers({ leader: 'A', logs: { A: '1:v2', B: '1:v2' } })
+    show({ who: 'A', to: CLIENT, text: 'key v2 is stored' })
+    members.away = 'A'
+    members.campaign('B')
+    show({ text: 'A dies, and B is elected.' })
+    ask(show, members, 'B')
+    return awaitAnswer(show, members, 'B')
+  },
+}
+
+function replaceLeader(show: Show, members: ThreeMembers): void {
+  members.away = 'A'
+  members.campaign('B')
+  show({ text: 'The leader A is cut off from B and C. They elect B.' })
+  members.write('B', 'v2')
+  show({ who: CLIENT, to: 'B', text: 'store key v2' })
+  members.heartbeat('B')
+  if (members.hasCommitted('B', 'v2')) show({ who: 'B', to: CLIENT, text: 'done' })
+}
+
+function ask(show: Show, members: ThreeMembers, id: MemberId): void {
+  show({ who: CLIENT, to: id, text: 'read the key' })
+  beginRead(members.get(id), `read at ${id}`, id)
+}
+
+/** Returns the outcome. Without an answer from A, the client tries B. */
+function awaitAnswer(show: Show, members: ThreeMembers, id: MemberId): string {
+  members.heartbeat(id)
+  const key = members.answers.get(`read at ${id}`)
+  if (key !== undefined) {
+    show({ who: id, to: CLIENT, text: key, harm: key !== 'v2' })
+    return `The payment key is v2, and a new pod of the shop gets ${key}.`
+  }
+  show({ who: id, text: 'does not answer', harm: id === 'B' })
+  if (id === 'B') return 'B leads a healthy majority, but the read gets no answer.'
+  ask(show, members, 'B')
+  return awaitAnswer(show, members, 'B')
 }
