@@ -1,6 +1,5 @@
 - step: "2.1"
   name: namespace-status-is-a-resource
-  demo: true
   hint: parseRequestInfo
   mistake: Treats the status of a namespace as a resource named "status" inside the namespace.
   file: request-info.ts
@@ -49,6 +48,22 @@
   file: request-info.ts
   find: "const [resource = '', pathName = '', subresource = ''] = parts"
   replace: "const [resource = '', pathName = ''] = parts\n  const subresource = parts.length > 2 ? (parts.at(-1) ?? '') : ''"
+- step: "2.1"
+  name: reads-by-position
+  demo: true
+  mistake: Takes whatever follows the name of a namespace for a resource inside it.
+  file: request-info.ts
+  find: |-
+    if (parts[0] === 'namespaces' && parts[1] !== undefined) {
+        namespace = parts[1]
+        const insideNamespace = parts[2] !== undefined && !NAMESPACE_SUBRESOURCES.includes(parts[2])
+        if (insideNamespace) parts.splice(0, 2)
+      }
+  replace: |-
+    if (parts[0] === 'namespaces' && parts.length > 2) {
+        namespace = parts[1]!
+        parts.splice(0, 2) // what remains is resource, name and subresource
+      }
 - step: "2.2"
   name: ignores-resource-version
   mistake: Accepts an update that was made from an older version.
@@ -120,11 +135,16 @@
   replace: "kept.generation! +"
 - step: "2.3"
   name: blind-put
+  demo: true
   hint: change
-  mistake: Compares with the newest version, not with the version that the change was based on.
+  mistake: Writes without a condition, and so undoes a change that it has not seen.
   file: storage/object-store.ts
-  find: "const compare = { key, modRevision: Number(current?.metadata.resourceVersion ?? 0) }"
-  replace: "const compare = { key, modRevision: 0 }"
+  find: |-
+    return { compare, success: { put: { key, value, lease: outcome.lease } }, failure }
+  replace: |-
+    const put = { key, value, lease: outcome.lease }
+      const request = { success: { put } }
+      return request as TxnRequest
 - step: "2.3"
   name: version-inside-the-value
   mistake: Stores the version inside the value.
@@ -151,7 +171,6 @@
   replace: "return { current: undefined }"
 - step: "2.3"
   name: old-version-after-write
-  demo: true
   mistake: Returns the written object with the version that it replaced.
   file: storage/object-store.ts
   find: "return { done: storedObject(storedText(outcome.put), answer.revision) }"
@@ -344,7 +363,6 @@
   replace: "return this.#history.slice(firstAfter(this.#history, revision - 1))"
 - step: "2.7"
   name: never-expires
-  demo: true
   hint: WatchCache.changesAfter
   mistake: Returns no changes instead of the error that the history no longer has them.
   file: storage/watch-cache.ts
@@ -382,6 +400,20 @@
   file: storage/watch-cache.ts
   find: "    this.#history = []\n"
   replace: ""
+- step: "2.7"
+  name: sends-what-is-left
+  demo: true
+  mistake: Sends the changes that the history still has, although older ones are missing.
+  file: storage/watch-cache.ts
+  find: |-
+    if (revision < this.#historyStart) return 'expired'
+        return this.#history.slice(firstAfter(this.#history, revision))
+  replace: |-
+    const missed = []
+        for (const change of this.#history) {
+          if (change.revision > revision) missed.push(change)
+        }
+        return missed
 - step: "2.8"
   name: null-is-a-value
   hint: applyMergePatch
@@ -453,7 +485,6 @@
   replace: "= strategicMerge((before ?? {}) as JsonMap, change, rule.of ?? NO_RULES)"
 - step: "2.9"
   name: ignores-finalizers
-  demo: true
   hint: decideDeletion
   mistake: Removes an object that still has a finalizer.
   file: deletion.ts
@@ -1514,6 +1545,19 @@
   file: deletion.ts
   find: "if (onRecord && grace === graceBefore && finalizersStay) return { action: 'wait' }"
   replace: ""
+- step: "2.9"
+  name: removes-at-the-deadline
+  demo: true
+  mistake: Lets the clock end a grace period, although the containers may still be running.
+  file: deletion.ts
+  find: |-
+    if (onRecord && graceBefore > 0 && grace === graceBefore) return { action: 'wait' }
+  replace: |-
+    const deadline = metadata.deletionTimestamp
+      if (deadline !== undefined) {
+        const isOver = Date.parse(deadline) <= nowMs
+        return { action: isOver ? 'remove' : 'wait' }
+      }
 - step: "2.10"
   name: annotations-replace-the-metadata
   mistake: A binding with annotations erases all other metadata of the pod.

@@ -4,7 +4,7 @@ core:
   steps: ["2.1", "2.3", "2.7", "2.9"]
   built: >-
     You have built the heart of an API server. It finds the object that a path names, loses no update, keeps each
-    watcher's copy true, and removes a deleted object only when nothing holds it any more.
+    watcher's cache correct, and removes a deleted object only when nothing holds it any more.
 steps:
   - id: "2.1"
     title: Request paths
@@ -235,10 +235,10 @@ steps:
           `firstAfter(history, revision)`.
       selectChange:
         question: >-
-          The watcher has a copy of all objects that match. Was this object in its copy before, and must it be there
+          The watcher has a cache of all objects that match. Was this object in its cache before, and must it be there
           afterwards?
         plan: >-
-          Look at the copy of the client. An object that enters it is ADDED, one that stays is MODIFIED, and one that
+          Look at the client's cache. An object that enters it is ADDED, one that stays is MODIFIED, and one that
           leaves is DELETED, also if it still exists. In that last case, send the previous content, but with the
           `resourceVersion` of this change.
         recipe: >-

@@ -1,14 +1,18 @@
 import { testGuideCommands } from './guide-commands.ts'
 
-testGuideCommands(2, ['kubectl'], {
+testGuideCommands(2, ['docker', 'kubectl'], {
   '2.1 Predict': { 'kubectl get pods --as=anna --watch': /cannot watch resource "pods"/ },
   '2.2 Predict': { 'kubectl replace': /Precondition failed: UID/ },
   '2.4 Predict': { 'kubectl run x': /Always/ },
   '2.5 Predict': { 'kubectl patch': /does not match template/ },
   '2.6 Predict': { "kubectl get pods -l 'env!": /plain/, "kubectl get pods -l 'env,": /No resources/ },
-  '2.7 Predict': { 'kubectl get pods -l app=web': /DELETED +web/ },
+  '2.7 Predict': { 'kubectl get pods -l app=shop': /DELETED +web/ },
   '2.8 Predict': { 'kubectl patch': /may not be specified/ },
   '2.9 Predict': { 'kubectl get pod lost': /Terminating/ },
+  '2.9 Experiment': {
+    'kubectl get pod shop --watch': / 5 +Running.* 0 +Succeeded/s,
+    'kubectl get pod shop': /Completed/,
+  },
   '2.10 Predict': { 'kubectl auth can-i update pods': /^no/, 'kubectl auth can-i create pods': /^yes/ },
   '2.11 Predict': {
     'kubectl auth can-i get': /^yes/,

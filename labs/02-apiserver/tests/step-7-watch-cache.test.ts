@@ -46,7 +46,7 @@ describe('the objects', () => {
     'begin with a list and follow the changes',
     {
       scenario:
-        'A list at revision 10 holds web. Then db is added, web modified, db deleted. At last, three changes come in one report.',
+        'A list at revision 10 holds web. Then db is added, web modified, db deleted. At last, three changes come together.',
       rule: 'The cache has the same objects as etcd, and knows its revision.',
       source: SOURCE,
     },
@@ -334,10 +334,10 @@ describe('a change, seen through a selector', () => {
   const modified: CacheChange = { type: 'MODIFIED', revision: 8, key: 'k', object: after, previous: before }
 
   labTest(
-    'keeps the copy true when an object begins to match',
+    'keeps the client’s cache true when an object begins to match',
     {
       scenario: 'A pod gets the label that a watcher selects; another pod is created with it.',
-      rule: 'After the event, the copy has exactly the objects that exist and match. It did not have this one.',
+      rule: 'After the event, the client’s cache has exactly the objects that exist and match. It did not have this one.',
       source: 'apiserver pkg/storage/cacher/cache_watcher.go (convertToWatchEvent)',
     },
     () => {
@@ -348,10 +348,10 @@ describe('a change, seen through a selector', () => {
   )
 
   labTest(
-    'keeps the copy true when an object stops matching',
+    'keeps the client’s cache true when an object stops matching',
     {
       scenario: 'A watcher selects app=old. From version 7 to 8, a pod gets the label app=new, and another node.',
-      rule: 'The copy has only objects that match. The client sees no content that does not match, and must not get this change again.',
+      rule: 'The client’s cache has only objects that match. The client sees no content that does not match, and must not get this change again.',
       source: 'apiserver pkg/storage/cacher/cache_watcher.go (convertToWatchEvent)',
     },
     () => {
@@ -364,10 +364,10 @@ describe('a change, seen through a selector', () => {
   )
 
   labTest(
-    'keeps the copy true in all other cases',
+    'keeps the client’s cache true in all other cases',
     {
       scenario: 'A pod is created, changed or deleted. The watcher selects it all the time, or never.',
-      rule: 'After the event, the copy has exactly the objects that exist and match, in their newest version.',
+      rule: 'After the event, the client’s cache has exactly the objects that exist and match, in their newest version.',
       source: 'apiserver pkg/storage/cacher/cache_watcher.go (convertToWatchEvent)',
     },
     () => {

@@ -133,10 +133,10 @@ export function firstAfter(history: readonly { readonly revision: number }[], re
 /**
  * The event that a watcher with a selector gets for a change; undefined if it needs none.
  *
- * The client keeps a copy of the objects that match its selector, and only follows the events: ADDED brings an object
- * that the copy lacks, MODIFIED replaces one that it has, and DELETED removes one that it has.
+ * The client keeps a cache of the objects that match its selector, and only follows the events: ADDED brings an object
+ * that its cache lacks, MODIFIED replaces one that it has, and DELETED removes one that it has.
  *
- * - After the event, the copy has exactly the objects that exist and match.
+ * - After the event, its cache has exactly the objects that exist and match.
  * - Each event has a whole object, as new as possible. But the client never sees content that its selector does not
  *   match.
  * - If the connection breaks, the client continues after the `resourceVersion` of the object in its last event. It must

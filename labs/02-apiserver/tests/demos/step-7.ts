@@ -1,22 +1,120 @@
-import { WatchCache } from '#apiserver/storage/watch-cache.ts'
-import type { Demo } from '#testing/demo.ts'
+import { type CacheChange, selectChange, WatchCache } from '#apiserver/storage/watch-cache.ts'
+import type { ApiObject, Stored } from '#kit/api/objects.ts'
+import type { FigureDemo, Show } from '#testing/demo.ts'
 import { stored } from './objects.ts'
 
-export const demo: Demo = {
+const SERVER = 'API server'
+const CLIENT = 'controller and its cache'
+const LANES = [SERVER, CLIENT]
+const CAPACITY = 2
+const LISTED_AT = 10
+
+export const demo: FigureDemo = {
   about:
-    'The history has room for three changes. A watcher that falls further behind is told so, and never misses a change silently.',
-  play(tell) {
-    const cache = new WatchCache(3)
-    cache.replace(new Map(), 10)
-    for (let revision = 11; revision <= 15; revision++) {
-      cache.apply([{ type: 'ADDED', revision, key: `pod-${revision}`, object: stored({}) }], revision)
-    }
-    tell('After a list at revision 10, the changes 11 to 15 have come.')
-    for (const position of [15, 14, 12, 11]) {
-      const changes = cache.changesAfter(position)
-      const answer =
-        changes === 'expired' ? '"expired", and must list again' : changes.map(({ revision }) => revision).join(', ')
-      tell(`A watcher at ${position} gets ${answer || 'nothing yet'}`)
-    }
+    "The shop's pods change three times while a controller's watch is broken. The history has room for two changes.",
+  lanes: LANES,
+  tests: ['is bounded', 'returns all changes after a position'],
+  play(show) {
+    const shop = createShop(show)
+    show({ text: 'The watch breaks.' })
+    shop.write('pod a is deleted', { a: null })
+    shop.write('pod d is added', { d: 'shop' })
+    shop.write('pod d is modified', { d: 'shop' })
+    return shop.watch()
   },
+}
+
+export const transaction: FigureDemo = {
+  about: 'One transaction deletes three pods. The history has room for two changes.',
+  lanes: LANES,
+  tests: ['hides no part of a transaction'],
+  play(show) {
+    const shop = createShop(show)
+    shop.write('a, b and c are deleted', { a: null, b: null, c: null })
+    return shop.watch()
+  },
+}
+
+export const newList: FigureDemo = {
+  about: 'A pod is deleted while the API server has lost its own watch on etcd.',
+  lanes: LANES,
+  tests: ['knows nothing before a new list', 'begins with the list'],
+  play(show) {
+    const shop = createShop(show)
+    shop.relistWithout('a')
+    return shop.watch()
+  },
+}
+
+export const relabel: FigureDemo = {
+  about: 'A controller watches the pods with the label app: shop. One of them gets another label.',
+  lanes: LANES,
+  tests: ['when an object stops matching'],
+  play(show) {
+    const shop = createShop(show)
+    shop.write('pod a gets app: debug', { a: 'debug' })
+    return shop.watch()
+  },
+}
+
+const matches = (pod: ApiObject | undefined) => pod?.metadata?.labels?.app === 'shop'
+const itemsOf = (names: Iterable<string>) => [...names].map((text) => ({ text }))
+const inWords = (names: Iterable<string>) => [...names].sort().join(', ') || 'none'
+
+/** Three pods, a watch cache, and a client that has listed the pods with the label app: shop. */
+function createShop(show: Show) {
+  let revision = LISTED_AT
+  const podOf = (name: string, app: string) => stored({ name, labels: { app }, resourceVersion: String(revision) })
+  const pods = new Map<string, Stored<ApiObject>>(['a', 'b', 'c'].map((name) => [name, podOf(name, 'shop')]))
+  const list = () => new Set([...pods.keys()].filter((name) => matches(pods.get(name))))
+  const cache = new WatchCache(CAPACITY)
+  cache.replace(new Map(pods), revision)
+  let cached = list()
+  const send = (text: string) => show({ who: SERVER, to: CLIENT, text, holds: { [CLIENT]: itemsOf(cached) } })
+  send(`list at revision ${revision}`)
+
+  /** Takes the new value of each pod's label, or null to delete the pod. */
+  function write(text: string, labels: Readonly<Record<string, string | null>>): void {
+    revision++
+    const changes = Object.entries(labels).map(([key, app]): CacheChange => {
+      const previous = pods.get(key)
+      const object = podOf(key, app ?? 'shop')
+      if (app) pods.set(key, object)
+      else pods.delete(key)
+      if (!previous) return { type: 'ADDED', revision, key, object }
+      return { type: app ? 'MODIFIED' : 'DELETED', revision, key, object, previous }
+    })
+    cache.apply(changes, revision)
+    show({ who: SERVER, text: `${revision}: ${text}` })
+  }
+
+  function relistWithout(name: string): void {
+    pods.delete(name)
+    cache.replace(new Map(pods), ++revision)
+    show({ who: SERVER, text: `lists etcd at ${revision}: ${name} is gone` })
+  }
+
+  function follow(change: CacheChange): void {
+    const event = selectChange(change, matches(change.previous), change.type !== 'DELETED' && matches(change.object))
+    if (!event) return
+    if (event.type === 'DELETED') cached.delete(change.key)
+    else cached.add(change.key)
+    send(`${event.type} ${change.key}`)
+  }
+
+  /** Returns the outcome. */
+  function watch(): string {
+    show({ who: CLIENT, to: SERVER, text: `watch after ${LISTED_AT}` })
+    const changes = cache.changesAfter(LISTED_AT)
+    if (changes === 'expired') {
+      show({ who: SERVER, to: CLIENT, text: 'ERROR: expired' })
+      show({ who: CLIENT, to: SERVER, text: 'list again' })
+      cached = list()
+      send(`list at revision ${revision}`)
+    } else changes.forEach(follow)
+    show({ who: CLIENT, text: 'believes it is up to date', harm: inWords(cached) !== inWords(list()) })
+    return `Pods of the shop: ${inWords(list())}. In the controller's cache: ${inWords(cached)}.`
+  }
+
+  return { write, relistWithout, watch }
 }
