@@ -2,7 +2,9 @@
  * Controllers and a kubelet that do only what their guides ask for work among the big components. What else a cluster
  * needs comes from given code.
  */
+
 import { expect, it } from 'vitest'
+import { clientForBigCluster } from '#controllers/given/small-client.ts'
 import type { Deployment, Node, Pod, ReplicaSet } from '#kit/api/objects.ts'
 import { type Resource, resources } from '#kit/api/resources.ts'
 import type { Context } from '#kit/contracts/component-context.ts'
@@ -57,6 +59,18 @@ it('a Deployment rolls, forgets its old ReplicaSet, and is deleted in the foregr
   await cluster.run(30_000)
   expect(versionsOf(resources.pods)).toEqual([])
   expect(podsCreated()).toBe(before)
+})
+
+it('a small controller can lower the replicas in a status that the big one has written', async () => {
+  const cluster = await createCluster({ nodes: 1, leaderElection: false })
+  const firstSet = () => cluster.list<ReplicaSet>(resources.replicaSets, 'default')[0]
+  await applyManifest(cluster, exampleFiles()['kit/examples/hello.yaml']!)
+  await cluster.runUntil(() => firstSet()?.status?.fullyLabeledReplicas === 3, 60_000)
+  const ref = { namespace: 'default', name: firstSet()!.metadata.name, subresource: 'status' }
+  const patch = { status: { replicas: 1, readyReplicas: 1 } }
+  const client = clientForBigCluster(cluster.client)
+  const { status } = await client.patch(resources.replicaSets, ref, 'application/merge-patch+json', patch)
+  expect(status).toMatchObject({ replicas: 1, fullyLabeledReplicas: 1 })
 })
 
 it('a kubelet sends no heartbeat while its runtime does not answer', async () => {

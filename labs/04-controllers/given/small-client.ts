@@ -51,5 +51,13 @@ function isStatusOfReplicaSet(resource: Resource, subresource: string | undefine
 
 /** The small controllers know no `minReadySeconds`, so each ready pod is available. */
 function completed(status: ReplicaSet['status'], generation: number | undefined) {
-  return { ...status, availableReplicas: status?.readyReplicas ?? 0, observedGeneration: generation }
+  // The big controller may have left this count behind, and the API server refuses one above `replicas`.
+  const fullyLabeledReplicas =
+    status?.fullyLabeledReplicas && Math.min(status.fullyLabeledReplicas, status.replicas ?? 0)
+  return {
+    ...status,
+    fullyLabeledReplicas,
+    availableReplicas: status?.readyReplicas ?? 0,
+    observedGeneration: generation,
+  }
 }
