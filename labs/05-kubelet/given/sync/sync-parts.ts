@@ -107,9 +107,9 @@ async function readForPod<T extends ConfigMap | Secret>(
   const known = memory.lastRead.get(key) as T | undefined
   if (known?.immutable) return known
   try {
-    const found = await unlessMissing(client.get<T>(resource, place))
+    const found = (await unlessMissing(client.get<T>(resource, place))) as T | undefined
     memory.lastRead.set(key, found)
-    return found as T | undefined
+    return found
   } catch (error) {
     const isRefusal = error instanceof StatusError && error.code < 500
     if (isRefusal || !memory.lastRead.has(key)) throw error
