@@ -194,7 +194,7 @@ function commandBlocks(lab: number): Block[] {
   const guide = readFileSync(join(repositoryRoot, 'labs', folder, 'README.md'), 'utf8')
   const [beginning = '', ...steps] = guide.split(/^## (?=\d+\.\d+ )/m)
   return steps.flatMap((step) =>
-    [...step.matchAll(/^( *)```(\w*)\n([\s\S]*?)^ *```$/gm)].flatMap(([, indent, language, text], at, all) => {
+    [...step.matchAll(/^( *)```(.*)\n([\s\S]*?)^ *```$/gm)].flatMap(([, indent, language, text], at, all) => {
       const above = step.slice(0, all[at]!.index)
       const part = above.slice(above.lastIndexOf('\n### ') + 5).split(/[\n:]/)[0]!
       if (!TYPED_PARTS.includes(part) || !['', 'sh'].includes(language!)) return []
