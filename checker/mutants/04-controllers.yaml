@@ -77,8 +77,21 @@
     this.#due.delete(key)
         if (this.#dirty.has(key)) return
 - step: "4.2"
-  name: hands-a-key-to-two-workers
+  name: list-without-duplicates
   demo: true
+  mistake: Queues each key that is not waiting already, even if a worker has it.
+  file: workqueue.ts
+  find: |-
+    if (this.#dirty.has(key)) return
+        this.#dirty.add(key)
+        // The worker that has the key may have missed this change, but no other one may get it yet. So it waits for `done`.
+        if (!this.#processing.has(key)) this.#queue.push(key)
+  replace: |-
+    if (!this.#queue.includes(key)) {
+          this.#queue.push(key)
+        }
+- step: "4.2"
+  name: hands-a-key-to-two-workers
   hint: Workqueue.add
   mistake: Queues a key although it is being processed.
   file: workqueue.ts
@@ -138,7 +151,7 @@
 - step: "4.3"
   name: trusts-a-stale-copy
   hint: reconcileReplicaSet
-  mistake: Counts pods while its own creations are not in the copy yet.
+  mistake: Counts pods while its own creations are not in the cache yet.
   file: replicaset/reconcile.ts
   find: |-
     if (expectationsMet && owner.metadata.deletionTimestamp === undefined)
@@ -380,8 +393,20 @@
   replace: |-
     if (!current || Date
 - step: "4.6"
-  name: compares-clocks
+  name: believes-renew-time
   demo: true
+  mistake: Takes the time in the Lease for the time of the last heartbeat.
+  file: nodes/heartbeat.ts
+  find: |-
+    // These times come from another clock. So they are compared only with their own last values, never with `nowMs`.
+      const seen = `${lease?.spec?.renewTime} ${nodeCondition(node, 'Ready')?.lastHeartbeatTime}`
+      return before?.seen === seen ? before : { seen, sinceMs: nowMs }
+  replace: |-
+    const renewTime = lease?.spec?.renewTime
+      const sinceMs = renewTime ? Date.parse(renewTime) : nowMs
+      return { seen: '', sinceMs }
+- step: "4.6"
+  name: compares-clocks
   hint: observeHeartbeat
   mistake: Compares the time in the Lease with our own clock.
   file: nodes/heartbeat.ts
@@ -660,7 +685,7 @@
       const ranked = pods.map((pod) => ({ pod, ranks: ranks(pod) }))
 - step: "4.4"
   name: changes-the-shared-replicaset
-  mistake: Writes the annotations into the object of the informer's copy. Then nothing differs any more, and the update is never sent.
+  mistake: Writes the annotations into the object of the informer's cache. Then nothing differs any more, and the update is never sent.
   file: deployment/revisions.ts
   find: |-
     const annotations = { ...newReplicaSet?.metadata.annotations, ...Object.fromEntries(inherited) }
@@ -1681,7 +1706,7 @@
 - step: "4.19"
   name: finalizers-from-a-stale-copy
   hint: stage 7
-  caughtBy: does no harm with a copy that is three seconds old
+  caughtBy: does no harm with a cache that is three seconds old
   mistake: Replaces the list of finalizers without naming the resourceVersion.
   file: operator.ts
   find: "{ metadata: { finalizers, resourceVersion } }"
@@ -1689,7 +1714,7 @@
 - step: "4.19"
   name: finalizes-only-on-update
   caughtBy: leaves nothing behind if the Website is deleted during the crash
-  mistake: Takes an object that is added to the copy for a new one, which needs no cleaning up.
+  mistake: Takes an object that is added to the cache for a new one, which needs no cleaning up.
   file: operator.ts
   find: "informer.subscribe(({ object }) => loop.enqueue(objectKey(object)))"
   replace: "informer.subscribe(({ type, object }) => (type === 'added' && object.metadata.deletionTimestamp) || loop.enqueue(objectKey(object)))"

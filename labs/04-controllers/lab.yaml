@@ -30,31 +30,31 @@ steps:
           resourceVersion.
       InformerStore.replace:
         question: >-
-          Which objects of the copy must go? Is a name enough to tell?
+          Which objects of the cache must go? Is a name enough to tell?
         plan: >-
-          Write two private methods: one puts an object into the copy, and the other removes a key. Each returns its
+          Write two private methods: one puts an object into the cache, and the other removes a key. Each returns its
           deltas, and keeps the indexes up to date. First remove each object that the list lacks, or has with another
           uid. Then put all objects of the list; the same resourceVersion gives no delta.
         recipe: >-
           To put an object, look at the one with the same key. If it has the same resourceVersion, return []. Otherwise
           remove it from its index entries, store the new object, index it by `fieldValues`, and return one delta. Now,
-          for each key in the copy, remove it unless the list has this key with the same uid. Then put each object of
+          for each key in the cache, remove it unless the list has this key with the same uid. Then put each object of
           the list, and store the resourceVersion of the list.
       InformerStore.interrupted:
         question: >-
           After which errors must `nextRequest` ask for a list? What does it look at to decide that?
         plan: >-
-          After Expired and Gone, forget the resourceVersion. Keep the copy: the next list is compared with it.
+          After Expired and Gone, forget the resourceVersion. Keep the cache: the next list is compared with it.
         recipe: >-
           Set `#resourceVersion` to undefined for Expired and Gone. Do nothing for other reasons, and never clear the
-          copy.
+          cache.
       InformerStore.apply:
         question: >-
-          An event has a type, and it causes a change in your copy. Which of the two should your subscribers hear about?
+          An event has a type, and it causes a change in your cache. Which of the two should your subscribers hear about?
           `replace` has done the same for many objects.
         plan: >-
-          The copy decides, and not the type of the event. An object that it lacks is added, another version is an
-          update, and the same version is nothing. DELETED counts only for an object in the copy. Every event moves the
+          The cache decides, and not the type of the event. An object that it lacks is added, another version is an
+          update, and the same version is nothing. DELETED counts only for an object in the cache. Every event moves the
           resourceVersion.
         recipe: >-
           Store the event's resourceVersion first. A BOOKMARK gives []. For DELETED, remove the key, with the event's
@@ -64,7 +64,7 @@ steps:
           The lookup only reads `#indexes`. Which methods must have kept it up to date? Think of an object whose field
           changes.
         plan: >-
-          Each change of the copy first takes the key out of the indexes, under the values of the old object, and then
+          Each change of the cache first takes the key out of the indexes, under the values of the old object, and then
           enters it under the new values.
         recipe: >-
           Get the index's Map, and throw an Error if there is none. Then turn the keys of this value into objects.
@@ -72,7 +72,7 @@ steps:
   - id: "4.2"
     title: Workqueue and rate limiting
     points: 10
-    hours: 3
+    hours: 3.5
     files: [workqueue.ts, rate-limiter.ts]
     order:
       - Workqueue.addAfter
@@ -184,7 +184,7 @@ steps:
           `nowMs - sinceMs` is more than `TIMEOUT_MS`.
       reconcileReplicaSet:
         question: >-
-          Before you count pods, decide which of them are yours. And before you act on the number, ask whether the copy
+          Before you count pods, decide which of them are yours. And before you act on the number, ask whether the cache
           shows your own last writes.
         plan: >-
           Claim among the active pods, and use only the claimed ones from then on: to count, to choose what to delete,
@@ -291,16 +291,16 @@ steps:
     hints:
       observeHeartbeat:
         question: >-
-          You cannot trust the time in the Lease. What can you still learn from it, if you look twice?
+          You cannot trust the time in the Lease. What can you still learn from it, if you read it twice?
         plan: >-
-          Keep both fields in `seen`. If one of them is different from last time, or this is the first look, the
+          Keep both fields in `seen`. If one of them is different from last time, or this is the first check, the
           heartbeat is from now. Otherwise it stays as it was.
         recipe: >-
           Put `renewTime` of the Lease and `lastHeartbeatTime` of `nodeCondition(node, 'Ready')` into one string; either
           may be missing. If it equals `before?.seen`, return `before`. Otherwise return { seen, sinceMs: nowMs }.
       wantedTaints:
         question: >-
-          What does the first look leave behind that the second look can see?
+          What does the first check leave behind that the second check can see?
         plan: >-
           First list the taints that are right now: NoSchedule for each problem, and NoExecute for NOT_READY and
           UNREACHABLE if the node has that NoSchedule taint already and `noneReady` is false. Then compare this list
@@ -791,7 +791,7 @@ steps:
           memory: ask the provider each time which records exist.
       stage 7:
         question: >-
-          Your copy is three seconds old. Which of your writes would do harm then?
+          Your cache is three seconds old. Which of your writes would do harm then?
         plan: >-
           A write that depends on what you have read must fail if the object has changed since.
         recipe: >-

@@ -118,7 +118,7 @@ async function setAddress({ dns }: Context, website: Stored<Website>, address: s
   for (const record of records) if (record !== right) await dns.delete(record.id)
 }
 
-/** The patch replaces the whole list. Without the resourceVersion, it could drop a finalizer that the copy lacks. */
+/** The patch replaces the whole list. Without the resourceVersion, it could drop a finalizer that the cache lacks. */
 function setFinalizers({ client }: Context, website: Stored<Website>, finalizers: string[]): Promise<Stored<Website>> {
   const { namespace, name, resourceVersion } = website.metadata
   return client.patch<Website>(WEBSITES, { namespace, name }, MERGE, { metadata: { finalizers, resourceVersion } })

@@ -35,7 +35,7 @@ export class TokenBucket {
     const elapsedMs = Math.max(0, nowMs - (this.#countedAtMs ?? nowMs))
     this.#countedAtMs = nowMs
     this.#tokens = Math.min(BUCKET_SIZE, this.#tokens + (elapsedMs / 1000) * REFILL_PER_SECOND) - 1
-    // A negative number is a debt: so many tokens were promised in advance. The caller waits until it is paid.
+    // Below zero, the count is the caller's place in line: at -3, it waits for three new tokens.
     return this.#tokens >= 0 ? 0 : (-this.#tokens / REFILL_PER_SECOND) * 1000
   }
 }

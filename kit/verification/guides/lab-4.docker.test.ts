@@ -2,13 +2,18 @@ import { testGuideCommands } from './guide-commands.ts'
 
 testGuideCommands(4, ['docker', 'kubectl'], {
   '4.1 Predict': { 'kubectl get --raw': /BOOKMARK/ },
-  '4.2 Predict': { 'npx tsx': /^a\nundefined\n$/ },
+  '4.2 Predict': { 'npx tsx': /^0\.005\n.*\n655\.36\n$/s },
   '4.3 Predict': { 'kubectl get pods': [/^NAME.*\n(web-.* Running .*\n){4}$/, /^NAME.*\nweb-.* Running .*\n$/] },
   '4.4 Predict': {
     'kubectl get replicasets': /^NAME.*\n(web-.*\n){2}$/,
     'kubectl rollout history': /^REVISION.*\n2 .*\n3 .*\n+$/m,
   },
   '4.5 Predict': { 'kubectl get replicasets': /(?=.* 8 +8 +8 )(?=.* 5 +5 +0 )/s },
+  '4.6 Experiment': {
+    'kubectl describe node': /unreachable:NoExecute/,
+    'kubectl get deployment': /shop +[12]\/3/,
+    'kubectl get pods': /1\/1 +Terminating/,
+  },
   '4.7 Predict': { 'kubectl get endpointslices': /lonely-\w+ +IPv4 +<unset> +<unset>/ },
   '4.8 Predict': { 'kubectl get namespace': /finalizers remaining: example\.com\/nobody/ },
   '4.9 Predict': { 'kubectl get service front': [/LoadBalancer +\S+ +\d/, /loadBalancer: \{\}/] },

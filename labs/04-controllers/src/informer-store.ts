@@ -1,8 +1,8 @@
 /**
- * The memory of an informer: a local copy of all objects of one kind. Lists and watch events keep it up to date. Each
- * change of the copy is returned as a delta.
+ * The memory of an informer: a local cache of all objects of one kind. Lists and watch events keep it up to date. Each
+ * change of the cache is returned as a delta.
  *
- * Guarantees: the copy becomes equal to what the server has. Whoever follows only the deltas gets the same copy, and
+ * Guarantees: the cache becomes equal to what the server has. Whoever follows only the deltas gets the same cache, and
  * hears of no change twice.
  *
  * Nothing here waits or connects: given/framework/informer.ts does that.
@@ -16,7 +16,7 @@ import type { StatusReason } from '#kit/api/status-error.ts'
 import type { ObjectList, WatchEvent } from '#kit/contracts/api-client.ts'
 
 /**
- * One change of the copy. `object` and `previous` of an update are versions of one object, with one uid.
+ * One change of the cache. `object` and `previous` of an update are versions of one object, with one uid.
  */
 export type Delta<T> =
   | { readonly type: 'added'; readonly object: Stored<T> }
@@ -31,11 +31,11 @@ export type IndexPaths = Readonly<Record<string, string>>
 
 export class InformerStore<T> {
   readonly #indexPaths: IndexPaths
-  /** By "namespace/name" (`objectKey`). Not by uid, because an event and the object in the copy are matched by name. */
+  /** By "namespace/name" (`objectKey`). Not by uid, because an event and a cached object are matched by name. */
   readonly #objects = new Map<string, Stored<T>>()
   /** Index name → value → keys of the objects that have this value. */
   readonly #indexes = new Map<string, Map<string, Set<string>>>()
-  /** Where the next watch starts. Undefined: the copy may have missed changes, so a list is needed. */
+  /** Where the next watch starts. Undefined: the cache may have missed changes, so a list is needed. */
   #resourceVersion: string | undefined
 
   constructor(indexPaths: IndexPaths = {}) {
@@ -75,30 +75,30 @@ export class InformerStore<T> {
 
   /**
    * Takes a complete list. Any number of events may have been missed before it. Returns the fewest deltas that lead
-   * from the copy to the list, deletions first. Each write gives an object a new `resourceVersion`, and its `uid` never
+   * from the cache to the list, deletions first. Each write gives an object a new `resourceVersion`; its `uid` never
    * changes.
    *
-   * Example: the copy has `a@1` and `b@2`. The list has `a@1` and `c@9`. Then `b` was deleted, and `c` was added.
+   * Example: the cache has `a@1` and `b@2`. The list has `a@1` and `c@9`. Then `b` was deleted, and `c` was added.
    *
-   * @lab 4.1 Compare a new list with the copy
+   * @lab 4.1 Compare a new list with the cache
    */
   replace(list: ObjectList<T>): Delta<T>[] {
     throw new NotImplemented(
       '4.1',
       'InformerStore.replace',
-      'Compare a new list with the copy',
+      'Compare a new list with the cache',
       'labs/04-controllers/src/informer-store.ts',
     )
   }
 
   /**
-   * Takes one watch event, and returns what it has changed in the copy. A delta has the object of the event. The next
+   * Takes one watch event, and returns what it has changed in the cache. A delta has the object of the event. The next
    * watch continues after this event.
    *
-   * After a reconnection, the server may repeat an event, send ADDED for an object that the copy has, or DELETED for
+   * After a reconnection, the server may repeat an event, send ADDED for an object that the cache has, or DELETED for
    * one that it lacks. A BOOKMARK has only a resourceVersion. A watch skips no deletion.
    *
-   * Example: the copy has `a` in version 5. ADDED `a@7` gives `updated`. The same event again gives no delta.
+   * Example: the cache has `a` in version 5. ADDED `a@7` gives `updated`. The same event again gives no delta.
    *
    * @lab 4.1 Apply one watch event
    */

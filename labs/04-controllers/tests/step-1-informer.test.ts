@@ -1,4 +1,4 @@
-/** Step 4.1: a local copy that is right, and one delta for each change. */
+/** Step 4.1: a local cache that is right, and one delta for each change. */
 import { describe, expect } from 'vitest'
 import { type Delta, InformerStore } from '#controllers/informer-store.ts'
 import type { Pod, Stored } from '#kit/api/objects.ts'
@@ -75,10 +75,10 @@ describe('the next request', () => {
       noteInput('DELETED a@13')
       store.apply(event('DELETED', at('a', 13)))
       expect(store.nextRequest()).toEqual({ request: 'watch', resourceVersion: '13' })
-      noteInput('DELETED x@14, which is not in the copy')
+      noteInput('DELETED x@14, which is not in the cache')
       store.apply(event('DELETED', at('x', 14)))
       expect(store.nextRequest()).toEqual({ request: 'watch', resourceVersion: '14' })
-      noteRule('A bookmark is no object, so it never enters the copy.')
+      noteRule('A bookmark is no object, so it never enters the cache.')
       expect(store.list().map(objectKey)).toEqual([])
     },
   )
@@ -88,7 +88,7 @@ describe('the next request', () => {
     {
       scenario:
         'A watch from 7 ends with several errors, at last with Expired and Gone. A list with the resourceVersion 9 follows these two.',
-      rule: 'Expired and Gone (both 410) mean that the server has compacted the history after this resourceVersion. Then the copy must be compared with a new list.',
+      rule: 'Expired and Gone (both 410) mean that the server has compacted the history after this resourceVersion. Then the cache must be compared with a new list.',
       source: 'client-go tools/cache/reflector.go: isExpiredError',
     },
     () => {
@@ -108,7 +108,7 @@ describe('the next request', () => {
         noteInput(`a watch ends with ${reason}`)
         store.interrupted(reason)
         expect(store.nextRequest()).toEqual({ request: 'list' })
-        noteRule('The copy stays as it is after an error: the next list is compared with it.')
+        noteRule('The cache stays as it is after an error: the next list is compared with it.')
         expect(store.list().map(objectKey)).toEqual(['default/a'])
         noteRule(
           'After each list, the watch starts at the resourceVersion of this list, even if no object has changed.',
@@ -122,18 +122,18 @@ describe('the next request', () => {
 
 describe('a list', () => {
   labTest(
-    'gives a delta for each difference from the copy',
+    'gives a delta for each difference from the cache',
     {
-      scenario: 'The copy has a, b and c. In the new list, a is the same, b has changed, c is missing, and d is new.',
+      scenario: 'The cache has a, b and c. In the new list, a is the same, b has changed, c is missing, and d is new.',
       rule: 'The deltas are those that the missed events would have given. An object that has not changed gives none.',
       source: 'client-go tools/cache/delta_fifo.go: Replace',
     },
     () => {
       const store = new InformerStore<Pod>()
-      noteInput('an empty copy, and the list a@1, b@2, c@3')
+      noteInput('an empty cache, and the list a@1, b@2, c@3')
       const first = store.replace(list(5, at('a', 1), at('b', 2), at('c', 3)))
       expectSameItems(words(first), ['added a@1', 'added b@2', 'added c@3'])
-      noteInput('the copy a@1, b@2, c@3, and the list a@1, b@8, d@9')
+      noteInput('the cache a@1, b@2, c@3, and the list a@1, b@8, d@9')
       const deltas = store.replace(list(9, at('a', 1), at('b', 8), at('d', 9)))
       expectSameItems(words(deltas), ['deleted c@3', 'updated b@8', 'added d@9'])
       noteRule('Deletions come first.')
@@ -142,9 +142,9 @@ describe('a list', () => {
       expect(deltas.find(({ type }) => type === 'updated')).toMatchObject({
         previous: { metadata: { resourceVersion: '2' } },
       })
-      noteRule('After a list, the copy has exactly the objects of this list.')
+      noteRule('After a list, the cache has exactly the objects of this list.')
       expectSameItems(store.list(), [at('a', 1), at('b', 8), at('d', 9)])
-      noteInput('the copy a@1, b@8, d@9, and an empty list')
+      noteInput('the cache a@1, b@8, d@9, and an empty list')
       expectSameItems(words(store.replace(list(12))), ['deleted a@1', 'deleted b@8', 'deleted d@9'])
     },
   )
@@ -153,7 +153,7 @@ describe('a list', () => {
     'notices that another object has taken a name',
     {
       scenario: 'While the connection was down, pod a was deleted and created again.',
-      rule: 'An update is about one object. A pod with another uid is not the pod of the copy, whatever its name is.',
+      rule: 'An update is about one object. A pod with another uid is not the pod of the cache, whatever its name is.',
       source: 'Kubernetes object identity: metadata.uid',
     },
     () => {
@@ -165,7 +165,7 @@ describe('a list', () => {
         ['added', 'second'],
       ])
       noteRule('All deletions come first, also that of an object whose name is in the list.')
-      noteInput('the copy a@8, and the list b@10, a@11 with a new uid')
+      noteInput('the cache a@8, and the list b@10, a@11 with a new uid')
       const later = store.replace(list(11, at('b', 10), at('a', 11, { uid: 'third' })))
       expect(later.map(({ type }) => type)).toEqual(['deleted', 'added', 'added'])
     },
@@ -194,7 +194,7 @@ describe('a watch event', () => {
     'gives the matching delta',
     {
       scenario: 'Pod a is created, changed and deleted.',
-      rule: 'Each event that changes the copy gives one delta, with the object of the event.',
+      rule: 'Each event that changes the cache gives one delta, with the object of the event.',
       source: 'client-go tools/cache/shared_informer.go: OnAdd, OnUpdate, OnDelete',
     },
     () => {
@@ -205,16 +205,16 @@ describe('a watch event', () => {
       expect(words([...added, ...updated, ...deleted])).toEqual(['added a@1', 'updated a@2', 'deleted a@3'])
       noteRule('An update also contains the previous object.')
       expect(updated[0]).toMatchObject({ previous: { metadata: { resourceVersion: '1' } } })
-      noteRule('A deleted object leaves the copy.')
-      expect(store.list().map(objectKey), 'what the copy holds in the end').toEqual([])
+      noteRule('A deleted object leaves the cache.')
+      expect(store.list().map(objectKey), 'what the cache holds in the end').toEqual([])
     },
   )
 
   labTest(
-    'is compared with the copy, whatever its type says',
+    'is compared with the cache, whatever its type says',
     {
       scenario: 'The first event about pod a is MODIFIED. Then comes ADDED, with a newer version.',
-      rule: 'An object that is not in the copy is added. One that is in the copy is updated.',
+      rule: 'An object that is not in the cache is added. One that is in the cache is updated.',
       source: 'client-go tools/cache/controller.go: processDeltas',
     },
     () => {
@@ -236,15 +236,15 @@ describe('a watch event', () => {
     () => {
       const store = new InformerStore<Pod>()
       store.replace(list(5, at('a', 1)))
-      noteInput('the copy a@1, and ADDED a@1')
+      noteInput('the cache a@1, and ADDED a@1')
       expect(store.apply(event('ADDED', at('a', 1)))).toEqual([])
-      noteInput('the copy a@1, and DELETED never@6')
+      noteInput('the cache a@1, and DELETED never@6')
       expect(store.apply(event('DELETED', at('never', 6)))).toEqual([])
-      noteRule('An event with another version of an object in the copy is an update.')
-      noteInput('the copy a@1, and ADDED a@7')
+      noteRule('An event with another version of an object in the cache is an update.')
+      noteInput('the cache a@1, and ADDED a@7')
       expect(words(store.apply(event('ADDED', at('a', 7))))).toEqual(['updated a@7'])
-      noteRule('An event with the version that the copy has gives no delta.')
-      noteInput('the copy a@7, and MODIFIED a@7')
+      noteRule('An event with the version that the cache has gives no delta.')
+      noteInput('the cache a@7, and MODIFIED a@7')
       expect(store.apply(event('MODIFIED', at('a', 7)))).toEqual([])
     },
   )
@@ -266,7 +266,7 @@ describe('an index', () => {
           .byIndex('byNode', node)
           .map(({ metadata }) => metadata.name)
           .sort()
-      noteInput('an empty copy')
+      noteInput('an empty cache')
       expect(on('n1')).toEqual([])
       noteInput('a list with a on n1, b on n2, and c without a node')
       store.replace(list(5, at('a', 1, { node: 'n1' }), at('b', 2, { node: 'n2' }), at('c', 3)))
@@ -282,7 +282,7 @@ describe('an index', () => {
       noteInput('then MODIFIED c@10, still on n2')
       store.apply(event('MODIFIED', at('c', 10, { node: 'n2' })))
       expect(store.byIndex('byNode', 'n2').map(({ metadata }) => metadata.resourceVersion)).toEqual(['10'])
-      noteRule('An object leaves the index under the values that it had in the copy, whatever the event says.')
+      noteRule('An object leaves the index under the values that it had in the cache, whatever the event says.')
       noteInput('then DELETED c, whose object names n1')
       store.apply(event('DELETED', at('c', 11, { node: 'n1' })))
       expect(store.byIndex('byNode', 'n2')).toEqual([])
@@ -318,7 +318,7 @@ describe('an index', () => {
     {
       scenario:
         'A store has an index by node and one by owner. A pod on n1 has two owners. Then it is on n2, and has lost both.',
-      rule: 'Each change of the copy updates all indexes, under all values.',
+      rule: 'Each change of the cache updates all indexes, under all values.',
       source: 'client-go tools/cache/thread_safe_store.go: updateIndices',
     },
     () => {
@@ -338,10 +338,10 @@ describe('an index', () => {
 })
 
 labTest(
-  'whatever happens to the connection, the copy and the deltas are right in the end',
+  'whatever happens to the connection, the cache and the deltas are right in the end',
   {
     scenario: 'A server changes pods at random. Watches break, continue, repeat events and expire at random.',
-    rule: 'The copy is equal to what the server has. And all deltas, applied to an empty list, give the copy.',
+    rule: 'The cache is equal to what the server has. And all deltas, applied to an empty list, give the cache.',
     source: 'the contract of an informer: eventual consistency, each change once',
   },
   ({ seed }) => {
@@ -399,8 +399,8 @@ labTest(
       const held = [...server.values()]
       const versions = (pods: readonly Stored<Pod>[]) =>
         pods.map(({ metadata }) => `${metadata.uid}@${metadata.resourceVersion}`)
-      noteRule('The copy is equal to what the server has. And all deltas, applied to an empty list, give the copy.')
-      expectSameItems(versions(store.list()), versions(held), 'the copy')
+      noteRule('The cache is equal to what the server has. And all deltas, applied to an empty list, give the cache.')
+      expectSameItems(versions(store.list()), versions(held), 'the cache')
       expectSameItems(
         told.values(),
         held.map(({ metadata }) => metadata.uid),

@@ -559,14 +559,14 @@ describe('a ReplicaSet', () => {
     'creates and deletes nothing while expectations are open',
     {
       scenario:
-        '3 replicas are wanted, and the copy shows none, but three creations were sent a moment ago. In the second case, the copy shows five.',
-      rule: 'While the copy lacks its own writes, a ReplicaSet neither creates nor deletes pods. Its status is still written.',
+        '3 replicas are wanted, and the cache shows none, but three creations were sent a moment ago. In the second case, the cache shows five.',
+      rule: 'While the cache lacks its own writes, a ReplicaSet neither creates nor deletes pods. Its status is still written.',
       source: 'kubernetes pkg/controller/replicaset: syncReplicaSet',
     },
     () => {
-      noteInput('the copy shows no pod')
+      noteInput('the cache shows no pod')
       expect(words(reconcileReplicaSet(world({ expectationsMet: false })).actions)).toEqual(['status'])
-      noteInput('the copy shows five pods')
+      noteInput('the cache shows five pods')
       const five = ['a', 'b', 'c', 'd', 'e'].map((name) => own(name))
       expect(words(reconcileReplicaSet(world({ pods: five, expectationsMet: false })).actions)).toEqual(['status'])
     },
@@ -577,7 +577,7 @@ describe('a ReplicaSet', () => {
     {
       scenario:
         'Expectations are open. There is a matching orphan, and a pod of the ReplicaSet whose label was changed.',
-      rule: 'Matching orphans are adopted, and pods that no longer match are released, also while the copy lags.',
+      rule: 'Matching orphans are adopted, and pods that no longer match are released, also while the cache lags.',
       source: 'kubernetes pkg/controller/replicaset: syncReplicaSet claims before it asks needsSync',
     },
     () => {

@@ -30,7 +30,7 @@ describe('a heartbeat', () => {
     {
       scenario:
         'A node is checked four times: for the first time; unchanged; with a new renewTime in its Lease; with a new lastHeartbeatTime in its condition Ready.',
-      rule: 'sinceMs is the time of the last look that found a sign of life, or of the first look.',
+      rule: 'sinceMs is the time of the last check that found a sign of life, or of the first check.',
       source: 'kubernetes node_lifecycle_controller.go: tryUpdateNodeHealth (probeTimestamp)',
     },
     () => {
@@ -41,22 +41,22 @@ describe('a heartbeat', () => {
       const reported = changed(one, 'Ready', { lastHeartbeatTime: ago(0) })
       const fourth = observeHeartbeat(third, reported, lease(ago(10)), 4_000)
       expect({
-        'first look, at 1000 ms': first.sinceMs,
+        'first check, at 1000 ms': first.sinceMs,
         'unchanged, at 2000 ms': second.sinceMs,
         'new renewTime, at 3000 ms': third.sinceMs,
         'new lastHeartbeatTime, at 4000 ms': fourth.sinceMs,
       }).toEqual({
-        'first look, at 1000 ms': 1_000,
+        'first check, at 1000 ms': 1_000,
         'unchanged, at 2000 ms': 1_000,
         'new renewTime, at 3000 ms': 3_000,
         'new lastHeartbeatTime, at 4000 ms': 4_000,
       })
       noteRule('Each write of the kubelet is a sign of life, also after its clock was set back.')
-      noteInput('after the first look, renewTime is an hour earlier')
+      noteInput('after the first check, renewTime is an hour earlier')
       expect(observeHeartbeat(first, one, lease(ago(3600)), 2_000).sinceMs).toBe(2_000)
       const unknown = changed(one, 'Ready', { status: 'Unknown', lastTransitionTime: NOW })
       noteRule('Only what the kubelet writes into these two fields is a sign of life.')
-      noteInput('after the first look, the status of Ready becomes Unknown')
+      noteInput('after the first check, the status of Ready becomes Unknown')
       expect(observeHeartbeat(first, unknown, lease(ago(20)), 2_000).sinceMs).toBe(1_000)
       noteRule('A node without a Lease and without conditions is observed like any other.')
       noteInput('such a node, at 1000 ms and at 2000 ms')
@@ -193,7 +193,7 @@ describe('taints', () => {
   const added = { timeAdded: NOW }
 
   labTest(
-    'follow the conditions: first NoSchedule, at the next look NoExecute',
+    'follow the conditions: first NoSchedule, at the next check NoExecute',
     {
       scenario: 'The condition Ready of a node is Unknown, or False. The node is checked three times, every 5 seconds.',
       rule: 'First, no new pods come to the node. Then the pods that are there are evicted.',
@@ -204,23 +204,23 @@ describe('taints', () => {
         ['Unknown', UNREACHABLE],
         ['False', NOT_READY],
       ] as const) {
-        const look = (taints: Taint[], nowMs: number) =>
+        const check = (taints: Taint[], nowMs: number) =>
           wantedTaints(node('n1', ready, { spec: { taints } }), false, nowMs)
         const noSchedule = { key, effect: 'NoSchedule', timeAdded: ago(5) }
         const noExecute = { key, effect: 'NoExecute', timeAdded: NOW }
-        noteRule('At the first look, the node gets only NoSchedule, with a timeAdded of now.')
+        noteRule('At the first check, the node gets only NoSchedule, with a timeAdded of now.')
         noteInput(`Ready is ${ready}, and the node has no taint`)
-        expect(look([], NOW_MS - 5_000)).toEqual([noSchedule])
+        expect(check([], NOW_MS - 5_000)).toEqual([noSchedule])
         noteRule(
-          'From the second look on, the pods are evicted: NoExecute is added, with a timeAdded of now. The first taint keeps its time.',
+          'From the second check on, the pods are evicted: NoExecute is added, with a timeAdded of now. The first taint keeps its time.',
         )
         noteInput(`Ready is ${ready}, and the node has the NoSchedule taint`)
-        expect(look([noSchedule], NOW_MS)).toEqual([noSchedule, noExecute])
+        expect(check([noSchedule], NOW_MS)).toEqual([noSchedule, noExecute])
         noteRule('If the node has exactly the right taints, in any order, the result is undefined.')
         noteInput(`Ready is ${ready}, and the node has both taints, NoExecute first`)
-        expect(look([noExecute, noSchedule], NOW_MS + 5_000)).toBeUndefined()
+        expect(check([noExecute, noSchedule], NOW_MS + 5_000)).toBeUndefined()
       }
-      noteRule('This is the first look at the problem, whatever taints others have set. New taints come last.')
+      noteRule('This is the first check of the problem, whatever taints others have set. New taints come last.')
       noteInput('Ready is Unknown; the node has dedicated:NoSchedule and unreachable:PreferNoSchedule')
       const taints = [
         { key: 'dedicated', effect: 'NoSchedule' },
@@ -298,7 +298,7 @@ describe('taints', () => {
     'change when an unreachable node reports that it is not ready',
     {
       scenario: 'The condition Ready changes from Unknown to False.',
-      rule: 'A problem that is over leaves no trace. The new problem is at its first look, so it evicts no pod yet.',
+      rule: 'A problem that is over leaves no trace. The new problem is at its first check, so it evicts no pod yet.',
       source: 'kubernetes node_lifecycle_controller.go: processTaintBaseEviction',
     },
     () => {
@@ -534,12 +534,12 @@ labTest(
     let one = node('n1', 'True')
     let pods = [pod('a', { node: 'n1', readyFor: 60 })]
     let heartbeat = observeHeartbeat(undefined, one, undefined, NOW_MS - 60_000)
-    const looks: string[][] = []
-    for (let look = 0; look < 4; look++) {
+    const checks: string[][] = []
+    for (let check = 0; check < 4; check++) {
       const world = { node: one, lease: undefined, pods, heartbeat, noneReady: false, nowMs: NOW_MS, graceMs: GRACE_MS }
       const decision = reconcileNode(world)
       heartbeat = decision.heartbeat
-      looks.push(
+      checks.push(
         decision.actions.map((action) => ('resource' in action ? `${action.do} ${action.resource}` : action.do)),
       )
       for (const action of decision.actions) {
@@ -549,7 +549,7 @@ labTest(
           one = { ...one, spec: (action.patch as { spec: object }).spec }
       }
     }
-    expect(looks, 'the writes of each look').toEqual([
+    expect(checks, 'the writes of each check').toEqual([
       ['update nodes'],
       ['patch pods', 'patch nodes'],
       ['patch nodes'],

@@ -3,7 +3,7 @@
  * get different names.
  *
  * The name is the value of the label `pod-template-hash`, and part of the names of the ReplicaSet and its pods. So if a
- * controller tries to create the same ReplicaSet twice (its copy was out of date, or it was restarted), the server
+ * controller tries to create the same ReplicaSet twice (its cache was out of date, or it was restarted), the server
  * answers AlreadyExists, and there is no second ReplicaSet.
  *
  * Source: kubernetes `pkg/controller/controller_utils.go` (ComputeHash), apimachinery `util/rand` (SafeEncodeString).

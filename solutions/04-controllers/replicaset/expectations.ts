@@ -1,5 +1,5 @@
 /**
- * The creations and deletions that a controller has sent, but not yet seen in its copy of the cluster.
+ * The creations and deletions that a controller has sent, but not yet seen in its cache.
  *
  * One instance serves all ReplicaSets; `key` names one of them. The controller calls `expect` before it writes, and the
  * two methods `…Seen` for the events about the pods of that ReplicaSet, whoever has caused them.

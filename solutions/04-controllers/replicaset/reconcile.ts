@@ -2,7 +2,7 @@
  * Keeps as many pods running as a ReplicaSet or ReplicationController asks for. The two differ only in their selectors,
  * so one function serves both.
  *
- * Guarantees: no pod is created or deleted by mistake, although the controller's copy of the cluster lags. If nothing has
+ * Guarantees: no pod is created or deleted by mistake, although the controller's cache lags. If nothing has
  * to change, the decision is empty.
  *
  * Source: kubernetes `pkg/controller/replicaset/replica_set.go` (syncReplicaSet, manageReplicas).
@@ -27,7 +27,7 @@ export interface ReplicaSetWorld {
   readonly pods: readonly Stored<Pod>[]
   /** Active pods of all ReplicaSets of the same Deployment, if there is one. For `podsToDelete`. */
   readonly neighbours?: readonly Stored<Pod>[]
-  /** False if the copy does not yet show the owner's last creations and deletions. */
+  /** False if the cache does not yet show the owner's last creations and deletions. */
   readonly expectationsMet: boolean
   readonly nowMs: number
 }

@@ -1,4 +1,4 @@
-/** The shell around `reconcileCronJob`: gathers its world from the copies. Given. */
+/** The shell around `reconcileCronJob`: gathers its world from the caches. Given. */
 import { controllerOf, objectKey } from '#kit/api/objects.ts'
 import { type Controller, type ControllerContext, createController } from '../framework/controller.ts'
 import { reconcileCronJob } from './reconcile.ts'

@@ -1,4 +1,4 @@
-/** The shell around `reconcileDaemonSet`: gathers its world from the copies. Given. */
+/** The shell around `reconcileDaemonSet`: gathers its world from the caches. Given. */
 import { isDeepStrictEqual } from 'node:util'
 import { Expectations } from '#controllers/replicaset/expectations.ts'
 import { controllerOf, type Node, objectKey, type Stored } from '#kit/api/objects.ts'

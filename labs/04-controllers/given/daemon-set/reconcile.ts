@@ -27,7 +27,7 @@ export interface DaemonSetWorld {
   readonly pods: readonly Stored<Pod>[]
   /** All revisions of the namespace. */
   readonly revisions: readonly Stored<ControllerRevision>[]
-  /** False if the copy does not show the controller's last creations and deletions yet. */
+  /** False if the cache does not show the controller's last creations and deletions yet. */
   readonly expectationsMet: boolean
   /** The time that a failed pod has to stay on this node, so that pods that fail immediately do not follow each other immediately. */
   readonly backoffMs: (node: string) => number
@@ -107,7 +107,7 @@ function noteOnEnded(about: Stored<DaemonSet>, pod: Stored<Pod>): NoteAction[] {
   return [note(about, 'Normal', 'SucceededDaemonPod', `Found succeeded daemon pod ${where}, will try to delete it`)]
 }
 
-/** @param created nodes whose pods were created a moment ago, and are not in the copy yet */
+/** @param created nodes whose pods were created a moment ago, and are not in the cache yet */
 function updateStatus(
   daemonSet: Stored<DaemonSet>,
   nodes: readonly DaemonNode[],

@@ -1,5 +1,5 @@
 /**
- * The shell around `reconcileDeployment`: gathers its world from the copies and says which change concerns which
+ * The shell around `reconcileDeployment`: gathers its world from the caches and says which change concerns which
  * Deployment.
  */
 import { controllerOf, objectKey } from '#kit/api/objects.ts'

@@ -26,7 +26,7 @@ export const LEADER_ANNOTATION = 'control-plane.alpha.kubernetes.io/leader'
 
 export function startEndpointSliceController(context: ControllerContext): Controller {
   const [services, pods, slices, nodes] = context.informers.all('services', 'pods', 'endpointSlices', 'nodes')
-  // Slices have names of the server's making, so creating one twice would not be noticed: wait until the copy shows it.
+  // Slices have names of the server's making, so creating one twice would not be noticed: wait until the cache shows it.
   const expectations = new Expectations()
   const triggers = new TriggerTimes()
   const needs = [services, pods, slices, nodes]
@@ -112,7 +112,7 @@ export function startEndpointsController(context: ControllerContext): Controller
     const { namespace, name } = splitKey(key)
     if (!service) {
       triggers.forget(key)
-      // Without a look at the copy: it may not show yet what this controller has just created.
+      // Without a look at the cache: it may not show yet what this controller has just created.
       return [{ do: 'delete', resource: 'endpoints', namespace, name }]
     }
     const nearby = pods.byIndex('byNamespace', namespace ?? '')

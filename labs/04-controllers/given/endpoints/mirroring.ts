@@ -34,7 +34,7 @@ export function startMirroringController(context: ControllerContext): Controller
   const { enqueue } = controller.loop
   services.subscribe(({ object }) => enqueue(objectKey(object)))
   endpoints.subscribe(({ object }) => enqueue(objectKey(object)))
-  // Also when one appears: two may have been created before the copy showed the first, and one of them must go.
+  // Also when one appears: two may have been created before the cache showed the first, and one of them must go.
   slices.subscribe(({ object }) => {
     if (isOurs(object)) enqueue(keyOf(object))
   })

@@ -2,7 +2,7 @@
  * The loop around the Workqueue: it takes keys, reconciles them, and adds keys again after a failure. Given.
  *
  * Guarantees: one key is never reconciled twice at the same time. If a reconcile throws, it is repeated after the delay
- * of the rate limiter. Conflict and AlreadyExists are normal (the copy was out of date) and are not logged. A part that
+ * of the rate limiter. Conflict and AlreadyExists are normal (the cache was out of date) and are not logged. A part that
  * is not written yet is logged once.
  */
 

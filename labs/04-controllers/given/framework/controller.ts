@@ -27,7 +27,7 @@ export interface ControllerParts {
 }
 
 /**
- * Creates the loop and the executor of one controller. The loop starts when the copies that it needs are complete;
+ * Creates the loop and the executor of one controller. The loop starts when the caches that it needs are complete;
  * otherwise the controller would create objects that exist already.
  *
  * @param component the name in its Events: "replicaset-controller"

@@ -4,7 +4,7 @@
  * The API server is asked for its kinds every 30 s, and a second after a definition has changed. Each kind whose objects can be
  * listed, watched and deleted gets an informer.
  *
- * Guarantee: if an extension API server cannot be reached, its kinds and the copies of their objects stay.
+ * Guarantee: if an extension API server cannot be reached, its kinds and the caches of their objects stay.
  *
  * Source: kubernetes `pkg/controller/garbagecollector/garbagecollector.go` (Sync, GetDeletableResources).
  */

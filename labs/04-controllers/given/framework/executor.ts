@@ -66,7 +66,7 @@ function adopterIn(action: Action): Adopter | undefined {
 }
 
 /**
- * The copy may show the orphans of an owner before it shows the owner's deletion. If that owner adopted them again, the
+ * The cache may show the orphans of an owner before it shows the owner's deletion. If that owner adopted them again, the
  * garbage collector would delete them. So the server is asked. Source: kubernetes `controller_ref_manager.go`
  * (CanAdopt).
  */

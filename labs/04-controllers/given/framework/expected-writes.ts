@@ -1,6 +1,6 @@
 /**
  * Carries out a decision and remembers the pods that it creates and deletes, so that the controller does not count them
- * again before its copy shows them. Given.
+ * again before its cache shows them. Given.
  */
 import type { Expectations } from '#controllers/replicaset/expectations.ts'
 import type { Clock } from '#kit/contracts/clock.ts'

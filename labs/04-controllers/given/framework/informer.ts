@@ -31,13 +31,13 @@ export interface InformerOptions {
 
 /** The informer's interface for controllers: its store and its deltas. */
 export interface Informer<T> {
-  /** Resolves when the first list is in the copy and its deltas have been delivered. */
+  /** Resolves when the first list is in the cache and its deltas have been delivered. */
   readonly synced: Promise<void>
   get(key: string): Stored<T> | undefined
   list(): readonly Stored<T>[]
   byIndex(index: string, value: string): readonly Stored<T>[]
   /**
-   * Calls the listener for each delta from now on. Objects that are in the copy already are delivered at once, as
+   * Calls the listener for each delta from now on. Objects that are in the cache already are delivered at once, as
    * `added`.
    */
   subscribe(listener: (delta: Delta<T>) => void): void

@@ -27,7 +27,7 @@ export function startGarbageCollector(context: ControllerContext): Controller {
     const seen = await graph.worldOf(item)
     if (!seen) return LATER
     if (reconcileGarbage(seen).actions.length === 0) return undefined
-    // The copy may be behind: its owners may just have let it go. So before writing, once more with the truth.
+    // The cache may be behind: its owners may just have let it go. So before writing, once more with the truth.
     const live = await graph.live(item)
     if (!live) return undefined
     const world = await graph.worldOf(live)

@@ -1,7 +1,7 @@
 /**
- * The owners and dependents of all objects, from the copies of the informers. Given.
+ * The owners and dependents of all objects, from the caches of the informers. Given.
  *
- * The copies of different kinds do not move together: a pod may be seen before its ReplicaSet. So an owner that is not
+ * The caches of different kinds do not move together: a pod may be seen before its ReplicaSet. So an owner that is not
  * in the graph is asked for at the server before it counts as absent.
  *
  * Guarantee: an owner whose kind cannot be read is never absent.

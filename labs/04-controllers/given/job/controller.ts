@@ -1,4 +1,4 @@
-/** The shell around `reconcileJob`: gathers its world from the copies and says which change concerns which Job. Given. */
+/** The shell around `reconcileJob`: gathers its world from the caches and says which change concerns which Job. Given. */
 import { Expectations } from '#controllers/replicaset/expectations.ts'
 import { controllerOf, type Job, objectKey, type Pod, type Stored } from '#kit/api/objects.ts'
 import { type Controller, type ControllerContext, createController } from '../framework/controller.ts'
@@ -10,7 +10,7 @@ import { reconcileJob } from './reconcile.ts'
 
 /** News of pods wait so long, so that the pods that end together make one write. Upstream: SyncJobBatchPeriod. */
 const BATCH_MS = 1_000
-/** When the copy does not show the last status write yet. */
+/** When the cache does not show the last status write yet. */
 const CATCH_UP_MS = 10
 
 export function startJobController(context: ControllerContext): Controller {
@@ -18,7 +18,7 @@ export function startJobController(context: ControllerContext): Controller {
   const [jobs, pods] = informers.all('jobs', 'pods')
   const expectations = new Expectations()
   const backoff = new PodFailureBackoff()
-  /** The version of each Job on which its last status write was based. While the copy shows it, the counts are old. */
+  /** The version of each Job on which its last status write was based. While the cache shows it, the counts are old. */
   const replaced = new Map<string, string>()
 
   const controller = createController(context, 'job-controller', [jobs, pods], async (key, executor) => {

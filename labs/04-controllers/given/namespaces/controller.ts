@@ -1,5 +1,5 @@
 /**
- * The shell around `reconcileNamespace`. It lists from the server, not from the copies: nothing may be overlooked.
+ * The shell around `reconcileNamespace`. It lists from the server, not from the caches: nothing may be overlooked.
  *
  * Guarantee: nothing else is deleted while the namespace has a pod. So no pod runs without its NetworkPolicies.
  *

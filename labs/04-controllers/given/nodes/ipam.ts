@@ -21,7 +21,7 @@ export interface NodeRanges {
 
 export function startNodeIpamController(context: ControllerContext, ranges: NodeRanges): Controller {
   const nodes = context.informers.of('nodes')
-  /** Node → the ranges that it got here. Its copy may not show it yet when the next node comes. */
+  /** Node → the ranges that it got here. Its cache may not show it yet when the next node comes. */
   const given = new Map<string, readonly string[]>()
 
   const controller = createController(context, 'node-controller', [nodes], async (name) => {

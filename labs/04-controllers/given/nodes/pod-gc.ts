@@ -38,7 +38,7 @@ export function startPodGarbageCollector(context: ControllerContext): Controller
     missingSinceMs.set(name, sinceMs)
     const waitMs = sinceMs + QUARANTINE_MS - nowMs
     if (waitMs > 0) return { actions: [], requeueAfterMs: waitMs }
-    // The copy may have missed the node; the server knows.
+    // The cache may have missed the node; the server knows.
     return (await unlessMissing(client.get(resources.nodes, { name })))
       ? undefined
       : orphans.flatMap((pod) => remove(pod, nowMs))

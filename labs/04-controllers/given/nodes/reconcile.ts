@@ -21,7 +21,7 @@ export interface NodeWorld {
   readonly lease: Stored<Lease> | undefined
   /** On this node. */
   readonly pods: readonly Stored<Pod>[]
-  /** The result of the last look. */
+  /** The result of the last check. */
   readonly heartbeat: Heartbeat | undefined
   /** No node of the cluster is ready. */
   readonly noneReady: boolean

@@ -1,7 +1,7 @@
 /**
  * The shell around `reconcileQuota`. A quota is reconciled when its limits change, when a counted object is deleted or
  * changes its usage, some seconds after its status was written, and every five minutes. It is not reconciled when an object is created: the API server has charged
- * it already, and an old copy would undo that. Given.
+ * it already, and an old cache would undo that. Given.
  *
  * Source: kubernetes `pkg/controller/resourcequota/resource_quota_monitor.go`, `pkg/quota/v1/install/update_filter.go`.
  */
@@ -14,7 +14,7 @@ import { type Controller, type ControllerContext, createController } from '../fr
 import type { Informer } from '../framework/informer.ts'
 
 const RECOUNT_MS = 300_000
-/** The time between a write to the status and the next check. By then, the copy contains what the API server has charged. */
+/** The time between a write to the status and the next check. By then, the cache contains what the API server has charged. */
 const CHECK_MS = 5_000
 
 /** All namespaced kinds can be counted, except Events: they are numerous and expire by themselves. */
@@ -80,7 +80,7 @@ export function startQuotaController(context: ControllerContext): Controller {
 /**
  * The objects of custom kinds that a quota counts: `count/widgets.example.com`.
  *
- * They are listed, not taken from the copies, which may not be complete yet.
+ * They are listed, not taken from the caches, which may not be complete yet.
  */
 async function customObjects(
   { client, informers }: Pick<ControllerContext, 'client' | 'informers'>,

@@ -1,5 +1,5 @@
 /**
- * The shell around `reconcileReplicaSet`: gathers its world from the copies, keeps the expectations, lets the executor
+ * The shell around `reconcileReplicaSet`: gathers its world from the caches, keeps the expectations, lets the executor
  * write.
  */
 

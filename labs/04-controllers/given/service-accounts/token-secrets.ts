@@ -23,7 +23,7 @@ export interface SecretTokens {
 export function startTokenSecretController(context: ControllerContext, tokens: SecretTokens): Controller {
   const [secrets, accounts] = context.informers.all('secrets', 'serviceAccounts')
 
-  /** Asks the server if the copy has no such account: it may be newer than the copy. */
+  /** Asks the server if the cache has no such account: it may be newer than the cache. */
   async function accountOf({ metadata }: Stored<Secret>): Promise<Stored<ServiceAccount> | undefined> {
     const { namespace = '', annotations } = metadata
     const name = annotations?.[NAME] ?? ''

@@ -1,4 +1,4 @@
-/** The shell around `reconcileStatefulSet`: gathers its world from the copies. Given. */
+/** The shell around `reconcileStatefulSet`: gathers its world from the caches. Given. */
 import { controllerOf, objectKey } from '#kit/api/objects.ts'
 import { matchesLabelSelector } from '#kit/api/selectors.ts'
 import { type Controller, type ControllerContext, createController } from '../framework/controller.ts'

@@ -1,5 +1,5 @@
 /**
- * The shell around `reconcileClaim` and `reconcileVolume`: gathers their world from the copies. Given.
+ * The shell around `reconcileClaim` and `reconcileVolume`: gathers their world from the caches. Given.
  *
  * Both kinds share one queue. The key of a claim has a namespace, the key of a volume has none.
  */
@@ -35,7 +35,7 @@ export function startVolumeBinder(context: ControllerContext): Controller {
   })
   const { enqueue } = controller.loop
 
-  /** Data may be deleted if there is no claim. So before saying so, the server is asked: the copy may be behind. */
+  /** Data may be deleted if there is no claim. So before saying so, the server is asked: the cache may be behind. */
   async function claimOf({ spec }: Stored<PersistentVolume>): Promise<Claim | undefined> {
     const { namespace, name = '', uid } = spec?.claimRef ?? {}
     if (!uid) return undefined

@@ -11,15 +11,15 @@ import { toTime } from '#controllers/given/times.ts'
 import type { Lease, Node, NodeCondition } from '#kit/api/objects.ts'
 
 export interface Heartbeat {
-  /** Your own note for the next look, in any format. No other code reads it. */
+  /** Your own note for the next check, in any format. No other code reads it. */
   readonly seen: string
-  /** The `nowMs` of the last look that found a sign of life. The grace period counts from this time. */
+  /** The `nowMs` of the last check that found a sign of life. The grace period counts from this time. */
   readonly sinceMs: number
 }
 
 /**
- * What the controller knows about a kubelet after one more look at its node. `before` is the result of the previous
- * look. A node that the controller sees for the first time gets the whole grace period.
+ * What the controller knows about a kubelet after one more check of its node. `before` is the result of the previous
+ * check. A node that the controller sees for the first time gets the whole grace period.
  *
  * A living kubelet writes the time of its machine into two fields: `spec.renewTime` of its Lease, and
  * `lastHeartbeatTime` of the node's condition Ready (`nodeCondition`). Each such write is a sign of life. Others write
@@ -28,7 +28,7 @@ export interface Heartbeat {
  *
  * Either field may be missing. If one disappears, you may count that as a sign of life, or not.
  *
- * Example: the controller looks at 0, 5, 10 and 15 s. The kubelet renews its Lease at 7 s, and then dies. `sinceMs` is
+ * Example: the controller checks at 0, 5, 10 and 15 s. The kubelet renews its Lease at 7 s, and then dies. `sinceMs` is
  * 0, 0, 10000 and 10000, whatever time the kubelet wrote.
  *
  * @lab 4.6 Notice heartbeats

@@ -41,18 +41,18 @@ export function isOurs({ key, effect }: Taint): boolean {
 }
 
 /**
- * All taints of the node after this look, or undefined if there is nothing to write. The controller looks every few
+ * All taints of the node after this check, or undefined if there is nothing to write. The controller checks every few
  * seconds, and remembers nothing for you. Each key in `conditionKeys` is one problem that the node has now.
  *
  * - While a problem lasts, no new pods come to the node. When the problem is over, it leaves no trace.
- * - `NOT_READY` and `UNREACHABLE` also evict the node's pods, but only from the second look at that problem on. They
- *   are two problems: if one replaces the other, the new one is at its first look.
+ * - `NOT_READY` and `UNREACHABLE` also evict the node's pods, but only from the second check of that problem on. They
+ *   are two problems: if one replaces the other, the new one is at its first check.
  * - While `noneReady` is true, our taints evict no pod, not even one whose eviction is already on its way.
- * - Each new taint has a `timeAdded` of now (`toTime`). Tolerations count from it, so a look must not give a pod more
+ * - Each new taint has a `timeAdded` of now (`toTime`). Tolerations count from it, so a check must not give a pod more
  *   time.
  * - Taints that are not ours (`isOurs`) stay. Taints keep their order, and new ones come last.
  *
- * Example: a node becomes unreachable. Three looks return `[NoSchedule]`, `[NoSchedule, NoExecute]` and undefined.
+ * Example: a node becomes unreachable. Three checks return `[NoSchedule]`, `[NoSchedule, NoExecute]` and undefined.
  *
  * Given to use: `toTime` (#controllers/given/times.ts).
  *

@@ -1,6 +1,7 @@
 import { Expectations } from '#controllers/replicaset/expectations.ts'
 import { reconcileReplicaSet } from '#controllers/replicaset/reconcile.ts'
 import type { Pod, Stored } from '#kit/api/objects.ts'
+import type { Action } from '#kit/contracts/controllers.ts'
 import type { FigureDemo, Show } from '#testing/demo.ts'
 import { controlledBy, NOW_MS, pod, replicaSet } from '../support/objects.ts'
 
@@ -56,7 +57,7 @@ function createShop(show: Show) {
   function reconcile(nowMs: number): void {
     const expectationsMet = expectations.met(KEY, nowMs)
     const { actions } = reconcileReplicaSet({ owner, resource: 'replicaSets', pods: cached, expectationsMet, nowMs })
-    const writes = actions.flatMap((action) => (action.do === 'together' ? action.writes : [action]))
+    const writes = actions.flatMap<Action>((action) => (action.do === 'together' ? action.writes : [action]))
     const creations = writes.filter((write) => write.do === 'create').length
     const sees = `sees ${cached.length} of ${WANTED}`
     if (creations === 0) {

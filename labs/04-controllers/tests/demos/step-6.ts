@@ -1,35 +1,108 @@
 import { evictionTimeMs } from '#controllers/nodes/eviction.ts'
 import { conditionsWhenSilent, type Heartbeat, observeHeartbeat } from '#controllers/nodes/heartbeat.ts'
 import { UNREACHABLE, wantedTaints } from '#controllers/nodes/taints.ts'
-import type { Demo } from '#testing/demo.ts'
+import type { Taint } from '#kit/api/objects.ts'
+import type { FigureDemo } from '#testing/demo.ts'
 import { ago, NOW_MS, node, pod } from '../support/objects.ts'
 
-export const demo: Demo = {
-  about:
-    'A node falls silent, and its clock is two hours fast. Your code looks at it every 5 seconds. The pod web tolerates an unreachable node for 300 seconds, as most pods do.',
-  play(tell) {
-    const web = pod('web', {
-      spec: { tolerations: [{ key: UNREACHABLE, operator: 'Exists', tolerationSeconds: 300 }] },
-    })
-    let silent = node('node-1', 'True')
-    let heartbeat: Heartbeat | undefined
-    const lease = { spec: { renewTime: ago(-2 * 3600) } }
-    tell('node-1 sends its last heartbeat, with a time that is two hours ahead.', 0)
-    for (let atMs = 0; atMs <= 600_000; atMs += 5_000) {
-      const nowMs = NOW_MS + atMs
-      heartbeat = observeHeartbeat(heartbeat, silent, lease, nowMs)
-      const conditions = conditionsWhenSilent(silent, heartbeat, nowMs, 50_000)
-      const taints = wantedTaints(silent, false, nowMs)
-      if (conditions) {
-        silent = { ...silent, status: { conditions } }
-        tell(`Ready is ${conditions.find(({ type }) => type === 'Ready')?.status}.`, atMs)
-      } else if (taints) {
-        silent = { ...silent, spec: { taints } }
-        tell(`Its taints: ${taints.map(({ key, effect }) => `${key.split('/')[1]}:${effect}`).join(', ')}`, atMs)
-      }
-      const dueMs = evictionTimeMs(web, silent.spec?.taints ?? [], nowMs)
-      if (dueMs !== undefined && dueMs <= nowMs) return tell('The pod web is evicted.', atMs)
+const GRACE_MS = 50_000
+const CHECK_SECONDS = 5
+const RENEW_SECONDS = 10
+const TOLERATION_SECONDS = 300
+const HOUR_SECONDS = 3600
+
+interface Machine {
+  readonly works: boolean
+  readonly clock: string
+  /** What its clock shows at a true time. Both are in seconds. */
+  reads(seconds: number): number
+}
+
+const MACHINES: readonly Machine[] = [
+  { works: true, clock: 'right', reads: (seconds) => seconds },
+  { works: true, clock: '2 minutes slow', reads: (seconds) => seconds - 120 },
+  { works: true, clock: 'set back an hour', reads: (seconds) => (seconds < 30 ? seconds : seconds - HOUR_SECONDS) },
+  { works: false, clock: 'an hour fast', reads: (seconds) => seconds + HOUR_SECONDS },
+]
+
+export const demo: FigureDemo = {
+  about: 'The controller checks four nodes for two minutes. Three send heartbeats, and one has lost power.',
+  lanes: ['the node', 'its clock', 'the verdict'],
+  tests: ['does not depend on the clock of the node', 'is each write of renewTime or lastHeartbeatTime'],
+  play(show) {
+    let wrong = 0
+    for (const machine of MACHINES) {
+      const alive = countsAsAlive(machine)
+      const harm = alive !== machine.works
+      if (harm) wrong++
+      show({ cells: [machine.works ? 'works' : 'has lost power', machine.clock, alive ? 'alive' : 'dead'], harm })
     }
-    tell('The pod web is still on the dead node.', 600_000)
+    if (wrong === 0) return 'Customers are sent to the working nodes, and only to them.'
+    return `The controller is wrong about ${wrong} of the shop's ${MACHINES.length} nodes.`
   },
+}
+
+export const deadNode: FigureDemo = {
+  about: `A node has just become Unknown. The shop's pod on it tolerates that for ${TOLERATION_SECONDS} seconds.`,
+  lanes: ['time', 'what happens'],
+  tests: ['first NoSchedule, at the next check NoExecute', 'happens tolerationSeconds after the taint was added'],
+  play(show) {
+    const { changes, evictedAt } = followUnreachableNode({ noneReady: false })
+    for (const cells of changes) show({ cells })
+    if (evictedAt === undefined) {
+      show({ cells: ['1 hour', 'the pod has not been evicted'], harm: true })
+      return "An hour later, the shop's pod on the dead node has no replacement."
+    }
+    const dueAt = CHECK_SECONDS + TOLERATION_SECONDS
+    show({ cells: [`${evictedAt} s`, 'the pod is evicted'], harm: evictedAt !== dueAt })
+    return `The pod may stay for ${dueAt} seconds, and is evicted after ${evictedAt}.`
+  },
+}
+
+export const allSilent: FigureDemo = {
+  about: 'All nodes work, but none can reach the API server. So all of them have become Unknown.',
+  lanes: ['time', 'what happens on each node'],
+  tests: ['never have the effect NoExecute if no node is ready'],
+  play(show) {
+    const { changes, evictedAt } = followUnreachableNode({ noneReady: true })
+    for (const cells of changes) show({ cells })
+    if (evictedAt === undefined) return 'The shop keeps its pods.'
+    show({ cells: [`${evictedAt} s`, 'the pods are evicted'], harm: true })
+    return 'All pods of the shop are evicted, and no node can take new ones.'
+  },
+}
+
+function countsAsAlive(machine: Machine): boolean {
+  const checked = node('node-1', 'True')
+  let heartbeat: Heartbeat | undefined
+  for (let seconds = 0; seconds <= 120; seconds += CHECK_SECONDS) {
+    const renewedAt = machine.works ? seconds - (seconds % RENEW_SECONDS) : 0
+    const lease = { spec: { renewTime: ago(-machine.reads(renewedAt)) } }
+    const nowMs = NOW_MS + seconds * 1000
+    heartbeat = observeHeartbeat(heartbeat, checked, lease, nowMs)
+    if (conditionsWhenSilent(checked, heartbeat, nowMs, GRACE_MS)) return false
+  }
+  return true
+}
+
+/** Checks a node for an hour. Returns rows for the first changes of its taints, and the second of the eviction. */
+function followUnreachableNode({ noneReady }: { noneReady: boolean }): { changes: string[][]; evictedAt?: number } {
+  const tolerations = [{ key: UNREACHABLE, operator: 'Exists', tolerationSeconds: TOLERATION_SECONDS }]
+  const shop = pod('shop', { spec: { tolerations } })
+  const changes: string[][] = []
+  let taints: readonly Taint[] = []
+  let seenMs = NOW_MS
+  for (let seconds = 0; seconds <= HOUR_SECONDS; seconds += CHECK_SECONDS) {
+    const nowMs = NOW_MS + seconds * 1000
+    const written = wantedTaints(node('node-1', 'Unknown', { spec: { taints } }), noneReady, nowMs)
+    if (written) {
+      taints = written
+      seenMs = nowMs
+      const effects = taints.map(({ effect }) => effect).join(', ')
+      if (changes.length < 4) changes.push([`${seconds} s`, `taints: ${effects || 'none'}`])
+    }
+    const dueMs = evictionTimeMs(shop, taints, seenMs)
+    if (dueMs !== undefined && dueMs <= nowMs) return { changes, evictedAt: seconds }
+  }
+  return { changes }
 }

@@ -14,12 +14,12 @@ const component = 'operator'
 export function staleScenes(start: StartOperator): Scene[] {
   return [
     {
-      title: 'does no harm with a copy that is three seconds old',
+      title: 'does no harm with a cache that is three seconds old',
       scenario:
         'All watch events arrive three seconds late, also those of its own writes. A Website is created, gets a ' +
         'finalizer from another controller, is changed twice, and is deleted.',
       rule:
-        'What a copy shows may have changed since. A write that depends on it names its resourceVersion, and what ' +
+        'What a cache shows may have changed since. A write that depends on it names its resourceVersion, and what ' +
         'cannot be checked like this is asked for.',
       source: SIEVE,
       async play(judge) {
@@ -45,7 +45,7 @@ export function staleScenes(start: StartOperator): Scene[] {
         'All watch events arrive three seconds late. One Website is deleted before the operator sees it. Another ' +
         'one is deleted, and at once created again.',
       rule:
-        'A Website in the copy may not exist any more. If a write to it fails, the reconcile ends. A new object ' +
+        'A Website in the cache may not exist any more. If a write to it fails, the reconcile ends. A new object ' +
         'with an old name has a new uid, and needs new children.',
       source: SIEVE,
       async play(judge) {
@@ -67,7 +67,7 @@ export function staleScenes(start: StartOperator): Scene[] {
       scenario:
         'All watch events arrive three seconds late. A user edits the ConfigMap, and a second later removes its ' +
         'owner reference.',
-      rule: 'A copy can show an owner that a child no longer has. So a repair names the resourceVersion of the copy.',
+      rule: 'A cache can show an owner that a child no longer has. So a repair names the resourceVersion of the cache.',
       source: SIEVE,
       async play(judge) {
         const world = await startLagging(judge, start)
