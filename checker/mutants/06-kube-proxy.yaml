@@ -81,8 +81,25 @@
   find: "for (const { addresses, conditions = {}, nodeName: on } of slice.endpoints ?? []) {"
   replace: "for (const { addresses, conditions = {}, nodeName: on } of (slice.endpoints ?? []).sort()) {"
 - step: "6.2"
-  name: same-chance-for-all
+  name: a-third-each
   demo: true
+  mistake: Gives every rule the probability 1/n, also the last one, so some connections match no rule.
+  file: cluster-ip.ts
+  find: |-
+    const rules = endpoints.map((endpoint, position) => {
+        // A rule sees only what the rules before it have left. So three endpoints need 1/3, 1/2, and all the rest.
+        const left = endpoints.length - position
+        const about = comment(`${service.name} -> ${endpoint.ip}:${endpoint.port}`)
+        const chance = left > 1 ? ` ${withProbability(1 / left)}` : ''
+        return `${about}${chance} -j ${endpointChain(service, endpoint)}`
+      })
+  replace: |-
+    const match = withProbability(1 / endpoints.length)
+      const rules = endpoints.map(
+        (pod) => `${match} -j ${endpointChain(service, pod)}`,
+      )
+- step: "6.2"
+  name: same-chance-for-all
   hint: balancingRules
   mistake: Gives every rule the probability 1/n, although later rules get only the connections that earlier ones left.
   file: cluster-ip.ts
@@ -173,8 +190,32 @@
   find: "-m addrtype --dst-type LOCAL -m ${protocol} --dport ${nodePort}`"
   replace: "-m ${protocol} --dport ${nodePort}`"
 - step: "6.3"
-  name: firewall-in-nat-only
+  name: drops-after-translation
   demo: true
+  mistake: Translates for every client, and then drops strangers by an address that their packets no longer have.
+  file: external.ts
+  find: |-
+    // Only allowed packets get a new destination. So what still has the load balancer's address in `filter` is refused.
+      return {
+        nat: {
+          [firewall]: [
+            ...sourceRanges.map((range) => `-s ${range} ${admit}`),
+            ...(nodeMayPass ? loadBalancerIPs.map((ip) => `-s ${ip}/32 ${admit}`) : []),
+            comment(`other traffic to ${name} will be dropped by KUBE-PROXY-FIREWALL`),
+          ],
+        },
+        filter: { 'KUBE-PROXY-FIREWALL': loadBalancerIPs.map((ip) => `${toAddress(ip, service, refused)} -j DROP`) },
+      }
+  replace: |-
+    const drops = loadBalancerIPs.map(
+        (ip) => `! -s ${sourceRanges[0]} -d ${ip} -j DROP`,
+      )
+      return {
+        nat: { [firewall]: [`-j ${serviceChain('EXT', service)}`] },
+        filter: { 'KUBE-PROXY-FIREWALL': drops },
+      }
+- step: "6.3"
+  name: firewall-in-nat-only
   hint: firewallRules
   mistake: Leaves out the drop in table filter, so clients outside the ranges are merely not translated.
   file: external.ts
@@ -229,8 +270,27 @@
   find: "'KUBE-PROXY-FIREWALL': loadBalancerIPs.map("
   replace: "'KUBE-PROXY-FIREWALL': loadBalancerIPs.slice(0, 1).map("
 - step: "6.4"
-  name: one-list-for-all
+  name: list-of-the-service
   demo: true
+  mistake: Keeps one list of known clients for the Service, so all of them go to the first endpoint.
+  file: affinity.ts
+  find: |-
+    const rules = endpoints.map((endpoint) => {
+        // An entry has no room for an endpoint, but the name of its list tells it. A known client passes the endpoint's
+        // chain like a new one, and that chain writes it into the list again.
+        const list = endpointChain(service, endpoint)
+        const about = comment(`${service.name} -> ${endpoint.ip}:${endpoint.port}`)
+        const known = `-m recent --rcheck --seconds ${service.affinitySeconds} --reap --name ${list} ${WHOLE_SOURCE}`
+        return `${about} ${known} -j ${list}`
+      })
+  replace: |-
+    const isKnown = `-m recent --name ${chain} --rcheck`
+      const rules = endpoints.map(
+        (pod) => `${isKnown} -j ${endpointChain(service, pod)}`,
+      )
+      rules.push(`-m recent --name ${chain} --set`)
+- step: "6.4"
+  name: one-list-for-all
   hint: affinityRules
   mistake: Looks into one list for all endpoints, so every known client goes to the first one.
   file: affinity.ts
@@ -323,8 +383,29 @@
   find: "const external = service.externalPolicyLocal ?"
   replace: "const external = service.externalPolicyLocal && !service.internalPolicyLocal ?"
 - step: "6.6"
-  name: rewrites-everything
+  name: one-chain-after-another
   demo: true
+  mistake: Writes or deletes one chain after another, although chains jump to each other.
+  file: minimal-update.ts
+  find: |-
+    // Chains jump to each other, so the text cannot go chain by chain. First all chains exist and are empty, then come
+      // the rules. Only then has the last jump to a stale chain gone.
+      return [
+        ...[...changed, ...stale].map((chain) => `:${chain} - [0:0]`),
+        ...changed.flatMap((chain) => wanted[chain]!.map((rule) => `-A ${chain} ${rule}`)),
+        ...jumps,
+        ...stale.map((chain) => `-X ${chain}`),
+      ]
+  replace: |-
+    const lines: string[] = []
+      for (const chain of changed) {
+        lines.push(`:${chain} - [0:0]`)
+        for (const rule of wanted[chain]!) lines.push(`-A ${chain} ${rule}`)
+      }
+      for (const chain of stale) lines.push(`-F ${chain}`, `-X ${chain}`)
+      return [...lines, ...jumps]
+- step: "6.6"
+  name: rewrites-everything
   mistake: Writes all chains at every change.
   file: minimal-update.ts
   find: "const changed = own.filter((chain) => !sameRules(present[chain], wanted[chain]))"

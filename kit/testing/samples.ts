@@ -32,7 +32,7 @@ export const SAMPLES = {
   'guides/lab-3': { cases: 'sections', only: ['3.2 Predict', '3.4 Predict'] },
   'guides/lab-4': { cases: 'sections', only: ['4.3 Predict', '4.19 Predict'] },
   'guides/lab-5': { cases: 'sections', only: ['5.4 Predict', '5.6 Predict'] },
-  'guides/lab-6': { cases: 'sections', only: ['6.6 Check your work', '6.8 Check your work'] },
+  'guides/lab-6': { cases: 'sections', only: ['6.6 Experiment', '6.8 Check your work'] },
   'guides/page-terminal': { cases: 'sections', first: 3 },
   'incidents/causes': { cases: 'causes and attempts', first: 1 },
   'incidents/components/components': { cases: 'causes', first: 1 },

@@ -175,7 +175,7 @@ steps:
   - id: "6.6"
     title: Minimal iptables-restore input
     points: 20
-    hours: 2.5
+    hours: 3
     files: [minimal-update.ts]
     tests: [tests/step-6-minimal-updates.test.ts, tests/scenarios-step-6-loop.test.ts, tests/step-6-node.docker.test.ts]
     hints:

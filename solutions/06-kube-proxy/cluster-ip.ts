@@ -14,7 +14,7 @@ import { endpointChain } from '#proxy/given/chain-names.ts'
 import { comment, toAddress, withProbability } from '#proxy/given/rule-text.ts'
 
 /**
- * Rules in table `nat` that lead traffic for the cluster IP into `chain`. Every packet walks through `KUBE-SERVICES`.
+ * Rules in table `nat` that lead traffic for the cluster IP into `chain`. New connections pass `KUBE-SERVICES`.
  * The caller adds the rules that choose an endpoint to `chain`, after yours.
  *
  * - A packet with the cluster IP, the port and the protocol of `service` enters `chain`.

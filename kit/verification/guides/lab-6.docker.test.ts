@@ -1,8 +1,10 @@
 import { testGuideCommands } from './guide-commands.ts'
 
 testGuideCommands(6, ['docker', 'kubectl'], {
-  '6.2 Predict': { 'node -p': /0\.333.*0\.222.*0\.148.*0\.296/s },
-  '6.6 Check your work': { 'kubectl exec client': /hello/i, 'docker exec': /KUBE-SVC-/ },
+  '6.6 Experiment': {
+    'docker exec': /--probability 0\.333.*--probability 0\.5/s,
+    'kubectl exec customer': [/^( +\d+ Socks .*\n){3}$/, /^ +30 Socks .*\n$/],
+  },
   // A machine without the program gets an error that names it.
   '6.7 Check your work': { 'docker exec': /conntrack/ },
   '6.8 Check your work': { 'kubectl exec client': /10\.96\./ },

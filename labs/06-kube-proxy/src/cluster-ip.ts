@@ -13,7 +13,7 @@ import type { EndpointInfo, ProxyConfig, ServicePortInfo } from '#kit/contracts/
 import type { Rules } from '#kit/contracts/proxy-rules.ts'
 
 /**
- * Rules in table `nat` that lead traffic for the cluster IP into `chain`. Every packet walks through `KUBE-SERVICES`.
+ * Rules in table `nat` that lead traffic for the cluster IP into `chain`. New connections pass `KUBE-SERVICES`.
  * The caller adds the rules that choose an endpoint to `chain`, after yours.
  *
  * - A packet with the cluster IP, the port and the protocol of `service` enters `chain`.

@@ -33,7 +33,7 @@ export function isFirewalled(service: ServicePortInfo): boolean {
  * - an external IP or a load balancer's address, with the Service's port;
  * - any address of this node, with the node port, if there is one.
  *
- * Every packet walks through `KUBE-SERVICES`. Those to the node's own addresses then walk through `KUBE-NODEPORTS`.
+ * New connections walk through `KUBE-SERVICES`. Those to the node's own addresses then walk through `KUBE-NODEPORTS`.
  *
  * If `isFirewalled(service)`, traffic for a load balancer's address goes to `serviceChain('FW', service)` instead.
  * Your rules do nothing else to a packet.
