@@ -150,7 +150,7 @@ describe('replayAfter', () => {
       const hardState = { term: 3, votedFor: 'b', commitIndex: 4 }
       const before = wrote('1:c 1:d 1:e', 3)
       const rows = [
-        { start: [4, 1], named: [2, 1], added: wrote('3:x', 6), log: '1:e 3:x' },
+        { start: [4, 1], named: [3, 1], added: wrote('3:x', 6), log: '1:e 3:x' },
         { start: [4, 1], named: [4, 1], added: wrote('3:x', 6), log: '1:e 3:x' },
         { start: [4, 1], named: [5, 1], added: wrote('3:x', 6), log: '1:e 3:x' },
         { start: [4, 3], named: [4, 3], added: wrote(''), log: '' },
