@@ -28,6 +28,8 @@ export interface FinalGrade {
   readonly questions: readonly string[]
   readonly lateDays: number
   readonly hidden: Telling
+  /** The steps for which the instructor gives partial credit. */
+  readonly partial?: Decisions['partial']
   /** Why the points differ from those of the tests. */
   readonly notes: readonly string[]
 }
@@ -78,6 +80,7 @@ export function finalGrade(grade: SubmissionGrade, decisions: Decisions = {}): F
     questions: [...questionsAbout(grade, decisions), ...oral.questions, ...(lacksMaximum ? [NO_MAXIMUM] : [])],
     lateDays,
     hidden: decisions.hidden ?? 'count',
+    ...(decisions.partial && { partial: decisions.partial }),
     notes,
   }
 }
@@ -109,6 +112,6 @@ export function round(value: number): number {
   return Math.round(value * 100) / 100
 }
 
-function toTenths(value: number): number {
+export function toTenths(value: number): number {
   return Math.round(value * 10) / 10
 }

@@ -43,6 +43,6 @@ export function shareOf({ parts = [], lessons }: StepGrade): Share | undefined {
   return { passed: Math.min(right, parts.length - 1), total: parts.length, unit: 'parts' }
 }
 
-function isChosen(step: string, { partial = [] }: Decisions): boolean {
+export function isChosen(step: string, { partial = [] }: { readonly partial?: Decisions['partial'] }): boolean {
   return !isIncident(step) && (partial === 'all' || partial.includes(step))
 }

@@ -113,10 +113,17 @@ export function readDecisions(
       Object.fromEntries(Object.entries(value as object).map(([id, each]) => [id, student(each, `student ${id}`)])),
     hidden: oneOf('nothing', 'count', 'all'),
   })
-  const decisions = whole(
-    load(decodeText(readFileSync(file)), { schema: FAILSAFE_SCHEMA }) || {},
-    'the file',
-  ) as Decisions
+  const decisions = whole(readYaml(file) || {}, 'the file') as Decisions
   const problem = problemOfMarks(decisions)
   return problem ? fail('oral:', problem) : decisions
+}
+
+function readYaml(file: string): unknown {
+  // Text that is copied from a web page may have no-break spaces, which YAML would take for letters.
+  const text = decodeText(readFileSync(file)).replaceAll('\u00a0', ' ')
+  try {
+    return load(text, { schema: FAILSAFE_SCHEMA })
+  } catch (error) {
+    throw new Error(`${file} is not valid YAML: ${(error as Error).message}`)
+  }
 }

@@ -296,6 +296,15 @@ describe('points that fall', () => {
     expect(await told()).toEqual([])
   })
 
+  it('are told for partial credit, if the instructor gives it', async () => {
+    submit('ann', '// passed passed')
+    const stored = readFileSync(new URL('./result-d796a670.fixture.json', import.meta.url), 'utf8')
+    writeFiles(place, { 'out/ann.json': stored.replace('"passed": false', '"passed": true') })
+    const [grade] = await run(async (lab) => labGrade(lab, { '3.1': 'passed', '3.2': 'not begun' }), { kit: 'newer' })
+    expect(describeLostPoints(grade!)).toEqual([])
+    expect(describeLostPoints(grade!, { partial: 'all' }).join()).toContain('3.2 had 5 points before as partial credit')
+  })
+
   it('are told if d796a670 has stored the result', async () => {
     submit('ann', '// passed passed')
     const stored = readFileSync(new URL('./result-d796a670.fixture.json', import.meta.url), 'utf8')

@@ -153,8 +153,10 @@ function membersOf(roster: Roster, name: string): Student[] | Doubt | undefined 
 function personWith(roster: Roster, texts: readonly string[]): Person | Doubt {
   for (const text of texts) {
     const fitting = roster.filter((person) => person.keys.includes(keyOf(text)))
-    if (fitting.length === 1) return fitting[0]!
-    if (fitting.length > 1) return { doubt: `${fitting.length} people on the roster match "${text}"` }
+    // A student who is in two sections has two rows.
+    const { size } = new Set(fitting.map(({ id }) => id))
+    if (size === 1) return fitting[0]!
+    if (size > 1) return { doubt: `${size} people on the roster match "${text}"` }
   }
   const [text = ''] = texts
   const ending = roster.filter(({ login }) => login && text.toLowerCase().endsWith(`-${login}`))

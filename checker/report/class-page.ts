@@ -93,7 +93,7 @@ function concerns({ grade, final }: ClassRow): string[] {
     ...(status === 'graded' ? [] : [`${status}: ${reason}`]),
     ...(assumption ? [assumption] : []),
     ...(grade.remarks ?? []),
-    ...describeLostPoints(grade),
+    ...describeLostPoints(grade, final),
     ...(isSettled && late && final.lateDays === 0 ? ['Canvas says that it is late; no points were deducted'] : []),
     ...about(only('timeout'), 'did not finish'),
     ...about(only('output', 'memory', 'error'), 'could not be judged completely'),

@@ -37,7 +37,7 @@ function remarks(grade: SubmissionGrade, final: FinalGrade): string[] {
     ...(untold.points + untold.maxPoints > 0 ? [`Tests that are not listed: ${describePoints(untold)}`] : []),
     ...(group ? [`Handed in by ${plainLine(group)}`] : []),
     ...(status === 'graded' ? [] : [`${status}: ${plainLine(reason ?? '')}`]),
-    ...[...final.notes, ...describeLostPoints(grade, true)].map(plainLine),
+    ...[...final.notes, ...describeLostPoints(grade, final, true)].map(plainLine),
     ...(replaced.length > 0 ? [`${replaced.length} earlier submissions do not count`] : []),
     ...sandboxNote(labs),
   ]

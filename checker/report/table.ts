@@ -43,7 +43,7 @@ export function tableOf(grades: readonly SubmissionGrade[], paint: Paint, decisi
     const total = final.isExcused ? 'excused' : describeTotal(final)
     const remarks = [
       ...final.notes.map((note) => `    ${plainLine(note)}`),
-      ...[...(grade.remarks ?? []), ...describeLostPoints(grade)].map((remark) => `    ${plainLine(remark)}`),
+      ...[...(grade.remarks ?? []), ...describeLostPoints(grade, final)].map((remark) => `    ${plainLine(remark)}`),
       ...final.questions.map((question) => `    ${paint.bad('?')} ${plainText(question).replaceAll('\n', ' ')}`),
     ]
     if (grade.status !== 'graded') {

@@ -76,7 +76,9 @@ export interface KeptStep extends StepGrade {
   /** A hash of the submission's files in the lab. Results of releases up to d796a670 have none. */
   readonly code?: string
   /** The higher points that an earlier run has given, for code that is or may be the same. */
-  readonly earlier?: { readonly points: number; readonly isSameCode: boolean }
+  readonly earlier?: { readonly points: number; readonly isSameCode: boolean; readonly isPartial?: true }
+  /** Up to version 0.8, partial credit counted these groups of tests. */
+  readonly groups?: readonly JudgedPart[]
   /** It did not finish when it was judged alone either, so this is its result. */
   readonly triedAlone?: true
 }
