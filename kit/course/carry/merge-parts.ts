@@ -11,8 +11,10 @@
  *
  * Parts that one side added stay. What the new version no longer has goes, unless something still needs it.
  */
+
 import MagicString from 'magic-string'
 import { findStubCalls, textAround } from '#loading/stub-calls.ts'
+import { bindingsOf } from '../stubs/import-text.ts'
 import { type Part, type Parts, words } from './parts.ts'
 
 export interface MergeRequest {
@@ -172,12 +174,15 @@ class Merge {
 
   #addNew(mine: readonly Part[], released: ReadonlyMap<string, Part>, stub: readonly Part[]): void {
     const own = byKey(mine)
+    const added = this.#toAdd(
+      stub.filter(({ key }) => !own.has(key)),
+      released,
+    )
     let above: Part | undefined
     for (const part of stub) {
       const known = own.get(part.key)
       if (known) above = known
-      // The learner has removed what the stub had from the beginning and the learner's file lacks.
-      if (known || released.has(part.key)) continue
+      if (!added.has(part)) continue
       const text = this.#request.stub.source.slice(part.comments.start, part.end)
       this.#taken.push(text)
       const next = mine[0]
@@ -185,6 +190,20 @@ class Merge {
       else if (next) this.#output.appendLeft(next.comments.start, `${text}\n\n${this.#indentOf(next)}`)
       else this.#output.append(`\n${text}\n`)
     }
+  }
+
+  /** What the learner has removed from the released stub stays away, unless code from the new stub needs it. */
+  #toAdd(lacking: readonly Part[], released: ReadonlyMap<string, Part>): Set<Part> {
+    if (lacking.length === 0) return new Set()
+    const { mine, stub } = this.#request
+    const textOf = ({ start, end }: Part) => stub.source.slice(start, end)
+    const imported = new Set(bindingsOf(mine.source).map(({ local }) => local))
+    const usedBy = (text: string) =>
+      lacking.filter((part) => namesOf(part).some((name) => !imported.has(name) && mentions(text, name)))
+    const added = new Set([...lacking.filter(({ key }) => !released.has(key)), ...this.#taken.flatMap(usedBy)])
+    // The set grows while it is read.
+    for (const part of added) for (const used of usedBy(textOf(part))) added.add(used)
+    return added
   }
 
   /** New types come along where the learner has left them alone, and the body finds its parameters by their names. */

@@ -1,10 +1,10 @@
 /**
- * The stubs of each release, for those who have no git history to look them up in: the checker.
+ * The stubs of each release, for those who have no git history to look them up in: the checker and `npm run import`.
  *
  * `stubs-dbe8a5c.json.br` holds all files of `labs/NN/src` at that commit, by path under `labs`. To record another
  * release: `node kit/course/carry/record-stubs.mjs <commit>`, and add it to `releases.ts`.
  */
-import { readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { brotliDecompressSync } from 'node:zlib'
 import { unwrittenParts } from '#loading/stand-ins.ts'
@@ -28,18 +28,41 @@ export function partsToWrite(stubs: Files): string[] {
 }
 
 function readRecord(release: RecordedCommit): Record<string, string> {
-  const packed = readFileSync(join(import.meta.dirname, `stubs-${SAME_STUBS[release] ?? release}.json.br`))
-  return JSON.parse(brotliDecompressSync(packed).toString('utf8')) as Record<string, string>
+  const file = join(import.meta.dirname, `stubs-${SAME_STUBS[release] ?? release}.json.br`)
+  // An edition for the classroom has no records.
+  if (!existsSync(file)) return {}
+  return JSON.parse(brotliDecompressSync(readFileSync(file)).toString('utf8')) as Record<string, string>
 }
 
 /**
  * The stubs that a learner began with: those of this version or of a release, whichever has most in common with the
- * learner's files.
+ * learner's files. A single older file among those of this version has a beginning of its own.
  *
  * @param stubs of this version
  */
 export function findBeginning(lab: string, mine: Files, stubs: Files): Files {
-  const candidates = [stubs, ...RECORDED_STUBS.map((release) => readReleasedStubs(lab, release))]
+  const releases = RECORDED_STUBS.map((release) => readReleasedStubs(lab, release)).filter(({ size }) => size > 0)
+  const ofLab = mostAlike(mine, [stubs, ...releases])
+  if (ofLab !== stubs) return ofLab
+  const beginning = new Map(stubs)
+  for (const [path, text] of mine) {
+    if (!stubs.has(path)) continue
+    const own = new Set(text.split(/\r?\n/))
+    const countShared = (files: Files) =>
+      new Set(
+        files
+          .get(path)
+          ?.split('\n')
+          .filter((line) => own.has(line)),
+      ).size
+    // A reformatted file is most like the shortest stub, so likeness alone does not prove that it is older.
+    const older = releases.filter((release) => countShared(release) > countShared(stubs))
+    beginning.set(path, mostAlike(new Map([[path, text]]), [stubs, ...older]).get(path)!)
+  }
+  return beginning
+}
+
+function mostAlike(mine: Files, candidates: readonly Files[]): Files {
   const likeness = candidates.map((each) => likenessOf(mine, each))
   return candidates[likeness.indexOf(Math.max(...likeness))]!
 }

@@ -42,7 +42,9 @@ export async function run({ files, stubs, exports }: WorkToCarry): Promise<Carri
         texts[path] = carried.files.get(name)!
         notes.push(...carried.notes.filter((note) => note.path === name).map(({ text }) => `${path}: ${text}`))
       } else if (outdated.includes(path)) {
-        notes.push(`${path} has a syntax error. Correct it and reload the page: then it gets what is new in its stub.`)
+        notes.push(
+          `${path} has a syntax error. Correct it and reload the page, or import it again: then it gets what is new in its stub.`,
+        )
       }
     }
   }

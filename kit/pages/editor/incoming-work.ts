@@ -2,12 +2,13 @@
  * Decides what becomes of the files of a download when they meet the learner's own, in a page or in a folder.
  *
  * The incoming file wins, unless that would throw the learner back: a stub never replaces work, neither as a whole file
- * nor as a single function, and a chapter's file does not replace one that has passed more lessons.
+ * nor as a single function, and a chapter's file does not replace one that has passed more lessons. Files from an
+ * older version are first carried into today's stubs, as `npm run update` would carry them.
  */
 import type { LessonRecords } from '#course/lessons/record.ts'
 import { unwrittenParts } from '#loading/stand-ins.ts'
 import type { CarriedWork, WorkToCarry } from './carry-work.ts'
-import type { Texts } from './lab-data.ts'
+import type { SavedFile, Texts } from './lab-data.ts'
 
 export interface Work {
   readonly texts: Texts
@@ -24,6 +25,9 @@ export interface ChapterFile {
 
 export interface Surroundings {
   readonly stubs: Texts
+  /** The stubs that the incoming files began with, as far as they are known. */
+  readonly beginnings?: Texts
+  readonly exports?: WorkToCarry['exports']
   readonly chapters: readonly ChapterFile[]
   /** Merges function by function. It needs a parser, so a page runs it in a Worker. */
   carry(work: WorkToCarry): Promise<CarriedWork>
@@ -41,8 +45,9 @@ export interface MergedWork {
 export async function mergeWork(own: Work, incoming: Work, around: Surroundings): Promise<MergedWork> {
   const taken: Record<string, string> = {}
   const refused: string[] = []
-  const notes: string[] = []
-  for (const [path, text] of Object.entries(incoming.texts)) {
+  const carried = await carryOlderFiles(incoming.texts, around)
+  const notes = [...carried.notes]
+  for (const [path, text] of Object.entries({ ...incoming.texts, ...carried.texts })) {
     const mine = own.texts[path]
     const stub = around.stubs[path]
     if (mine === undefined || mine === stub || mine === text) {
@@ -61,6 +66,28 @@ export async function mergeWork(own: Work, incoming: Work, around: Surroundings)
     if (merged !== text) notes.push(`${path} is merged: it keeps what the other version has not written.`)
   }
   return { taken, refused, notes }
+}
+
+/** A file does not say from which stub it began. If it has other parts to write, it was an unknown, older one: ''. */
+export function guessBeginning(text: string, stub: string): string {
+  const symbols = unwrittenParts(stub).map(({ symbol }) => symbol)
+  const hasAllParts = symbols.every((symbol) => text.includes(symbol.split('.').at(-1)!))
+  const hasNoOthers = unwrittenParts(text).every(({ symbol }) => symbols.includes(symbol))
+  return hasAllParts && hasNoOthers ? stub : ''
+}
+
+async function carryOlderFiles(texts: Texts, around: Surroundings): Promise<CarriedWork> {
+  const { stubs, beginnings = {}, exports = [], chapters } = around
+  const files: Record<string, SavedFile> = {}
+  for (const [path, text] of Object.entries(texts)) {
+    const stub = stubs[path]
+    // The lessons bring a chapter's file up to date.
+    if (stub === undefined || chapters.some(({ file }) => file === path)) continue
+    const known = beginnings[path] ?? stub
+    files[path] = { text, stub: known === stub ? guessBeginning(text, stub) : known }
+  }
+  const isCurrent = Object.entries(files).every(([path, { stub }]) => stub === stubs[path])
+  return isCurrent ? { texts: {}, notes: [] } : around.carry({ files, stubs, exports })
 }
 
 function whyOwnStays(mine: string, text: string, stub?: string, chapter?: ChapterFile): string | undefined {

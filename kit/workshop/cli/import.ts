@@ -7,9 +7,12 @@
  *
  * Exit code: 0 if all that belongs to the kit could be read, 1 if not, 2 for a mistake on the command line.
  */
+
 import { existsSync, readFileSync, statSync } from 'node:fs'
 import { basename, join, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
+import { readExports } from '#course/carry/homes.ts'
+import { findBeginning } from '#course/carry/released-stubs.ts'
 import { RECORD_FILE } from '#course/lessons/record.ts'
 import { importRecords, readRecords } from '#course/lessons/record-file.ts'
 import { backupFolder, generateStubTree, labNames, writeFiles } from '#course/stubs/stub-tree.ts'
@@ -34,7 +37,17 @@ export async function main(args: string[]): Promise<number> {
   const own = { texts: ownTexts(Object.keys(texts)), records: readRecords(root) }
   const { taken, refused, notes } = values.replace
     ? { taken: texts, refused: [], notes: [] }
-    : await mergeWork(own, { texts, records: record?.lessons }, { stubs, chapters: readChapterFiles(root), carry })
+    : await mergeWork(
+        own,
+        { texts, records: record?.lessons },
+        {
+          stubs,
+          beginnings: findBeginnings(texts, stubs),
+          exports: [...readExports(root)],
+          chapters: readChapterFiles(root),
+          carry,
+        },
+      )
   const changed = Object.entries(taken).filter(([path, text]) => text !== own.texts[path])
   const replaced = changed.map(([path]) => path).filter((path) => path in own.texts && own.texts[path] !== stubs[path])
   const copies = backupFolder(root, 'import', new Date())
@@ -79,6 +92,18 @@ function readStubs(): Texts {
   const stubsOf = (lab: string) =>
     [...generateStubTree(root, lab).files].map(([name, text]) => [`labs/${lab}/src/${name}`, text])
   return Object.fromEntries(labNames(root).flatMap(stubsOf))
+}
+
+function findBeginnings(texts: Texts, stubs: Texts): Texts {
+  const beginningsOf = (lab: string) => {
+    const folder = `labs/${lab}/src/`
+    const inLab = (all: Texts) => {
+      const paths = Object.keys(all).filter((path) => path.startsWith(folder))
+      return new Map(paths.map((path) => [path.slice(folder.length), all[path]!]))
+    }
+    return [...findBeginning(lab, inLab(texts), inLab(stubs))].map(([name, text]) => [folder + name, text])
+  }
+  return Object.fromEntries(labNames(root).flatMap(beginningsOf))
 }
 
 function ownTexts(paths: readonly string[]): Texts {

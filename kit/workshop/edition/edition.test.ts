@@ -47,7 +47,7 @@ describe('the kit for a class', () => {
     const paths = [...files.keys()]
     expect(paths.filter((path) => path.endsWith(PACKED_PARTS))).toEqual(packed)
     expect(findAnswers([...files].filter(([path]) => !packed.includes(path)))).toEqual([])
-    expect(paths.filter((path) => /mutants|released-stubs|\.map$|^checker|^kit.*\.test\.ts$/.test(path))).toEqual([])
+    expect(paths.filter((path) => /mutants|carry\/stubs-|\.map$|^checker|^kit.*\.test\.ts$/.test(path))).toEqual([])
   })
 
   it.each(readCatalog())('can leave out the recipes of lab $number, and nothing else', (lab) => {

@@ -1,6 +1,8 @@
 /** Takes a download, or single files, into the saved work. */
+
 import { RECORD_FILE } from '#course/lessons/record.ts'
 import { SHOP_MANIFEST } from '../../../examples/shop/releases.ts'
+import type { WorkToCarry } from '../carry-work.ts'
 import { type ChapterFile, mergeWork } from '../incoming-work.ts'
 import { readFiles } from '../read-files.ts'
 import { importRecords, readName, readRecords, saveName } from './saved-lessons.ts'
@@ -29,7 +31,8 @@ export async function openFiles(
 
   const own = { texts: workTexts(), records: readRecords() }
   const incoming = { texts, records: record?.lessons }
-  const { taken, refused, notes } = await mergeWork(own, incoming, { stubs, chapters, carry: carryInWorker })
+  const exports = await loadJson<WorkToCarry['exports']>('exports')
+  const { taken, refused, notes } = await mergeWork(own, incoming, { stubs, exports, chapters, carry: carryInWorker })
   for (const path of refused) keepVersion(path, { text: texts[path]!, stub: stubs[path] ?? '' }, 'your own version')
   const undoButtons = prepareUndo(Object.keys(taken), onUndo)
   const updateNotes = await importWork(taken, 'an opened file')
@@ -41,7 +44,7 @@ export async function openFiles(
   return [
     describeOpened(Object.keys(taken)),
     ...describeSkipped(skipped),
-    ...notes,
+    ...notes.filter((note) => !updateNotes.includes(note)),
     ...(refused.length > 0 ? ['"Earlier versions", under "Your work", has the code that was not taken.'] : []),
     ...updateNotes,
     ...(record ? ['Your progress in the lessons is taken over.'] : []),

@@ -2,8 +2,9 @@
  * Brings saved work up to this version of the site, and takes in work from elsewhere. The merge itself runs in a
  * Worker: `carry-work.ts`.
  */
-import { unwrittenParts } from '#loading/stand-ins.ts'
+
 import type { CarriedWork, WorkToCarry } from '../carry-work.ts'
+import { guessBeginning } from '../incoming-work.ts'
 import type { Texts } from '../lab-data.ts'
 import { carryResults } from './saved-results.ts'
 import { allFiles, readFile, replaceFile, setAsideDamagedFiles } from './saved-work.ts'
@@ -29,12 +30,7 @@ export async function updateWork(): Promise<readonly string[]> {
 export async function importWork(texts: Texts, source: string): Promise<readonly string[]> {
   const stubs = await loadStubs()
   for (const [path, text] of Object.entries(texts)) {
-    // Such a file does not say from which stub it began. If it has other parts to write, it was an older one.
-    const stub = stubs[path] ?? ''
-    const symbols = unwrittenParts(stub).map(({ symbol }) => symbol)
-    const hasAllParts = symbols.every((symbol) => text.includes(symbol.split('.').at(-1)!))
-    const hasNoOthers = unwrittenParts(text).every(({ symbol }) => symbols.includes(symbol))
-    replaceFile(path, { text, stub: hasAllParts && hasNoOthers ? stub : '' }, source)
+    replaceFile(path, { text, stub: guessBeginning(text, stubs[path] ?? '') }, source)
   }
   return updateWork()
 }
