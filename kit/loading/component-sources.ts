@@ -4,9 +4,11 @@
  * `imports` in package.json maps every component to its solution; Node and TypeScript need nothing else. Where a learner's lab takes
  * part, Node's hook, Vite and esbuild ask `findOwnFiles` first.
  */
+
 import { existsSync, readFileSync } from 'node:fs'
 import { join, posix } from 'node:path'
 import type { Plugin } from 'esbuild'
+import { decodeText } from '#kit/decode-text.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { WITHOUT_EDITOR_PATHS } from './bundle.mjs'
 import { withCallRecords } from './call-records.ts'
@@ -85,10 +87,10 @@ export function findOwnFiles(
     load(file) {
       const path = fromRoot(file)
       if (!isOwn(path) || !path.endsWith('.ts') || !existsSync(file)) return undefined
-      const text = readFileSync(file, 'utf8')
-      const prepared = prepare(text, path)
+      const bytes = readFileSync(file)
+      const prepared = prepare(decodeText(bytes), path)
       const whole = existsSync(base + solutionFile(path)) ? completedFile(path, prepared) : prepared
-      return whole === text ? undefined : whole
+      return whole === bytes.toString() ? undefined : whole
     },
   }
 }

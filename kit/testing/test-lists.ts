@@ -40,7 +40,7 @@ export const slow = [
   'kit/verification/simulation/{engines,examples}.wire.test.ts',
   'kit/verification/soak/{cluster.wire,simulation-report,soak}.test.ts',
   'kit/workshop/cli/{first-step,green-parts}.test.ts',
-  'kit/workshop/cli/harm.test.ts',
+  'kit/workshop/cli/{harm,keep-work}.test.ts',
   'kit/workshop/gate/{demos,figures,lesson-variants,mutants,green-run,part-marks,released-steps,released-work}.test.ts',
 ]
 /** Slow tests that run simulated clusters. Without Vite, and in a warm process, they take less than half the time. */

@@ -2,7 +2,7 @@
  * A learner's file in which the solution stands in for some parts, also for single methods of a class.
  *
  * What these parts need comes along: the solution's helpers and imports. The learner's code cannot call these helpers by
- * their names. The result is only run, and never saved.
+ * their names.
  */
 import MagicString from 'magic-string'
 import { type Declaration, type ParsedFile, parseFile, parseOwnFile, sourceText } from './declarations.ts'
@@ -36,8 +36,10 @@ export function mixParts(ownText: string, solutionText: string, symbols: readonl
     if (declaration.kind !== 'member') output.append(text)
     else if (owner) output.appendLeft(owner.end - 1, text)
   }
-  const imports = bindingsOf(solution.source).filter(({ local }) => !taken.has(local))
-  return `${output}\n${printImports(imports, solution.source, undefined)}\n`
+  const words = wordsOf(output.toString())
+  const imports = bindingsOf(solution.source).filter(({ local }) => !taken.has(local) && words.has(local))
+  if (imports.length > 0) output.append(`\n${printImports(imports, solution.source, undefined)}\n`)
+  return output.toString()
 }
 
 /**

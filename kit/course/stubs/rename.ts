@@ -9,14 +9,15 @@ export function rename(source: string, names: ReadonlySet<string>, suffix: strin
   const output = new MagicString(source)
   const visit = (node: unknown): void => {
     if (node === null || typeof node !== 'object') return
-    const { type, name, end, computed, shorthand, key, property, ...children } = node as Record<string, unknown>
+    const { type, name, start, computed, shorthand, key, property, ...children } = node as Record<string, unknown>
     if (type === 'ImportSpecifier') {
       const { imported, local } = node as { imported: Name; local: Name }
       if (names.has(local.name))
         output.appendLeft(local.end, imported.start === local.start ? ` as ${local.name}${suffix}` : suffix)
       return
     }
-    if (type === 'Identifier' && names.has(name as string)) output.appendLeft(end as number, suffix)
+    // The node of a name includes its type annotation.
+    if (type === 'Identifier' && names.has(String(name))) output.appendLeft(Number(start) + String(name).length, suffix)
     // The name of a field stays: `{ isReady }` becomes `{ isReady: isReady2 }`.
     const field = key as Name | undefined
     if (shorthand && field && names.has(field.name)) output.appendLeft(field.start, `${field.name}: `)

@@ -1,20 +1,34 @@
 /**
- * `npm run reset 3`: starts a lab over. Your version of the files is saved first, and the command prints where.
+ * `npm run reset 3`: starts a lab over, with its hints. `npm run reset 3.2` does so for one step.
+ *
+ * Your version of the files is saved first, and the command prints where.
  *
  * A small component stays. To start it over, name its step or its chapter: `npm run reset scheduler`. Its lessons then
  * begin again.
  */
 
-import { cpSync } from 'node:fs'
+import { cpSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { parseArgs } from 'node:util'
-import { readCatalog } from '#course/catalog.ts'
+import { readCatalog, type Step } from '#course/catalog.ts'
 import { readChapters } from '#course/lessons/read-chapters.ts'
 import { RECORD_FILE } from '#course/lessons/record.ts'
 import { forgetChapter, hasBegunChapter } from '#course/lessons/record-file.ts'
+import { closeHints } from '#course/runner/hints/opened-hints.ts'
 import { selectLab } from '#course/runner/session/selection.ts'
-import { backupFolder, compareStubs, generateStubTree, keepCopies, writeStubs } from '#course/stubs/stub-tree.ts'
+import { mixParts } from '#course/stubs/mix-parts.ts'
+import {
+  backupFolder,
+  compareStubs,
+  generateStubTree,
+  keepCopies,
+  type StubTree,
+  stubPath,
+  writeFiles,
+  writeStubs,
+} from '#course/stubs/stub-tree.ts'
 import { UsageError } from '#course/terminal/usage-error.ts'
+import { decodeText } from '#kit/decode-text.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { copyInto } from './user-shell.mjs'
 
@@ -24,16 +38,20 @@ export async function main(args: string[]): Promise<number> {
   const word = chapters.find(({ id }) => id === positionals[0])?.step ?? positionals[0]
   const { lab, step } = selectLab(readCatalog(), word, 'reset')
   const chapter = chapters.find((each) => each.step === step?.id)
-  if (step && !step.whole)
-    throw new UsageError(`Only a whole lab can be reset, because its steps share files: npm run reset ${lab.number}`)
 
   const tree = generateStubTree(root, lab.name)
   const wholeFiles = lab.steps.flatMap(({ whole, files }) => (whole ? files : []))
   const isReset = (path: string) => (step ? step.files.includes(path) : !wholeFiles.includes(path))
   const state = compareStubs(root, tree)
-  const edited = state.edited.filter(isReset)
+  const shared = step ? resetSharedFiles(tree, step, state.edited.filter(isReset)) : new Map<string, string>()
+  const edited = state.edited.filter((path) => isReset(path) && shared.get(path) !== readOwn(tree, path))
+  const steps = step ? [step] : lab.steps.filter(({ whole }) => !whole)
+  const hadHints = closeHints(
+    root,
+    steps.map(({ id }) => id),
+  )
   const hadLessons = chapter !== undefined && hasBegunChapter(root, chapter)
-  if (!hadLessons && edited.length === 0 && !state.outdated.some(isReset)) {
+  if (!hadLessons && !hadHints && edited.length === 0 && !state.outdated.some(isReset)) {
     console.log(`Nothing to reset: you have not changed ${step ? `step ${step.id}` : `lab ${lab.number}`}.`)
     return 0
   }
@@ -51,10 +69,36 @@ export async function main(args: string[]): Promise<number> {
   writeStubs(
     root,
     tree,
-    state.edited.filter((path) => !isReset(path)),
+    state.edited.filter((path) => !isReset(path) || shared.has(path)),
   )
+  writeFiles(join(root, 'labs', lab.name, 'src'), shared)
   const name = step ? `Step ${step.id} (${step.title})` : `Lab ${lab.number} (${lab.title})`
   const start = hadLessons ? `lesson ${chapter.id}` : `lab ${step?.id ?? `${lab.number}.1`}`
   console.log(`${name} is reset. Start with: npm run ${start}`)
   return 0
+}
+
+/** The new texts of the files that have functions of other steps, too. Only the step's own functions are reset there. */
+function resetSharedFiles(tree: StubTree, step: Step, paths: readonly string[]): Map<string, string> {
+  const texts = new Map<string, string>()
+  for (const path of paths) {
+    const file = `labs/${tree.lab}/src/${path}`
+    const tasks = tree.tasks.filter((task) => task.file === file)
+    const other = tasks.find((task) => task.step !== step.id)
+    if (!other) continue
+    const symbols = tasks.filter((task) => task.step === step.id).map(({ symbol }) => symbol)
+    try {
+      texts.set(path, mixParts(readOwn(tree, path), tree.files.get(path)!, symbols, '2'))
+    } catch {
+      throw new UsageError(
+        `Nothing was reset. ${file} also has your work on step ${other.step}, and a syntax error or a missing ` +
+          'function hides where that begins. Correct the file, or reset the whole lab.',
+      )
+    }
+  }
+  return texts
+}
+
+function readOwn({ lab }: StubTree, path: string): string {
+  return decodeText(readFileSync(stubPath(root, lab, path)))
 }

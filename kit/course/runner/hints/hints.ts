@@ -8,7 +8,7 @@ import { indent, pageWidth, wrap } from '../../terminal/layout.ts'
 import { createPaint, type Paint, wantsColours } from '../../terminal/paint.ts'
 import { UsageError } from '../../terminal/usage-error.ts'
 import type { Part } from '../outcomes/outcome.ts'
-import { readParts } from '../parts/parts.ts'
+import { readParts, tasksOf } from '../parts/parts.ts'
 import { choosePart, type Hints, hintsOf, stagesOf } from './choose-hints.ts'
 import { readLastRun } from './last-run.ts'
 import { countOpened, storeOpened } from './opened-hints.ts'
@@ -26,6 +26,11 @@ export interface HintOptions {
 export function nextHint(root: string, lab: Lab, step: Step, { again, part }: HintOptions = {}): string[] {
   const paint = createPaint(wantsColours(process.stdout))
   const parts = readParts(root, lab, step)
+  const isNamed = ({ symbol }: Pick<Part, 'symbol'>) => symbol === part || symbol.endsWith(`.${part}`)
+  const chore = tasksOf(root, lab).find((task) => task.step === step.id && isNamed(task))
+  if (chore && !parts.some(isNamed)) {
+    throw new UsageError(`${chore.symbol} comes written, so it has no hints. You can read it in ${chore.file}.`)
+  }
   const current = choosePart(step, parts, readLastRun(root)?.faults[step.id])
   const symbol = part ? findPart(step, parts, part, current) : current
   if (symbol === undefined) return askForPart(step, parts, paint)

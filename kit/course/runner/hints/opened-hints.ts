@@ -23,7 +23,19 @@ export function countOpened(root: string, hints: Hints): number {
 }
 
 export function storeOpened(root: string, hints: Hints, count: number): void {
-  const stored = { ...readStored(root), [keyOf(hints)]: hints.texts[count - 1]?.kind }
+  writeStored(root, { ...readStored(root), [keyOf(hints)]: hints.texts[count - 1]?.kind })
+}
+
+/** Returns whether any hint of these steps was open. */
+export function closeHints(root: string, stepIds: readonly string[]): boolean {
+  const all = Object.entries(readStored(root))
+  const kept = all.filter(([key]) => !stepIds.includes(key.split(' ')[0]!))
+  if (kept.length === all.length) return false
+  writeStored(root, Object.fromEntries(kept))
+  return true
+}
+
+function writeStored(root: string, stored: Stored): void {
   mkdirSync(join(root, '.lab'), { recursive: true })
   writeFileSync(fileIn(root), `${JSON.stringify(stored, null, 2)}\n`)
 }

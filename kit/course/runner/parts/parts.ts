@@ -1,6 +1,8 @@
 /** Which parts of a step the learner has written. */
+
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { decodeText } from '#kit/decode-text.ts'
 import type { Lab, Step } from '../../catalog.ts'
 import type { Task } from '../../stubs/generate-stub.ts'
 import { generateStubTree } from '../../stubs/stub-tree.ts'
@@ -15,7 +17,7 @@ export function readParts(root: string, lab: Lab, step: Step): Part[] {
 export function readLabParts(root: string, lab: Lab): LabPart[] {
   return writtenParts(tasksOf(root, lab), (file) => {
     const path = join(root, file)
-    return existsSync(path) ? readFileSync(path, 'utf8') : undefined
+    return existsSync(path) ? decodeText(readFileSync(path)) : undefined
   })
 }
 
