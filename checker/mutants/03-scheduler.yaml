@@ -101,11 +101,29 @@
   replace: return maxAmounts(steady, initPeak)
 - step: "3.2"
   name: confirmed-counts-twice
-  demo: true
   mistake: "A pod counts twice: once as assumed and once as confirmed."
   file: cache.ts
   find: "  setPod(pod: Pod): void {\n    this.removePod(pod)\n"
   replace: "  setPod(pod: Pod): void {\n"
+- step: "3.2"
+  name: adds-at-each-event
+  demo: true
+  mistake: Each event about a pod adds its requests to the node again.
+  file: cache.ts
+  find: |-
+    setPod(pod: Pod): void {
+        this.removePod(pod)
+        // Now the pod is unknown, whatever it was before. So one case is left.
+        if (pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed') return
+        this.#put({ pod, nodeName: pod.spec?.nodeName ?? '', assumed: false })
+      }
+  replace: |-
+    setPod(pod: Pod): void {
+        const nodeName = pod.spec?.nodeName ?? ''
+        const info = this.#nodes.get(nodeName)
+        if (info) this.#nodes.set(nodeName, withPod(info, pod))
+        this.#pods.set(podIdentity(pod), { pod, nodeName, assumed: false })
+      }
 - step: "3.2"
   name: forgets-confirmed-pod
   mistake: A late failure frees the resources of a pod that is running.
@@ -168,11 +186,27 @@
   replace: node.pods.length >
 - step: "3.3"
   name: compares-with-whole-node
-  demo: true
   mistake: Compares the request with the allocatable resources instead of the free ones.
   file: filters/resources.ts
   find: "(node.allocatable[name] ?? 0) - (node.requested[name] ?? 0)"
   replace: "node.allocatable[name] ?? 0"
+- step: "3.3"
+  name: checks-the-nodes-resources
+  demo: true
+  mistake: Goes through the resources of the node, and not through those that the pod requests.
+  file: filters/resources.ts
+  find: |-
+    // The pod's resources decide, and not the node's: the node may lack one, or be short of one that the pod does not need.
+      for (const name in requests) {
+        const amount = requests[name]!
+        const free = (node.allocatable[name] ?? 0) - (node.requested[name] ?? 0)
+        if (amount > 0 && amount > free) reasons.push(`Insufficient ${name}`)
+      }
+  replace: |-
+    for (const [name, size] of Object.entries(node.allocatable)) {
+        const total = (node.requested[name] ?? 0) + (requests[name] ?? 0)
+        if (total > size) reasons.push(`Insufficient ${name}`)
+      }
 - step: "3.3"
   name: only-the-first-reason
   hint: fitsResources
@@ -354,12 +388,60 @@
   replace: "return matching[0]?.weight ?? 0"
 
 - step: "3.7"
-  name: asks-all-filters
-  demo: true
-  mistake: Runs the other filters after the first rejection, so the last reason is reported.
+  name: filters-in-reverse
+  mistake: Runs the filters from the last to the first, so the wrong reason is reported.
   file: scheduling-cycle.ts
-  find: "for (const { plugin, filter } of filters) {"
-  replace: "for (const { plugin, filter } of [...filters].reverse()) {"
+  find: |-
+    for (const { plugin, filter } of filters) {
+  replace: |-
+    for (const { plugin, filter } of [...filters].reverse()) {
+- step: "3.7"
+  name: asks-all-filters
+  mistake: Runs the other filters after the first rejection, although their results are not needed.
+  file: scheduling-cycle.ts
+  find: |-
+    for (const { plugin, filter } of filters) {
+          const result = filter(node)
+  replace: |-
+    const results = filters.map(({ plugin, filter }) => ({ plugin, result: filter(node) }))
+        for (const { plugin, result } of results) {
+- step: "3.7"
+  name: each-plugin-for-each-node
+  demo: true
+  mistake: Prepares and runs every filter for every node.
+  file: scheduling-cycle.ts
+  find: |-
+    // Each plugin looks at the whole cluster once. Inside the loop, the work would grow with the square of the nodes.
+      const filters = FILTERS.map((plugin) => ({ plugin: plugin.name, filter: plugin.forPod(pod, nodes) }))
+      const feasible: NodeInfo[] = []
+      const rejections: NodeRejection[] = []
+      for (const node of nodes) {
+        const rejection = firstRejection(node)
+        if (rejection) rejections.push(rejection)
+        else feasible.push(node)
+      }
+      return { feasible, rejections }
+
+      function firstRejection(node: NodeInfo): NodeRejection | undefined {
+        for (const { plugin, filter } of filters) {
+          const result = filter(node)
+          if (!result.fits) {
+            return { node: node.name, plugin, reasons: result.reasons, evictionMayHelp: result.evictionMayHelp }
+          }
+        }
+        return undefined
+      }
+  replace: |-
+    const rejections = nodes.flatMap((node) => {
+        const results = FILTERS.map((plugin) => {
+          const check = plugin.forPod(pod, nodes)
+          return { node: node.name, plugin: plugin.name, ...check(node) }
+        })
+        return results.find((result) => !result.fits) ?? []
+      })
+      const rejected = new Set(rejections.map(({ node }) => node))
+      const feasible = nodes.filter(({ name }) => !rejected.has(name))
+      return { rejections, feasible }
 - step: "3.7"
   name: forgets-weights
   mistake: Adds up scores without their weights.
@@ -990,11 +1072,27 @@
   replace: "({ status }) => status === 'True'"
 - step: "3.1"
   name: wakes-only-one-pod
-  demo: true
   mistake: A change in the cluster wakes only the first unschedulable pod.
   file: queue.ts
   find: "[...this.#unschedulable.keys()])"
   replace: "[...this.#unschedulable.keys()].slice(0, 1))"
+- step: "3.1"
+  name: trusts-the-attempt
+  demo: true
+  mistake: Each pod that did not fit waits for the next change, even if one came during its attempt.
+  file: queue.ts
+  find: |-
+    // During its attempt, the pod was in no place, so `moveAll` could not wake it. But it has left a higher count.
+        const missedChange = this.#moves > failed.movesSeen
+        const place = why === 'error' || missedChange ? this.#backoff : this.#unschedulable
+        place.set(objectKey(failed.pod), { ...failed, sinceMs: nowMs })
+  replace: |-
+    const waiting = { ...failed, sinceMs: nowMs }
+        if (why === 'unschedulable') {
+          this.#unschedulable.set(objectKey(failed.pod), waiting)
+        } else {
+          this.#backoff.set(objectKey(failed.pod), waiting)
+        }
 - step: "3.1"
   name: back-offs-end-in-order
   mistake: Stops at the first pod whose back-off has not ended, although a later one may be due.

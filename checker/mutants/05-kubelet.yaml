@@ -56,7 +56,6 @@
   replace: "if (latest.state === 'CONTAINER_UNKNOWN') return true"
 - step: "5.2"
   name: onfailure-restarts-success
-  demo: true
   mistake: OnFailure restarts what has succeeded.
   file: restart-policy.ts
   find: "return latest.exitCode !== 0"
@@ -98,6 +97,33 @@
   file: pod-actions.ts
   find: "names.findLast((name) => latestContainer(here, name))"
   replace: "names.find((name, at) => at === 0 || latestContainer(here, name))"
+- step: "5.2"
+  name: first-init-without-success
+  demo: true
+  mistake: Starts the first init container whose success it cannot see, even if that was only removed.
+  file: pod-actions.ts
+  find: |-
+    const sandboxId = status.sandboxes[0]?.id
+      const here = { ...status, containers: status.containers.filter(({ podSandboxId }) => podSandboxId === sandboxId) }
+      // A container is created only when all before it have succeeded. So the last one that exists vouches for them.
+      if (pod.spec?.containers.some(({ name }) => latestContainer(here, name))) return { kind: 'done' }
+
+      const names = (pod.spec?.initContainers ?? []).map(({ name }) => name)
+      const reached = names.findLast((name) => latestContainer(here, name))
+      const latest = reached === undefined ? undefined : latestContainer(here, reached)
+      if (latest?.state === 'CONTAINER_RUNNING') return { kind: 'wait' }
+      const succeeded = latest?.state === 'CONTAINER_EXITED' && latest.exitCode === 0
+      const failed = latest?.state === 'CONTAINER_EXITED' && latest.exitCode !== 0
+      if (failed && pod.spec?.restartPolicy === 'Never') return { kind: 'failed' }
+      const next = succeeded ? names[names.indexOf(latest.metadata.name) + 1] : (reached ?? names[0])
+      return next === undefined ? { kind: 'done' } : { kind: 'start', name: next }
+  replace: |-
+    for (const { name } of pod.spec?.initContainers ?? []) {
+        const last = latestContainer(status, name)
+        if (last?.state === 'CONTAINER_RUNNING') return { kind: 'wait' }
+        if (!last || last.exitCode !== 0) return { kind: 'start', name }
+      }
+      return { kind: 'done' }
 - step: "5.2"
   name: any-sandbox-will-do
   mistake: Goes on with an older sandbox when the newest one has died.
@@ -230,7 +256,6 @@
   replace: "entry.pauseMs * 2"
 - step: "5.4"
   name: never-forgives
-  demo: true
   mistake: A container that ran well for an hour still waits as long as after its early failures.
   file: backoff.ts
   find: "const forgiven = !entry || sinceMs - entry.updatedMs > FORGIVEN_AFTER_MS"
@@ -242,6 +267,31 @@
   file: backoff.ts
   find: "const pause = formatDuration(backoff.pauseMs(key))"
   replace: "backoff.next(key, lastFinishedMs, nowMs)\n  const pause = formatDuration(backoff.pauseMs(key))"
+- step: "5.4"
+  name: doubles-at-each-sync
+  demo: true
+  mistake: Each sync that finds the container exited doubles its delay.
+  file: backoff.ts
+  find: |-
+    const key = `${podUid}/${containerName}/${containerHash}`
+      const retryAfterMs = backoff.remainingMs(key, lastFinishedMs, nowMs)
+      if (retryAfterMs === 0) {
+        // Only a restart that happens sets the next delay. Otherwise each question would double it.
+        backoff.next(key, lastFinishedMs, nowMs)
+        return { start: true }
+      }
+      const pause = formatDuration(backoff.pauseMs(key))
+      const pod = `${podName}_${podNamespace}(${podUid})`
+      const message = `back-off ${pause} restarting failed container=${containerName} pod=${pod}`
+      return { start: false, reason: 'CrashLoopBackOff', message, retryAfterMs }
+  replace: |-
+    const id = `${podUid}/${containerName}`
+      const waitMs = backoff.remainingMs(id, lastFinishedMs, nowMs)
+      // The container has crashed, so its next delay is twice as long.
+      backoff.next(id, lastFinishedMs, nowMs)
+      if (waitMs === 0) return { start: true }
+      const reason = 'CrashLoopBackOff'
+      return { start: false, reason, message: 'back-off', retryAfterMs: waitMs }
 - step: "5.4"
   name: waiting-earns-forgiveness
   mistake: Counts the ten minutes up to now and not up to the failure, so a long pause is cut short.
@@ -281,11 +331,38 @@
   replace: "const podOf = new Map(after.map((record) => [record.id, record.podUid]))"
 - step: "5.5"
   name: unseen-death
-  demo: true
   mistake: A container that died and was removed between two lists never died.
   file: pleg.ts
   find: "return before === 'exited' ? [removed] : [{ podUid, type: 'ContainerDied', id }, removed]"
   replace: "return [removed]"
+- step: "5.5"
+  name: one-event-for-each-state
+  demo: true
+  mistake: Reports only the new state, so a container that vanishes has never died.
+  file: pleg.ts
+  find: |-
+    if (before === after) return []
+      switch (after) {
+        case 'running':
+          return [{ podUid, type: 'ContainerStarted', id }]
+        case 'exited':
+          return [{ podUid, type: 'ContainerDied', id }]
+        case 'unknown':
+          return [{ podUid, type: 'ContainerChanged', id }]
+        case 'non-existent': {
+          // A container that vanishes has ended, even if no list has shown it. A removal alone would cause no sync.
+          const removed = { podUid, type: 'ContainerRemoved' as const, id }
+          return before === 'exited' ? [removed] : [{ podUid, type: 'ContainerDied', id }, removed]
+        }
+      }
+  replace: |-
+    const types = {
+        running: 'ContainerStarted',
+        exited: 'ContainerDied',
+        unknown: 'ContainerChanged',
+        'non-existent': 'ContainerRemoved',
+      } as const
+      return before === after ? [] : [{ podUid, id, type: types[after] }]
 - step: "5.5"
   name: sync-per-event
   mistake: Syncs the pod once for each event, instead of once for all.

@@ -9,7 +9,7 @@ steps:
   - id: "3.1"
     title: Scheduling queue
     points: 10
-    hours: 4
+    hours: 4.5
     files: [queue.ts]
     tests: [tests/step-1-queue.test.ts]
     hints:
@@ -134,7 +134,7 @@ steps:
   - id: "3.3"
     title: Filtering by resources and host ports
     points: 10
-    hours: 1.5
+    hours: 2
     files: [filters/resources.ts, filters/ports.ts, filters/node-name.ts]
     order: [fitsResources, portsCollide, hasFreePorts]
     tests: [tests/step-3-filters.test.ts]

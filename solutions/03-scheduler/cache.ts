@@ -2,7 +2,7 @@
  * What the scheduler knows about the nodes: what the API server has reported, and the scheduler's own decisions that
  * the API server has not confirmed yet.
  *
- * Reports of nodes, reports of pods and the answers to bindings arrive independently, in any order. After each call:
+ * Events about nodes, events about pods and the answers to bindings arrive independently, in any order. After each call:
  * - Each pod counts once, on its node, if the cache has that node. It does not matter which of the two came first.
  * - What the API server has reported about a pod wins against what the scheduler has assumed.
  * - Earlier snapshots are unchanged.

@@ -40,6 +40,7 @@ const MOVED: Readonly<Record<string, string>> = {
   'grading.html#time-cost-and-load': 'grading-on-a-cluster.html#time-and-load',
   'grading.html#whom-you-can-grade': 'grading.html#sandboxes',
   'kit.html#cluster': 'kit.html',
+  'lab-3.7.html#your-scheduler-in-a-cluster': 'lab-3.7.html#experiment-close-the-nodes-and-open-them-again',
   'lab-5.1.html#what-the-tests-expect': 'lab-5.4.html#what-the-tests-expect',
   'lab-4.1.html#what-the-tests-expect': 'lab-4.2.html#what-the-tests-expect',
   'lab-6.1.html#what-the-tests-expect': 'lab-6.2.html#what-the-tests-expect',

@@ -5,6 +5,7 @@ testGuideCommands(5, ['docker', 'kubectl'], {
   '5.4 Predict': { 'kubectl get pod crash': /CrashLoopBackOff/ },
   '5.4 Check your work': { 'kubectl get pod crash': /CrashLoopBackOff/ },
   '5.5 Predict': { 'npx tsx': /ContainerDied/ },
+  '5.5 Experiment': { 'kubectl get pod shop': [/ 0 +<none>/, / 1 +137/] },
   '5.6 Predict': { 'kubectl get pod qos': /^Guaranteed$/ },
   '5.7 Predict': { 'npx tsx': /^2\n/ },
   '5.8 Check your work': { 'kubectl logs': /./, 'docker ps': /hello/ },

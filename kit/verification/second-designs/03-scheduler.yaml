@@ -110,7 +110,7 @@ queue.ts: |
     return JSON.stringify([spec, metadata?.labels], (_, value) => (value?.constructor === Object ? sorted(value) : value))
   }
 pod-requests.ts: |
-  import { addAmounts, maxAmounts, parseAmounts } from '../given/resource-amounts.ts'
+  import { addAmounts, maxAmounts, parseAmounts } from '#scheduler/given/resource-amounts.ts'
   import { NotImplemented } from '#kit/contracts/not-implemented.ts'
   import type { Container, Pod } from '#kit/api/objects.ts'
   import type { ResourceAmounts } from '#kit/contracts/scheduling.ts'

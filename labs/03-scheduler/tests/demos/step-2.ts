@@ -1,26 +1,110 @@
 import { NodeCache } from '#scheduler/cache.ts'
-import type { Demo } from '#testing/demo.ts'
+import type { FigureDemo, Show } from '#testing/demo.ts'
 import { container, node, pod } from '../fixtures.ts'
 
-const web = pod('web', { initContainers: [container({ cpu: '2' })], containers: [container({ cpu: '500m' })] })
-const db = pod('db', { containers: [container({ cpu: '1' })] })
+const NODE_CPUS = 4
+const SEARCH_CPUS = 2
+const BARS = { lanes: [], scale: 6 }
+const node1 = node('node-1', { cpu: String(NODE_CPUS) })
+const search = pod('search', { containers: [container({ cpu: String(SEARCH_CPUS) })] })
+const bound = pod('search', { ...search.spec, nodeName: 'node-1' })
 
-export const demo: Demo = {
-  about:
-    'web has an init container with 2 CPUs, and an app container with 500m. db has 1 CPU. Each counts on the node as soon as it is assumed, and only once.',
-  play(tell) {
-    const cache = new NodeCache()
-    const story: Record<string, () => void> = {
-      'node-1 is reported': () => cache.setNode(node('node-1')),
-      'web is assumed on node-1': () => cache.assume(web, 'node-1'),
-      'db is assumed on node-1': () => cache.assume(db, 'node-1'),
-      'the API server confirms web': () => cache.setPod(pod('web', { ...web.spec, nodeName: 'node-1' })),
-      'the binding of db fails': () => cache.forget(db),
-      'web is deleted': () => cache.removePod(pod('web', { ...web.spec, nodeName: 'node-1' })),
-    }
-    for (const [event, happen] of Object.entries(story)) {
-      happen()
-      tell(`${event.padEnd(30)}requested: ${cache.snapshot()[0]?.requested.cpu ?? 0}m`)
-    }
+export const demo: FigureDemo = {
+  ...BARS,
+  about: "The shop's search requests 2 CPUs, and goes to an empty node with 4. The bars show what the cache counts.",
+  tests: ['a confirmed pod counts once', 'an assumed pod counts at once', 'the newest report of a pod replaces'],
+  play(show) {
+    const { cache, check } = assumeSearch(show)
+    cache.setPod(bound)
+    check('Event: search is bound to node-1.')
+    cache.setPod({ ...bound, status: { phase: 'Running' } })
+    return check('Event: search is running.')
   },
+}
+
+export const lostAnswer: FigureDemo = {
+  ...BARS,
+  about: "The API server stores a binding, but its answer is lost. The bars show what the scheduler's cache counts.",
+  tests: ['but never a confirmed one'],
+  play(show) {
+    const { cache, check } = assumeSearch(show)
+    cache.setPod(bound)
+    check('Event: search is bound to node-1.')
+    cache.forget(search)
+    return check('The request for the binding times out.')
+  },
+}
+
+export const refusedBinding: FigureDemo = {
+  ...BARS,
+  about: "The API server refuses a binding. The bars show what the scheduler's cache counts.",
+  tests: ['forget removes an assumed pod'],
+  play(show) {
+    const { cache, check } = assumeSearch(show)
+    cache.forget(search)
+    return check('The binding is refused.', 0)
+  },
+}
+
+export const boundElsewhere: FigureDemo = {
+  ...BARS,
+  about: 'Somebody else binds a pod first, to another node. The bars show what the cache counts on node-1.',
+  tests: ['replaces an assumption'],
+  play(show) {
+    const { cache, check } = assumeSearch(show)
+    cache.setPod(pod('search', { ...search.spec, nodeName: 'node-2' }))
+    return check('Event: search is bound to node-2.', 0)
+  },
+}
+
+export const podBeforeNode: FigureDemo = {
+  ...BARS,
+  about: 'The scheduler has restarted, and hears of a running pod before it hears of its node.',
+  tests: ['a node that is reported after them'],
+  play(show) {
+    const { cache, check } = createCache(show)
+    cache.setPod(bound)
+    show({ text: 'Event: search is running on node-1.' })
+    cache.setNode(node1)
+    return check('Event: node-1 exists.')
+  },
+}
+
+export const initContainer: FigureDemo = {
+  ...BARS,
+  about: 'The search builds its index in an init container with 3 CPUs, and then runs with 2.',
+  tests: ['what its biggest init container needs'],
+  play(show) {
+    const { cache, check } = createCache(show)
+    cache.setNode(node1)
+    cache.setPod(pod('search', { ...bound.spec, initContainers: [container({ cpu: '3' })] }))
+    return check('Event: search is bound to node-1.', 3)
+  },
+}
+
+function assumeSearch(show: Show) {
+  const { cache, check } = createCache(show)
+  cache.setNode(node1)
+  cache.assume(search, 'node-1')
+  check('The scheduler chooses node-1 for search.')
+  return { cache, check }
+}
+
+function createCache(show: Show) {
+  const cache = new NodeCache()
+  let lastMistake: string | undefined
+
+  /** Shows what counts on node-1. Returns the outcome so far. */
+  function check(text: string, neededCpus = SEARCH_CPUS): string {
+    const info = cache.snapshot().find(({ name }) => name === 'node-1')
+    const cpus = (info?.requested.cpu ?? 0) / 1000
+    const parts = info?.pods.map(() => ({ amount: cpus / info.pods.length, text: 'search' })) ?? []
+    const harm = cpus !== neededCpus
+    show({ text, bars: [{ label: `${cpus} of ${NODE_CPUS} CPUs`, parts, limit: NODE_CPUS }], harm })
+    const outcome = `The pods on node-1 needed ${neededCpus} CPUs, and the cache counted ${cpus}.`
+    if (harm) lastMistake = outcome
+    return lastMistake ?? outcome
+  }
+
+  return { cache, check }
 }

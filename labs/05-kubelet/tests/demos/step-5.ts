@@ -1,20 +1,49 @@
 import { diffRelist, type PlegRecord, podsToSync } from '#kubelet/pleg.ts'
-import type { Demo } from '#testing/demo.ts'
+import type { FigureDemo, Show } from '#testing/demo.ts'
 
-const web: PlegRecord = { podUid: 'shop', id: 'web', state: 'running' }
-const job: PlegRecord = { podUid: 'report', id: 'job', state: 'running' }
-const LISTS: PlegRecord[][] = [[], [web, job], [web, job], [web, { ...job, state: 'exited' }], [web], []]
+const lanes = ['new list', 'events', 'pods to sync']
+const shop: PlegRecord = { podUid: 'shop', id: 'shop', state: 'running' }
+const backup: PlegRecord = { podUid: 'backup', id: 'backup', state: 'running' }
+const exitedBackup: PlegRecord = { ...backup, state: 'exited' }
 
-export const demo: Demo = {
-  about:
-    'The runtime is listed once a second. Nobody sees the container web exit, and yet your code finds that it has died.',
-  play(tell) {
-    for (let second = 1; second < LISTS.length; second++) {
-      const list = LISTS[second]!
-      const events = diffRelist(LISTS[second - 1]!, list)
-      const happened = events.map(({ id, type }) => `${id} ${type}`).join(', ') || 'no events'
-      tell(`list: ${list.map(({ id, state }) => `${id} ${state}`).join(', ') || 'empty'}`, second * 1000)
-      tell(`${happened}; sync [${podsToSync(events).join(', ')}]`, second * 1000)
-    }
+export const demo: FigureDemo = {
+  about: "Two pods have one container each. The backup ends as usual, and the shop's container is removed by force.",
+  lanes,
+  tests: ['that vanishes is restarted', 'give an event for each difference', 'has an event for its new state'],
+  play(show) {
+    show({ text: 'The backup finishes.' })
+    const atExit = relist(show, [shop, backup], [shop, exitedBackup], 'backup')
+    show({ text: "The kubelet removes the backup's container." })
+    const atRemoval = relist(show, [shop, exitedBackup], [shop])
+    show({ text: "Somebody removes the shop's container by force." })
+    const atForce = relist(show, [shop], [], 'shop')
+    return atForce ?? atExit ?? atRemoval ?? "The shop's container is gone, and the kubelet syncs its pod."
   },
+}
+
+export const neverSeenRunning: FigureDemo = {
+  about: "One list shows the shop's container as created. Before the next list, it starts, crashes and is removed.",
+  lanes,
+  tests: ['that vanishes is restarted'],
+  play: (show) => relist(show, [{ ...shop, state: 'unknown' }], [], 'shop') ?? "The kubelet syncs the shop's pod.",
+}
+
+export const quickCrash: FigureDemo = {
+  about: "The shop's container is created, starts and crashes between two lists.",
+  lanes,
+  tests: ['has an event for its new state', 'give an event for each difference'],
+  play: (show) => relist(show, [], [{ ...shop, state: 'exited' }], 'shop') ?? "The kubelet syncs the shop's pod.",
+}
+
+/** Shows one relist, before which the container of `endedPod` has ended. Returns a sentence if something goes wrong. */
+function relist(show: Show, before: PlegRecord[], after: PlegRecord[], endedPod?: string): string | undefined {
+  const events = diffRelist(before, after)
+  const synced = podsToSync(events)
+  const missed = endedPod !== undefined && !synced.includes(endedPod)
+  const needless = synced.find((name) => name !== endedPod)
+  const types = events.map(({ type }) => type.replace('Container', ''))
+  const columns = [after.map(({ id, state }) => `${id} ${state}`), types, synced]
+  show({ cells: columns.map((texts) => texts.join(', ') || 'none'), harm: missed || needless !== undefined })
+  if (missed) return `The ${endedPod}'s container has ended, and the kubelet does not sync its pod.`
+  return needless && `The kubelet syncs the ${needless}'s pod, although nothing has started or ended in it.`
 }

@@ -1,0 +1,95 @@
+import type { Pod } from '#kit/api/objects.ts'
+import type { FilterPlugin } from '#kit/contracts/scheduling.ts'
+import { FITS } from '#scheduler/given/filters/filter-result.ts'
+import { createNodeInfo } from '#scheduler/given/node-info.ts'
+import { FILTERS, withPlugins } from '#scheduler/given/registry.ts'
+import { schedulePod } from '#scheduler/scheduling-cycle.ts'
+import type { FigureDemo } from '#testing/demo.ts'
+import { container, node, nodeInfo, pod } from '../fixtures.ts'
+
+const PODS_PER_NODE = 30
+const NAMES = ['node-1', 'node-2', 'node-3']
+const shop = pod('shop', { containers: [container({ cpu: '500m' })] })
+const format = (count: number) => count.toLocaleString('en-US')
+
+export const demo: FigureDemo = {
+  about: 'One pod is scheduled in three clusters of different sizes. One filter has to examine all other pods.',
+  lanes: ['nodes', 'pods in the cluster', 'pods examined'],
+  tests: ['no filter plugin does needless work'],
+  play(show) {
+    const template = nodeInfo('node', {}, { pods: Array(PODS_PER_NODE).fill(shop) })
+    let outcome = ''
+    for (const size of [5, 50, 500]) {
+      const nodes = Array.from({ length: size }, (_, index) => ({ ...template, name: `node-${index}` }))
+      const { plugin, work } = createCountingFilter()
+      withPlugins({ filters: [plugin], scores: [] }, () => schedulePod(shop, nodes, 0))
+      const pods = size * PODS_PER_NODE
+      show({ cells: [size, pods, work.pods].map(format), harm: work.pods !== pods })
+      outcome = `To place one pod among ${format(pods)}, the scheduler examined ${format(work.pods)} pods.`
+    }
+    return outcome
+  },
+}
+
+export const closedNodes: FigureDemo = {
+  about: 'Two of three nodes are closed to new pods, which the first filter finds out. The last filter is a slow one.',
+  lanes: [],
+  tests: ['no filter plugin does needless work', 'the first filter that rejects a node'],
+  play(show) {
+    const nodes = NAMES.map((name) => nodeInfo(name, { unschedulable: name !== 'node-3' }, { pods: [shop] }))
+    const { plugin, work } = createCountingFilter()
+    withPlugins({ filters: [...FILTERS, plugin] }, () => schedulePod(shop, nodes, 0))
+    show({ text: `The slow filter examines ${work.pods} of the cluster's 3 pods.`, harm: work.pods !== 3 })
+    show({ text: `It checks ${work.nodes} of the 3 nodes.`, harm: work.nodes !== 1 })
+    return `With one node left to choose, the slow filter checked ${work.nodes}, and examined ${work.pods} of 3 pods.`
+  },
+}
+
+export const spreading: FigureDemo = {
+  about: "The shop's three pods are scheduled on three empty nodes. Then the node with the most pods fails.",
+  lanes: NAMES,
+  tests: ['names the node with the highest total', 'one of the nodes with the highest total'],
+  play(show) {
+    const podsOn: Record<string, Pod[]> = Object.fromEntries(NAMES.map((name) => [name, []]))
+    for (const number of [1, 2, 3]) {
+      const nodes = NAMES.map((name) => createNodeInfo(node(name), podsOn[name]))
+      const decision = schedulePod(shop, nodes, 0)
+      if (decision.scheduled) podsOn[decision.nodeName]?.push(shop)
+      const holds = Object.fromEntries(NAMES.map((name) => [name, podsOn[name]!.map(() => ({ text: 'shop' }))]))
+      show({ text: `Pod ${number} goes to ${decision.scheduled ? decision.nodeName : 'no node'}.`, holds })
+    }
+    const [, ...survivors] = Object.values(podsOn).sort((a, b) => b.length - a.length)
+    const left = survivors.flat().length
+    show({ text: 'A node fails.', harm: left < 2 })
+    return `After the loss of one node, the shop has ${left} of its 3 pods.`
+  },
+}
+
+export const equalNodes: FigureDemo = {
+  about: 'Three nodes are equally good. The same decision is made 12 times, with evenly spread random numbers.',
+  lanes: NAMES,
+  tests: ['one of the nodes with the highest total', 'names the node with the highest total'],
+  play(show) {
+    const nodes = NAMES.map((name) => nodeInfo(name))
+    const decisions = Array.from({ length: 12 }, (_, index) => schedulePod(shop, nodes, (index + 0.5) / 12))
+    const counts = NAMES.map((name) => decisions.filter((each) => each.scheduled && each.nodeName === name).length)
+    show({ cells: counts.map(String), harm: counts.some((count) => count !== decisions.length / NAMES.length) })
+    return `Three equally good nodes were chosen ${counts.join(', ')} times.`
+  },
+}
+
+/** Stands for a rule about other pods, such as anti-affinity. It accepts each node, and counts the work that it gets. */
+function createCountingFilter() {
+  const work = { pods: 0, nodes: 0 }
+  const plugin: FilterPlugin = {
+    name: 'Counting',
+    forPod(_, nodes) {
+      for (const { pods } of nodes) work.pods += pods.length
+      return () => {
+        work.nodes++
+        return FITS
+      }
+    },
+  }
+  return { plugin, work }
+}

@@ -1,0 +1,102 @@
+import type { Pod } from '#kit/api/objects.ts'
+import type { ContainerStatus } from '#kit/contracts/cri.ts'
+import type { RuntimePodStatus } from '#kubelet/given/runtime/runtime-pod-status.ts'
+import { computePodActions } from '#kubelet/pod-actions.ts'
+import type { FigureDemo, Item, Show } from '#testing/demo.ts'
+import { attempt, container, ended, pod, runtime, sandbox } from '../fixtures.ts'
+
+const KUBELET = 'kubelet'
+const RUNTIME = 'container runtime'
+const lanes = [KUBELET, RUNTIME]
+const NOTHING = 'do nothing'
+const shop = pod({ initContainers: [container('migrate'), container('catalog')], containers: [container('shop')] })
+const job = pod({ restartPolicy: 'OnFailure', containers: [container('invoices'), container('backup')] })
+const prepared = [ended('catalog', 0), ended('migrate', 0)]
+const stoppedSandbox = sandbox({ state: 'SANDBOX_NOTREADY' })
+
+export const demo: FigureDemo = {
+  about: 'The init containers migrate and catalog have prepared the shop. Then a script removes exited containers.',
+  lanes,
+  tests: ['do not run again after an app container was created', 'for a pod that runs are none'],
+  play(show) {
+    const before = sync(show, shop, runtime(attempt('shop'), ...prepared), NOTHING)
+    if (before !== NOTHING) return `The shop is serving customers, and the kubelet decides to ${before}.`
+    show({ text: 'A clean-up script removes all exited containers.' })
+    const decision = sync(show, shop, runtime(attempt('shop')), NOTHING)
+    return `The shop is serving customers, and the kubelet decides to ${decision}.`
+  },
+}
+
+export const earlyCleanUp: FigureDemo = {
+  about: 'The init container migrate has succeeded, and was removed. The second one, catalog, is still running.',
+  lanes,
+  tests: ['do not run again after they were removed'],
+  play: (show) =>
+    `While catalog runs, the kubelet decides to ${sync(show, shop, runtime(attempt('catalog')), NOTHING)}.`,
+}
+
+export const newSandbox: FigureDemo = {
+  about: "The node has rebooted. In the pod's new sandbox, the first of two init containers has just succeeded.",
+  lanes,
+  tests: ['begin again in a new sandbox'],
+  play(show) {
+    const sandboxes = [sandbox({ attempt: 1 }), stoppedSandbox]
+    const containers = [ended('migrate', 0, { attempt: 1, podSandboxId: 'sandbox-1' }), ended('shop', 137), ...prepared]
+    const decision = sync(show, shop, { sandboxes, containers }, 'start catalog')
+    return `The new sandbox has no catalog yet, and the kubelet decides to ${decision}.`
+  },
+}
+
+export const interruptedStart: FigureDemo = {
+  about: 'The kubelet was killed after it had created the container backup, and before it could start it.',
+  lanes,
+  tests: ['does not forbid the first start', 'decides whether a container starts again'],
+  play(show) {
+    const status = runtime(attempt('backup', { state: 'CONTAINER_CREATED' }), attempt('invoices'))
+    return `The backup has never run, and the kubelet decides to ${sync(show, job, status, 'start backup')}.`
+  },
+}
+
+export const lostSandbox: FigureDemo = {
+  about: 'A pod with the policy OnFailure has sent the invoices. Its sandbox stops in the middle of the backup.',
+  lanes,
+  tests: ['under OnFailure start only what has not succeeded'],
+  play(show) {
+    const status = { sandboxes: [stoppedSandbox], containers: [attempt('backup'), ended('invoices', 0)] }
+    const decision = sync(show, job, status, 'stop the pod, create a sandbox, and start backup')
+    return `Only the backup is unfinished, and the kubelet decides to ${decision}.`
+  },
+}
+
+export const finishedPod: FigureDemo = {
+  about: 'Both containers of a pod with the policy OnFailure have succeeded.',
+  lanes,
+  tests: ['for a pod that has ended stop its sandbox'],
+  play(show) {
+    const decision = sync(show, job, runtime(ended('backup', 0), ended('invoices', 0)), 'stop the pod')
+    return `A finished pod holds an IP address, and the kubelet decides to ${decision}.`
+  },
+}
+
+/** Shows one sync, and returns its effects in words. Any other effects than those that the pod needs are harm. */
+function sync(show: Show, synced: Pod, status: RuntimePodStatus, needed: string): string {
+  const items = status.containers.map((each) => itemOf(each, status)).reverse()
+  show({ who: RUNTIME, to: KUBELET, text: 'lists the containers', holds: { [RUNTIME]: items } })
+  const { killPod, containersToKill, createSandbox, containersToStart } = computePodActions(synced, status)
+  const effects = [
+    ...(killPod ? ['stop the pod'] : containersToKill.map(({ name }) => `stop ${name}`)),
+    ...(createSandbox ? ['create a sandbox'] : []),
+    ...containersToStart.map((name) => `start ${name}`),
+  ]
+  const decision = new Intl.ListFormat('en').format(effects) || NOTHING
+  const harm = decision !== needed
+  if (effects.length > 0) show({ who: KUBELET, to: RUNTIME, text: decision, harm })
+  else show({ who: KUBELET, text: 'does nothing', harm })
+  return decision
+}
+
+function itemOf({ metadata, state, exitCode, podSandboxId }: ContainerStatus, status: RuntimePodStatus): Item {
+  const text = podSandboxId === status.sandboxes[0]?.id ? metadata.name : `old ${metadata.name}`
+  if (state === 'CONTAINER_RUNNING') return { text, note: 'running' }
+  return { text, note: state === 'CONTAINER_EXITED' ? `exit ${exitCode}` : 'created', off: true }
+}
