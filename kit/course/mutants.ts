@@ -30,7 +30,7 @@ export interface Mutant {
   /** The whole text of the file with the mistake. */
   readonly source: string
   /** The whole lines of that text in which the replacement stands. A guide prints them as the obvious code. */
-  readonly changedLines: string
+  readonly changedLines?: string
 }
 
 /** Reads all mutants. Invalid ones are returned as problems, so that all of them can be reported at once. */

@@ -28,9 +28,7 @@ function momentHtml(figure: Figure, moment: Moment, before: Moment['holds']): st
   const { cells = [], holds = {}, bars = [], harm } = moment
   const box = (kind: string, lane: string, content: string) =>
     `<div class="${kind}" style="${inLane(figure, lane)}">${spoken(lane)}${content}</div>`
-  const states = Object.entries(holds).map(([lane, items]) =>
-    box('run-holds', lane, items.map((item) => itemHtml(item, before?.[lane])).join(' ') || '<i>none</i>'),
-  )
+  const states = Object.entries(holds).map(([lane, items]) => box('run-holds', lane, itemsHtml(items, before?.[lane])))
   const content = [
     actionHtml(figure, moment),
     ...cells.map((text, index) => box('run-cell', figure.lanes[index] ?? '', escapeHtml(text))),
@@ -51,8 +49,17 @@ function actionHtml(figure: Figure, { who, to, text = '' }: Moment): string {
   return `<div class="run-message ${direction}" style="${place}">${spoken(`${who} to ${to}`)}<span>${words}</span></div>`
 }
 
-function itemHtml({ text, note, off }: Item, before: readonly Item[] = []): string {
-  const isNew = !before.some((old) => old.text === text && old.note === note)
+/** An item that the lane did not hold before stands out. */
+function itemsHtml(items: readonly Item[], before: readonly Item[] = []): string {
+  const countIn = (list: readonly Item[], { text, note }: Item) =>
+    list.filter((each) => each.text === text && each.note === note).length
+  const drawn = items.map((item, index) =>
+    itemHtml(item, countIn(items.slice(0, index), item) >= countIn(before, item)),
+  )
+  return drawn.join(' ') || '<i>none</i>'
+}
+
+function itemHtml({ text, note, off }: Item, isNew: boolean): string {
   const classes = `run-item${isNew ? ' run-new' : ''}${off ? ' run-off' : ''}`
   return `<span class="${classes}">${escapeHtml(text)}${note ? ` <small>${escapeHtml(note)}</small>` : ''}</span>`
 }

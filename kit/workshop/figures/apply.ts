@@ -1,6 +1,7 @@
 /** The prologue's figure: the writes that follow one `kubectl apply`, read from the journal of the cluster. */
 import { isReady } from '#controllers/given/pods.ts'
-import type { EndpointSlice, Pod } from '#kit/api/objects.ts'
+import type { EndpointSlice, Pod, Service } from '#kit/api/objects.ts'
+import { resources } from '#kit/api/resources.ts'
 import type { Write } from '#simulation/journal.ts'
 import type { FigureDemo, Moment } from '#testing/demo.ts'
 import { openShop, readyPods, visit } from './shop-cluster.ts'
@@ -21,7 +22,8 @@ export const demo: FigureDemo = {
       const moment = momentOf(write, pod)
       if (moment) show(moment)
     }
-    show({ text: `A customer connects to the Service, at ${connection!.found!.addresses[0]}.` })
+    const service = cluster.get<Service>(resources.services, 'shop')
+    show({ text: `A customer connects to the Service, at ${service?.spec?.clusterIP}.` })
     show({ who: NODES, text: `kube-proxy's rules lead to ${pod.status?.podIP}`, harm: status !== 200 })
     return `The customer gets HTTP ${status} from one of ${readyPods(cluster).length} ready pods.`
   },

@@ -51,7 +51,7 @@ export async function outdatedFigures(root: string, guide: string): Promise<Map<
     figures.set(name, figure)
   }
   const filled = text
-    .replace(OBVIOUS_BLOCK, (_, id: string) => block('obvious', id, 'ts', dedent(mutantOf(course, id).changedLines)))
+    .replace(OBVIOUS_BLOCK, (_, id: string) => block('obvious', id, 'ts', dedent(mutantOf(course, id).changedLines!)))
     .replace(FIGURE_BLOCK, (_, name: string) => block('figure', name, 'text', textOf(figures.get(name)!)))
   const files = new Map([[guide, filled]])
   if (figures.size > 0) files.set(figuresFile(guide), recordOf(figures))
