@@ -296,6 +296,16 @@ describeWith(['chromium'], 'the screen of a step', () => {
     expect(await height()).toBeGreaterThan(afterRun + 100)
   })
 
+  it('names a syntax error in a step that is not begun', async () => {
+    const path = 'labs/04-controllers/src/workqueue.ts'
+    const stub = `kitLab.stubs['${path}']`
+    const text = `${stub}.replace('  addAfter(', '  this.#due.set(key, delayMs)addAfter(')`
+    await page.evaluate(`localStorage.setItem('kit.file.${path}', JSON.stringify({ text: ${text}, stub: ${stub} }))`)
+    await page.reload()
+    expect(await editor.run()).toContain('not begun')
+    expect(await editor.text('.report')).toContain('syntax error')
+  })
+
   it('shows the harm of the obvious code above the test about it, and the figure after a pass', async () => {
     const { step, file, source } = readMutants(repositoryRoot, readCatalog()).mutants.find(
       ({ name }) => name === 'counts-its-cache',

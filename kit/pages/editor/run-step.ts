@@ -98,8 +98,11 @@ export async function run(toRun: StepToRun, host: Host): Promise<JudgedStep> {
 }
 
 function describeParts(outcome: StepOutcome): Pick<JudgedStep, 'report' | 'passedParts' | 'fault'> {
+  // Code that was typed beside a stub leaves the step not begun, and the learner should still hear of its error.
+  const hidesError = outcome.status === 'not begun' && outcome.problem?.message.includes('syntax error')
+  const reported: StepOutcome = hidesError ? { ...outcome, status: 'broken' } : outcome
   return {
-    report: outcome.status === 'passed' ? [] : failureBlocks(outcome, createPaint(true), WIDTH),
+    report: outcome.status === 'passed' ? [] : failureBlocks(reported, createPaint(true), WIDTH),
     passedParts: passedParts(outcome).map(({ symbol }) => symbol),
     fault: faultOf(outcome),
   }
