@@ -215,9 +215,9 @@ describeWith(['chromium'], 'the book', () => {
     const largest = Math.max(...pages.map((name) => compressedSize([name])))
     expect(compressedSize(loaded) + largest).toBeLessThan(MAX_PAGE_BYTES)
 
-    const offer = await page.$eval('#offline button', (button) => button.textContent)
+    const offer = await page.$eval('#offline-copy button', (button) => button.textContent)
     expect(Math.abs(Number(/(\d+) MB/.exec(offer)![1]) - compressedSize(files.keys()) / 1e6)).toBeLessThan(2)
-    await page.click('#offline button')
-    await page.waitForSelector('#offline::-p-text(also works offline)')
+    await page.click('#offline-copy button')
+    await page.waitForSelector('#offline-copy::-p-text(also works offline)')
   })
 })

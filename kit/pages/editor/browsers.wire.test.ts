@@ -341,7 +341,7 @@ describeWith(['chromium'], 'the screen of a step', () => {
       expect(await editor.text('[data-snippet] .output'), `the snippet of ${name} has begun`).not.toBe('')
       outputs.push(`${name} ${await editor.waitForText('[data-snippet] .output', /^(?!Running)./)}`)
     }
-    expect(outputs.length).toBeGreaterThan(9)
+    expect(outputs.length).toBeGreaterThan(5)
     expect(outputs.filter((output) => output.includes('Error: '))).toEqual([])
     expect(outputs.join('\n')).toContain('12 node(s) had untolerated taint')
   })

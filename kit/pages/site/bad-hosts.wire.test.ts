@@ -59,7 +59,7 @@ describeWith(['chromium'], 'a bad host', () => {
     ['stops in the middle', (_, response) => response.writeHead(200).write('<!doctype html>')],
   ])('is replaced by the offline copy if it %s', async (_, badly) => {
     await open('map.html')
-    await opened.page.evaluate("document.querySelector('#offline button')?.click()")
+    await opened.page.evaluate("document.querySelector('#offline-copy button')?.click()")
     await expect.poll(() => opened.page.evaluate('navigator.serviceWorker.controller?.state')).toBe('activated')
     serve = badly
     await open('lesson-scheduler-2.html')

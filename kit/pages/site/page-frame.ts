@@ -104,7 +104,7 @@ function classOf({ isScreen, isWide, bookContents }: FramedPage): string {
 function footer({ repository, reports }: Addresses): string {
   const links = repository ? ` · <a href="${repository}">Get the kit</a> · <a href="${reports}">Report a fault</a>` : ''
   return `<p class="colophon"><a href="map.html">The map</a>${links} · Nothing that you write leaves your browser.
-<span id="offline" role="status"></span></p>`
+<span id="offline-copy" role="status"></span></p>`
 }
 
 function contents(current: string, pages: readonly ListedPage[]): string {

@@ -122,7 +122,7 @@ function sectionOf(guide: string, lab: Lab, step: Step): string {
     ?.replace('\n', `\n\n*${placeInLab(lab, step)}*\n`)
   if (!section) return guide
   const expectations = guide.split(/^(?=###? )/m).find((each) => each.startsWith('### What the tests expect')) ?? ''
-  const aboutCommands = /^Each step has questions under[\s\S]*?\n\n/m.exec(guide)?.[0] ?? ''
+  const aboutCommands = /^.* questions under \*Predict\*[\s\S]*?\n\n/m.exec(guide)?.[0] ?? ''
   const shared = [aboutCommands, section.includes(expectations) ? '' : expectations].join('')
   return shared === '' ? section : `${section}\n## For all steps of this lab\n\n${shared}`
 }

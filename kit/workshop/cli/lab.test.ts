@@ -313,11 +313,12 @@ describe('a server', () => {
 
   it('can read a guide with the line ends of Windows', async () => {
     writeFiles(small.root, {
-      'labs/03-scheduler/README.md': '# Sums\r\n\r\n## 3.1 Step 1\r\n\r\nAdd.\r\n\r\n## 3.2 Step 2\r\n',
+      'labs/03-scheduler/README.md':
+        '# Sums\r\n\r\n## 3.1 Step 1\r\n\r\nAdd.\r\n\r\n## 3.2 Step 2\r\n\r\nSubtract.\r\n',
     })
     const { exitCode, stdout } = await inSmall('guide', '3.1')
     expect(stdout).toContain('Add.')
-    expect(stdout).not.toMatch(/\r|Step 2/)
+    expect(stdout).not.toMatch(/\r|Subtract/)
     expect(exitCode).toBe(0)
   })
 

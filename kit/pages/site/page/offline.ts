@@ -12,7 +12,7 @@ const OFFER = 'Keep this site for offline use (about 16 MB)'
 export function offerOfflineCopy(): void {
   // Browsers allow it for HTTPS and for this machine. A site that was opened as files needs no copy.
   if (!location.protocol.startsWith('http') || !navigator.serviceWorker) return
-  const tell = (...words: (string | Node)[]) => document.getElementById('offline')?.replaceChildren(...words)
+  const tell = (...words: (string | Node)[]) => document.getElementById('offline-copy')?.replaceChildren(...words)
   const offer = button(OFFER, download, { class: 'link' })
   let hasBegun = false
 
