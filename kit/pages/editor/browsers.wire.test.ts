@@ -343,6 +343,6 @@ describeWith(['chromium'], 'the screen of a step', () => {
     }
     expect(outputs.length).toBeGreaterThan(5)
     expect(outputs.filter((output) => output.includes('Error: '))).toEqual([])
-    expect(outputs.join('\n')).toContain('12 node(s) had untolerated taint')
+    expect(outputs.join('\n')).toContain('lab-3.2.html { cpu: 2000, memory: 2147483648 }')
   })
 })
