@@ -1,6 +1,6 @@
 import type { MemberId } from '#etcd/given/raft/messages.ts'
 import { standForElection } from '#etcd/given/raft/stand-for-election.ts'
-import { becomeFollower } from '#etcd/raft/election.ts'
+import { becomeFollower, tickElection } from '#etcd/raft/election.ts'
 import type { FigureDemo, Show } from '#testing/demo.ts'
 import { IDS, ThreeMembers } from './three-members.ts'
 
@@ -64,6 +64,40 @@ export const missedWrite: FigureDemo = {
       return `${id} leads, and the confirmed write v2 is ${isLost ? 'lost' : 'safe'}.`
     }
     return 'Two of three members are running, but neither is elected.'
+  },
+}
+
+export const splitInHalf: FigureDemo = {
+  about: 'A cluster has four members. A broken switch separates A and B from C and D.',
+  lanes: ['A', 'B'],
+  tests: ['needs a majority of all voters'],
+  play(show) {
+    const members = new ThreeMembers({ absent: ['D'] })
+    members.away = 'C'
+    show({ who: 'A', to: 'B', text: 'vote for me?' })
+    const harm = members.campaign('A')
+    show({ who: 'A', text: harm ? 'leads' : 'does not win', harm })
+    return harm ? 'A leads one half, so C can lead the other half in the same term.' : 'A is not elected.'
+  },
+}
+
+export const refusedCandidate: FigureDemo = {
+  about: 'The leader A is dead. Only B has the confirmed write v2, but C asks for a vote just before B would do so.',
+  lanes: ['B', 'C'],
+  tests: ['lets no candidate that it refuses', 'starts an election after its election timeout'],
+  play(show) {
+    const members = new ThreeMembers({ term: 2, logs: { B: '1:v2' } })
+    const voter = members.get('B')
+    const timeout = voter.electionTimeout
+    for (let tick = 1; tick < timeout; tick++) tickElection(voter)
+    show({ who: 'B', text: `has waited ${timeout - 1} of ${timeout} ticks` })
+    show({ who: 'C', to: 'B', text: 'vote in term 2?' })
+    const logEnd = { lastLogIndex: 1, lastLogTerm: 1 }
+    members.deliver([{ type: 'VoteRequest', from: 'C', to: 'B', term: 2, ...logEnd, leadershipTransfer: false }])
+    tickElection(voter)
+    const harm = !voter.mustCampaign && voter.role !== 'candidate'
+    show({ who: 'B', text: `a tick later: ${harm ? 'still waits' : 'asks for votes'}`, harm })
+    return harm ? 'Only B may lead, but it does not ask for votes, so all writes wait.' : 'B asks for votes on time.'
   },
 }
 

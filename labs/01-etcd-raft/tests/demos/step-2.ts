@@ -62,18 +62,73 @@ export const leftovers: FigureDemo = {
 export const lostRequest: FigureDemo = {
   about: 'B has an entry of an earlier leader. It gets a heartbeat from A, but not the request with v2.',
   lanes: LANES,
-  tests: ['takes no harm from a late request', 'checks the entry before, also in a heartbeat'],
+  tests: [
+    'takes no harm from a late request',
+    'checks the entry before, also in a heartbeat',
+    'learns from an acceptance',
+  ],
   play(show) {
     const members = new ThreeMembers({ term: 3, leader: 'A', logs: { B: '2:x' } })
     members.away = 'C'
     const answers = members.heartbeat('A', ({ to }) => to === 'B')
-    show({ who: 'A', to: 'B', text: 'heartbeat' })
+    show({ who: 'A', to: 'B', text: 'heartbeat after entry 1' })
     members.write('A', 'v2')
-    show({ who: 'A', text: 'takes the write v2', holds: members.logs(LANES) })
+    show({ who: 'A', text: 'takes v2 as entry 2', holds: members.logs(LANES) })
     members.deliver(answers)
     members.settle(() => false)
     const harm = members.hasCommitted('A', 'v2')
-    show({ who: 'B', to: 'A', text: 'answers the heartbeat', harm })
+    for (const answer of answers) {
+      if (answer.type !== 'AppendResponse') continue
+      show({ who: 'B', to: 'A', text: answer.accepted ? `equal up to ${answer.matchIndex}` : 'no' })
+    }
+    const { matchIndex } = members.get('A').progress.B!
+    show({ who: 'A', text: `believes that B has its entry ${matchIndex}`, harm })
     return `Only A has v2, and it ${harm ? 'tells the client that v2 is safe' : 'lets the client wait'}.`
+  },
+}
+
+export const manyLeftovers: FigureDemo = {
+  about: 'C is down, so the leader A needs B for each write. B is far behind, and has entries of an earlier leader.',
+  lanes: LANES,
+  tests: ['nextIndexAfterConflict finds', 'describeConflict returns', 'at most one refusal for each differing term'],
+  play(show) {
+    const repeat = (entry: string, count: number) => Array(count).fill(entry).join(' ')
+    const members = new ThreeMembers({ term: 3, leader: 'A', logs: { A: repeat('3:v2', 12), B: repeat('2:x', 4) } })
+    members.away = 'C'
+    const refused = new Set<number>()
+    members.heartbeat('A', (message) => {
+      if (message.type === 'AppendResponse' && !message.accepted) refused.add(message.rejectedIndex)
+      return true
+    })
+    // Two refusals are needed: one because B's log is too short, and one for the earlier term.
+    for (const [earlier, index] of [...refused].entries()) {
+      show({ who: 'B', to: 'A', text: `refuses what follows entry ${index}`, harm: earlier > 1 })
+    }
+    return `The shop's next release waits while B refuses ${refused.size} of A's requests, one after the other.`
+  },
+}
+
+export const overtakenAnswer: FigureDemo = {
+  about: 'A leads five members, two of which are down. B and C store v2 and v3, and the answers of B change places.',
+  lanes: ['B', 'A', 'C'],
+  tests: ['learns from an acceptance', 'sends without waiting after the first acceptance'],
+  play(show) {
+    const members = new ThreeMembers({ leader: 'A', absent: ['D', 'E'] })
+    members.heartbeat('A')
+    const answers = ['v2', 'v3'].flatMap((version) => {
+      members.write('A', version)
+      return members.settle(({ to }) => to !== 'A')
+    })
+    const answersOf = (id: string) => answers.filter(({ from }) => from === id)
+    show({ text: 'A sends v2, and then v3.', holds: members.logs() })
+    for (const answer of [...answersOf('B').reverse(), ...answersOf('C')]) {
+      if (answer.type !== 'AppendResponse') continue
+      show({ who: answer.from, to: 'A', text: answer.accepted ? `equal up to ${answer.matchIndex}` : 'no' })
+      members.deliver([answer])
+    }
+    members.settle(() => false)
+    const harm = !members.hasCommitted('A', 'v3')
+    show({ who: 'A', text: `believes that B has its entry ${members.get('A').progress.B!.matchIndex}`, harm })
+    return `Three of five members are running, and the release v3 is ${harm ? 'not confirmed' : 'confirmed'}.`
   },
 }

@@ -38,6 +38,21 @@ export const follower: FigureDemo = {
   },
 }
 
+export const splitInHalf: FigureDemo = {
+  about: 'A cluster has four members. The leader A reaches only B when a pipeline releases v2 of the shop.',
+  lanes: IDS,
+  tests: ['is the highest number that a majority has reached', 'commits what no later leader can overwrite'],
+  play(show) {
+    const members = new ThreeMembers({ leader: 'A', absent: ['D'] })
+    members.away = 'C'
+    members.write('A', 'v2')
+    members.settle()
+    const harm = members.hasCommitted('A', 'v2')
+    show({ text: 'C and D receive nothing.', holds: members.logs(), harm })
+    return `No majority has v2, and A ${harm ? 'tells the pipeline “done”' : 'lets the pipeline wait'}.`
+  },
+}
+
 /** Figure 8 of the Raft paper, with three members. Before A dies, `delivered` of its entries reach B. */
 function release(show: Show, delivered: number): string {
   // Such a small message has room for one entry. With the real limit, it takes a megabyte of entries to split them.

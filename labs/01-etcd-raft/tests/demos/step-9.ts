@@ -51,6 +51,47 @@ export const newLeader: FigureDemo = {
   },
 }
 
+export const earlierRead: FigureDemo = {
+  about: 'One read is still waiting at the leader A when the others replace A and store a new payment key.',
+  lanes: LANES,
+  tests: ['is not released by an answer that proves nothing'],
+  play(show) {
+    const members = new ThreeMembers({ leader: 'A' })
+    const leader = members.get('A')
+    members.away = 'C'
+    show({ who: CLIENT, to: 'A', text: 'an earlier read' })
+    beginRead(leader, 'an earlier read', 'A')
+    const round = leader.readRound
+    const delayed = members.heartbeat('A', ({ to }) => to === 'B')
+    show({ text: `B answers round ${round}. The answer is delayed.` })
+    replaceLeader(show, members)
+    // The next heartbeat of A is due just as the second read arrives.
+    leader.mustAnnounce = true
+    ask(show, members, 'A')
+    show({ who: 'A', text: `is in round ${leader.readRound}` })
+    members.deliver(delayed)
+    show({ who: 'B', to: 'A', text: `(late) yes to round ${round}` })
+    return awaitAnswer(show, members, 'A')
+  },
+}
+
+export const minority: FigureDemo = {
+  about: 'A cluster has five members. The leader A and its follower B are cut off from the other three.',
+  lanes: LANES,
+  tests: ['needs enough answers of the right members'],
+  play(show) {
+    const members = new ThreeMembers({ leader: 'A', absent: ['D', 'E'] })
+    members.away = 'C'
+    ask(show, members, 'A')
+    members.heartbeat('A')
+    show({ who: 'B', to: 'A', text: 'you are my leader' })
+    const key = members.answers.get('read at A')
+    if (key === undefined) return 'A does not answer.'
+    show({ who: 'A', to: CLIENT, text: key, harm: true })
+    return `The shop gets the payment key ${key}, which the other three may have replaced.`
+  },
+}
+
 function replaceLeader(show: Show, members: ThreeMembers): void {
   members.away = 'A'
   members.campaign('B')

@@ -22,6 +22,8 @@ interface Situation {
   /** What follows the committed entry v1, with which all logs begin: `1:x 2:y` is x of term 1, and y of term 2. */
   readonly logs?: Readonly<Record<MemberId, string>>
   readonly messageBytes?: number
+  /** More voters, which no message ever reaches. */
+  readonly absent?: readonly MemberId[]
 }
 
 export class ThreeMembers {
@@ -31,12 +33,13 @@ export class ThreeMembers {
   /** No message reaches or leaves this member. */
   away: MemberId | undefined
 
-  constructor({ term = 1, leader, logs = {}, messageBytes }: Situation = {}) {
+  constructor({ term = 1, leader, logs = {}, messageBytes, absent = [] }: Situation = {}) {
+    const voters = [...IDS, ...absent]
     for (const [seed, id] of IDS.entries()) {
       const words = ['1:v1', ...(logs[id]?.split(' ') ?? [])].map((word) => word.split(':'))
       const entries = words.map(([written, data = ''], at) => ({ index: at + 1, term: Number(written), data }))
       const hardState = { term, votedFor: leader ?? null, commitIndex: 1 }
-      this.#members.set(id, createRaftState({ id, voters: IDS, seed, hardState, entries, messageBytes }))
+      this.#members.set(id, createRaftState({ id, voters, seed, hardState, entries, messageBytes }))
     }
     if (leader) becomeLeader(this.get(leader))
   }
@@ -95,7 +98,7 @@ export class ThreeMembers {
     const held: Message[] = []
     for (let turn = 0; turn < MAX_TURNS; turn++) {
       for (const message of [...this.#members.values()].filter(hasWork).flatMap((raft) => this.#work(raft))) {
-        if (message.from === this.away || message.to === this.away) continue
+        if (message.from === this.away || message.to === this.away || !IDS.includes(message.to)) continue
         if (arrives(message)) this.deliver([message])
         else held.push(message)
       }

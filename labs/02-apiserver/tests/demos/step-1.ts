@@ -15,33 +15,61 @@ export const demo: FigureDemo = {
       'PUT namespaces/test/status': 'update namespaces/status "test"',
       'PUT namespaces/test/finalize': 'update namespaces/finalize "test"',
     })
-    if (misread === 0) return 'The server understands every request, so the controller can finish.'
-    return `The server misreads ${misread} of the requests, so the controller cannot finish.`
+    if (misread.length === 0) return 'The server understands every request, so the controller can finish.'
+    return `The server misreads ${misread.length} of the requests, so the controller cannot finish.`
   },
 }
 
 export const names: FigureDemo = {
-  about: 'Access rules decide by what the server understands. These requests have names in unusual places.',
+  about: 'Anna has permission for exactly these requests. Access rules decide by what the server understands.',
   lanes: LANES,
-  tests: ['takes the name from a field selector', 'of a namespace is about', 'is parsed back into the parts'],
+  tests: [
+    'takes the name from a field selector',
+    'of a namespace is about',
+    'is get for one object',
+    'is about many objects',
+    'is parsed back into the parts',
+  ],
   play(show) {
     const misread = send(show, {
       'GET namespaces/test/pods/status': 'get pods "status" in test',
       'GET nodes/namespaces': 'get nodes "namespaces"',
       'GET nodes ?fieldSelector=metadata.name=a': 'list nodes "a"',
-      'POST nodes ?fieldSelector=metadata.name=a': 'create nodes',
-      'DELETE nodes ?fieldSelector=metadata.name=a': 'deletecollection nodes',
+      'GET nodes ?watch=true': 'watch nodes',
+      'GET nodes/a ?watch=true': 'get nodes "a"',
     })
-    return `The wrong access rule decides about ${misread} of the requests.`
+    if (misread.length === 0) return 'Anna can do all that she is allowed to do.'
+    return `Anna gets 403 Forbidden for a request that she is allowed to make: ${misread[0]}.`
   },
 }
 
-/** Takes requests with what their client means by them. Returns how many the server understands differently. */
-function send(show: Show, requests: Readonly<Record<string, string>>): number {
-  let misread = 0
+export const borrowedName: FigureDemo = {
+  about: 'An access rule allows Anna every verb, but only for the pod named debug. She puts that name into queries.',
+  lanes: ['Anna', 'API server'],
+  tests: ['takes the name from a field selector'],
+  play(show) {
+    const query = { fieldSelector: ['metadata.name=debug'] }
+    for (const [method, path, effect] of [
+      ['POST', 'pods', 'create a pod with any name'],
+      ['GET', 'pods/shop', 'pass the access check for the pod shop'],
+      ['DELETE', 'pods', 'send a DELETE for the collection of pods'],
+    ] as const) {
+      show({ who: 'Anna', to: 'API server', text: `${method} ${path}, metadata.name=debug` })
+      const info = parseRequestInfo({ method, path: `/api/v1/namespaces/default/${path}`, query })
+      const harm = info.isResourceRequest && info.name === 'debug'
+      show({ who: 'API server', to: 'Anna', text: harm ? `allowed: ${info.verb} "debug"` : '403 Forbidden', harm })
+      if (harm) return `Anna has rights only for the pod debug, and can ${effect}.`
+    }
+    return 'The query gives Anna no further rights.'
+  },
+}
+
+/** Takes requests with what their client means by them. Returns the meanings that the server has missed. */
+function send(show: Show, requests: Readonly<Record<string, string>>): string[] {
+  const misread: string[] = []
   for (const [request, meant] of Object.entries(requests)) {
     const understood = understand(request)
-    if (understood !== meant) misread++
+    if (understood !== meant) misread.push(meant)
     show({ cells: [request.replace(' namespaces/', ' …/'), understood], harm: understood !== meant })
   }
   return misread
@@ -49,7 +77,7 @@ function send(show: Show, requests: Readonly<Record<string, string>>): number {
 
 function understand(request: string): string {
   const [method = '', path, search] = request.split(' ')
-  const query = { fieldSelector: new URLSearchParams(search).getAll('fieldSelector') }
+  const query = Object.fromEntries([...new URLSearchParams(search)].map(([key, value]) => [key, [value]]))
   const info = parseRequestInfo({ method, path: `/api/v1/${path}`, query })
   if (!info.isResourceRequest) return 'no resource'
   const resource = info.subresource ? `${info.resource}/${info.subresource}` : info.resource

@@ -57,6 +57,56 @@ export const relabel: FigureDemo = {
   },
 }
 
+export const shortBreak: FigureDemo = {
+  about: "A controller's watch breaks twice, each time only for a moment. The history has room for two changes.",
+  lanes: LANES,
+  tests: ['returns all changes after a position', 'is bounded', 'returns each change exactly once'],
+  play(show) {
+    const cache = new WatchCache(CAPACITY)
+    cache.replace(new Map(), LISTED_AT)
+    for (const [index, key] of ['a', 'b', 'c'].entries()) {
+      const revision = LISTED_AT + 1 + index
+      const object = stored({ name: key, resourceVersion: String(revision) })
+      cache.apply([{ type: 'ADDED', revision, key, object }], revision)
+      show({ who: SERVER, text: `${revision}: pod ${key} is added` })
+    }
+    for (const [position, missed] of [
+      [LISTED_AT + 1, 'b, c'],
+      [LISTED_AT + 2, 'c'],
+    ] as const) {
+      show({ who: CLIENT, to: SERVER, text: `watch after ${position}` })
+      const changes = cache.changesAfter(position)
+      const sent = changes === 'expired' ? 'ERROR: expired' : inWords(changes.map(({ key }) => key))
+      show({ who: SERVER, to: CLIENT, text: sent, harm: sent !== missed })
+      if (changes === 'expired')
+        return 'The controller must list all pods again, although its changes fit in the history.'
+      if (sent !== missed)
+        return `Pods that the controller has missed: ${missed}. Pods that it is told are new: ${sent}.`
+    }
+    return 'The controller gets exactly the changes that it has missed.'
+  },
+}
+
+export const resumeAfterRelabel: FigureDemo = {
+  about:
+    'An old pod loses the label app: shop. Then the watch breaks, and the controller continues after its last event.',
+  lanes: LANES,
+  tests: ['when an object stops matching'],
+  play(show) {
+    const revision = LISTED_AT + 1
+    const previous = stored({ name: 'a', labels: { app: 'shop' }, resourceVersion: '3' })
+    const object = stored({ name: 'a', labels: { app: 'debug' }, resourceVersion: String(revision) })
+    show({ who: SERVER, text: `${revision}: pod a gets app: debug` })
+    const event = selectChange({ type: 'MODIFIED', revision, key: 'a', object, previous }, true, false)
+    if (!event) return 'The controller gets no event.'
+    const position = Number(event.object.metadata.resourceVersion)
+    show({ who: SERVER, to: CLIENT, text: `${event.type} a, version ${position}` })
+    show({ who: CLIENT, to: SERVER, text: `watch after ${position}`, harm: position < revision })
+    if (position < revision) return `The watch goes back to revision ${position}, so it repeats old events or expires.`
+    return 'The watch repeats no event.'
+  },
+}
+
 const matches = (pod: ApiObject | undefined) => pod?.metadata?.labels?.app === 'shop'
 const itemsOf = (names: Iterable<string>) => [...names].map((text) => ({ text }))
 const inWords = (names: Iterable<string>) => [...names].sort().join(', ') || 'none'

@@ -88,6 +88,36 @@ export const withoutNode: FigureDemo = {
   },
 }
 
+export const updatedPod: FigureDemo = {
+  about: "The kubelet reports the status of the shop's database, before and after you delete its pod.",
+  lanes: [USER, SERVER, KUBELET],
+  tests: ['that removes the last finalizer'],
+  play(show) {
+    const server = serverWithPod(show, 'node-1')
+    server.update(KUBELET, 'status: running')
+    server.delete(USER, 0)
+    server.update(KUBELET, 'status: not ready')
+    show({ who: KUBELET, text: 'still runs db', harm: !server.object })
+    if (server.object) return 'The pod stays while its database runs.'
+    return 'The pod is gone while its database runs, so a second one may start.'
+  },
+}
+
+export const podWithFinalizer: FigureDemo = {
+  about: "A controller has put a finalizer on the database's pod, because it must take a last backup.",
+  lanes: [USER, SERVER, KUBELET],
+  tests: ['with a grace period of 0 removes', 'of an object with a finalizer', 'that removes the last finalizer'],
+  play(show) {
+    const pod = stored({ name: 'db', finalizers: ['example.com/backup'] }, { spec: { nodeName: 'node-1' } })
+    const server = createServer(show, pod, { gracefulDeletion: true })
+    server.delete(USER, 0)
+    server.delete(KUBELET, 5, { gracePeriodSeconds: 0 })
+    server.update(USER, 'add a label')
+    show({ text: 'The controller looks for the pod.', harm: !server.object })
+    return server.object ? 'The pod waits for its backup.' : 'The pod is gone, and its last backup is never taken.'
+  },
+}
+
 function serverWithPod(show: Show, nodeName: string | undefined) {
   const pod = stored({ name: 'db' }, { spec: { nodeName }, status: { phase: nodeName ? 'Running' : 'Pending' } })
   return createServer(show, pod, { gracefulDeletion: true })
@@ -101,6 +131,13 @@ function createServer(show: Show, initial: Stored<ApiObject>, traits: DeletionTr
     /** In seconds after the first DELETE. */
     deadline(): number {
       return (Date.parse(this.object?.metadata.deletionTimestamp ?? '') - START_MS) / 1000
+    },
+    /** An update that changes neither the finalizers nor the deadline. */
+    update(who: string, text: string): void {
+      if (!this.object) return
+      show({ who, to: SERVER, text })
+      if (isReadyToBeRemoved(this.object, [])) this.object = undefined
+      show({ who: SERVER, text: `${this.object ? 'keeps' : 'removes'} ${name}` })
     },
     delete(who: string, second: number, options: DeleteOptions = {}): void {
       if (!this.object) return

@@ -49,6 +49,8 @@ export const busyCluster: FigureDemo = {
 
 function joinDuringAttempt(show: Show, { overlap }: { overlap: boolean }): string {
   const queue = new SchedulingQueue()
+  // The cluster has changed before, so the new node is not the first change that the queue hears of.
+  queue.moveAll(0)
   queue.add(shop, 0)
   const attempt = queue.pop(0)
   show({ who: QUEUE, to: SCHEDULER, text: `pop: ${attempt ? 'shop' : 'no pod'}`, harm: !attempt })

@@ -82,6 +82,31 @@ export const initContainer: FigureDemo = {
   },
 }
 
+export const sidecar: FigureDemo = {
+  ...BARS,
+  about: 'The search starts a sidecar with 1 CPU, builds its index in an init container with 3, and then runs with 2.',
+  tests: ['sidecar containers are added'],
+  play(show) {
+    const { cache, check } = createCache(show)
+    const initContainers = [{ ...container({ cpu: '1' }), restartPolicy: 'Always' }, container({ cpu: '3' })]
+    cache.setNode(node1)
+    cache.setPod(pod('search', { ...bound.spec, initContainers }))
+    return check('Event: search is bound to node-1.', 4)
+  },
+}
+
+export const updatedNode: FigureDemo = {
+  ...BARS,
+  about: "The search runs on node-1, whose kubelet reports the node's status again.",
+  tests: ['and on one that changes'],
+  play(show) {
+    const { cache, check } = assumeSearch(show)
+    cache.setPod(bound)
+    cache.setNode(node1)
+    return check('Event: node-1 was modified.')
+  },
+}
+
 function assumeSearch(show: Show) {
   const { cache, check } = createCache(show)
   cache.setNode(node1)

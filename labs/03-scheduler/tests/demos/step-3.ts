@@ -55,6 +55,20 @@ export const hostPorts: FigureDemo = {
   },
 }
 
+export const twoShortages: FigureDemo = {
+  about: "The shop's pod is Pending, because the only node is full. You add what the filter says is missing.",
+  lanes: LANES,
+  tests: ['every missing resource is named'],
+  play(show) {
+    const node = nodeInfo('node-1', {}, { requested: { cpu: 4000, memory: 8 * GIB } })
+    const reasons = reasonsOf(fitsResources({ cpu: 500, memory: GIB }, node))
+    const unnamed = ['cpu', 'memory'].find((resource) => !reasons.includes(resource))
+    show({ text: 'On node-1, pods request 4 of 4 CPUs, and 8 of 8 GiB.' })
+    show({ cells: ['shop', 'half a CPU, 1 GiB', reasons], harm: unnamed !== undefined })
+    return unnamed ? `The shop still cannot run: nobody told you that ${unnamed} is missing.` : 'The shop can run now.'
+  },
+}
+
 /** Shows a row for each pod, and returns a sentence for each wrong answer. */
 function judge(show: Show, candidates: readonly Candidate[]): string[] {
   return candidates.flatMap(({ name, wants, canRun, result }) => {

@@ -41,7 +41,9 @@ export const closedNodes: FigureDemo = {
     withPlugins({ filters: [...FILTERS, plugin] }, () => schedulePod(shop, nodes, 0))
     show({ text: `The slow filter examines ${work.pods} of the cluster's 3 pods.`, harm: work.pods !== 3 })
     show({ text: `It checks ${work.nodes} of the 3 nodes.`, harm: work.nodes !== 1 })
-    return `With one node left to choose, the slow filter checked ${work.nodes}, and examined ${work.pods} of 3 pods.`
+    if (work.pods < 3 || work.nodes < 1) return 'A filter misses a part of the cluster, so its rule can be broken.'
+    if (work.pods > 3 || work.nodes > 1) return "The shop's pod waits for slow checks that cannot change the decision."
+    return 'The slow filter does only the work that the decision needs.'
   },
 }
 
@@ -75,6 +77,28 @@ export const equalNodes: FigureDemo = {
     const counts = NAMES.map((name) => decisions.filter((each) => each.scheduled && each.nodeName === name).length)
     show({ cells: counts.map(String), harm: counts.some((count) => count !== decisions.length / NAMES.length) })
     return `Three equally good nodes were chosen ${counts.join(', ')} times.`
+  },
+}
+
+export const antiAffinity: FigureDemo = {
+  about:
+    "The database's two pods must never share a zone. Both nodes are in one zone, and node-1 is closed to new pods.",
+  lanes: ['node-1', 'node-2'],
+  tests: ['no filter plugin does needless work', 'the filters divide the nodes'],
+  play(show) {
+    const labels = { zone: 'east' }
+    const apart = { topologyKey: 'zone', labelSelector: { matchLabels: { app: 'db' } } }
+    const affinity = { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [apart] } }
+    const first = pod('db-1', { affinity, nodeName: 'node-1' }, { app: 'db' })
+    const nodes = [
+      nodeInfo('node-1', { labels, unschedulable: true }, { pods: [first] }),
+      nodeInfo('node-2', { labels }),
+    ]
+    show({ text: 'db-1 runs on the closed node.', holds: { 'node-1': [{ text: 'db-1' }] } })
+    const decision = schedulePod(pod('db-2', { affinity }, { app: 'db' }), nodes, 0)
+    if (!decision.scheduled) return 'db-2 waits for a node in another zone.'
+    show({ text: `db-2 goes to ${decision.nodeName}.`, holds: { [decision.nodeName]: [{ text: 'db-2' }] }, harm: true })
+    return "Both pods of the shop's database are in one zone, against their anti-affinity."
   },
 }
 

@@ -1,51 +1,44 @@
 import { TokenBucket } from '#controllers/rate-limiter.ts'
 import { Workqueue } from '#controllers/workqueue.ts'
-import type { FigureDemo } from '#testing/demo.ts'
+import type { FigureDemo, Show } from '#testing/demo.ts'
 
 const KEY = 'default/shop'
 const FIRST = 'worker 1'
 const QUEUE = 'queue'
 const SECOND = 'worker 2'
+const LATER_MS = 100
 
 export const demo: FigureDemo = {
   about: 'The shop asks for 3 pods. While a worker is busy with that, you scale the shop to 5.',
   lanes: [FIRST, QUEUE, SECOND],
   tests: ['never gives out a key that is being processed', 'no key is lost', 'gives out the keys in order'],
+  play: (show) => scaleDuringReconcile(show, 'so its key is added again', (queue) => queue.add(KEY)),
+}
+
+export const dueRetry: FigureDemo = {
+  about: "A worker is busy with the shop's 3 pods when the delay of a retry for the same key ends.",
+  lanes: [FIRST, QUEUE, SECOND],
+  tests: ['never gives out a key that is being processed', 'adds the key after the delay', 'no key is lost'],
+  play: (show) => scaleDuringReconcile(show, 'and the retry becomes due', (queue) => queue.addAfter(KEY, 0, LATER_MS)),
+}
+
+export const postponedRetry: FigureDemo = {
+  about: "The shop's key is due in a second, to replace a lost pod. Then it is also added for a check in ten minutes.",
+  lanes: [QUEUE, FIRST],
+  tests: ['keeps the earliest time of a key', 'adds the key after the delay'],
   play(show) {
     const queue = new Workqueue()
-    let wanted = 3
-    let pods = 0
-
-    /** A reconcile reads at its beginning, and writes at its end. Returns the function that ends it. */
-    function begin(worker: string): (() => void) | undefined {
-      if (queue.take(0) === undefined) {
-        show({ who: QUEUE, to: worker, text: 'nothing to take' })
-        return undefined
-      }
-      const missing = wanted - pods
-      show({ who: QUEUE, to: worker, text: KEY })
-      show({ who: worker, text: `sees ${pods} of ${wanted} pods` })
-      return () => {
-        pods += missing
-        show({ who: worker, to: QUEUE, text: `created ${missing}, done`, harm: pods > wanted })
-        queue.done(KEY)
-      }
+    for (const seconds of [1, 600]) {
+      queue.addAfter(KEY, 0, seconds * 1000)
+      show({ who: FIRST, to: QUEUE, text: `add after ${seconds} s` })
     }
-
-    queue.add(KEY)
-    const endFirst = begin(FIRST)
-    wanted = 5
-    queue.add(KEY)
-    show({ text: `You scale the shop to ${wanted}, so its key is added again.` })
-    const endEarly = begin(SECOND)
-    endFirst?.()
-    const endSecond = endEarly ?? begin(SECOND)
-    endSecond?.()
-    if (pods < wanted) show({ text: 'Pods are missing, and both workers are idle.', harm: true })
-    return `The shop asked for ${wanted} pods, and has ${pods}.`
+    const key = queue.take(1000)
+    show({ who: QUEUE, to: FIRST, text: `1 s later: ${key ?? 'nothing to take'}`, harm: !key })
+    return `The shop's lost pod is ${key ? 'replaced' : 'not replaced'} on time.`
   },
 }
 
+const HOUR_MS = 3_600_000
 const FAILURES = 130
 const RETRIES_PER_SECOND = 10
 const BURST = 100
@@ -56,7 +49,9 @@ export const manyRetries: FigureDemo = {
   tests: ['allows 100 retries at once, and then 10 per second'],
   play(show) {
     const bucket = new TokenBucket()
-    const delaysMs = Array.from({ length: FAILURES }, () => Math.round(bucket.reserveMs(0)))
+    // The last failure was an hour ago.
+    bucket.reserveMs(0)
+    const delaysMs = Array.from({ length: FAILURES }, () => Math.round(bucket.reserveMs(HOUR_MS)))
     const retriesAfter = (seconds: number) => delaysMs.filter((delayMs) => delayMs <= seconds * 1000).length
     for (const seconds of [0, 1, 2, 3]) {
       const retries = retriesAfter(seconds)
@@ -65,4 +60,38 @@ export const manyRetries: FigureDemo = {
     }
     return `The API server gets ${retriesAfter(1)} of the ${FAILURES} retries within a second.`
   },
+}
+
+function scaleDuringReconcile(show: Show, cause: string, addAgain: (queue: Workqueue) => void): string {
+  const queue = new Workqueue()
+  let wanted = 3
+  let pods = 0
+
+  /** A reconcile reads at its beginning, and writes at its end. Returns the function that ends it. */
+  function begin(worker: string, nowMs: number): (() => void) | undefined {
+    if (queue.take(nowMs) === undefined) {
+      show({ who: QUEUE, to: worker, text: 'nothing to take' })
+      return undefined
+    }
+    const missing = wanted - pods
+    show({ who: QUEUE, to: worker, text: KEY })
+    show({ who: worker, text: `sees ${pods} of ${wanted} pods` })
+    return () => {
+      pods += missing
+      show({ who: worker, to: QUEUE, text: `created ${missing}, done`, harm: pods > wanted })
+      queue.done(KEY)
+    }
+  }
+
+  queue.add(KEY)
+  const endFirst = begin(FIRST, 0)
+  wanted = 5
+  addAgain(queue)
+  show({ text: `You scale the shop to ${wanted}, ${cause}.` })
+  const endEarly = begin(SECOND, LATER_MS)
+  endFirst?.()
+  const endSecond = endEarly ?? begin(SECOND, LATER_MS)
+  endSecond?.()
+  if (pods < wanted) show({ text: 'Pods are missing, and both workers are idle.', harm: true })
+  return `The shop asked for ${wanted} pods, and has ${pods}.`
 }

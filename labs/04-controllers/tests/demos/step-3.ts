@@ -3,12 +3,15 @@ import { reconcileReplicaSet } from '#controllers/replicaset/reconcile.ts'
 import type { Pod, Stored } from '#kit/api/objects.ts'
 import type { Action } from '#kit/contracts/controllers.ts'
 import type { FigureDemo, Show } from '#testing/demo.ts'
-import { controlledBy, NOW_MS, pod, replicaSet } from '../support/objects.ts'
+import { ago, controlledBy, NOW_MS, pod, replicaSet } from '../support/objects.ts'
 
 const WANTED = 3
 const KEY = 'default/shop'
 const CONTROLLER = 'controller and its cache'
 const SERVER = 'API server'
+const owner = replicaSet('shop', WANTED)
+const ownPod = (name: string, traits: Parameters<typeof pod>[1] = {}) =>
+  pod(name, { ...traits, metadata: { ...controlledBy(owner), ...traits.metadata } })
 
 export const demo: FigureDemo = {
   about: 'The shop starts, and asks for 3 pods. The controller hears of its new pods one by one.',
@@ -44,10 +47,85 @@ export const lostEvent: FigureDemo = {
   },
 }
 
+export const scaleDown: FigureDemo = {
+  about: 'You scale the shop from 5 pods to 3. The controller hears of its deletions one by one.',
+  lanes: [CONTROLLER, SERVER],
+  tests: [
+    'creates and deletes nothing while expectations are open',
+    'are met when all creations and deletions have been seen',
+    'deletes the pods that are too many',
+  ],
+  play(show) {
+    const expectations = new Expectations()
+    const stored = new Set(['a', 'b', 'c', 'd', 'e'])
+    const cached = new Map([...stored].map((name) => [name, ownPod(name, { readyFor: 60 })]))
+
+    function reconcile(): string[] {
+      const writes = decide([...cached.values()], expectations.met(KEY, NOW_MS))
+      const deletions = writes.flatMap((write) => (write.do === 'delete' ? [write.name] : []))
+      if (deletions.length > 0) expectations.expect(KEY, { creations: 0, deletions }, NOW_MS)
+      for (const name of deletions) stored.delete(name)
+      const text = `sees ${cached.size} of ${WANTED}, deletes ${deletions.join(', ') || 'nothing'}`
+      const holds = { [SERVER]: [...stored].map((name) => ({ text: name })) }
+      show({ who: CONTROLLER, to: SERVER, text, holds, harm: stored.size !== WANTED })
+      return deletions
+    }
+
+    const [deleted] = reconcile()
+    const [kept] = stored
+    if (deleted && kept) {
+      for (const state of ['terminating', 'gone']) {
+        expectations.deletionSeen(KEY, deleted)
+        show({ who: SERVER, to: CONTROLLER, text: `pod ${deleted} is ${state}` })
+      }
+      cached.delete(deleted)
+      cached.set(kept, ownPod(kept))
+      show({ who: SERVER, to: CONTROLLER, text: `pod ${kept} is not ready` })
+      reconcile()
+    }
+    return `The shop asked for ${WANTED} pods, and has ${stored.size}.`
+  },
+}
+
+export const thirdPod: FigureDemo = {
+  about: 'The shop asks for 3 pods, and has two healthy ones. In each row, the namespace has a different third pod.',
+  lanes: ['the third pod', 'its owner', 'new pods'],
+  tests: ['keeps its own pods, adopts', 'adopts and releases pods before', 'does not count pods that are finished'],
+  play(show) {
+    const foreign = pod('c', { metadata: controlledBy(replicaSet('canary', 1)) })
+    const relabelled = ownPod('c', { metadata: { labels: { app: 'debug' } } })
+    const terminating = ownPod('c', { metadata: { deletionTimestamp: ago(1) } })
+    const cases = [
+      { what: 'is a matching orphan', third: pod('c'), counts: true, changesOwner: true },
+      { what: 'belongs to the canary', third: foreign, counts: false, changesOwner: false },
+      { what: 'has lost its label', third: relabelled, counts: false, changesOwner: true },
+      { what: 'has failed', third: ownPod('c', { phase: 'Failed' }), counts: false, changesOwner: false },
+      { what: 'is terminating', third: terminating, counts: false, changesOwner: false },
+    ]
+    let firstFault: string | undefined
+    for (const { what, third, counts, changesOwner } of cases) {
+      const writes = decide([ownPod('a'), ownPod('b'), third], true)
+      const creations = writes.filter((write) => write.do === 'create').length
+      const isPatched = writes.some((write) => write.do === 'patch' && write.name === 'c')
+      const serving = 2 + Number(counts) + creations
+      const harm = serving !== WANTED || isPatched !== changesOwner
+      show({ cells: [what, isPatched ? 'changes' : 'stays', String(creations)], harm })
+      if (serving !== WANTED)
+        firstFault ??= `Beside a pod that ${what}, the shop runs with ${serving} pods instead of ${WANTED}.`
+      if (harm) firstFault ??= `A pod that ${what} ends up with the wrong owner.`
+    }
+    return firstFault ?? `The shop gets ${WANTED} pods of its own in each case.`
+  },
+}
+
+/** The writes of one reconcile, without their batches. */
+function decide(pods: readonly Stored<Pod>[], expectationsMet: boolean, nowMs = NOW_MS): Action[] {
+  const { actions } = reconcileReplicaSet({ owner, resource: 'replicaSets', pods, expectationsMet, nowMs })
+  return actions.flatMap<Action>((action) => (action.do === 'together' ? action.writes : [action]))
+}
+
 /** Calls the step's code as `given/replicaset/controller.ts` does, but lets the demo decide when an event arrives. */
 function createShop(show: Show) {
-  const owner = replicaSet('shop', WANTED)
-  const labels = owner.spec?.selector?.matchLabels
   const expectations = new Expectations()
   const stored: Stored<Pod>[] = []
   const cached: Stored<Pod>[] = []
@@ -55,9 +133,7 @@ function createShop(show: Show) {
   let nextLetter = 'a'.charCodeAt(0)
 
   function reconcile(nowMs: number): void {
-    const expectationsMet = expectations.met(KEY, nowMs)
-    const { actions } = reconcileReplicaSet({ owner, resource: 'replicaSets', pods: cached, expectationsMet, nowMs })
-    const writes = actions.flatMap<Action>((action) => (action.do === 'together' ? action.writes : [action]))
+    const writes = decide(cached, expectations.met(KEY, nowMs), nowMs)
     const creations = writes.filter((write) => write.do === 'create').length
     const sees = `sees ${cached.length} of ${WANTED}`
     if (creations === 0) {
@@ -66,7 +142,7 @@ function createShop(show: Show) {
     }
     expectations.expect(KEY, { creations, deletions: [] }, nowMs)
     for (let count = 0; count < creations; count++) {
-      stored.push(pod(String.fromCharCode(nextLetter++), { metadata: { ...controlledBy(owner), labels } }))
+      stored.push(ownPod(String.fromCharCode(nextLetter++)))
     }
     const holds = { [SERVER]: itemsOf(stored) }
     show({ who: CONTROLLER, to: SERVER, text: `${sees}, creates ${creations}`, holds, harm: stored.length > WANTED })

@@ -10,6 +10,8 @@ const CHECK_SECONDS = 5
 const RENEW_SECONDS = 10
 const TOLERATION_SECONDS = 300
 const HOUR_SECONDS = 3600
+const tolerations = [{ key: UNREACHABLE, operator: 'Exists', tolerationSeconds: TOLERATION_SECONDS }]
+const shop = pod('shop', { spec: { tolerations } })
 
 interface Machine {
   readonly works: boolean
@@ -72,6 +74,36 @@ export const allSilent: FigureDemo = {
   },
 }
 
+export const restartedController: FigureDemo = {
+  about: `The shop's pod tolerates a dead node for ${TOLERATION_SECONDS} seconds. The controller restarts in that time.`,
+  lanes: ['time', 'what happens'],
+  tests: ['happens tolerationSeconds after the taint was added'],
+  play(show) {
+    show({ cells: ['0 s', 'the node gets the taint NoExecute'] })
+    show({ cells: ['200 s', 'the new controller sees the taint'] })
+    const dueMs = evictionTimeMs(shop, [{ key: UNREACHABLE, effect: 'NoExecute', timeAdded: ago(0) }], NOW_MS + 200_000)
+    const time = dueMs === undefined ? 'never' : `${(dueMs - NOW_MS) / 1000} s`
+    show({ cells: [time, 'the pod is evicted'], harm: dueMs !== NOW_MS + TOLERATION_SECONDS * 1000 })
+    if (dueMs === undefined) return "The shop's pod on the dead node gets no replacement."
+    return `The shop's pod is due to be replaced after ${TOLERATION_SECONDS} s, and is replaced after ${time}.`
+  },
+}
+
+export const reservedNode: FigureDemo = {
+  about: "You have reserved a healthy node for the shop's database, with a taint of your own.",
+  lanes: ['time', 'taints of the node'],
+  tests: ['are removed with the condition, but only ours'],
+  play(show) {
+    const taints = [{ key: 'database', effect: 'NoExecute' }]
+    const after = wantedTaints(node('node-1', 'True', { spec: { taints } }), false, NOW_MS) ?? taints
+    const keys = after.map(({ key }) => key)
+    const harm = !keys.includes('database')
+    show({ cells: ['before the check', 'database'] })
+    show({ cells: ['after the check', keys.join(', ') || 'none'], harm })
+    return harm ? "Your taint is gone, so any pod can take the database's node." : 'The node stays reserved.'
+  },
+}
+
 function countsAsAlive(machine: Machine): boolean {
   const checked = node('node-1', 'True')
   let heartbeat: Heartbeat | undefined
@@ -87,8 +119,6 @@ function countsAsAlive(machine: Machine): boolean {
 
 /** Checks a node for an hour. Returns rows for the first changes of its taints, and the second of the eviction. */
 function followUnreachableNode({ noneReady }: { noneReady: boolean }): { changes: string[][]; evictedAt?: number } {
-  const tolerations = [{ key: UNREACHABLE, operator: 'Exists', tolerationSeconds: TOLERATION_SECONDS }]
-  const shop = pod('shop', { spec: { tolerations } })
   const changes: string[][] = []
   let taints: readonly Taint[] = []
   let seenMs = NOW_MS

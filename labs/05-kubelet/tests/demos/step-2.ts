@@ -78,6 +78,53 @@ export const finishedPod: FigureDemo = {
   },
 }
 
+export const crashAfterCleanUp: FigureDemo = {
+  about: 'The init containers migrate and catalog have prepared the shop, and were removed. Later, the shop crashes.',
+  lanes,
+  tests: ['do not run again after an app container was created', 'for one crashed container start only that one'],
+  play(show) {
+    const decision = sync(show, shop, runtime(ended('shop', 1)), 'start shop')
+    return `The crashed shop needs only a restart, and the kubelet decides to ${decision}.`
+  },
+}
+
+export const failedMigration: FigureDemo = {
+  about: "The init container migrate has failed, so the shop's database still has its old tables.",
+  lanes,
+  tests: ['run again after a failure'],
+  play(show) {
+    const decision = sync(show, shop, runtime(ended('migrate', 1)), 'start migrate')
+    return `The database is not migrated, and the kubelet decides to ${decision}.`
+  },
+}
+
+export const neverAgain: FigureDemo = {
+  about: 'A pod has the policy Never, so that no invoice is sent twice. Its sandbox stops while it is sending them.',
+  lanes,
+  tests: ['for a stopped sandbox under Never start nothing'],
+  play(show) {
+    const once = pod({ ...job.spec, restartPolicy: 'Never' })
+    const decision = sync(
+      show,
+      once,
+      { sandboxes: [stoppedSandbox], containers: [attempt('invoices')] },
+      'stop the pod',
+    )
+    return `The pod must not run a second time, and the kubelet decides to ${decision}.`
+  },
+}
+
+export const rebootAfterSuccess: FigureDemo = {
+  about: 'A pod with the policy OnFailure has run migrate and sent the invoices. Then its sandbox stops.',
+  lanes,
+  tests: ['under OnFailure start only what has not succeeded', 'for a pod that has ended stop its sandbox'],
+  play(show) {
+    const finished = pod({ ...job.spec, initContainers: [container('migrate')], containers: [container('invoices')] })
+    const status = { sandboxes: [stoppedSandbox], containers: [ended('invoices', 0), ended('migrate', 0)] }
+    return `All work is done, and the kubelet decides to ${sync(show, finished, status, 'stop the pod')}.`
+  },
+}
+
 /** Shows one sync, and returns its effects in words. Any other effects than those that the pod needs are harm. */
 function sync(show: Show, synced: Pod, status: RuntimePodStatus, needed: string): string {
   const items = status.containers.map((each) => itemOf(each, status)).reverse()

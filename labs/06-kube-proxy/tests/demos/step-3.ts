@@ -1,10 +1,13 @@
-import type { FigureDemo } from '#testing/demo.ts'
+import type { Rules } from '#kit/contracts/proxy-rules.ts'
+import type { FigureDemo, Show } from '#testing/demo.ts'
 import { allWalks } from '#testing/simulators/packet-walk.ts'
 import { NODE, OUTSIDER, packet } from '../fixtures.ts'
 import { PODS, podOf, shopRules } from './shop.ts'
 
 const ADDRESSES = {
   'load balancer': { destination: '203.0.113.7', port: 80 },
+  'second address': { destination: '203.0.113.8', port: 80 },
+  'external IP': { destination: '203.0.113.9', port: 80 },
   'node port': { destination: NODE, port: 30080 },
 }
 const CLIENTS = { 'the office': OUTSIDER, 'a stranger': '192.0.2.1' }
@@ -25,17 +28,7 @@ export const demo: FigureDemo = {
   about: "Only the office may use the shop's load balancer. The node port is open to everybody.",
   lanes: ['client', 'connects to', 'the packet'],
   tests: ['only clients in the source ranges', 'only load balancer addresses lead', 'source ranges apply only to'],
-  play(show) {
-    const rules = shopRules(EXPOSED, [PODS['pod b']])
-    let firstFault: string | undefined
-    for (const { client, address, wanted } of VISITS) {
-      const walk = allWalks(rules, packet({ source: CLIENTS[client], ...ADDRESSES[address] }))[0]!
-      const end = podOf(walk) ? ARRIVES : `is ${walk.outcome}`
-      show({ cells: [client, address, end], harm: end !== wanted })
-      if (end !== wanted) firstFault ??= `A packet from ${client} to the ${address} ${end}.`
-    }
-    return firstFault ?? 'Only the office gets through the load balancer.'
-  },
+  play: (show) => visit(show, shopRules(EXPOSED, [PODS['pod b']]), VISITS),
 }
 
 export const reply: FigureDemo = {
@@ -57,4 +50,59 @@ export const reply: FigureDemo = {
     show({ who: 'node 1', to: 'customer', text: 'reply from node 1' })
     return "The customer gets a reply. The pod has seen only the node's address."
   },
+}
+
+export const sharedAddress: FigureDemo = {
+  about:
+    "Only the office may use the shop's port 80/TCP. The same address has other ports, which are open to everybody.",
+  lanes: ['a stranger connects to', 'the packet'],
+  tests: ['source ranges apply only to', 'only clients in the source ranges'],
+  play(show) {
+    const rules = shopRules(EXPOSED, [PODS['pod b']])
+    const blocked: string[] = []
+    for (const [port, protocol] of [
+      [443, 'tcp'],
+      [80, 'udp'],
+    ] as const) {
+      const sent = packet({ ...ADDRESSES['load balancer'], source: CLIENTS['a stranger'], port, protocol })
+      const name = `${port}/${protocol.toUpperCase()}`
+      const harm = allWalks(rules, sent)[0]!.outcome === 'dropped'
+      show({ cells: [name, harm ? DROPPED : 'is not dropped'], harm })
+      if (harm) blocked.push(name)
+    }
+    if (blocked.length === 0) return "The shop's firewall drops nothing on the other ports."
+    return `The shop's firewall also locks customers out of ${blocked.join(' and ')}.`
+  },
+}
+
+export const secondAddress: FigureDemo = {
+  about: "Only the office may use the load balancer's two addresses. The shop's external IP is open to everybody.",
+  lanes: ['client', 'connects to', 'the packet'],
+  tests: ['only clients in the source ranges', 'only load balancer addresses lead', 'source ranges apply only to'],
+  play(show) {
+    const loadBalancerIPs = [...EXPOSED.loadBalancerIPs, ADDRESSES['second address'].destination]
+    const externalIPs = [ADDRESSES['external IP'].destination]
+    return visit(show, shopRules({ ...EXPOSED, loadBalancerIPs, externalIPs }, [PODS['pod b']]), [
+      { client: 'a stranger', address: 'second address', wanted: DROPPED },
+      { client: 'a stranger', address: 'external IP', wanted: ARRIVES },
+    ])
+  },
+}
+
+interface Visit {
+  readonly client: keyof typeof CLIENTS
+  readonly address: keyof typeof ADDRESSES
+  readonly wanted: string
+}
+
+/** Shows a row for each visit, and returns the outcome. */
+function visit(show: Show, rules: Rules, visits: readonly Visit[]): string {
+  let firstFault: string | undefined
+  for (const { client, address, wanted } of visits) {
+    const walk = allWalks(rules, packet({ source: CLIENTS[client], ...ADDRESSES[address] }))[0]!
+    const end = podOf(walk) ? ARRIVES : `is ${walk.outcome}`
+    show({ cells: [client, address, end], harm: end !== wanted })
+    if (end !== wanted) firstFault ??= `A packet from ${client} to the ${address} ${end}.`
+  }
+  return firstFault ?? 'Only the office gets through the load balancer.'
 }
