@@ -8,7 +8,8 @@ const HARM_MARK = '<span class="run-mark" role="img" aria-label="This goes wrong
 export function figureHtml(figure: Figure): string {
   const { lanes, moments, outcome } = figure
   const heads = lanes.map((lane) => `<b style="${inLane(figure, lane)}">${escapeHtml(lane)}</b>`)
-  let held: Moment['holds'] = {}
+  // What the lanes hold at first is the starting point, and nothing in it is new.
+  let held = moments.find(({ holds }) => holds)?.holds
   const rows = moments.map((moment) => {
     const row = momentHtml(figure, moment, held)
     held = { ...held, ...moment.holds }
@@ -66,7 +67,7 @@ function itemHtml({ text, note, off }: Item, isNew: boolean): string {
 
 function barHtml(bar: Bar, scale: number): string {
   const span = (kind: string, from: number, to: number, text = '') =>
-    `<span class="${kind}" style="left:${percent(from)};width:${percent(to - from)}">${escapeHtml(text)} </span>`
+    `<span class="${kind}" style="left:${percent(from)};width:${percent(to - from)}"><span>${escapeHtml(text)} </span></span>`
   const spans = spansOf(bar, scale)
   const drawn = spans.map(({ from, to, text, off }) => span(off ? 'run-part run-off' : 'run-part', from, to, text))
   if (bar.limit !== undefined) {

@@ -44,11 +44,11 @@ export const leftovers: FigureDemo = {
     members.heartbeat('A', (message) => {
       if (members.hasCommitted('A', 'v3')) return false
       if (message.type === 'AppendRequest') {
-        const commands = message.entries.map(({ data }) => data).join(', ') || 'nothing'
+        const commands = message.entries.map(({ data }) => data).join(', ') || 'no entries'
         show({ who: 'A', to: 'B', text: `after ${message.prevLogIndex} (t${message.prevLogTerm}): ${commands}` })
       } else if (message.type === 'AppendResponse') {
         const { accepted, matchIndex, conflict } = message
-        const text = accepted ? `equal up to ${matchIndex}` : `no, I have t${conflict.term} from ${conflict.index} on`
+        const text = accepted ? `equal up to ${matchIndex}` : `no, my t${conflict.term} begins at ${conflict.index}`
         show({ who: 'B', to: 'A', text })
       }
       return true

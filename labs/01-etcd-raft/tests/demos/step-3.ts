@@ -72,7 +72,7 @@ function release(show: Show, delivered: number): string {
   members.heartbeat('A', ({ to }) => to !== 'B' || members.get('B').log.entries.length <= delivered)
   showLogs(`B receives ${delivered} of A’s 2 entries.`)
   const isConfirmed = members.hasCommitted('A', 'v2')
-  show({ text: isConfirmed ? 'A commits v2, and tells the pipeline “done”.' : 'A lets the pipeline wait.' })
+  show({ text: isConfirmed ? 'A commits v2, and tells the pipeline “done”.' : 'A does not answer the pipeline yet.' })
 
   members.away = 'A'
   const leader = ['C', 'B'].find((id) => members.campaign(id)) ?? 'B'

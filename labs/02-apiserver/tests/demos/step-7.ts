@@ -162,7 +162,7 @@ function createShop(show: Show) {
       cached = list()
       send(`list at revision ${revision}`)
     } else changes.forEach(follow)
-    show({ who: CLIENT, text: 'believes it is up to date', harm: inWords(cached) !== inWords(list()) })
+    show({ who: CLIENT, text: 'has handled all events', harm: inWords(cached) !== inWords(list()) })
     return `Pods of the shop: ${inWords(list())}. In the controller's cache: ${inWords(cached)}.`
   }
 

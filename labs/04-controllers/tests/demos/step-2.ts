@@ -45,7 +45,7 @@ const BURST = 100
 
 export const manyRetries: FigureDemo = {
   about: `The API server is overloaded, and ${FAILURES} reconciles fail at the same moment.`,
-  lanes: ['time', 'retries so far', 'allowed so far'],
+  lanes: ['time', 'retries so far', 'the limit'],
   tests: ['allows 100 retries at once, and then 10 per second'],
   play(show) {
     const bucket = new TokenBucket()
