@@ -81,6 +81,12 @@ describe('the kit for a class', () => {
     expect(packedFiles(root)).toEqual(expect.arrayContaining(wanted))
   })
 
+  it('has the book with its figures, as a new workshop does', () => {
+    const wanted = ['labs/README.md', 'labs/epilogue.figures.json', 'labs/03-scheduler/README.figures.json']
+    for (const each of [files, workshopFiles(root)]) expect(wanted.filter((path) => !each.has(path))).toEqual([])
+    expect(files.get('labs/03-scheduler/README.md')).not.toContain('```ts solution')
+  })
+
   it('names the version of the kit, so that the checker knows its hand-ins', () => {
     expect(files.get(VERSION_FILE)).toBe(`${kitVersion(root)}\n`)
   })

@@ -1,6 +1,7 @@
 /** All files of a workshop: the kit with its solutions, as the package has it, and stubs to work on. */
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { AROUND_LABS, figuresFile } from '#course/guides/figure-blocks.ts'
 import { generateStubTree, labNames, listFiles, STUBS } from '#course/stubs/stub-tree.ts'
 import { EDITOR_FILES, type EditionFiles } from './edition-files.ts'
 import { ATTRIBUTES, IGNORED, INSTALL_TOOLS } from './texts.ts'
@@ -15,8 +16,10 @@ const ROOT_FILES = [
   'tsconfig.browser.json',
   'vitest.config.ts',
   'labs/tsconfig.json',
+  ...AROUND_LABS,
+  ...AROUND_LABS.map(figuresFile),
 ]
-const PARTS_OF_LABS = ['.stubs.json', 'lab.yaml', 'README.md']
+const PARTS_OF_LABS = ['.stubs.json', 'lab.yaml', 'README.md', figuresFile('README.md')]
 
 export function workshopFiles(root: string): EditionFiles {
   const files: EditionFiles = new Map([

@@ -21,7 +21,7 @@ export async function recordDemo({ demo, ...others }: DemoModule): Promise<Playe
   if (!('lanes' in demo)) return { about: demo.about, lines: await recordLines(demo), figures: {} }
   const figures: Record<string, Figure> = { demo: await recordFigure(demo) }
   for (const [name, other] of Object.entries(others)) {
-    // Code that throws in one situation may still show its harm in another.
+    // If the code throws in a further situation, the figures of the others still stand.
     const figure = await recordFigure(other as FigureDemo).catch(() => undefined)
     if (figure) figures[name] = figure
   }

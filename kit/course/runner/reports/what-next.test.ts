@@ -29,7 +29,7 @@ describe.each(labs)('lab $number', (lab) => {
     expect(text).toContain(lab.core.built)
     expect(text).toContain(`npm start -- --mine ${lab.number}`)
     expect(text.includes(`npm run lab ${lab.number + 1}`)).toBe(lab !== labs.at(-1))
-    expect(text).toContain('extensions')
+    expect(text).toContain('other steps')
     expect(lines.filter((line) => line.length > 78)).toEqual([])
   })
 })

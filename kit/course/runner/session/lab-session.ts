@@ -183,7 +183,7 @@ async function tellVerdict(prepare: () => Promise<LabRunner>, options: SessionOp
   }
   const end = isWholeLab ? endOfLab(lab, outcomes, paint) : endOfStep(lab, shown.step, openInCore, paint, watching)
   const hasSkipped = skippedReport(shown, paint, width).length > 0
-  say([...demo, ...indent(end.slice(0, demo.length > 0 && hasSkipped ? 1 : LINES_BELOW_DEMO), 2)])
+  say([...demo, ...indent(demo.length > 0 ? end.slice(0, hasSkipped ? 1 : LINES_BELOW_DEMO) : end, 2)])
   if (demo.length > 0) return outcomes
   if (!playsDemo && !watching) {
     say([`  ${paint.link(`npm run lab ${shown.step.id} -- --demo`)} shows your code at work again.`])

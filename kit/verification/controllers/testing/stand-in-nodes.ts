@@ -53,7 +53,8 @@ export function startStandInNodes(client: ApiClient, clock: Clock, bindsPods = t
       if (bindsPods) later(pod, 'bind', 0, () => bind(pod))
     } else if (status?.phase === 'Pending') {
       const ready = metadata.annotations?.['sim/not-ready'] ? 'False' : 'True'
-      const podIP = `10.244.0.${++addresses}`
+      addresses++
+      const podIP = `10.244.${Math.floor(addresses / 256)}.${addresses % 256}`
       const address = { podIP, podIPs: [{ ip: podIP }] }
       later(pod, 'start', Number(metadata.annotations?.['sim/start-ms'] ?? START_MS), () =>
         report('Running', ready, address),
