@@ -1,4 +1,4 @@
-/** The commit of each release by its version, the newest first. CONTRIBUTING.md lists what is kept for each. */
+/** The commit of each release by its version, the newest first. docs/authoring.md lists what is kept for each. */
 export const COMMIT_OF_VERSION = {
   '0.9.0': '50903fef',
   '0.8.0': 'd796a670',

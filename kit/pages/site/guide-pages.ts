@@ -40,7 +40,7 @@ const AFTER_LABS = {
   Teach: docs('teaching', 'likely-mistakes', 'editions', 'grading', 'grading-on-a-cluster', 'publishing'),
   'Run a cluster': docs('cluster', 'own-app', 'dashboard', 'compatibility', 'security'),
   'Test an operator': [...docs('operators', 'simulation', 'install'), 'kit/examples/operator/README.md'],
-  Contribute: [...docs('architecture', 'checks', 'benchmarks'), 'kit/README.md', 'checker/README.md'],
+  Contribute: [...docs('authoring', 'architecture', 'checks', 'benchmarks'), 'kit/README.md', 'checker/README.md'],
 }
 
 export function readGuidePages(root: string): GuidePage[] {

@@ -88,7 +88,7 @@ describe('the other pages', () => {
       expect(tooWide, `${file}: lines of more than ${MAX_COLUMNS} columns`).toEqual([])
       const words = renderDiagram(text).match(/(?<=>)[^<]+(?=<\/text>)/g) ?? []
       const undrawn = words.filter((word) => /[←-⇿─-◿]/.test(word))
-      expect(undrawn, `${file}: characters that are not drawn (see CONTRIBUTING.md)`).toEqual([])
+      expect(undrawn, `${file}: characters that are not drawn (see docs/authoring.md)`).toEqual([])
     }
   })
 
