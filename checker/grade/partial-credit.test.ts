@@ -53,7 +53,7 @@ describe('partial credit', { timeout: 0 }, () => {
     expect(row.final).toMatchObject({ points: 6, maxPoints: 10, questions: [] })
     const report = studentText(row.grade, row.final)
     expect(report).toContain('3 of 5 parts pass, 6 of 10 points')
-    expect(report).toMatch(/✔ SchedulingQueue.pop\n +✖ SchedulingQueue.retryLater/)
+    expect(report).toMatch(/✔ SchedulingQueue.pop\n +○ SchedulingQueue.retryLater/)
   })
 
   it('lets a wrong function cost only its own share, although the others call it', async () => {

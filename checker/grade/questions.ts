@@ -6,13 +6,20 @@
 import { visibleIdOf } from '../judge/hidden-tests.ts'
 import { hasRenamedFile } from '../judge/missing-files.ts'
 import type { Decisions } from '../shared/decisions.ts'
-import type { StepGrade, SubmissionGrade } from '../shared/results.ts'
+import type { PartDoubt, StepGrade, SubmissionGrade } from '../shared/results.ts'
 import { latenessOf } from './late-days.ts'
 import { isInChapter } from './lesson-progress.ts'
 import { earnsShare, shareOf } from './partial-credit.ts'
 
 export const NO_MAXIMUM =
   'The maximum is 0, because no step counts in it. Change weights or bonus, or write all steps under excused'
+
+const PART_DOUBTS: Readonly<Record<PartDoubt, string>> = {
+  'not mixed': 'our other parts could not be put into the file',
+  'not loaded': 'the file does not run with our other parts in it',
+  timeout: 'the tests did not finish in time',
+  'own state': "our other parts cannot work with the student's own fields",
+}
 
 /** Whoever is excused from a step is excused from its hidden tests, too. */
 export function isExcusedFrom(step: string, excused: readonly string[]): boolean {
@@ -64,6 +71,7 @@ function doubtsAboutPoints(grade: SubmissionGrade, decisions: Decisions): string
       .map(
         ({ step }) => `${step}: the share for partial credit is not known. --again with a higher --timeout finds it`,
       ),
+    ...failed.filter((step) => earnsShare(step, decisions)).flatMap(doubtsAboutParts),
     ...open.flatMap((step) => doubtsAboutStep(grade, step).map((doubt) => `${step.step}: ${doubt}`)),
   ]
   const isEmpty = open.length === all.length && all.length > 0 && all.every((step) => step.status === 'not begun')
@@ -71,6 +79,17 @@ function doubtsAboutPoints(grade: SubmissionGrade, decisions: Decisions): string
   return isEmpty && !isWatcher && doubts.length === 0
     ? ['Files were handed in, but none of these steps is begun in them']
     : doubts
+}
+
+function doubtsAboutParts({ step, status, parts = [] }: StepGrade): string[] {
+  return Object.entries(PART_DOUBTS).flatMap(([kind, reason]) => {
+    // That code does not run without our parts either.
+    if (kind === 'not loaded' && status === 'broken') return []
+    const names = parts.filter(({ doubt }) => doubt === kind).map(({ name }) => name)
+    return names.length > 0
+      ? `${step}: ${names.join(', ')} could not be judged for partial credit, because ${reason}`
+      : []
+  })
 }
 
 /** Those that the judge has, and those that the files raise. */

@@ -19,5 +19,8 @@ export async function testStep(
   const files = new Map(solution.map(([path, text]) => [path, code[`${name}/${path}`] ?? text]))
   const grades: StepGrade[] = []
   await judgeSubmission({ labs: new Map([[name, files]]) }, labs, options, (lab) => grades.push(...lab.steps))
-  return grades[0]!
+  const grade = grades[0]!
+  // A repair is judged as a whole, so it is not enough that the step passes with our code for the other steps.
+  const detail = 'They fail because of a change in the code of another step.'
+  return grade.otherFault ? { ...grade, status: 'wrong', points: 0, detail } : grade
 }

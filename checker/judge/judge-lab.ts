@@ -6,21 +6,24 @@
  * Of a lab that is judged apart, it never loads a submitted file: the tests get modules that ask a sandbox.
  */
 
+import { randomBytes } from 'node:crypto'
 import { readFileSync, writeFileSync, writeSync } from 'node:fs'
 import { join } from 'node:path'
 import { quickTests, readCatalog, type Step, withoutContainerTests } from '#course/catalog.ts'
 import type { Chapter } from '#course/lessons/lesson.ts'
 import { readChapters } from '#course/lessons/read-chapters.ts'
-import { judgeStep, type StepOutcome, type StepRun } from '#course/runner/outcomes/outcome.ts'
+import { hasPassed, judgeStep, type StepOutcome, type StepRun } from '#course/runner/outcomes/outcome.ts'
+import { codeOfStepAlone, type LabCode, type LabTexts } from '#course/runner/parts/judged-code.ts'
+import { explainOtherFault, type FirstFailure } from '#course/runner/parts/other-fault.ts'
 import { tasksOf } from '#course/runner/parts/parts.ts'
+import type { Trial } from '#course/runner/parts/trials.ts'
 import { partsOfStep, writtenParts } from '#course/runner/parts/written-parts.ts'
 import { wasNotRun } from '#course/runner/testing/collect-outcomes.ts'
 import { readFiles } from '#course/stubs/stub-tree.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
-import type { GradeStatus, LessonProgress } from '../shared/results.ts'
+import type { GradeStatus, JudgedStep, LessonProgress } from '../shared/results.ts'
 import { isJudgedApart } from './apart/labs.ts'
 import { carrySubmission } from './carry-submission.ts'
-import { completeLab, type LabTexts, replaceParts } from './complete-lab.ts'
 import { describeStep, notBegun } from './describe-step.ts'
 import { hiddenTestsOf, visibleIdOf, withHiddenTests } from './hidden-tests.ts'
 import { highestLesson, type SceneResults, sceneResults, writeSceneTests } from './highest-lesson.ts'
@@ -29,7 +32,7 @@ import { findMinified } from './minified.ts'
 import { findReaches } from './reaches.ts'
 import { isolationNamed } from './sandbox/isolate.ts'
 import { NoSandbox } from './sandbox/sandbox.ts'
-import { type Bench, type Sandboxed, withSandboxes } from './test-bench.ts'
+import { type Bench, runTrial, type Sandboxed, withSandboxes } from './test-bench.ts'
 
 const REPORT = 3
 const TELL_TIME_EVERY_MS = 1_000
@@ -48,7 +51,6 @@ const lab = withHiddenTests(known, hiddenTestsOf(folder))
 // Tests with real containers hand the code the machine's engine, and whoever has that has the machine. Without a sandbox they are left
 // out, too, so that the same code gets the same points everywhere.
 const steps = lab.steps.filter((step) => stepIds.includes(step.id)).map(withoutContainerTests)
-const bench: Bench = { lab, isolation: isolationNamed(isolation), answerWithinMs: Number(answerWithin) }
 process.env.SEED_SHARE = String(lab.number === 1 ? SEED_SHARE_OF_SIMULATIONS : SEED_SHARE)
 
 const tell = (line: unknown) => writeSync(REPORT, `${JSON.stringify(line)}\n`)
@@ -60,13 +62,23 @@ const tellTime = () => {
 /** The submission's code. `src` cannot keep it, because rounds put our code there. */
 const carriedFile = join(folder, 'carried.json')
 const begun = job === 'steps' ? carry() : steps
-const own: LabTexts = new Map(JSON.parse(readFileSync(carriedFile, 'utf8')) as [string, string][])
+const carried = JSON.parse(readFileSync(carriedFile, 'utf8')) as { texts: [string, string][]; edited: string[] }
+const own: LabTexts = new Map(carried.texts)
 const tasks = tasksOf(repositoryRoot, lab)
 const parts = writtenParts(tasks, (file) => own.get(file))
+const code: LabCode = {
+  lab,
+  tasks,
+  edited: carried.edited,
+  read: (path) => own.get(path) ?? readFileSync(join(repositoryRoot, path), 'utf8'),
+  // The submission cannot know the names of our helpers.
+  suffix: `$${randomBytes(8).toString('hex')}`,
+}
+const bench: Bench = { lab, own, code, isolation: isolationNamed(isolation), answerWithinMs: Number(answerWithin) }
 /** What is known about each small component that has been judged. */
 const wholeSteps = new Map<Step, { readonly status: GradeStatus; readonly scenes: SceneResults }>()
-/** Steps whose code has not come back, perhaps from a function of another step. */
-const hanging: Step[] = []
+/** Steps that have failed, perhaps through a function of another step. Their verdicts wait for a second run. */
+const failed = new Map<Step, { readonly judged: JudgedStep; readonly failure: FirstFailure }>()
 
 setInterval(tellTime, TELL_TIME_EVERY_MS).unref()
 await (job === 'steps' ? judgeSteps() : tellParts()).catch(tellNoSandbox)
@@ -77,8 +89,11 @@ process.exit(0)
 /** Returns the steps that are begun. */
 function carry(): Step[] {
   const { submitted, untouched } = carrySubmission(repositoryRoot, lab.name)
-  const texts = [...readFiles(join(folder, 'src'), true)].map(([path, text]) => [`labs/${lab.name}/src/${path}`, text])
-  writeFileSync(carriedFile, JSON.stringify(texts))
+  const files = readFiles(join(folder, 'src'), true)
+  const fromRoot = (path: string) => `labs/${lab.name}/src/${path}`
+  const texts = [...files].map(([path, text]) => [fromRoot(path), text])
+  const edited = [...files.keys()].filter((path) => !untouched.has(path)).map(fromRoot)
+  writeFileSync(carriedFile, JSON.stringify({ texts, edited }))
   tell({ reaches: [...findMinified(submitted), ...findReaches(submitted)] })
   // Nobody passes a step with its stubs as they are: to run its tests would only take time.
   const isBegun = ({ files }: Step) => files.length === 0 || files.some((path) => !untouched.has(path))
@@ -87,19 +102,24 @@ function carry(): Step[] {
 }
 
 async function judgeSteps(): Promise<void> {
-  const isFinished = (step: Step) => partsOfStep(parts, lab, step).every(({ written }) => written)
   await judgeRound(begun.filter((step) => !step.whole && isFinished(step)))
   // Their unfinished files are no help to others.
   await judgeRound(begun.filter((step) => !step.whole && !isFinished(step)))
   for (const step of begun) if (step.whole) await judgeRound([step])
-  for (const step of [...hanging]) await judgeRound([step], withoutOtherSteps(step))
+  const passedAlone: Step[] = []
+  for (const step of failed.keys()) if (await judgeAlone(step)) passedAlone.push(step)
   tellTime()
-  // Lessons come last, so that they take no time from a step with points. A failure here costs only the lessons.
+  // The rest comes last, so that it takes no time from a step with points. A failure here costs no step.
   await judgeLessons().catch(console.error)
+  await tellOtherFaults(passedAlone).catch(console.error)
+}
+
+function isFinished(step: Step): boolean {
+  return parts.every((part) => part.written || part.step !== visibleIdOf(step.id))
 }
 
 async function tellParts(): Promise<void> {
-  for (const step of begun) tell({ parts: await judgeParts(bench, own, parts, step) })
+  for (const step of begun) tell({ parts: await judgeParts(bench, parts, step) })
 }
 
 function tellNoSandbox(error: Error): never {
@@ -108,16 +128,29 @@ function tellNoSandbox(error: Error): never {
   process.exit(1)
 }
 
-/** Our code in the place of all that the submission has written for other steps. Undefined if that is nothing. */
-function withoutOtherSteps(step: Step): LabTexts | undefined {
-  const isOther = (part: { readonly step: string }) => part.step !== visibleIdOf(step.id)
-  const begunIds = parts.filter((part) => part.written && isOther(part)).map((part) => part.step)
-  const replaced = tasks.filter((task) => begunIds.includes(task.step))
-  const kept = parts.filter((part) => !isOther(part))
-  return replaced.length > 0 ? replaceParts(completeLab(own, lab, parts, [step]), replaced, kept) : undefined
+/** Judges a step again, with our code for all other steps. Returns whether it passes that way. */
+async function judgeAlone(step: Step): Promise<boolean> {
+  const first = failed.get(step)!.judged
+  let verdict = first
+  await judgeRound([step], codeOfStepAlone(code, visibleIdOf(step.id)), (run, sandboxed) => {
+    const second = verdictOf(run, sandboxed)
+    // The student knows the first failure from the terminal. But whether time has run out is up to this run.
+    verdict = first.status === 'timeout' || ['passed', 'timeout'].includes(second.status) ? second : first
+  })
+  tell(verdict)
+  return verdict.status === 'passed'
 }
 
-async function judgeRound(round: readonly Step[], texts = completeLab(own, lab, parts, round)): Promise<void> {
+async function tellOtherFaults(passedAlone: readonly Step[]): Promise<void> {
+  const otherFaults: Record<string, string> = {}
+  for (const step of passedAlone) {
+    const passes = async (trial: Trial) => hasPassed(await runTrial(bench, step, trial))
+    otherFaults[step.id] = await explainOtherFault(code, visibleIdOf(step.id), failed.get(step)!.failure, passes)
+    tell({ otherFaults })
+  }
+}
+
+async function judgeRound(round: readonly Step[], texts: LabTexts = new Map(), take = tellStep): Promise<void> {
   if (round.length === 0) return
   await withSandboxes(bench, texts, round, async (sandboxed) => {
     // As in `npm run lab`, slow tests wait until the quick ones pass. Wrong code would keep them busy for long.
@@ -131,13 +164,13 @@ async function judgeRound(round: readonly Step[], texts = completeLab(own, lab, 
         const run = { ...ended, step: stepOf(ended), slowTestsWait: slowTests(stepOf(ended)).length > 0 }
         quickRuns.delete(run.step.id)
         if (run.slowTestsWait && outcomeOf(run).status === 'passed') quickRuns.set(run.step.id, run)
-        else tellStep(run, sandboxed)
+        else take(run, sandboxed)
       },
     )
     const later = [...quickRuns.values()].map(({ step }) => ({ ...step, tests: slowTests(step) }))
     await runSteps(sandboxed, later, (ended) => {
       const tests = [...quickRuns.get(ended.step.id)!.tests, ...ended.tests]
-      tellStep({ ...ended, step: stepOf(ended), tests }, sandboxed)
+      take({ ...ended, step: stepOf(ended), tests }, sandboxed)
     })
   })
 }
@@ -171,14 +204,21 @@ async function runSteps(sandboxed: Sandboxed, together: readonly Step[], take: (
   for (const step of again) await runSteps(sandboxed, [step], take)
 }
 
-function tellStep(run: StepRun, { endingOf }: Sandboxed): void {
+function verdictOf(run: StepRun, { endingOf }: Sandboxed): JudgedStep {
+  const judged = describeStep(outcomeOf(run), endingOf(run.step))
+  return judged instanceof NoSandbox ? tellNoSandbox(judged) : judged
+}
+
+function tellStep(run: StepRun, sandboxed: Sandboxed): void {
   const { step, tests } = run
-  const ending = endingOf(step)
-  const judged = describeStep(outcomeOf(run), ending)
-  if (judged instanceof NoSandbox) tellNoSandbox(judged)
-  const hangs = judged.status === 'timeout' || (judged.status === 'broken' && ending !== undefined)
-  if (hangs && !step.whole && !hanging.includes(step) && withoutOtherSteps(step)) hanging.push(step)
-  else tell(judged)
+  const ending = sandboxed.endingOf(step)
+  const judged = verdictOf(run, sandboxed)
+  // An unfinished step cannot pass. But after a time-out, it would get no partial credit either.
+  const mayGain = isFinished(step) ? !['passed', 'skipped'].includes(judged.status) : judged.status === 'timeout'
+  if (mayGain && codeOfStepAlone(code, visibleIdOf(step.id))) {
+    failed.set(step, { judged, failure: judged.status === 'timeout' ? {} : outcomeOf(run) })
+    tell({ reopened: step.id })
+  } else tell(judged)
   if (!step.whole) return
   // After its sandbox has ended, a scene fails whatever the code would do.
   const played = ending ? tests.filter(({ state }) => state === 'passed') : tests
@@ -201,7 +241,7 @@ async function judgeLessons(): Promise<void> {
 
 function playScenes(step: Step, chapter: Chapter, titles: readonly string[]): Promise<SceneResults> {
   const scenes = { ...step, tests: [writeSceneTests(repositoryRoot, chapter, titles)] }
-  return withSandboxes(bench, completeLab(own, lab, parts, [step]), [step], async ({ run, endingOf }) => {
+  return withSandboxes(bench, new Map(), [step], async ({ run, endingOf }) => {
     let results: SceneResults = new Map()
     await run([scenes], {
       stepEnded({ tests }) {

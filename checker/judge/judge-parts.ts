@@ -5,47 +5,52 @@
  * could carry our code to the student.
  */
 import { quickTests, type Step } from '#course/catalog.ts'
-import type { StepRun } from '#course/runner/outcomes/outcome.ts'
-import { tasksOf } from '#course/runner/parts/parts.ts'
+import { hasPassed, type Part, ranOutOfTime } from '#course/runner/outcomes/outcome.ts'
+import { codeOfParts, isDeclared } from '#course/runner/parts/judged-code.ts'
+import { usesOwnState } from '#course/runner/parts/own-state.ts'
 import { findRightParts } from '#course/runner/parts/right-parts.ts'
 import { type LabPart, partsOfStep } from '#course/runner/parts/written-parts.ts'
-import { repositoryRoot } from '#kit/repository-root.ts'
-import type { JudgedPart } from '../shared/results.ts'
-import { completeLab, type LabTexts, replaceParts } from './complete-lab.ts'
+import type { JudgedPart, PartDoubt } from '../shared/results.ts'
 import { visibleIdOf } from './hidden-tests.ts'
-import { NoSandbox } from './sandbox/sandbox.ts'
-import { type Bench, withSandboxes } from './test-bench.ts'
+import { type Bench, runTrial } from './test-bench.ts'
 
 /** @param labParts as the submission has them */
-export async function judgeParts(
-  bench: Bench,
-  own: LabTexts,
-  labParts: readonly LabPart[],
-  step: Step,
-): Promise<JudgedPart[]> {
+export async function judgeParts(bench: Bench, labParts: readonly LabPart[], step: Step): Promise<JudgedPart[]> {
+  const { lab, code } = bench
   const id = visibleIdOf(step.id)
-  const tasks = tasksOf(repositoryRoot, bench.lab).filter((task) => task.step === id)
-  const isChore = (symbol: string) => tasks.some((task) => task.symbol === symbol && task.isChore)
-  const parts = partsOfStep(labParts, bench.lab, { ...step, id }).filter(({ symbol }) => !isChore(symbol))
-  const completed = completeLab(own, bench.lab, labParts, [step])
+  const isChore = (symbol: string) =>
+    code.tasks.some((task) => task.step === id && task.symbol === symbol && task.isChore)
+  const parts = partsOfStep(labParts, lab, { ...step, id }).filter(({ symbol }) => !isChore(symbol))
   // An only part is not right while its step fails.
-  const candidates = parts.length > 1 ? parts.filter(({ written }) => written) : []
-  const right = await findRightParts(candidates, async (kept) => {
-    const replaced = tasks.filter((task) => kept.every(({ symbol }) => symbol !== task.symbol))
-    const texts = replaceParts(completed, replaced, kept)
-    return texts !== undefined && passes(bench, texts, { ...step, tests: quickTests(step) })
+  const candidates = parts.length > 1 ? parts.filter((part) => part.written && isDeclared(code, part)) : []
+  const doubts = new Map<Part, PartDoubt>()
+  const right = await findRightParts(candidates, async (own) => {
+    const result = await tryParts(bench, step, own)
+    if (own.length === 1 && result !== 'passed' && result !== 'failed') doubts.set(own[0]!, result)
+    return result === 'passed'
   })
-  return parts.map((part) => ({ name: part.symbol, passed: right.includes(part) }))
+
+  // Such a part may have failed only because our version of its neighbour does not know the student's fields.
+  const open = parts.filter((part) => !right.includes(part))
+  for (const part of open.filter((each) => candidates.includes(each) && usesOwnState(code, each))) {
+    if (open.some((other) => other !== part && other.file === part.file)) doubts.set(part, 'own state')
+  }
+  return parts.map((part) => {
+    const doubt = open.includes(part) && doubts.get(part)
+    return {
+      name: part.symbol,
+      passed: right.includes(part),
+      ...(!part.written && { isUnwritten: true }),
+      ...(doubt && { doubt }),
+    }
+  })
 }
 
-function passes(bench: Bench, texts: LabTexts, step: Step): Promise<boolean> {
-  return withSandboxes(bench, texts, [step], async ({ run, endingOf }) => {
-    const runs: StepRun[] = []
-    await run([step], { stepEnded: (each) => runs.push(each), errorEscaped: (each) => runs.push(each) })
-    const ending = endingOf(step)
-    if (ending?.status === 'error') throw new NoSandbox(ending.detail)
-    const { tests = [], problem } = runs.at(-1) ?? {}
-    const states = tests.map(({ state }) => state)
-    return !problem && !ending?.unanswered && states.includes('passed') && !states.includes('failed')
-  })
+async function tryParts(bench: Bench, step: Step, own: readonly Part[]): Promise<'passed' | 'failed' | PartDoubt> {
+  const texts = codeOfParts(bench.code, visibleIdOf(step.id), own)
+  if (!texts) return 'not mixed'
+  const run = await runTrial(bench, { ...step, tests: quickTests(step) }, { texts })
+  if (hasPassed(run)) return 'passed'
+  if (run.ending?.status === 'timeout' || ranOutOfTime({ ...run, status: 'wrong' })) return 'timeout'
+  return run.problem && !run.ending && run.tests.every(({ state }) => state !== 'failed') ? 'not loaded' : 'failed'
 }

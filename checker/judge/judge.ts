@@ -76,7 +76,8 @@ export function gradeLab(lab: Lab, report?: Report, execution?: Execution): LabG
     const points = judged.status === 'passed' && judged.passed > 0 ? step.points : 0
     const texts = { detail: judged.detail.slice(0, MAX_DETAIL), report: judged.report.slice(0, MAX_REPORT) }
     const lessons = report.lessons?.[step.id]
-    return { ...judged, ...texts, ...shape, points, ...(lessons && { lessons }) }
+    const otherFault = report.otherFaults?.[step.id]
+    return { ...judged, ...texts, ...shape, points, ...(lessons && { lessons }), ...(otherFault && { otherFault }) }
   })
   const { reaches = [], processorMs = 0 } = report ?? {}
   return {
@@ -105,6 +106,8 @@ export interface Report {
   readonly reaches?: readonly string[]
   /** By the id of a chapter's step. */
   readonly lessons?: Readonly<Record<string, LessonProgress>>
+  /** By the id of a step that passes only with our code for the other steps. */
+  readonly otherFaults?: Readonly<Record<string, string>>
   /** Of the one step whose parts were judged. */
   readonly parts?: readonly JudgedPart[]
   /** Why no sandbox could be started. */
@@ -113,7 +116,7 @@ export interface Report {
 
 /**
  * Lines that are not what the judge writes are ignored. The first word about a step counts, but a pass is taken back:
- * an error that no test waited for comes to light later.
+ * an error that no test waited for comes to light later. A step that is reopened waits for its second run.
  */
 export function readReport(text: string): Report {
   const steps = new Map<string, JudgedStep>()
@@ -123,6 +126,9 @@ export function readReport(text: string): Report {
     if (isJudgedStep(word)) {
       const known = steps.get(word.step)
       if (!known || (known.status === 'passed' && word.status !== 'passed')) steps.set(word.step, word)
+    } else if (word && 'reopened' in word) {
+      const id = String(word.reopened)
+      if (steps.get(id)?.status === 'passed') steps.delete(id)
     } else if (word && !('step' in word)) others = { ...others, ...word }
   }
   return { ...others, steps: [...steps.values()] }

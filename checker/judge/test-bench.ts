@@ -1,13 +1,19 @@
 /** Runs a lab's tests in the judge's process, with some code in the sandboxes. */
+
+import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Lab, Step } from '#course/catalog.ts'
+import type { StepRun } from '#course/runner/outcomes/outcome.ts'
+import { codeForSandbox, type LabCode, type LabTexts } from '#course/runner/parts/judged-code.ts'
+import type { Trial } from '#course/runner/parts/trials.ts'
 import { createLabRunner, type RunEvents } from '#course/runner/testing/run-labs.ts'
 import { writeFiles } from '#course/stubs/stub-tree.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { isJudgedApart } from './apart/labs.ts'
 import { setApart } from './apart/set-apart.ts'
-import type { LabTexts } from './complete-lab.ts'
+import { visibleIdOf } from './hidden-tests.ts'
 import type { Isolation } from './sandbox/isolate.ts'
+import { NoSandbox } from './sandbox/sandbox.ts'
 import type { Ending } from './sandbox/watched-sandbox.ts'
 
 /** The checker runs several labs at once; each takes no more than this of the machine. */
@@ -15,41 +21,67 @@ const TEST_FILES_AT_ONCE = 2
 
 export interface Bench {
   readonly lab: Lab
+  /** All files of the submission's `src`. */
+  readonly own: LabTexts
+  readonly code: LabCode
   readonly isolation: Isolation
   /** How long the code may take for one answer. */
   readonly answerWithinMs: number
 }
 
 export interface Sandboxed {
-  /** One run of Vitest. */
-  run(steps: readonly Step[], events: RunEvents): Promise<void>
+  /** One run of Vitest, perhaps of only the tests with these titles. */
+  run(steps: readonly Step[], events: RunEvents, titles?: readonly string[]): Promise<void>
   /** Why the sandbox of one of the step's test files has ended early. */
   endingOf(step: Step): Ending | undefined
 }
 
 /**
- * @param texts all files of the lab's `src`, so that nothing stays of an earlier round
+ * @param texts they take the place of some of the submission's files
  * @param round the steps that `use` will run
  */
 export async function withSandboxes<Result>(
-  { lab, isolation, answerWithinMs }: Bench,
+  { lab, own, code, isolation, answerWithinMs }: Bench,
   texts: LabTexts,
   round: readonly Step[],
   use: (sandboxed: Sandboxed) => Promise<Result>,
 ): Promise<Result> {
-  writeFiles(repositoryRoot, texts)
+  const read = (path: string) => texts.get(path) ?? code.read(path)
+  const judged = round.map(({ id }) => visibleIdOf(id))
+  // Where the code runs beside the tests, their loader brings the stand-ins.
+  const standIns = isJudgedApart() ? codeForSandbox({ ...code, read }, judged) : []
+  // An earlier round may have left our version of what is judged now.
+  rmSync(join(repositoryRoot, 'labs', lab.name, 'src'), { recursive: true, force: true })
+  writeFiles(repositoryRoot, new Map([...own, ...texts, ...standIns]))
   const only = round.find(({ whole }) => whole)?.files
   if (isJudgedApart()) process.env.JUDGED_APART = '1'
   const apart = isJudgedApart() ? await setApart(repositoryRoot, lab.name, isolation, answerWithinMs, only) : undefined
   const result = await use({
-    async run(steps, events) {
+    async run(steps, events, titles) {
       const options = { stuckAfterMs: answerWithinMs, maxWorkers: TEST_FILES_AT_ONCE, ...apart?.runnerOptions }
       const runner = await createLabRunner([{ lab, steps }], options)
-      await runner.run(events)
+      await runner.run(events, undefined, titles && { texts: new Map(), titles })
       await runner.close()
     },
     endingOf: ({ tests }) => apart?.endOf(tests.map((test) => join(lab.name, test))),
   })
   await apart?.close()
   return result
+}
+
+/** Runs one step. A sandbox that ends without an answer counts as a problem of the run. */
+export function runTrial(
+  bench: Bench,
+  step: Step,
+  { texts, titles }: Trial,
+): Promise<StepRun & { readonly ending?: Ending }> {
+  return withSandboxes(bench, texts, [step], async ({ run, endingOf }) => {
+    const runs: StepRun[] = []
+    const keep = (each: StepRun) => runs.push(each)
+    await run([step], { stepEnded: keep, errorEscaped: keep }, titles)
+    const ending = endingOf(step)
+    if (ending?.status === 'error') throw new NoSandbox(ending.detail)
+    const last = runs.at(-1) ?? { lab: bench.lab, step, tests: [] }
+    return ending?.unanswered ? { ...last, ending, problem: { name: 'Error', message: ending.detail } } : last
+  })
 }

@@ -1,14 +1,18 @@
 /** The report for a learner: the output of `npm run lab`, as text and as one HTML page without scripts. */
-import { indent } from '#course/terminal/layout.ts'
+import { indent, wrap } from '#course/terminal/layout.ts'
 import { type FinalGrade, type FinalStep, finalSteps, totalOf } from '../grade/final-grade.ts'
 import { describeProgress, progressIn } from '../grade/lesson-progress.ts'
 import { describeLostPoints } from '../grade/lost-points.ts'
 import { isHidden } from '../judge/hidden-tests.ts'
 import { INCIDENTS_FOLDER, isIncident } from '../shared/incident-steps.ts'
-import type { LabGrade, StepGrade, SubmissionGrade } from '../shared/results.ts'
+import type { JudgedPart, LabGrade, StepGrade, SubmissionGrade } from '../shared/results.ts'
 import { pageOf } from './page.ts'
 import { escapeMarkup, plainLine, plainText } from './plain-text.ts'
 import { sandboxNote } from './sandbox-note.ts'
+
+const WIDTH = 80
+const SHARE_WITHHELD =
+  'Each part passes the quick tests beside our code. But the step as a whole fails, so one share is not given.'
 
 export function studentText(grade: SubmissionGrade, final: FinalGrade): string {
   const lines = [plainLine(grade.name), ...remarks(grade, final), '']
@@ -65,7 +69,7 @@ export function toldSteps(lab: LabGrade, final: FinalGrade): (StepGrade & FinalS
   if (final.hidden === 'all') return steps
   return steps
     .filter(({ step }) => final.hidden === 'count' || !isHidden(step))
-    .map((step) => (isHidden(step.step) ? { ...step, detail: '', report: '', parts: [] } : step))
+    .map((step) => (isHidden(step.step) ? { ...step, detail: '', report: '', otherFault: '', parts: [] } : step))
 }
 
 const MARKS = { good: '✔', bad: '✖', open: '○' } as const
@@ -84,7 +88,9 @@ export function summaryOf(grade: SubmissionGrade, step: StepGrade & FinalStep): 
   return `${resultOf(step)}, ${describePoints(step)}${progress ? `; ${describeProgress(progress)}` : ''}`
 }
 
-function resultOf({ status, share, passed, total, leftOut }: StepGrade & FinalStep): string {
+function resultOf({ status, share, passed, total, leftOut, parts }: StepGrade & FinalStep): string {
+  if (share && parts?.length && parts.every((part) => part.passed))
+    return `${share.passed} of ${share.total} parts count`
   if (share) return `${share.passed} of ${share.total} ${share.unit} pass`
   if (status !== 'wrong' || total === 0) return status
   return `${passed} of ${total} tests pass${leftOut ? ` (the checker leaves out ${leftOut} more)` : ''}`
@@ -95,8 +101,18 @@ function describePoints({ points, maxPoints }: Pick<FinalStep, 'points' | 'maxPo
 }
 
 /** The report of an incident has the commands, which are of interest whatever the result. */
-function reportOf({ step, status, report, detail, share, parts = [] }: StepGrade & FinalStep): string {
-  if (status === 'passed' && !isIncident(step)) return ''
-  const marks = share ? parts.map(({ name, passed }) => `${passed ? MARKS.good : MARKS.bad} ${name}`) : []
-  return plainText([...(marks.length > 0 ? ['Parts', ...indent(marks, 2), ''] : []), report || detail].join('\n'))
+function reportOf({ step, status, report, detail, share, parts = [], otherFault }: StepGrade & FinalStep): string {
+  if (status === 'passed' && !isIncident(step)) return otherFault ? wrap(plainText(otherFault), WIDTH).join('\n') : ''
+  if (!share || parts.length === 0) return plainText(report || detail)
+  const marks = parts.map((part) => `${markOf(part)} ${part.name}`)
+  const withheld = parts.every(({ passed }) => passed) ? wrap(SHARE_WITHHELD, WIDTH) : []
+  // The report of a begun step opens with a list of its parts, from before they were judged.
+  const rest = status === 'begun' ? report.split('\n\n').slice(1).join('\n\n') : report || detail
+  return plainText(['Parts', ...indent(marks, 2), ...withheld, '', rest].join('\n'))
+}
+
+function markOf({ passed, isUnwritten, doubt }: JudgedPart): string {
+  if (passed) return MARKS.good
+  if (isUnwritten) return MARKS.open
+  return doubt ? '◐' : MARKS.bad
 }

@@ -26,7 +26,12 @@ export interface JudgedPart {
   readonly name: string
   /** The part is right. */
   readonly passed: boolean
+  readonly isUnwritten?: boolean
+  /** Why the part may be right although it has not passed. */
+  readonly doubt?: PartDoubt
 }
+
+export type PartDoubt = 'not mixed' | 'not loaded' | 'timeout' | 'own state'
 
 export interface LessonProgress {
   /** The position of the highest lesson that passes, or 0. */
@@ -42,6 +47,8 @@ export interface StepGrade extends JudgedStep {
   readonly star: boolean
   readonly points: number
   readonly maxPoints: number
+  /** For the report, if the step passes only with our code for the other steps. */
+  readonly otherFault?: string
   /** Why the judge leaves the points to the instructor. */
   readonly doubt?: string
   /** Only the step of a chapter has it, if its file is begun. It gives points only as partial credit. */

@@ -21,9 +21,13 @@ export function unwrittenParts(text: string): UnwrittenPart[] {
   return findStubCalls(text).map(({ step, symbol }) => ({ step, symbol }))
 }
 
-/** @param solution how the file can import the solution's module of the same name */
-export function withStandIns(text: string, solution: string): string {
-  const stepOf = new Map(unwrittenParts(text).map(({ step, symbol }) => [symbol.split('.')[0]!, step]))
+/**
+ * @param solution how the file can import the solution's module of the same name
+ * @param judged the steps that get no stand-ins, where that is known before the code runs
+ */
+export function withStandIns(text: string, solution: string, judged: readonly string[] = []): string {
+  const missing = unwrittenParts(text).filter(({ step }) => !judged.includes(step))
+  const stepOf = new Map(missing.map(({ step, symbol }) => [symbol.split('.')[0]!, step]))
   let own = text
   const exported: string[] = []
   for (const [name, step] of stepOf) {

@@ -21,6 +21,8 @@ export const SAMPLES = {
   'gate/part-marks': { cases: 'steps', only: ['2.1', '3.1', '4.2', '5.1', '6.1', '3.3'] },
   'gate/demos': { cases: 'steps', only: [...ONE_STEP_OF_EACH_LAB, '3.13', '4.19'] },
   'cli/green-parts': { cases: 'steps', only: ONE_STEP_OF_EACH_LAB },
+  'same-verdict': { cases: 'students', first: 3 },
+  'same-verdict.test': { cases: 'steps', only: ['1.7'] },
   'full-points': { cases: 'steps', only: [...ONE_STEP_OF_EACH_LAB, '3.13', '4.19'] },
   'editor/situations': { cases: 'steps', only: ['1.1', '2.4', '3.11', '4.10', '5.9', '6.10', '3.13'] },
   'editor/all-steps': { cases: 'steps', only: [...ONE_STEP_OF_EACH_LAB, '3.13'] },

@@ -12,7 +12,7 @@ export const alone = [
 ]
 /** Minutes of processor time, for checks that rarely change: `npm run soak -- tests` runs them, and `npm test -- <word>` one of them. */
 export const slow = [
-  'checker/{judge/hostile.docker,interrupt,full-points,cluster/*.docker}.test.ts',
+  'checker/{judge/hostile.docker,interrupt,full-points,same-verdict,cluster/*.docker}.test.ts',
   'kit/cluster/tests/{real-components.wire,real-etcd.wire,sleep.wire,stubs.wire}.test.ts',
   'kit/cluster/tests/{engine-restart,examples,dual-stack,public-apps,stop}.docker.test.ts',
   'kit/cluster/{small,host}/*.docker.test.ts',

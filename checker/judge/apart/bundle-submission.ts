@@ -8,11 +8,13 @@
  * A learner's file can import other files of the learner, the component's given code, `#kit/…` and Node's own modules. Any other import, such as a
  * solution, becomes a module that throws an error. So does a file that does not parse: only its importers fail.
  */
+
 import { existsSync, readdirSync, realpathSync, writeFileSync } from 'node:fs'
-import { builtinModules, createRequire } from 'node:module'
+import { createRequire } from 'node:module'
 import { dirname, join, relative, sep } from 'node:path'
+import { mayImport } from '#loading/allowed-imports.ts'
 import { type BuildFailure, bundle, type OnLoadResult, type Plugin, REQUIRE } from '#loading/bundle.mjs'
-import { LAB_OF } from '#loading/component-sources.ts'
+import { LAB_OF, withSlashes } from '#loading/component-sources.ts'
 import { embedSchemas } from '#loading/plugins/embed-schemas.ts'
 import { givenBeside, RAFT, RAFT_BESIDE } from './beside.ts'
 import { knowErrorsOf } from './component-errors.ts'
@@ -65,7 +67,9 @@ const submission: Plugin = {
     onResolve({ filter: /^dockerode$/ }, ({ path }) => ({ path, namespace: 'absent' }))
     onLoad({ filter: /./, namespace: 'absent' }, () => ({ contents: 'module.exports = class {}', loader: 'js' }))
     onResolve({ filter: /./ }, ({ path, importer }) =>
-      isInside(src, importer) && !mayImport(path, importer) ? { path, namespace: 'refused' } : undefined,
+      isInside(src, importer) && !mayImport(path, withSlashes(relative(src, importer)), lab)
+        ? { path, namespace: 'refused' }
+        : undefined,
     )
     onLoad({ filter: /./, namespace: 'refused' }, ({ path }) => throwing(`a submission cannot import ${path}`))
     // Any loaded file must be in one of these folders.
@@ -74,16 +78,6 @@ const submission: Plugin = {
       return isInside(tree, path) || isInside(packages, path) ? undefined : throwing(`a submission cannot read ${path}`)
     })
   },
-}
-
-function mayImport(path: string, importer: string): boolean {
-  if (path.startsWith('.')) return path.endsWith('.ts') && isInside(src, join(importer, '..', path))
-  if (path.startsWith('#')) return /^#(\w+)\//.test(path) && !path.includes('..') && isOwn(path.slice(1).split('/')[0]!)
-  return path.startsWith('node:') || builtinModules.includes(path)
-}
-
-function isOwn(name: string): boolean {
-  return name === 'kit' || name === component
 }
 
 function learnersFile(path: string): OnLoadResult | undefined {

@@ -223,6 +223,28 @@ describeWith(['chromium'], 'the screen of a step', () => {
     await page.goto(addressOf('lab-3.4.html'))
   })
 
+  it.each([
+    ['returns nothing', 'return undefined', true, 'your toleratesTaints'],
+    ['does not end', 'while (true) {}', true, 'your toleratesTaints'],
+    ['is wrong, on a site without solutions', 'return undefined', false, 'taints.ts'],
+  ])('passes a step although a function of an extension %s', async (_, statement, hasSolutions, named) => {
+    const paths = await page.evaluate<[], () => string[]>("kitLab.lab.steps.find(({ id }) => id === '3.7').files")
+    const before = await page.evaluate('JSON.stringify(localStorage)')
+    for (const file of [...paths, 'filters/taints.ts']) {
+      const path = `labs/03-scheduler/src/${file}`
+      const text = solutionText(`03-scheduler/${file}`).replace(/function toleratesTaints.*?\{\n/s, `$&${statement}\n`)
+      const saved = `JSON.stringify({ text: ${JSON.stringify(text)}, stub: kitLab.stubs['${path}'] })`
+      await page.evaluate(`localStorage.setItem('kit.file.${path}', ${saved})`)
+    }
+    await page.goto(addressOf('lab-3.7.html'))
+    await page.waitForSelector('.cm-content')
+    await page.evaluate(`kitLab.hasSolutions = ${hasSolutions}`)
+    expect(await editor.run()).toMatch(/^Step 3.7 passes/)
+    expect(await editor.text('.report')).toContain(named)
+    await page.evaluate(`localStorage.clear(); void Object.assign(localStorage, ${before})`)
+    await page.goto(addressOf('lab-3.4.html'))
+  })
+
   it('plays the demo command by command and without its set-up, and marks what the written code decides', async () => {
     for (const file of ['tolerations.ts', 'filters/taints.ts', 'filters/unschedulable.ts']) {
       const path = `labs/03-scheduler/src/${file}`

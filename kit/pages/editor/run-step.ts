@@ -4,9 +4,19 @@
  *
  * After the verdict, the page can hand over the files of the solution. The answer is what trials with them have found.
  */
+
 import { type Lab, quickTests, type Step } from '#course/catalog.ts'
 import { explainSyntax } from '#course/runner/outcomes/explain-syntax.ts'
-import { faultOf, judgeStep, passedParts, type StepOutcome, type StepStatus } from '#course/runner/outcomes/outcome.ts'
+import {
+  faultOf,
+  hasPassed,
+  judgeStep,
+  passedParts,
+  type StepOutcome,
+  type StepStatus,
+} from '#course/runner/outcomes/outcome.ts'
+import { codeOfStepAlone, type LabCode } from '#course/runner/parts/judged-code.ts'
+import { explainOtherFault, type FirstFailure, mayBeOtherFault } from '#course/runner/parts/other-fault.ts'
 import { findByTrials, type Trial } from '#course/runner/parts/trials.ts'
 import { partsOfStep, writtenParts } from '#course/runner/parts/written-parts.ts'
 import { type Block, failureBlocks, findingRows } from '#course/runner/reports/failure-report.ts'
@@ -26,6 +36,10 @@ export interface StepToRun {
   readonly step: Step
   readonly tasks: readonly Task[]
   readonly files: OwnFiles
+  /** The paths of the files that differ from their stubs. */
+  readonly edited: readonly string[]
+  /** Makes this the second run of a step that has failed, with our code for the other steps. */
+  readonly alone?: { readonly failure: FirstFailure; readonly solutions: Texts } | undefined
   /** The index of a test that runs alone. With `none`, the tests are only listed. */
   readonly only?: number | 'none' | undefined
 }
@@ -39,6 +53,8 @@ export interface JudgedStep {
   /** The index of the test whose report stands for the step's. */
   readonly shown?: number | undefined
   readonly passedParts: readonly string[]
+  /** Set if another step may have caused the failure, so that the step needs its second run. */
+  readonly failure?: FirstFailure | undefined
   /** What `faultOf` says. */
   readonly fault?: string | null | undefined
 }
@@ -58,9 +74,12 @@ const WIDTH = 62
 const DEPENDS_ON_LEARNER = /^(labs|solutions|kit\/(testing|simulation|cluster))\//
 
 export async function run(toRun: StepToRun, host: Host): Promise<JudgedStep> {
-  const { lab, step, tasks, files, only } = toRun
+  const { lab, step, tasks, files, only, alone } = toRun
   globalThis.judgedStep = step.id
-  defineFiles(files, new Map(), host)
+  const code = codeOf(toRun, alone?.solutions ?? {})
+  const replaced = alone ? codeOfStepAlone(code, step.id) : new Map()
+  if (!replaced) return { status: 'skipped', summary: '', report: [], tests: [], passedParts: [] }
+  defineFiles(files, replaced, host)
   const labParts = writtenParts(tasks, (file) => files[file])
   const parts = partsOfStep(labParts, lab, step)
   const quick = quickTests(step)
@@ -79,12 +98,10 @@ export async function run(toRun: StepToRun, host: Host): Promise<JudgedStep> {
 
   host.listen(async ({ solutions, shown }: StepToExamine): Promise<ExaminedStep> => {
     const reported = shown === undefined ? outcome : { ...outcome, shown: outcome.tests[shown] }
-    const read = (path: string) => files[path] ?? solutions[path]!
     const findings = await findByTrials(reported, {
+      ...codeOf(toRun, solutions),
       labParts,
-      tasks,
-      read,
-      run: (trial) => runTrial(toRun, trial, host),
+      run: (trial) => runTrial(toRun, quick, trial, host),
     })
     const examined = { ...reported, ...findings }
     return { ...describeParts(examined), found: { rows: findingRows(examined, createPaint(true)) } }
@@ -94,7 +111,24 @@ export async function run(toRun: StepToRun, host: Host): Promise<JudgedStep> {
   const firstToShow = status === 'wrong' ? outcome.shown : outcome.tests.find(({ output }) => output.length > 0)
   const shown = status === 'wrong' || status === 'passed' ? Math.max(0, outcome.tests.indexOf(firstToShow!)) : undefined
   const tests = results.tests.map((test) => judgeTest(outcome, test, WIDTH))
-  return { status, summary: summary(outcome), tests, shown, ...describeParts({ ...outcome, parts }) }
+  const judged = { status, summary: summary(outcome), tests, shown, ...describeParts({ ...outcome, parts }) }
+  if (!alone)
+    return { ...judged, failure: mayBeOtherFault(code, outcome) ? { shown: outcome.shown, problem } : undefined }
+  if (status !== 'passed') return judged
+  const passes = async (trial: Trial) => hasPassed(await runTrial(toRun, step.tests, trial, host))
+  const otherFault = await explainOtherFault(code, step.id, alone.failure, passes)
+  return {
+    ...judged,
+    shown: undefined,
+    report: [{ heading: 'Another step has a mistake' }, { rows: [['Note', otherFault]] }],
+  }
+}
+
+function codeOf({ lab, tasks, files, edited }: StepToRun, solutions: Texts): LabCode {
+  // The site of an edition lacks the texts of the solution. Its modules can still stand in for whole files.
+  const wholeFile = (path: string) => `export * from '${'../'.repeat(path.split('/').length)}${path}'`
+  const read = (path: string) => files[path] ?? solutions[path] ?? wholeFile(path)
+  return { lab, tasks, edited, read, prepare: withWatchedLoops }
 }
 
 function describeParts(outcome: StepOutcome): Pick<JudgedStep, 'report' | 'passedParts' | 'fault'> {
@@ -108,15 +142,10 @@ function describeParts(outcome: StepOutcome): Pick<JudgedStep, 'report' | 'passe
   }
 }
 
-function runTrial({ lab, step, files }: StepToRun, { texts, titles }: Trial, host: Host) {
+function runTrial({ lab, step, files }: StepToRun, tests: readonly string[], { texts, titles }: Trial, host: Host) {
   host.unload((path) => DEPENDS_ON_LEARNER.test(path))
   defineFiles(files, texts, host)
-  return runTests(
-    lab,
-    { ...step, tests: quickTests(step) },
-    { isChosen: (title) => titles?.includes(title) ?? true },
-    host,
-  )
+  return runTests(lab, { ...step, tests }, { isChosen: (title) => titles?.includes(title) ?? true }, host)
 }
 
 function defineFiles(files: OwnFiles, replaced: Trial['texts'], host: Host): void {

@@ -94,6 +94,8 @@ export interface Findings {
   readonly suspect?: { readonly part: Part; readonly test: TestOutcome } | undefined
   /** The trials could not tell which part is at fault. */
   readonly isUnclear?: boolean
+  /** The fault is in one of these parts, which depend on each other. */
+  readonly candidates?: readonly Part[]
   /** Why a trial was given up: some code did not end in it. */
   readonly endlessTrial?: TestFailure | undefined
 }
@@ -104,6 +106,8 @@ export interface StepOutcome extends StepRun, Findings {
   readonly shown?: TestOutcome | undefined
   /** What the mistake does to a cluster, if the step's demo shows that. */
   readonly harm?: Figure | undefined
+  /** For the report, if the step passes only with our code for the other steps. */
+  readonly otherFault?: string
   /** Known when the step did not pass. */
   readonly parts: readonly Part[]
 }
@@ -130,6 +134,12 @@ export function judgeStep(run: StepRun, partsOf: (step: Step) => readonly Part[]
   if (wrong) return { ...run, status: 'wrong', parts, shown: wrong }
   if (run.problem && !readNotImplemented(run.problem)) return { ...run, status: 'broken', parts }
   return { ...run, status: 'begun', parts, shown: failed[0] }
+}
+
+/** Whether tests have run, and all of them have passed. */
+export function hasPassed(run: Pick<StepRun, 'tests' | 'problem'> | undefined): boolean {
+  const states = run?.tests.map(({ state }) => state) ?? []
+  return !run?.problem && states.includes('passed') && !states.includes('failed')
 }
 
 export function isNotBegun(parts: readonly Part[]): boolean {

@@ -37,7 +37,9 @@ export async function examineParts(
   // The part may only have brought out the mistake of another one, for example by making its input.
   const others = suspects.filter((each) => each !== part)
   const othersExplainIt = others.length > 0 && (await runTrial(others, [shown])).length === 0
-  return othersExplainIt ? { isUnclear: true } : { suspect: { part, test: shown } }
+  if (!othersExplainIt) return { suspect: { part, test: shown } }
+  const other = others.length === 1 ? others[0] : await findFault(others, shown, runTrial)
+  return { isUnclear: true, candidates: [...(other ? [other] : others), part] }
 }
 
 /** Runs the tests that wait. While one fails, the learner's parts give way to the solution, from the last one on. */

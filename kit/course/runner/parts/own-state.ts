@@ -3,11 +3,16 @@
  * knows nothing of it. So if a test passes with the solution in the place of such a part, the mistake may as well be in
  * another part, which has stored something wrong there.
  */
+import { solutionFile } from '#loading/whose-file.ts'
 import { type Declaration, parseFile, parseOwnFile } from '../../stubs/declarations.ts'
+import type { Part } from '../outcomes/outcome.ts'
+import type { LabCode } from './judged-code.ts'
 
 const CHANGEABLE = /^(export )?(let |const [^=]+=\s*(new |\[\]|\{\}))/
 
-export function usesOwnState(symbol: string, ownText: string, solutionText: string): boolean {
+export function usesOwnState({ read }: LabCode, { symbol, file }: Part): boolean {
+  const ownText = read(file)
+  const solutionText = read(solutionFile(file))
   const { declarations } = parseOwnFile('own.ts', ownText)
   const ofSolution = new Set(parseFile('solution.ts', solutionText).declarations.map((each) => each.symbol))
   const textOf = ({ start, end }: Declaration) => ownText.slice(start, end)

@@ -1,11 +1,14 @@
 /** Runs the trials of `trials.ts` in a lab's runner, on the files on the disk. */
+
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { quickTests } from '../../catalog.ts'
+import { type Lab, quickTests, type Step } from '../../catalog.ts'
+import { withWatchedLoops } from '../../slips/watch-loops.ts'
 import type { Findings, StepOutcome, StepRun } from '../outcomes/outcome.ts'
 import type { LabRunner, RunEvents } from '../testing/run-labs.ts'
 import { IS_DEBUGGED } from '../testing/signs-of-life.ts'
-import { readLabParts, tasksOf } from './parts.ts'
+import type { LabCode } from './judged-code.ts'
+import { editedFiles, readLabParts, tasksOf } from './parts.ts'
 import { readForTrial } from './solution-files.ts'
 import { findByTrials, type Trial } from './trials.ts'
 
@@ -21,19 +24,39 @@ export async function runPartTrials(
   if (IS_DEBUGGED) return undefined
   if (step.whole) return undefined
 
-  const run = async (trial: Trial) => {
-    const runs: StepRun[] = []
-    const quick = { ...step, tests: quickTests(step) }
-    const ended = await runner.run({ ...events, stepEnded: (each) => runs.push(each) }, [quick], trial)
-    return ended === 'stopped' ? undefined : runs[0]
-  }
-  const read = (path: string) => readForTrial(root, path)
+  const run = (trial: Trial) => runTrial(runner, { ...step, tests: quickTests(step) }, trial, events)
+  const place = { ...readLabCode(root, lab), labParts: readLabParts(root, lab), run }
+  return keepingTrace(root, outcome, () => findByTrials(outcome, place))
+}
 
-  // A test that fails in a trial writes its page again, but the learner wants to see the run of their own code.
-  const trace = outcome.shown?.trace && join(root, outcome.shown.trace)
+export function readLabCode(root: string, lab: Lab): LabCode {
+  const read = (path: string) => readForTrial(root, path)
+  return { lab, tasks: tasksOf(root, lab), edited: editedFiles(root, lab), read, prepare: withWatchedLoops }
+}
+
+/** Undefined if the run was stopped. */
+export async function runTrial(
+  runner: Pick<LabRunner, 'run'>,
+  step: Step,
+  trial: Trial,
+  events: Pick<RunEvents, 'silent'>,
+): Promise<StepRun | undefined> {
+  const runs: StepRun[] = []
+  const keep = (run: StepRun) => runs.push(run)
+  const ended = await runner.run({ ...events, stepEnded: keep, errorEscaped: keep }, [step], trial)
+  return ended === 'stopped' ? undefined : runs.at(-1)
+}
+
+/** A test that fails in a trial writes its page again, but the learner wants to see the run of their own code. */
+export async function keepingTrace<Result>(
+  root: string,
+  { shown }: StepOutcome,
+  run: () => Promise<Result>,
+): Promise<Result> {
+  const trace = shown?.trace && join(root, shown.trace)
   const page = trace && existsSync(trace) && readFileSync(trace)
   try {
-    return await findByTrials(outcome, { labParts: readLabParts(root, lab), tasks: tasksOf(root, lab), read, run })
+    return await run()
   } finally {
     if (page) writeFileSync(trace, page)
   }

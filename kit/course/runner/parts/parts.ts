@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { decodeText } from '#kit/decode-text.ts'
 import type { Lab, Step } from '../../catalog.ts'
 import type { Task } from '../../stubs/generate-stub.ts'
-import { generateStubTree } from '../../stubs/stub-tree.ts'
+import { compareStubs, generateStubTree, type StubTree } from '../../stubs/stub-tree.ts'
 import { isNotBegun, type Part, type StepOutcome } from '../outcomes/outcome.ts'
 import { type LabPart, partsOfStep, writtenParts } from './written-parts.ts'
 
@@ -34,12 +34,21 @@ export function findNotBegun(root: string, lab: Lab): StepOutcome[] {
   })
 }
 
-/** Solutions do not change while a command runs. */
-const tasks = new Map<string, readonly Task[]>()
-
 export function tasksOf(root: string, lab: Lab): readonly Task[] {
+  return stubsOf(root, lab).tasks
+}
+
+/** The learner's files that differ from their stubs, by path from the root. */
+export function editedFiles(root: string, lab: Lab): string[] {
+  return compareStubs(root, stubsOf(root, lab)).edited.map((path) => `labs/${lab.name}/src/${path}`)
+}
+
+/** Solutions do not change while a command runs. */
+const stubs = new Map<string, StubTree>()
+
+function stubsOf(root: string, lab: Lab): StubTree {
   const key = join(root, lab.name)
-  const known = tasks.get(key) ?? generateStubTree(root, lab.name).tasks
-  tasks.set(key, known)
+  const known = stubs.get(key) ?? generateStubTree(root, lab.name)
+  stubs.set(key, known)
   return known
 }

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 import type { Lab, Step } from '../../catalog.ts'
+import { withWatchedLoops } from '../../slips/watch-loops.ts'
 import { faultOf, judgeStep, loopFailure, stuckMessage, type TestOutcome } from '../outcomes/outcome.ts'
 import { findByTrials, type TrialPlace } from './trials.ts'
 
@@ -18,6 +19,7 @@ const lab: Lab = {
   core: { steps: [step.id], built: '' },
 }
 const labParts = ['Box.put', 'Box.take'].map((symbol) => ({ step: '3.1', symbol, task: '', file: FILE, written: true }))
+const CODE = { lab, edited: [FILE], prepare: withWatchedLoops }
 const failed: TestOutcome = {
   title: 'takes what was put',
   state: 'failed',
@@ -28,13 +30,13 @@ const failed: TestOutcome = {
 
 /** The test passes whenever `take` is the solution's. */
 const passesWithTake: TrialPlace['run'] = async ({ texts }) => ({
-  tests: [texts.get(FILE)!.includes('of the solution') ? { ...failed, state: 'passed' } : failed],
+  tests: [texts.get(FILE)?.includes('of the solution') ? { ...failed, state: 'passed' } : failed],
 })
 
 async function examine(own: string, run = passesWithTake, test = failed) {
   const outcome = judgeStep({ lab, step, tests: [test] }, () => labParts)
   const read = (path: string) => (path === FILE ? own : SOLUTION)
-  return { ...outcome, ...(await findByTrials(outcome, { labParts, tasks: labParts, read, run })) }
+  return { ...outcome, ...(await findByTrials(outcome, { ...CODE, labParts, tasks: labParts, read, run })) }
 }
 
 const box = (members: string, before = '') => `${before}\nexport class Box {\n#value = 0\n${members}\n}`
@@ -54,9 +56,10 @@ it.each([
     box('#own = 0\nput(a) { this.#own = a + 1 }\ntake() { return this.#get() }\n#get() { return this.#own }'),
   ],
   ['a variable', box('put(a) { all.set(this, a + 1) }\ntake() { return all.get(this) }', 'const all = new Map()')],
-])('blames no part that reads state of its own through %s', async (_, own) => {
-  const examined = await examine(own)
-  expect(examined.suspect).toBeUndefined()
+])('names both parts that share state of their own through %s', async (_, own) => {
+  // The failing test passes with our `take`, but neither part passes all tests beside ours.
+  const examined = await examine(own, async (trial) => (trial.titles ? passesWithTake(trial) : { tests: [failed] }))
+  expect(examined.candidates).toEqual(labParts)
   expect(faultOf(examined)).toBeNull()
 })
 
@@ -73,8 +76,11 @@ it('does not guess from the calls if no replacement helps', async () => {
 it("tells of an endless loop in a trial, with its line in the learner's file", async () => {
   const own = 'export class Box {\ntake() {\n\n\n}\nput() { for (;;); }\n}'
   const examined = await examine(own, async ({ texts }) => {
-    const place = /startLoop\((\{.*?\})/.exec(texts.get(FILE)!)?.[1]
-    return { tests: [], problem: place ? loopFailure(JSON.parse(place), failed.title) : undefined }
+    const place = /startLoop\((\{.*?\})/.exec(texts.get(FILE) ?? withWatchedLoops(FILE, own))?.[1]
+    return {
+      tests: [{ ...failed, state: 'passed' }],
+      problem: place ? loopFailure(JSON.parse(place), failed.title) : undefined,
+    }
   })
   expect(examined.endlessTrial?.code).toMatchObject({ file: FILE, line: 6 })
   expect(faultOf(examined)).toBe('Box.put')
@@ -92,6 +98,6 @@ it('blames a chore that the learner has written anew', async () => {
   const [put, take] = labParts
   const outcome = judgeStep({ lab, step, tests: [failed] }, () => [put!])
   const read = (path: string) => (path === FILE ? box('put(a) { this.#value = a }\ntake() { return 2 }') : SOLUTION)
-  const place = { labParts: [put!], tasks: [put!, { ...take!, isChore: true }], read, run: passesWithTake }
+  const place = { ...CODE, labParts: [put!], tasks: [put!, { ...take!, isChore: true }], read, run: passesWithTake }
   expect(faultOf({ ...outcome, ...(await findByTrials(outcome, place)) })).toBe('Box.take')
 })

@@ -1,11 +1,8 @@
 /** Prepares the code for the trials of `examine-parts.ts`, and reads their results. A terminal or a page runs them. */
-import { solutionFile } from '#loading/whose-file.ts'
-import { withWatchedLoops } from '../../slips/watch-loops.ts'
 import { parseOwnFile } from '../../stubs/declarations.ts'
-import type { Task } from '../../stubs/generate-stub.ts'
-import { mixParts } from '../../stubs/mix-parts.ts'
 import {
   type Findings,
+  hasPassed,
   isEndless,
   type Part,
   type StepOutcome,
@@ -16,8 +13,9 @@ import {
   titleWithoutSource,
 } from '../outcomes/outcome.ts'
 import { examineParts, type RunTrial } from './examine-parts.ts'
+import { codeOfParts, isDeclared, type LabCode, withOurParts } from './judged-code.ts'
 import { usesOwnState } from './own-state.ts'
-import { findRightParts, withOurParts } from './right-parts.ts'
+import { findRightParts } from './right-parts.ts'
 import type { LabPart } from './written-parts.ts'
 
 /** A run of some quick tests, on other code than the learner has saved. */
@@ -28,12 +26,8 @@ export interface Trial {
   readonly titles?: readonly string[]
 }
 
-export interface TrialPlace {
+export interface TrialPlace extends LabCode {
   readonly labParts: readonly LabPart[]
-  /** Of the lab. A learner may have written a chore anew, so it can be at fault, too. */
-  readonly tasks: readonly Task[]
-  /** A file of the learner's or of the solution, by its path from the root. */
-  read(path: string): string
   /** Undefined if the run was stopped. */
   run(trial: Trial): Promise<Pick<StepRun, 'tests' | 'problem'> | undefined>
 }
@@ -45,22 +39,22 @@ export async function findByTrials(outcome: StepOutcome, place: TrialPlace): Pro
   const isSettled = outcome.parts.length < 2 || findings?.confirmed?.length === written.length
   // Each trial of a test that was given up would take as long again.
   const isSlow = timeLimitOf(outcome.shown?.failure) !== undefined || isStuck(outcome.problem ?? findings?.endlessTrial)
-  return isSettled || isSlow ? findings : { ...findings, confirmed: await confirmParts(outcome, written, place) }
+  if (isSettled || isSlow) return findings
+  const confirmed = await confirmParts(outcome, written, place)
+  // A part that gets a ✔ is no longer a candidate, unless all of them get one.
+  const left = findings?.candidates?.filter((part) => confirmed.every(({ symbol }) => symbol !== part.symbol)) ?? []
+  return { ...findings, confirmed, ...(left.length > 0 && { candidates: left }) }
 }
 
 async function confirmParts(outcome: StepOutcome, written: readonly Part[], place: TrialPlace): Promise<Part[]> {
-  const ofStep = place.tasks.filter(({ step }) => step === outcome.step.id)
-  const read = (path: string) =>
-    solutionFile(path) === path ? place.read(path) : withWatchedLoops(path, place.read(path))
   let isStopped = false
-  const candidates = written.filter(({ symbol }) => symbol !== outcome.problem?.loop?.symbol)
+  const candidates = written.filter((part) => isDeclared(place, part) && part.symbol !== outcome.problem?.loop?.symbol)
   return findRightParts(candidates, async (own) => {
-    const replaced = ofStep.filter((task) => own.every(({ symbol }) => symbol !== task.symbol))
-    const texts = withOurParts(replaced, own, read)
+    const texts = codeOfParts(place, outcome.step.id, own)
     if (!texts || isStopped) return false
     const run = await place.run({ texts })
     isStopped = !run || isStuck(run.problem)
-    return run !== undefined && !run.problem && run.tests.every(({ state }) => state !== 'failed')
+    return hasPassed(run)
   })
 }
 
@@ -71,6 +65,7 @@ function isStuck(problem: TestFailure | undefined): boolean {
 
 async function findFault(outcome: StepOutcome, place: TrialPlace): Promise<Findings | undefined> {
   const { labParts, tasks, read } = place
+  // A learner may have written a chore anew, so it can be at fault, too.
   const chores = tasks.filter(({ isChore, symbol }) => isChore && labParts.every((part) => part.symbol !== symbol))
   const otherParts = [
     ...chores.map((chore) => ({ ...chore, written: true })),
@@ -79,7 +74,8 @@ async function findFault(outcome: StepOutcome, place: TrialPlace): Promise<Findi
   const unwritten = outcome.parts.filter((part) => !part.written)
   const runTrial: RunTrial = async (replaced, tests) => {
     if (tests.length === 0) return []
-    const texts = mixedTexts([...unwritten, ...replaced], read)
+    const texts = withOurParts(place, [...unwritten, ...replaced])
+    if (!texts) throw new TrialFailed()
     const run = await place.run({ texts, titles: tests.map(titleWithoutSource) })
     if (!run || run.problem) throw new TrialFailed(run?.problem)
     return notPassed(tests, run.tests, outcome)
@@ -87,13 +83,19 @@ async function findFault(outcome: StepOutcome, place: TrialPlace): Promise<Findi
 
   try {
     const findings = await examineParts(outcome, otherParts, runTrial)
-    if (!findings?.suspect) return findings
-    const { part, test } = findings.suspect
-    const text = read(part.file)
-    if (usesOwnState(part.symbol, text, read(solutionFile(part.file)))) {
-      return { ...findings, suspect: undefined, isUnclear: true }
+    const sharesState = (part: Part) => part.written && isDeclared(place, part) && usesOwnState(place, part)
+    if (!findings?.suspect) {
+      if (!findings?.isUnclear || findings.candidates) return findings
+      // No single replacement helps if our method cannot work with the learner's fields. All of them together may.
+      const candidates = outcome.parts.filter(sharesState)
+      const isAmongThem = candidates.length > 1 && (await runTrial(candidates, [outcome.shown!])).length === 0
+      return isAmongThem ? { ...findings, candidates } : findings
     }
-    return { ...findings, suspect: { part: withLine(part, text), test } }
+    const { part, test } = findings.suspect
+    if (!isDeclared(place, part)) return findings
+    const candidates = sharesState(part) ? labParts.filter((each) => each.file === part.file && sharesState(each)) : []
+    if (candidates.length > 1) return { ...findings, suspect: undefined, isUnclear: true, candidates }
+    return { ...findings, suspect: { part: withLine(part, read(part.file)), test } }
   } catch (error) {
     if (!(error instanceof TrialFailed)) throw error
     return { isUnclear: true, endlessTrial: isEndless(error.problem) ? error.problem : undefined }
@@ -117,20 +119,6 @@ function notPassed(tests: readonly TestOutcome[], ran: readonly TestOutcome[], {
     if (again.length === 0) return status === 'wrong' ? [test] : []
     return again.filter(({ state }) => state !== 'passed')
   })
-}
-
-function mixedTexts(parts: readonly Part[], read: TrialPlace['read']): Map<string, string> {
-  const texts = new Map<string, string>()
-  for (const file of new Set(parts.map((part) => part.file))) {
-    const symbols = parts.filter((part) => part.file === file).map(({ symbol }) => symbol)
-    try {
-      // The loops get their lines first, because the solution's parts move them.
-      texts.set(file, mixParts(withWatchedLoops(file, read(file)), read(solutionFile(file)), symbols))
-    } catch {
-      throw new TrialFailed()
-    }
-  }
-  return texts
 }
 
 /** A written part has no `throw` that would mark its line. */

@@ -115,11 +115,12 @@ function causeRows({ message, actual, imports = [] }: TestFailure): Row[] {
 }
 
 /** What the trials have found: a part whose replacement by the solution makes the test pass, or code that does not end. */
-export function findingRows({ suspect, endlessTrial }: Findings, paint: Paint): Row[] {
+export function findingRows({ suspect, candidates = [], endlessTrial }: Findings, paint: Paint): Row[] {
   if (endlessTrial) {
     const message = `${endlessTrial.message} For this run, the solution stood in for some of the parts.`
     return [['Problem', message], ...where(endlessTrial, paint)]
   }
+  if (candidates.length > 0) return [['Fault in', candidates.map(({ symbol }) => paint.strong(symbol)).join(' or ')]]
   if (!suspect) return []
   return [
     [

@@ -26,7 +26,7 @@ export function jsonReport(outcomes: readonly StepOutcome[]): object {
 }
 
 function jsonStep(outcome: StepOutcome): unknown {
-  const { lab, step, status, tests, shown, problem, parts } = outcome
+  const { lab, step, status, tests, shown, problem, parts, otherFault } = outcome
   const count = (state: string) => tests.filter((test) => test.state === state).length
   return {
     step: step.id,
@@ -47,6 +47,7 @@ function jsonStep(outcome: StepOutcome): unknown {
         output: shown.output,
       },
     }),
+    ...(otherFault && { otherFault }),
     ...(problem && { problem }),
     ...(parts.length > 0 && { parts }),
   }

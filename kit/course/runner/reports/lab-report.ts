@@ -81,7 +81,8 @@ export function stepReport(
   const line = outcomeLine(outcome, summary(outcome), paint, width)
   const output = outcome.tests.flatMap((test) => test.output)
   if (isSettled(outcome)) {
-    const verdict = [line, ...skippedReport(outcome, paint, width)]
+    const warning = outcome.otherFault ? indent(wrap(outcome.otherFault, width - 6), 4).map(paint.open) : []
+    const verdict = [line, ...warning, ...skippedReport(outcome, paint, width)]
     return showOutput && output.length > 0 ? [...verdict, '', ...indent(printed(output, paint), 6)] : verdict
   }
   return [

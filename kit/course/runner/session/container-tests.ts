@@ -4,8 +4,8 @@ import { judgeStep, type StepOutcome, type StepRun } from '../outcomes/outcome.t
 import { readParts } from '../parts/parts.ts'
 import type { LabRunner } from '../testing/run-labs.ts'
 
-export function hasContainerTests({ status, step }: StepOutcome): boolean {
-  return status === 'passed' && containerTests(step).length > 0
+export function hasContainerTests({ status, step, otherFault }: StepOutcome): boolean {
+  return status === 'passed' && !otherFault && containerTests(step).length > 0
 }
 
 /** Returns the outcome of these tests alone. Undefined if the run was stopped. */

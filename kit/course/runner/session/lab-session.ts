@@ -2,6 +2,7 @@
  * One run of a lab as learners see it: how far they are, and what there is to say about the first step that does not
  * pass. That report comes last and the list of steps is short then, so both fit on a small screen.
  */
+
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Lab, namesOf, readCatalog, type Step } from '../../catalog.ts'
@@ -32,6 +33,7 @@ import { unwrittenSteps } from '../reports/stand-in-report.ts'
 import { afterEarlyDemo, endOfCore, endOfLab, endOfStep, explanationOffer, startOfLab } from '../reports/what-next.ts'
 import type { LabRunner } from '../testing/run-labs.ts'
 import { hasContainerTests, runContainerTests } from './container-tests.ts'
+import { importWarnings } from './import-warnings.ts'
 import { type JudgeOptions, judgeSteps } from './judge-steps.ts'
 import { tellFailure } from './tell-failure.ts'
 
@@ -130,6 +132,7 @@ async function tellVerdict(prepare: () => Promise<LabRunner>, options: SessionOp
   await harmSearch.end()
   const score = steps.length > 1 && shown ? paint.quiet(scoreOf(outcomes)) : ''
   say(['', spread(labHeading(lab, paint), score, width - 2), ''])
+  for (const warning of importWarnings(root, lab)) say([...indent(wrap(warning, width - 4), 2).map(paint.open), ''])
   if (!shown) {
     say([...outcomes.flatMap((outcome) => stepReport(outcome, paint, width)), ''])
     say([...indent(endOfLab(lab, outcomes, paint), 2), ''])
@@ -174,7 +177,7 @@ async function tellVerdict(prepare: () => Promise<LabRunner>, options: SessionOp
   say([...stepReport(shown, paint, width, { showOutput: steps.length === 1 }), ''])
   if (shown.status !== 'passed') return outcomes
 
-  const playsDemo = wantsDemo || newlyGreen.includes(shown)
+  const playsDemo = wantsDemo || (newlyGreen.includes(shown) && !shown.otherFault)
   const demo = playsDemo ? await playDemo() : []
   const isWholeLab = steps.length > 1 && outcomes.every(isSettled)
   if (!isWholeLab && !openInCore && isInCore(lab, shown.step)) {

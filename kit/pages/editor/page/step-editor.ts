@@ -143,7 +143,8 @@ function showResult(): void {
 
 function onJudged(judged: JudgedStep): void {
   showResult()
-  if (judged.status !== 'passed') return
+  // A step that passes has a report only if another step is at fault, and the demo would run that code.
+  if (judged.status !== 'passed' || judged.report.length > 0) return
   showPanel(panels.demo)
   void demo.play()
 }

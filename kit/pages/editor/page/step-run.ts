@@ -30,12 +30,36 @@ export interface StepRun extends JudgedStep {
 }
 
 /** Resolves with the verdict of the tests. Rejects with the signal's reason if the run is stopped. */
-export async function runStep(
-  { lab, tasks, demos, hasSolutions }: LabData,
+export async function runStep(data: LabData, step: Step, texts: Texts, options: StepRunOptions): Promise<StepRun> {
+  const trials = new AbortController()
+  options.signal.addEventListener('abort', () => trials.abort(options.signal.reason))
+  const first = await runOnce(data, step, texts, { ...options, signal: trials.signal })
+  const { failure } = first
+  if (!failure || options.only !== undefined) return first
+  // The second run has a Worker of its own, because an endless loop may have ended the first one.
+  const solutions = data.hasSolutions ? await loadSolutions(data.lab).catch(() => ({})) : {}
+  options.signal.throwIfAborted()
+  const second = await runOnce(data, step, texts, options, { failure, solutions })
+  if (second.status !== 'passed') return first
+  trials.abort()
+  return second
+}
+
+function loadSolutions({ number }: Lab): Promise<Texts> {
+  return loadJson<Texts>(`lab-${number}-solution-files`)
+}
+
+/** Like `runStep`, but a failure gets no second run. */
+export async function runOnce(
+  { lab, tasks, stubs, demos, hasSolutions }: LabData,
   step: Step,
   texts: Texts,
   { signal, only, testBegins }: StepRunOptions,
+  alone?: StepToRun['alone'],
 ): Promise<StepRun> {
+  const files = judgedTexts(lab, step, texts)
+  const edited = Object.keys(files).filter((path) => files[path] !== stubs[path])
+  const explainsFailure = only === undefined && !alone
   const stopped = new Promise<never>((_, reject) => signal.addEventListener('abort', () => reject(signal.reason)))
   // A slow network is no endless loop: the time limit begins afterwards.
   await Promise.race([Promise.all(chunksOf(lab, step).map(loadChunk)), stopped])
@@ -46,7 +70,7 @@ export async function runStep(
   let hasVerdict = false
   let giveUp: (problem: TestFailure) => void = () => {}
   const stuck = new Promise<JudgedStep>((resolve) => {
-    giveUp = (problem) => resolve(stuckStep(problem, tasks))
+    giveUp = (problem) => resolve({ ...stuckStep(problem, tasks), failure: step.whole ? undefined : { problem } })
   })
   const restartTimer = () => {
     clearTimeout(timer)
@@ -57,7 +81,7 @@ export async function runStep(
     chunks: chunksOf(lab, step),
     moved: { [`solutions/${lab.name}`]: `labs/${lab.name}/src` },
     program: 'kit/pages/editor/run-step.ts',
-    input: { lab, tasks, files: judgedTexts(lab, step, texts), only, step } satisfies StepToRun,
+    input: { lab, tasks, files, edited, alone, only, step } satisfies StepToRun,
     onSign(sign) {
       if ('endless' in sign) return giveUp(sign.endless)
       test = sign.test
@@ -71,13 +95,13 @@ export async function runStep(
   }
   const examine = async ({ passedParts, shown }: JudgedStep): Promise<ExaminedStep> => {
     clearTimeout(timer)
-    const solutions = await Promise.race([loadJson<Texts>(`lab-${lab.number}-solution-files`), stopped])
+    const solutions = await Promise.race([loadSolutions(lab), stopped])
     restartTimer()
     const endless = stuck.then(({ report, fault }) => ({ report, fault, passedParts, found: report.at(-1)! }))
     return Promise.race([program.ask<ExaminedStep>({ solutions, shown } satisfies StepToExamine), endless, stopped])
   }
 
-  const demo = only === undefined && lab.core.steps.includes(step.id) ? demos[step.id] : undefined
+  const demo = explainsFailure && lab.core.steps.includes(step.id) ? demos[step.id] : undefined
   const verdict = program.result.then((result) =>
     demo && result.status === 'wrong' ? withHarm(result, startDemo(lab, step, demo, texts)) : result,
   )
@@ -86,7 +110,7 @@ export async function runStep(
     throw error
   })
   hasVerdict = true
-  if (only === undefined && hasSolutions && !step.whole && ['wrong', 'begun'].includes(judged.status)) {
+  if (explainsFailure && hasSolutions && !step.whole && ['wrong', 'begun'].includes(judged.status)) {
     // The verdict stands, whatever happens to the trials.
     const examined = examine(judged).catch(() => undefined)
     return { ...judged, examined: examined.finally(end) }

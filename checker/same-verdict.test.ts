@@ -1,0 +1,149 @@
+/**
+ * The terminal and the checker give the same points, and mark the same parts as right.
+ *
+ * Each student comes from a seed. They solve a step, and solve, break or half-write the steps beside it. They export a
+ * helper from one file to another, and may use a formatter.
+ */
+import { execFileSync } from 'node:child_process'
+import { readFileSync } from 'node:fs'
+import { join, posix } from 'node:path'
+import { afterAll, describe, expect, it } from 'vitest'
+import { type Lab, readCatalog, type Step } from '#course/catalog.ts'
+import { passedParts } from '#course/runner/outcomes/outcome.ts'
+import { runPartTrials } from '#course/runner/parts/part-trials.ts'
+import { importWarnings } from '#course/runner/session/import-warnings.ts'
+import { judgeSteps } from '#course/runner/session/judge-steps.ts'
+import { createLabRunner } from '#course/runner/testing/run-labs.ts'
+import { parseOwnFile } from '#course/stubs/declarations.ts'
+import { generateStub, type Task } from '#course/stubs/generate-stub.ts'
+import { readFiles, writeFiles } from '#course/stubs/stub-tree.ts'
+import { repositoryRoot } from '#kit/repository-root.ts'
+import { solutionFile } from '#loading/whose-file.ts'
+import { sample } from '#testing/sampling.ts'
+import { createRandom } from '#testing/simulators/random.ts'
+import { judgeSubmission } from './judge/judge-submission.ts'
+import { createPristineTree, readKitParts } from './judge/pristine-tree.ts'
+import { processIsolation } from './judge/sandbox/isolate.ts'
+import type { StepGrade } from './shared/results.ts'
+
+const STUDENTS = 200
+const BOUNDS = { timeoutMs: 900_000, stuckAfterMs: 60_000, outputBytes: 16_000_000 }
+/** What a student has put into the body of a function. */
+const BODIES = { todo: '{\n// TODO\n}', throws: "{ throw new Error('wrong') }", syntax: '{ for (const each of }' }
+type Work = 'right' | 'stub' | keyof typeof BODIES
+
+const catalog = readCatalog()
+const kit = readKitParts(repositoryRoot)
+const { root, remove } = createPristineTree(kit, { labs: new Map() })
+afterAll(remove)
+
+const srcOf = (lab: Lab) => join(root, 'labs', lab.name, 'src')
+const partsOf = (lab: Lab) => kit.stubs.get(lab.name)!.tasks.filter(({ isChore }) => !isChore)
+
+function writeLab(lab: Lab, workOf: (part: Task) => Work): void {
+  writeFiles(srcOf(lab), kit.stubs.get(lab.name)!.files)
+  const begun = partsOf(lab)
+    .map((part) => ({ ...part, work: workOf(part) }))
+    .filter(({ work }) => work !== 'stub')
+  for (const file of new Set(begun.map((part) => part.file))) {
+    const workIn = (symbol: string) => begun.find((part) => part.file === file && part.symbol === symbol)?.work
+    const solution = readFileSync(join(root, solutionFile(file)), 'utf8')
+    let text = generateStub(solution, file, file, (_, symbol) => workIn(symbol) !== undefined).text!
+    for (const { symbol, body } of parseOwnFile(file, text).declarations.toReversed()) {
+      const work = workIn(symbol)
+      if (!body || !work || work === 'right' || work === 'stub') continue
+      text = text.slice(0, body.start) + BODIES[work] + text.slice(body.end)
+    }
+    writeFiles(root, [[file, text]])
+  }
+}
+
+function addHelper(from: string, to: string): void {
+  const read = (file: string) => readFileSync(join(root, file), 'utf8')
+  writeFiles(root, [
+    [from, `${read(from)}\nexport function myHelper(): void {}\n`],
+    [to, `${read(to)}\nimport { myHelper } from './${posix.relative(posix.dirname(to), from)}'\nmyHelper()\n`],
+  ])
+}
+
+/** Without settings, Biome writes tabs, semicolons and double quotes. */
+function reformat(lab: Lab): void {
+  const biome = join(repositoryRoot, 'node_modules/.bin/biome')
+  execFileSync(biome, ['format', '--write', '--line-ending=crlf', '--skip-parse-errors', '.'], {
+    cwd: srcOf(lab),
+    stdio: 'pipe',
+  })
+}
+
+async function inChecker(lab: Lab, step: Step) {
+  const submission = { labs: new Map([[lab.name, readFiles(srcOf(lab))]]) }
+  const options = { parts: kit, isolation: processIsolation, bounds: BOUNDS, partial: [step.id] }
+  const grades: StepGrade[] = []
+  await judgeSubmission(submission, [{ ...lab, steps: [step] }], options, ({ steps }) => grades.push(...steps))
+  const { points, parts = [], otherFault } = grades[0]!
+  return { points, right: parts.filter(({ passed }) => passed).map(({ name }) => name), otherFault }
+}
+
+async function inTerminal(lab: Lab, step: Step) {
+  const runner = await createLabRunner([{ lab, steps: [step] }], { root, watchesLoops: true })
+  try {
+    const outcome = (await judgeSteps(root, runner, [step]))[0]!
+    if (outcome.status === 'passed') return { points: step.points, right: [], otherFault: outcome.otherFault }
+    const right = passedParts({ ...outcome, ...(await runPartTrials(root, runner, outcome)) })
+    return { points: 0, right: right.map(({ symbol }) => symbol) }
+  } finally {
+    await runner.close()
+  }
+}
+
+const seeds = Array.from({ length: STUDENTS }, (_, index) => index + 1)
+const steps = catalog.flatMap((lab) => lab.steps.map((step) => ({ lab, step, id: step.id })))
+
+describe('the terminal and the checker', { timeout: 0 }, () => {
+  it.each(sample('same-verdict', seeds))('agree on the student with seed %i', async (seed) => {
+    const random = createRandom(seed, 0)
+    const pick = <Item>(items: readonly Item[]) => items[random.below(items.length)]!
+    const { lab, step } = pick(steps.filter((each) => !each.step.whole))
+    const isRight = random.chance(0.6)
+    const [own] = partsOf(lab).filter((part) => part.step === step.id)
+    const withHelper = pick(partsOf(lab).filter(({ file }) => file !== own!.file)).file
+    const neededFiles = [withHelper, ...step.files.map((path) => `labs/${lab.name}/src/${path}`)]
+    const begun = lab.steps.filter(({ whole }) => !whole && random.chance(0.5)).map(({ id }) => id)
+    writeLab(lab, (part) => {
+      if (part.step === step.id) return isRight ? 'right' : pick<Work>(['right', 'right', 'right', 'stub', 'throws'])
+      if (!begun.includes(part.step)) return 'stub'
+      if (!neededFiles.includes(part.file) && random.chance(0.03)) return 'syntax'
+      return pick<Work>(['right', 'right', 'right', 'stub', 'todo', 'throws'])
+    })
+    addHelper(withHelper, own!.file)
+    if (random.chance(0.5)) reformat(lab)
+
+    const { points, right } = await inTerminal(lab, step)
+    expect(await inChecker(lab, step), `step ${step.id}`).toMatchObject({ points, right })
+    if (isRight) expect(points, `step ${step.id} is right`).toBe(step.points)
+  })
+
+  it('name the function of an extension that makes a right step fail', async () => {
+    const { lab, step } = steps.find(({ id }) => id === '3.7')!
+    writeLab(lab, (part) => {
+      if (part.symbol === 'toleratesTaints') return 'todo'
+      return ['3.4', '3.7'].includes(part.step) ? 'right' : 'stub'
+    })
+    const expected = { points: step.points, otherFault: expect.stringContaining('your toleratesTaints (step 3.4') }
+    expect([await inTerminal(lab, step), await inChecker(lab, step)]).toMatchObject([expected, expected])
+  })
+
+  it('do not both accept a helper from another lab, so the terminal warns of it', () => {
+    for (const lab of catalog) writeLab(lab, () => 'right')
+    expect(catalog.flatMap((lab) => importWarnings(root, lab))).toEqual([])
+    addHelper('labs/03-scheduler/src/queue.ts', 'labs/05-kubelet/src/backoff.ts')
+    expect(importWarnings(root, catalog[4]!).join()).toMatch(/^backoff.ts imports .*03-scheduler/)
+  })
+})
+
+describe('with nothing else written', { timeout: 0 }, () => {
+  it.each(sample('same-verdict.test', steps, ({ id }) => id))('step $id gets its points', async ({ lab, step }) => {
+    writeLab(lab, (part) => (part.step === step.id ? 'right' : 'stub'))
+    expect(await inChecker(lab, step)).toEqual({ points: step.points, right: [] })
+  })
+})

@@ -1,0 +1,81 @@
+/**
+ * A step may pass only with our code for the other steps: see `judged-code.ts`. It has its points then, but a cluster
+ * would still run the learner's other code. So the report names the function that made the step fail.
+ */
+import { recordedNames } from '#loading/call-records.ts'
+import type { Task } from '../../stubs/generate-stub.ts'
+import { mistakesOf, type StepOutcome, timeLimitOf, titleWithoutSource } from '../outcomes/outcome.ts'
+import { isDeclared, type LabCode, tasksOfOtherSteps, withOurParts } from './judged-code.ts'
+import type { Trial } from './trials.ts'
+
+/** How the step has failed with all of the learner's code. */
+export type FirstFailure = Pick<StepOutcome, 'shown' | 'problem'>
+
+/**
+ * Whether a second run is worth the learner's wait. It is not if a test has failed without calling a function of
+ * another step. Calls are only recorded for `export function` and for methods, so other styles always get the run.
+ */
+export function mayBeOtherFault(code: LabCode, { step, status, tests, parts }: StepOutcome): boolean {
+  if (status === 'passed' || status === 'skipped' || parts.some(({ written }) => !written)) return false
+  const others = tasksOfOtherSteps(code, step.id)
+  if (others.length === 0) return false
+  const texts = [...new Set(others.map(({ file }) => file))].map(code.read).join('\n')
+  const recorded = new Set(recordedNames(texts))
+  const isRecorded = (symbol: string) => recorded.has(symbol.split('.')[0]!)
+  if (!others.every(({ symbol }) => isRecorded(symbol))) return true
+  return mistakesOf(tests).every(({ called = [] }) => called.length === 0 || called.some(isRecorded))
+}
+
+/** Returns the sentences for the report. */
+export async function explainOtherFault(
+  code: LabCode,
+  stepId: string,
+  failure: FirstFailure,
+  passes: (trial: Trial) => Promise<boolean>,
+): Promise<string> {
+  const cause = (await findCause(code, stepId, failure, passes)) ?? 'your code for the other steps'
+  return (
+    `Step ${stepId} counts, because it passes with our code for the other steps. But it failed with ${cause}, ` +
+    'and a cluster with --mine would run that code.'
+  )
+}
+
+async function findCause(
+  code: LabCode,
+  stepId: string,
+  { shown, problem }: FirstFailure,
+  passes: (trial: Trial) => Promise<boolean>,
+): Promise<string | undefined> {
+  const others = tasksOfOtherSteps(code, stepId)
+  if (!shown) {
+    const looping = others.find(({ symbol }) => symbol === problem?.loop?.symbol)
+    if (looping) return nameFunction(looping)
+    const broken =
+      others.find(({ file }) => file === problem?.code?.file) ?? others.find((task) => !isDeclared(code, task))
+    return broken && nameFile(broken)
+  }
+  // Each trial of a test that was given up would take as long again.
+  if (timeLimitOf(shown.failure) !== undefined) return undefined
+
+  // A binary search: the test fails with our code for the first `tooFew` functions, and passes for the first `enough`.
+  let tooFew = 0
+  let enough = others.length
+  while (enough - tooFew > 1) {
+    const middle = Math.floor((tooFew + enough) / 2)
+    const last = others[middle - 1]!
+    const endOfFile = others.findLastIndex(({ file }) => file === last.file) + 1
+    const texts = withOurParts(code, others.slice(0, middle)) ?? withOurParts(code, others.slice(0, endOfFile))
+    if (texts && (await passes({ texts, titles: [titleWithoutSource(shown)] }))) enough = middle
+    else tooFew = middle
+  }
+  const found = others[tooFew]!
+  return withOurParts(code, [found]) ? nameFunction(found) : nameFile(found)
+}
+
+function nameFunction({ symbol, step, file }: Task): string {
+  return `your ${symbol} (step ${step}, ${file})`
+}
+
+function nameFile({ step, file }: Task): string {
+  return `your ${file} (step ${step})`
+}
