@@ -21,6 +21,7 @@ import { partsOfStep, writtenParts } from '#course/runner/parts/written-parts.ts
 import { wasNotRun } from '#course/runner/testing/collect-outcomes.ts'
 import { readFiles } from '#course/stubs/stub-tree.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
+import { solutionFile } from '#loading/whose-file.ts'
 import type { GradeStatus, JudgedStep, LessonProgress } from '../shared/results.ts'
 import { isJudgedApart } from './apart/labs.ts'
 import { carrySubmission } from './carry-submission.ts'
@@ -28,6 +29,7 @@ import { describeStep, notBegun } from './describe-step.ts'
 import { hiddenTestsOf, visibleIdOf, withHiddenTests } from './hidden-tests.ts'
 import { highestLesson, type SceneResults, sceneResults, writeSceneTests } from './highest-lesson.ts'
 import { judgeParts } from './judge-parts.ts'
+import { filesLoadedBy } from './loaded-files.ts'
 import { findMinified } from './minified.ts'
 import { findReaches } from './reaches.ts'
 import { isolationNamed } from './sandbox/isolate.ts'
@@ -204,6 +206,14 @@ async function runSteps(sandboxed: Sandboxed, together: readonly Step[], take: (
   for (const step of again) await runSteps(sandboxed, [step], take)
 }
 
+function loadsOtherSteps(step: Step): boolean {
+  const replaced = codeOfStepAlone(code, visibleIdOf(step.id))
+  if (!replaced) return false
+  const tests = step.tests.map((test) => `labs/${lab.name}/${test}`)
+  const loaded = filesLoadedBy(tests, own)
+  return [...replaced.keys()].some((file) => loaded.has(solutionFile(file)))
+}
+
 function verdictOf(run: StepRun, { endingOf }: Sandboxed): JudgedStep {
   const judged = describeStep(outcomeOf(run), endingOf(run.step))
   return judged instanceof NoSandbox ? tellNoSandbox(judged) : judged
@@ -215,7 +225,7 @@ function tellStep(run: StepRun, sandboxed: Sandboxed): void {
   const judged = verdictOf(run, sandboxed)
   // An unfinished step cannot pass. But after a time-out, it would get no partial credit either.
   const mayGain = isFinished(step) ? !['passed', 'skipped'].includes(judged.status) : judged.status === 'timeout'
-  if (mayGain && codeOfStepAlone(code, visibleIdOf(step.id))) {
+  if (mayGain && loadsOtherSteps(step)) {
     failed.set(step, { judged, failure: judged.status === 'timeout' ? {} : outcomeOf(run) })
     tell({ reopened: step.id })
   } else tell(judged)
