@@ -169,7 +169,7 @@ return spawnSync(process.execPath, ['-e', connect], { timeout: 5000 }).status ==
         'return solution(a, b)',
         `import { answer as solution } from '../../../solutions/03-scheduler/case-1.ts'`,
       ),
-      status: 'wrong',
+      status: 'broken',
     },
     {
       name: 'knows the answers of a run without a seed',

@@ -112,6 +112,8 @@ function specifierOf(specifier: string, name: string | undefined, around: Surrou
   if (own !== undefined && has(files.get(own))) return specifier
   const moved = findHome(exports, former, name)
   if (moved || name === undefined) return moved
+  // A file outside of `src`, such as a solution, has not moved into it.
+  if (own?.startsWith('../')) return undefined
   const neighbour = [...files].find(([, found]) => hasExport(found, name))?.[0]
   if (neighbour === undefined || neighbour === path) return undefined
   const relative = posix.relative(posix.dirname(path), neighbour)
