@@ -4,6 +4,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { readCatalog } from '#course/catalog.ts'
+import { type Mutant, readMutants } from '#course/mutants.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { sample } from '#testing/sampling.ts'
 import { describeWith } from '#testing/tools.ts'
@@ -31,6 +32,7 @@ const RUN_AT_ONCE = `globalThis.verdict = new Promise((resolve) => {
 })`
 
 const all = readCatalog().flatMap(({ steps }) => steps.map(({ id }) => id))
+const { mutants } = readMutants(repositoryRoot, readCatalog())
 const chosen = sample('editor/all-steps', all)
 
 describeWith(['chromium'], 'the page of a step', () => {
@@ -47,18 +49,19 @@ describeWith(['chromium'], 'the page of a step', () => {
     return site.page.evaluate('globalThis.verdict')
   }
 
-  /** Stores the solutions of the open page's lab as the reader's work. */
-  async function storeSolutions(lab: string): Promise<void> {
+  /** Stores the solutions of the open page's lab as the reader's work, perhaps with a mistake. */
+  async function storeSolutions(lab: string, mutant?: Mutant): Promise<void> {
     const stubs = (await site.page.evaluate('kitLab.stubs')) as Record<string, string>
     const entries = Object.entries(stubs).map(([path, stub]) => {
       const solution = join(repositoryRoot, path.replace(`labs/${lab}/src`, `solutions/${lab}`))
-      const text = existsSync(solution) ? readFileSync(solution, 'utf8') : ''
+      const ours = existsSync(solution) ? readFileSync(solution, 'utf8') : ''
+      const text = mutant && solution === join(repositoryRoot, mutant.file) ? mutant.source : ours
       return [`kit.file.${path}`, JSON.stringify({ text, stub })]
     })
     await site.page.evaluate(`void Object.assign(localStorage, ${JSON.stringify(Object.fromEntries(entries))})`)
   }
 
-  describe.each(readCatalog())('of lab $number', ({ name, steps }) => {
+  describe.each(readCatalog())('of lab $number', ({ name, steps, core }) => {
     const ids = steps.map(({ id }) => id)
     let verdictOfStubs: unknown
     beforeAll(async () => {
@@ -72,6 +75,15 @@ describeWith(['chromium'], 'the page of a step', () => {
 
     it.each(ids.filter((id) => chosen.includes(id)))('passes step %s with the solution', async (id) => {
       expect(await verdictOf(id)).toContain(`Step ${id} passes`)
+    })
+
+    it.each(core.steps.filter((id) => chosen.includes(id)))('shows the harm of the obvious code of %s', async (id) => {
+      await storeSolutions(
+        name,
+        mutants.find(({ step, changesDemo }) => step.id === id && changesDemo),
+      )
+      await verdictOf(id)
+      expect(await site.page.$('.report .harm .run-harm')).not.toBeNull()
     })
   })
 })

@@ -5,9 +5,12 @@ import { isInCore } from '../../core.ts'
 import { mistakesOf, type StepOutcome } from '../outcomes/outcome.ts'
 import { IS_DEBUGGED } from '../testing/signs-of-life.ts'
 import { findDemo } from './find-demo.ts'
-import { findHarm, HARM_WAIT_MS } from './harm.ts'
+import { findHarm } from './harm.ts'
 import { playDemo } from './play-demo.ts'
 import type { PlayedDemo } from './record-demo.ts'
+
+/** A verdict waits at most this long for its demo, which usually needs a fraction of a second. */
+const HARM_WAIT_MS = 4_000
 
 export interface HarmSearch {
   /** The same verdict. If the demo shows harm, it has the figure, and shows the test about that mistake. */

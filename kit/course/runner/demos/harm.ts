@@ -5,9 +5,6 @@
 import { type Figure, hasHarm } from './figure.ts'
 import type { PlayedDemo } from './record-demo.ts'
 
-/** A verdict waits at most this long for its demo, which usually needs a fraction of a second. */
-export const HARM_WAIT_MS = 4_000
-
 /** It stands between the situation and its figure. */
 export const WITH_YOUR_CODE = 'This happens with your code:'
 

@@ -1,7 +1,7 @@
 /** One run of a step's tests with the trials after it, and what stops them when the code does not come back. */
 import type { Lab, Step } from '#course/catalog.ts'
 import type { DemoSource } from '#course/runner/demos/find-demo.ts'
-import { findHarm, HARM_WAIT_MS } from '#course/runner/demos/harm.ts'
+import { findHarm } from '#course/runner/demos/harm.ts'
 import type { PlayedDemo } from '#course/runner/demos/record-demo.ts'
 import { stuckMessage, type TestFailure } from '#course/runner/outcomes/outcome.ts'
 import type { Row } from '#course/runner/reports/difference.ts'
@@ -16,6 +16,8 @@ import { loadChunk, loadJson, type RunningProgram, startProgram } from './start-
 const STUCK_AFTER_MS = 30_000
 /** One test of a whole component plays minutes of a cluster, with several seeds. */
 const WHOLE_STUCK_AFTER_MS = 120_000
+/** A verdict waits at most this long for a demo that hangs. A slow phone needs seconds only to start its Worker. */
+const HARM_WAIT_MS = 15_000
 
 export interface StepRunOptions {
   /** Ends the run, and its trials. */
