@@ -173,6 +173,14 @@
     const isOutdated = request.term < voter.term
       if (isOutdated) return false
       return true // any leader is better than none
+- step: "1.1"
+  name: old-vote-skips-the-log-check
+  mistake: Votes for its candidate of an earlier term again, without looking at the log.
+  file: raft/election.ts
+  find: |-
+    return isFree && isUpToDate(request, voter)
+  replace: |-
+    return voter.votedFor === request.from || (isFree && isUpToDate(request, voter))
 - step: "1.2"
   name: truncates-matching-entries
   hint: handleAppendRequest

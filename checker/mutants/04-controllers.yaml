@@ -164,7 +164,7 @@
   file: replicaset/reconcile.ts
   find: |-
     const missing = (owner.spec?.replicas ?? 1) - claims.claimed.length
-      // Patches and the status can safely be repeated. A creation cannot, and a second choice may delete another pod.
+      // Patches and the status are safe to repeat. Scaling twice from a stale cache may create or delete too many pods.
       if (expectationsMet && owner.metadata.deletionTimestamp === undefined) {
         if (missing > 0) actions.push(...createPods(owner, Math.min(missing, MAX_AT_ONCE)))
         if (missing < 0) {
@@ -2019,6 +2019,15 @@
   file: workqueue.ts
   find: "this.#queue.shift()"
   replace: "this.#queue[0]"
+- step: "4.2"
+  name: drops-the-delay-of-a-waiting-key
+  mistake: Ignores addAfter for a key that is in the queue.
+  file: workqueue.ts
+  find: |-
+    const dueMs = nowMs + delayMs
+  replace: |-
+    if (this.#queue.includes(key)) return
+        const dueMs = nowMs + delayMs
 - step: "4.3"
   name: ranks-without-the-neighbours
   mistake: Counts only its own pods on each node, although it is given the neighbours.
@@ -2031,3 +2040,11 @@
   file: nodes/taints.ts
   find: "missing.length === 0 && kept.length === current.length"
   replace: "kept.length + missing.length === current.length"
+- step: "4.6"
+  name: remembers-only-the-later-time
+  mistake: Remembers only the later of the two times, and misses heartbeats after the clock was set back.
+  file: nodes/heartbeat.ts
+  find: |-
+    `${lease?.spec?.renewTime} ${nodeCondition(node, 'Ready')?.lastHeartbeatTime}`
+  replace: |-
+    [lease?.spec?.renewTime ?? '', nodeCondition(node, 'Ready')?.lastHeartbeatTime ?? ''].sort()[1]!

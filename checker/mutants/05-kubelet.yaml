@@ -160,6 +160,14 @@
   file: pod-actions.ts
   find: "return latest?.state === 'CONTAINER_EXITED' && latest.exitCode === 0"
   replace: "return latest?.exitCode === 0"
+- step: "5.2"
+  name: repeats-a-success-in-a-new-sandbox
+  mistake: Starts each container that has not run in this sandbox, even one that has succeeded.
+  file: pod-actions.ts
+  find: |-
+    if (shouldRestart(pod, name, status))
+  replace: |-
+    if (latest?.podSandboxId !== sandboxId || shouldRestart(pod, name, status))
 - step: "5.3"
   name: keeps-image-arguments
   mistake: With a command and no args, the image's own arguments are appended to the command.
@@ -276,7 +284,7 @@
     const key = `${podUid}/${containerName}/${containerHash}`
       const retryAfterMs = backoff.remainingMs(key, lastFinishedMs, nowMs)
       if (retryAfterMs === 0) {
-        // Only a restart that happens sets the next delay. Otherwise each question would double it.
+        // The delay grows only when the container restarts, because the kubelet also calls this function while it waits.
         backoff.next(key, lastFinishedMs, nowMs)
         return { start: true }
       }

@@ -431,7 +431,7 @@ steps:
   - id: "1.9"
     title: Linearizable reads
     points: 10
-    hours: 2
+    hours: 2.5
     files: [raft/read-index.ts]
     tests: [tests/step-9-reads.test.ts, tests/scenarios-step-9-reads.test.ts]
     hints:

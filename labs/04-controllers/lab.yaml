@@ -285,7 +285,7 @@ steps:
   - id: "4.6"
     title: Node heartbeats and taint-based eviction
     points: 15
-    hours: 3
+    hours: 3.5
     files: [nodes/heartbeat.ts, nodes/taints.ts, nodes/eviction.ts]
     tests: [tests/step-6-nodes.test.ts, tests/scenarios-step-6-nodes.test.ts]
     hints:

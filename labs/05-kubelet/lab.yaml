@@ -118,7 +118,7 @@ steps:
   - id: "5.4"
     title: CrashLoopBackOff and restart delay
     points: 10
-    hours: 2.5
+    hours: 3
     files: [backoff.ts]
     order: [Backoff.next, Backoff.remainingMs, decideStart]
     tests: [tests/step-4-backoff.test.ts]

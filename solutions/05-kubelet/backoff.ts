@@ -39,7 +39,7 @@ export class Backoff {
    */
   remainingMs(key: string, sinceMs: number, nowMs: number): number {
     const entry = this.#entries.get(key)
-    // The run lasted from the last restart to the crash. Waiting is no part of it, neither before nor after.
+    // The container ran from its last restart until the crash. Time spent in back-off does not count as running.
     if (!entry || sinceMs - entry.updatedMs > FORGIVEN_AFTER_MS) return 0
     return Math.max(0, sinceMs + entry.pauseMs - nowMs)
   }
@@ -111,7 +111,7 @@ export function decideStart(
   const key = `${podUid}/${containerName}/${containerHash}`
   const retryAfterMs = backoff.remainingMs(key, lastFinishedMs, nowMs)
   if (retryAfterMs === 0) {
-    // Only a restart that happens sets the next delay. Otherwise each question would double it.
+    // The delay grows only when the container restarts, because the kubelet also calls this function while it waits.
     backoff.next(key, lastFinishedMs, nowMs)
     return { start: true }
   }

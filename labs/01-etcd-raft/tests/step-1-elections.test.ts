@@ -70,6 +70,38 @@ describe('decideVote', () => {
   )
 
   labTest(
+    'is right for each combination of term, earlier vote and log',
+    {
+      scenario: 'b asks a member of term 4, whose log ends at index 5 with an entry of term 2.',
+      rule: 'A member has one vote in each term that is not over. Only a candidate whose log is up to date gets it.',
+      source: 'Raft §5.2, §5.4.1',
+    },
+    () => {
+      const logs = [1, 2, 3].flatMap((lastLogTerm) => [4, 5, 6].map((lastLogIndex) => ({ lastLogTerm, lastLogIndex })))
+      // The logs are in order, from the least to the most up to date.
+      const ownRank = 4
+      for (const { votedFor, openTerms } of [
+        { votedFor: null, openTerms: [4, 5] },
+        { votedFor: 'b', openTerms: [4, 5] },
+        { votedFor: 'c', openTerms: [5] },
+      ]) {
+        for (const term of [3, 4, 5]) {
+          for (const [rank, log] of logs.entries()) {
+            // b has this vote already, so both answers are safe.
+            if (votedFor === 'b' && term === 4 && rank < ownRank) continue
+            noteInput({ votedFor, request: { term, ...log } })
+            const granted = decideVote(
+              { term: 4, votedFor, ...logs[ownRank]! },
+              voteRequest({ from: 'b', term, ...log }),
+            )
+            expect(granted, 'whether b gets the vote').toBe(openTerms.includes(term) && rank >= ownRank)
+          }
+        }
+      }
+    },
+  )
+
+  labTest(
     'helps no candidate that may lack a committed entry',
     {
       scenario:

@@ -232,3 +232,25 @@ describe('a running member', () => {
     },
   )
 })
+
+labTest(
+  'the commit index of a leader is right for all positions of two or three followers',
+  {
+    scenario: 'The leader of term 3 has four entries, with the terms 1 2 3 3.',
+    rule: 'An entry of the leader’s own term is committed when a majority has it. The commit index never decreases.',
+    source: 'Raft §5.4.2',
+  },
+  () => {
+    const indexes = [0, 2, 3, 4]
+    const ofThree = indexes.flatMap((b) => indexes.map((c) => [4, b, c]))
+    const ofFour = ofThree.flatMap((others) => indexes.map((d) => [...others, d]))
+    for (const matchIndexes of [...ofThree, ...ofFour]) {
+      const isOnMajority = (index: number) => matchIndexes.filter((at) => at >= index).length > matchIndexes.length / 2
+      for (const commitIndex of [0, 1, 3, 4]) {
+        noteInput({ commitIndex, matchIndexes })
+        const result = leaderCommitIndex({ log: log('1:a 2:b 3:c 3:d'), term: 3, commitIndex }, matchIndexes)
+        expect(result, 'the commit index').toBe(Math.max(commitIndex, ...[3, 4].filter(isOnMajority)))
+      }
+    }
+  },
+)

@@ -4,6 +4,7 @@ import { Raft } from '#etcd/given/raft/raft.ts'
 import { beginRead, releaseReads } from '#etcd/raft/read-index.ts'
 import { expectSameItems } from '#testing/by-meaning.ts'
 import { labTest, noteInput, noteRule, noteScenario } from '#testing/lab-test.ts'
+import { checkSequences, type Tell } from '#testing/sequences.ts'
 import { appendResponse, leaderState, progressAt, progressOf, settle } from './fixtures.ts'
 
 const committed = { log: '1:x 2:', commitIndex: 2 }
@@ -286,3 +287,58 @@ describe('a read at the leader', () => {
     },
   )
 })
+
+labTest(
+  'in any order of reads and answers, a read is released when it is safe, and no sooner',
+  {
+    scenario: 'a leads a, b and c. Clients read, and repeat their reads. Answers arrive late, twice and in any order.',
+    rule: 'A read is safe once b or c has answered a request that was sent after the read arrived.',
+    source,
+  },
+  (context) =>
+    checkSequences(context, {
+      count: 40,
+      length: 14,
+      draw: (random) =>
+        random.chance(0.6)
+          ? { read: random.pick(['r1', 'r2', 'r3', 'r4']) }
+          : { follower: random.pick(['b', 'c']), requestsAgo: random.below(4) },
+      play: playReads,
+    }),
+)
+
+type ReadEvent = { readonly read: string } | { readonly follower: MemberId; readonly requestsAgo: number }
+
+function playReads(events: readonly ReadEvent[], tell: Tell): void {
+  const raft = new Raft(leaderState(committed))
+  const arrived: string[] = []
+  /** Each request, with the reads that had arrived when it was sent. */
+  const requests: { to: MemberId; readRound: number; reads: string[] }[] = []
+  const safe = new Set<string>()
+  const released = new Set<string>()
+  for (const event of events) {
+    if ('read' in event) {
+      tell(`read ${event.read} arrives`)
+      arrived.push(event.read)
+      raft.readIndex(event.read)
+    } else {
+      const sent = requests.filter(({ to }) => to === event.follower)
+      const request = sent.at(-1 - event.requestsAgo) ?? sent[0]
+      if (!request) continue
+      tell(`${request.to} answers the request that was sent after ${request.reads.join(', ')}`)
+      for (const read of request.reads) safe.add(read)
+      raft.step(appendResponse({ from: request.to, matchIndex: 2, readRound: request.readRound }))
+    }
+    for (const { reads, messages } of settle(raft)) {
+      for (const { context } of reads) released.add(context)
+      for (const message of messages) {
+        if (message.type === 'AppendRequest') requests.push({ ...message, reads: [...arrived] })
+      }
+    }
+    const tooEarly = [...released].filter((read) => !safe.has(read))
+    expect(tooEarly, 'the reads that are released, but not safe').toEqual([])
+    // A read that was repeated may wait for the proof of its repetition.
+    const late = [...safe].filter((read) => !released.has(read) && arrived.indexOf(read) === arrived.lastIndexOf(read))
+    expect(late, 'the reads that are safe, but not released').toEqual([])
+  }
+}

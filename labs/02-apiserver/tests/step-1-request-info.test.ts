@@ -143,7 +143,7 @@ describe('the path', () => {
   )
 
   labTest(
-    'of a namespace is about the namespace itself',
+    'of a namespace is about the namespace itself, and other paths with the same words are not',
     {
       scenario: 'Paths with the words namespaces, status and finalize, in each place where they can stand.',
       rule: 'A namespace is a resource called namespaces; status and finalize are its subresources, not resources in it.',

@@ -122,6 +122,9 @@ describe('the transactions', () => {
       ]
       for (const { input, current, outcome, success } of cases) {
         const request = parsed(change(KEY, current, outcome))
+        noteRule('Every change needs a transaction, even a change of the metadata alone.')
+        noteInput(input)
+        expect(request !== undefined, 'whether change returns a transaction').toBe(true)
         noteRule('A decision takes effect only on what the caller has seen.')
         noteInput(input)
         expect(request?.compare, 'compare').toEqual({ key: KEY, modRevision: current ? 7 : 0 })

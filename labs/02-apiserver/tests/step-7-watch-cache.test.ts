@@ -4,6 +4,7 @@ import * as watchCacheModule from '#apiserver/storage/watch-cache.ts'
 import { type CacheChange, WatchCache } from '#apiserver/storage/watch-cache.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
 import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
+import { checkSequences } from '#testing/sequences.ts'
 import { randomFor, stored } from './fixtures.ts'
 
 const { selectChange } = withFrozenInputs(watchCacheModule)
@@ -381,3 +382,54 @@ describe('a change, seen through a selector', () => {
     },
   )
 })
+
+labTest(
+  'after any lists, transactions and late reports, a position expires only if its changes have no room or are unknown',
+  {
+    scenario: 'A cache with room for 3 changes begins with an empty list at revision 10.',
+    rule: 'A watcher gets all changes after its position. It expires only if they are more than the capacity, or if it is before the last list.',
+    source: SOURCE,
+  },
+  (context) =>
+    checkSequences(context, {
+      count: 25,
+      length: 8,
+      draw: (random) => ({
+        kind: random.pick(['list', 'late report', 'changes', 'changes', 'changes'] as const),
+        transactionSizes: Array.from({ length: random.below(3) }, () => random.pick([1, 1, 2, 4])),
+        idleRevisions: random.below(2),
+      }),
+      play(calls, tell) {
+        const capacity = 3
+        const cache = cacheWith(capacity, [])
+        let listedAt = 10
+        let revision = 10
+        let changedAt: number[] = []
+        for (const { kind, transactionSizes, idleRevisions } of calls) {
+          if (kind === 'list') {
+            revision++
+            listedAt = revision
+            changedAt = []
+            tell(`an empty list at ${revision}`)
+            cache.replace(new Map(), revision)
+          } else if (kind === 'late report') {
+            tell(`no changes up to ${revision - 1}`)
+            cache.apply([], revision - 1)
+          } else {
+            const revisions = transactionSizes.flatMap((size, index) => Array<number>(size).fill(revision + 1 + index))
+            const changes = revisions.map((at, index) => change('ADDED', `pod-${at}-${index}`, at))
+            revision += transactionSizes.length + idleRevisions
+            changedAt.push(...revisions)
+            tell(`new objects at [${revisions.join(', ')}], up to ${revision}`)
+            cache.apply(changes, revision)
+          }
+          expect({ revision: cache.revision, size: cache.size }).toEqual({ revision, size: changedAt.length })
+          for (let position = listedAt - 1; position <= revision + 1; position++) {
+            const missed = changedAt.filter((at) => at > position)
+            const isExpired = position < listedAt || missed.length > capacity
+            expect(revisionsAfter(cache, position), `changesAfter(${position})`).toEqual(isExpired ? 'expired' : missed)
+          }
+        }
+      },
+    }),
+)

@@ -362,7 +362,7 @@ describe('a DELETE', () => {
     {
       scenario:
         'An object is marked since midnight, with a grace period of 0. It is deleted again, with or without a policy.',
-      rule: 'The deletionTimestamp and the generation stay.',
+      rule: 'A DELETE with another policy marks the object again, with the finalizer of that policy. The deletionTimestamp and the generation stay.',
       source: GC,
     },
     () => {
@@ -390,7 +390,7 @@ describe('a DELETE', () => {
 
 describe('an update of a deleted object', () => {
   labTest(
-    'that removes the last finalizer removes the object',
+    'that removes the last finalizer removes the object, but only if it is marked and nothing else holds it',
     {
       scenario: 'Objects that are deleted or not, with and without finalizers of either sort, with and without grace.',
       rule: 'A marked object is removed as soon as nothing holds it. No other object is removed.',

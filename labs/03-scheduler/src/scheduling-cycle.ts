@@ -30,9 +30,9 @@ export function schedulePod(pod: Pod, nodes: readonly NodeInfo[], tieBreak: numb
  * Divides the nodes into those that all `FILTERS` accept, in their order, and one rejection for each other node. If
  * several filters would reject a node, the rejection is that of the first one in `FILTERS`.
  *
- * This runs for every pod, in clusters of 5,000 nodes, so no plugin may be given work whose result is known already or
- * is not needed. `FilterPlugin` says what each call costs. A rule can depend on nodes that other filters reject: a pod
- * on a full node can keep the new pod out of its whole zone.
+ * This runs for every pod, in clusters of 5,000 nodes, so no plugin may do the same work twice, or be asked about a
+ * node that is rejected already. `FilterPlugin` says what each call costs. A rule can depend on nodes that other
+ * filters reject: a pod on a full node can keep the new pod out of its whole zone.
  *
  * @lab 3.7 Run the filter plugins
  */

@@ -5,6 +5,7 @@ import * as queueModule from '#scheduler/queue.ts'
 import { SchedulingQueue } from '#scheduler/queue.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
 import { labTest, noteInput, noteRule, noteScenario } from '#testing/lab-test.ts'
+import { checkSequences, type Tell } from '#testing/sequences.ts'
 import { createRandom } from '#testing/simulators/random.ts'
 import { expectFor } from './checks.ts'
 import { inNamespace, pod, queued } from './fixtures.ts'
@@ -530,4 +531,105 @@ describe('any sequence of calls', () => {
       expect({ 'popped at last': [...left].sort() }).toEqual({ 'popped at last': [...open].sort() })
     },
   )
+
+  labTest(
+    'each pop returns a pod whose turn it is, in its newest version',
+    {
+      scenario:
+        'The pods web and api have the priority 0, and db has 1. Their attempts overlap. The time begins at 0 ms.',
+      rule: 'A failed pod is ready after its back-off. An unschedulable one also needs a change that its attempt has not seen, or five minutes. Of the ready pods, the first by goesBefore is next.',
+      source: QUEUE,
+    },
+    (context) =>
+      checkSequences<QueueCall>(context, {
+        count: 60,
+        length: 50,
+        draw: (random) => ({
+          kind: random.pick(['report', 'report', 'pop', 'pop', 'pop', 'fail', 'fail', 'fail', 'moveAll', 'wait']),
+          podName: random.pick(['web', 'web', 'api', 'db']),
+          relabelled: random.chance(0.3),
+          why: random.pick(['error', 'unschedulable', 'unschedulable']),
+          waitMs: random.pick([500, 1000, 2000, 10_000, 5 * MINUTE - 1000]),
+        }),
+        play: playQueue,
+      }),
+  )
 })
+
+interface QueueCall {
+  readonly kind: 'report' | 'pop' | 'fail' | 'moveAll' | 'wait'
+  readonly podName: string
+  readonly relabelled: boolean
+  readonly why: 'error' | 'unschedulable'
+  readonly waitMs: number
+}
+
+/** What has happened to a pod so far. */
+interface PodHistory {
+  readonly priority: number
+  version: number
+  attempts: number
+  sinceMs: number
+  /** Since the last pop, something has happened that makes another attempt useful. */
+  worthTrying: boolean
+}
+
+function isReady({ attempts, sinceMs, worthTrying }: PodHistory, nowMs: number): boolean {
+  const delayMs = worthTrying ? ([0, 1000, 2000, 4000, 8000][attempts] ?? 10_000) : 5 * MINUTE
+  return nowMs >= sinceMs + delayMs
+}
+
+function playQueue(calls: readonly QueueCall[], tell: Tell): void {
+  const queue = new SchedulingQueue()
+  const histories = new Map<string, PodHistory>()
+  const underWay = new Map<string, QueuedPod>()
+  let nowMs = 0
+
+  function checkPop(): void {
+    const ready = [...histories].filter(([podName, history]) => !underWay.has(podName) && isReady(history, nowMs))
+    const allowed = ready
+      .filter(([, one]) =>
+        ready.every(([, other]) => (one.priority - other.priority || other.sinceMs - one.sinceMs) >= 0),
+      )
+      .map(([podName]) => podName)
+    const popped = queue.pop(nowMs)
+    const expected = allowed.find((podName) => podName === name(popped)) ?? allowed[0] ?? 'nobody'
+    expect(name(popped) ?? 'nobody', 'the result of the last pop').toBe(expected)
+    if (!popped) return
+    const history = histories.get(expected)!
+    history.attempts++
+    history.worthTrying = false
+    underWay.set(expected, popped)
+    expect(popped.attempts, `the attempts of ${expected}`).toBe(history.attempts)
+    expect(popped.pod.metadata?.labels, `the labels of ${expected}`).toEqual({ version: `${history.version}` })
+  }
+
+  for (const { kind, podName, relabelled, why, waitMs } of calls) {
+    const priority = podName === 'db' ? 1 : 0
+    const history = histories.get(podName) ?? { priority, version: 0, attempts: 0, sinceMs: nowMs, worthTrying: true }
+    const attempt = underWay.get(podName)
+    if (kind === 'report' && !attempt) {
+      histories.set(podName, history)
+      if (relabelled) history.version++
+      history.worthTrying ||= relabelled
+      tell(`add ${podName} with the label version=${history.version}`)
+      queue.add(pod(podName, { priority }, { version: `${history.version}` }), nowMs)
+    } else if (kind === 'fail' && attempt) {
+      tell(`retryLater ${podName} (${why})`)
+      queue.retryLater(attempt, nowMs, why)
+      underWay.delete(podName)
+      history.sinceMs = nowMs
+      history.worthTrying ||= why === 'error'
+    } else if (kind === 'moveAll') {
+      tell('moveAll')
+      queue.moveAll(nowMs)
+      for (const each of histories.values()) each.worthTrying = true
+    } else if (kind === 'wait') {
+      tell(`${waitMs} ms pass`)
+      nowMs += waitMs
+    } else if (kind === 'pop') {
+      tell('pop')
+      checkPop()
+    }
+  }
+}

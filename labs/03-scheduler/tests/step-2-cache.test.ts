@@ -5,7 +5,7 @@ import { NodeCache } from '#scheduler/cache.ts'
 import * as podRequestsModule from '#scheduler/pod-requests.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
 import { labTest, noteInput, noteRule, noteScenario } from '#testing/lab-test.ts'
-import { createRandom } from '#testing/simulators/random.ts'
+import { checkSequences, type Tell } from '#testing/sequences.ts'
 import { expectFor } from './checks.ts'
 import { container, GIB, MIB, node, pod, podOn } from './fixtures.ts'
 
@@ -500,46 +500,72 @@ describe('the cache', () => {
   labTest(
     'requested is the right sum after any sequence of calls',
     {
-      scenario: 'A thousand random assumptions, confirmations, failures and deletions on three nodes.',
-      rule: 'requested is at any time the sum of the requests of the pods on that node.',
+      scenario: 'The cache knows the nodes n1 and n2. Pods and nodes come, change and go at random.',
+      rule: 'requested is at any time the sum of the newest requests of the pods on that node. A pod is assumed until it is reported, forgotten or removed.',
       source: CACHE,
     },
-    (context) => {
-      const seed = 3201
-      context.seed(seed)
-      const random = createRandom(seed)
-      const cache = new NodeCache()
-      const names = ['n1', 'n2', 'n3']
-      for (const name of names) cache.setNode(node(name))
-      const expected = new Map<string, { on: string; confirmed: boolean }>()
-      for (let round = 0; round < 1000; round++) {
-        const name = `p${random.below(20)}`
-        const there = expected.get(name)
-        const on = random.pick(names)
-        const unbound = pod(name, { containers: [container({ cpu: '100m' })] })
-        if (!there) {
-          noteInput(`assume of ${name} on ${on}`)
-          cache.assume(unbound, on)
-          expected.set(name, { on, confirmed: false })
-        } else if (random.chance(0.4)) {
-          noteInput(`setPod of ${name} on ${on}; it was on ${there.on}`)
-          cache.setPod(podOn(on, name, { cpu: '100m' }))
-          expected.set(name, { on, confirmed: true })
-        } else if (random.chance(0.5)) {
-          noteInput(`forget of ${name}, which is ${there.confirmed ? 'confirmed' : 'assumed'} on ${there.on}`)
-          cache.forget(unbound)
-          if (!there.confirmed) expected.delete(name)
-        } else {
-          noteInput(`removePod of ${name}, which is ${there.confirmed ? 'confirmed' : 'assumed'} on ${there.on}`)
-          cache.removePod(there.confirmed ? podOn(there.on, name, { cpu: '100m' }) : unbound)
-          expected.delete(name)
-        }
-        const sums = names.map((node) => {
-          const count = [...expected.values()].filter(({ on }) => on === node).length
-          return [`requested cpu of ${node}`, 100 * count]
-        })
-        expect({ round, ...booked(cache) }).toEqual({ round, ...Object.fromEntries(sums) })
-      }
-    },
+    (context) =>
+      checkSequences<CacheCall>(context, {
+        count: 50,
+        length: 25,
+        draw: (random) => ({
+          method: random.pick(['assume', 'assume', 'setPod', 'setPod', 'forget', 'removePod', 'setNode', 'removeNode']),
+          name: random.pick(['web', 'db']),
+          on: random.pick(['n1', 'n2']),
+          millicores: random.pick([100, 250, 700]),
+          phase: random.pick(['Pending', 'Running', 'Running', 'Succeeded', 'Failed']),
+        }),
+        play: playCache,
+      }),
   )
+
+  interface CacheCall {
+    readonly method: 'assume' | 'setPod' | 'forget' | 'removePod' | 'setNode' | 'removeNode'
+    readonly name: string
+    readonly on: string
+    readonly millicores: number
+    readonly phase: 'Pending' | 'Running' | 'Succeeded' | 'Failed'
+  }
+
+  function playCache(calls: readonly CacheCall[], tell: Tell): void {
+    const cache = new NodeCache()
+    const nodeNames = new Set(['n1', 'n2'])
+    for (const name of nodeNames) cache.setNode(node(name))
+    /** For each pod that counts, the call that has put it on its node. */
+    const placed = new Map<string, CacheCall>()
+    for (const call of calls) {
+      const { method, name, on, phase } = call
+      const cpu = `${call.millicores}m`
+      const unbound = pod(name, { containers: [container({ cpu })] })
+      if (method === 'setNode') {
+        tell(`setNode ${on}`)
+        cache.setNode(node(on))
+        nodeNames.add(on)
+      } else if (method === 'removeNode') {
+        tell(`removeNode ${on}`)
+        cache.removeNode(on)
+        nodeNames.delete(on)
+      } else if (method === 'setPod') {
+        tell(`setPod ${name} (${cpu}, ${phase}) on ${on}`)
+        cache.setPod({ ...podOn(on, name, { cpu }), status: { phase } })
+        if (phase === 'Succeeded' || phase === 'Failed') placed.delete(name)
+        else placed.set(name, call)
+      } else if (method === 'assume') {
+        if (placed.has(name) || !nodeNames.has(on)) continue
+        tell(`assume ${name} (${cpu}) on ${on}`)
+        cache.assume(unbound, on)
+        placed.set(name, call)
+      } else {
+        tell(`${method} ${name} (${cpu}, without a nodeName)`)
+        cache[method](unbound)
+        if (method === 'removePod' || placed.get(name)?.method === 'assume') placed.delete(name)
+      }
+      const sums = [...nodeNames].map((nodeName) => {
+        const pods = [...placed.values()].filter((one) => one.on === nodeName)
+        return [`requested cpu of ${nodeName}`, pods.reduce((sum, { millicores }) => sum + millicores, 0)]
+      })
+      expect(booked(cache)).toEqual(Object.fromEntries(sums))
+      expect(cache.isAssumed(unbound), `isAssumed of ${name}`).toBe(placed.get(name)?.method === 'assume')
+    }
+  }
 })

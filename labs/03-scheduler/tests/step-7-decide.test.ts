@@ -81,7 +81,7 @@ describe('the filters', () => {
   )
 
   labTest(
-    'no filter plugin does needless work',
+    'each plugin sees the whole cluster, and no filter plugin does needless work',
     {
       scenario:
         'A pod is scheduled in a cluster of three nodes. The first filter rejects n1, which is cordoned. The test watches the last filter.',

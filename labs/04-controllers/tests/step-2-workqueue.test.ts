@@ -3,7 +3,7 @@ import { describe, expect } from 'vitest'
 import { RateLimiter, TokenBucket } from '#controllers/rate-limiter.ts'
 import { Workqueue } from '#controllers/workqueue.ts'
 import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
-import { createRandom, seeds } from '#testing/simulators/random.ts'
+import { checkSequences, type Tell } from '#testing/sequences.ts'
 
 /** More keys than any test adds. */
 const MOST_KEYS = 10
@@ -67,7 +67,7 @@ describe('the queue', () => {
   )
 
   labTest(
-    'never gives out a key that is being processed',
+    'loses no change, and never gives out a key that is being processed',
     {
       scenario: 'A worker has taken a. Then a is added twice, and another worker asks for a key.',
       rule: 'No two workers have the same key, and no change is lost: the key comes out once more.',
@@ -330,6 +330,34 @@ describe('the rate limiter', () => {
   )
 
   labTest(
+    'gives each caller a token of its own, after any bursts and pauses',
+    {
+      scenario: 'Callers come in bursts, also while earlier ones still wait for their tokens.',
+      rule: 'The bucket gets a token every 100 ms, and holds at most 100. A caller waits for the first token that nobody was promised.',
+      source: 'golang.org/x/time/rate: reserveN',
+    },
+    (context) =>
+      checkSequences(context, {
+        count: 10,
+        length: 6,
+        draw: (random) => ({ pauseMs: random.pick([50, 1000, 10_000, 30_000]), callers: random.pick([1, 30, 120]) }),
+        play(bursts, tell) {
+          const bucket = new TokenBucket()
+          let nowMs = 0
+          let fullAtMs = 0
+          for (const { pauseMs, callers } of bursts) {
+            tell(`a burst of ${callers} at ${nowMs} ms`)
+            const waits = Array.from({ length: callers }, () => bucket.reserveMs(nowMs))
+            fullAtMs = Math.max(fullAtMs, nowMs) + callers * 100
+            // An empty bucket needs ten seconds to become full.
+            expect(waits.at(-1), 'the wait of the last caller').toBeCloseTo(Math.max(0, fullAtMs - 10_000 - nowMs), -1)
+            nowMs += pauseMs
+          }
+        },
+      }),
+  )
+
+  labTest(
     'uses the longer of the two delays',
     {
       scenario: '150 different keys fail for the first time, all at the same moment.',
@@ -355,38 +383,73 @@ describe('the rate limiter', () => {
 labTest(
   'whatever the workers do, no key is lost, and none is processed twice at the same time',
   {
-    scenario:
-      'Five keys are added, added with a delay, taken and done at random. At the end, all remaining keys are taken.',
-    rule: 'After a key was added, a later take returns it, but never while it is being processed.',
+    scenario: 'Three keys are added, added with a delay, taken and done at random. The time begins at 0 ms.',
+    rule: 'A key that was added, or whose delay has ended, comes out once and in its turn, but never while a worker has it.',
     source: 'client-go util/workqueue/doc.go',
   },
-  ({ seed }) => {
-    for (const round of seeds(300)) {
-      seed(round)
-      const random = createRandom(round)
-      const queue = new Workqueue()
-      const inProcess = new Set<string>()
-      const owed = new Set<string>()
-      let nowMs = 0
-      for (let turn = 0; turn < 60; turn++) {
-        nowMs += random.below(20)
-        const key = random.pick(['a', 'b', 'c', 'd', 'e'])
-        if (random.chance(0.5)) {
-          owed.add(key)
-          if (random.chance(0.3)) queue.addAfter(key, nowMs, random.below(30))
-          else queue.add(key)
-        } else if (random.chance(0.6)) {
-          const taken = queue.take(nowMs)
-          if (taken !== undefined) {
-            expect(inProcess.has(taken), `${taken} handed out twice`).toBe(false)
-            inProcess.add(taken)
-            owed.delete(taken)
-          }
-        } else if (inProcess.delete(key)) queue.done(key)
-      }
-      for (const key of inProcess) queue.done(key)
-      for (const key of drain(queue, nowMs + 1_000)) owed.delete(key)
-      expect([...owed], 'added and never handed out').toEqual([])
-    }
-  },
+  (context) =>
+    checkSequences<QueueCall>(context, {
+      count: 100,
+      length: 40,
+      draw: (random) => ({
+        method: random.pick(['add', 'addAfter', 'take', 'take', 'done', 'done']),
+        key: random.pick(['a', 'b', 'c']),
+        ms: random.pick([10, 20, 50]),
+      }),
+      play: playQueue,
+    }),
 )
+
+interface QueueCall {
+  readonly method: 'add' | 'addAfter' | 'take' | 'done'
+  readonly key: string
+  /** The delay of `addAfter`, or the time that passes before `take`. */
+  readonly ms: number
+}
+
+function playQueue(calls: readonly QueueCall[], tell: Tell): void {
+  const queue = new Workqueue()
+  const inProcess = new Set<string>()
+  const dueMs = new Map<string, number>()
+  /** The keys that must still come out, each with the turn in which it was added. */
+  const owed = new Map<string, number>()
+  const doneInTurn = new Map<string, number>()
+  let nowMs = 0
+
+  /** A key that was added while a worker had it may count from its `add`, or from its `done`. */
+  function allowedKeys(): string[] {
+    const free = [...owed].filter(([key]) => !inProcess.has(key))
+    const firstTurn = Math.min(...free.map(([key, turn]) => Math.max(turn, doneInTurn.get(key) ?? 0)))
+    return free.filter(([, turn]) => turn <= firstTurn).map(([key]) => key)
+  }
+
+  for (const [turn, { method, key, ms }] of calls.entries()) {
+    if (method === 'add') {
+      tell(`add ${key}`)
+      queue.add(key)
+      if (!owed.has(key)) owed.set(key, turn)
+    } else if (method === 'addAfter') {
+      tell(`addAfter ${key}, due at ${nowMs + ms} ms`)
+      queue.addAfter(key, nowMs, ms)
+      dueMs.set(key, Math.min(nowMs + ms, dueMs.get(key) ?? Infinity))
+    } else if (method === 'take') {
+      nowMs += ms
+      for (const [delayed, atMs] of dueMs) {
+        if (atMs > nowMs) continue
+        dueMs.delete(delayed)
+        if (!owed.has(delayed)) owed.set(delayed, turn)
+      }
+      tell(`take at ${nowMs} ms`)
+      const taken = queue.take(nowMs)
+      const allowed = allowedKeys()
+      expect(taken, 'the result of the last take').toBe(allowed.find((one) => one === taken) ?? allowed[0])
+      if (taken === undefined) continue
+      owed.delete(taken)
+      inProcess.add(taken)
+    } else if (inProcess.delete(key)) {
+      tell(`done ${key}`)
+      queue.done(key)
+      doneInTurn.set(key, turn)
+    }
+  }
+}

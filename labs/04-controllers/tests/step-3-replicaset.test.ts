@@ -8,9 +8,11 @@ import * as reconcileModule from '#controllers/replicaset/reconcile.ts'
 import * as slowStartModule from '#controllers/replicaset/slow-start.ts'
 import type { Pod, Stored } from '#kit/api/objects.ts'
 import type { Action } from '#kit/contracts/controllers.ts'
+import { expectSameItems } from '#testing/by-meaning.ts'
 import { countParameters } from '#testing/count-parameters.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
+import { labTest, noteInput, noteRule, noteScenario } from '#testing/lab-test.ts'
+import { checkSequences } from '#testing/sequences.ts'
 import { createRandom, seeds } from '#testing/simulators/random.ts'
 import { ago, controlledBy, NOW_MS, pod, replicaSet, stored } from './support/objects.ts'
 
@@ -469,7 +471,8 @@ describe('a ReplicaSet', () => {
       expect(deletions?.do === 'together' && words(deletions.writes).sort()).toEqual(['delete b', 'delete d'])
       if (!takesNeighbours) return
       noteRule('The pods of a Deployment stay spread over the nodes. The `neighbours` of the world count for that.')
-      noteInput('4 pods, each on a node of its own; on the node of c, there is a pod of another revision')
+      noteScenario('3 replicas are wanted. There are 4 ready pods, each on a node of its own.')
+      noteInput('on the node of c, there is also a pod of another revision')
       const spread = ['a', 'b', 'c', 'd'].map((name) => own(name, { node: `node-of-${name}` }))
       const neighbours = [...spread, pod('of-another-revision', { node: 'node-of-c' })]
       const [deletion] = reconcileReplicaSet(world({ pods: spread, neighbours })).actions
@@ -535,11 +538,12 @@ describe('a ReplicaSet', () => {
     () => {
       const pods = [own('a'), own('b'), pod('orphan'), own('gone', { metadata: { labels: { app: 'api' } } })]
       const { actions } = reconcileReplicaSet(world({ pods }))
-      expect(words(actions)).toEqual(['patch orphan', 'patch gone', 'status'])
-      expect(actions[0]).toMatchObject({
+      expectSameItems(words(actions), ['patch orphan', 'patch gone', 'status'], 'the actions')
+      expect(words(actions).at(-1), 'the last action').toBe('status')
+      expect(actions[words(actions).indexOf('patch orphan')]).toMatchObject({
         patch: { metadata: { uid: 'uid-orphan', ownerReferences: [{ uid: 'uid-web', controller: true }] } },
       })
-      expect(actions[1]).toMatchObject({
+      expect(actions[words(actions).indexOf('patch gone')]).toMatchObject({
         patch: { metadata: { uid: 'uid-gone', ownerReferences: [{ $patch: 'delete', uid: 'uid-web' }] } },
       })
       noteRule('The status counts the claimed pods: with the adopted one, and without the released one.')
@@ -583,7 +587,8 @@ describe('a ReplicaSet', () => {
     () => {
       const pods = [pod('orphan'), own('gone', { metadata: { labels: { app: 'api' } } })]
       const { actions } = reconcileReplicaSet(world({ pods, expectationsMet: false }))
-      expect(words(actions)).toEqual(['patch orphan', 'patch gone', 'status'])
+      expectSameItems(words(actions), ['patch orphan', 'patch gone', 'status'], 'the actions')
+      expect(words(actions).at(-1), 'the last action').toBe('status')
     },
   )
 
@@ -788,4 +793,54 @@ labTest(
       expect(active, `wanted ${wanted}`).toHaveLength(wanted)
     }
   },
+)
+
+labTest(
+  'after any sequence of calls, an owner waits only for the events that it last expected',
+  {
+    scenario: 'The owners web and db expect creations and deletions. Events arrive at random, also unexpected ones.',
+    rule: 'met is true when all events of the last call of expect were seen after that call, or when it is too long ago.',
+    source: 'kubernetes pkg/controller/controller_utils.go: UIDTrackingControllerExpectations',
+  },
+  (context) =>
+    checkSequences(context, {
+      count: 40,
+      length: 30,
+      draw: (random) => ({
+        kind: random.pick(['expect', 'creation', 'deletion', 'wait'] as const),
+        key: random.pick(['web', 'web', 'db']),
+        podKey: random.pick(['a', 'b']),
+        asked: { creations: random.below(3), deletions: ['a', 'b'].filter(() => random.chance(0.3)) },
+      }),
+      play(calls, tell) {
+        const expectations = new Expectations()
+        let awaited: { key: string; event: string; minute: number }[] = []
+        let minute = 0
+        const see = (key: string, event: string) => {
+          tell(`${key} sees ${event}`)
+          const seen = awaited.find((one) => one.key === key && one.event === event)
+          awaited = awaited.filter((one) => one !== seen)
+        }
+        for (const { kind, key, podKey, asked } of calls) {
+          if (kind === 'expect') {
+            const creations = Array.from({ length: asked.creations }, () => 'a creation')
+            const events = [...creations, ...asked.deletions.map((name) => `the deletion of ${name}`)]
+            tell(`${key} expects ${events.join(' and ') || 'nothing'}`)
+            expectations.expect(key, { ...asked, deletions: [...asked.deletions] }, minute * 60_000)
+            awaited = [...awaited.filter((one) => one.key !== key), ...events.map((event) => ({ key, event, minute }))]
+          } else if (kind === 'creation') {
+            see(key, 'a creation')
+            expectations.creationSeen(key)
+          } else if (kind === 'deletion') {
+            see(key, `the deletion of ${podKey}`)
+            expectations.deletionSeen(key, podKey)
+          } else {
+            tell('2 minutes pass')
+            minute += 2
+          }
+          const waits = awaited.some((one) => one.key === key && minute - one.minute < 5)
+          expect(expectations.met(key, minute * 60_000), `met of ${key}`).toBe(!waits)
+        }
+      },
+    }),
 )

@@ -7,6 +7,7 @@ import * as taintsModule from '#controllers/nodes/taints.ts'
 import type { Lease, Node, NodeCondition, Taint, Toleration } from '#kit/api/objects.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
 import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
+import { checkSequences } from '#testing/sequences.ts'
 import { ago, NOW, NOW_MS, node, pod, stored } from './support/objects.ts'
 
 const { evictionTimeMs, tolerates } = withFrozenInputs(evictionModule)
@@ -36,6 +37,10 @@ describe('a heartbeat', () => {
     () => {
       const one = node('n1', 'True')
       const first = observeHeartbeat(undefined, one, lease(ago(20)), 1_000)
+      const isNodeTime = first.sinceMs > NOW_MS / 2
+      expect(isNodeTime ? 'a time that the node wrote' : first.sinceMs, 'sinceMs after a first check at 1000 ms').toBe(
+        1_000,
+      )
       const second = observeHeartbeat(first, one, lease(ago(20)), 2_000)
       const third = observeHeartbeat(second, one, lease(ago(10)), 3_000)
       const reported = changed(one, 'Ready', { lastHeartbeatTime: ago(0) })
@@ -78,6 +83,43 @@ describe('a heartbeat', () => {
       heartbeat = observeHeartbeat(heartbeat, node('n1', 'True'), lease('2025-12-31T22:00:10Z'), NOW_MS + 10_000)
       expect(conditionsWhenSilent(node('n1', 'True'), heartbeat, NOW_MS + 20_000, GRACE_MS)).toBeUndefined()
     },
+  )
+
+  labTest(
+    'is noticed in either field, whatever the other field says',
+    {
+      scenario:
+        'At the first check, at 0 ms, both fields say 12:00. Then the clock of the node is set forward and back.',
+      rule: 'sinceMs is the time of the last check at which one of the two fields had changed.',
+      source: 'kubernetes node_lifecycle_controller.go: tryUpdateNodeHealth',
+    },
+    (context) =>
+      checkSequences(context, {
+        count: 30,
+        length: 10,
+        draw: (random) => ({
+          field: random.pick(['renewTime', 'lastHeartbeatTime'] as const),
+          time: random.pick(['11:00', '12:00', '13:00']),
+        }),
+        play(writes, tell) {
+          const times = { renewTime: '12:00', lastHeartbeatTime: '12:00' }
+          const check = (before: heartbeatModule.Heartbeat | undefined, nowMs: number) => {
+            const lastHeartbeatTime = `2026-01-01T${times.lastHeartbeatTime}:00Z`
+            const reported = changed(node('n1', 'True'), 'Ready', { lastHeartbeatTime })
+            return observeHeartbeat(before, reported, lease(`2026-01-01T${times.renewTime}:00Z`), nowMs)
+          }
+          let heartbeat = check(undefined, 0)
+          let aliveMs = 0
+          for (const [index, { field, time }] of writes.entries()) {
+            const nowMs = (index + 1) * 5_000
+            if (times[field] !== time) aliveMs = nowMs
+            times[field] = time
+            tell(`at ${nowMs} ms, ${field} says ${time}`)
+            heartbeat = check(heartbeat, nowMs)
+            expect(heartbeat.sinceMs, 'sinceMs').toBe(aliveMs)
+          }
+        },
+      }),
   )
 })
 

@@ -20,7 +20,7 @@ import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
 import { createRandom, seeds } from '#testing/simulators/random.ts'
 import { ago, pod, service, stored } from './support/objects.ts'
 
-const { packSlices } = withFrozenInputs(packModule)
+const { packSlices, recycle } = withFrozenInputs(packModule)
 const { podEndpoint, targetPort } = withFrozenInputs(podEndpointModule)
 const { endpointSubsets } = withFrozenInputs(subsetsModule)
 
@@ -295,14 +295,24 @@ describe('packSlices', () => {
         { ports, endpoints: range(0, 1) },
         { ports: other, endpoints: range(1, 2) },
       ]
-      expect(words(packSlices(groups, existing))).toEqual(['create with 1', 'delete unused', 'update one to 1'])
+      // The caller passes each plan through `recycle`, so it makes no difference whether packSlices has done that.
+      expect(words(recycle(packSlices(groups, existing))), 'the plan after recycle').toEqual([
+        'update one to 1',
+        'update unused to 1',
+      ])
       const planWith = (of: EndpointPort[]) =>
         words(packSlices([{ ports: of, endpoints: range(0, 2) }], [slice('one', range(0, 2))]))
       noteRule('Ports are equal if all their fields are equal, in any order (isDeepStrictEqual).')
       noteInput('the ports of the slice, with their fields in another order')
       expect(planWith([{ port: 8080, protocol: 'TCP', name: 'http' }])).toEqual([])
       noteInput('the number of the port of the slice, but the protocol UDP')
-      expect(planWith([{ name: 'http', protocol: 'UDP', port: 8080 }])).toEqual(['create with 2', 'delete one'])
+      const udp = [{ name: 'http', protocol: 'UDP', port: 8080 }]
+      const before = [slice('one', range(0, 2))]
+      const after = carriedOut(packSlices([{ ports: udp, endpoints: range(0, 2) }], before), before)
+      expect(
+        after.map((one) => one.ports),
+        'the ports of each slice afterwards',
+      ).toEqual([udp])
     },
   )
 

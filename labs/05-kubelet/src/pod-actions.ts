@@ -50,7 +50,7 @@ export const noFailedProbes: FailedProbes = { liveness: [], startup: [] }
 
 /**
  * Whether the pod needs a new sandbox. All its containers must share one network that works. So the pod keeps its
- * newest sandbox only if that is ready, and if no container can be running in the network of another one.
+ * newest sandbox only if that is ready, and if no other sandbox of the pod is ready.
  *
  * If the pod keeps its sandbox, `sandboxId` is the id. Otherwise, `attempt` is the number of the new one. A pod counts
  * its sandboxes from 0, and the runtime may have removed the older ones.

@@ -6,11 +6,11 @@ import * as podActionsModule from '#kubelet/pod-actions.ts'
 import * as restartPolicyModule from '#kubelet/restart-policy.ts'
 import { containerHash } from '#kubelet/restart-policy.ts'
 import { expectSameItems } from '#testing/by-meaning.ts'
-import { deepFreeze } from '#testing/deep-freeze.ts'
 import { labTest, noteRule } from '#testing/lab-test.ts'
-import { createRandom, seeds } from '#testing/simulators/random.ts'
-import { attempt, container, ended, NOW, pod, runtime, sandbox } from './fixtures.ts'
+import { checkSequences } from '#testing/sequences.ts'
+import { attempt, container, ended, pod, runtime, sandbox } from './fixtures.ts'
 import { withNotedInputs } from './noted-inputs.ts'
+import { drawPodEvent, playPodLife } from './pod-life.ts'
 
 const { shouldRestart } = withNotedInputs(restartPolicyModule)
 const { computePodActions, initProgress, sandboxToCreate } = withNotedInputs(podActionsModule)
@@ -118,9 +118,7 @@ describe('A new sandbox', () => {
       noteRule('A pod cannot keep a newest sandbox that has stopped. The new one has the next number.')
       expect(decide(dead(2))).toMatchObject({ create: true, attempt: 3 })
       expect(decide(dead(1), ready(0))).toMatchObject({ create: true, attempt: 2 })
-      noteRule(
-        'All containers must share one network, and here they may be in two. The new sandbox has the next number.',
-      )
+      noteRule('A pod cannot keep its sandbox while another one is ready, too. The new sandbox has the next number.')
       expect(decide(ready(1), ready(0))).toMatchObject({ create: true, attempt: 2 })
       expect(decide(ready(2), dead(1), ready(0))).toMatchObject({ create: true, attempt: 3 })
       expect(decide(ready(2), ready(1), ready(0))).toMatchObject({ create: true, attempt: 3 })
@@ -517,61 +515,21 @@ describe('The actions', () => {
     'lead to a pod that needs none, and start nothing twice',
     {
       scenario:
-        'Random pods are synced again and again, and the actions are carried out. In between, containers crash at random.',
-      rule: 'A container never has two running attempts, and no app container starts while an init container runs. Without more crashes, a few syncs are enough.',
+        'A pod is synced again and again, and the actions are carried out. In between, containers exit and sandboxes stop.',
+      rule: 'In each sandbox, the init containers succeed one by one before an app container starts. The restart policy holds across sandboxes, and no container runs twice at once.',
       source: ACTIONS,
     },
     (context) => {
-      for (const number of seeds(200)) {
-        context.seed(number)
-        settle(createRandom(number))
+      for (const initNames of [[], ['i1'], ['i1', 'i2']]) {
+        for (const restartPolicy of ['Always', 'OnFailure', 'Never']) {
+          checkSequences(context, {
+            count: 20,
+            length: 30,
+            draw: drawPodEvent,
+            play: (events, tell) => playPodLife({ restartPolicy, initNames }, events, tell),
+          })
+        }
       }
     },
   )
 })
-
-/** Syncs one random pod 30 times. Containers crash during the first 10 syncs. At the end, no action may be left. */
-function settle(random: ReturnType<typeof createRandom>): void {
-  const names = ['a', 'b', 'c'].slice(0, 1 + random.below(3))
-  const initContainers = random.chance(0.5) ? [container('i1')] : []
-  const restartPolicy = random.pick(['Always', 'OnFailure', 'Never'])
-  const subject = pod({ restartPolicy, initContainers, containers: names.map((name) => container(name)) })
-  const world: { sandboxes: ReturnType<typeof sandbox>[]; containers: ReturnType<typeof attempt>[] } = {
-    sandboxes: [],
-    containers: [],
-  }
-  const isRunning = ({ state }: { state: string }) => state === 'CONTAINER_RUNNING'
-  const stopAll = () => {
-    world.sandboxes = world.sandboxes.map((one) => ({ ...one, state: 'SANDBOX_NOTREADY' as const }))
-    world.containers = world.containers.map((one) =>
-      isRunning(one) ? { ...ended('x', 137), id: one.id, metadata: one.metadata, podSandboxId: one.podSandboxId } : one,
-    )
-  }
-  for (let look = 0; look < 30; look++) {
-    const actions = computePodActions(subject, deepFreeze({ ...world }))
-    if (actions.killPod) stopAll()
-    if (actions.createSandbox) world.sandboxes = [sandbox({ attempt: actions.attempt }), ...world.sandboxes]
-    for (const name of actions.containersToStart) {
-      const inTheWay = world.containers.filter(isRunning).map(({ metadata }) => metadata.name)
-      expect(inTheWay, `running when ${name} is to start`).not.toContain(name)
-      expect(inTheWay, `running when ${name} is to start`).not.toContain('i1')
-      const number = world.containers.filter(({ metadata }) => metadata.name === name).length
-      const podSandboxId = world.sandboxes[0]?.id ?? ''
-      world.containers = [
-        attempt(name, { attempt: number, createdAtMs: NOW + look, podSandboxId }),
-        ...world.containers,
-      ]
-    }
-    // Init containers need a sync or two, and always succeed. Others crash at random, but only in the first part.
-    world.containers = world.containers.map((one) => {
-      const crash = look < 10 && random.chance(0.3)
-      const isInit = one.metadata.name === 'i1'
-      if (!isRunning(one) || !(isInit ? random.chance(0.5) : crash)) return one
-      const { id, metadata, podSandboxId } = one
-      return { ...ended('x', isInit ? 0 : random.below(2)), id, metadata, podSandboxId }
-    })
-    if (look < 10 && random.chance(0.1)) stopAll()
-  }
-  const rest = computePodActions(subject, world)
-  expect(rest, 'the actions after the last sync').toMatchObject({ createSandbox: false, containersToStart: [] })
-}

@@ -3,6 +3,7 @@ import { describe, expect } from 'vitest'
 import { Backoff, decideStart } from '#kubelet/backoff.ts'
 import { deepFreeze } from '#testing/deep-freeze.ts'
 import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
+import { checkSequences } from '#testing/sequences.ts'
 import { MINUTE, NOW, SECOND } from './fixtures.ts'
 
 const BACKOFF = 'client-go util/flowcontrol/backoff.go'
@@ -329,3 +330,39 @@ describe('A start', () => {
     },
   )
 })
+
+labTest(
+  'After any sequence of short and long runs, each restart comes exactly on time',
+  {
+    scenario: 'A container crashes again and again. The kubelet asks during each delay, and at its end or later.',
+    rule: 'The delays are 0, 10, 20, 40, 80, 160 and then 300 seconds. They begin again after a run of more than ten minutes.',
+    source: DO_BACKOFF,
+  },
+  (context) =>
+    checkSequences(context, {
+      count: 30,
+      length: 12,
+      draw: (random) => ({
+        runSeconds: random.pick([1, 1, 60, 400, 599, 601]),
+        lateSeconds: random.pick([0, 0, 30, 700]),
+      }),
+      play(runs, tell) {
+        const backoff = new Backoff()
+        let startMs = NOW
+        let restarts = 0
+        for (const { runSeconds, lateSeconds } of runs) {
+          tell(`it runs for ${runSeconds} s and crashes`)
+          if (runSeconds > 600) restarts = 0
+          const crashMs = startMs + runSeconds * SECOND
+          const startsAfter = (seconds: number) => decideStart(backoff, main, crashMs, crashMs + seconds * SECOND).start
+          const delay = [0, 10, 20, 40, 80, 160][restarts] ?? 300
+          if (delay > 0) expect(startsAfter(delay - 1), `start, ${delay - 1} s after the last crash`).toBe(false)
+          const waited = delay + lateSeconds
+          expect(startsAfter(waited), `start, ${waited} s after the last crash`).toBe(true)
+          tell(`it restarts ${waited} s later`)
+          startMs = crashMs + waited * SECOND
+          restarts++
+        }
+      },
+    }),
+)

@@ -35,7 +35,7 @@ describe('One container', () => {
   )
 
   labTest(
-    'that vanishes is restarted',
+    'is reported as dead before it is reported as removed, so a container that vanishes is restarted',
     {
       scenario: 'A container is missing in the new list. In the old list it was running, or just created.',
       rule: 'A container that has ended is restarted, and that takes a sync. The events are in the order in which they happened.',

@@ -181,7 +181,7 @@ describe('source ranges', () => {
   )
 
   labTest(
-    'source ranges apply only to load balancer addresses',
+    'source ranges apply only to load balancer addresses, and only with the port and protocol of the Service',
     {
       scenario: 'A client outside of all ranges uses the node port, an external IP, another port, or another protocol.',
       rule: "The ranges apply only to a load balancer address, with the Service's port and protocol.",

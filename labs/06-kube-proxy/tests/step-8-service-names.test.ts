@@ -170,10 +170,17 @@ describe('a question', () => {
       source,
     },
     () => {
-      for (const asked of ['nobody.shop.svc.cluster.local', DOMAIN, `${DOMAIN}.`, 'NOBODY.Cluster.Local.']) {
+      for (const asked of ['nobody.shop.svc.cluster.local', 'NOBODY.Cluster.Local.']) {
         expect(ask(asked).result).toBe('no such name')
       }
       expect(ask('nobody.k8s.test', 'A', 'k8s.test').result).toBe('no such name')
+      noteRule(
+        'The domain itself has no records. The answer is `no such name`, or `found` because names below it exist.',
+      )
+      for (const asked of [DOMAIN, `${DOMAIN}.`]) {
+        const given = ask(asked)
+        expect(given).toMatchObject(given.result === 'found' ? { records: [] } : { result: 'no such name' })
+      }
     },
   )
 

@@ -27,7 +27,7 @@ export interface History {
   readonly compactRevision: number
   /**
    * The next changes, oldest first, with none left out in between. They may begin before the watcher's position, and end
-   * long before `revision`. Empty only if the store has no change from the watcher's position on.
+   * long before `revision`. If the store has changes from the watcher's position on, at least the first is among them.
    */
   readonly changes: readonly Change[]
 }

@@ -18,7 +18,8 @@ import { validatePodSpec } from './pod.ts'
  * must restart as the controller expects, if the template says anything about it: that is the parameter
  * `restartPolicy`.
  *
- * One mistake gives one error, and hides no other mistake. These are the errors; `goValue` prints their values:
+ * One mistake gives one error, and hides no other mistake. Only an unknown restart policy may give two, because
+ * `validatePodSpec` reports it, too. These are the errors; `goValue` prints their values:
  *
  * | field                              | error                                                                     |
  * |------------------------------------|---------------------------------------------------------------------------|

@@ -55,7 +55,7 @@ export function reconcileReplicaSet(world: ReplicaSetWorld): Decision {
   const actions: Action[] = claimPatches('pods', owner, claims)
 
   const missing = (owner.spec?.replicas ?? 1) - claims.claimed.length
-  // Patches and the status can safely be repeated. A creation cannot, and a second choice may delete another pod.
+  // Patches and the status are safe to repeat. Scaling twice from a stale cache may create or delete too many pods.
   if (expectationsMet && owner.metadata.deletionTimestamp === undefined) {
     if (missing > 0) actions.push(...createPods(owner, Math.min(missing, MAX_AT_ONCE)))
     if (missing < 0) {

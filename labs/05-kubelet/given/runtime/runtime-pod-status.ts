@@ -37,12 +37,24 @@ export async function readPodStatus(runtime: RuntimeService, podUid: string): Pr
     Promise.all(containers.map(({ id }) => runtime.containerStatus(id))),
   ])
   return {
-    sandboxes: closerSandboxes.filter((sandbox) => sandbox !== undefined).sort(newestFirst),
-    containers: closerContainers.filter((container) => container !== undefined).sort(newestFirst),
+    sandboxes: closerSandboxes.filter((sandbox) => sandbox !== undefined).sort(lastAttemptFirst),
+    containers: newestFirst(closerContainers.filter((container) => container !== undefined)),
   }
 }
 
-/** By attempt. The time only decides between different containers. */
-function newestFirst(a: PodSandbox | ContainerStatus, b: PodSandbox | ContainerStatus): number {
+/**
+ * Sorts by the time of creation, because each container counts its own attempts. The attempts of one container then
+ * fill its places in the order of their numbers, which is right even if the clock was set back between them.
+ */
+function newestFirst(containers: readonly ContainerStatus[]): ContainerStatus[] {
+  const byAttempt = containers.toSorted(lastAttemptFirst)
+  const byTime = byAttempt.toSorted((a, b) => b.createdAtMs - a.createdAtMs)
+  return byTime.flatMap(({ metadata }) => {
+    const index = byAttempt.findIndex((container) => container.metadata.name === metadata.name)
+    return byAttempt.splice(index, 1)
+  })
+}
+
+function lastAttemptFirst(a: PodSandbox | ContainerStatus, b: PodSandbox | ContainerStatus): number {
   return b.metadata.attempt - a.metadata.attempt || b.createdAtMs - a.createdAtMs
 }

@@ -1,0 +1,107 @@
+/**
+ * The life of one pod in a runtime, for step 5.2. The test remembers what has happened, so it knows which containers
+ * each sync must start. `computePodActions` has to find that out from the runtime's data alone.
+ */
+import { expect } from 'vitest'
+import type { ContainerStatus, PodSandbox } from '#kit/contracts/cri.ts'
+import { computePodActions } from '#kubelet/pod-actions.ts'
+import { deepFreeze } from '#testing/deep-freeze.ts'
+import type { Tell } from '#testing/sequences.ts'
+import type { Random } from '#testing/simulators/random.ts'
+import { attempt, container, ended, NOW, pod, sandbox } from './fixtures.ts'
+import { inShort } from './noted-inputs.ts'
+
+type PodEvent =
+  /** An interrupted sync creates its containers, but does not start them. */
+  | { readonly kind: 'sync'; readonly interrupted: boolean }
+  | { readonly kind: 'exit'; readonly which: 'oldest' | 'newest'; readonly exitCode: number }
+  | { readonly kind: 'sandbox stops' }
+
+const APP_NAMES = ['a', 'b']
+
+export function drawPodEvent(random: Random): PodEvent {
+  if (random.chance(0.1)) return { kind: 'sandbox stops' }
+  if (random.chance(0.55)) return { kind: 'sync', interrupted: random.chance(0.25) }
+  return { kind: 'exit', which: random.pick(['oldest', 'newest']), exitCode: random.pick([0, 0, 1]) }
+}
+
+export function playPodLife(
+  { restartPolicy, initNames }: { restartPolicy: string; initNames: readonly string[] },
+  events: readonly PodEvent[],
+  tell: Tell,
+): void {
+  const subject = pod({
+    restartPolicy,
+    initContainers: initNames.map((name) => container(name)),
+    containers: APP_NAMES.map((name) => container(name)),
+  })
+  let sandboxes: readonly PodSandbox[] = []
+  let containers: readonly ContainerStatus[] = []
+  let initsLeft = initNames
+  let appsLeft = APP_NAMES
+  const running = () => containers.filter(({ state }) => state === 'CONTAINER_RUNNING')
+  const hasSandbox = () => sandboxes[0]?.state === 'SANDBOX_READY'
+
+  function exit({ id, metadata, podSandboxId, createdAtMs }: ContainerStatus, exitCode: number): void {
+    const { name } = metadata
+    const exited = ended(name, exitCode, { attempt: metadata.attempt, podSandboxId, createdAtMs })
+    containers = containers.map((one) => (one.id === id ? exited : one))
+    if (initNames.includes(name)) {
+      if (exitCode === 0) initsLeft = initsLeft.slice(1)
+      else if (restartPolicy === 'Never') appsLeft = []
+    } else if (restartPolicy === 'Never' || (restartPolicy === 'OnFailure' && exitCode === 0)) {
+      appsLeft = appsLeft.filter((other) => other !== name)
+    }
+  }
+
+  function stopSandbox(): void {
+    sandboxes = sandboxes.map((one) => ({ ...one, state: 'SANDBOX_NOTREADY' }))
+    initsLeft = initNames
+    if (restartPolicy === 'Never' && containers.length > 0) appsLeft = []
+  }
+
+  function namesToStart(): readonly string[] {
+    if (appsLeft.length === 0) return []
+    const due = initsLeft.length > 0 ? initsLeft.slice(0, 1) : appsLeft
+    return hasSandbox() ? due.filter((name) => !running().some(({ metadata }) => metadata.name === name)) : due
+  }
+
+  function sync(interrupted: boolean): void {
+    const actions = computePodActions(subject, deepFreeze({ sandboxes, containers }))
+    const names = namesToStart()
+    expect(actions.containersToStart.toSorted(), 'containersToStart of the last sync').toEqual(names)
+    expect(actions.createSandbox, 'createSandbox of the last sync').toBe(!hasSandbox() && names.length > 0)
+    if (hasSandbox()) expect(actions.killPod, 'killPod of the last sync').toBe(appsLeft.length === 0)
+    if (actions.killPod || !hasSandbox()) {
+      for (const one of running()) exit(one, 137)
+      stopSandbox()
+    }
+    if (actions.createSandbox) sandboxes = [sandbox({ attempt: sandboxes.length }), ...sandboxes]
+    for (const name of names) {
+      const created = attempt(name, {
+        attempt: containers.filter(({ metadata }) => metadata.name === name).length,
+        state: interrupted ? 'CONTAINER_CREATED' : 'CONTAINER_RUNNING',
+        podSandboxId: sandboxes[0]!.id,
+        createdAtMs: NOW + containers.length,
+      })
+      containers = [created, ...containers]
+      tell(interrupted ? `${name} is created, but not started` : `${name} starts`)
+    }
+  }
+
+  tell(inShort(subject))
+  for (const event of events) {
+    if (event.kind === 'sync') {
+      tell('sync')
+      sync(event.interrupted)
+    } else if (hasSandbox() && event.kind === 'sandbox stops') {
+      tell('the sandbox stops')
+      stopSandbox()
+    } else if (hasSandbox() && event.kind === 'exit') {
+      const one = running().at(event.which === 'newest' ? 0 : -1)
+      if (!one) continue
+      tell(`${one.metadata.name} exits with ${event.exitCode}`)
+      exit(one, event.exitCode)
+    }
+  }
+}
