@@ -38,6 +38,29 @@ export const postponedRetry: FigureDemo = {
   },
 }
 
+export const comesToRest: FigureDemo = {
+  about: 'You scale the shop once while a worker is busy with it. After that, nothing changes any more.',
+  lanes: [QUEUE, FIRST],
+  tests: ['never gives out a key that is being processed'],
+  play(show) {
+    const queue = new Workqueue()
+    const needed = 2
+    let reconciles = 0
+    queue.add(KEY)
+    while (reconciles < 2 * needed && queue.take(0) !== undefined) {
+      reconciles++
+      show({ who: QUEUE, to: FIRST, text: KEY, harm: reconciles > needed })
+      if (reconciles === 1) {
+        queue.add(KEY)
+        show({ text: 'You scale the shop, so its key is added again.' })
+      }
+      queue.done(KEY)
+      show({ who: FIRST, to: QUEUE, text: 'done' })
+    }
+    return `The shop needed ${needed} reconciles, and has had ${reconciles} so far.`
+  },
+}
+
 const HOUR_MS = 3_600_000
 const FAILURES = 130
 const RETRIES_PER_SECOND = 10
