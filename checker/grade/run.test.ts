@@ -305,6 +305,15 @@ describe('points that fall', () => {
     expect(describeLostPoints(grade!, { partial: 'all' }).join()).toContain('3.2 had 5 points before as partial credit')
   })
 
+  it('are told for the parts of a result that 50903fef has stored', async () => {
+    submit('ann', '// passed passed')
+    const stored = readFileSync(new URL('./result-50903fef.fixture.json', import.meta.url), 'utf8')
+    // Its hashes are those of other code, and points that fall for new code are not told.
+    writeFiles(place, { 'out/ann.json': stored.replaceAll(/,\s*"code": "\w+"/g, '') })
+    const [grade] = await run(async (lab) => labGrade(lab, { '3.1': 'passed', '3.2': 'not begun' }), { kit: 'newer' })
+    expect(describeLostPoints(grade!, { partial: 'all' }).join()).toContain('3.2 had 6.7 points before')
+  })
+
   it('are told if d796a670 has stored the result', async () => {
     submit('ann', '// passed passed')
     const stored = readFileSync(new URL('./result-d796a670.fixture.json', import.meta.url), 'utf8')
