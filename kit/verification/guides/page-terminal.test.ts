@@ -30,17 +30,19 @@ const REMARK = /^(Warning: |No resources found|Found \d+ pods|Defaulted containe
 /** Then the reader presses Ctrl-C. */
 const LAST_WATCH_MS = 20_000
 
+/** An experiment is for a real cluster, so the page gives its commands no button. */
+const isForPage = ({ step }: { step: string }) => !step.endsWith('Experiment')
+
 const files = exampleFiles()
 const labs = readdirSync(join(repositoryRoot, 'labs')).filter((name) => /^\d/.test(name))
 const guides = labs.map((lab) => ({
   lab,
-  blocks: blocksOf(readFileSync(join(repositoryRoot, 'labs', lab, 'README.md'), 'utf8')),
+  blocks: blocksOf(readFileSync(join(repositoryRoot, 'labs', lab, 'README.md'), 'utf8')).filter(isForPage),
 }))
 const canRun = ({ script }: { script: string }) => whyNotRunnable(script, Object.keys(files)) === undefined
 
 it('runs at least nine in ten of the blocks that use kubectl', () => {
-  // An experiment is meant for a real cluster.
-  const all = guides.flatMap(({ blocks }) => blocks).filter(({ step }) => !step.endsWith('Experiment'))
+  const all = guides.flatMap(({ blocks }) => blocks)
   const others = all
     .filter((block) => !canRun(block))
     .map(({ step, script }) => `${step}: ${whyNotRunnable(script, Object.keys(files))}`)
