@@ -232,6 +232,7 @@ describeWith(['chromium'], 'lessons in a page', () => {
   })
 
   it('is a book on a phone: the picture stands in the text, and the checkpoint plays', async () => {
+    await site.open('map.html')
     await tab.evaluate('localStorage.clear()')
     await site.page.setViewport({ width: 390, height: 844 })
     await site.open('lesson-scheduler-5.html')
