@@ -12,6 +12,7 @@ import { createPaint, wantsColours } from '../../terminal/paint.ts'
 import { hintOffer, nextHint } from '../hints/hints.ts'
 import type { StepOutcome } from '../outcomes/outcome.ts'
 import { createLabRunner, type LabRunner } from '../testing/run-labs.ts'
+import { IS_DEBUGGED } from '../testing/signs-of-life.ts'
 import { runLabOnce } from './lab-session.ts'
 
 /**
@@ -33,7 +34,7 @@ const KEYS = [
 export async function watchLab(root: string, lab: Lab, first: readonly Step[]): Promise<number> {
   const paint = createPaint(wantsColours(process.stdout))
   let steps = first
-  const createRunner = () => createLabRunner([{ lab, steps }], { watchesLoops: true })
+  const createRunner = () => createLabRunner([{ lab, steps }], { watchesLoops: true, keepsSpareThread: !IS_DEBUGGED })
   let runner: LabRunner = await createRunner()
   let outcomes: StepOutcome[] = []
   let busy = false

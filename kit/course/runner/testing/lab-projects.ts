@@ -7,6 +7,7 @@
  */
 import type { Plugin } from 'vite'
 import type { TestProjectInlineConfiguration } from 'vitest/config'
+import type { PoolRunnerInitializer } from 'vitest/node'
 import { learnersFiles } from '#loading/component-sources.ts'
 import { timeoutFactor } from '#testing/timeout-factor.ts'
 import type { Lab, Step } from '../../catalog.ts'
@@ -27,6 +28,7 @@ export interface ProjectOptions {
   readonly replaced?: ReadonlyMap<string, string>
   /** A loop of the learner's that computes for seconds ends its test file. The checker has limits of its own. */
   readonly watchesLoops?: boolean | undefined
+  readonly pool?: PoolRunnerInitializer | undefined
   readonly testTimeoutMs?: number | undefined
   /**
    * Test files take turns in the same threads. This module is loaded before each, and has to clean up after the one
@@ -61,7 +63,7 @@ export function labProjects(selection: readonly LabSteps[], options: ProjectOpti
         name: whole?.id ?? lab.name,
         include: tests.map(({ path }) => path),
         // Quicker to start than processes, by a third of the learner's waiting time.
-        pool: 'threads',
+        pool: options.pool ?? 'threads',
         isolate: cleanUp === undefined,
         setupFiles: [...(cleanUp ? [cleanUp] : []), `${root}/kit/course/runner/testing/heartbeat.ts`],
         // One after the other.

@@ -58,6 +58,8 @@ export interface RunnerOptions extends Pick<ProjectOptions, 'plugins' | 'watches
   readonly stuckAfterMs?: number
   /** Test files that run at the same time. */
   readonly maxWorkers?: number
+  /** More runs will follow, and somebody waits for each of them. */
+  readonly keepsSpareThread?: boolean
 }
 
 export async function createLabRunner(
@@ -66,6 +68,7 @@ export async function createLabRunner(
     root: folder = repositoryRoot,
     stuckAfterMs = STUCK_AFTER_MS,
     maxWorkers = Math.max(2, availableParallelism() - 1),
+    keepsSpareThread = false,
     ...projectOptions
   }: RunnerOptions = {},
 ): Promise<LabRunner> {
@@ -85,6 +88,7 @@ export async function createLabRunner(
 
   const collector = createCollector(root, order)
   const replaced = new Map<string, string>()
+  const pool = keepsSpareThread ? new (await import('./spare-thread.ts')).PoolWithSpareThread() : undefined
   const vitest = await createVitest('test', {
     config: false,
     root,
@@ -92,7 +96,7 @@ export async function createLabRunner(
     maxWorkers,
     reporters: [collector.reporter],
     sequence: { sequencer: StepOrder },
-    projects: labProjects(selection, { ...projectOptions, root, replaced }),
+    projects: labProjects(selection, { ...projectOptions, root, replaced, pool }),
   } as Parameters<typeof createVitest>[1])
 
   const replaceTexts = (texts: ReadonlyMap<string, string>) => {
@@ -125,7 +129,10 @@ export async function createLabRunner(
     filesChanged(changed) {
       for (const path of changed) vitest.invalidateFile(withSlashes(path))
     },
-    close: () => vitest.close(),
+    async close() {
+      await vitest.close()
+      await pool?.close()
+    },
   }
 }
 
