@@ -2,10 +2,10 @@
  * The terminal and the checker give the same points, and mark the same parts as right.
  *
  * Each student comes from a seed. They solve a step, and solve, break or half-write the steps beside it. They export a
- * helper from one file to another, and may use a formatter.
+ * helper from one file to another, add a file of their own, and may use a formatter.
  */
 import { execFileSync } from 'node:child_process'
-import { readFileSync } from 'node:fs'
+import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join, posix } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { type Lab, readCatalog, type Step } from '#course/catalog.ts'
@@ -37,10 +37,12 @@ const kit = readKitParts(repositoryRoot)
 const { root, remove } = createPristineTree(kit, { labs: new Map() })
 afterAll(remove)
 
+const read = (file: string) => readFileSync(join(root, file), 'utf8')
 const srcOf = (lab: Lab) => join(root, 'labs', lab.name, 'src')
 const partsOf = (lab: Lab) => kit.stubs.get(lab.name)!.tasks.filter(({ isChore }) => !isChore)
 
 function writeLab(lab: Lab, workOf: (part: Task) => Work): void {
+  rmSync(srcOf(lab), { recursive: true })
   writeFiles(srcOf(lab), kit.stubs.get(lab.name)!.files)
   const begun = partsOf(lab)
     .map((part) => ({ ...part, work: workOf(part) }))
@@ -59,10 +61,16 @@ function writeLab(lab: Lab, workOf: (part: Task) => Work): void {
 }
 
 function addHelper(from: string, to: string): void {
-  const read = (file: string) => readFileSync(join(root, file), 'utf8')
   writeFiles(root, [
     [from, `${read(from)}\nexport function myHelper(): void {}\n`],
     [to, `${read(to)}\nimport { myHelper } from './${posix.relative(posix.dirname(to), from)}'\nmyHelper()\n`],
+  ])
+}
+
+function addOwnFile(importer: string): void {
+  writeFiles(root, [
+    [posix.join(importer, '../mine.ts'), 'export function mine(): void {}\n'],
+    [importer, `${read(importer)}\nimport { mine } from './mine.ts'\nmine()\n`],
   ])
 }
 
@@ -80,8 +88,8 @@ async function inChecker(lab: Lab, step: Step) {
   const options = { parts: kit, isolation: processIsolation, bounds: BOUNDS, partial: [step.id] }
   const grades: StepGrade[] = []
   await judgeSubmission(submission, [{ ...lab, steps: [step] }], options, ({ steps }) => grades.push(...steps))
-  const { points, parts = [], otherFault } = grades[0]!
-  return { points, right: parts.filter(({ passed }) => passed).map(({ name }) => name), otherFault }
+  const { points, parts = [], otherFault, doubt } = grades[0]!
+  return { points, right: parts.filter(({ passed }) => passed).map(({ name }) => name), otherFault, doubt }
 }
 
 async function inTerminal(lab: Lab, step: Step) {
@@ -116,6 +124,7 @@ describe('the terminal and the checker', { timeout: 0 }, () => {
       return pick<Work>(['right', 'right', 'right', 'stub', 'todo', 'throws'])
     })
     addHelper(withHelper, own!.file)
+    addOwnFile(withHelper)
     if (random.chance(0.5)) reformat(lab)
 
     const { points, right } = await inTerminal(lab, step)
@@ -132,6 +141,45 @@ describe('the terminal and the checker', { timeout: 0 }, () => {
     const expected = { points: step.points, otherFault: expect.stringContaining('your toleratesTaints (step 3.4') }
     expect([await inTerminal(lab, step), await inChecker(lab, step)]).toMatchObject([expected, expected])
   })
+
+  it('count a right step that uses a wrong constant of another step', async () => {
+    const { lab, step } = steps.find(({ id }) => id === '3.8')!
+    writeLab(lab, (part) => (part.step === step.id ? 'right' : 'stub'))
+    const file = 'labs/03-scheduler/src/scores/normalize.ts'
+    writeFiles(root, [[file, read(file).replace('MAX_SCORE = 100', 'MAX_SCORE = 10')]])
+    const expected = { points: step.points, otherFault: expect.stringContaining(file) }
+    expect([await inTerminal(lab, step), await inChecker(lab, step)]).toMatchObject([expected, expected])
+  })
+
+  it('give no silent 0 for a syntax error of another step in the same file', async () => {
+    const { lab, step } = steps.find(({ id }) => id === '1.7')!
+    writeLab(lab, (part) => (part.symbol === 'nextKeyValue' ? 'syntax' : 'right'))
+    expect(await inChecker(lab, step)).toMatchObject({ points: 0, doubt: expect.stringContaining('another step') })
+  })
+
+  it('give no silent 0 for a syntax error in the file of another step that exports a helper', async () => {
+    const { lab, step } = steps.find(({ id }) => id === '3.2')!
+    writeLab(lab, (part) => (part.symbol === 'toleratesTaints' ? 'syntax' : 'right'))
+    addHelper(partsOf(lab).find(({ symbol }) => symbol === 'toleratesTaints')!.file, 'labs/03-scheduler/src/cache.ts')
+    expect(await inChecker(lab, step)).toMatchObject({ points: 0, doubt: expect.stringContaining('another step') })
+  })
+
+  it('both read a file in UTF-16', async () => {
+    const { lab, step } = steps.find(({ id }) => id === '4.2')!
+    writeLab(lab, (part) => (part.step === step.id ? 'right' : 'stub'))
+    const file = `labs/${lab.name}/src/${step.files[0]}`
+    writeFileSync(join(root, file), `\ufeff${read(file)}`, 'utf16le')
+    // The checker decodes it when it takes the submission in, which the tests of the intake show.
+    expect(await inTerminal(lab, step)).toMatchObject({ points: step.points })
+  })
+
+  it.each(["import './a.js'", "export { a } from './a.js'", "export * from './a.js'", "await import('./a.js')"])(
+    'do not both accept %s, so the terminal warns of it',
+    (line) => {
+      writeFiles(srcOf(catalog[4]!), [['backoff.ts', line]])
+      expect(importWarnings(root, catalog[4]!).join()).toContain('backoff.ts imports ./a.js')
+    },
+  )
 
   it('do not both accept a helper from another lab, so the terminal warns of it', () => {
     for (const lab of catalog) writeLab(lab, () => 'right')

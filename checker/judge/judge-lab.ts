@@ -13,8 +13,15 @@ import { quickTests, readCatalog, type Step, withoutContainerTests } from '#cour
 import type { Chapter } from '#course/lessons/lesson.ts'
 import { readChapters } from '#course/lessons/read-chapters.ts'
 import { hasPassed, judgeStep, type StepOutcome, type StepRun } from '#course/runner/outcomes/outcome.ts'
-import { codeOfStepAlone, type LabCode, type LabTexts } from '#course/runner/parts/judged-code.ts'
-import { explainOtherFault, type FirstFailure } from '#course/runner/parts/other-fault.ts'
+import {
+  codeOfStepAlone,
+  isEntangled,
+  isPresent,
+  type LabCode,
+  type LabTexts,
+  tasksOfOtherSteps,
+} from '#course/runner/parts/judged-code.ts'
+import { describeOtherFault, explainOtherFault, type FirstFailure } from '#course/runner/parts/other-fault.ts'
 import { tasksOf } from '#course/runner/parts/parts.ts'
 import type { Trial } from '#course/runner/parts/trials.ts'
 import { partsOfStep, writtenParts } from '#course/runner/parts/written-parts.ts'
@@ -44,6 +51,7 @@ const TELL_TIME_EVERY_MS = 1_000
  */
 const SEED_SHARE = 0.2
 const SEED_SHARE_OF_SIMULATIONS = 0.1
+const NOT_MIXED = 'The mistake may be in the code of another step, because our code could not be put in its place'
 
 const [job, number, answerWithin, isolation, ...stepIds] = process.argv.slice(2)
 const known = readCatalog().find((each) => each.number === Number(number))
@@ -133,13 +141,19 @@ function tellNoSandbox(error: Error): never {
 /** Judges a step again, with our code for all other steps. Returns whether it passes that way. */
 async function judgeAlone(step: Step): Promise<boolean> {
   const first = failed.get(step)!.judged
+  const id = visibleIdOf(step.id)
+  // Our file replaces one that does not parse, and lacks the helpers that the student may have exported from it.
+  const mayLackHelper = tasksOfOtherSteps(code, id).some((task) => !isPresent(code, task))
   let verdict = first
-  await judgeRound([step], codeOfStepAlone(code, visibleIdOf(step.id)), (run, sandboxed) => {
+  await judgeRound([step], codeOfStepAlone(code, id), (run, sandboxed) => {
     const second = verdictOf(run, sandboxed)
     // The student knows the first failure from the terminal. But whether time has run out is up to this run.
     verdict = first.status === 'timeout' || ['passed', 'timeout'].includes(second.status) ? second : first
+    const hasMixFailed = second.status === 'broken' && (first.status === 'wrong' || mayLackHelper)
+    if (hasMixFailed) verdict = { ...verdict, doubt: NOT_MIXED }
   })
-  tell(verdict)
+  // The search for the function at fault comes later, and may run out of time.
+  tell(verdict.status === 'passed' ? { ...verdict, otherFault: describeOtherFault(id) } : verdict)
   return verdict.status === 'passed'
 }
 
@@ -228,7 +242,7 @@ function tellStep(run: StepRun, sandboxed: Sandboxed): void {
   if (mayGain && loadsOtherSteps(step)) {
     failed.set(step, { judged, failure: judged.status === 'timeout' ? {} : outcomeOf(run) })
     tell({ reopened: step.id })
-  } else tell(judged)
+  } else tell(mayGain && isEntangled(code, visibleIdOf(step.id)) ? { ...judged, doubt: NOT_MIXED } : judged)
   if (!step.whole) return
   // After its sandbox has ended, a scene fails whatever the code would do.
   const played = ending ? tests.filter(({ state }) => state === 'passed') : tests

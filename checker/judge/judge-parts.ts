@@ -6,7 +6,7 @@
  */
 import { quickTests, type Step } from '#course/catalog.ts'
 import { hasPassed, type Part, ranOutOfTime } from '#course/runner/outcomes/outcome.ts'
-import { codeOfParts, isDeclared } from '#course/runner/parts/judged-code.ts'
+import { codeOfParts, isPresent } from '#course/runner/parts/judged-code.ts'
 import { usesOwnState } from '#course/runner/parts/own-state.ts'
 import { findRightParts } from '#course/runner/parts/right-parts.ts'
 import { type LabPart, partsOfStep } from '#course/runner/parts/written-parts.ts'
@@ -22,7 +22,7 @@ export async function judgeParts(bench: Bench, labParts: readonly LabPart[], ste
     code.tasks.some((task) => task.step === id && task.symbol === symbol && task.isChore)
   const parts = partsOfStep(labParts, lab, { ...step, id }).filter(({ symbol }) => !isChore(symbol))
   // An only part is not right while its step fails.
-  const candidates = parts.length > 1 ? parts.filter((part) => part.written && isDeclared(code, part)) : []
+  const candidates = parts.length > 1 ? parts.filter((part) => part.written && isPresent(code, part)) : []
   const doubts = new Map<Part, PartDoubt>()
   const right = await findRightParts(candidates, async (own) => {
     const result = await tryParts(bench, step, own)

@@ -495,6 +495,10 @@ describe('what the instructor decided', () => {
     return readDecisions(file, new Set(['3', '3.1', '3.10']))
   }
 
+  it('may have no-break spaces, as text from a web page does', () => {
+    expect(read('partial:\u00a0all\nbonus: [3.10]')).toEqual({ partial: 'all', bonus: ['3.10'] })
+  })
+
   it('is read as it is written, with quotes or without', () => {
     const text = 'bonus: [3.10]\nweights: {3: 2}\npartial: All\nstudents: {007: {extra: "5", points: {3.10: 8}}}\n'
     expect(read(text)).toEqual({
@@ -511,6 +515,7 @@ describe('what the instructor decided', () => {
     ['weights: {3.11: 2}', 'weights names an unknown step "3.11"'],
     ['time_zone: Berlin', 'time_zone must be a zone such as Europe/Berlin'],
     ['groups: [[1, 2], [2, 3]]', 'groups names "2" twice'],
+    ['bonus: [3.10', 'overrides.yaml is not valid YAML'],
     ['due: tomorrow', 'due must be a time such as 2026-01-12T22:15'],
   ])('is refused where it has a mistake: %s', (text, reason) => {
     expect(() => read(text)).toThrow(reason)

@@ -18,6 +18,10 @@ export interface JudgedStep {
   readonly detail: string
   /** The output of `npm run lab` for a step that does not pass. */
   readonly report: string
+  /** For the report, if the step passes only with our code for the other steps. */
+  readonly otherFault?: string
+  /** Why the judge leaves the points to the instructor. */
+  readonly doubt?: string
 }
 
 export type GradeStatus = StepStatus | 'timeout' | 'output' | 'memory' | 'error'
@@ -47,10 +51,6 @@ export interface StepGrade extends JudgedStep {
   readonly star: boolean
   readonly points: number
   readonly maxPoints: number
-  /** For the report, if the step passes only with our code for the other steps. */
-  readonly otherFault?: string
-  /** Why the judge leaves the points to the instructor. */
-  readonly doubt?: string
   /** Only the step of a chapter has it, if its file is begun. It gives points only as partial credit. */
   readonly lessons?: LessonProgress
   /** Only a step that was judged for partial credit has them. Empty if the time did not suffice to judge them. */

@@ -36,8 +36,7 @@ export interface StepToRun {
   readonly step: Step
   readonly tasks: readonly Task[]
   readonly files: OwnFiles
-  /** The paths of the files that differ from their stubs. */
-  readonly edited: readonly string[]
+  readonly stubs: Texts
   /** Makes this the second run of a step that has failed, with our code for the other steps. */
   readonly alone?: { readonly failure: FirstFailure; readonly solutions: Texts } | undefined
   /** The index of a test that runs alone. With `none`, the tests are only listed. */
@@ -112,8 +111,10 @@ export async function run(toRun: StepToRun, host: Host): Promise<JudgedStep> {
   const shown = status === 'wrong' || status === 'passed' ? Math.max(0, outcome.tests.indexOf(firstToShow!)) : undefined
   const tests = results.tests.map((test) => judgeTest(outcome, test, WIDTH))
   const judged = { status, summary: summary(outcome), tests, shown, ...describeParts({ ...outcome, parts }) }
-  if (!alone)
-    return { ...judged, failure: mayBeOtherFault(code, outcome) ? { shown: outcome.shown, problem } : undefined }
+  if (!alone) {
+    const needsSecondRun = mayBeOtherFault(code, outcome, (path) => toRun.stubs[path] ?? '')
+    return { ...judged, failure: needsSecondRun ? { shown: outcome.shown, problem } : undefined }
+  }
   if (status !== 'passed') return judged
   const passes = async (trial: Trial) => hasPassed(await runTrial(toRun, step.tests, trial, host))
   const otherFault = await explainOtherFault(code, step.id, alone.failure, passes)
@@ -124,10 +125,11 @@ export async function run(toRun: StepToRun, host: Host): Promise<JudgedStep> {
   }
 }
 
-function codeOf({ lab, tasks, files, edited }: StepToRun, solutions: Texts): LabCode {
+function codeOf({ lab, tasks, files, stubs }: StepToRun, solutions: Texts): LabCode {
   // The site of an edition lacks the texts of the solution. Its modules can still stand in for whole files.
   const wholeFile = (path: string) => `export * from '${'../'.repeat(path.split('/').length)}${path}'`
   const read = (path: string) => files[path] ?? solutions[path] ?? wholeFile(path)
+  const edited = Object.keys(files).filter((path) => files[path] !== stubs[path])
   return { lab, tasks, edited, read, prepare: withWatchedLoops }
 }
 

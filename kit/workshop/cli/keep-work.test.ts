@@ -43,6 +43,15 @@ describe('a folder with work', { timeout: 0 }, () => {
     expect(read(`${/\.lab\/backups\/\S+/.exec(stdout)![0]}mvcc/versions.ts`)).toBe(solved)
   })
 
+  it('keeps an exported helper when its step is reset, because other steps may use it', async () => {
+    const file = 'labs/03-scheduler/src/cache.ts'
+    const parts = unwrittenParts(read(file))
+    writeFiles(root, [[file, `${read('solutions/03-scheduler/cache.ts')}export function myHelper() {}\n`]])
+    await runCommand(['reset', '3.2'], root)
+    expect(unwrittenParts(read(file))).toEqual(parts)
+    expect(read(file)).toContain('export function myHelper')
+  })
+
   it.each([`labs/${LAB}/lab.yaml`, 'checker/judge/judge.ts'])('is graded again after a change of %s', (path) => {
     const before = hashKit(root)
     appendFileSync(join(root, path), '\n')

@@ -15,6 +15,8 @@ import { readChapters } from '#course/lessons/read-chapters.ts'
 import { RECORD_FILE } from '#course/lessons/record.ts'
 import { forgetChapter, hasBegunChapter } from '#course/lessons/record-file.ts'
 import { closeHints } from '#course/runner/hints/opened-hints.ts'
+import { addedNames } from '#course/runner/parts/judged-code.ts'
+import { readForTrial } from '#course/runner/parts/solution-files.ts'
 import { selectLab } from '#course/runner/session/selection.ts'
 import { mixParts } from '#course/stubs/mix-parts.ts'
 import {
@@ -78,20 +80,24 @@ export async function main(args: string[]): Promise<number> {
   return 0
 }
 
-/** The new texts of the files that have functions of other steps, too. Only the step's own functions are reset there. */
+/**
+ * The new texts of the files that have functions of other steps, too, or export a helper that other steps may use. Only
+ * the step's own functions are reset there.
+ */
 function resetSharedFiles(tree: StubTree, step: Step, paths: readonly string[]): Map<string, string> {
   const texts = new Map<string, string>()
   for (const path of paths) {
     const file = `labs/${tree.lab}/src/${path}`
     const tasks = tree.tasks.filter((task) => task.file === file)
-    const other = tasks.find((task) => task.step !== step.id)
-    if (!other) continue
+    const added = step.whole ? [] : addedNames({ read: (each) => readForTrial(root, each) }, file)
+    const isShared = tasks.some((task) => task.step !== step.id) || added.some((name) => !name.includes('.'))
+    if (!isShared) continue
     const symbols = tasks.filter((task) => task.step === step.id).map(({ symbol }) => symbol)
     try {
       texts.set(path, mixParts(readOwn(tree, path), tree.files.get(path)!, symbols, '2'))
     } catch {
       throw new UsageError(
-        `Nothing was reset. ${file} also has your work on step ${other.step}, and a syntax error or a missing ` +
+        `Nothing was reset. ${file} also has code for other steps, and a syntax error or a missing ` +
           'function hides where that begins. Correct the file, or reset the whole lab.',
       )
     }

@@ -1,6 +1,7 @@
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeEach, describe, expect, it } from 'vitest'
+import { repositoryRoot } from '#kit/repository-root.ts'
 import { createSmallRepository, writeFiles } from '#verification/testing/small-repository.ts'
 import { type Lab, parseLab, readCatalog } from '../../catalog.ts'
 import { stripAnsi } from '../../terminal/layout.ts'
@@ -51,6 +52,12 @@ describe('npm run hint', () => {
   const textsIn = (lines: readonly string[]) => lines.join('\n').match(/(?<=<).*?(?=>)/g) ?? []
   const hint = (index: number, options?: HintOptions) => textsIn(nextHint(small.root, lab, lab.steps[index]!, options))
   const store = (name: string, value: unknown) => writeFiles(small.root, { [`.lab/${name}`]: JSON.stringify(value) })
+
+  it('says that a function comes written, and where to read it', () => {
+    const controllers = readCatalog()[3]!
+    const step = controllers.steps.find(({ id }) => id === '4.3')!
+    expect(() => nextHint(repositoryRoot, controllers, step, { part: 'podsToDelete' })).toThrow(/no hints.*ranking\.ts/)
+  })
 
   it('gives the question and then the recipe of the next part, and nothing about another', () => {
     expect(hint(1)).toEqual(['ask forget'])

@@ -47,6 +47,13 @@ export function codeOfStepAlone(code: LabCode, stepId: string): LabTexts | undef
   return mayPass ? withOurParts(code, others) : undefined
 }
 
+/** Whether a step can get no second run, because it shares a file with another step and that file cannot be mixed. */
+export function isEntangled(code: LabCode, stepId: string): boolean {
+  const ownFiles = code.tasks.filter(({ step }) => step === stepId).map(({ file }) => file)
+  const neighbours = tasksOfOtherSteps(code, stepId).filter(({ file }) => ownFiles.includes(file))
+  return withOurParts(code, neighbours) === undefined
+}
+
 /** Undefined if the code cannot be mixed. */
 export function codeOfParts(code: LabCode, stepId: string, own: readonly Placed[]): LabTexts | undefined {
   const rest = code.tasks.filter((task) => task.step === stepId && !isAmong(own, task))
@@ -59,11 +66,11 @@ export function codeOfParts(code: LabCode, stepId: string, own: readonly Placed[
  */
 export function codeForSandbox(code: LabCode, stepIds: readonly string[]): LabTexts {
   const others = code.tasks.filter(({ step }) => !stepIds.includes(step))
-  if (stepIds.some((id) => isWhole(code.lab, id))) return withOurParts(code, others) ?? new Map()
+  const standsAlone = stepIds.some((id) => isWhole(code.lab, id))
   const texts = new Map<string, string>()
   for (const [file, parts] of byFile(others)) {
     const isShared = keptIn(code, file, parts).length > 0
-    if (!isShared && !code.edited.includes(file)) {
+    if (!isShared && (standsAlone || !code.edited.includes(file))) {
       texts.set(file, code.read(solutionFile(file)))
       continue
     }
@@ -84,7 +91,7 @@ export function withOurParts(code: LabCode, replaced: readonly Placed[]): LabTex
   const texts = new Map<string, string>()
   for (const [file, parts] of byFile(replaced)) {
     const keepsPart = keptIn(code, file, parts).length > 0
-    const mixed = keepsPart || offersMore(code, file) ? mix(code, file, parts) : undefined
+    const mixed = keepsPart || addedNames(code, file).length > 0 ? mix(code, file, parts) : undefined
     if (keepsPart && mixed === undefined) return undefined
     texts.set(file, mixed ?? code.read(solutionFile(file)))
   }
@@ -94,6 +101,14 @@ export function withOurParts(code: LabCode, replaced: readonly Placed[]): LabTex
 /** False if the function is missing, or if its file has a syntax error. */
 export function isDeclared(code: LabCode, { file, symbol }: Placed): boolean {
   return declaredIn(code, file)?.includes(symbol) ?? false
+}
+
+/** Like `isDeclared`, but the learner may have moved the function to another file, and export it from here. */
+export function isPresent(code: LabCode, part: Placed): boolean {
+  const declared = declaredIn(code, part.file)
+  if (!declared) return false
+  const owner = part.symbol.split('.')[0]!
+  return declared.includes(owner) ? declared.includes(part.symbol) : publicNames(code.read(part.file)).includes(owner)
 }
 
 function mix(code: LabCode, file: string, replaced: readonly Placed[]): string | undefined {
@@ -108,11 +123,11 @@ function mix(code: LabCode, file: string, replaced: readonly Placed[]): string |
   }
 }
 
-/** Whether the learner's file has an export or a public member that ours lacks. */
-function offersMore(code: LabCode, file: string): boolean {
-  if (!declaredIn(code, file)) return false
+/** The exports and public members that the learner's file has and ours lacks: `myHelper`, `Queue.peek`. */
+export function addedNames(code: Pick<LabCode, 'read'>, file: string): string[] {
+  if (!declaredIn(code, file)) return []
   const ours = new Set(publicNames(code.read(solutionFile(file))))
-  return publicNames(code.read(file)).some((name) => !ours.has(name))
+  return publicNames(code.read(file)).filter((name) => !ours.has(name))
 }
 
 function publicNames(text: string): string[] {
@@ -122,12 +137,12 @@ function publicNames(text: string): string[] {
   const listed = statements.flatMap((each) => (each.type === 'ExportNamedDeclaration' ? each.specifiers : []))
   return [
     ...values.map(({ symbol }) => symbol).filter((symbol) => exported.has(symbol.split('.')[0]!)),
-    ...listed.map(({ start, end }) => text.slice(start, end)),
+    ...listed.map(({ exported }) => text.slice(exported.start, exported.end)),
   ]
 }
 
 /** Undefined if the file is missing, or has a syntax error. */
-function declaredIn({ read }: LabCode, file: string): string[] | undefined {
+function declaredIn({ read }: Pick<LabCode, 'read'>, file: string): string[] | undefined {
   try {
     return parseOwnFile(file, read(file)).declarations.map(({ symbol }) => symbol)
   } catch {

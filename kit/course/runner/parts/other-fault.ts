@@ -8,22 +8,37 @@ import { mistakesOf, type StepOutcome, timeLimitOf, titleWithoutSource } from '.
 import { isDeclared, type LabCode, tasksOfOtherSteps, withOurParts } from './judged-code.ts'
 import type { Trial } from './trials.ts'
 
+/** In a stub, which is formatted: the first line, and those that are indented or close a bracket. */
+const EXPORTED_CONSTANT = /^export const .*\n(?:[ )\]}].*\n)*/gm
+
 /** How the step has failed with all of the learner's code. */
 export type FirstFailure = Pick<StepOutcome, 'shown' | 'problem'>
 
 /**
- * Whether a second run is worth the learner's wait. It is not if a test has failed without calling a function of
- * another step. Calls are only recorded for `export function` and for methods, so other styles always get the run.
+ * Whether a second run is worth the learner's wait. It is not if a test has failed without using any code of another
+ * step. The recorded calls tell that, as far as they are complete.
  */
-export function mayBeOtherFault(code: LabCode, { step, status, tests, parts }: StepOutcome): boolean {
+export function mayBeOtherFault(
+  code: LabCode,
+  { step, status, tests, parts }: StepOutcome,
+  readStub: (path: string) => string,
+): boolean {
   if (status === 'passed' || status === 'skipped' || parts.some(({ written }) => !written)) return false
   const others = tasksOfOtherSteps(code, step.id)
-  if (others.length === 0) return false
-  const texts = [...new Set(others.map(({ file }) => file))].map(code.read).join('\n')
-  const recorded = new Set(recordedNames(texts))
+  const files = [...new Set(others.map(({ file }) => file))]
+  if (files.length === 0) return false
+  const recorded = new Set(files.flatMap((file) => recordedNames(code.read(file))))
   const isRecorded = (symbol: string) => recorded.has(symbol.split('.')[0]!)
-  if (!others.every(({ symbol }) => isRecorded(symbol))) return true
-  return mistakesOf(tests).every(({ called = [] }) => called.length === 0 || called.some(isRecorded))
+  const hasChangedConstant = (file: string) =>
+    readStub(file)
+      .match(EXPORTED_CONSTANT)
+      ?.some((constant) => !code.read(file).includes(constant))
+  // A record misses the use of a constant, and of a function that is not written as `export function` or as a method.
+  if (files.some(hasChangedConstant) || !others.every(({ symbol }) => isRecorded(symbol))) return true
+  return mistakesOf(tests).every(
+    ({ called = [], failure }) =>
+      called.length === 0 || called.some(isRecorded) || files.includes(failure?.code?.file ?? ''),
+  )
 }
 
 /** Returns the sentences for the report. */
@@ -33,7 +48,10 @@ export async function explainOtherFault(
   failure: FirstFailure,
   passes: (trial: Trial) => Promise<boolean>,
 ): Promise<string> {
-  const cause = (await findCause(code, stepId, failure, passes)) ?? 'your code for the other steps'
+  return describeOtherFault(stepId, await findCause(code, stepId, failure, passes))
+}
+
+export function describeOtherFault(stepId: string, cause = 'your code for the other steps'): string {
   return (
     `Step ${stepId} counts, because it passes with our code for the other steps. But it failed with ${cause}, ` +
     'and a cluster with --mine would run that code.'
@@ -69,7 +87,9 @@ async function findCause(
     else tooFew = middle
   }
   const found = others[tooFew]!
-  return withOurParts(code, [found]) ? nameFunction(found) : nameFile(found)
+  // Our last function of a file brings our whole file along. So the mistake may be outside of that function.
+  const wasCalled = !shown.called?.length || shown.called.includes(found.symbol)
+  return wasCalled && withOurParts(code, [found]) ? nameFunction(found) : nameFile(found)
 }
 
 function nameFunction({ symbol, step, file }: Task): string {

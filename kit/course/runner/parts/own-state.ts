@@ -9,15 +9,22 @@ import type { Part } from '../outcomes/outcome.ts'
 import type { LabCode } from './judged-code.ts'
 
 const CHANGEABLE = /^(export )?(let |const [^=]+=\s*(new |\[\]|\{\}))/
+/** The start of a field's first value, such as `new Set` or `[`. */
+const KIND_OF_VALUE = /=(?!>)\s*(new \w+|[[{])/
 
 export function usesOwnState({ read }: LabCode, { symbol, file }: Part): boolean {
   const ownText = read(file)
   const solutionText = read(solutionFile(file))
   const { declarations } = parseOwnFile('own.ts', ownText)
-  const ofSolution = new Set(parseFile('solution.ts', solutionText).declarations.map((each) => each.symbol))
+  // The learner may have chosen the name of one of our fields, for an array where we have a Set.
+  const identify = (text: string, { symbol, start, end }: Declaration) =>
+    `${symbol} ${KIND_OF_VALUE.exec(text.slice(start, end))?.[1]}`
+  const ofSolution = new Set(
+    parseFile('solution.ts', solutionText).declarations.map((each) => identify(solutionText, each)),
+  )
   const textOf = ({ start, end }: Declaration) => ownText.slice(start, end)
   const isState = (each: Declaration) =>
-    !ofSolution.has(each.symbol) && !each.body && (each.kind === 'member' || CHANGEABLE.test(textOf(each)))
+    !ofSolution.has(identify(ownText, each)) && !each.body && (each.kind === 'member' || CHANGEABLE.test(textOf(each)))
 
   const reached = new Set(declarations.filter((each) => each.symbol === symbol))
   // It grows while it is read.

@@ -13,7 +13,7 @@ import {
   titleWithoutSource,
 } from '../outcomes/outcome.ts'
 import { examineParts, type RunTrial } from './examine-parts.ts'
-import { codeOfParts, isDeclared, type LabCode, withOurParts } from './judged-code.ts'
+import { codeOfParts, isDeclared, isPresent, type LabCode, withOurParts } from './judged-code.ts'
 import { usesOwnState } from './own-state.ts'
 import { findRightParts } from './right-parts.ts'
 import type { LabPart } from './written-parts.ts'
@@ -48,7 +48,7 @@ export async function findByTrials(outcome: StepOutcome, place: TrialPlace): Pro
 
 async function confirmParts(outcome: StepOutcome, written: readonly Part[], place: TrialPlace): Promise<Part[]> {
   let isStopped = false
-  const candidates = written.filter((part) => isDeclared(place, part) && part.symbol !== outcome.problem?.loop?.symbol)
+  const candidates = written.filter((part) => isPresent(place, part) && part.symbol !== outcome.problem?.loop?.symbol)
   return findRightParts(candidates, async (own) => {
     const texts = codeOfParts(place, outcome.step.id, own)
     if (!texts || isStopped) return false

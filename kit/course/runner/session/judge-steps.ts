@@ -11,7 +11,7 @@ import { hasPassed, judgeStep, type StepOutcome, type StepRun } from '../outcome
 import { codeOfStepAlone } from '../parts/judged-code.ts'
 import { explainOtherFault, mayBeOtherFault } from '../parts/other-fault.ts'
 import { keepingTrace, readLabCode, runTrial } from '../parts/part-trials.ts'
-import { readParts } from '../parts/parts.ts'
+import { readParts, readStub } from '../parts/parts.ts'
 import type { Trial } from '../parts/trials.ts'
 import { isSettled } from '../reports/lab-report.ts'
 import type { LabRunner, RunEvents } from '../testing/run-labs.ts'
@@ -56,7 +56,7 @@ async function judgeAlone(
 ): Promise<StepOutcome | undefined> {
   const { lab, step } = first
   const code = readLabCode(root, lab)
-  const texts = mayBeOtherFault(code, first) && codeOfStepAlone(code, step.id)
+  const texts = mayBeOtherFault(code, first, (path) => readStub(root, lab, path)) && codeOfStepAlone(code, step.id)
   if (!texts) return first
   const [alone] = await judgeOnce(root, runner, [step], options, { texts })
   if (alone?.status !== 'passed') return alone && first

@@ -60,7 +60,6 @@ export async function runOnce(
   alone?: StepToRun['alone'],
 ): Promise<StepRun> {
   const files = judgedTexts(lab, step, texts)
-  const edited = Object.keys(files).filter((path) => files[path] !== stubs[path])
   const explainsFailure = only === undefined && !alone
   const stopped = new Promise<never>((_, reject) => signal.addEventListener('abort', () => reject(signal.reason)))
   // A slow network is no endless loop: the time limit begins afterwards.
@@ -70,9 +69,13 @@ export async function runOnce(
   let test: string | undefined
   let timer: number | undefined
   let hasVerdict = false
+  let isStuck = false
   let giveUp: (problem: TestFailure) => void = () => {}
   const stuck = new Promise<JudgedStep>((resolve) => {
-    giveUp = (problem) => resolve({ ...stuckStep(problem, tasks), failure: step.whole ? undefined : { problem } })
+    giveUp = (problem) => {
+      isStuck = true
+      resolve({ ...stuckStep(problem, tasks), failure: step.whole ? undefined : { problem } })
+    }
   })
   const restartTimer = () => {
     clearTimeout(timer)
@@ -83,7 +86,7 @@ export async function runOnce(
     chunks: chunksOf(lab, step),
     moved: { [`solutions/${lab.name}`]: `labs/${lab.name}/src` },
     program: 'kit/pages/editor/run-step.ts',
-    input: { lab, tasks, files, edited, alone, only, step } satisfies StepToRun,
+    input: { lab, tasks, files, stubs, alone, only, step } satisfies StepToRun,
     onSign(sign) {
       if ('endless' in sign) return giveUp(sign.endless)
       test = sign.test
@@ -112,7 +115,8 @@ export async function runOnce(
     throw error
   })
   hasVerdict = true
-  if (explainsFailure && hasSolutions && !step.whole && ['wrong', 'begun'].includes(judged.status)) {
+  const mayHaveRightParts = !step.whole && !isStuck && ['wrong', 'begun', 'broken'].includes(judged.status)
+  if (explainsFailure && hasSolutions && mayHaveRightParts) {
     // The verdict stands, whatever happens to the trials.
     const examined = examine(judged).catch(() => undefined)
     return { ...judged, examined: examined.finally(end) }
