@@ -5,13 +5,13 @@
  */
 
 import { onlyConditions, onlyFinalizers, onlyStatus } from '#apiserver/subresources/status.ts'
-import type { ApiObject, Namespace, Stored } from '#kit/api/objects.ts'
+import type { ApiObject, Namespace, Pod, Stored } from '#kit/api/objects.ts'
 import type { ApiResponse, FieldError } from '#kit/contracts/apiserver.ts'
 import type { KindRow } from '#kit/contracts/kinds.ts'
 import { definedOnly } from '#kit/defined-only.ts'
 import { customKindOf } from '../kinds/custom-kind.ts'
 import { addedErrors, finalizerErrors } from '../validation/field-checks.ts'
-import { validateApproval } from '../validation/signing-request.ts'
+import { validateApproval, withStoredDecisions } from '../validation/signing-request.ts'
 import { validateStatus } from '../validation/status.ts'
 import { answer, type Call, writtenAnswer } from '../verbs/context.ts'
 import { patchObject } from '../verbs/patch.ts'
@@ -48,16 +48,28 @@ export function statusStrategy({ resource, validateUpdate }: KindRow): UpdateStr
     validate: (draft, old) =>
       customKindOf(resource) ? (validateUpdate?.(draft, old) ?? []) : validateStatus(resource.kind, draft, old),
     prepare(draft, old) {
-      const object = onlyStatus(draft, old)
+      const object = withKeptStatus(resource, onlyStatus(draft, old), old)
       const kept = protectedFields.map((field) => [field, old.metadata[field]])
       return { ...object, metadata: definedOnly({ ...object.metadata, ...Object.fromEntries(kept) }) }
     },
   }
 }
 
+/** Puts back the parts of a status that do not belong to whoever writes it. */
+function withKeptStatus(resource: KindRow['resource'], object: ApiObject, old: ApiObject): ApiObject {
+  if (customKindOf(resource)) return object
+  if (resource.kind === 'CertificateSigningRequest') return withStoredDecisions(object, old)
+  const qosClass = (object as Pod).status?.qosClass || (old as Pod).status?.qosClass
+  return qosClass ? { ...object, status: { ...(object as Pod).status, qosClass } } : object
+}
+
 export const approvalStrategy: UpdateStrategy = {
   subresource: 'approval',
-  prepare: onlyConditions,
+  prepare(draft, old) {
+    // A request without conditions asks to remove them.
+    const { conditions: _stored, ...status } = (old.status ?? {}) as { conditions?: unknown }
+    return onlyConditions(draft, { ...old, status })
+  },
   validate: validateApproval,
 }
 

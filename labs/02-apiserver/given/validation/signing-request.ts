@@ -5,7 +5,6 @@
  *
  * Source: kubernetes `pkg/apis/certificates/validation/validation.go`.
  */
-import { isDeepStrictEqual } from 'node:util'
 import type { ApiObject, CertificateSigningRequest } from '#kit/api/objects.ts'
 import type { FieldError } from '#kit/contracts/apiserver.ts'
 import { uniqueBy } from './checks.ts'
@@ -15,6 +14,7 @@ import { forbiddenField, invalidValue, notSupported, required } from './field-er
 type Status = NonNullable<CertificateSigningRequest['status']>
 
 const CONDITIONS = 'status.conditions'
+const PEM_BLOCK = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/
 const DECISIONS: readonly string[] = ['Approved', 'Denied']
 const FINAL_CONDITIONS: readonly string[] = [...DECISIONS, 'Failed']
 
@@ -26,21 +26,26 @@ export function validateApproval(draft: ApiObject, old: ApiObject): FieldError[]
 
 /** The errors of a write to `/status`. */
 export function validateSigning(draft: ApiObject, old: ApiObject): FieldError[] {
-  const errors = validateApproval(draft, old)
-  for (const type of DECISIONS) {
-    const now = conditionsOf(draft, type)
-    const before = conditionsOf(old, type)
-    if (now.length > before.length) errors.push(forbiddenChange('add', type))
-    if (now.length === before.length && !isDeepStrictEqual(now, before)) errors.push(forbiddenChange('modify', type))
-  }
-  return [...errors, ...certificateErrors(statusOf(draft), statusOf(old))]
+  const added = DECISIONS.filter((type) => conditionsOf(draft, type).length > conditionsOf(old, type).length)
+  return [
+    ...validateApproval(draft, old),
+    ...added.map((type) => forbiddenChange('add', type)),
+    ...certificateErrors(statusOf(draft), statusOf(old)),
+  ]
+}
+
+/** A signer sends the approver's decision along. Any change that it has made to the decision is dropped. */
+export function withStoredDecisions(draft: ApiObject, old: ApiObject): ApiObject {
+  const stored = new Map(DECISIONS.map((type) => [type, conditionsOf(old, type)[0]]))
+  const conditions = statusOf(draft).conditions?.map((sent) => stored.get(sent.type) ?? sent)
+  return conditions ? { ...draft, status: { ...statusOf(draft), conditions } } : draft
 }
 
 function certificateErrors({ certificate = '' }: Status, { certificate: issued = '' }: Status): FieldError[] {
   const field = 'status.certificate'
   if (certificate === issued) return []
   if (issued) return [forbiddenField(field, 'updates may not modify existing certificate content')]
-  if (Buffer.from(certificate, 'base64').toString().includes('-----BEGIN CERTIFICATE-----')) return []
+  if (PEM_BLOCK.test(Buffer.from(certificate, 'base64').toString())) return []
   return [invalidValue(field, '"<certificate data>"', 'must contain at least one CERTIFICATE PEM block')]
 }
 

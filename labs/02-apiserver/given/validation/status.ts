@@ -7,6 +7,7 @@
 import { isIP } from 'node:net'
 import type { ApiObject, Namespace, Pod, Service } from '#kit/api/objects.ts'
 import type { FieldError } from '#kit/contracts/apiserver.ts'
+import { valueAt } from '../schemas/schemas.ts'
 import {
   alike,
   all,
@@ -25,8 +26,10 @@ import {
   wordOf,
 } from './checks.ts'
 import { addedErrors } from './field-checks.ts'
-import { forbiddenField, goValue, invalidValue } from './field-errors.ts'
+import { forbiddenField, goValue, immutable, invalidValue } from './field-errors.ts'
+import { dns1035LabelProblem } from './names.ts'
 import { validateAnnotationChanges } from './pod-annotations.ts'
+import { kindName } from './rules/cluster.ts'
 import { knownAnnotationErrors } from './rules/pods.ts'
 import { validateSigning } from './signing-request.ts'
 
@@ -37,8 +40,22 @@ export function validateStatus(kind: string, draft: ApiObject, old: ApiObject): 
     ...(statusChecks[kind]?.(object.status, 'status', object) ?? []),
     ...(objectChecks[kind]?.(object) ?? []),
   ]
-  const errors = addedErrors(errorsOf, draft, old)
-  return kind === 'Pod' ? [...validateAnnotationChanges(draft, old), ...errors] : errors
+  const changeErrors = kind === 'Pod' ? podChangeErrors(draft as Pod, old as Pod) : collisionErrors(draft, old)
+  return [...changeErrors, ...addedErrors(errorsOf, draft, old)]
+}
+
+/** Quotas and the kubelet trust the QoS class, which the server has computed. */
+function podChangeErrors(draft: Pod, old: Pod): FieldError[] {
+  const { qosClass } = old.status ?? {}
+  const errors = qosClass ? immutable('status.qosClass', draft.status?.qosClass, qosClass) : []
+  return [...validateAnnotationChanges(draft, old), ...errors]
+}
+
+/** The count is part of the hash in the names of revisions. With a lower count, the names would collide again. */
+function collisionErrors(draft: ApiObject, old: ApiObject): FieldError[] {
+  const countOf = (object: ApiObject) => Number(valueAt(object, 'status.collisionCount') ?? 0)
+  if (countOf(draft) >= countOf(old)) return []
+  return [invalidValue('status.collisionCount', String(countOf(draft)), 'cannot be decremented')]
 }
 
 /** Makes the check of a part from the checks of its fields. */
@@ -94,11 +111,20 @@ const replicaCounts = fields({
   availableReplicas: all(notBelowZero, partOf('replicas'), partOf('readyReplicas')),
 })
 
+const resourceName = textThat(dns1035LabelProblem)
+/** The server makes its paths from these names. One that is in conflict with another definition is empty. */
+const acceptedNames = fields({
+  ...alike('plural singular', resourceName),
+  ...alike('shortNames categories', each(resourceName)),
+  ...alike('kind listKind', kindName),
+})
+
 const statusChecks: Readonly<Record<string, FieldCheck>> = {
   ...alike('Deployment ReplicaSet ReplicationController StatefulSet', replicaCounts),
   ...alike('Service Ingress', fields({ loadBalancer })),
   ...alike('FlowSchema PriorityLevelConfiguration', fields({ conditions: namedConditions })),
   APIService: fields({ conditions: each(fields({ status: conditionStatus })) }),
+  CustomResourceDefinition: fields({ acceptedNames }),
   DaemonSet: fields({
     ...alike('currentNumberScheduled desiredNumberScheduled updatedNumberScheduled numberMisscheduled', notBelowZero),
     ...alike('numberReady numberAvailable numberUnavailable observedGeneration collisionCount', notBelowZero),

@@ -15,6 +15,7 @@ import { applyPatch, STRATEGIC_PATCH, unsupportedPatch } from '../patch/apply-pa
 import { type ApiContext, present, type Target, type Written } from './context.ts'
 import { createDraft } from './create.ts'
 import { decodeBody, toStorage, warnOfNewerFields, yamlErrors } from './decode-body.ts'
+import { checkName } from './target.ts'
 import { exists, mainStrategy, type NewObject, type UpdateStrategy, updateObject } from './update.ts'
 import { APPLY_PATCH, type WriteOptions } from './write-options.ts'
 
@@ -135,9 +136,7 @@ export function readConfiguration(
     throw badRequest(`invalid object type: ${kindText(sent.apiVersion ?? '', sent.kind ?? '')}`)
   }
   if (sent.metadata?.managedFields) throw badRequest('metadata.managedFields must be nil')
-  if (sent.metadata?.name && sent.metadata.name !== name) {
-    throw badRequest(`the name of the object (${sent.metadata.name}) does not match the name on the URL (${name})`)
-  }
+  if (sent.metadata?.name) checkName(sent, { name })
   const { object, unknownFields, typeProblem } = context.decode(kind, sent, true)
   warnOfNewerFields(kind, unknownFields, warn)
   const problems = unknownFields.map((field) => `.${field}: field not declared in schema`)

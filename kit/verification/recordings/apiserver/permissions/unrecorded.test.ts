@@ -7,6 +7,7 @@ const CORE = '/api/v1/namespaces/guard-a'
 const APPS = '/apis/apps/v1/namespaces/guard-a'
 const RBAC = '/apis/rbac.authorization.k8s.io/v1'
 const REQUESTS = '/apis/certificates.k8s.io/v1/certificatesigningrequests'
+const DEFINITIONS = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions'
 const MIRROR = { 'kubernetes.io/config.mirror': 'hash' }
 const containers = [{ name: 'c', image: 'none' }]
 
@@ -34,6 +35,10 @@ describe('a subresource', () => {
     [`${CORE}/resourcequotas/guard-x/status`, { status: { used: { pods: '-1' } } }, 'status.used[pods]'],
     [`${CORE}/services/guard-x/status`, { status: { loadBalancer: { ingress: [{ ip: '192.0.2.1' }] } } }, 'spec.type'],
     [`${CORE}/pods/guard-x/status`, { status: { podIP: 'example.com' } }, 'status.podIP'],
+    [`${CORE}/pods/guard-x/status`, { status: { qosClass: 'Guaranteed' } }, 'status.qosClass'],
+    [`${DEFINITIONS}/spares.guard.test/status`, { status: { acceptedNames: { plural: 'a/b' } } }, 'acceptedNames'],
+    [`${REQUESTS}/guard-denied/approval`, { status: { conditions: null } }, 'may not remove'],
+    [`${REQUESTS}/guard-x/status`, { status: { certificate: btoa('-----BEGIN CERTIFICATE-----') } }, 'PEM block'],
     [`${CORE}/pods/guard-mirror/resize`, { spec: { containers } }, 'static pods'],
     [`${REQUESTS}/guard-x/status`, { status: { certificate: 'AAAA' } }, 'status.certificate'],
     [
@@ -44,6 +49,35 @@ describe('a subresource', () => {
   ])('%s refuses %j', async (path, body, words) => {
     const answer = await cluster.send({ user: 'root', method: 'PATCH', path, body })
     expect(answer).toEqual({ status: 422, text: expect.stringContaining(words) })
+  })
+
+  it.each([
+    [`${CORE}/pods/guard-x`, { qosClass: null }],
+    [`${REQUESTS}/guard-denied`, { conditions: [{ type: 'Denied', status: 'True', reason: 'Another' }] }],
+  ])('of %s ignores %j', async (path, status) => {
+    const before = await cluster.read(path)
+    expect(await codeOf('root', 'PATCH', `${path}/status`, { status })).toBe(200)
+    expect(await cluster.read(path)).toHaveProperty('status', before!.status)
+  })
+
+  it('does not lower a collision count', async () => {
+    const write = (collisionCount: number): Promise<number> =>
+      codeOf('root', 'PATCH', `${APPS}/deployments/guard-x/status`, { status: { collisionCount } })
+    expect([await write(2), await write(1)]).toEqual([200, 422])
+  })
+
+  it('refuses a kubelet that tries to change a spec, although the change would be dropped', async () => {
+    const claim = `${CORE}/persistentvolumeclaims/guard-n1/status`
+    expect(await codeOf('node', 'PATCH', claim, { spec: { volumeName: 'other' } })).toBe(403)
+    expect(await codeOf('node', 'PATCH', '/api/v1/nodes/guard-n1/status', { spec: { taints: null } })).toBe(403)
+  })
+
+  it('does not take a missing or an outdated spec of a node for such an attempt', async () => {
+    const path = '/api/v1/nodes/guard-n1'
+    const { metadata } = (await cluster.read(path))!
+    const status = { capacity: { pods: '7' } }
+    expect(await codeOf('node', 'PUT', `${path}/status`, { metadata, status })).toBe(200)
+    expect(await codeOf('node', 'PUT', `${path}/status`, { metadata, spec: {}, status })).toBe(409)
   })
 
   it('takes only the replicas from an applied Scale', async () => {

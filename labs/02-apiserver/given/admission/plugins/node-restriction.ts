@@ -78,9 +78,10 @@ async function checkSigningRequest(
 }
 
 /** A kubelet reports that it has resized a volume, and nothing else. With a wrong owner, the claim would be deleted. */
-function checkClaim(node: string, { subresource, draft = {}, old }: AdmissionReview): string | undefined {
+function checkClaim(node: string, { subresource, draft = {}, sent, old }: AdmissionReview): string | undefined {
   if (subresource !== 'status' || !old) return 'may only update PVC status'
-  if (isSameJson(withoutResizing(draft), withoutResizing(old))) return undefined
+  const keepsSpec = isSameJson(sent?.spec ?? old.spec, old.spec)
+  if (keepsSpec && isSameJson(withoutResizing(draft), withoutResizing(old))) return undefined
   return `node "${node}" is not allowed to update fields other than status.quantity and status.conditions`
 }
 
@@ -167,7 +168,7 @@ function checkNodeUpdate(node: string, { draft, sent, old }: AdmissionReview): s
   const now = draft as Node
   const before = old as Stored<Node> | undefined
   // `/status` ignores the spec that was sent, but upstream refuses the attempt, too.
-  const { taints = [], configSource } = { ...now.spec, ...(sent as Node | undefined)?.spec }
+  const { taints = [], configSource } = (sent as Node | undefined)?.spec ?? now.spec ?? {}
   if (configSource && !isDeepStrictEqual(configSource, before?.spec?.configSource)) {
     return `node "${node}" is not allowed to update configSource to a new non-nil configSource`
   }

@@ -5,8 +5,7 @@
  */
 import { allContainers } from '#apiserver/kinds/pod-defaults.ts'
 import type { ObjectMeta, PodSpec } from '#kit/api/objects.ts'
-
-const APPARMOR_ANNOTATION = 'container.apparmor.security.beta.kubernetes.io/'
+import { APP_ARMOR_PREFIX } from '../../validation/pod-annotations.ts'
 
 const appArmorProfile: PodSecurityCheck = (pod) => {
   const isWrong = (type = 'RuntimeDefault') => type !== 'RuntimeDefault' && type !== 'Localhost'
@@ -15,7 +14,7 @@ const appArmorProfile: PodSecurityCheck = (pod) => {
     isWrong(profile?.type) ? [profile!.type] : [],
   )
   const annotations = Object.entries(pod.metadata.annotations ?? {})
-    .filter(([key, value]) => key.startsWith(APPARMOR_ANNOTATION) && !/^($|runtime\/default$|localhost\/)/.test(value))
+    .filter(([key, value]) => key.startsWith(APP_ARMOR_PREFIX) && !/^($|runtime\/default$|localhost\/)/.test(value))
     .map(([key, value]) => `${key}=${JSON.stringify(value)}`)
   const values = [...distinct(types), ...annotations.sort()]
   if (values.length === 0) return undefined

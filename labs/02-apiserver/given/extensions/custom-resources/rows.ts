@@ -58,7 +58,7 @@ function rowOf(definition: CustomResourceDefinition, version: Version, shared: S
     resource,
     verbs: ALL_VERBS,
     subresources: [...(status ? [own(resource, 'status')] : []), ...(replicas ? [scale] : [])],
-    storagePrefix: `${resource.group}/${resource.plural}`,
+    storagePrefix: `${resource.group}/${definition.spec.names.plural}`,
     ...(webhook ? {} : conversionRules(definition, version)),
     hasGeneration: true,
     allowUnconditionalUpdate: false,
