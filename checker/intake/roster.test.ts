@@ -1,9 +1,10 @@
-/** A student's own due date in a grading worksheet of Moodle, whose columns have German names. */
+/** The students in a grading worksheet of Moodle, whose columns have German names, and their own due dates. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
 import { readRoster } from './roster.ts'
+import { identify } from './students.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'roster-'))
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -29,6 +30,14 @@ function readOnePerson(cells: Readonly<Record<string, string>>) {
   writeFileSync(join(folder, 'sheet.csv'), lines.join('\n'))
   return readRoster(join(folder, 'sheet.csv'))[0]!
 }
+
+it('takes two rows with the same ID for one student, and asks if the IDs differ', () => {
+  const person = readOnePerson({ Status: STATUS })
+  const found = { owner: { name: person.name }, source: '', work: undefined, modifiedMs: 0 }
+  const questionWith = (id: string) => identify(found, { roster: [person, { ...person, id }] })[0]!.question
+  expect(questionWith(person.id)).toBeUndefined()
+  expect(questionWith('another')).toContain('2 people')
+})
 
 const ABOUT_PEOPLE: Record<string, string>[] = [
   {},
