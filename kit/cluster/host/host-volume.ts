@@ -167,10 +167,11 @@ export async function removeOwnVolume(docker: Dockerode, directory: ClusterDirec
     const volume = (await clusterVolumes(docker)).get(name)
     if (!volume) return `${notOnThisEngine(record)} If another engine has it, choose that one, and type: ${clean}`
     const owner = findOwner(volume, directory.root)
-    if (owner === undefined) return `The data stays, because ${doubtAbout(volume, directory)} To remove it: ${clean}`
+    const choices = `To use it here: ${adoptCommand(volume)}\nTo remove it: ${clean}`
+    if (owner === undefined) return `The data stays, because ${doubtAbout(volume, directory)}\n${choices}`
     if (!isSameFolder(owner, directory.root)) return `The Docker volume ${name} stays, because it belongs to ${owner}.`
     if (!isSameFolder(volume.folder, directory.root)) {
-      return `The data stays, because it was last used in another folder, ${volume.folder}. To remove it: ${clean}`
+      return `The data stays, because it was last used in another folder, ${volume.folder}.\n${choices}`
     }
     await removeVolume(docker, name)
     return undefined

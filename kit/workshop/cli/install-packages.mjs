@@ -47,11 +47,12 @@ export function installPackages(root, { needsTools = false } = {}) {
   }
   rmSync(draft, { recursive: true, force: true })
   if (failure === undefined) return
-  const next = installed
+  const canContinue = installed && (hasTools || !needsTools)
+  const next = canContinue
     ? 'The command continues with the packages that were installed before.'
     : 'Solve this problem, then run the command again.'
   console.error(`${failure}\n\nThe installation failed (see above). ${next}`)
-  if (!installed) process.exit(1)
+  if (!canContinue) process.exit(1)
 }
 
 /** @param {string} draft @param {string} root */

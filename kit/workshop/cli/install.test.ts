@@ -52,6 +52,12 @@ installPackages(process.cwd(), ${JSON.stringify(options)})`
   return { status, stderr, hasEarlier: existsSync(join(root, 'node_modules/earlier')) }
 }
 
+it('a command stops if it needs the development tools, and they cannot be downloaded', () => {
+  have({ 'node_modules/@some/tool': { version: '1.0.0' } })
+  const stderr = expect.stringContaining('run the command again')
+  expect(install('offline', {}, { needsTools: true })).toEqual({ status: 1, stderr, hasEarlier: true })
+})
+
 it('a command uses the installed packages if new ones cannot be downloaded', () => {
   have({ 'node_modules/@some/tool': { version: '1.0.0' } })
   const stderr = expect.stringContaining(
