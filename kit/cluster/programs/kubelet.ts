@@ -165,7 +165,7 @@ function readFlags(argv: readonly string[]) {
     'shutdown-grace-period-critical-pods <duration>': ['part of that time for critical pods', '0s'],
     'cluster-name <name>': ['label of the containers and networks of this cluster', 'default'],
     'network <name>': ["the cluster's Docker network", 'bm-default'],
-    'gateway <ip>': "the host's address there (accepted; pods learn it from the network)",
+    'gateway <ip>': "the host's address in that network (ignored: pods learn it from the network)",
     'cluster-dns <ip>': "DNS server for pods (default: the runtime's)",
     'cluster-domain <name>': ['DNS domain of the cluster', 'cluster.local'],
     'resolv-conf <path>': ['file whose DNS search domains pods also use', '/etc/resolv.conf'],

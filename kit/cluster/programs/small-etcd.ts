@@ -21,7 +21,7 @@ export const start: StartProgram = async (argv) => {
     'initial-cluster <members>': ['name=peer-url of every member, separated by commas', REQUIRED],
     'cert-file <path>': ['certificate for clients and other members', REQUIRED],
     'key-file <path>': ['its private key', REQUIRED],
-    'trusted-ca-file <path>': ['CA certificate for theirs', REQUIRED],
+    'trusted-ca-file <path>': ['CA certificate that verifies clients and other members', REQUIRED],
   })
   const log = createLog(`etcd ${flags.name}`)
   endAtAnyError(log)

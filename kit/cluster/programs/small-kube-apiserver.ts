@@ -22,15 +22,15 @@ import { endAtAnyError, parseSmallFlags } from './small-program.ts'
 export const start: StartProgram = async (argv) => {
   const flags = parseSmallFlags(argv, 'small-kube-apiserver', 'Serves the objects of the small cluster.', {
     'etcd-servers <urls>': ['members of the small etcd, separated by commas', REQUIRED],
-    'etcd-cafile <path>': ['CA certificate for theirs', REQUIRED],
-    'etcd-certfile <path>': ['client certificate for them', REQUIRED],
+    'etcd-cafile <path>': ['CA certificate of etcd', REQUIRED],
+    'etcd-certfile <path>': ['client certificate for etcd', REQUIRED],
     'etcd-keyfile <path>': ['its private key', REQUIRED],
     'bind-address <ips>': ['addresses to listen on, separated by commas', '127.0.0.1'],
     'secure-port <port>': ['port to listen on', '6443'],
     'tls-cert-file <path>': ['server certificate', REQUIRED],
     'tls-private-key-file <path>': ['its private key', REQUIRED],
     'client-ca-file <path>': ['CA certificate for client certificates. Whoever has one may do everything', REQUIRED],
-    'kubelet-certificate-authority <path>': 'CA certificate for those of kubelets, which have the logs of pods',
+    'kubelet-certificate-authority <path>': 'CA certificate of the kubelets, which serve the logs of pods',
     'kubelet-client-certificate <path>': 'client certificate for kubelets',
     'kubelet-client-key <path>': 'its private key',
   })

@@ -24,9 +24,9 @@ export const start: StartProgram = async (argv) => {
     'network <name>': ["the cluster's Docker network", 'bm-default'],
     'address <ip>': ['address on which to serve the logs of pods', '127.0.0.1'],
     'port <port>': ['its port', '10250'],
-    'tls-cert-file <path>': 'server certificate. Without the three files, no logs are served',
+    'tls-cert-file <path>': 'server certificate. Serving logs needs this, its key and --client-ca-file',
     'tls-private-key-file <path>': 'its private key',
-    'client-ca-file <path>': 'CA certificate for that of the API server',
+    'client-ca-file <path>': 'CA certificate that verifies the client certificate of the API server',
   })
   const { hostnameOverride: name, nodeIp: ip, podCidr, clusterName, network } = flags
   if (ip.includes(',') || podCidr.includes(',')) {

@@ -1,5 +1,6 @@
 /**
- * `npm run bench -- <name|all> [--quick] [--json] [--out FILE] [--mine LABS]`: speed on this machine, beside the real programs.
+ * `npm run bench -- <name|all> [--quick] [--json] [--out FILE] [--mine LABS]`: measures the kit's speed on this
+ * machine, and compares it with the real programs.
  *
  * Exit code: 0 when everything that this machine has was measured, 1 when a benchmark failed, 2 for a wrong command line,
  * 130 after Ctrl-C.

@@ -5,18 +5,22 @@
  *
  * `--out DIR`: keep results and reports in DIR. After Ctrl-C, the same command continues the run.
  *
- * `--roster FILE`: the ids of the students, as CSV from Canvas, Moodle, Classroom 50, Gradescope or Blackboard. The
- * default is the gradebook. `--id-column NAME` names the column with the ids, if it is not clear.
+ * `--roster FILE`: the ids of the students, as CSV from Canvas, Moodle, Classroom 50, Gradescope or Blackboard. Without
+ * it, the students are taken from the file of `--gradebook`. `--id-column NAME` names the column with the ids, if it is
+ * not clear.
  *
- * `--assignment NAME`: the prefix in the names of repositories. It is known if they lie in the folder that
- * `gh teacher download` makes.
+ * `--assignment NAME`: the prefix in the names of the students' repositories, such as k8s-lab-6 in k8s-lab-6-ann. You
+ * do not need it for a folder that `gh teacher download` has made.
  *
- * `--only ID`, `--lab 3`, `--step 3.2`, `--step 3.1-3.3`, `--step core`: grade only these, and keep all other results.
- * `core` stands for the cores of all labs. Each may be given more than once. Reports and the gradebook have only the steps that you name. Small components count only if you
- * name their steps, or `--lab small`. For these, the reports also tell the highest lesson that the code passes. Lessons
- * give points only as partial credit.
+ * `--only ID`, `--lab 3`, `--step 3.2`, `--step 3.1-3.3`, `--step core`: grade only these students, labs or steps, and
+ * keep all other results. You can repeat each option. `core` selects the three or four main steps of every lab. Reports
+ * and the gradebook have only the steps that you name.
  *
- * `--star-bonus`: advanced steps (★) count on top of the maximum. Without it, they count like all others.
+ * To grade the lessons, name the steps of their small components, such as `--step 3.13`, or use `--lab small`. The
+ * reports then also show the furthest lesson that each student's code passes. An unfinished chapter earns points only
+ * if you give partial credit.
+ *
+ * `--star-bonus`: advanced steps (★) earn bonus points. Without this option, their points are part of the maximum.
  *
  * `--again`: judge all submissions again, also those that have not changed since the last run.
  *
@@ -29,25 +33,25 @@
  * `--gradebook FILE`: fill in the points in an export of Canvas, Moodle or Blackboard. `--column NAME` is the column
  * for the points.
  *
- * `--feedback`: also write zips with all reports of this run, as Moodle and Canvas take them back.
+ * `--feedback`: also pack the students' reports into a zip that you can upload to Moodle or Canvas.
  *
  * `--oral`: also write a sheet for each student, for an oral exam of five minutes, and a key for you.
  *
  * `--hidden DIR`: also run tests of your own. Those in DIR/3.2 belong to step 3.2.
  *
- * `--overrides FILE`: your decisions, such as extra points and late days. The default is overrides.yaml in the folder
- * of results.
+ * `--overrides FILE`: a YAML file with your decisions, such as extra points and late days. The default is
+ * overrides.yaml in the folder of results.
  *
  * `--trust`: run the submitted code without a sandbox, as your user. Use it only for people whom you trust. By default,
  * the code runs in Docker containers, or in Linux namespaces if there is no Docker engine.
  *
  * `--on-cluster`: let the pods of a Kubernetes cluster judge the submissions. `--kubeconfig FILE` names the cluster;
  * the default is $KUBECONFIG, or the cluster of `npm start`. `--workers 10` is the number of pods at a time.
- * `--image NAME` is the image that they run, if the cluster is not one of `npm start`. `--namespace NAME` uses a
- * namespace that exists. `--node-selector kubernetes.io/arch=amd64` chooses the nodes.
+ * `--image NAME` is the image that they run, which you need unless `npm start` has started the cluster.
+ * `--namespace NAME` uses a namespace that exists. `--node-selector kubernetes.io/arch=amd64` chooses the nodes.
  *
- * `--incident 3,7`: grade hand-ins of these incidents, and no labs. With `--own-seeds`, each student's id must be the
- * seed.
+ * `--incident 3,7`: grade the files that students hand in for these incidents, instead of labs. With `--own-seeds`, the
+ * checker also verifies that each student has used their own id as the incident's seed.
  *
  * docs/grading.md explains all of this.
  *

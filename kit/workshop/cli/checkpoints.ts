@@ -4,8 +4,8 @@
  * `unpack scheduler` writes the chapter's checkpoints as files into `.lab/checkpoints/scheduler/`, where you edit them.
  *
  * `pack scheduler [4]` formats these files, carries each edit over to the later ones and to the solution, stores them,
- * and checks the chapter. With `--as-is`, it carries nothing over. `check scheduler [4]` only checks. With a lesson's
- * position or name, both show its runs before and after.
+ * and checks the chapter. With `--as-is`, it carries nothing over. `check scheduler [4]` only checks. If you add a
+ * lesson's position or name, both commands show how the code runs before and after that lesson.
  *
  * `insert scheduler 9 outline [--hunt]` adds a lesson at position 9. `move scheduler 9 5` moves one, with its lines.
  */

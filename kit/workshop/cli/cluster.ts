@@ -1,13 +1,14 @@
 /**
- * `npm run cluster -- COMMAND [--name NAME]`: manages a cluster that `npm start` has started. Without a name, that is
- * "default", or "small" while only that one runs.
+ * `npm run cluster -- COMMAND [--name NAME]`: manages a cluster that `npm start` has started. Without --name, it
+ * manages the cluster "default". If that is not running but the cluster "small" is, it manages "small".
  *
  * `up`: the same as npm start.
  *
  * `down [--delete-data]`: stops the cluster, and cleans up after a crash. Its objects, certificates and logs are kept,
- * unless you ask.
+ * unless you add --delete-data.
  *
- * `clean NAME`: removes a volume or network that the cluster of a deleted folder has left. "npm run doctor" lists them.
+ * `clean NAME`: removes a Docker volume or network that was left behind when you deleted a cluster's folder. "npm run
+ * doctor" lists them.
  *
  * `adopt VOLUME`: gives the data in a Docker volume to the cluster in this folder, for example after you have cloned
  * the kit again. It refuses while the folder that owns the volume is still in its place.
@@ -28,7 +29,8 @@
  * `journey POD [-n NAMESPACE] [-o FILE]`: writes a page that follows a pod from "kubectl apply" to the rules of its
  * Service. It needs "npm start -- --trace".
  *
- * `run COMPONENT`: runs one component here, on the API server of any --kubeconfig. Add --help for its flags.
+ * `run COMPONENT`: runs one component in this terminal, and connects it to the cluster that you name with --kubeconfig.
+ * Add --help for its flags.
  */
 import { parseArgs } from 'node:util'
 import { explained } from '#cluster/readiness/diagnosis.ts'

@@ -10,7 +10,7 @@
  * differences, with their reasons. --only compares only these lines of the file (the commands before them run, too). --verbose shows all differences,
  * also the accepted ones; --json prints them as JSON.
  *
- * `npm run compat -- --server URL --token TOKEN [--only Deployment] [--verbose] [--record]`: our API server compared
+ * `npm run compat -- --server URL --token TOKEN [--only Deployment] [--verbose] [--record]`: compares our API server
  * with another one that runs on this machine. Both get the requests of kit/verification/recordings/requests, and their
  * objects are deleted afterwards. --verbose shows each difference. --only takes words in the names of scenarios:
  * "Pod,Deployment", "refuse", "change", "read", "patches", or "rules": one request for each rule of upstream's

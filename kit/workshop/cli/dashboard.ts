@@ -1,8 +1,8 @@
 /**
  * `npm run dashboard [-- --name demo] [--port 8080] [--kubeconfig path]`: shows a running cluster in the browser, live.
  *
- * It prints an address for this machine only. The address has a token, which grants all rights of the kubeconfig. With
- * --kubeconfig, it shows any other cluster. Ctrl-C ends it.
+ * It prints an address that works only on this machine. Keep the address private: it contains a token that grants all
+ * permissions of the kubeconfig. With --kubeconfig, it shows any other cluster. Ctrl-C ends it.
  */
 import { parseArgs } from 'node:util'
 import { clusterDirectory } from '#cluster/data/cluster-directory.ts'

@@ -1,15 +1,16 @@
 /**
  * `npm run edition -- --out DIR [--labs 1,3] [--checkpoints] [--no-recipes] [--gradescope FILE.zip]`: writes a kit
- * to hand out to a class, without solutions, mutants and the kit's own tests.
+ * to hand out to a class, without the solutions and the kit's own tests.
  *
  * `--out DIR`: the folder to write to. If it has an edition already, your changes in it are kept, and the
  * previous version goes to DIR-backups.
  *
  * `--labs 1,3`: the labs that students work on. Finished components replace the others. The default is all labs.
- * `--labs small` offers all labs, too, and makes the autograder grade the small components.
+ * With `--labs small`, the edition has all labs, and the autograder for Gradescope grades the small components, which
+ * students build in the lessons.
  *
- * `--checkpoints`: include the checkpoints of the lessons. Then nobody is stuck, but students can read the solution of
- * each chapter.
+ * `--checkpoints`: include the checkpoints, our version of the file after each lesson. Students who are stuck can
+ * continue from a checkpoint, but they can also read the solution of each chapter.
  *
  * `--no-recipes`: leave out the hints that are nearly the code. Later versions in the same folder leave them out, too,
  * until you add `--recipes`.

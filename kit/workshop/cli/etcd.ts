@@ -1,16 +1,17 @@
 /**
  * `npm run etcd [-- options]`: runs an etcd cluster until you press Ctrl-C. Only programs on this machine can reach it.
  *
- * `--members COUNT`: 1 to 7. The default is as in the last run, or 3.
+ * `--members COUNT`: 1 to 7. The default is the number of the last run, or 3 for a new cluster.
  *
- * `--client-port PORT`: of the first member; the next members use this number plus 10, 20, … The default is 2379.
+ * `--client-port PORT`: the port of the first member; the next members use this number plus 10, 20, … The default is
+ * 2379.
  *
- * `--data-dir DIR`: the next start uses the data again. The default is .cluster/etcd-alone.
+ * `--data-dir DIR`: where etcd keeps its data between runs. The default is .cluster/etcd-alone.
  *
  * `--cert-file FILE`, `--key-file FILE`: serve clients over TLS. With `--trusted-ca-file FILE`, clients need a
  * certificate signed by this CA.
  *
- * `--peer-cert-file FILE`, `--peer-key-file FILE`, `--peer-trusted-ca-file FILE`: the same between members.
+ * `--peer-cert-file FILE`, `--peer-key-file FILE`, `--peer-trusted-ca-file FILE`: use TLS between the members, too.
  *
  * `--mine`: run your code of lab 1 instead of the solution.
  *

@@ -1,9 +1,10 @@
 /**
- * `npm run finale [-- --name NAME]`: runs the shop on your finished chapters, with real containers.
+ * `npm run finale [-- --name NAME]`: runs the shop with real containers, on the components that you have built in the
+ * lessons.
  *
- * A component is yours if its chapter's step passes. Ours stand in for the others. The manifest is your labs/shop.yaml,
- * or ours if you have none. Letters that you type then kill a pod, etcd's leader or a node, or roll out a new version.
- * Ctrl-C stops everything. It needs Docker.
+ * The cluster uses each of your components that passes all tests of its chapter, and our versions of the others. The
+ * manifest is your labs/shop.yaml, or ours if you have none. While the shop runs, a menu lets you kill a pod, etcd's
+ * leader or a node, or roll out a new version. Ctrl-C stops everything. It needs Docker.
  *
  * `--name NAME`: the name of its cluster. The default is "finale". Each finale begins with an empty cluster.
  */

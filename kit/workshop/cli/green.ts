@@ -4,8 +4,8 @@
  *
  * For people who write steps; the slow tests run it, too.
  *
- * With --parts, the parts of a step are written one after the other. No test may call right code wrong because another
- * part is missing.
+ * With --parts, the parts of a step are written one after the other. Correct code must not fail a test just because
+ * another part is missing.
  *
  * With --released, the solutions of earlier releases run with the tests of this version. Solved steps must stay green.
  * A step does not run if its tests would load the same code as with today's solution, or with a newer release.

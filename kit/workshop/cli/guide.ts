@@ -1,12 +1,13 @@
 /**
- * `npm run guide`: shows the prologue in the terminal. Each page names the next one: the opening of a lab (`3.0`), the steps of
- * its core, and at last the `epilogue`.
+ * `npm run guide`: shows the first page of the book in the terminal. Each page ends with the command for the next one.
+ * For example, `npm run guide 3.0` shows the introduction to lab 3, and `npm run guide epilogue` shows the last page.
  *
- * `npm run guide 3` or `npm run guide 3.2`: shows the guide of a lab, or of one step, in the terminal. Its answers are folded:
- * `npm run guide 3.2 1` shows the first one, and `npm run guide 3.2 all` the guide with all of them.
+ * `npm run guide 3` or `npm run guide 3.2`: shows the guide of a lab, or of one step, in the terminal. The answers to
+ * its questions are hidden. `npm run guide 3.2 1` shows the first answer, and `npm run guide 3.2 all` shows the guide
+ * with all answers.
  *
- * `npm run guide -- --serve [--port 8000]`: serves all guides to your browser, until you press Ctrl-C. The port stays the same if it is free:
- * the browser keeps what somebody writes there by the address.
+ * `npm run guide -- --serve [--port 8000]`: serves the book, the lessons and the labs to your browser, until you press
+ * Ctrl-C. It uses the same port as last time if it can, because the browser stores your work separately for each port.
  */
 
 import { existsSync, readFileSync } from 'node:fs'

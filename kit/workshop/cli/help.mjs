@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs'
 /** What each command does, by reader. */
 const SUMMARIES = {
   Learn: {
-    lesson: 'Start here: take the lesson where you are.',
+    lesson: 'Start here: begin or continue the lessons.',
     finale: 'Run the shop on your components, with real containers.',
     lab: 'Show your progress, or test a lab or a step.',
     guide: 'Read a guide, or open the course in your browser.',
@@ -37,7 +37,7 @@ const SUMMARIES = {
     green: 'Check that each step can pass on its own.',
     mutants: 'Check that the tests find known wrong solutions.',
     compat: 'Compare the cluster with a recording of Kubernetes.',
-    soak: 'Repeat a trial with many seeds.',
+    soak: 'Run long tests with random faults.',
     bench: 'Measure the speed.',
   },
 }

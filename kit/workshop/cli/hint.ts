@@ -1,10 +1,14 @@
 /**
- * `npm run hint [3.2] [FUNCTION] [-- --again]`: shows a hint for a part of a step.
+ * `npm run hint [3.2] [FUNCTION] [-- --again]`: shows a hint for one function of a step.
  *
- * The hints are about the function that you name, or else the one that has failed, or else the next one to write. Each
- * call shows one more: a question, the plan in words, and nearly the code. `--again` starts with the first hint again.
- * The hints of a whole component are about the stage that fails. For another stage, name its number.
- * Without a number, the step is that of your last `npm run lab`.
+ * If you do not name a function, the hints are about the one that made a test fail, or else about the next one to
+ * write. Each time you run the command, you get one more hint: first a question, then a plan, and finally something
+ * close to the code. `--again` starts with the first hint again.
+ *
+ * The tests of a small component come in numbered groups, called stages, and its hints are about the stage that fails.
+ * To ask about another stage, add its number: `npm run hint 3.13 2`.
+ *
+ * If you do not name a step, the command uses the one from your last `npm run lab`.
  */
 
 import { parseArgs } from 'node:util'

@@ -1,11 +1,13 @@
 /**
- * `npm run import my-labs.zip`: takes what you have downloaded from the pages into this folder: your code, the shop's
+ * `npm run import my-labs.zip`: imports the work that you have downloaded from the course's site: your code, the shop's
  * manifest, and your record of the lessons. If your browser has unpacked the download, name that folder.
  *
- * It merges, and keeps a copy of each file that it changes. A stub never replaces your work, and a chapter's file stays
- * if it is further on. With `-- --replace`, it takes each file as it is.
+ * The command merges the download with your work in this folder, and keeps a copy of each file that it changes. A
+ * function that you have written is never replaced by an unwritten one, and a chapter's file is not replaced by one
+ * from an earlier lesson. With `-- --replace`, the downloaded files replace yours without being merged.
  *
- * Exit code: 0 if all that belongs to the kit could be read, 1 if not, 2 for a mistake on the command line.
+ * Exit code: 0 if all of the course's files in the download could be read, 1 if not, 2 for a mistake on the command
+ * line.
  */
 
 import { existsSync, readFileSync, statSync } from 'node:fs'

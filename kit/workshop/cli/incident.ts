@@ -1,24 +1,32 @@
 /**
  * `npm run incident [7] [-- --seed SEED]`: a cluster is broken, and you find out why.
  *
- * Without a number, it lists the incidents. With one, it starts that incident on a simulated cluster of its own, in the
- * background, for the real kubectl. It needs no Docker. An incident that you have begun continues where you left it.
+ * Without a number, it lists the incidents. With a number, it starts that incident's simulated cluster in the
+ * background, and you investigate it with the real kubectl. You do not need Docker. An incident that you have begun
+ * continues where you left it.
  *
- * `--seed SEED` chooses the cause, the names and the numbers. It is a number or any word, such as your id in a course.
- * The default is a new seed.
+ * `--seed SEED` chooses a variant of the incident: its cause, and details such as the names of objects. The seed is a
+ * number or any word, such as your id in a course. The default is a new seed.
  *
  * The other commands work on the incident that you started last. Write them after `npm run incident --`.
  *
- * `check`: says what is still wrong, or shows the debrief. `hint`: one more of three hints. `give-up`: shows the
- * debrief now.
+ * `check`: says what is still wrong. If you have solved the incident, it shows the debrief, which explains the cause
+ * and the shortest repair.
  *
- * `reset`: starts again with the same seed. `stop`: ends the cluster. `skip 5m`: lets this time pass at once.
+ * `hint`: shows the next of three hints. `give-up`: shows the debrief right away.
  *
- * `traffic [-w]`: the requests of the customers. `cluster status`, `cluster logs NAME`, `cluster kill NAME` and
- * `etcdctl …`: the components. `run 'LINE'`: any line of the simulated terminal; `run help` lists what it has.
+ * `reset`: starts again with the same seed. `stop`: ends the cluster. `skip 5m`: moves the cluster's time forward by
+ * five minutes.
  *
- * `code COMPONENT`: in an incident of a component, makes a copy of its code for you to mend. `check` and `reset` use
- * that copy.
+ * `traffic [-w]`: shows the customers' requests. With -w, it keeps showing new ones.
+ *
+ * `cluster status` lists the components, `cluster logs NAME` prints a component's log, and `cluster kill NAME` kills
+ * one. `etcdctl …` talks to etcd.
+ *
+ * `run 'LINE'`: runs a command in the cluster's simulated shell. `run help` lists the available commands.
+ *
+ * `code COMPONENT`: if the incident is about a bug in a component, this gives you a copy of the component's code to
+ * fix. `check` and `reset` use that copy.
  *
  * Exit code: 0, or 1 if `check` finds that the incident is not solved; 2 for a mistake on the command line.
  */

@@ -3,11 +3,13 @@
  *
  * Without a number, it shows how far you are: all labs, and the steps of those that you have begun. `small` lists the
  * steps in which you write a small component. `--watch` runs the tests again each time you save a file.
- * A step that turns green shows your code at work, and `--demo` shows that at any time, also while the step fails.
- * A FILE of a lab stands for its step. `--json` prints the result for scripts.
  *
- * Exit code: 0 if all steps pass that you asked for, 1 if not, 2 for a mistake on the command line. The list always
- * ends with 0.
+ * When a step passes, a demo shows your code at work. `--demo` plays the demo at any time, even if the step still
+ * fails. If you name a FILE, such as labs/03-scheduler/src/queue.ts, the command tests the step that the file belongs
+ * to. `--json` prints the result for scripts.
+ *
+ * Exit code: 0 if all the steps that you asked for pass, 1 if not, 2 for a mistake on the command line. If the command
+ * only shows your progress, its exit code is 0.
  */
 
 import { parseArgs } from 'node:util'

@@ -1,9 +1,9 @@
 /**
- * `npm run lesson [kubelet | kubelet-restart] [-- --list]`: shows the lesson where you are, runs it at each save, and
- * goes on.
+ * `npm run lesson [kubelet | kubelet-restart] [-- --list]`: shows your current lesson, and runs your code each time you
+ * save it.
  *
- * The name of a chapter or a lesson chooses another one. `--list` lists all lessons, with your record. The record is in
- * `labs/lesson-record.json`, and is sent nowhere.
+ * To open another lesson, add its name or the name of its chapter. `--list` lists all lessons, with their names and
+ * your progress. Your progress is stored in `labs/lesson-record.json`, and is not sent anywhere.
  *
  * Exit code: 0 if your code has passed in its last run, or if you have reached the goals of a shop lesson. Otherwise 1,
  * and 2 for a mistake on the command line.

@@ -4,8 +4,8 @@
  * For people who write steps; the slow tests run it, too.
  *
  * `npm run mutants -- --random 3.2 [--count 30 | all] [--seed 7]` changes or leaves out one thing at a time in the
- * learners' parts, and lists the changes that no test notices. Read them: the change makes no difference, a test is
- * missing, or the solution does not need the line.
+ * learners' parts, and lists the changes that no test notices. Each has one of three explanations: the change makes no
+ * difference, a test is missing, or the solution does not need the line.
  *
  * `npm run mutants -- --simulation 3 4 5 6 [--count 30] [--seed 7] [--scenarios 20] [--jobs 2] [--list]` draws a sample
  * of these mutants, and says which of them break a rule in the first scenarios of `npm run soak -- simulation`.

@@ -1,10 +1,11 @@
 /**
- * `npm run reset 3`: starts a lab over, with its hints. `npm run reset 3.2` does so for one step.
+ * `npm run reset 3`: starts a lab over. It restores the original files, and the hints begin with the first one again.
+ * `npm run reset 3.2` does so for one step.
  *
  * Your version of the files is saved first, and the command prints where.
  *
- * A small component stays. To start it over, name its step or its chapter: `npm run reset scheduler`. Its lessons then
- * begin again.
+ * Resetting a lab does not change its small component, which you build in the lessons. To start it over, name its step
+ * or its chapter: `npm run reset scheduler`. Its lessons then begin again.
  */
 
 import { cpSync, readFileSync } from 'node:fs'

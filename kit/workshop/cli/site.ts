@@ -1,5 +1,5 @@
 /**
- * `npm run site -- --out DIR`: writes the guides as web pages into a folder.
+ * `npm run site -- --out DIR`: writes the book, the lessons and the labs as web pages into a folder.
  *
  * The pages need no server and no network: copy the folder anywhere, and open `index.html` in a browser.
  */

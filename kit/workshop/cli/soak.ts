@@ -1,17 +1,18 @@
 /**
- * `npm run soak -- etcd [--seeds 5000] [--from N] [--jobs 2] [--json] [--mine LABS]`: the same trial with one seed after another.
+ * `npm run soak -- etcd [--seeds 5000] [--from N] [--jobs 2] [--json] [--mine LABS]`: tests etcd under random faults,
+ * with one seed after another.
  *
- * It ends at the first seed that breaks a rule, with the seed, the violation, a page that shows it and the command that repeats it. The same seed is
- * the same run, always.
+ * It stops at the first seed that breaks a rule. It then prints the seed, the violation, a page that shows the run, and
+ * the command that repeats it. The same seed always gives the same run.
  *
  * `npm run soak -- simulation [--seeds 100] [--from N] [--jobs 2] [--json] [--mine LABS] [--steps 1,4,9]`: the same
  * with whole clusters.
  *
- * A run that breaks a rule is made short, and told as kubectl commands and faults. `--steps` repeats such a short run.
- * If all seeds go well, it ends by saying how many writes each rule has judged.
+ * A run that breaks a rule is reduced to the steps that matter, which are printed as kubectl commands and faults.
+ * `--steps` repeats such a short run. If all seeds go well, it ends by saying how many writes each rule has judged.
  *
- * `npm run soak -- cluster [--minutes 60] [--runtime docker|fake] [--json] [--mine LABS]`: a whole cluster of its own for so many minutes, with
- * clients that write while components fail.
+ * `npm run soak -- cluster [--minutes 60] [--runtime docker|fake] [--json] [--mine LABS]`: runs a separate cluster for
+ * the given time, with clients that write while components fail.
  *
  * It has no seeds. It ends with a report: lost writes, remaining objects and processes, memory and open files of each component. Ctrl-C ends it early, with
  * the report.

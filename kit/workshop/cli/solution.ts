@@ -1,6 +1,6 @@
 /**
- * `npm run solution 3.2`: shows the solution of a step, each function below your own version. Of a small component, it
- * shows the file.
+ * `npm run solution 3.2`: shows the solution of a step, each function below your own version. For a small component, it
+ * shows our whole file.
  */
 
 import { existsSync, readFileSync } from 'node:fs'

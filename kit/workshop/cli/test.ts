@@ -1,9 +1,9 @@
 /**
- * `npm test [-- [--quick | --sampled | --all] <file or word> …]`: all labs on the solutions, the kit, the gate, and the cluster
- * with Docker.
+ * `npm test [-- [--quick | --sampled | --all] <file or word> …]`: tests the kit itself: our solutions of all labs, the
+ * tools, the course material, and the cluster with Docker. To test your own code, use `npm run lab`.
  *
- * With --quick it takes less than a minute and needs nothing but Node.js: the tests of all labs that only compute, and
- * whether stubs and guides are in order.
+ * With --quick it takes less than a minute and needs nothing but Node.js. It runs the labs' unit tests, and checks the
+ * stubs and the guides.
  *
  * With --all, the slow tests follow, and then a list of the slowest files. The slow tests run alone with
  * `npm run soak -- tests`, or when you name one of them.

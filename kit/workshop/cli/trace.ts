@@ -1,11 +1,13 @@
 /**
- * `npm run trace -- 1.4 [--scenario figure-8] [--seed 42] [--solution] [--json]`: shows a simulated cluster of lab 1 on a page.
+ * `npm run trace -- 1.4 [--scenario figure-8] [--seed 42] [--solution] [--json]`: simulates an etcd cluster of lab 1,
+ * and writes a web page that shows what happened.
  *
  * It runs one scenario of the step with your code, and prints the name of the page. Open the page in any browser: it shows all
  * messages between the members, and what each member knew. Without --scenario, the first scenario of the step runs. Without a step,
  * all scenarios are listed.
  *
- * The same seed always gives the same run. With --solution, and where your code is not written yet, the finished solution runs.
+ * The same seed always gives the same run. Our solution stands in for the code that you have not written yet. With
+ * --solution, it runs instead of all your code.
  */
 
 import { join, relative } from 'node:path'

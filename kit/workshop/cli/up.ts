@@ -9,15 +9,15 @@
  *
  * `--mine LABS`: the labs whose components run your code instead of the solution: "3", "1,4" or "all".
  *
- * `--small`: the small cluster: six components of one file each. With --mine, your own. Its name is "small", and it has
- * data of its own.
+ * `--small`: start the small cluster, which consists of the simple components that the lessons build. Add --mine to run
+ * your versions of them. This cluster is named "small", and keeps its data separately.
  *
- * `--small LABS`: the big cluster, with the small components of these labs in the place of their big ones: "3", or
- * "3,4,5,6".
+ * `--small LABS`: start the normal cluster, but with the small components of these labs. For example, `--small 3,5`
+ * uses the small scheduler and kubelet. This works for labs 3 to 6.
  *
  * `--runtime docker|fake`: docker runs real containers, fake only simulates them. The default is docker.
  *
- * `--port PORT`: of the API server. The default is 6443 (with --small, 7443), or the next free one.
+ * `--port PORT`: the port of the API server. The default is 6443 (with --small, 7443), or the next free one.
  *
  * `--etcd-endpoints URLS`: use a running etcd, such as http://127.0.0.1:2379.
  *
@@ -33,7 +33,7 @@
  *
  * `--audit-policy-file FILE`: which requests to the API server to log.
  *
- * `--without COMPONENTS`: components that you run yourself, such as kube-scheduler.
+ * `--without COMPONENTS`: do not start these components, such as kube-scheduler, so that you can run them yourself.
  *
  * `--detach`: return when the cluster is ready; it continues to run.
  *
