@@ -355,7 +355,7 @@
 - step: "1.3"
   name: half-is-enough
   hint: quorumIndex
-  mistake: Takes two of four members for a majority.
+  mistake: Treats two of four members as a majority.
   file: raft/commit.ts
   find: descending[Math.floor(descending.length / 2)]
   replace: descending[Math.ceil(descending.length / 2) - 1]

@@ -291,7 +291,7 @@
   name: notin-needs-the-label
   demo: true
   hint: matchesRequirements
-  mistake: Lets notin hold only where the label is there.
+  mistake: Treats notin as false for an object that lacks the label.
   file: selectors/label-selector.ts
   find: "return operator === '!' || operator === '!=' || operator === 'notin'"
   replace: "return operator === '!' || operator === '!='"
@@ -364,7 +364,7 @@
 - step: "2.7"
   name: never-expires
   hint: WatchCache.changesAfter
-  mistake: Returns no changes instead of the error that the history no longer has them.
+  mistake: Returns an empty list instead of an error when the history no longer has the changes.
   file: storage/watch-cache.ts
   find: "if (revision < this.#historyStart) return 'expired'"
   replace: ""

@@ -728,7 +728,7 @@
   name: evicts-all-less-important-pods
   demo: true
   hint: selectVictims
-  mistake: No removed pod comes back.
+  mistake: Evicts all pods of a lower priority, even those that could stay.
   file: preemption.ts
   find: "if (!check(fuller).fits) continue"
   replace: "continue"

@@ -516,7 +516,7 @@
   name: deletes-with-one-owner-left
   demo: true
   hint: collect
-  mistake: The loss of one owner is enough.
+  mistake: Deletes an object when one owner is gone, although another owner still exists.
   file: garbage/collect.ts
   find: |-
     if (leaving.length < owners.length) return [forgetOwners(item, leaving)]
@@ -600,7 +600,7 @@
   name: trusts-the-time-in-the-lease
   demo: true
   hint: observe
-  mistake: Restarts the wait at every look, so a dead leader is never replaced.
+  mistake: Restarts the wait each time it reads the Lease, so a dead leader is never replaced.
   file: leader-election/election.ts
   find: |-
     return unchanged ? before : { lease, sinceMs: nowMs }
@@ -795,7 +795,7 @@
   name: counts-pods-without-finalizer-again
   demo: true
   hint: countFinished
-  mistake: Looks at all finished pods, also at those that are in the numbers already.
+  mistake: Counts all finished pods, including those that it has already counted.
   file: workloads/job.ts
   find: |-
     new Map(pods.filter(isTracked).map(
@@ -911,7 +911,7 @@
   name: first-missed-time
   demo: true
   hint: latestDue
-  mistake: Answers the first of the missed times, so that all of them are started one after the other.
+  mistake: Returns the first of the missed times, so that all of them are started one after the other.
   file: workloads/cron-job.ts
   find: |-
     ms = nextTime(fields, ms)) latest = ms
@@ -977,7 +977,7 @@
   name: no-schedule-removes-running-pods
   demo: true
   hint: fitsNode
-  mistake: Takes every taint for a reason to leave.
+  mistake: Removes a running pod because of any taint, instead of only NoExecute taints.
   file: workloads/daemon-set.ts
   find: |-
     repelling.every(({ effect }) => effect !== 'NoExecute')
@@ -1221,7 +1221,7 @@
 - step: "4.16"
   name: unknown-pods-are-idle
   hint: proposedReplicas
-  mistake: Takes missing metrics for 0 when shrinking, so pods that have just started are removed again.
+  mistake: Treats missing metrics as 0 when scaling down, so pods that have just started are removed again.
   file: workloads/autoscaler.ts
   find: "first < 1 ? Math.max(100, targetPercent) / 100 : 0"
   replace: "0"
@@ -1579,7 +1579,7 @@
   name: trusts-the-nodes-clock
   hint: stage 3
   caughtBy: a node with a wrong clock is alive
-  mistake: The time in a Lease is compared with the controller's clock, so a node with a wrong clock is dead.
+  mistake: The time in a Lease is compared with the controller's clock, so a node with a wrong clock is considered dead.
   file: small-controllers.ts
   find: "if (misses >= MAX_MISSES)"
   replace: "if (clock.now() - Date.parse(renewTime ?? '') > 40_000)"

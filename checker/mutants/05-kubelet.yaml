@@ -333,7 +333,7 @@
 - step: "5.5"
   name: misses-vanished
   hint: diffRelist
-  mistake: Only the newer list is gone through, so what vanished is never noticed.
+  mistake: Loops only over the newer list, so it never notices a container that has vanished.
   file: pleg.ts
   find: "const podOf = new Map([...before, ...after].map((record) => [record.id, record.podUid]))"
   replace: "const podOf = new Map(after.map((record) => [record.id, record.podUid]))"
@@ -537,7 +537,7 @@
   name: one-failure-is-enough
   demo: true
   hint: observeAnswer
-  mistake: The first failure decides.
+  mistake: Treats a probe as failed after one failure, without waiting for failureThreshold.
   file: probes.ts
   find: "const inARow = state.lastAnswer === answer ? state.inARow + 1 : 1"
   replace: "const inARow = state.lastAnswer === answer ? state.inARow + 1 : failureThreshold"
@@ -836,7 +836,7 @@
 - step: "5.14"
   name: files-after-the-switch
   hint: updatePlan
-  mistake: Leads to the new directory before the files are in it.
+  mistake: Points the link to the new directory before the files are in it.
   file: volume-update.ts
   find: "    { kind: 'write', directory: next },\n    { kind: 'link', path: NEW_DATA, target: next },\n    { kind: 'rename', from: NEW_DATA, to: DATA },\n"
   replace: "    { kind: 'link', path: NEW_DATA, target: next },\n    { kind: 'rename', from: NEW_DATA, to: DATA },\n    { kind: 'write', directory: next },\n"

@@ -916,7 +916,7 @@
   name: takes-any-port
   caughtBy: a bad port harms no other Service
   hint: stage 5
-  mistake: A port that the kernel refuses gets into the text, and no Service is updated any more.
+  mistake: A port that the kernel refuses gets into the rules, and no Service is updated any more.
   file: small-proxy.ts
   find: " && port <= 65_535"
   replace: ""

@@ -29,7 +29,7 @@ const HOW_TO_ANSWER =
   '<p><small>Answer in your file of decisions, such as <code>students: { "4711": { late_days: 1 } }</code> in ' +
   'overrides.yaml, and run the same command again.</small></p>'
 const ABOUT_PROGRESS =
-  'The checker has played the lessons with the code. What was written, watched or taken from a checkpoint is mostly ' +
+  'The checker has tested the code against the lessons. What was written, watched or taken from a checkpoint is mostly ' +
   "from the student's own record, which students can edit."
 const LEGEND =
   'One bar for each step, lab by lab: green passed, red did not pass, grey is not finished. Point at a bar to read its step.'

@@ -55,7 +55,7 @@ export async function writeFeedback(
     writeWhole(join(folder, name), zipOf(entries))
     return `Reports to upload (${entries.length}): ${join(folder, name)}`
   })
-  return missed.length > 0 ? [...written, `In no file to upload: ${missed.join('; ')}`] : written
+  return missed.length > 0 ? [...written, `Reports that are not in any zip to upload: ${missed.join('; ')}`] : written
 }
 
 interface Report {

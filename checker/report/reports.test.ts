@@ -334,7 +334,7 @@ describe('reports go back to the platform', () => {
     ])
     expect(said).toEqual([
       `Reports to upload (3): ${join(place, 'feedback-moodle.zip')}`,
-      'In no file to upload: Mail; Failed',
+      'Reports that are not in any zip to upload: Mail; Failed',
     ])
     const files = await filesIn(readFileSync(join(place, 'feedback-moodle.zip')))
     expect(files).toEqual([
@@ -351,7 +351,7 @@ describe('reports go back to the platform', () => {
       from(bob, 'bob_103_902_labs.tar.gz'),
       from(gradeOf('109', 'Typed', []), 'typed_109_text.html'),
     ])
-    expect(said[1]).toBe('In no file to upload: Typed')
+    expect(said[1]).toBe('Reports that are not in any zip to upload: Typed')
     const [zip, text, tar] = await filesIn(readFileSync(join(place, 'feedback-canvas.zip')))
     expect(zip).toEqual(['leeann_LATE_101_900_labs.zip/report.html', read('101.html')])
     expect(text).toEqual(['eve_102_901_queue.ts', read('102.txt')])

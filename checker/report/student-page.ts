@@ -12,7 +12,7 @@ import { sandboxNote } from './sandbox-note.ts'
 
 const WIDTH = 80
 const SHARE_WITHHELD =
-  'Each part passes the quick tests beside our code. But the step as a whole fails, so one share is not given.'
+  'Each part passes the quick tests together with our code. But the step as a whole fails, so the points of one part are deducted.'
 
 export function studentText(grade: SubmissionGrade, final: FinalGrade): string {
   const lines = [plainLine(grade.name), ...remarks(grade, final), '']

@@ -123,7 +123,7 @@ function aboutGradebook(filled: FilledGradebook): string[] {
   return [
     ...sentence('New column in the gradebook', filled.isNew ? [filled.title] : []),
     ...sentence('Excused, so the gradebook stays as it was', filled.excused),
-    ...sentence(`With other points than before in "${filled.title}"`, filled.changed),
+    ...sentence(`Points have changed in "${filled.title}"`, filled.changed),
     ...sentence('In the gradebook, but without points from this run', filled.withoutPoints),
     ...sentence('With points, but without a row in the gradebook', filled.withoutRow),
     ...sentence('With more points than the gradebook takes, so they get its maximum', filled.aboveMaximum),

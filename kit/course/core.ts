@@ -62,6 +62,6 @@ export function placeInLab(lab: Lab, step: Step): string {
 function kindOf(lab: Lab, step: Step): string {
   const { steps } = lab.core
   if (isInCore(lab, step)) return `Step ${steps.indexOf(step.id) + 1} of the ${steps.length} in the core`
-  if (step.whole) return step.star ? 'An advanced whole component' : 'A whole component'
+  if (step.whole) return step.star ? 'An advanced small component' : 'A small component'
   return step.star ? 'An advanced extension' : 'An extension'
 }

@@ -183,7 +183,7 @@ export const all = [take, entryOf]
     const broken = WRITTEN.replace('return remember(entryOf(time));', 'return remember(')
     const lab = carry({ 'queue.ts': broken })
     expect(queueOf(lab)).toBe(broken.replaceAll('./entry.ts', '#scheduler/given/entry.ts'))
-    expect(notesOf(lab)).toEqual(['queue.ts has a syntax error, so only its imports follow the new version.'])
+    expect(notesOf(lab)).toEqual(['queue.ts has a syntax error, so only its imports were updated.'])
   })
 
   it('is reported if it uses something that this version does not have', () => {

@@ -82,13 +82,13 @@ export function carryLab({ lab, mine, released, stubs, exports }: LabToCarry): C
     if (!stubs.has(path) || !isCode(path)) return { text }
     const own = readParts(text)
     if (!own) {
-      note(path, 'has a syntax error, so only its imports follow the new version.')
+      note(path, 'has a syntax error, so only its imports were updated.')
       return { text }
     }
     const stub = withFreeNames(withUnixLines(stubs.get(path)!), own, released.get(path) ?? '')
     const merged = mergeInto(path, own, stub)
     if (merged.text !== text && !readParts(merged.text)) {
-      note(path, 'could not be merged with the new stub: it is as you had it.')
+      note(path, 'could not be merged with the new stub, so it is unchanged.')
       return { text }
     }
     for (const name of merged.contested) note(path, `${name} has changed in the new version, too; yours stays.`)

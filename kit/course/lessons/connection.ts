@@ -11,7 +11,7 @@ export interface LearnerProcess {
 export type StartProcess<Sign> = (onSign: (sign: Sign) => void, onEnd: (reason: string) => void) => LearnerProcess
 
 export class StuckError extends Error {
-  override readonly message = 'It does not come back, so it was stopped. Is there a loop that never waits?'
+  override readonly message = 'The code does not respond, so it was stopped. Is there a loop that never waits?'
 }
 
 export class Connection<Request, Sign> {

@@ -170,10 +170,10 @@ export class LessonFile {
   }
 
   #describe(text: string): string {
-    if (text === this.#data.stub) return 'is not begun'
+    if (text === this.#data.stub) return 'has no code yet'
     const level = this.#ours.get(text)
-    if (level === undefined) return 'has other work of yours'
-    return level === 0 ? 'is the start file' : `is as it is after lesson ${level}`
+    if (level === undefined) return 'contains other code that you have written'
+    return level === 0 ? 'is the start file' : `is our version after lesson ${level}`
   }
 
   #replace(text: string, replacedBy: string): Change {

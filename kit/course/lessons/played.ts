@@ -46,7 +46,7 @@ export function stuckIn(scene: string | undefined): RunResult {
   const where = scene ? `in the scene "${scene}"` : 'while the file was loaded'
   return {
     problem:
-      `It was stopped, because it did not come back ${where}. ` +
+      `It was stopped, because it did not respond ${where}. ` +
       'Does a loop run without a pause, perhaps because an `await` is missing? Or does a function call itself without end?',
     lines: [],
   }

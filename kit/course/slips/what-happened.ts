@@ -42,7 +42,7 @@ function describeActivity(judge: Judge, component: Component): Remark[] {
     : `In this time, your code has kept running, but ${written}.`
   const input = told
     ? `It has last received ${told}. With \`console.log\`, you can see what it makes of that.`
-    : 'No list and no watch has brought it an object.'
+    : 'It has not received any object from a list or a watch.'
   return [{ text: `${text} ${input}`, lines: [] }]
 }
 

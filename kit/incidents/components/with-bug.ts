@@ -26,7 +26,7 @@ export interface BugStory
 }
 
 const TASK =
-  'The manifests are right. One of the six components has a bug: find the component, then the function, and mend ' +
+  'The manifests are right. One of the six components has a bug: find the component, then the function, and fix ' +
   'it in a copy of its code. The check starts this scenario again with your copy, so changes with kubectl do not ' +
   'count. The component must still do all that it did before, and the function must pass the tests of its step.'
 

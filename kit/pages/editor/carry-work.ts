@@ -43,7 +43,7 @@ export async function run({ files, stubs, exports }: WorkToCarry): Promise<Carri
         notes.push(...carried.notes.filter((note) => note.path === name).map(({ text }) => `${path}: ${text}`))
       } else if (outdated.includes(path)) {
         notes.push(
-          `${path} has a syntax error. Correct it and reload the page, or import it again: then it gets what is new in its stub.`,
+          `${path} has a syntax error. Correct it and reload the page, or import it again, so that it can be updated.`,
         )
       }
     }

@@ -63,7 +63,8 @@ export async function mergeWork(own: Work, incoming: Work, around: Surroundings)
       continue
     }
     taken[path] = merged
-    if (merged !== text) notes.push(`${path} is merged: it keeps what the other version has not written.`)
+    if (merged !== text)
+      notes.push(`${path} is merged: your code is kept where the imported file has unwritten functions.`)
   }
   return { taken, refused, notes }
 }

@@ -38,6 +38,6 @@ it('goes on after a ZIP file that is cut off, an empty file and a binary file', 
   const cut = zipOfBoth().subarray(0, 100)
   expect(await open(['a.zip', cut], ['queue.ts', ''], ['queue.ts', '\0\0'], ['cache.ts', TEXT])).toEqual({
     texts: { [CACHE]: TEXT },
-    skipped: ['a.zip (damaged, or no ZIP file)', 'queue.ts (empty)', 'queue.ts (not a text)'],
+    skipped: ['a.zip (damaged, or not a ZIP file)', 'queue.ts (empty)', 'queue.ts (not a text file)'],
   })
 })

@@ -46,7 +46,7 @@ export async function readFiles(
     if (path === RECORD_FILE ? record : path in texts) throw new Error('chosen twice')
     const text = decodeText(await read())
     if (text.trim() === '') throw new Error('empty')
-    if (text.includes('\0')) throw new Error('not a text')
+    if (text.includes('\0')) throw new Error('not a text file')
     if (path === RECORD_FILE) record = { lessons: parseRecord(text), name: parseName(text) }
     else texts[path] = text
   }

@@ -44,7 +44,7 @@ export function readZip(zip: Uint8Array): ZippedFile[] {
       },
     })
   } catch {
-    throw new Error('damaged, or no ZIP file')
+    throw new Error('damaged, or not a ZIP file')
   }
   return files.filter(({ name }) => !name.endsWith('/'))
 }

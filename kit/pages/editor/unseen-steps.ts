@@ -9,7 +9,7 @@ export const unseenSteps: Readonly<Record<string, string>> = {
   '2.18': 'it has no webhooks',
   '3.12': 'its scheduler takes no configuration',
   '4.9': 'it has no cloud controller manager',
-  '4.16': 'its pods use no processor time',
+  '4.16': 'its pods use no CPU time',
   '4.19': 'no operator runs in it',
   '4.20': 'its Deployments belong to the big controller',
   '5.8': 'its containers are simulated, and their logs do not pass through this code',

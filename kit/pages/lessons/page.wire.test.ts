@@ -176,7 +176,7 @@ describeWith(['chromium'], 'lessons in a page', () => {
     await tab.evaluate('localStorage.clear()')
     const [chooser] = await Promise.all([site.page.waitForFileChooser(), tab.click('#open-files')])
     await chooser.accept([zip])
-    await lesson.waitForText('#notice', 'Your progress in the lessons is taken over.')
+    await lesson.waitForText('#notice', 'Your progress in the lessons is merged.')
     await site.open('chapter-scheduler.html')
     await lesson.waitForText('tr:nth-child(2) .record', '2 runs, took the checkpoint')
   })

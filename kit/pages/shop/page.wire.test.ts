@@ -89,7 +89,7 @@ for (const [name, tools, open] of BROWSERS) {
       await shop.command('kubectl apply -f shop.yaml')
       await shop.waitForText('.storefront', 'Socks & Co.')
       expect(await shop.text('#components')).toContain('All of its components are ours')
-      expect(await shop.text('#stand-in')).toContain('"your scheduler" in this text is ours')
+      expect(await shop.text('#stand-in')).toContain('"your scheduler" in this text means our version')
     })
 
     it('plays a fault on a click, beside the code of before', async () => {

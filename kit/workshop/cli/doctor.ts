@@ -52,7 +52,7 @@ function print(findings: readonly Finding[], paint: Paint, width: number): void 
     missing.length > 0
       ? 'You can do the labs on this machine. Before you start a cluster, solve the problems marked ✖.'
       : limited.length > 0
-        ? 'Nothing here stands in the way of a cluster. The lines marked ○ say what is optional, not tried yet, or good to know.'
+        ? 'Nothing was found that prevents a cluster from starting. The lines marked ○ say what is optional, not tried yet, or good to know.'
         : paint.good('This machine has everything.')
   lines.push(...indent(wrap(summary, width - 4), 2))
   console.log(`${lines.join('\n')}\n`)

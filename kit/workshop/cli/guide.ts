@@ -107,7 +107,7 @@ async function serve(wanted?: string): Promise<number> {
   const server = await serveSite(files, port).catch((error: NodeJS.ErrnoException) => {
     if (wanted !== undefined || error.code !== 'EADDRINUSE') throw error
     console.log(
-      `Port ${port} is in use, so the pages have another address, and do not find what you wrote at the usual one.`,
+      `Port ${port} is in use, so the site has another address. Work that you saved at the usual address will not appear here.`,
     )
     return serveSite(files, 0)
   })

@@ -69,7 +69,8 @@ export async function main(args: string[]): Promise<number> {
   if (replaced.length > 0) {
     lines.push(`\nYour own versions are kept in ${copies}/`, `To get them back: npm run import -- --replace ${copies}`)
   }
-  if (refused.length > 0) lines.push('\nTo take each file as it is, repeat the command with: -- --replace')
+  if (refused.length > 0)
+    lines.push('\nTo replace your files instead of merging them, repeat the command with: -- --replace')
   for (const line of lines) console.log(line.split('\n').map(printable).join('\n'))
   const hasFoundWork = Object.keys(texts).length > 0 || record !== undefined
   return hasFoundWork && skipped.every((each) => each.includes(NOT_OURS)) ? 0 : 1

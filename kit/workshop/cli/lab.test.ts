@@ -208,7 +208,7 @@ describe('a learner’s way through a lab', { timeout: 0 }, () => {
     const body = "let sum = 0\n  const store = async () => (sum = await a)\n  store()\n  return b === '2' ? b : sum"
     edit('plus.ts', small.plus.replace('return a + b', body))
     const { stdout } = await inSmall('lab', '3.2')
-    expect(stdout).toMatch(/Expected +3.*Slip +\S+plus\.ts:11\s+An `await` is missing.*plus\.ts:12\s+TypeScript finds/s)
+    expect(stdout).toMatch(/Expected +3.*Note +\S+plus\.ts:11\s+An `await` is missing.*plus\.ts:12\s+TypeScript finds/s)
   })
 
   it('says why tests were skipped', async () => {

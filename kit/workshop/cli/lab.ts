@@ -8,8 +8,8 @@
  * fails. If you name a FILE, such as labs/03-scheduler/src/queue.ts, the command tests the step that the file belongs
  * to. `--json` prints the result for scripts.
  *
- * Exit code: 0 if all the steps that you asked for pass, 1 if not, 2 for a mistake on the command line. If the command
- * only shows your progress, its exit code is 0.
+ * Exit code: 0 if all the steps that you asked for pass, 1 if not, 2 for a mistake on the command line. Without an
+ * argument, the exit code is always 0.
  */
 
 import { parseArgs } from 'node:util'

@@ -94,7 +94,7 @@ it('does not ask again in a lesson that is passed, and exits with the verdict of
 it('keeps the work of somebody who begins a later lesson from its checkpoint', async () => {
   const work = `${ownText()}// My own note.\n`
   writeFileSync(join(root, FILE), work)
-  expect((await finish(['lesson', '5'], '1', 's', 'u')).text).toContain('has other work of yours')
+  expect((await finish(['lesson', '5'], '1', 's', 'u')).text).toContain('contains other code that you have written')
   expect(ownText()).toBe(work)
   expect((await finish(['lesson', '5'], 'h', 'c')).exitCode).toBe(0)
   expect(copies()).toContain(work)

@@ -152,7 +152,7 @@ function checkKeptFlags() {
   const kept = keptFlags(command, helpOf(fileOf(command)))
   if (kept.length === 0) return
   console.error(`npm has kept ${kept.join(' and ')} for itself. Write -- before the first flag.`)
-  if (isWindowsShell()) console.error('In PowerShell, also type npm.cmd in the place of npm.')
+  if (isWindowsShell()) console.error('In PowerShell, also type npm.cmd instead of npm.')
   process.exit(2)
 }
 

@@ -88,7 +88,7 @@ export function mergeVersions({ base, mine, target, exports }: Versions, content
     for (const path of work.changedGiven.keys()) {
       const home = `labs/${lab}/given/${path}`
       const place = target.has(home) ? home : folder + path
-      keepBeside(place, mine.get(folder + path)!, 'is given now, not yours to edit')
+      keepBeside(place, mine.get(folder + path)!, 'is now provided by the kit, so you no longer edit it')
     }
   }
 

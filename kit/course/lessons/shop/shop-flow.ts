@@ -48,7 +48,7 @@ export class ShopFlow {
   useOurs(): string {
     const replaced = this.shop.obstacle?.files ?? []
     this.open(this.shop.files.filter((file) => !replaced.includes(file)))
-    return `The cluster starts again, with ours in the place of ${nameFiles(replaced)}. Your code is unchanged.`
+    return `The cluster starts again, with our code instead of ${nameFiles(replaced)}. Your code is unchanged.`
   }
 
   /** Lets time pass, and records a lesson whose goals are reached. */

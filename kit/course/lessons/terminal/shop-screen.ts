@@ -50,7 +50,7 @@ export function printChart(rows: Readonly<Record<string, readonly Sample[]>>, un
 
 export function printObstacle({ text, files }: Obstacle): void {
   print([text], paint.bad)
-  const ours = `Type \`ours\` to use ours for now. Or fix \`${files[0]?.path}\`, and type \`again\`.`
+  const ours = `Type \`ours\` to use our version for now. Or fix \`${files[0]?.path}\`, and type \`again\`.`
   printText(files.length > 0 ? ours : 'Type `again` to start again.')
 }
 

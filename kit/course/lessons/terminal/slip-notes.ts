@@ -15,7 +15,7 @@ export async function writeForHelper(root: string, chapter: Chapter, lesson: Les
   const said = [...verdictOf(played, lesson, true).paragraphs, ...(await notesOn(root, played))]
   writeFiles(root, [[HELPER_FILE, textForHelper(chapter, lesson, played.source, said)]])
   printText(
-    `\`${HELPER_FILE}\` now has the lesson, your code, the verdict, and a request for a hint. Give it to a ` +
+    `\`${HELPER_FILE}\` now has the lesson, your code, the result, and a request for a hint. Give it to a ` +
       'neighbour or an assistant, or add it to a bug report. Nothing was sent anywhere.',
   )
 }
@@ -26,6 +26,8 @@ async function notesOn(root: string, played: Played): Promise<Paragraph[]> {
   try {
     return readSlips(root, played.source, !hasPassed(played)).map((note) => noteOf(played.source, note))
   } catch (error) {
-    return [noteOf(played.source, { text: `TypeScript could not read your file for slips: ${error}`, lines: [] })]
+    return [
+      noteOf(played.source, { text: `TypeScript could not check your file for likely mistakes: ${error}`, lines: [] }),
+    ]
   }
 }

@@ -141,7 +141,11 @@ class TerminalLesson {
         ['l', 'show the lines', () => this.#showLines()],
         ['v', 'watch these lines', () => this.#watchLines()],
         ['c', 'take the checkpoint', () => this.#takeCheckpoint()],
-        ['w', 'watch the checkpoint before', async () => printRun(await flow.play('before'), this.#lesson, undefined)],
+        [
+          'w',
+          'watch the previous checkpoint',
+          async () => printRun(await flow.play('before'), this.#lesson, undefined),
+        ],
       )
     }
     const offer = flow.file.offer()

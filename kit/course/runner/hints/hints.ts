@@ -29,7 +29,9 @@ export function nextHint(root: string, lab: Lab, step: Step, { again, part }: Hi
   const isNamed = ({ symbol }: Pick<Part, 'symbol'>) => symbol === part || symbol.endsWith(`.${part}`)
   const chore = tasksOf(root, lab).find((task) => task.step === step.id && isNamed(task))
   if (chore && !parts.some(isNamed)) {
-    throw new UsageError(`${chore.symbol} comes written, so it has no hints. You can read it in ${chore.file}.`)
+    throw new UsageError(
+      `${chore.symbol} is already written for you, so it has no hints. You can read it in ${chore.file}.`,
+    )
   }
   const current = choosePart(step, parts, readLastRun(root)?.faults[step.id])
   const symbol = part ? findPart(step, parts, part, current) : current
@@ -79,7 +81,7 @@ function findPart(step: Step, parts: readonly Part[], name: string, current: str
 function askForPart(step: Step, parts: readonly Part[], paint: Paint): string[] {
   const commands = parts.map(({ symbol }) => paint.link(`npm run hint ${step.id} ${symbol}`))
   return [
-    `  No run of step ${step.id} has named a function. For which one do you want a hint?`,
+    `  The tests of step ${step.id} have not pointed to a function. For which one do you want a hint?`,
     '',
     ...indent(commands, 4),
     '',

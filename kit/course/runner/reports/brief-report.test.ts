@@ -15,7 +15,7 @@ function brief(mistake: readonly Row[], columns: number): string {
     ...mistake,
     ['Rule', LONG],
     ['Fault in', ['pop', `labs/${'folder/'.repeat(10)}queue.ts:7`]],
-    ['Slip', LONG],
+    ['Note', LONG],
   ]
   const lines = briefReport('  ✖ 3.1', all, paint, 80, { rows: ROWS, columns })
   expect(heightOf(lines, columns)).toBe(ROWS)

@@ -8,7 +8,7 @@ import { rows } from './failure-report.ts'
 const BY_IMPORTANCE = [
   'Effect',
   ...['Your code', 'Expected', 'Difference', 'Result', 'Problem', 'Try this', 'Fault in', 'Check again', 'Where'],
-  ...['Slip', 'Because', 'To remove', 'Check', 'Input', 'Printed', 'Rule', 'Scenario', 'Look at it', 'Next', 'Test'],
+  ...['Note', 'Because', 'To remove', 'Check', 'Input', 'Printed', 'Rule', 'Scenario', 'Look at it', 'Next', 'Test'],
 ]
 /** At first, no row gets more than this share of the room, so that a long value leaves some for the others. */
 const FIRST_SHARE = 1 / 3

@@ -219,7 +219,7 @@ function progress(outcome: StepOutcome, paint: Paint, width: number): Row[] {
   const verdict =
     passed > 0
       ? `${passed} ${passed === 1 ? 'passes' : 'pass'}. The others wait for the next parts.`
-      : 'They need the next part, too, before they can judge.'
+      : 'They can check your code once the next part is written, too.'
   // The list of parts may have left a small terminal by now.
   const newest = confirmed?.at(-1)
   const mark = newest ? `${paint.good('✔')} ${newest.symbol}\n` : ''
@@ -231,9 +231,9 @@ function progress(outcome: StepOutcome, paint: Paint, width: number): Row[] {
 
 /** A test waits for parts that are not written, but it fails even if the solution stands in for them. */
 function laterFailureRows(part: Part, test: TestOutcome, paint: Paint, width: number): Row[] {
-  const fails = 'A later test fails with it, even with the solution in the place of the later parts.'
+  const fails = 'A later test fails with it, even when our solution stands in for the parts that you have not written.'
   const otherDesign =
-    "If you store your data in another form than the comments say, go on: the solution's methods cannot read it."
+    'Ignore this if you store your data differently from what the comments say, because our methods cannot read it then.'
   return [
     ['Check again', [paint.strong(part.symbol), placeOf(part, paint)]],
     ['Because', part.symbol.includes('.') ? `${fails} ${otherDesign}` : fails],

@@ -57,7 +57,7 @@ export function firstTaskReport(outcome: StepOutcome, paint: Paint, width: numbe
   const hint = watching ? '' : `${paint.link(`npm run hint ${step.id}`)}, or `
   const list: Row[] = [
     ['Begin with', [paint.strong(symbol), paint.link(`${file}:${line}`)]],
-    ['', `${task}. The comment above it says what must hold.`],
+    ['', `${task}. The comment above it says what it must do.`],
     ['Then', watching ? 'Save the file, and the tests run.' : [watch]],
     ['If stuck', [`${hint}the guide: ${paint.link(`npm run guide ${step.id}`)}`]],
   ]

@@ -33,7 +33,7 @@ export async function slipRows(root: string, outcome: StepOutcome, paint: Paint,
   try {
     const { stdout } = await promisify(execFile)(process.execPath, args, { signal })
     return (JSON.parse(stdout) as Slip[]).slice(0, MAX_SLIPS).flatMap(({ text, file, line }): Row[] => [
-      ['Slip', `${paint.link(`${file}:${line}`)}\n${text}`],
+      ['Note', `${paint.link(`${file}:${line}`)}\n${text}`],
       ['Try this', importsToWrite(root, file, text)],
     ])
   } catch {

@@ -47,7 +47,7 @@ export async function openFiles(
     ...notes.filter((note) => !updateNotes.includes(note)),
     ...(refused.length > 0 ? ['"Earlier versions", under "Your work", has the code that was not taken.'] : []),
     ...updateNotes,
-    ...(record ? ['Your progress in the lessons is taken over.'] : []),
+    ...(record ? ['Your progress in the lessons is merged.'] : []),
     ...undoButtons(),
   ]
 }

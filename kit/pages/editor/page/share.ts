@@ -76,7 +76,7 @@ function parseTexts(json: string): Texts {
   const texts: unknown = JSON.parse(json)
   const isFile = ([path, text]: [string, unknown]) => LAB_FILE.test(path) && typeof text === 'string'
   if (typeof texts !== 'object' || texts === null || !Object.entries(texts).every(isFile)) {
-    throw new ForeignLink('The link cannot be read: it has something else than files of a lab.')
+    throw new ForeignLink('The link cannot be read: it contains something other than files of a lab.')
   }
   return texts as Texts
 }

@@ -22,7 +22,7 @@ export function createTypeErrors(ask: AskTypes) {
     }
     const [slips = [], problems = []] = await Promise.all([ask('slips', path, false), ask('problems', path)])
     return [
-      ...slips.map((slip) => paragraph('Slip', slip.lines[0]!, ...withInlineCode(slip.text))),
+      ...slips.map((slip) => paragraph('Note', slip.lines[0]!, ...withInlineCode(slip.text))),
       ...problems.map(({ from, message }) => paragraph('Type error', lineAt(text, from), message.split('\n', 1)[0]!)),
     ]
   }

@@ -59,6 +59,6 @@ async function carryInto(stubs: Texts): Promise<readonly string[]> {
   const changed = carried.filter(([path, text]) => text !== files[path]!.text).map(([path]) => path)
   const summary =
     `The stubs have changed. Your code is merged with them in ${changed.join(', ')}. ` +
-    '"Earlier versions" has it as it was.'
+    '"Earlier versions" has your previous code.'
   return [...(changed.length > 0 ? [summary] : []), ...notes]
 }

@@ -4,7 +4,7 @@ import { button, html } from '../../elements.ts'
 
 const LABEL = 'Copy for a helper'
 const CONFIRMATION_MS = 4_000
-const CONTENT = 'the lesson, your code, the verdict, and a request for a hint'
+const CONTENT = 'the lesson, your code, the result, and a request for a hint'
 
 export function createHelperButton(textForHelper: () => Promise<string>, say: Say): HTMLElement {
   async function copy(): Promise<void> {

@@ -63,7 +63,9 @@ export async function readTask(values: Flags, paths: readonly string[], grader: 
   })
   const decisions = values['star-bonus'] ? withStarBonus(decided, labs) : decided
   if (values['star-bonus'] && labs.every((lab) => lab.steps.every(({ star }) => star))) {
-    throw new UsageError('With --star-bonus, these steps have no maximum, because all have a ★. Leave it out.')
+    throw new UsageError(
+      'With --star-bonus, these steps have no maximum, because all have a ★. Leave out --star-bonus.',
+    )
   }
   return { incidents, catalog, labs, asked, hidden, seconds, workers, roster, decisions }
 }

@@ -43,7 +43,7 @@ function notRunning(directory: ClusterDirectory): string {
   const failure = lastStartOf(directory)?.failure
   if (failure) lines.push(`It has stopped by itself. ${failure}`)
   else if (readState(directory))
-    lines.push('It was cut off, as by a restart of the machine, a crash or a move of its folder.')
+    lines.push('It was cut off, for example by a restart of the machine, a crash or a move of its folder.')
   return lines.join('\n')
 }
 

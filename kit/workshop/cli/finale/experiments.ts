@@ -37,7 +37,7 @@ export const EXPERIMENTS: ReadonlyMap<string, Experiment> = new Map(
     },
     e: {
       title: "Kill etcd's leader",
-      effect: ['The members elect a leader at once. The page notices nothing, because no request passes etcd.'],
+      effect: ['The members elect a leader at once. The page notices nothing, because its requests do not need etcd.'],
       run: killLeader,
     },
     n: {

@@ -58,5 +58,5 @@ function printWhatIsNext({ incident, saved }: Game): void {
   if (next) console.log(`The next incident, "${next.title}": npm run incident ${numberOf(next)}`)
   const seed = (saved.seed % 100_000) + 1
   console.log(`The same incident with another seed: npm run incident ${numberOf(incident)} -- --seed ${seed}`)
-  console.log('The cluster runs until: npm run incident -- stop\n')
+  console.log('The cluster is still running. To stop it: npm run incident -- stop\n')
 }
