@@ -35,21 +35,25 @@ export function latenessOf(grade: SubmissionGrade, decisions: Decisions): Latene
   if (late_days !== undefined) return between([late_days])
   if (submitted === undefined || decisions.due === undefined) {
     return grade.late
-      ? between(unknown, 'Canvas says that it is late. By how many days? Write late_days')
+      ? between(unknown, 'Canvas says that it is late. By how many days? Write late_days in your decisions')
       : between([0])
   }
   // A date alone lasts until its end.
   const due = decisions.due.replace(/^\d{4}-\d\d-\d\d$/, '$&T23:59:59')
-  if (readTime(submitted) === undefined) return between(unknown, `"${submitted}" is no clear time. Write submitted`)
+  if (readTime(submitted) === undefined)
+    return between(unknown, `"${submitted}" cannot be read as a time. Write submitted in your decisions`)
   if (grade.due !== undefined && readTime(grade.due) === undefined) {
-    return between(unknown, `The student's own due date, "${grade.due}", is no clear time. Write late_days`)
+    return between(
+      unknown,
+      `The student's own due date, "${grade.due}", cannot be read as a time. Write late_days in your decisions`,
+    )
   }
   const zone = decisions.time_zone ?? offsetIn(due)
   const days = (zone ? [zone] : ANY_ZONE).map((each) => {
     const dueMs = Math.max(instantOf(due, each), instantOf(grade.due ?? due, each))
     return daysBetween(dueMs, instantOf(submitted, each), each)
   })
-  return between(days, `Whether "${submitted}" is late depends on the time zone. Write time_zone`)
+  return between(days, `Whether "${submitted}" is late depends on the time zone. Write time_zone in your decisions`)
 }
 
 /** Each day ends when the zone's clocks show the time of `due` again, so it can have 23 or 25 hours. */

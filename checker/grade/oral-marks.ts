@@ -19,7 +19,7 @@ export function oralOf(id: string, { oral: maxPoints, students }: Marks): OralGr
   if (!maxPoints) return none
   const points = students?.[id]?.oral
   if (points === undefined)
-    return { ...none, questions: [`The oral exam has no mark. Write oral, from 0 to ${maxPoints}`] }
+    return { ...none, questions: [`The oral exam has no mark. Write oral in your decisions, from 0 to ${maxPoints}`] }
   return { ...none, points, notes: [`oral exam: ${points} of ${maxPoints} points`] }
 }
 

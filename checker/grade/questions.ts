@@ -41,7 +41,9 @@ export function questionsAbout(grade: SubmissionGrade, decisions: Decisions): st
     ...[latenessOf(grade, decisions).question ?? []].flat(),
     ...(confirmed
       ? []
-      : doubtsAboutPoints(grade, decisions).map((doubt) => `${doubt}. Write points, or confirmed: true`)),
+      : doubtsAboutPoints(grade, decisions).map(
+          (doubt) => `${doubt}. In your decisions, write points or confirmed: true`,
+        )),
   ]
 }
 

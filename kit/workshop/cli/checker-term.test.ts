@@ -168,7 +168,7 @@ it('Moodle', async () => {
   const excused = 'students: { 13: { excused: ["3.4"] } }\n'
   put('results/overrides.yaml', `${LATE}${excused}due: 2026-12-01T22:59Z`)
   expect(await week(first, worksheet(1, times), '3.4')).toEqual(['', '', '', ''])
-  expect(printed).toMatch(/depends on the time zone[\s\S]*is no clear time/)
+  expect(printed).toMatch(/depends on the time zone[\s\S]*cannot be read as a time/)
   for (const due of ['2026-12-01T22:59Z\ntime_zone: Europe/Berlin', '2026-12-01T23:59+01:00', '2026-12-01']) {
     put('results/overrides.yaml', `${LATE}${excused}due: ${due}`)
     expect(await week(first, worksheet(1, times), '3.4'), due).toEqual(['100', '90', '', ''])

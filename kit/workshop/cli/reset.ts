@@ -1,6 +1,6 @@
 /**
  * `npm run reset 3`: starts a lab over. It restores the original files, and the hints begin with the first one again.
- * `npm run reset 3.2` does so for one step.
+ * `npm run reset 3.2` does so for one step. Other steps in the same file stay, and so do helpers that you export.
  *
  * Your version of the files is saved first, and the command prints where.
  *
