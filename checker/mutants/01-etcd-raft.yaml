@@ -1550,3 +1550,33 @@
   file: small-etcd.ts
   find: "(old?.modRevision ?? 0) !== modRevision"
   replace: "(old || value !== undefined) && (old?.modRevision ?? 0) !== modRevision"
+- step: "1.1"
+  name: forgets-its-vote-after-a-refusal
+  mistake: Forgets its vote when it refuses a candidate whose log is behind.
+  file: raft/election.ts
+  find: "  if (granted) {"
+  replace: "  if (request.lastLogTerm < lastTerm(log)) raft.votedFor = null\n  if (granted) {"
+- step: "1.2"
+  name: a-refusal-clears-progress-changed
+  mistake: Clears progressChanged after a refusal, although the commit index was not computed yet.
+  file: raft/replication.ts
+  find: "const next = nextIndexAfterConflict("
+  replace: "raft.progressChanged = false\n    const next = nextIndexAfterConflict("
+- step: "1.2"
+  name: a-conflict-raises-the-stable-index
+  mistake: Sets stableIndex to the entry before a conflict, even if that is not on the disk.
+  file: raft/replication.ts
+  find: "replaceFrom(raft.log, from, "
+  replace: "if (from <= lastIndex(raft.log)) raft.stableIndex = from - 1\n    replaceFrom(raft.log, from, "
+- step: "1.2"
+  name: skips-a-late-acceptance
+  mistake: Does not tell the modes of an acceptance that is older than matchIndex.
+  file: raft/replication.ts
+  find: "    noteAccepted(progress)"
+  replace: "    if (response.matchIndex === progress.matchIndex) noteAccepted(progress)"
+- step: "1.9"
+  name: a-repeated-read-gets-an-old-round
+  mistake: Gives a repeated read of a follower the round of its first arrival.
+  file: raft/read-index.ts
+  find: "raft.readRound += 1"
+  replace: "raft.readRound = raft.pendingReads.find((read) => from !== raft.id && read.context === context)?.round ?? raft.readRound + 1"

@@ -1600,3 +1600,45 @@
   file: small-api-server.ts
   find: "{ ...spec, clusterIP: spec?.clusterIP ??"
   replace: "{ clusterIP: spec?.clusterIP ??"
+- step: "2.1"
+  name: selector-names-the-namespace
+  mistake: Takes the namespace from the field selector of a list of namespaces.
+  file: request-info.ts
+  find: "    apiVersion,\n    namespace,"
+  replace: "    apiVersion,\n    namespace: resource === 'namespaces' ? name : namespace,"
+- step: "2.1"
+  name: selector-names-a-patch
+  mistake: Takes the name from the query for a PUT or PATCH of a collection.
+  file: request-info.ts
+  find: "verb === 'list' || verb === 'watch'"
+  replace: "verb !== 'create' && verb !== 'deletecollection'"
+- step: "2.3"
+  name: ignores-a-change-of-status
+  mistake: Takes a change of the status alone for no change.
+  file: storage/object-store.ts
+  find: "value === storedText(current)"
+  replace: "storedText({ ...outcome.put, status: 0 }) === storedText({ ...current, status: 0 })"
+- step: "2.3"
+  name: misses-the-winner-of-a-creation
+  mistake: Ignores the object that another server has created in the meantime.
+  file: storage/object-store.ts
+  find: "{ current: answer.current &&"
+  replace: "{ current: current && answer.current &&"
+- step: "2.7"
+  name: deletes-after-all-other-changes
+  mistake: Applies deletions last, and loses an object that is deleted and created again.
+  file: storage/watch-cache.ts
+  find: "this.#revision = Math.max("
+  replace: "for (const { type, key } of changes) if (type === 'DELETED') this.#objects.delete(key)\n    this.#revision = Math.max("
+- step: "2.9"
+  name: negative-period-without-a-kubelet
+  mistake: Gives a pod without a kubelet one second if the number is negative.
+  file: deletion.ts
+  find: "if (!spec?.nodeName || isFinished)"
+  replace: "if (seconds >= 0 && (!spec?.nodeName || isFinished))"
+- step: "2.9"
+  name: counts-back-by-the-spec
+  mistake: Finds the time of the first DELETE with the period of the spec, and not the stored one.
+  file: deletion.ts
+  find: "(graceBefore - grace) * 1000"
+  replace: "((graceBefore && gracePeriodSeconds(object, {}, traits)) - grace) * 1000"

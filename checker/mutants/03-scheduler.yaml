@@ -1165,3 +1165,27 @@
   file: small-scheduler.ts
   find: "log.error(`binding ${pod.metadata.name}`, error)"
   replace: "if ((error as { reason?: string }).reason === 'Forbidden') assumed.delete(pod.metadata.uid)"
+- step: "3.2"
+  name: updates-a-node-in-place
+  mistake: Changes the NodeInfo of a known node, and with it earlier snapshots.
+  file: cache.ts
+  find: "createNodeInfo(node, known?.pods ?? this.#podsOn(name))"
+  replace: "Object.assign(known ?? {}, createNodeInfo(node, known?.pods ?? this.#podsOn(name)))"
+- step: "3.3"
+  name: stops-at-a-request-of-zero
+  mistake: Checks no further resources after a request of 0.
+  file: filters/resources.ts
+  find: "const amount = requests[name]!"
+  replace: "const amount = requests[name]!\n    if (amount === 0) break"
+- step: "3.3"
+  name: keeps-one-port-for-each-number
+  mistake: Compares only with the first used port that has the same number.
+  file: filters/ports.ts
+  find: "node.usedPorts.some("
+  replace: "node.usedPorts.filter((used) => used.hostPort === wanted.hostPort).slice(0, 1).some("
+- step: "3.7"
+  name: sorts-the-best-by-name
+  mistake: Shares the range of tieBreak by name, and not in the order of the nodes.
+  file: scheduling-cycle.ts
+  find: "return best["
+  replace: "return best.sort()["

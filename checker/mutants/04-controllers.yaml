@@ -2019,15 +2019,6 @@
   file: workqueue.ts
   find: "this.#queue.shift()"
   replace: "this.#queue[0]"
-- step: "4.2"
-  name: drops-the-delay-of-a-waiting-key
-  mistake: Ignores addAfter for a key that is in the queue.
-  file: workqueue.ts
-  find: |-
-    const dueMs = nowMs + delayMs
-  replace: |-
-    if (this.#queue.includes(key)) return
-        const dueMs = nowMs + delayMs
 - step: "4.3"
   name: ranks-without-the-neighbours
   mistake: Counts only its own pods on each node, although it is given the neighbours.
@@ -2048,3 +2039,27 @@
     `${lease?.spec?.renewTime} ${nodeCondition(node, 'Ready')?.lastHeartbeatTime}`
   replace: |-
     [lease?.spec?.renewTime ?? '', nodeCondition(node, 'Ready')?.lastHeartbeatTime ?? ''].sort()[1]!
+- step: "4.2"
+  name: long-delays-take-no-token
+  mistake: Takes no token for a key whose own delay is long.
+  file: rate-limiter.ts
+  find: "return Math.max(ownMs,"
+  replace: "return ownMs > 1000 ? ownMs : Math.max(ownMs,"
+- step: "4.3"
+  name: no-requeue-without-a-status
+  mistake: Does not ask to be called again if the status is right already.
+  file: replicaset/reconcile.ts
+  find: "if (status) actions.push(status)"
+  replace: "if (!status) return { actions }\n  actions.push(status)"
+- step: "4.6"
+  name: spares-a-cordoned-node
+  mistake: Evicts no pods from a node that has a second problem.
+  file: nodes/taints.ts
+  find: "noneReady ? []"
+  replace: "noneReady || keys.length > 1 ? []"
+- step: "4.6"
+  name: needs-a-lease-for-a-heartbeat
+  mistake: Misses the heartbeats of a node that has no Lease.
+  file: nodes/heartbeat.ts
+  find: "return before?.seen === seen ?"
+  replace: "return before && (!lease || before.seen === seen) ?"

@@ -1048,3 +1048,15 @@
   file: small-kubelet.ts
   find: "sandboxes.find(({ isRunning }) => isRunning)"
   replace: "sandboxes.slice(0, 1).find(({ isRunning }) => isRunning)"
+- step: "5.2"
+  name: new-image-repeats-a-success
+  mistake: Starts a container that has finished for good, because its image has changed.
+  file: pod-actions.ts
+  find: "if (shouldRestart(pod, name, status))"
+  replace: "if (shouldRestart(pod, name, status) || definitionChanged(container, latest?.annotations ?? {}))"
+- step: "5.5"
+  name: groups-events-by-pod
+  mistake: Orders the events by pod, and not as in the lists.
+  file: pleg.ts
+  find: "[...podOf].flatMap("
+  replace: "[...podOf].sort((a, b) => a[1].localeCompare(b[1])).flatMap("

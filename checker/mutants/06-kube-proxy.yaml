@@ -996,3 +996,27 @@
   file: small-proxy.ts
   find: "        if (present[table][start]?.includes("
   replace: "        if (start === 'FORWARD') lines.push('-F FORWARD', `-A FORWARD -j ${chain}`)\n        if (start === 'FORWARD' || present[table][start]?.includes("
+- step: "6.2"
+  name: marks-every-port-of-the-cluster-ip
+  mistake: Marks packets in the chain by their address alone.
+  file: cluster-ip.ts
+  find: "${config.clusterCidr} ${captured}"
+  replace: "${config.clusterCidr} -d ${service.clusterIP}/32"
+- step: "6.3"
+  name: admits-external-ips
+  mistake: Lets packets from an external IP pass like those from a load balancer address.
+  file: external.ts
+  find: "nodeMayPass ? loadBalancerIPs.map"
+  replace: "nodeMayPass ? [...loadBalancerIPs, ...service.externalIPs].map"
+- step: "6.4"
+  name: one-rule-for-each-address
+  mistake: Has only one rule for endpoints that differ in their ports.
+  file: affinity.ts
+  find: "endpoints.map("
+  replace: "[...new Map(endpoints.map((each) => [each.ip, each])).values()].map("
+- step: "6.6"
+  name: finds-a-rule-inside-another
+  mistake: Takes a rule as present if its text is a part of another rule.
+  file: minimal-update.ts
+  find: "present[chain]?.includes(rule)"
+  replace: "present[chain]?.join().includes(rule)"

@@ -8,6 +8,12 @@
  */
 import { expect } from 'vitest'
 
+/** As `toEqual`, for plain data. `expect` is too slow for thousands of checks, so it only sees values that differ. */
+export function expectEqual(actual: unknown, expected: unknown, check?: string): void {
+  if (actual === expected || JSON.stringify(actual) === JSON.stringify(expected)) return
+  expect(actual, check).toEqual(expected)
+}
+
 /** The same items, each as often, in any order. */
 export function expectSameItems<Item>(actual: Iterable<Item>, expected: Iterable<Item>, check?: string): void {
   expect(inAnyOrder(actual), check).toEqual(inAnyOrder(expected))

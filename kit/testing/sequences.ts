@@ -32,9 +32,8 @@ interface Failure<Call> {
 
 /** Throws the error of the shortest failing sequence that it finds, and notes that sequence as the test's input. */
 export function checkSequences<Call>(context: Pick<LabTestContext, 'seed'>, sequences: Sequences<Call>): void {
-  for (const seed of seeds(sequences.count)) {
-    context.seed(seed)
-    const random = createRandom(seed)
+  for (const random of randomsFor(sequences.count)) {
+    context.seed(random.seed)
     const calls = Array.from({ length: sequences.length }, () => sequences.draw(random))
     const failure = failureOf(sequences, calls)
     if (!failure) continue
@@ -42,6 +41,15 @@ export function checkSequences<Call>(context: Pick<LabTestContext, 'seed'>, sequ
     noteInput(story.join('; '))
     throw error
   }
+}
+
+/**
+ * The checker plays all sequences that the learner has seen, so a rare bug cannot pass there by luck. It then adds a few
+ * that no submission can know.
+ */
+function randomsFor(count: number): Random[] {
+  const known = Array.from({ length: count }, (_, index) => createRandom(index + 1, 0))
+  return process.env.RUN_SEED ? [...known, ...seeds(count).map((seed) => createRandom(seed))] : known
 }
 
 function failureOf<Call>(sequences: Sequences<Call>, calls: readonly Call[]): Failure<Call> | undefined {

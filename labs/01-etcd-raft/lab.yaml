@@ -9,7 +9,7 @@ steps:
   - id: "1.1"
     title: Leader election
     points: 10
-    hours: 4
+    hours: 4.5
     files: [raft/election.ts]
     tests: [tests/step-1-elections.test.ts, tests/scenarios-step-1-elections.test.ts]
     hints:
@@ -70,7 +70,7 @@ steps:
   - id: "1.2"
     title: Log replication
     points: 15
-    hours: 4.5
+    hours: 5
     files: [raft/log.ts, raft/replication.ts]
     tests: [tests/step-2-replication.test.ts, tests/step-2-flow-control.test.ts]
     hints:

@@ -52,7 +52,7 @@ steps:
   - id: "2.3"
     title: Optimistic concurrency
     points: 10
-    hours: 2.5
+    hours: 3
     files: [storage/object-store.ts]
     tests: [tests/step-3-object-store.test.ts]
     hints:
@@ -294,7 +294,7 @@ steps:
   - id: "2.9"
     title: Graceful deletion and finalizers
     points: 10
-    hours: 3
+    hours: 3.5
     files: [deletion.ts]
     tests: [tests/step-9-deletion.test.ts]
     hints:

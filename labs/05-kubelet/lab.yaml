@@ -27,7 +27,7 @@ steps:
   - id: "5.2"
     title: Pod sync and restart policy
     points: 20
-    hours: 6
+    hours: 6.5
     files: [restart-policy.ts, pod-actions.ts]
     tests: [tests/step-2-pod-actions.test.ts]
     hints:

@@ -1,10 +1,10 @@
 /**
- * What the scheduler knows about the nodes: what the API server has reported, and the scheduler's own decisions that
+ * What the scheduler knows about the nodes: what the API server's events have said, and the scheduler's own decisions that
  * the API server has not confirmed yet.
  *
  * Events about nodes, events about pods and the answers to bindings arrive independently, in any order. After each call:
  * - Each pod counts once, on its node, if the cache has that node. It does not matter which of the two came first.
- * - What the API server has reported about a pod wins against what the scheduler has assumed.
+ * - What an event says about a pod wins against what the scheduler has assumed.
  * - Earlier snapshots are unchanged.
  *
  * This class does not add up resources itself: `createNodeInfo`, `withPod` and `withoutPod`
@@ -29,7 +29,7 @@ export class NodeCache {
   readonly #pods = new Map<string, CachedPod>()
 
   /**
-   * The API server reports a node: a new one, one that has changed, or one that is back after `removeNode`.
+   * An event brings a node: a new one, one that has changed, or one that is back after `removeNode`.
    *
    * @lab 3.2 Add and update nodes
    */
@@ -39,7 +39,7 @@ export class NodeCache {
     this.#nodes.set(name, createNodeInfo(node, known?.pods ?? this.#podsOn(name)))
   }
 
-  /** The node was deleted. The API server reports the deletion of its pods one by one. */
+  /** The node was deleted. The deletion of each of its pods has its own event. */
   removeNode(name: string): void {
     this.#nodes.delete(name)
   }
@@ -57,7 +57,7 @@ export class NodeCache {
 
   /**
    * The request to bind this pod has failed, so its room is free again. But the failure may be only a lost answer, and
-   * the API server may have reported the pod on its node in the meantime. The pod may also be gone already.
+   * an event may have shown the pod on its node in the meantime. The pod may also be gone already.
    *
    * @lab 3.2 Forget a pod whose binding failed
    */
@@ -71,8 +71,8 @@ export class NodeCache {
   }
 
   /**
-   * The API server reports that the pod is on `pod.spec.nodeName`. The pod may be unknown, or assumed here or on
-   * another node, or reported before with other requests.
+   * An event says that the pod is on `pod.spec.nodeName`. The pod may be unknown, or assumed here or on
+   * another node, or confirmed before with other requests.
    *
    * A pod needs its room until it has finished (`status.phase` is `Succeeded` or `Failed`) or is gone. A pod whose
    * deletion has only begun still runs.

@@ -2,9 +2,12 @@ import { describe, expect } from 'vitest'
 import type { Message, Role } from '#etcd/given/raft/messages.ts'
 import type { Raft } from '#etcd/given/raft/raft.ts'
 import * as electionModule from '#etcd/raft/election.ts'
+import { listsOf } from '#testing/all-inputs.ts'
+import { expectEqual } from '#testing/by-meaning.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
 import { labTest, noteInput, noteRule, noteScenario } from '#testing/lab-test.ts'
-import { appendResponse, member, onlyMessage, progressOf, snapshotOf, voteRequest } from './fixtures.ts'
+import { checkSequences, type Tell } from '#testing/sequences.ts'
+import { appendResponse, member, memberState, onlyMessage, progressOf, snapshotOf, voteRequest } from './fixtures.ts'
 
 const { decideVote, isUpToDate, tallyVotes } = withFrozenInputs(electionModule)
 
@@ -561,3 +564,88 @@ describe('a candidate', () => {
     },
   )
 })
+
+labTest(
+  'tallyVotes is right for all answers of up to five voters',
+  {
+    scenario: 'Each voter has said yes or no to candidate a, or has not answered yet.',
+    rule: 'An election is won with a majority of all voters, and lost as soon as that is impossible.',
+    source: 'Raft §5.2',
+  },
+  () => {
+    for (const others of listsOf([undefined, true, false], 4)) {
+      const answers = [true, ...others]
+      const voters = ['a', 'b', 'c', 'd', 'e'].slice(0, answers.length)
+      const votes = Object.fromEntries(
+        answers.flatMap((yes, index) => (yes === undefined ? [] : [[voters[index]!, yes]])),
+      )
+      const winsIfRestSays = (rest: boolean) => answers.filter((yes) => yes ?? rest).length > answers.length / 2
+      const unlessWon = winsIfRestSays(true) ? 'pending' : 'lost'
+      noteInput({ votes, voters })
+      expectEqual(tallyVotes(votes, voters), winsIfRestSays(false) ? 'won' : unlessWon, 'the result')
+    }
+  },
+)
+
+labTest(
+  'in any order of requests and changes of role, a member has one vote in each term',
+  {
+    scenario: 'a begins as a follower of term 1 that has not voted. Before each call, electionElapsed is 5.',
+    rule: 'The first candidate of a term whose log is up to date gets the vote, and keeps it. A refusal changes nothing.',
+    source: 'Raft §5.2',
+  },
+  (context) =>
+    checkSequences<ElectionEvent>(context, {
+      count: 30,
+      length: 10,
+      draw: (random) => ({
+        kind: random.pick(['request', 'request', 'request', 'candidate', 'follower', 'follower']),
+        from: random.pick(['b', 'c']),
+        isBehind: random.chance(0.3),
+        termsLater: random.below(3),
+        leader: random.pick([null, 'b']),
+      }),
+      play: playElections,
+    }),
+)
+
+interface ElectionEvent {
+  readonly kind: 'request' | 'candidate' | 'follower'
+  readonly from: string
+  readonly isBehind: boolean
+  readonly termsLater: number
+  readonly leader: string | null
+}
+
+function playElections(events: readonly ElectionEvent[], tell: Tell): void {
+  const raft = memberState({ log: '1:x' })
+  const voteInTerm = new Map<number, string>()
+  let expected = { term: 1, role: 'follower', leader: raft.leader }
+  for (const { kind, from, isBehind, termsLater, leader } of events) {
+    const { term } = expected
+    raft.electionElapsed = 5
+    if (kind === 'candidate') {
+      tell('becomeCandidate')
+      electionModule.becomeCandidate(raft)
+      expected = { term: term + 1, role: kind, leader: null }
+      voteInTerm.set(term + 1, 'a')
+    } else if (kind === 'follower') {
+      tell(`becomeFollower in term ${term + termsLater}, with the leader ${leader}`)
+      electionModule.becomeFollower(raft, term + termsLater, leader)
+      expected = { term: term + termsLater, role: kind, leader }
+    } else {
+      // Both answers are safe if the term has its leader, or if this candidate has the vote already.
+      if (expected.leader || (isBehind && voteInTerm.get(term) === from)) continue
+      tell(`${from} asks with ${isBehind ? 'an empty' : 'an equal'} log`)
+      const logEnd = isBehind ? {} : { lastLogIndex: 1, lastLogTerm: 1 }
+      raft.outbox = []
+      electionModule.handleVoteRequest(raft, voteRequest({ from, term, ...logEnd }))
+      if (!isBehind && !voteInTerm.has(term)) voteInTerm.set(term, from)
+      const { to, granted } = onlyMessage(raft.outbox, 'VoteResponse')
+      expectEqual({ to, granted }, { to: from, granted: voteInTerm.get(term) === from }, 'the last answer')
+      expectEqual(raft.electionElapsed, granted ? 0 : 5, 'electionElapsed')
+    }
+    expectEqual({ term: raft.term, role: raft.role, leader: raft.leader }, expected, 'the member')
+    expectEqual(raft.votedFor, voteInTerm.get(raft.term) ?? null, 'votedFor')
+  }
+}

@@ -1,9 +1,13 @@
 import { describe, expect } from 'vitest'
+import { isOldRefusal, noteSent } from '#etcd/given/raft/progress.ts'
 import { Raft } from '#etcd/given/raft/raft.ts'
 import * as logModule from '#etcd/raft/log.ts'
 import { appendAsLeader, handleAppendRequest, handleAppendResponse, sendAppend } from '#etcd/raft/replication.ts'
+import { combinations } from '#testing/all-inputs.ts'
+import { expectEqual } from '#testing/by-meaning.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
 import { labTest, noteInput, noteRule, noteScenario } from '#testing/lab-test.ts'
+import { checkSequences, type Tell } from '#testing/sequences.ts'
 import { logText } from '#testing/simulators/raft/describe-log.ts'
 import { createRandom, seeds } from '#testing/simulators/random.ts'
 import {
@@ -555,3 +559,119 @@ describe('a leader and a follower with any two logs', () => {
     },
   )
 })
+
+labTest(
+  'a follower handles every request of its leader, whatever its log and its disk have',
+  {
+    scenario: 'The entries of the leader have the terms 1 1 3 3 5. Any of its requests may arrive next.',
+    rule: 'A follower accepts a request if it has the entry before. It then has the entries of the request, and loses only those that the leader lacks. Up to stableIndex, the disk has what the log has.',
+    source: 'Raft §5.3',
+  },
+  () => {
+    const ofLeader = entries('1 1 3 3 5')
+    const terms = (held: typeof ofLeader) => held.map(({ term }) => term).join(' ')
+    const cases = combinations({
+      follower: [
+        { held: '', equalUpTo: 0 },
+        { held: '1 1 3', equalUpTo: 3 },
+        { held: '1 1 3 3 5', equalUpTo: 5 },
+        { held: '2 2', equalUpTo: 0 },
+        { held: '1 1 1 1', equalUpTo: 2 },
+        { held: '1 1 3 4 4 4', equalUpTo: 3 },
+      ],
+      mostOnDisk: [6, 1],
+      prevLogIndex: [0, 1, 2, 3, 4, 5],
+      count: [0, 1, 2, 4],
+    })
+    for (const { follower, mostOnDisk, prevLogIndex, count } of cases) {
+      const { held, equalUpTo } = follower
+      const last = prevLogIndex + count
+      if (last > ofLeader.length) continue
+      const stableIndex = Math.min(mostOnDisk, entries(held).length)
+      const raft = memberState({ term: 5, leader: 'b', electionElapsed: 7, log: held, stableIndex })
+      const sent = ofLeader.slice(prevLogIndex, last)
+      const prevLogTerm = ofLeader[prevLogIndex - 1]?.term ?? 0
+      noteInput({ 'terms in the log': held, stableIndex, prevLogIndex, 'terms in the request': terms(sent) })
+      const result = handleAppendRequest(
+        raft,
+        appendRequest({ term: 5, prevLogIndex, prevLogTerm, entries: sent, readRound: 3 }),
+      )
+
+      expectEqual(result, prevLogIndex <= equalUpTo, 'the result')
+      const bringsNews = result && last > equalUpTo
+      expectEqual(terms(raft.log.entries), bringsNews ? terms(ofLeader.slice(0, last)) : held, 'the terms in the log')
+      expectEqual(raft.stableIndex, bringsNews ? Math.min(stableIndex, equalUpTo) : stableIndex, 'stableIndex')
+      expectEqual(raft.electionElapsed, 0, 'electionElapsed')
+      const { accepted, readRound, matchIndex, rejectedIndex } = onlyMessage(raft.outbox, 'AppendResponse')
+      const indexes = result ? { matchIndex: last, rejectedIndex: 0 } : { matchIndex: 0, rejectedIndex: prevLogIndex }
+      expectEqual(
+        { accepted, readRound, matchIndex, rejectedIndex },
+        { accepted: result, readRound: 3, ...indexes },
+        'the answer',
+      )
+    }
+  },
+)
+
+labTest(
+  'in any order of answers, the leader keeps what a follower has confirmed',
+  {
+    scenario: 'The leader has sent its six entries to b, which has confirmed none yet. Answers arrive late and twice.',
+    rule: 'matchIndex is the most that b has confirmed, and progressChanged tells of each increase. Only a refusal that is not old lowers nextIndex.',
+    source: 'etcd-io/raft tracker/progress.go',
+  },
+  (context) =>
+    checkSequences<LeaderEvent>(context, {
+      count: 50,
+      length: 8,
+      draw: (random) => {
+        const index = 1 + random.below(6)
+        const kind = random.pick(['accept', 'accept', 'refuse', 'refuse', 'ready'] as const)
+        return { kind, index, logEnd: random.below(index) }
+      },
+      play: playAnswers,
+    }),
+)
+
+interface LeaderEvent {
+  readonly kind: 'accept' | 'refuse' | 'ready'
+  /** The entry that the follower refuses. */
+  readonly index: number
+  /** The last entry that the follower had when it answered. */
+  readonly logEnd: number
+}
+
+function playAnswers(events: readonly LeaderEvent[], tell: Tell): void {
+  const raft = leaderState({ log: '1 1 2 2 2 2', progress: progressOf({ a: [6, 7], b: [0, 7], c: [0, 7] }) })
+  const confirmed = [0]
+  let hasNews = false
+  for (const { kind, index, logEnd } of events) {
+    raft.progress.b!.silentTicks = 1
+    const before = { ...raft.progress.b! }
+    if (kind === 'ready') {
+      tell('given code sends what it may, and clears progressChanged')
+      noteSent(raft.progress.b!, raft.log.entries.slice(before.nextIndex - 1))
+      raft.progressChanged = false
+      hasNews = false
+      continue
+    }
+    const goesBack = kind === 'refuse' && !isOldRefusal(before, index)
+    if (kind === 'accept') {
+      tell(`b accepts up to ${logEnd}`)
+      handleAppendResponse(raft, appendResponse({ matchIndex: logEnd }))
+      hasNews ||= confirmed.every((earlier) => earlier < logEnd)
+      confirmed.push(logEnd)
+      if (before.mode === 'replicate')
+        expectEqual(raft.progress.b!.silentTicks, 0, 'silentTicks, which noteAccepted resets')
+    } else {
+      tell(`b refuses ${index}, because its log ended at ${logEnd}`)
+      const conflict = { index: logEnd + 1, term: 0 }
+      handleAppendResponse(raft, appendResponse({ accepted: false, rejectedIndex: index, conflict }))
+      expectEqual(raft.progress.b!.mode, goesBack ? 'probe' : before.mode, 'mode')
+    }
+    const { matchIndex, nextIndex } = raft.progress.b!
+    expectEqual(matchIndex, Math.max(...confirmed), 'matchIndex')
+    expectEqual(nextIndex, Math.max(...confirmed, goesBack ? logEnd : before.nextIndex - 1) + 1, 'nextIndex')
+    if (hasNews) expectEqual(raft.progressChanged, true, 'progressChanged')
+  }
+}

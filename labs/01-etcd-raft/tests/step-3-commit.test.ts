@@ -1,6 +1,8 @@
 import { describe, expect } from 'vitest'
 import { Raft } from '#etcd/given/raft/raft.ts'
 import * as commitModule from '#etcd/raft/commit.ts'
+import { combinations } from '#testing/all-inputs.ts'
+import { expectEqual } from '#testing/by-meaning.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
 import { labTest, noteInput, noteRule, noteScenario } from '#testing/lab-test.ts'
 import { logText } from '#testing/simulators/raft/describe-log.ts'
@@ -249,8 +251,30 @@ labTest(
       for (const commitIndex of [0, 1, 3, 4]) {
         noteInput({ commitIndex, matchIndexes })
         const result = leaderCommitIndex({ log: log('1:a 2:b 3:c 3:d'), term: 3, commitIndex }, matchIndexes)
-        expect(result, 'the commit index').toBe(Math.max(commitIndex, ...[3, 4].filter(isOnMajority)))
+        expectEqual(result, Math.max(commitIndex, ...[3, 4].filter(isOnMajority)), 'the commit index')
       }
+    }
+  },
+)
+
+labTest(
+  'the commit index of a follower is right for all indexes up to 3',
+  {
+    scenario: 'A follower has accepted a message of its leader, which may be a late one.',
+    rule: 'An entry is known to be committed if it was before, or if the leader has committed it and the message confirms it.',
+    source: 'Raft figure 2, AppendEntries rule 5',
+  },
+  () => {
+    const indexes = [0, 1, 2, 3]
+    for (const input of combinations({ commitIndex: indexes, leaderCommit: indexes, lastConfirmed: indexes })) {
+      const { commitIndex, leaderCommit, lastConfirmed } = input
+      const isCommitted = (index: number) => index <= commitIndex || (index <= leaderCommit && index <= lastConfirmed)
+      noteInput(input)
+      expectEqual(
+        followerCommitIndex(commitIndex, leaderCommit, lastConfirmed),
+        indexes.findLast(isCommitted),
+        'the commit index',
+      )
     }
   },
 )

@@ -2,7 +2,7 @@ import { describe, expect } from 'vitest'
 import type { MemberId } from '#etcd/given/raft/messages.ts'
 import { Raft } from '#etcd/given/raft/raft.ts'
 import { beginRead, releaseReads } from '#etcd/raft/read-index.ts'
-import { expectSameItems } from '#testing/by-meaning.ts'
+import { expectEqual, expectSameItems } from '#testing/by-meaning.ts'
 import { labTest, noteInput, noteRule, noteScenario } from '#testing/lab-test.ts'
 import { checkSequences, type Tell } from '#testing/sequences.ts'
 import { appendResponse, leaderState, progressAt, progressOf, settle } from './fixtures.ts'
@@ -291,54 +291,81 @@ describe('a read at the leader', () => {
 labTest(
   'in any order of reads and answers, a read is released when it is safe, and no sooner',
   {
-    scenario: 'a leads a, b and c. Clients read, and repeat their reads. Answers arrive late, twice and in any order.',
-    rule: 'A read is safe once b or c has answered a request that was sent after the read arrived.',
+    scenario:
+      'a leads. Its clients read r1 and r2, and those of c read r3 and r4. Reads are repeated. Answers arrive late, twice and in any order.',
+    rule: 'A read is safe once a majority, which includes a, has answered requests that were sent after the read arrived. It is released once, with the commit index of its arrival.',
     source,
   },
-  (context) =>
-    checkSequences(context, {
-      count: 40,
-      length: 14,
-      draw: (random) =>
-        random.chance(0.6)
-          ? { read: random.pick(['r1', 'r2', 'r3', 'r4']) }
-          : { follower: random.pick(['b', 'c']), requestsAgo: random.below(4) },
-      play: playReads,
-    }),
+  (context) => {
+    for (const followers of [
+      ['b', 'c'],
+      ['b', 'c', 'd'],
+    ]) {
+      checkSequences<ReadEvent>(context, {
+        count: 30,
+        length: 14,
+        draw: (random) =>
+          random.chance(0.5)
+            ? { read: random.pick(['r1', 'r2', 'r3', 'r4']) }
+            : { follower: random.pick(followers), requestsAgo: random.below(4), matchIndex: random.pick([2, 3, 4]) },
+        play: (events, tell) => playReads(['a', ...followers], events, tell),
+      })
+    }
+  },
 )
 
-type ReadEvent = { readonly read: string } | { readonly follower: MemberId; readonly requestsAgo: number }
+type ReadEvent =
+  | { readonly read: string }
+  | { readonly follower: MemberId; readonly requestsAgo: number; readonly matchIndex: number }
 
-function playReads(events: readonly ReadEvent[], tell: Tell): void {
-  const raft = new Raft(leaderState(committed))
+function playReads(voters: MemberId[], events: readonly ReadEvent[], tell: Tell): void {
+  tell(`the voters are ${voters.join(', ')}`)
+  const progress = progressOf(Object.fromEntries(voters.map((id) => [id, [id === 'a' ? 4 : 2, 5]])))
+  const raft = new Raft(leaderState({ ...committed, log: '1:x 2: 2:y 2:z', voters, progress }))
   const arrived: string[] = []
   /** Each request, with the reads that had arrived when it was sent. */
   const requests: { to: MemberId; readRound: number; reads: string[] }[] = []
-  const safe = new Set<string>()
+  const answered: typeof requests = []
+  const witnessesOf = (read: string) =>
+    new Set(['a', ...answered.filter(({ reads }) => reads.includes(read)).map(({ to }) => to)])
   const released = new Set<string>()
+  const owed: string[] = []
+  function release({ context, index }: { context: string; index: number }, to: MemberId): void {
+    const answer = `${context} for ${to} at index ${index}`
+    if (!owed.includes(answer))
+      expect.fail(`${answer} is released, but the reads that wait are: ${owed.join(', ') || 'none'}`)
+    owed.splice(owed.indexOf(answer), 1)
+    released.add(context)
+  }
   for (const event of events) {
     if ('read' in event) {
-      tell(`read ${event.read} arrives`)
+      const from = ['r1', 'r2'].includes(event.read) ? 'a' : 'c'
+      const { commitIndex } = raft.status()
+      tell(`read ${event.read} arrives at commit index ${commitIndex}`)
+      owed.push(`${event.read} for ${from} at index ${commitIndex}`)
       arrived.push(event.read)
-      raft.readIndex(event.read)
+      if (from === 'a') raft.readIndex(event.read)
+      else raft.step({ type: 'ReadIndexRequest', from, to: 'a', term: 2, context: event.read })
     } else {
       const sent = requests.filter(({ to }) => to === event.follower)
       const request = sent.at(-1 - event.requestsAgo) ?? sent[0]
       if (!request) continue
       tell(`${request.to} answers the request that was sent after ${request.reads.join(', ')}`)
-      for (const read of request.reads) safe.add(read)
-      raft.step(appendResponse({ from: request.to, matchIndex: 2, readRound: request.readRound }))
+      answered.push(request)
+      raft.step(appendResponse({ from: request.to, matchIndex: event.matchIndex, readRound: request.readRound }))
     }
     for (const { reads, messages } of settle(raft)) {
-      for (const { context } of reads) released.add(context)
+      for (const read of reads) release(read, 'a')
       for (const message of messages) {
         if (message.type === 'AppendRequest') requests.push({ ...message, reads: [...arrived] })
+        if (message.type === 'ReadIndexResponse') release(message, message.to)
       }
     }
+    const safe = new Set(arrived.filter((read) => witnessesOf(read).size > voters.length / 2))
     const tooEarly = [...released].filter((read) => !safe.has(read))
-    expect(tooEarly, 'the reads that are released, but not safe').toEqual([])
+    expectEqual(tooEarly, [], 'the reads that are released, but not safe')
     // A read that was repeated may wait for the proof of its repetition.
     const late = [...safe].filter((read) => !released.has(read) && arrived.indexOf(read) === arrived.lastIndexOf(read))
-    expect(late, 'the reads that are safe, but not released').toEqual([])
+    expectEqual(late, [], 'the reads that are safe, but not released')
   }
 }

@@ -2,6 +2,8 @@
 import { describe, expect } from 'vitest'
 import * as requestInfoModule from '#apiserver/request-info.ts'
 import { resourcePath, resources } from '#kit/api/resources.ts'
+import { combinations } from '#testing/all-inputs.ts'
+import { expectEqual } from '#testing/by-meaning.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
 import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
 import { expectRows, randomFor } from './fixtures.ts'
@@ -256,10 +258,10 @@ describe('the path', () => {
         const subresource = name && resource.plural !== 'namespaces' ? random.pick(['', 'status', 'scale']) : ''
         const path = resourcePath(resource, { namespace, name, subresource })
         const expectedNamespace = resource.plural === 'namespaces' ? (name ?? '') : (namespace ?? '')
-        expect(parse('GET', path)).toEqual({
-          path,
+        expectEqual(parse('GET', path), {
           isResourceRequest: true,
           verb: name ? 'get' : 'list',
+          path,
           apiPrefix: resource.group === '' ? 'api' : 'apis',
           apiGroup: resource.group,
           apiVersion: resource.version,
@@ -272,3 +274,76 @@ describe('the path', () => {
     },
   )
 })
+
+labTest(
+  'a word in a path gets its meaning only from its place',
+  {
+    scenario: 'Namespaces and objects have names that are also words of the API, such as status.',
+    rule: 'An object may have any name, and so may a namespace.',
+    source: SOURCE,
+  },
+  () => {
+    const names = ['', 'web', 'namespaces', 'status', 'finalize', 'pods', 'v1']
+    const subresources = ['', 'status', 'finalize']
+    const expectParts = (path: string, expected: object) => {
+      const { namespace, resource, name, subresource } = parse('GET', path.replace(/\/+$/, ''))
+      expectEqual({ namespace, resource, name, subresource }, expected)
+    }
+    for (const { prefix, ...parts } of combinations({
+      prefix: ['/api/v1', '/apis/metrics.k8s.io/v1beta1'],
+      namespace: names,
+      resource: ['pods'],
+      name: names,
+      subresource: subresources,
+    })) {
+      const { namespace, name, subresource } = parts
+      if (subresource && !name) continue
+      expectParts(`${prefix}${namespace && `/namespaces/${namespace}`}/pods/${name}/${subresource}`, parts)
+    }
+    for (const { name, subresource } of combinations({ name: names.slice(1), subresource: subresources })) {
+      expectParts(`/api/v1/namespaces/${name}/${subresource}`, {
+        namespace: name,
+        resource: 'namespaces',
+        name,
+        subresource,
+      })
+    }
+  },
+)
+
+labTest(
+  'each method has the right verb and name with each query',
+  {
+    scenario: 'Requests go to a collection, to one of its objects, and to a path without a resource.',
+    rule: 'The query can turn a list into a watch, and can give either of them a name. It changes nothing else.',
+    source: SOURCE,
+  },
+  () => {
+    const cases = combinations({
+      verbs: [
+        { method: 'GET', one: 'get', many: 'list' },
+        { method: 'HEAD', one: 'get', many: 'list' },
+        { method: 'POST', one: 'create', many: 'create' },
+        { method: 'PUT', one: 'update', many: 'update' },
+        { method: 'PATCH', one: 'patch', many: 'patch' },
+        { method: 'DELETE', one: 'delete', many: 'deletecollection' },
+      ],
+      collection: ['/api/v1/nodes', '/api/v1/namespaces', '/apis/apps/v1/namespaces/shop/deployments'],
+      watch: ['false', 'true'],
+      selected: ['', 'db'],
+    })
+    for (const { verbs, collection, watch, selected } of cases) {
+      const { method, one, many } = verbs
+      const query = { watch: [watch], fieldSelector: selected ? [`metadata.name=${selected}`] : ['metadata.name!=db'] }
+      const meaningOf = (path: string) => {
+        const { verb, name } = parse(method, path, query)
+        return { verb, name }
+      }
+      const ofList = { verb: watch === 'true' ? 'watch' : 'list', name: selected }
+      expectEqual(meaningOf(collection), many === 'list' ? ofList : { verb: many, name: '' })
+      expectEqual(parse(method, collection, query).namespace, collection.includes('shop') ? 'shop' : '', 'namespace')
+      expectEqual(meaningOf(`${collection}/web`), { verb: one, name: 'web' })
+      expectEqual(meaningOf('/apis/apps/v1'), { verb: method.toLowerCase(), name: '' })
+    }
+  },
+)

@@ -2,10 +2,13 @@
 import { describe, expect } from 'vitest'
 import * as objectStoreModule from '#apiserver/storage/object-store.ts'
 import { ObjectStore } from '#apiserver/storage/object-store.ts'
-import type { ApiObject } from '#kit/api/objects.ts'
-import type { TxnRequest } from '#kit/contracts/key-value-store.ts'
+import type { ApiObject, Stored } from '#kit/api/objects.ts'
+import type { KeyValue, TxnRequest, TxnResponse } from '#kit/contracts/key-value-store.ts'
+import { combinations } from '#testing/all-inputs.ts'
+import { expectEqual } from '#testing/by-meaning.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
 import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
+import { checkSequences, type Tell } from '#testing/sequences.ts'
 import { createSimEtcdStore } from '#testing/simulators/etcd-store.ts'
 import { randomFor, stored } from './fixtures.ts'
 
@@ -291,3 +294,99 @@ describe('many writers', () => {
     },
   )
 })
+
+labTest(
+  'every difference between two objects is written',
+  {
+    scenario: 'A server has read a pod, and puts it again. The input shows the fields in which the two may differ.',
+    rule: 'A put needs no transaction only if nothing but the resourceVersion differs. Otherwise, the whole object is stored.',
+    source: `${SOURCE} (GuaranteedUpdate)`,
+  },
+  () => {
+    const variants: Record<string, Record<string, unknown>>[] = [
+      {},
+      { spec: { priority: 0 } },
+      { spec: { securityContext: {} } },
+      { spec: { value: null } },
+      { status: { phase: 'Running' } },
+      { data: { resourceVersion: '1' } },
+      { data: { resourceVersion: '2' } },
+      { metadata: { uid: 'uid-2' } },
+      { metadata: { generation: 2 } },
+      { metadata: { finalizers: ['a', 'b'] } },
+      { metadata: { finalizers: ['b', 'a'] } },
+      { metadata: { managedFields: [{ manager: 'kubectl' }] } },
+    ]
+    const podWith = ({ metadata, ...rest }: (typeof variants)[number]) => stored(metadata, rest)
+    for (const { read, put } of combinations({ read: variants, put: variants })) {
+      noteInput({ read, put })
+      const request = parsed(change(KEY, podWith(read), { put: podWith(put) }))
+      expectEqual(request !== undefined, read !== put, 'whether change returns a transaction')
+      if (request) expectEqual(request.success, { put: { key: KEY, value: withoutVersion(podWith(put)) } }, 'success')
+    }
+  },
+)
+
+labTest(
+  'in any order of writes, a decision takes effect exactly if its server has seen the newest object',
+  {
+    scenario:
+      'The servers A and B write a pod that does not exist at first. Each knows only what afterChange has last returned. Each pod that they put says resourceVersion 7.',
+    rule: 'A transaction succeeds unless the key has changed since the server saw it. Afterwards, the server knows what etcd has.',
+    source: `${SOURCE} (GuaranteedUpdate)`,
+  },
+  (context) =>
+    checkSequences<Write>(context, {
+      count: 25,
+      length: 10,
+      draw: (random) => ({
+        server: random.pick(['A', 'B']),
+        count: random.pick([1, 2, undefined]),
+        lease: random.pick([undefined, 'lease-1']),
+      }),
+      play: playWrites,
+    }),
+)
+
+interface Write {
+  readonly server: string
+  /** The content of the pod to put. Undefined stands for a removal. */
+  readonly count: number | undefined
+  readonly lease: string | undefined
+}
+
+function playWrites(writes: readonly Write[], tell: Tell): void {
+  const known = new Map<string, Stored<ApiObject> | undefined>()
+  let newest: Stored<ApiObject> | undefined
+  let inEtcd: KeyValue | undefined
+  let revision = 10
+
+  function send({ compare, success, failure }: TxnRequest): TxnResponse {
+    // Other keys are written, too.
+    revision += 10
+    if (compare.modRevision !== (inEtcd?.modRevision ?? 0))
+      return { succeeded: false, revision, current: failure && inEtcd }
+    inEtcd = 'put' in success ? { key: KEY, value: success.put.value, modRevision: revision } : undefined
+    return { succeeded: true, revision }
+  }
+
+  for (const { server, count, lease } of writes) {
+    const current = known.get(server)
+    if (current?.count === count) continue
+    tell(count ? `${server} puts count ${count}${lease ? ' with a lease' : ''}` : `${server} removes the pod`)
+    const outcome = count ? { put: stored({}, { count }), lease } : ({ remove: true } as const)
+    const request = change(KEY, current, outcome) ?? expect.fail('change has returned no transaction')
+    if ('put' in request.success) expectEqual(request.success.put.lease, lease, 'the lease of the put')
+    const answer = send(request)
+    const isUpToDate = current?.metadata.resourceVersion === newest?.metadata.resourceVersion
+    expectEqual(answer.succeeded, isUpToDate, 'whether the last transaction succeeds')
+    const written = stored({ resourceVersion: `${revision}` }, { count: count ?? current?.count })
+    expectEqual(
+      afterChange(current, outcome, answer),
+      isUpToDate ? { done: written } : { current: newest },
+      'afterChange',
+    )
+    if (isUpToDate) newest = count ? written : undefined
+    known.set(server, newest)
+  }
+}

@@ -2,9 +2,10 @@
 import { describe, expect } from 'vitest'
 import * as watchCacheModule from '#apiserver/storage/watch-cache.ts'
 import { type CacheChange, WatchCache } from '#apiserver/storage/watch-cache.ts'
+import { describeValue, expectEqual } from '#testing/by-meaning.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
 import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
-import { checkSequences } from '#testing/sequences.ts'
+import { checkSequences, type Tell } from '#testing/sequences.ts'
 import { randomFor, stored } from './fixtures.ts'
 
 const { selectChange } = withFrozenInputs(watchCacheModule)
@@ -321,7 +322,7 @@ describe('the history', () => {
           if (!random.chance(watcher.diligence)) continue
           const missed = all.filter((one) => one > watcher.position)
           noteInput(`changesAfter(${watcher.position}), which has missed ${missed.length} changes`)
-          expect(revisionsAfter(cache, watcher.position)).toEqual(missed.length > 50 ? 'expired' : missed)
+          expectEqual(revisionsAfter(cache, watcher.position), missed.length > 50 ? 'expired' : missed)
           watcher.position = revision
         }
       }
@@ -387,49 +388,87 @@ labTest(
   'after any lists, transactions and late reports, a position expires only if its changes have no room or are unknown',
   {
     scenario: 'A cache with room for 3 changes begins with an empty list at revision 10.',
-    rule: 'A watcher gets all changes after its position. It expires only if they are more than the capacity, or if it is before the last list.',
+    rule: 'The cache has the objects of etcd. A watcher gets all changes after its position. It expires only if they are more than the capacity, or if it is before the last list.',
     source: SOURCE,
   },
   (context) =>
-    checkSequences(context, {
-      count: 25,
+    checkSequences<CacheCall>(context, {
+      count: 30,
       length: 8,
       draw: (random) => ({
-        kind: random.pick(['list', 'late report', 'changes', 'changes', 'changes'] as const),
-        transactionSizes: Array.from({ length: random.below(3) }, () => random.pick([1, 1, 2, 4])),
+        kind: random.pick(['list', 'late', 'changes', 'changes', 'changes']),
+        transactions: Array.from({ length: random.below(4) }, () => ({
+          names: random.pick([['a'], ['a'], ['b'], ['a', 'b'], ['a', 'b', 'c', 'd']]),
+          deletes: random.chance(0.5),
+        })),
         idleRevisions: random.below(2),
       }),
-      play(calls, tell) {
-        const capacity = 3
-        const cache = cacheWith(capacity, [])
-        let listedAt = 10
-        let revision = 10
-        let changedAt: number[] = []
-        for (const { kind, transactionSizes, idleRevisions } of calls) {
-          if (kind === 'list') {
-            revision++
-            listedAt = revision
-            changedAt = []
-            tell(`an empty list at ${revision}`)
-            cache.replace(new Map(), revision)
-          } else if (kind === 'late report') {
-            tell(`no changes up to ${revision - 1}`)
-            cache.apply([], revision - 1)
-          } else {
-            const revisions = transactionSizes.flatMap((size, index) => Array<number>(size).fill(revision + 1 + index))
-            const changes = revisions.map((at, index) => change('ADDED', `pod-${at}-${index}`, at))
-            revision += transactionSizes.length + idleRevisions
-            changedAt.push(...revisions)
-            tell(`new objects at [${revisions.join(', ')}], up to ${revision}`)
-            cache.apply(changes, revision)
-          }
-          expect({ revision: cache.revision, size: cache.size }).toEqual({ revision, size: changedAt.length })
-          for (let position = listedAt - 1; position <= revision + 1; position++) {
-            const missed = changedAt.filter((at) => at > position)
-            const isExpired = position < listedAt || missed.length > capacity
-            expect(revisionsAfter(cache, position), `changesAfter(${position})`).toEqual(isExpired ? 'expired' : missed)
-          }
-        }
-      },
+      play: playCache,
     }),
 )
+
+interface CacheCall {
+  readonly kind: 'list' | 'late' | 'changes'
+  /** Each creates the objects that are missing, and deletes or modifies the others. */
+  readonly transactions: readonly { readonly names: readonly string[]; readonly deletes: boolean }[]
+  readonly idleRevisions: number
+}
+
+const inWords = (changes: readonly CacheChange[] | 'expired') =>
+  changes === 'expired'
+    ? changes
+    : changes.map(({ type, object, revision }) => `${object.metadata.name} ${type} at ${revision}`)
+const versionsOf = (objects: Iterable<CacheChange['object']>) =>
+  [...objects].map(({ metadata }) => `${metadata.name} at ${metadata.resourceVersion}`).sort()
+
+function playCache(calls: readonly CacheCall[], tell: Tell): void {
+  const capacity = 3
+  const cache = cacheWith(capacity, [])
+  let inEtcd = new Map<string, CacheChange['object']>()
+  let listedAt = 10
+  let revision = 10
+  let sinceList: CacheChange[] = []
+
+  function write(name: string, deletes: boolean): CacheChange {
+    const previous = inEtcd.get(name)
+    const added = change('ADDED', name, revision)
+    inEtcd.set(name, added.object)
+    if (!previous) return added
+    if (deletes) inEtcd.delete(name)
+    return { ...added, type: deletes ? 'DELETED' : 'MODIFIED', previous }
+  }
+
+  for (const { kind, transactions, idleRevisions } of calls) {
+    if (kind === 'list') {
+      listedAt = ++revision
+      sinceList = []
+      inEtcd = new Map()
+      tell(`a list with only a, at ${revision}`)
+      const { key, object } = write('a', false)
+      cache.replace(new Map([[key, object]]), revision)
+    } else if (kind === 'late') {
+      tell(`apply [] up to ${revision - 1}`)
+      cache.apply([], revision - 1)
+    } else {
+      const changes = transactions.flatMap(({ names, deletes }) => {
+        revision++
+        return names.map((name) => write(name, deletes))
+      })
+      revision += idleRevisions
+      sinceList.push(...changes)
+      tell(`apply ${describeValue(inWords(changes))} up to ${revision}`)
+      cache.apply(changes, revision)
+    }
+    expectEqual(cache.revision, revision, 'revision')
+    expectEqual(versionsOf(cache.entries().values()), versionsOf(inEtcd.values()), 'the objects')
+    for (let position = listedAt - 1; position <= revision + 1; position++) {
+      const missed = sinceList.filter((one) => one.revision > position)
+      const isExpired = position < listedAt || missed.length > capacity
+      expectEqual(
+        inWords(cache.changesAfter(position)),
+        inWords(isExpired ? 'expired' : missed),
+        `changesAfter(${position})`,
+      )
+    }
+  }
+}

@@ -3,8 +3,12 @@ import { describe, expect } from 'vitest'
 import type { DeletionTraits } from '#apiserver/deletion.ts'
 import * as deletionModule from '#apiserver/deletion.ts'
 import type { DeleteOptions } from '#kit/contracts/api-client.ts'
+import { definedOnly } from '#kit/defined-only.ts'
+import { combinations } from '#testing/all-inputs.ts'
+import { describeValue, expectEqual } from '#testing/by-meaning.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
 import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
+import { checkSequences, type Tell } from '#testing/sequences.ts'
 import { expectRows, NOW, NOW_MS, stored } from './fixtures.ts'
 
 const { decideDeletion, finalizersFor, gracePeriodSeconds, isReadyToBeRemoved } = withFrozenInputs(deletionModule)
@@ -421,3 +425,126 @@ describe('an update of a deleted object', () => {
     },
   )
 })
+
+labTest(
+  'the grace period is right for each combination of request, spec, node and phase',
+  {
+    scenario: 'A pod is deleted for the first time.',
+    rule: 'A pod that no kubelet has to stop gets 0 seconds, whatever is asked for. For other pods, the request wins over the spec.',
+    source: GRACE,
+  },
+  () => {
+    const periods = [
+      { seconds: 30 },
+      { inSpec: 0, seconds: 0 },
+      { inSpec: 90, seconds: 90 },
+      { inSpec: -7, seconds: 1 },
+      ...[undefined, 0, 20, -7].flatMap((inSpec) => [
+        { inSpec, inRequest: 0, seconds: 0 },
+        { inSpec, inRequest: 60, seconds: 60 },
+        { inSpec, inRequest: -1, seconds: 1 },
+      ]),
+    ]
+    const unfinished = ['Running', 'Pending', 'Unknown']
+    for (const { period, nodeName, phase } of combinations({
+      period: periods,
+      nodeName: ['node-1', undefined],
+      phase: [...unfinished, 'Succeeded', 'Failed'],
+    })) {
+      const pod = { spec: { nodeName, terminationGracePeriodSeconds: period.inSpec }, status: { phase } }
+      const options = 'inRequest' in period ? { gracePeriodSeconds: period.inRequest } : {}
+      noteInput({ ...pod, options })
+      const expected = nodeName && unfinished.includes(phase) ? period.seconds : 0
+      expectEqual(gracePeriodSeconds(stored({}, pod), options, pods), expected, 'seconds of grace')
+    }
+  },
+)
+
+labTest(
+  'after any sequence of requests, an object stays exactly as long as something holds it',
+  {
+    scenario:
+      'An object of generation 1 with the finalizer "mine" is deleted again and again. Times count from midnight.',
+    rule: 'Only a finalizer or a grace period holds a marked object. The period counts from the first DELETE, and never grows. A DELETE that changes nothing waits.',
+    source: DELETE,
+  },
+  (context) => {
+    for (const [kind, traits, count] of [
+      ['a running pod whose spec says 20 s', pods, 50],
+      ['a kind whose default policy is Orphan', { defaultPropagation: 'Orphan' }, 10],
+      ['a namespace that is not empty', { otherFinalizers: ['kubernetes'] }, 10],
+    ] as const) {
+      checkSequences<DeletionEvent>(context, {
+        count,
+        length: 7,
+        draw: (random) => ({
+          afterSeconds: random.pick([0, 1, 4, 30]),
+          isUpdate: random.chance(0.2),
+          seconds: random.pick([undefined, 0, 1, 5, 10, 40, 60]),
+          policy: random.pick([undefined, undefined, 'Foreground', 'Orphan', 'Background']),
+        }),
+        play(events, tell) {
+          tell(kind)
+          playDeletion(traits, events, tell)
+        },
+      })
+    }
+  },
+)
+
+interface DeletionEvent {
+  readonly afterSeconds: number
+  /** An update removes the first finalizer. Any other event is a DELETE. */
+  readonly isUpdate: boolean
+  readonly seconds: number | undefined
+  readonly policy: DeleteOptions['propagationPolicy']
+}
+
+function playDeletion(traits: DeletionTraits, events: readonly DeletionEvent[], tell: Tell): void {
+  const { otherFinalizers } = traits
+  let finalizers = ['mine']
+  /** The grace period. All times are seconds after midnight. */
+  let period: { from: number; until: number; length: number } | undefined
+  let now = 0
+  const isFree = () => period?.length === 0 && finalizers.length === 0 && !otherFinalizers
+  const object = () => {
+    const metadata = definedOnly({
+      generation: period ? 2 : 1,
+      deletionTimestamp: period && deletionModule.toRfc3339(NOW_MS + period.until * 1000),
+      deletionGracePeriodSeconds: otherFinalizers ? undefined : period?.length,
+      finalizers: finalizers.length > 0 ? finalizers : undefined,
+    })
+    return objectOf({ metadata, traits: traits.gracefulDeletion ? undefined : traits })
+  }
+
+  for (const { afterSeconds, isUpdate, seconds, policy } of events) {
+    if (isFree()) return
+    now += afterSeconds
+    if (isUpdate) {
+      tell(`an update removes ${finalizers[0] ?? 'no finalizer'}`)
+      finalizers = finalizers.slice(1)
+      expectEqual(isReadyToBeRemoved(object(), otherFinalizers ?? []), isFree(), 'isReadyToBeRemoved')
+      continue
+    }
+    const before = object()
+    let propagationPolicy = policy
+    if (!period?.length) finalizers = finalizersFor(policy, finalizers, traits)
+    if (!period) {
+      const length = traits.gracefulDeletion ? (seconds ?? 20) : 0
+      period = { from: now, until: now + length, length }
+    } else if (seconds !== undefined && seconds < period.length) {
+      // Earlier releases left open what a policy does in a request that shortens the period.
+      propagationPolicy = undefined
+      period.until = Math.max(now, period.from + seconds)
+      period.length = period.from + seconds < now ? Math.sign(seconds) : seconds
+    }
+    const options = definedOnly({ gracePeriodSeconds: seconds, propagationPolicy })
+    tell(`DELETE ${describeValue(options)} at ${now} s`)
+    const after = object()
+    const ifHeld = JSON.stringify(after) === JSON.stringify(before) ? WAIT : { action: 'mark', object: after }
+    const expected = isFree() ? REMOVE : ifHeld
+    const decision = decideDeletion(before, options, traits, NOW_MS + now * 1000)
+    expectEqual(decision.action, expected.action, 'the action for the last DELETE')
+    expectEqual(decision, expected)
+  }
+}

@@ -21,7 +21,7 @@ import type { QueuedPod } from '#kit/contracts/scheduling.ts'
 
 const FIRST_BACKOFF_MS = 1_000
 const LAST_BACKOFF_MS = 10_000
-/** A safety net, in case a change was not reported: after this time an unschedulable pod is tried again anyway. */
+/** A safety net, in case an event was missed: after this time an unschedulable pod is tried again anyway. */
 const LONGEST_UNSCHEDULABLE_MS = 5 * 60_000
 
 /**
@@ -56,9 +56,9 @@ export class SchedulingQueue {
   readonly #unschedulable = new Map<string, QueuedPod>()
 
   /**
-   * The API server reported a pod without a node. A new pod is active, has no attempts, and waits from now on.
+   * An event has brought a pod without a node. A new pod is active, has no attempts, and waits from now on.
    *
-   * A pod is reported again after each write, by its user or by the scheduler. Its next attempt must see the newest
+   * Each write of a pod, by its user or by the scheduler, causes another event. Its next attempt must see the newest
    * version. But it does not begin anew: a pod that is patched every second keeps its turn, its attempts and its
    * back-off.
    *

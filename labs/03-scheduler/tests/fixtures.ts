@@ -23,7 +23,7 @@ export function pod(name: string, spec: Partial<PodSpec> = {}, labels: Record<st
   })
 }
 
-/** A pod that has a node, as the API server would report it. */
+/** A pod that has a node, as the API server would send it. */
 export function podOn(nodeName: string, name: string, requests?: Record<string, string>): Pod {
   return pod(name, { nodeName, containers: [container(requests)] })
 }

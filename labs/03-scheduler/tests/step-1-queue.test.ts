@@ -3,6 +3,7 @@ import { describe, expect } from 'vitest'
 import type { QueuedPod } from '#kit/contracts/scheduling.ts'
 import * as queueModule from '#scheduler/queue.ts'
 import { SchedulingQueue } from '#scheduler/queue.ts'
+import { expectEqual } from '#testing/by-meaning.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
 import { labTest, noteInput, noteRule, noteScenario } from '#testing/lab-test.ts'
 import { checkSequences, type Tell } from '#testing/sequences.ts'
@@ -38,7 +39,7 @@ describe('the active pods', () => {
   labTest(
     'a new pod becomes active, and is in the queue once',
     {
-      scenario: 'The pods web and db are added. Then the watch reports web again.',
+      scenario: 'The pods web and db are added. Then another event about web arrives.',
       rule: 'A pod that is not in the queue becomes active. A pod that is in the queue stays in its place.',
       source: QUEUE,
     },
@@ -108,7 +109,7 @@ describe('the active pods', () => {
   labTest(
     'a pod that is reported again is in the queue once, with its newest content',
     {
-      scenario: 'A pod waits in the queue. Its labels change, so the watch reports it again.',
+      scenario: 'A pod waits in the queue. Its labels change, so another event about it arrives.',
       rule: 'A pod is in at most one place. The new content replaces the old one.',
       source: QUEUE,
     },
@@ -419,7 +420,7 @@ describe('a pod whose attempt failed', () => {
   labTest(
     'a pod that waits gets its newest content, wherever it is',
     {
-      scenario: 'A pod has failed. While it waits, the API server reports it with a new resourceVersion.',
+      scenario: 'A pod has failed. While it waits, an event brings it with a new resourceVersion.',
       rule: 'The next attempt sees the newest version of the pod, also if the change did not wake it.',
       source: QUEUE,
     },
@@ -441,7 +442,7 @@ describe('a pod whose attempt failed', () => {
     {
       scenario:
         'A pod failed for the fourth time at 0 s, so its back-off is 8 s. Its labels are patched at 1 s and at 2 s.',
-      rule: 'A pod that is reported again keeps its attempts and its back-off.',
+      rule: 'After another event about it, a pod keeps its attempts and its back-off.',
       source: QUEUE,
     },
     () => {
@@ -507,19 +508,25 @@ describe('any sequence of calls', () => {
         if (random.chance(0.2)) queue.moveAll(nowMs)
         const popped = queue.pop(nowMs)
         if (!popped) continue
-        expect({ round, popped: name(popped), 'is waiting': open.has(name(popped)!) }).toEqual({
-          round,
-          popped: name(popped),
-          'is waiting': true,
-        })
+        expectEqual(
+          { round, popped: name(popped), 'is waiting': open.has(name(popped)!) },
+          {
+            round,
+            popped: name(popped),
+            'is waiting': true,
+          },
+        )
         if (random.chance(0.2)) queue.moveAll(nowMs)
         if (random.chance(0.3)) open.delete(name(popped)!)
         else queue.retryLater(popped, nowMs, random.chance(0.5) ? 'error' : 'unschedulable')
         const { active, backoff, unschedulable } = queue.sizes()
-        expect({ round, 'pods in the queue': active + backoff + unschedulable }).toEqual({
-          round,
-          'pods in the queue': open.size,
-        })
+        expectEqual(
+          { round, 'pods in the queue': active + backoff + unschedulable },
+          {
+            round,
+            'pods in the queue': open.size,
+          },
+        )
       }
       nowMs += 10 * MINUTE
       const left = new Set<string | undefined>()
@@ -545,7 +552,20 @@ describe('any sequence of calls', () => {
         count: 60,
         length: 50,
         draw: (random) => ({
-          kind: random.pick(['report', 'report', 'pop', 'pop', 'pop', 'fail', 'fail', 'fail', 'moveAll', 'wait']),
+          kind: random.pick([
+            'add',
+            'add',
+            'pop',
+            'pop',
+            'pop',
+            'fail',
+            'fail',
+            'fail',
+            'moveAll',
+            'wait',
+            'wait',
+            'remove',
+          ]),
           podName: random.pick(['web', 'web', 'api', 'db']),
           relabelled: random.chance(0.3),
           why: random.pick(['error', 'unschedulable', 'unschedulable']),
@@ -557,7 +577,7 @@ describe('any sequence of calls', () => {
 })
 
 interface QueueCall {
-  readonly kind: 'report' | 'pop' | 'fail' | 'moveAll' | 'wait'
+  readonly kind: 'add' | 'pop' | 'fail' | 'moveAll' | 'wait' | 'remove'
   readonly podName: string
   readonly relabelled: boolean
   readonly why: 'error' | 'unschedulable'
@@ -594,21 +614,21 @@ function playQueue(calls: readonly QueueCall[], tell: Tell): void {
       .map(([podName]) => podName)
     const popped = queue.pop(nowMs)
     const expected = allowed.find((podName) => podName === name(popped)) ?? allowed[0] ?? 'nobody'
-    expect(name(popped) ?? 'nobody', 'the result of the last pop').toBe(expected)
+    expectEqual(name(popped) ?? 'nobody', expected, 'the result of the last pop')
     if (!popped) return
     const history = histories.get(expected)!
     history.attempts++
     history.worthTrying = false
     underWay.set(expected, popped)
-    expect(popped.attempts, `the attempts of ${expected}`).toBe(history.attempts)
-    expect(popped.pod.metadata?.labels, `the labels of ${expected}`).toEqual({ version: `${history.version}` })
+    expectEqual(popped.attempts, history.attempts, `the attempts of ${expected}`)
+    expectEqual(popped.pod.metadata?.labels, { version: `${history.version}` }, `the labels of ${expected}`)
   }
 
   for (const { kind, podName, relabelled, why, waitMs } of calls) {
     const priority = podName === 'db' ? 1 : 0
     const history = histories.get(podName) ?? { priority, version: 0, attempts: 0, sinceMs: nowMs, worthTrying: true }
     const attempt = underWay.get(podName)
-    if (kind === 'report' && !attempt) {
+    if (kind === 'add' && !attempt) {
       histories.set(podName, history)
       if (relabelled) history.version++
       history.worthTrying ||= relabelled
@@ -620,6 +640,10 @@ function playQueue(calls: readonly QueueCall[], tell: Tell): void {
       underWay.delete(podName)
       history.sinceMs = nowMs
       history.worthTrying ||= why === 'error'
+    } else if (kind === 'remove') {
+      if (attempt || !histories.delete(podName)) continue
+      tell(`remove ${podName}`)
+      queue.remove(`default/${podName}`)
     } else if (kind === 'moveAll') {
       tell('moveAll')
       queue.moveAll(nowMs)

@@ -3,6 +3,8 @@ import { describe, expect } from 'vitest'
 import type { Container, Pod } from '#kit/api/objects.ts'
 import { NodeCache } from '#scheduler/cache.ts'
 import * as podRequestsModule from '#scheduler/pod-requests.ts'
+import { listsOf } from '#testing/all-inputs.ts'
+import { expectEqual } from '#testing/by-meaning.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
 import { labTest, noteInput, noteRule, noteScenario } from '#testing/lab-test.ts'
 import { checkSequences, type Tell } from '#testing/sequences.ts'
@@ -194,7 +196,7 @@ describe('the cache', () => {
   labTest(
     'a confirmed pod counts once, not twice',
     {
-      scenario: 'A pod is assumed on n1. Then the watch reports it on n1.',
+      scenario: 'A pod is assumed on n1. Then an event shows it on n1.',
       rule: 'The confirmed pod replaces the assumed one.',
       source: CACHE,
     },
@@ -211,7 +213,7 @@ describe('the cache', () => {
   labTest(
     'what the API server reports replaces an assumption',
     {
-      scenario: 'A pod is assumed on n1, but someone else has bound it to n2, as the watch reports.',
+      scenario: 'A pod is assumed on n1, but someone else has bound it to n2, as an event shows.',
       rule: 'The pod counts where the API server says, and nowhere else.',
       source: CACHE,
     },
@@ -229,8 +231,8 @@ describe('the cache', () => {
     'forget removes an assumed pod, but never a confirmed one',
     {
       scenario:
-        'The binding of pod a fails. The binding of pod b seems to fail, but the watch has already reported b on its node.',
-      rule: 'A failed binding frees its room, but what the API server has reported wins.',
+        'The binding of pod a fails. The binding of pod b seems to fail, but an event has already shown b on its node.',
+      rule: 'A failed binding frees its room, unless an event has confirmed the pod.',
       source: CACHE,
     },
     () => {
@@ -265,7 +267,7 @@ describe('the cache', () => {
       expect(() => cache.assume(pod('web'), 'n2')).toThrow(Error)
       expect(podsOf(cache)).toEqual({ 'pods on n1': ['web'], 'pods on n2': [] })
       noteRule('assume throws an Error for every pod that is in the cache, also for a confirmed one.')
-      noteScenario('The pod db is reported on n1, and then assumed on n2.')
+      noteScenario('An event shows the pod db on n1. Then db is assumed on n2.')
       cache.setPod(podOn('n1', 'db'))
       expect(() => cache.assume(pod('db'), 'n2')).toThrow(Error)
     },
@@ -274,7 +276,7 @@ describe('the cache', () => {
   labTest(
     'a pod can be assumed on a node that is not known',
     {
-      scenario: 'A pod is assumed on n1, which the cache does not have. Then n1 is reported.',
+      scenario: 'A pod is assumed on n1, which the cache does not have. Then the event about n1 arrives.',
       rule: 'The cache remembers a pod whose node is not known. The pod counts there as soon as setNode adds the node.',
       source: CACHE,
     },
@@ -309,7 +311,7 @@ describe('the cache', () => {
     'a new pod with the name of an old one is another pod',
     {
       scenario:
-        'db-0 runs on n1. It is deleted and created again with the same name. The new db-0 is on n2 before the watch reports that the old one is deleted.',
+        'db-0 runs on n1. It is deleted and created again with the same name. The new db-0 is on n2 before an event says that the old one is deleted.',
       rule: 'The two pods have different uids, and each counts by itself.',
       source: CACHE,
     },
@@ -329,8 +331,9 @@ describe('the cache', () => {
   labTest(
     'pods count on a node that is reported after them, and on one that changes',
     {
-      scenario: 'Three pods are reported before their nodes: with 1 CPU and with 500m on n1, and with 2 CPUs on n2.',
-      rule: 'Pods and nodes are reported in any order. A pod counts on its node as soon as that is known.',
+      scenario:
+        'The events about three pods arrive before those about their nodes. The pods request 1 CPU and 500m on n1, and 2 CPUs on n2.',
+      rule: 'Events about pods and nodes arrive in any order. A pod counts on its node as soon as that is known.',
       source: CACHE,
     },
     () => {
@@ -338,12 +341,12 @@ describe('the cache', () => {
       cache.setPod(podOn('n1', 'early', { cpu: '1' }))
       cache.setPod(podOn('n1', 'earlier', { cpu: '500m' }))
       cache.setPod(podOn('n2', 'elsewhere', { cpu: '2' }))
-      expectFor('No node has been reported yet.', () => cache.snapshot()).toEqual([])
-      noteInput('n1 is reported.')
+      expectFor('No node is known yet.', () => cache.snapshot()).toEqual([])
+      noteInput('n1 is added.')
       cache.setNode(node('n1'))
       expect(booked(cache)).toEqual({ 'requested cpu of n1': 1500 })
       noteRule('A node that changes keeps its pods. Its NodeInfo has the new node, and what this node offers.')
-      noteInput('n1 is reported again, with 4 GiB and the label disk=ssd.')
+      noteInput('n1 changes, and now has 4 GiB and the label disk=ssd.')
       cache.setNode(node('n1', { memory: '4Gi', labels: { disk: 'ssd' } }))
       expect(cache.snapshot()).toMatchObject([
         { name: 'n1', node: { metadata: { labels: { disk: 'ssd' } } }, allocatable: { memory: 4 * GIB } },
@@ -366,7 +369,7 @@ describe('the cache', () => {
       noteInput('n1 changes.')
       cache.setNode(node('n1', { memory: '4Gi' }))
       expect(booked(cache)).toEqual({ 'requested cpu of n1': 1000 })
-      noteInput('n1 is deleted, and is reported again.')
+      noteInput('n1 is deleted, and is added again.')
       cache.removeNode('n1')
       cache.setNode(node('n1'))
       expect(booked(cache)).toEqual({ 'requested cpu of n1': 1000 })
@@ -377,7 +380,7 @@ describe('the cache', () => {
     'the deletion of an unknown pod changes nothing',
     {
       scenario:
-        'The watch reports the deletion of a pod that the cache does not have, on a node that it does not have.',
+        'An event tells of the deletion of a pod that the cache does not have, on a node that it does not have.',
       rule: 'removePod of an unknown pod does nothing.',
       source: CACHE,
     },
@@ -385,7 +388,7 @@ describe('the cache', () => {
       const cache = new NodeCache()
       cache.removePod(podOn('n9', 'ghost', { cpu: '1' }))
       noteRule('A pod that is gone counts nowhere, also if its node was not known yet.')
-      noteScenario('A pod on n9 is reported and deleted. Then n9 is reported.')
+      noteScenario('A pod on n9 is added and deleted. Then n9 is added.')
       cache.setPod(podOn('n9', 'ghost', { cpu: '1' }))
       cache.removePod(podOn('n9', 'ghost'))
       cache.setNode(node('n9'))
@@ -414,7 +417,7 @@ describe('the cache', () => {
     'a pod that is being deleted still needs its resources',
     {
       scenario:
-        'Somebody deletes a pod. Its containers have 30 s to stop, and until then the watch reports it as changed.',
+        'Somebody deletes a pod. Its containers have 30 s to stop, and until then its events show it as modified.',
       rule: 'Only removePod and a finished phase free the resources. A deletionTimestamp does not: the containers still run.',
       source: CACHE,
     },
@@ -444,7 +447,7 @@ describe('the cache', () => {
       cache.setPod({ ...podOn('n1', 'crashed', { cpu: '1' }), status: { phase: 'Failed' } })
       expect(booked(cache)).toEqual({ 'requested cpu of n1': 0 })
       noteRule('A pod counts while it is Pending, Running or Unknown.')
-      noteScenario('Three pods with these phases and 1 CPU each are reported.')
+      noteScenario('Three pods with these phases and 1 CPU each are added.')
       for (const phase of ['Pending', 'Running', 'Unknown'] as const) {
         cache.setPod({ ...podOn('n1', phase.toLowerCase(), { cpu: '1' }), status: { phase } })
       }
@@ -455,22 +458,22 @@ describe('the cache', () => {
   labTest(
     'a pod that has finished or is deleted leaves the cache',
     {
-      scenario: 'The pod job is assumed on n1. Before the API server has confirmed it, something else is reported.',
-      rule: 'Such a pod counts nowhere and is not assumed any more, also when its node is reported again.',
+      scenario: 'The pod job is assumed on n1. Before the API server has confirmed it, another event about it arrives.',
+      rule: 'Such a pod counts nowhere and is not assumed any more, even when its node is added again.',
       source: CACHE,
     },
     () => {
       const job = podOn('n1', 'job', { cpu: '1' })
-      const reports: Record<string, (cache: NodeCache) => void> = {
+      const events: Record<string, (cache: NodeCache) => void> = {
         'The pod has Succeeded.': (cache) => cache.setPod({ ...job, status: { phase: 'Succeeded' } }),
         'The pod is deleted.': (cache) => cache.removePod(job),
       }
-      for (const [input, report] of Object.entries(reports)) {
+      for (const [input, deliver] of Object.entries(events)) {
         noteInput(input)
         const cache = new NodeCache()
         cache.setNode(node('n1'))
         cache.assume(pod('job', { containers: [container({ cpu: '1' })] }), 'n1')
-        report(cache)
+        deliver(cache)
         cache.removeNode('n1')
         cache.setNode(node('n1'))
         expect({ ...booked(cache), isAssumed: cache.isAssumed(job) }).toEqual({
@@ -484,7 +487,7 @@ describe('the cache', () => {
   labTest(
     'a snapshot does not change after it was taken',
     {
-      scenario: 'A scheduling cycle uses a snapshot. Meanwhile the watch reports another pod.',
+      scenario: 'A scheduling cycle uses a snapshot. Meanwhile an event adds another pod.',
       rule: 'Later changes of the cache must not change the NodeInfos in a snapshot.',
       source: CACHE,
     },
@@ -501,7 +504,7 @@ describe('the cache', () => {
     'requested is the right sum after any sequence of calls',
     {
       scenario: 'The cache knows the nodes n1 and n2. Pods and nodes come, change and go at random.',
-      rule: 'requested is at any time the sum of the newest requests of the pods on that node. A pod is assumed until it is reported, forgotten or removed.',
+      rule: 'requested is at any time the sum of the newest requests of the pods on that node. A pod is assumed until it is confirmed, forgotten or removed. Earlier snapshots never change.',
       source: CACHE,
     },
     (context) =>
@@ -527,6 +530,12 @@ describe('the cache', () => {
     readonly phase: 'Pending' | 'Running' | 'Succeeded' | 'Failed'
   }
 
+  const contentsOf = (nodes: ReturnType<NodeCache['snapshot']>) =>
+    nodes.map(
+      ({ name, pods, requested, allocatable }) =>
+        `${name}: ${pods.length} pods, ${requested.cpu ?? 0}m of ${allocatable.cpu}m`,
+    )
+
   function playCache(calls: readonly CacheCall[], tell: Tell): void {
     const cache = new NodeCache()
     const nodeNames = new Set(['n1', 'n2'])
@@ -535,11 +544,13 @@ describe('the cache', () => {
     const placed = new Map<string, CacheCall>()
     for (const call of calls) {
       const { method, name, on, phase } = call
+      const earlier = cache.snapshot()
+      const contentsBefore = contentsOf(earlier)
       const cpu = `${call.millicores}m`
       const unbound = pod(name, { containers: [container({ cpu })] })
       if (method === 'setNode') {
-        tell(`setNode ${on}`)
-        cache.setNode(node(on))
+        tell(`setNode ${on} (${cpu})`)
+        cache.setNode(node(on, { cpu }))
         nodeNames.add(on)
       } else if (method === 'removeNode') {
         tell(`removeNode ${on}`)
@@ -551,10 +562,13 @@ describe('the cache', () => {
         if (phase === 'Succeeded' || phase === 'Failed') placed.delete(name)
         else placed.set(name, call)
       } else if (method === 'assume') {
-        if (placed.has(name) || !nodeNames.has(on)) continue
         tell(`assume ${name} (${cpu}) on ${on}`)
-        cache.assume(unbound, on)
-        placed.set(name, call)
+        if (placed.has(name)) {
+          expect(() => cache.assume(unbound, on), 'assume of a pod that is in the cache').toThrow(Error)
+        } else {
+          cache.assume(unbound, on)
+          placed.set(name, call)
+        }
       } else {
         tell(`${method} ${name} (${cpu}, without a nodeName)`)
         cache[method](unbound)
@@ -564,8 +578,37 @@ describe('the cache', () => {
         const pods = [...placed.values()].filter((one) => one.on === nodeName)
         return [`requested cpu of ${nodeName}`, pods.reduce((sum, { millicores }) => sum + millicores, 0)]
       })
-      expect(booked(cache)).toEqual(Object.fromEntries(sums))
-      expect(cache.isAssumed(unbound), `isAssumed of ${name}`).toBe(placed.get(name)?.method === 'assume')
+      expectEqual(booked(cache), Object.fromEntries(sums))
+      expectEqual(contentsOf(earlier), contentsBefore, 'the snapshot from before the last call')
+      expectEqual(cache.isAssumed(unbound), placed.get(name)?.method === 'assume', `isAssumed of ${name}`)
     }
   }
 })
+
+labTest(
+  'the requests are right for each order of up to three init containers and sidecars',
+  {
+    scenario: 'The app container requests 200m and 200 bytes. The input lists the initContainers.',
+    rule: 'For each resource, a pod requests the most that its containers need at the same moment.',
+    source: 'KEP-753',
+  },
+  () => {
+    const sizes = [
+      { cpu: 100, memory: 900 },
+      { cpu: 700, memory: 100 },
+    ]
+    const kinds = sizes.flatMap((size) => [false, true].map((isSidecar) => ({ isSidecar, ...size })))
+    for (const inits of listsOf(kinds, 3)) {
+      const all = [...inits, { isSidecar: false, cpu: 200, memory: 200 }]
+      const moments = all.map((starting, index) => [starting, ...all.slice(0, index).filter((one) => one.isSidecar)])
+      const peakOf = (resource: 'cpu' | 'memory') =>
+        Math.max(...moments.map((running) => running.reduce((sum, one) => sum + one[resource], 0)))
+      const specs = all.map(({ isSidecar, cpu, memory }) =>
+        (isSidecar ? sidecar : container)({ cpu: `${cpu}m`, memory: `${memory}` }),
+      )
+      noteInput(inits)
+      const requests = podRequests(pod('p', { initContainers: specs.slice(0, -1), containers: specs.slice(-1) }))
+      expectEqual(requests, { cpu: peakOf('cpu'), memory: peakOf('memory') })
+    }
+  },
+)

@@ -4,9 +4,10 @@ import type { HostPort } from '#kit/contracts/scheduling.ts'
 import * as nodeNameModule from '#scheduler/filters/node-name.ts'
 import * as portsModule from '#scheduler/filters/ports.ts'
 import * as resourcesModule from '#scheduler/filters/resources.ts'
-import { expectSameItems } from '#testing/by-meaning.ts'
+import { combinations, listsOf } from '#testing/all-inputs.ts'
+import { expectEqual, expectSameItems } from '#testing/by-meaning.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
-import { labTest, noteRule } from '#testing/lab-test.ts'
+import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
 import { expectAnswers, expectFor } from './checks.ts'
 import { container, GIB, nodeInfo, pod, reasonsOf } from './fixtures.ts'
 
@@ -279,3 +280,93 @@ describe('host ports', () => {
     },
   )
 })
+
+labTest(
+  'each resource is judged by itself, whatever the others say',
+  {
+    scenario: 'A node runs one pod. Each of two resources is missing, free, used up or overcommitted.',
+    rule: 'A rejection names exactly the resources of which the pod requests more than is left, and "Too many pods" if that applies.',
+    source: FIT,
+  },
+  () => {
+    type Amounts = { wanted?: number; allocatable?: number; requested?: number }
+    const enough: Amounts[] = [
+      { wanted: 4, allocatable: 4 },
+      { wanted: 1, allocatable: 4, requested: 3 },
+      { wanted: 0 },
+      { wanted: 0, allocatable: 4, requested: 5 },
+      { allocatable: 4, requested: 5 },
+    ]
+    const tooLittle: Amounts[] = [
+      { wanted: 2, allocatable: 4, requested: 3 },
+      { wanted: 1, allocatable: 4, requested: 4 },
+      { wanted: 5, allocatable: 4 },
+      { wanted: 1, allocatable: 0 },
+      { wanted: 1 },
+    ]
+    const all = [...enough, ...tooLittle]
+    const plain = nodeInfo('n1', {}, { pods: [pod('a')] })
+    const pairs = [
+      ...combinations({ cpu: all, 'example.com/gpu': all }),
+      ...combinations({ 'ephemeral-storage': all, memory: all }),
+    ]
+    for (const { pair, pods } of combinations({ pods: [2, 1], pair: pairs })) {
+      const resources = Object.entries(pair)
+      const column = (field: keyof Amounts) =>
+        Object.fromEntries(
+          resources.filter(([, amounts]) => field in amounts).map(([name, amounts]) => [name, amounts[field]!]),
+        )
+      const requests = column('wanted')
+      const node = { allocatable: { ...column('allocatable'), pods }, requested: column('requested') }
+      const reasons = resources
+        .filter(([, amounts]) => tooLittle.includes(amounts))
+        .map(([name]) => `Insufficient ${name}`)
+      if (pods === 1) reasons.push('Too many pods')
+      noteInput({ requests, node })
+      const result = fitsResources(requests, { ...plain, ...node })
+      expectEqual(result.fits ? 'fits' : result.reasons.toSorted(), reasons.length > 0 ? reasons : 'fits')
+    }
+  },
+)
+
+labTest(
+  'host ports are right for each combination of address, protocol and number',
+  {
+    scenario: 'A node has the addresses 127.0.0.1 and 10.0.0.1.',
+    rule: 'Two ports collide if one packet could be meant for both. A pod fits if none of its ports collides with one that is in use.',
+    source: PORTS,
+  },
+  () => {
+    const addresses = ['127.0.0.1', '10.0.0.1']
+    const packetsFor = ({ hostIP, protocol, hostPort }: HostPort) =>
+      (hostIP === '0.0.0.0' ? addresses : [hostIP]).map((address) => `${address}:${hostPort}/${protocol}`)
+    const canCoexist = (ports: readonly HostPort[]) => {
+      const packets = ports.flatMap(packetsFor)
+      return new Set(packets).size === packets.length
+    }
+    const ports = combinations({
+      hostIP: ['0.0.0.0', ...addresses],
+      protocol: ['TCP', 'UDP', 'SCTP'],
+      hostPort: [80, 8080],
+    })
+    for (const { a, b } of combinations({ a: ports, b: ports })) {
+      noteInput({ a, b })
+      expectEqual(portsCollide(a, b), !canCoexist([a, b]), 'portsCollide')
+    }
+    const fewer = ports.filter(
+      ({ protocol, hostPort, hostIP }) =>
+        hostPort === 80 && (protocol === 'TCP' || (protocol === 'UDP' && hostIP === '0.0.0.0')),
+    )
+    const lists = listsOf(fewer, 2).filter(canCoexist)
+    const nodes = lists.map((usedPorts) => nodeInfo('n1', {}, { usedPorts }))
+    for (const wanted of lists) {
+      const web = pod('web', {
+        containers: [{ ...container(), ports: wanted.map((port) => ({ containerPort: 80, ...port })) }],
+      })
+      for (const node of nodes) {
+        noteInput({ wanted, usedPorts: node.usedPorts })
+        expectEqual(hasFreePorts(web, node).fits, canCoexist([...wanted, ...node.usedPorts]), 'whether the pod fits')
+      }
+    }
+  },
+)

@@ -6,9 +6,10 @@ import * as announcementsModule from '#scheduler/announcements.ts'
 import * as fitErrorModule from '#scheduler/fit-error.ts'
 import { FILTERS } from '#scheduler/given/registry.ts'
 import * as schedulingCycleModule from '#scheduler/scheduling-cycle.ts'
-import { expectSameItems } from '#testing/by-meaning.ts'
+import { listsOf } from '#testing/all-inputs.ts'
+import { expectEqual, expectSameItems } from '#testing/by-meaning.ts'
 import { deepFreeze, withFrozenInputs } from '#testing/deep-freeze.ts'
-import { labTest, noteRule, noteScenario } from '#testing/lab-test.ts'
+import { labTest, noteInput, noteRule, noteScenario } from '#testing/lab-test.ts'
 import { createRandom } from '#testing/simulators/random.ts'
 import { expectAnswers, expectFor } from './checks.ts'
 import { container, GIB, inNamespace, MIB, nodeInfo, pod } from './fixtures.ts'
@@ -279,7 +280,7 @@ describe('the decision', () => {
         )
         const tieBreak = random.next()
         const decision = schedulePod(web, nodes, tieBreak)
-        expect(schedulePod(web, nodes, tieBreak)).toEqual(decision)
+        expectEqual(schedulePod(web, nodes, tieBreak), decision)
         const { cpu = '', memory = '' } = web.spec!.containers[0]!.resources!.requests!
         const fitting = nodes
           .filter(({ requested }) => requested.cpu! + Number.parseInt(cpu, 10) <= 4000)
@@ -455,3 +456,77 @@ describe('what the scheduler writes', () => {
     },
   )
 })
+
+labTest(
+  'pickNode gives the best nodes equal shares, wherever they stand',
+  {
+    scenario: 'Up to four nodes have any of three totals. The test tries a low and a high tieBreak in each share.',
+    rule: 'Each node with the highest total gets an equal share of the range of tieBreak, in the order of the nodes.',
+    source: `${CYCLE} (selectHost)`,
+  },
+  () => {
+    for (const totals of listsOf([0, 99, 100], 4)) {
+      const nodes = ['c', 'a', 'd', 'b'].slice(0, totals.length)
+      const unbeaten = nodes.filter((_, index) => totals.every((other) => other <= totals[index]!))
+      for (const [share, name] of unbeaten.entries()) {
+        for (const tieBreak of [0.003, 0.999].map((within) => (share + within) / unbeaten.length)) {
+          noteInput({ nodes, totals, tieBreak })
+          expectEqual(pickNode({ nodes, byPlugin: {}, totals }, tieBreak), name)
+        }
+      }
+    }
+  },
+)
+
+labTest(
+  'the decision is right for each cluster of up to three nodes, and for a large one',
+  {
+    scenario: 'A pod requests 1 CPU. The nodes n0, n1, … are idle, busy or full, or both cordoned and full.',
+    rule: 'Each node is feasible, or is rejected by its first filter. The best feasible node wins, with scores only if there was a choice.',
+    source: CYCLE,
+  },
+  () => {
+    const web = pod('web', { containers: [container({ cpu: '1' })] })
+    const kinds = {
+      idle: { cpu: 0, rejectedBy: undefined },
+      busy: { cpu: 2000, rejectedBy: undefined },
+      full: { cpu: 4000, rejectedBy: 'NodeResourcesFit' },
+      cordoned: { cpu: 4000, rejectedBy: 'NodeUnschedulable' },
+    }
+    function expectDecision(cluster: readonly (keyof typeof kinds)[]): void {
+      const nodes = cluster.map((kind, index) => {
+        const requested = { cpu: kinds[kind].cpu }
+        return nodeInfo(
+          `n${index}`,
+          { unschedulable: kind === 'cordoned' },
+          { requested, requestedForScoring: requested },
+        )
+      })
+      const { feasible, rejections } = findFeasibleNodes(web, nodes)
+      const verdicts = [
+        ...feasible.map(({ name }) => `${name}: feasible`),
+        ...rejections.map(({ node, plugin }) => `${node}: ${plugin}`),
+      ]
+      expectEqual(
+        verdicts.sort(),
+        cluster.map((kind, index) => `n${index}: ${kinds[kind].rejectedBy ?? 'feasible'}`).sort(),
+        'findFeasibleNodes',
+      )
+      const decision = schedulePod(web, nodes, 0.5)
+      const chosen = decision.scheduled ? cluster[Number(decision.nodeName.slice(1))] : 'none'
+      expectEqual(
+        chosen,
+        (['idle', 'busy'] as const).find((kind) => cluster.includes(kind)) ?? 'none',
+        'the chosen node',
+      )
+      if (decision.scheduled) expectEqual(decision.scores !== undefined, feasible.length > 1, 'whether it has scores')
+      else expectEqual(byNode(decision.rejections), byNode(rejections), 'the rejections of the decision')
+    }
+    for (const cluster of listsOf(['idle', 'busy', 'full', 'cordoned'], 3)) {
+      noteInput(cluster.join(', '))
+      expectDecision(cluster)
+    }
+    noteInput('101 busy nodes, and then an idle one')
+    expectDecision([...Array<'busy'>(101).fill('busy'), 'idle'])
+  },
+)

@@ -2,6 +2,7 @@
 import { describe, expect } from 'vitest'
 import { RateLimiter, TokenBucket } from '#controllers/rate-limiter.ts'
 import { Workqueue } from '#controllers/workqueue.ts'
+import { expectEqual } from '#testing/by-meaning.ts'
 import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
 import { checkSequences, type Tell } from '#testing/sequences.ts'
 
@@ -429,20 +430,23 @@ function playQueue(calls: readonly QueueCall[], tell: Tell): void {
       queue.add(key)
       if (!owed.has(key)) owed.set(key, turn)
     } else if (method === 'addAfter') {
-      tell(`addAfter ${key}, due at ${nowMs + ms} ms`)
-      queue.addAfter(key, nowMs, ms)
-      dueMs.set(key, Math.min(nowMs + ms, dueMs.get(key) ?? Infinity))
+      // The first release allowed to drop the delay of a key that waits already. So that delay outlasts the test.
+      const delayMs = owed.has(key) ? 60_000 : ms
+      tell(`addAfter ${key}, due at ${nowMs + delayMs} ms`)
+      queue.addAfter(key, nowMs, delayMs)
+      dueMs.set(key, Math.min(nowMs + delayMs, dueMs.get(key) ?? Infinity))
     } else if (method === 'take') {
       nowMs += ms
       for (const [delayed, atMs] of dueMs) {
         if (atMs > nowMs) continue
         dueMs.delete(delayed)
-        if (!owed.has(delayed)) owed.set(delayed, turn)
+        // Within this turn, the earlier time goes first.
+        if (!owed.has(delayed)) owed.set(delayed, turn + atMs / (nowMs + 1))
       }
       tell(`take at ${nowMs} ms`)
       const taken = queue.take(nowMs)
       const allowed = allowedKeys()
-      expect(taken, 'the result of the last take').toBe(allowed.find((one) => one === taken) ?? allowed[0])
+      expectEqual(taken, allowed.find((one) => one === taken) ?? allowed[0], 'the result of the last take')
       if (taken === undefined) continue
       owed.delete(taken)
       inProcess.add(taken)
@@ -453,3 +457,48 @@ function playQueue(calls: readonly QueueCall[], tell: Tell): void {
     }
   }
 }
+
+labTest(
+  'after any failures and successes, both limits of the rate limiter hold',
+  {
+    scenario:
+      'The keys a and b fail in bursts, and sometimes succeed. A new key then shows what is left in the bucket.',
+    rule: 'Every failure doubles the delay of its key and takes a token, whichever of the two delays is longer.',
+    source: 'client-go util/workqueue: MaxOfRateLimiter',
+  },
+  (context) =>
+    checkSequences(context, {
+      count: 10,
+      length: 6,
+      draw: (random) => ({
+        key: random.pick(['a', 'b']),
+        times: random.pick([1, 4, 12, 110]),
+        succeeds: random.chance(0.5),
+        pauseMs: random.pick([0, 1000, 20_000]),
+      }),
+      play(bursts, tell) {
+        const limiter = new RateLimiter()
+        const bucket = new TokenBucket()
+        const ownMs = new Map<string, number>()
+        let nowMs = 0
+        function fail(key: string): void {
+          const own = ownMs.get(key) ?? 5
+          const expected = Math.max(own, bucket.reserveMs(nowMs))
+          const delayMs = limiter.delayMs(key, nowMs)
+          // Code that rounds may be a millisecond off.
+          if (!(Math.abs(delayMs - expected) <= 1)) expect(delayMs, `a delay of ${key}`).toBe(rounded(expected))
+          ownMs.set(key, Math.min(own + own, 1_000_000))
+        }
+        for (const [index, { key, times, succeeds, pauseMs }] of bursts.entries()) {
+          tell(`at ${nowMs} ms, ${key} fails ${times === 1 ? 'once' : `${times} times`}, and new-${index} once`)
+          for (let count = 0; count < times; count++) fail(key)
+          fail(`new-${index}`)
+          nowMs += pauseMs
+          if (!succeeds) continue
+          tell(`forget ${key}`)
+          limiter.forget(key)
+          ownMs.delete(key)
+        }
+      },
+    }),
+)

@@ -8,7 +8,8 @@ import * as reconcileModule from '#controllers/replicaset/reconcile.ts'
 import * as slowStartModule from '#controllers/replicaset/slow-start.ts'
 import type { Pod, Stored } from '#kit/api/objects.ts'
 import type { Action } from '#kit/contracts/controllers.ts'
-import { expectSameItems } from '#testing/by-meaning.ts'
+import { combinations } from '#testing/all-inputs.ts'
+import { expectEqual, expectSameItems } from '#testing/by-meaning.ts'
 import { countParameters } from '#testing/count-parameters.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
 import { labTest, noteInput, noteRule, noteScenario } from '#testing/lab-test.ts'
@@ -839,8 +840,94 @@ labTest(
             minute += 2
           }
           const waits = awaited.some((one) => one.key === key && minute - one.minute < 5)
-          expect(expectations.met(key, minute * 60_000), `met of ${key}`).toBe(!waits)
+          expectEqual(expectations.met(key, minute * 60_000), !waits, `met of ${key}`)
         }
       },
     }),
+)
+
+labTest(
+  'claim is right for each combination of controller, labels and deletions',
+  {
+    scenario: 'An owner decides about one pod.',
+    rule: 'An owner keeps its matching pods. Unless it is being deleted, it releases its other pods, and adopts matching orphans that are not being deleted.',
+    source: 'kubernetes pkg/controller/controller_ref_manager.go: ClaimObject',
+  },
+  () => {
+    const controllers = { 'this owner': controlledBy(owner), none: {}, another: controlledBy(replicaSet('other', 1)) }
+    const deletion = (isDeleted: boolean) => (isDeleted ? { deletionTimestamp: ago(1) } : {})
+    const cases = combinations({
+      ownerIsDeleted: [false, true],
+      podIsDeleted: [false, true],
+      controller: ['this owner', 'none', 'another'],
+      matches: [true, false],
+    })
+    for (const input of cases) {
+      const { ownerIsDeleted, podIsDeleted, controller, matches } = input
+      const metadata = {
+        ...controllers[controller],
+        ...deletion(podIsDeleted),
+        labels: { app: matches ? 'web' : 'api' },
+      }
+      noteInput(input)
+      const claims = claim(
+        replicaSet('web', 3, { metadata: deletion(ownerIsDeleted) }),
+        { matchLabels: { app: 'web' } },
+        [pod('a', { metadata })],
+      )
+      const had = controller === 'this owner'
+      const isFixed = ownerIsDeleted || controller === 'another' || (podIsDeleted && !had)
+      const has = isFixed ? had : matches
+      const podIf = (applies: boolean) => (applies ? ['a'] : [])
+      expectEqual(inNames(claims), {
+        claimed: podIf(has && matches),
+        adopt: podIf(has && !had),
+        release: podIf(had && !has),
+      })
+    }
+  },
+)
+
+labTest(
+  'a ReplicaSet does each of its jobs, whichever of the others are due',
+  {
+    scenario:
+      'All pods have been ready for 20 s, and minReadySeconds is 30. Each case runs again with the status that it has written.',
+    rule: 'Ownership, the number of pods, the status and the next reconcile are separate jobs. Open expectations stop only creations and deletions.',
+    source: 'kubernetes pkg/controller/replicaset: syncReplicaSet',
+  },
+  () => {
+    const cases = combinations({
+      replicas: [0, 1, 3],
+      ownPods: [0, 1, 3],
+      orphans: [0, 2],
+      relabelled: [0, 1],
+      expectationsMet: [true, false],
+    })
+    const traits = { node: 'n1', readyFor: 20 }
+    const ours = ['a', 'b', 'c'].map((name) => own(name, traits))
+    const free = ['d', 'e'].map((name) => pod(name, traits))
+    const strays = [own('f', { ...traits, metadata: { labels: { app: 'api' } } })]
+    for (const input of cases) {
+      const { replicas, ownPods, orphans, relabelled, expectationsMet } = input
+      const pods = [...ours.slice(0, ownPods), ...free.slice(0, orphans), ...strays.slice(0, relabelled)]
+      const present = ownPods + orphans
+      const afterwards = expectationsMet ? replicas : present
+      let patient = { ...owner, spec: { ...owner.spec!, replicas, minReadySeconds: 30 }, status: { replicas: 9 } }
+      for (const statusIsRight of [false, true]) {
+        noteInput({ ...input, statusIsRight })
+        const { actions, requeueAfterMs } = reconcileReplicaSet(world({ owner: patient, pods, expectationsMet }))
+        const writes = actions.flatMap((action): readonly Action[] =>
+          action.do === 'together' ? action.writes : [action],
+        )
+        const count = (verb: string) => writes.filter((write) => write.do === verb).length
+        expectEqual(count('patch'), orphans + relabelled, 'the number of patches')
+        expectEqual(count('create'), Math.max(0, afterwards - present), 'the number of creations')
+        expectEqual(count('delete'), Math.max(0, present - afterwards), 'the number of deletions')
+        expectEqual(count('update'), statusIsRight ? 0 : 1, 'the number of status updates')
+        if (present > 0 && afterwards > 0) expectEqual(requeueAfterMs, 10_000, 'requeueAfterMs')
+        for (const write of writes) if (write.do === 'update') patient = write.object as typeof patient
+      }
+    }
+  },
 )

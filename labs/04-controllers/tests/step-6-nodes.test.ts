@@ -5,6 +5,8 @@ import * as evictionModule from '#controllers/nodes/eviction.ts'
 import * as heartbeatModule from '#controllers/nodes/heartbeat.ts'
 import * as taintsModule from '#controllers/nodes/taints.ts'
 import type { Lease, Node, NodeCondition, Taint, Toleration } from '#kit/api/objects.ts'
+import { listsOf } from '#testing/all-inputs.ts'
+import { expectEqual } from '#testing/by-meaning.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
 import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
 import { checkSequences } from '#testing/sequences.ts'
@@ -89,7 +91,7 @@ describe('a heartbeat', () => {
     'is noticed in either field, whatever the other field says',
     {
       scenario:
-        'At the first check, at 0 ms, both fields say 12:00. Then the clock of the node is set forward and back.',
+        'At the first check, at 0 ms, lastHeartbeatTime says 12:00, and there is no Lease yet. Then the clock of the node is set forward and back.',
       rule: 'sinceMs is the time of the last check at which one of the two fields had changed.',
       source: 'kubernetes node_lifecycle_controller.go: tryUpdateNodeHealth',
     },
@@ -102,11 +104,12 @@ describe('a heartbeat', () => {
           time: random.pick(['11:00', '12:00', '13:00']),
         }),
         play(writes, tell) {
-          const times = { renewTime: '12:00', lastHeartbeatTime: '12:00' }
+          const times = { renewTime: '', lastHeartbeatTime: '12:00' }
           const check = (before: heartbeatModule.Heartbeat | undefined, nowMs: number) => {
             const lastHeartbeatTime = `2026-01-01T${times.lastHeartbeatTime}:00Z`
             const reported = changed(node('n1', 'True'), 'Ready', { lastHeartbeatTime })
-            return observeHeartbeat(before, reported, lease(`2026-01-01T${times.renewTime}:00Z`), nowMs)
+            const renewed = times.renewTime ? lease(`2026-01-01T${times.renewTime}:00Z`) : undefined
+            return observeHeartbeat(before, reported, renewed, nowMs)
           }
           let heartbeat = check(undefined, 0)
           let aliveMs = 0
@@ -116,7 +119,7 @@ describe('a heartbeat', () => {
             times[field] = time
             tell(`at ${nowMs} ms, ${field} says ${time}`)
             heartbeat = check(heartbeat, nowMs)
-            expect(heartbeat.sinceMs, 'sinceMs').toBe(aliveMs)
+            expectEqual(heartbeat.sinceMs, aliveMs, 'sinceMs')
           }
         },
       }),
@@ -597,5 +600,93 @@ labTest(
       ['patch nodes'],
       [],
     ])
+  },
+)
+
+labTest(
+  'after any sequence of checks, the taints show the problems that the node has now',
+  {
+    scenario: 'A node with a taint of its user is checked every 5 seconds, and each result is written.',
+    rule: 'A problem has NoSchedule from its first check on. not-ready and unreachable have NoExecute from their second, unless no node is ready. A taint keeps its place and its timeAdded.',
+    source: 'kubernetes pkg/controller/nodelifecycle/node_lifecycle_controller.go',
+  },
+  (context) =>
+    checkSequences(context, {
+      count: 30,
+      length: 10,
+      draw: (random) => ({
+        ready: random.pick(['True', 'False', 'False', 'Unknown', 'Unknown'] as const),
+        cordoned: random.chance(0.3),
+        othersReady: random.chance(0.7),
+      }),
+      play(checks, tell) {
+        let taints: Taint[] = [{ key: 'maintenance', effect: 'NoExecute' }]
+        for (const [index, { ready, cordoned, othersReady }] of checks.entries()) {
+          const noneReady = !othersReady && ready !== 'True'
+          tell(`Ready is ${ready}${cordoned ? ', cordoned' : ''}${noneReady ? ', no node is ready' : ''}`)
+          const problem = { True: undefined, False: NOT_READY, Unknown: UNREACHABLE }[ready]
+          const expected = ['maintenance NoExecute']
+          if (cordoned) expected.push('node.kubernetes.io/unschedulable NoSchedule')
+          if (problem) expected.push(`${problem} NoSchedule`)
+          if (problem && checks[index - 1]?.ready === ready && !noneReady) expected.push(`${problem} NoExecute`)
+
+          const before = taints
+          const result = wantedTaints(
+            node('n1', ready, { spec: { taints, unschedulable: cordoned } }),
+            noneReady,
+            NOW_MS + index * 5_000,
+          )
+          taints = result ?? before
+          expectEqual(words(taints)?.sort(), expected.sort(), 'the taints after the last check')
+          const old = before.filter(({ key, effect }) => expected.includes(`${key} ${effect}`))
+          expectEqual(taints.slice(0, old.length), old, 'the taints that stay')
+          for (const { timeAdded } of taints.slice(old.length))
+            expectEqual(timeAdded, ago(-index * 5), 'timeAdded of a new taint')
+          if (String(words(taints)) === String(words(before)))
+            expectEqual(result, undefined, 'the result, if nothing changes')
+        }
+      },
+    }),
+)
+
+labTest(
+  'the time of an eviction is right for each combination of up to three taints',
+  {
+    scenario: 'A node has NoExecute taints. All times are in seconds after seenMs.',
+    rule: 'A pod leaves at seenMs if it does not tolerate some taint, and otherwise when its first toleration ends.',
+    source: 'kubernetes taint_eviction.go: getMinTolerationTime',
+  },
+  () => {
+    const kinds = [
+      { added: -10, tolerated: 'forever', ends: Infinity },
+      { added: -10, tolerated: 60, ends: 50 },
+      { added: -280, tolerated: 300, ends: 20 },
+      { added: -90, tolerated: 60, ends: -30 },
+      { added: undefined, tolerated: 30, ends: 30 },
+      { added: -10, tolerated: 'not at all', ends: 0 },
+    ]
+    for (const list of listsOf(kinds, 3)) {
+      const taints = list.map(({ added }, index) => ({
+        key: `k${index}`,
+        effect: 'NoExecute',
+        ...(added && { timeAdded: ago(-added) }),
+      }))
+      const tolerations = list.flatMap(({ tolerated }, index) => {
+        if (tolerated === 'not at all') return []
+        return {
+          key: `k${index}`,
+          operator: 'Exists',
+          ...(typeof tolerated === 'number' && { tolerationSeconds: tolerated }),
+        }
+      })
+      noteInput(list.map(({ added, tolerated }) => ({ added, tolerated })))
+      const timeMs = evictionTimeMs({ spec: { containers: [], tolerations } }, taints, NOW_MS)
+      const expected = tolerations.length < taints.length ? 0 : Math.min(...list.map(({ ends }) => ends))
+      expectEqual(
+        timeMs === undefined ? 'never' : (timeMs - NOW_MS) / 1000,
+        expected === Infinity ? 'never' : expected,
+        'when the pod leaves',
+      )
+    }
   },
 )

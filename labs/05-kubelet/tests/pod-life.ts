@@ -2,9 +2,11 @@
  * The life of one pod in a runtime, for step 5.2. The test remembers what has happened, so it knows which containers
  * each sync must start. `computePodActions` has to find that out from the runtime's data alone.
  */
-import { expect } from 'vitest'
+
+import type { Pod } from '#kit/api/objects.ts'
 import type { ContainerStatus, PodSandbox } from '#kit/contracts/cri.ts'
 import { computePodActions } from '#kubelet/pod-actions.ts'
+import { expectEqual } from '#testing/by-meaning.ts'
 import { deepFreeze } from '#testing/deep-freeze.ts'
 import type { Tell } from '#testing/sequences.ts'
 import type { Random } from '#testing/simulators/random.ts'
@@ -25,16 +27,17 @@ export function drawPodEvent(random: Random): PodEvent {
   return { kind: 'exit', which: random.pick(['oldest', 'newest']), exitCode: random.pick([0, 0, 1]) }
 }
 
-export function playPodLife(
-  { restartPolicy, initNames }: { restartPolicy: string; initNames: readonly string[] },
-  events: readonly PodEvent[],
-  tell: Tell,
-): void {
-  const subject = pod({
+export function podWith(restartPolicy: string, initNames: readonly string[]): Pod {
+  return pod({
     restartPolicy,
     initContainers: initNames.map((name) => container(name)),
     containers: APP_NAMES.map((name) => container(name)),
   })
+}
+
+export function playPodLife(subject: Pod, events: readonly PodEvent[], tell: Tell): void {
+  const { restartPolicy, initContainers = [] } = subject.spec!
+  const initNames = initContainers.map(({ name }) => name)
   let sandboxes: readonly PodSandbox[] = []
   let containers: readonly ContainerStatus[] = []
   let initsLeft = initNames
@@ -67,11 +70,17 @@ export function playPodLife(
   }
 
   function sync(interrupted: boolean): void {
-    const actions = computePodActions(subject, deepFreeze({ sandboxes, containers }))
+    const actions = computePodActions(subject, {
+      sandboxes: deepFreeze(sandboxes),
+      containers: Object.freeze(containers),
+    })
     const names = namesToStart()
-    expect(actions.containersToStart.toSorted(), 'containersToStart of the last sync').toEqual(names)
-    expect(actions.createSandbox, 'createSandbox of the last sync').toBe(!hasSandbox() && names.length > 0)
-    if (hasSandbox()) expect(actions.killPod, 'killPod of the last sync').toBe(appsLeft.length === 0)
+    expectEqual(actions.containersToStart.toSorted(), names, 'containersToStart of the last sync')
+    expectEqual(actions.createSandbox, !hasSandbox() && names.length > 0, 'createSandbox of the last sync')
+    if (sandboxes.length > 0)
+      expectEqual(actions.killPod, !hasSandbox() || appsLeft.length === 0, 'killPod of the last sync')
+    if (actions.createSandbox) expectEqual(actions.attempt, sandboxes.length, 'attempt of the last sync')
+    else if (names.length > 0) expectEqual(actions.sandboxId, sandboxes[0]!.id, 'sandboxId of the last sync')
     if (actions.killPod || !hasSandbox()) {
       for (const one of running()) exit(one, 137)
       stopSandbox()
@@ -93,7 +102,9 @@ export function playPodLife(
   for (const event of events) {
     if (event.kind === 'sync') {
       tell('sync')
+      const isOver = appsLeft.length === 0 && !hasSandbox() && running().length === 0
       sync(event.interrupted)
+      if (isOver) return
     } else if (hasSandbox() && event.kind === 'sandbox stops') {
       tell('the sandbox stops')
       stopSandbox()

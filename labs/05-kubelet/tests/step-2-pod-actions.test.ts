@@ -5,12 +5,13 @@ import { nothingRunning } from '#kubelet/given/runtime/runtime-pod-status.ts'
 import * as podActionsModule from '#kubelet/pod-actions.ts'
 import * as restartPolicyModule from '#kubelet/restart-policy.ts'
 import { containerHash } from '#kubelet/restart-policy.ts'
-import { expectSameItems } from '#testing/by-meaning.ts'
-import { labTest, noteRule } from '#testing/lab-test.ts'
+import { combinations } from '#testing/all-inputs.ts'
+import { expectEqual, expectSameItems } from '#testing/by-meaning.ts'
+import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
 import { checkSequences } from '#testing/sequences.ts'
 import { attempt, container, ended, pod, runtime, sandbox } from './fixtures.ts'
 import { withNotedInputs } from './noted-inputs.ts'
-import { drawPodEvent, playPodLife } from './pod-life.ts'
+import { drawPodEvent, playPodLife, podWith } from './pod-life.ts'
 
 const { shouldRestart } = withNotedInputs(restartPolicyModule)
 const { computePodActions, initProgress, sandboxToCreate } = withNotedInputs(podActionsModule)
@@ -522,14 +523,72 @@ describe('The actions', () => {
     (context) => {
       for (const initNames of [[], ['i1'], ['i1', 'i2']]) {
         for (const restartPolicy of ['Always', 'OnFailure', 'Never']) {
+          const subject = podWith(restartPolicy, initNames)
           checkSequences(context, {
             count: 20,
             length: 30,
             draw: drawPodEvent,
-            play: (events, tell) => playPodLife({ restartPolicy, initNames }, events, tell),
+            play: (events, tell) => playPodLife(subject, events, tell),
           })
         }
       }
     },
   )
 })
+
+labTest(
+  'Each app container is judged on its own, whatever the state of the other one is',
+  {
+    scenario: 'A pod has a ready sandbox, and the containers a and b.',
+    rule: 'Only a running container is killed for its probe or its image. The restart policy decides about one that has exited. The pod ends when nothing will run any more.',
+    source: ACTIONS,
+  },
+  () => {
+    const policies = ['Always', 'OnFailure', 'Never']
+    const afterFailure = ['Always', 'OnFailure']
+    const annotations = { [criAnnotations.containerHash]: 'of-an-old-image' }
+    const states = [
+      { is: 'running', make: attempt, startsUnder: [] as string[], stays: true },
+      { is: 'created', make: created, startsUnder: policies },
+      { is: 'exited with 0', make: (name: string) => ended(name, 0), startsUnder: ['Always'] },
+      { is: 'exited with 1', make: (name: string) => ended(name, 1), startsUnder: afterFailure },
+      {
+        is: 'exited with 0, old image',
+        make: (name: string) => ended(name, 0, { annotations }),
+        startsUnder: ['Always'],
+      },
+      {
+        is: 'running, old image',
+        make: (name: string) => attempt(name, { annotations }),
+        startsUnder: policies,
+        killed: true,
+      },
+      { is: 'running, liveness probe failed', make: attempt, startsUnder: afterFailure, killed: true },
+      { is: 'running, startup probe failed', make: attempt, startsUnder: afterFailure, killed: true },
+    ]
+    for (const { restartPolicy, ...both } of combinations({ restartPolicy: policies, a: states, b: states })) {
+      const namesOf = (applies: (state: typeof both.a) => unknown) =>
+        (['a', 'b'] as const).filter((name) => applies(both[name]))
+      const failed = (probe: string) => namesOf(({ is }) => is.includes(probe)).map((name) => `${name}-0`)
+      noteInput({ restartPolicy, a: both.a.is, b: both.b.is })
+      const { containersToStart, containersToKill, killPod } = podActionsModule.computePodActions(
+        pod({ restartPolicy, containers: [container('a'), container('b')] }),
+        runtime(both.b.make('b'), both.a.make('a')),
+        { liveness: failed('liveness'), startup: failed('startup') },
+      )
+      expectEqual(
+        containersToStart.toSorted(),
+        namesOf(({ startsUnder }) => startsUnder.includes(restartPolicy)),
+        'containersToStart',
+      )
+      expectEqual(
+        containersToKill.map(({ name }) => name).sort(),
+        namesOf(({ killed }) => killed),
+        'containersToKill',
+      )
+      const goesOn = containersToStart.length > 0 || namesOf(({ stays }) => stays).length > 0
+      // A pod whose last container is killed may end now, or in the next sync.
+      if (goesOn || containersToKill.length === 0) expectEqual(killPod, !goesOn, 'killPod')
+    }
+  },
+)

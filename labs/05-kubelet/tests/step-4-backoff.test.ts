@@ -1,6 +1,7 @@
 /** Step 5.4: the delay before a container that keeps crashing starts again. */
 import { describe, expect } from 'vitest'
 import { Backoff, decideStart } from '#kubelet/backoff.ts'
+import { expectEqual } from '#testing/by-meaning.ts'
 import { deepFreeze } from '#testing/deep-freeze.ts'
 import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
 import { checkSequences } from '#testing/sequences.ts'
@@ -356,9 +357,9 @@ labTest(
           const crashMs = startMs + runSeconds * SECOND
           const startsAfter = (seconds: number) => decideStart(backoff, main, crashMs, crashMs + seconds * SECOND).start
           const delay = [0, 10, 20, 40, 80, 160][restarts] ?? 300
-          if (delay > 0) expect(startsAfter(delay - 1), `start, ${delay - 1} s after the last crash`).toBe(false)
+          if (delay > 0) expectEqual(startsAfter(delay - 1), false, `start, ${delay - 1} s after the last crash`)
           const waited = delay + lateSeconds
-          expect(startsAfter(waited), `start, ${waited} s after the last crash`).toBe(true)
+          expectEqual(startsAfter(waited), true, `start, ${waited} s after the last crash`)
           tell(`it restarts ${waited} s later`)
           startMs = crashMs + waited * SECOND
           restarts++

@@ -2,9 +2,10 @@
 import { describe, expect } from 'vitest'
 import type { PlegRecord, PlegState, PodLifecycleEvent } from '#kubelet/pleg.ts'
 import * as plegModule from '#kubelet/pleg.ts'
+import { expectEqual } from '#testing/by-meaning.ts'
 import { deepFreeze } from '#testing/deep-freeze.ts'
 import { labTest, noteInput, noteRule, noteScenario } from '#testing/lab-test.ts'
-import { createRandom } from '#testing/simulators/random.ts'
+import { checkSequences } from '#testing/sequences.ts'
 import { withNotedInputs } from './noted-inputs.ts'
 
 const { diffRelist, lifecycleEvents, podsToSync } = withNotedInputs(plegModule)
@@ -110,31 +111,47 @@ describe('Two lists', () => {
   labTest(
     'give events that lead from the old list to the new one',
     {
-      scenario: 'There are two random lists. The test takes the old one, and applies the events to it.',
-      rule: 'The result is the new list.',
+      scenario:
+        'The runtime is empty at first, and is listed again and again, in any order. a, b and c belong to the pod p1, and d to p2.',
+      rule: 'Each container has the events of its own change. They are in the order of the old list, and those of new containers follow.',
       source: PLEG,
     },
-    (context) => {
-      const random = createRandom(55)
-      context.seed(random.seed)
-      const states = ['running', 'exited', 'unknown'] as const
-      const list = () =>
-        ['a', 'b', 'c', 'd', 'e'].filter(() => random.chance(0.6)).map((id) => record(id, random.pick(states)))
-      for (let run = 0; run < 300; run++) {
-        const [before, after] = deepFreeze([list(), list()])
-        const known = new Map<string, string>(before.map(({ id, state }) => [id, state]))
-        for (const { type, id } of diffRelist(before, after)) {
-          if (type === 'ContainerRemoved') known.delete(id)
-          else
-            known.set(id, { ContainerStarted: 'running', ContainerDied: 'exited', ContainerChanged: 'unknown' }[type])
-        }
-        const show = (records: PlegRecord[]) => records.map(({ id, state }) => `${id} ${state}`).join(', ')
-        noteInput(`from [${show(before)}] to [${show(after)}]`)
-        expect(Object.fromEntries([...known].sort())).toEqual(
-          Object.fromEntries(after.map(({ id, state }) => [id, state]).sort()),
-        )
-      }
-    },
+    (context) =>
+      checkSequences(context, {
+        count: 30,
+        length: 10,
+        draw(random) {
+          const ids = new Set(Array.from({ length: random.below(6) }, () => random.pick(['a', 'b', 'c', 'd'])))
+          return deepFreeze(
+            [...ids].map((id) => record(id, random.pick(['running', 'exited', 'unknown']), id === 'd' ? 'p2' : 'p1')),
+          )
+        },
+        play(lists, tell) {
+          const inWords = (events: PodLifecycleEvent[]) =>
+            events.map(({ podUid, id, type }) => `${podUid}/${id} ${type}`)
+          for (const [index, after] of lists.entries()) {
+            const before = lists[index - 1] ?? []
+            tell(`[${after.map(({ id, state }) => `${id} ${state}`).join(', ')}]`)
+            const events = plegModule.diffRelist(before, after)
+            const listed = [...before, ...after].map(({ id }) => id)
+            const places = events.map(({ id }) => listed.indexOf(id))
+            for (const id of ['a', 'b', 'c', 'd']) {
+              const stateIn = (list: PlegRecord[]) => list.find((one) => one.id === id)?.state ?? 'non-existent'
+              const own = plegModule.lifecycleEvents(id === 'd' ? 'p2' : 'p1', id, stateIn(before), stateIn(after))
+              expectEqual(
+                inWords(events.filter((event) => event.id === id)),
+                inWords(own),
+                `the events of ${id} for the last list`,
+              )
+            }
+            expectEqual(
+              events.map(({ id }) => id),
+              places.sort((a, b) => a - b).map((place) => listed[place]),
+              'the order of the events',
+            )
+          }
+        },
+      }),
   )
 })
 

@@ -1,9 +1,8 @@
 /** The tests judge rules as iptables does: it must accept them, and then only the way of a packet counts. */
-import { expect } from 'vitest'
 import type { ServicePortInfo } from '#kit/contracts/proxy.ts'
 import type { Rules } from '#kit/contracts/proxy-rules.ts'
 import { checkRules } from '#proxy/given/iptables-checks.ts'
-import { describeValue } from '#testing/by-meaning.ts'
+import { describeValue, expectEqual } from '#testing/by-meaning.ts'
 import { noteInput } from '#testing/lab-test.ts'
 import { allWalks, type Packet, type Walk, type WalkOptions } from '#testing/simulators/packet-walk.ts'
 import { servicePort } from './fixtures.ts'
@@ -43,7 +42,7 @@ export function nodeWith(input: string | ServicePortInfo, makeRules: () => Rules
         return withShare(endOf(walk, sent), isFair ? fair : probability)
       })
       const wanted = ends.map((end) => withShare(end, fair))
-      expect(found.sort().join('; ')).toBe(wanted.sort().join('; '))
+      expectEqual(found.sort().join('; '), wanted.sort().join('; '))
     },
   }
 }

@@ -3,6 +3,7 @@ import { mergeRules } from '#kit/contracts/proxy-rules.ts'
 import * as clusterIpModule from '#proxy/cluster-ip.ts'
 import { endpointChain } from '#proxy/given/chain-names.ts'
 import { buildRules } from '#proxy/given/rules.ts'
+import { combinations, listsOf } from '#testing/all-inputs.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
 import { labTest, noteRule } from '#testing/lab-test.ts'
 import { createRandom } from '#testing/simulators/random.ts'
@@ -355,3 +356,78 @@ describe('all rules of a node', () => {
     },
   )
 })
+
+labTest(
+  'the rules for a cluster IP are right for each kind of packet',
+  {
+    scenario:
+      'Pods and other clients send packets to any address and port. In this test, the chain leads to 10.244.1.5:8080.',
+    rule: 'Only a packet with the address, the port and the protocol of the Service is captured, and marked unless a pod has sent it.',
+    source,
+  },
+  () => {
+    for (const { service, isLedIn } of combinations({ isLedIn: [false, true], service: [servicePort(), DNS] })) {
+      const node = nodeWith(
+        describeService(service) + (isLedIn ? '. A later rule leads all packets into the chain' : ''),
+        () =>
+          frame(
+            masquerading,
+            clusterIPRules(service, SVC, config),
+            isLedIn ? entering(SVC) : {},
+            leadsTo(SVC, '10.244.1.5'),
+          ),
+      )
+      const right = packetFor(service)
+      for (const sent of combinations({
+        source: [right.source, '10.245.0.1'],
+        destination: [right.destination, '10.96.5.2'],
+        protocol: ['tcp', 'udp', 'sctp'],
+        port: [right.port, 8080],
+      })) {
+        const isForService =
+          sent.destination === right.destination && sent.port === right.port && sent.protocol === right.protocol
+        const arrival =
+          isForService && sent.source !== right.source ? '10.244.1.5:8080, masqueraded' : '10.244.1.5:8080'
+        node.expectEnd(sent, isForService || isLedIn ? arrival : UNCHANGED)
+      }
+    }
+  },
+)
+
+labTest(
+  'each endpoint gets its share, whatever kind of endpoint the others are',
+  {
+    scenario:
+      'Endpoints are on this node or another one, ready or terminating. Two of them differ only in their ports.',
+    rule: 'All endpoints get equal shares, whichever address the client has used. Only a packet from the endpoint itself is masqueraded.',
+    source,
+  },
+  () => {
+    const kinds = [
+      endpoint('10.244.1.5'),
+      endpoint('10.244.1.5', { port: 80 }),
+      endpoint('10.244.2.7', { ready: false, terminating: true }),
+    ]
+    const service = servicePort({ nodePort: 30080 })
+    for (const endpoints of listsOf(kinds, 3).filter((list) => new Set(list).size === list.length)) {
+      const about = endpoints.map(({ ip, port, ready }) => `${ip}:${port}${ready ? '' : ' (terminating)'}`)
+      const node = nodeWith(`Endpoints ${about.join(', ')}`, () =>
+        frame(
+          masquerading,
+          entering(SVC),
+          balancingRules(service, SVC, endpoints),
+          ...endpoints.map((each) => endpointRules(service, each)),
+        ),
+      )
+      for (const { client, to } of combinations({
+        client: [OUTSIDER, '10.244.1.5', '10.244.2.7'],
+        to: [{}, { destination: '192.0.2.9', port: 30080 }],
+      })) {
+        node.expectEnd(
+          packet({ source: client, ...to }),
+          endpoints.map(({ ip, port }) => `${ip}:${port}${ip === client ? ', masqueraded' : ''}`),
+        )
+      }
+    }
+  },
+)

@@ -3,6 +3,7 @@ import type { ProxyConfig, ServicePortInfo } from '#kit/contracts/proxy.ts'
 import * as externalModule from '#proxy/external.ts'
 import { serviceChain } from '#proxy/given/chain-names.ts'
 import { buildRules } from '#proxy/given/rules.ts'
+import { combinations } from '#testing/all-inputs.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
 import { labTest, noteRule } from '#testing/lab-test.ts'
 import {
@@ -244,7 +245,8 @@ describe('a Service without endpoints', () => {
         nodeOf('KUBE-SERVICES').expectEnd(packetFor(service), 'rejected')
         nodeOf('KUBE-SERVICES').expectEnd(packetFor(service, { from: 'node', source: NODE }), 'rejected')
         noteRule('Rules in KUBE-EXTERNAL-SERVICES of table filter reject packets to all externalDestinations.')
-        for (const sent of packetsFromOutside(service)) nodeOf('KUBE-EXTERNAL-SERVICES').expectEnd(sent, 'rejected')
+        const node = nodeOf('KUBE-EXTERNAL-SERVICES')
+        for (const sent of packetsFromOutside(service)) node.expectEnd(sent, 'rejected')
       }
     },
   )
@@ -286,3 +288,45 @@ describe('all rules of a node', () => {
     },
   )
 })
+
+labTest(
+  'each combination of node port, addresses and source ranges lets the right packets in',
+  {
+    scenario:
+      'A UDP Service is reachable in some of the three ways. In this test, KUBE-EXT leads to 10.244.1.5:8080. The node is in the range 10.244.0.0/24.',
+    rule: 'Each address of the Service leads to KUBE-EXT, for every client. Only the load balancer drops clients that are in none of its ranges.',
+    source,
+  },
+  () => {
+    const ways = combinations({
+      nodePort: [0, 30053],
+      externalIPs: [[], [EXTERNAL]],
+      loadBalancerIPs: [[], [LOAD_BALANCER]],
+      sourceRanges: [[], [`${OUTSIDER}/32`, '10.244.0.0/24']],
+    })
+    for (const service of ways.map((way) => servicePort({ ...DNS, ...way }))) {
+      const isGuarded = externalModule.isFirewalled(service)
+      const node = nodeWith(service, () =>
+        frame(
+          masquerading,
+          externalCaptureRules(service),
+          isGuarded ? firewallRules(service, config) : {},
+          leadsTo(serviceChain('EXT', service), '10.244.1.5'),
+        ),
+      )
+      const open = packetsFromOutside(service)
+      for (const to of combinations({ destination: [NODE, EXTERNAL, LOAD_BALANCER], port: [53, 30053] })) {
+        const isOpen = open.some(({ destination, port }) => destination === to.destination && port === to.port)
+        node.expectEnd(packet({ ...to, source: OUTSIDER, protocol: 'tcp' }), UNCHANGED)
+        node.expectEnd(packetFor(service, { ...to, source: OUTSIDER }), isOpen ? ARRIVES : UNCHANGED)
+        if (!isOpen) continue
+        for (const stranger of ['198.51.100.8', CLIENT_POD, EXTERNAL]) {
+          node.expectEnd(
+            packetFor(service, { ...to, source: stranger }),
+            isGuarded && to.destination === LOAD_BALANCER ? 'dropped' : ARRIVES,
+          )
+        }
+      }
+    }
+  },
+)

@@ -2,8 +2,10 @@ import { describe, expect } from 'vitest'
 import * as affinityModule from '#proxy/affinity.ts'
 import { endpointChain } from '#proxy/given/chain-names.ts'
 import { buildRules } from '#proxy/given/rules.ts'
+import { expectEqual } from '#testing/by-meaning.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
 import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
+import { checkSequences } from '#testing/sequences.ts'
 import { type RecentClients, walkPacket } from '#testing/simulators/packet-walk.ts'
 import {
   CLIENT_POD,
@@ -228,3 +230,49 @@ describe('all rules of a node', () => {
     },
   )
 })
+
+labTest(
+  'in any sequence of connections, each client keeps its endpoint for as long as it keeps coming',
+  {
+    scenario:
+      'A Service with 600 s of affinity has three endpoints. Two of them differ only in their ports. One client is an endpoint, too.',
+    rule: 'A client reaches the endpoint of its last connection, unless that is more than affinitySeconds ago. Then chance decides.',
+    source,
+  },
+  (context) => {
+    const endpoints = [...TWO, endpoint('10.244.2.7', { port: 9090 })]
+    // The mark of a packet stands in for chance: it is the number of an endpoint.
+    const chains = endpoints.map((each) => endpointChain(sticky, each))
+    const byChance = { nat: { [SVC]: chains.map((chain, index) => `-m mark --mark 0x${index}/0xf -j ${chain}`) } }
+    const addresses = endpoints.map(({ ip, port }) => `${ip}:${port}`)
+    const { rules } = nodeWith(sticky, () => {
+      const ends = chains.map((chain, index) => ({
+        nat: { [chain]: [`-p tcp ${rememberClient(chain)} -j DNAT --to-destination ${addresses[index]}`] },
+      }))
+      return frame(entering(SVC), affinityRules(sticky, SVC, endpoints), byChance, ...ends)
+    })
+    checkSequences(context, {
+      count: 15,
+      length: 10,
+      draw: (random) => ({
+        client: random.pick([CLIENT_POD, '10.244.1.5']),
+        afterSeconds: random.pick([1, 250, 400, 700]),
+        mark: random.below(3),
+      }),
+      play(connections, tell) {
+        const recent: RecentClients = new Map()
+        const lastOf = new Map<string, { address: string; seconds: number }>()
+        let nowSeconds = 0
+        for (const { client, afterSeconds, mark } of connections) {
+          nowSeconds += afterSeconds
+          tell(`${client} connects at ${nowSeconds} s, and chance would pick ${addresses[mark]}`)
+          const last = lastOf.get(client)
+          const address = last && nowSeconds - last.seconds < 600 ? last.address : addresses[mark]!
+          const { destination, port } = walkPacket(rules, packet({ source: client, mark }), { recent, nowSeconds })
+          expectEqual(`${destination}:${port}`, address, 'the endpoint of the last connection')
+          lastOf.set(client, { address, seconds: nowSeconds })
+        }
+      },
+    })
+  },
+)

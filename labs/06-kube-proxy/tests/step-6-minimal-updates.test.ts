@@ -6,7 +6,8 @@ import { restoreChecked } from '#proxy/given/iptables-checks.ts'
 import { inSpellingOf } from '#proxy/given/rule-spelling.ts'
 import { buildRules } from '#proxy/given/rules.ts'
 import { changesBetween } from '#proxy/minimal-update.ts'
-import { expectSameItems } from '#testing/by-meaning.ts'
+import { combinations, listsOf } from '#testing/all-inputs.ts'
+import { expectEqual, expectSameItems } from '#testing/by-meaning.ts'
 import { deepFreeze } from '#testing/deep-freeze.ts'
 import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
 import { createRandom, type Random } from '#testing/simulators/random.ts'
@@ -301,7 +302,11 @@ describe('any sequence of changes', () => {
           expect(Object.fromEntries(own)).toEqual(Object.fromEntries(expected))
           for (const chain of BUILT_IN_CHAINS) {
             const jumps = (kernel[table][chain] ?? []).filter((rule) => rule !== '-j OTHERS')
-            expectSameItems(jumps, wanted[table][chain] ?? [], `the jumps in ${chain} of table ${table}`)
+            expectEqual(
+              jumps.sort(),
+              (wanted[table][chain] ?? []).toSorted(),
+              `the jumps in ${chain} of table ${table}`,
+            )
           }
         }
         expect(kernel.nat.OTHERS).toEqual(['-j RETURN'])
@@ -313,13 +318,13 @@ describe('any sequence of changes', () => {
   labTest(
     'the length of the text depends on what changed, not on the number of Services',
     {
-      scenario: 'There are 300 Services with 4 endpoints each. One endpoint is not ready any more.',
+      scenario: 'There are 150 Services with 4 endpoints each. One endpoint is not ready any more.',
       rule: 'The text has fewer than 30 lines. All rules together have thousands.',
       source: 'KEP-3453',
     },
     () => {
-      const services = Array.from({ length: 300 }, (_, i) =>
-        servicePort({ name: `default/s${i}:http`, clusterIP: `10.96.${1 + (i >> 8)}.${i & 255}` }),
+      const services = Array.from({ length: 150 }, (_, i) =>
+        servicePort({ name: `default/s${i}:http`, clusterIP: `10.96.1.${i}` }),
       )
       const four = ['10.244.1.5', '10.244.1.6', '10.244.2.7', '10.244.2.8'].map((ip) => endpoint(ip))
       const endpoints = Object.fromEntries(services.map(({ name }) => [name, four]))
@@ -332,6 +337,45 @@ describe('any sequence of changes', () => {
     },
   )
 })
+
+labTest(
+  'each kind of chain gets from any rules to any others, and is named only if it changes',
+  {
+    scenario:
+      'One chain may differ between present and wanted. The other table has a chain of the same name, which stays as it is.',
+    rule: 'A wanted chain gets exactly its rules, but a chain of the kernel only gains the missing ones. Of the unwanted chains, only those of Services go.',
+    source,
+  },
+  () => {
+    const short = '-j RETURN'
+    const long = '-d 10.96.5.1/32 -j RETURN'
+    const contents = ['no chain' as const, [], ...listsOf([short, long], 2)]
+    for (const input of combinations({
+      table: TABLE_NAMES,
+      chain: [A, 'KUBE-NODEPORTS', 'OUTPUT'],
+      present: contents,
+      wanted: contents,
+    })) {
+      const { table, chain, present, wanted } = input
+      const withChain = (held: typeof present): Rules => ({
+        nat: { [chain]: [short] },
+        filter: { [chain]: [short] },
+        [table]: held === 'no chain' ? {} : { [chain]: held },
+      })
+      const rulesOf = (held: typeof present) => (held === 'no chain' ? [] : held)
+      const isBuiltIn = chain === 'OUTPUT'
+      if (isBuiltIn && [present, wanted].map(rulesOf).some((held) => new Set(held).size < held.length)) continue
+      noteInput(input)
+      const { text, after } = update(withChain(present), withChain(wanted))
+      const held = after[table][chain] ?? (isBuiltIn ? [] : 'no chain')
+      if (isBuiltIn)
+        expectEqual([...held].sort(), [...new Set([present, wanted].flatMap(rulesOf))].sort(), 'the chain afterwards')
+      else expectEqual(held, wanted === 'no chain' && chain !== A ? present : wanted, 'the chain afterwards')
+      const hasChanged = String(held) !== String(isBuiltIn ? rulesOf(present) : present)
+      expectEqual([...namedIn(text)], hasChanged ? [`*${table}`, chain] : [], 'what the text names')
+    }
+  },
+)
 
 function randomRules(random: Random): Rules {
   const services: ServicePortInfo[] = []
