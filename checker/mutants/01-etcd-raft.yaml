@@ -891,7 +891,7 @@
   hint: releaseReads
   mistake: Answers from the leader's own commit index without asking anybody.
   file: raft/read-index.ts
-  find: const confirmed = quorumIndex(raft.voters.map((id) => raft.progress[id]!.readRound))
+  find: const confirmed = quorumIndex(raft.voters.map(roundOf))
   replace: const confirmed = quorumIndex([raft.readRound])
 - step: "1.9"
   name: reads-before-the-first-commit
@@ -950,13 +950,13 @@
   name: learners-confirm-reads
   mistake: Counts learners, too, so an old leader with two learners answers reads from old data.
   file: raft/read-index.ts
-  find: quorumIndex(raft.voters.map((id) => raft.progress[id]!.readRound))
+  find: quorumIndex(raft.voters.map(roundOf))
   replace: quorumIndex(Object.values(raft.progress).map((one) => one.readRound))
 - step: "1.9"
   name: one-answer-is-enough
   mistake: The first answer releases a read, although a majority may already follow another leader.
   file: raft/read-index.ts
-  find: const confirmed = quorumIndex(raft.voters.map((id) => raft.progress[id]!.readRound))
+  find: const confirmed = quorumIndex(raft.voters.map(roundOf))
   replace: const confirmed = Math.max(...raft.voters.filter((id) => id !== raft.id).map((id) => raft.progress[id]!.readRound))
 - step: "1.9"
   name: answers-at-once

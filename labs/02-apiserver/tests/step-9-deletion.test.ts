@@ -366,13 +366,19 @@ describe('a DELETE', () => {
     {
       scenario:
         'An object is marked since midnight, with a grace period of 0. It is deleted again, with or without a policy.',
-      rule: 'A DELETE with another policy marks the object again, with the finalizer of that policy. The deletionTimestamp and the generation stay.',
+      rule: 'A DELETE with another policy marks the object again, with the finalizer of that policy.',
       source: GC,
     },
     () => {
       const metadata = { deletionTimestamp: NOW, deletionGracePeriodSeconds: 0, generation: 2 }
       const underWay = stored({ ...metadata, finalizers: ['foregroundDeletion'] })
-      expect(decideDeletion(underWay, { propagationPolicy: 'Orphan' }, {}, NOW_MS + 3_600_000)).toEqual({
+      const input = 'it has the finalizer foregroundDeletion, and a DELETE an hour later has the policy Orphan'
+      noteInput(input)
+      const decision = decideDeletion(underWay, { propagationPolicy: 'Orphan' }, {}, NOW_MS + 3_600_000)
+      expect(decision.action, 'the action').toBe('mark')
+      noteRule('The object gets the finalizer of the new policy. The deletionTimestamp and the generation stay.')
+      noteInput(input)
+      expect(decision).toEqual({
         action: 'mark',
         object: stored({ ...metadata, finalizers: ['orphan'] }),
       })

@@ -83,7 +83,8 @@ describe('a heartbeat', () => {
     () => {
       let heartbeat = observeHeartbeat(undefined, node('n1', 'True'), lease('2025-12-31T22:00:00Z'), NOW_MS)
       heartbeat = observeHeartbeat(heartbeat, node('n1', 'True'), lease('2025-12-31T22:00:10Z'), NOW_MS + 10_000)
-      expect(conditionsWhenSilent(node('n1', 'True'), heartbeat, NOW_MS + 20_000, GRACE_MS)).toBeUndefined()
+      const isSilent = conditionsWhenSilent(node('n1', 'True'), heartbeat, NOW_MS + 20_000, GRACE_MS) !== undefined
+      expect(isSilent ? 'dead' : 'alive', 'the node, 10 s after its last heartbeat').toBe('alive')
     },
   )
 

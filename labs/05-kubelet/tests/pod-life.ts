@@ -5,6 +5,7 @@
 
 import type { Pod } from '#kit/api/objects.ts'
 import type { ContainerStatus, PodSandbox } from '#kit/contracts/cri.ts'
+import type { RuntimePodStatus } from '#kubelet/given/runtime/runtime-pod-status.ts'
 import { computePodActions } from '#kubelet/pod-actions.ts'
 import { expectEqual } from '#testing/by-meaning.ts'
 import { deepFreeze } from '#testing/deep-freeze.ts'
@@ -70,10 +71,7 @@ export function playPodLife(subject: Pod, events: readonly PodEvent[], tell: Tel
   }
 
   function sync(interrupted: boolean): void {
-    const actions = computePodActions(subject, {
-      sandboxes: deepFreeze(sandboxes),
-      containers: Object.freeze(containers),
-    })
+    const actions = computePodActions(subject, deepFreeze({ sandboxes, containers }))
     const names = namesToStart()
     expectEqual(actions.containersToStart.toSorted(), names, 'containersToStart of the last sync')
     expectEqual(actions.createSandbox, !hasSandbox() && names.length > 0, 'createSandbox of the last sync')
@@ -98,9 +96,13 @@ export function playPodLife(subject: Pod, events: readonly PodEvent[], tell: Tel
     }
   }
 
+  let lastInput: RuntimePodStatus | undefined
   tell(inShort(subject))
   for (const event of events) {
     if (event.kind === 'sync') {
+      // The same input gives the same actions.
+      if (lastInput?.sandboxes === sandboxes && lastInput.containers === containers) continue
+      lastInput = { sandboxes, containers }
       tell('sync')
       const isOver = appsLeft.length === 0 && !hasSandbox() && running().length === 0
       sync(event.interrupted)

@@ -63,8 +63,10 @@ export function noteReadRound(raft: RaftState, from: MemberId, round: number): v
  * @lab 1.9 Release the reads that are safe
  */
 export function releaseReads(raft: RaftState): void {
+  // The leader always counts for the newest round, whatever `beginRead` has stored in its progress.
+  const roundOf = (id: MemberId) => (id === raft.id ? raft.readRound : raft.progress[id]!.readRound)
   // A new leader needs a majority of the voters. One of them would have refused our term, and not answered this round.
-  const confirmed = quorumIndex(raft.voters.map((id) => raft.progress[id]!.readRound))
+  const confirmed = quorumIndex(raft.voters.map(roundOf))
   const waiting = raft.pendingReads
   raft.pendingReads = waiting.filter((read) => read.round > confirmed)
   for (const { context, from, index, round } of waiting) {

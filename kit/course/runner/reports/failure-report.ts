@@ -236,12 +236,13 @@ function laterFailureRows(part: Part, test: TestOutcome, paint: Paint, width: nu
     'Ignore this if you store your data differently from what the comments say, because our methods cannot read it then.'
   return [
     ['Check again', [paint.strong(part.symbol), placeOf(part, paint)]],
-    ['Because', part.symbol.includes('.') ? `${fails} ${otherDesign}` : fails],
+    ['Because', fails],
     ['Scenario', test.texts?.scenario ?? titleWithoutSource(test)],
     ...(test.texts?.input ? [['Input', test.texts.input] as const] : []),
     ...(test.failure ? mistakeRows({ ...test.failure, code: undefined }, paint, width) : []),
     ...(test.failure ? causeRows(test.failure) : []),
     ['Rule', test.texts?.rule ?? ''],
+    ...(part.symbol.includes('.') ? [['Note', otherDesign] as const] : []),
   ]
 }
 
