@@ -10,10 +10,12 @@ const PAUSE_MS = 1_000
 
 /** @param files the example manifests, by path */
 export function scriptDemo({ about, setUp, commands }: DemoScript, files: Record<string, string>): Demo {
+  // Three members with Raft would take more time than all the rest, so only a demo that mentions etcd gets them.
+  const etcd = [about, setUp, ...commands].some((text) => text.includes('etcd')) ? 'raft' : 'quick'
   return {
     about,
     async play(tell) {
-      const cluster = await createCluster({ nodes: 2, etcd: 'raft', seed: 1, ...REGISTRY })
+      const cluster = await createCluster({ nodes: 2, etcd, seed: 1, ...REGISTRY })
       const terminal = createTerminal({ cluster, files })
       const run = async (script: string) => {
         let output = ''

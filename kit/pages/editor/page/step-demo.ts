@@ -25,7 +25,11 @@ export function createStepDemo({ lab, demos }: LabData, step: Step, labTexts: ()
   async function play(): Promise<void> {
     if (!source) return
     running?.end()
-    element.replaceChildren(html('p', {}, 'Your code is running …'))
+    const meanwhile =
+      'script' in source
+        ? [source.script.about, 'A simulated cluster is starting for this demo …']
+        : ['The demo is running …']
+    element.replaceChildren(...meanwhile.map((text) => html('p', {}, ...withInlineCode(text))))
     const program = startDemo(lab, step, source, labTexts())
     running = program
     try {
