@@ -79,7 +79,7 @@ async function play(lab: Lab, step: Step, { setUp, commands }: DemoScript) {
     await terminal.run(command, { write() {}, onFailure: () => failed.add(command) })
     await cluster.run(1_000)
   }
-  vi.advanceTimersToNextTimer()
+  vi.runOnlyPendingTimers()
   vi.useRealTimers()
   return { called, failed: [...failed], errors: cluster.errors }
 }

@@ -4,6 +4,7 @@
  * The parts note their calls (`call-records.ts`). A write counts as theirs if one of them was called since the previous
  * write of the component that they belong to. kube-proxy writes packet rules, and no objects.
  */
+import type { RaftStatus } from '#etcd/given/raft/messages.ts'
 import { type Rules, TABLE_NAMES } from '#kit/contracts/proxy-rules.ts'
 import type { SimulatedCluster } from '#simulation/cluster.ts'
 import type { Write } from '#simulation/journal.ts'
@@ -30,11 +31,20 @@ export interface StepWrite {
   readonly parts: readonly string[]
 }
 
-export type StepNews = { readonly write: StepWrite } | { readonly calls: Readonly<Record<string, number>> }
+export interface EtcdMember {
+  readonly name: string
+  /** Undefined while it does not run. */
+  readonly raft: RaftStatus | undefined
+}
+
+export type CodeNews = { readonly write: StepWrite } | { readonly calls: Readonly<Record<string, number>> }
+export type StepNews = CodeNews | { readonly members: readonly EtcdMember[] }
 
 const TELL_CALLS_MS = 500
+const TELL_MEMBERS_MS = 100
 /** Every write passes through etcd and the API server. */
 const LABS_ON_THE_WAY = [1, 2]
+const ETCD_LAB = 1
 const SCHEDULER_LAB = 3
 const PROXY_LAB = 6
 /** The scheduler decides about several pods before the first of its bindings is stored. */
@@ -103,9 +113,17 @@ export const createScenario: CreateScenario<StepInCluster> = ({ lab, isSmall, pa
       await cluster.run(SETTLE_MS)
       if (!isSmall) called.clear()
       cluster.journal.onWrite(onWrite)
+      if (lab === ETCD_LAB) setInterval(() => tell({ members: membersOf(cluster) } satisfies StepNews), TELL_MEMBERS_MS)
       if (lab === PROXY_LAB) for (const node of cluster.nodes) followRules(node, cluster)
     },
   }
+}
+
+function membersOf(cluster: SimulatedCluster): EtcdMember[] {
+  const statuses = cluster.raftStatus()
+  return cluster.components
+    .filter(({ program }) => program === 'etcd')
+    .map(({ name, state }) => ({ name, raft: state === 'running' ? statuses.get(name) : undefined }))
 }
 
 /** "added 9 rules and removed 1 rule". Empty if the rules are the same. */

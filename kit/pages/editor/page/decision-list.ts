@@ -4,7 +4,7 @@
 import { html } from '../../elements.ts'
 import type { Problem } from '../../picture/explanation.ts'
 import { clockTime } from '../../picture/overview.ts'
-import type { StepNews, StepWrite } from '../step-scenario.ts'
+import type { CodeNews, StepWrite } from '../step-scenario.ts'
 import { withLinks } from './show-report.ts'
 
 const KEPT_WRITES = 200
@@ -42,7 +42,7 @@ export function createDecisionList(parts: readonly string[], picture: HTMLElemen
 
   return {
     element: html('div', { class: 'decisions' }, problems, html('details', {}, calls, list)),
-    add(news: StepNews): void {
+    add(news: CodeNews): void {
       if ('write' in news) addWrite(news.write)
       else if (parts.length > 0) showCalls(news.calls)
     },

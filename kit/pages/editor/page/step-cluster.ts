@@ -5,12 +5,14 @@ import type { ClusterRequest, ClusterSign, Frame } from '../../cluster/messages.
 import { Connection } from '../../cluster/page/connection.ts'
 import { TerminalView } from '../../cluster/page/terminal.ts'
 import { button, html } from '../../elements.ts'
+import { morph } from '../../picture/page/morph.ts'
 import { Picture } from '../../picture/page/picture.ts'
 import { isSmallFile, type LabData, type Texts } from '../lab-data.ts'
 import { situationOf } from '../situations.ts'
 import type { StepInCluster, StepNews } from '../step-scenario.ts'
 import { unseenSteps } from '../unseen-steps.ts'
 import { createDecisionList } from './decision-list.ts'
+import { memberTable } from './member-table.ts'
 import { stepStatus, writtenTexts } from './saved-work.ts'
 import { clusterAddress } from './share.ts'
 import { onStorageChange } from './storage.ts'
@@ -63,7 +65,8 @@ export function createStepCluster({ lab, demos }: LabData, step: Step, writtenSy
     const picture: Picture = new Picture(pictureRoot, (id) => picture.choose(id))
     const decisions = createDecisionList(parts, pictureRoot)
     const terminal = new TerminalView(terminalRoot, (request) => connection.ask(request))
-    view.replaceChildren(decisions.element, pictureRoot, terminalRoot)
+    const members = html('div', { id: 'etcd-members' })
+    view.replaceChildren(decisions.element, html('div', { class: 'pictures' }, members, pictureRoot), terminalRoot)
 
     function showFrame({ overview, marks, isFirst, showMs, problems }: Frame): void {
       if (overview) picture.show(overview)
@@ -72,10 +75,15 @@ export function createStepCluster({ lab, demos }: LabData, step: Step, writtenSy
       decisions.showProblems(problems)
     }
 
+    function showNews(news: StepNews): void {
+      if ('members' in news) morph(members, [memberTable(news.members)])
+      else decisions.add(news)
+    }
+
     function onSign(sign: ClusterSign): void {
       if (!isSettingUp) terminal.onSign(sign)
       if ('frame' in sign) showFrame(sign.frame)
-      if ('news' in sign) decisions.add(sign.news as StepNews)
+      if ('news' in sign) showNews(sign.news as StepNews)
     }
 
     const input: StepInCluster = { lab: lab.number, isSmall, parts }
