@@ -43,6 +43,8 @@ export interface Moment {
   /** With a second lane, the moment is a message. */
   readonly to?: string
   readonly text?: string
+  /** The text is a line that a program reads, so a page sets it in a monospace font. */
+  readonly isCode?: boolean
   /** What lanes hold afterwards, such as pods or log entries. */
   readonly holds?: Readonly<Record<string, readonly Item[]>>
   /** A row of a table: one text for each lane. */

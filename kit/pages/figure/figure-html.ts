@@ -39,8 +39,8 @@ function momentHtml(figure: Figure, moment: Moment, before: Moment['holds']): st
   return harm ? `<li class="run-harm">${HARM_MARK}${content}</li>` : `<li>${content}</li>`
 }
 
-function actionHtml(figure: Figure, { who, to, text = '' }: Moment): string {
-  const words = escapeHtml(text)
+function actionHtml(figure: Figure, { who, to, text = '', isCode }: Moment): string {
+  const words = isCode ? `<samp>${escapeHtml(text)}</samp>` : escapeHtml(text)
   if (who === undefined) return words && `<div class="run-across">${words}</div>`
   if (to === undefined) return `<div class="run-note" style="${inLane(figure, who)}">${spoken(who)}${words}</div>`
   const from = middleOf(figure, who)

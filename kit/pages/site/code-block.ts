@@ -13,6 +13,8 @@ const COMMENT = /^\s*(\/\*\*|\*|\/\/) /
 const ALIGNED_COLUMNS = /\S {2,}\S/
 /** How much further than its beginning the rest of a line is indented, in characters. */
 const WRAP_INDENT = 4
+/** A longer word may not fit into a line on a phone. */
+const MAX_WHOLE_WORD = 24
 
 const highlighter = await createHighlighter({ themes: [THEME], langs: [...LANGUAGES] })
 const theme = highlighter.getTheme('site')
@@ -32,7 +34,7 @@ export function codeBlock(code: string, language: string, hasAnchors = false): s
     const indent = COMMENT.exec(text)?.[0].length ?? text.length - text.trimStart().length + WRAP_INDENT
     const id = hasAnchors ? ` id="L${number}"` : ''
     const isCommand = language === 'console' && text.startsWith('$ ')
-    const content = isCommand ? `<b>${escapeHtml(text)}</b>` : tokens[at]!.map(coloured).join('')
+    const content = isCommand ? `<b>${withWholeWords(text)}</b>` : tokens[at]!.map(coloured).join('')
     return `<span class="line"${id} style="--indent:${indent}ch">${content}</span>`
   })
   // A table loses its meaning when it wraps, so the styles avoid that where they can.
@@ -41,6 +43,14 @@ export function codeBlock(code: string, language: string, hasAnchors = false): s
   const columns = Math.max(1, ...rigid.map(({ text }) => text.length))
   const pre = `<pre${isTable ? ' class="aligned" tabindex="0"' : ''}><code>${rows.join('\n')}</code></pre>`
   return `<div class="code" style="--columns:${columns}">${pre}</div>\n`
+}
+
+/** Code as HTML. A browser would break a line after any hyphen, and so cut `--port` in two. */
+export function withWholeWords(code: string): string {
+  return code.replace(/\S+/g, (word) => {
+    const staysWhole = /-./.test(word) && !word.includes('/') && word.length <= MAX_WHOLE_WORD
+    return staysWhole ? `<span class="whole-word">${escapeHtml(word)}</span>` : escapeHtml(word)
+  })
 }
 
 function linesOf(code: string, joinsComments: boolean): Line[] {
@@ -55,6 +65,6 @@ function linesOf(code: string, joinsComments: boolean): Line[] {
 }
 
 function coloured({ content, color }: ThemedToken): string {
-  const text = escapeHtml(content)
+  const text = withWholeWords(content)
   return color?.includes('token') ? `<span style="color:${color}">${text}</span>` : text
 }

@@ -6,7 +6,7 @@ import { isReadingPage } from '../book/book.ts'
 import { termsOf } from '../book/mentions.ts'
 import { unseenSteps } from '../editor/unseen-steps.ts'
 import { type Section, sectionsOf } from '../search/sections.ts'
-import { codeBlock } from './code-block.ts'
+import { codeBlock, withWholeWords } from './code-block.ts'
 import { renderDiagram } from './diagram.ts'
 import { type CodeLinks, linkCode, linkMentions, linkPages } from './guide-links.ts'
 import type { GuidePage, Token } from './guide-pages.ts'
@@ -37,6 +37,7 @@ export function createRenderer(
   addresses: Addresses,
 ): Renderer {
   const markdown = new MarkdownIt({ html: true })
+  markdown.renderer.rules.code_inline = (tokens, at) => `<code>${withWholeWords(tokens[at]!.content)}</code>`
   const terms = termsOf(pages.find(({ file }) => file === 'glossary.html')?.markdown ?? '')
   return (page, links) => {
     const isLab = page.file.startsWith('lab-')

@@ -112,7 +112,7 @@ function restore(present: Rules, text: string, show: Show): Rules {
 
 function showLines(show: Show, text: string): void {
   const lines = linesOf(text)
-  for (const line of lines.slice(0, SHOWN_LINES)) show({ text: shorten(line) })
+  for (const line of lines.slice(0, SHOWN_LINES)) show({ text: shorten(line), isCode: true })
   if (lines.length > SHOWN_LINES) show({ text: `… (${lines.length} lines in all)` })
 }
 
