@@ -45,7 +45,7 @@ function textPage(book: Book, page: BookPage, text: string): string {
 ${page.twin ? `<a href="${page.twin}">${invitation}</a>` : ''}
 ${text.includes('<details>') ? ANSWERS_SWITCH : ''}</p>`
   const contents = { file: CONTENTS_PAGE, title: 'Contents' }
-  return `<article data-bookmark="${escapeHtml(page.title)}">
+  return `<article data-bookmark>
 <p class="above-title">${above}</p>
 ${text.replace('</h1>', (end) => end + byline)}</article>
 ${neighbours(page.file, isExtension ? [opening, ...extensions, contents] : [contents, ...book.path, contents])}`

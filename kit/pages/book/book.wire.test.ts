@@ -18,6 +18,14 @@ const PHONE = { width: 390, height: 844 }
 const MAX_PAGE_BYTES = 250_000
 const PATH = readingPath(repositoryRoot, readCatalog()).map(({ id }) => readingPage(id))
 const LATE_HEADING = '#what-production-does-differently'
+const BROKEN_WORDS = `[...document.querySelectorAll('th, td, td *, .run-cell, .run-lanes b')]
+  .flatMap((cell) => [...cell.childNodes].filter((node) => node instanceof Text))
+  .flatMap((text) => [...text.data.matchAll(/\\w+/g)].flatMap(({ 0: word, index }) => {
+    const range = new Range()
+    range.setStart(text, index)
+    range.setEnd(text, index + word.length)
+    return range.getClientRects().length > 1 ? word : []
+  }))`
 
 describeWith(['chromium'], 'the book', () => {
   let files: SiteFiles
@@ -98,6 +106,22 @@ describeWith(['chromium'], 'the book', () => {
     await expectAt(LATE_HEADING, top)
   })
 
+  it('continues a step where one has stopped, apart from the book, until one opens a lesson', async () => {
+    await open('read-1.2.html')
+    await readForAWhile()
+    await open('lab-4.3.html')
+    const top = await readForAWhile()
+    await open('map.html')
+    expect(await countVisible('.here [href="lab-4.3.html"]')).toBe(1)
+    await open('index.html')
+    await page.waitForSelector('::-p-text(Continue reading: 1.2)')
+    await follow('::-p-text(Continue: 4.3)')
+    await expectAt(LATE_HEADING, top)
+    await open('lesson-scheduler-1.html')
+    await open('index.html')
+    expect(await page.$eval('#start', (link) => link.getAttribute('href'))).toMatch(/^lesson-/)
+  })
+
   it.each([
     ['its tab', () => page.click('.pane-tabs button')],
     ['Back', () => page.evaluate('history.back()')],
@@ -158,6 +182,12 @@ describeWith(['chromium'], 'the book', () => {
     expect(await cutOff('html, article pre, figure')).toEqual([])
     await page.setViewport(PHONE)
     expect(await cutOff('html, article pre:not(.aligned), figure')).toEqual([])
+  })
+
+  it('breaks no word in the cell of a table on a phone', async () => {
+    await page.setViewport(PHONE)
+    await open(PRINT_PAGE)
+    expect(await page.evaluate(BROKEN_WORDS)).toEqual([])
   })
 
   it.each([PRINT_PAGE, 'lab-4.3.html'])(

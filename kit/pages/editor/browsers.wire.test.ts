@@ -96,6 +96,7 @@ for (const [name, tools, open] of sample('editor/browsers', BROWSERS, ([name]) =
       await tab.click('#results-pane [role="tab"]:nth-child(4)')
       await tab.click('#play-situation')
       await editor.waitForText('#calls', /^Your code ran: .*decideVote \d+×/)
+      await editor.waitForText('#etcd-members .leader', /^etcd-\dleader\d+/)
       await tab.click('#to-cluster')
       await expect.poll(() => tab.evaluate('document.readyState + location.pathname')).toMatch(/^complete.*playground/)
       // A browser whose pages share no storage gets the code in the link, and asks first.
@@ -315,17 +316,19 @@ describeWith(['chromium'], 'the screen of a step', () => {
     await page.click('.source[href$="Workqueue.addAfter"]')
     await expect.poll(() => page.evaluate('String(getSelection())')).toMatch(/^throw new NotImplemented/)
     await page.keyboard.type('return')
-    expect(await height()).toBeGreaterThan(afterRun + 100)
+    expect(await height()).toBeGreaterThan(afterRun)
   })
 
-  it('names a syntax error in a step that is not begun', async () => {
+  it('names a syntax error although no part is begun', async () => {
     const path = 'labs/04-controllers/src/workqueue.ts'
     const stub = `kitLab.stubs['${path}']`
     const text = `${stub}.replace('  addAfter(', '  this.#due.set(key, delayMs)addAfter(')`
     await page.evaluate(`localStorage.setItem('kit.file.${path}', JSON.stringify({ text: ${text}, stub: ${stub} }))`)
     await page.reload()
-    expect(await editor.run()).toContain('not begun')
+    expect(await editor.run()).toBe('Step 4.2: does not run.')
     expect(await editor.text('.report')).toContain('syntax error')
+    const height = await page.$eval('#editor-pane', (pane) => pane.clientHeight)
+    expect(height, 'a short report leaves the editor the larger half').toBeGreaterThan(LAPTOP.height / 2)
   })
 
   it('shows the harm of the obvious code above the test about it, and the figure after a pass', async () => {

@@ -93,7 +93,10 @@ export async function run(toRun: StepToRun, host: Host): Promise<JudgedStep> {
   const isChosen = (_: string, index: number) => only === undefined || index === only
   const results = await runTests(lab, step, { isChosen, skipsFile }, host)
   const problem = results.problem && explainSyntax(results.problem, (file) => files[file])
-  const outcome = judgeStep({ lab, step, tests: results.tests, problem, slowTestsWait }, () => parts)
+  const verdict = judgeStep({ lab, step, tests: results.tests, problem, slowTestsWait }, () => parts)
+  // Code that was typed beside a stub begins no part, but the learner must hear of its error.
+  const hidesError = verdict.status === 'not begun' && results.problem?.name === 'SyntaxError'
+  const outcome: StepOutcome = hidesError ? { ...verdict, status: 'broken' } : verdict
 
   host.listen(async ({ solutions, shown }: StepToExamine): Promise<ExaminedStep> => {
     const reported = shown === undefined ? outcome : { ...outcome, shown: outcome.tests[shown] }
@@ -134,11 +137,8 @@ function codeOf({ lab, tasks, files, stubs }: StepToRun, solutions: Texts): LabC
 }
 
 function describeParts(outcome: StepOutcome): Pick<JudgedStep, 'report' | 'passedParts' | 'fault'> {
-  // Code that was typed beside a stub leaves the step not begun, and the learner should still hear of its error.
-  const hidesError = outcome.status === 'not begun' && outcome.problem?.message.includes('syntax error')
-  const reported: StepOutcome = hidesError ? { ...outcome, status: 'broken' } : outcome
   return {
-    report: outcome.status === 'passed' ? [] : failureBlocks(reported, createPaint(true), WIDTH),
+    report: outcome.status === 'passed' ? [] : failureBlocks(outcome, createPaint(true), WIDTH),
     passedParts: passedParts(outcome).map(({ symbol }) => symbol),
     fault: faultOf(outcome),
   }

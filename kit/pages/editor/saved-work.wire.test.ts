@@ -1,11 +1,13 @@
 /** Nobody loses work in a page, and no link acts without a click. */
+import { once } from 'node:events'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate'
 import type { Page } from 'puppeteer-core'
-import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from 'vitest'
+import { afterAll, afterEach, beforeAll, beforeEach, expect, it, onTestFinished } from 'vitest'
 import { carryLab } from '#course/carry/carry-lab.ts'
 import { readExports } from '#course/carry/homes.ts'
 import { readReleasedStubs } from '#course/carry/released-stubs.ts'
@@ -16,6 +18,7 @@ import { describeWith } from '#testing/tools.ts'
 import { builtSite } from '#verification/testing/built-site.ts'
 import { editorIn, solutionText } from '#verification/testing/editor-in-browser.ts'
 import { type OpenSite, openSite } from '#verification/testing/site-in-browser.ts'
+import { contentType } from '../site/content-type.ts'
 import { serveSite } from '../site/serve-site.ts'
 import type { SiteFiles } from '../site/site-files.ts'
 
@@ -341,6 +344,19 @@ describeWith(['chromium'], 'work in a page', () => {
     const problem = await editor.waitForText('#problem', /node-selector\.ts.*Unexpected token/)
     await passSeconds(60)
     expect(await editor.text('#problem')).toBe(problem)
+  })
+
+  it('shows saved code after a reload although the stubs of all labs do not arrive', async () => {
+    const server = createServer(({ url }, response) => {
+      const name = url!.slice(1)
+      if (name !== 'stubs.js') response.writeHead(200, { 'content-type': contentType(name) }).end(files.get(name))
+    })
+    await once(server.listen(0, '127.0.0.1'), 'listening')
+    onTestFinished(() => server.close().closeAllConnections())
+    await page.goto(`http://127.0.0.1:${(server.address() as AddressInfo).port}/lab-3.5.html`)
+    await editor.write('// mine')
+    await page.reload({ waitUntil: 'domcontentloaded' })
+    await editor.waitForText('.cm-content', '// mine')
   })
 
   it('goes on offline once a step has run on a hosted site', async () => {

@@ -148,7 +148,7 @@ describeWith(['chromium'], 'the site in a browser', () => {
 
   it('leads somebody who has only worked on steps back to the labs', async () => {
     await open('glossary.html')
-    await page.evaluate("localStorage.setItem('kit.step.3.4', 'passed')")
+    await page.evaluate("localStorage.clear(); localStorage.setItem('kit.step.3.4', 'passed')")
     await open('index.html')
     await waitForText('#start', 'Continue with the labs')
     await page.evaluate('localStorage.clear()')

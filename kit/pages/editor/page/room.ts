@@ -7,8 +7,11 @@ const GUIDE_SHARE_KEY = 'kit.panes.guide'
 
 const shareOf = (pane: HTMLElement): number => Number(pane.style.getPropertyValue('--share'))
 
-/** Returns the function that enlarges the results. They shrink when the learner returns to the code. */
-export function shareHeight(editor: HTMLElement, results: HTMLElement, code: HTMLElement): () => void {
+/**
+ * Returns the function that enlarges the results. Given a report, it takes from the editor only as much as that report
+ * needs. The results shrink again when the learner returns to the code.
+ */
+export function shareHeight(editor: HTMLElement, results: HTMLElement, code: HTMLElement): (report?: Element) => void {
   let expected = shareOf(results)
   const resize = (share: number) => {
     // A share that the learner has set stays.
@@ -18,7 +21,12 @@ export function shareHeight(editor: HTMLElement, results: HTMLElement, code: HTM
   }
   const shrink = () => resize(Math.min(expected, RESULTS_SHARE.writing))
   for (const event of ['click', 'beforeinput']) code.addEventListener(event, shrink)
-  return () => resize(RESULTS_SHARE.looking)
+  return (report) => {
+    if (!report) return resize(RESULTS_SHARE.looking)
+    resize(RESULTS_SHARE.writing)
+    const lacking = (100 * (report.scrollHeight - report.clientHeight)) / (editor.offsetHeight + results.offsetHeight)
+    if (lacking > 0) resize(Math.min(RESULTS_SHARE.looking, Math.ceil(expected + lacking)))
+  }
 }
 
 /** The guide has the same width in all steps. */

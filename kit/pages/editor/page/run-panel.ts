@@ -19,6 +19,8 @@ export interface RunContext {
   open(place: SourcePlace): unknown
   readonly askTypes: AskTypes
   onStart(): void
+  /** After each run, however it has ended. */
+  onReport(report: Element): void
   /** After a run of all tests. */
   onJudged(judged: JudgedStep): void
   /** The trials after that run have changed its saved result. */
@@ -81,6 +83,7 @@ export function createRunPanel(data: LabData, step: Step, context: RunContext) {
       tests.show([], [{ lines: [String(error)] }])
     } finally {
       setRunning(undefined)
+      context.onReport(tests.report)
     }
   }
 
@@ -112,6 +115,7 @@ export function createRunPanel(data: LabData, step: Step, context: RunContext) {
     listTests,
     buttons: [stopButton, runButton],
     verdict,
+    isRunning: () => running !== undefined,
     results: [tests.element, typeErrors.element],
   }
 }

@@ -53,7 +53,7 @@ export function clusterTextsInLink(): Texts | undefined {
 
 /** The address of this page, with these files in it. It is sent to no server. */
 export async function linkTo(texts: Texts): Promise<string> {
-  return `${location.href.split('#')[0]}${CODE}${encodeURIComponent(await packText(JSON.stringify(texts)))}`
+  return `${location.href.split(/[?#]/)[0]}${CODE}${encodeURIComponent(await packText(JSON.stringify(texts)))}`
 }
 
 /** The files that the address offers for the editor, if there are any. Rejects if the link is damaged. */

@@ -61,6 +61,9 @@ const runPanel = createRunPanel(data, step, {
     demo.reset()
     showPanel(panels.tests)
   },
+  onReport(report) {
+    if (!panels.tests.matches('.behind')) makeRoom(report)
+  },
   onJudged,
   onExamined: showResult,
 })
@@ -85,17 +88,20 @@ const panels = {
   work: panel('Your work'),
 }
 const resultTabs = createTabs(Object.values(panels), 'Results', () => {
-  enlargeResults()
-  files.revealCursor()
+  // A run gets its room when its report is there.
+  if (!runPanel.isRunning() || panels.tests.matches('.behind')) makeRoom()
   // Not at once: the code that has chosen the tab may start a cluster itself.
   if (!panels.cluster.matches('.behind')) queueMicrotask(cluster.show)
 })
 const enlargeResults = shareHeight(editorPane, resultsPane, codeFrame)
 
 keepWidth(guidePane)
-void updateWork().then(start)
+// The update downloads the stubs of all labs. The editor waits for that only if a file of this lab needs it.
+const updated = updateWork().then((notes) => notes.length > 0 && say(...notes))
+const isUpToDate = Object.entries(data.stubs).every(([path, stub]) => (readFile(path)?.stub ?? stub) === stub)
+void (isUpToDate ? start() : updated.then(start))
 
-async function start(updateNotes: readonly string[]): Promise<void> {
+async function start(): Promise<void> {
   codeFrame.append(files.element)
   const saved = createSavedMark(() => showPanel(panels.work))
   editorPane.append(
@@ -113,7 +119,6 @@ async function start(updateNotes: readonly string[]): Promise<void> {
   )
   const resultsBar = html('div', { class: 'bar' }, resultTabs.bar, runPanel.verdict.element)
   resultsPane.append(resultsBar, message, ...Object.values(panels))
-  say(...updateNotes)
   showResult()
   runPanel.verdict.showResult(stepTexts())
   if (stepStatus(step.id) === 'passed') resultTabs.choose(panels.demo)
@@ -139,6 +144,11 @@ function showResult(): void {
   onward.refresh()
   parts.refresh()
   help.refresh()
+}
+
+function makeRoom(report?: Element): void {
+  enlargeResults(report)
+  files.revealCursor()
 }
 
 function onJudged(judged: JudgedStep): void {

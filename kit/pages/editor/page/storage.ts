@@ -27,6 +27,15 @@ export function write(key: string, value: string | undefined): void {
   flush()
 }
 
+/** For a value that changes often and may be lost. It skips the queue, and this page's listeners do not hear of it. */
+export function writeQuietly(key: string, value: string | undefined): void {
+  try {
+    store(key, value)
+  } catch {
+    // There is no room.
+  }
+}
+
 /** Removes a key ahead of the queue, to make room for it. */
 export function discard(key: string): void {
   queue.delete(key)
@@ -57,8 +66,7 @@ export function onStorageChange(listener: () => void): void {
 function flush(): void {
   try {
     for (const [key, value] of storage ? queue : []) {
-      if (value === undefined) storage!.removeItem(key)
-      else storage!.setItem(key, value)
+      store(key, value)
       queue.delete(key)
     }
   } catch {
@@ -66,6 +74,11 @@ function flush(): void {
   }
   // Not at once: the writer may be in the middle of a change.
   queueMicrotask(() => dispatchEvent(new Event(CHANGE_EVENT)))
+}
+
+function store(key: string, value: string | undefined): void {
+  if (value === undefined) storage?.removeItem(key)
+  else storage?.setItem(key, value)
 }
 
 function findStorage(): Storage | undefined {

@@ -1,5 +1,6 @@
 /** The script of the front page, and of each chapter's ending: the reader's progress, and the living cluster. */
 import { currentLesson, isFinished, nextLesson } from '#course/lessons/progress.ts'
+import { CONTINUE, readBookmark } from '../../book/page/bookmarks.ts'
 import { readRecords } from '../../editor/page/saved-lessons.ts'
 import { hasRunSteps } from '../../editor/page/saved-work.ts'
 import { onStorageChange } from '../../editor/page/storage.ts'
@@ -28,10 +29,21 @@ function showProgress(): void {
     const progress = isBegun ? `${passed} of ${lessons.length} passed` : `${lessons.length} lessons`
     card.querySelector('small')!.textContent = hasFinished ? 'finished ✔' : progress
   }
+  if (start) offerToContinue(start)
+}
+
+function offerToContinue(link: HTMLElement): void {
+  const step = readBookmark('step')
+  if (step) {
+    link.textContent = `Continue: ${step.title}`
+    link.setAttribute('href', step.file + CONTINUE)
+    return
+  }
+  const records = readRecords()
   const hasTakenLessons = chapters.length > 0 && Object.keys(records).length > 0
-  if (!start || !(hasTakenLessons || hasRunSteps())) return
+  if (!hasTakenLessons && !hasRunSteps()) return
   const lesson = hasTakenLessons ? currentLesson(chapters, records) : undefined
   const opened = chapters.slice(1).find(({ lessons }) => lessons[0] === lesson && !(lessons[0]!.id in records))
-  start.textContent = lesson ? `Continue: ${opened?.title ?? lesson.title}` : 'Continue with the labs'
-  start.setAttribute('href', opened ? openingPage(opened) : lesson ? lessonPage(lesson) : 'map.html#labs')
+  link.textContent = lesson ? `Continue: ${opened?.title ?? lesson.title}` : 'Continue with the labs'
+  link.setAttribute('href', opened ? openingPage(opened) : lesson ? lessonPage(lesson) : 'map.html#labs')
 }

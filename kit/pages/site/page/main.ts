@@ -4,8 +4,9 @@
  */
 
 import { offerAnswers } from '../../book/page/answers.ts'
+import { offerBookmark, saveBookmark } from '../../book/page/bookmarks.ts'
 import { offerDefinitions } from '../../book/page/definitions.ts'
-import { keepPlace, offerBookmark } from '../../book/page/place.ts'
+import { keepPlace } from '../../book/page/place.ts'
 import { dockGuideTerminal } from '../../editor/page/guide-terminal.ts'
 import { offerSnippets } from '../../editor/page/snippets.ts'
 import { onStorageChange } from '../../editor/page/storage.ts'
@@ -37,6 +38,8 @@ document.addEventListener('DOMContentLoaded', () => {
   offerSearch()
   markProgress()
   onStorageChange(markProgress)
+  // Somebody who has gone back to the lessons wants to continue there.
+  if (/\/lesson-[^/]*$/.test(location.pathname)) saveBookmark('step', undefined)
   offerBookmark()
   onStorageChange(offerBookmark)
   for (const block of document.querySelectorAll('article .code')) addCopyButton(block)

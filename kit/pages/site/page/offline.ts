@@ -1,13 +1,15 @@
 /**
  * Starts the download of the offline copy, which `service-worker.ts` keeps. It is large, so a reader is asked. Somebody
- * who works on lessons or steps gets it unasked, because their work should not depend on the connection.
+ * who works on lessons or steps gets it unasked, because their work should not depend on the connection. The editor's
+ * status bar then says so.
  */
 import { readRecords } from '../../editor/page/saved-lessons.ts'
 import { hasRunSteps } from '../../editor/page/saved-work.ts'
 import { onStorageChange } from '../../editor/page/storage.ts'
-import { button } from '../../elements.ts'
+import { button, html } from '../../elements.ts'
 
-const OFFER = 'Keep this site for offline use (about 16 MB)'
+const SIZE = 'about 16 MB'
+const OFFER = `Keep this site for offline use (${SIZE})`
 
 export function offerOfflineCopy(): void {
   // Browsers allow it for HTTPS and for this machine. A site that was opened as files needs no copy.
@@ -22,7 +24,10 @@ export function offerOfflineCopy(): void {
     const fail = () => tell('The download has failed. ', offer)
     try {
       const { installing } = await navigator.serviceWorker.register('service-worker.js')
+      const note = html('span', { id: 'downloading' }, `Downloading for offline use (${SIZE}) …`)
+      if (installing) document.querySelector('.status-bar #saved')?.before(note)
       installing?.addEventListener('statechange', () => {
+        note.remove()
         if (installing.state === 'redundant') fail()
       })
       await navigator.serviceWorker.ready
@@ -35,7 +40,8 @@ export function offerOfflineCopy(): void {
   function downloadIfNeeded(): void {
     if (hasBegun) return
     const hasWork = hasRunSteps() || Object.values(readRecords()).some(({ passed }) => passed)
-    if (hasWork || navigator.serviceWorker.controller) void download()
+    const savesData = (navigator as { connection?: { saveData?: boolean } }).connection?.saveData
+    if ((hasWork && !savesData) || navigator.serviceWorker.controller) void download()
   }
 
   tell(offer)

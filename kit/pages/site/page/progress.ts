@@ -1,6 +1,7 @@
 /**
  * Marks the lessons, steps and incidents that are passed in this browser, wherever a page lists them, and counts them.
  */
+import { readBookmark } from '../../book/page/bookmarks.ts'
 import { markPassedLessons } from '../../editor/page/saved-lessons.ts'
 import { stepStatus } from '../../editor/page/saved-work.ts'
 import { isIncidentSolved } from '../../incidents/page/saved-game.ts'
@@ -54,10 +55,15 @@ function showNextStep(lab: Element): void {
   button.textContent = `Continue with step ${next.textContent}`
 }
 
-/** The reader is in the furthest chapter or core that is under way, or else in the one after the last finished one. */
+/**
+ * The reader is in the lab of the step that they had open last, unless its core is finished. Otherwise, they are in the
+ * furthest chapter or core that is under way, or in the one after the last finished one.
+ */
 function showPlaceInMap(): void {
   const groups = [...document.querySelectorAll<HTMLDetailsElement>('.map .way > details')]
+  const step = readBookmark('step')
   const here =
+    groups.find((group) => step && group.matches(`:not(.finished):has([href="${step.file}"])`)) ??
     groups.findLast((group) => group.matches('.begun:not(.finished)')) ??
     groups[groups.findLastIndex((group) => group.matches('.finished')) + 1] ??
     groups.find((group) => !group.matches('.finished'))
