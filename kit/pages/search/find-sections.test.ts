@@ -18,6 +18,7 @@ it.each([
   ['“split brain” leaders', ['Elections']],
   ['"brain split"', []],
   ['Operation cannot be fulfilled on deployments.apps "my-api": the object has been modified', ['Conflicts']],
+  ['pods "my-app" modified', ['Conflicts']],
   ['electi', ['Elections']],
   ['(*[', []],
 ])('finds for %s: %j', (query, pages) => {

@@ -20,7 +20,7 @@ export function createSearch(sections: readonly Section[]): Search {
   index.addAll(sections.map((section, id) => ({ ...section, id })))
   const texts = sections.map(({ heading, text }) => spaced(`${heading} ${text}`))
 
-  return (typed) => {
+  return function search(typed): Section[] {
     const query = typed.slice(0, MAX_QUERY_LENGTH)
     const words = wordsOf(query)
     const matches = index.search(query, {
@@ -39,7 +39,9 @@ export function createSearch(sections: readonly Section[]): Search {
     const exact = ranked.filter(({ id }) => phrases.every((phrase) => texts[id]!.includes(phrase)))
     const close = ranked.filter(({ hasAll, inARow }) => hasAll || inARow >= ENOUGH_IN_A_ROW)
     // In a pasted message, quotation marks stand around a name, and ask for no phrase.
-    const asksForPhrase = phrases.length > 0 && wordsOf(query.replace(QUOTED, ' ')).length < ENOUGH_IN_A_ROW
+    const outside = wordsOf(query.replace(QUOTED, ' '))
+    const asksForPhrase = phrases.length > 0 && outside.length < ENOUGH_IN_A_ROW
+    if (asksForPhrase && exact.length === 0 && outside.length > 0) return search(outside.join(' '))
     const found = asksForPhrase ? exact : close.length > 0 ? close : ranked
     return spreadOverPages(found.map(({ id }) => sections[id]!))
   }
