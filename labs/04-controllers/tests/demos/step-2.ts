@@ -12,7 +12,7 @@ export const demo: FigureDemo = {
   about: 'The shop asks for 3 pods. While a worker is busy with that, you scale the shop to 5.',
   lanes: [FIRST, QUEUE, SECOND],
   tests: ['never gives out a key that is being processed', 'no key is lost', 'gives out the keys in order'],
-  play: (show) => scaleDuringReconcile(show, 'so its key is added again', (queue) => queue.add(KEY)),
+  play: (show) => scaleDuringReconcile(show, 'so the informer calls add', (queue) => queue.add(KEY)),
 }
 
 export const dueRetry: FigureDemo = {

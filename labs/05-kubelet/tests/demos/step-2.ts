@@ -63,6 +63,7 @@ export const lostSandbox: FigureDemo = {
   tests: ['under OnFailure start only what has not succeeded'],
   play(show) {
     const status = { sandboxes: [stoppedSandbox], containers: [attempt('backup'), ended('invoices', 0)] }
+    show({ text: "The pod's sandbox stops during the backup." })
     const decision = sync(show, job, status, 'stop the pod, create a sandbox, and start backup')
     return `Only the backup is unfinished, and the kubelet decides to ${decision}.`
   },
