@@ -65,16 +65,24 @@ ${tableOfContents(book)}
 
 function printPage(book: Book, texts: ReadonlyMap<string, string>): string {
   const idOf = (file: string, anchor = '') => file.replace('.html', anchor && `-${anchor}`)
+  const chapters = chaptersOf(book).map(({ opening }) => opening.title)
+  const runningHeads = chapters.map(
+    (title, at) => `@page chapter-${at} { @top-center { content: ${JSON.stringify(title)}; font: 8pt sans-serif } }`,
+  )
   const articles = book.path.map(({ file, title, chapter }) => {
     const text = texts
       .get(file)!
       .replaceAll('<details>', '<details open>')
       .replace(/(?<=<h\d id=")[^"]+/g, (anchor) => idOf(file, anchor))
-    return `<article id="${idOf(file)}"${title === chapter ? ' class="opening"' : ''}>${text}</article>`
+    const page = `chapter-${chapters.indexOf(chapter)}`
+    return `<article id="${idOf(file)}" style="page:${page}"${title === chapter ? ' class="opening"' : ''}>${text}</article>`
   })
-  const html = `<article>
+  const html = `<style>${runningHeads.join('\n')}</style>
+<article>
 <h1>${TITLE}</h1>
 <p class="byline">This page has the whole book, with open answers. Print it, or save it as a PDF, with your browser.</p>
+<p>This book is part of the course Brain &amp; Muscle. The other steps, the incidents and the files that it mentions are
+on the course's site and in its repository.</p>
 ${tableOfContents({ ...book, extensions: [] })}
 </article>
 ${articles.join('\n')}`

@@ -184,9 +184,10 @@ describeWith(['chromium'], 'the book', () => {
     expect(await cutOff('html, article pre:not(.aligned), figure')).toEqual([])
   })
 
-  it('breaks no word in the cell of a table on a phone', async () => {
-    await page.setViewport(PHONE)
+  it('breaks no word in the cell of a table', async () => {
     await open(PRINT_PAGE)
+    expect(await page.evaluate(BROKEN_WORDS)).toEqual([])
+    await page.setViewport(PHONE)
     expect(await page.evaluate(BROKEN_WORDS)).toEqual([])
   })
 

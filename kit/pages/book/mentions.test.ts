@@ -16,6 +16,7 @@ it.each([
   ['in 1.5 s, of 2.5 CPUs, from 1.2.3.4, with etcd 3.5', []],
   ['Pods, and another pod', ['Pods']],
   ['a service, a stub, pod-1 and a Service', ['Service']],
+  ['pod files', []],
   ['the watch cache serves watches', ['watch cache', 'watches']],
 ])('links in "%s": %j', (text, linked) => {
   const html = createMentionLinker(termsOf(GLOSSARY), (id) => `read-${id}.html`).link(text)

@@ -42,13 +42,16 @@ export interface MentionLinker {
 export function createMentionLinker(terms: readonly Term[], pageOf: (id: string) => string | undefined): MentionLinker {
   // The longest come first, so that "watch cache" wins over "watch".
   const names = terms.map(({ name }) => name).sort((a, b) => b.length - a.length)
-  const mention = new RegExp(String.raw`${STEPS}|${LABS}|(?<![\w/-])(${names.join('|')})(?:e?s)?(?![\w/-])`, 'gi')
+  const mention = new RegExp(
+    String.raw`${STEPS}|${LABS}|(?<![\w/-])(${names.join('|')})(?:e?s)?(?![\w/-]| files?\b)`,
+    'gi',
+  )
   const explained = new Set<string>()
 
   function linkNumbers(words: string): string {
     return words.replace(/(?:step |lab )?(\d[\d.]*)/gi, (text, id: string) => {
       const page = pageOf(id)
-      return page ? `<a href="${page}">${text}</a>` : text
+      return page ? `<a href="${page}" class="mention">${text}</a>` : text
     })
   }
 

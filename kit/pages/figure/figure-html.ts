@@ -73,7 +73,7 @@ function barHtml(bar: Bar, scale: number): string {
   if (bar.limit !== undefined) {
     const limit = bar.limit / scale
     const end = spans.at(-1)?.to ?? 0
-    drawn.push(span('run-limit', 0, limit))
+    if (limit > 0) drawn.push(span('run-limit', 0, limit))
     if (end > limit) drawn.push(span('run-excess', limit, end))
   }
   return `<div class="run-bar"><span>${escapeHtml(bar.label)} </span><div class="run-track">${drawn.join('')}</div></div>`

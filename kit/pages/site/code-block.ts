@@ -45,11 +45,15 @@ export function codeBlock(code: string, language: string, hasAnchors = false): s
   return `<div class="code" style="--columns:${columns}">${pre}</div>\n`
 }
 
-/** Code as HTML. A browser would break a line after any hyphen, and so cut `--port` in two. */
+/**
+ * Code as HTML. A browser would break a line inside `--port` or `?watch`. The slash of a path and the equals sign of a
+ * flag are better places.
+ */
 export function withWholeWords(code: string): string {
-  return code.replace(/\S+/g, (word) => {
-    const staysWhole = /-./.test(word) && !word.includes('/') && word.length <= MAX_WHOLE_WORD
-    return staysWhole ? `<span class="whole-word">${escapeHtml(word)}</span>` : escapeHtml(word)
+  return code.replace(/[^\s/=]+[/=]?/g, (word) => {
+    const staysWhole = /[-?]./.test(word) && word.length <= MAX_WHOLE_WORD
+    const text = staysWhole ? `<span class="whole-word">${escapeHtml(word)}</span>` : escapeHtml(word)
+    return /\w[/=]$/.test(word) ? `${text}<wbr>` : text
   })
 }
 
@@ -65,6 +69,6 @@ function linesOf(code: string, joinsComments: boolean): Line[] {
 }
 
 function coloured({ content, color }: ThemedToken): string {
-  const text = withWholeWords(content)
+  const text = withWholeWords(content).replace(/\((?!\))/g, '(<wbr>')
   return color?.includes('token') ? `<span style="color:${color}">${text}</span>` : text
 }

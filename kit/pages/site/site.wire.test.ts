@@ -74,9 +74,11 @@ describe('the site', () => {
 
   it('links every file that a guide names', () => {
     const unlinked = pages().flatMap(([page, text]) =>
-      [...text.matchAll(/(?<!<a [^>]*>)<code>((?:src|given|kit|#\w+)\/[\w/-]+\.ts)<\/code>/g)].map(
-        ([, path]) => `${page} ${path}`,
-      ),
+      [
+        ...text
+          .replace(/<wbr>|<\/?span[^>]*>/g, '')
+          .matchAll(/(?<!<a [^>]*>)<code>((?:src|given|kit|#\w+)\/[\w/-]+\.ts)<\/code>/g),
+      ].map(([, path]) => `${page} ${path}`),
     )
     expect(unlinked.filter((each) => /^lab-\d/.test(each))).toEqual([])
     expect(files.get('lab-1.1.html')).toContain('state.ts"><code>given/raft/state.ts</code>')

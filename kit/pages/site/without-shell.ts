@@ -75,6 +75,6 @@ export function needsMachine(command: string): boolean {
 export function kitNote({ repository }: Addresses, reason = ''): string {
   const where = repository
     ? `<a href="${repository}">the kit</a> on your machine`
-    : 'the kit on your machine. It is the repository from which this site was built'
-  return `<p class="needs-kit"${reason && ` title="${reason}"`}>This needs ${where}.</p>\n`
+    : 'the kit on your machine: a copy of the Brain &amp; Muscle repository'
+  return `<p class="needs-kit"${reason && ` title="${reason}"`}>To run this yourself, you need ${where}.</p>\n`
 }
