@@ -49,7 +49,8 @@ export function checkSequences<Call>(context: Pick<LabTestContext, 'seed'>, sequ
  */
 function randomsFor(count: number): Random[] {
   const known = Array.from({ length: count }, (_, index) => createRandom(index + 1, 0))
-  return process.env.RUN_SEED ? [...known, ...seeds(count).map((seed) => createRandom(seed))] : known
+  const salt = Number(process.env.RUN_SEED ?? 0)
+  return salt ? [...known, ...seeds(count).map((seed) => createRandom(seed, salt))] : known
 }
 
 function failureOf<Call>(sequences: Sequences<Call>, calls: readonly Call[]): Failure<Call> | undefined {
