@@ -19,6 +19,7 @@ it.each([
   ['"brain split"', []],
   ['Operation cannot be fulfilled on deployments.apps "my-api": the object has been modified', ['Conflicts']],
   ['pods "my-app" modified', ['Conflicts']],
+  ['pods "client" modified', ['Conflicts']],
   ['electi', ['Elections']],
   ['(*[', []],
 ])('finds for %s: %j', (query, pages) => {

@@ -41,7 +41,7 @@ export function createSearch(sections: readonly Section[]): Search {
     // In a pasted message, quotation marks stand around a name, and ask for no phrase.
     const outside = wordsOf(query.replace(QUOTED, ' '))
     const asksForPhrase = phrases.length > 0 && outside.length < ENOUGH_IN_A_ROW
-    if (asksForPhrase && exact.length === 0 && outside.length > 0) return search(outside.join(' '))
+    if (asksForPhrase && outside.length > 0 && !exact.some(({ hasAll }) => hasAll)) return search(outside.join(' '))
     const found = asksForPhrase ? exact : close.length > 0 ? close : ranked
     return spreadOverPages(found.map(({ id }) => sections[id]!))
   }
