@@ -21,7 +21,10 @@ export function markFound(): void {
   }
   for (const each of marks) each.closest('details')?.setAttribute('open', '')
   // After a reload, the reader's own place counts.
-  if (!history.state?.place) void document.fonts.ready.then(() => marks[0]?.scrollIntoView({ block: 'center' }))
+  if (history.state?.place) return
+  const showFirst = () => marks[0]?.scrollIntoView({ block: 'center' })
+  // Until the page has loaded, the browser may still scroll to the heading in the address, and fonts move the lines.
+  addEventListener('load', () => document.fonts.ready.then(() => requestAnimationFrame(showFirst)))
 }
 
 function sectionOf(heading: Element): Node[] {
