@@ -378,3 +378,10 @@ describe('the report for a learner', () => {
     expect(lines.filter((line) => line.length > 80)).toEqual([])
   })
 })
+
+it('explains why two parts that are marked as right are named as the fault', () => {
+  const candidates = ['begin', 'release'].map((symbol) => ({ symbol, task: '', file: '', written: true }))
+  const paint = createPaint(false)
+  expect(findingRows({ candidates }, paint)).toEqual([['Fault in', 'begin or release']])
+  expect(findingRows({ candidates, confirmed: candidates }, paint).join()).toContain('they fail together')
+})

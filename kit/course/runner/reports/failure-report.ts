@@ -115,12 +115,18 @@ function causeRows({ message, actual, imports = [] }: TestFailure): Row[] {
 }
 
 /** What the trials have found: a part whose replacement by the solution makes the test pass, or code that does not end. */
-export function findingRows({ suspect, candidates = [], endlessTrial }: Findings, paint: Paint): Row[] {
+export function findingRows({ suspect, candidates = [], confirmed = [], endlessTrial }: Findings, paint: Paint): Row[] {
   if (endlessTrial) {
     const message = `${endlessTrial.message} For this run, the solution stood in for some of the parts.`
     return [['Problem', message], ...where(endlessTrial, paint)]
   }
-  if (candidates.length > 0) return [['Fault in', candidates.map(({ symbol }) => paint.strong(symbol)).join(' or ')]]
+  if (candidates.length > 0) {
+    const names = candidates.map(({ symbol }) => paint.strong(symbol)).join(' or ')
+    const passAlone = candidates.every(({ symbol }) => confirmed.some((part) => part.symbol === symbol))
+    return [
+      ['Fault in', passAlone ? `${names}. Each passes with our code for the rest, but they fail together.` : names],
+    ]
+  }
   if (!suspect) return []
   return [
     [
