@@ -40,14 +40,15 @@ export function validateStatus(kind: string, draft: ApiObject, old: ApiObject): 
     ...(statusChecks[kind]?.(object.status, 'status', object) ?? []),
     ...(objectChecks[kind]?.(object) ?? []),
   ]
-  const changeErrors = kind === 'Pod' ? podChangeErrors(draft as Pod, old as Pod) : collisionErrors(draft, old)
+  const changeErrors = kind === 'Pod' ? podChangeErrors(draft, old) : collisionErrors(draft, old)
   return [...changeErrors, ...addedErrors(errorsOf, draft, old)]
 }
 
 /** Quotas and the kubelet trust the QoS class, which the server has computed. */
-function podChangeErrors(draft: Pod, old: Pod): FieldError[] {
-  const { qosClass } = old.status ?? {}
-  const errors = qosClass ? immutable('status.qosClass', draft.status?.qosClass, qosClass) : []
+function podChangeErrors(draft: ApiObject, old: ApiObject): FieldError[] {
+  const field = 'status.qosClass'
+  const stored = valueAt(old, field)
+  const errors = stored ? immutable(field, valueAt(draft, field), stored) : []
   return [...validateAnnotationChanges(draft, old), ...errors]
 }
 
