@@ -5,6 +5,7 @@ import { refusal } from '#testing/refusal.ts'
 import type { Lab, Step } from '../../catalog.ts'
 import { createPaint } from '../../terminal/paint.ts'
 import { judgeStep, type Part, type TestFailure, type TestOutcome } from '../outcomes/outcome.ts'
+import { findingRows } from './failure-report.ts'
 import { type ReportOptions, silenceReport, stepReport } from './lab-report.ts'
 
 const step: Step = {
