@@ -71,6 +71,23 @@ describeWith(['chromium'], 'the book', () => {
     expect(PATH.filter((_, at) => /id="(task|before-you-begin)"/.test(texts[at]!))).toEqual([])
   })
 
+  it.each(['Space', 'PageDown'] as const)('scrolls with %s, without a click before', async (key) => {
+    await open('read-4.2.html')
+    await page.evaluate('new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)))')
+    await page.keyboard.press(key)
+    await expect.poll(() => page.evaluate('scrollY')).toBeGreaterThan(LAPTOP.height / 2)
+  })
+
+  it('keeps the place during a search', async () => {
+    await open('read-4.2.html')
+    const top = await readForAWhile()
+    await page.keyboard.type('/lease')
+    await page.waitForSelector('#found a', { visible: true })
+    expect(await topOf('header')).toBe(0)
+    await page.keyboard.press('Escape')
+    await expectAt(LATE_HEADING, top)
+  })
+
   it('opens all answers with one switch, but not where one writes a step', async () => {
     await open('read-4.2.html')
     expect(await countVisible('article details[open]')).toBe(0)

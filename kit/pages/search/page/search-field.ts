@@ -26,12 +26,12 @@ export function offerSearch(): void {
   document.addEventListener('keydown', (event) => {
     if (event.key === '/' && !isTyping(event)) {
       event.preventDefault()
-      field.focus()
+      field.focus({ preventScroll: true })
     }
     if (found.hidden) return
     if (event.key === 'Escape') {
       found.hidden = true
-      field.focus()
+      field.focus({ preventScroll: true })
     }
     moveFocus(event, [field, ...found.querySelectorAll('a')])
   })
