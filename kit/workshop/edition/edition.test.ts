@@ -13,6 +13,7 @@ import { listFiles, writeFiles } from '#course/stubs/stub-tree.ts'
 import { kitVersion, VERSION_FILE } from '#incidents/kit-version.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { parseYaml } from '#kit/yaml.ts'
+import { codeBlock } from '#pages/site/code-block.ts'
 import { describeWith } from '#testing/tools.ts'
 import { packedFiles } from '../gate/packed-files.ts'
 import { type EditionFiles, editionFiles } from './edition-files.ts'
@@ -41,6 +42,8 @@ describe('the kit for a class', () => {
       'kit/incidents/workloads/pending-pods/incident.ts',
     ].map((path) => [path, readFileSync(join(root, path))] as const)
     expect(findAnswers(known), 'the search finds what it is for').toHaveLength(known.length)
+    const highlighted = Buffer.from(codeBlock(String(known[0]![1]), 'ts'))
+    expect(findAnswers([['page.html', highlighted]]), 'also in a page').toHaveLength(1)
 
     const offered = readCatalog().filter(({ number }) => number !== 2)
     const packed = offered.map(({ name }) => `solutions/${name}/${PACKED_PARTS}`)

@@ -70,7 +70,7 @@ function unescaped(text: string): string {
   const entities: Readonly<Record<string, string>> = { lt: '<', gt: '>', amp: '&', quot: '"', '#39': "'" }
   return text
     .replace(/\\+n/g, '\n')
-    .replace(/<\/?(span|a|code|pre)\b[^<>]*>/g, '')
+    .replace(/<\/?(span|a|code|pre|wbr)\b[^<>]*>/g, '')
     .replace(/&(lt|gt|amp|quot|#39);/g, (_, name: string) => entities[name]!)
 }
 
