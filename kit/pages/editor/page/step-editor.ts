@@ -97,7 +97,7 @@ const enlargeResults = shareHeight(editorPane, resultsPane, codeFrame)
 
 keepWidth(guidePane)
 // The update downloads the stubs of all labs. The editor waits for that only if a file of this lab needs it.
-const updated = updateWork().then((notes) => notes.length > 0 && say(...notes))
+const updated = updateWork().then((notes) => message.append(...notes.map((note) => html('p', {}, note))))
 const isUpToDate = Object.entries(data.stubs).every(([path, stub]) => (readFile(path)?.stub ?? stub) === stub)
 void (isUpToDate ? start() : updated.then(start))
 
