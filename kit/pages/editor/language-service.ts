@@ -62,7 +62,7 @@ const PREFERENCES: ts.UserPreferences = {
 }
 
 export async function run({ chunks, roots }: LanguageInput, host: Host): Promise<void> {
-  const texts = (await Promise.all(chunks.map(unpackChunk))).flatMap((chunk) => [...chunk])
+  const texts = chunks.flatMap((chunk) => [...unpackChunk(chunk)])
   const service = createLanguageService(new Map(texts), roots)
   host.listen(async ({ changed, method, args }: LanguageRequest) => {
     service.update(changed)

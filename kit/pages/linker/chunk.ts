@@ -2,13 +2,21 @@
  * Modules as a script: a page that was opened as a file may load scripts, but no other data. The texts are compressed,
  * so the site fits on any stick, and a search in its files finds no answers.
  */
+import { gunzipSync, strFromU8 } from 'fflate'
 
-/** The reverse of `packChunk`: texts by name. */
-export async function unpackChunk(packed: string): Promise<ReadonlyMap<string, string>> {
-  return new Map(Object.entries(JSON.parse(await unpackText(packed)) as Record<string, string>))
+/**
+ * The reverse of `packChunk`: texts by name. This runs in Workers, so it uses no streams. If a Worker is ended while it
+ * pipes a stream, Chromium can crash with the whole tab.
+ */
+export function unpackChunk(packed: string): ReadonlyMap<string, string> {
+  const json = strFromU8(gunzipSync(decodeBase64(packed)))
+  return new Map(Object.entries(JSON.parse(json) as Record<string, string>))
 }
 
-/** Rejects with a RangeError as soon as the text is longer than `maxBytes`. */
+/**
+ * For the page itself, which also reads links. Unlike fflate, the browser compares the checksum, so it notices a damaged
+ * link. Rejects with a RangeError as soon as the text is longer than `maxBytes`.
+ */
 export async function unpackText(packed: string, maxBytes = Number.POSITIVE_INFINITY): Promise<string> {
   const bytes = decodeBase64(packed)
   let size = 0
@@ -19,7 +27,6 @@ export async function unpackText(packed: string, maxBytes = Number.POSITIVE_INFI
       output.enqueue(piece)
     },
   })
-  // Not a Blob: WebKit cannot read one in the Worker of a page that was opened as a file.
   const stream = new Response(bytes).body!.pipeThrough(new DecompressionStream('gzip')).pipeThrough(limit)
   return new Response(stream).text().catch((error: unknown) => {
     // Browsers replace the error of a stream by one of their own.

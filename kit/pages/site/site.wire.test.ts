@@ -24,17 +24,17 @@ describe('the site', () => {
     expect(Object.keys(unseenSteps).filter((id) => !steps.includes(`lab-${id}.html`))).toEqual([])
   })
 
-  it('has a helper that only the task in a guide names', async () => {
-    const modules = await textsIn('lab-2-tests.js')
+  it('has a helper that only the task in a guide names', () => {
+    const modules = textsIn('lab-2-tests.js')
     expect([...modules.keys()]).toContain('kit/core/api/same-json.ts')
   })
 
-  it('has all pages, headings, pictures and scripts that its pages link to', async () => {
+  it('has all pages, headings, pictures and scripts that its pages link to', () => {
     const links = pages().flatMap(([page, text]) =>
       [...text.matchAll(/(?:href|src)="([^"]*)"/g)].map(([, link]) => ({ page, link: link! })),
     )
     const chunks = [...files.keys()].filter((name) => /(sources|package-types|^stubs)\.js$/.test(name))
-    const readable = new Set((await Promise.all(chunks.map(textsIn))).flatMap((texts) => [...texts.keys()]))
+    const readable = new Set(chunks.flatMap((chunk) => [...textsIn(chunk).keys()]))
     expect([...readable].filter((path) => path.startsWith('solutions/'))).toEqual([])
     const broken = links.filter(({ page, link }) => {
       if (/^https?:/.test(link)) return false

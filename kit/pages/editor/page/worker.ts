@@ -16,8 +16,7 @@ addEventListener('message', ({ data }: MessageEvent<WorkerRequest | WorkerQuesti
 
 async function runProgram({ chunks, moved, program, input }: WorkerRequest): Promise<void> {
   try {
-    const texts = await Promise.all(chunks.map(unpackChunk))
-    const linker = createLinker(new Map(texts.flatMap((chunk) => [...chunk])), moved)
+    const linker = createLinker(new Map(chunks.flatMap((chunk) => [...unpackChunk(chunk)])), moved)
     await linker.load('kit/pages/linker/node/globals.ts')
     const { run } = (await linker.load(program)) as { run: Program<unknown, unknown> }
     const host: Host = {
