@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { describeValue, expectSameItems, withoutEmpty } from './by-meaning.ts'
+import { describeValue, expectEqual, expectSameItems, withoutEmpty } from './by-meaning.ts'
 
 it('the order of items and of their fields does not matter, but their number does', () => {
   const items = [
@@ -21,4 +21,16 @@ it('an empty list or map counts as absent, but 0, false and the empty string do 
 it('a value is described as in code', () => {
   const value = { name: '', 'a/b': [1n, null], keys: new Set(['k']), gone: undefined, none: {} }
   expect(describeValue(value)).toBe('{ name: "", "a/b": [1, null], keys: ["k"], none: {} }')
+})
+
+it.each([
+  [new Set([1]), new Set([2])],
+  [{ nodes: new Map([['a', 1]]) }, { nodes: new Map() }],
+  [{ score: Number.NaN }, { score: null }],
+  [[1, 2], [1]],
+  [{ a: 1, b: 2 }, { a: 1 }],
+])('tells %o from %o', (one, other) => {
+  expect(() => expectEqual(one, other)).toThrow()
+  expect(() => expectEqual(other, one)).toThrow()
+  expectEqual(one, structuredClone(one))
 })

@@ -8,9 +8,9 @@
  */
 import { expect } from 'vitest'
 
-/** As `toEqual`, for plain data. `expect` is too slow for thousands of checks, so it only sees values that differ. */
+/** As `toEqual`. `expect` is too slow for thousands of checks, so it only sees values that may differ. */
 export function expectEqual(actual: unknown, expected: unknown, check?: string): void {
-  if (actual === expected || JSON.stringify(actual) === JSON.stringify(expected)) return
+  if (isSameData(actual, expected)) return
   expect(actual, check).toEqual(expected)
 }
 
@@ -48,10 +48,19 @@ export function describeValue(value: unknown, sortsFields = false): string {
   return fields.length > 0 ? `{ ${fields.join(', ')} }` : '{}'
 }
 
+/** Looks only into lists and plain objects. Two Sets, for example, count as different. */
+function isSameData(a: unknown, b: unknown): boolean {
+  if (a === b) return true
+  if (Array.isArray(a) && Array.isArray(b))
+    return a.length === b.length && b.every((item, at) => isSameData(a[at], item))
+  if (!isPlainObject(a) || !isPlainObject(b)) return false
+  return Object.keys({ ...a, ...b }).every((name) => isSameData(a[name], b[name]))
+}
+
 function isEmpty(value: unknown): boolean {
   return value === undefined || ((Array.isArray(value) || isPlainObject(value)) && Object.keys(value).length === 0)
 }
 
-function isPlainObject(value: unknown): value is object {
+function isPlainObject(value: unknown): value is Record<string, unknown> {
   return Object.prototype.toString.call(value) === '[object Object]'
 }
