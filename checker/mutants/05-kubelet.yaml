@@ -168,6 +168,18 @@
     if (shouldRestart(pod, name, status))
   replace: |-
     if (latest?.podSandboxId !== sandboxId || shouldRestart(pod, name, status))
+- step: "5.2"
+  name: kills-a-repeated-init-container
+  mistake: Kills an init container that runs again after a failure, instead of waiting for it.
+  file: pod-actions.ts
+  find: |-
+    if (init.kind === 'wait') return { ...nothing, containersToStart: [] }
+  replace: |-
+    if (init.kind === 'wait') {
+      const repeated = status.containers.filter((one) => one.state === 'CONTAINER_RUNNING' && one.metadata.attempt > 0)
+      const containersToKill = repeated.map(({ id, metadata }) => ({ id, name: metadata.name, message: 'failed' }))
+      return { ...nothing, containersToKill, containersToStart: [] }
+    }
 - step: "5.3"
   name: keeps-image-arguments
   mistake: With a command and no args, the image's own arguments are appended to the command.

@@ -236,7 +236,7 @@ labTest(
   {
     scenario:
       'A Service with 600 s of affinity has three endpoints. Two of them differ only in their ports. One client is an endpoint, too.',
-    rule: 'A client reaches the endpoint of its last connection, unless that is more than affinitySeconds ago. Then chance decides.',
+    rule: 'A client reaches the endpoint of its previous connection, unless that is more than affinitySeconds ago. Then chance decides.',
     source,
   },
   (context) => {
