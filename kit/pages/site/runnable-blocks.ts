@@ -16,7 +16,7 @@ const STARTS_CLUSTER = /^ *(npm start|export KUBECONFIG)\b.*\n/gm
 const CONTEXT = / --context=\S+/g
 const ONLY_STARTS_CLUSTER = /^npm start -- --mine \d( --runtime fake)?( +#.*)?\n$/
 const START_BUTTON = '<p><button type="button" data-does="cluster">Start a cluster with your code</button></p>\n'
-const ABOUT_TERMINALS = / +(# )?in a terminal of its own$|(?<= {2}|# )in a terminal of its own[:;] /gm
+const ABOUT_TERMINALS = / +# in a terminal of its own$|(?<=# )in a terminal of its own[:;] /gm
 
 export interface CodeBlock {
   readonly text: string
@@ -49,7 +49,7 @@ export function renderBlock({ text, language, isMine }: CodeBlock, context: Bloc
   }
   const asWritten = codeBlock(text, language)
   if (!SHELL.test(language)) return asWritten
-  const obstacle = text.includes('kubectl ') ? whyNotRunnable(scriptOf(text, language), files) : undefined
+  const obstacle = text.includes('kubectl ') ? whyNotRunnable(scriptOf(text), files) : undefined
   const needsKit = obstacle !== undefined || text.split('\n').some((line) => needsMachine(line.trim()))
   return needsKit ? asWritten + kitNote(addresses, escapeHtml(obstacle ?? '')) : asWritten
 }
@@ -57,6 +57,6 @@ export function renderBlock({ text, language, isMine }: CodeBlock, context: Bloc
 /** What a page's terminal runs for a block. Undefined if it has no commands for a cluster, or cannot run them. */
 function scriptOfBlock(text: string, language: string, files: readonly string[]): string | undefined {
   if (!SHELL.test(language) || !text.includes('kubectl ')) return undefined
-  if (whyNotRunnable(scriptOf(text, language), files) !== undefined) return undefined
-  return scriptOf(text.replace(STARTS_CLUSTER, '').replace(CONTEXT, ''), language).replace(ABOUT_TERMINALS, '')
+  if (whyNotRunnable(scriptOf(text), files) !== undefined) return undefined
+  return scriptOf(text.replace(STARTS_CLUSTER, '').replace(CONTEXT, '')).replace(ABOUT_TERMINALS, '')
 }

@@ -9,16 +9,11 @@ import { commandsIn, isComplete, parseScript } from './shell/parse.ts'
 const WATCHES = /^kubectl .* (--watch|-w)( |$)/
 const WATCH_SECONDS = 20
 
-/**
- * A guide tells its reader when to press Ctrl-C, and when to open another terminal. The script does both itself.
- *
- * @param language of the block. One that is not "sh" has remarks without a "#", after two or more spaces.
- */
-export function scriptOf(block: string, language: string): string {
+/** A guide tells its reader when to press Ctrl-C, and when to open another terminal. The script does both itself. */
+export function scriptOf(block: string): string {
   const commands: string[] = []
   for (const line of block.trim().split('\n')) {
-    const commented = language === 'sh' ? line : line.trim().replace(/(?<=\S) {2,}(?=[^\s#])/, '$&# ')
-    commands.push(commands.length === 0 || isComplete(commands.at(-1)!) ? commented : `${commands.pop()}\n${commented}`)
+    commands.push(commands.length === 0 || isComplete(commands.at(-1)!) ? line : `${commands.pop()}\n${line}`)
   }
   const unattended = commands.map((command, at) => {
     const [code = '', remark = ''] = command.split(/ +# (.*)$/)

@@ -198,7 +198,7 @@ function commandBlocks(lab: number): Block[] {
       const above = step.slice(0, all[at]!.index)
       const part = above.slice(above.lastIndexOf('\n### ') + 5).split(/[\n:]/)[0]!
       if (!TYPED_PARTS.includes(part) || !['', 'sh'].includes(language!)) return []
-      const commands = splitCommands(text!.replaceAll(`\n${indent}`, '\n').trim(), language === 'sh')
+      const commands = splitCommands(text!.replaceAll(`\n${indent}`, '\n').trim())
       const cluster = lastStart(above) ?? lastStart(beginning)
       const needsCluster =
         /(^|\$\(|\| )(kubectl|docker|npm run cluster|etcdctl) /m.test(text!) && !lastStart(commands[0]!)
@@ -211,12 +211,12 @@ function lastStart(text: string): string | undefined {
   return text.match(STARTS)?.at(-1)
 }
 
-/** Lines belong together until bash can parse them. Blocks that are not marked as `sh` have remarks behind the commands, without a "#". */
-function splitCommands(text: string, isShell: boolean): string[] {
+/** Lines belong together until bash can parse them. */
+function splitCommands(text: string): string[] {
   const commands: string[] = []
   let command = ''
   for (const line of text.split('\n')) {
-    command += isShell ? line : line.replace(/(?<=\S) {2,}\S.*$/, '')
+    command += line
     if (spawnSync('bash', ['-n', '-c', command]).status === 0 && !command.endsWith('\\')) {
       commands.push(command)
       command = ''

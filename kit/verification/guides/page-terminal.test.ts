@@ -84,9 +84,9 @@ function blocksOf(guide: string): { step: string; script: string }[] {
   return guide.split(/^## /m).flatMap((section) =>
     [...section.matchAll(/^ *```(.*)\n([\s\S]*?)^ *```$/gm)]
       .filter(([, language, text]) => /^(sh)?$/.test(language!) && text!.includes('kubectl '))
-      .map(({ 1: language, 2: text, index }) => ({
+      .map(({ 2: text, index }) => ({
         step: `${section.split(/\s/)[0]} ${section.slice(0, index).split('\n### ').at(-1)!.split(/[\n:]/)[0]}`,
-        script: scriptOf(text!, language!),
+        script: scriptOf(text!),
       })),
   )
 }
