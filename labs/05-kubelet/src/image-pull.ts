@@ -4,7 +4,7 @@
  *
  * Guarantee: an image that cannot be pulled is asked for less and less often, and at least every five minutes.
  *
- * Source: kubernetes `pkg/kubelet/images/image_manager.go` (EnsureImageExists, shouldPullImage).
+ * Source: kubernetes `pkg/kubelet/images/image_manager.go` (EnsureImageExists, imagePullPrecheck).
  */
 import { NotImplemented } from '#kit/contracts/not-implemented.ts'
 import { FIRST_BACKOFF_MS, MAX_BACKOFF_MS } from './backoff.ts'
