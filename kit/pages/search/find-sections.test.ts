@@ -7,7 +7,8 @@ const TEXTS = {
   Watches: 'A client that comes back late gets the error “too old resource version”, and must list again.',
   Conflicts: 'Operation cannot be fulfilled on pods "shop": the object has been modified.',
   Elections: 'Two leaders would be a split-brain.',
-  Components: 'The brain is split into four programs.',
+  Components: 'The brain is split into four programs, as in step 4.3.',
+  '4.3 ReplicaSets': 'Count the pods.',
 }
 const search = createSearch(Object.entries(TEXTS).map(([page, text]) => ({ page, heading: page, text, link: '' })))
 
@@ -20,6 +21,7 @@ it.each([
   ['Operation cannot be fulfilled on deployments.apps "my-api": the object has been modified', ['Conflicts']],
   ['pods "my-app" modified', ['Conflicts']],
   ['pods "client" modified', ['Conflicts']],
+  ['Step 4.3', ['4.3 ReplicaSets', 'Components']],
   ['electi', ['Elections']],
   ['(*[', []],
 ])('finds for %s: %j', (query, pages) => {

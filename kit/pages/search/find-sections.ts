@@ -14,6 +14,8 @@ const MAX_PER_PAGE = 2
 /** A pasted message has names of its own, so a section need not have all its words if it has so many in a row. */
 const ENOUGH_IN_A_ROW = 4
 const QUOTED = /["“„]([^"“”]+)["”“]/g
+/** A step's title has only its number. With the word "step", the pages that mention the step would come first. */
+const WORD_BEFORE_STEP = /^\s*step +(?=\d\.\d)/i
 
 export function createSearch(sections: readonly Section[]): Search {
   const index = new MiniSearch({ fields: ['page', 'heading', 'text'], tokenize: wordsOf })
@@ -21,7 +23,7 @@ export function createSearch(sections: readonly Section[]): Search {
   const texts = sections.map(({ heading, text }) => spaced(`${heading} ${text}`))
 
   return function search(typed): Section[] {
-    const query = typed.slice(0, MAX_QUERY_LENGTH)
+    const query = typed.slice(0, MAX_QUERY_LENGTH).replace(WORD_BEFORE_STEP, '')
     const words = wordsOf(query)
     const matches = index.search(query, {
       boost: { page: 2, heading: 2 },
@@ -52,7 +54,7 @@ function spaced(text: string): string {
   return ` ${wordsOf(text).join(' ')} `
 }
 
-/** The largest number of the words that follow each other in the text, too. At least 1. */
+/** The length of the longest run of the query's words that the text contains. At least 1. */
 function longestRun(words: readonly string[], text: string): number {
   let longest = 1
   let start = 0

@@ -1,6 +1,9 @@
 /** Cuts a page into what a search can find: each heading, with the text up to the next one. */
+import MarkdownIt from 'markdown-it'
 import type { GuidePage, Token } from '../site/guide-pages.ts'
 import { wordsOf } from './words.ts'
+
+const { unescapeAll } = new MarkdownIt().utils
 
 export interface Section {
   readonly page: string
@@ -33,6 +36,7 @@ export function withoutParagraphsOf(known: readonly Section[], sections: readonl
   const paragraphs = new Set(known.flatMap(({ text }) => text.split('\n').map(keyOf)))
   return sections.flatMap((section) => {
     const own = section.text.split('\n').filter((paragraph) => !paragraphs.has(keyOf(paragraph)))
+    // A section that has only a solution has no text. It is left out, too, so no result opens its fold.
     return own.length === 0 ? [] : { ...section, text: own.join('\n') }
   })
 }
@@ -40,5 +44,7 @@ export function withoutParagraphsOf(known: readonly Section[], sections: readonl
 function textOf(token: Token): string {
   // A search must not give a solution away.
   if (token.type === 'fence') return token.info.endsWith(' solution') ? '' : token.content
+  const isFigure = token.type === 'html_block' && token.content.startsWith('<figure')
+  if (isFigure) return unescapeAll(token.content.replace(/<[^>]*>/g, ' '))
   return (token.children ?? []).map((child) => (child.type === 'softbreak' ? ' ' : child.content)).join('')
 }

@@ -13,7 +13,7 @@ export function wordsOf(text: string): string[] {
   return text.toLowerCase().match(WORD) ?? []
 }
 
-/** Where the text has the query as a phrase. If it has not, where it has the query's words. */
+/** Returns the matches of the whole query or, if there are none, those of its words. */
 export function placesOf(query: string, text: string): { start: number; end: number }[] {
   const words = wordsOf(query.slice(0, MAX_QUERY_LENGTH))
   const find = (pattern: string) =>
