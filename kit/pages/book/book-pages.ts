@@ -4,8 +4,9 @@ import { type FramedPage, neighbours } from '../site/page-frame.ts'
 import { type Book, type BookPage, CONTENTS_PAGE, PRINT_PAGE, readingTime } from './book.ts'
 
 const TITLE = 'How Kubernetes works inside'
-/** The site's script shows it. */
-const ANSWERS_SWITCH = '<label hidden><input type="checkbox" role="switch" id="all-answers"> Open all answers</label>'
+/** It is hidden until `page/answers.ts` runs. With autocomplete, Back would restore an outdated position of the switch. */
+const ANSWERS_SWITCH =
+  '<label hidden><input type="checkbox" role="switch" id="all-answers" autocomplete="off"> Open all answers</label>'
 
 /** @param texts the rendered text of each page, by its file */
 export function bookPages(book: Book, texts: ReadonlyMap<string, string>): FramedPage[] {
@@ -20,7 +21,7 @@ export function bookPages(book: Book, texts: ReadonlyMap<string, string>): Frame
   return pages.map((page) => ({ ...page, bookContents: sidebar(book, page.file) }))
 }
 
-/** The chapters. That of the current page also lists its steps. */
+/** Lists all chapters, and the steps of the current one. */
 export function sidebar(book: Book, current: string): string {
   const item = ({ file, title }: BookPage, below = '') =>
     `<li><a href="${file}"${file === current ? ' aria-current="page"' : ''}>${numbered(title)}</a>${below}</li>`

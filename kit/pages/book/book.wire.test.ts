@@ -71,6 +71,12 @@ describeWith(['chromium'], 'the book', () => {
     expect(PATH.filter((_, at) => /id="(task|before-you-begin)"/.test(texts[at]!))).toEqual([])
   })
 
+  it('shows our solution without the tags for the generator of stubs', () => {
+    const solutions = [...files.keys()].filter((name) => name.startsWith('solution-'))
+    expect(solutions).toContain('solution-1-raft-election.html')
+    expect(solutions.filter((name) => /@(lab|written|whole|solution-only)\b/.test(String(files.get(name))))).toEqual([])
+  })
+
   it.each(['Space', 'PageDown'] as const)('scrolls with %s, without a click before', async (key) => {
     await open('read-4.2.html')
     await page.evaluate('new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)))')
@@ -98,6 +104,23 @@ describeWith(['chromium'], 'the book', () => {
     expect(await countVisible('article details[open]')).toBe(0)
   })
 
+  it('shows the current position of the switch after Back', async () => {
+    await open('read-4.1.html')
+    await page.click('#all-answers')
+    await open('read-4.3.html')
+    await page.click('#all-answers')
+    await page.goBack()
+    await page.evaluate('new Promise(requestAnimationFrame)')
+    expect(await countVisible('#all-answers:not(:checked)')).toBe(1)
+  })
+
+  it('closes the contents when the window becomes too narrow for their column', async () => {
+    await open('read-4.3.html')
+    expect(await countVisible('#contents[open]')).toBe(1)
+    await page.setViewport(PHONE)
+    await expect.poll(() => countVisible('#contents[open]')).toBe(0)
+  })
+
   it.each([
     ['read-4.3.html', LAPTOP],
     ['read-4.3.html', PHONE],
@@ -115,9 +138,11 @@ describeWith(['chromium'], 'the book', () => {
     expect(await countVisible('article details[open]')).toBe(1)
   })
 
-  it('continues from the front page where the reader has stopped', async () => {
-    await open('read-4.3.html')
+  it('continues from the front page where the reader has stopped, despite a glance at another page', async () => {
+    await open('read-4.3.html?from=newsletter')
     const top = await readForAWhile()
+    await open('read-2.7.html')
+    await page.waitForFunction('history.state?.place')
     await open('index.html')
     await follow('::-p-text(Continue reading: 4.3)')
     await expectAt(LATE_HEADING, top)
@@ -155,8 +180,8 @@ describeWith(['chromium'], 'the book', () => {
     await expectAt('#task', top)
   })
 
-  it.each(['read-1.2.html', 'lab-1.2.html'])('scrolls %s with Space', async (name) => {
-    await open(name)
+  it("scrolls a step's guide with Space", async () => {
+    await open('lab-1.2.html')
     await page.keyboard.press('Space')
     await expect.poll(() => topOf('article h1')).toBeLessThan(0)
   })
@@ -171,6 +196,7 @@ describeWith(['chromium'], 'the book', () => {
   it.each([
     ['the object has been modified', 'read-2.3.html', LAPTOP],
     ['too old resource version', 'read-2.7.html', PHONE],
+    ['"the confirmed release v3 is safe"', 'read-1.2.html', LAPTOP],
     ['split brain', 'read-1.1.html', LAPTOP],
     ['"notes expectations"', 'read-4.3.html', PHONE],
   ])('leads by keyboard from %s to these words in %s', async (query, name, viewport) => {
@@ -213,12 +239,12 @@ describeWith(['chromium'], 'the book', () => {
     async (name) => {
       const textColour = () => page.evaluate('getComputedStyle(document.body).color')
       await open(name)
-      const dark = await textColour()
+      const onLightPage = await textColour()
       await page.click('#colours')
-      expect(await textColour()).not.toBe(dark)
+      expect(await textColour()).not.toBe(onLightPage)
       await page.emulateMediaType('print')
       onTestFinished(() => page.emulateMediaType())
-      expect(await textColour()).toBe(dark)
+      expect(await textColour()).toBe(onLightPage)
       expect(await countVisible('nav, input, button:not([data-does])')).toBe(0)
       expect(await countVisible('article figure')).toBe((await page.$$('article figure')).length)
       expect(await page.evaluate('document.body.offsetHeight')).toBeGreaterThan(await topOf('article > p:last-of-type'))

@@ -4,6 +4,7 @@ import { createMentionLinker, termsOf } from './mentions.ts'
 const GLOSSARY = `## Kubernetes terms
 | **pod** | Containers. |
 | **Service** | An address. |
+| **Lease** | A lock. |
 | **watch** | A request. |
 | **watch cache** | A memory. |
 ## Other words
@@ -17,6 +18,7 @@ it.each([
   ['Pods, and another pod', ['Pods']],
   ['a service, a stub, pod-1 and a Service', ['Service']],
   ['pod files', []],
+  ['Lease reads, and a pod reads', ['pod']],
   ['the watch cache serves watches', ['watch cache', 'watches']],
 ])('links in "%s": %j', (text, linked) => {
   const html = createMentionLinker(termsOf(GLOSSARY), (id) => `read-${id}.html`).link(text)

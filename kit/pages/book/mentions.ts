@@ -19,6 +19,8 @@ const STEP = String.raw`\d\.\d+\b(?!\.\d| ?(?:%|(?:m?s|h|min|seconds|minutes|hou
 /** A bare number may be a version or an amount, so a step counts only after one of these words or a parenthesis. */
 const STEPS = String.raw`(?:\b(?:steps?|extensions?|in|from|of|see) |\()${STEP}(?:(?:,|,? and| or| to) ${STEP})*`
 const LABS = String.raw`\blab \d\b`
+/** These words change the meaning of the term before them: a "lease read" has nothing to do with a Lease. */
+const OTHER_MEANING = String.raw` files?\b|(?<=lease) reads?\b`
 
 export function termsOf(glossary: string): Term[] {
   const rows = [...(GLOSSARY_SECTION.exec(glossary)?.[0] ?? '').matchAll(GLOSSARY_ROW)]
@@ -43,7 +45,7 @@ export function createMentionLinker(terms: readonly Term[], pageOf: (id: string)
   // The longest come first, so that "watch cache" wins over "watch".
   const names = terms.map(({ name }) => name).sort((a, b) => b.length - a.length)
   const mention = new RegExp(
-    String.raw`${STEPS}|${LABS}|(?<![\w/-])(${names.join('|')})(?:e?s)?(?![\w/-]| files?\b)`,
+    String.raw`${STEPS}|${LABS}|(?<![\w/-])(${names.join('|')})(?:e?s)?(?![\w/-]|${OTHER_MEANING})`,
     'gi',
   )
   const explained = new Set<string>()

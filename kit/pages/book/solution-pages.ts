@@ -10,8 +10,8 @@ import type { FramedPage } from '../site/page-frame.ts'
 import { type Book, readingPage } from './book.ts'
 import { sidebar } from './book-pages.ts'
 
-/** The line of a comment that marks a part for the generator of stubs, and the empty line before it. */
-const MARK_OF_PART = /^( *\*\r?\n)? *\* @lab .*\r?\n/gm
+/** The line of a comment with a tag for the generator of stubs, and the empty line before it. */
+const STUB_TAG = /^( *\*\r?\n)? *(\* @(lab|written|whole|solution-only)\b.*|\/\*\* @solution-only \*\/)\r?\n/gm
 
 /** `solution-4-nodes-taints.html` for `solutions/04-controllers/nodes/taints.ts`. Undefined for any other kind of path. */
 export function solutionPage(path: string): string | undefined {
@@ -46,5 +46,5 @@ ${codeBlock(readCode(root, path), 'ts', true)}</article>`
 }
 
 function readCode(root: string, path: string): string {
-  return readFileSync(join(root, path), 'utf8').replace(MARK_OF_PART, '')
+  return readFileSync(join(root, path), 'utf8').replace(STUB_TAG, '')
 }

@@ -86,7 +86,7 @@ for (const [name, tools, open] of sample('editor/browsers', BROWSERS, ([name]) =
       await tab.reload()
       await editor.waitForText('.contents .passed', '1.1')
       await editor.waitForText('.verdict', /^Step 1.1 passes/)
-      await editor.waitForText('#onward', /^Read how we solved it Next: 1.2/)
+      await editor.waitForText('#onward', /^Read the explanation Next: 1.2/)
       expect(await editor.texts('.parts .good')).toHaveLength(6)
       expect(await editor.run()).toMatch(/^Step 1.1 passes/)
     })

@@ -23,7 +23,7 @@ export function saveBookmark(kind: keyof typeof KEYS, bookmark: Bookmark | undef
   writeQuietly(KEYS[kind], bookmark && JSON.stringify(bookmark))
 }
 
-/** Undefined if it is damaged, too: other sites of the same host share the storage. */
+/** Returns undefined if the bookmark is missing or damaged. Other sites of the same host share the storage. */
 export function readBookmark(kind: keyof typeof KEYS): Bookmark | undefined {
   try {
     const bookmark = JSON.parse(read(KEYS[kind]) ?? '') as Bookmark

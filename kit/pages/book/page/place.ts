@@ -13,7 +13,7 @@ export function keepPlace(article: HTMLElement): void {
   const file = location.pathname.split('/').at(-1)!
   const kind = article.closest('#workbench') ? 'step' : 'book'
   // Looking something up does not move the bookmark.
-  const isLookUp = !['', CONTINUE].includes(location.search) || location.hash.startsWith('#open=')
+  const isLookUp = /[?&](find|answers)\b/.test(location.search) || location.hash.startsWith('#open=')
   const title = article.querySelector('h1')!.textContent
   const bookmark = readBookmark(kind)
   const continues = location.search === CONTINUE && bookmark?.file === file
@@ -25,7 +25,9 @@ export function keepPlace(article: HTMLElement): void {
     if (article.offsetHeight === 0) return
     const place = placeIn(article)
     history.replaceState({ ...history.state, place }, '')
-    if (!isLookUp) saveBookmark(kind, { file, title, place })
+    // A glance at the top of another page of the book does not move the bookmark either.
+    const hasBegun = kind === 'step' || scrollY > 0
+    if (hasBegun && !isLookUp) saveBookmark(kind, { file, title, place })
   }
 
   function saveSoon(): void {

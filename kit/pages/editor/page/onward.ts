@@ -6,7 +6,7 @@ import { stepStatus } from './saved-work.ts'
 /** @param screen has the template of `site/step-screen.ts` */
 export function createOnward(lab: Lab, step: Step, screen: HTMLElement) {
   const element = html('span', { id: 'onward' })
-  const explanation = html('a', { href: `read-${step.id}.html?answers` }, 'Read how we solved it')
+  const explanation = html('a', { href: `read-${step.id}.html?answers` }, 'Read the explanation')
 
   function control(): Node {
     const core = lab.core.steps

@@ -31,8 +31,8 @@ addEventListener('hashchange', followReleasedLink)
 
 document.addEventListener('DOMContentLoaded', () => {
   const contents = document.querySelector<HTMLDetailsElement>('#contents')!
-  contents.open = matchMedia(WIDE).matches && !document.body.matches('.menu')
-  if (contents.open) scrollToCurrentPage(contents.parentElement!)
+  openIfColumn(contents)
+  matchMedia(WIDE).addEventListener('change', () => openIfColumn(contents))
   closeLikeMenu(contents)
   offerColours(document.querySelector('#colours')!)
   offerSearch()
@@ -69,6 +69,11 @@ function followReleasedLink(): void {
   const isForPlayground = file === 'index.html' && hash !== '' && hash !== '#main'
   const address = isForPlayground ? `playground.html${hash}` : movedAddress(`${file}${hash}`)
   if (address) location.replace(address)
+}
+
+function openIfColumn(contents: HTMLDetailsElement): void {
+  contents.open = matchMedia(WIDE).matches && !document.body.matches('.menu')
+  if (contents.open) scrollToCurrentPage(contents.parentElement!)
 }
 
 /** Scrolls only the column of the contents, and not the page. */
