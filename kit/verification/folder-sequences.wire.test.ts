@@ -7,11 +7,11 @@
  *
  * And there is always a way back: `adopt` must accept every volume whose folder is gone.
  */
-import { closeSync, cpSync, mkdirSync, openSync, renameSync, rmSync } from 'node:fs'
+import { closeSync, cpSync, existsSync, mkdirSync, openSync, renameSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { clusterDirectory, createDirectories, writeJsonFile } from '#cluster/data/cluster-directory.ts'
-import { claimVolume, ensureVolume } from '#cluster/host/host-volume.ts'
+import { claimVolume, ensureVolume, volumeOf } from '#cluster/host/host-volume.ts'
 import { UsageError } from '#course/terminal/usage-error.ts'
 import { createRandom, type Random } from '#testing/simulators/random.ts'
 import { adopt, clean, down } from '../workshop/cli/cluster/down.ts'
@@ -68,6 +68,26 @@ describe.runIf(process.platform === 'linux')('copy, move, restore, delete, start
     } catch (error) {
       throw new Error(`Seed ${seed} fails after: ${history.join('; ')}`, { cause: error })
     }
+  })
+
+  it('remember the etcd members of each volume that stays, and leave nothing after the last one', async () => {
+    await create('a')
+    const folder = folders[0]!
+    const first = folder.volume!
+    rename(folder, 'b')
+    // The first volume stays, because the folder has moved. The second one is deleted.
+    await stop(folder, true)
+    await start(folder)
+    await stop(folder, true)
+    await stop(folder, true)
+    expect(console.log).toHaveBeenCalledWith(expect.stringContaining('no data was deleted'))
+
+    await adoptIn(folder, first)
+    const directory = clusterDirectory('default', pathOf('b'))
+    expect(volumeOf(directory)).toMatchObject({ name: first, etcdMembers: 3 })
+
+    await stop(folder, true)
+    expect(existsSync(directory.root)).toBe(false)
   })
 })
 

@@ -10,10 +10,10 @@
  * deleted folder.
  *
  * The rule can be wrong, so there is a way back: `adopt` gives a volume whose owner is not found to any folder, and a
- * record that is no longer used is renamed instead of removed.
+ * record that is no longer used is renamed instead of removed. It is deleted only together with its volume.
  */
 import { randomBytes } from 'node:crypto'
-import { existsSync } from 'node:fs'
+import { existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import type Dockerode from 'dockerode'
 import { describeError } from '#kit/contracts/log.ts'
@@ -51,10 +51,10 @@ interface Volume {
 const INODE_LABEL = 'brain-and-muscle.inode'
 /** Labels cannot be changed, so newer ones are on a second, empty volume. */
 const OWNER_SUFFIX = '.owner'
+const RETIRED_FILE = /^volume\..+\.json$/
 
 export function volumeOf(directory: Pick<ClusterDirectory, 'root'>): VolumeRecord | undefined {
-  const record = readJsonFile<VolumeRecord>(recordFile(directory))
-  return typeof record?.name === 'string' ? record : undefined
+  return readRecord(recordFile(directory))
 }
 
 /** The volumes of all clusters at this engine, by name. */
@@ -174,6 +174,7 @@ export async function removeOwnVolume(docker: Dockerode, directory: ClusterDirec
       return `The data stays, because it was last used in another folder, ${volume.folder}.\n${choices}`
     }
     await removeVolume(docker, name)
+    for (const file of [recordFile(directory), retiredFile(directory, name)]) rmSync(file, { force: true })
     return undefined
   } catch (error) {
     throw new Error(
@@ -181,6 +182,25 @@ export async function removeOwnVolume(docker: Dockerode, directory: ClusterDirec
         'Start the Docker engine of this cluster, then try again.',
     )
   }
+}
+
+/** Runs `deleteFolder`, and then puts the folder's records back as retired ones, because `adopt` needs them. */
+export async function keepingRecords(directory: ClusterDirectory, deleteFolder: () => Promise<void>): Promise<void> {
+  const retired = readdirSync(directory.root)
+    .filter((file) => RETIRED_FILE.test(file))
+    .map((file) => readRecord(join(directory.root, file)))
+  const records = [...retired, volumeOf(directory)].filter((record) => record !== undefined)
+  try {
+    await deleteFolder()
+  } finally {
+    if (records.length > 0) mkdirSync(directory.root, { recursive: true, mode: 0o700 })
+    for (const record of records) writeJsonFile(retiredFile(directory, record.name), record)
+  }
+}
+
+/** Whether the folder has more than what `keepingRecords` leaves of a deleted cluster. */
+export function hasCluster({ root }: ClusterDirectory): boolean {
+  return existsSync(root) && readdirSync(root).some((file) => !RETIRED_FILE.test(file))
 }
 
 export async function removeVolume(docker: Dockerode, name: string): Promise<void> {
@@ -211,6 +231,11 @@ async function recordOwner(docker: Dockerode, { name, folder }: Volume, director
 
 function labelsOf({ root }: ClusterDirectory): Record<string, string> {
   return { [FOLDER_LABEL]: root, [INODE_LABEL]: inodeOf(root) }
+}
+
+function readRecord(file: string): VolumeRecord | undefined {
+  const record = readJsonFile<VolumeRecord>(file)
+  return typeof record?.name === 'string' ? record : undefined
 }
 
 function isDamaged(directory: Pick<ClusterDirectory, 'root'>): boolean {

@@ -17,7 +17,7 @@ import type Dockerode from 'dockerode'
 import { type Cluster, createCluster } from '#cluster/boot/boot.ts'
 import { type ClusterDirectory, clusterDirectory, nameFlag, readJsonFile } from '#cluster/data/cluster-directory.ts'
 import { obstacleToInstalling, refusalOf } from '#cluster/engine/ensure-docker-engine.ts'
-import { removeOwnVolume } from '#cluster/host/host-volume.ts'
+import { hasCluster, keepingRecords, removeOwnVolume } from '#cluster/host/host-volume.ts'
 import type { ClusterLayout } from '#cluster/network/layout.ts'
 import { tearDown } from '#cluster/operations/teardown.ts'
 import { runningState } from '#cluster/processes/running-state.ts'
@@ -91,13 +91,13 @@ async function emptyDirectory(directory: ClusterDirectory): Promise<void> {
   if (await runningState(directory)) {
     throw new UsageError(`The cluster "${name}" is running already. Stop it: npm run cluster -- down${nameFlag(name)}`)
   }
-  if (existsSync(root) && !existsSync(marker)) {
+  if (hasCluster(directory) && !existsSync(marker)) {
     throw new UsageError(`You have another cluster named "${name}". Choose a new name: npm run finale -- --name show`)
   }
   await tearDown(directory)
   const volumeNote = await removeOwnVolume(createDockerClient(), directory)
   if (volumeNote) console.log(volumeNote)
-  rmSync(root, { recursive: true, force: true })
+  if (hasCluster(directory)) await keepingRecords(directory, async () => rmSync(root, { recursive: true, force: true }))
   claimDirectory(directory, true)
   writeFileSync(marker, 'The next "npm run finale" deletes the data of this cluster.\n')
 }

@@ -1,6 +1,5 @@
 /** `npm run cluster -- down`, `clean` and `adopt`: they stop a cluster, and remove or take over what one has left. */
 
-import { existsSync } from 'node:fs'
 import {
   type ClusterDirectory,
   clusterDirectories,
@@ -9,7 +8,7 @@ import {
   readJsonFile,
 } from '#cluster/data/cluster-directory.ts'
 import { isGone } from '#cluster/data/other-folders.ts'
-import { adoptVolume, removeOwnVolume, volumeOf } from '#cluster/host/host-volume.ts'
+import { adoptVolume, hasCluster, keepingRecords, removeOwnVolume, volumeOf } from '#cluster/host/host-volume.ts'
 import { deleteFolderOfPods } from '#cluster/images/delete-data.ts'
 import type { ClusterLayout } from '#cluster/network/layout.ts'
 import { describeLeftover, findLeftovers } from '#cluster/operations/leftovers.ts'
@@ -80,13 +79,13 @@ export async function adopt({ name }: { name: string }, volume: string): Promise
 /** Returns what has been deleted, and what has not. */
 async function deleteDataOf(directory: ClusterDirectory): Promise<string> {
   const { name, root, layoutFile } = directory
-  if (!existsSync(root))
+  if (!hasCluster(directory))
     return `This folder has no cluster "${name}", so no data was deleted. --name chooses another one.`
   const hasOwnEtcd = readJsonFile<ClusterLayout>(layoutFile)?.etcdMembers?.length !== 0
   const volumeNote = await removeOwnVolume(createDockerClient(), directory)
   // A kubelet that was killed may have left a folder of the host mounted there.
   await unmountBelow(root)
-  await deleteFolderOfPods(root)
+  await keepingRecords(directory, () => deleteFolderOfPods(root))
   const remains = volumeNote ?? (hasOwnEtcd ? undefined : 'Its objects stay in the etcd of --etcd-endpoints.')
   if (remains) return `The cluster "${name}" is stopped, and its files in this folder are deleted.\n${remains}`
   return `The cluster "${name}" is stopped, and its data is deleted.`
