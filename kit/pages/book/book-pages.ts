@@ -4,7 +4,7 @@ import { type FramedPage, neighbours } from '../site/page-frame.ts'
 import { type Book, type BookPage, CONTENTS_PAGE, PRINT_PAGE, readingTime } from './book.ts'
 
 const TITLE = 'How Kubernetes works inside'
-/** It is hidden until `page/answers.ts` runs. With autocomplete, Back would restore an outdated position of the switch. */
+/** The switch is hidden until `page/answers.ts` runs. With autocomplete, Back would restore an outdated position. */
 const ANSWERS_SWITCH =
   '<label hidden><input type="checkbox" role="switch" id="all-answers" autocomplete="off"> Open all answers</label>'
 

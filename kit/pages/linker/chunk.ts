@@ -14,8 +14,8 @@ export function unpackChunk(packed: string): ReadonlyMap<string, string> {
 }
 
 /**
- * For the page itself, which also reads links. Unlike fflate, the browser compares the checksum, so it notices a damaged
- * link. Rejects with a RangeError as soon as the text is longer than `maxBytes`.
+ * Unpacks data or a shared link. Call it only in the page, never in a Worker. Unlike fflate, the browser compares the
+ * checksum, so it notices a damaged link. Rejects with a RangeError as soon as the text is longer than `maxBytes`.
  */
 export async function unpackText(packed: string, maxBytes = Number.POSITIVE_INFINITY): Promise<string> {
   const bytes = decodeBase64(packed)

@@ -14,7 +14,7 @@ const MAX_PER_PAGE = 2
 /** A pasted message has names of its own, so a section need not have all its words if it has so many in a row. */
 const ENOUGH_IN_A_ROW = 4
 const QUOTED = /["“„]([^"“”]+)["”“]/g
-/** A step's title has only its number. With the word "step", the pages that mention the step would come first. */
+/** A step's title lacks the word "step". With that word, the pages that mention the step would come first. */
 const WORD_BEFORE_STEP = /^\s*step +(?=\d\.\d)/i
 
 export function createSearch(sections: readonly Section[]): Search {

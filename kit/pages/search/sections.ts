@@ -36,7 +36,7 @@ export function withoutParagraphsOf(known: readonly Section[], sections: readonl
   const paragraphs = new Set(known.flatMap(({ text }) => text.split('\n').map(keyOf)))
   return sections.flatMap((section) => {
     const own = section.text.split('\n').filter((paragraph) => !paragraphs.has(keyOf(paragraph)))
-    // A section that has only a solution has no text. It is left out, too, so no result opens its fold.
+    // This also drops sections that contain only a solution, so that no search result reveals one.
     return own.length === 0 ? [] : { ...section, text: own.join('\n') }
   })
 }

@@ -52,6 +52,7 @@ const MOVED: Readonly<Record<string, string>> = {
   'labs.html#working-on-the-labs': 'labs.html',
   'labs.html#writing-a-step': 'kit.html',
   'security.html#the-finale': 'security.html#the-dashboard-and-the-relay',
+  'publishing.html#watching-five-newcomers': 'publishing.html#usage-data',
   'simulation.html#the-judge': 'labs.html#small-components',
   'simulation.html#the-small-cluster': 'cluster.html#the-small-cluster',
   'simulation.html#the-terminal': 'browser.html#the-terminal',

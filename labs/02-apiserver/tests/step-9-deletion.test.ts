@@ -471,7 +471,7 @@ labTest(
   {
     scenario:
       'An object of generation 1 with the finalizer "mine" is deleted again and again. Times count from midnight.',
-    rule: 'Only a finalizer or a grace period holds a marked object. The period counts from the first DELETE, and never grows. If a shortened period would end before now, it ends now, and its length is at most 1. A DELETE that changes nothing waits.',
+    rule: 'Only a finalizer or a grace period holds a marked object. The period counts from the first DELETE, and never grows. If a shortened period would end before now, it ends now, and deletionGracePeriodSeconds is at most 1. A DELETE that changes nothing waits.',
     source: DELETE,
   },
   (context) => {

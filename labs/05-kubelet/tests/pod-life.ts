@@ -83,7 +83,7 @@ export function playPodLife(subject: Pod, events: readonly PodEvent[], tell: Tel
       for (const one of running()) exit(one, 137)
       stopSandbox()
     }
-    // The spec never changes here, and no probe fails.
+    // The spec never changes here, and no probe fails, so no running container may be killed.
     const killed = actions.containersToKill.filter(({ id }) => running().some((one) => one.id === id))
     expectEqual(killed, [], 'containersToKill of the last sync')
     if (actions.createSandbox) sandboxes = [sandbox({ attempt: sandboxes.length }), ...sandboxes]

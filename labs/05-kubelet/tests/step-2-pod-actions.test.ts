@@ -517,7 +517,7 @@ describe('The actions', () => {
     {
       scenario:
         'A pod is synced again and again, and the actions are carried out. In between, containers exit and sandboxes stop.',
-      rule: 'In each sandbox, the init containers succeed one by one before an app container starts. The restart policy holds across sandboxes, and no container runs twice at once. Containers start in the sandbox sandboxId, or in a new one with the next attempt. A healthy container is killed only with its pod, when that has ended or lost its sandbox.',
+      rule: 'In each sandbox, the init containers succeed one by one before an app container starts. The restart policy holds across sandboxes, and no container runs twice at once. Containers start in the sandbox that sandboxId names, or in a new sandbox with the next attempt number. A healthy container is killed only when its pod has ended or has lost its sandbox.',
       source: ACTIONS,
     },
     (context) => {
