@@ -1,4 +1,7 @@
-/** From the downloads of a workshop to the class page and the CSV. The judge is replaced: `in-sandbox.test.ts` has it. */
+/**
+ * From the downloads of a workshop to the class page and the CSV. These tests use a fake judge, and
+ * `lessons-in-sandbox.test.ts` uses the real one.
+ */
 
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'

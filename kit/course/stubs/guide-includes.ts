@@ -2,7 +2,7 @@
  * Puts code into a guide by symbol, between markers, so that prose never repeats code and cannot drift from it.
  *
  *     <!-- include: kit/core/contracts/clock.ts#Clock -->
- *     <!-- include: solutions/01-etcd-raft/raft.ts#Raft.step signature -->
+ *     <!-- include: solutions/05-kubelet/backoff.ts#Backoff.next signature -->
  *     <!-- include: kit/examples/hello.yaml -->
  *     <!-- include: solutions/04-controllers/claims.ts#claim solution -->
  *     <!-- include: solutions/04-controllers/claims.ts#claim solution from "const controller" to "continue" -->

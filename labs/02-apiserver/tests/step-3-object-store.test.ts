@@ -1,4 +1,4 @@
-/** Step 2.3: optimistic concurrency. The store is etcd in memory; step-3-object-store.wire.test.ts tries the real one. */
+/** Step 2.3: optimistic concurrency. In these tests, a simulated etcd keeps the objects in memory. */
 import { describe, expect } from 'vitest'
 import * as objectStoreModule from '#apiserver/storage/object-store.ts'
 import { ObjectStore } from '#apiserver/storage/object-store.ts'

@@ -1,4 +1,4 @@
-/** Step 5.8: container logs, and the frames of exec. step-8-server.wire.test.ts tests them in the kubelet's server. */
+/** Step 5.8: container logs, and the frames of exec. */
 import { describe, expect } from 'vitest'
 import * as logsModule from '#kubelet/container-logs.ts'
 import * as remoteCommandModule from '#kubelet/remote-command.ts'
