@@ -3,7 +3,7 @@
  *
  * All endpoints are URLs. With these, etcdctl 3.4 sends some commands with an `:authority` that HTTP/2 does not allow, and a member must accept it.
  */
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
+import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { get } from 'node:https'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -16,6 +16,7 @@ import { labTest } from '#testing/lab-test.ts'
 import { describeWith } from '#testing/tools.ts'
 import { serving } from './api/targets.ts'
 import { type Etcdctl, etcdctl, etcdctlStory as story } from './etcdctl.ts'
+import { writeMemberCertificates } from './member-certificates.ts'
 
 let directory: string
 const path = (name: string) => join(directory, name)
@@ -135,30 +136,8 @@ describeWith(['etcdctl'], 'etcdctl for operators, with certificates', () => {
   let members: EtcdProcesses
 
   beforeAll(async () => {
-    const authority = await createAuthority('our authority')
-    const member = await authority.issue({ commonName: 'etcd', usages: ['server', 'client'], ips: ['127.0.0.1'] })
-    await writeFile(path('ca.crt'), authority.cert)
-    await writeFile(path('etcd.crt'), member.cert)
-    await writeFile(path('etcd.key'), member.key, { mode: 0o600 })
-    members = await startEtcdProcesses({
-      members: 1,
-      scheme: 'https',
-      flags: [
-        '--cert-file',
-        path('etcd.crt'),
-        '--key-file',
-        path('etcd.key'),
-        '--trusted-ca-file',
-        path('ca.crt'),
-        '--client-cert-auth',
-        '--peer-cert-file',
-        path('etcd.crt'),
-        '--peer-key-file',
-        path('etcd.key'),
-        '--peer-trusted-ca-file',
-        path('ca.crt'),
-      ],
-    })
+    const flags = await writeMemberCertificates(directory, await createAuthority('our authority'))
+    members = await startEtcdProcesses({ members: 1, scheme: 'https', flags: [...flags, '--client-cert-auth'] })
   })
   afterAll(() => members?.stop())
 

@@ -2,7 +2,7 @@
  * Members are added and removed with the real etcdctl, while clients write. All members are real processes.
  */
 import { spawnSync } from 'node:child_process'
-import { mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect } from 'vitest'
@@ -17,6 +17,7 @@ import { eventually } from '#testing/eventually.ts'
 import { labTest } from '#testing/lab-test.ts'
 import { describeWith } from '#testing/tools.ts'
 import { keepWriting, type Writer } from './keep-writing.ts'
+import { writeMemberCertificates } from './member-certificates.ts'
 
 /** So that newcomers need a snapshot, and restarted members read from one who the members are. */
 const SHORT_LOGS = ['--snapshot-count', '50', '--experimental-snapshot-catchup-entries', '10']
@@ -129,29 +130,8 @@ describeWith(['etcdctl'], 'new members, with certificates', () => {
 
   beforeAll(async () => {
     directory = await mkdtemp(join(tmpdir(), 'etcd-newcomers-'))
-    const authority = await createAuthority('our authority')
-    const pair = await authority.issue({ commonName: 'etcd', usages: ['server', 'client'], ips: ['127.0.0.1'] })
-    await writeFile(path('ca.crt'), authority.cert)
-    await writeFile(path('etcd.crt'), pair.cert)
-    await writeFile(path('etcd.key'), pair.key, { mode: 0o600 })
-    members = await startEtcdProcesses({
-      members: 1,
-      scheme: 'https',
-      flags: [
-        '--cert-file',
-        path('etcd.crt'),
-        '--key-file',
-        path('etcd.key'),
-        '--trusted-ca-file',
-        path('ca.crt'),
-        '--peer-cert-file',
-        path('etcd.crt'),
-        '--peer-key-file',
-        path('etcd.key'),
-        '--peer-trusted-ca-file',
-        path('ca.crt'),
-      ],
-    })
+    const flags = await writeMemberCertificates(directory, await createAuthority('our authority'))
+    members = await startEtcdProcesses({ members: 1, scheme: 'https', flags })
     await eventually(() => expect(etcdctl('put', 'ready', '')).toBe('OK'))
   })
   afterAll(async () => {

@@ -1,7 +1,7 @@
 /**
  * Mutual TLS between members, and between members and clients.
  */
-import { mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { connect } from 'node:tls'
@@ -13,6 +13,7 @@ import { createEtcdClient } from '#kit/etcd-api/client.ts'
 import { freePort } from '#kit/etcd-api/real-etcd.ts'
 import { eventually } from '#testing/eventually.ts'
 import { labTest } from '#testing/lab-test.ts'
+import { writeMemberCertificates } from './member-certificates.ts'
 
 describe('three members with certificates', () => {
   let members: readonly RunningComponent[] = []
@@ -25,14 +26,10 @@ describe('three members with certificates', () => {
   beforeAll(async () => {
     directory = await mkdtemp(join(tmpdir(), 'etcd-tls-'))
     const authority = await createAuthority('our authority')
-    const member = await authority.issue({ commonName: 'etcd', usages: ['server', 'client'], ips: ['127.0.0.1'] })
+    const flags = await writeMemberCertificates(directory, authority)
     const client = await authority.issue({ commonName: 'a client', usages: ['client'] })
     stranger = await (await createAuthority('another authority')).issue({ commonName: 'a client', usages: ['client'] })
     tls = { ca: authority.cert, ...client }
-    const path = (name: string) => join(directory, name)
-    await writeFile(path('ca.crt'), authority.cert)
-    await writeFile(path('etcd.crt'), member.cert)
-    await writeFile(path('etcd.key'), member.key, { mode: 0o600 })
     const names = ['a', 'b', 'c']
     for (const _ of names) {
       endpoints.push(`127.0.0.1:${await freePort()}`)
@@ -45,26 +42,15 @@ describe('three members with certificates', () => {
         '--name',
         name,
         '--data-dir',
-        path(name),
+        join(directory, name),
         '--listen-client-urls',
         `https://${endpoints[place]}`,
         '--listen-peer-urls',
         peerUrls[place]!,
         '--initial-cluster',
         names.map((one, at) => `${one}=${peerUrls[at]}`).join(','),
-        '--cert-file',
-        path('etcd.crt'),
-        '--key-file',
-        path('etcd.key'),
-        '--trusted-ca-file',
-        path('ca.crt'),
         '--client-cert-auth',
-        '--peer-cert-file',
-        path('etcd.crt'),
-        '--peer-key-file',
-        path('etcd.key'),
-        '--peer-trusted-ca-file',
-        path('ca.crt'),
+        ...flags,
       ]),
     )
     members = await Promise.all(starting)
