@@ -3,7 +3,7 @@ import { repositoryRoot } from '#kit/repository-root.ts'
 import type { Chapter, Lesson } from '../lesson.ts'
 import { createLoader, loadProgram } from '../load-in-node.ts'
 import { playText } from '../play-text.ts'
-import { say, serveParent } from './serve-parent.ts'
+import { sendHeartbeat, serveParent } from './serve-parent.ts'
 
 export interface TextToPlay {
   readonly chapter: Chapter
@@ -14,6 +14,6 @@ export interface TextToPlay {
 serveParent(async ({ chapter, lesson, text }: TextToPlay) => {
   const program = await loadProgram(repositoryRoot, chapter)
   // From this first sign on, silence is the fault of the learner's code.
-  say('')
-  return playText(program, lesson, text, createLoader(repositoryRoot, chapter.file), say)
+  sendHeartbeat('')
+  return playText(program, lesson, text, createLoader(repositoryRoot, chapter.file), sendHeartbeat)
 })

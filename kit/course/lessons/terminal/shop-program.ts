@@ -3,6 +3,8 @@ import { repositoryRoot } from '#kit/repository-root.ts'
 import { serveShop } from '#shop/serve-shop.ts'
 import { createLoader } from '../load-in-node.ts'
 import { loadOwnFile } from '../shop/load-own-file.ts'
-import { say, serveParent } from './serve-parent.ts'
+import { sendHeartbeat, serveParent } from './serve-parent.ts'
 
-serveParent(serveShop({ load: (file) => loadOwnFile(file, createLoader(repositoryRoot, file.path)), say }))
+serveParent(
+  serveShop({ load: (file) => loadOwnFile(file, createLoader(repositoryRoot, file.path)), say: sendHeartbeat }),
+)

@@ -36,8 +36,8 @@ export function processStarter<Sign>(root: string, program: string, silentSecond
         isDebugged = message.isDebugged
         return onSign(message.sign as Sign)
       }
-      const question = waiting.get(message.question)
-      waiting.delete(message.question)
+      const question = waiting.get(message.id)
+      waiting.delete(message.id)
       if (message.refusal === undefined) question?.resolve(message.answer)
       else question?.reject(new Error(message.refusal))
     })
@@ -50,7 +50,7 @@ export function processStarter<Sign>(root: string, program: string, silentSecond
       ask: (request) =>
         new Promise((resolve, reject) => {
           waiting.set(asked, { resolve, reject })
-          child.send({ question: asked++, request } satisfies Question)
+          child.send({ id: asked++, request } satisfies Question)
         }),
     }
   }

@@ -21,12 +21,12 @@ export interface PodEnd {
   readonly isRejection?: boolean
   /** The reason lies in the node, and not in the pod. */
   readonly isDisruption?: boolean
-  /** Instead of the pod's own grace period. */
+  /** Replaces the pod's own grace period. */
   readonly graceSeconds?: number
   readonly event: { readonly type: 'Normal' | 'Warning'; readonly message: string }
 }
 
-/** These belong to the pod alone. All others would change something for the whole node, or are not known to. */
+/** These sysctls affect only the pod that sets them. Any other one might affect the whole node. */
 const SAFE_SYSCTLS = [
   'kernel.shm_rmid_forced',
   'net.ipv4.ip_local_port_range',
@@ -42,7 +42,7 @@ const SAFE_SYSCTLS = [
   'net.ipv4.tcp_wmem',
 ]
 
-/** A pod that the node never starts. */
+/** Returns the reason if the node refuses to start the pod. */
 export function rejectionOf({ spec }: Pod): PodEnd | undefined {
   const forbidden = spec?.securityContext?.sysctls?.find(({ name }) => !SAFE_SYSCTLS.includes(name))
   if (!forbidden) return undefined
@@ -61,7 +61,7 @@ export function deadlineAfterMs({ spec, status }: Pod, nowMs: number): number | 
 
 const MEASURE_MS = 10_000
 
-/** Why the pod has to end now, if it has to; and else when to ask again. */
+/** Returns the reason if the pod must end now. Otherwise, returns when to check again, if that is needed. */
 export async function endOf(
   { clock, host, runtime }: Pick<SyncParts, 'clock' | 'host' | 'runtime'>,
   pod: Stored<Pod>,
@@ -86,19 +86,17 @@ export async function endOf(
   return delays.length > 0 ? { askAfterMs: Math.min(...delays) } : {}
 }
 
-/**
- * Pods that use more of the node's disk than they may: in an empty directory with a limit, or beyond the limits of their containers for
- * `ephemeral-storage`. What a container writes outside of its volumes counts, if the runtime knows it.
- *
- * Whether the pod must be measured from time to time.
- *
- * Source: kubernetes `pkg/kubelet/eviction/eviction_manager.go` (localStorageEviction).
- */
+/** Whether the pod has a limit on disk space, so that its usage must be measured from time to time. */
 export function hasStorageLimits(pod: Pod): boolean {
   return hasLimitedDirs(pod) || containerLimits(pod).length > 0
 }
 
-/** The error if the pod uses too much. */
+/**
+ * Returns the message for an eviction if the pod exceeds the limit of an `emptyDir` volume, or its containers' limits
+ * for `ephemeral-storage`. Files outside of volumes count only if the runtime reports their size.
+ *
+ * Source: kubernetes `pkg/kubelet/eviction/eviction_manager.go` (localStorageEviction).
+ */
 export async function exceededStorage(
   pod: Stored<Pod>,
   runtime: Pick<RuntimeService, 'usage'>,
