@@ -16,6 +16,7 @@ import { readFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
+import { structuredPatch } from 'diff'
 import { quickTests, readCatalog } from '#course/catalog.ts'
 import { type Mutant, readMutants } from '#course/mutants.ts'
 import { stepFilter } from '#course/runner/session/selection.ts'
@@ -24,7 +25,7 @@ import { repositoryRoot } from '#kit/repository-root.ts'
 import { createRandom } from '#testing/simulators/random.ts'
 import { randomMutants } from '../gate/random-mutants.ts'
 import { type MutantResult, runMutants } from '../gate/run-mutants.ts'
-import { changedLines, simulateMutant } from '../gate/simulate-mutant.ts'
+import { simulateMutant } from '../gate/simulate-mutant.ts'
 
 const DEFAULT_COUNT = 30
 /** Many random changes cause an endless loop or wait, and each costs the whole time limit. */
@@ -75,7 +76,6 @@ export async function main(args: string[]): Promise<number> {
   const say = (line: string) => {
     if (!values.json) console.log(line)
   }
-  for (const problem of problems) say(`malformed  ${problem}`)
   for (const mutant of chosen.filter((each) => quickTests(each.step).length === 0)) {
     problems.push(`${mutant.step.id} ${mutant.name}: its step has only docker and wire tests`)
   }
@@ -90,7 +90,9 @@ export async function main(args: string[]): Promise<number> {
     })
   }
   const caught = results.filter((result) => result.verdict === 'caught').length
-  say(`${caught} of ${chosen.length} mutants caught`)
+  for (const problem of problems) say(`malformed  ${problem}`)
+  const malformed = problems.length > 0 ? `, but ${problems.length} malformed: see above` : ''
+  say(`${caught} of ${chosen.length} mutants caught${malformed}`)
   return caught > 0 && caught === chosen.length && problems.length === 0 ? 0 : 1
 }
 
@@ -132,7 +134,9 @@ function drawSample(mutants: readonly Mutant[], count: number, seed: number): Mu
 
 function listMutants(mutants: readonly Mutant[]): number {
   for (const { step, name, mistake, file, source } of mutants) {
-    const change = changedLines(readFileSync(join(repositoryRoot, file), 'utf8'), source)
+    const original = readFileSync(join(repositoryRoot, file), 'utf8')
+    const { hunks } = structuredPatch(file, file, original, source, '', '', { context: 0, stripTrailingCr: true })
+    const change = hunks.flatMap(({ lines }) => lines.map((line) => `${line[0]} ${line.slice(1)}`))
     console.log(`\n${step.id}/${name}: ${mistake}`)
     for (const line of [file, ...change]) console.log(`  ${line}`)
   }

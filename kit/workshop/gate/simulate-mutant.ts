@@ -49,18 +49,3 @@ export async function simulateMutant(root: string, mutant: Mutant, seeds: number
     rmSync(file)
   }
 }
-
-/** The lines in which a mutant differs from the original, as in a diff. A mutant changes only one place. */
-export function changedLines(original: string, changed: string): string[] {
-  const removed = original.split(/\r?\n/)
-  const added = changed.split('\n')
-  while (removed.length > 0 && removed[0] === added[0]) {
-    removed.shift()
-    added.shift()
-  }
-  while (removed.length > 0 && removed.at(-1) === added.at(-1)) {
-    removed.pop()
-    added.pop()
-  }
-  return [...removed.map((line) => `- ${line}`), ...added.map((line) => `+ ${line}`)]
-}
