@@ -165,9 +165,7 @@
   file: raft/election.ts
   find: |-
     if (request.term < voter.term) return false
-      // Any two majorities share a member. So if each member has one vote in a term, only one candidate can win it.
       const isFree = request.term > voter.term || voter.votedFor === null || voter.votedFor === request.from
-      // A committed entry is on a majority, so one of the winner's voters has it.
       return isFree && isUpToDate(request, voter)
   replace: |-
     const isOutdated = request.term < voter.term
@@ -337,7 +335,6 @@
       if (from > 0) {
         if (from <= raft.commitIndex) throw new Error(`entry ${from} is committed and must not be replaced`)
         replaceFrom(raft.log, from, entries.slice(from - prevLogIndex - 1))
-        // The disk still has the replaced entries.
         raft.stableIndex = Math.min(raft.stableIndex, from - 1)
       }
   replace: |-
@@ -416,8 +413,6 @@
   file: raft/commit.ts
   find: |-
     const held = quorumIndex(matchIndexes)
-      // A majority that has an entry of our term refuses every candidate that lacks it. An entry of an older term gives no
-      // such protection (figure 8), so it is committed only together with one of ours.
       const advances = held > leader.commitIndex && termAt(leader.log, held) === leader.term
       return advances ? held : leader.commitIndex
   replace: |-

@@ -113,7 +113,6 @@
   find: |-
     setPod(pod: Pod): void {
         this.removePod(pod)
-        // Now the pod is unknown, whatever it was before. So one case is left.
         if (pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed') return
         this.#put({ pod, nodeName: pod.spec?.nodeName ?? '', assumed: false })
       }
@@ -196,8 +195,7 @@
   mistake: Goes through the resources of the node, and not through those that the pod requests.
   file: filters/resources.ts
   find: |-
-    // The pod's resources decide, and not the node's: the node may lack one, or be short of one that the pod does not need.
-      for (const name in requests) {
+    for (const name in requests) {
         const amount = requests[name]!
         const free = (node.allocatable[name] ?? 0) - (node.requested[name] ?? 0)
         if (amount > 0 && amount > free) reasons.push(`Insufficient ${name}`)
@@ -411,8 +409,7 @@
   mistake: Prepares and runs every filter for every node.
   file: scheduling-cycle.ts
   find: |-
-    // Each plugin looks at the whole cluster once. Inside the loop, the work would grow with the square of the nodes.
-      const filters = FILTERS.map((plugin) => ({ plugin: plugin.name, filter: plugin.forPod(pod, nodes) }))
+    const filters = FILTERS.map((plugin) => ({ plugin: plugin.name, filter: plugin.forPod(pod, nodes) }))
       const feasible: NodeInfo[] = []
       const rejections: NodeRejection[] = []
       for (const node of nodes) {
@@ -1082,8 +1079,7 @@
   mistake: Each pod that did not fit waits for the next change, even if one came during its attempt.
   file: queue.ts
   find: |-
-    // During its attempt, the pod was in no place, so `moveAll` could not wake it. But it has left a higher count.
-        const missedChange = this.#moves > failed.movesSeen
+    const missedChange = this.#moves > failed.movesSeen
         const place = why === 'error' || missedChange ? this.#backoff : this.#unschedulable
         place.set(objectKey(failed.pod), { ...failed, sinceMs: nowMs })
   replace: |-

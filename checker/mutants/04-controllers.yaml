@@ -92,13 +92,11 @@
     - find: |-
         if (this.#dirty.has(key)) return
             this.#dirty.add(key)
-            // The worker that has the key may have missed this change, but no other one may get it yet. So it waits for `done`.
             if (!this.#processing.has(key)) this.#queue.push(key)
       replace: this.#keys.add(key)
     - find: |-
         const key = this.#queue.shift()
             if (key === undefined) return undefined
-            // From now on, a change is news again.
             this.#dirty.delete(key)
             this.#processing.add(key)
             return key
@@ -198,7 +196,6 @@
   file: replicaset/reconcile.ts
   find: |-
     const missing = (owner.spec?.replicas ?? 1) - claims.claimed.length
-      // Patches and the status are safe to repeat. Scaling twice from a stale cache may create or delete too many pods.
       if (expectationsMet && owner.metadata.deletionTimestamp === undefined) {
         if (missing > 0) actions.push(...createPods(owner, Math.min(missing, MAX_AT_ONCE)))
         if (missing < 0) {
@@ -432,8 +429,7 @@
   mistake: Takes the time in the Lease for the time of the last heartbeat.
   file: nodes/heartbeat.ts
   find: |-
-    // These times come from another clock. So they are compared only with their own last values, never with `nowMs`.
-      const seen = `${lease?.spec?.renewTime} ${nodeCondition(node, 'Ready')?.lastHeartbeatTime}`
+    const seen = `${lease?.spec?.renewTime} ${nodeCondition(node, 'Ready')?.lastHeartbeatTime}`
       return before?.seen === seen ? before : { seen, sinceMs: nowMs }
   replace: |-
     const renewTime = lease?.spec?.renewTime

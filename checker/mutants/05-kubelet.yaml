@@ -105,7 +105,6 @@
   find: |-
     const sandboxId = status.sandboxes[0]?.id
       const here = { ...status, containers: status.containers.filter(({ podSandboxId }) => podSandboxId === sandboxId) }
-      // A container is created only when all before it have succeeded. So the last one that exists vouches for them.
       if (pod.spec?.containers.some(({ name }) => latestContainer(here, name))) return { kind: 'done' }
 
       const names = (pod.spec?.initContainers ?? []).map(({ name }) => name)
@@ -296,7 +295,6 @@
     const key = `${podUid}/${containerName}/${containerHash}`
       const retryAfterMs = backoff.remainingMs(key, lastFinishedMs, nowMs)
       if (retryAfterMs === 0) {
-        // The delay grows only when the container restarts, because the kubelet also calls this function while it waits.
         backoff.next(key, lastFinishedMs, nowMs)
         return { start: true }
       }
@@ -412,7 +410,6 @@
         case 'unknown':
           return [{ podUid, type: 'ContainerChanged', id }]
         case 'non-existent': {
-          // A container that vanishes has ended, even if no list has shown it. A removal alone would cause no sync.
           const removed = { podUid, type: 'ContainerRemoved' as const, id }
           return before === 'exited' ? [removed] : [{ podUid, type: 'ContainerDied', id }, removed]
         }

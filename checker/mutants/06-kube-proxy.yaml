@@ -87,7 +87,6 @@
   file: cluster-ip.ts
   find: |-
     const rules = endpoints.map((endpoint, position) => {
-        // A rule sees only what the rules before it have left. So three endpoints need 1/3, 1/2, and all the rest.
         const left = endpoints.length - position
         const about = comment(`${service.name} -> ${endpoint.ip}:${endpoint.port}`)
         const chance = left > 1 ? ` ${withProbability(1 / left)}` : ''
@@ -195,8 +194,7 @@
   mistake: Translates for every client, and then drops strangers by an address that their packets no longer have.
   file: external.ts
   find: |-
-    // Only allowed packets get a new destination. So what still has the load balancer's address in `filter` is refused.
-      return {
+    return {
         nat: {
           [firewall]: [
             ...sourceRanges.map((range) => `-s ${range} ${admit}`),
@@ -276,8 +274,6 @@
   file: affinity.ts
   find: |-
     const rules = endpoints.map((endpoint) => {
-        // An entry has no room for an endpoint, but the name of its list tells it. A known client passes the endpoint's
-        // chain like a new one, and that chain writes it into the list again.
         const list = endpointChain(service, endpoint)
         const about = comment(`${service.name} -> ${endpoint.ip}:${endpoint.port}`)
         const known = `-m recent --rcheck --seconds ${service.affinitySeconds} --reap --name ${list} ${WHOLE_SOURCE}`
@@ -388,9 +384,7 @@
   mistake: Writes or deletes one chain after another, although chains jump to each other.
   file: minimal-update.ts
   find: |-
-    // Chains jump to each other, so the text cannot go chain by chain. First all chains exist and are empty, then come
-      // the rules. Only then has the last jump to a stale chain gone.
-      return [
+    return [
         ...[...changed, ...stale].map((chain) => `:${chain} - [0:0]`),
         ...changed.flatMap((chain) => wanted[chain]!.map((rule) => `-A ${chain} ${rule}`)),
         ...jumps,
@@ -988,8 +982,8 @@
   name: writes-nothing-without-services
   mistake: Without a Service, nothing is written, so npm start waits for the chain KUBE-SERVICES.
   file: small-proxy.ts
-  find: "    // If the write fails,"
-  replace: "    if (!written && rules.nat.length + rules.filter.length === 0) return\n    // If the write fails,"
+  find: "    written = undefined"
+  replace: "    if (!written && rules.nat.length + rules.filter.length === 0) return\n    written = undefined"
 - step: "6.14"
   name: empties-a-chain-of-the-kernel
   mistake: Empties FORWARD before it adds its jump, and so removes the rules of other programs.

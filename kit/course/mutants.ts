@@ -6,8 +6,8 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseSync } from 'oxc-parser'
 import { parseYaml } from '#kit/yaml.ts'
+import { applyEdit, type Edit } from '#loading/find-and-replace.ts'
 import type { Lab, Step } from './catalog.ts'
-import { applyEdit, type Edit } from './find-and-replace.ts'
 
 export interface Mutant {
   readonly lab: Lab

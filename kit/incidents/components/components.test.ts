@@ -6,6 +6,7 @@
 import { beforeAll, describe, expect, it } from 'vitest'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { compileModule } from '#loading/compile-module.ts'
+import { splitAtCode } from '#loading/find-and-replace.ts'
 import { createCollector, type ModuleTexts } from '#pages/linker/collect-modules.ts'
 import { computedModules } from '#pages/linker/computed-modules.ts'
 import { createLinker } from '#pages/linker/linker.ts'
@@ -111,9 +112,8 @@ describe.each(causes)('$incident.id, $cause', ({ incident, cause }) => {
   })
 
   it.each(WRONG_REPAIRS[cause]!)(`fails with wrong repair %$ (seed ${seed})`, async (find, replace, problem) => {
-    const parts = readSolution(root, bug.path).split(find)
-    expect(parts).toHaveLength(2)
-    const { judge } = await startWith(bug.path, parts.join(replace), incident.id, seed)
+    const { head, tail } = splitAtCode(readSolution(root, bug.path), find, `The repair does not fit ${bug.path}`)
+    const { judge } = await startWith(bug.path, head + replace + tail, incident.id, seed)
     expect((await judge()).problems[0]).toMatch(problem)
   })
 })

@@ -5,6 +5,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseYaml } from '#kit/yaml.ts'
+import { splitAtCode } from '#loading/find-and-replace.ts'
 import { type Bug, CODE_FOLDERS } from './bug.ts'
 
 type Entry = Readonly<Record<'step' | 'name' | 'file' | 'find' | 'replace', string>>
@@ -20,12 +21,11 @@ export function readBug(root: string, mutant: string): Bug {
   const entry = entries.find(({ step, name }) => `${step}/${name}` === mutant)
   if (!entry) throw new Error(`There is no mutant ${mutant} in checker/mutants.`)
   const path = `${folder}/${entry.file}`
-  const right = entry.find.replace(/\n$/, '')
+  const find = entry.find.replace(/\n$/, '')
   const wrong = entry.replace.replace(/\n$/, '')
-  const parts = readSolution(root, path).split(right)
-  if (parts.length !== 2)
-    throw new Error(`The mutant ${mutant} does not fit solutions/${path}. Has the file been changed?`)
-  return { path, source: parts.join(wrong), wrong, right }
+  const misfit = `The mutant ${mutant} does not fit solutions/${path}`
+  const { head, found, tail } = splitAtCode(readSolution(root, path), find, misfit)
+  return { path, source: head + wrong + tail, wrong, right: found }
 }
 
 export function readSolution(root: string, path: string): string {

@@ -2,11 +2,11 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Lab } from '#course/catalog.ts'
-import { applyEdit, type Edit } from '#course/find-and-replace.ts'
 import { findDemo } from '#course/runner/demos/find-demo.ts'
 import { dedent } from '#course/stubs/guide-includes.ts'
 import { parseYaml } from '#kit/yaml.ts'
 import { compileModule } from '#loading/compile-module.ts'
+import { applyEdit, type Edit } from '#loading/find-and-replace.ts'
 import type { Collector, ModuleTexts } from '../linker/collect-modules.ts'
 import type { Puzzle, PuzzleFile } from './puzzle.ts'
 

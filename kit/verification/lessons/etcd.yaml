@@ -185,7 +185,7 @@ propose:
     edits: [["JSON.stringify(command)", "JSON.stringify({ ...command, value: value || undefined })"]]
     fails: 'has answered \[/a=dark red, /b=pink\]'
   - right: leaves the waking to the next tick
-    edits: [["wakeAll() // Raft has work now.", ""]]
+    edits: [["wakeAll()\n    return { succeeded", "return { succeeded"]]
 wait:
   - wrong: does not clear the variable
     edits: [["    lastOutcome = undefined\n", ""]]

@@ -40,7 +40,7 @@ slices:
     edits: [["${ip}:${port}", "${ip}:8080"]]
     fails: "Expected: 100% at 10.244.1.2:9090"
   - wrong: reads the cache only once
-    edits: [["backendsOf(slices())", "backendsOf(first)"], ["  /** Runs after", "  const first = slices()\n  /** Runs after"]]
+    edits: [["backendsOf(slices())", "backendsOf(first)"], ["  async function pass(", "  const first = slices()\n  async function pass("]]
     fails: 100% at 10.244.1.2
   - wrong: makes a cache in each pass
     edits: [["backendsOf(slices())", "backendsOf((await loop.cache<EndpointSlice>(resources.endpointSlices))())"]]
@@ -285,10 +285,10 @@ rewrite:
   - wrong: waits three seconds after a failed write
     edits:
       - ["    await write(rules, iptables)\n", "    if (clock.now() < failedMs + 3_000) return\n    await write(rules, iptables).catch((error) => { failedMs = clock.now(); throw error })\n"]
-      - ["  /** Runs after", "  let failedMs = 0\n  /** Runs after"]
+      - ["  async function pass(", "  let failedMs = 0\n  async function pass("]
     fails: '10.96.0.10:80: 100% at 10.244.1.2:8080'
   - wrong: leaves two seconds between two writes
-    edits: [["    // If the write fails", "    if (written && clock.now() < written.atMs + 2_000) return\n    // If the write fails"]]
+    edits: [["    written = undefined", "    if (written && clock.now() < written.atMs + 2_000) return\n    written = undefined"]]
     fails: '10.96.0.10:80: 100% at 10.244.1.2:8080'
   - wrong: does not notice a rule that is gone
     edits: [["written?.text === text", "written && [...rules.nat, ...rules.filter].every((rule) => written!.text.includes(rule))"]]
@@ -299,7 +299,7 @@ rewrite:
   - wrong: gives up after a second failed write
     edits:
       - ["    await write(rules, iptables)\n", "    if (failures++ < 2) await write(rules, iptables)\n    failures = 0\n"]
-      - ["  /** Runs after", "  let failures = 0\n  /** Runs after"]
+      - ["  async function pass(", "  let failures = 0\n  async function pass("]
     fails: '10.96.0.10:80: 100% at 10.244.1.2:8080'
   - right: writes again after five seconds
     edits: [["REWRITE_MS = 10_000", "REWRITE_MS = 5_000"]]

@@ -12,6 +12,7 @@ import { loadComponent, loadProgram } from '#course/lessons/load-in-node.ts'
 import { type LessonRun, playLesson } from '#course/lessons/play-lesson.ts'
 import { lessonFiles } from '#course/lessons/read-chapters.ts'
 import { parseYaml } from '#kit/yaml.ts'
+import { splitAtCode } from '#loading/find-and-replace.ts'
 
 interface Variant {
   /** A variant has one of these two. They say in a few words what it does. */
@@ -19,7 +20,7 @@ interface Variant {
   readonly right?: string
   /** A file of `kit/verification/small` that takes the place of the checkpoint. */
   readonly design?: string
-  /** Each text of the checkpoint, which must occur exactly once, with the text that replaces it. */
+  /** Each piece of the checkpoint's code, which must occur exactly once, with the text that replaces it. */
   readonly edits: readonly (readonly [string, string])[]
   /** A regular expression for the message with which a wrong variant fails. */
   readonly fails?: string
@@ -40,13 +41,13 @@ export async function checkVariants(root: string, chapter: Chapter, lesson: Less
   for (const [at, variant] of variants.entries()) {
     const about = `The variant "${variant.wrong ?? variant.right}"`
     const original = variant.design ? readFileSync(join(root, DESIGNS, variant.design), 'utf8') : checkpoint
-    const misfit = variant.edits.find(([from]) => original.split(from).length !== 2)
-    if (misfit) {
-      problems.push(`${about} needs this text exactly once in ${variant.design ?? 'the checkpoint'}: ${misfit[0]}`)
+    const file = join(folder, `variant-${lesson.number}-${at + 1}.ts`)
+    try {
+      writeFileSync(file, edited(original, variant))
+    } catch (error) {
+      problems.push(`${about}: ${(error as Error).message}`)
       continue
     }
-    const file = join(folder, `variant-${lesson.number}-${at + 1}.ts`)
-    writeFileSync(file, edited(original, variant))
     const problem = problemOf(variant, await playLesson(program, lesson, await loadComponent(file)))
     if (problem) problems.push(`${about} ${problem}`)
   }
@@ -64,9 +65,11 @@ function readVariants(root: string, chapter: Chapter): Variant[][] {
   return names.map((name) => byName[name] ?? [])
 }
 
-function edited(original: string, { edits }: Variant): string {
-  // With a function, a `$` in the new text has no special meaning.
-  return edits.reduce((text, [from, to]) => text.replace(from, () => to), original)
+function edited(original: string, { edits, design = 'the checkpoint' }: Variant): string {
+  return edits.reduce((text, [from, to]) => {
+    const { head, tail } = splitAtCode(text, from, `${JSON.stringify(from)} does not fit ${design}`)
+    return head + to + tail
+  }, original)
 }
 
 function problemOf({ wrong, fails = '' }: Variant, { title, failure }: LessonRun): string | undefined {
