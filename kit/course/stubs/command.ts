@@ -1,14 +1,9 @@
 /**
- * `npm run stubs [-- 3] [--check] [--force]`: generates the learners' stubs and the code inside the guides.
+ * The part of `npm run stubs [-- 3] [--check] [--force]` that generates the learners' stubs.
  *
  * `--check` changes nothing and says where disk and generated text differ.
  */
-import { existsSync, readFileSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
-import { AROUND_LABS } from '../guides/figure-blocks.ts'
-import { textsOfLab } from '../guides/reading-path.ts'
-import { fillIncludes } from './guide-includes.ts'
-import { compareStubs, generateStubTree, keepCopies, labNames, type StubTree, writeStubs } from './stub-tree.ts'
+import { compareStubs, generateStubTree, keepCopies, labNames, writeStubs } from './stub-tree.ts'
 
 export interface StubsRequest {
   /** Lab numbers; empty means all. */
@@ -21,16 +16,12 @@ export interface StubsRequest {
 export function runStubs(root: string, request: StubsRequest): { ok: boolean; lines: string[] } {
   const names = labNames(root)
   const wanted = names.filter((name) => request.labs.length === 0 || request.labs.includes(Number(name.slice(0, 2))))
-  const known = new Map<string, StubTree>()
-  const treeOf = (name: string): StubTree => {
-    const tree = known.get(name) ?? generateStubTree(root, name)
-    known.set(name, tree)
-    return tree
-  }
+  // All are generated first, so that an error in one solution leaves all labs as they were.
+  const trees = wanted.map((name) => generateStubTree(root, name))
   const lines: string[] = []
   let ok = true
 
-  for (const tree of wanted.map(treeOf)) {
+  for (const tree of trees) {
     const state = compareStubs(root, tree)
     const at = (path: string) => `labs/${tree.lab}/src/${path}`
     if (request.check) {
@@ -50,35 +41,7 @@ export function runStubs(root: string, request: StubsRequest): { ok: boolean; li
       lines.push(`${tree.lab}: ${tree.files.size} files, ${parts.length} parts to write`)
     }
   }
-  const guides = wanted.flatMap((name) => textsOfLab(root, name))
-  for (const guide of request.labs.length === 0 ? [...guides, ...AROUND_LABS] : guides) {
-    const guideLine = fillGuide(root, guide, treeOf, request.check)
-    if (guideLine) lines.push(guideLine)
-    if (guideLine && request.check) ok = false
-  }
-  if (!ok) {
-    lines.push(
-      request.check
-        ? 'Run `npm run stubs` and commit what it writes.'
-        : 'Run again with `-- --force` to overwrite them; a copy is kept in .lab/backups.',
-    )
-  }
+  if (!ok && !request.check)
+    lines.push('Run again with `-- --force` to overwrite them; a copy is kept in .lab/backups.')
   return { ok, lines }
-}
-
-/** Fills the includes of one guide; returns a line when that changed (or would change) something. */
-function fillGuide(root: string, name: string, treeOf: (lab: string) => StubTree, check: boolean): string | undefined {
-  const file = join(root, name)
-  if (!existsSync(file)) return undefined
-  const guide = readFileSync(file, 'utf8').replaceAll('\r\n', '\n')
-  let filled: string
-  try {
-    filled = fillIncludes(guide, root, treeOf)
-  } catch (error) {
-    throw new Error(`${name}: ${(error as Error).message}`)
-  }
-  if (filled === guide) return undefined
-  if (check) return `outdated: the code shown in ${name}`
-  writeFileSync(file, filled)
-  return `${name}: included code brought up to date`
 }

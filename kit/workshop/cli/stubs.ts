@@ -4,20 +4,16 @@
  * `docs/teaching.md` and `docs/likely-mistakes.md`. If package.json has a `homepage`, the README gets a link to it.
  *
  * `--check` only says what would change. `--force` overwrites edited stubs too, and keeps a copy of them.
+ * If something cannot be generated, no file changes.
  */
 
-import { writeFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { parseArgs } from 'node:util'
-import { AROUND_LABS } from '#course/guides/figure-blocks.ts'
-import { textsOfLab } from '#course/guides/reading-path.ts'
-import { runStubs } from '#course/stubs/command.ts'
-import { labNames } from '#course/stubs/stub-tree.ts'
+import { runStubs, type StubsRequest } from '#course/stubs/command.ts'
+import { labNames, writeFiles } from '#course/stubs/stub-tree.ts'
 import { UsageError } from '#course/terminal/usage-error.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { outdatedTexts } from '../gate/generated-texts.ts'
-import { outdatedFigures } from '../gate/guide-figures.ts'
-import { writeReadme } from '../gate/readme.ts'
+import { readCourse } from '../gate/read-course.ts'
 
 export async function main(args: string[]): Promise<number> {
   const { values, positionals } = parseArgs({
@@ -30,31 +26,17 @@ export async function main(args: string[]): Promise<number> {
   const unknown = positionals.find((_, index) => !known.includes(labs[index]!))
   if (unknown) throw new UsageError(`There is no lab "${unknown}". Labs are ${known.join(', ')}.`)
 
-  const { ok, lines } = runStubs(repositoryRoot, { labs, check: values.check, force: values.force })
+  const { ok, lines } = await generateAll(repositoryRoot, { labs, check: values.check, force: values.force })
   for (const line of lines) console.log(line)
-  const areFiguresCurrent = await fillFigures(labs, values.check)
-  for (const [path, text] of values.check ? [] : outdatedTexts(repositoryRoot)) {
-    writeFileSync(join(repositoryRoot, path), text)
-    console.log(`${path}: hours and lists of steps`)
-  }
-  if (!values.check && writeReadme(repositoryRoot)) console.log('README.md: the address of the site')
-  return ok && areFiguresCurrent ? 0 : 1
+  if (!ok && values.check) console.log('Run `npm run stubs` and commit what it writes.')
+  return ok ? 0 : 1
 }
 
-/** Returns false if an outdated file is left. @param labs empty for all guides */
-async function fillFigures(labs: readonly number[], onlyCheck: boolean): Promise<boolean> {
-  const names = labNames(repositoryRoot).filter((name) => labs.length === 0 || labs.includes(Number(name.slice(0, 2))))
-  const guides = [
-    ...names.flatMap((name) => textsOfLab(repositoryRoot, name)),
-    ...(labs.length === 0 ? AROUND_LABS : []),
-  ]
-  let areCurrent = true
-  for (const guide of guides) {
-    for (const [path, text] of await outdatedFigures(repositoryRoot, guide)) {
-      if (onlyCheck) areCurrent = false
-      else writeFileSync(join(repositoryRoot, path), text)
-      console.log(onlyCheck ? `outdated: the figures in ${path}` : `${path}: figures brought up to date`)
-    }
-  }
-  return areCurrent
+/** Generates all texts before it writes the first file. Returns the lines to print, and whether all is well. */
+export async function generateAll(root: string, request: StubsRequest): Promise<{ ok: boolean; lines: string[] }> {
+  const texts = await outdatedTexts(readCourse(root), { labs: request.labs, withFigures: true })
+  const stubs = runStubs(root, request)
+  if (!request.check) writeFiles(root, texts)
+  const lines = [...texts.keys()].map((path) => (request.check ? `outdated: ${path}` : `${path}: brought up to date`))
+  return { ok: stubs.ok && (!request.check || texts.size === 0), lines: [...lines, ...stubs.lines] }
 }

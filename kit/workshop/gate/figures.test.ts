@@ -9,19 +9,19 @@ import { quickTests, readCatalog } from '#course/catalog.ts'
 import { coreSteps } from '#course/core.ts'
 import { AROUND_LABS } from '#course/guides/figure-blocks.ts'
 import { textsOfLab } from '#course/guides/reading-path.ts'
-import { readMutants } from '#course/mutants.ts'
 import { hasHarm } from '#course/runner/demos/figure.ts'
 import { findDemo } from '#course/runner/demos/find-demo.ts'
 import { playDemo } from '#course/runner/demos/play-demo.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { parseYaml } from '#kit/yaml.ts'
-import { outdatedFigures } from './guide-figures.ts'
+import { fillFigures } from './guide-figures.ts'
+import { readCourse } from './read-course.ts'
 
 const wanted = process.env.DEMOS?.split(',')
 const isWanted = (id: string) => !wanted || wanted.includes(id) || wanted.includes(id.split('.')[0]!)
 const read = (path: string) => readFileSync(join(root, path), 'utf8')
 const labs = readCatalog()
-const { mutants } = readMutants(root, labs)
+const course = readCourse(root, labs)
 const steps = labs.flatMap((lab) => coreSteps(lab).map((step) => ({ id: step.id, lab, step })))
 
 describe.each(steps.filter(({ id }) => isWanted(id)))('the demo of step $id', ({ lab, step }) => {
@@ -37,7 +37,7 @@ describe.each(steps.filter(({ id }) => isWanted(id)))('the demo of step $id', ({
   }
 
   it('shows harm with the obvious code', async () => {
-    const mutant = mutants.find((each) => each.step === step && each.changesDemo)!
+    const mutant = course.mutants.find((each) => each.step === step && each.changesDemo)!
     const { demo } = await play(new Map([[join(root, mutant.file), mutant.source]]))
     expect(hasHarm(demo!), demo!.outcome).toBe(true)
     expect(demo!.tests).not.toEqual([])
@@ -61,6 +61,7 @@ const guides = labs.filter(({ number }) => isWanted(String(number))).flatMap(({ 
 it.each([...guides, ...(wanted ? [] : AROUND_LABS)])(
   '%s has current figures (if not: npm run stubs)',
   async (guide) => {
-    expect([...(await outdatedFigures(root, guide)).keys()]).toEqual([])
+    const files = [...(await fillFigures(course, guide, read(guide)))]
+    expect(files.filter(([path, text]) => read(path) !== text).map(([path]) => path)).toEqual([])
   },
 )

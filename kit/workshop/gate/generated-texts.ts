@@ -1,22 +1,83 @@
-/** The files that people write, and into which `npm run stubs` fills estimates and lists. */
+/** The files that people write, and into which `npm run stubs` fills code, figures, estimates and lists. */
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { readCatalog } from '#course/catalog.ts'
+import { readAddresses } from '#course/addresses.ts'
+import { parseLab } from '#course/catalog.ts'
+import { AROUND_LABS } from '#course/guides/figure-blocks.ts'
+import { textsOfLab } from '#course/guides/reading-path.ts'
+import { fillIncludes } from '#course/stubs/guide-includes.ts'
+import { generateStubTree } from '#course/stubs/stub-tree.ts'
 import { fillCore } from './core-in-guide.ts'
+import { fillFigures } from './guide-figures.ts'
+import type { Course } from './read-course.ts'
+import { fillReadme } from './readme.ts'
 import { fillHours } from './step-hours.ts'
 import { fillTeachingPage } from './teaching-page.ts'
 
-/** Yields each outdated file with its new text. Later ones read the earlier ones, so write each before asking for the next. */
-export function* outdatedTexts(root: string): Generator<readonly [path: string, text: string]> {
-  function* fill(path: string, filled: (text: string) => string) {
-    if (!existsSync(join(root, path))) return
-    const text = readFileSync(join(root, path), 'utf8').replaceAll('\r\n', '\n')
-    const newText = filled(text)
-    if (newText !== text) yield [path, newText] as const
+interface TextsRequest {
+  /** The numbers of the labs whose guides get their code and figures. Empty means all guides. */
+  readonly labs: readonly number[]
+  /** Playing the figures takes most of the time. */
+  readonly withFigures: boolean
+}
+
+/** Returns the new text of each outdated file, by path. It writes nothing. */
+export async function outdatedTexts(course: Course, request: TextsRequest): Promise<Map<string, string>> {
+  const { root } = course
+  const drafts = new Drafts(root)
+  const trees = new Map(course.labs.map(({ name }) => [name, generateStubTree(root, name)]))
+  const stubsOf = (name: string) => trees.get(name) ?? generateStubTree(root, name)
+
+  for (const guide of guidesOf(course, request.labs)) {
+    drafts.fill(guide, (text) => fillIncludes(text, root, stubsOf))
+    if (!request.withFigures) continue
+    for (const [path, text] of await fillFigures(course, guide, drafts.read(guide))) drafts.set(path, text)
   }
-  for (const lab of readCatalog(root)) yield* fill(`labs/${lab.name}/lab.yaml`, (yaml) => fillHours(yaml, root, lab))
-  const labs = readCatalog(root)
-  for (const lab of labs) yield* fill(`labs/${lab.name}/README.md`, (guide) => fillCore(guide, lab, labs))
-  for (const name of ['teaching', 'likely-mistakes'])
-    yield* fill(`docs/${name}.md`, (page) => fillTeachingPage(page, root))
+  // The hours depend on the length of the guides, and the lists of steps show the hours.
+  const labs = course.labs.map((lab) => {
+    const path = `labs/${lab.name}/lab.yaml`
+    const guide = drafts.read(`labs/${lab.name}/README.md`)
+    drafts.fill(path, (yaml) => fillHours(yaml, root, lab, guide, stubsOf(lab.name).tasks))
+    return parseLab(lab.name, drafts.read(path))
+  })
+  for (const lab of labs) drafts.fill(`labs/${lab.name}/README.md`, (guide) => fillCore(guide, lab, labs))
+  for (const path of ['docs/teaching.md', 'docs/likely-mistakes.md']) {
+    drafts.fill(path, (page) => fillTeachingPage(page, { ...course, labs }))
+  }
+  drafts.fill('README.md', (readme) => fillReadme(readme, readAddresses(root).site))
+  return drafts.changed
+}
+
+function guidesOf({ root, labs }: Course, numbers: readonly number[]): string[] {
+  const chosen = labs.filter(({ number }) => numbers.length === 0 || numbers.includes(number))
+  const guides = chosen.flatMap(({ name }) => textsOfLab(root, name))
+  return numbers.length === 0 ? [...guides, ...AROUND_LABS] : guides
+}
+
+/** Keeps changes to files in memory. A missing file reads as empty, and is not filled. */
+class Drafts {
+  readonly changed = new Map<string, string>()
+  readonly #root: string
+
+  constructor(root: string) {
+    this.#root = root
+  }
+
+  read(path: string): string {
+    const file = join(this.#root, path)
+    return this.changed.get(path) ?? (existsSync(file) ? readFileSync(file, 'utf8').replaceAll('\r\n', '\n') : '')
+  }
+
+  set(path: string, text: string): void {
+    if (text !== this.read(path)) this.changed.set(path, text)
+  }
+
+  fill(path: string, filled: (text: string) => string): void {
+    const text = this.read(path)
+    try {
+      if (text !== '') this.set(path, filled(text))
+    } catch (error) {
+      throw new Error(`${path}: ${(error as Error).message}`, { cause: error })
+    }
+  }
 }

@@ -10,42 +10,34 @@
  *
  * Each is followed by `<!-- /obvious -->` or `<!-- /figure -->`. The text between the two comments is generated.
  */
-import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
-import { type Lab, readCatalog } from '#course/catalog.ts'
 import { FIGURE_BLOCK, figuresFile } from '#course/guides/figure-blocks.ts'
-import { type Mutant, readMutants } from '#course/mutants.ts'
+import type { Mutant } from '#course/mutants.ts'
 import type { Figure } from '#course/runner/demos/figure.ts'
 import { figureLines, outcomeLines } from '#course/runner/demos/figure-lines.ts'
 import { findDemo } from '#course/runner/demos/find-demo.ts'
 import { playDemo } from '#course/runner/demos/play-demo.ts'
 import { dedent } from '#course/stubs/guide-includes.ts'
+import type { Course } from './read-course.ts'
 
 export const OBVIOUS_BLOCK = /<!-- obvious: (\S+) -->\n[\s\S]*?<!-- \/obvious -->/g
 
-interface Course {
-  readonly root: string
-  readonly labs: readonly Lab[]
-  readonly mutants: readonly Mutant[]
-}
+/** The figures of each run, by its demo and code. One run records all exports of a demo. */
+type Runs = Map<string, Readonly<Record<string, Figure>>>
 
-/** Plays the figures of one guide. Returns the files that are outdated, each with its new text. */
-export async function outdatedFigures(root: string, guide: string): Promise<Map<string, string>> {
-  const read = (path: string) =>
-    existsSync(join(root, path)) ? readFileSync(join(root, path), 'utf8').replaceAll('\r\n', '\n') : ''
-  const text = read(guide)
-  const labs = readCatalog(root).filter(({ name }) => guide.startsWith(`labs/${name}/`))
-  const course = { root, labs, mutants: readMutants(root, labs).mutants }
+/** Plays the figures of one guide. Returns the new texts of the guide and of its record of figures, by path. */
+export async function fillFigures(course: Course, guide: string, text: string): Promise<Map<string, string>> {
   // Otherwise, a block would reach to the end of the next one, and the prose between them would be lost.
   for (const kind of ['figure', 'obvious']) {
     const count = (comment: string) => text.split(comment).length
     if (count(`<!-- ${kind}:`) !== count(`<!-- /${kind} -->`)) throw new Error(`${guide} lacks a <!-- /${kind} -->.`)
   }
 
+  const runs: Runs = new Map()
   const figures = new Map<string, Figure>()
   for (const [, name = ''] of text.matchAll(FIGURE_BLOCK)) {
-    const figure = await playFigure(course, name).catch((error: Error) => {
+    const figure = await playFigure(course, name, runs).catch((error: Error) => {
       throw new Error(`${guide}, figure "${name}": ${error.message}`, { cause: error })
     })
     figures.set(name, figure)
@@ -55,29 +47,32 @@ export async function outdatedFigures(root: string, guide: string): Promise<Map<
     .replace(FIGURE_BLOCK, (_, name: string) => block('figure', name, 'text', textOf(figures.get(name)!)))
   const files = new Map([[guide, filled]])
   if (figures.size > 0) files.set(figuresFile(guide), recordOf(figures))
-  return new Map([...files].filter(([path, newText]) => read(path) !== newText))
+  return files
 }
 
-async function playFigure(course: Course, name: string): Promise<Figure> {
+async function playFigure(course: Course, name: string, runs: Runs): Promise<Figure> {
   const { root, labs } = course
   const [place = '', code, rest] = name.split(' ')
   const [id = '', exported = 'demo'] = place.split('#')
-  const [lab] = labs
+  const lab = labs.find(({ number }) => id.startsWith(`${number}.`))
   const step = lab?.steps.find((each) => each.id === id)
   const source = (lab && step && findDemo(root, lab, step)) ?? { module: id }
   const mutant = code === 'ours' ? undefined : mutantOf(course, id, code)
   const replaced = mutant && new Map([[join(root, mutant.file), mutant.source]])
-  const figure = (await playDemo(root, source, { replaced })).figures[exported]
+  const run = `${id} ${code}`
+  if (!runs.has(run)) runs.set(run, (await playDemo(root, source, { replaced })).figures)
+  const figure = runs.get(run)![exported]
   if (!figure) throw new Error(`The file exports no FigureDemo named ${exported}, or that demo has thrown an error.`)
-  return rest === 'rest' ? withoutSharedBeginning(figure, await playFigure(course, `${id} obvious`)) : figure
+  return rest === 'rest' ? withoutSharedBeginning(figure, await playFigure(course, `${id} obvious`, runs)) : figure
 }
 
 function mutantOf({ mutants }: Course, id: string, name = 'obvious'): Mutant {
   const mutant = mutants.find(
     (each) => each.step.id === id && (name === 'obvious' ? each.changesDemo : each.name === name),
   )
-  if (!mutant) throw new Error(`Step ${id} has no valid mutant "${name}". To see why: npm run mutants ${id}`)
-  return mutant
+  if (mutant) return mutant
+  const wanted = name === 'obvious' ? 'with `demo: true`' : `named "${name}"`
+  throw new Error(`Step ${id} has no mutant ${wanted}. Add it in checker/mutants.`)
 }
 
 /** The figure begins with the last state that both runs have. */

@@ -20,7 +20,6 @@ import { readGuidePages } from '#pages/site/guide-pages.ts'
 import { checkGuide, type GuideWorld } from './guide-claims.ts'
 import { checkGlossary, checkPage, codeSpans, type PageWorld } from './page-claims.ts'
 import { fillReadme } from './readme.ts'
-import { fillTeachingPage } from './teaching-page.ts'
 
 const labs = readCatalog()
 const packageJson = readFileSync(join(root, 'package.json'), 'utf8')
@@ -114,10 +113,7 @@ describe('the other pages', () => {
   it('docs/likely-mistakes.md lists every step with a likely mistake (if not: npm run stubs)', () => {
     const page = readFileSync(join(root, 'docs/likely-mistakes.md'), 'utf8')
     const ids = labs.flatMap((lab) => lab.steps.map(({ id }) => id))
-    // The texts of hints and the hours may be older than the labs.
-    for (const text of [page, fillTeachingPage(page, root)]) {
-      expect(text.match(/(?<=^\| )\d\.\d+(?= )/gm)).toEqual(ids)
-    }
+    expect(page.match(/(?<=^\| )\d\.\d+(?= )/gm)).toEqual(ids)
   })
 
   it('docs/glossary.md maps names of the kit to upstream', () => {

@@ -9,7 +9,6 @@ import { mentions } from '#course/carry/merge-parts.ts'
 import type { Lab, Step } from '#course/catalog.ts'
 import type { Task } from '#course/stubs/generate-stub.ts'
 import { readSolution } from '#course/stubs/solution-text.ts'
-import { generateStubTree } from '#course/stubs/stub-tree.ts'
 
 const WORDS_PER_HOUR = 6_000
 const LINES_PER_HOUR = 25
@@ -19,11 +18,10 @@ const RULES_PER_HOUR = 12
 const HEAD_OF_STEP = /^( {2}- id: "([\d.]+)"\n(?:.*\n)*? {4}points: .*\n)(?: {4}hours: .*\n)?/gm
 
 /** Returns the text of the lab's `lab.yaml` with today's estimates, rounded to half an hour. */
-export function fillHours(yaml: string, root: string, lab: Lab): string {
+export function fillHours(yaml: string, root: string, lab: Lab, guideText: string, tasks: readonly Task[]): string {
   const read = (path: string) => readFileSync(join(root, 'labs', lab.name, path), 'utf8').replaceAll('\r\n', '\n')
-  const { tasks } = generateStubTree(root, lab.name)
   const solutionOf = readSolution(root, lab.name, tasks)
-  const sections = read('README.md').split(/^(?=## |<!-- end of core -->)/m)
+  const sections = guideText.split(/^(?=## |<!-- end of core -->)/m)
   const estimate = (step: Step) => {
     const { parts, helpers } = solutionOf(step.id)
     const code = [...parts, ...helpers].map(({ text }) => text).join('\n')

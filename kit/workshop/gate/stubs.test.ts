@@ -13,17 +13,19 @@ import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { outdatedTexts } from './generated-texts.ts'
 
 const labs = readCatalog()
+const { mutants, problems } = readMutants(root, labs)
 
 describe('the stubs', () => {
-  it('and the code in the guides are what `npm run stubs` generates', () => {
+  it('are what `npm run stubs` generates', () => {
     const { lines } = runStubs(root, { labs: [], check: true, force: false })
     // Learners edit their stubs, so only the committed files are checked.
     const drift = process.env.CI ? lines : lines.filter((line) => /^(outdated|no longer generated)/.test(line))
     expect(drift).toEqual([])
   })
 
-  it('have the hours and the lists of steps that `npm run stubs` generates', () => {
-    expect([...outdatedTexts(root)].map(([path]) => path)).toEqual([])
+  it('have the guides, hours and lists of steps that `npm run stubs` generates', async () => {
+    const texts = await outdatedTexts({ root, labs, mutants }, { labs: [], withFigures: false })
+    expect([...texts.keys()]).toEqual([])
   })
 
   it('belong to labs that all have a lab.yaml', () => {
@@ -32,7 +34,7 @@ describe('the stubs', () => {
 })
 
 it('the mutants are well formed, and each finds its text in the solution', () => {
-  expect(readMutants(root, labs).problems).toEqual([])
+  expect(problems).toEqual([])
 })
 
 describe.each(labs.map((lab) => ({ lab, name: lab.name })))('lab.yaml of $name', ({ lab }) => {
@@ -55,7 +57,6 @@ describe.each(labs.map((lab) => ({ lab, name: lab.name })))('lab.yaml of $name',
   })
 
   it('has hints for each part, and a likely mistake names one of these parts', () => {
-    const { mutants } = readMutants(root, [lab])
     for (const step of lab.steps) {
       const symbols = readParts(root, lab, step).map(({ symbol }) => symbol)
       const withHints = step.hints.filter(({ question, plan, recipe }) => question || plan || recipe)

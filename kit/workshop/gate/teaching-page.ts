@@ -4,10 +4,9 @@
  *
  * The mistakes are the mutants with a hint.
  */
-import { readCatalog } from '#course/catalog.ts'
 import { readChapters } from '#course/lessons/read-chapters.ts'
 import { stopsOf } from '#course/lessons/stops.ts'
-import { readMutants } from '#course/mutants.ts'
+import type { Course } from './read-course.ts'
 
 const STEPS = /(<!-- steps -->\n)[\s\S]*?(<!-- \/steps -->)/
 /** `| 3 | 1.4–1.6, 1.8 | 12 |` */
@@ -17,8 +16,7 @@ const CORE = /(?<=\| core: )(\d)[\d., ]+(?= \|)/g
 /** The end of a row of a workshop: the command that opens a chapter, perhaps its last lesson, and the minutes. */
 const CHAPTER = /(`npm run lesson ([a-z-]+)`(?:, up to `([a-z-]+)`)? \| )\d+ \|/g
 
-export function fillTeachingPage(page: string, root: string): string {
-  const labs = readCatalog(root)
+export function fillTeachingPage(page: string, { root, labs, mutants }: Course): string {
   const hours = new Map(labs.flatMap(({ steps }) => steps.map(({ id, hours }) => [id, hours ?? 0] as const)))
   const order = [...hours.keys()]
   const sum = (text: string) =>
@@ -31,11 +29,10 @@ export function fillTeachingPage(page: string, root: string): string {
     const count = last === undefined ? stops.length : stops.findIndex(({ name }) => name === last) + 1
     return stops.slice(0, count).reduce((total, { minutes }) => total + minutes, 0)
   }
-  const { mutants } = readMutants(root, labs)
   const sections = labs.map((lab) => {
     const rows = lab.steps.flatMap((step) => {
       const cells = [`${step.id} ${step.title}${step.star ? ' ★' : ''}`, String(step.hours)]
-      const likely = mutants.filter((mutant) => mutant.step === step && mutant.hint !== undefined)
+      const likely = mutants.filter((mutant) => mutant.step.id === step.id && mutant.hint !== undefined)
       return likely.map(({ mistake, hint }, index) =>
         row([...(index === 0 ? cells : ['', '']), mistake, `\`${hint}\``]),
       )
