@@ -4,6 +4,7 @@
  */
 import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
+import { threadId } from 'node:worker_threads'
 import { renameSync } from '#kit/system/files.mjs'
 
 /**
@@ -49,7 +50,7 @@ export async function ensureCurrent({ record, root, variant = '' }, make) {
  */
 export function replaceFile(file, contents) {
   mkdirSync(dirname(file), { recursive: true })
-  const draft = `${file}.${process.pid}`
+  const draft = `${file}.${process.pid}-${threadId}`
   writeFileSync(draft, contents)
   renameSync(draft, file)
 }

@@ -2,9 +2,12 @@
  * Lets Node import TypeScript, and the learner's labs in the place of the solutions. Types are removed, not checked.
  * Lines stay where they are, so stack traces need no source maps.
  */
-import { readFileSync } from 'node:fs'
+import { createHash } from 'node:crypto'
+import { existsSync, readFileSync } from 'node:fs'
 import modules from 'node:module'
+import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
+import { replaceFile } from './cache.mjs'
 
 const require = modules.createRequire(import.meta.url)
 /** Older versions run hooks in a thread of their own, which loads this file again. Newer ones warn of that. */
@@ -51,10 +54,30 @@ export function load(url, context, nextLoad) {
   if (!/^file:.*\.m?ts(\?|$)/.test(url)) return nextLoad(url, context)
   const filePath = fileURLToPath(url)
   const text = own?.load(filePath) ?? readFileSync(filePath, 'utf8')
-  const { code } = require('sucrase').transform(text, {
-    transforms: ['typescript'],
-    disableESTransforms: true,
-    filePath,
-  })
-  return { format: 'module', source: code, shortCircuit: true }
+  return { format: 'module', source: compileOnce(text, filePath), shortCircuit: true }
+}
+
+/**
+ * A run of `npm test` starts dozens of processes that load the same files, so they share the results in its folder.
+ *
+ * @param {string} text
+ * @param {string} filePath
+ */
+function compileOnce(text, filePath) {
+  const runFolder = process.env.TEST_RUN_FOLDER
+  if (!runFolder || !existsSync(runFolder)) return compile(text, filePath)
+  const kept = join(runFolder, 'compiled', createHash('sha256').update(text).digest('hex'))
+  if (existsSync(kept)) return readFileSync(kept, 'utf8')
+  const code = compile(text, filePath)
+  try {
+    replaceFile(kept, code)
+  } catch {
+    // Some tests run a process as another user, who cannot write there.
+  }
+  return code
+}
+
+/** @param {string} text @param {string} filePath @returns {string} */
+function compile(text, filePath) {
+  return require('sucrase').transform(text, { transforms: ['typescript'], disableESTransforms: true, filePath }).code
 }
