@@ -164,7 +164,7 @@ describeWith(['jq'], 'the workflow for GitHub', () => {
     ]
     writeFileSync(join(place, 'npm'), `#!/bin/sh\necho '${JSON.stringify({ labs })}'\n`, { mode: 0o755 })
     const env = { PATH: `${place}:${process.env.PATH}`, RUNNER_TEMP: place }
-    const printed = execFileSync('bash', ['-e', '-c', script], { env, encoding: 'utf8' })
+    const printed = execFileSync('bash', ['--norc', '-e', '-c', script], { env, encoding: 'utf8' })
     rmSync(place, { recursive: true })
     expect(printed.trim().split('\n')).toEqual([
       '::notice title=Autograding complete::Points 35/160',

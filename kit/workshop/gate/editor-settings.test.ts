@@ -1,6 +1,7 @@
 /** The settings in `.vscode` keep the answers out of sight, and kubectl away from other clusters. */
 import { readFileSync } from 'node:fs'
-import { join, matchesGlob } from 'node:path'
+import { join } from 'node:path'
+import { matchesGlob } from 'pathe'
 import { expect, it } from 'vitest'
 import { clusterDirectory } from '#cluster/data/cluster-directory.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'

@@ -52,7 +52,9 @@ describe('the commands that take a new version', () => {
   it('are in the documentation, and update an old clone with its work', () => {
     const commands = /^git fetch .*\n(git show .*)$/m.exec(readFileSync(join(root, 'docs/upgrading.md'), 'utf8'))
     writeFileSync(join(clone, QUEUE), 'export const queue = [1]\n')
-    const output = commands![0].split('\n').map((line) => execSync(line, { cwd: clone, env, encoding: 'utf8' }))
+    const output = commands![0]
+      .split('\n')
+      .map((line) => execSync(line, { cwd: clone, env, encoding: 'utf8', stdio: 'pipe' }))
     expect(output.join('')).toContain('You have the new version.')
     expect(git(clone, 'rev-parse', 'HEAD')).toBe(git(kit, 'rev-parse', 'HEAD'))
     expect(readFileSync(join(clone, QUEUE), 'utf8')).toBe('export const queue = [1]\n\nexport const size = 0\n')
@@ -62,7 +64,12 @@ describe('the commands that take a new version', () => {
     writeFileSync(join(kit, 'news.md'), 'More.\n')
     commit('Newer')
     const start = join(clone, 'kit/workshop/cli/start.mjs')
-    const output = execFileSync(process.execPath, [start, 'update'], { cwd: clone, env, encoding: 'utf8' })
+    const output = execFileSync(process.execPath, [start, 'update'], {
+      cwd: clone,
+      env,
+      encoding: 'utf8',
+      stdio: 'pipe',
+    })
     expect(output).toContain('You have the new version.')
     expect(readFileSync(join(clone, 'news.md'), 'utf8')).toBe('More.\n')
   })
