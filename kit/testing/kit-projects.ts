@@ -1,9 +1,8 @@
 /**
  * How Vitest runs the groups of `test-lists.ts`.
  *
- * Test files share a few processes, each of which loads a module only once. Exceptions are files that replace modules,
- * and the gate, which runs tools and tests of its own. The tests with Docker run one file at a time; the slow ones run
- * beside other slow tests.
+ * Test files share a few processes, each of which loads a module only once. Exceptions are files that replace modules.
+ * The tests with Docker run one file at a time; the slow ones run beside other slow tests.
  */
 import { availableParallelism } from 'node:os'
 import { defaultExclude, type TestProjectInlineConfiguration, type ViteUserConfig } from 'vitest/config'

@@ -4,9 +4,9 @@
  */
 
 export const everything = ['labs/*/tests/**/*.test.ts', 'kit/**/*.test.ts', 'checker/**/*.test.ts']
-/** Each of these gets its own process: the gate runs tools, and the other files replace modules. */
+/** Each of these gets its own process, because it replaces modules. */
 export const alone = [
-  'kit/workshop/gate/**/*.test.ts',
+  'kit/workshop/gate/windows.test.ts',
   'kit/verification/*/interrupted-*.test.ts',
   'kit/cluster/programs/small-program.test.ts',
 ]
@@ -98,4 +98,4 @@ export const LONGEST = [
 ]
 /** These start processes of their own. */
 export const LONG =
-  /\.(wire|docker)\.test\.ts$|\/checker\.test\.ts$|\/workshop\/(cli|update)\/|\/gate\/(source|red-run|released|green-run)/
+  /\.(wire|docker)\.test\.ts$|\/checker\.test\.ts$|\/workshop\/(cli|update)\/|\/gate\/(source|lessons|red-run|released|green-run)/

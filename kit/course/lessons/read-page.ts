@@ -1,9 +1,14 @@
 /** Reads a page of the lessons, which is YAML and then Markdown, and checks its fields. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { memoize } from '#kit/memoize.ts'
 import { parseYaml } from '#kit/yaml.ts'
 
 export type Fields = Readonly<Record<string, unknown>>
+
+const MAX_REMEMBERED_LENGTH = 20_000
+/** One command may read the lessons many times, and parsing takes most of that time. */
+const parseOnce = memoize((yaml) => parseYaml(yaml), MAX_REMEMBERED_LENGTH)
 
 export function refuseUnknown(fields: Fields, known: readonly string[]): void {
   const unknown = Object.keys(fields).find((name) => !known.includes(name))
@@ -16,7 +21,7 @@ export function readPage<Result>(root: string, path: string, parse: (fields: Fie
     const page = readFileSync(join(root, path), 'utf8').replaceAll('\r\n', '\n')
     const [, head, body] = /^---\n(.*?)\n---\n(.*)$/s.exec(page) ?? []
     if (head === undefined) throw new Error('it must begin with YAML between two lines of ---')
-    return parse(parseYaml(head) as Fields, body!.trim())
+    return parse(parseOnce(head) as Fields, body!.trim())
   } catch (error) {
     throw new Error(`${path}: ${(error as Error).message}`)
   }

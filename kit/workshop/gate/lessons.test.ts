@@ -4,6 +4,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { loadComponent, loadProgram } from '#course/lessons/load-in-node.ts'
+import { readChapterCode } from '#course/lessons/read-chapter-code.ts'
 import { readChapters } from '#course/lessons/read-chapters.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { checkLesson, checkpointFile, checkQuestions, unpackCheckpoints } from './lessons.ts'
@@ -21,8 +22,10 @@ afterAll(() => {
 })
 
 describe.each(chapters)('the chapter $id', (chapter) => {
+  const code = readChapterCode(root, chapter)
+
   it.each(chapter.lessons)('lesson $name does what its text says', async (lesson) => {
-    const { problems, summary } = await checkLesson(root, chapter, lesson, join(folder, chapter.id))
+    const { problems, summary } = await checkLesson(root, chapter, lesson, join(folder, chapter.id), code)
     summaries.push(summary)
     expect(problems).toEqual([])
   })

@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { countNewLines } from '#course/lessons/changed-lines.ts'
 import { readCheckpoints } from '#course/lessons/checkpoints.ts'
 import { type Answer, type Chapter, failsAsTold, type Lesson } from '#course/lessons/lesson.ts'
-import { codeOf } from '#course/lessons/lesson-code.ts'
+import { type ChapterCode, codeOf } from '#course/lessons/lesson-code.ts'
 import { loadComponent, loadProgram } from '#course/lessons/load-in-node.ts'
 import { type Box, type Chip, isWire, type Part } from '#course/lessons/picture.ts'
 import { failingSeed, findScene, type LessonRun, playLesson } from '#course/lessons/play-lesson.ts'
@@ -58,10 +58,11 @@ export async function checkLesson(
   chapter: Chapter,
   lesson: Lesson,
   folder: string,
+  chapterCode: ChapterCode = readChapterCode(root, chapter),
 ): Promise<CheckedLesson> {
   const { number, question } = lesson
   const program = await loadProgram(root, chapter)
-  const code = codeOf(readChapterCode(root, chapter), lesson)
+  const code = codeOf(chapterCode, lesson)
   const startFile = join(folder, `before-${number}.ts`)
   writeFileSync(startFile, code.before!)
   const earlier = await loadComponent(startFile)

@@ -4,6 +4,7 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
+import { SHORT_RUN_FLAGS } from '#loading/node-flags.ts'
 import type { Slip } from '../../slips/remark.ts'
 import { importsToWrite } from '../../slips/wrong-imports.ts'
 import type { Paint } from '../../terminal/paint.ts'
@@ -25,6 +26,7 @@ export async function slipRows(root: string, outcome: StepOutcome, paint: Paint,
   const thrownIn = (shown?.failure ?? problem)?.code?.file
   const files = new Set([...(thrownIn ? [thrownIn] : []), ...step.files.map((path) => `labs/${lab.name}/src/${path}`)])
   const args = [
+    ...SHORT_RUN_FLAGS,
     '--import',
     pathToFileURL(join(root, 'kit/loading/register.mjs')).href,
     join(root, 'kit/course/slips/print-slips.ts'),
