@@ -6,6 +6,7 @@ import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
 import { readCatalog } from '#course/catalog.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
+import { labsToCheck } from '#testing/chosen-step.ts'
 import { sample } from '#testing/sampling.ts'
 import { gradeOne } from './grade/grade.ts'
 import { namespaceIsolation, processIsolation } from './judge/sandbox/isolate.ts'
@@ -17,7 +18,7 @@ const isolation = !whyNoNamespaces() ? namespaceIsolation : processIsolation
 const place = mkdtempSync(join(tmpdir(), 'full-points-'))
 afterAll(() => rmSync(place, { recursive: true, force: true }))
 
-const catalog = readCatalog(root)
+const catalog = labsToCheck(readCatalog(root))
 const all = catalog.flatMap(({ steps }) => steps)
 const chosen = sample('full-points', all, ({ id }) => id)
 const chosenLabs = catalog.map((lab) => ({ ...lab, steps: lab.steps.filter((step) => chosen.includes(step)) }))

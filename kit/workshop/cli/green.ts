@@ -1,5 +1,5 @@
 /**
- * `node kit/workshop/cli/start.mjs green [3 | 3.2] [--parts | --released] [--json]`: does every step turn green while
+ * `npm run green -- [3 | 3.2] [--parts | --released] [--json]`: does every step turn green while
  * others are not written?
  *
  * For people who write steps; the slow tests run it, too.
@@ -46,13 +46,13 @@ export async function main(args: string[]): Promise<number> {
   } else if (!values.released) {
     await runHalves(repositoryRoot, labs, chosen, (result) => report(result))
   } else {
-    for (const { release, tree, steps: all } of carryReleases(repositoryRoot, labs)) {
+    const withChosenSteps = labs.map((lab) => ({ ...lab, steps: lab.steps.filter(chosen) }))
+    for (const { release, tree, steps } of carryReleases(repositoryRoot, withChosenSteps)) {
       if (!tree) {
         console.error(`Release ${release} is not in this clone. To get it: git fetch --unshallow`)
         isRight = false
         continue
       }
-      const steps = all.filter(({ step }) => chosen(step))
       for (const { step, sameAs } of steps) {
         if (!sameAs) continue
         checked++

@@ -1,5 +1,5 @@
 /**
- * `node kit/workshop/cli/start.mjs red [3 | 3.2] [--json]`: does every step fail on the stubs as it should?
+ * `npm run red -- [3 | 3.2] [--json]`: does every step fail on the stubs as it should?
  *
  * For those who write labs; `npm test` runs it as well.
  */

@@ -29,8 +29,12 @@ export function reportProgress(title: string, write: (text: string) => void, all
   }
 }
 
-/** Vitest's own reporter explains failures only at the end of a run, which can be half an hour away. */
-export function reportFailuresAtOnce(write: (text: string) => void): Reporter {
+/**
+ * Vitest's own reporter explains failures only at the end of a run, which can be half an hour away.
+ *
+ * With `namesCommands`, the report ends with the commands that repeat the failed files.
+ */
+export function reportFailuresAtOnce(write: (text: string) => void, { namesCommands = true } = {}): Reporter {
   const report = (place: string, errors: readonly TestError[]) => {
     if (errors.length > 0) write(`\nFAILED ${place}\n${errors.map(describeError).join('\n')}\n`)
   }
@@ -55,6 +59,7 @@ export function reportFailuresAtOnce(write: (text: string) => void): Reporter {
     },
     onTestRunEnd(modules, unhandledErrors) {
       report('outside of any test', unhandledErrors)
+      if (!namesCommands) return
       const failed = modules.filter((module) => module.state() === 'failed')
       for (const { relativeModuleId } of failed) write(`To repeat a failure: npm test -- ${relativeModuleId}`)
     },

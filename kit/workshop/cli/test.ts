@@ -5,6 +5,9 @@
  * With --quick it takes less than a minute and needs nothing but Node.js. It runs the labs' unit tests, and checks the
  * stubs and the guides.
  *
+ * `npm test -- --step 5.4` checks one step: its stub, tests, mutants, demo, figures and puzzle, and the work that
+ * learners did on earlier releases.
+ *
  * With --all, the slow tests follow, and then a list of the slowest files. The slow tests run alone with
  * `npm run soak -- tests`, or when you name one of them.
  *
@@ -27,11 +30,15 @@ import {
   type TestModule,
   type Vitest,
 } from 'vitest/node'
+import { readCatalog } from '#course/catalog.ts'
+import { select } from '#course/runner/session/selection.ts'
 import { listFiles } from '#course/stubs/stub-tree.ts'
 import { UsageError } from '#course/terminal/usage-error.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { withSlashes } from '#loading/component-sources.ts'
+import { chooseStep } from '#testing/chosen-step.ts'
 import { beginSampling, describeLeftOut } from '#testing/sampling.ts'
+import { describeCheck, gatesOf, hasPassed, ownTestsOf, type StepCheck } from '../gate/step-checks.ts'
 import { prepareTools } from './prepare-tools.ts'
 import { describeSlowest, reportFailuresAtOnce, reportProgress } from './test-reports.ts'
 
@@ -45,6 +52,8 @@ export async function main(args: string[]): Promise<number> {
   process.env.TEST_RUN_FOLDER = runFolder
   process.once('exit', () => rmSync(runFolder, { recursive: true, force: true }))
 
+  if (args.some((arg) => /^--step(=|$)/.test(arg))) return reportCounts(await runStep(args))
+
   const isSampled = args.includes('--sampled')
   if (isSampled && args.includes('--all')) throw new UsageError('Choose one of --all and --sampled.')
   const samplesLog = join(runFolder, 'samples')
@@ -57,10 +66,37 @@ export async function main(args: string[]): Promise<number> {
   const modules = runs.flatMap((vitest) => vitest.state.getTestModules())
   if (withSlow) console.log(describeSlowest(modules))
   if (isSampled) console.log(describeLeftOut(samplesLog))
-  const counts = count(modules)
+  return reportCounts(runs)
+}
+
+/** Prints the last line, and returns the exit code. */
+function reportCounts(runs: readonly Vitest[]): number {
+  const counts = count(runs.flatMap((vitest) => vitest.state.getTestModules()))
   const failed = counts.failed + runs.flatMap((vitest) => vitest.state.getUnhandledErrors()).length
   console.log(`${counts.passed} passed, ${failed} failed, ${counts.skipped} skipped`)
   return failed === 0 && counts.passed > 0 ? 0 : 1
+}
+
+async function runStep(args: readonly string[]): Promise<Vitest[]> {
+  const [, id] = /^--step[ =](\d+\.\d+)$/.exec(args.join(' ')) ?? []
+  const { lab, step } = id ? select(readCatalog(), id) : {}
+  if (!lab || !step) throw new UsageError('Name one step, and nothing else: npm test -- --step 5.4')
+  chooseStep(step.id)
+  console.log(`Step ${step.id}: ${step.title}`)
+  const ownTests = ownTestsOf(lab, step)
+  const first = await runChecks([ownTests])
+  // If the solution fails a test, most gates would only repeat that failure.
+  if (!hasPassed(ownTests, first.state.getTestModules())) return [first]
+  return [first, await runChecks(gatesOf(repositoryRoot, lab, step), reportProgress('Gates', console.log))]
+}
+
+async function runChecks(checks: readonly StepCheck[], ...progress: Reporter[]): Promise<Vitest> {
+  const files = checks.flatMap((check) => check.files)
+  await prepareTools(files, console.error)
+  const reporters = [...progress, reportFailuresAtOnce(console.log, { namesCommands: false })]
+  const vitest = await startVitest('test', files, { root: repositoryRoot, watch: false, reporters })
+  for (const check of checks) console.log(describeCheck(check, vitest.state.getTestModules()))
+  return vitest
 }
 
 async function runChosen(args: readonly string[]): Promise<Vitest> {

@@ -13,6 +13,7 @@ import { playDemo } from '#course/runner/demos/play-demo.ts'
 import { PAGE_WIDTH } from '#course/terminal/layout.ts'
 import { createPaint } from '#course/terminal/paint.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
+import { labsToCheck } from '#testing/chosen-step.ts'
 import { sample } from '#testing/sampling.ts'
 
 /** Any other command that fails is a mistake in its demo. */
@@ -20,7 +21,7 @@ const FAILS_ON_PURPOSE: Readonly<Record<string, readonly string[]>> = {
   '4.8': ['$ kubectl get configmap shared'],
 }
 
-const labs = readCatalog()
+const labs = labsToCheck(readCatalog())
 const proofs = readMutants(root, labs).mutants.filter(({ changesDemo }) => changesDemo)
 const steps = labs.flatMap((lab) => lab.steps.map((step) => ({ id: step.id, lab, step })))
 /** Steps or labs. */

@@ -1,12 +1,12 @@
 /**
  * The gate for the demos of the core steps. The obvious code shows harm, and right code of two designs shows none. The
- * guides have the figures of these runs. To check only some steps or labs: `DEMOS=4.3,5 npm test -- gate/figures`.
+ * guides have the figures of these runs.
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { quickTests, readCatalog } from '#course/catalog.ts'
-import { coreSteps } from '#course/core.ts'
+import { isInCore } from '#course/core.ts'
 import { AROUND_LABS } from '#course/guides/figure-blocks.ts'
 import { textsOfLab } from '#course/guides/reading-path.ts'
 import { hasHarm } from '#course/runner/demos/figure.ts'
@@ -14,17 +14,18 @@ import { findDemo } from '#course/runner/demos/find-demo.ts'
 import { playDemo } from '#course/runner/demos/play-demo.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { parseYaml } from '#kit/yaml.ts'
+import { isStepChosen, labsToCheck } from '#testing/chosen-step.ts'
 import { fillFigures } from './guide-figures.ts'
 import { readCourse } from './read-course.ts'
 
-const wanted = process.env.DEMOS?.split(',')
-const isWanted = (id: string) => !wanted || wanted.includes(id) || wanted.includes(id.split('.')[0]!)
 const read = (path: string) => readFileSync(join(root, path), 'utf8')
-const labs = readCatalog()
-const course = readCourse(root, labs)
-const steps = labs.flatMap((lab) => coreSteps(lab).map((step) => ({ id: step.id, lab, step })))
+const labs = labsToCheck(readCatalog())
+const course = readCourse(root)
+const steps = labs.flatMap((lab) =>
+  lab.steps.filter((step) => isInCore(lab, step)).map((step) => ({ id: step.id, lab, step })),
+)
 
-describe.each(steps.filter(({ id }) => isWanted(id)))('the demo of step $id', ({ lab, step }) => {
+describe.each(steps)('the demo of step $id', ({ lab, step }) => {
   const source = findDemo(root, lab, step) as { module: string }
   const play = async (replaced?: ReadonlyMap<string, string>) => (await playDemo(root, source, { replaced })).figures
 
@@ -37,7 +38,7 @@ describe.each(steps.filter(({ id }) => isWanted(id)))('the demo of step $id', ({
   }
 
   it('shows harm with the obvious code', async () => {
-    const mutant = course.mutants.find((each) => each.step === step && each.changesDemo)!
+    const mutant = course.mutants.find((each) => each.step.id === step.id && each.changesDemo)!
     const { demo } = await play(new Map([[join(root, mutant.file), mutant.source]]))
     expect(hasHarm(demo!), demo!.outcome).toBe(true)
     expect(demo!.tests).not.toEqual([])
@@ -56,9 +57,9 @@ describe.each(steps.filter(({ id }) => isWanted(id)))('the demo of step $id', ({
   })
 })
 
-const guides = labs.filter(({ number }) => isWanted(String(number))).flatMap(({ name }) => textsOfLab(root, name))
+const guides = labs.flatMap(({ name }) => textsOfLab(root, name))
 
-it.each([...guides, ...(wanted ? [] : AROUND_LABS)])(
+it.each([...guides, ...(isStepChosen() ? [] : AROUND_LABS)])(
   '%s has current figures (if not: npm run stubs)',
   async (guide) => {
     const files = [...(await fillFigures(course, guide, read(guide)))]

@@ -4,6 +4,7 @@ import { beforeAll, describe, expect, it } from 'vitest'
 import { readCatalog } from '#course/catalog.ts'
 import { type Mutant, readMutants } from '#course/mutants.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
+import { isStepChosen, labsToCheck } from '#testing/chosen-step.ts'
 import { sample } from '#testing/sampling.ts'
 import { runForResults } from './command-line.ts'
 
@@ -14,7 +15,7 @@ interface MutantResult {
   readonly detail: string
 }
 
-const labs = readCatalog()
+const labs = labsToCheck(readCatalog())
 const { mutants } = readMutants(root, labs)
 const nameOf = ({ step, name }: Mutant) => `${step.id}/${name}`
 const ofStep = (id: string) => mutants.filter((mutant) => mutant.step.id === id)
@@ -24,7 +25,8 @@ describe('the mutants', () => {
   let run: { results: MutantResult[]; stderr: string }
 
   beforeAll(async () => {
-    run = await runForResults('mutants', ...(chosen.length < mutants.length ? chosen.map(nameOf) : []))
+    const isWhole = !isStepChosen() && chosen.length === mutants.length
+    run = await runForResults('mutants', ...(isWhole ? [] : chosen.map(nameOf)))
   }, 0)
 
   it('all have a result', () => {

@@ -14,13 +14,14 @@ import { createLabRunner, type LabRunner } from '#course/runner/testing/run-labs
 import { parseFile, sourceText } from '#course/stubs/declarations.ts'
 import { generateStub } from '#course/stubs/generate-stub.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
+import { labsToCheck } from '#testing/chosen-step.ts'
 import { sample } from '#testing/sampling.ts'
 import { timeoutFactor } from '#testing/timeout-factor.ts'
 import { createPristineTree, type PristineTree, readKitParts } from '../../../checker/judge/pristine-tree.ts'
 
 const LIMIT_MS = 10_000 * timeoutFactor
 
-const labs = readCatalog()
+const labs = labsToCheck(readCatalog())
 const { mutants } = readMutants(repositoryRoot, labs)
 const steps = labs.flatMap((lab) => courseSteps(lab).map((step) => ({ id: step.id, lab, step })))
 

@@ -10,9 +10,12 @@ import type { playPuzzle } from '#pages/puzzle/play-puzzle.ts'
 import { isHarmless, type Round } from '#pages/puzzle/puzzle.ts'
 import { printedFigure } from '#pages/puzzle/puzzle-markup.ts'
 import { type PuzzleSource, puzzleModules, readPuzzles } from '#pages/puzzle/read-puzzles.ts'
+import { labsToCheck } from '#testing/chosen-step.ts'
 
 const PLAYER = 'kit/pages/puzzle/play-puzzle.ts'
 const sources = readPuzzles(root, readCatalog())
+const steps = labsToCheck(readCatalog()).flatMap((lab) => lab.steps.map(({ id }) => id))
+const chosen = sources.filter(({ puzzle }) => steps.includes(puzzle.step))
 const collector = createCollector(root)
 
 async function play(source: PuzzleSource, text: string): Promise<Round[]> {
@@ -31,7 +34,7 @@ it('each file in checker/puzzles belongs to a step', () => {
   expect(sources.map(({ puzzle }) => `${puzzle.step}.yaml`).sort()).toEqual(files.sort())
 })
 
-describe.each(sources)('the puzzle of step $puzzle.step', (source) => {
+describe.each(chosen)('the puzzle of step $puzzle.step', (source) => {
   const { puzzle, secondDesign, wrong } = source
 
   it('lists few names, and has notes only for its situations', () => {

@@ -11,11 +11,16 @@ import { partsToWrite, readReleasedStubs } from '#course/carry/released-stubs.ts
 import { RELEASES, type Release } from '#course/carry/releases.ts'
 import type { Lab, Step } from '#course/catalog.ts'
 import { readFiles } from '#course/stubs/stub-tree.ts'
-import { type KitParts, type PristineTree, readKitParts } from '../../../checker/judge/pristine-tree.ts'
+import {
+  createPristineTree,
+  type KitParts,
+  type PristineTree,
+  readKitParts,
+} from '../../../checker/judge/pristine-tree.ts'
 import type { Submission } from '../../../checker/shared/submission.ts'
 import { createImportGraph } from '../edition/import-graph.ts'
 import { Repository } from '../update/repository.ts'
-import { carry } from './solved-steps.ts'
+import { carryInto } from './solved-steps.ts'
 
 export interface ReleasedStep {
   readonly lab: Lab
@@ -49,20 +54,21 @@ const NOT_DEMANDED: readonly { readonly release: Release; readonly file: string;
   },
 ]
 
-/** Yields one release after the other, the newest first. A tree is removed when the caller asks for the next one. */
+/** Yields one release after the other, the newest first. All use one tree, because copying the kit is slow. */
 export function* carryReleases(root: string, labs: readonly Lab[]): Generator<ReleasedLabs> {
   const kit = readKitParts(root)
   /** The first version with each code, by step and code. */
   const versions = new Map<string, string>()
   for (const { id } of labs.flatMap(({ steps }) => steps)) versions.set(`${id}\n`, 'this version')
-  for (const release of RELEASES) {
-    const solutions = readReleasedSolutions(root, release, labs)
-    const tree = solutions && carry(kit, solutions)
-    if (!tree) {
-      yield { release, tree, steps: [] }
-      continue
-    }
-    try {
+  const tree = createPristineTree(kit, { labs: new Map() })
+  try {
+    for (const release of RELEASES) {
+      const solutions = readReleasedSolutions(root, release, labs)
+      if (!solutions) {
+        yield { release, tree: undefined, steps: [] }
+        continue
+      }
+      carryInto(tree.root, kit, solutions)
       const steps = labs.flatMap((lab) => {
         const codeOf = readOwnCode(kit, tree.root, lab)
         return stepsOf(release, lab).map((step) => {
@@ -73,9 +79,9 @@ export function* carryReleases(root: string, labs: readonly Lab[]): Generator<Re
         })
       })
       yield { release, tree, steps }
-    } finally {
-      tree.remove()
     }
+  } finally {
+    tree.remove()
   }
 }
 

@@ -3,20 +3,30 @@
  * `released-steps.test.ts` runs their steps. Both need git's history.
  */
 import { spawnSync } from 'node:child_process'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { readCatalog } from '#course/catalog.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
+import { isStepChosen, labsToCheck } from '#testing/chosen-step.ts'
 import { FRUGAL, ONE_CHECKER } from './frugal-tsc.ts'
 import { carryReleases } from './released-labs.ts'
 
 const TSC = join(root, 'node_modules', 'typescript', 'bin', 'tsc')
 
+const labs = labsToCheck(readCatalog())
+/** From the folder `labs`. The compiler also checks all that these files import. */
+const include = isStepChosen()
+  ? labs.flatMap(({ name, steps }) => steps.flatMap(({ files }) => files.map((file) => `${name}/src/${file}`)))
+  : ['.']
+
 it('labs that were solved on a release type-check in this version', { timeout: 0 }, ({ skip }) => {
-  for (const { release, tree, steps } of carryReleases(root, readCatalog())) {
+  for (const { release, tree, steps } of carryReleases(root, labs)) {
     if (!tree) return skip(`git does not have release ${release}`)
     if (steps.every(({ sameAs }) => sameAs)) continue
-    const { status, stdout } = spawnSync(process.execPath, [TSC, ...ONE_CHECKER, '-p', 'labs'], {
+    const project = join(tree.root, 'labs', 'tsconfig.checked.json')
+    writeFileSync(project, JSON.stringify({ extends: './tsconfig.json', include }))
+    const { status, stdout } = spawnSync(process.execPath, [TSC, ...ONE_CHECKER, '-p', project], {
       cwd: tree.root,
       encoding: 'utf8',
       env: { ...process.env, ...FRUGAL },

@@ -3,20 +3,16 @@
  *
  * Learners can do any step at any time, so each step must pass while others are stubs.
  */
-import { readFileSync } from 'node:fs'
+import { readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Lab, type Step, withoutContainerTests } from '#course/catalog.ts'
 import { judgeStep, type StepOutcome } from '#course/runner/outcomes/outcome.ts'
 import { readParts } from '#course/runner/parts/parts.ts'
 import type { LabSteps } from '#course/runner/testing/lab-projects.ts'
 import { createLabRunner } from '#course/runner/testing/run-labs.ts'
-import { carrySubmission } from '../../../checker/judge/carry-submission.ts'
-import {
-  createPristineTree,
-  type KitParts,
-  type PristineTree,
-  readKitParts,
-} from '../../../checker/judge/pristine-tree.ts'
+import { writeFiles } from '#course/stubs/stub-tree.ts'
+import { carrySubmission, SUBMITTED } from '../../../checker/judge/carry-submission.ts'
+import { createPristineTree, type KitParts, readKitParts } from '../../../checker/judge/pristine-tree.ts'
 import type { Submission } from '../../../checker/shared/submission.ts'
 
 export interface SolvedStep {
@@ -42,17 +38,27 @@ export async function runHalves(root: string, labs: readonly Lab[], chosen: (ste
       steps
         .flatMap(({ files }) => files)
         .map((path) => [path, readFileSync(join(root, 'solutions', lab.name, path), 'utf8')] as const)
-    const tree = carry(kit, new Map(solved.map((each) => [each.lab.name, new Map(filesOf(each))])))
     const selection = solved.map(({ lab, steps }) => ({ lab, steps: steps.filter(chosen) }))
-    await runSolved(tree.root, selection, report).finally(() => tree.remove())
+    if (selection.every(({ steps }) => steps.length === 0)) continue
+    const tree = createPristineTree(kit, { labs: new Map() })
+    try {
+      carryInto(tree.root, kit, new Map(solved.map((each) => [each.lab.name, new Map(filesOf(each))])))
+      await runSolved(tree.root, selection, report)
+    } finally {
+      tree.remove()
+    }
   }
 }
 
-/** A copy of the kit in which these files are carried into the stubs. */
-export function carry(kit: KitParts, labs: Submission['labs']): PristineTree {
-  const tree = createPristineTree(kit, { labs })
-  for (const lab of labs.keys()) carrySubmission(tree.root, lab)
-  return tree
+/** Resets the labs in a copy of the kit to their stubs, and carries these files into them. */
+export function carryInto(copy: string, kit: KitParts, labs: Submission['labs']): void {
+  for (const [lab, stubs] of kit.stubs) {
+    const folder = join(copy, 'labs', lab)
+    rmSync(join(folder, 'src'), { recursive: true })
+    writeFiles(join(folder, 'src'), stubs.files)
+    writeFiles(join(folder, SUBMITTED), labs.get(lab) ?? [])
+  }
+  for (const lab of labs.keys()) carrySubmission(copy, lab)
 }
 
 /** Tests that need Docker find no other mistakes than the rest, and are left out. */
