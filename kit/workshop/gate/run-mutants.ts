@@ -100,7 +100,7 @@ function judge(mutant: Mutant, module: TestModule | undefined): Omit<MutantResul
   }
   if (failed) return { verdict: 'caught', detail: failed.name }
   if (problem) return { verdict: 'broken', detail: problem.message }
-  return { verdict: 'survived', detail: `${module.moduleId} passed` }
+  return { verdict: 'survived', detail: 'no test fails with it' }
 }
 
 function isTimeout(message: string | undefined): boolean {
