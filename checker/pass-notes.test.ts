@@ -1,17 +1,27 @@
 /** The way of a pass note: from a learner's folder, through each form of handing in, to the teacher's question. */
-import { mkdtempSync, rmSync } from 'node:fs'
+import { execFileSync } from 'node:child_process'
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { strToU8, zipSync } from 'fflate'
-import { afterAll, describe, expect, it } from 'vitest'
+import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { readCatalog } from '#course/catalog.ts'
+import type { Lesson } from '#course/lessons/lesson.ts'
+import type { ChapterWithCode } from '#course/lessons/lesson-file.ts'
+import { LessonFlow } from '#course/lessons/lesson-flow.ts'
+import type { Played } from '#course/lessons/played.ts'
+import { folderWorkplace } from '#course/lessons/terminal/folder-workplace.ts'
 import { prepareNotes } from '#course/passes/note-file.ts'
 import { NOTE_FILE } from '#course/passes/pass-note.ts'
+import { handInReminder } from '#course/passes/reminder.ts'
 import { readFiles, writeFiles } from '#course/stubs/stub-tree.ts'
 import { finalGrade } from './grade/final-grade.ts'
 import { describeDelivery } from './grade/grade.ts'
+import { openStore } from './grade/store.ts'
 import { type Delivery, receive } from './intake/deliveries.ts'
 import { gradeLab } from './judge/judge.ts'
+import { processIsolation } from './judge/sandbox/isolate.ts'
+import { FORMATS } from './report/formats.ts'
 import type { Decisions } from './shared/decisions.ts'
 import type { KeptStep } from './shared/results.ts'
 
@@ -26,6 +36,7 @@ const CODE = { 'queue.ts': "import './util'\n// mine\n", 'util.ts': '// helper\n
 const place = mkdtempSync(join(tmpdir(), 'pass-notes-'))
 afterAll(() => rmSync(place, { recursive: true }))
 const newFolder = () => mkdtempSync(join(place, 'folder-'))
+const readFixture = (path: string) => readFileSync(new URL(path, import.meta.url), 'utf8')
 const noteFileIn = (files: Files) => Object.keys(files).find((name) => NOTE_FILE.test(name))
 
 /** Returns the files of `src` after runs with these results. */
@@ -51,7 +62,15 @@ async function handIn(files: Files, prefix = SRC, isZipped = false): Promise<Del
 }
 
 describe('a pass note', () => {
-  it.each([SRC, 'src/', 'lab3/', '', 'ann_12345_67890_'])('arrives with the prefix "%s"', async (prefix) => {
+  it.each([
+    SRC,
+    'src/',
+    'lab3/',
+    '',
+    'ann_12345_67890_',
+    'Ann Lee_12345_assignsubmission_file_',
+    'Lab 3_ann_attempt_2026-03-01-10-00-00_',
+  ])('arrives with the prefix "%s"', async (prefix) => {
     for (const isZipped of [false, true]) {
       expect((await handIn(runAtHome(), prefix, isZipped)).passedAtHome).toEqual(['3.1'])
     }
@@ -74,6 +93,57 @@ describe('a pass note', () => {
 
   it('is withdrawn if the same code fails at home later', async () => {
     expect((await handIn(runAtHome(['passed', 'wrong']))).passedAtHome).toBeUndefined()
+  })
+
+  it('is read in the format of 92f8d75e', async () => {
+    const files = { ...CODE, 'passed-1a2b3c4d.txt': readFixture('./intake/note-92f8d75e.fixture.txt') }
+    expect((await handIn(files)).passedAtHome).toEqual(['3.1'])
+  })
+
+  it.each([
+    { isLast: true, whose: 'own', failure: undefined, noted: ['3.13'] },
+    { isLast: true, whose: 'own', failure: { message: 'no pod is bound' }, noted: undefined },
+    { isLast: true, whose: 'after', failure: undefined, noted: undefined },
+    { isLast: false, whose: 'own', failure: undefined, noted: undefined },
+  ] as const)(
+    "comes only from one's own pass of a chapter's last lesson: %j",
+    async ({ isLast, whose, failure, noted }) => {
+      const told = vi.spyOn(console, 'error').mockImplementation(() => {})
+      onTestFinished(() => told.mockRestore())
+      const root = newFolder()
+      const file = `${SRC}small-scheduler.ts`
+      writeFiles(root, [[file, '// mine\r\n']])
+      const question = { text: 'Why?', answers: [] }
+      const lesson = { id: 'bind', number: 1, kind: 'write', isLast, question, alsoPasses: [] } as unknown as Lesson
+      const chapter = { lab: lab.name, step: '3.13', file, lessons: [lesson] }
+      const data = {
+        chapter,
+        stub: '',
+        checkpoints: ['', '// mine\n'],
+        hunts: {},
+        given: {},
+      } as unknown as ChapterWithCode
+      const workplace = folderWorkplace(root, data, lesson, () => {})
+      await new LessonFlow(data, lesson, workplace, async () => ({ run: { failure } }) as Played).play(whose)
+      expect((await handIn(Object.fromEntries(readFiles(root)), 'ann/')).passedAtHome).toEqual(noted)
+      expect(told).toHaveBeenCalledTimes(noted ? 1 : 0)
+    },
+  )
+
+  it('comes with a reminder, until Git tracks it and all helper files', () => {
+    const root = newFolder()
+    writeFiles(join(root, SRC), Object.entries(CODE))
+    expect(handInReminder(root)).toBeUndefined()
+    prepareNotes(root, lab)([{ step, status: 'passed' }])
+    expect(handInReminder(root)).toMatch(/including passed-\*\.txt\.$/)
+    const git = (...args: string[]) => execFileSync('git', args, { cwd: root, stdio: 'ignore' })
+    git('init')
+    git('add', '*.ts')
+    expect(handInReminder(root)).toContain('git add labs')
+    git('add', 'labs')
+    expect(handInReminder(root)).toBeUndefined()
+    writeFiles(join(root, SRC), [['new-helper.ts', '']])
+    expect(handInReminder(root)).toContain('git add labs')
   })
 
   it('has a file of its own for each member of a group', () => {
@@ -109,5 +179,30 @@ describe('a step that fails in the checker', () => {
     expect((await grade(CODE, FAILED)).questions).toEqual([])
     expect((await grade(runAtHome(), { ...FAILED, step: '3.1h' })).questions).toEqual([])
     expect((await grade(runAtHome(), FAILED, { students: { ann: { points: { '3.1': 10 } } } })).questions).toEqual([])
+  })
+})
+
+describe('a stored result of code that passes only at home', () => {
+  function storedBy(commit: string) {
+    const folder = newFolder()
+    writeFiles(folder, [['ann.json', readFixture(`./grade/result-${commit}.fixture.json`)]])
+    return openStore(folder).read('ann')!
+  }
+
+  it('keeps its points, and raises no question, if 0f647503 has stored it', () => {
+    expect(finalGrade(storedBy('0f647503'))).toMatchObject({ points: 10, maxPoints: 20, questions: [] })
+  })
+
+  it('keeps its question if 92f8d75e has stored it', () => {
+    const questions = [expect.stringMatching(/^3\.1 passed .* at home/)]
+    expect(finalGrade(storedBy('92f8d75e'))).toMatchObject({ points: 10, maxPoints: 20, questions })
+  })
+
+  it.each(['gradescope', 'autolab', 'check50', 'prairielearn', 'exercism'])('asks for a review in %s', (format) => {
+    const print = (decisions: Decisions) =>
+      FORMATS[format]!({ grades: [storedBy('92f8d75e')], decisions, isolation: processIsolation })
+    expect(print({})).toContain('Step 3.1 passed at home')
+    expect(print({})).not.toContain('Step 3.3 passed at home')
+    expect(print({ students: { ann: { confirmed: true } } })).not.toContain('at home')
   })
 })

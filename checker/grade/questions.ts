@@ -87,9 +87,9 @@ function doubtsAboutPoints(grade: SubmissionGrade, decisions: Decisions): string
 }
 
 /** Hidden tests have ids of their own, such as `3.2h`, so they never come here. */
-function describeDifference({ step, status, passed, total, detail }: StepGrade): string {
+function describeDifference({ step, status, passed, total, failed, detail }: StepGrade): string {
   const result = total > 0 ? `${passed} of ${total} tests pass` : `its status is "${status}"`
-  const reason = detail.split('\n', 1)[0]!.slice(0, MAX_REASON_LENGTH)
+  const reason = (failed?.[0] ?? detail).split('\n', 1)[0]!.slice(0, MAX_REASON_LENGTH)
   return (
     `${step} passed all its tests at home, according to the student's note, but here ${result}` +
     `${reason && ` (${reason})`}. A note can be forged, so read the student's report and code, ` +

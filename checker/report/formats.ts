@@ -75,13 +75,14 @@ function rowsOf({ grades, decisions }: Printed): ClassRow[] {
 }
 
 /** The steps as the student may see them, with the points that the instructor has decided. */
-function stepsOf({ grade, final }: ClassRow) {
+function stepsOf(row: ClassRow) {
+  const { grade, final } = row
   return grade.labs
     .flatMap((lab) => toldSteps(lab, final))
     .map((step) => ({
       ...step,
       name: `${step.step} ${step.title}`,
-      text: explanationOf(step),
+      text: [...requestsForReview(row, [step]), explanationOf(step)].join('\n\n'),
     }))
 }
 
@@ -89,9 +90,23 @@ function explanationOf(step: StepGrade): string {
   return step.status === 'passed' ? '' : plainText(step.report || step.detail || step.status).slice(0, MAX_OUTPUT)
 }
 
-function outputOf({ grade: { status, reason, labs }, final }: ClassRow): string {
+/** An autograder cannot ask the teacher about a step that passed at home, so it tells the student to do that. */
+function requestsForReview(
+  { grade, final }: ClassRow,
+  steps: readonly StepGrade[] = grade.labs.flatMap((lab) => lab.steps),
+): string[] {
+  if (final.questions.length === 0) return []
+  return steps
+    .filter(({ step, status }) => status !== 'passed' && grade.passedAtHome?.includes(step))
+    .map(
+      ({ step }) => `Step ${step} passed at home, according to your note, but not here. Ask your teacher to review it.`,
+    )
+}
+
+function outputOf(row: ClassRow): string {
+  const { status, reason, labs } = row.grade
   const problem = status === 'graded' ? [] : [`${status}: ${reason}`]
-  return plainText([...problem, ...final.notes, ...sandboxNote(labs)].join('\n'))
+  return plainText([...problem, ...requestsForReview(row), ...row.final.notes, ...sandboxNote(labs)].join('\n'))
 }
 
 /** The whole batch, as in `results.json`. */
@@ -193,7 +208,7 @@ export function prairieLearnOf(row: ClassRow): unknown {
 /** https://docs.autolabproject.com/lab/: what the student reads, and on the last line the points of each problem. */
 function autolabOf(row: ClassRow): string {
   const scores = Object.fromEntries(stepsOf(row).map(({ step, points }) => [step, points]))
-  return `${studentText(row.grade, row.final)}\n${JSON.stringify({ scores })}`
+  return [...requestsForReview(row), studentText(row.grade, row.final), JSON.stringify({ scores })].join('\n')
 }
 
 /** https://cs50.github.io/check50/json_specification.html. `null` is what was not tried. */

@@ -21,17 +21,17 @@ interface Result {
 }
 
 /** Call it before the tests run, and its result afterwards. A file that is saved in between gets no note. */
-export function prepareNotes(root: string, lab: Lab): (results: readonly Result[]) => void {
+export function prepareNotes(root: string, lab: Lab): (results: readonly Result[]) => boolean {
   const texts = readCode(root, lab.name)
   return (results) => {
     const notesOf = (wanted: string) =>
       results.filter(({ status }) => status === wanted).map(({ step }) => makeNote(step, lab.steps, texts))
-    keepNotes(root, lab.name, notesOf('passed'), notesOf('wrong'))
+    return keepNotes(root, lab.name, notesOf('passed'), notesOf('wrong'))
   }
 }
 
 /**
- * Stores those of the notes that are about the files as they are now.
+ * Stores those of the notes that are about the files as they are now. Returns whether there is a new note.
  *
  * @param withdrawn notes that no longer hold, because a new test has found a mistake in the same code
  */
@@ -40,25 +40,22 @@ export function keepNotes(
   lab: string,
   notes: readonly PassNote[],
   withdrawn: readonly PassNote[] = [],
-): void {
-  if (notes.length === 0 && !existsSync(join(root, ID_FILE))) return
+): boolean {
+  if (notes.length === 0 && !existsSync(join(root, ID_FILE))) return false
   try {
     const file = `labs/${lab}/src/passed-${idOf(root)}.txt`
-    const isNew = !existsSync(join(root, file))
-    const known = isNew ? [] : parseNotes(readFileSync(join(root, file), 'utf8'))
+    const known = existsSync(join(root, file)) ? parseNotes(readFileSync(join(root, file), 'utf8')) : []
     const texts = readCode(root, lab)
     const text = printNotes([
       ...known.filter((note) => !withdrawn.some((each) => isDeepStrictEqual(each, note))),
       ...notes.filter((note) => isCurrent(note, (path) => texts.get(path))),
     ])
-    if (text === printNotes(known)) return
+    if (text === printNotes(known)) return false
     writeFiles(root, [[file, text]])
-    // `git commit -a` would leave the new file out.
-    if (isNew && process.stderr.isTTY && existsSync(join(root, '.git'))) {
-      console.error(`\n  A new file notes the steps that pass. If you hand in with Git, add it:\n  git add ${file}`)
-    }
+    return notes.length > 0
   } catch (error) {
     console.error(`The steps that pass could not be noted for handing in: ${(error as Error).message}`)
+    return false
   }
 }
 

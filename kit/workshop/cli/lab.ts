@@ -16,6 +16,7 @@ import { parseArgs } from 'node:util'
 import { courseSteps, readCatalog } from '#course/catalog.ts'
 import { readChapters } from '#course/lessons/read-chapters.ts'
 import { placesInChapters } from '#course/lessons/record-file.ts'
+import { remindOfNotes } from '#course/passes/reminder.ts'
 import { jsonReport } from '#course/runner/reports/json-report.ts'
 import { runLabOnce } from '#course/runner/session/lab-session.ts'
 import { judgeAll, printOverview, printShortPath } from '#course/runner/session/overview.ts'
@@ -53,6 +54,7 @@ export async function main(args: string[]): Promise<number> {
     if (json) printJson(word ? jsonReport(whole) : { ...jsonReport(course), small: jsonReport(whole) })
     else if (word) printShortPath(labs, outcomes, placesInChapters(root))
     else printOverview(labs, outcomes, placesInChapters(root), readChapters().length > 0)
+    if (!json) remindOfNotes(root)
     return !word || whole.every(({ status }) => status === 'passed') ? 0 : 1
   }
 

@@ -4,6 +4,7 @@ import { basename, join } from 'node:path'
 import { decodeText } from '#kit/decode-text.ts'
 import { makeNote } from '../../passes/make-note.ts'
 import { keepNotes, readCode } from '../../passes/note-file.ts'
+import { remindOfNotes } from '../../passes/reminder.ts'
 import { backupFolder, writeFiles } from '../../stubs/stub-tree.ts'
 import type { Lesson } from '../lesson.ts'
 import { fileOf } from '../lesson-code.ts'
@@ -30,7 +31,8 @@ export function folderWorkplace(
     },
     notePassedStep(passed) {
       const texts = readCode(root, chapter.lab).set(basename(file), passed)
-      keepNotes(root, chapter.lab, [makeNote({ id: chapter.step, files: [basename(file)] }, [], texts)])
+      const note = makeNote({ id: chapter.step, files: [basename(file)] }, [], texts)
+      if (keepNotes(root, chapter.lab, [note])) remindOfNotes(root)
     },
     readRecords: () => readRecords(root),
     changeRecord: (id, change) => changeRecord(root, id, change),

@@ -8,6 +8,7 @@ import { join } from 'node:path'
 import { type Lab, namesOf, readCatalog, type Step } from '../../catalog.ts'
 import { coreSteps, inLearningOrder, isInCore, labAfter } from '../../core.ts'
 import { prepareNotes } from '../../passes/note-file.ts'
+import { remindOfNotes } from '../../passes/reminder.ts'
 import { indent, pageWidth, spread, wrap } from '../../terminal/layout.ts'
 import { createPaint, type Paint, wantsColours } from '../../terminal/paint.ts'
 import { createProgressLine } from '../../terminal/progress-line.ts'
@@ -119,7 +120,7 @@ async function tellVerdict(prepare: () => Promise<LabRunner>, options: SessionOp
   for (const outcome of runner ? await judgeSteps(root, runner, begun, events) : []) known.set(outcome.step, outcome)
   line.clear()
   const outcomes = steps.flatMap((step) => known.get(step) ?? [])
-  notePasses(outcomes)
+  if (notePasses(outcomes) && print) remindOfNotes(root)
   if (outcomes.length < steps.length || signal?.aborted || !print) {
     await harmSearch.end()
     return outcomes
