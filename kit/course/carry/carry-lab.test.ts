@@ -212,7 +212,14 @@ describe('an import of a name that the kit exports, too,', () => {
     expect([lab.files.get('own.ts'), notesOf(lab)]).toEqual([importing(specifier), []])
   })
 
-  it.each(['./util.ts', '../../shared/util.ts'])('stays if %s has not come along', (specifier) => {
+  it.each([
+    './util.ts',
+    '../../shared/util.ts',
+    '../given/util',
+    '#scheduler/given/mine/entry.ts',
+    '#kit/util.ts',
+    '../../../kit/core/util.ts',
+  ])('stays if %s has not come along', (specifier) => {
     expect(carry({ 'own.ts': importing(specifier) }).files.get('own.ts')).toBe(importing(specifier))
   })
 

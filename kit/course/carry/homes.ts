@@ -6,6 +6,7 @@
  */
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { brotliDecompressSync } from 'node:zlib'
 import { LAB_OF } from '#loading/component-sources.ts'
 import { listFiles } from '../stubs/stub-tree.ts'
 import { parse } from './parts.ts'
@@ -45,7 +46,16 @@ export function readExports(root: string): Exports {
     if (specifier.includes('*') || !existsSync(join(root, file))) continue
     found.set(specifier, exportsOf(readFileSync(join(root, file), 'utf8')))
   }
-  return found
+  return withFormerFiles(found, readReleasedFiles(root))
+}
+
+/**
+ * The given files of all releases, as `record-stubs.mjs` lists them. In the first release, `#kit/` meant all of `kit`,
+ * so those files are listed as if they were in `kit/core`.
+ */
+function readReleasedFiles(root: string): string[] {
+  const file = join(root, 'kit/course/carry/released-files.json.br')
+  return existsSync(file) ? JSON.parse(brotliDecompressSync(readFileSync(file)).toString('utf8')) : []
 }
 
 /**
@@ -55,10 +65,25 @@ export function readExports(root: string): Exports {
  * @param paths from the repository's root
  */
 export function withAddedFiles(exports: Exports, paths: readonly string[]): Exports {
-  const specifiers = [...FOLDER_OF_PREFIX].flatMap(([prefix, folder]) =>
+  const added = specifiersOf(paths).map((specifier) => [specifier, [{ name: '*', isType: false }]] as const)
+  return new Map([...exports, ...added])
+}
+
+/**
+ * Adds the given files of an earlier version. Those that are gone have no exports. Imports of them follow what has
+ * moved, unlike imports of a file that was never ours.
+ *
+ * @param paths from the repository's root
+ */
+export function withFormerFiles(exports: Exports, paths: readonly string[]): Exports {
+  const gone = specifiersOf(paths).filter((specifier) => !exports.has(specifier))
+  return new Map([...exports, ...gone.map((specifier) => [specifier, []] as const)])
+}
+
+function specifiersOf(paths: readonly string[]): string[] {
+  return [...FOLDER_OF_PREFIX].flatMap(([prefix, folder]) =>
     paths.filter((path) => path.startsWith(`${folder}/`)).map((path) => prefix + path.slice(folder.length + 1)),
   )
-  return new Map([...exports, ...specifiers.map((specifier) => [specifier, [{ name: '*', isType: false }]] as const)])
 }
 
 export function exportsOf(source: string): Export[] {
@@ -84,7 +109,7 @@ export function findHome(exports: Exports, former: string, name?: string): strin
   const component = former.slice(0, former.indexOf('/'))
   const path = former.slice(former.indexOf('/') + 1)
   const given = `${component}/given/${path}`
-  if (name === undefined) return exports.has(given) ? given : undefined
+  if (name === undefined) return exports.get(given)?.length ? given : undefined
   const file = path.slice(path.lastIndexOf('/'))
   const distance = (specifier: string) =>
     specifier === given

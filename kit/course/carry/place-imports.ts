@@ -119,7 +119,10 @@ function specifierOf(specifier: string, name: string | undefined, around: Surrou
   if (files.has(own) && !ourPaths.has(own)) return specifier
   const has = (found: readonly Export[] | undefined) =>
     found !== undefined && (name === undefined || hasExport(found, name))
-  if (has(files.get(own)) || has(exports.get(former))) return specifier
+  const given = exports.get(former)
+  if (has(files.get(own)) || (given?.length && has(given))) return specifier
+  // No version of ours had this file, so the learner has put it beside the given code.
+  if (!given && /^#(kit|\w+\/given)\//.test(former)) return undefined
   // A file elsewhere, such as a solution or a helper in another lab, has not moved into this lab.
   if (own.startsWith('../')) return undefined
 

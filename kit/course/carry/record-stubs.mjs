@@ -1,10 +1,11 @@
 /**
- * `record-stubs.mjs <commit>` writes the stubs of a release for `released-stubs.ts`. Needs the repository's history.
+ * `record-stubs.mjs <commit>` writes the stubs of a release for `released-stubs.ts`, and adds the names of its given
+ * files to the list for `homes.ts`. Needs the repository's history.
  */
 import { execFileSync } from 'node:child_process'
-import { writeFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { brotliCompressSync, constants } from 'node:zlib'
+import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib'
 
 const commit = process.argv[2] ?? 'HEAD'
 /** @param {string[]} args */
@@ -19,3 +20,10 @@ const packed = brotliCompressSync(JSON.stringify(texts), {
 })
 writeFileSync(join(import.meta.dirname, `stubs-${commit}.json.br`), packed)
 console.log(`${paths.length} files, ${packed.length} bytes`)
+
+const list = join(import.meta.dirname, 'released-files.json.br')
+const known = JSON.parse(brotliDecompressSync(readFileSync(list)).toString('utf8'))
+const given = git('ls-tree', '-r', '--full-tree', '--name-only', commit)
+  .split('\n')
+  .filter((path) => /^(kit\/core|labs\/[^/]+\/given)\/.*(?<!\.test)\.ts$/.test(path))
+writeFileSync(list, brotliCompressSync(JSON.stringify([...new Set([...known, ...given])].sort())))

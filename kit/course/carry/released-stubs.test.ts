@@ -12,6 +12,12 @@ import { RELEASES } from './releases.ts'
 
 const exports = readExports(root)
 
+it('follows an export out of a given file that only a release had', () => {
+  const mine = new Map([['own.ts', "import { countBefore } from '../given/mvcc/count-before'"]])
+  const { files } = carryLab({ lab: '01-etcd-raft', mine, released: new Map(), stubs: new Map(), exports })
+  expect(files.get('own.ts')).toContain('#etcd/given/mvcc/sorted-keys.ts')
+})
+
 const begun = labNames(root).flatMap((lab) => {
   const { files: stubs, tasks } = generateStubTree(root, lab)
   return RELEASES.map((release) => ({ lab, release, stubs, tasks }))

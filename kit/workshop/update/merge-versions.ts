@@ -5,7 +5,7 @@
  * changed is merged line by line; where that fails the new version's file counts, and the learner's is kept beside it as `name.mine`.
  */
 import { carryLab } from '#course/carry/carry-lab.ts'
-import { type Exports, withAddedFiles } from '#course/carry/homes.ts'
+import { type Exports, withAddedFiles, withFormerFiles } from '#course/carry/homes.ts'
 import type { Entry, Tree } from './repository.ts'
 import { listRewrittenLines } from './rewritten-lines.ts'
 
@@ -46,6 +46,7 @@ export function mergeVersions({ base, mine, target, exports }: Versions, content
   const rewritten: string[] = []
   const notes: string[] = []
   const added = [...mine.keys()].filter((path) => !base.has(path) && !target.has(path))
+  const importable = withAddedFiles(withFormerFiles(exports, [...base.keys()]), added)
 
   const mergeFile = (path: string) => {
     const [old, own, next] = [base, mine, target].map((each) => each.get(path))
@@ -82,7 +83,7 @@ export function mergeVersions({ base, mine, target, exports }: Versions, content
     const stubs = filesOf(target)
     const own = filesOf(mine)
     const released = filesOf(base)
-    const work = carryLab({ lab, mine: own, released, stubs, exports: withAddedFiles(exports, added) })
+    const work = carryLab({ lab, mine: own, released, stubs, exports: importable })
 
     for (const [path, text] of work.files) {
       const lines = listRewrittenLines({
