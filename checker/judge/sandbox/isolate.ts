@@ -1,7 +1,7 @@
 /**
- * The walls around a submission's code, strongest first.
+ * The ways to isolate a submission's code from the grader's machine.
  *
- * `process` is no wall: the code can do what the user can. It is for people whom you trust, and for your own checkout.
+ * `process` isolates nothing: the code has all rights of the user. Use it only for code that you trust.
  */
 import type { IsolationName } from '../../shared/results.ts'
 import { removeContainersOf, startContainer } from './docker.ts'
@@ -11,21 +11,21 @@ import { startProcess } from './process.ts'
 import type { Sandbox, SandboxPlace } from './sandbox.ts'
 
 export interface Bounds {
-  /** For all steps of a lab. */
+  /** The time limit for all steps of a lab together. */
   readonly timeoutMs: number
   /** Code that does not answer for this long is given up. */
   readonly stuckAfterMs: number
   readonly outputBytes: number
-  /** Ctrl-C: ends the judge at once. Its report is worth nothing then. */
+  /** Ends the judge at once, after Ctrl-C. Its report is then incomplete, and must not be used. */
   readonly signal?: AbortSignal
 }
 
 export interface Isolation {
   readonly name: IsolationName
-  /** The folder with all that its sandboxes can see, if they do not see those of the judge. */
+  /** The folder that the judge shares with its sandboxes. Only set if they cannot see the judge's other folders. */
   readonly shared?: string
   start(place: SandboxPlace): Sandbox
-  /** Removes what a judge has left that was stopped. */
+  /** Removes the sandboxes that a judge left behind when it was stopped. */
   removeLeftovers?(owner: string): Promise<void>
 }
 
@@ -39,7 +39,7 @@ export const dockerIsolation: Isolation = {
 
 export const namespaceIsolation: Isolation = { name: 'namespace', start: startNamespace }
 
-/** For a judge that runs in a pod itself: `cluster/job.ts` has the walls. */
+/** For a judge that runs in a pod itself: `cluster/job.ts` sets up that pod's isolation. */
 export const podIsolation: Isolation = { name: 'pod', start: startInPod, shared: SHARED }
 
 const ISOLATIONS: readonly Isolation[] = [dockerIsolation, namespaceIsolation, processIsolation, podIsolation]

@@ -1,6 +1,6 @@
 /**
- * What a step's code meets in the picture of the cluster: the commands of its demo, or else the situation of its lab.
- * That one calls the code of each step of the lab that the simulated cluster can show.
+ * The commands that run in the simulated cluster on a step's page. A step uses the commands of its demo if it has any.
+ * Otherwise, it uses its lab's commands below, which exercise every step of the lab that the simulation can show.
  */
 import type { Lab, Step } from '#course/catalog.ts'
 import type { DemoScript, DemoSource } from '#course/runner/demos/find-demo.ts'

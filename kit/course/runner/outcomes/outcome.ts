@@ -1,8 +1,8 @@
 /**
- * What a run of tests says about a step: plain data, made from any test runner's results and printed by `report.ts`.
+ * The outcome of a step's tests as plain data. It is made from any test runner's results, and `../reports/` prints it.
  *
- * A step that was not begun is not a wrong one: its failures only say "not implemented yet", and there is nothing to
- * explain but what to write.
+ * A step that was not begun does not count as wrong. Its failures only say "not implemented yet", so its report lists
+ * the parts to write.
  */
 import type { TestTexts } from '#testing/lab-test.ts'
 import type { Lab, Step } from '../../catalog.ts'
@@ -45,7 +45,7 @@ export interface TestOutcome {
   /** The symbols of the parts that it has called, as far as they are recorded. */
   readonly called?: readonly string[] | undefined
   readonly failure?: TestFailure | undefined
-  /** The tools for lack of which it was skipped. */
+  /** The missing tools, if the test was skipped because of them. */
   readonly lacks?: string | undefined
   /** What the code printed while this test ran. */
   readonly output: readonly string[]
@@ -71,11 +71,11 @@ export interface Ending {
    */
   readonly status: 'broken' | 'timeout' | 'error' | 'memory'
   readonly detail: string
-  /** A call was going on. To a test that expects an error, this end would look like one. */
+  /** The sandbox ended during a call. A test that expects an error could mistake that for the expected one. */
   readonly unanswered: boolean
 }
 
-/** A tagged symbol that still is as the stub left it, or no longer. */
+/** A function or method that the learner has to write, and whether it is written yet. */
 export interface Part {
   readonly symbol: string
   readonly task: string
@@ -224,8 +224,8 @@ export function mistakesOf(tests: readonly TestOutcome[]): TestOutcome[] {
 }
 
 /**
- * What a failure says is missing, wherever in its message that stands. `expect(…).toThrow('gone')` shortens the message
- * of what was thrown instead; that is the failure's actual value then.
+ * The unwritten part that a failure names. `expect(…).toThrow('gone')` shortens the message of an unexpected error, so
+ * this also searches the failure's actual value, which has the full text.
  */
 export function readNotImplemented(
   failure: { readonly message: string; readonly actual?: unknown } | undefined,
@@ -236,8 +236,8 @@ export function readNotImplemented(
 }
 
 /**
- * Whether all that went wrong is that time was short: on a busy machine, this happens to right code, too. A hook that
- * is given up is no failure of a test, but a problem of the file.
+ * Whether every failure is a timeout. On a busy machine, this happens to right code, too. The timeout of a hook is
+ * reported as the run's `problem`, and not as the failure of a test.
  */
 export function ranOutOfTime({ status, tests, problem }: Pick<StepOutcome, 'status' | 'tests' | 'problem'>): boolean {
   if (status !== 'wrong' && status !== 'broken') return false
