@@ -183,6 +183,16 @@ describe('the terminal and the checker', { timeout: 0 }, () => {
     expect(importWarnings(root, lab)).toEqual([])
   })
 
+  it('both pass a step beside a deleted extension, and with an unused draft that assigns to a constant', async () => {
+    const { lab, step } = steps.find(({ id }) => id === '3.7')!
+    writeLab(lab, (part) => (part.step === step.id ? 'right' : 'stub'))
+    const file = `labs/${lab.name}/src/${step.files[0]}`
+    writeFiles(root, [[file, `${read(file)}\nfunction draft() { const count = 0; count++ }\n`]])
+    rmSync(join(srcOf(lab), 'filters/taints.ts'))
+    const expected = { points: step.points }
+    expect([await inTerminal(lab, step), await inChecker(lab, step)]).toMatchObject([expected, expected])
+  })
+
   it('both read a file in UTF-16', async () => {
     const { lab, step } = steps.find(({ id }) => id === '4.2')!
     writeLab(lab, (part) => (part.step === step.id ? 'right' : 'stub'))

@@ -24,8 +24,10 @@ export interface Carried {
 /** @param root a pristine tree */
 export function carrySubmission(root: string, lab: string): Carried {
   const submitted = join(root, 'labs', lab, SUBMITTED)
-  const mine = readFiles(submitted, true)
   const stubs = readFiles(join(root, 'labs', lab, 'src'), true)
+  // A folder with the name of one of our files could not be written beside that file.
+  const isBelowStub = (path: string) => [...stubs.keys()].some((stub) => path.startsWith(`${stub}/`))
+  const mine = new Map([...readFiles(submitted, true)].filter(([path]) => !isBelowStub(path)))
   const exports: Exports = new Map(JSON.parse(readFileSync(join(root, EXPORTS), 'utf8')) as [string, Export[]][])
   const carried = carryLab({ lab, mine, released: findBeginning(lab, mine, stubs), stubs, exports })
   writeFiles(join(root, 'labs', lab, 'src'), carried.files)

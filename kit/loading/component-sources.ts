@@ -86,7 +86,8 @@ export function findOwnFiles(
         return base + pathOfImport(specifier, importer)
       const target = targetOf(specifier, importer)
       const file = whoseFile({ specifier, importer, target }, hasWritten)
-      return specifier !== written || (file !== target && isOwn(file)) ? base + file : undefined
+      const isDeleted = isOwn(target) && !existsSync(base + target) && existsSync(base + file)
+      return isDeleted || specifier !== written || (file !== target && isOwn(file)) ? base + file : undefined
     },
     load(file) {
       const path = fromRoot(file)

@@ -9,7 +9,7 @@
  * solution, becomes a module that throws an error. So does a file that does not parse: only its importers fail.
  */
 
-import { existsSync, readdirSync, realpathSync, writeFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, realpathSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { dirname, join, relative, sep } from 'node:path'
 import { mayImport } from '#loading/allowed-imports.ts'
@@ -18,6 +18,7 @@ import { LAB_OF, pathOfImport, withEndingOnDisk, withSlashes } from '#loading/co
 import { embedSchemas } from '#loading/plugins/embed-schemas.ts'
 import { givenBeside, RAFT, RAFT_BESIDE } from './beside.ts'
 import { knowErrorsOf } from './component-errors.ts'
+import { withThrowingAssignments } from './constant-assignments.ts'
 import { TO_JUDGE } from './pipe.ts'
 import { type Bundle, PROGRAM, PROGRAM_FOLDER, TREE } from './program-name.ts'
 import { throwingModule } from './throwing-module.ts'
@@ -31,6 +32,8 @@ const apart = join(tree, 'checker/judge/apart')
 const packages = join(createRequire(realpathSync(program)).resolve('esbuild/package.json'), '../..')
 /** Files that do not parse, with the reason. */
 const broken = new Map<string, { readonly text: string; readonly line: number; readonly column: number }>()
+/** The new texts of files that assign to a constant. */
+const rewritten = new Map<string, string>()
 
 async function bundleSubmission(): Promise<Bundle> {
   for (;;) {
@@ -48,14 +51,24 @@ async function bundleSubmission(): Promise<Bundle> {
       })
       return { code: text, map: files.find(({ path }) => path.endsWith('.map'))!.text }
     } catch (error) {
-      const known = broken.size
-      for (const { text, location } of (error as BuildFailure).errors ?? []) {
-        const file = location && join(tree, location.file)
-        if (file && isInside(src, file)) broken.set(file, { text, line: location.line, column: location.column + 1 })
+      const known = broken.size + rewritten.size
+      const { errors = [] } = error as BuildFailure
+      for (const path of new Set(errors.flatMap(({ location }) => location?.file ?? []))) {
+        const ofFile = errors.filter(({ location }) => location?.file === path)
+        if (isInside(src, join(tree, path))) noteErrors(join(tree, path), ofFile)
       }
-      if (broken.size === known) throw error
+      if (broken.size + rewritten.size === known) throw error
     }
   }
+}
+
+/** A file is rewritten at most once. If that does not help, it counts as broken. */
+function noteErrors(file: string, errors: BuildFailure['errors']): void {
+  const source = readFileSync(file, 'utf8')
+  const accepted = rewritten.has(file) ? source : withThrowingAssignments(source, errors)
+  const { text, location } = errors.at(-1)!
+  if (accepted === source) broken.set(file, { text, line: location!.line, column: location!.column + 1 })
+  else rewritten.set(file, accepted)
 }
 
 const submission: Plugin = {
@@ -89,6 +102,7 @@ function learnersFile(path: string): OnLoadResult | undefined {
     const { text, line, column } = problem
     return { contents: throwingModule(`${name}:${line}:${column}: ${text}`, 'SyntaxError', line, column), loader: 'js' }
   }
+  if (rewritten.has(path)) return { contents: rewritten.get(path)!, loader: 'ts' }
   return existsSync(path) ? undefined : throwing(`${name} is missing`)
 }
 

@@ -61,6 +61,25 @@ describe('data', () => {
     expect(() => decode({ asymmetricMatch: ['c', 1, ['f', 2]] }, nothing)).toThrow('unknown tag')
   })
 
+  it('crosses with the values of its getters, which are plain properties on the other side', () => {
+    class Started {
+      id = 'c1'
+      get ids(): string[] {
+        return [this.id]
+      }
+      get next(): Started {
+        return new Started()
+      }
+      get exitCode(): number {
+        throw new Error('still running')
+      }
+    }
+    const crossed = cross(new Started())
+    expect(crossed).toEqual({ id: 'c1' })
+    expect(Object.getOwnPropertyDescriptor(crossed, 'ids')?.value).toEqual(['c1'])
+    expect(() => decode(['c', 1, {}, { asymmetricMatch: ['f', 2] }], nothing)).toThrow('unexpected function')
+  })
+
   it('has functions only under expected names', () => {
     expect(cross({ filter: () => {} })).toEqual({ filter: 'function 0' })
     expect(() => cross({ asymmetricMatch: () => true })).toThrow('unexpected function "asymmetricMatch"')

@@ -8,7 +8,7 @@
  * in properties whose names it allows. For example, Vitest would treat an object with a method `asymmetricMatch` as equal to anything.
  */
 
-import { membersOf } from './members.ts'
+import { membersOf, readGetters } from './members.ts'
 import { define } from './own-property.ts'
 import { placesOf } from './places.ts'
 import { reviveError } from './revive-error.ts'
@@ -72,7 +72,7 @@ export function encode(value: unknown, lending: Lending, met: Met = [], known?: 
     if (prototype !== Object.prototype && prototype !== null) {
       if (!lending.isData(part)) return ['i', lending.lend(part), ...membersOf(part).map((names) => [...names])]
       const fields = Object.entries(part).filter(([, each]) => typeof each !== 'function')
-      return ['c', lending.lend(part), inner(Object.fromEntries(fields))]
+      return ['c', lending.lend(part), inner(Object.fromEntries(fields)), inner(readGetters(part))]
     }
     const result: Record<string, Wire> = {}
     for (const [key, each] of Object.entries(part)) define(result, key, inner(each))
@@ -122,8 +122,13 @@ export function decode(wire: Wire, lending: Lending, met: Met = [], sent: Met = 
       return keep(reviveError(String(first), String(second), numbers(third), pairs(part.slice(4).map(inner))))
     }
     if (tag === 'i') return keep(lending.borrowInstance(number, names(second, lending), names(third, lending)))
-    if (tag === 'c' && typeof second === 'object' && second !== null && !isList(second)) {
-      return keep(lending.borrowData(number, inner(second) as object))
+    if (tag === 'c' && isRecord(second)) {
+      const fields = inner(second) as object
+      // Like the getters of a class, these properties can be read, but are not compared or copied.
+      for (const [key, value] of Object.entries(isRecord(third) ? (inner(third) as object) : {})) {
+        Object.defineProperty(fields, key, { value })
+      }
+      return keep(lending.borrowData(number, fields))
     }
     throw new TypeError(`unknown tag ${JSON.stringify(tag)}`)
   }
@@ -149,6 +154,10 @@ function numbers(wire: Wire | undefined): number[] {
 
 function isList(wire: Wire | undefined): wire is readonly Wire[] {
   return Array.isArray(wire)
+}
+
+function isRecord(wire: Wire | undefined): wire is Readonly<Record<string, Wire>> {
+  return typeof wire === 'object' && wire !== null && !isList(wire)
 }
 
 function isIterator(value: object): value is IterableIterator<unknown> {

@@ -18,6 +18,24 @@ export function hasMethodAmong(instance: object, names: readonly string[]): bool
   return names.some((name) => methods.has(name) || getters.has(name) || holdsFunction(name))
 }
 
+/** Copies of the values that the getters of the instance's class return now. */
+export function readGetters(instance: object): Record<string, unknown> {
+  const [, getters] = membersOfClass(prototypeOf(instance))
+  const entries = [...getters].flatMap((name) => {
+    try {
+      // A copy has no getters of its own, which could return new instances without end.
+      const copy: unknown = structuredClone(Reflect.get(instance, name))
+      // This throws for a value that contains itself.
+      JSON.stringify(copy)
+      return [[name, copy]]
+    } catch {
+      // A getter that no test reads must not fail the call.
+      return []
+    }
+  })
+  return Object.fromEntries(entries)
+}
+
 const classes = new WeakMap<object, [methods: Set<string>, getters: Set<string>]>()
 
 function membersOfClass(prototype: object | null): [methods: Set<string>, getters: Set<string>] {
