@@ -130,7 +130,7 @@ export async function editionFiles(
   files.set('.github/workflows/classroom.yml', template('classroom.yml'))
   files.set('package.json', packageFor(root))
   for (const folder of ['kit', 'labs']) files.set(`${folder}/tsconfig.json`, typesFor(root, folder, offered))
-  const pages = [...files.keys()].filter((path) => /^(docs|labs\/[^/]+\/lessons)\/.*\.md$/.test(path))
+  const pages = [...files.keys()].filter((path) => /^(docs|(kit\/course|labs\/[^/]+)\/lessons)\/.*\.md$/.test(path))
   const guidePages = [...guides.keys()].filter((path) => path.endsWith('.md'))
   for (const path of [...pages, ...guidePages]) {
     const page = withoutBrokenLinks(path, read(path), (target) => files.has(target))
