@@ -19,3 +19,9 @@ it('takes written files in the place of solutions, and solutions for those that 
     says: ['mine', 'mine'],
   })
 })
+
+it('says where a missing helper file belongs, and how to bring it into the page', async () => {
+  const linker = createLinker(new Map([['package.json', '{"imports": {}}']]), {})
+  linker.define('labs/1/src/sum.ts', "require('./util.ts')")
+  await expect(linker.load('labs/1/src/sum.ts')).rejects.toThrow('labs/1/src/util.ts. If it is a helper file, open')
+})

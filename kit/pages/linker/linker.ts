@@ -110,7 +110,15 @@ function lineOfSyntaxError(body: string, url: string, message: string): number {
 
 /** A module of Node's, or a package that needs Node: importing it is no mistake, using it is. */
 function absent(path: string): unknown {
-  if (/^(kit|labs|solutions)\//.test(path) && !path.startsWith(STAND_INS)) {
+  // An import in a lab's `src` leads to the solutions if the learner's file is not here.
+  if (path.startsWith('solutions/')) {
+    throw new Error(
+      `This page does not have ${path.replace(/^solutions\/([^/]+)/, 'labs/$1/src')}. ` +
+        'If it is a helper file, open a ZIP file of `labs` on the page of the step. ' +
+        'Lessons in the browser cannot use helper files, so move that code into the file of the lesson.',
+    )
+  }
+  if (/^(kit|labs)\//.test(path) && !path.startsWith(STAND_INS)) {
     throw new Error(`This page does not have ${path}.`)
   }
   const missing = (name: string | symbol) => {

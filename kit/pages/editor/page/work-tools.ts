@@ -5,12 +5,13 @@ import type { Texts } from '../lab-data.ts'
 import { chooseFiles, downloadWork } from './files.ts'
 import { countFiles, openFiles } from './open-files.ts'
 import { readName, saveName } from './saved-lessons.ts'
-import { writtenTexts } from './saved-work.ts'
+import { helperTexts, writtenTexts } from './saved-work.ts'
 import { linkTo } from './share.ts'
 import { onStorageChange } from './storage.ts'
 
 export const UNDONE = 'Your code is as it was before.'
 const WITH_RECORD = `${RECORD_FILE} has your minutes, runs, help and first answer in each lesson. You can delete it.`
+const WITHOUT_HELPERS = 'It does not contain your helper files. If this step needs them, send a download instead.'
 
 /** Shows the result of an action. */
 export type Say = (...sentences: (string | HTMLElement)[]) => void
@@ -42,13 +43,14 @@ export function transferTools(paths: readonly string[], say: Say): HTMLElement[]
 async function copyLink(paths: readonly string[], say: Say): Promise<void> {
   const own: Texts = Object.fromEntries(Object.entries(writtenTexts()).filter(([path]) => paths.includes(path)))
   const address = await linkTo(own)
+  const warnings = Object.keys(helperTexts(own)).length > 0 ? [WITHOUT_HELPERS] : []
   const field = html('input', { readonly: '', value: address, 'aria-label': 'The link' }) as HTMLInputElement
   try {
     await navigator.clipboard.writeText(address)
-    say('The link with your code is copied.', field)
+    say('The link with your code is copied.', ...warnings, field)
   } catch {
     // Pages from another machine may not use the clipboard.
-    say('Copy this link. It contains your code.', field)
+    say('Copy this link. It contains your code.', ...warnings, field)
     field.select()
   }
 }
