@@ -129,12 +129,17 @@ export async function run(toRun: StepToRun, host: Host): Promise<JudgedStep> {
 
 function runnerOf(toRun: StepToRun, host: Host): RunTests {
   const { lab, files, stuck } = toRun
+  let loadedTexts: Trial['texts'] | undefined
+  const runFiles = (step: Step, texts: Trial['texts']) => {
+    // The slow tests use the modules that the quick ones have loaded.
+    if (texts === loadedTexts) return runTests(lab, step, { isChosen: () => true }, host)
+    loadedTexts = texts
+    return runTrial(toRun, step.tests, { texts }, host)
+  }
   return async (steps, texts, ended) => {
     for (const step of steps) {
       const isKnown = stuck !== undefined && texts.size === 0
-      const { tests, problem } = isKnown
-        ? { tests: [], problem: stuck }
-        : await runTrial(toRun, step.tests, { texts }, host)
+      const { tests, problem } = isKnown ? { tests: [], problem: stuck } : await runFiles(step, texts)
       ended({ lab, step, tests, problem: problem && explainSyntax(problem, (file) => files[file]) })
     }
     return 'ended'
@@ -147,7 +152,7 @@ async function withAllTests(outcome: StepOutcome, host: Host): Promise<StepOutco
   if (!slowTestsWait || problem) return outcome
   const slow = step.tests.filter((test) => !quickTests(step).includes(test))
   // A test file lists its tests only when it is loaded anew.
-  host.unload((path) => DEPENDS_ON_LEARNER.test(path))
+  host.unload((path) => slow.some((test) => path === `labs/${lab.name}/${test}`))
   const listed = await runTests(lab, { ...step, tests: slow }, { isChosen: () => false }, host)
   return { ...outcome, tests: [...tests, ...listed.tests] }
 }

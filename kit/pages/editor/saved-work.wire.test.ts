@@ -241,6 +241,8 @@ describeWith(['chromium'], 'work in a page', () => {
     expect(await editor.run()).toMatch(/^Step 5.4 passes/)
 
     await editor.showWork()
+    await page.click('#copy-link')
+    await editor.waitForText('#message', /does not contain your helper files/)
     await page.type('#learner-name', 'Ann')
     await page.click('#download')
     const zip = join(site.downloads, 'my-labs-Ann.zip')
@@ -298,6 +300,18 @@ describeWith(['chromium'], 'work in a page', () => {
     await page.removeScriptToEvaluateOnNewDocument(script.identifier)
     expect(await editor.run()).toMatch(/fail|tests pass/)
     expect(await editor.text('#storage')).toContain('does not store')
+  })
+
+  it.each(['throw new Error()', 'while (true) {}'])('passes in a second run if another step has %s', async (fault) => {
+    const stubs = generateStubTree(repositoryRoot, '03-scheduler').files
+    for (const [path, stub] of stubs) {
+      const solution = solutionText(`03-scheduler/${path}`)
+      const text = solution.replace(/^export function toleratesTaints.*\{$/m, `$&\n${fault}`)
+      await store({ [`kit.file.labs/03-scheduler/src/${path}`]: JSON.stringify({ text, stub }) })
+    }
+    await site.open('lab-3.7.html')
+    expect(await editor.run()).toMatch(/^Step 3.7 passes/)
+    expect(await editor.text('.report')).toContain('Another step has a mistake')
   })
 
   it('can be stopped in an endless loop', async () => {

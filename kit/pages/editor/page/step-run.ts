@@ -1,9 +1,9 @@
-/** One run of a step's tests with the trials after it, and what stops them when the code does not come back. */
+/** Runs a step's tests in a Worker, and then the trials that look for the faulty part. Stops both if the code hangs. */
 import type { Lab, Step } from '#course/catalog.ts'
 import type { DemoSource } from '#course/runner/demos/find-demo.ts'
 import { findHarm } from '#course/runner/demos/harm.ts'
 import type { PlayedDemo } from '#course/runner/demos/record-demo.ts'
-import { stuckMessage, type TestFailure } from '#course/runner/outcomes/outcome.ts'
+import type { TestFailure } from '#course/runner/outcomes/outcome.ts'
 import type { Row } from '#course/runner/reports/difference.ts'
 import { manifests } from '../../cluster/page/connection.ts'
 import type { LabData, Texts } from '../lab-data.ts'
@@ -11,6 +11,7 @@ import type { DemoToRun } from '../run-demo.ts'
 import type { ExaminedStep, JudgedStep, StepToExamine, StepToRun, VerdictSoFar } from '../run-step.ts'
 import type { EndlessLoop, TestBegins } from '../run-tests.ts'
 import { loadChunk, loadJson, type RunningProgram, startProgram } from './start-worker.ts'
+import { startWatchdog } from './watchdog.ts'
 
 /** A test that only computes takes milliseconds, and one that waits is given up earlier by Vitest. */
 const STUCK_AFTER_MS = 30_000
@@ -38,14 +39,17 @@ export async function runStep(data: LabData, step: Step, texts: Texts, options: 
   const { lab, tasks, stubs, hasSolutions } = data
   // Our files are downloaded only if they could take the place of some work.
   const hasOtherWork = tasks.some((task) => task.step !== step.id && texts[task.file] !== stubs[task.file])
-  if (options.only !== undefined || step.whole || !hasOtherWork) return runInWorker(data, step, texts, options)
-  const solutions = hasSolutions ? await loadSolutions(lab).catch(() => ({})) : {}
+  if (step.whole || !hasOtherWork) return runInWorker(data, step, texts, options)
+  // The download begins when the page lists the tests, so that the first verdict need not wait for it.
+  const download = hasSolutions ? loadSolutions(lab).catch(() => ({})) : {}
+  if (options.only !== undefined) return runInWorker(data, step, texts, options)
+  const solutions = await download
   options.signal.throwIfAborted()
   const judged = await runInWorker(data, step, texts, options, { solutions })
   if (!judged.stuck) return judged
   // An endless loop has ended the Worker, so a new one goes on from there.
   const resumed = await runInWorker(data, step, texts, options, { solutions, stuck: judged.stuck })
-  // If its verdict is the run that did not end, it has no tests, and the report about that run stays.
+  // A result without tests means that the first run still counts, so we keep the report about its endless loop.
   return resumed.tests.length > 0 ? resumed : judged
 }
 
@@ -64,51 +68,39 @@ export async function runInWorker(
   const files = judgedTexts(lab, step, texts)
   const explainsFailure = only === undefined && !forSecondRun.stuck
   const stopped = new Promise<never>((_, reject) => signal.addEventListener('abort', () => reject(signal.reason)))
-  // A slow network is no endless loop: the time limit begins afterwards.
+  // The time limit begins after the download, so that a slow network is not mistaken for an endless loop.
   await Promise.race([Promise.all(chunksOf(lab, step).map(loadChunk)), stopped])
 
-  const limitMs = step.whole ? WHOLE_STUCK_AFTER_MS : STUCK_AFTER_MS
-  let test: string | undefined
-  let timer: number | undefined
   let hasVerdict = false
-  let isStuck = false
+  /** The result of the first run. It counts if the second run hangs. */
   let soFar: JudgedStep | undefined
-  let giveUp: (problem: TestFailure) => void = () => {}
-  const stuck = new Promise<StepRun>((resolve) => {
-    giveUp = (problem) => {
-      isStuck = true
-      resolve(soFar && !hasVerdict ? soFar : { ...stuckStep(problem, tasks), stuck: problem })
-    }
-  })
-  const restartTimer = () => {
-    clearTimeout(timer)
-    timer = window.setTimeout(() => giveUp(silence(test, limitMs)), limitMs)
-  }
-  restartTimer()
+  const watchdog = startWatchdog(step.whole ? WHOLE_STUCK_AFTER_MS : STUCK_AFTER_MS)
+  const stuck = watchdog.problem.then(
+    (problem): StepRun => (soFar && !hasVerdict ? soFar : { ...stuckStep(problem, tasks), stuck: problem }),
+  )
   const program = startProgram<JudgedStep, TestBegins | EndlessLoop | VerdictSoFar>({
     chunks: chunksOf(lab, step),
     moved: { [`solutions/${lab.name}`]: `labs/${lab.name}/src` },
     program: 'kit/pages/editor/run-step.ts',
     input: { lab, tasks, files, stubs, only, step, ...forSecondRun } satisfies StepToRun,
     onSign(sign) {
-      if ('endless' in sign) return giveUp(sign.endless)
+      if ('endless' in sign) return watchdog.giveUp(sign.endless)
       if ('soFar' in sign) {
         soFar = sign.soFar
         return
       }
-      test = sign.test
-      restartTimer()
+      watchdog.restart(sign.test)
       if (!hasVerdict) testBegins(sign)
     },
   })
   const end = () => {
-    clearTimeout(timer)
+    watchdog.stop()
     program.end()
   }
   const examine = async ({ passedParts, shown }: JudgedStep): Promise<ExaminedStep> => {
-    clearTimeout(timer)
+    watchdog.stop()
     const solutions = await Promise.race([loadSolutions(lab), stopped])
-    restartTimer()
+    watchdog.restart()
     const endless = stuck.then(({ report, fault }) => ({ report, fault, passedParts, found: report.at(-1)! }))
     return Promise.race([program.ask<ExaminedStep>({ solutions, shown } satisfies StepToExamine), endless, stopped])
   }
@@ -122,7 +114,8 @@ export async function runInWorker(
     throw error
   })
   hasVerdict = true
-  const mayHaveRightParts = !step.whole && !isStuck && ['wrong', 'begun', 'broken'].includes(judged.status)
+  const mayHaveRightParts =
+    !step.whole && !watchdog.hasGivenUp() && ['wrong', 'begun', 'broken'].includes(judged.status)
   if (explainsFailure && hasSolutions && mayHaveRightParts) {
     // The verdict stands, whatever happens to the trials.
     const examined = examine(judged).catch(() => undefined)
@@ -132,7 +125,7 @@ export async function runInWorker(
   return judged
 }
 
-/** The same verdict. If the demo shows harm in time, the test about that mistake is shown, below its figure. */
+/** Adds the demo's figure to a verdict if the demo shows harm in time, and selects the test about that mistake. */
 async function withHarm(judged: JudgedStep, demo: RunningProgram<PlayedDemo>): Promise<JudgedStep> {
   const tooLate = new Promise<undefined>((resolve) => setTimeout(resolve, HARM_WAIT_MS))
   const played = await Promise.race([demo.result.catch(() => undefined), tooLate])
@@ -164,11 +157,6 @@ export function judgedTexts(lab: Lab, step: Step, texts: Texts): Texts {
 /** The scripts that have the tests of a step, and what runs them. Only a whole component is judged in a cluster. */
 export function chunksOf({ number }: Lab, { whole }: Step): string[] {
   return ['run-step', `lab-${number}-tests`, ...(whole ? ['cluster', `lab-${number}-whole-tests`] : [])]
-}
-
-function silence(test: string | undefined, limitMs: number): TestFailure {
-  const message = stuckMessage(test, limitMs)
-  return { name: 'Error', message: test ? message : `Loading your files ${message}` }
 }
 
 function stuckStep({ message, loop }: TestFailure, tasks: LabData['tasks']): JudgedStep {
