@@ -13,9 +13,10 @@ export const alone = [
 /** Minutes of processor time, for checks that rarely change: `npm run soak -- tests` runs them, and `npm test -- <word>` one of them. */
 export const slow = [
   'checker/{judge/hostile.docker,interrupt,full-points,same-verdict,cluster/*.docker}.test.ts',
-  'kit/cluster/tests/{real-components.wire,real-etcd.wire,sleep.wire,stubs.wire}.test.ts',
+  'checker/grade/partial-credit.test.ts',
+  'kit/cluster/tests/{real-components,real-etcd,sleep,start-and-stop,stubs}.wire.test.ts',
   'kit/cluster/tests/{engine-restart,examples,dual-stack,public-apps,stop}.docker.test.ts',
-  'kit/cluster/{small,host}/*.docker.test.ts',
+  'kit/cluster/{small,host,network}/*.docker.test.ts',
   'checker/incidents/replay.test.ts',
   'kit/course/lessons/shop/find-cause.wire.test.ts',
   'checker/lessons-in-sandbox.test.ts',
@@ -31,9 +32,9 @@ export const slow = [
   'kit/verification/etcd/{differential,initial-snapshot,linearizability,membership,move-leader,pre-vote,snapshots}.wire.test.ts',
   'kit/verification/etcd/{etcdctl-maintenance,watch-guarantees}.wire.test.ts',
   'kit/verification/etcd/{soak,soak-mutants}.test.ts',
-  'kit/verification/{first-day,folder-sequences}.wire.test.ts',
+  'kit/verification/{first-day,folder-accidents,folder-sequences}.wire.test.ts',
   'kit/verification/guides/*.test.ts',
-  'kit/verification/kubelet/{containerd,private-images}.docker.test.ts',
+  'kit/verification/kubelet/{containerd,private-images,volume-walls}.docker.test.ts',
   'kit/verification/recordings/controllers/more-scenarios.test.ts',
   'kit/verification/recordings/kubectl/page-kubectl.wire.test.ts',
   'kit/verification/released/later-day.wire.test.ts',
@@ -42,6 +43,8 @@ export const slow = [
   'kit/workshop/cli/{first-step,green-parts}.test.ts',
   'kit/workshop/cli/{harm,keep-work}.test.ts',
   'kit/workshop/gate/{demos,figures,lesson-variants,mutants,green-run,part-marks,released-steps,released-work}.test.ts',
+  // It repeats `npm run typecheck` and `npm run lint`, which contributors run before a commit.
+  'kit/workshop/gate/source.test.ts',
 ]
 /** Slow tests that run simulated clusters. Without Vite, and in a warm process, they take less than half the time. */
 export const slowSimulations = [
@@ -59,6 +62,7 @@ export const slowSimulations = [
   'kit/simulation/cluster.test.ts',
   'kit/simulation/rules/valid-manifests.test.ts',
   'kit/simulation/terminal/terminal.test.ts',
+  'kit/simulation/workloads/scenario.test.ts',
   'kit/verification/controllers/polling-operator.test.ts',
   'kit/verification/soak/simulation.test.ts',
 ]
