@@ -154,3 +154,10 @@ describe('the rules of a real kube-proxy', () => {
     expect(ends('loadbalancer-source-ranges', toLoadBalancer)).toEqual(['dropped 1.000'])
   })
 })
+
+it('renews with -m recent --update only an entry that matches', () => {
+  const rules = nat({ PREROUTING: ['-m recent --update --seconds 60 --name L -j MARK --set-mark 1'] })
+  const recent = new Map([['L', new Map([[packet.source, 0]])]])
+  const markAt = (nowSeconds: number) => walkPacket(rules, packet, { recent, nowSeconds }).mark
+  expect([50, 100, 200, 201].map(markAt)).toEqual([1, 1, 0, 0])
+})

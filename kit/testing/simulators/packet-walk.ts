@@ -162,7 +162,7 @@ export function walkPacket(rules: Rules, packet: Packet, options: WalkOptions = 
       case 'random':
         return choose(match.probability)
       case 'recent':
-        return recent(match.action, match.list, match.seconds)
+        return recent(match)
     }
   }
 
@@ -176,7 +176,7 @@ export function walkPacket(rules: Rules, packet: Packet, options: WalkOptions = 
     return options.choose(probability)
   }
 
-  function recent(action: 'set' | 'check', list: string, seconds: number | undefined): boolean {
+  function recent({ action, list, seconds }: Extract<Match, { kind: 'recent' }>): boolean {
     const nowSeconds = options.nowSeconds ?? 0
     const clients = options.recent?.get(list)
     if (action === 'set') {
@@ -185,7 +185,9 @@ export function walkPacket(rules: Rules, packet: Packet, options: WalkOptions = 
       return true
     }
     const seen = clients?.get(source)
-    return seen !== undefined && (seconds === undefined || nowSeconds - seen <= seconds)
+    const isKnown = seen !== undefined && (seconds === undefined || nowSeconds - seen <= seconds)
+    if (isKnown && action === 'update') clients?.set(source, nowSeconds)
+    return isKnown
   }
 
   function isLocal(address: string): boolean {

@@ -83,6 +83,7 @@ it.each([
   ['-p tcp -m multiport --dports 80,443', 'one rule for each port'],
   ['-s 10.0.0.1,10.0.0.2', 'one rule for each address'],
   ['-g B', 'Write -j'],
+  ['-m recent --remove --name X', 'does not know "-m recent --remove"'],
 ])('names another spelling for %j, which only the real iptables knows', async (rule, advice) => {
   await expect(restore('nat', `-A A ${rule}`)).rejects.toThrow(advice)
 })

@@ -23,7 +23,7 @@ export type Match =
   | { readonly kind: 'random'; readonly probability: number }
   | {
       readonly kind: 'recent'
-      readonly action: 'set' | 'check'
+      readonly action: 'set' | 'check' | 'update'
       readonly list: string
       readonly seconds: number | undefined
     }
@@ -194,19 +194,26 @@ function parseStatistic(words: RuleWords): Match {
 }
 
 const WHOLE_ADDRESS = '255.255.255.255'
+const RECENT_ACTIONS = { '--set': 'set', '--rcheck': 'check', '--update': 'update' } as const
 
 function parseRecent(words: RuleWords): Match {
-  const options = parseOptions(words, ['--name', '--seconds', '--mask'], ['--set', '--rcheck', '--reap', '--rsource'])
-  const sets = options.has('--set')
+  const options = parseOptions(
+    words,
+    ['--name', '--seconds', '--mask'],
+    [...Object.keys(RECENT_ACTIONS), '--reap', '--rsource'],
+  )
+  const unknown = ['--remove', '--rdest', '--rttl', '--hitcount'].find((option) => words.take(option))
+  if (unknown) throw words.unknown(`-m recent ${unknown}`)
+  const [action, second] = Object.entries(RECENT_ACTIONS).flatMap(([option, name]) => (options.has(option) ? name : []))
   const seconds = options.has('--seconds') ? Number(options.get('--seconds')) : undefined
   const mask = options.get('--mask') ?? WHOLE_ADDRESS
-  if (sets === options.has('--rcheck')) throw words.unknown('-m recent', 'it with either --set or --rcheck')
+  if (!action || second) throw words.unknown('-m recent', 'it with exactly one of --set, --rcheck and --update')
   if (mask !== WHOLE_ADDRESS) throw words.unknown(`--mask ${mask}`, `"--mask ${WHOLE_ADDRESS}"`)
   if (seconds === undefined && options.has('--reap')) throw words.refused('--reap needs --seconds')
-  if (seconds !== undefined && (sets || !Number.isInteger(seconds) || seconds < 1)) {
-    throw words.refused('--seconds needs --rcheck, and a whole number from 1 on')
+  if (seconds !== undefined && (action === 'set' || !Number.isInteger(seconds) || seconds < 1)) {
+    throw words.refused('--seconds needs --rcheck or --update, and a whole number from 1 on')
   }
-  return { kind: 'recent', action: sets ? 'set' : 'check', list: options.get('--name') ?? 'DEFAULT', seconds }
+  return { kind: 'recent', action, list: options.get('--name') ?? 'DEFAULT', seconds }
 }
 
 const TARGETS: Readonly<Record<string, (words: RuleWords) => Target>> = {
