@@ -89,7 +89,8 @@ describe('the map of the Services', () => {
         const { chains } = serviceTable(each, chain, endpoints, settings)
         expect(Object.keys(chains), 'the chains').toEqual([chain])
         const rules = chains[chain]!.map(withNftSpaces)
-        expect(rules).toEqual([`${matches} jump mark-for-masquerade`, expect.any(String)])
+        expect(rules[0], 'the first rule').toBe(`${matches} jump mark-for-masquerade`)
+        expect(rules.length, 'the number of rules').toBe(2)
         expectChoice(rules[1]!, each, endpoints)
       }
     },

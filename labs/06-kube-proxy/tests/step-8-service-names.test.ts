@@ -100,7 +100,7 @@ describe('a question', () => {
   }
   function expectFound(asked: string, type: string, expected: readonly DnsRecord[]): void {
     const given = ask(asked, type)
-    expect(given).toMatchObject({ result: 'found', records: expect.any(Array) })
+    expect(given.result, 'result').toBe('found')
     if (given.result === 'found') expectSameItems(given.records, expected)
   }
 

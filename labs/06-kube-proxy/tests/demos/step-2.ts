@@ -1,6 +1,6 @@
 import type { EndpointInfo } from '#kit/contracts/proxy.ts'
 import type { FigureDemo, Show } from '#testing/demo.ts'
-import { allWalks } from '#testing/simulators/packet-walk.ts'
+import { allWalks, type Walk } from '#testing/simulators/packet-walk.ts'
 import { CLIENT_POD, endpoint, OUTSIDER, packet } from '../fixtures.ts'
 import { PODS, podOf, shopRules } from './shop.ts'
 
@@ -54,8 +54,12 @@ function spread(show: Show, pods: Readonly<Record<string, EndpointInfo>>, countI
     show({ text: 'The probability of a rule is not a number.', harm: true })
     return 'The rules are refused, so nobody reaches the shop.'
   }
-  const percentAt = (pod: string | undefined) => {
-    const arriving = walks.filter((walk) => podOf(walk, pods) === pod)
+  const endOf = (walk: Walk) => {
+    const reachesPod = walk.outcome === 'forwarded' && Object.values(pods).some(({ ip }) => ip === walk.destination)
+    return podOf(walk, pods) ?? (reachesPod ? 'wrong port' : 'no pod')
+  }
+  const percentAt = (end: string) => {
+    const arriving = walks.filter((walk) => endOf(walk) === end)
     return Math.round(100 * arriving.reduce((sum, { probability }) => sum + probability, 0))
   }
   const bar = (name: string, amount: number) => ({ label: `${name}: ${amount}%`, parts: [{ amount }] })
@@ -63,8 +67,12 @@ function spread(show: Show, pods: Readonly<Record<string, EndpointInfo>>, countI
   const percents = names.map(percentAt)
   // A probability of 0.33 is near enough to a third.
   const isEven = Math.max(...percents) - Math.min(...percents) <= 1
-  const lost = percentAt(undefined)
-  const bars = [...names.map((pod) => bar(pod, percentAt(pod))), { ...bar('no pod', lost), limit: 0 }]
+  const lost = percentAt('no pod') + percentAt('wrong port')
+  const failures = percentAt('wrong port') > 0 ? ['wrong port', 'no pod'] : ['no pod']
+  const bars = [
+    ...names.map((pod) => bar(pod, percentAt(pod))),
+    ...failures.map((end) => ({ ...bar(end, percentAt(end)), limit: 0 })),
+  ]
   show({ text: 'Where the connections end', bars, harm: lost > 0 || !isEven })
   if (lost > 0) return `All ${countInWords} pods are healthy, and ${lost}% of the connections fail.`
   return `Every connection reaches a pod, ${isEven ? 'and the load is even' : 'but the load is uneven'}.`
