@@ -130,7 +130,9 @@ describe('one step at a time (OrderedReady)', () => {
       noteRule('Surplus pods are deleted only while all wanted pods are available.')
       noteScenario('One pod is wanted. It is not available, and there is a second one.')
       expect(step({ replicas: 1 }, member(0, { isAvailable: false }), member(1))).toEqual(nothing)
-      noteRule('Surplus pods leave one at a time.')
+      noteRule(
+        'No surplus pod is deleted while another one is stopping, whoever has deleted that one. Here, this step is stricter than upstream.',
+      )
       noteScenario('Of three pods, one is wanted. Somebody has deleted web-1, which is still stopping.')
       expect(step({ replicas: 1 }, member(0), member(1, { isLeaving: true }), member(2))).toEqual(nothing)
       noteRule('A surplus pod need not be available to be deleted.')
