@@ -2004,6 +2004,12 @@
   file: informer-store.ts
   find: "this.#resourceVersion = list.resourceVersion"
   replace: "if (listed.size + deltas.length > 0) this.#resourceVersion = list.resourceVersion"
+- step: "4.1"
+  name: index-scans-all-objects
+  mistake: Looks at every object for each lookup.
+  file: informer-store.ts
+  find: "[...(keysByValue.get(value) ?? [])].map((key) => this.#objects.get(key)!)"
+  replace: "this.list().filter((object) => fieldValues(object, this.#indexPaths[index]!).includes(value))"
 - step: "4.4"
   name: drops-empty-annotations
   mistake: Takes an annotation with an empty value for a missing one.
@@ -2029,6 +2035,12 @@
   file: workloads/stateful-set.ts
   find: "...selector?.matchLabels }"
   replace: "...selector?.matchLabels, ...set.spec?.template.metadata?.labels }"
+- step: "4.14"
+  name: waits-only-for-the-highest
+  mistake: Deletes the highest surplus pod while a lower one is still stopping.
+  file: workloads/stateful-set.ts
+  find: "!surplus.some(isLeaving)"
+  replace: "!isLeaving(highest)"
 - step: "4.16"
   name: tolerance-of-the-mean
   hint: proposedReplicas
@@ -2036,6 +2048,12 @@
   file: workloads/autoscaler.ts
   find: "if (isCalm(first)) return current"
   replace: "const mean = measured.reduce((sum, { usage = 0, request }) => sum + usage / request, 0) / measured.length\n  if (isCalm((mean * 100) / targetPercent)) return current"
+- step: "4.16"
+  name: no-second-tolerance-downwards
+  mistake: Shrinks although the unmeasured pods could bring the ratio within the tolerance.
+  file: workloads/autoscaler.ts
+  find: "if (isCalm(ratio) ||"
+  replace: "if ((ratio > 1 && isCalm(ratio)) ||"
 - step: "4.17"
   name: terminating-claim-is-gone
   hint: afterRelease
@@ -2135,6 +2153,162 @@
   file: replicaset/reconcile.ts
   find: "world.neighbours)"
   replace: "world.neighbours ?? pods)"
+- step: "4.3"
+  name: releases-only-one
+  mistake: Releases only the first pod that no longer matches.
+  file: claims.ts
+  find: "else if (!ownerLeaves)"
+  replace: "else if (!ownerLeaves && release.length === 0)"
+- step: "4.3"
+  name: steals-from-other-kinds
+  mistake: Takes the pod of a Job for an orphan.
+  file: claims.ts
+  find: "= controllerOf(candidate)"
+  replace: "= [controllerOf(candidate)].find((one) => one?.kind === owner.kind)"
+- step: "4.3"
+  name: any-reference-is-control
+  mistake: Counts a pod that names it as an owner, but not as its controller.
+  file: claims.ts
+  find: "= controllerOf(candidate)"
+  replace: "= candidate.metadata.ownerReferences?.find(({ uid }) => uid === owner.metadata.uid) ?? controllerOf(candidate)"
+- step: "4.3"
+  name: skips-pods-without-labels
+  mistake: Does not release a pod that has lost all of its labels.
+  file: claims.ts
+  find: "const matches ="
+  replace: "if (!candidate.metadata.labels) continue\n    const matches ="
+- step: "4.3"
+  name: adopted-is-not-claimed
+  mistake: Adopts an orphan, and creates a pod in its place, too.
+  file: claims.ts
+  find: "adopt.push(candidate)\n      claimed.push(candidate)"
+  replace: "adopt.push(candidate)"
+- step: "4.3"
+  name: leaving-owner-adopts
+  mistake: An owner that is being deleted adopts orphans.
+  file: claims.ts
+  find: "matches && !ownerLeaves &&"
+  replace: "matches &&"
+- step: "4.3"
+  name: last-batch-is-full
+  mistake: The batches add up to more than the count.
+  file: replicaset/slow-start.ts
+  find: "Math.min(size, left)"
+  replace: "size"
+- step: "4.3"
+  name: empty-last-batch
+  mistake: Adds a batch of 0 if the others fit exactly.
+  file: replicaset/slow-start.ts
+  find: "left > 0"
+  replace: "left >= 0"
+- step: "4.3"
+  name: creations-below-zero
+  mistake: Waits after it has seen more pods than it expected.
+  file: replicaset/expectations.ts
+  find: "expected && expected.creations > 0"
+  replace: "expected"
+- step: "4.3"
+  name: one-creation-is-enough
+  mistake: Stops waiting when the first of several pods appears.
+  file: replicaset/expectations.ts
+  find: "creations -= 1"
+  replace: "creations = 0"
+- step: "4.3"
+  name: deletion-counts-for-all-owners
+  mistake: Counts a deletion for every owner.
+  file: replicaset/expectations.ts
+  find: "this.#expected.get(key)?.deletions"
+  replace: "for (const each of this.#expected.values()) each.deletions"
+- step: "4.3"
+  name: keeps-the-first-time
+  mistake: The timeout of a new expectation counts from the one before it.
+  file: replicaset/expectations.ts
+  find: "sinceMs: nowMs"
+  replace: "sinceMs: this.#expected.get(key)?.sinceMs ?? nowMs"
+- step: "4.3"
+  name: timeout-frees-all-owners
+  mistake: The timeout of one owner ends the wait of all others.
+  file: replicaset/expectations.ts
+  find: "if (!expected) return true"
+  replace: "if (!expected) return true\n    if (nowMs - expected.sinceMs > TIMEOUT_MS) this.#expected.clear()"
+- step: "4.3"
+  name: unknown-owner-waits
+  mistake: An owner that has never expected anything may not count.
+  file: replicaset/expectations.ts
+  find: "if (!expected) return true"
+  replace: "if (!expected) return false"
+- step: "4.3"
+  name: forget-keeps-creations
+  mistake: A new owner waits for the creations of a deleted one with its name.
+  file: replicaset/expectations.ts
+  find: "this.#expected.delete(key)"
+  replace: "this.#expected.get(key)?.deletions.clear()"
+- step: "4.3"
+  name: creates-without-limit
+  mistake: Limits deletions but not creations.
+  file: replicaset/reconcile.ts
+  find: "Math.min(missing, MAX_AT_ONCE)"
+  replace: "missing"
+- step: "4.3"
+  name: limits-the-replicas
+  mistake: Applies the limit to the wanted number, and so never has more than 500 pods.
+  file: replicaset/reconcile.ts
+  find: "(owner.spec?.replicas ?? 1)"
+  replace: "Math.min(owner.spec?.replicas ?? 1, MAX_AT_ONCE)"
+- step: "4.3"
+  name: leaving-owner-creates
+  mistake: A ReplicaSet that is being deleted replaces its pods.
+  file: replicaset/reconcile.ts
+  find: "owner.metadata.deletionTimestamp === undefined"
+  replace: "(missing > 0 || !owner.metadata.deletionTimestamp)"
+- step: "4.3"
+  name: unknown-phase-has-ended
+  mistake: Replaces a pod in the phase Unknown, which has not ended.
+  file: replicaset/reconcile.ts
+  find: "pods.filter(isActive)"
+  replace: "pods.filter((pod) => isActive(pod) && pod.status?.phase !== 'Unknown')"
+- step: "4.3"
+  name: deletes-before-patches
+  mistake: Deletes pods before it has adopted them.
+  file: replicaset/reconcile.ts
+  find: "actions.push(...deletePods"
+  replace: "actions.unshift(...deletePods"
+- step: "4.3"
+  name: status-comes-first
+  mistake: Writes the status before the pods.
+  file: replicaset/reconcile.ts
+  find: "actions.push(status)"
+  replace: "actions.unshift(status)"
+- step: "4.3"
+  name: status-counts-the-neighbours
+  mistake: The status counts the pods of the whole Deployment.
+  file: replicaset/reconcile.ts
+  find: "resource, claims.claimed,"
+  replace: "resource, world.neighbours ?? claims.claimed,"
+- step: "4.3"
+  name: requeues-for-the-first-pod
+  mistake: Asks only when the first pod of the list becomes available.
+  file: replicaset/reconcile.ts
+  find: "nextAvailableMs(owner, claims.claimed,"
+  replace: "nextAvailableMs(owner, claims.claimed.slice(0, 1),"
+- step: "4.3"
+  name: requeues-at-once
+  mistake: Asks to be called again at once if no pod is waiting.
+  file: replicaset/reconcile.ts
+  find: "? { actions } :"
+  replace: "? { actions, requeueAfterMs: 0 } :"
+- step: "4.3"
+  name: leaving-owner-never-requeues
+  mistake: The status of an owner that is being deleted misses pods that become available.
+  file: replicaset/reconcile.ts
+  find: "return requeueAfterMs === undefined"
+  replace: "return requeueAfterMs === undefined || owner.metadata.deletionTimestamp"
+- step: "4.3"
+  name: selects-by-the-template
+  mistake: Selects pods by the labels of the template, and not by the selector.
+  file: replicaset/reconcile.ts
+  find: "claim(owner, podSelector(owner),"
+  replace: "claim(owner, { matchLabels: owner.spec?.template?.metadata?.labels },"
 - step: "4.6"
   name: spares-a-cordoned-node
   mistake: Evicts no pods from a node that has a second problem.
@@ -2147,3 +2321,141 @@
   file: nodes/heartbeat.ts
   find: "return before?.seen === seen ?"
   replace: "return before && (!lease || before.seen === seen) ?"
+- step: "4.6"
+  name: hears-only-the-status
+  mistake: Ignores the Lease.
+  file: nodes/heartbeat.ts
+  find: "${lease?.spec?.renewTime} ${"
+  replace: "${"
+- step: "4.6"
+  name: no-grace-for-an-unknown-node
+  mistake: A node that is not ready at the first check gets no grace period.
+  file: nodes/heartbeat.ts
+  find: "{ seen, sinceMs: nowMs }"
+  replace: "{ seen, sinceMs: before || nodeCondition(node, 'Ready')?.status !== 'Unknown' ? nowMs : 0 }"
+- step: "4.6"
+  name: hears-only-ready-nodes
+  mistake: Ignores the heartbeats of a kubelet that reports a problem.
+  file: nodes/heartbeat.ts
+  find: "before?.seen === seen ?"
+  replace: "before && (before.seen === seen || nodeCondition(node, 'Ready')?.status === 'False') ?"
+- step: "4.6"
+  name: hears-every-condition
+  mistake: Takes the write of another program's condition for a heartbeat.
+  file: nodes/heartbeat.ts
+  find: "nodeCondition(node, 'Ready')?.lastHeartbeatTime"
+  replace: "node.status?.conditions?.map((one) => one.lastHeartbeatTime)"
+- step: "4.6"
+  name: hears-every-write
+  mistake: Takes each new version of the node for a heartbeat.
+  file: nodes/heartbeat.ts
+  find: "const seen = `"
+  replace: "const seen = `${node.metadata?.resourceVersion}/"
+- step: "4.6"
+  name: needs-a-ready-condition
+  mistake: Ignores the Lease of a node that has no condition Ready yet.
+  file: nodes/heartbeat.ts
+  find: "before?.seen === seen ?"
+  replace: "before && (before.seen === seen || !nodeCondition(node, 'Ready')) ?"
+- step: "4.6"
+  name: keeps-the-first-note
+  mistake: Compares with the first check, so a node that has renewed once lives forever.
+  file: nodes/heartbeat.ts
+  find: "{ seen, sinceMs: nowMs }"
+  replace: "{ seen: before?.seen ?? seen, sinceMs: nowMs }"
+- step: "4.6"
+  name: taints-only-the-first-problem
+  mistake: Adds NoSchedule only for the first problem.
+  file: nodes/taints.ts
+  find: "...keys.map("
+  replace: "...keys.slice(0, 1).map("
+- step: "4.6"
+  name: pressure-taint-stays
+  mistake: Never removes a taint for pressure.
+  file: nodes/taints.ts
+  find: "!isOurs(taint) ||"
+  replace: "!isOurs(taint) || taint.key.endsWith('pressure') ||"
+- step: "4.6"
+  name: owns-taints-by-prefix
+  mistake: Removes every NoExecute taint of node.kubernetes.io, also out-of-service.
+  file: nodes/taints.ts
+  find: "!isOurs(taint) ||"
+  replace: "!(isOurs(taint) || (taint.effect === 'NoExecute' && taint.key.startsWith('node.'))) ||"
+- step: "4.6"
+  name: one-problem-continues-the-other
+  mistake: Evicts at once when not-ready replaces unreachable.
+  file: nodes/taints.ts
+  find: "has(key, 'NoSchedule')"
+  replace: "(has(NOT_READY, 'NoSchedule') || has(UNREACHABLE, 'NoSchedule'))"
+- step: "4.6"
+  name: eviction-goes-on
+  mistake: Keeps an existing NoExecute taint although no node is ready.
+  file: nodes/taints.ts
+  find: "noneReady ? [] :"
+  replace: "noneReady ? current.filter(({ key, effect }) => effect === 'NoExecute' && evicting.includes(key)) :"
+- step: "4.6"
+  name: renews-time-added
+  mistake: Each write gives our taints a new time, so pods stay longer.
+  file: nodes/taints.ts
+  find: "[...kept,"
+  replace: "[...kept.map((taint) => (isOurs(taint) ? { ...taint, timeAdded } : taint)),"
+- step: "4.6"
+  name: no-time-added
+  mistake: New taints have no timeAdded.
+  file: nodes/taints.ts
+  find: "({ ...taint, timeAdded })"
+  replace: "taint"
+- step: "4.6"
+  name: foreign-taints-first
+  mistake: Moves the taints of others before ours.
+  file: nodes/taints.ts
+  find: "[...kept,"
+  replace: "[...kept.filter((taint) => !isOurs(taint)), ...kept.filter(isOurs),"
+- step: "4.6"
+  name: writes-at-each-check
+  mistake: Returns the taints although nothing has changed.
+  file: nodes/taints.ts
+  find: "=== current.length) return undefined"
+  replace: "=== current.length) return kept"
+- step: "4.6"
+  name: no-schedule-evicts
+  mistake: Evicts pods for a NoSchedule taint.
+  file: nodes/eviction.ts
+  find: "effect === 'NoExecute'"
+  replace: "effect !== 'PreferNoSchedule'"
+- step: "4.6"
+  name: last-toleration-counts
+  mistake: Uses the last matching toleration.
+  file: nodes/eviction.ts
+  find: "?.find("
+  replace: "?.findLast("
+- step: "4.6"
+  name: tolerates-by-key
+  mistake: Ignores the value and the effect of a toleration.
+  file: nodes/eviction.ts
+  find: "tolerates(candidate, taint)"
+  replace: "!candidate.key || candidate.key === taint.key"
+- step: "4.6"
+  name: negative-seconds-count
+  mistake: A negative toleration ends before the taint was added.
+  file: nodes/eviction.ts
+  find: "Math.max(0, toleration.tolerationSeconds)"
+  replace: "toleration.tolerationSeconds"
+- step: "4.6"
+  name: counts-from-seen
+  mistake: Ignores timeAdded, so each restart of the controller gives pods more time.
+  file: nodes/eviction.ts
+  find: "Date.parse(taint.timeAdded)"
+  replace: "seenMs"
+- step: "4.6"
+  name: no-time-added-is-long-ago
+  mistake: A taint without timeAdded evicts at once.
+  file: nodes/eviction.ts
+  find: "timeAdded) : seenMs"
+  replace: "timeAdded) : 0"
+- step: "4.6"
+  name: toleration-without-key-never-ends
+  mistake: Ignores the seconds of a toleration for all taints.
+  file: nodes/eviction.ts
+  find: "=== undefined) continue"
+  replace: "=== undefined || !toleration.key) continue"

@@ -1105,9 +1105,201 @@
   file: pod-actions.ts
   find: "if (shouldRestart(pod, name, status))"
   replace: "if (shouldRestart(pod, name, status) || definitionChanged(container, latest?.annotations ?? {}))"
+- step: "5.2"
+  name: restarts-in-a-deleted-pod
+  mistake: Starts containers of a pod that is being deleted.
+  file: restart-policy.ts
+  find: "if (pod.metadata?.deletionTimestamp) return false"
+  replace: ""
+- step: "5.2"
+  name: oldest-attempt-decides
+  mistake: Judges the first attempt of a container.
+  file: restart-policy.ts
+  find: "latestContainer(status, containerName)"
+  replace: "status.containers.findLast(({ metadata }) => metadata.name === containerName)"
+- step: "5.2"
+  name: starts-a-running-container
+  mistake: Under Always, starts a container that runs.
+  file: restart-policy.ts
+  find: "if (latest.state === 'CONTAINER_RUNNING') return false"
+  replace: ""
+- step: "5.2"
+  name: default-is-on-failure
+  mistake: A pod without a policy does not restart after a success.
+  file: restart-policy.ts
+  find: "switch (pod.spec?.restartPolicy)"
+  replace: "switch (pod.spec?.restartPolicy ?? 'OnFailure')"
+- step: "5.2"
+  name: never-is-on-failure
+  mistake: Treats the policy Never like OnFailure.
+  file: restart-policy.ts
+  find: "case 'Never':\n      return false"
+  replace: "case 'Never':"
+- step: "5.2"
+  name: signal-is-no-failure
+  mistake: OnFailure does not restart a container that a signal has stopped.
+  file: restart-policy.ts
+  find: "latest.exitCode !== 0"
+  replace: "latest.exitCode !== 0 && latest.exitCode !== 143"
+- step: "5.2"
+  name: negative-code-is-success
+  mistake: Takes only exit codes above 0 for failures.
+  file: restart-policy.ts
+  find: "latest.exitCode !== 0"
+  replace: "latest.exitCode > 0"
+- step: "5.2"
+  name: keeps-two-sandboxes
+  mistake: Keeps the newest sandbox although another one is ready.
+  file: pod-actions.ts
+  find: "ready.length === 1"
+  replace: "ready.length >= 1"
+- step: "5.2"
+  name: attempt-is-the-length
+  mistake: Counts the sandboxes in the list, although old ones may be removed.
+  file: pod-actions.ts
+  find: "newest.metadata.attempt + 1"
+  replace: "status.sandboxes.length"
+- step: "5.2"
+  name: names-the-oldest-sandbox
+  mistake: Puts containers into the oldest sandbox.
+  file: pod-actions.ts
+  find: "attempt, sandboxId: newest.id"
+  replace: "attempt, sandboxId: status.sandboxes.at(-1)!.id"
+- step: "5.2"
+  name: init-in-order-of-names
+  mistake: Runs the init containers in the order of their names.
+  file: pod-actions.ts
+  find: "initContainers ?? []).map(({ name }) => name)"
+  replace: "initContainers ?? []).map(({ name }) => name).sort()"
+- step: "5.2"
+  name: init-stops-at-a-gap
+  mistake: Runs a removed init container again if the one before it is still there.
+  file: pod-actions.ts
+  find: "names.findLast((name) => latestContainer(here, name))"
+  replace: "names.find((name, at) => latestContainer(here, name) && !latestContainer(here, names[at + 1] ?? ''))"
+- step: "5.2"
+  name: created-init-has-succeeded
+  mistake: Takes the exit code 0 of an init container that never started for a success.
+  file: pod-actions.ts
+  find: "const succeeded = latest?.state === 'CONTAINER_EXITED' && latest.exitCode"
+  replace: "const succeeded = latest?.exitCode"
+- step: "5.2"
+  name: init-again-under-never
+  mistake: Starts a failed init container again under Never.
+  file: pod-actions.ts
+  find: "if (failed && pod.spec?.restartPolicy === 'Never') return { kind: 'failed' }"
+  replace: ""
+- step: "5.2"
+  name: init-again-after-the-app
+  mistake: Runs removed init containers again beside an app container.
+  file: pod-actions.ts
+  find: "pod.spec?.containers.some(({ name }) => latestContainer(here, name))"
+  replace: "!pod.spec?.initContainers"
+- step: "5.2"
+  name: kills-only-a-stopped-sandbox
+  mistake: Creates a third sandbox beside two ready ones, without killing the pod.
+  file: pod-actions.ts
+  find: "killPod: true, createSandbox:"
+  replace: "killPod: status.sandboxes[0]?.state !== 'SANDBOX_READY', createSandbox:"
+- step: "5.2"
+  name: actions-count-the-sandboxes
+  mistake: The actions take the number of sandboxes in the list as the new attempt.
+  file: pod-actions.ts
+  find: "createSandbox: false, attempt,"
+  replace: "createSandbox: false, attempt: create ? status.sandboxes.length : attempt,"
+- step: "5.2"
+  name: compares-with-the-first-container
+  mistake: Compares each container with the definition of the first one.
+  file: pod-actions.ts
+  find: "definitionChanged(container,"
+  replace: "definitionChanged(pod.spec!.containers[0]!,"
+- step: "5.2"
+  name: old-attempt-has-changed
+  mistake: Reads the hash of the oldest attempt, and so kills the new container again.
+  file: pod-actions.ts
+  find: "container, latest, failedProbes)"
+  replace: "container, { ...status.containers.findLast((one) => one.metadata.name === name)!, id: latest.id }, failedProbes)"
+- step: "5.2"
+  name: message-names-the-first-container
+  mistake: Each message names the first container of the pod.
+  file: pod-actions.ts
+  find: "`Container ${name} definition"
+  replace: "`Container ${pod.spec?.containers[0]?.name} definition"
+- step: "5.2"
+  name: new-image-obeys-never
+  mistake: Under Never, kills a changed container without starting it again.
+  file: pod-actions.ts
+  find: "restart: true }"
+  replace: "restart: pod.spec?.restartPolicy !== 'Never' }"
+- step: "5.2"
+  name: probe-before-definition
+  mistake: A failed probe hides a changed definition.
+  file: pod-actions.ts
+  find: "running.annotations))"
+  replace: "running.annotations) && !startup.includes(running.id))"
+- step: "5.2"
+  name: probe-restarts-under-never
+  mistake: Starts a container again after a failed probe, even under Never.
+  file: pod-actions.ts
+  find: "if (fault.restart) containersToStart"
+  replace: "containersToStart"
+- step: "5.2"
+  name: ends-beside-a-running-container
+  mistake: Ends the pod as soon as one container has finished.
+  file: pod-actions.ts
+  find: "kept === 0 &&"
+  replace: "kept < pod.spec!.containers.length &&"
 - step: "5.5"
   name: groups-events-by-pod
   mistake: Orders the events by pod, and not as in the lists.
   file: pleg.ts
   find: "[...podOf].flatMap("
   replace: "[...podOf].sort((a, b) => a[1].localeCompare(b[1])).flatMap("
+- step: "5.5"
+  name: event-without-a-change
+  mistake: Reports a running container at each list.
+  file: pleg.ts
+  find: "before === after"
+  replace: "before === after && after !== 'running'"
+- step: "5.5"
+  name: dies-twice
+  mistake: Reports the end of an exited container again when it is removed.
+  file: pleg.ts
+  find: "before === 'exited' ? [removed] : ["
+  replace: "["
+- step: "5.5"
+  name: removed-before-it-died
+  mistake: Reports the removal before the end.
+  file: pleg.ts
+  find: "[{ podUid, type: 'ContainerDied', id }, removed]"
+  replace: "[removed, { podUid, type: 'ContainerDied', id }]"
+- step: "5.5"
+  name: unknown-has-died
+  mistake: Reports a container in an unknown state as dead.
+  file: pleg.ts
+  find: "type: 'ContainerChanged', id"
+  replace: "type: 'ContainerDied', id"
+- step: "5.5"
+  name: reports-an-unseen-start
+  mistake: Reports the start of a container that has already exited.
+  file: pleg.ts
+  find: "case 'exited':"
+  replace: "case 'exited':\n      if (before === 'non-existent') return [{ podUid, type: 'ContainerStarted', id }, { podUid, type: 'ContainerDied', id }]"
+- step: "5.5"
+  name: misses-new-containers
+  mistake: Loops only over the old list.
+  file: pleg.ts
+  find: "[...before, ...after]"
+  replace: "before"
+- step: "5.5"
+  name: order-of-the-new-list
+  mistake: Orders all events as in the new list.
+  file: pleg.ts
+  find: "[...before, ...after]"
+  replace: "[...after, ...before]"
+- step: "5.5"
+  name: ignores-an-empty-list
+  mistake: Reports nothing when all containers have vanished.
+  file: pleg.ts
+  find: "const stateBefore ="
+  replace: "if (after.length === 0) return []\n  const stateBefore ="

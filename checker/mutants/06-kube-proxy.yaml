@@ -996,21 +996,273 @@
   file: cluster-ip.ts
   find: "${config.clusterCidr} ${captured}"
   replace: "${config.clusterCidr} -d ${service.clusterIP}/32"
+- step: "6.2"
+  name: captures-every-port
+  mistake: Leads all ports of the cluster IP into the chain.
+  file: cluster-ip.ts
+  find: "`${captured} -j ${chain}`"
+  replace: "`-d ${service.clusterIP} -j ${chain}`"
+- step: "6.2"
+  name: captures-external-ips
+  mistake: Leads external IPs into the chain, past the rules for traffic from outside.
+  file: cluster-ip.ts
+  find: "[`${captured} -j ${chain}`]"
+  replace: "[service.clusterIP, ...service.externalIPs].map((ip) => `${toAddress(ip, service, 'IP')} -j ${chain}`)"
+- step: "6.2"
+  name: node-keeps-its-address
+  mistake: Does not masquerade a client on the node.
+  file: cluster-ip.ts
+  find: "${captured} -j KUBE-MARK-MASQ"
+  replace: "${captured} -m addrtype ! --src-type LOCAL -j KUBE-MARK-MASQ"
+- step: "6.2"
+  name: local-policy-never-marks
+  mistake: Applies the external policy Local to the cluster IP, and masquerades nobody.
+  file: cluster-ip.ts
+  find: "[chain]: [`! -s"
+  replace: "[chain]: service.externalPolicyLocal ? [] : [`! -s"
+- step: "6.2"
+  name: pods-are-always-a-16
+  mistake: Assumes that the range of the pods has 16 bits.
+  file: cluster-ip.ts
+  find: "${config.clusterCidr}"
+  replace: "${config.clusterCidr.split('/')[0]}/16"
+- step: "6.2"
+  name: balances-only-ready-endpoints
+  mistake: Leaves out terminating endpoints that the caller has chosen.
+  file: cluster-ip.ts
+  find: "const rules = endpoints.map("
+  replace: "endpoints = endpoints.filter(({ ready }) => ready)\n  const rules = endpoints.map("
+- step: "6.2"
+  name: balances-by-the-policy
+  mistake: Leaves out the endpoints of other nodes in every chain of a Service with a Local policy.
+  file: cluster-ip.ts
+  find: "const rules = endpoints.map("
+  replace: "if (service.internalPolicyLocal) endpoints = endpoints.filter(({ isLocal }) => isLocal)\n  const rules = endpoints.map("
+- step: "6.2"
+  name: hairpin-for-neighbours
+  mistake: Hides the addresses of all pods on the endpoint's node.
+  file: cluster-ip.ts
+  find: "${endpoint.ip}/32"
+  replace: "${endpoint.ip}/24"
+- step: "6.2"
+  name: drops-the-extra-match
+  mistake: Leaves out extraMatch.
+  file: cluster-ip.ts
+  find: "about, extraMatch,"
+  replace: "about,"
+- step: "6.2"
+  name: extra-match-only-for-tcp
+  mistake: Leaves out extraMatch for UDP and SCTP.
+  file: cluster-ip.ts
+  find: "about, extraMatch,"
+  replace: "about, protocol === 'tcp' ? extraMatch : '',"
+- step: "6.2"
+  name: extra-match-in-both-rules
+  mistake: Puts extraMatch into the rule for hairpin traffic, too.
+  file: cluster-ip.ts
+  find: "/32 ${about}"
+  replace: "/32 ${about} ${extraMatch}"
+- step: "6.2"
+  name: marking-ends-the-table
+  mistake: A marked packet does not come back to the caller's next rule.
+  file: cluster-ip.ts
+  find: "0x4000/0x4000']"
+  replace: "0x4000/0x4000', '-j ACCEPT']"
+- step: "6.2"
+  name: leaves-with-the-bit
+  mistake: Does not clear the bit of a masqueraded packet.
+  file: cluster-ip.ts
+  find: "'-j MARK --set-xmark 0x4000/0x0',"
+  replace: ""
+- step: "6.2"
+  name: clears-the-whole-mark
+  mistake: Clears the bits of other programs, too.
+  file: cluster-ip.ts
+  find: "--set-xmark 0x4000/0x0'"
+  replace: "--set-mark 0x0'"
+- step: "6.2"
+  name: masquerades-only-tcp
+  mistake: Marked UDP packets keep their source.
+  file: cluster-ip.ts
+  find: "-j MASQUERADE"
+  replace: "-p tcp -j MASQUERADE"
 - step: "6.3"
   name: admits-external-ips
   mistake: Lets packets from an external IP pass like those from a load balancer address.
   file: external.ts
   find: "nodeMayPass ? loadBalancerIPs.map"
   replace: "nodeMayPass ? [...loadBalancerIPs, ...service.externalIPs].map"
+- step: "6.3"
+  name: captures-only-the-first-external-ip
+  mistake: Has a rule only for the first external IP.
+  file: external.ts
+  find: "...externalIPs.map("
+  replace: "...externalIPs.slice(0, 1).map("
+- step: "6.3"
+  name: captures-node-port-zero
+  mistake: Writes a rule for the node port 0.
+  file: external.ts
+  find: "nodePort === 0 ? [] : ["
+  replace: "["
+- step: "6.3"
+  name: captures-the-health-check
+  mistake: Sends the health checks of the load balancer to the endpoints.
+  file: external.ts
+  find: "[`${toPort(service, nodePort, name)} -j ${external}`]"
+  replace: "[nodePort, service.healthCheckNodePort].filter(Boolean).map((port) => `${toPort(service, port, name)} -j ${external}`)"
+- step: "6.3"
+  name: ends-the-node-ports
+  mistake: Ends the shared chain, so the node ports of later Services do not work.
+  file: external.ts
+  find: "name)} -j ${external}`]"
+  replace: "name)} -j ${external}`, '-j RETURN']"
+- step: "6.3"
+  name: marks-while-capturing
+  mistake: Marks all packets to a node port, so the policy Local hides the client.
+  file: external.ts
+  find: "[`${toPort(service, nodePort, name)} -j"
+  replace: "[`${toPort(service, nodePort, name)} -j KUBE-MARK-MASQ`, `${toPort(service, nodePort, name)} -j"
+- step: "6.3"
+  name: outside-follows-the-internal-policy
+  mistake: Applies internalTrafficPolicy to traffic from outside.
+  file: external.ts
+  find: "serviceChain('SVC', service)"
+  replace: "serviceChain(service.internalPolicyLocal ? 'SVL' : 'SVC', service)"
+- step: "6.3"
+  name: admits-only-the-first-range
+  mistake: Drops the clients of all ranges but the first.
+  file: external.ts
+  find: "...sourceRanges.map("
+  replace: "...sourceRanges.slice(0, 1).map("
+- step: "6.3"
+  name: drops-every-port
+  mistake: Drops packets to other ports of the load balancer's address.
+  file: external.ts
+  find: "${toAddress(ip, service, refused)}"
+  replace: "-d ${ip}"
+- step: "6.3"
+  name: ranges-open-other-services
+  mistake: Its clients leave the shared chain early, so other Services cannot drop them.
+  file: external.ts
+  find: "loadBalancerIPs.map((ip) => `${toAddress(ip, service, refused)} -j DROP`)"
+  replace: "[...sourceRanges.map((range) => `-s ${range} -j RETURN`), ...loadBalancerIPs.map((ip) => `${toAddress(ip, service, refused)} -j DROP`)]"
+- step: "6.3"
+  name: missing-node-ip-passes
+  mistake: Lets the node pass if its address is not known.
+  file: external.ts
+  find: "config.nodeIp !== undefined &&"
+  replace: "config.nodeIp === undefined ||"
+- step: "6.3"
+  name: admits-the-node-ip
+  mistake: Lets the node's own address pass, although it is in no range.
+  file: external.ts
+  find: "...sourceRanges.map("
+  replace: "...sourceRanges.concat(config.nodeIp ?? []).map("
 - step: "6.4"
   name: one-rule-for-each-address
   mistake: Has only one rule for endpoints that differ in their ports.
   file: affinity.ts
   find: "endpoints.map("
   replace: "[...new Map(endpoints.map((each) => [each.ip, each])).values()].map("
+- step: "6.4"
+  name: remembers-in-the-default-list
+  mistake: Does not name the list into which it writes.
+  file: affinity.ts
+  find: "--set --name ${list}"
+  replace: "--set"
+- step: "6.4"
+  name: forgets-clients-on-the-node
+  mistake: The match does not apply to a client on the node.
+  file: affinity.ts
+  find: "`-m recent --set"
+  replace: "`-m addrtype ! --src-type LOCAL -m recent --set"
+- step: "6.4"
+  name: always-ten-minutes
+  mistake: Uses the time of the example for every Service.
+  file: affinity.ts
+  find: "${service.affinitySeconds}"
+  replace: "600"
+- step: "6.4"
+  name: last-endpoint-has-no-rule
+  mistake: The last endpoint does not keep its clients.
+  file: affinity.ts
+  find: "[chain]: rules"
+  replace: "[chain]: rules.slice(0, -1)"
+- step: "6.4"
+  name: affinity-by-the-policy
+  mistake: With a Local policy, the endpoints of other nodes lose their clients in every chain.
+  file: affinity.ts
+  find: "endpoints.map("
+  replace: "endpoints.filter(({ isLocal }) => isLocal || !service.externalPolicyLocal).map("
+- step: "6.4"
+  name: new-clients-return
+  mistake: A new client leaves the chain before an endpoint is chosen.
+  file: affinity.ts
+  find: "[chain]: rules"
+  replace: "[chain]: [...rules, '-j RETURN']"
 - step: "6.6"
   name: finds-a-rule-inside-another
   mistake: Takes a rule as present if its text is a part of another rule.
   file: minimal-update.ts
   find: "present[chain]?.includes(rule)"
   replace: "present[chain]?.join().includes(rule)"
+- step: "6.6"
+  name: deletes-in-a-second-transaction
+  mistake: Changes a table in two transactions.
+  file: minimal-update.ts
+  find: "[`*${table}`, ...lines,"
+  replace: "[`*${table}`, ...lines.flatMap((line, at) => (line.startsWith('-X') && !lines[at - 1]!.startsWith('-X') ? ['COMMIT', `*${table}`, line] : line)),"
+- step: "6.6"
+  name: no-last-newline
+  mistake: The last line has no newline.
+  file: minimal-update.ts
+  find: "}).join('')"
+  replace: "}).join('').trimEnd()"
+- step: "6.6"
+  name: names-an-unchanged-table
+  mistake: Writes an empty part for a table that stays the same.
+  file: minimal-update.ts
+  find: "lines.length === 0 ? '' : ["
+  replace: "["
+- step: "6.6"
+  name: empties-built-in-chains
+  mistake: Treats the kernel's chains like its own, and removes the rules of other programs.
+  file: minimal-update.ts
+  find: "!BUILT_IN_CHAINS.includes(chain)"
+  replace: "chain"
+- step: "6.6"
+  name: deletes-a-chain-with-rules
+  mistake: Does not empty a stale chain before it deletes it.
+  file: minimal-update.ts
+  find: "[...changed, ...stale]"
+  replace: "changed"
+- step: "6.6"
+  name: missing-is-empty
+  mistake: Does not create a chain that has no rules.
+  file: minimal-update.ts
+  find: "sameRules(present[chain],"
+  replace: "sameRules(present[chain] ?? [],"
+- step: "6.6"
+  name: misses-removed-rules
+  mistake: Does not notice that the last rules of a chain must go.
+  file: minimal-update.ts
+  find: "present.length !== wanted.length"
+  replace: "present.length < wanted.length"
+- step: "6.6"
+  name: compares-only-the-ends
+  mistake: Misses a change in the middle of a chain.
+  file: minimal-update.ts
+  find: "wanted.every((rule, position) => rule === present[position])"
+  replace: "wanted[0] === present[0] && wanted.at(-1) === present.at(-1)"
+- step: "6.6"
+  name: own-list-of-prefixes
+  mistake: Knows only some kinds of chains, and leaves the others behind.
+  file: minimal-update.ts
+  find: "isServiceChain(chain)"
+  replace: "/^KUBE-(SVC|SEP|EXT|FW|IN)-/.test(chain)"
+- step: "6.6"
+  name: rewrites-unchanged-endpoints
+  mistake: Writes the chains of all endpoints of a changed Service again.
+  file: minimal-update.ts
+  find: "const stale ="
+  replace: "const text = changed.flatMap((chain) => wanted[chain]).join()\n  changed.push(...own.filter((chain) => chain.includes('-SEP-') && text.includes(chain) && !changed.includes(chain)))\n  const stale ="

@@ -136,7 +136,7 @@ steps:
   - id: "4.3"
     title: ReplicaSet and ReplicationController
     points: 20
-    hours: 5.5
+    hours: 6
     files: [claims.ts, replicaset/slow-start.ts, replicaset/expectations.ts, replicaset/reconcile.ts, replicaset/ranking.ts]
     tests: [tests/step-3-replicaset.test.ts]
     hints:
@@ -285,7 +285,7 @@ steps:
   - id: "4.6"
     title: Node heartbeats and taint-based eviction
     points: 15
-    hours: 3.5
+    hours: 3
     files: [nodes/heartbeat.ts, nodes/taints.ts, nodes/eviction.ts]
     tests: [tests/step-6-nodes.test.ts, tests/scenarios-step-6-nodes.test.ts]
     hints:

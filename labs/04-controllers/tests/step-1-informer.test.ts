@@ -314,6 +314,36 @@ describe('an index', () => {
   )
 
   labTest(
+    'finds objects without looking at the others',
+    {
+      scenario: 'The pod a is on n1, and b is on n2. The test counts how often a lookup of n1 reads the spec of b.',
+      rule: 'A lookup reads only the index, so it is fast even in a large cluster. Each change of the cache updates the index.',
+      source: 'client-go tools/cache/thread_safe_store.go: ByIndex',
+      // The checker's sandbox gets a copy of the pod, without the getter that `fieldValues` calls.
+      watchesGivenCode: true,
+    },
+    () => {
+      let reads = 0
+      const { spec, ...rest } = at('b', 2, { node: 'n2' })
+      const watched = {
+        ...rest,
+        get spec() {
+          reads++
+          return spec
+        },
+      }
+      const store = new InformerStore<Pod>({ byNode: 'spec.nodeName' })
+      store.replace(list(2, watched))
+      // A store may build its index at the first lookup.
+      store.byIndex('byNode', 'n2')
+      store.apply(event('ADDED', at('a', 3, { node: 'n1' })))
+      reads = 0
+      expect(store.byIndex('byNode', 'n1').map(objectKey)).toEqual(['default/a'])
+      expect(reads, 'reads of the spec of b').toBe(0)
+    },
+  )
+
+  labTest(
     'is one of several',
     {
       scenario:

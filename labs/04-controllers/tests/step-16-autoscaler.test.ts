@@ -29,7 +29,7 @@ describe('the proposed number', () => {
       expect(proposal(50, 90, 90)).toBe(4)
       expect(proposal(50, 110, 110)).toBe(5)
       expect(proposal(50, 10, 10, 10, 10)).toBe(1)
-      expect(proposal(50, 100, 0)).toBe(2)
+      expect(proposal(50, 99, 1)).toBe(2)
       noteRule('A result that is a whole number stays as it is.')
       expect(proposal(50, 75, 75)).toBe(3)
       noteRule('Where floating point is not exact, a whole number may be rounded up.')
@@ -40,7 +40,7 @@ describe('the proposed number', () => {
   labTest(
     'compares with the requests, whatever they are',
     {
-      scenario: 'One pod asks for 100 m and uses 100 m, another one asks for 300 m and uses 100 m. The target is 50 %.',
+      scenario: 'One pod asks for 100 m, and another one for 300 m.',
       rule: 'The usage of all pods, divided by the requests of all pods. Limits do not matter.',
       source: 'kubernetes pkg/controller/podautoscaler/metrics/utilization.go: GetResourceUtilizationRatio',
     },
@@ -49,15 +49,13 @@ describe('the proposed number', () => {
         { request: 100, usage: 100 },
         { request: 300, usage: 100 },
       ]
+      noteInput('a target of 50 %; each pod uses 100 m')
       expect(proposedReplicas(2, unequal, 50)).toBe(2)
-      noteInput('the same pods, and a target of 25 %')
+      noteInput('a target of 25 %; each pod uses 100 m')
       expect(proposedReplicas(2, unequal, 25)).toBe(4)
       noteInput('a target of 50 %; one pod uses 10 of 100, and another one 270 of 300')
       const lopsided = [...pods(10), { request: 300, usage: 270 }]
       expect(proposedReplicas(2, lopsided, 50)).toBe(3)
-      noteRule('A pod that was not measured counts with its own request.')
-      noteInput('a target of 50 %; three pods use 0 of 100, and an unknown one asks for 300')
-      expect(proposedReplicas(4, [...pods(0, 0, 0), { request: 300 }], 50)).toBe(4)
     },
   )
 
@@ -100,6 +98,10 @@ describe('the proposed number', () => {
       expect(proposal(50, 30, null)).toBe(2)
       noteRule('If the unknown pods could bring the ratio within the tolerance, the number stays.')
       expect(proposal(50, 80, 80, null)).toBe(3)
+      expect(proposal(50, ...Array<number>(19).fill(44), null)).toBe(20)
+      noteRule('A pod that was not measured counts with its own request.')
+      noteInput('a target of 50 %; three pods use 1 of 100, and an unknown one asks for 300')
+      expect(proposedReplicas(4, [...pods(1, 1, 1), { request: 300 }], 50)).toBe(4)
       noteRule('If no pod was measured, the result is undefined.')
       expect(proposal(50, null, null)).toBeUndefined()
     },

@@ -8,7 +8,7 @@ import * as reconcileModule from '#controllers/replicaset/reconcile.ts'
 import * as slowStartModule from '#controllers/replicaset/slow-start.ts'
 import type { Pod, Stored } from '#kit/api/objects.ts'
 import type { Action } from '#kit/contracts/controllers.ts'
-import { combinations } from '#testing/all-inputs.ts'
+import { combinations, listsOf } from '#testing/all-inputs.ts'
 import { expectEqual, expectSameItems } from '#testing/by-meaning.ts'
 import { countParameters } from '#testing/count-parameters.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
@@ -664,6 +664,9 @@ describe('a ReplicaSet', () => {
         )
       const many = Array.from({ length: 600 }, (_, index) => own(`p${index}`))
       expect({ created: writes(2000, []), deleted: writes(0, many) }).toEqual({ created: 500, deleted: 500 })
+      noteRule('The limit is for the writes of one reconcile. An owner can have more pods than that.')
+      noteScenario('601 replicas are wanted, and there are 600.')
+      expect(writes(601, many), 'creations and deletions').toBe(1)
     },
   )
 
@@ -715,7 +718,10 @@ describe('a ReplicaSet', () => {
         observedGeneration: 1,
       }
       const settled = replicaSet('web', 3, { status, metadata: { generation: 1 } })
-      expect(reconcileReplicaSet(world({ owner: settled, pods: [own('a'), own('b'), own('c')] })).actions).toEqual([])
+      const decision = reconcileReplicaSet(world({ owner: settled, pods: [own('a'), own('b'), own('c')] }))
+      expect(decision.actions).toEqual([])
+      noteRule('If no pod is about to become available, the decision does not ask for another reconcile.')
+      expect(decision.requeueAfterMs, 'requeueAfterMs').toBeUndefined()
     },
   )
 
@@ -827,6 +833,7 @@ labTest(
       length: 30,
       draw: (random) => ({
         kind: random.pick(['expect', 'creation', 'deletion', 'wait'] as const),
+        isOwnerDeleted: random.chance(0.05),
         key: random.pick(['web', 'web', 'db']),
         podKey: random.pick(['a', 'b']),
         asked: { creations: random.below(3), deletions: ['a', 'b'].filter(() => random.chance(0.3)) },
@@ -840,8 +847,12 @@ labTest(
           const seen = awaited.find((one) => one.key === key && one.event === event)
           awaited = awaited.filter((one) => one !== seen)
         }
-        for (const { kind, key, podKey, asked } of calls) {
-          if (kind === 'expect') {
+        for (const { kind, key, podKey, asked, isOwnerDeleted } of calls) {
+          if (isOwnerDeleted) {
+            tell(`forget ${key}`)
+            expectations.forget(key)
+            awaited = awaited.filter((one) => one.key !== key)
+          } else if (kind === 'expect') {
             const creations = Array.from({ length: asked.creations }, () => 'a creation')
             const events = [...creations, ...asked.deletions.map((name) => `the deletion of ${name}`)]
             tell(`${key} expects ${events.join(' and ') || 'nothing'}`)
@@ -867,40 +878,49 @@ labTest(
 labTest(
   'claim is right for each combination of controller, labels and deletions',
   {
-    scenario: 'An owner decides about one pod.',
+    scenario: 'An owner decides about two pods that are alike.',
     rule: 'An owner keeps its matching pods. Unless it is being deleted, it releases its other pods, and adopts matching orphans that are not being deleted.',
     source: 'kubernetes pkg/controller/controller_ref_manager.go: ClaimObject',
   },
   () => {
-    const controllers = { 'this owner': controlledBy(owner), none: {}, another: controlledBy(replicaSet('other', 1)) }
+    const { ownerReferences } = controlledBy(owner)
+    const controllers = {
+      'this owner': { ownerReferences },
+      none: {},
+      'none, but a reference names this owner': { ownerReferences: [{ ...ownerReferences[0], controller: false }] },
+      'another ReplicaSet': controlledBy(replicaSet('other', 1)),
+      'a Job': controlledBy(stored('Job', 'backup', {})),
+    }
     const deletion = (isDeleted: boolean) => (isDeleted ? { deletionTimestamp: ago(1) } : {})
     const cases = combinations({
       ownerIsDeleted: [false, true],
       podIsDeleted: [false, true],
-      controller: ['this owner', 'none', 'another'],
-      matches: [true, false],
+      controller: Object.keys(controllers) as (keyof typeof controllers)[],
+      labels: [{ app: 'web' }, { app: 'api' }, { app: 'web', track: 'canary' }, undefined],
     })
     for (const input of cases) {
-      const { ownerIsDeleted, podIsDeleted, controller, matches } = input
+      const { ownerIsDeleted, podIsDeleted, controller, labels } = input
+      const matches = labels?.app === 'web'
       const metadata = {
         ...controllers[controller],
         ...deletion(podIsDeleted),
-        labels: { app: matches ? 'web' : 'api' },
+        labels,
       }
       noteInput(input)
       const claims = claim(
         replicaSet('web', 3, { metadata: deletion(ownerIsDeleted) }),
         { matchLabels: { app: 'web' } },
-        [pod('a', { metadata })],
+        [pod('a', { metadata }), pod('b', { metadata })],
       )
       const had = controller === 'this owner'
-      const isFixed = ownerIsDeleted || controller === 'another' || (podIsDeleted && !had)
+      const isForeign = controller === 'another ReplicaSet' || controller === 'a Job'
+      const isFixed = ownerIsDeleted || isForeign || (podIsDeleted && !had)
       const has = isFixed ? had : matches
-      const podIf = (applies: boolean) => (applies ? ['a'] : [])
+      const podsIf = (applies: boolean) => (applies ? ['a', 'b'] : [])
       expectEqual(inNames(claims), {
-        claimed: podIf(has && matches),
-        adopt: podIf(has && !had),
-        release: podIf(had && !has),
+        claimed: podsIf(has && matches),
+        adopt: podsIf(has && !had),
+        release: podsIf(had && !has),
       })
     }
   },
@@ -910,12 +930,13 @@ labTest(
   'a ReplicaSet does each of its jobs, whichever of the others are due',
   {
     scenario:
-      'All pods have been ready for 20 s, and minReadySeconds is 30. Each case runs again with the status that it has written.',
-    rule: 'Ownership, the number of pods, the status and the next reconcile are separate jobs. Open expectations stop only creations and deletions.',
+      'All pods have been ready for 20 s, and minReadySeconds is 30. The Deployment has one more pod, of another revision. Each case runs again with the status that it has written.',
+    rule: 'Ownership, the number of pods, the status and the next reconcile are separate jobs. Open expectations stop only creations and deletions. An owner that is being deleted writes only its status.',
     source: 'kubernetes pkg/controller/replicaset: syncReplicaSet',
   },
   () => {
     const cases = combinations({
+      ownerIsDeleted: [false, true],
       replicas: [0, 1, 3],
       ownPods: [0, 1, 3],
       orphans: [0, 2],
@@ -926,26 +947,68 @@ labTest(
     const ours = ['a', 'b', 'c'].map((name) => own(name, traits))
     const free = ['d', 'e'].map((name) => pod(name, traits))
     const strays = [own('f', { ...traits, metadata: { labels: { app: 'api' } } })]
+    const older = pod('older', { ...traits, metadata: controlledBy(replicaSet('older', 1)) })
     for (const input of cases) {
-      const { replicas, ownPods, orphans, relabelled, expectationsMet } = input
+      const { ownerIsDeleted, replicas, ownPods, orphans, relabelled, expectationsMet } = input
       const pods = [...ours.slice(0, ownPods), ...free.slice(0, orphans), ...strays.slice(0, relabelled)]
-      const present = ownPods + orphans
-      const afterwards = expectationsMet ? replicas : present
-      let patient = { ...owner, spec: { ...owner.spec!, replicas, minReadySeconds: 30 }, status: { replicas: 9 } }
+      const neighbours = [...pods, older]
+      const present = ownPods + (ownerIsDeleted ? 0 : orphans)
+      const afterwards = expectationsMet && !ownerIsDeleted ? replicas : present
+      let patient = replicaSet('web', replicas, {
+        metadata: ownerIsDeleted ? { deletionTimestamp: ago(1) } : {},
+        spec: { ...owner.spec!, replicas, minReadySeconds: 30 },
+        status: { replicas: 9 },
+      })
       for (const statusIsRight of [false, true]) {
         noteInput({ ...input, statusIsRight })
-        const { actions, requeueAfterMs } = reconcileReplicaSet(world({ owner: patient, pods, expectationsMet }))
+        const { actions, requeueAfterMs } = reconcileReplicaSet(
+          world({ owner: patient, pods: neighbours, neighbours, expectationsMet }),
+        )
         const writes = actions.flatMap((action): readonly Action[] =>
           action.do === 'together' ? action.writes : [action],
         )
         const count = (verb: string) => writes.filter((write) => write.do === verb).length
-        expectEqual(count('patch'), orphans + relabelled, 'the number of patches')
+        expectEqual(count('patch'), ownerIsDeleted ? 0 : orphans + relabelled, 'the number of patches')
         expectEqual(count('create'), Math.max(0, afterwards - present), 'the number of creations')
         expectEqual(count('delete'), Math.max(0, present - afterwards), 'the number of deletions')
         expectEqual(count('update'), statusIsRight ? 0 : 1, 'the number of status updates')
         if (present > 0 && afterwards > 0) expectEqual(requeueAfterMs, 10_000, 'requeueAfterMs')
         for (const write of writes) if (write.do === 'update') patient = write.object as typeof patient
+        if (afterwards === present) expectEqual(patient.status?.replicas, present, 'status.replicas')
+        const verbs = writes.map((write) => write.do)
+        const inOrder = ['patch', 'create', 'delete', 'update'].flatMap((verb) => verbs.filter((one) => one === verb))
+        expectEqual(verbs, inOrder, 'the order of the writes')
       }
+    }
+  },
+)
+
+labTest(
+  'each kind of pod counts in the same way, wherever it is in the list',
+  {
+    scenario: 'A ReplicaSet with the selector "app In (web, canary)" wants 2 replicas. minReadySeconds is 30.',
+    rule: 'Each matching pod is a replica, unless it has ended or is being deleted. The next reconcile is due when the first replica becomes available.',
+    source: 'kubernetes pkg/controller/replicaset: syncReplicaSet',
+  },
+  () => {
+    const selector = { matchExpressions: [{ key: 'app', operator: 'In', values: ['web', 'canary'] }] }
+    const patient = replicaSet('web', 2, { spec: { selector, minReadySeconds: 30 } })
+    const kinds = [
+      { traits: { readyFor: 20 }, isReplica: true, waitMs: 10_000 },
+      { traits: { readyFor: 25, metadata: { labels: { app: 'canary' } } }, isReplica: true, waitMs: 5_000 },
+      { traits: { phase: 'Pending', readyFor: undefined, node: undefined }, isReplica: true },
+      { traits: { phase: 'Unknown', readyFor: undefined }, isReplica: true },
+      { traits: { phase: 'Succeeded', readyFor: undefined }, isReplica: false },
+      { traits: { metadata: { deletionTimestamp: ago(1) } }, isReplica: false },
+    ]
+    for (const list of listsOf(kinds, 2)) {
+      noteInput({ pods: list.map(({ traits }) => traits) })
+      const pods = list.map(({ traits }, index) => own(`p${index}`, traits))
+      const { actions, requeueAfterMs } = reconcileReplicaSet(world({ owner: patient, pods }))
+      const missing = 2 - list.filter(({ isReplica }) => isReplica).length
+      expectEqual(words(actions), [...Array(missing).fill('together 1 create'), 'status'], 'the actions')
+      const waitsMs = list.flatMap(({ waitMs }) => waitMs ?? [])
+      if (waitsMs.length > 0) expectEqual(requeueAfterMs, Math.min(...waitsMs), 'requeueAfterMs')
     }
   },
 )

@@ -4,7 +4,7 @@ import { reconcileEviction, reconcileNode } from '#controllers/given/nodes/recon
 import * as evictionModule from '#controllers/nodes/eviction.ts'
 import * as heartbeatModule from '#controllers/nodes/heartbeat.ts'
 import * as taintsModule from '#controllers/nodes/taints.ts'
-import type { Lease, Node, NodeCondition, Taint, Toleration } from '#kit/api/objects.ts'
+import type { Lease, Node, NodeCondition, Pod, Taint, Toleration } from '#kit/api/objects.ts'
 import { listsOf } from '#testing/all-inputs.ts'
 import { expectEqual } from '#testing/by-meaning.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
@@ -18,6 +18,7 @@ const { wantedTaints } = withFrozenInputs(taintsModule)
 
 const UNREACHABLE = 'node.kubernetes.io/unreachable'
 const NOT_READY = 'node.kubernetes.io/not-ready'
+const DISK_PRESSURE = 'node.kubernetes.io/disk-pressure'
 const lease = (renewTime: string) => stored('Lease', 'n1', { spec: { renewTime } }) as Lease
 const GRACE_MS = 50_000
 /** The node with other fields in one of its conditions. */
@@ -28,6 +29,8 @@ const changed = (one: Node, type: string, fields: Partial<NodeCondition>): Node 
 const words = (taints: readonly Taint[] | undefined) => taints?.map(({ key, effect }) => `${key} ${effect}`)
 
 describe('a heartbeat', () => {
+  const FIELDS = ['renewTime', 'lastHeartbeatTime of Ready', 'lastHeartbeatTime of NetworkUnavailable'] as const
+
   labTest(
     'is each write of renewTime or lastHeartbeatTime',
     {
@@ -95,8 +98,8 @@ describe('a heartbeat', () => {
     'is noticed in either field, whatever the other field says',
     {
       scenario:
-        'At the first check, at 0 ms, lastHeartbeatTime says 12:00, and there is no Lease yet. Then the clock of the node is set forward and back.',
-      rule: 'sinceMs is the time of the last check at which one of the two fields had changed.',
+        'A new node has no Lease and no conditions. The clock of its kubelet is set forward and back, and others write to the node, too.',
+      rule: 'sinceMs is the time of the last check at which renewTime or the lastHeartbeatTime of Ready had changed, or of the first check.',
       source: 'kubernetes node_lifecycle_controller.go: tryUpdateNodeHealth',
     },
     (context) =>
@@ -104,25 +107,35 @@ describe('a heartbeat', () => {
         count: 30,
         length: 10,
         draw: (random) => ({
-          field: random.pick(['renewTime', 'lastHeartbeatTime'] as const),
-          time: random.pick(['11:00', '12:00', '13:00']),
+          fields: FIELDS.filter(() => random.chance(0.35)),
+          time: random.pick(['11:00:00', '12:00:00', '12:00:01', '13:00:00']),
+          status: random.pick(['True', 'False', 'Unknown']),
         }),
-        play(writes, tell) {
-          const times = { renewTime: '', lastHeartbeatTime: '12:00' }
-          const check = (before: heartbeatModule.Heartbeat | undefined, nowMs: number) => {
-            const lastHeartbeatTime = `2026-01-01T${times.lastHeartbeatTime}:00Z`
-            const reported = changed(node('n1', 'True'), 'Ready', { lastHeartbeatTime })
-            const renewed = times.renewTime ? lease(`2026-01-01T${times.renewTime}:00Z`) : undefined
-            return observeHeartbeat(before, reported, renewed, nowMs)
-          }
-          let heartbeat = check(undefined, 0)
-          let aliveMs = 0
-          for (const [index, { field, time }] of writes.entries()) {
+        play(checks, tell) {
+          const written = new Map<(typeof FIELDS)[number], string>()
+          const signsOfLife = () => `${written.get('renewTime')} ${written.get('lastHeartbeatTime of Ready')}`
+          let heartbeat: heartbeatModule.Heartbeat | undefined
+          let aliveMs = 5_000
+          for (const [index, { fields, time, status }] of checks.entries()) {
             const nowMs = (index + 1) * 5_000
-            if (times[field] !== time) aliveMs = nowMs
-            times[field] = time
-            tell(`at ${nowMs} ms, ${field} says ${time}`)
-            heartbeat = check(heartbeat, nowMs)
+            const before = signsOfLife()
+            for (const field of fields) {
+              tell(`${field} says ${time}`)
+              written.set(field, `2026-01-01T${time}Z`)
+            }
+            if (signsOfLife() !== before) aliveMs = nowMs
+            const conditions = [
+              { type: 'Ready', status, lastHeartbeatTime: written.get('lastHeartbeatTime of Ready') },
+              {
+                type: 'NetworkUnavailable',
+                status: 'False',
+                lastHeartbeatTime: written.get('lastHeartbeatTime of NetworkUnavailable'),
+              },
+            ].filter(({ lastHeartbeatTime }) => lastHeartbeatTime)
+            const reported = stored('Node', 'n1', { status: { conditions } }, { resourceVersion: `${index}` }) as Node
+            const renewTime = written.get('renewTime')
+            tell(`check at ${nowMs} ms, Ready is ${written.has('lastHeartbeatTime of Ready') ? status : 'missing'}`)
+            heartbeat = observeHeartbeat(heartbeat, reported, renewTime ? lease(renewTime) : undefined, nowMs)
             expectEqual(heartbeat.sinceMs, aliveMs, 'sinceMs')
           }
         },
@@ -293,7 +306,7 @@ describe('taints', () => {
       const one = node('n1', 'False', { spec: { unschedulable: true } })
       const taints = wantedTaints(changed(one, 'DiskPressure', { status: 'True' }), false, NOW_MS)
       expect(words(taints)?.sort()).toEqual([
-        'node.kubernetes.io/disk-pressure NoSchedule',
+        `${DISK_PRESSURE} NoSchedule`,
         `${NOT_READY} NoSchedule`,
         'node.kubernetes.io/unschedulable NoSchedule',
       ])
@@ -433,6 +446,13 @@ describe('eviction', () => {
     effect: 'NoExecute',
     tolerationSeconds,
   })
+  const inWords = (timeMs: number | undefined) => {
+    if (timeMs === undefined) return 'never'
+    if (timeMs === seen) return 'at seenMs, 1 s ago'
+    const seconds = (timeMs - NOW_MS) / 1000
+    return seconds < 0 ? `${-seconds} s ago` : `in ${seconds} s`
+  }
+  const leaves = (one: Pod, onNode: readonly Taint[]) => inWords(evictionTimeMs(one, onNode, seen))
 
   labTest(
     'happens at once if the pod does not tolerate a taint',
@@ -443,14 +463,14 @@ describe('eviction', () => {
     },
     () => {
       noteInput('a pod without tolerations')
-      expect(evictionTimeMs(pod('a'), taints, seen)).toBe(seen)
+      expect(leaves(pod('a'), taints)).toBe(inWords(seen))
       noteInput('a pod that tolerates only the first of two taints')
       const two = [...taints, { key: 'k', effect: 'NoExecute' }]
-      expect(evictionTimeMs(tolerating(lasting(300)), two, seen)).toBe(seen)
+      expect(leaves(tolerating(lasting(300)), two)).toBe(inWords(seen))
       noteInput('a pod that tolerates the first of two taints for ever, and not the second')
-      expect(evictionTimeMs(tolerating({ key: UNREACHABLE, operator: 'Exists' }), two, seen)).toBe(seen)
+      expect(leaves(tolerating({ key: UNREACHABLE, operator: 'Exists' }), two)).toBe(inWords(seen))
       noteInput('a pod without tolerations; a NoSchedule taint comes before the NoExecute taint')
-      expect(evictionTimeMs(pod('a'), [{ key: 'k', effect: 'NoSchedule' }, ...taints], seen)).toBe(seen)
+      expect(leaves(pod('a'), [{ key: 'k', effect: 'NoSchedule' }, ...taints])).toBe(inWords(seen))
     },
   )
 
@@ -464,22 +484,20 @@ describe('eviction', () => {
     () => {
       noteRule('The time counts from timeAdded, so a restart of the controller changes nothing.')
       noteInput('a taint from 10 s ago, tolerated for 300 s')
-      expect(evictionTimeMs(tolerating(lasting(300)), taints, seen)).toBe(NOW_MS - 10_000 + 300_000)
+      expect(leaves(tolerating(lasting(300)), taints)).toBe('in 290 s')
       noteRule('Without timeAdded, the time counts from seenMs.')
-      noteInput('a taint without timeAdded, tolerated for 4 s')
+      noteInput('a taint without timeAdded, tolerated for 4 s; seenMs was 1 s ago')
       const users = [{ key: 'k', effect: 'NoExecute' }]
-      expect(evictionTimeMs(tolerating({ key: 'k', operator: 'Exists', tolerationSeconds: 4 }), users, seen)).toBe(
-        seen + 4_000,
-      )
+      expect(leaves(tolerating({ key: 'k', operator: 'Exists', tolerationSeconds: 4 }), users)).toBe('in 3 s')
       noteRule('A negative tolerationSeconds counts as 0.')
       noteInput('a taint from 10 s ago, tolerated for -5 s')
-      expect(evictionTimeMs(tolerating(lasting(-5)), taints, seen), 'negative means at once').toBe(NOW_MS - 10_000)
+      expect(leaves(tolerating(lasting(-5)), taints), 'negative means at once').toBe('10 s ago')
       const matchingLater = tolerating({ key: 'other', operator: 'Exists' }, lasting(60), lasting(5), {
         operator: 'Exists',
       })
       noteRule('Of several tolerations that match, the first one counts.')
       noteInput('one for another key, then matching ones for 60 s, 5 s and for ever')
-      expect(evictionTimeMs(matchingLater, taints, seen)).toBe(NOW_MS - 10_000 + 60_000)
+      expect(leaves(matchingLater, taints)).toBe('in 50 s')
     },
   )
 
@@ -492,20 +510,16 @@ describe('eviction', () => {
     },
     () => {
       expect({
-        'tolerates for ever': evictionTimeMs(tolerating({ operator: 'Exists' }), taints, seen),
-        'a NoSchedule taint': evictionTimeMs(pod('a'), [{ key: 'k', effect: 'NoSchedule' }], seen),
-        'the first that matches is for ever': evictionTimeMs(
-          tolerating({ operator: 'Exists' }, lasting(5)),
-          taints,
-          seen,
-        ),
+        'tolerates for ever': leaves(tolerating({ operator: 'Exists' }), taints),
+        'a NoSchedule taint': leaves(pod('a'), [{ key: 'k', effect: 'NoSchedule' }]),
+        'the first that matches is for ever': leaves(tolerating({ operator: 'Exists' }, lasting(5)), taints),
       }).toEqual({
-        'tolerates for ever': undefined,
-        'a NoSchedule taint': undefined,
-        'the first that matches is for ever': undefined,
+        'tolerates for ever': 'never',
+        'a NoSchedule taint': 'never',
+        'the first that matches is for ever': 'never',
       })
       noteInput('a PreferNoSchedule taint')
-      expect(evictionTimeMs(pod('a'), [{ key: 'k', effect: 'PreferNoSchedule' }], seen)).toBeUndefined()
+      expect(leaves(pod('a'), [{ key: 'k', effect: 'PreferNoSchedule' }])).toBe('never')
     },
   )
 
@@ -517,7 +531,7 @@ describe('eviction', () => {
       source: 'kubernetes pkg/controller/tainteviction/taint_eviction.go: getMinTolerationTime',
     },
     () => {
-      expect(evictionTimeMs(tolerating(lasting(0)), taints, seen)).toBe(NOW_MS - 10_000)
+      expect(leaves(tolerating(lasting(0)), taints)).toBe('10 s ago')
     },
   )
 
@@ -532,16 +546,49 @@ describe('eviction', () => {
       const two = [...taints, { key: 'k', effect: 'NoExecute', timeAdded: ago(10) }]
       const patient = tolerating(lasting(300), { key: 'k', operator: 'Exists', tolerationSeconds: 60 })
       noteInput('both taints are 10 s old; one is tolerated for 300 s, and the other for 60 s')
-      expect(evictionTimeMs(patient, two, seen)).toBe(NOW_MS - 10_000 + 60_000)
+      expect(leaves(patient, two)).toBe('in 50 s')
       const older = [{ key: UNREACHABLE, effect: 'NoExecute', timeAdded: ago(290) }, two[1]!]
       noteInput('the taint that is tolerated for 300 s is 290 s old')
-      expect(evictionTimeMs(patient, older, seen)).toBe(NOW_MS + 10_000)
+      expect(leaves(patient, older)).toBe('in 10 s')
       const partly = tolerating(
         { key: UNREACHABLE, operator: 'Exists' },
         { key: 'k', operator: 'Exists', tolerationSeconds: 60 },
       )
       noteInput('the first taint is tolerated for ever, and the second one for 60 s')
-      expect(evictionTimeMs(partly, two, seen)).toBe(NOW_MS - 10_000 + 60_000)
+      expect(leaves(partly, two)).toBe('in 50 s')
+    },
+  )
+
+  labTest(
+    'follows the first toleration that matches each taint',
+    {
+      scenario:
+        'The taint a=1:NoExecute was added 10 s ago, and b:NoExecute just now. There is also a NoSchedule taint.',
+      rule: '`tolerates` says whether a toleration matches. One toleration can match several taints.',
+      source: 'kubernetes helper: GetMatchingTolerations',
+    },
+    () => {
+      const onNode = [
+        { key: 'b', effect: 'NoExecute', timeAdded: NOW },
+        { key: 'a', effect: 'NoSchedule', timeAdded: ago(60) },
+        { key: 'a', value: '1', effect: 'NoExecute', timeAdded: ago(10) },
+      ]
+      // `ends` has the taints that the toleration matches, each with the seconds that are left.
+      const kinds: { toleration: Toleration; ends: Record<string, number> }[] = [
+        { toleration: { operator: 'Exists' }, ends: { a: Infinity, b: Infinity } },
+        { toleration: { operator: 'Exists', tolerationSeconds: 100 }, ends: { a: 90, b: 100 } },
+        { toleration: { key: 'a', value: '1', tolerationSeconds: 200 }, ends: { a: 190 } },
+        { toleration: { key: 'b', tolerationSeconds: 30 }, ends: { b: 30 } },
+        { toleration: { key: 'a', value: '2', tolerationSeconds: 5 }, ends: {} },
+        { toleration: { key: 'a', operator: 'Exists', effect: 'NoSchedule' }, ends: {} },
+      ]
+      for (const list of listsOf(kinds, 2)) {
+        const tolerations = list.map(({ toleration }) => toleration)
+        noteInput({ tolerations })
+        const left = ['a', 'b'].flatMap((key) => list.find(({ ends }) => key in ends)?.ends[key] ?? [])
+        const endMs = left.length < 2 ? seen : NOW_MS + Math.min(...left) * 1000
+        expectEqual(leaves(tolerating(...tolerations), onNode), endMs === Infinity ? 'never' : inWords(endMs))
+      }
     },
   )
 
@@ -607,10 +654,17 @@ labTest(
   },
 )
 
+const TAINTS_OF_USERS: readonly Taint[] = [
+  { key: 'maintenance', effect: 'NoExecute' },
+  { key: 'maintenance', value: 'disk', effect: 'NoSchedule', timeAdded: ago(60) },
+  { key: 'node.kubernetes.io/out-of-service', effect: 'NoExecute' },
+  { key: DISK_PRESSURE, effect: 'NoExecute' },
+]
+
 labTest(
   'after any sequence of checks, the taints show the problems that the node has now',
   {
-    scenario: 'A node with a taint of its user is checked every 5 seconds, and each result is written.',
+    scenario: 'A node is checked every 5 seconds, and each result is written. Users add taints, too.',
     rule: 'A problem has NoSchedule from its first check on. not-ready and unreachable have NoExecute from their second, unless no node is ready. A taint keeps its place and its timeAdded.',
     source: 'kubernetes pkg/controller/nodelifecycle/node_lifecycle_controller.go',
   },
@@ -621,22 +675,33 @@ labTest(
       draw: (random) => ({
         ready: random.pick(['True', 'False', 'False', 'Unknown', 'Unknown'] as const),
         cordoned: random.chance(0.3),
+        diskIsFull: random.chance(0.3),
+        ofUser: random.chance(0.3) ? random.pick(TAINTS_OF_USERS) : undefined,
         othersReady: random.chance(0.7),
       }),
       play(checks, tell) {
-        let taints: Taint[] = [{ key: 'maintenance', effect: 'NoExecute' }]
-        for (const [index, { ready, cordoned, othersReady }] of checks.entries()) {
+        let taints: Taint[] = []
+        const ofUsers: Taint[] = []
+        for (const [index, { ready, cordoned, diskIsFull, ofUser, othersReady }] of checks.entries()) {
+          if (ofUser && !ofUsers.includes(ofUser)) {
+            tell(`a user adds ${ofUser.key}:${ofUser.effect}`)
+            ofUsers.push(ofUser)
+            taints = [...taints, ofUser]
+          }
           const noneReady = !othersReady && ready !== 'True'
-          tell(`Ready is ${ready}${cordoned ? ', cordoned' : ''}${noneReady ? ', no node is ready' : ''}`)
+          const facts = [cordoned && 'cordoned', diskIsFull && 'DiskPressure', noneReady && 'no node is ready']
+          tell([`Ready is ${ready}`, ...facts.filter(Boolean)].join(', '))
           const problem = { True: undefined, False: NOT_READY, Unknown: UNREACHABLE }[ready]
-          const expected = ['maintenance NoExecute']
+          const expected = words(ofUsers)!
+          if (diskIsFull) expected.push(`${DISK_PRESSURE} NoSchedule`)
           if (cordoned) expected.push('node.kubernetes.io/unschedulable NoSchedule')
           if (problem) expected.push(`${problem} NoSchedule`)
           if (problem && checks[index - 1]?.ready === ready && !noneReady) expected.push(`${problem} NoExecute`)
 
           const before = taints
+          const one = node('n1', ready, { spec: { taints, unschedulable: cordoned } })
           const result = wantedTaints(
-            node('n1', ready, { spec: { taints, unschedulable: cordoned } }),
+            changed(one, 'DiskPressure', { status: diskIsFull ? 'True' : 'False' }),
             noneReady,
             NOW_MS + index * 5_000,
           )

@@ -5,7 +5,7 @@ import { nothingRunning } from '#kubelet/given/runtime/runtime-pod-status.ts'
 import * as podActionsModule from '#kubelet/pod-actions.ts'
 import * as restartPolicyModule from '#kubelet/restart-policy.ts'
 import { containerHash } from '#kubelet/restart-policy.ts'
-import { combinations } from '#testing/all-inputs.ts'
+import { combinations, listsOf } from '#testing/all-inputs.ts'
 import { expectEqual, expectSameItems } from '#testing/by-meaning.ts'
 import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
 import { checkSequences } from '#testing/sequences.ts'
@@ -21,6 +21,9 @@ const SANDBOX = 'kubernetes kuberuntime_manager.go, podSandboxChanged'
 const RESTART = 'kubernetes pkg/kubelet/container/helpers.go, ShouldContainerBeRestarted'
 const INIT = 'kubernetes kuberuntime_container.go, computeInitContainerActions'
 
+/** 137 and 143 come from signals. A runtime may report -1 if it has lost the process. */
+const FAILURE_CODES = [1, 3, 137, 143, 255, -1]
+
 const created = (name: string) => attempt(name, { state: 'CONTAINER_CREATED' })
 const dying = pod({ metadata: { deletionTimestamp: '2026-01-01T00:00:00Z' } })
 /** A sandbox that has stopped, with these containers. */
@@ -33,7 +36,7 @@ describe('The restart policy', () => {
   labTest(
     'decides whether a container starts again',
     {
-      scenario: 'A container has ended with exit code 0 or 3, under each of the three policies.',
+      scenario: 'A container has ended with exit code 0 or another one, under each of the three policies.',
       rule: 'Always restarts it in both cases, OnFailure only after a failure, and Never not at all. Without a policy, Always applies.',
       source: RESTART,
     },
@@ -45,7 +48,9 @@ describe('The restart policy', () => {
         [{}, true, true],
       ] as const) {
         expect(shouldRestart(pod(changes), 'main', runtime(ended('main', 0)))).toBe(afterSuccess)
-        expect(shouldRestart(pod(changes), 'main', runtime(ended('main', 3)))).toBe(afterFailure)
+        for (const exitCode of FAILURE_CODES) {
+          expect(shouldRestart(pod(changes), 'main', runtime(ended('main', exitCode)))).toBe(afterFailure)
+        }
       }
     },
   )
@@ -158,7 +163,7 @@ describe('Init containers', () => {
   labTest(
     'run again after a failure, unless the policy is Never',
     {
-      scenario: 'An init container exits with code 5.',
+      scenario: 'An init container exits with a code other than 0.',
       rule: 'Under Always and OnFailure it starts again. Under Never the pod has failed.',
       source: INIT,
     },
@@ -168,6 +173,9 @@ describe('Init containers', () => {
       expect(initProgress(twoSteps({ restartPolicy: 'OnFailure' }), failed)).toEqual({ kind: 'start', name: 'i1' })
       expect(initProgress(twoSteps({ restartPolicy: 'Never' }), failed)).toEqual({ kind: 'failed' })
       expect(initProgress(twoSteps(), runtime(ended('i2', 5), ended('i1', 0)))).toEqual({ kind: 'start', name: 'i2' })
+      for (const exitCode of FAILURE_CODES) {
+        expect(initProgress(twoSteps(), runtime(ended('i1', exitCode)))).toEqual({ kind: 'start', name: 'i1' })
+      }
       noteRule('An init container runs until it has succeeded, and never twice at the same time.')
       expect(initProgress(twoSteps(), runtime(attempt('i1', { attempt: 1 }), ended('i1', 5)))).toEqual({ kind: 'wait' })
       const succeeded = runtime(ended('i1', 0, { attempt: 1 }), ended('i1', 5))
@@ -547,33 +555,49 @@ labTest(
     const policies = ['Always', 'OnFailure', 'Never']
     const afterFailure = ['Always', 'OnFailure']
     const annotations = { [criAnnotations.containerHash]: 'of-an-old-image' }
+    const running = (name: string) => [attempt(name)]
+    const replaced = (name: string) => [
+      attempt(name, { attempt: 1, annotations: { [criAnnotations.containerHash]: containerHash(container(name)) } }),
+      ended(name, 137, { annotations }),
+    ]
+    const outdated = (name: string) => [attempt(name, { annotations })]
     const states = [
-      { is: 'running', make: attempt, startsUnder: [] as string[], stays: true },
-      { is: 'created', make: created, startsUnder: policies },
-      { is: 'exited with 0', make: (name: string) => ended(name, 0), startsUnder: ['Always'] },
-      { is: 'exited with 1', make: (name: string) => ended(name, 1), startsUnder: afterFailure },
+      { is: 'running', make: running, startsUnder: [] as string[], stays: true },
+      { is: 'missing', make: () => [], startsUnder: policies },
+      { is: 'created', make: (name: string) => [created(name)], startsUnder: policies },
+      { is: 'exited with 0', make: (name: string) => [ended(name, 0)], startsUnder: ['Always'] },
+      { is: 'exited with 1', make: (name: string) => [ended(name, 1)], startsUnder: afterFailure },
       {
         is: 'exited with 0, old image',
-        make: (name: string) => ended(name, 0, { annotations }),
+        make: (name: string) => [ended(name, 0, { annotations })],
         startsUnder: ['Always'],
       },
+      { is: 'running, after an attempt with an old image', make: replaced, startsUnder: [], stays: true },
+      { is: 'running, old image', make: outdated, startsUnder: policies, killed: true, reason: 'definition' },
       {
-        is: 'running, old image',
-        make: (name: string) => attempt(name, { annotations }),
-        startsUnder: policies,
+        is: 'running, liveness probe failed',
+        make: running,
+        startsUnder: afterFailure,
         killed: true,
+        reason: 'liveness',
       },
-      { is: 'running, liveness probe failed', make: attempt, startsUnder: afterFailure, killed: true },
-      { is: 'running, startup probe failed', make: attempt, startsUnder: afterFailure, killed: true },
+      {
+        is: 'running, startup probe failed',
+        make: running,
+        startsUnder: afterFailure,
+        killed: true,
+        reason: 'startup',
+      },
+      { is: 'running, old image, startup probe failed', make: outdated, startsUnder: policies, killed: true },
     ]
     for (const { restartPolicy, ...both } of combinations({ restartPolicy: policies, a: states, b: states })) {
       const namesOf = (applies: (state: typeof both.a) => unknown) =>
         (['a', 'b'] as const).filter((name) => applies(both[name]))
       const failed = (probe: string) => namesOf(({ is }) => is.includes(probe)).map((name) => `${name}-0`)
       noteInput({ restartPolicy, a: both.a.is, b: both.b.is })
-      const { containersToStart, containersToKill, killPod } = podActionsModule.computePodActions(
+      const { containersToStart, containersToKill, killPod, sandboxId } = podActionsModule.computePodActions(
         pod({ restartPolicy, containers: [container('a'), container('b')] }),
-        runtime(both.b.make('b'), both.a.make('a')),
+        runtime(...both.b.make('b'), ...both.a.make('a')),
         { liveness: failed('liveness'), startup: failed('startup') },
       )
       expectEqual(
@@ -586,9 +610,72 @@ labTest(
         namesOf(({ killed }) => killed),
         'containersToKill',
       )
+      for (const { name, message } of containersToKill) {
+        const { reason = '' } = name === 'a' ? both.a : both.b
+        expect(message, `the message for ${name}`).toContain(`Container ${name} `)
+        expect(message, `the message for ${name}`).toContain(reason)
+      }
+      if (containersToStart.length > 0) expectEqual(sandboxId, 'sandbox-0', 'sandboxId')
       const goesOn = containersToStart.length > 0 || namesOf(({ stays }) => stays).length > 0
       // A pod whose last container is killed may end now, or in the next sync.
       if (goesOn || containersToKill.length === 0) expectEqual(killPod, !goesOn, 'killPod')
+    }
+  },
+)
+
+labTest(
+  'The actions are right for each list of up to three sandboxes',
+  {
+    scenario:
+      'The newest sandbox has the attempt 10, and the container runs in it. The runtime has removed the oldest sandboxes.',
+    rule: 'A pod keeps its newest sandbox if only that one is ready. Otherwise, it is killed as a whole, and starts again in a sandbox with the next number, unless its policy is Never.',
+    source: SANDBOX,
+  },
+  () => {
+    for (const { restartPolicy, states } of combinations({
+      restartPolicy: ['Always', 'OnFailure', 'Never'],
+      states: listsOf(['SANDBOX_READY', 'SANDBOX_NOTREADY'], 3),
+    })) {
+      const sandboxes = states.map((state, age) => sandbox({ state, attempt: 10 - age }))
+      const containers = [attempt('main', { podSandboxId: 'sandbox-10' })]
+      const actions = computePodActions(pod({ restartPolicy }), { sandboxes, containers })
+      if (states.lastIndexOf('SANDBOX_READY') === 0) {
+        expect(actions).toMatchObject({ killPod: false, createSandbox: false, containersToStart: [] })
+      } else if (restartPolicy === 'Never') {
+        expect(actions).toMatchObject({ killPod: true, createSandbox: false, containersToStart: [] })
+      } else {
+        expect(actions).toMatchObject({ killPod: true, createSandbox: true, attempt: 11, containersToStart: ['main'] })
+      }
+    }
+  },
+)
+
+labTest(
+  'The last init container with an attempt decides, whichever earlier ones were removed',
+  {
+    scenario: 'A pod has four init containers. The runtime has removed some of those that have succeeded.',
+    rule: 'Init containers run in the order of the spec, each until it has succeeded, and then never again. Under Never, a failure ends the pod.',
+    source: INIT,
+  },
+  () => {
+    const names = ['mount', 'fetch', 'unpack', 'check']
+    const initContainers = names.map((name) => container(name))
+    for (const { restartPolicy, isKept } of combinations({
+      restartPolicy: ['Always', 'OnFailure', 'Never'],
+      isKept: listsOf([true, false], 3),
+    })) {
+      const earlier = names.filter((_, index) => isKept[index]).map((name) => ended(name, 0))
+      const name = names[isKept.length]!
+      const next = names[isKept.length + 1]
+      const progressWith = (newest: ReturnType<typeof attempt>) =>
+        initProgress(pod({ restartPolicy, initContainers }), runtime(newest, ...earlier.toReversed()))
+      expectEqual(progressWith(created(name)), { kind: 'start', name })
+      expectEqual(progressWith(attempt(name)), { kind: 'wait' })
+      expectEqual(progressWith(ended(name, 0)), next ? { kind: 'start', name: next } : { kind: 'done' })
+      expectEqual(
+        progressWith(ended(name, 1)),
+        restartPolicy === 'Never' ? { kind: 'failed' } : { kind: 'start', name },
+      )
     }
   },
 )

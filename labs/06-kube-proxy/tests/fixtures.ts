@@ -54,6 +54,21 @@ export function servicePort(different: Partial<ServicePortInfo> = {}): ServicePo
 /** Differs from `servicePort()` in its name, address, port and protocol. */
 export const DNS = servicePort({ name: 'kube-system/dns:dns', clusterIP: '10.96.0.10', port: 53, protocol: 'UDP' })
 
+/** Has the name of `servicePort()`, and differs in every setting. Most rules must not depend on these. */
+export const WITH_ALL_SETTINGS = servicePort({
+  clusterIP: '10.96.7.7',
+  port: 3868,
+  protocol: 'SCTP',
+  nodePort: 31868,
+  externalIPs: ['192.0.2.9'],
+  loadBalancerIPs: ['203.0.113.7'],
+  sourceRanges: ['198.51.100.0/24'],
+  healthCheckNodePort: 32000,
+  affinitySeconds: 10_800,
+  externalPolicyLocal: true,
+  internalPolicyLocal: true,
+})
+
 /** Ready; on this node (node-1) if its address is in 10.244.1.0/24. */
 export function endpoint(ip: string, different: Partial<EndpointInfo> = {}): EndpointInfo {
   const isLocal = ip.startsWith('10.244.1.')

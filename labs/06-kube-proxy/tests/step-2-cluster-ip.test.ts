@@ -24,6 +24,7 @@ import {
   SVL,
   servicePort,
   THREE,
+  WITH_ALL_SETTINGS,
 } from './fixtures.ts'
 import { describeService, MASQUERADE_BIT, nodeWith, UNCHANGED } from './packets.ts'
 
@@ -32,9 +33,9 @@ const { balancingRules, clusterIPRules, endpointRules, masqueradeRules } = withF
 const source = 'pkg/proxy/iptables/proxier.go'
 
 describe('capturing the cluster IP', () => {
-  const captured = (service = servicePort(), chain = SVC, { clusterCidr } = config) =>
-    nodeWith(`${describeService(service)}, pods in ${clusterCidr}`, () =>
-      frame(masquerading, clusterIPRules(service, chain, { ...config, clusterCidr }), leadsTo(chain, '10.244.1.5')),
+  const captured = (service = servicePort(), chain = SVC, settings = config) =>
+    nodeWith(`${describeService(service)}, pods in ${settings.clusterCidr}`, () =>
+      frame(masquerading, clusterIPRules(service, chain, settings), leadsTo(chain, '10.244.1.5')),
     )
 
   labTest(
@@ -99,7 +100,9 @@ describe('capturing the cluster IP', () => {
       const node = captured()
       node.expectEnd(packet({ source: '10.244.200.9' }), '10.244.1.5:8080')
       node.expectEnd(packet({ source: OUTSIDER }), '10.244.1.5:8080, masqueraded')
-      node.expectEnd(packet({ source: '192.168.7.4', from: 'node' }), '10.244.1.5:8080, masqueraded')
+      node.expectEnd(packet({ source: '192.168.7.4', from: 'node' }), '10.244.1.5:8080, masqueraded', {
+        nodeAddresses: ['192.168.7.4'],
+      })
       captured(servicePort(), SVL).expectEnd(packet({ source: OUTSIDER }), '10.244.1.5:8080, masqueraded')
       for (const service of [DNS, servicePort({ protocol: 'SCTP' })]) {
         captured(service).expectEnd(packetFor(service, { source: OUTSIDER }), '10.244.1.5:8080, masqueraded')
@@ -107,6 +110,9 @@ describe('capturing the cluster IP', () => {
       const other = captured(servicePort(), SVC, otherConfig)
       other.expectEnd(packet({ source: '172.20.1.9' }), '10.244.1.5:8080')
       other.expectEnd(packet(), '10.244.1.5:8080, masqueraded')
+      const narrow = captured(servicePort(), SVC, { clusterCidr: '10.244.1.0/25' })
+      narrow.expectEnd(packet({ source: '10.244.1.127' }), '10.244.1.5:8080')
+      narrow.expectEnd(packet({ source: '10.244.1.128' }), '10.244.1.5:8080, masqueraded')
     },
   )
 })
@@ -228,12 +234,15 @@ describe('the chain of an endpoint', () => {
       source,
     },
     () => {
-      const node = chainOf(servicePort(), endpoint('10.244.1.5'), '-m mark --mark 0x7/0xf')
-      node.expectEnd(packet({ mark: 7 }), '10.244.1.5:8080')
-      node.expectEnd(packet(), UNCHANGED)
-      node.expectEnd(packet({ mark: 7, protocol: 'udp' }), UNCHANGED)
-      node.expectEnd(packet({ mark: 7, source: '10.244.1.5' }), '10.244.1.5:8080, masqueraded')
-      node.expectEnd(packet({ source: '10.244.1.5' }), '10.96.5.1:80, masqueraded')
+      for (const service of [servicePort(), DNS, WITH_ALL_SETTINGS]) {
+        const node = chainOf(service, endpoint('10.244.1.5'), '-m mark --mark 0x7/0xf')
+        const sent = packetFor(service)
+        node.expectEnd({ ...sent, mark: 7 }, '10.244.1.5:8080')
+        node.expectEnd(sent, UNCHANGED)
+        node.expectEnd({ ...sent, mark: 7, protocol: service === DNS ? 'tcp' : 'udp' }, UNCHANGED)
+        node.expectEnd({ ...sent, mark: 7, source: '10.244.1.5' }, '10.244.1.5:8080, masqueraded')
+        node.expectEnd({ ...sent, source: '10.244.1.5' }, `${sent.destination}:${sent.port}, masqueraded`)
+      }
     },
   )
 })
@@ -252,8 +261,10 @@ describe('masquerading', () => {
       source,
     },
     () => {
-      expect(node().walks(packet({ source: OUTSIDER }))).toMatchObject([{ masqueraded: true }])
-      node().expectEnd(packet(), UNCHANGED)
+      for (const kind of combinations({ from: ['network', 'node'], protocol: ['tcp', 'udp', 'sctp'] })) {
+        expect(node().walks(packet({ ...kind, source: OUTSIDER }))).toMatchObject([{ masqueraded: true }])
+        node().expectEnd(packet(kind), UNCHANGED)
+      }
     },
   )
 
@@ -366,7 +377,10 @@ labTest(
     source,
   },
   () => {
-    for (const { service, isLedIn } of combinations({ isLedIn: [false, true], service: [servicePort(), DNS] })) {
+    for (const { service, isLedIn } of combinations({
+      isLedIn: [false, true],
+      service: [servicePort(), DNS, WITH_ALL_SETTINGS],
+    })) {
       const node = nodeWith(
         describeService(service) + (isLedIn ? '. A later rule leads all packets into the chain' : ''),
         () =>
@@ -380,7 +394,7 @@ labTest(
       const right = packetFor(service)
       for (const sent of combinations({
         source: [right.source, '10.245.0.1'],
-        destination: [right.destination, '10.96.5.2'],
+        destination: [right.destination, '10.96.5.2', ...service.externalIPs, ...service.loadBalancerIPs],
         protocol: ['tcp', 'udp', 'sctp'],
         port: [right.port, 8080],
       })) {
@@ -408,10 +422,12 @@ labTest(
       endpoint('10.244.1.5', { port: 80 }),
       endpoint('10.244.2.7', { ready: false, terminating: true }),
     ]
-    const service = servicePort({ nodePort: 30080 })
-    for (const endpoints of listsOf(kinds, 3).filter((list) => new Set(list).size === list.length)) {
+    for (const { service, endpoints } of combinations({
+      service: [servicePort({ nodePort: 30080 }), WITH_ALL_SETTINGS],
+      endpoints: listsOf(kinds, 3).filter((list) => new Set(list).size === list.length),
+    })) {
       const about = endpoints.map(({ ip, port, ready }) => `${ip}:${port}${ready ? '' : ' (terminating)'}`)
-      const node = nodeWith(`Endpoints ${about.join(', ')}`, () =>
+      const node = nodeWith(`${describeService(service)}. Endpoints ${about.join(', ')}`, () =>
         frame(
           masquerading,
           entering(SVC),
@@ -424,7 +440,7 @@ labTest(
         to: [{}, { destination: '192.0.2.9', port: 30080 }],
       })) {
         node.expectEnd(
-          packet({ source: client, ...to }),
+          packetFor(service, { source: client, ...to }),
           endpoints.map(({ ip, port }) => `${ip}:${port}${ip === client ? ', masqueraded' : ''}`),
         )
       }

@@ -20,6 +20,7 @@ import {
   packetFor,
   servicePort,
   TWO,
+  WITH_ALL_SETTINGS,
 } from './fixtures.ts'
 import { describeService, nodeWith, onlyIn, UNCHANGED } from './packets.ts'
 
@@ -36,6 +37,7 @@ const SERVICES = [
   servicePort({ externalIPs: [EXTERNAL, '192.0.2.10'] }),
   servicePort({ loadBalancerIPs: [LOAD_BALANCER, '203.0.113.8'] }),
   servicePort({ ...DNS, nodePort: 30053, externalIPs: [EXTERNAL], loadBalancerIPs: [LOAD_BALANCER] }),
+  servicePort({ ...WITH_ALL_SETTINGS, sourceRanges: [] }),
 ]
 const fromOutside = (destination: string, port: number) => packet({ source: OUTSIDER, destination, port })
 
@@ -92,6 +94,9 @@ describe('capturing traffic from outside', () => {
       for (const sent of packetsFromOutside(everyWayIn)) node.expectEnd({ ...sent, protocol: 'udp' }, UNCHANGED)
       noteRule('The cluster IP is no external address. Step 6.2 captures its traffic.')
       node.expectEnd(packet(), UNCHANGED)
+      noteRule('The port for health checks is not the node port. kube-proxy itself answers there.')
+      const healthCheck = { destination: NODE, port: WITH_ALL_SETTINGS.healthCheckNodePort }
+      captured(servicePort({ ...WITH_ALL_SETTINGS, protocol: 'TCP' })).expectEnd(packet(healthCheck), UNCHANGED)
       noteRule('nodePort 0 means that there is no node port, and no rule for it.')
       captured(servicePort({ externalIPs: [EXTERNAL] })).expectEnd(fromOutside(NODE, 0), UNCHANGED)
     },
@@ -126,7 +131,8 @@ describe('external traffic with the policy Cluster', () => {
       source,
     },
     () => {
-      for (const service of SERVICES) {
+      for (const each of SERVICES) {
+        const service = servicePort({ ...each, externalPolicyLocal: false, healthCheckNodePort: 0 })
         const anyEndpoint = leadsTo(serviceChain('SVC', service), '10.244.2.7')
         const node = nodeWith(service, () =>
           frame(masquerading, entering(serviceChain('EXT', service)), clusterPolicyRules(service), anyEndpoint),
@@ -167,14 +173,14 @@ describe('source ranges', () => {
       source,
     },
     () => {
-      for (const service of [servicePort(), DNS]) {
+      for (const service of [servicePort(), DNS, WITH_ALL_SETTINGS]) {
         const node = guarded(RANGES, service)
         for (const destination of loadBalancerIPs) {
           noteRule('A client in any of the ranges reaches KUBE-EXT, at each address of the load balancer.')
           for (const source of [OUTSIDER, '192.0.2.127'])
             node.expectEnd(packetFor(service, { source, destination }), ARRIVES)
           noteRule('The packets of a client in none of the ranges are dropped, at each address of the load balancer.')
-          for (const source of ['192.0.2.128', CLIENT_POD])
+          for (const source of ['192.0.2.128', CLIENT_POD, NODE])
             node.expectEnd(packetFor(service, { source, destination }), 'dropped')
         }
       }
@@ -326,6 +332,41 @@ labTest(
             isGuarded && to.destination === LOAD_BALANCER ? 'dropped' : ARRIVES,
           )
         }
+      }
+    }
+  },
+)
+
+labTest(
+  'the rules of one Service do not decide about the packets of another one',
+  {
+    scenario:
+      'Two Services have node ports, and share the address of a load balancer. Each admits one client. In this test, KUBE-EXT leads to 10.244.1.5, with the port of its Service.',
+    rule: 'All Services share KUBE-SERVICES, KUBE-NODEPORTS and KUBE-PROXY-FIREWALL. A packet for another Service must reach the later rules there.',
+    source,
+  },
+  () => {
+    const clients = [OUTSIDER, '192.0.2.200']
+    const services = clients.map((client, index) =>
+      servicePort({
+        ...everyWayIn,
+        name: `default/s${index}:http`,
+        port: 80 + index,
+        nodePort: 30080 + index,
+        sourceRanges: [`${client}/32`],
+      }),
+    )
+    const rulesOf = (service: ServicePortInfo) => [
+      externalCaptureRules(service),
+      firewallRules(service, config),
+      leadsTo(serviceChain('EXT', service), '10.244.1.5', service.port),
+    ]
+    const about = services.map(({ port, sourceRanges }) => `Port ${port} admits ${sourceRanges}`).join('. ')
+    const node = nodeWith(about, () => frame(masquerading, ...services.flatMap(rulesOf)))
+    for (const { service, client } of combinations({ service: services, client: clients })) {
+      for (const sent of packetsFromOutside(service)) {
+        const isRefused = sent.destination === LOAD_BALANCER && !service.sourceRanges.includes(`${client}/32`)
+        node.expectEnd({ ...sent, source: client }, isRefused ? 'dropped' : `10.244.1.5:${service.port}`)
       }
     }
   },

@@ -15,6 +15,7 @@ import {
   entering,
   frame,
   leadsTo,
+  NODE,
   OUTSIDER,
   packet,
   packetFor,
@@ -24,6 +25,7 @@ import {
   servicePort,
   THREE,
   TWO,
+  WITH_ALL_SETTINGS,
 } from './fixtures.ts'
 import { describeService, nodeWith, UNCHANGED } from './packets.ts'
 
@@ -77,7 +79,7 @@ describe('sending a known client back', () => {
       source,
     },
     () => {
-      for (const service of [sticky, servicePort({ ...DNS, affinitySeconds: 600 })]) {
+      for (const service of [sticky, servicePort({ ...DNS, affinitySeconds: 600 }), WITH_ALL_SETTINGS]) {
         for (const each of THREE) {
           const node = nodeOf(`60 s ago, the client was sent to ${each.ip}`, service)
           node.expectEnd(packetFor(service), `${each.ip}:8080`, seen(endpointChain(service, each), 60))
@@ -138,7 +140,7 @@ describe('sending a known client back', () => {
       source: 'core/v1 ClientIPConfig.timeoutSeconds',
     },
     () => {
-      for (const affinitySeconds of [600, 30, 86_400]) {
+      for (const affinitySeconds of [600, 30, 1, 10_800, 86_400]) {
         const expectAfter = (seconds: number, end: string) =>
           nodeOf(`Last seen ${seconds} s ago`, servicePort({ affinitySeconds })).expectEnd(
             packet(),
@@ -235,7 +237,7 @@ labTest(
   'in any sequence of connections, each client keeps its endpoint for as long as it keeps coming',
   {
     scenario:
-      'A Service with 600 s of affinity has three endpoints. Two of them differ only in their ports. One client is an endpoint, too.',
+      'A Service with 600 s of affinity has three endpoints. Two of them differ only in their ports. The clients are a pod, an endpoint, the node, and a machine outside.',
     rule: 'A client reaches the endpoint of its previous connection, unless that is more than affinitySeconds ago. Then chance decides.',
     source,
   },
@@ -253,10 +255,10 @@ labTest(
     })
     checkSequences(context, {
       count: 15,
-      length: 10,
+      length: 20,
       draw: (random) => ({
-        client: random.pick([CLIENT_POD, '10.244.1.5']),
-        afterSeconds: random.pick([1, 250, 400, 700]),
+        client: random.pick([CLIENT_POD, '10.244.1.5', NODE, OUTSIDER]),
+        afterSeconds: random.pick([1, 1, 100, 250, 400, 700]),
         mark: random.below(3),
       }),
       play(connections, tell) {
@@ -267,7 +269,7 @@ labTest(
           nowSeconds += afterSeconds
           tell(`${client} connects at ${nowSeconds} s, and chance would pick ${addresses[mark]}`)
           const last = lastOf.get(client)
-          const address = last && nowSeconds - last.seconds < 600 ? last.address : addresses[mark]!
+          const address = last && nowSeconds - last.seconds <= 600 ? last.address : addresses[mark]!
           const { destination, port } = walkPacket(rules, packet({ source: client, mark }), { recent, nowSeconds })
           expectEqual(`${destination}:${port}`, address, 'the endpoint of the last connection')
           lastOf.set(client, { address, seconds: nowSeconds })

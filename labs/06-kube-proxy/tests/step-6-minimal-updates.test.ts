@@ -7,9 +7,10 @@ import { inSpellingOf } from '#proxy/given/rule-spelling.ts'
 import { buildRules } from '#proxy/given/rules.ts'
 import { changesBetween } from '#proxy/minimal-update.ts'
 import { combinations, listsOf } from '#testing/all-inputs.ts'
-import { expectEqual, expectSameItems } from '#testing/by-meaning.ts'
+import { describeValue, expectEqual, expectSameItems } from '#testing/by-meaning.ts'
 import { deepFreeze } from '#testing/deep-freeze.ts'
 import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
+import { checkSequences } from '#testing/sequences.ts'
 import { createRandom, type Random } from '#testing/simulators/random.ts'
 import { config, endpoint, SEP, SVC, servicePort } from './fixtures.ts'
 
@@ -193,7 +194,9 @@ describe('when a Service is gone', () => {
       const rows = [
         ['nat', 'KUBE-EXT-A', []],
         ['nat', 'KUBE-FW-A', ['-j RETURN']],
+        ['nat', 'KUBE-SVL-A', ['-j RETURN']],
         ['filter', 'KUBE-IN-A', ['-j REJECT']],
+        ['filter', 'KUBE-OUT-A', []],
       ] as const
       for (const [table, name, itsRules] of rows) {
         noteInput(`${name} in the table ${table} is stale, and has ${itsRules.length === 0 ? 'no rules' : 'a rule'}`)
@@ -374,6 +377,56 @@ labTest(
       const hasChanged = String(held) !== String(isBuiltIn ? rulesOf(present) : present)
       expectEqual([...namedIn(text)], hasChanged ? [`*${table}`, chain] : [], 'what the text names')
     }
+  },
+)
+
+labTest(
+  'in any sequence of syncs, each table has one transaction, with only the chains that change',
+  {
+    scenario:
+      'Both tables can have the chain of a Service, and a chain of an endpoint to which it jumps. Each has a rule for each of the listed ports.',
+    rule: 'A table that changes has exactly one part, so that no packet meets half of an update. The part names only the chains that change.',
+    source,
+  },
+  (context) => {
+    const target = 'KUBE-SEP-A'
+    const portLists = [
+      [80, 81, 82],
+      [80, 88, 82],
+      [80, 81],
+      [80, 80, 81],
+      [80, 81, 81],
+    ]
+    const drawPorts = (random: Random) =>
+      random.chance(0.25) ? undefined : { service: random.pick(portLists), endpoint: random.pick(portLists) }
+    const jumps = (ports: number[], to: string) => ports.map((port) => `-p tcp --dport ${port} -j ${to}`)
+    const chainsOf = (ports: ReturnType<typeof drawPorts>): Chains =>
+      ports ? { [A]: jumps(ports.service, target), [target]: jumps(ports.endpoint, 'RETURN') } : {}
+    checkSequences(context, {
+      count: 10,
+      length: 8,
+      draw: (random) => ({ nat: drawPorts(random), filter: drawPorts(random) }),
+      play(syncs, tell) {
+        let present = NO_RULES
+        for (const ports of syncs) {
+          tell(`wanted: ${describeValue(ports)}`)
+          const wanted = { nat: chainsOf(ports.nat), filter: chainsOf(ports.filter) }
+          const { text, after } = update(present, wanted)
+          expectEqual(ownChains(after), wanted, 'the chains after the last sync')
+          for (const table of TABLE_NAMES) {
+            const changed = [A, target].filter(
+              (chain) => String(present[table][chain]) !== String(wanted[table][chain]),
+            )
+            const parts = text.split(/^(?=\*)/m).filter((part) => part.startsWith(`*${table}`))
+            expectEqual(parts.length, changed.length > 0 ? 1 : 0, `the number of parts for the table ${table}`)
+            if (!parts[0]) continue
+            expectEqual([...namedIn(parts[0])].sort(), [`*${table}`, ...changed].sort(), 'what the part names')
+            expectEqual(parts[0].at(-1), '\n', 'the end of the part')
+          }
+          present = wanted
+        }
+      },
+    })
   },
 )
 
