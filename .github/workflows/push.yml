@@ -64,6 +64,7 @@ jobs:
       - run: sudo apt-get update && sudo apt-get install --yes busybox-static nftables
       # As root, as in .ci/run. With --quick, it installs no browsers. With CI set, a test that lacks a tool fails.
       - run: sudo env CI=true "PATH=$PATH" npm test -- --quick --project docker .docker.test
+      - run: sudo env CI=true "PATH=$PATH" npm test -- --quick network/network.docker volume-walls.docker
   build:
     needs: linux
     # A fork without Pages gets no failed run for each push.

@@ -7,8 +7,9 @@ it.each([
   'open()\n  close(now)',
   "open()\n\n  // It's reworded,\n  // in two lines.\n  close(now)",
   'open() // at the end\n  close(now)',
+  'open()\n  close(now /* when */)',
   'open()\n  /**\n   * See https://example.com.\n   */\n  close(/* when */ now)',
-])('finds code whichever comments it has: %j', (found) => {
+])('ignores the comments in the code: %j', (found) => {
   const head = '/** The head. */\n{\n  // Before.\n  '
   const tail = ' // After.\n}\n'
   for (const find of ['open()\n  close(now)', '// Old words.\n  open()\n  // More of them.\n  close(now)']) {

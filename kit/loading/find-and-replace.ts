@@ -26,9 +26,9 @@ export interface EditedText {
 }
 
 /** A comment begins after a space or a bracket, unlike the slashes in a URL or a media type. */
-const COMMENT = /(?<![^\s(])(?:\/\/.*|\/\*[*\s](?:[^*]|\*(?!\/))*\*\/)/.source
-/** A line without code, a comment at the end of a line, or a comment before code. A parser cannot read a fragment. */
-const IGNORED = new RegExp(`(?<=\\n)\\n|^ *${COMMENT}\\n| *${COMMENT}$|${COMMENT} ?`, 'gm')
+const COMMENT = /(?<![^\s([{])(?:\/\/.*|\/\*[*\s](?:[^*]|\*(?!\/))*\*\/)/.source
+/** A line without code, a comment after code, or a comment before code. A parser cannot read a fragment. */
+const IGNORED = new RegExp(`(?<=\\n)\\n|^ *${COMMENT}\\n| *${COMMENT}(?=$|[,)\\]])|${COMMENT} ?`, 'gm')
 
 export function applyEdit(root: string, path: string, edit: Edit): EditedText {
   let text = readFileSync(join(root, path), 'utf8').replaceAll('\r\n', '\n')
@@ -68,7 +68,7 @@ export function splitAtCode(text: string, find: string, misfit: string): { head:
   return { head: text.slice(0, start), found: text.slice(start, end), tail: text.slice(end) }
 }
 
-/** @param positionInCode the position of a character if nothing that is ignored counts */
+/** @param positionInCode the position of a character in the text without comments and empty lines */
 function positionInText(text: string, positionInCode: number): number {
   let position = positionInCode
   for (const ignored of text.matchAll(IGNORED)) {

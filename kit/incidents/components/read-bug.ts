@@ -20,6 +20,7 @@ export function readBug(root: string, mutant: string): Bug {
   const entries = parseYaml(readFileSync(join(root, 'checker', 'mutants', `${folder}.yaml`), 'utf8')) as Entry[]
   const entry = entries.find(({ step, name }) => `${step}/${name}` === mutant)
   if (!entry) throw new Error(`There is no mutant ${mutant} in checker/mutants.`)
+  if ('prepare' in entry) throw new Error(`An incident cannot use ${mutant}, because it changes several places.`)
   const path = `${folder}/${entry.file}`
   const find = entry.find.replace(/\n$/, '')
   const wrong = entry.replace.replace(/\n$/, '')

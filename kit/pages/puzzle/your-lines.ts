@@ -59,6 +59,7 @@ function adviceFor({ message }: Error): string | undefined {
   if (/not defined|find variable/.test(message))
     return 'You can use the names above the editor, and those that you declare.'
   if (/Missing semicolon/.test(message)) return 'Often, the real cause is a misspelled keyword or a missing operator.'
+  if (/outside of function/.test(message)) return 'There is an extra closing brace above this line.'
   if (/not extensible/.test(message)) return 'This object cannot remember a new field. Use the fields that it has.'
   return undefined
 }

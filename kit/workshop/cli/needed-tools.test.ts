@@ -14,3 +14,8 @@ it('finds a tool that only a helper names', () => {
   const file = 'kit/verification/apiserver/kubectl/discovery.wire.test.ts'
   expect(neededTools([file], ['docker', 'kubectl'])).toEqual(['kubectl'])
 })
+
+it('finds the browsers of a test that takes them from their list', () => {
+  const file = 'kit/verification/simulation/engines.wire.test.ts'
+  expect(neededTools([file], ['docker', 'chromium', 'firefox'])).toEqual(['chromium', 'firefox'])
+})

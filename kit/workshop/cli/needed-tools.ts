@@ -20,7 +20,7 @@ export function neededTools(testFiles: readonly string[], candidates: readonly T
     importsOf(path)
       .filter(({ to, isPackage, isType }) => !isPackage && !isType && existsSync(join(repositoryRoot, to)))
       .map(({ to }) => to)
-  const asksForTools = (path: string) => importedFiles(path).includes(TOOLS_MODULE)
+  const asksForTools = (path: string) => importsOf(path).some(({ to }) => to === TOOLS_MODULE)
   const texts = testFiles.flatMap((file) => {
     const helpers = importedFiles(file).filter(asksForTools)
     return helpers.length > 0 || asksForTools(file) ? [file, ...helpers].map(read) : []

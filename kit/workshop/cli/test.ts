@@ -18,7 +18,7 @@
  * nothing failed. A test file that does not load, and an error that no test waited for, count as failed.
  */
 
-import { mkdtempSync, rmSync } from 'node:fs'
+import { existsSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, relative } from 'node:path'
 import {
@@ -38,8 +38,8 @@ import { repositoryRoot } from '#kit/repository-root.ts'
 import { withSlashes } from '#loading/component-sources.ts'
 import { chooseStep } from '#testing/chosen-step.ts'
 import { beginSampling, describeLeftOut } from '#testing/sampling.ts'
-import { describeCheck, gatesOf, hasPassed, ownTestsOf, type StepCheck } from '../gate/step-checks.ts'
 import { prepareTools } from './prepare-tools.ts'
+import { describeCheck, gatesOf, hasPassed, ownTestsOf, type StepCheck } from './step-checks.ts'
 import { describeSlowest, reportFailuresAtOnce, reportProgress } from './test-reports.ts'
 
 export async function main(args: string[]): Promise<number> {
@@ -81,6 +81,9 @@ async function runStep(args: readonly string[]): Promise<Vitest[]> {
   const [, id] = /^--step[ =](\d+\.\d+)$/.exec(args.join(' ')) ?? []
   const { lab, step } = id ? select(readCatalog(), id) : {}
   if (!lab || !step) throw new UsageError('Name one step, and nothing else: npm test -- --step 5.4')
+  if (!existsSync(join(repositoryRoot, 'kit/workshop/gate'))) {
+    throw new UsageError(`--step needs a clone of the kit's repository. To test your own code: npm run lab ${step.id}`)
+  }
   chooseStep(step.id)
   console.log(`Step ${step.id}: ${step.title}`)
   const ownTests = ownTestsOf(lab, step)
@@ -92,6 +95,10 @@ async function runStep(args: readonly string[]): Promise<Vitest[]> {
 
 async function runChecks(checks: readonly StepCheck[], ...progress: Reporter[]): Promise<Vitest> {
   const files = checks.flatMap((check) => check.files)
+  // Vitest would run the other files, and say nothing.
+  const found = await findTestFiles(files, undefined)
+  const missing = files.find((file) => !found.includes(file))
+  if (missing) throw new UsageError(`There is no test file ${missing}. Correct its name in lab.yaml or step-checks.ts.`)
   await prepareTools(files, console.error)
   const reporters = [...progress, reportFailuresAtOnce(console.log, { namesCommands: false })]
   const vitest = await startVitest('test', files, { root: repositoryRoot, watch: false, reporters })
@@ -132,15 +139,15 @@ function runProject(project: string, progress: Reporter): Promise<Vitest> {
 }
 
 /**
- * Three Vitests run side by side. The gate needs no tools, so it begins while they are installed. Tests with Docker run
- * one at a time and mostly wait for containers.
+ * Three Vitests run side by side. The tests that replace modules need no tools, so they begin while those are
+ * installed. Tests with Docker run one at a time and mostly wait for containers.
  */
 async function runUsual(isBeforeSlowTests: boolean): Promise<Vitest[]> {
   const files = await findTestFiles([], ['alone', 'docker', 'shared'])
   const progress = reportProgress('Tests', console.log, files.length)
-  const gate = runProject('alone', progress)
+  const alone = runProject('alone', progress)
   await prepareTools(isBeforeSlowTests ? 'all' : files, console.error)
-  return Promise.all([gate, runProject('docker', progress), runProject('shared', progress)])
+  return Promise.all([alone, runProject('docker', progress), runProject('shared', progress)])
 }
 
 function count(modules: readonly TestModule[]): { passed: number; failed: number; skipped: number } {

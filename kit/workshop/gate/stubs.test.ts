@@ -10,6 +10,7 @@ import { readParts } from '#course/runner/parts/parts.ts'
 import { runStubs } from '#course/stubs/command.ts'
 import { generateStubTree, labNames } from '#course/stubs/stub-tree.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
+import { isStepChosen, labsToCheck } from '#testing/chosen-step.ts'
 import { outdatedTexts } from './generated-texts.ts'
 
 const labs = readCatalog()
@@ -18,9 +19,12 @@ const { mutants, problems } = readMutants(root, labs)
 describe('the stubs', () => {
   it('are what `npm run stubs` generates', () => {
     const { lines } = runStubs(root, { labs: [], check: true, force: false })
-    // Learners edit their stubs, so only the committed files are checked.
-    const drift = process.env.CI ? lines : lines.filter((line) => /^(outdated|no longer generated)/.test(line))
-    expect(drift).toEqual([])
+    // Learners edit their stubs. So an edit is a mistake only in CI, and in a step that an author checks.
+    const chosen = labsToCheck(isStepChosen() ? labs : []).flatMap(({ name, steps }) =>
+      steps.flatMap(({ files }) => files.map((file) => `edited: labs/${name}/src/${file}`)),
+    )
+    const drift = lines.filter((line) => process.env.CI || !line.startsWith('edited:') || chosen.includes(line))
+    expect(drift, 'Stubs are generated, so make your change in solutions/').toEqual([])
   })
 
   it('have the guides, hours and lists of steps that `npm run stubs` generates', async () => {
