@@ -2,8 +2,8 @@
  * Authorization with **role-based access control** (RBAC): roles contain rules, and bindings say who has which role.
  * Everything that no rule allows is forbidden, and no rule can forbid anything.
  *
- * Rules compare whole words. There are no patterns; only `*` means "any". (Non-resource URLs may also end with `*`.) A
- * rule for `pods` does not allow `pods/log`.
+ * Rules compare whole words. There are no patterns; only `*` means "any" verb, group or resource. In `resourceNames`, it
+ * is a name like any other. (Non-resource URLs may end with `*`.) A rule for `pods` does not allow `pods/log`.
  *
  * Source: kubernetes `pkg/apis/rbac/v1/evaluation_helpers.go`, `plugin/pkg/auth/authorizer/rbac`.
  */
