@@ -419,6 +419,66 @@
     const onMajority = quorumIndex(matchIndexes)
       if (onMajority > leader.commitIndex) return onMajority
       return leader.commitIndex
+- step: "1.3"
+  name: equal-numbers-count-once
+  mistake: Counts voters that have reached the same number as one.
+  file: raft/commit.ts
+  find: "[...reached]"
+  replace: "[...new Set(reached)]"
+- step: "1.3"
+  name: leaves-out-silent-voters
+  mistake: Looks for a majority only among the voters that have confirmed something.
+  file: raft/commit.ts
+  find: quorumIndex(matchIndexes)
+  replace: quorumIndex(matchIndexes.filter(Boolean))
+- step: "1.3"
+  name: last-term-of-the-log-is-its-own
+  mistake: Takes the term of the last entry for the leader's own term.
+  file: raft/commit.ts
+  find: "=== leader.term"
+  replace: "=== leader.log.entries.at(-1)?.term"
+- step: "1.3"
+  name: leaders-commit-index-goes-back
+  mistake: Lowers the commit index of a leader to what a majority has confirmed.
+  file: raft/commit.ts
+  find: held > leader.commitIndex && termAt
+  replace: termAt
+- step: "1.3"
+  name: waits-for-the-first-voter
+  mistake: Commits nothing that the first voter lacks, although a majority has it.
+  file: raft/commit.ts
+  find: quorumIndex(matchIndexes)
+  replace: Math.min(quorumIndex(matchIndexes), matchIndexes[0]!)
+- step: "1.3"
+  name: commits-what-all-voters-have
+  mistake: Makes an exception for an older entry that all voters have.
+  file: raft/commit.ts
+  find: return advances ?
+  replace: return advances || (held > leader.commitIndex && held === Math.min(...matchIndexes)) ?
+- step: "1.3"
+  name: commits-the-previous-term
+  mistake: Makes an exception for entries of the term just before its own.
+  file: raft/commit.ts
+  find: termAt(leader.log, held) === leader.term
+  replace: termAt(leader.log, held)! >= leader.term - 1
+- step: "1.3"
+  name: finds-the-entry-by-position
+  mistake: Looks at the wrong entry in a log that begins after a snapshot.
+  file: raft/commit.ts
+  find: termAt(leader.log, held)
+  replace: leader.log.entries[held - 1]?.term
+- step: "1.3"
+  name: follower-commits-all-that-matches
+  mistake: A follower commits entries that the leader has not committed.
+  file: raft/commit.ts
+  find: Math.min(leaderCommit, lastConfirmed)
+  replace: lastConfirmed
+- step: "1.3"
+  name: follower-commits-all-or-nothing
+  mistake: A follower commits nothing until it has all that the leader has committed.
+  file: raft/commit.ts
+  find: Math.min(leaderCommit, lastConfirmed)
+  replace: "leaderCommit <= lastConfirmed ? leaderCommit : 0"
 - step: "1.4"
   name: sends-before-the-disk
   mistake: Does not wait for the disk, so a crash loses votes and entries that were already confirmed to others.
@@ -1555,6 +1615,116 @@
   file: raft/election.ts
   find: "  if (granted) {"
   replace: "  if (request.lastLogTerm < lastTerm(log)) raft.votedFor = null\n  if (granted) {"
+- step: "1.1"
+  name: equal-log-is-behind
+  mistake: Refuses a candidate whose log is equal to its own.
+  file: raft/election.ts
+  find: candidate.lastLogIndex >= voter.lastLogIndex
+  replace: candidate.lastLogIndex > voter.lastLogIndex
+- step: "1.1"
+  name: ignores-the-length-of-the-log
+  mistake: Takes all logs with the same last term for equally up to date.
+  file: raft/election.ts
+  find: candidate.lastLogIndex >= voter.lastLogIndex
+  replace: "true"
+- step: "1.1"
+  name: very-long-log-beats-a-term
+  mistake: Makes one number of term and index, so a very long log beats a newer one.
+  file: raft/election.ts
+  find: candidate.lastLogTerm > voter.lastLogTerm
+  replace: candidate.lastLogTerm * 1000 + candidate.lastLogIndex > voter.lastLogTerm * 1000 + voter.lastLogIndex
+- step: "1.1"
+  name: compares-terms-as-text
+  mistake: Compares the last terms as strings, so term 9 is newer than term 10.
+  file: raft/election.ts
+  find: candidate.lastLogTerm > voter.lastLogTerm
+  replace: String(candidate.lastLogTerm) > String(voter.lastLogTerm)
+- step: "1.1"
+  name: votes-in-an-older-term
+  mistake: Grants a vote in a term that is over.
+  file: raft/election.ts
+  find: if (request.term < voter.term) return false
+  replace: ""
+- step: "1.1"
+  name: old-vote-binds-in-a-newer-term
+  mistake: Refuses a candidate of a newer term because of the vote in its own term.
+  file: raft/election.ts
+  find: request.term > voter.term || voter.votedFor
+  replace: voter.votedFor
+- step: "1.1"
+  name: counts-votes-of-non-voters
+  mistake: Counts the votes of members that are not voters.
+  file: raft/election.ts
+  find: voters.filter((id) => votes[id] === true)
+  replace: Object.values(votes).filter(Boolean)
+- step: "1.1"
+  name: silence-is-a-refusal
+  mistake: Counts a voter that has not answered as one that has refused.
+  file: raft/election.ts
+  find: votes[id] === false
+  replace: "!votes[id]"
+- step: "1.1"
+  name: a-tie-is-not-lost
+  mistake: Goes on waiting when exactly half of the voters have refused.
+  file: raft/election.ts
+  find: refused > voters.length - majority
+  replace: refused >= majority
+- step: "1.1"
+  name: first-voter-never-refuses
+  mistake: Takes the first voter for the candidate, and overlooks its refusal.
+  file: raft/election.ts
+  find: const refused = voters.
+  replace: const refused = voters.slice(1).
+- step: "1.1"
+  name: keeps-the-old-leader
+  mistake: Keeps the previous leader while the new one is not known.
+  file: raft/election.ts
+  find: raft.leader = leader
+  replace: raft.leader = leader ?? raft.leader
+- step: "1.1"
+  name: follows-one-term-at-a-time
+  mistake: Goes to the next term, however much newer the given term is.
+  file: raft/election.ts
+  find: raft.term = term
+  replace: raft.term += 1
+- step: "1.1"
+  name: deposed-leader-frees-its-vote
+  mistake: A leader that becomes a follower in its own term can vote again.
+  file: raft/election.ts
+  find: if (term > raft.term) {
+  replace: if (term > raft.term || raft.role === 'leader') {
+- step: "1.1"
+  name: candidate-keeps-its-leader
+  mistake: A candidate still names the leader of the previous term.
+  file: raft/election.ts
+  find: raft.leader = null
+  replace: ""
+- step: "1.1"
+  name: own-vote-does-not-count
+  mistake: A candidate does not count its own vote.
+  file: raft/election.ts
+  find: "raft.votes = { [raft.id]: true }"
+  replace: ""
+- step: "1.1"
+  name: refuses-in-silence
+  mistake: Sends no answer to a candidate that it refuses.
+  file: raft/election.ts
+  find: "send(raft, { type: 'VoteResponse'"
+  replace: "if (granted) send(raft, { type: 'VoteResponse'"
+- step: "1.1"
+  name: silent-while-it-has-a-leader
+  mistake: Does not answer a vote request if it knows the leader of the term.
+  file: raft/election.ts
+  find: const { term, votedFor, log } = raft
+  replace: |-
+    if (raft.leader) return
+      const { term, votedFor, log } = raft
+- step: "1.1"
+  name: forgets-a-granted-vote
+  mistake: Does not store the vote that it grants.
+  file: raft/election.ts
+  find: raft.votedFor = request.from
+  replace: ""
 - step: "1.2"
   name: a-refusal-clears-progress-changed
   mistake: Clears progressChanged after a refusal, although the commit index was not computed yet.
@@ -1573,9 +1743,203 @@
   file: raft/replication.ts
   find: "    noteAccepted(progress)"
   replace: "    if (response.matchIndex === progress.matchIndex) noteAccepted(progress)"
+- step: "1.2"
+  name: index-zero-is-in-no-log
+  mistake: Does not find the place before the first entry.
+  file: raft/log.ts
+  find: return termAt(log, index) === term
+  replace: return index > 0 && termAt(log, index) === term
+- step: "1.2"
+  name: finds-the-last-conflict
+  mistake: Returns the last entry that the log lacks, instead of the first.
+  file: raft/log.ts
+  find: entries.find((entry)
+  replace: entries.findLast((entry)
+- step: "1.2"
+  name: knows-entries-by-index
+  mistake: Overlooks an entry that has the same index and another term.
+  file: raft/log.ts
+  find: "!holdsEntry(log, entry.index, entry.term)"
+  replace: entry.index > lastIndex(log)
+- step: "1.2"
+  name: no-conflict-is-the-end-of-the-log
+  mistake: Returns the index after the log, instead of 0, when the log has all entries.
+  file: raft/log.ts
+  find: conflict?.index ?? 0
+  replace: conflict?.index ?? lastIndex(log) + 1
+- step: "1.2"
+  name: resends-the-last-shared-entry
+  mistake: Continues at the last entry of the conflicting term, which the follower has.
+  file: raft/log.ts
+  find: return index + 1
+  replace: return index
+- step: "1.2"
+  name: unknown-term-goes-back-to-the-snapshot
+  mistake: Sends all entries after its snapshot again if it lacks the conflicting term.
+  file: raft/log.ts
+  find: if (term < conflict.term) break
+  replace: "if (term < conflict.term) return log.compactedIndex ? log.compactedIndex + 1 : conflict.index"
+- step: "1.2"
+  name: refusal-cuts-the-log
+  mistake: Deletes the conflicting entries although it refuses the request.
+  file: raft/replication.ts
+  find: const conflict = describeConflict(raft.log, prevLogIndex)
+  replace: |-
+    const conflict = describeConflict(raft.log, prevLogIndex)
+        replaceFrom(raft.log, conflict.index, [])
+- step: "1.2"
+  name: keeps-entries-after-a-conflict
+  mistake: Overwrites conflicting entries, and keeps those after them.
+  file: raft/replication.ts
+  find: entries.slice(from - prevLogIndex - 1))
+  replace: "[...entries.slice(from - prevLogIndex - 1), ...entriesBetween(raft.log, prevLogIndex + entries.length + 1, lastIndex(raft.log))])"
+- step: "1.2"
+  name: refusal-drops-the-read-round
+  mistake: A refusal does not repeat the read round.
+  file: raft/replication.ts
+  find: conflict, ...answer }
+  replace: "conflict, ...answer, readRound: 0 }"
+- step: "1.2"
+  name: refusal-names-the-first-new-entry
+  mistake: A refusal names the first new entry instead of the one before it.
+  file: raft/replication.ts
+  find: "rejectedIndex: prevLogIndex,"
+  replace: "rejectedIndex: prevLogIndex + 1,"
+- step: "1.2"
+  name: refusal-claims-the-commit-index
+  mistake: A refusal has the commit index as its matchIndex, instead of 0.
+  file: raft/replication.ts
+  find: "matchIndex: 0,"
+  replace: "matchIndex: raft.commitIndex,"
+- step: "1.2"
+  name: heartbeat-counts-as-refused
+  mistake: Returns false for a heartbeat that it has accepted.
+  file: raft/replication.ts
+  find: return true
+  replace: return entries.length > 0
+- step: "1.2"
+  name: skips-requests-below-the-commit-index
+  mistake: Confirms the new entries of a request that begins with committed ones, but does not append them.
+  file: raft/replication.ts
+  find: if (from > 0) {
+  replace: if (from > 0 && prevLogIndex >= raft.commitIndex) {
+- step: "1.2"
+  name: late-request-lowers-the-commit-index
+  mistake: A late request lowers the commit index to its last entry.
+  file: raft/replication.ts
+  find: return true
+  replace: |-
+    raft.commitIndex = Math.min(raft.commitIndex, matchIndex)
+      return true
+- step: "1.2"
+  name: answer-counts-for-the-first-follower
+  mistake: Stores every answer in the progress of the first follower.
+  file: raft/replication.ts
+  find: raft.progress[response.from]!
+  replace: raft.progress[otherMembers(raft)[0]!]!
+- step: "1.2"
+  name: only-the-fastest-follower-is-news
+  mistake: Sets progressChanged only if no other follower has more.
+  file: raft/replication.ts
+  find: raft.progressChanged = true
+  replace: raft.progressChanged ||= otherMembers(raft).every((id) => raft.progress[id]!.matchIndex <= response.matchIndex)
+- step: "1.2"
+  name: ignores-answers-of-learners
+  mistake: Ignores the answers of members without a vote.
+  file: raft/replication.ts
+  find: if (response.accepted) {
+  replace: |-
+    if (!raft.voters.includes(response.from)) return
+      if (response.accepted) {
+- step: "1.2"
+  name: never-leaves-snapshot-mode
+  mistake: Does not note an acceptance while a snapshot is on its way.
+  file: raft/replication.ts
+  find: noteAccepted(progress)
+  replace: if (progress.mode !== 'snapshot') noteAccepted(progress)
+- step: "1.2"
+  name: sends-after-an-acceptance
+  mistake: Sends a request itself when an answer arrives.
+  file: raft/replication.ts
+  find: noteAccepted(progress)
+  replace: |-
+    noteAccepted(progress)
+        sendAppend(raft, response.from, [])
 - step: "1.9"
   name: a-repeated-read-gets-an-old-round
   mistake: Gives a repeated read of a follower the round of its first arrival.
   file: raft/read-index.ts
   find: "raft.readRound += 1"
   replace: "raft.readRound = raft.pendingReads.find((read) => from !== raft.id && read.context === context)?.round ?? raft.readRound + 1"
+- step: "1.9"
+  name: one-early-read-for-each-member
+  mistake: An early read replaces the earlier one of the same member.
+  file: raft/read-index.ts
+  find: raft.earlyReads.push({ context, from })
+  replace: raft.earlyReads = [...raft.earlyReads.filter((read) => read.from !== from), { context, from }]
+- step: "1.9"
+  name: reads-at-the-applied-index
+  mistake: A read misses writes that are committed, but that the leader has not applied yet.
+  file: raft/read-index.ts
+  find: "index: raft.commitIndex"
+  replace: "index: raft.appliedIndex"
+- step: "1.9"
+  name: only-the-first-read-asks
+  mistake: A read waits for the next heartbeat if another read is pending.
+  file: raft/read-index.ts
+  find: raft.mustAnnounce = true
+  replace: if (raft.pendingReads.length === 1) raft.mustAnnounce = true
+- step: "1.9"
+  name: answer-counts-for-the-newest-round
+  mistake: Stores the leader's round instead of the one that the answer repeats.
+  file: raft/read-index.ts
+  find: Math.max(progress.readRound, round)
+  replace: raft.readRound
+- step: "1.9"
+  name: leader-does-not-count-itself
+  mistake: Waits for a majority that does not include the leader.
+  file: raft/read-index.ts
+  find: id === raft.id ? raft.readRound
+  replace: id === raft.id ? 0
+- step: "1.9"
+  name: first-voter-is-the-leader
+  mistake: Takes the first voter for the leader, and counts it without an answer.
+  file: raft/read-index.ts
+  find: id === raft.id ? raft.readRound
+  replace: id === raft.voters[0] ? raft.readRound
+- step: "1.9"
+  name: half-confirms-a-read
+  mistake: Releases a read for which exactly half of the voters have answered.
+  file: raft/read-index.ts
+  find: quorumIndex(raft.voters.map(roundOf))
+  replace: quorumIndex([raft.readRound, ...raft.voters.map(roundOf)])
+- step: "1.9"
+  name: sorts-rounds-as-text
+  mistake: Sorts the rounds as strings, so round 9 is newer than round 10.
+  file: raft/read-index.ts
+  find: quorumIndex(raft.voters.map(roundOf))
+  replace: raft.voters.map(roundOf).sort().reverse()[Math.floor(raft.voters.length / 2)]!
+- step: "1.9"
+  name: releases-only-the-answered-round
+  mistake: Drops the reads of earlier rounds when an answer confirms several.
+  file: raft/read-index.ts
+  find: if (round > confirmed) continue
+  replace: if (round !== confirmed) continue
+- step: "1.9"
+  name: releases-a-read-twice
+  mistake: The newest released read stays pending, and is released again.
+  file: raft/read-index.ts
+  find: read.round > confirmed
+  replace: read.round >= confirmed
+- step: "1.9"
+  name: keeps-the-reads-of-followers
+  mistake: Gives the read of a follower to its own clients.
+  file: raft/read-index.ts
+  find: if (from === raft.id) raft.confirmedReads
+  replace: if (from) raft.confirmedReads
+- step: "1.9"
+  name: learners-get-no-answer
+  mistake: Does not answer the read of a member without a vote.
+  file: raft/read-index.ts
+  find: else send(raft
+  replace: else if (raft.voters.includes(from)) send(raft

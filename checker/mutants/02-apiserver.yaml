@@ -1612,6 +1612,72 @@
   file: request-info.ts
   find: "verb === 'list' || verb === 'watch'"
   replace: "verb !== 'create' && verb !== 'deletecollection'"
+- step: "2.1"
+  name: only-status-belongs-to-a-namespace
+  mistake: Takes finalize for a resource in the namespace.
+  file: request-info.ts
+  find: "!NAMESPACE_SUBRESOURCES.includes(parts[2])"
+  replace: parts[2] !== 'status'
+- step: "2.1"
+  name: object-cannot-be-named-status
+  mistake: Takes a path that ends with status for the path of its namespace.
+  file: request-info.ts
+  find: includes(parts[2])
+  replace: includes(parts.at(-1)!)
+- step: "2.1"
+  name: namespaces-anywhere-in-the-path
+  mistake: Takes an object with the name namespaces for the beginning of a namespace.
+  file: request-info.ts
+  find: parts[0] === 'namespaces'
+  replace: parts.includes('namespaces')
+- step: "2.1"
+  name: drops-the-prefix-everywhere
+  mistake: Drops every part that is called api, also the name of an object.
+  file: request-info.ts
+  find: subresource = ''] = parts
+  replace: subresource = ''] = parts.filter((part) => part !== 'api')
+- step: "2.1"
+  name: missing-namespace-is-default
+  mistake: A path without a namespace gets the namespace default.
+  file: request-info.ts
+  find: let namespace = ''
+  replace: let namespace = 'default'
+- step: "2.1"
+  name: core-group-has-a-name
+  mistake: Calls the core group "core".
+  file: request-info.ts
+  find: "(parts.shift() ?? '') : ''"
+  replace: "(parts.shift() ?? '') : 'core'"
+- step: "2.1"
+  name: only-a-watch-has-a-selected-name
+  mistake: A list does not get the name that its query selects.
+  file: request-info.ts
+  find: verb === 'list' || verb === 'watch'
+  replace: verb === 'watch'
+- step: "2.1"
+  name: selected-name-makes-a-get
+  mistake: A list that selects one name becomes a get.
+  file: request-info.ts
+  find: resourceVerb(request, pathName)
+  replace: resourceVerb(request, pathName || selectedName(request.query))
+- step: "2.1"
+  name: selected-namespace-is-a-name
+  mistake: Takes a selector for metadata.namespace for one that selects a name.
+  file: request-info.ts
+  find: "? selectedName(request.query)"
+  replace: "? (/^metadata\\.name\\w*=([^,]*)/.exec(request.query.fieldSelector?.[0] ?? '')?.[1] ?? '')"
+- step: "2.1"
+  name: post-to-a-subresource-is-an-update
+  mistake: A POST to a subresource gets the verb update.
+  file: request-info.ts
+  find: resourceVerb(request, pathName)
+  replace: "subresource && request.method === 'POST' ? 'update' : resourceVerb(request, pathName)"
+- step: "2.1"
+  name: collection-has-the-verbs-of-an-object
+  mistake: A request for a collection gets the verb for one object.
+  file: request-info.ts
+  find: ": verbForCollection(method, query)"
+  replace: ": verbForOneObject(method)"
 - step: "2.3"
   name: ignores-a-change-of-status
   mistake: Takes a change of the status alone for no change.
@@ -1624,6 +1690,113 @@
   file: storage/object-store.ts
   find: "{ current: answer.current &&"
   replace: "{ current: current && answer.current &&"
+- step: "2.3"
+  name: deletes-the-callers-version
+  mistake: Deletes the version from the object that it was given.
+  file: storage/object-store.ts
+  find: return JSON.stringify({ ...object, metadata })
+  replace: |-
+    delete object.metadata?.resourceVersion
+      return JSON.stringify(object)
+- step: "2.3"
+  name: drops-empty-metadata-values
+  mistake: Does not store fields of the metadata whose value is 0 or an empty string.
+  file: storage/object-store.ts
+  find: "{ ...object, metadata })"
+  replace: "{ ...object, metadata: Object.fromEntries(Object.entries(metadata).filter(([, value]) => value)) })"
+- step: "2.3"
+  name: version-is-a-number
+  mistake: The version of a decoded object is a number.
+  file: storage/object-store.ts
+  find: "= String(modRevision)"
+  replace: "= modRevision as never"
+- step: "2.3"
+  name: equal-texts-share-an-object
+  mistake: Parses each text only once, so a later version changes an object that a client has already.
+  file: storage/object-store.ts
+  prepare:
+    - find: const MAX_ATTEMPTS
+      replace: |-
+        const parsed = new Map<string, Stored<ApiObject>>()
+        const MAX_ATTEMPTS
+  find: const object = JSON.parse(value) as Stored<ApiObject>
+  replace: |-
+    const object = parsed.get(value) ?? JSON.parse(value)
+      parsed.set(value, object)
+- step: "2.3"
+  name: decoding-drops-null
+  mistake: Fields whose value is null are lost when the text is parsed.
+  file: storage/object-store.ts
+  find: JSON.parse(value)
+  replace: JSON.parse(value, (_, field) => field ?? undefined)
+- step: "2.3"
+  name: creation-trusts-the-objects-version
+  mistake: A creation replaces an existing object if it names the version of that object.
+  file: storage/object-store.ts
+  find: "modRevision: 0 }"
+  replace: "modRevision: Number(object.metadata?.resourceVersion ?? 0) }"
+- step: "2.3"
+  name: creation-drops-the-lease
+  mistake: A new object is stored without its lease.
+  file: storage/object-store.ts
+  find: storedText(object), lease }
+  replace: storedText(object) }
+- step: "2.3"
+  name: blind-removal
+  mistake: Deletes the key without comparing its version.
+  file: storage/object-store.ts
+  find: "{ compare, success: { delete: { key } }, failure }"
+  replace: "{ success: { delete: { key } }, failure } as TxnRequest"
+- step: "2.3"
+  name: failed-removal-reads-nothing
+  mistake: A removal that fails does not read the newer object.
+  file: storage/object-store.ts
+  find: "{ delete: { key } }, failure }"
+  replace: "{ delete: { key } } }"
+- step: "2.3"
+  name: compares-the-version-of-the-put
+  mistake: Compares the version in the new object, instead of the one that was read.
+  file: storage/object-store.ts
+  find: Number(current?.metadata.resourceVersion ?? 0)
+  replace: "Number((current && 'put' in outcome ? outcome.put : current)?.metadata?.resourceVersion ?? 0)"
+- step: "2.3"
+  name: put-without-a-version-creates
+  mistake: Takes a put without a version for a creation, although an object was read.
+  file: storage/object-store.ts
+  find: const value = storedText(outcome.put)
+  replace: |-
+    const value = storedText(outcome.put)
+      if (!outcome.put.metadata?.resourceVersion) compare.modRevision = 0
+- step: "2.3"
+  name: versions-have-32-bits
+  mistake: Cuts the version to 32 bits, so no update succeeds in an old cluster.
+  file: storage/object-store.ts
+  find: Number(current?.metadata.resourceVersion ?? 0)
+  replace: Number(current?.metadata.resourceVersion) | 0
+- step: "2.3"
+  name: a-lease-is-a-change
+  mistake: Writes an unchanged object again if it has a lease.
+  file: storage/object-store.ts
+  find: if (current && value
+  replace: if (current && !outcome.lease && value
+- step: "2.3"
+  name: another-version-is-a-change
+  mistake: Writes an unchanged object again if it names another version.
+  file: storage/object-store.ts
+  find: value === storedText(current)
+  replace: JSON.stringify(outcome.put) === JSON.stringify(current)
+- step: "2.3"
+  name: removed-object-keeps-its-version
+  mistake: Returns a removed object with its old version.
+  file: storage/object-store.ts
+  find: atRevision(current ?? {}, answer.revision)
+  replace: current!
+- step: "2.3"
+  name: winner-gets-the-stores-revision
+  mistake: Gives the newer object the revision of the whole store.
+  file: storage/object-store.ts
+  find: answer.current.modRevision
+  replace: answer.revision
 - step: "2.7"
   name: deletes-after-all-other-changes
   mistake: Applies deletions last, and loses an object that is deleted and created again.

@@ -1095,6 +1095,134 @@
   file: queue.ts
   find: "if (pauseEndMs(queued) > nowMs) continue"
   replace: "if (pauseEndMs(queued) > nowMs) break"
+- step: "3.1"
+  name: new-pod-has-an-attempt
+  mistake: A new pod begins with one attempt.
+  file: queue.ts
+  find: "{ pod, attempts: 0"
+  replace: "{ pod, attempts: 1"
+- step: "3.1"
+  name: back-off-keeps-the-old-pod
+  mistake: A pod in back-off does not get its newest version.
+  file: queue.ts
+  find: place.set(key, { ...known, pod })
+  replace: if (place !== this.#backoff) place.set(key, { ...known, pod })
+- step: "3.1"
+  name: active-pod-keeps-its-old-status
+  mistake: An active pod gets its newest version only if its spec or labels have changed.
+  file: queue.ts
+  find: place.set(key, { ...known, pod })
+  replace: if (place !== this.#active || wishesOf(known.pod) !== wishesOf(pod)) place.set(key, { ...known, pod })
+- step: "3.1"
+  name: update-loses-a-tie
+  mistake: A pod that changes goes behind those that were added in the same millisecond.
+  file: queue.ts
+  find: place.set(key, { ...known, pod })
+  replace: |-
+    place.delete(key)
+          place.set(key, { ...known, pod })
+- step: "3.1"
+  name: labels-repair-nothing
+  mistake: A change of its labels does not wake an unschedulable pod.
+  file: queue.ts
+  find: wishesOf(known.pod) !== wishesOf(pod)
+  replace: "wishesOf({ spec: known.pod.spec }) !== wishesOf({ spec: pod.spec })"
+- step: "3.1"
+  name: requests-repair-nothing
+  mistake: A change of its containers does not wake an unschedulable pod.
+  file: queue.ts
+  find: wishesOf(known.pod) !== wishesOf(pod)
+  replace: "wishesOf(known.pod) !== wishesOf({ ...pod, spec: { ...pod.spec, containers: known.pod.spec!.containers } })"
+- step: "3.1"
+  name: removed-label-repairs-nothing
+  mistake: The removal of a label does not wake an unschedulable pod.
+  file: queue.ts
+  find: "!== wishesOf(pod)"
+  replace: "!== wishesOf({ ...pod, metadata: { labels: known.pod.metadata?.labels ? { ...known.pod.metadata.labels, ...pod.metadata?.labels } : pod.metadata?.labels } })"
+- step: "3.1"
+  name: new-version-wakes
+  mistake: Each new resourceVersion wakes an unschedulable pod, also after the scheduler's own write.
+  file: queue.ts
+  find: wishesOf(known.pod) !== wishesOf(pod)
+  replace: (wishesOf(known.pod) !== wishesOf(pod) || known.pod.metadata?.resourceVersion !== pod.metadata?.resourceVersion)
+- step: "3.1"
+  name: repair-wakes-all-pods
+  mistake: The repair of one pod wakes all unschedulable pods.
+  file: queue.ts
+  find: wishesOf(pod)) this.#giveAnotherChance(key, nowMs)
+  replace: wishesOf(pod)) this.moveAll(nowMs)
+- step: "3.1"
+  name: popped-pod-stays-active
+  mistake: A pod stays in the queue during its attempt.
+  file: queue.ts
+  find: this.#active.delete(objectKey(next.pod))
+  replace: ""
+- step: "3.1"
+  name: pop-removes-namesakes
+  mistake: Popping a pod also removes the pods of that name in other namespaces.
+  file: queue.ts
+  find: this.#active.delete(objectKey(next.pod))
+  replace: for (const [key, { pod }] of this.#active) if (pod.metadata?.name === next.pod.metadata?.name) this.#active.delete(key)
+- step: "3.1"
+  name: pop-ignores-priority
+  mistake: Takes the pod that has waited longest, whatever its priority.
+  file: queue.ts
+  find: goesBefore(candidate, next)
+  replace: candidate.sinceMs < next.sinceMs
+- step: "3.1"
+  name: negative-priority-is-never-next
+  mistake: Never chooses a pod whose priority is below 0.
+  file: queue.ts
+  find: "!next || goesBefore(candidate, next)"
+  replace: "next ? goesBefore(candidate, next) : (candidate.pod.spec?.priority ?? 0) >= 0"
+- step: "3.1"
+  name: last-of-equal-pods
+  mistake: Of equal pods, takes the one that was added last.
+  file: queue.ts
+  find: goesBefore(candidate, next)
+  replace: "!goesBefore(next, candidate)"
+- step: "3.1"
+  name: ties-go-by-name
+  mistake: Of equal pods, takes the first by name.
+  file: queue.ts
+  find: of this.#active.values())
+  replace: of [...this.#active.keys()].sort().map((key) => this.#active.get(key)!))
+- step: "3.1"
+  name: wakes-only-when-idle
+  mistake: Looks for pods whose time has come only if no pod is active.
+  file: queue.ts
+  find: this.#wakeDue(nowMs)
+  replace: if (this.#active.size === 0) this.#wakeDue(nowMs)
+- step: "3.1"
+  name: back-off-ends-late
+  mistake: A pod is not ready in the millisecond at which its back-off ends.
+  file: queue.ts
+  find: "> nowMs) continue"
+  replace: ">= nowMs) continue"
+- step: "3.1"
+  name: five-minutes-end-late
+  mistake: A pod is not ready in the millisecond at which its five minutes end.
+  file: queue.ts
+  find: <= nowMs
+  replace: < nowMs
+- step: "3.1"
+  name: failure-keeps-the-old-time
+  mistake: The back-off counts from the pod's arrival instead of its failure.
+  file: queue.ts
+  find: "{ ...failed, sinceMs: nowMs }"
+  replace: failed
+- step: "3.1"
+  name: error-waits-for-a-change
+  mistake: After an error, a pod waits for a change in the cluster.
+  file: queue.ts
+  find: why === 'error' || missedChange
+  replace: missedChange
+- step: "3.1"
+  name: woken-pods-always-back-off
+  mistake: A woken pod goes to back-off although its back-off has ended.
+  file: queue.ts
+  find: "pauseEndMs(queued) > nowMs ? this.#backoff : this.#active"
+  replace: this.#backoff
 - step: "3.2"
   name: only-one-early-pod
   mistake: Of the pods that are reported before their node, only the first one counts.
@@ -1197,6 +1325,85 @@
   file: cache.ts
   find: "createNodeInfo(node, known"
   replace: "createNodeInfo(known?.node ?? node, known"
+- step: "3.2"
+  name: only-the-first-app-container
+  mistake: Counts only the first app container.
+  file: pod-requests.ts
+  find: containers.map(requestsOf)
+  replace: containers.slice(0, 1).map(requestsOf)
+- step: "3.2"
+  name: only-the-last-init-container
+  mistake: Forgets the peak of earlier init containers.
+  file: pod-requests.ts
+  find: maxAmounts(initPeak, running)
+  replace: running
+- step: "3.2"
+  name: only-the-last-sidecar
+  mistake: A sidecar replaces the sidecars before it.
+  file: pod-requests.ts
+  find: sidecars = addAmounts(sidecars, alone)
+  replace: sidecars = alone
+- step: "3.2"
+  name: sidecars-end-before-the-app
+  mistake: Does not count sidecars beside the app containers.
+  file: pod-requests.ts
+  find: reduce(addAmounts, sidecars)
+  replace: reduce(addAmounts, {})
+- step: "3.2"
+  name: limit-replaces-a-missing-request
+  mistake: Counts the limit of a resource that a container does not request.
+  file: pod-requests.ts
+  find: parseAmounts(container.resources?.requests)
+  replace: parseAmounts({ ...container.resources?.limits, ...container.resources?.requests })
+- step: "3.2"
+  name: defaults-are-a-minimum
+  mistake: Raises a small request, or one of 0, to the default.
+  file: pod-requests.ts
+  find: ({ ...defaults, ...parseAmounts(container.resources?.requests) })
+  replace: maxAmounts(defaults, parseAmounts(container.resources?.requests))
+- step: "3.2"
+  name: defaults-only-without-requests
+  mistake: A container that requests one resource gets no default for the others.
+  file: pod-requests.ts
+  find: ...defaults,
+  replace: "...(container.resources?.requests ? {} : defaults),"
+- step: "3.2"
+  name: overhead-gets-defaults
+  mistake: Adds the defaults to an overhead, as if it were a container.
+  file: pod-requests.ts
+  find: parseAmounts(overhead)
+  replace: "overhead ? { ...defaults, ...parseAmounts(overhead) } : {}"
+- step: "3.2"
+  name: overhead-only-for-requested-resources
+  mistake: Drops the overhead of a resource that no app container requests.
+  file: pod-requests.ts
+  find: parseAmounts(overhead)
+  replace: Object.fromEntries(Object.entries(parseAmounts(overhead)).filter(([name]) => name in steady))
+- step: "3.2"
+  name: init-peak-only-of-cpu-and-memory
+  mistake: Overlooks other resources, such as GPUs, that an init container requests.
+  file: pod-requests.ts
+  find: maxAmounts(steady, initPeak)
+  replace: "maxAmounts(steady, { cpu: initPeak.cpu ?? 0, memory: initPeak.memory ?? 0 })"
+- step: "3.2"
+  name: second-call-keeps-the-first-defaults
+  mistake: Remembers the result for each pod, also if the next call has other defaults.
+  file: pod-requests.ts
+  prepare:
+    - find: export const SCORING_DEFAULTS
+      replace: |-
+        const results = new WeakMap<Pod, ResourceAmounts>()
+        export const SCORING_DEFAULTS
+  find: return addAmounts(maxAmounts(steady, initPeak), parseAmounts(overhead))
+  replace: |-
+    if (!results.has(pod)) results.set(pod, addAmounts(maxAmounts(steady, initPeak), parseAmounts(overhead)))
+      return results.get(pod)!
+- step: "3.2"
+  name: scoring-defaults-for-everybody
+  mistake: Uses the defaults of the scores if the caller gives none.
+  file: pod-requests.ts
+  find: "defaults: ResourceAmounts = {}"
+  replace: "defaults: ResourceAmounts = SCORING_DEFAULTS"
 - step: "3.3"
   name: stops-at-a-request-of-zero
   mistake: Checks no further resources after a request of 0.
@@ -1209,9 +1416,169 @@
   file: filters/ports.ts
   find: "node.usedPorts.some("
   replace: "node.usedPorts.filter((used) => used.hostPort === wanted.hostPort).slice(0, 1).some("
+- step: "3.3"
+  name: unlisted-resource-is-unlimited
+  mistake: A node has any amount of a resource that it does not list.
+  file: filters/resources.ts
+  find: node.allocatable[name] ?? 0
+  replace: node.allocatable[name] ?? Infinity
+- step: "3.3"
+  name: unlisted-pods-are-unlimited
+  mistake: A node that does not list a number of pods takes any number.
+  file: filters/resources.ts
+  find: node.allocatable.pods ?? 0
+  replace: node.allocatable.pods ?? Infinity
+- step: "3.3"
+  name: only-cpu-and-memory
+  mistake: Compares no other resources than cpu and memory.
+  file: filters/resources.ts
+  find: const name in requests
+  replace: const name of ['cpu', 'memory']
+- step: "3.3"
+  name: amounts-have-32-bits
+  mistake: Cuts what the node has to 32 bits, so 8 GiB become 0.
+  file: filters/resources.ts
+  find: node.allocatable[name] ?? 0
+  replace: node.allocatable[name]! | 0
+- step: "3.3"
+  name: leaving-pods-do-not-count
+  mistake: Does not count pods that are being deleted, although they still run.
+  file: filters/resources.ts
+  find: node.pods.length
+  replace: node.pods.filter(({ metadata }) => !metadata?.deletionTimestamp).length
+- step: "3.3"
+  name: evictions-make-no-room
+  mistake: Says that no eviction can help on a full node.
+  file: filters/resources.ts
+  find: unschedulable(...reasons)
+  replace: "{ fits: false, reasons, evictionMayHelp: false }"
+- step: "3.3"
+  name: evictions-free-no-gpu
+  mistake: Says that no eviction can free an extended resource.
+  file: filters/resources.ts
+  find: unschedulable(...reasons)
+  replace: "{ fits: false, reasons, evictionMayHelp: !reasons.some((reason) => reason.includes('/')) }"
+- step: "3.3"
+  name: evictions-free-no-port
+  mistake: Says that no eviction can free a port.
+  file: filters/ports.ts
+  find: unschedulable("node(s) didn't have free ports for the requested pod ports")
+  replace: "{ ...unschedulable(\"node(s) didn't have free ports for the requested pod ports\"), evictionMayHelp: false }"
+- step: "3.3"
+  name: ports-ignore-the-address
+  mistake: Ports on two different addresses collide.
+  file: filters/ports.ts
+  find: return sameAddress && a.protocol
+  replace: return a.protocol
+- step: "3.3"
+  name: ports-ignore-the-number
+  mistake: Ports with different numbers collide.
+  file: filters/ports.ts
+  find: b.protocol && a.hostPort === b.hostPort
+  replace: b.protocol
+- step: "3.3"
+  name: wildcard-only-on-one-side
+  mistake: Overlooks that the second port receives on all addresses.
+  file: filters/ports.ts
+  find: b.hostIP === '0.0.0.0'
+  replace: "false"
+- step: "3.3"
+  name: address-matches-by-prefix
+  mistake: Takes 10.0.0.1 and 10.0.0.10 for the same address.
+  file: filters/ports.ts
+  find: a.hostIP === b.hostIP
+  replace: a.hostIP.startsWith(b.hostIP)
+- step: "3.3"
+  name: mixes-two-used-ports
+  mistake: Finds the number in one used port, and the protocol and address in another.
+  file: filters/ports.ts
+  find: portsCollide(wanted, used)
+  replace: node.usedPorts.some(({ hostPort }) => portsCollide(wanted, { ...used, hostPort }))
 - step: "3.7"
   name: sorts-the-best-by-name
   mistake: Shares the range of tieBreak by name, and not in the order of the nodes.
   file: scheduling-cycle.ts
   find: "return best["
   replace: "return best.sort()["
+- step: "3.7"
+  name: scores-rejected-nodes
+  mistake: A rejected node can win with a high score.
+  file: scheduling-cycle.ts
+  find: scoreNodes(pod, feasible, nodes)
+  replace: scoreNodes(pod, nodes, nodes)
+- step: "3.7"
+  name: scores-without-a-choice
+  mistake: Scores the only feasible node.
+  file: scheduling-cycle.ts
+  find: if (others.length === 0) return
+  replace: if (nodes.length === 1) return
+- step: "3.7"
+  name: decision-without-scores
+  mistake: The decision lacks the scores although there was a choice.
+  file: scheduling-cycle.ts
+  find: tieBreak), scores }
+  replace: tieBreak) }
+- step: "3.7"
+  name: only-helpful-rejections
+  mistake: The decision lacks the rejections against which no eviction helps.
+  file: scheduling-cycle.ts
+  find: rejections), rejections }
+  replace: "rejections), rejections: rejections.filter(({ evictionMayHelp }) => evictionMayHelp) }"
+- step: "3.7"
+  name: message-ignores-the-pod
+  mistake: The message is the same for a pod that must not preempt.
+  file: scheduling-cycle.ts
+  find: fitErrorMessage(pod, rejections)
+  replace: fitErrorMessage({}, rejections)
+- step: "3.7"
+  name: named-node-skips-the-filters
+  mistake: A pod that names a node gets it, even if the node is full.
+  file: scheduling-cycle.ts
+  find: const [only, ...others] = feasible
+  replace: |-
+    if (pod.spec?.nodeName) return { scheduled: true, nodeName: pod.spec.nodeName }
+      const [only, ...others] = feasible
+- step: "3.7"
+  name: filters-do-not-see-full-nodes
+  mistake: Plugins do not see the pods on nodes whose CPU is used up.
+  file: scheduling-cycle.ts
+  find: plugin.forPod(pod, nodes)
+  replace: plugin.forPod(pod, nodes.filter(({ requested, allocatable }) => requested.cpu !== allocatable.cpu))
+- step: "3.7"
+  name: skips-a-filter
+  mistake: Leaves out one of the filters.
+  file: scheduling-cycle.ts
+  find: FILTERS.map(
+  replace: FILTERS.filter(({ name }) => name !== 'NodePorts').map(
+- step: "3.7"
+  name: stops-at-a-hundred-nodes
+  mistake: Stops when it has found 100 feasible nodes.
+  file: scheduling-cycle.ts
+  find: const rejection = firstRejection(node)
+  replace: |-
+    if (feasible.length === 100) break
+        const rejection = firstRejection(node)
+- step: "3.7"
+  name: feasible-nodes-in-reverse
+  mistake: Returns the feasible nodes in reverse order.
+  file: scheduling-cycle.ts
+  find: feasible.push(node)
+  replace: feasible.unshift(node)
+- step: "3.7"
+  name: rejection-has-one-reason
+  mistake: A rejection has only the first reason of its filter.
+  file: scheduling-cycle.ts
+  find: "reasons: result.reasons"
+  replace: "reasons: result.reasons.slice(0, 1)"
+- step: "3.7"
+  name: outer-nodes-get-half-a-share
+  mistake: Rounds the position, so the first and the last of the best nodes get half a share.
+  file: scheduling-cycle.ts
+  find: Math.floor(tieBreak * best.length)
+  replace: Math.round(tieBreak * (best.length - 1))
+- step: "3.7"
+  name: chooses-among-the-first-hundred
+  mistake: Only the first 100 of the best nodes get a share.
+  file: scheduling-cycle.ts
+  find: tieBreak * best.length
+  replace: tieBreak * Math.min(best.length, 100)

@@ -70,7 +70,7 @@ steps:
   - id: "3.2"
     title: Resource requests and the scheduler cache
     points: 10
-    hours: 4
+    hours: 4.5
     files: [pod-requests.ts, cache.ts]
     tests: [tests/step-2-cache.test.ts]
     hints:
@@ -268,7 +268,7 @@ steps:
   - id: "3.7"
     title: Scheduling cycle and binding
     points: 15
-    hours: 3
+    hours: 3.5
     files: [scheduling-cycle.ts, fit-error.ts, announcements.ts]
     order: [findFeasibleNodes, pickNode, schedulePod]
     tests: [tests/step-7-decide.test.ts, tests/scenarios-step-7-loop.test.ts]

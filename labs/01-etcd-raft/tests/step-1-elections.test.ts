@@ -2,7 +2,7 @@ import { describe, expect } from 'vitest'
 import type { Message, Role } from '#etcd/given/raft/messages.ts'
 import type { Raft } from '#etcd/given/raft/raft.ts'
 import * as electionModule from '#etcd/raft/election.ts'
-import { listsOf } from '#testing/all-inputs.ts'
+import { combinations, listsOf } from '#testing/all-inputs.ts'
 import { expectEqual } from '#testing/by-meaning.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
 import { labTest, noteInput, noteRule, noteScenario } from '#testing/lab-test.ts'
@@ -32,6 +32,18 @@ describe('isUpToDate', () => {
     const withIndex = (lastLogIndex: number) => isUpToDate({ lastLogTerm: 2, lastLogIndex }, voter)
     const verdicts = { 'one entry more': withIndex(5), 'as many entries': withIndex(4), 'one entry less': withIndex(3) }
     expect(verdicts).toEqual({ 'one entry more': true, 'as many entries': true, 'one entry less': false })
+  })
+
+  labTest('is right for small and large terms and indexes', UP_TO_DATE, () => {
+    // The logs are in order, from the least to the most up to date.
+    const logs = [
+      { lastLogTerm: 0, lastLogIndex: 0 },
+      ...combinations({ lastLogTerm: [9, 10], lastLogIndex: [9, 10, 5_000_000_000] }),
+    ]
+    for (const { candidate, voter } of combinations({ candidate: logs, voter: logs })) {
+      noteInput({ candidate, voter })
+      expectEqual(isUpToDate(candidate, voter), logs.indexOf(candidate) >= logs.indexOf(voter))
+    }
   })
 })
 
@@ -568,13 +580,14 @@ describe('a candidate', () => {
 labTest(
   'tallyVotes is right for all answers of up to five voters',
   {
-    scenario: 'Each voter has said yes or no to candidate a, or has not answered yet.',
+    scenario: 'Each voter has said yes or no to the candidate, or has not answered yet.',
     rule: 'An election is won with a majority of all voters, and lost as soon as that is impossible.',
     source: 'Raft §5.2',
   },
   () => {
-    for (const others of listsOf([undefined, true, false], 4)) {
-      const answers = [true, ...others]
+    for (const answers of listsOf([undefined, true, false], 5)) {
+      // The candidate may be any of the voters, and has voted for itself.
+      if (!answers.includes(true)) continue
       const voters = ['a', 'b', 'c', 'd', 'e'].slice(0, answers.length)
       const votes = Object.fromEntries(
         answers.flatMap((yes, index) => (yes === undefined ? [] : [[voters[index]!, yes]])),
@@ -591,15 +604,15 @@ labTest(
   'in any order of requests and changes of role, a member has one vote in each term',
   {
     scenario: 'a begins as a follower of term 1 that has not voted. Before each call, electionElapsed is 5.',
-    rule: 'The first candidate of a term whose log is up to date gets the vote, and keeps it. A refusal changes nothing.',
+    rule: 'The first candidate of a term whose log is up to date gets the vote, and keeps it. Every request is answered, and a refusal changes nothing.',
     source: 'Raft §5.2',
   },
   (context) =>
     checkSequences<ElectionEvent>(context, {
-      count: 30,
-      length: 10,
+      count: 40,
+      length: 14,
       draw: (random) => ({
-        kind: random.pick(['request', 'request', 'request', 'candidate', 'follower', 'follower']),
+        kind: random.pick(['request', 'request', 'request', 'candidate', 'leader', 'follower', 'follower']),
         from: random.pick(['b', 'c']),
         isBehind: random.chance(0.3),
         termsLater: random.below(3),
@@ -610,7 +623,7 @@ labTest(
 )
 
 interface ElectionEvent {
-  readonly kind: 'request' | 'candidate' | 'follower'
+  readonly kind: 'request' | 'candidate' | 'leader' | 'follower'
   readonly from: string
   readonly isBehind: boolean
   readonly termsLater: number
@@ -629,20 +642,27 @@ function playElections(events: readonly ElectionEvent[], tell: Tell): void {
       electionModule.becomeCandidate(raft)
       expected = { term: term + 1, role: kind, leader: null }
       voteInTerm.set(term + 1, 'a')
+    } else if (kind === 'leader') {
+      if (expected.role !== 'candidate') continue
+      tell('becomeLeader')
+      electionModule.becomeLeader(raft)
+      expected = { term, role: kind, leader: 'a' }
     } else if (kind === 'follower') {
       tell(`becomeFollower in term ${term + termsLater}, with the leader ${leader}`)
       electionModule.becomeFollower(raft, term + termsLater, leader)
       expected = { term: term + termsLater, role: kind, leader }
     } else {
-      // Both answers are safe if the term has its leader, or if this candidate has the vote already.
-      if (expected.leader || (isBehind && voteInTerm.get(term) === from)) continue
       tell(`${from} asks with ${isBehind ? 'an empty' : 'an equal'} log`)
       const logEnd = isBehind ? {} : { lastLogIndex: 1, lastLogTerm: 1 }
       raft.outbox = []
       electionModule.handleVoteRequest(raft, voteRequest({ from, term, ...logEnd }))
-      if (!isBehind && !voteInTerm.has(term)) voteInTerm.set(term, from)
       const { to, granted } = onlyMessage(raft.outbox, 'VoteResponse')
-      expectEqual({ to, granted }, { to: from, granted: voteInTerm.get(term) === from }, 'the last answer')
+      const isFree = (voteInTerm.get(term) ?? from) === from
+      // Both answers are safe if the term has its leader, or if this candidate has the vote already.
+      const isOpen = isFree && (expected.leader !== null || (isBehind && voteInTerm.has(term)))
+      expectEqual(to, from, 'who gets the last answer')
+      if (!isOpen) expectEqual(granted, isFree && !isBehind, 'whether the last request is granted')
+      if (granted) voteInTerm.set(term, from)
       expectEqual(raft.electionElapsed, granted ? 0 : 5, 'electionElapsed')
     }
     expectEqual({ term: raft.term, role: raft.role, leader: raft.leader }, expected, 'the member')

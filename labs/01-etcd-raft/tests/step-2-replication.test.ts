@@ -1,5 +1,5 @@
 import { describe, expect } from 'vitest'
-import { isOldRefusal, noteSent } from '#etcd/given/raft/progress.ts'
+import { awaitSnapshot, isOldRefusal, noteAccepted, noteSent, probeFrom } from '#etcd/given/raft/progress.ts'
 import { Raft } from '#etcd/given/raft/raft.ts'
 import * as logModule from '#etcd/raft/log.ts'
 import { appendAsLeader, handleAppendRequest, handleAppendResponse, sendAppend } from '#etcd/raft/replication.ts'
@@ -561,6 +561,34 @@ describe('a leader and a follower with any two logs', () => {
 })
 
 labTest(
+  'nextIndexAfterConflict is right for a conflict in each term, also after a snapshot',
+  {
+    scenario:
+      'A follower has refused the last entry of the leader. Their logs are equal before the index of the conflict.',
+    rule: 'The leader continues at the first index at which the conflict proves that the follower lacks its entry.',
+    source: 'Raft §5.3',
+  },
+  () => {
+    const cases = combinations({
+      compactedIndex: [0, 10],
+      terms: ['6', '2 4 6', '2 2 2 4 6', '2 4 4 4 4 6 6'],
+      term: [2, 3, 4, 5],
+    })
+    for (const { compactedIndex, terms, term } of cases) {
+      const held = entries(terms, compactedIndex + 1)
+      const conflict = { index: held.find((entry) => entry.term >= term)!.index, term }
+      noteInput({ compactedIndex, 'terms in the log': terms, conflict })
+      const ofLeader = { compactedIndex, compactedTerm: compactedIndex > 0 ? 1 : 0, entries: held }
+      expectEqual(
+        nextIndexAfterConflict(ofLeader, conflict),
+        held.find((entry) => entry.term > term)!.index,
+        'nextIndex',
+      )
+    }
+  },
+)
+
+labTest(
   'a follower handles every request of its leader, whatever its log and its disk have',
   {
     scenario: 'The entries of the leader have the terms 1 1 3 3 5. Any of its requests may arrive next.',
@@ -579,19 +607,30 @@ labTest(
         { held: '1 1 1 1', equalUpTo: 2 },
         { held: '1 1 3 4 4 4', equalUpTo: 3 },
       ],
-      mostOnDisk: [6, 1],
+      atMost: [
+        { onDisk: 6, committed: 0 },
+        { onDisk: 1, committed: 0 },
+        { onDisk: 6, committed: 3 },
+      ],
       prevLogIndex: [0, 1, 2, 3, 4, 5],
       count: [0, 1, 2, 4],
     })
-    for (const { follower, mostOnDisk, prevLogIndex, count } of cases) {
+    for (const { follower, atMost, prevLogIndex, count } of cases) {
       const { held, equalUpTo } = follower
       const last = prevLogIndex + count
       if (last > ofLeader.length) continue
-      const stableIndex = Math.min(mostOnDisk, entries(held).length)
-      const raft = memberState({ term: 5, leader: 'b', electionElapsed: 7, log: held, stableIndex })
+      const stableIndex = Math.min(atMost.onDisk, entries(held).length)
+      const commitIndex = Math.min(atMost.committed, equalUpTo)
+      const raft = memberState({ term: 5, leader: 'b', electionElapsed: 7, log: held, stableIndex, commitIndex })
       const sent = ofLeader.slice(prevLogIndex, last)
       const prevLogTerm = ofLeader[prevLogIndex - 1]?.term ?? 0
-      noteInput({ 'terms in the log': held, stableIndex, prevLogIndex, 'terms in the request': terms(sent) })
+      noteInput({
+        'terms in the log': held,
+        stableIndex,
+        commitIndex,
+        prevLogIndex,
+        'terms in the request': terms(sent),
+      })
       const result = handleAppendRequest(
         raft,
         appendRequest({ term: 5, prevLogIndex, prevLogTerm, entries: sent, readRound: 3 }),
@@ -602,8 +641,13 @@ labTest(
       expectEqual(terms(raft.log.entries), bringsNews ? terms(ofLeader.slice(0, last)) : held, 'the terms in the log')
       expectEqual(raft.stableIndex, bringsNews ? Math.min(stableIndex, equalUpTo) : stableIndex, 'stableIndex')
       expectEqual(raft.electionElapsed, 0, 'electionElapsed')
+      expectEqual(raft.commitIndex, commitIndex, 'commitIndex')
       const { accepted, readRound, matchIndex, rejectedIndex } = onlyMessage(raft.outbox, 'AppendResponse')
-      const indexes = result ? { matchIndex: last, rejectedIndex: 0 } : { matchIndex: 0, rejectedIndex: prevLogIndex }
+      // Committed entries are equal to the leader's, so it is true, too, to confirm all of them.
+      const confirmed = matchIndex === commitIndex ? Math.max(last, commitIndex) : last
+      const indexes = result
+        ? { matchIndex: confirmed, rejectedIndex: 0 }
+        : { matchIndex: 0, rejectedIndex: prevLogIndex }
       expectEqual(
         { accepted, readRound, matchIndex, rejectedIndex },
         { accepted: result, readRound: 3, ...indexes },
@@ -616,25 +660,27 @@ labTest(
 labTest(
   'in any order of answers, the leader keeps what a follower has confirmed',
   {
-    scenario: 'The leader has sent its six entries to b, which has confirmed none yet. Answers arrive late and twice.',
-    rule: 'matchIndex is the most that b has confirmed, and progressChanged tells of each increase. Only a refusal that is not old lowers nextIndex.',
+    scenario:
+      'The leader has sent its six entries to b, c and the learner d, which have confirmed none yet. Answers arrive late and twice.',
+    rule: 'matchIndex is the most that a follower has confirmed, and progressChanged tells of each increase. Each acceptance needs noteAccepted, and each refusal that is not old needs probeFrom.',
     source: 'etcd-io/raft tracker/progress.go',
   },
   (context) =>
     checkSequences<LeaderEvent>(context, {
       count: 50,
-      length: 8,
+      length: 16,
       draw: (random) => {
         const index = 1 + random.below(6)
-        const kind = random.pick(['accept', 'accept', 'refuse', 'refuse', 'ready'] as const)
-        return { kind, index, logEnd: random.below(index) }
+        const kind = random.pick(['accept', 'accept', 'refuse', 'refuse', 'ready', 'snapshot'] as const)
+        return { kind, from: random.pick(['b', 'b', 'c', 'd']), index, logEnd: random.below(index) }
       },
       play: playAnswers,
     }),
 )
 
 interface LeaderEvent {
-  readonly kind: 'accept' | 'refuse' | 'ready'
+  readonly kind: 'accept' | 'refuse' | 'ready' | 'snapshot'
+  readonly from: string
   /** The entry that the follower refuses. */
   readonly index: number
   /** The last entry that the follower had when it answered. */
@@ -642,36 +688,39 @@ interface LeaderEvent {
 }
 
 function playAnswers(events: readonly LeaderEvent[], tell: Tell): void {
-  const raft = leaderState({ log: '1 1 2 2 2 2', progress: progressOf({ a: [6, 7], b: [0, 7], c: [0, 7] }) })
-  const confirmed = [0]
+  const atFirst = () => progressOf({ a: [6, 7], b: [0, 7], c: [0, 7], d: [0, 7] })
+  const raft = leaderState({ log: '1 1 2 2 2 2', learners: ['d'], progress: atFirst() })
+  const expected = atFirst()
   let hasNews = false
-  for (const { kind, index, logEnd } of events) {
-    raft.progress.b!.silentTicks = 1
-    const before = { ...raft.progress.b! }
+  for (const { kind, from, index, logEnd } of events) {
+    const model = expected[from]!
+    const both = [raft.progress[from]!, model]
+    // Ticks pass, so that a missing noteAccepted shows.
+    for (const progress of both) progress.silentTicks = 1
     if (kind === 'ready') {
-      tell('given code sends what it may, and clears progressChanged')
-      noteSent(raft.progress.b!, raft.log.entries.slice(before.nextIndex - 1))
+      tell(`given code sends ${from} what it may, and clears progressChanged`)
+      const sent = model.mode === 'snapshot' ? [] : raft.log.entries.slice(model.nextIndex - 1)
+      for (const progress of both) noteSent(progress, sent)
       raft.progressChanged = false
       hasNews = false
-      continue
-    }
-    const goesBack = kind === 'refuse' && !isOldRefusal(before, index)
-    if (kind === 'accept') {
-      tell(`b accepts up to ${logEnd}`)
-      handleAppendResponse(raft, appendResponse({ matchIndex: logEnd }))
-      hasNews ||= confirmed.every((earlier) => earlier < logEnd)
-      confirmed.push(logEnd)
-      if (before.mode === 'replicate')
-        expectEqual(raft.progress.b!.silentTicks, 0, 'silentTicks, which noteAccepted resets')
+    } else if (kind === 'snapshot') {
+      if (logEnd < model.nextIndex) continue
+      tell(`given code sends ${from} a snapshot up to ${logEnd}`)
+      for (const progress of both) awaitSnapshot(progress, logEnd)
+    } else if (kind === 'accept') {
+      tell(`${from} accepts up to ${logEnd}`)
+      handleAppendResponse(raft, appendResponse({ from, matchIndex: logEnd }))
+      hasNews ||= logEnd > model.matchIndex
+      model.matchIndex = Math.max(model.matchIndex, logEnd)
+      noteAccepted(model)
     } else {
-      tell(`b refuses ${index}, because its log ended at ${logEnd}`)
+      tell(`${from} refuses ${index}, because its log ended at ${logEnd}`)
       const conflict = { index: logEnd + 1, term: 0 }
-      handleAppendResponse(raft, appendResponse({ accepted: false, rejectedIndex: index, conflict }))
-      expectEqual(raft.progress.b!.mode, goesBack ? 'probe' : before.mode, 'mode')
+      handleAppendResponse(raft, appendResponse({ from, accepted: false, rejectedIndex: index, conflict }))
+      if (!isOldRefusal(model, index)) probeFrom(model, Math.max(model.matchIndex, logEnd) + 1)
     }
-    const { matchIndex, nextIndex } = raft.progress.b!
-    expectEqual(matchIndex, Math.max(...confirmed), 'matchIndex')
-    expectEqual(nextIndex, Math.max(...confirmed, goesBack ? logEnd : before.nextIndex - 1) + 1, 'nextIndex')
+    for (const [id, progress] of Object.entries(expected)) expectEqual(raft.progress[id], progress, `progress of ${id}`)
     if (hasNews) expectEqual(raft.progressChanged, true, 'progressChanged')
+    expectEqual(raft.outbox, [], 'what handleAppendResponse has sent')
   }
 }

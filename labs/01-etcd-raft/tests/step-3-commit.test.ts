@@ -1,7 +1,7 @@
 import { describe, expect } from 'vitest'
 import { Raft } from '#etcd/given/raft/raft.ts'
 import * as commitModule from '#etcd/raft/commit.ts'
-import { combinations } from '#testing/all-inputs.ts'
+import { combinations, listsOf } from '#testing/all-inputs.ts'
 import { expectEqual } from '#testing/by-meaning.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
 import { labTest, noteInput, noteRule, noteScenario } from '#testing/lab-test.ts'
@@ -77,6 +77,7 @@ describe('leaderCommitIndex', () => {
       const own = { ...leader, log: log('1:a 4:b 4:c 4:d') }
       expectCommit(own, [4, 3, 0], 3)
       expectCommit(own, [4, 4, 2, 2], 2)
+      expectCommit(own, [0, 4, 2, 3, 4], 3)
 
       noteRule('One rule decides what is committed. It makes no exception for an entry that all voters have.')
       expectCommit(leader, [4, 3, 3], 1)
@@ -236,23 +237,36 @@ describe('a running member', () => {
 })
 
 labTest(
-  'the commit index of a leader is right for all positions of two or three followers',
+  'the commit index of a leader is right for all positions of up to four voters',
   {
-    scenario: 'The leader of term 3 has four entries, with the terms 1 2 3 3.',
+    scenario: 'The leader is in term 3, and may be any of the voters. Its own disk may be the slowest.',
     rule: 'An entry of the leader’s own term is committed when a majority has it. The commit index never decreases.',
     source: 'Raft §5.4.2',
   },
   () => {
-    const indexes = [0, 2, 3, 4]
-    const ofThree = indexes.flatMap((b) => indexes.map((c) => [4, b, c]))
-    const ofFour = ofThree.flatMap((others) => indexes.map((d) => [...others, d]))
-    for (const matchIndexes of [...ofThree, ...ofFour]) {
-      const isOnMajority = (index: number) => matchIndexes.filter((at) => at >= index).length > matchIndexes.length / 2
-      for (const commitIndex of [0, 1, 3, 4]) {
-        noteInput({ commitIndex, matchIndexes })
-        const result = leaderCommitIndex({ log: log('1:a 2:b 3:c 3:d'), term: 3, commitIndex }, matchIndexes)
-        expectEqual(result, Math.max(commitIndex, ...[3, 4].filter(isOnMajority)), 'the commit index')
+    const cases = combinations({
+      matchIndexes: listsOf([0, 1, 2], 4),
+      leader: [
+        { terms: '3 3', compactedIndex: 0, commitIndex: 0 },
+        { terms: '3 3', compactedIndex: 0, commitIndex: 1 },
+        { terms: '3 3 3', compactedIndex: 0, commitIndex: 2 },
+        { terms: '2 3', compactedIndex: 0, commitIndex: 0 },
+        { terms: '1 2', compactedIndex: 0, commitIndex: 0 },
+        { terms: '2 3', compactedIndex: 1, commitIndex: 1 },
+      ],
+    })
+    for (const { matchIndexes, leader } of cases) {
+      const { terms, compactedIndex, commitIndex } = leader
+      const held = {
+        compactedIndex,
+        compactedTerm: compactedIndex > 0 ? 1 : 0,
+        entries: entries(terms, compactedIndex + 1),
       }
+      const ofOwnTerm = held.entries.filter(({ term }) => term === 3).map(({ index }) => index)
+      const isOnMajority = (index: number) => matchIndexes.filter((at) => at >= index).length > matchIndexes.length / 2
+      noteInput({ 'terms in the log': terms, compactedIndex, commitIndex, matchIndexes })
+      const result = leaderCommitIndex({ log: held, term: 3, commitIndex }, matchIndexes)
+      expectEqual(result, Math.max(commitIndex, ...ofOwnTerm.filter(isOnMajority)), 'the commit index')
     }
   },
 )

@@ -254,13 +254,15 @@ describe('a read at the leader', () => {
       const leader = leaderOf({ log: '1:x 1:y 2:', commitIndex: 1, progress })
       leader.read('r1', 'c')
       leader.read('r2')
+      leader.read('r3', 'c')
+      leader.read('r4')
       leader.tick()
       const sent = leader.send()
       leader.answer(sent('b'), 2)
       leader.expectReleased()
       leader.answer(sent('b'), 3)
       leader.answer(leader.send()('b'), 3)
-      leader.expectReleased('r1 for c at index 3', 'r2 for a at index 3')
+      leader.expectReleased('r1 for c at index 3', 'r2 for a at index 3', 'r3 for c at index 3', 'r4 for a at index 3')
     },
   )
 
@@ -292,36 +294,46 @@ labTest(
   'in any order of reads and answers, a read is released when it is safe, and no sooner',
   {
     scenario:
-      'a leads. Its clients read r1 and r2, and those of c read r3 and r4. Reads are repeated. Answers arrive late, twice and in any order.',
-    rule: 'A read is safe once a majority, which includes a, has answered requests that were sent after the read arrived. It is released once, with the commit index of its arrival.',
+      'a leads, and its readRound is 8. f is a learner. Read c1 is from a client of c, and so on. Reads are repeated. Answers arrive late, twice and in any order.',
+    rule: 'A read is safe once a majority of the voters, which includes a, has answered requests that were sent after the read arrived. It is released once, with the commit index of its arrival.',
     source,
   },
   (context) => {
-    for (const followers of [
-      ['b', 'c'],
-      ['b', 'c', 'd'],
+    for (const voters of [
+      ['a', 'b', 'c'],
+      ['b', 'c', 'a', 'd'],
+      ['b', 'c', 'd', 'e', 'a'],
     ]) {
+      const followers = [...voters.filter((id) => id !== 'a'), 'f']
       checkSequences<ReadEvent>(context, {
-        count: 30,
-        length: 14,
-        draw: (random) =>
-          random.chance(0.5)
-            ? { read: random.pick(['r1', 'r2', 'r3', 'r4']) }
-            : { follower: random.pick(followers), requestsAgo: random.below(4), matchIndex: random.pick([2, 3, 4]) },
-        play: (events, tell) => playReads(['a', ...followers], events, tell),
+        count: 20,
+        length: 20,
+        draw: (random) => ({
+          ...(random.chance(0.4)
+            ? { read: random.pick(['a1', 'a2', 'b1', 'c1', 'c2', 'f1']) }
+            : { follower: random.pick(followers), requestsAgo: random.below(4), matchIndex: random.pick([2, 3, 4]) }),
+          isBatched: random.chance(0.2),
+        }),
+        play: (events, tell) => playReads(voters, events, tell),
       })
     }
   },
 )
 
-type ReadEvent =
+type ReadEvent = {
+  /** The next event comes before the leader has sent anything. */
+  readonly isBatched: boolean
+} & (
   | { readonly read: string }
   | { readonly follower: MemberId; readonly requestsAgo: number; readonly matchIndex: number }
+)
 
 function playReads(voters: MemberId[], events: readonly ReadEvent[], tell: Tell): void {
   tell(`the voters are ${voters.join(', ')}`)
-  const progress = progressOf(Object.fromEntries(voters.map((id) => [id, [id === 'a' ? 4 : 2, 5]])))
-  const raft = new Raft(leaderState({ ...committed, log: '1:x 2: 2:y 2:z', voters, progress }))
+  const progress = progressOf(Object.fromEntries([...voters, 'f'].map((id) => [id, [id === 'a' ? 4 : 2, 5]])))
+  const raft = new Raft(
+    leaderState({ ...committed, log: '1:x 2: 2:y 2:z', voters, learners: ['f'], readRound: 8, progress }),
+  )
   const arrived: string[] = []
   /** Each request, with the reads that had arrived when it was sent. */
   const requests: { to: MemberId; readRound: number; reads: string[] }[] = []
@@ -339,7 +351,7 @@ function playReads(voters: MemberId[], events: readonly ReadEvent[], tell: Tell)
   }
   for (const event of events) {
     if ('read' in event) {
-      const from = ['r1', 'r2'].includes(event.read) ? 'a' : 'c'
+      const from = event.read[0]!
       const { commitIndex } = raft.status()
       tell(`read ${event.read} arrives at commit index ${commitIndex}`)
       owed.push(`${event.read} for ${from} at index ${commitIndex}`)
@@ -351,9 +363,11 @@ function playReads(voters: MemberId[], events: readonly ReadEvent[], tell: Tell)
       const request = sent.at(-1 - event.requestsAgo) ?? sent[0]
       if (!request) continue
       tell(`${request.to} answers the request that was sent after ${request.reads.join(', ')}`)
-      answered.push(request)
+      if (voters.includes(request.to)) answered.push(request)
       raft.step(appendResponse({ from: request.to, matchIndex: event.matchIndex, readRound: request.readRound }))
     }
+    if (event.isBatched) continue
+    tell('a sends')
     for (const { reads, messages } of settle(raft)) {
       for (const read of reads) release(read, 'a')
       for (const message of messages) {

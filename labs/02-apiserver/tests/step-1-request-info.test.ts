@@ -283,7 +283,7 @@ labTest(
     source: SOURCE,
   },
   () => {
-    const names = ['', 'web', 'namespaces', 'status', 'finalize', 'pods', 'v1']
+    const names = ['', 'web', 'namespaces', 'status', 'finalize', 'pods', 'v1', 'api', 'apis', 'watch']
     const subresources = ['', 'status', 'finalize']
     const expectParts = (path: string, expected: object) => {
       const { namespace, resource, name, subresource } = parse('GET', path.replace(/\/+$/, ''))
@@ -314,7 +314,7 @@ labTest(
 labTest(
   'each method has the right verb and name with each query',
   {
-    scenario: 'Requests go to a collection, to one of its objects, and to a path without a resource.',
+    scenario: 'Requests go to a collection, to one of its objects, to a subresource, and to a path without a resource.',
     rule: 'The query can turn a list into a watch, and can give either of them a name. It changes nothing else.',
     source: SOURCE,
   },
@@ -330,11 +330,12 @@ labTest(
       ],
       collection: ['/api/v1/nodes', '/api/v1/namespaces', '/apis/apps/v1/namespaces/shop/deployments'],
       watch: ['false', 'true'],
-      selected: ['', 'db'],
+      selector: ['metadata.name!=db', 'metadata.name=db', 'metadata.namespace=db', 'involvedObject.name=db'],
     })
-    for (const { verbs, collection, watch, selected } of cases) {
+    for (const { verbs, collection, watch, selector } of cases) {
       const { method, one, many } = verbs
-      const query = { watch: [watch], fieldSelector: selected ? [`metadata.name=${selected}`] : ['metadata.name!=db'] }
+      const query = { watch: [watch], fieldSelector: [selector] }
+      const selected = selector === 'metadata.name=db' ? 'db' : ''
       const meaningOf = (path: string) => {
         const { verb, name } = parse(method, path, query)
         return { verb, name }
@@ -343,6 +344,7 @@ labTest(
       expectEqual(meaningOf(collection), many === 'list' ? ofList : { verb: many, name: '' })
       expectEqual(parse(method, collection, query).namespace, collection.includes('shop') ? 'shop' : '', 'namespace')
       expectEqual(meaningOf(`${collection}/web`), { verb: one, name: 'web' })
+      expectEqual(meaningOf(`${collection}/web/status`), { verb: one, name: 'web' })
       expectEqual(meaningOf('/apis/apps/v1'), { verb: method.toLowerCase(), name: '' })
     }
   },

@@ -5,7 +5,7 @@ import { ObjectStore } from '#apiserver/storage/object-store.ts'
 import type { ApiObject, Stored } from '#kit/api/objects.ts'
 import type { KeyValue, TxnRequest, TxnResponse } from '#kit/contracts/key-value-store.ts'
 import { combinations } from '#testing/all-inputs.ts'
-import { expectEqual } from '#testing/by-meaning.ts'
+import { describeValue, expectEqual } from '#testing/by-meaning.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
 import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
 import { checkSequences, type Tell } from '#testing/sequences.ts'
@@ -295,6 +295,25 @@ describe('many writers', () => {
   )
 })
 
+const VARIANTS: Record<string, Record<string, unknown>>[] = [
+  {},
+  { spec: { priority: 0 } },
+  { spec: { securityContext: {} } },
+  { spec: { value: null } },
+  { status: { phase: 'Running' } },
+  { data: { resourceVersion: '1' } },
+  { data: { resourceVersion: '2' } },
+  { spec: { hostNetwork: false, nodeName: '', tolerations: [] } },
+  { metadata: { uid: 'uid-2' } },
+  { metadata: { annotations: { note: 'für "web"' } } },
+  { metadata: { deletionTimestamp: '2026-01-01T00:00:00Z', deletionGracePeriodSeconds: 0 } },
+  { metadata: { generation: 2 } },
+  { metadata: { finalizers: ['a', 'b'] } },
+  { metadata: { finalizers: ['b', 'a'] } },
+  { metadata: { managedFields: [{ manager: 'kubectl' }] } },
+]
+const podWith = ({ metadata, ...rest }: (typeof VARIANTS)[number]) => stored(metadata, rest)
+
 labTest(
   'every difference between two objects is written',
   {
@@ -303,22 +322,7 @@ labTest(
     source: `${SOURCE} (GuaranteedUpdate)`,
   },
   () => {
-    const variants: Record<string, Record<string, unknown>>[] = [
-      {},
-      { spec: { priority: 0 } },
-      { spec: { securityContext: {} } },
-      { spec: { value: null } },
-      { status: { phase: 'Running' } },
-      { data: { resourceVersion: '1' } },
-      { data: { resourceVersion: '2' } },
-      { metadata: { uid: 'uid-2' } },
-      { metadata: { generation: 2 } },
-      { metadata: { finalizers: ['a', 'b'] } },
-      { metadata: { finalizers: ['b', 'a'] } },
-      { metadata: { managedFields: [{ manager: 'kubectl' }] } },
-    ]
-    const podWith = ({ metadata, ...rest }: (typeof variants)[number]) => stored(metadata, rest)
-    for (const { read, put } of combinations({ read: variants, put: variants })) {
+    for (const { read, put } of combinations({ read: VARIANTS, put: VARIANTS })) {
       noteInput({ read, put })
       const request = parsed(change(KEY, podWith(read), { put: podWith(put) }))
       expectEqual(request !== undefined, read !== put, 'whether change returns a transaction')
@@ -328,19 +332,40 @@ labTest(
 )
 
 labTest(
+  'every stored text is read back without loss',
+  {
+    scenario: 'etcd has written the same text twice. Clients read both versions.',
+    rule: 'Clients see all that the stored text has, with the revision of its write as the version.',
+    source: `${SOURCE}, api_object_versioner.go`,
+  },
+  () => {
+    for (const variant of VARIANTS) {
+      const text = JSON.stringify(withoutVersion(podWith(variant)))
+      noteInput(`the revisions 8 and 9 both have the text ${text}`)
+      const atVersion = (resourceVersion: string) =>
+        podWith({ ...variant, metadata: { ...variant.metadata, resourceVersion } })
+      expectEqual([decodeObject(text, 8), decodeObject(text, 9)], [atVersion('8'), atVersion('9')], 'decodeObject')
+    }
+  },
+)
+
+labTest(
   'in any order of writes, a decision takes effect exactly if its server has seen the newest object',
   {
     scenario:
-      'The servers A and B write a pod that does not exist at first. Each knows only what afterChange has last returned. Each pod that they put says resourceVersion 7.',
+      'The servers A and B write the pods web and db, which do not exist at first. Each knows only what it has created, or what afterChange has last returned. The revision of etcd is above 5,000,000,000.',
     rule: 'A transaction succeeds unless the key has changed since the server saw it. Afterwards, the server knows what etcd has.',
     source: `${SOURCE} (GuaranteedUpdate)`,
   },
   (context) =>
     checkSequences<Write>(context, {
       count: 25,
-      length: 10,
+      length: 20,
       draw: (random) => ({
         server: random.pick(['A', 'B']),
+        name: random.pick(['web', 'db']),
+        creates: random.chance(0.2),
+        resourceVersion: random.pick([undefined, '7']),
         count: random.pick([1, 2, undefined]),
         lease: random.pick([undefined, 'lease-1']),
       }),
@@ -350,6 +375,11 @@ labTest(
 
 interface Write {
   readonly server: string
+  readonly name: string
+  /** The server puts the pod with `creation`, instead of `change`. */
+  readonly creates: boolean
+  /** What the pod to put says about its own version. */
+  readonly resourceVersion: string | undefined
   /** The content of the pod to put. Undefined stands for a removal. */
   readonly count: number | undefined
   readonly lease: string | undefined
@@ -357,36 +387,41 @@ interface Write {
 
 function playWrites(writes: readonly Write[], tell: Tell): void {
   const known = new Map<string, Stored<ApiObject> | undefined>()
-  let newest: Stored<ApiObject> | undefined
-  let inEtcd: KeyValue | undefined
-  let revision = 10
+  const newest = new Map<string, Stored<ApiObject> | undefined>()
+  const inEtcd = new Map<string, KeyValue>()
+  let revision = 5_000_000_000
 
   function send({ compare, success, failure }: TxnRequest): TxnResponse {
     // Other keys are written, too.
     revision += 10
-    if (compare.modRevision !== (inEtcd?.modRevision ?? 0))
-      return { succeeded: false, revision, current: failure && inEtcd }
-    inEtcd = 'put' in success ? { key: KEY, value: success.put.value, modRevision: revision } : undefined
+    if (compare.modRevision !== (inEtcd.get(compare.key)?.modRevision ?? 0))
+      return { succeeded: false, revision, current: failure && inEtcd.get(failure.get.key) }
+    if ('put' in success) {
+      const { key, value } = success.put
+      inEtcd.set(key, { key, value, modRevision: revision })
+    } else inEtcd.delete(success.delete.key)
     return { succeeded: true, revision }
   }
 
-  for (const { server, count, lease } of writes) {
-    const current = known.get(server)
+  for (const { server, name, creates, resourceVersion, count, lease } of writes) {
+    const key = `/registry/pods/default/${name}`
+    const current = creates ? undefined : known.get(server + key)
     if (current?.count === count) continue
-    tell(count ? `${server} puts count ${count}${lease ? ' with a lease' : ''}` : `${server} removes the pod`)
-    const outcome = count ? { put: stored({}, { count }), lease } : ({ remove: true } as const)
-    const request = change(KEY, current, outcome) ?? expect.fail('change has returned no transaction')
+    const action = `${creates ? 'creates' : 'puts'} ${name} with ${describeValue({ count, resourceVersion, lease })}`
+    tell(count ? `${server} ${action}` : `${server} removes ${name}`)
+    const put = stored({ name, resourceVersion }, { count })
+    const outcome = count ? { put, lease } : ({ remove: true } as const)
+    const request = creates
+      ? creation(key, put, lease)
+      : (change(key, current, outcome) ?? expect.fail('change has returned no transaction'))
     if ('put' in request.success) expectEqual(request.success.put.lease, lease, 'the lease of the put')
     const answer = send(request)
-    const isUpToDate = current?.metadata.resourceVersion === newest?.metadata.resourceVersion
+    const isUpToDate = current?.metadata.resourceVersion === newest.get(key)?.metadata.resourceVersion
     expectEqual(answer.succeeded, isUpToDate, 'whether the last transaction succeeds')
-    const written = stored({ resourceVersion: `${revision}` }, { count: count ?? current?.count })
-    expectEqual(
-      afterChange(current, outcome, answer),
-      isUpToDate ? { done: written } : { current: newest },
-      'afterChange',
-    )
-    if (isUpToDate) newest = count ? written : undefined
-    known.set(server, newest)
+    const written = stored({ name, resourceVersion: `${revision}` }, { count: count ?? current?.count })
+    const expected = isUpToDate ? { done: written } : { current: newest.get(key) }
+    if (!creates) expectEqual(afterChange(current, outcome, answer), expected, 'afterChange')
+    if (isUpToDate) newest.set(key, count ? written : undefined)
+    if (isUpToDate || !creates) known.set(server + key, newest.get(key))
   }
 }

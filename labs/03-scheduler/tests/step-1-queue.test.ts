@@ -1,15 +1,17 @@
 /** Step 3.1: the scheduling queue. Every call gets the current time, in milliseconds. */
 import { describe, expect } from 'vitest'
+import { objectKey, type Pod } from '#kit/api/objects.ts'
 import type { QueuedPod } from '#kit/contracts/scheduling.ts'
 import * as queueModule from '#scheduler/queue.ts'
 import { SchedulingQueue } from '#scheduler/queue.ts'
+import { combinations } from '#testing/all-inputs.ts'
 import { expectEqual } from '#testing/by-meaning.ts'
-import { withFrozenInputs } from '#testing/deep-freeze.ts'
+import { deepFreeze, withFrozenInputs } from '#testing/deep-freeze.ts'
 import { labTest, noteInput, noteRule, noteScenario } from '#testing/lab-test.ts'
 import { checkSequences, type Tell } from '#testing/sequences.ts'
 import { createRandom } from '#testing/simulators/random.ts'
 import { expectFor } from './checks.ts'
-import { inNamespace, pod, queued } from './fixtures.ts'
+import { container, inNamespace, pod, queued } from './fixtures.ts'
 
 const { backoffMs } = withFrozenInputs(queueModule)
 
@@ -402,6 +404,44 @@ describe('a pod whose attempt failed', () => {
   )
 
   labTest(
+    'each change of spec or labels wakes an unschedulable pod, and no other change does',
+    {
+      scenario:
+        'A pod is unschedulable, and its back-off has ended. An event brings it with a new resourceVersion. The input shows what else differs.',
+      rule: 'Only a change of spec or labels can help the pod. Such a change may add, replace or remove something.',
+      source: QUEUE,
+    },
+    () => {
+      const web = pod('web')
+      const variants = [
+        {},
+        { status: { phase: 'Pending' } },
+        { annotations: { note: 'urgent' } },
+        { labels: { app: 'web' } },
+        { labels: { app: 'shop' } },
+        { spec: { nodeSelector: { disk: 'ssd' } } },
+        { spec: { tolerations: [{ operator: 'Exists' }] } },
+        { spec: { containers: [container({ cpu: '1' })] } },
+      ]
+      const podWith = ({ spec, status, ...metadata }: (typeof variants)[number], resourceVersion: string) =>
+        deepFreeze({
+          ...web,
+          metadata: { ...web.metadata, ...metadata, resourceVersion },
+          spec: { ...web.spec, ...spec },
+          status,
+        }) as Pod
+      for (const { before, after } of combinations({ before: variants, after: variants })) {
+        noteInput({ before, after })
+        const queue = new SchedulingQueue()
+        queue.retryLater(queued(podWith(before, '1')), 0, 'unschedulable')
+        queue.add(podWith(structuredClone(after), '2'), 20_000)
+        const mayHelp = before.spec !== after.spec || before.labels !== after.labels
+        expectEqual(queue.sizes().active === 1, mayHelp, 'whether the pod is active')
+      }
+    },
+  )
+
+  labTest(
     'a change of one pod wakes no other pod',
     {
       scenario: 'The pods web and db are unschedulable. The labels of web change.',
@@ -543,30 +583,17 @@ describe('any sequence of calls', () => {
     'each pop returns a pod whose turn it is, in its newest version',
     {
       scenario:
-        'The pods web and api have the priority 0, and db has 1. Their attempts overlap. The time begins at 0 ms.',
-      rule: 'A failed pod is ready after its back-off. An unschedulable one also needs a change that its attempt has not seen, or five minutes. Of the ready pods, the first by goesBefore is next.',
+        'The pod shop/db has the priority 1, shop/job has -1, and the others have none. Their attempts overlap. The time begins at 0 ms.',
+      rule: 'A failed pod is ready after its back-off. An unschedulable one also needs a change that its attempt has not seen, or five minutes. Of the ready pods, the first by goesBefore is next, and of equal new pods the one that was added first.',
       source: QUEUE,
     },
     (context) =>
       checkSequences<QueueCall>(context, {
         count: 60,
-        length: 50,
+        length: 70,
         draw: (random) => ({
-          kind: random.pick([
-            'add',
-            'add',
-            'pop',
-            'pop',
-            'pop',
-            'fail',
-            'fail',
-            'fail',
-            'moveAll',
-            'wait',
-            'wait',
-            'remove',
-          ]),
-          podName: random.pick(['web', 'web', 'api', 'db']),
+          kind: random.pick(random.chance(0.7) ? FREQUENT_CALLS : RARE_CALLS),
+          key: random.pick(['shop/web', 'shop/web', 'blog/web', 'blog/web', 'shop/db', 'shop/job']),
           relabelled: random.chance(0.3),
           why: random.pick(['error', 'unschedulable', 'unschedulable']),
           waitMs: random.pick([500, 1000, 2000, 10_000, 5 * MINUTE - 1000]),
@@ -576,9 +603,13 @@ describe('any sequence of calls', () => {
   )
 })
 
+const FREQUENT_CALLS = ['add', 'pop', 'fail'] as const
+const RARE_CALLS = ['wait', 'wait', 'wait', 'moveAll', 'moveSome', 'remove', 'inspect'] as const
+const PRIORITIES: Readonly<Record<string, number>> = { 'shop/db': 1, 'shop/job': -1 }
+
 interface QueueCall {
-  readonly kind: 'add' | 'pop' | 'fail' | 'moveAll' | 'wait' | 'remove'
-  readonly podName: string
+  readonly kind: (typeof FREQUENT_CALLS | typeof RARE_CALLS)[number]
+  readonly key: string
   readonly relabelled: boolean
   readonly why: 'error' | 'unschedulable'
   readonly waitMs: number
@@ -587,6 +618,9 @@ interface QueueCall {
 /** What has happened to a pod so far. */
 interface PodHistory {
   readonly priority: number
+  /** The value of the pod's only label. */
+  label: number
+  /** How many events have brought the pod. */
   version: number
   attempts: number
   sinceMs: number
@@ -594,66 +628,99 @@ interface PodHistory {
   worthTrying: boolean
 }
 
-function isReady({ attempts, sinceMs, worthTrying }: PodHistory, nowMs: number): boolean {
-  const delayMs = worthTrying ? ([0, 1000, 2000, 4000, 8000][attempts] ?? 10_000) : 5 * MINUTE
-  return nowMs >= sinceMs + delayMs
+function readyAtMs({ attempts, sinceMs, worthTrying }: PodHistory): number {
+  return sinceMs + (worthTrying ? ([0, 1000, 2000, 4000, 8000][attempts] ?? 10_000) : 5 * MINUTE)
+}
+
+function newestPod(key: string, { priority, label, version }: PodHistory): Pod {
+  const [namespace, podName] = key.split('/')
+  const plain = pod(podName!, priority === 0 ? {} : { priority }, { release: `${label}` })
+  return deepFreeze({ ...plain, metadata: { ...plain.metadata, namespace, uid: key, resourceVersion: `${version}` } })
 }
 
 function playQueue(calls: readonly QueueCall[], tell: Tell): void {
   const queue = new SchedulingQueue()
+  /** In order of arrival. */
   const histories = new Map<string, PodHistory>()
   const underWay = new Map<string, QueuedPod>()
+  const waiting = () => [...histories].filter(([key]) => !underWay.has(key))
   let nowMs = 0
 
   function checkPop(): void {
-    const ready = [...histories].filter(([podName, history]) => !underWay.has(podName) && isReady(history, nowMs))
-    const allowed = ready
-      .filter(([, one]) =>
-        ready.every(([, other]) => (one.priority - other.priority || other.sinceMs - one.sinceMs) >= 0),
-      )
-      .map(([podName]) => podName)
+    const ready = waiting().filter(([, history]) => readyAtMs(history) <= nowMs)
+    const best = ready.filter(([, one]) =>
+      ready.every(([, other]) => (one.priority - other.priority || other.sinceMs - one.sinceMs) >= 0),
+    )
+    const [firstNew] = best.find(([, { attempts }]) => attempts === 0) ?? []
+    const allowed = best.filter(([key, { attempts }]) => attempts > 0 || key === firstNew).map(([key]) => key)
     const popped = queue.pop(nowMs)
-    const expected = allowed.find((podName) => podName === name(popped)) ?? allowed[0] ?? 'nobody'
-    expectEqual(name(popped) ?? 'nobody', expected, 'the result of the last pop')
+    const key = popped ? objectKey(popped.pod) : 'nobody'
+    if (!allowed.includes(key)) expectEqual(key, allowed[0] ?? 'nobody', 'the result of the last pop')
     if (!popped) return
-    const history = histories.get(expected)!
+    const history = histories.get(key)!
     history.attempts++
     history.worthTrying = false
-    underWay.set(expected, popped)
-    expectEqual(popped.attempts, history.attempts, `the attempts of ${expected}`)
-    expectEqual(popped.pod.metadata?.labels, { version: `${history.version}` }, `the labels of ${expected}`)
+    underWay.set(key, popped)
+    expectEqual(popped.attempts, history.attempts, `the attempts of ${key}`)
+    expectEqual(popped.pod, newestPod(key, history), `the pod ${key}`)
   }
 
-  for (const { kind, podName, relabelled, why, waitMs } of calls) {
-    const priority = podName === 'db' ? 1 : 0
-    const history = histories.get(podName) ?? { priority, version: 0, attempts: 0, sinceMs: nowMs, worthTrying: true }
-    const attempt = underWay.get(podName)
-    if (kind === 'add' && !attempt) {
-      histories.set(podName, history)
-      if (relabelled) history.version++
+  /** A queue may move a pod whose time has come in any call, so the place of a ready pod is left open. */
+  function checkPlaces(): void {
+    const { active, backoff, unschedulable } = queue.sizes()
+    expectEqual(active + backoff + unschedulable, waiting().length, 'the number of pods in the queue')
+    const dueTimesMs = waiting()
+      .map(([, history]) => readyAtMs(history))
+      .filter((dueMs) => dueMs > nowMs)
+    expect(backoff + unschedulable, 'the pods that are not active').toBeGreaterThanOrEqual(dueTimesMs.length)
+    expect(queue.nextDueMs() ?? Number.POSITIVE_INFINITY, 'nextDueMs').toBeLessThanOrEqual(Math.min(...dueTimesMs))
+  }
+
+  for (const { kind, key, relabelled, why, waitMs } of calls) {
+    if (kind === 'add' && !underWay.has(key)) {
+      const history = histories.get(key) ?? {
+        priority: PRIORITIES[key] ?? 0,
+        label: 0,
+        version: 0,
+        attempts: 0,
+        sinceMs: nowMs,
+        worthTrying: true,
+      }
+      histories.set(key, history)
+      history.version++
+      if (relabelled) history.label++
       history.worthTrying ||= relabelled
-      tell(`add ${podName} with the label version=${history.version}`)
-      queue.add(pod(podName, { priority }, { version: `${history.version}` }), nowMs)
-    } else if (kind === 'fail' && attempt) {
-      tell(`retryLater ${podName} (${why})`)
-      queue.retryLater(attempt, nowMs, why)
-      underWay.delete(podName)
+      tell(`add ${key} with the label release=${history.label}`)
+      queue.add(newestPod(key, history), nowMs)
+    } else if (kind === 'fail' && underWay.size > 0) {
+      const failed = underWay.has(key) ? key : [...underWay.keys()][0]!
+      tell(`retryLater ${failed} (${why})`)
+      queue.retryLater(underWay.get(failed)!, nowMs, why)
+      underWay.delete(failed)
+      const history = histories.get(failed)!
       history.sinceMs = nowMs
       history.worthTrying ||= why === 'error'
-    } else if (kind === 'remove') {
-      if (attempt || !histories.delete(podName)) continue
-      tell(`remove ${podName}`)
-      queue.remove(`default/${podName}`)
+    } else if (kind === 'remove' && histories.delete(key)) {
+      tell(`remove ${key}`)
+      queue.remove(key)
+      underWay.delete(key)
     } else if (kind === 'moveAll') {
       tell('moveAll')
       queue.moveAll(nowMs)
-      for (const each of histories.values()) each.worthTrying = true
+      for (const history of histories.values()) history.worthTrying = true
+    } else if (kind === 'moveSome') {
+      tell(`moveSome, which helps ${key}`)
+      queue.moveSome((one) => objectKey(one) === key, nowMs)
+      for (const [each, history] of histories) history.worthTrying ||= each === key || underWay.has(each)
     } else if (kind === 'wait') {
       tell(`${waitMs} ms pass`)
       nowMs += waitMs
     } else if (kind === 'pop') {
       tell('pop')
       checkPop()
+    } else if (kind === 'inspect') {
+      tell('sizes and nextDueMs')
+      checkPlaces()
     }
   }
 }

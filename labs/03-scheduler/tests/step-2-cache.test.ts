@@ -1,10 +1,11 @@
 /** Step 3.2: what a pod requests, and what a node has left. */
 import { describe, expect } from 'vitest'
 import type { Container, Pod } from '#kit/api/objects.ts'
+import type { ResourceAmounts } from '#kit/contracts/scheduling.ts'
 import { NodeCache } from '#scheduler/cache.ts'
 import * as podRequestsModule from '#scheduler/pod-requests.ts'
 import { listsOf } from '#testing/all-inputs.ts'
-import { expectEqual } from '#testing/by-meaning.ts'
+import { describeValue, expectEqual } from '#testing/by-meaning.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
 import { labTest, noteInput, noteRule, noteScenario } from '#testing/lab-test.ts'
 import { checkSequences, type Tell } from '#testing/sequences.ts'
@@ -619,3 +620,72 @@ labTest(
     }
   },
 )
+
+labTest(
+  'the requests are right for any mix of containers, overhead and defaults',
+  {
+    scenario:
+      'The input lists the parts of a pod, with cpu in millicores. Each container also has a limit of 8 CPUs. The same pod is counted without and with defaults.',
+    rule: 'For each resource, a pod requests the most that its containers need at the same moment, plus its overhead. A default replaces only a missing request of a container.',
+    source: REQUESTS,
+  },
+  (context) =>
+    checkSequences<PodPart>(context, {
+      count: 80,
+      length: 6,
+      draw: (random) => ({
+        kind: random.pick(['app container', 'app container', 'init container', 'sidecar', 'overhead']),
+        amounts: Object.fromEntries(
+          RESOURCES.filter(() => random.chance(0.5)).map((name) => [name, random.pick([0, 30, 200, 900])]),
+        ),
+      }),
+      play: checkRequests,
+    }),
+)
+
+const RESOURCES = ['cpu', 'memory', 'example.com/gpu']
+
+interface PodPart {
+  readonly kind: 'app container' | 'init container' | 'sidecar' | 'overhead'
+  readonly amounts: ResourceAmounts
+}
+
+function quantitiesOf({ amounts }: PodPart): Record<string, string> {
+  return Object.fromEntries(
+    Object.entries(amounts).map(([name, amount]) => [name, name === 'cpu' ? `${amount}m` : `${amount}`]),
+  )
+}
+
+function containerOf(part: PodPart): Container {
+  const resources = { requests: quantitiesOf(part), limits: { cpu: '8' } }
+  return { ...(part.kind === 'sidecar' ? sidecar({}) : container()), resources }
+}
+
+function checkRequests(parts: readonly PodPart[], tell: Tell): void {
+  const apps = parts.filter(({ kind }) => kind === 'app container')
+  const inits = parts.filter(({ kind }) => kind === 'init container' || kind === 'sidecar')
+  const overhead = parts.find(({ kind }) => kind === 'overhead')
+  if (apps.length === 0) return
+  for (const part of [...inits, ...apps, overhead]) if (part) tell(`${part.kind} ${describeValue(part.amounts)}`)
+  const web = pod('web', {
+    initContainers: inits.map(containerOf),
+    containers: apps.map(containerOf),
+    overhead: overhead && quantitiesOf(overhead),
+  })
+  const sidecarsBefore = (index: number) => inits.slice(0, index).filter(({ kind }) => kind === 'sidecar')
+  const moments = [...inits.map((one) => [one]), apps].map((starting, index) => [...sidecarsBefore(index), ...starting])
+
+  function expectedWith(defaults: ResourceAmounts): ResourceAmounts {
+    const peaks = RESOURCES.map((name) => {
+      const sums = moments.map((running) =>
+        running.reduce((sum, { amounts }) => sum + (amounts[name] ?? defaults[name] ?? 0), 0),
+      )
+      return [name, Math.max(...sums) + (overhead?.amounts[name] ?? 0)] as const
+    })
+    return Object.fromEntries(peaks.filter(([, amount]) => amount > 0))
+  }
+
+  expectEqual(podRequests(web), expectedWith({}), 'without defaults')
+  const defaults = { cpu: 50, memory: 400 }
+  expectEqual(podRequests(web, defaults), expectedWith(defaults), `with the defaults ${describeValue(defaults)}`)
+}

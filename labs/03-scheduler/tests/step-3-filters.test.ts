@@ -284,8 +284,9 @@ describe('host ports', () => {
 labTest(
   'each resource is judged by itself, whatever the others say',
   {
-    scenario: 'A node runs one pod. Each of two resources is missing, free, used up or overcommitted.',
-    rule: 'A rejection names exactly the resources of which the pod requests more than is left, and "Too many pods" if that applies.',
+    scenario:
+      'A node runs one pod, which is being deleted but still counts. Each of two resources is missing, free, used up or overcommitted.',
+    rule: 'A rejection names exactly the resources of which the pod requests more than is left, and "Too many pods" if that applies. If the pod would fit on the empty node, evictions may help.',
     source: FIT,
   },
   () => {
@@ -293,6 +294,7 @@ labTest(
     const enough: Amounts[] = [
       { wanted: 4, allocatable: 4 },
       { wanted: 1, allocatable: 4, requested: 3 },
+      { wanted: 5 * GIB, allocatable: 8 * GIB, requested: 3 * GIB },
       { wanted: 0 },
       { wanted: 0, allocatable: 4, requested: 5 },
       { allocatable: 4, requested: 5 },
@@ -300,12 +302,15 @@ labTest(
     const tooLittle: Amounts[] = [
       { wanted: 2, allocatable: 4, requested: 3 },
       { wanted: 1, allocatable: 4, requested: 4 },
+      { wanted: 4, allocatable: 4, requested: 1 },
+      { wanted: 4 * GIB + 1, allocatable: 8 * GIB, requested: 4 * GIB },
       { wanted: 5, allocatable: 4 },
       { wanted: 1, allocatable: 0 },
       { wanted: 1 },
     ]
     const all = [...enough, ...tooLittle]
-    const plain = nodeInfo('n1', {}, { pods: [pod('a')] })
+    const leaving = { ...pod('a'), metadata: { ...pod('a').metadata, deletionTimestamp: '2026-01-01T00:00:00Z' } }
+    const plain = nodeInfo('n1', {}, { pods: [leaving] })
     const pairs = [
       ...combinations({ cpu: all, 'example.com/gpu': all }),
       ...combinations({ 'ephemeral-storage': all, memory: all }),
@@ -325,6 +330,8 @@ labTest(
       noteInput({ requests, node })
       const result = fitsResources(requests, { ...plain, ...node })
       expectEqual(result.fits ? 'fits' : result.reasons.toSorted(), reasons.length > 0 ? reasons : 'fits')
+      const fitsWhenEmpty = resources.every(([, { wanted = 0, allocatable = 0 }]) => wanted <= allocatable)
+      if (!result.fits && fitsWhenEmpty) expectEqual(result.evictionMayHelp, true, 'evictionMayHelp')
     }
   },
 )
@@ -332,12 +339,12 @@ labTest(
 labTest(
   'host ports are right for each combination of address, protocol and number',
   {
-    scenario: 'A node has the addresses 127.0.0.1 and 10.0.0.1.',
+    scenario: 'A node has the addresses 10.0.0.1 and 10.0.0.10.',
     rule: 'Two ports collide if one packet could be meant for both. A pod fits if none of its ports collides with one that is in use.',
     source: PORTS,
   },
   () => {
-    const addresses = ['127.0.0.1', '10.0.0.1']
+    const addresses = ['10.0.0.1', '10.0.0.10']
     const packetsFor = ({ hostIP, protocol, hostPort }: HostPort) =>
       (hostIP === '0.0.0.0' ? addresses : [hostIP]).map((address) => `${address}:${hostPort}/${protocol}`)
     const canCoexist = (ports: readonly HostPort[]) => {
@@ -353,10 +360,11 @@ labTest(
       noteInput({ a, b })
       expectEqual(portsCollide(a, b), !canCoexist([a, b]), 'portsCollide')
     }
-    const fewer = ports.filter(
-      ({ protocol, hostPort, hostIP }) =>
-        hostPort === 80 && (protocol === 'TCP' || (protocol === 'UDP' && hostIP === '0.0.0.0')),
-    )
+    const fewer = [
+      ...ports.filter(({ protocol, hostPort }) => protocol === 'TCP' && hostPort === 80),
+      { hostIP: '0.0.0.0', protocol: 'UDP', hostPort: 80 },
+      { hostIP: '0.0.0.0', protocol: 'TCP', hostPort: 8080 },
+    ]
     const lists = listsOf(fewer, 2).filter(canCoexist)
     const nodes = lists.map((usedPorts) => nodeInfo('n1', {}, { usedPorts }))
     for (const wanted of lists) {

@@ -1,6 +1,6 @@
 /** Step 3.7: the scheduling cycle, and what the scheduler writes about its decisions. */
 import { describe, expect, vi } from 'vitest'
-import type { Taint } from '#kit/api/objects.ts'
+import type { PodSpec, Taint } from '#kit/api/objects.ts'
 import type { NodeRejection, ScoreCard } from '#kit/contracts/scheduling.ts'
 import * as announcementsModule from '#scheduler/announcements.ts'
 import * as fitErrorModule from '#scheduler/fit-error.ts'
@@ -475,6 +475,14 @@ labTest(
         }
       }
     }
+    noteScenario('The 500 nodes n0 to n499 have the same total.')
+    const nodes = Array.from({ length: 500 }, (_, index) => `n${index}`)
+    const card = { nodes, byPlugin: {}, totals: nodes.map(() => 100) }
+    for (const share of [0, 1, 251, 499]) {
+      const tieBreak = (share + 0.5) / nodes.length
+      noteInput({ tieBreak })
+      expectEqual(pickNode(card, tieBreak), nodes[share])
+    }
   },
 )
 
@@ -528,5 +536,41 @@ labTest(
     }
     noteInput('101 busy nodes, and then an idle one')
     expectDecision([...Array<'busy'>(101).fill('busy'), 'idle'])
+  },
+)
+
+labTest(
+  'no pod gets a node that a filter rejects, whatever the pod asks for',
+  {
+    scenario:
+      'n1 and n2 are in one zone. n1 is full, and runs a pod with the label app=db. Port 80 of n2 is in use. A new pod requests 1 CPU, and must not preempt. The input shows the rest of its spec.',
+    rule: 'All FILTERS apply to every pod, and each plugin sees all nodes, also the rejected ones. The message is the fitErrorMessage for this pod.',
+    source: CYCLE,
+  },
+  () => {
+    const labels = { zone: 'z1' }
+    const port = { hostIP: '0.0.0.0', protocol: 'TCP', hostPort: 80 }
+    const nodes = [
+      nodeInfo('n1', { labels }, { requested: { cpu: 4000 }, pods: [pod('db', { nodeName: 'n1' }, { app: 'db' })] }),
+      nodeInfo('n2', { labels }, { usedPorts: [port] }),
+    ]
+    const app = container({ cpu: '1' })
+    const nearDb = { topologyKey: 'zone', labelSelector: { matchLabels: { app: 'db' } } }
+    const specRejectedBy: Record<string, Partial<PodSpec>> = {
+      NodeName: { nodeName: 'n1' },
+      NodeAffinity: { nodeSelector: { zone: 'z2' } },
+      NodePorts: { containers: [{ ...app, ports: [{ containerPort: 80, ...port }] }] },
+      InterPodAffinity: { affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [nearDb] } } },
+    }
+    for (const [plugin, spec] of Object.entries(specRejectedBy)) {
+      noteInput(spec)
+      const web = pod('web', { containers: [app], preemptionPolicy: 'Never', ...spec })
+      const { rejections } = findFeasibleNodes(web, nodes)
+      expect(byNode(rejections), 'the rejections').toMatchObject([{ node: 'n1' }, { node: 'n2', plugin }])
+      expect(schedulePod(web, nodes, 0), 'the decision').toMatchObject({
+        scheduled: false,
+        message: fitErrorMessage(web, rejections),
+      })
+    }
   },
 )
