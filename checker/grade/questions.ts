@@ -15,6 +15,7 @@ export const NO_MAXIMUM =
   'The maximum is 0, because no step counts in it. Change weights or bonus, or write all steps under excused'
 
 const MAX_REASON_LENGTH = 160
+const PASSED_AT_HOME = 'passed all its tests at home'
 
 const PART_DOUBTS: Readonly<Record<PartDoubt, string>> = {
   'not mixed': 'our other parts could not be put into the file',
@@ -47,6 +48,11 @@ export function questionsAbout(grade: SubmissionGrade, decisions: Decisions): st
           (doubt) => `${doubt}. In your decisions, write points or confirmed: true`,
         )),
   ]
+}
+
+/** Whether one of the open questions is about the pass note of this step. */
+export function asksAboutNote(questions: readonly string[], step: string): boolean {
+  return questions.some((question) => question.startsWith(`${step} ${PASSED_AT_HOME}`))
 }
 
 function doubtsAboutPoints(grade: SubmissionGrade, decisions: Decisions): string[] {
@@ -91,7 +97,7 @@ function describeDifference({ step, status, passed, total, failed, detail }: Ste
   const result = total > 0 ? `${passed} of ${total} tests pass` : `its status is "${status}"`
   const reason = (failed?.[0] ?? detail).split('\n', 1)[0]!.slice(0, MAX_REASON_LENGTH)
   return (
-    `${step} passed all its tests at home, according to the student's note, but here ${result}` +
+    `${step} ${PASSED_AT_HOME}, according to the student's note, but here ${result}` +
     `${reason && ` (${reason})`}. A note can be forged, so read the student's report and code, ` +
     `or have them show you "npm run lab ${step}"`
   )

@@ -6,6 +6,7 @@
 import { createPaint, wantsColours } from '#course/terminal/paint.ts'
 import { versionNumber } from '#course/version-number.ts'
 import { type FinalStep, finalGrade } from '../grade/final-grade.ts'
+import { asksAboutNote } from '../grade/questions.ts'
 import { writeTable } from '../intake/spreadsheet.ts'
 import type { Isolation } from '../judge/sandbox/isolate.ts'
 import type { Decisions } from '../shared/decisions.ts'
@@ -95,9 +96,8 @@ function requestsForReview(
   { grade, final }: ClassRow,
   steps: readonly StepGrade[] = grade.labs.flatMap((lab) => lab.steps),
 ): string[] {
-  if (final.questions.length === 0) return []
   return steps
-    .filter(({ step, status }) => status !== 'passed' && grade.passedAtHome?.includes(step))
+    .filter(({ step }) => asksAboutNote(final.questions, step))
     .map(
       ({ step }) => `Step ${step} passed at home, according to your note, but not here. Ask your teacher to review it.`,
     )

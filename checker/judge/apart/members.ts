@@ -29,7 +29,7 @@ export function readGetters(instance: object): Record<string, unknown> {
       JSON.stringify(copy)
       return [[name, copy]]
     } catch {
-      // A getter that no test reads must not fail the call.
+      // Perhaps no test reads this getter, so its error does not fail the call.
       return []
     }
   })

@@ -70,7 +70,8 @@ function firstVerdict(first: StepOutcome, { codeOf, partsOf, judgedIdOf = (id) =
   if (foundNoMistake(first)) return { outcome: first, first, mayBeOtherFault: false }
   const { lab } = first
   const step = { ...first.step, id: judgedIdOf(first.step.id) }
-  // An unfinished step cannot pass. But after a time-out, nobody would look for its right parts either.
+  // An unfinished step cannot pass, so it needs no second run. A timeout is the exception: its right parts can only be
+  // found in a run that ends, and the endless loop may be in another step.
   const mayBeOtherFault = partsOf(lab, step).every(({ written }) => written) || statusOf(first) === 'timeout'
   const code = mayBeOtherFault ? codeOf(lab) : undefined
   return { outcome: first, first, mayBeOtherFault, due: code && codeOfSecondRun(code, lab, step) }
