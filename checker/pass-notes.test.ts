@@ -146,6 +146,14 @@ describe('a pass note', () => {
     expect(handInReminder(root)).toContain('git add labs')
   })
 
+  it('is found beside a description of an attempt that is made to be slow to read', async () => {
+    const attempt = 'Lab 3_ann_attempt_2026-03-01-10-00-00'
+    const files = Object.entries(runAtHome()).map(([path, text]) => [`_${path}`, text])
+    const description = `:${' '.repeat(100_000)}${'(x'.repeat(100_000)}`
+    const { passedAtHome } = await handIn({ ...Object.fromEntries(files), '.txt': description }, attempt)
+    expect(passedAtHome).toEqual(['3.1'])
+  })
+
   it('has a file of its own for each member of a group', () => {
     expect(noteFileIn(runAtHome())).not.toBe(noteFileIn(runAtHome()))
   })

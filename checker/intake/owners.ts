@@ -49,6 +49,13 @@ export function isPlatformName(name: string): boolean {
   return !REPOSITORIES.test(name) && [MOODLE, CANVAS, BLACKBOARD].some((pattern) => pattern.test(name))
 }
 
+/** What the files of one upload have in common, if a platform has named them. It reads no file. */
+export function uploadOf(entry: string): string | undefined {
+  return (
+    MOODLE.exec(entry)?.groups?.id ?? canvasReadings(entry)[0]?.owners[0]?.id ?? BLACKBOARD.exec(entry)?.groups?.attempt
+  )
+}
+
 /** Undefined for entries without an owner. */
 export function ownerOf(folder: string, entry: string): Owned | undefined {
   if (REPOSITORIES.test(entry)) return undefined
@@ -87,7 +94,7 @@ function ownerOfAttempt(folder: string, { attempt = '', time = '' }: Record<stri
   const hours = time.slice(11).replaceAll('-', ':')
   const text = join(folder, `${attempt}.txt`)
   const [first = ''] = readNote(text)?.split(/\r?\n/) ?? []
-  const told = /^[^:：]*[:：]\s*(?<name>.*?)\s*\((?<id>[^()]+)\)\s*$/.exec(first)?.groups
+  const told = /^[^:：]*[:：](?<name>.*)\((?<id>[^()]+)\)$/.exec(first.trimEnd())?.groups
   // Without this file, the end of the assignment's name could be a part of the user name.
   const id =
     told?.id ??
@@ -95,7 +102,7 @@ function ownerOfAttempt(folder: string, { attempt = '', time = '' }: Record<stri
       .replace(/_attempt_.*$/, '')
       .split('_')
       .at(-1)!
-  return { id, name: told?.name || id, submitted: `${date}T${hours}` }
+  return { id, name: told?.name?.trim() || id, submitted: `${date}T${hours}` }
 }
 
 interface Submitter {

@@ -7,7 +7,7 @@ import { basename, dirname, join } from 'node:path'
 import type { Lab } from '#course/catalog.ts'
 import { hashOfCode, MAX_NOTE_BYTES, NOTE_FILE, type PassNote, parseNotes } from '#course/passes/pass-note.ts'
 import { memoize } from '#kit/memoize.ts'
-import { isPlatformName, ownerOf } from './owners.ts'
+import { uploadOf } from './owners.ts'
 import { readNote, readRegularFile, type Work } from './take-in.ts'
 
 /** In one lab. A group has a file for each of its computers. */
@@ -43,19 +43,14 @@ function noteFilesOf(upload: Work, lab: Lab): string[] {
     const file = upload.get(lab.name)?.get(path)
     if (file === undefined) continue
     const ending = join('/', path)
-    ownerByFolder.set(file.endsWith(ending) ? file.slice(0, -ending.length) : dirname(file), ownerIdOf(file))
+    ownerByFolder.set(file.endsWith(ending) ? file.slice(0, -ending.length) : dirname(file), uploadOf(basename(file)))
   }
   return [...ownerByFolder].flatMap(([folder, owner]) =>
     readdirSync(folder)
       .filter((name) => NOTE_FILE.test(name))
       .map((name) => join(folder, name))
-      .filter((file) => ownerIdOf(file) === owner),
+      .filter((file) => uploadOf(basename(file)) === owner),
   )
-}
-
-function ownerIdOf(file: string): string | undefined {
-  const name = basename(file)
-  return isPlatformName(name) ? ownerOf(dirname(file), name)?.owners[0]?.id : undefined
 }
 
 function readNotes(file: string): PassNote[] {
