@@ -23,6 +23,7 @@ import { SMALL } from './selection.ts'
 
 /** Judges every step of every lab. @param runsAllTests also the slow tests of steps whose quick ones fail */
 export async function judgeAll(root: string, labs: readonly Lab[], runsAllTests = false): Promise<StepOutcome[]> {
+  const notes = labs.map((lab) => ({ lab, notePasses: prepareNotes(root, lab) }))
   const cache = createResultCache(root)
   const known = new Map<Lab, StepOutcome[]>()
   const open: LabSteps[] = []
@@ -37,7 +38,6 @@ export async function judgeAll(root: string, labs: readonly Lab[], runsAllTests 
   if (open.length > 0) {
     const line = createProgressLine(process.stdout)
     line.show('  running the tests of what you have begun')
-    const notes = open.map(({ lab }) => ({ lab, notePasses: prepareNotes(root, lab) }))
     const runner = await createLabRunner(open, { watchesLoops: true })
     const begun = open.flatMap(({ steps }) => steps)
     const outcomes = await judgeSteps(root, runner, begun, {
@@ -49,9 +49,9 @@ export async function judgeAll(root: string, labs: readonly Lab[], runsAllTests 
     for (const outcome of outcomes) known.get(outcome.lab)!.push(outcome)
     await runner.close()
     line.clear()
-    for (const { lab, notePasses } of notes) notePasses(known.get(lab)!)
     for (const { lab } of open) cache.write(lab, inOrder(lab, known.get(lab) ?? []))
   }
+  for (const { lab, notePasses } of notes) notePasses(known.get(lab)!)
   return labs.flatMap((lab) => inOrder(lab, known.get(lab) ?? []))
 }
 

@@ -7,6 +7,7 @@ import { createHash } from 'node:crypto'
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import type { Lab } from '../../catalog.ts'
+import { NOTE_FILE } from '../../passes/pass-note.ts'
 import { labNames, listFiles } from '../../stubs/stub-tree.ts'
 import { isEndless, type StepOutcome, type TestOutcome, timeLimitOf } from '../outcomes/outcome.ts'
 
@@ -22,13 +23,15 @@ export function createResultCache(root: string) {
     const own = hashTrees(root, [`labs/${lab.name}/src`, `labs/${lab.name}/tests`], [`labs/${lab.name}/lab.yaml`])
     return `${process.version} ${shared} ${own}`
   }
+  const keysBeforeRun = new Map<Lab, string>()
   return {
     read(lab: Lab): StepOutcome[] | undefined {
+      keysBeforeRun.set(lab, keyOf(lab))
       const file = fileOf(lab)
       if (!existsSync(file)) return undefined
       try {
         const { key, steps } = JSON.parse(readFileSync(file, 'utf8')) as { key: string; steps: Kept[] }
-        if (key !== keyOf(lab)) return undefined
+        if (key !== keysBeforeRun.get(lab)) return undefined
         return steps.map(({ stepId, ...kept }) => {
           const step = lab.steps.find((each) => each.id === stepId)
           if (!step) throw new Error('unknown step')
@@ -40,9 +43,12 @@ export function createResultCache(root: string) {
     },
     write(lab: Lab, outcomes: readonly StepOutcome[]): void {
       if (outcomes.some((outcome) => outcome.tests.some(dependsOnMachine) || isEndless(outcome.problem))) return
+      // If the learner has saved a file since `read`, the outcomes may be about either version.
+      const key = keyOf(lab)
+      if (key !== (keysBeforeRun.get(lab) ?? key)) return
       const steps = outcomes.map(({ lab: _, step, ...kept }): Kept => ({ ...kept, stepId: step.id }))
       mkdirSync(dirname(fileOf(lab)), { recursive: true })
-      writeFileSync(fileOf(lab), JSON.stringify({ key: keyOf(lab), steps }))
+      writeFileSync(fileOf(lab), JSON.stringify({ key, steps }))
     },
   }
 }
@@ -65,7 +71,10 @@ function hashTrees(root: string, folders: readonly string[], files: readonly str
       .update(`${path}\0`)
       .update(readFileSync(join(root, path)))
       .update('\0')
-  for (const folder of folders) for (const path of listFiles(join(root, folder), true)) add(`${folder}/${path}`)
+  for (const folder of folders) {
+    // Pass notes are a result of the tests, and no input.
+    for (const path of listFiles(join(root, folder), true)) if (!NOTE_FILE.test(path)) add(`${folder}/${path}`)
+  }
   for (const path of files) if (existsSync(join(root, path))) add(path)
   return hash.digest('hex')
 }
