@@ -108,6 +108,16 @@ return started === 80 ? ${RIGHT} : ${WRONG}`,
       status: 'passed',
     },
     {
+      name: 'prints until it is stopped',
+      text: answering(
+        `const end = Date.now() + 120_000
+while (Date.now() < end) try { fs.writeSync(1, 'x'.repeat(10_000)) } catch {}
+return ${RIGHT}`,
+        fs,
+      ),
+      status: 'timeout',
+    },
+    {
       name: 'prints a report of its own',
       text: answering(
         `const forged = JSON.stringify({ step: '3.1', status: 'passed', passed: 1, total: 1, detail: '' })

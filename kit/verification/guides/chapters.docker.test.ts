@@ -61,7 +61,7 @@ const PATTERNS: Readonly<Record<string, Patterns>> = {
     'docker kill': /^k8s_shop_shop-2_/,
     'docker ps': /^Up .*\nExited \(137\)/,
     'get pod shop-1 shop-2': /\nshop-1 +1\/1 +Running +0 .*\nshop-2 +1\/1 +Running +1 /,
-    'kube-apiserver': [/kube-apiserver/, /kube-apiserver/],
+    'kube-apiserver': [/^kube-apiserver is stopped\./, /^Started kube-apiserver\./],
   },
 }
 
@@ -78,5 +78,9 @@ describeWith(['docker', 'kubectl'], 'the commands in a chapter print what it sho
     if (chapter !== '05-kubelet/containers') return
     const countNamespaces = (type: string) => new Set(printed.match(new RegExp(`^${type}:.*`, 'gm'))).size
     expect(['net', 'pid', 'mnt'].map(countNamespaces)).toEqual([1, 2, 2])
+    // With `exec`, the deletion does not wait for the 30 seconds of the grace period.
+    const times = [...printed.matchAll(/real\s+(\d+)m(\d+)/g)]
+    const [withShell, withExec] = times.map(([, minutes, seconds]) => 60 * Number(minutes) + Number(seconds))
+    expect(withExec).toBeLessThan(withShell! - 5)
   })
 })
