@@ -50,5 +50,5 @@ it.runIf(process.platform !== 'win32').each([
 it('members without a majority are not offered as a way out', async () => {
   found(3, 'etcd-1', 'etcd-2', 'etcd-3')
   found(5, 'etcd-4', 'etcd-5')
-  await expect(founders()).rejects.toThrow('etcd-4 and etcd-5 cannot run alone')
+  await expect(founders()).rejects.toThrow('cannot continue with only etcd-4 and etcd-5')
 })

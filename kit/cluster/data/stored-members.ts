@@ -1,7 +1,7 @@
 /**
  * The members of a cluster's etcd, as their own data names them. Each member writes `cluster.json` at its first start.
  * No flag may overrule these files: members that start with other founders form a second etcd cluster, and the API
- * server would write now to one and now to the other.
+ * server would send some writes to one cluster and some to the other.
  */
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
@@ -34,7 +34,7 @@ export function foundersOf({ members, renameCommand }: StoredMembers): readonly 
   const choices = [...clusters.values()].flatMap((kept) => {
     const hasMajority = kept.length > members.get(kept[0]!)!.founders.length / 2
     if (!hasMajority)
-      return [`The data of ${kept.join(' and ')} cannot run alone, because it is not that of a majority.`]
+      return [`You cannot continue with only ${kept.join(' and ')}, because etcd needs a majority of its members.`]
     const others = [...members.keys()].filter((name) => !kept.includes(name))
     const commands = others.map((name) => `    ${renameCommand(name, `${name}.set-aside`)}`)
     return [`To continue with the data of ${kept.join(' and ')}:`, ...commands]

@@ -50,7 +50,7 @@ export async function tearDown(directory: ClusterDirectory): Promise<TearDownRep
   const lastEngine = lastStartOf(directory)?.engine
   // A supervisor removes the containers from its own engine.
   const isReached = running || containers > 0 || (withDocker && lastEngine === engineAddress())
-  // A host container that has ended in order has left neither containers nor Secrets.
+  // A host container that shut down normally has already removed the containers and Secrets.
   if (isReached || !lastEngine) await removePodSecrets(docker, directory, containers > 0)
   return {
     found: running ? 'running' : processes + containers > 0 ? 'leftovers' : 'nothing',

@@ -126,8 +126,8 @@ function specifierOf(specifier: string, name: string | undefined, around: Surrou
   // A file elsewhere, such as a solution or a helper in another lab, has not moved into this lab.
   if (own.startsWith('../')) return undefined
 
-  const rooms = ['#kit', `#${component}`, former.split('/')[0]]
-  const nearby = new Map([...exports].filter(([each]) => rooms.includes(each.split('/')[0])))
+  const prefixes = ['#kit', `#${component}`, former.split('/')[0]]
+  const nearby = new Map([...exports].filter(([each]) => prefixes.includes(each.split('/')[0])))
   const moved = findHome(nearby, former, name)
   // An unknown file may be a helper that has not come along. An export of ours with the same name is not that helper.
   const mayBeHelper = own !== '' && !own.startsWith('given/') && !ourPaths.has(own)

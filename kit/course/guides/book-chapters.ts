@@ -5,7 +5,7 @@ export interface BookChapter {
   readonly id: string
   /** A step's title in the book. A chapter without a task has its question as the heading of its file. */
   readonly question?: string
-  /** The main path offers this chapter, and passes it by. So no later chapter may rely on it. */
+  /** The main path links to this chapter, but skips it. So no later chapter may rely on it. */
   readonly isInDepth?: boolean
   /** The name of the lesson that the chapter offers at its end. */
   readonly lesson?: string
@@ -77,7 +77,7 @@ export const BOOK_CHAPTERS: Readonly<Record<string, readonly BookChapter[]>> = {
     { id: '4.6', question: 'What happens when a node dies?', lesson: 'controllers-heartbeat', incident: 12 },
   ],
   '05-kubelet': [
-    { id: 'containers', lesson: 'kubelet-start', incident: 4, steps: ['5.3', '5.12'] },
+    { id: 'containers', lesson: 'kubelet-start', incident: 4, steps: ['5.3', '5.7', '5.12'] },
     { id: '5.4', question: 'Why is my pod in CrashLoopBackOff?', lesson: 'kubelet-back-off', incident: 2 },
     {
       id: '5.2',
@@ -92,7 +92,7 @@ export const BOOK_CHAPTERS: Readonly<Record<string, readonly BookChapter[]>> = {
       lesson: 'kubelet-restart',
       incident: 2,
     },
-    { id: 'limits', lesson: 'scheduler-requests', incident: 7, steps: ['5.11'] },
+    { id: 'limits', lesson: 'scheduler-requests', incident: 7, steps: ['5.6', '5.11'] },
     { id: 'settings', lesson: 'shop-crash', incident: 2, steps: ['5.14'] },
     { id: 'storage', lesson: 'controllers-evict', incident: 12, steps: ['4.17', '4.14'] },
   ],

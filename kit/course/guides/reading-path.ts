@@ -61,7 +61,7 @@ export function chapterFilesOf(root: string, name: string): string[] {
 }
 
 /** A lab's guide, and its chapters without a task. @param name of the lab's folder */
-export function textsOfLab(root: string, name: string): string[] {
+export function markdownFilesOf(root: string, name: string): string[] {
   return [guideOf({ name }), ...chapterFilesOf(root, name)]
 }
 

@@ -1,6 +1,6 @@
 /**
  * Chooses the files that a pass note is about. The files of other steps are not among them: a mistake there cannot fail
- * this step, so the note stays true while the learner works on the next one.
+ * this step, so the note stays true while the learner works on the next one, unless the two steps share a file.
  */
 import { join } from 'pathe'
 import { specifiersIn, withEnding } from '#loading/import-endings.ts'

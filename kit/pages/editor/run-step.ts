@@ -41,7 +41,7 @@ export interface StepToRun {
   readonly stubs: Texts
   /** The files of the solution, as far as the site has them. Without this field, a failure gets no second run. */
   readonly solutions?: Texts | undefined
-  /** The first run has not ended, so the page had to start this new Worker. It takes this for the result of that run. */
+  /** The failure of a first run that did not end. This new Worker uses it instead of repeating that run. */
   readonly stuck?: TestFailure | undefined
   /** The index of a test that runs alone. With `none`, the tests are only listed. */
   readonly only?: number | 'none' | undefined
@@ -60,7 +60,7 @@ export interface JudgedStep {
   readonly fault?: string | null | undefined
 }
 
-/** Said before more tests run. It stands if they do not end. */
+/** The Worker sends this verdict before it runs more tests. The page uses it if those tests hang. */
 export interface VerdictSoFar {
   readonly soFar: JudgedStep
 }

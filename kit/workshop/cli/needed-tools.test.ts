@@ -17,5 +17,5 @@ it('finds a tool that only a helper names', () => {
 
 it('finds the browsers of a test that takes them from their list', () => {
   const file = 'kit/verification/simulation/engines.wire.test.ts'
-  expect(neededTools([file], ['docker', 'chromium', 'firefox'])).toEqual(['chromium', 'firefox'])
+  expect(neededTools([file], ['docker', 'chromium', 'firefox-esr'])).toEqual(['chromium', 'firefox-esr'])
 })

@@ -90,7 +90,7 @@ async function runStep(args: readonly string[]): Promise<Vitest[]> {
   const first = await runChecks([ownTests])
   // If the solution fails a test, most gates would only repeat that failure.
   if (!hasPassed(ownTests, first.state.getTestModules())) return [first]
-  return [first, await runChecks(gatesOf(repositoryRoot, lab, step), reportProgress('Gates', console.log))]
+  return [first, await runChecks(gatesOf(repositoryRoot, lab, step), reportProgress('Checks', console.log))]
 }
 
 async function runChecks(checks: readonly StepCheck[], ...progress: Reporter[]): Promise<Vitest> {

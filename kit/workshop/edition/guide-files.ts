@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import type { Lab } from '#course/catalog.ts'
 import { AROUND_LABS, figuresFile } from '#course/guides/figure-blocks.ts'
 import { picturesOf } from '#course/guides/pictures.ts'
-import { textsOfLab } from '#course/guides/reading-path.ts'
+import { markdownFilesOf } from '#course/guides/reading-path.ts'
 import { SOLUTION_BLOCK } from '#course/stubs/guide-includes.ts'
 
 const LINKS_TO_SOLUTION = /^Our solution: (?:.+\n)+\n/gm
@@ -12,7 +12,7 @@ const LINKS_TO_SOLUTION = /^Our solution: (?:.+\n)+\n/gm
 /** The Markdown files of the book, with their figures and pictures. @param labs the names of their folders */
 export function bookFiles(root: string, labs: readonly string[]): string[] {
   const exists = (path: string) => existsSync(join(root, path))
-  const texts = [...AROUND_LABS, ...labs.flatMap((name) => textsOfLab(root, name))].filter(exists)
+  const texts = [...AROUND_LABS, ...labs.flatMap((name) => markdownFilesOf(root, name))].filter(exists)
   return [...texts, ...texts.map(figuresFile).filter(exists), ...texts.flatMap((text) => picturesOf(root, text))]
 }
 
@@ -30,7 +30,15 @@ export function withoutSolutions(guide: string): string {
     .replace(LINKS_TO_SOLUTION, '')
 }
 
-/** An entry of the index has lost its link if the edition lacks the lab with its answer. */
+/** An entry of the index has lost its link if the edition lacks the lab with its answer. A topic can lose all. */
 export function withoutUnansweredQuestions(index: string): string {
-  return index.replace(/^- (?!\[).*\n/gm, '')
+  const hasEntries = (section: string) => /^- /m.test(section)
+  const [opening = '', ...topics] = index.replace(/^- (?!\[).*\n/gm, '').split(/^(?=## )/m)
+  const kept = topics.filter(hasEntries).map((topic) => {
+    const [head, ...groups] = topic.split(/^(?=### )/m)
+    return head + groups.filter(hasEntries).join('')
+  })
+  const isKept = (title: string) => kept.some((topic) => topic.startsWith(`## ${title}\n`))
+  const withKeptLinks = opening.replace(/^\[(.*)\]\(#.*\n/gm, (link, title: string) => (isKept(title) ? link : ''))
+  return withKeptLinks.replace(' ·\n\n', '\n\n') + kept.join('')
 }

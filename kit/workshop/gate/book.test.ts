@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest'
 import { readCatalog } from '#course/catalog.ts'
 import { coreSteps } from '#course/core.ts'
 import { withoutAnswers } from '#course/guides/folded-answers.ts'
-import { chapterFilesOf, readingPath, textsOfLab } from '#course/guides/reading-path.ts'
+import { chapterFilesOf, markdownFilesOf, readingPath } from '#course/guides/reading-path.ts'
 import { SOLUTION_BLOCK } from '#course/stubs/guide-includes.ts'
 import { generateStubTree } from '#course/stubs/stub-tree.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
@@ -26,7 +26,7 @@ describe.each(readCatalog())('the guide of lab $number', (lab) => {
     const asked = readingPath(root, [lab]).filter(({ question }) => question?.endsWith('?'))
     expect(asked.map(({ id }) => id)).toEqual(expect.arrayContaining([...lab.core.steps]))
     const files = readdirSync(join(root, 'labs', lab.name)).filter((name) => name.endsWith('.md'))
-    expect(files.map((name) => `labs/${lab.name}/${name}`).sort()).toEqual(textsOfLab(root, lab.name).sort())
+    expect(files.map((name) => `labs/${lab.name}/${name}`).sort()).toEqual(markdownFilesOf(root, lab.name).sort())
   })
 
   it.each(chapterFilesOf(root, lab.name))('begins %s with a question, and folds our solution in it', (file) => {
@@ -67,7 +67,7 @@ describe.each(readCatalog())('the guide of lab $number', (lab) => {
     )
     const foundIn = (text: string) => secrets.filter((line) => text.includes(line))
     expect(foundIn(guide)).not.toEqual([])
-    expect(textsOfLab(root, lab.name).flatMap((file) => foundIn(withoutSolutions(read(file))))).toEqual([])
+    expect(markdownFilesOf(root, lab.name).flatMap((file) => foundIn(withoutSolutions(read(file))))).toEqual([])
     expect(withoutSolutions(guide).match(/\]\(\.\.\/\.\.\/solutions\/.*/g)).toBeNull()
   })
 })

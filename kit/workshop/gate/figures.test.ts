@@ -8,7 +8,7 @@ import { describe, expect, it } from 'vitest'
 import { quickTests, readCatalog } from '#course/catalog.ts'
 import { isInCore } from '#course/core.ts'
 import { AROUND_LABS } from '#course/guides/figure-blocks.ts'
-import { textsOfLab } from '#course/guides/reading-path.ts'
+import { markdownFilesOf } from '#course/guides/reading-path.ts'
 import { hasHarm } from '#course/runner/demos/figure.ts'
 import { findDemo } from '#course/runner/demos/find-demo.ts'
 import { playDemo } from '#course/runner/demos/play-demo.ts'
@@ -57,7 +57,7 @@ describe.each(steps)('the demo of step $id', ({ lab, step }) => {
   })
 })
 
-const guides = labs.flatMap(({ name }) => textsOfLab(root, name))
+const guides = labs.flatMap(({ name }) => markdownFilesOf(root, name))
 
 it.each([...guides, ...(isStepChosen() ? [] : AROUND_LABS)])(
   '%s has current figures (if not: npm run stubs)',

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { readAddresses } from '#course/addresses.ts'
 import { parseLab } from '#course/catalog.ts'
 import { AROUND_LABS } from '#course/guides/figure-blocks.ts'
-import { textsOfLab } from '#course/guides/reading-path.ts'
+import { markdownFilesOf } from '#course/guides/reading-path.ts'
 import { fillIncludes } from '#course/stubs/guide-includes.ts'
 import { generateStubTree } from '#course/stubs/stub-tree.ts'
 import { fillCore } from './core-in-guide.ts'
@@ -50,7 +50,7 @@ export async function outdatedTexts(course: Course, request: TextsRequest): Prom
 
 function guidesOf({ root, labs }: Course, numbers: readonly number[]): string[] {
   const chosen = labs.filter(({ number }) => numbers.length === 0 || numbers.includes(number))
-  const guides = chosen.flatMap(({ name }) => textsOfLab(root, name))
+  const guides = chosen.flatMap(({ name }) => markdownFilesOf(root, name))
   return numbers.length === 0 ? [...guides, ...AROUND_LABS] : guides
 }
 

@@ -43,7 +43,7 @@ export async function runStep(data: LabData, step: Step, texts: Texts, options: 
   // The download begins when the page lists the tests, so that the first verdict need not wait for it.
   const download = hasSolutions ? loadSolutions(lab).catch(() => ({})) : {}
   if (options.only !== undefined) return runInWorker(data, step, texts, options)
-  const solutions = await download
+  const solutions = await Promise.race([download, rejectWhenStopped(options.signal)])
   options.signal.throwIfAborted()
   const judged = await runInWorker(data, step, texts, options, { solutions })
   if (!judged.stuck) return judged
@@ -51,6 +51,10 @@ export async function runStep(data: LabData, step: Step, texts: Texts, options: 
   const resumed = await runInWorker(data, step, texts, options, { solutions, stuck: judged.stuck })
   // A result without tests means that the first run still counts, so we keep the report about its endless loop.
   return resumed.tests.length > 0 ? resumed : judged
+}
+
+function rejectWhenStopped(signal: AbortSignal): Promise<never> {
+  return new Promise((_, reject) => signal.addEventListener('abort', () => reject(signal.reason)))
 }
 
 function loadSolutions({ number }: Lab): Promise<Texts> {
@@ -67,7 +71,7 @@ export async function runInWorker(
 ): Promise<StepRun> {
   const files = judgedTexts(lab, step, texts)
   const explainsFailure = only === undefined && !forSecondRun.stuck
-  const stopped = new Promise<never>((_, reject) => signal.addEventListener('abort', () => reject(signal.reason)))
+  const stopped = rejectWhenStopped(signal)
   // The time limit begins after the download, so that a slow network is not mistaken for an endless loop.
   await Promise.race([Promise.all(chunksOf(lab, step).map(loadChunk)), stopped])
 
@@ -148,7 +152,7 @@ export function startDemo(lab: Lab, step: Step, source: DemoSource, texts: Texts
 }
 
 /** A whole component needs no other step: the solutions are used for the files of those steps. */
-export function judgedTexts(lab: Lab, step: Step, texts: Texts): Texts {
+function judgedTexts(lab: Lab, step: Step, texts: Texts): Texts {
   const has = ({ files }: Step, path: string) => files.some((file) => path === `labs/${lab.name}/src/${file}`)
   const isJudged = (path: string) => !step.whole || has(step, path) || !lab.steps.some((other) => has(other, path))
   return Object.fromEntries(Object.entries(texts).filter(([path]) => isJudged(path)))

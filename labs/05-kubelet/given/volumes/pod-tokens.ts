@@ -29,7 +29,7 @@ interface PodTokensOptions {
   readonly client: ApiClient
   readonly clock: Clock
   readonly log: Log
-  /** Whether to wait for a renewal after all, until it has succeeded or failed. */
+  /** If true, `tokenFor` waits until a due renewal has succeeded or failed. */
   readonly waitsForRenewal?: boolean
 }
 
