@@ -65,7 +65,7 @@ export function readMutants(root: string, labs: readonly Lab[]): { mutants: Muta
 
 function readMutant(root: string, lab: Lab, entry: Record<string, unknown>): Mutant {
   for (const field of ['step', 'name', 'mistake', 'file', 'find', 'replace']) {
-    if (typeof entry[field] !== 'string') throw new Error(`"${entry.name}": ${field} must be a string`)
+    if (typeof entry[field] !== 'string') throw new Error(`"${entry.name}": ${field} must be a string in quotes`)
   }
   const { step: id, name, mistake, file } = entry as Record<string, string>
   const step = lab.steps.find((each) => each.id === id)

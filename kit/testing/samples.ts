@@ -16,7 +16,6 @@ export const SAMPLES = {
   'soak/simulation.test': { cases: 'seeds', first: 12 },
   'etcd/soak.test': { cases: 'ranges of seeds', first: 2 },
   'etcd/soak-mutants': { cases: 'mutants', first: 4 },
-  'gate/mutants': { cases: 'mutants', first: 1 },
   'gate/green-run': { cases: 'steps', only: ONE_STEP_OF_EACH_LAB },
   'gate/part-marks': { cases: 'steps', only: ['2.1', '3.1', '4.2', '5.1', '6.1', '3.3'] },
   'gate/demos': { cases: 'steps', only: [...ONE_STEP_OF_EACH_LAB, '3.13', '4.19'] },

@@ -22,10 +22,10 @@ it('keeps all cases unless the run is sampled', () => {
 it('keeps the named cases, or the first of each group, and says what it has left out', () => {
   beginSampling(log)
   expect(sample('cli/node-versions', [22, 24, 26])).toEqual([24])
-  expect(sample('gate/mutants', ['a', 'b', 'c', 'd'])).toEqual(['a'])
-  expect(sample('gate/mutants', ['e', 'f', 'g'])).toEqual(['e'])
+  expect(sample('incidents/causes', ['a', 'b', 'c', 'd'])).toEqual(['a'])
+  expect(sample('incidents/causes', ['e', 'f', 'g'])).toEqual(['e'])
   expect(describeLeftOut(log).split('\n').slice(1)).toEqual([
-    '  gate/mutants: 5 of 7 mutants (b, c, d, …, g)',
+    '  incidents/causes: 5 of 7 causes and attempts (b, c, d, …, g)',
     '  cli/node-versions: 2 of 3 versions of Node.js (22, 26)',
   ])
 })

@@ -5,7 +5,6 @@ import { readCatalog } from '#course/catalog.ts'
 import { type Mutant, readMutants } from '#course/mutants.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { isStepChosen, labsToCheck } from '#testing/chosen-step.ts'
-import { sample } from '#testing/sampling.ts'
 import { runForResults } from './command-line.ts'
 
 interface MutantResult {
@@ -19,14 +18,13 @@ const labs = labsToCheck(readCatalog())
 const { mutants } = readMutants(root, labs)
 const nameOf = ({ step, name }: Mutant) => `${step.id}/${name}`
 const ofStep = (id: string) => mutants.filter((mutant) => mutant.step.id === id)
-const chosen = labs.flatMap(({ steps }) => steps).flatMap(({ id }) => sample('gate/mutants', ofStep(id), nameOf))
+const chosen = labs.flatMap(({ steps }) => steps).flatMap(({ id }) => ofStep(id))
 
 describe('the mutants', () => {
   let run: { results: MutantResult[]; stderr: string }
 
   beforeAll(async () => {
-    const isWhole = !isStepChosen() && chosen.length === mutants.length
-    run = await runForResults('mutants', ...(isWhole ? [] : chosen.map(nameOf)))
+    run = await runForResults('mutants', ...(isStepChosen() ? chosen.map(nameOf) : []))
   }, 0)
 
   it('all have a result', () => {
@@ -41,7 +39,7 @@ describe('the mutants', () => {
       const verdicts = run.results.filter((each) => each.step === id)
       const escaped = verdicts.filter((each) => each.verdict !== 'caught')
       expect(escaped.map((each) => `${each.name} ${each.verdict}: ${each.detail}`)).toEqual([])
-      expect(verdicts).toHaveLength(chosen.filter(({ step }) => step.id === id).length)
+      expect(verdicts).toHaveLength(names.length)
     })
   }
 })
