@@ -333,6 +333,12 @@
   file: node-selector.ts
   find: matchFields.every((requirement) => requirementHolds(requirement, fieldOf(node, requirement.key)))
   replace: matchFields.every((requirement) => requirement.key !== '')
+- step: "3.5"
+  name: preference-skips-the-selector
+  mistake: Accepts every node if the node affinity has only preferences, and forgets the node selector.
+  file: node-selector.ts
+  find: "  return (\n    matchesLabels("
+  replace: "  if (affinity?.nodeAffinity && !required) return true\n  return (\n    matchesLabels("
 
 - step: "3.6"
   name: divides-by-zero

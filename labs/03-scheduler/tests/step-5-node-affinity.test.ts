@@ -272,4 +272,23 @@ describe('the requirements of a pod', () => {
       ).toBe(true)
     },
   )
+
+  labTest(
+    'the node selector also applies to a pod whose affinity has only preferences',
+    {
+      scenario:
+        'The node is in zone z1 and has an SSD. Two pods prefer zone z1. One selects disk=ssd, the other disk=hdd.',
+      rule: 'A pod without required node affinity is decided by its node selector alone.',
+      source: AFFINITY,
+    },
+    () => {
+      const preference = { matchExpressions: [needs('zone', 'In', 'z1')] }
+      const affinity = {
+        nodeAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, preference }] },
+      }
+      const selecting = (disk: string) => matchesNodeRequirements(pod('p', { affinity, nodeSelector: { disk } }), n1)
+      expectFor('prefers zone z1, selects disk=ssd', () => selecting('ssd')).toBe(true)
+      expectFor('prefers zone z1, selects disk=hdd', () => selecting('hdd')).toBe(false)
+    },
+  )
 })

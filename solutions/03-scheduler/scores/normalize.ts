@@ -24,7 +24,7 @@ export const MAX_SCORE = 100
 export function normalizeScores(counts: readonly number[], lowestIsBest = false): number[] {
   const highest = counts.reduce((a, b) => Math.max(a, b), 0)
   return counts.map((count) => {
-    // Multiply first: with floating-point numbers, 29 / 100 * 100 is less than 29.
+    // Multiply before you divide: with floating-point numbers, 29 / 100 * 100 is less than 29.
     const scaled = highest === 0 ? 0 : Math.floor((count * MAX_SCORE) / highest)
     return lowestIsBest ? MAX_SCORE - scaled : scaled
   })
