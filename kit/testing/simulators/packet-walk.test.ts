@@ -155,6 +155,16 @@ describe('the rules of a real kube-proxy', () => {
   })
 })
 
+it.each([
+  ['-m statistic --mode random ! --probability 0.25', 0.75],
+  ['-m statistic --mode nth ! --every 4 --packet 0', 0.75],
+  ['-m statistic --mode random --probability 0.25 ! -s 192.0.2.1', 0.25],
+  ['-m recent ! --rcheck --name L', 1],
+])('negates only the option after the ! in %s', (match, share) => {
+  const walks = allWalks(nat({ PREROUTING: [`${match} -j DNAT --to-destination 1.1.1.1`] }), packet)
+  expect(walks.find(({ destination }) => destination === '1.1.1.1')?.probability).toBe(share)
+})
+
 it('renews with -m recent --update only an entry that matches', () => {
   const rules = nat({ PREROUTING: ['-m recent --update --seconds 60 --name L -j MARK --set-mark 1'] })
   const recent = new Map([['L', new Map([[packet.source, 0]])]])

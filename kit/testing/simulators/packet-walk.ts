@@ -162,7 +162,7 @@ export function walkPacket(rules: Rules, packet: Packet, options: WalkOptions = 
       case 'random':
         return choose(match.probability)
       case 'recent':
-        return recent(match)
+        return recent(match) !== match.not
     }
   }
 

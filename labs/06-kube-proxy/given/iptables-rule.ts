@@ -23,6 +23,7 @@ export type Match =
   | { readonly kind: 'random'; readonly probability: number }
   | {
       readonly kind: 'recent'
+      readonly not: boolean
       readonly action: 'set' | 'check' | 'update'
       readonly list: string
       readonly seconds: number | undefined
@@ -167,11 +168,16 @@ function parseModule(words: RuleWords, modules: Set<string>): Match[] {
   return []
 }
 
-/** The options of one module, in any order. One without a value has the empty string. */
+const NEGATABLE_OPTIONS = ['--probability', '--every', '--rcheck']
+
+/** The options of one module, in any order. One without a value has the empty string, and so has `!` if it occurs. */
 function parseOptions(words: RuleWords, withValue: readonly string[], flags: readonly string[] = []) {
+  const known = [...withValue, ...flags]
   const options = new Map<string, string>()
   for (;;) {
-    const option = [...withValue, ...flags].find((each) => words.take(each))
+    const negated = known.find((each) => NEGATABLE_OPTIONS.includes(each) && words.take('!', each))
+    if (negated) options.set('!', '')
+    const option = negated ?? known.find((each) => words.take(each))
     if (!option) return options
     options.set(option, withValue.includes(option) ? words.next() : '')
   }
@@ -180,8 +186,9 @@ function parseOptions(words: RuleWords, withValue: readonly string[], flags: rea
 function parseStatistic(words: RuleWords): Match {
   const options = parseOptions(words, ['--mode', '--probability', '--every', '--packet'])
   const mode = options.get('--mode')
+  const withShare = (share: number): Match => ({ kind: 'random', probability: options.has('!') ? 1 - share : share })
   if (mode === 'random' && options.has('--probability')) {
-    return { kind: 'random', probability: Number(options.get('--probability')) }
+    return withShare(Number(options.get('--probability')))
   }
   if (mode !== 'nth') throw words.unknown('-m statistic', '"-m statistic --mode random --probability 0.25"')
   const every = Number(options.get('--every'))
@@ -190,11 +197,12 @@ function parseStatistic(words: RuleWords): Match {
     throw words.refused('--mode nth needs --every N --packet P, where P is from 0 to N - 1')
   }
   // Of many connections, every nth is the same share as a random one in n.
-  return { kind: 'random', probability: 1 / every }
+  return withShare(1 / every)
 }
 
 const WHOLE_ADDRESS = '255.255.255.255'
 const RECENT_ACTIONS = { '--set': 'set', '--rcheck': 'check', '--update': 'update' } as const
+const UNKNOWN_RECENT_OPTIONS = ['--remove', '--rdest', '--rttl', '--hitcount', '! --set', '! --update']
 
 function parseRecent(words: RuleWords): Match {
   const options = parseOptions(
@@ -202,7 +210,7 @@ function parseRecent(words: RuleWords): Match {
     ['--name', '--seconds', '--mask'],
     [...Object.keys(RECENT_ACTIONS), '--reap', '--rsource'],
   )
-  const unknown = ['--remove', '--rdest', '--rttl', '--hitcount'].find((option) => words.take(option))
+  const unknown = UNKNOWN_RECENT_OPTIONS.find((option) => words.take(...option.split(' ')))
   if (unknown) throw words.unknown(`-m recent ${unknown}`)
   const [action, second] = Object.entries(RECENT_ACTIONS).flatMap(([option, name]) => (options.has(option) ? name : []))
   const seconds = options.has('--seconds') ? Number(options.get('--seconds')) : undefined
@@ -213,7 +221,7 @@ function parseRecent(words: RuleWords): Match {
   if (seconds !== undefined && (action === 'set' || !Number.isInteger(seconds) || seconds < 1)) {
     throw words.refused('--seconds needs --rcheck or --update, and a whole number from 1 on')
   }
-  return { kind: 'recent', action, list: options.get('--name') ?? 'DEFAULT', seconds }
+  return { kind: 'recent', not: options.has('!'), action, list: options.get('--name') ?? 'DEFAULT', seconds }
 }
 
 const TARGETS: Readonly<Record<string, (words: RuleWords) => Target>> = {

@@ -29,10 +29,10 @@ export class RuleWords {
     return word
   }
 
-  /** Steps over the word if it is the next one. */
-  take(word: string): boolean {
-    if (this.#words[this.#position] !== word) return false
-    this.#position++
+  /** Steps over these words if they are the next ones. */
+  take(...words: string[]): boolean {
+    if (words.some((word, offset) => this.#words[this.#position + offset] !== word)) return false
+    this.#position += words.length
     return true
   }
 
