@@ -2141,6 +2141,12 @@
   file: rate-limiter.ts
   find: "Math.max(ownMs, this.#bucket.reserveMs(nowMs))"
   replace: "ownMs + this.#bucket.reserveMs(nowMs)"
+- step: "4.2"
+  name: caps-bucket-delay
+  mistake: Applies the limit of a key's own delay to the bucket's delay, too.
+  file: rate-limiter.ts
+  find: "this.#bucket.reserveMs(nowMs)"
+  replace: "Math.min(this.#bucket.reserveMs(nowMs), LONGEST_DELAY_MS)"
 - step: "4.3"
   name: no-requeue-without-a-status
   mistake: Does not ask to be called again if the status is right already.

@@ -382,6 +382,12 @@
   file: backoff.ts
   find: "message, retryAfterMs }"
   replace: "message, retryAfterMs: backoff.pauseMs(key) }"
+- step: "5.4"
+  name: sweeps-other-entries
+  mistake: Removes the old entries of other containers, which may still be waiting.
+  file: backoff.ts
+  find: "this.#entries.set("
+  replace: "for (const [other, { updatedMs }] of this.#entries) if (nowMs - updatedMs > FORGIVEN_AFTER_MS) this.#entries.delete(other)\n    this.#entries.set("
 - step: "5.5"
   name: misses-vanished
   hint: diffRelist
@@ -1249,6 +1255,12 @@
   file: pod-actions.ts
   find: "kept === 0 &&"
   replace: "kept < pod.spec!.containers.length &&"
+- step: "5.2"
+  name: never-counts-newest-sandbox
+  mistake: Under Never, overlooks the containers of older sandboxes.
+  file: pod-actions.ts
+  find: "status.containers.length > 0"
+  replace: "status.containers.some(({ podSandboxId }) => podSandboxId === status.sandboxes[0]?.id)"
 - step: "5.5"
   name: groups-events-by-pod
   mistake: Orders the events by pod, and not as in the lists.

@@ -1266,3 +1266,9 @@
   file: minimal-update.ts
   find: "const stale ="
   replace: "const text = changed.flatMap((chain) => wanted[chain]).join()\n  changed.push(...own.filter((chain) => chain.includes('-SEP-') && text.includes(chain) && !changed.includes(chain)))\n  const stale ="
+- step: "6.6"
+  name: jump-found-anywhere
+  mistake: Looks for a rule in all built-in chains.
+  file: minimal-update.ts
+  find: "present[chain]?.includes(rule)"
+  replace: "BUILT_IN_CHAINS.some((other) => present[other]?.includes(rule))"

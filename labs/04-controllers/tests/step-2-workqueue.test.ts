@@ -398,6 +398,10 @@ describe('the rate limiter', () => {
       noteRule('The bucket fills again as time passes.')
       noteInput('one more key fails, a minute later')
       expect(limiter.delayMs('late', 60_000)).toBe(5)
+      noteRule("Only the key's own delay is limited to 1,000 s. The bucket's delay can be longer.")
+      noteInput('10,200 keys fail at the same moment, an hour later')
+      const burst = Array.from({ length: 10_200 }, (_, index) => limiter.delayMs(`burst-${index}`, 3_600_000))
+      expect(burst.at(-1), 'the delay of the last key').toBeCloseTo(1_010_000, -1)
     },
   )
 })

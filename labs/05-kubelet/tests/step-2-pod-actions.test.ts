@@ -376,6 +376,14 @@ describe('The actions', () => {
       expect(computePodActions(twoApps('Never'), stopped(attempt('a')))).toMatchObject(finished)
       const withInit = pod({ restartPolicy: 'Never', initContainers: [container('i1')] })
       expect(computePodActions(withInit, stopped(ended('i1', 0)))).toMatchObject(finished)
+      noteRule('Under Never, any container in the runtime rules out a new sandbox, even one in an older sandbox.')
+      for (const state of ['SANDBOX_READY', 'SANDBOX_NOTREADY'] as const) {
+        const status = {
+          sandboxes: [sandbox({ state, attempt: 1 }), sandbox({ state })],
+          containers: [ended('a', 137)],
+        }
+        expect(computePodActions(twoApps('Never'), status)).toMatchObject(finished)
+      }
     },
   )
 

@@ -1,6 +1,7 @@
 /** Step 5.4: the delay before a container that keeps crashing starts again. */
 import { describe, expect } from 'vitest'
 import { Backoff, decideStart } from '#kubelet/backoff.ts'
+import { combinations } from '#testing/all-inputs.ts'
 import { expectEqual } from '#testing/by-meaning.ts'
 import { deepFreeze } from '#testing/deep-freeze.ts'
 import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
@@ -337,18 +338,28 @@ describe('A start', () => {
   labTest(
     'leaves the delays of other containers alone',
     {
-      scenario: 'The container main has a delay of 10 seconds. Another container starts, crashes, and starts again.',
+      scenario:
+        'The container main has a delay of 10 seconds, and crashed 5 seconds ago. Another container starts, crashes, and starts again.',
       rule: 'Each container has its own delay, also within one pod.',
       source: DO_BACKOFF,
     },
     () => {
-      for (const difference of [{ containerName: 'side' }, { podUid: 'uid-2' }]) {
+      for (const { difference, runSeconds } of combinations({
+        difference: [{ containerName: 'side' }, { podUid: 'uid-2' }],
+        runSeconds: [0, 599],
+      })) {
+        const crashMs = NOW + runSeconds * SECOND
+        const nowMs = crashMs + 5 * SECOND
         const backoff = new Backoff()
         decideStart(backoff, main, NOW, NOW)
-        for (const lastFinishedMs of [undefined, NOW]) {
-          noteInput({ ...difference, lastFinishedMs })
-          decideStart(backoff, { ...main, ...difference }, lastFinishedMs, NOW)
-          expect(decideStart(backoff, main, NOW, NOW), 'main').toMatchObject({ retryAfterMs: 10 * SECOND })
+        for (const lastFinishedMs of [undefined, nowMs]) {
+          noteInput({
+            'main ran for': `${runSeconds} s`,
+            other: difference,
+            'its start': lastFinishedMs ? 'second' : 'first',
+          })
+          decideStart(backoff, { ...main, ...difference }, lastFinishedMs, nowMs)
+          expect(decideStart(backoff, main, crashMs, nowMs), 'main').toMatchObject({ retryAfterMs: 5 * SECOND })
         }
       }
     },

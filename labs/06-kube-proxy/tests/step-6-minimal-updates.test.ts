@@ -250,13 +250,13 @@ describe('rules of other programs', () => {
       expect(changesBetween(before, wanted)).toBe('')
       const jumps = ['-j KUBE-SERVICES', '-j KUBE-FORWARD', '-j KUBE-FIREWALL']
       const chains = { 'KUBE-SERVICES': [], 'KUBE-FORWARD': [], 'KUBE-FIREWALL': [] }
-      for (const chain of ['INPUT', 'FORWARD', 'OUTPUT']) {
+      const complete = { INPUT: jumps, FORWARD: jumps, OUTPUT: jumps }
+      for (const chain of Object.keys(complete)) {
         for (const present of [[jumps[0]!], ['-j RETURN', jumps[1]!]]) {
-          noteInput({ chain, present, wanted: jumps })
-          // The same jumps in the other table do not count.
+          noteInput({ chain, present, wanted: jumps, 'other chains': 'have the same jumps, in both tables' })
           const withJumps = (rules: string[]) => ({
             nat: { ...chains, OUTPUT: jumps },
-            filter: { ...chains, [chain]: rules },
+            filter: { ...chains, ...complete, [chain]: rules },
           })
           const { after } = update(withJumps(present), withJumps(jumps))
           expectSameItems(after.filter[chain] ?? [], new Set([...present, ...jumps]))
