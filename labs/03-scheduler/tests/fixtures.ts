@@ -3,7 +3,7 @@
  * code that changes what it was given fails.
  */
 import type { Container, Node, Pod, PodSpec, Taint } from '#kit/api/objects.ts'
-import type { FilterResult, NodeInfo, QueuedPod } from '#kit/contracts/scheduling.ts'
+import type { FilterResult, HostPort, NodeInfo, QueuedPod } from '#kit/contracts/scheduling.ts'
 import { deepFreeze } from '#testing/deep-freeze.ts'
 
 export const MIB = 1024 * 1024
@@ -58,7 +58,7 @@ export function nodeInfo(name: string, options: NodeOptions = {}, given: Partial
   return deepFreeze({
     name,
     node: node(name, options),
-    pods: [],
+    pods: (given.usedPorts ?? []).map(podUsing),
     allocatable: { cpu: 4000, memory: 8 * GIB, pods: 110 },
     requested: {},
     requestedForScoring: {},
@@ -66,6 +66,11 @@ export function nodeInfo(name: string, options: NodeOptions = {}, given: Partial
     podsWithAffinity: (given.pods ?? []).filter(({ spec }) => spec?.affinity),
     ...given,
   })
+}
+
+/** Each used port belongs to a pod, because a filter may read the node's pods instead of its `usedPorts`. */
+function podUsing(port: HostPort, index: number): Pod {
+  return pod(`listener-${index}`, { containers: [{ ...container(), ports: [{ containerPort: 80, ...port }] }] })
 }
 
 export function queued(of: Pod, given: Partial<QueuedPod> = {}): QueuedPod {
