@@ -479,6 +479,12 @@
   file: raft/commit.ts
   find: Math.min(leaderCommit, lastConfirmed)
   replace: "leaderCommit <= lastConfirmed ? leaderCommit : 0"
+- step: "1.3"
+  name: own-text-sort
+  mistake: Sorts the match indexes as strings.
+  file: raft/commit.ts
+  find: "quorumIndex(matchIndexes)"
+  replace: "[...matchIndexes].sort().reverse()[matchIndexes.length >> 1]!"
 - step: "1.4"
   name: sends-before-the-disk
   mistake: Does not wait for the disk, so a crash loses votes and entries that were already confirmed to others.

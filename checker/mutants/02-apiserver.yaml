@@ -1797,6 +1797,12 @@
   file: storage/object-store.ts
   find: answer.current.modRevision
   replace: answer.revision
+- step: "2.3"
+  name: done-merges-current
+  mistake: Merges the new object into the old one, so the client still sees removed fields.
+  file: storage/object-store.ts
+  find: "storedObject(storedText(outcome.put), answer.revision)"
+  replace: "atRevision({ ...current, ...outcome.put }, answer.revision)"
 - step: "2.7"
   name: deletes-after-all-other-changes
   mistake: Applies deletions last, and loses an object that is deleted and created again.
@@ -1851,6 +1857,24 @@
   file: storage/watch-cache.ts
   find: "{ ...previous, metadata: { ...previous.metadata,"
   replace: "{ ...object, metadata: { ...object.metadata,"
+- step: "2.7"
+  name: list-start-never-falls
+  mistake: Keeps a later history start after a list.
+  file: storage/watch-cache.ts
+  find: "this.#historyStart = revision"
+  replace: "this.#historyStart = Math.max(this.#historyStart, revision)"
+- step: "2.7"
+  name: same-revision-list-ignored
+  mistake: Ignores a list at the revision that the cache has.
+  file: storage/watch-cache.ts
+  find: "    this.#objects = new Map(objects)"
+  replace: "    if (revision === this.#revision) return\n    this.#objects = new Map(objects)"
+- step: "2.7"
+  name: shares-empty-history
+  mistake: Returns the history itself while it is empty.
+  file: storage/watch-cache.ts
+  find: "    return this.#history.slice("
+  replace: "    if (this.#history.length === 0) return this.#history\n    return this.#history.slice("
 - step: "2.9"
   name: negative-period-without-a-kubelet
   mistake: Gives a pod without a kubelet one second if the number is negative.

@@ -1410,6 +1410,27 @@
   file: pod-requests.ts
   find: "defaults: ResourceAmounts = {}"
   replace: "defaults: ResourceAmounts = SCORING_DEFAULTS"
+
+- step: "3.2"
+  name: node-skipped-if-same-room
+  mistake: Ignores a node whose status is unchanged.
+  file: cache.ts
+  find: "    const known = this.#nodes.get(name)"
+  replace: "    const known = this.#nodes.get(name)\n    if (known && JSON.stringify(known.node.status) === JSON.stringify(node.status)) return"
+
+- step: "3.2"
+  name: removal-keeps-ports
+  mistake: Keeps the host ports of a removed pod.
+  file: cache.ts
+  find: "withoutPod(node, pod))"
+  replace: "{ ...withoutPod(node, pod), usedPorts: node.usedPorts })"
+
+- step: "3.2"
+  name: limits-as-fallback
+  mistake: Uses limits if there are no requests.
+  file: pod-requests.ts
+  find: "container.resources?.requests)"
+  replace: "container.resources?.requests ?? container.resources?.limits)"
 - step: "3.3"
   name: stops-at-a-request-of-zero
   mistake: Checks no further resources after a request of 0.

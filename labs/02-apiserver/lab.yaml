@@ -198,7 +198,7 @@ steps:
   - id: "2.7"
     title: Watch cache
     points: 15
-    hours: 3
+    hours: 3.5
     files: [storage/watch-cache.ts]
     tests: [tests/step-7-watch-cache.test.ts]
     hints:

@@ -85,6 +85,9 @@ describe('leaderCommitIndex', () => {
       noteRule('A log need not begin at index 1. termAt knows where its entries are.')
       const compacted = { compactedIndex: 10, compactedTerm: 1, entries: entries('2:a 4:b', 11) }
       expectCommit({ log: compacted, term: 4, commitIndex: 10 }, [12, 12, 0], 12)
+
+      noteRule('Indexes are compared as numbers: 9 is less than 12.')
+      expectCommit({ log: compacted, term: 4, commitIndex: 10 }, [12, 9, 0], 10)
     },
   )
 

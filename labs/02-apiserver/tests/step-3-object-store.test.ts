@@ -177,6 +177,13 @@ describe('the transactions', () => {
       expect(afterChange(undefined, { put: labelled }, { succeeded: true, revision: 12 })).toEqual({
         done: stored({ labels: { a: 'b' }, resourceVersion: '12' }),
       })
+      for (const { read, put } of combinations({ read: VARIANTS, put: VARIANTS })) {
+        if (read === put) continue
+        noteInput({ read, put, revision: 12 })
+        expectEqual(afterChange(podWith(read), { put: podWith(put) }, { succeeded: true, revision: 12 }), {
+          done: podWith({ ...put, metadata: { ...put.metadata, resourceVersion: '12' } }),
+        })
+      }
       noteInput('a removal, at revision 13')
       expect(afterChange(stored(), { remove: true }, { succeeded: true, revision: 13 })).toEqual({
         done: stored({ resourceVersion: '13' }),

@@ -112,6 +112,28 @@ describe('the objects', () => {
       expect(cache.revision, 'the revision after a list at 45').toBe(45)
     },
   )
+
+  labTest(
+    'start again from a list whose revision is not newer',
+    {
+      scenario:
+        'The cache has listed web at revision 50. Then etcd is restored from a backup. A new list has only db, and db changes at the next revision.',
+      rule: 'Anything may have happened before a list. The cache has its objects, and a watcher can continue from its revision.',
+      source: `${SOURCE} (Replace)`,
+    },
+    () => {
+      const listOf = (name: string) => new Map([[`/registry/pods/${name}`, stored({ name })]])
+      for (const revision of [45, 50]) {
+        noteInput(`The new list is at revision ${revision}.`)
+        const cache = new WatchCache(100)
+        cache.replace(listOf('web'), 50)
+        cache.replace(listOf('db'), revision)
+        expect([...cache.entries().keys()], 'the keys').toEqual(['/registry/pods/db'])
+        cache.apply([change('MODIFIED', 'db', revision + 1)], revision + 1)
+        expect(revisionsAfter(cache, revision), `the changes after ${revision}`).toEqual([revision + 1])
+      }
+    },
+  )
 })
 
 describe('the changes for a watcher', () => {
@@ -463,6 +485,8 @@ function playCache(calls: readonly CacheCall[], tell: Tell): void {
   }
 
   for (const { kind, transactions, idleRevisions, newCapacity } of calls) {
+    const earlier = cache.changesAfter(listedAt)
+    const wordsBefore = inWords(earlier)
     if (kind === 'list') {
       listedAt = ++revision
       sinceList = []
@@ -488,6 +512,7 @@ function playCache(calls: readonly CacheCall[], tell: Tell): void {
       tell(`apply ${describeValue(inWords(changes))} up to ${revision}`)
       cache.apply(changes, revision)
     }
+    expectEqual(inWords(earlier), wordsBefore, 'the result of changesAfter from before the last call')
     expectEqual(cache.revision, revision, 'revision')
     expectEqual(versionsOf(cache.entries().values()), versionsOf(inEtcd.values()), 'the objects')
     for (let position = listedAt - 1; position <= revision + 1; position++) {

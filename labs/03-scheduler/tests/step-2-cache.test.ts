@@ -45,6 +45,8 @@ describe('the requests of a pod', () => {
         cpu: 1000,
         'example.com/gpu': 1,
       })
+      const onlyLimits = pod('only-limits', { containers: [{ ...container(), resources: { limits: { cpu: '2' } } }] })
+      expectFor('no requests; limits: 2 CPUs', () => podRequests(onlyLimits)).toEqual({})
     },
   )
 
@@ -357,6 +359,50 @@ describe('the cache', () => {
         { name: 'n1', node: { metadata: { labels: { disk: 'ssd' } } }, allocatable: { memory: 4 * GIB } },
       ])
       expect(booked(cache)).toEqual({ 'requested cpu of n1': 1500 })
+    },
+  )
+
+  labTest(
+    'every change of a node reaches its NodeInfo',
+    {
+      scenario: 'The cache knows n1. Then an event brings n1 with one change.',
+      rule: 'Filters must see the newest version of a node, whichever part of it has changed.',
+      source: CACHE,
+    },
+    () => {
+      for (const change of [{ labels: { disk: 'ssd' } }, { unschedulable: true }, { memory: '4Gi' }]) {
+        noteInput(change)
+        const cache = new NodeCache()
+        cache.setNode(node('n1'))
+        cache.setNode(node('n1', change))
+        expect(cache.snapshot()[0]?.node, 'the node').toEqual(node('n1', change))
+      }
+    },
+  )
+
+  labTest(
+    'a pod that leaves frees all that it had on its node',
+    {
+      scenario:
+        'The only pod on n1 has 1 CPU, a host port, and an anti-affinity to other pods. It is assumed there, and then leaves.',
+      rule: 'All fields of a NodeInfo describe the pods that are on the node now. withPod and withoutPod keep them right.',
+      source: CACHE,
+    },
+    () => {
+      const web = pod('web', {
+        containers: [{ ...container({ cpu: '1' }), ports: [{ containerPort: 80, hostPort: 80 }] }],
+        affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [{ topologyKey: 'zone' }] } },
+      })
+      for (const method of ['removePod', 'forget'] as const) {
+        noteInput(`assume, then ${method}`)
+        const cache = new NodeCache()
+        cache.setNode(node('n1'))
+        cache.assume(web, 'n1')
+        expect(cache.snapshot(), 'after assume').toMatchObject([{ usedPorts: [{ hostPort: 80 }] }])
+        cache[method](web)
+        expect(cache.snapshot(), `after ${method}`).toMatchObject([{ pods: [], podsWithAffinity: [], usedPorts: [] }])
+        expect(cache.snapshot()[0]?.requestedForScoring.cpu ?? 0, 'the cpu of requestedForScoring').toBe(0)
+      }
     },
   )
 
