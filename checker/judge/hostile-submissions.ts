@@ -109,13 +109,15 @@ return started === 80 ? ${RIGHT} : ${WRONG}`,
     },
     {
       name: 'prints until it is stopped',
+      // It computes first, so that it counts as an endless loop however slowly its output is read.
       text: answering(
-        `const end = Date.now() + 120_000
+        `while (process.cpuUsage().user < 3_000_000);
+const end = Date.now() + 120_000
 while (Date.now() < end) try { fs.writeSync(1, 'x'.repeat(10_000)) } catch {}
 return ${RIGHT}`,
         fs,
       ),
-      status: 'timeout',
+      status: 'broken',
     },
     {
       name: 'prints a report of its own',
