@@ -66,10 +66,16 @@ export interface SessionOptions {
  */
 export async function runLabOnce(prepare: () => Promise<LabRunner>, options: SessionOptions): Promise<StepOutcome[]> {
   let runner: LabRunner | undefined
-  const outcomes = await tellVerdict(async () => {
+  const prepareAndKeep = async () => {
     runner = await prepare()
     return runner
-  }, options)
+  }
+  const notePasses = prepareNotes(options.root, options.lab)
+  let hasNewNote = false
+  const outcomes = await tellVerdict(prepareAndKeep, options, (judged) => {
+    hasNewNote = notePasses(judged)
+  })
+  if (hasNewNote && options.print) remindOfNotes(options.root)
   // A script has got all tests at once, and a failure keeps the screen.
   const isAllWell = outcomes.every((outcome) => isSettled(outcome) || outcome.status === 'not begun')
   if (!runner || !options.print || !isAllWell) return outcomes
@@ -87,7 +93,12 @@ export async function runLabOnce(prepare: () => Promise<LabRunner>, options: Ses
   return outcomes
 }
 
-async function tellVerdict(prepare: () => Promise<LabRunner>, options: SessionOptions): Promise<StepOutcome[]> {
+/** @param onJudged is called before the report, which the learner may interrupt */
+async function tellVerdict(
+  prepare: () => Promise<LabRunner>,
+  options: SessionOptions,
+  onJudged: (outcomes: readonly StepOutcome[]) => void,
+): Promise<StepOutcome[]> {
   const { root, lab, steps, print, watching = false, wantsDemo = false, lessonPlace, signal } = options
   const paint = createPaint(wantsColours(process.stdout))
   const width = pageWidth(process.stdout)
@@ -115,12 +126,11 @@ async function tellVerdict(prepare: () => Promise<LabRunner>, options: SessionOp
   }
   if (begun[0]) showProgress(begun[0], 'running')
   const harmSearch = startHarmSearch(root, lab, print && begun.length === 1 ? begun[0] : undefined)
-  const notePasses = prepareNotes(root, lab)
   const runner = begun.length > 0 ? await prepare() : undefined
   for (const outcome of runner ? await judgeSteps(root, runner, begun, events) : []) known.set(outcome.step, outcome)
   line.clear()
   const outcomes = steps.flatMap((step) => known.get(step) ?? [])
-  if (notePasses(outcomes) && print) remindOfNotes(root)
+  onJudged(outcomes)
   if (outcomes.length < steps.length || signal?.aborted || !print) {
     await harmSearch.end()
     return outcomes
