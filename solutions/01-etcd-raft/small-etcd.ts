@@ -31,14 +31,14 @@ import type { Change, KeyValue, Outcome, Store } from '#kit/contracts/small-stor
 
 /** A write that a client has asked for. As JSON, it is a log entry. */
 interface Command {
-  /** By this, the member that has proposed the command recognizes it. */
+  /** The member that has proposed the command recognizes it by this id. */
   readonly id: string
   readonly key: string
   readonly modRevision: number
   readonly value: string | undefined
 }
 
-/** Raft may lose a request without notice. Only time tells. */
+/** Raft may lose a request without notice, so each request has a timeout. */
 const TIMEOUT_MS = 3_000
 
 /**
@@ -131,7 +131,7 @@ export function startMember({ raft, disk, network, clock, uniqueId }: Member): S
 
   /**
    * This member may be behind, or a leader that was replaced and does not know it. So a
-   * majority must say how far the log is.
+   * majority must confirm how much of the log is committed.
    */
   async function list(prefix: string) {
     const id = uniqueId()
@@ -149,7 +149,7 @@ export function startMember({ raft, disk, network, clock, uniqueId }: Member): S
     return { revision: history.length, items }
   }
 
-  /** No `await` lies between the past and the future, so no change falls between. */
+  /** It replays the history and subscribes without an `await`, so it misses nothing. */
   function watch(prefix: string, revision: number, onChange: (change: Change) => void) {
     const watcher = (change: Change) => {
       // The client may come from a member that is ahead of this one.

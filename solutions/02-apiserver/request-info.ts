@@ -15,11 +15,12 @@ import type { ApiRequest, RequestInfo } from '#kit/contracts/apiserver.ts'
 const NAMESPACE_SUBRESOURCES: readonly string[] = ['status', 'finalize']
 
 /**
- * The meaning of a request. The head of this file shows the two forms of a path to a resource. What follows the
- * subresource does not count, and a missing part is "". Every other path, such as `/version` or `/apis/apps/v1`, is a
+ * The meaning of a request. The head of this file shows the two forms of a path to a resource. Anything after the
+ * subresource is ignored, and a missing part is "". Every other path, such as `/version` or `/apis/apps/v1`, is a
  * `nonResource(request)`.
  *
- * A namespace is both a place and an object of the resource `namespaces`. And an object may have any name:
+ * A namespace contains objects, but is also itself an object of the resource `namespaces`. And an object may have any
+ * name:
  *
  * | after `/api/v1`                | resource   | name       | subresource | namespace |
  * |--------------------------------|------------|------------|-------------|-----------|
@@ -43,7 +44,8 @@ export function parseRequestInfo(request: Pick<ApiRequest, 'method' | 'path' | '
   const apiGroup = apiPrefix === 'apis' ? (parts.shift() ?? '') : ''
   const apiVersion = parts.shift() ?? ''
 
-  // Without the prefix of a namespace, every path has the same form. But the path of a namespace itself needs these parts.
+  // Once `namespaces/NAME` is removed, every path has the same form. But in the path of a namespace itself, these two
+  // parts are the resource and the name, so they stay.
   let namespace = ''
   if (parts[0] === 'namespaces' && parts[1] !== undefined) {
     namespace = parts[1]

@@ -43,7 +43,7 @@ type Edit = (old: Item) => ApiObject | undefined
 
 type Send = (event: WatchEvent) => void
 
-/** So many random addresses are in use only when the range is nearly full. */
+/** If this many random addresses are all taken, the range is nearly full. */
 const MAX_CLAIMS = 100
 
 /**
@@ -213,7 +213,7 @@ export function startApiServer({ store, timestamp, newUid, randomSuffix, randomC
 }
 
 /**
- * The client says which object it means, and which version it has decided on.
+ * The client says which object it means, and which version it has read.
  */
 function checkPreconditions(ref: Ref, old: Item, seen: Preconditions = {}): void {
   const { uid, resourceVersion } = old.metadata

@@ -81,7 +81,7 @@ export class NodeCache {
    */
   setPod(pod: Pod): void {
     this.removePod(pod)
-    // Now the pod is unknown, whatever it was before. So one case is left.
+    // After the removal, the pod can be treated as a new one, whatever the cache knew about it before.
     if (pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed') return
     this.#put({ pod, nodeName: pod.spec?.nodeName ?? '', assumed: false })
   }

@@ -50,7 +50,7 @@ export function ownExample(): Example {
 const CARBON_LABEL = 'example.com/grams-of-carbon-per-kwh'
 
 /**
- * A node that does not say it counts as one with average power.
+ * A node without a valid label gets an average value.
  *
  * @solution-only
  */

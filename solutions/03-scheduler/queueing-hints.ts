@@ -51,7 +51,8 @@ function hintFor(filter: FilterPlugin): QueueingHint {
  * pod waiting although there is a node for it. So the answer is no only if the hints prove that the attempt would fail
  * again.
  *
- * Example: A rejected one node, and B another. The hint of A says no, and that of B says yes. The pod may fit now.
+ * Example: filter A rejected one node, and filter B another. The hint of A says no, and that of B says yes. The pod may
+ * fit now.
  *
  * @param rejectedBy the names of the filters that rejected the pod, each on at least one node. Empty if there was no
  *   node.
@@ -83,7 +84,7 @@ export function isNewlyAccepted(change: ClusterChange, accepts: (node: Node) => 
 
 /**
  * The hint of the filter for resources (`fitsResources`). You do not know which other pods are on a node: there may be
- * none, or it may be full in any way. `createNodeInfo(node)` is the node without pods.
+ * none, or they may have used up any of its resources. `createNodeInfo(node)` is the node without pods.
  *
  * Examples, for a pod that requests 3 CPUs:
  *
@@ -102,7 +103,8 @@ export function helpsWithResources(pod: Pod, change: ClusterChange): boolean {
   const empty = createNodeInfo(change.after)
   if (!fitsResources(requests, empty).fits) return false
   if (!change.before) return true
-  // The real node may have been full, so it says nothing that the pod would have fitted on the empty one before.
+  // Even if the pod would have fitted on the empty node before, the real node may have been full. So any growth of a
+  // resource that the pod needs may help.
   const before = createNodeInfo(change.before).allocatable
   const counting = ['pods', ...Object.keys(requests).filter((name) => requests[name]! > 0)]
   return counting.some((name) => (empty.allocatable[name] ?? 0) > (before[name] ?? 0))

@@ -1,6 +1,6 @@
 /**
- * A whole scheduler. It gives each pod that has no node the name of one, and starts
- * nothing.
+ * A whole scheduler. It chooses a node for each pod that has none, but it starts
+ * nothing itself.
  *
  * Every component of Kubernetes has the shape of this file: keep a cache of some
  * objects, compare what is with what should be, and write the difference to the API
@@ -157,7 +157,7 @@ function isOurs(pod: Pod): boolean {
   return !isDeleted && pod.spec?.schedulerName === 'default-scheduler'
 }
 
-/** What pods *request* counts, not what they use. */
+/** Only the *requests* of the pods count, not their actual usage. */
 function hasRoom(node: Node, pods: readonly Pod[]): boolean {
   const needed = requestedBy(pods)
   const available = allocatableOf(node)

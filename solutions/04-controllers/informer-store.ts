@@ -2,8 +2,8 @@
  * The memory of an informer: a local cache of all objects of one kind. Lists and watch events keep it up to date. Each
  * change of the cache is returned as a delta.
  *
- * Guarantees: the cache becomes equal to what the server has. Whoever follows only the deltas gets the same cache, and
- * hears of no change twice.
+ * Guarantees: the cache becomes equal to what the server has. A listener that applies only the deltas ends up with the
+ * same objects, and never gets a change twice.
  *
  * Nothing here waits or connects: given/framework/informer.ts does that.
  *

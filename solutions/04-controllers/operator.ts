@@ -5,9 +5,10 @@
  * It remembers nothing. Each reconcile compares one Website with what exists, so three faults do no harm:
  *
  * - A crash between two writes: the next reconcile finds what is missing. Only the order of the writes matters. The
- *   finalizer comes before the record and goes after it, and the status comes last.
- * - A stale view: each change names the resourceVersion that it was decided on, so the server refuses an outdated one.
- *   The provider has no such check, so the operator asks it each time.
+ *   finalizer is added before the record is created, and removed after the record is deleted. The status is written
+ *   last.
+ * - A stale view: each change names the resourceVersion that it is based on, so the server refuses an outdated one. The
+ *   provider has no such check, so the operator asks it each time.
  * - A missed event: events only say which Website to look at.
  *
  * Source: kubernetes `staging/src/k8s.io/sample-controller`; the Kubebuilder book, "Using Finalizers".

@@ -1,6 +1,6 @@
 /**
  * A whole controller manager. A ReplicaSet gets its pods, a Service gets its
- * EndpointSlice, what has lost its owner is deleted, and so are the pods of a dead
+ * EndpointSlice, objects whose owner is gone are deleted, and so are the pods of a dead
  * node.
  *
  * The controllers never call each other. One deletes the pods of a dead node; another
@@ -81,8 +81,8 @@ export async function runControllers(context: Context): Promise<void> {
       own = items.filter(counts)
     }
 
-    // A creation that fails may have happened. So it ends this sync, and the next one
-    // counts again.
+    // A failed request may still have created its pod. So a failure ends this sync, and
+    // the next sync counts again.
     for (let count = own.length; count < wanted; count++) await createPod(set)
     const readyFirst = own.toSorted((a, b) => Number(isReady(b)) - Number(isReady(a)))
     for (const pod of readyFirst.slice(wanted)) await remove(resources.pods, pod)
@@ -127,7 +127,7 @@ export async function runControllers(context: Context): Promise<void> {
       .filter((pod) => pod.metadata.namespace === namespace && pod.status?.podIP)
       .filter((pod) => matchesLabels(selector, pod.metadata.labels))
       .filter(isActive)
-      // The order of the cache is an accident, and must not cause a write.
+      // The order of the cache is arbitrary, and must not cause a write.
       .sort((a, b) => (a.metadata.name < b.metadata.name ? -1 : 1))
     const wanted = sliceContent(service, selected)
 

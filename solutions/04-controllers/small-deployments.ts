@@ -51,7 +51,7 @@ export async function runDeployments(context: Context): Promise<void> {
     }
     const old = own.filter((set) => set !== current)
 
-    // The old ReplicaSets keep only the ready pods that the current one lacks.
+    // The old ReplicaSets keep only as many ready pods as the current one lacks.
     const missing = Math.max(0, wanted - readyOf(current))
     let kept = 0
     for (const set of old) {
@@ -59,7 +59,7 @@ export async function runDeployments(context: Context): Promise<void> {
       await scale(set, keep)
       kept += keep
     }
-    // The room is made first. A write that fails ends this sync before it is used.
+    // The old ones shrink first. If that fails, the current one does not grow.
     const room = wanted + MAX_SURGE - kept
     await scale(current, Math.min(wanted, room))
 
@@ -74,7 +74,7 @@ export async function runDeployments(context: Context): Promise<void> {
     await client.update(resources.deployments, { ...deployment, status }, 'status')
   }
 
-  /** The cache could still count pods that we have just given up. So we ask. */
+  /** Asks the API server, as the cache may still count pods that we have given up. */
   async function listSetsOf(deployment: Stored<Deployment>) {
     const { namespace, uid } = deployment.metadata
     const list = await client.list<ReplicaSet>(resources.replicaSets, { namespace })

@@ -7,8 +7,8 @@
  * - Fair: keys come out in the order in which they were added.
  * - Stingy: a key that is added several times before it is taken comes out once.
  * - One at a time: no two workers have the same key.
- * - Nothing is lost: after each `add`, a worker begins with that key. One that began earlier may have missed the
- *   change.
+ * - Nothing is lost: after each `add`, a worker starts to process that key. A worker that started earlier may have
+ *   missed the change.
  *
  * Time comes in as `nowMs` (milliseconds of any clock, but always the same one), so the queue has no timers.
  * control-loop.ts asks `nextDueMs` when to call again. You may add fields to the class.
@@ -45,7 +45,8 @@ export class Workqueue {
   add(key: string): void {
     if (this.#dirty.has(key)) return
     this.#dirty.add(key)
-    // The worker that has the key may have missed this change, but no other one may get it yet. So it waits for `done`.
+    // The worker that has the key may have missed this change, but no other worker may get the key yet. So the key
+    // waits for `done`.
     if (!this.#processing.has(key)) this.#queue.push(key)
   }
 
@@ -94,7 +95,7 @@ export class Workqueue {
     }
     const key = this.#queue.shift()
     if (key === undefined) return undefined
-    // From now on, a change is news again.
+    // From now on, another `add` of this key must lead to another reconcile.
     this.#dirty.delete(key)
     this.#processing.add(key)
     return key

@@ -164,8 +164,8 @@ const OOM_PAUSE_MS = 100
 
 /**
  * The engine learns that a container was killed and that it was out of memory in two separate messages, and the second
- * may be late. So a container that was killed a moment ago is inspected twice: the first answer would stay in the pod's
- * status.
+ * may be late. So a container that was killed a moment ago is inspected twice. Otherwise, the incomplete first answer
+ * would stay in the pod's status.
  */
 async function inspectSettled(docker: DockerEngine, id: string): Promise<ContainerInspection | undefined> {
   const found = await docker.inspectContainer(id)

@@ -67,8 +67,8 @@ export function sandboxFromSummary({ Id, Created, State, Labels }: ContainerSumm
  * reasons there are. Only a container that has exited has one, and `OOMKilled` counts with any exit code.
  *
  * Docker and CRI disagree about a container whose command does not exist. For Docker it stays "created", with a text in
- * `State.Error`. For CRI it never started, and has exited when it was created: with the code 128, the reason `StartError`,
- * and that text as its `message`.
+ * `State.Error`. For CRI it never started, and counts as having exited at the time of its creation, with the code 128,
+ * the reason `StartError`, and that text as its `message`.
  *
  * @written 5.3 Read a container's status from Docker
  */

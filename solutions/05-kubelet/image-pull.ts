@@ -45,9 +45,9 @@ export const LOOK_AGAIN_MS = 10_000
  * What to do about a container's image now. The policy says where the image may come from: `Always` only from a new pull,
  * `Never` only from the node, and `IfNotPresent` from a pull only if the node lacks it.
  *
- * After a failed pull, the registry is left alone until the pause is over, but no container waits without need. One that
- * waits for a pause looks again when the pause ends. If `LOOK_AGAIN_MS` is shorter, you may choose that instead. The messages
- * of containers that wait:
+ * After a failed pull, the kubelet does not ask the registry again until the pause is over, but no container waits
+ * unnecessarily. For a container that waits because of a pause, the kubelet checks again when the pause ends. If
+ * `LOOK_AGAIN_MS` is shorter, you may choose that instead. The messages of containers that wait:
  *
  * - `Container image "web:1" is not present with pull policy of Never`
  * - `Back-off pulling image "web:1": ErrImagePull: not found`, with the message of the failure at the end

@@ -92,7 +92,7 @@ export function lifecycleEvents(podUid: string, id: string, before: PlegState, a
 export function diffRelist(before: readonly PlegRecord[], after: readonly PlegRecord[]): PodLifecycleEvent[] {
   const stateBefore = new Map(before.map((record) => [record.id, record.state]))
   const stateAfter = new Map(after.map((record) => [record.id, record.state]))
-  // The ids of both lists: the new one alone lacks what has vanished.
+  // Use the ids of both lists, because a container that has vanished is only in the old one.
   const podOf = new Map([...before, ...after].map((record) => [record.id, record.podUid]))
   return [...podOf].flatMap(([id, podUid]) =>
     lifecycleEvents(podUid, id, stateBefore.get(id) ?? 'non-existent', stateAfter.get(id) ?? 'non-existent'),

@@ -79,7 +79,7 @@ export type InitProgress =
  * one after the other, in the order of the spec, each until it has succeeded (exit code 0), and then never again. A
  * failed one runs again, unless the restart policy is `Never`.
  *
- * You remember nothing from the last call, and `status` is no complete history:
+ * You remember nothing from the last call, and `status` is not a complete history:
  *
  * - It may still have attempts from an earlier sandbox of the pod (`podSandboxId`).
  * - An init container that has succeeded may be removed from it, as soon as any later container is there.
@@ -92,7 +92,8 @@ export type InitProgress =
 export function initProgress(pod: Pod, status: RuntimePodStatus): InitProgress {
   const sandboxId = status.sandboxes[0]?.id
   const here = { ...status, containers: status.containers.filter(({ podSandboxId }) => podSandboxId === sandboxId) }
-  // A container is created only when all before it have succeeded. So the last one that exists vouches for them.
+  // A container is created only when all before it have succeeded. So the last one that exists proves that all earlier
+  // ones have succeeded.
   if (pod.spec?.containers.some(({ name }) => latestContainer(here, name))) return { kind: 'done' }
 
   const names = (pod.spec?.initContainers ?? []).map(({ name }) => name)
@@ -173,7 +174,7 @@ export function computePodActions(
 function containersForNewSandbox(pod: Pod, status: RuntimePodStatus, attempt: number): string[] {
   const policy = pod.spec?.restartPolicy
   if (policy === 'Never' && attempt > 0 && status.containers.length > 0) return []
-  // `shouldRestart` does not fit here: what still runs is about to be killed, and must start again.
+  // `shouldRestart` does not fit here: a container that still runs is about to be killed, and must start again.
   const succeeded = (name: string) => {
     const latest = latestContainer(status, name)
     return latest?.state === 'CONTAINER_EXITED' && latest.exitCode === 0

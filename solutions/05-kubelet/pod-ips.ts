@@ -8,8 +8,9 @@
 /**
  * An address of the range for a new pod. Undefined when all are taken.
  *
- * Other machines may still send packets to the address of a pod that is gone. So an address should rest: every other
- * free address gets its turn before it is given out again. A new node gives them out in ascending order.
+ * Other machines may still send packets to the address of a pod that is gone. So an address is reused as late as
+ * possible: every other free address gets its turn before it is given out again. A new node gives them out in ascending
+ * order.
  *
  * Three addresses are never used: the first of the range (the network), the second (usually a gateway) and the last
  * (broadcast). In 10.244.1.0/29, pods get 10.244.1.2 to 10.244.1.6.

@@ -48,8 +48,9 @@ export function observeAnswer(
 }
 
 /**
- * Whether the probe runs now. `initialDelaySeconds` (default 0) count from the start of the container. The startup probe
- * protects a container that is still starting: until it has succeeded, no other probe runs, and then it has done its work.
+ * Whether the probe runs now. `initialDelaySeconds` (default 0) count from the start of the container. The startup
+ * probe protects a container that is still starting: until it has succeeded, no other probe runs, and afterwards the
+ * startup probe no longer runs.
  *
  * @lab 5.9 Decide whether a probe runs
  */

@@ -34,7 +34,7 @@ import type {
 
 const HEARTBEAT_MS = 10_000
 const RETRY_MS = 1_000
-/** For a pod whose object is gone, and with it its own grace period. */
+/** If a pod's object is gone, its grace period is unknown, so we use this one. */
 const ORPHAN_GRACE_SECONDS = 2
 
 /**
@@ -63,7 +63,7 @@ export async function runKubelet(context: Context, machine: Machine): Promise<vo
     }
   }
 
-  /** Pods do not wait for each other, but two workers would start a container twice. */
+  /** Pods sync in parallel. Each has one worker, so that no container starts twice. */
   function work(uid: string, task: () => Promise<void>): void {
     if (busy.has(uid)) return
     busy.add(uid)
@@ -78,7 +78,7 @@ export async function runKubelet(context: Context, machine: Machine): Promise<vo
     await writeStatus(pod, statusOf(pod, sandboxes))
   }
 
-  /** Starts those that should run now, and do not. Returns the sandboxes afterwards. */
+  /** Starts the containers that are due. Returns the pod's sandboxes afterwards. */
   async function startContainers(pod: Stored<Pod>): Promise<Sandbox[]> {
     const sandboxes = await runtime.listSandboxes(pod.metadata.uid)
     const due = pod.spec!.containers.filter(({ name }) =>
@@ -89,7 +89,7 @@ export async function runKubelet(context: Context, machine: Machine): Promise<vo
     const sandboxId = sandbox?.id ?? (await runtime.runSandbox(pod))
     for (const spec of due) {
       await loop.attempt(`starting ${spec.name} of ${pod.metadata.name}`, async () => {
-        // A container that is only created shows that we have crashed before its start.
+        // If a container is only created, we crashed before we could start it.
         const last = newest(sandboxes, spec.name)
         if (last?.state === 'created') return runtime.startContainer(last.id)
         const id = await runtime.createContainer(sandboxId, spec)
@@ -228,7 +228,7 @@ function backOffMs(restartCount: number): number {
   return Math.min(10_000 * 2 ** (restartCount - 1), 300_000)
 }
 
-/** Whether the container has exited, and the pod's restart policy leaves it so. */
+/** Whether the container has exited, and the restart policy does not restart it. */
 function isFinished({ spec }: Pod, { state, exitCode }: RuntimeContainer): boolean {
   if (state !== 'exited') return false
   const policy = spec?.restartPolicy

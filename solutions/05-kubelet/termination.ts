@@ -76,7 +76,8 @@ export function planTermination(pod: Pod, status: RuntimePodStatus): Termination
  * @lab 5.7 Decide when the Pod object may be removed
  */
 export function mayBeDeleted(pod: Pod, status: RuntimePodStatus): boolean {
-  // A ready sandbox still has the address. What has stopped or never started does no harm, and would stay for ever.
+  // A ready sandbox still has the address. Containers that have stopped or never started do no harm, and waiting for
+  // them to go would block the deletion forever.
   return (
     pod.metadata?.deletionTimestamp !== undefined &&
     status.containers.every(({ state }) => state !== 'CONTAINER_RUNNING') &&

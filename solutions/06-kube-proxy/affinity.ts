@@ -38,7 +38,7 @@ export function rememberClient(list: string): string {
  * | 1000 s | it reaches B, because its last connection was only 500 s ago |
  * | 1700 s | your rules do nothing: it is a new client again |
  *
- * Each of the `endpoints` keeps its clients. A pod that uses its own Service can open its later connections, too.
+ * Each of the `endpoints` keeps its clients. If a pod uses its own Service, its later connections must work, too.
  *
  * @lab 6.4 Send a known client to its endpoint
  */
@@ -48,8 +48,8 @@ export function affinityRules(
   endpoints: readonly EndpointInfo[],
 ): Partial<Rules> {
   const rules = endpoints.map((endpoint) => {
-    // An entry has no room for an endpoint, but the name of its list tells it. A known client passes the endpoint's
-    // chain like a new one, and that chain writes it into the list again.
+    // A list stores only client addresses, so each endpoint has its own list. A known client goes through the
+    // endpoint's chain like a new client, and that chain renews its entry in the list.
     const list = endpointChain(service, endpoint)
     const about = comment(`${service.name} -> ${endpoint.ip}:${endpoint.port}`)
     const known = `-m recent --rcheck --seconds ${service.affinitySeconds} --reap --name ${list} ${WHOLE_SOURCE}`

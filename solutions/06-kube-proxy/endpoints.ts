@@ -66,6 +66,6 @@ function inOrder(endpoints: ReadonlyMap<string, EndpointInfo>): EndpointInfo[] {
  */
 export function usableEndpoints(endpoints: readonly EndpointInfo[]): EndpointInfo[] {
   const ready = endpoints.filter((endpoint) => endpoint.ready)
-  // In a rolling update that is a little too fast, only the old pods answer.
+  // If a rolling update stops the old pods before the new ones are ready, only the terminating pods can answer.
   return ready.length > 0 ? ready : endpoints.filter((endpoint) => endpoint.serving && endpoint.terminating)
 }

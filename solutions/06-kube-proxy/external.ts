@@ -97,7 +97,8 @@ export function firewallRules(service: ServicePortInfo, config: ProxyConfig): Pa
   const admit = `${comment(`${name} loadbalancer IP`)} -j ${serviceChain('EXT', service)}`
   const nodeMayPass = sourceRanges.some((range) => config.nodeIp !== undefined && isInCidr(config.nodeIp, range))
   const refused = `${name} traffic not accepted by ${firewall}`
-  // Only allowed packets get a new destination. So what still has the load balancer's address in `filter` is refused.
+  // Only allowed packets get a new destination. So a packet that still has the load balancer's address in `filter` is
+  // refused.
   return {
     nat: {
       [firewall]: [

@@ -23,7 +23,8 @@ import { isServiceChain } from '#proxy/given/chain-names.ts'
  * - Afterwards, each wanted chain has exactly the wanted rules, in their order. Equal rules have equal texts.
  * - The kernel's own chains (`BUILT_IN_CHAINS`) are the exception: they always exist, and other programs have rules in
  *   them. They keep all their rules, and have each wanted rule once, at any position.
- * - A chain that `isServiceChain` knows is gone, unless it is wanted. Other unwanted chains belong to other programs.
+ * - A chain for which `isServiceChain` is true is deleted, unless it is wanted. Other unwanted chains belong to other
+ *   programs.
  * - The text has no line for a chain or a table that stays the same. If nothing changes, it is empty.
  *
  * @lab 6.6 Write only what has changed
@@ -43,8 +44,8 @@ function tableChanges(present: Chains, wanted: Chains): string[] {
   const jumps = BUILT_IN_CHAINS.flatMap((chain) =>
     (wanted[chain] ?? []).filter((rule) => !present[chain]?.includes(rule)).map((rule) => `-A ${chain} ${rule}`),
   )
-  // Chains jump to each other, so the text cannot go chain by chain. First all chains exist and are empty, then come
-  // the rules. Only then has the last jump to a stale chain gone.
+  // Chains jump to each other, so the text cannot go chain by chain. It first creates or empties the chains, and then
+  // adds the rules. Stale chains are deleted last, when no rule jumps to them any more.
   return [
     ...[...changed, ...stale].map((chain) => `:${chain} - [0:0]`),
     ...changed.flatMap((chain) => wanted[chain]!.map((rule) => `-A ${chain} ${rule}`)),

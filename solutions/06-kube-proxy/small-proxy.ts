@@ -6,8 +6,8 @@
  * They are a function of the Services and their EndpointSlices, so each pass computes
  * all of them, and replaces the old ones in one transaction.
  *
- * Guarantee: a restart of the proxy disturbs no connection, and a Service that makes
- * no sense harms no other.
+ * Guarantee: a restart of the proxy disturbs no connection, and an invalid Service does
+ * not affect the others.
  * Left out: node ports, session affinity, traffic policies, updates of single
  * Services, stale UDP flows, DNS, NetworkPolicies.
  *
@@ -51,8 +51,8 @@ const CHAINS = [
 export async function runProxy(context: Context, iptables: Iptables): Promise<void> {
   const { clock } = context
   const loop = createControlLoop(context)
-  // Both lists come first. The kernel still has the rules of our last life, and half
-  // of the truth would replace them by wrong ones.
+  // Wait for both lists. The kernel still has the rules from before our restart, and
+  // with only one list we would replace them with wrong ones.
   const services = await loop.cache<Service>(resources.services)
   const slices = await loop.cache<EndpointSlice>(resources.endpointSlices)
   let written: { text: string; atMs: number } | undefined
@@ -138,7 +138,7 @@ async function write(rules: Rules, iptables: Iptables): Promise<void> {
   for (const table of TABLE_NAMES) {
     lines.push(`*${table}`)
     for (const { chain, from } of CHAINS.filter((each) => each.table === table)) {
-      // To name a chain creates it, or empties it.
+      // This line creates the chain, or empties it if it exists.
       lines.push(`:${chain} - [0:0]`)
       for (const start of from) {
         // The kernel's own chains also have rules of other programs. So we cannot

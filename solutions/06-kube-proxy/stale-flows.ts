@@ -9,13 +9,13 @@
 import type { EndpointsByServicePort, Flow, ProxyConfig, ServicePortInfo } from '#kit/contracts/proxy.ts'
 
 /**
- * The flows to delete, in the order given. `services` and `endpoints` are those of now: nobody tells you what has
+ * The flows to delete, in the order given. `services` and `endpoints` are the current ones: nobody tells you what has
  * changed, and kube-proxy may just have restarted.
  *
- * - No client of a UDP Service port stays with an address that does not answer for this Service port. An endpoint
- *   answers if it is ready or serving. Clients use the cluster IP, an external IP or a load balancer's address with
- *   the Service's port, or `config.nodeIp` with the node port.
- * - No UDP client stays with a pod of a Service port that was deleted.
+ * - A flow to a UDP Service port is stale if it leads to an address that does not answer for this Service port. An
+ *   endpoint answers if it is ready or serving. Clients use the cluster IP, an external IP or a load balancer's address
+ *   with the Service's port, or `config.nodeIp` with the node port.
+ * - A UDP flow is also stale if it leads to a pod through a Service port that was deleted.
  * - All other flows stay: those of TCP and SCTP, and those of a client that asks a pod or a server outside directly.
  *
  * Only kube-proxy replaces destinations, with one exception: other programs lead ports of the node to pods, too. So a
@@ -37,7 +37,8 @@ export function staleFlows(
       if (toNode && flow.port === nodePort) return true
       return flow.port === port && [clusterIP, ...externalIPs, ...loadBalancerIPs].includes(flow.destination)
     })
-    // A deleted Service leaves one trace: a destination that was replaced, although no Service explains it.
+    // If the destination was replaced although no Service has that address and port, the flow belongs to a deleted
+    // Service.
     if (!service) return !toNode && flow.replySource !== flow.destination
     const answering = (endpoints[service.name] ?? []).filter(({ ready, serving }) => ready || serving)
     return !answering.some(({ ip }) => ip === flow.replySource)

@@ -33,8 +33,8 @@ export function usesClusterEndpoints(service: ServicePortInfo): boolean {
  * Which endpoints get which traffic: `ChosenEndpoints` says what each list is for. All lists keep the order given.
  *
  * - `cluster` is empty unless `usesClusterEndpoints`, and `local` is empty unless `usesLocalEndpoints`.
- * - Traffic goes only to endpoints that `usableEndpoints` would allow, and is not lost while such an endpoint is
- *   within its reach.
+ * - Traffic goes only to endpoints that `usableEndpoints` would allow, and is never dropped while its policy lets it
+ *   reach such an endpoint.
  * - `anywhere` does not depend on the policies.
  *
  * Take a rolling update with the external policy `Local`. This node's only endpoint is terminating and serving, and
@@ -46,7 +46,8 @@ export function usesClusterEndpoints(service: ServicePortInfo): boolean {
 export function chooseEndpoints(service: ServicePortInfo, endpoints: readonly EndpointInfo[]): ChosenEndpoints {
   const usable = usableEndpoints(endpoints)
   const cluster = usesClusterEndpoints(service) ? usable : []
-  // First the node, then readiness: a ready endpoint elsewhere is of no use to traffic that must stay here.
+  // Filter by node first, and then by readiness: a ready endpoint elsewhere is of no use to traffic that must stay
+  // here.
   const here = endpoints.filter(({ isLocal }) => isLocal)
   const local = usesLocalEndpoints(service) ? usableEndpoints(here) : []
   const reachable = endpoints.filter((endpoint) => cluster.includes(endpoint) || local.includes(endpoint))
@@ -59,8 +60,8 @@ export function chooseEndpoints(service: ServicePortInfo, endpoints: readonly En
  *
  * - A client outside reaches an endpoint on this node, which sees the client's address.
  * - The policy does not apply to pods (`config.clusterCidr`), nor to the node itself: they reach any endpoint.
- * - An endpoint sees the address of a pod. The node may send from any of its addresses, also from one that no other
- *   node can reach, and must get its replies.
+ * - If the client is a pod, the endpoint sees that pod's address. The node may send from any of its addresses, also
+ *   from one that no other node can reach, and must get its replies.
  *
  * If `hasLocalEndpoints` is false, the chain `KUBE-SVL-…` does not exist. Packets from outside then keep their
  * destination, and `dropRules` drops them.

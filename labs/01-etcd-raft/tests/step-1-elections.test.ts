@@ -226,7 +226,7 @@ describe('changes of role', () => {
     'becoming a candidate means a new term, and a vote for itself',
     {
       scenario: 'Follower a of term 1 knew leader b. Now it becomes a candidate.',
-      rule: 'A candidate stands in the next term, with a new timeout. Its vote for itself counts and binds like any other.',
+      rule: 'A candidate stands in the next term, with a new timeout. Its vote for itself counts and is binding like any other.',
       source: 'Raft §5.2, figure 2 "Candidates"',
     },
     () => {

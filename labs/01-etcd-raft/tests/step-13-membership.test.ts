@@ -101,7 +101,7 @@ describe('mayChangeMembers', () => {
     'is true when a change cannot split the cluster',
     {
       scenario: 'Members in different situations are asked whether a change may start.',
-      rule: 'A change is committed by the voters that the change before it has made. It needs a leader that knowsCommitted and is not handing over, and nothing else.',
+      rule: 'A change is committed by the voters that resulted from the previous change. It needs a leader that knowsCommitted and is not handing over, and nothing else.',
       source: "Ongaro's thesis §4.1; its correction of July 2015",
     },
     () => {

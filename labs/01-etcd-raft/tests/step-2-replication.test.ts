@@ -164,7 +164,7 @@ describe('the follower', () => {
   }
   const late = {
     scenario: 'Follower a has entries 1, 2 and 3 of its leader. A delayed request with entry 1 arrives once more.',
-    rule: 'The log loses no entry that the leader may have, too. An answer claims as much as its request proves.',
+    rule: 'The log keeps every entry that the leader may also have. An answer claims as much as its request proves.',
     source,
   }
 

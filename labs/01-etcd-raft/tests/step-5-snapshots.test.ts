@@ -364,7 +364,7 @@ describe('the follower', () => {
     {
       scenario:
         'Follower a has entries of terms 1, 2 and 2, and the first one is committed and on its disk. It receives a snapshot up to index 2 of term 2.',
-      rule: 'The log loses no entry that the leader may have, too.',
+      rule: 'The log keeps every entry that the leader may also have.',
       source: 'Raft figure 13, InstallSnapshot rule 6',
     },
     () => {

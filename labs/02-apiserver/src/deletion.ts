@@ -1,10 +1,10 @@
 /**
  * Graceful deletion and finalizers. The containers of a pod need time to stop, and a namespace must be emptied first.
  * So a DELETE often only *marks* the object with a `deletionTimestamp`. Two things can *hold* a marked object: a
- * **finalizer**, and a **grace period** above 0. The clock ends neither of them.
+ * **finalizer**, and a **grace period** above 0. Neither of them ends just because time passes.
  *
  * Guarantees: an object that is held is never removed. A marked object is removed as soon as nothing holds it. A
- * deletion is never cancelled, and never becomes slower.
+ * deletion is never cancelled, and never postponed.
  *
  * Source: apiserver `pkg/registry/rest/delete.go` (BeforeDelete), `pkg/registry/generic/registry/store.go`
  * (deletionFinalizersForGarbageCollection, deleteWithoutFinalizers); kubernetes `pkg/registry/core/pod/strategy.go`.

@@ -75,9 +75,9 @@ export function newMetadata(sent: ObjectMeta, kind: KindTraits, namespace: strin
 /**
  * The metadata of an object after an update. `draft` is what the user has sent, and `old` is the stored object.
  *
- * The draft need not have a `name`, `namespace`, `uid` or `resourceVersion`. But it is refused if it has another one
- * than `old`: its author means another object, or has not seen the newest version. Some kinds demand a
- * `resourceVersion`.
+ * The draft need not have a `name`, `namespace`, `uid` or `resourceVersion`. But it is refused if one of them differs
+ * from that of `old`, because then its author means another object, or has not seen the newest version. Some kinds
+ * demand a `resourceVersion`.
  *
  * The server's fields come from `old`, and are missing if `old` lacks them. `generation` increases by one if
  * `countsAsChange` says so. All other fields are exactly as sent: a label that was not sent is removed.
@@ -124,7 +124,8 @@ export function updatedMetadata(draft: ApiObject, old: Stored<ApiObject>, kind: 
  * Whether an update asks for something new, so that the object gets a new generation.
  *
  * A controller works on each new generation, and then reports in `status`. The `metadata` only describes the object. A
- * generation too many makes a controller work in vain, and one too few hides the user's request from it.
+ * needless new generation makes a controller work in vain, and a missing one hides the user's request from the
+ * controller.
  *
  * The answer must be right for every kind, also for one that you have never seen: a Deployment has a `spec`, but an
  * EndpointSlice has `endpoints` and `ports`. Two clients may write the fields of the same map in different orders.

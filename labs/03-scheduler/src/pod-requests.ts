@@ -24,8 +24,8 @@ export const SCORING_DEFAULTS: ResourceAmounts = { cpu: 100, memory: 200 * 1024 
  * Example: an init container with 2 CPUs, then a sidecar with 1, and an app container with 500m. The pod needs 2 CPUs.
  * With the sidecar first, it needs 3.
  *
- * @param defaults for each container: the amounts of resources for which it has no request. A request of 0 is a
- *   request.
+ * @param defaults the amount that a container gets for each resource for which it has no request. A request of 0 does
+ *   not get the default.
  *
  * @lab 3.2 Calculate the requests of a pod
  */

@@ -40,9 +40,9 @@ export function whyNotEligible(pod: Pod, nominated: NodeInfo | undefined): strin
 }
 
 /**
- * Those of the pods whose eviction would violate a budget, if all of them were evicted in this order, whatever the
- * budgets say. A budget allows `status.disruptionsAllowed` evictions of the pods that it `protects`; a missing number
- * is 0. A pod may have several budgets, and its eviction counts for each of them.
+ * Suppose that all of these pods are evicted in this order, whatever the budgets say. Returns the pods whose eviction
+ * would violate a budget. A budget allows `status.disruptionsAllowed` evictions of the pods that it `protects`; a
+ * missing number is 0. A pod may have several budgets, and its eviction counts for each of them.
  *
  * Example: a, b and c have one budget, which allows one eviction. The result is b and c.
  *
@@ -74,7 +74,7 @@ export function violatingPods(pods: readonly Pod[], budgets: readonly PodDisrupt
  *     A (3 CPUs), B (1)         → only A
  *
  * @param check whether the new pod fits beside the pods of a NodeInfo. It runs all filters, not only the one for
- *   resources. You may assume that a pod which leaves never turns a yes into a no.
+ *   resources. You may assume that if the new pod fits, it still fits after another pod is removed.
  *
  * @lab 3.10 Select the victims on a node
  */

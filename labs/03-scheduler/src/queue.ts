@@ -58,9 +58,9 @@ export class SchedulingQueue {
   /**
    * An event has brought a pod without a node. A new pod is active, has no attempts, and waits from now on.
    *
-   * Each write of a pod, by its user or by the scheduler, causes another event. Its next attempt must see the newest
-   * version. But it does not begin anew: a pod that is patched every second keeps its turn, its attempts and its
-   * back-off.
+   * Each write of a pod, by its user or by the scheduler, causes another event. The pod's next attempt must see the
+   * newest version. But the pod does not start over: a pod that is patched every second keeps its turn, its attempts
+   * and its back-off.
    *
    * A user may repair an unschedulable pod, for example by asking for another kind of node. Such a pod stops waiting
    * for a change in the cluster. But after a failure, the scheduler writes the reason into the pod's status, and that
@@ -110,9 +110,9 @@ export class SchedulingQueue {
   /**
    * Takes back a pod whose attempt failed at `nowMs`. Its back-off and its waiting time (`sinceMs`) begin now.
    *
-   * After an `error`, such as a broken connection, time alone can help. With `unschedulable`, the pod fitted on no
-   * node, in the cluster as it was at its `pop`. It must be tried again after its back-off if there is a change
-   * that this attempt has not seen. Otherwise it must wait for one.
+   * After an `error`, such as a broken connection, the pod only has to wait for its back-off. With `unschedulable`, the
+   * pod fitted on no node, in the cluster as it was at its `pop`. It must be tried again after its back-off if there is
+   * a change that this attempt has not seen. Otherwise it must wait for one.
    *
    * Attempts of several pods can overlap, and any number of calls can have the same `nowMs`.
    *
@@ -130,9 +130,9 @@ export class SchedulingQueue {
   }
 
   /**
-   * Something changed in the cluster that may make room, for example a node joined. No pod that failed without seeing
-   * this change goes on waiting for one. A busy cluster has thousands of changes in a minute, and the guarantees at the
-   * head of this file hold there, too.
+   * Something changed in the cluster that may make room, for example a node joined. Every pod that failed without
+   * seeing this change stops waiting for a change. A busy cluster has thousands of changes in a minute, and the
+   * guarantees at the head of this file hold there, too.
    *
    * @lab 3.1 Let a change in the cluster wake unschedulable pods
    */

@@ -51,7 +51,8 @@ function hintFor(filter: FilterPlugin): QueueingHint {
  * pod waiting although there is a node for it. So the answer is no only if the hints prove that the attempt would fail
  * again.
  *
- * Example: A rejected one node, and B another. The hint of A says no, and that of B says yes. The pod may fit now.
+ * Example: filter A rejected one node, and filter B another. The hint of A says no, and that of B says yes. The pod may
+ * fit now.
  *
  * @param rejectedBy the names of the filters that rejected the pod, each on at least one node. Empty if there was no
  *   node.
@@ -92,7 +93,7 @@ export function isNewlyAccepted(change: ClusterChange, accepts: (node: Node) => 
 
 /**
  * The hint of the filter for resources (`fitsResources`). You do not know which other pods are on a node: there may be
- * none, or it may be full in any way. `createNodeInfo(node)` is the node without pods.
+ * none, or they may have used up any of its resources. `createNodeInfo(node)` is the node without pods.
  *
  * Examples, for a pod that requests 3 CPUs:
  *

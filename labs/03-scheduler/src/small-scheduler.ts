@@ -1,6 +1,6 @@
 /**
- * A whole scheduler. It gives each pod that has no node the name of one, and starts
- * nothing.
+ * A whole scheduler. It chooses a node for each pod that has none, but it starts
+ * nothing itself.
  */
 import { NotImplemented } from '#kit/contracts/not-implemented.ts'
 import type { Context } from '#kit/contracts/component-context.ts'

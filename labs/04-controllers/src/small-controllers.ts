@@ -1,6 +1,6 @@
 /**
  * A whole controller manager. A ReplicaSet gets its pods, a Service gets its
- * EndpointSlice, what has lost its owner is deleted, and so are the pods of a dead
+ * EndpointSlice, objects whose owner is gone are deleted, and so are the pods of a dead
  * node.
  */
 import { NotImplemented } from '#kit/contracts/not-implemented.ts'

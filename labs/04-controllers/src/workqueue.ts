@@ -7,8 +7,8 @@
  * - Fair: keys come out in the order in which they were added.
  * - Stingy: a key that is added several times before it is taken comes out once.
  * - One at a time: no two workers have the same key.
- * - Nothing is lost: after each `add`, a worker begins with that key. One that began earlier may have missed the
- *   change.
+ * - Nothing is lost: after each `add`, a worker starts to process that key. A worker that started earlier may have
+ *   missed the change.
  *
  * Time comes in as `nowMs` (milliseconds of any clock, but always the same one), so the queue has no timers.
  * control-loop.ts asks `nextDueMs` when to call again. You may add fields to the class.

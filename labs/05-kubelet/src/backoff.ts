@@ -77,7 +77,10 @@ export type StartDecision =
   | {
       readonly start: false
       readonly reason: 'CrashLoopBackOff'
-      /** `back-off 10s restarting failed container=main pod=web_default(<uid>)`, with the whole delay, not its rest. */
+      /**
+       * `back-off 10s restarting failed container=main pod=web_default(<uid>)`, with the whole delay, not the remaining
+       * time.
+       */
       readonly message: string
       /** When to try again, in milliseconds from now. */
       readonly retryAfterMs: number
@@ -96,11 +99,12 @@ export interface ContainerIdentity {
 
 /**
  * Whether a container may start now, or must wait (`CrashLoopBackOff`). The kubelet asks whenever it finds that the
- * container does not run: perhaps once in a delay, perhaps a hundred times. If you say yes, it starts the container.
+ * container does not run: perhaps once during a delay, perhaps a hundred times. If you say yes, it starts the
+ * container.
  *
  * - The first start does not wait, and neither does the first restart. The second restart waits for `FIRST_BACKOFF_MS`.
- * - One `backoff` serves the whole node, but no container waits for the crashes of another. A user who corrects the
- *   image does not wait for those of the old one.
+ * - One `backoff` serves the whole node, but no container waits because another one has crashed. If a user corrects the
+ *   image, the crashes of the old image cause no delay either.
  * - When a pod is gone, the kubelet calls `backoff.forget('<pod uid>/')`. Nothing of the pod may be left then.
  *
  * @param lastFinishedMs when the container last ended; undefined if it never ran

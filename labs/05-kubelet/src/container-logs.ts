@@ -77,8 +77,8 @@ export function parseLogOptions(query: Readonly<Record<string, string>>, nowMs: 
  *   has led to a restart, the message is `previous terminated container "main" in pod "web" not found`.
  *
  * @param attempts all attempts of the container, newest first
- * @param waitingReason why the kubelet's last try to start the container had to wait. It may be old: the container may
- * run by now. A container that has ended for good has none.
+ * @param waitingReason why the container had to wait when the kubelet last tried to start it. The reason may be
+ *   outdated, because the container may be running by now. A container that has ended for good has no such reason.
  * @lab 5.8 Find the attempt whose logs to send
  */
 export function attemptForLogs(

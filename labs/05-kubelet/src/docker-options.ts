@@ -56,8 +56,8 @@ export function containerName(config: ContainerConfig, { metadata }: PodSandboxC
  * network of the node's container (`container:<name>`, or `host` if there is none), and must change nothing there. Docker
  * refuses a `Hostname` for it.
  *
- * The labels are all that the next kubelet knows: `labelsOf`, and of `dockerLabels` the type, the attempt and the address,
- * if there is one.
+ * After a restart, the kubelet knows only what the labels say. They are those of `labelsOf`, plus three of
+ * `dockerLabels`: the type, the attempt, and the address if there is one.
  *
  * @written 5.3 Create the Docker options of a pod sandbox
  */
@@ -106,7 +106,8 @@ export function sandboxOptions(config: PodSandboxConfig, place: DockerPlace): Co
  * Two limits need care: without swap, `MemorySwap` equals `Memory`. And if `config` has a CPU quota but no period, `CpuPeriod` is
  * 100000.
  *
- * The labels are those of `labelsOf` and `sandboxIdentity`, and of `dockerLabels` the type, the sandbox's id and the attempt.
+ * The labels are those of `labelsOf` and `sandboxIdentity`, plus three of `dockerLabels`: the type, the sandbox's id
+ * and the attempt.
  *
  * @written 5.3 Create the Docker options of a container
  */

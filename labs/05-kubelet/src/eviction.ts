@@ -57,7 +57,7 @@ export function hasPressure(lastBelowMs: number | undefined, nowMs: number): boo
  * - A pod may always use what it has requested. The node breaks this promise only when nobody else is left to evict.
  * - A pod outlasts those with a lower priority, as far as the first promise allows.
  *
- * Where these leave a choice, the pod that is more bytes beyond its request goes first.
+ * If these promises leave a choice, the pod that exceeds its request by more bytes is evicted first.
  *
  * @lab 5.11 Order the pods for eviction
  */

@@ -79,7 +79,7 @@ export type InitProgress =
  * one after the other, in the order of the spec, each until it has succeeded (exit code 0), and then never again. A
  * failed one runs again, unless the restart policy is `Never`.
  *
- * You remember nothing from the last call, and `status` is no complete history:
+ * You remember nothing from the last call, and `status` is not a complete history:
  *
  * - It may still have attempts from an earlier sandbox of the pod (`podSandboxId`).
  * - An init container that has succeeded may be removed from it, as soon as any later container is there.

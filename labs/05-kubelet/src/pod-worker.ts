@@ -15,13 +15,13 @@ export interface WorkerState {
   readonly hasNews: boolean
   /** How many syncs have failed in a row, up to the last one. */
   readonly failures: number
-  /** When the last sync that succeeded wants the next one, even if nothing changes. */
+  /** The last successful sync has asked for another one after this delay, even if nothing changes. */
   readonly resyncAfterMs: number | undefined
 }
 
 export type WorkerStep =
   | { readonly action: 'sync' }
-  /** Until something changes, or until this time has passed. */
+  /** The worker sleeps until something changes, or until this time has passed. */
   | { readonly action: 'sleep'; readonly wakeAfterMs: number | undefined }
 
 export const FIRST_RETRY_MS = 500
@@ -30,8 +30,8 @@ export const MAX_RETRY_MS = 10_000
 /**
  * What a pod worker does next. The kubelet asks after each change and at the end of each sync.
  *
- * - While a sync runs, the worker sleeps without a time: the end of the sync wakes it.
- * - If there is news, it syncs at once, also after a failure.
+ * - While a sync runs, the worker sleeps without a timeout: the end of the sync wakes it.
+ * - If something has changed (`hasNews`), it syncs at once, also after a failure.
  * - After failures, it sleeps for `FIRST_RETRY_MS`, and twice as long after each further one, but at most `MAX_RETRY_MS`.
  * - Otherwise it sleeps for `resyncAfterMs`.
  *
@@ -43,8 +43,8 @@ export function nextStep({ isSyncing, hasNews, failures, resyncAfterMs }: Worker
 
 /**
  * The pod as its worker must see it after an update. The update is the newer version, so everything in it counts, with
- * one exception. If `known` is being deleted, its containers may have got their signal already. No update can save
- * them, or give them more time. But a user may still ask them to hurry.
+ * one exception. If `known` is being deleted, its containers may have got their signal already. No update can cancel
+ * the deletion, or give them more time. But a user may still give them less time.
  *
  * A deletion is in two fields of `metadata`. `deletionTimestamp` says that the pod is being deleted; if both versions
  * have one, the update's counts. `deletionGracePeriodSeconds` says how long the containers have; a missing one sets no

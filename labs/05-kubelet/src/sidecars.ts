@@ -43,8 +43,9 @@ export function asInitContainer(sidecar: ContainerStatus, hasStarted: boolean): 
  * The names of the sidecars that the kubelet must start besides what `initProgress` starts, in the order of the spec.
  *
  * Containers start in the order of the spec, first `initContainers`, then `containers`, and all over again in a new
- * sandbox. `initProgress` continues at the last one that has an attempt there, and never goes back. But a sidecar must
- * run in the newest sandbox from its turn on. It must not start before its turn, and not twice.
+ * sandbox. `initProgress` continues at the last one that has an attempt there, and never goes back. But once a
+ * sidecar's turn has come, it must keep running in the newest sandbox. It must not start before its turn, and not
+ * twice.
  *
  * @lab 5.10 Restart sidecars that ended
  */

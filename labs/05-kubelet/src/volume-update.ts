@@ -32,8 +32,8 @@ export type FileOperation =
 
 export interface VolumeUpdate {
   /**
-   * All names in the volume's directory: files as a process sees them, such as `token`, but also `..data`, the directory of the
-   * old version, and what an update has left that was interrupted by a crash.
+   * All names in the volume's directory: files as a process sees them, such as `token`, but also `..data`, the
+   * directory of the old version, and the leftovers of an update that a crash has interrupted.
    */
   readonly present: readonly string[]
   /** The directory for the new files. It is not among `present`. */

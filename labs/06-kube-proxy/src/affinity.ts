@@ -37,7 +37,7 @@ export function rememberClient(list: string): string {
  * | 1000 s | it reaches B, because its last connection was only 500 s ago |
  * | 1700 s | your rules do nothing: it is a new client again |
  *
- * Each of the `endpoints` keeps its clients. A pod that uses its own Service can open its later connections, too.
+ * Each of the `endpoints` keeps its clients. If a pod uses its own Service, its later connections must work, too.
  *
  * @lab 6.4 Send a known client to its endpoint
  */

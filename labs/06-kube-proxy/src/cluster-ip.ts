@@ -57,7 +57,8 @@ export function balancingRules(
  * - Each packet with the protocol of `service` gets the endpoint's address and port as its destination. Packets of
  *   other protocols keep theirs.
  * - Every client can open its connection, also the endpoint itself: a pod may use its own Service. But a pod that gets
- *   a packet from its own address replies without the node. Do not hide the address of any other client.
+ *   a packet from its own address replies to itself, so the reply does not pass the node. Do not hide the address of
+ *   any other client.
  *
  * `extraMatch` is empty, or one more match, such as `-m mark --mark 0x7`. Put it into the rule with the new
  * destination, and into no other rule. Step 6.4 needs it.
@@ -77,7 +78,8 @@ export function endpointRules(service: ServicePortInfo, endpoint: EndpointInfo, 
  * Two chains in table `nat`. Other rules decide early that a packet needs the node's address as its source, but
  * `MASQUERADE` works only at the very end. The bit 0x4000 of the packet's mark carries the decision.
  *
- * - After `KUBE-MARK-MASQ`, a packet has the bit, even if it passes this chain twice. The caller's next rule applies.
+ * - After `KUBE-MARK-MASQ`, a packet has the bit, even if it passes this chain twice. The packet then continues with
+ *   the next rule of the calling chain.
  * - Every packet that leaves passes `KUBE-POSTROUTING`. One with the bit is masqueraded, and leaves without the bit.
  *   Any other stays as it is, and the rules of other programs after the jump to this chain still see it.
  * - Other programs use the other bits. A packet that arrives with the mark 0x4001 leaves with 0x1.

@@ -1,5 +1,5 @@
 /**
- * nftables: one look-up in a map instead of one question after the other.
+ * nftables: one look-up in a map instead of checking one rule after another.
  *
  * With iptables, a packet is compared with each Service until one matches. Here, the kernel finds the chain of the Service by its
  * address, protocol and port, and the endpoint by a random number. Both take the same time for ten Services and for ten thousand.
@@ -12,8 +12,8 @@ import type { EndpointInfo, ProxyConfig, ServicePortInfo } from '#kit/contracts/
 import { nftEndpointChain } from '#proxy/given/nftables/chain-names.ts'
 
 /**
- * The rule that chooses one of the endpoints. The kernel takes a random number, and looks up what follows. With two endpoints,
- * whose `nftEndpointChain` is A and B:
+ * The rule that chooses one of the endpoints. The kernel takes a random number, and looks up the chain for that number
+ * in a map. With two endpoints, whose `nftEndpointChain` is A and B:
  *
  *     numgen random mod 2 vmap { 0 : goto A, 1 : goto B }
  *
@@ -25,8 +25,9 @@ export function numberedChoice(service: ServicePortInfo, endpoints: readonly End
 }
 
 /**
- * What leads traffic for the cluster IP to an endpoint: an element of the map `service-ips`, from "10.96.5.1 . tcp . 80" to
- * "goto <chain>", and this chain. It chooses an endpoint, but first it masquerades what comes from no pod:
+ * The map element and the chain that send traffic for the cluster IP to an endpoint. The element of `service-ips` maps
+ * "10.96.5.1 . tcp . 80" to "goto <chain>". The chain first marks packets that do not come from a pod for masquerading,
+ * and then chooses an endpoint. Its first rule looks like this:
  *
  *     ip daddr 10.96.5.1 tcp dport 80 ip saddr != 10.244.0.0/16 jump mark-for-masquerade
  *
@@ -60,7 +61,8 @@ export function serviceTable(
  * | `add element ip kube-proxy service-ips { <key> : <verdict> }` | works only if the key is not there, and the chain in the verdict exists. In a set: `{ <key> }` |
  * | `delete element ip kube-proxy service-ips { <key> }` | works only if the key is there |
  *
- * Name only what is different. All maps exist, also those that `present` or `wanted` does not list.
+ * Write commands only for the chains and elements that differ. All maps exist, also those that `present` or `wanted`
+ * does not list.
  *
  * @lab 6.12 Write only what has changed
  */

@@ -24,7 +24,7 @@ export function servicePortName(namespace: string, service: string, port: string
  * One record for each port of the Service, in the Service's order. A Service without a cluster IP gives none: the types
  * ExternalName and headless (`clusterIP: None`), and one whose address is not assigned yet.
  *
- * - What the Service does not say is 0, false or empty. The default protocol is TCP.
+ * - A field that the Service does not set is 0, false or empty. The default protocol is TCP.
  * - `sessionAffinity: ClientIP` lasts for its `timeoutSeconds`, or for `DEFAULT_AFFINITY_SECONDS`.
  * - Only the type LoadBalancer has `sourceRanges` and `loadBalancerIPs`: each ingress `ip` without `ipMode: Proxy`.
  * - `externalTrafficPolicy` counts only with the type NodePort or LoadBalancer, or with `externalIPs`.
@@ -42,7 +42,8 @@ export function servicePortsOf(service: Service): ServicePortInfo[] {
   const shared = {
     clusterIP,
     externalIPs,
-    // With `ipMode: Proxy` the load balancer ends the connection, and its own goes to a node port. A host name is no address.
+    // With `ipMode: Proxy` the load balancer terminates the client's connection, and opens its own to a node port. An
+    // entry with only a host name has no address to match.
     loadBalancerIPs: ingress.flatMap(({ ip, ipMode }) => (ip && ipMode !== 'Proxy' ? [ip] : [])),
     sourceRanges: isLoadBalancer ? (spec.loadBalancerSourceRanges ?? []) : [],
     healthCheckNodePort: spec.healthCheckNodePort ?? 0,

@@ -182,7 +182,7 @@ describe('a UDP flow to a Service', () => {
     'is stale if the Service is deleted',
     {
       scenario: 'A client sends to a cluster IP that no Service has any more. A pod still gets its packets.',
-      rule: 'No UDP client stays with a pod of a Service port that was deleted.',
+      rule: 'A UDP flow is stale if it leads to a pod through a Service port that was deleted.',
       source: 'iptables(8): the table nat sees only packets that create a new connection',
     },
     () => {

@@ -11,7 +11,7 @@ import type { ByteString } from '#kit/etcd-api/byte-string.ts'
 
 export interface Version {
   readonly revision: number
-  /** Left out: at this revision the key was deleted. */
+  /** Missing if the key was deleted at this revision. */
   readonly kv?: KeyValue
 }
 
@@ -62,7 +62,8 @@ export function nextKeyValue(
  * @lab 1.7 Delete old versions
  */
 export function compactVersions(versions: Versions, revision: number): Versions {
-  // This version answers reads at `revision`. If it is an earlier deletion, no version at all gives the same answer.
+  // This version answers reads at `revision`. If it is an earlier deletion, it can be dropped, because a key without a
+  // version also reads as missing.
   const newest = versions.findLastIndex((version) => version.revision <= revision)
   if (newest === -1) return versions
   const isGone = versions[newest]!.kv === undefined && versions[newest]!.revision < revision

@@ -14,8 +14,8 @@ import { quorumIndex } from './commit.ts'
  * Whether there is a leader that works, as far as we can tell. It may be this member. While this is true, we help no
  * candidate.
  *
- * A leader counts as working until it has been silent for so long that some follower's election timeout can be over.
- * Each follower has its own random timeout, of at least `timing.electionTicks` ticks.
+ * A leader counts as working until it has been silent long enough that the election timeout of some follower may have
+ * expired. Each follower has its own random timeout, of at least `timing.electionTicks` ticks.
  *
  * Example: the leader crashes, and b asks for votes after 10 ticks. Our own timeout is 17 ticks, but b must not have to
  * wait for it. Nor must it wait for a member that has just started. Thesis §4.2.3.
@@ -46,11 +46,12 @@ export function isDisturbance(raft: RaftState, request: VoteRequest | PreVoteReq
 }
 
 /**
- * Whether this leader must step down, because the members that it was in touch with less than `timing.electionTicks`
- * ticks ago could not commit an entry. `leaderTicks` is the current tick, and `heardAt` has the tick of each member's
- * last answer. A member that has never answered counts as tick 0.
+ * Whether this leader must step down. It must if the members that it has recently been in touch with are too few to
+ * commit an entry. "Recently" means less than `timing.electionTicks` ticks ago. `leaderTicks` is the current tick, and
+ * `heardAt` has the tick of each member's last answer. A member that has never answered counts as tick 0.
  *
- * Example: a leads a, b and c. b answers all the time, and c has been down for an hour. a stays. Thesis §6.2.
+ * Example: a leads a, b and c. b answers all the time, and c has been down for an hour. Then a remains the leader.
+ * Thesis §6.2.
  *
  * @lab 1.11 Notice that no majority answers
  */

@@ -25,15 +25,15 @@ export function quorumIndex(reached: readonly number[]): number {
 
 /**
  * The leader's new commit index. Clients are told "done" for all entries up to it, so no later leader may overwrite one
- * of them, whichever members crash. It rises as soon as that is certain, and it never decreases.
+ * of them, whichever members crash. The commit index rises as soon as that is certain, and it never decreases.
  *
  * Example: the leader of term 4 has the commit index 1, and its four entries have the terms 1 2 2 4.
  *
  *     matchIndexes 4, 3, 0  → 1   (the guide shows how an entry on a majority can still be lost)
  *     matchIndexes 4, 4, 0  → 4
  *
- * Find one short and cautious rule, as Raft has it. It makes no exception for an entry that all voters have, or for
- * terms that follow each other without a gap. Raft §5.4.2.
+ * Find one short and cautious rule, like the one in the Raft paper. That rule makes no exception for an entry that all
+ * voters have, or for terms that follow each other without a gap. Raft §5.4.2.
  *
  * @param matchIndexes for each voter, also the leader: up to this index, it has the leader's entries on its disk
  *

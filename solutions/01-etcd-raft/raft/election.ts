@@ -72,7 +72,7 @@ export function tallyVotes(
 
 /**
  * Becomes a follower in `term`, which is ours or a newer one. `leader` is null while it is not known. Every change of
- * role needs `resetRole`. Afterwards, `decideVote` must still get the truth about this member. Raft §5.1.
+ * role needs `resetRole`. Afterwards, `decideVote` must still see the correct term and vote of this member. Raft §5.1.
  *
  * Example: a is a candidate in term 4, hears that b has won, and becomes a follower. Then a late request of c for term
  * 4 arrives. In another run, a becomes a follower because it hears of term 5, and c asks in term 5.
@@ -92,8 +92,8 @@ export function becomeFollower(raft: RaftState, term: number, leader: MemberId |
 
 /**
  * Becomes a candidate in the next term, in which nobody leads yet. A candidate votes for itself, and that vote counts
- * and binds like any other. Given code then asks the others, adds their answers to `votes`, and calls `tallyVotes`.
- * Raft §5.2.
+ * and is binding like any other. Given code then asks the others, adds their answers to `votes`, and calls
+ * `tallyVotes`. Raft §5.2.
  *
  * @lab 1.1 Become a candidate
  */
@@ -164,8 +164,8 @@ export function campaign(raft: RaftState): void {
  * Answers every vote request with a `VoteResponse`. The request is of our own term: given code refuses older ones, and
  * for a newer one it has already called `becomeFollower`. More requests may follow.
  *
- * Setting `electionElapsed` to 0 puts off our own election by a whole timeout. A candidate that we say yes to must get
- * this time to win. But no candidate may keep the cluster without a leader.
+ * Setting `electionElapsed` to 0 puts off our own election by a whole timeout. If we grant the vote, the candidate must
+ * get this time to win. But no candidate may keep the cluster without a leader.
  *
  * Example: only a and b are running, and a has the better log. A request of b arrives one tick before a's timeout is
  * over, in the term that a has already. The cluster needs a leader as soon as possible.

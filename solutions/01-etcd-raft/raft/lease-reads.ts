@@ -17,10 +17,11 @@ import { beginRead } from './read-index.ts'
  * Whether it is certain that no other leader can have been elected by now. These are the facts:
  *
  * - A member that receives a request of ours promises to vote for nobody else for `timing.electionTicks` ticks. Its
- *   ticks fall between ours, so count on one less: with 10, a promise from tick 12 holds at tick 20, and not at 21.
- * - Requests and answers may be on their way for any time.
+ *   ticks are not in step with ours, so rely on one tick less. With 10 ticks, a promise made at tick 12 still holds at
+ *   tick 20, but not at tick 21.
+ * - Requests and answers may be delayed for any length of time.
  * - `readRound` in a member's progress is the newest round that it has answered. `leaseRounds` says when the rounds of
- *   recent heartbeats were sent, in `leaderTicks`. Reads start rounds, too, and those are not in it.
+ *   recent heartbeats were sent, in `leaderTicks`. Reads start rounds, too, but those rounds are not in `leaseRounds`.
  * - A `TimeoutNow` (step 1.12) frees all members from their promises for the rest of our term: `hasSentTimeoutNow`.
  *
  * Example: a heartbeat leaves at tick 5, and all answers arrive at tick 20. There is no lease. Thesis §6.4.1.

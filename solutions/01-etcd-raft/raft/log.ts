@@ -101,7 +101,8 @@ export function describeConflict(log: RaftLog, prevLogIndex: number): Conflict {
  */
 export function nextIndexAfterConflict(log: RaftLog, conflict: Conflict): number {
   if (conflict.term === 0) return conflict.index
-  // One leader has made all entries of a term. So the follower has those of its conflicting term that we have.
+  // All entries of a term come from one leader. So if we have entries of the conflicting term, the follower has them,
+  // too.
   for (let index = lastIndex(log); index >= log.compactedIndex; index--) {
     const term = termAt(log, index)!
     if (term === conflict.term) return index + 1

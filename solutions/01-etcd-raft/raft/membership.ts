@@ -50,9 +50,9 @@ export function membersAfter({ voters, learners }: Members, { kind, member }: Me
 }
 
 /**
- * Whether this member may append a change to its log now. Each change must be committed by exactly the voters that the
- * change before it has made. `pendingChangeIndex` is the index of that earlier change, or 0. Ordinary commands delay no
- * change.
+ * Whether this member may append a change to its log now. Each change must be committed by exactly the voters that
+ * resulted from the previous change. `pendingChangeIndex` is the index of that earlier change, or 0. Ordinary commands
+ * delay no change.
  *
  * Only a leader appends, and not while it hands over to a `transferee`. As a second protection, a new leader also waits
  * until it `knowsCommitted`.
@@ -83,7 +83,8 @@ export function proposeChange(raft: RaftState, change: MembershipChange, data: B
 
 /**
  * Called for a new leader, before it appends its first entry. Its log may contain an unfinished change of an older
- * leader. It does not search for it: it assumes that its last entry is one (`pendingChangeIndex`).
+ * leader. The new leader does not search for such a change, but assumes that its last entry is one
+ * (`pendingChangeIndex`).
  *
  * @written 1.13 Expect an unfinished change as a new leader
  */
@@ -92,14 +93,14 @@ export function expectUnfinishedChange(raft: RaftState): void {
 }
 
 /**
- * The entry of a change is being applied: from now on, this member uses the new voters and learners. Every member gets
- * here, in any role. Afterwards:
+ * The entry of a change is being applied: from now on, this member uses the new voters and learners. This is called on
+ * every member, in any role. Afterwards:
  *
  * - Only a voter leads. A member that stops leading keeps its term, and knows no leader.
  * - A leader has `progress` for exactly its members, and has forgotten nothing about those that stay. `admitMember`
- *   begins with a member that it does not know.
- * - If the change can make more entries committed, the next `Raft.ready` finds that out and tells all members, even if
- *   no further answer arrives (`progressChanged`, `mustAnnounce`).
+ *   creates the progress of a new member.
+ * - If the change allows more entries to be committed, the next `Raft.ready` finds that out and tells all members, even
+ *   if no further answer arrives (`progressChanged`, `mustAnnounce`).
  *
  * Example: a and b have entry 9, and the voters c and d are down. Entry 8, which removes d, is applied.
  *
@@ -121,7 +122,7 @@ export function applyChange(raft: RaftState, change: MembershipChange): void {
   raft.mustAnnounce = true
 }
 
-/** The leader starts with a new member. It knows nothing about its log; the first answer will tell. */
+/** Creates the leader's progress for a new member. The member's log is unknown until its first answer arrives. */
 export function admitMember(raft: RaftState, id: MemberId): void {
   // For check-quorum, the new member's silence counts from now.
   raft.heardAt[id] = raft.leaderTicks
@@ -130,8 +131,8 @@ export function admitMember(raft: RaftState, id: MemberId): void {
 
 /**
  * Whether this member may become a candidate. A candidate counts a majority of its `voters`, and must be one of them.
- * It must not stand while it can tell for certain that this list is about to be replaced. Otherwise it may: if all
- * members hold back, the cluster has no leader.
+ * It must not start an election while it knows for certain that this list is about to be replaced. Otherwise it may: if
+ * all members hold back, the cluster has no leader.
  *
  * The list is replaced when an entry with a `change` is applied, and when a snapshot from the leader is installed.
  *

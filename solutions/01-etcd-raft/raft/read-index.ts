@@ -40,7 +40,7 @@ export function beginRead(raft: RaftState, context: string, from: MemberId): voi
 }
 
 /**
- * An answer of `from` has arrived, and it repeats `round`. Keeps `readRound` in the progress of that member true.
+ * An answer of `from` has arrived, and it repeats `round`. Keeps `readRound` in that member's progress up to date.
  * Answers may arrive late, twice and in any order.
  *
  * @lab 1.9 Store which round a follower has answered
@@ -65,7 +65,8 @@ export function noteReadRound(raft: RaftState, from: MemberId, round: number): v
 export function releaseReads(raft: RaftState): void {
   // The leader always counts for the newest round, whatever `beginRead` has stored in its progress.
   const roundOf = (id: MemberId) => (id === raft.id ? raft.readRound : raft.progress[id]!.readRound)
-  // A new leader needs a majority of the voters. One of them would have refused our term, and not answered this round.
+  // A new leader needs a majority of the voters. If a new leader had been elected, a member of every majority would
+  // have rejected our term instead of answering this round.
   const confirmed = quorumIndex(raft.voters.map(roundOf))
   const waiting = raft.pendingReads
   raft.pendingReads = waiting.filter((read) => read.round > confirmed)

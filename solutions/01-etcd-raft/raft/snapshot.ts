@@ -72,12 +72,12 @@ export function withoutCovered(log: RaftLog, request: AppendRequest): AppendRequ
 }
 
 /**
- * Handles a snapshot from the leader. Afterwards, we have all that it covers, and know that this is committed. The
- * leader is alive, so `electionElapsed` is 0.
+ * Handles a snapshot from the leader. Afterwards, we have everything that the snapshot covers, and know that it is
+ * committed. The leader is alive, so `electionElapsed` is 0.
  *
- * A snapshot may be late, or not needed at all. The commit index never decreases, and the log loses no entry that the
- * leader may have, too. `replaceLog` throws away the log and the store, so it is only for a member that cannot get
- * there by applying its own entries. Otherwise, only the commit index may change.
+ * A snapshot may be late, or not needed at all. The commit index never decreases, and the log keeps every entry that
+ * the leader may also have. `replaceLog` throws away the log and the store, so it is only for a member that cannot
+ * reach the snapshot's state by applying its own entries. Otherwise, only the commit index may change.
  *
  * Always answer with an accepted `AppendResponse` whose `matchIndex` is our commit index. Its other numbers are 0.
  *
@@ -100,8 +100,8 @@ export function handleInstallSnapshot(raft: RaftState, request: InstallSnapshot)
 
 /**
  * Replaces our log by an empty one that begins after the snapshot. All that the snapshot covers is committed, and on
- * our disk already. The next `Raft.ready` returns the snapshot. `appliedIndex` and the members stay until it has
- * replaced the store. Raft §7.
+ * our disk already. The next `Raft.ready` returns the snapshot. `appliedIndex` and the members do not change until the
+ * snapshot has replaced the store. Raft §7.
  *
  * @written 1.5 Replace the log by a snapshot
  */

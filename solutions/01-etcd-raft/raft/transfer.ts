@@ -1,5 +1,5 @@
 /**
- * Leadership transfer: a leader can stop without a break of an election timeout.
+ * Leadership transfer: a leader can stop without leaving the cluster leaderless for an election timeout.
  *
  * The leader accepts no more commands, and tells the *transferee* to start an election. The flag `leadershipTransfer`
  * in its vote requests tells the others that the leader wants this election, so that they do not ignore it.
@@ -14,8 +14,8 @@ import { otherVoters, type RaftState, send } from '#etcd/given/raft/state.ts'
 import { lastIndex } from './log.ts'
 
 /**
- * Starts a transfer of our leadership to `to`, in place of any other one, and returns true. If we have no leadership to
- * give, or `to` could not take it over from us, returns false and does nothing.
+ * Starts a transfer of our leadership to `to`, in place of any other one, and returns true. If we are not the leader,
+ * or if `to` cannot take over from us, returns false and does nothing.
  *
  * Nobody can write during a transfer, so it must waste no time: it waits neither for the next heartbeat
  * (`mustAnnounce`) nor for an answer that it does not need. Each transfer has the full time of `tickTransfer`, and no
@@ -32,7 +32,7 @@ export function transferLeadership(raft: RaftState, to: MemberId): boolean {
   raft.transferee = to
   raft.transferElapsed = 0
   raft.mustAnnounce = true
-  // The transferee may lack nothing.
+  // The transferee may have our whole log already.
   continueTransfer(raft)
   return true
 }

@@ -52,9 +52,9 @@ export function openWatcher(request: WatchCreateRequest, revision: number): Watc
  * The event as this watcher gets it. Undefined if the key is not in its range, or if a filter excludes the event: NOPUT
  * excludes puts, NODELETE excludes deletions. All watchers share `event`.
  *
- * An event happens at `kv.modRevision`, also a deletion. Its `prevKv` is the key just before that. The watcher gets
- * `prevKv` only if it has asked for it, and if a read could still find it: `compactRevision` is the oldest revision
- * that can be read.
+ * The revision of an event is `kv.modRevision`, even for a deletion. Its `prevKv` is the key just before that revision.
+ * The watcher gets `prevKv` only if it has asked for it, and if a read could still find it: `compactRevision` is the
+ * oldest revision that can be read.
  *
  * @lab 1.8 Filter one event
  */
@@ -71,7 +71,7 @@ export function seenEvent(request: WatchCreateRequest, event: KeyEvent, compactR
  * client gets each of its events exactly once, from its start revision on. If that is no longer certain, the result is
  * `compacted`.
  *
- * The store may be compacted between any two calls. The watch must not end then if that could have been avoided.
+ * The store may be compacted between any two calls. A compaction may end the watch only if that is unavoidable.
  *
  * Example: a watcher of the key z is at revision 5. For an hour, only other keys change, and the store is compacted
  * every five minutes. The watch goes on. Another watcher starts at revision 500, while the store is at 9.
@@ -86,8 +86,8 @@ export function stepWatcher(watcher: Watcher, history: History): WatchStep {
   const events = changes.flatMap((change) =>
     change.events.flatMap((event) => seenEvent(watcher.request, event, history.compactRevision) ?? []),
   )
-  // The position also passes changes without an event for this watcher, so that compaction does not overtake it. It
-  // passes no change that we have not seen.
+  // The position also moves past changes that have no event for this watcher, so that compaction does not overtake it.
+  // But it never moves past a change that we have not seen.
   const reached = changes.at(-1)?.revision ?? history.revision
   return { kind: 'events', events, next: { ...watcher, nextRevision: Math.max(watcher.nextRevision, reached + 1) } }
 }

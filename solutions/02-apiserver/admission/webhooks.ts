@@ -32,7 +32,7 @@ export interface WebhookRule {
   readonly scope?: string
 }
 
-/** A write, as far as webhooks can choose by it. */
+/** The facts about a write that decide which webhooks are asked. */
 export interface WriteFacts {
   readonly operation: 'CREATE' | 'UPDATE' | 'DELETE' | 'CONNECT'
   readonly group: string
@@ -89,8 +89,7 @@ export function ruleCovers(rule: WebhookRule, write: WriteFacts): boolean {
 
 /**
  * Whether the server must ask a webhook about a write: one of its rules covers the write, and both of its selectors
- * match. A missing selector matches everything. An object without a namespace has nothing that a `namespaceSelector`
- * could exclude.
+ * match. A missing selector matches everything. A `namespaceSelector` never excludes an object without a namespace.
  *
  * A webhook with the `objectSelector` checked=yes guards the objects with this label, and no others. But the write
  * itself may change the labels. Nobody may use that to get around the webhook, in either direction.

@@ -86,8 +86,9 @@ export function claimsFor(binding: TokenBinding, terms: TokenTerms): TokenClaims
 }
 
 /**
- * Those of `expected.audiences` for which the token is valid, in the same order. An empty list means that the token is
- * refused: it may be for others, of another issuer, expired, or not valid yet. Clocks differ by up to `LEEWAY_SECONDS`.
+ * The entries of `expected.audiences` for which the token is valid, in the same order. An empty list means that the
+ * token is refused, because it is for other audiences, comes from another issuer, has expired, or is not valid yet.
+ * Clocks differ by up to `LEEWAY_SECONDS`.
  *
  * @lab 2.13 Refuse expired tokens, and tokens for others
  */
@@ -109,11 +110,13 @@ export type FoundObjects = Readonly<
 >
 
 /**
- * Whether all objects that the token is bound to still exist. `found` has the objects that have their names now. An
- * administrator whose token was stolen deletes its service account and creates it again. That must end the token.
+ * Whether all objects that the token is bound to still exist. `found` has the objects that currently exist under the
+ * names in the binding. An administrator whose token was stolen deletes its service account and creates it again. That
+ * must invalidate the token.
  *
  * A pod that is being deleted still needs its token. So the `deletionTimestamp` (RFC 3339) of each object, also of the
- * service account, may be up to `LEEWAY_SECONDS` ago. In the token of a pod, the node is only information.
+ * service account, may be up to `LEEWAY_SECONDS` ago. In the token of a pod, the node is named only for information,
+ * and is not checked.
  *
  * @lab 2.13 Refuse a token when its objects are gone
  */

@@ -76,8 +76,8 @@ export function chargeQuota(quota: Stored<ResourceQuota>, added: Amounts): Charg
  * servers do this at the same moment.
  *
  * - If the result is undefined, each quota has counted the write once, and none is above its limit because of it.
- * - A write is refused only if a quota has no room at the last look. That quota does not count it.
- * - Nobody gives a charge back, and a refused client tries again every second. So if one quota is full from the start,
+ * - A write is refused only if a quota has no room when it is last read. That quota is not charged.
+ * - A charge is never refunded, and a refused client tries again every second. So if one quota is full from the start,
  *   no other may be charged. And after a refusal, no more are charged.
  *
  * @lab 2.16 Charge several quotas
@@ -87,7 +87,8 @@ export async function chargeAll(
   added: Amounts,
   store: QuotaStore,
 ): Promise<string | undefined> {
-  // This first look only avoids charges in vain. It proves nothing, because others may be faster.
+  // This first check only avoids needless charges. It guarantees nothing, because another server may charge a quota
+  // before we do.
   for (const name of names) {
     const outcome = chargeQuota(await store.read(name), added)
     if (!outcome.fits) return outcome.why

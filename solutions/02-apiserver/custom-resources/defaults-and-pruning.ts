@@ -1,6 +1,7 @@
 /**
  * Custom resources: an API server that gets its kinds from users. A **CustomResourceDefinition** contains a schema. The
- * server must do with it what it does for its own kinds with code: fill in defaults, and remove unknown fields.
+ * server uses this schema to fill in defaults and to remove unknown fields. For its built-in kinds, it has code for
+ * that.
  *
  * Guarantee: neither function changes the value or the schema that it gets.
  *
@@ -18,7 +19,7 @@ const FIELDS_OF_EVERY_OBJECT: readonly string[] = ['apiVersion', 'kind', 'metada
  *
  * - The result is complete: no map in it lacks a field for which its schema has a `default`. So a second call changes
  *   nothing.
- * - Nothing appears that is not a default. With a default for `spec.keep` and none for `spec`, `{}` stays `{}`.
+ * - Only defaults are added. With a default for `spec.keep` and none for `spec`, `{}` stays `{}`.
  * - What the user has set stays, also where there is no schema. But if a field has a schema that is not `nullable`,
  *   null counts as not set, and is never stored.
  *
@@ -52,7 +53,7 @@ export function withDefaults(value: unknown, schema: Schema | undefined): unknow
  *
  * The schema of a map can make two exceptions, each only for the fields of this map:
  *
- * - It may allow fields that it does not know (`keepsUnknownFields`). Nobody has said what may be in these.
+ * - It may allow fields that it does not know (`keepsUnknownFields`). No schema restricts the content of such fields.
  * - An `x-kubernetes-embedded-resource` is a whole object, such as a pod. The server knows its `FIELDS_OF_EVERY_OBJECT`
  *   better than any schema, so nothing is removed from them here.
  *

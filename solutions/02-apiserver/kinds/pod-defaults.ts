@@ -80,9 +80,9 @@ export function podSpecWithDefaults(spec: PodSpec): PodSpec {
  * /dev/termination-log, `terminationMessagePolicy` File, and empty `resources`. Limits and requests get their standard
  * form (`canonicalAmounts`).
  *
- * What is inside of a container has defaults, too: a port the `protocol` TCP, the `valueFrom.fieldRef` of an env
- * variable the `apiVersion` v1, and each of the three probes its own (`probeWithDefaults`). Must not change
- * `container`.
+ * The parts of a container have defaults, too. A port gets the `protocol` TCP, the `valueFrom.fieldRef` of an env
+ * variable gets the `apiVersion` v1, and each of the three probes gets its own defaults (`probeWithDefaults`). Must not
+ * change `container`.
  *
  * @written 2.4 Add the defaults of a container
  */
@@ -168,7 +168,10 @@ function requestWhatIsLimited(container: Container): Container {
   return { ...container, resources: { ...resources, requests: { ...resources.limits, ...resources.requests } } }
 }
 
-/** Each quantity in its standard form: "1000m" becomes "1". A text that is no quantity stays, so that validation can find it. */
+/**
+ * Each quantity in its standard form: "1000m" becomes "1". A string that is not a quantity stays as it is, so that
+ * validation can find it.
+ */
 export function canonicalAmounts(amounts: Readonly<Record<string, string>>): Record<string, string> {
   const entries = Object.entries(amounts).map(([name, text]) => [
     name,

@@ -22,7 +22,7 @@ export function applyServiceDefaults(draft: ApiObject): void {
  *   `ipFamilyPolicy` SingleStack.
  * - NodePort and LoadBalancer have traffic from outside: `externalTrafficPolicy` Cluster. A LoadBalancer also has
  *   `allocateLoadBalancerNodePorts` true.
- * - The affinity ClientIP has an end: `sessionAffinityConfig.clientIP.timeoutSeconds` 10800.
+ * - The affinity ClientIP has a timeout: `sessionAffinityConfig.clientIP.timeoutSeconds` 10800.
  *
  * @written 2.4 Add the defaults of a Service
  */

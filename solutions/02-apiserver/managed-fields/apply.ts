@@ -29,8 +29,9 @@ import { type ChangesIn, withoutChanged } from './update.ts'
  * through this configuration.
  *
  * Some fields have no owner, because a default filled them in. They belong to the struct around them. If somebody wants
- * anything in a struct, it stays with these fields. Otherwise it is deleted with them. The picture in the guide shows
- * both cases. `withStructs` adds the structs to a set of fields. Must not change its arguments.
+ * anything in a struct, the struct stays, and so do its fields without an owner. Otherwise the struct is deleted
+ * together with them. The picture in the guide shows both cases. `withStructs` adds the structs to a set of fields.
+ * Must not change its arguments.
  *
  * @lab 2.15 Delete what is no longer applied
  */

@@ -89,7 +89,10 @@ function combineNodes(left: FieldSet, right: FieldSet, keep: Keep): FieldSet | u
   return below === left && isKept === wasMember ? left : nodeOf(isKept, below)
 }
 
-/** A node with these nodes below it. `member` says whether it is a member itself. Undefined if it is none and there is nothing below it. */
+/**
+ * A node with these nodes below it. `member` says whether it is a member itself. Undefined if it is not a member and
+ * has nothing below it.
+ */
 export function nodeOf(member: boolean, below: FieldSet): FieldSet | undefined {
   if (isEmpty(below)) return member ? EMPTY : undefined
   if (!('.' in below)) return member ? { '.': EMPTY, ...below } : below

@@ -43,7 +43,7 @@ type ListType = Extract<FieldType, { shape: 'list' | 'set' }>
  * items with a queue of the applied ones:
  *
  * - The live item was not applied: add it.
- * - It was applied, and of the queued items that are also live it is the first: add all queued items up to it.
+ * - It was applied, and no other live item comes before it in the queue: add all queued items up to it.
  * - It was applied, but another live item comes first in the queue: skip it. It is added later.
  *
  * At the end, add the rest of the queue.

@@ -28,8 +28,8 @@ const NO_RULES: PatchSchema = { fields: {} }
  * The head of this file lists the directives. `$patch: delete` in a map leaves an empty map. A directive about a field
  * also works if the patch does not have that field.
  *
- * The result is stored. So it has no directive and no null of the patch, at any depth, also where the target had
- * nothing to merge with. Must not change its arguments.
+ * The result is stored. So none of the patch's directives and nulls may remain in it, at any depth, even where the
+ * target had nothing to merge with. Must not change its arguments.
  *
  * @lab 2.8 Merge maps
  */
@@ -61,9 +61,10 @@ export function strategicMerge(target: JsonMap, patch: JsonMap, schema: PatchSch
 }
 
 /**
- * A list with a merge key after the patch. An item of the patch is about the item with the same `identityOf`, wherever
- * that is. It changes only what it names, or it is new. The other items stay. The head of this file lists the
- * directives. As in `strategicMerge`, none is stored, and the arguments must not change.
+ * A list with a merge key after the patch. An item of the patch applies to the item with the same `identityOf`, at any
+ * position in the list, and changes only the fields that it names. If there is no such item, the patch's item is new.
+ * The other items stay. The head of this file lists the directives. As in `strategicMerge`, no directive is stored, and
+ * the arguments must not change.
  *
  * `arrange` has Kubernetes' rule for the order. The wanted order is that of `order`, which is the list's
  * `$setElementOrder`, or else that of the patch. A list that is replaced keeps the order of the patch.

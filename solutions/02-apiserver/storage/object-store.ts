@@ -96,11 +96,12 @@ export function creation(key: string, object: ApiObject, lease?: string): TxnReq
  * The caller has read `current` (undefined: there was no object), and has decided on `outcome` because of it. Until
  * etcd gets the transaction, other servers may change, delete or create the object.
  *
- * - A decision must never take effect on anything but what the caller has seen. The caller then decides again.
+ * - A decision must take effect only on the state that the caller has seen. If that state has changed, the caller
+ *   decides again.
  * - The caller sends nothing but this transaction between two decisions.
- * - Each write wakes the controllers, and many of them answer by putting the object again as it should be. That must
- *   come to an end. Return undefined if etcd need not be asked at all. Another lease or `resourceVersion` alone is no
- *   reason to ask.
+ * - Each write wakes the controllers, and many of them answer by putting the object again as it should be. This must
+ *   not become an endless loop. Return undefined if etcd need not be asked at all. A different lease or
+ *   `resourceVersion` alone is not a reason to write.
  *
  * @lab 2.3 Make the transaction that changes an object
  */
@@ -123,8 +124,8 @@ export function change(
  * What the caller does after etcd's `answer` to a `change`: it is `done`, or it decides again about `current`.
  *
  * `done` goes to the client: the object that was put or removed, with the version of this write. `current` is what etcd
- * has now, and undefined if that is nothing. Either may be the `current` of a later `change`, which must succeed if
- * nobody touches this key in between. Other keys are written all the time.
+ * has now, or undefined if the key does not exist. Either may be the `current` of a later `change`, which must succeed
+ * if nobody touches this key in between. Other keys are written all the time.
  *
  * @lab 2.3 Handle the answer to that transaction
  */
@@ -134,7 +135,8 @@ export function afterChange(
   answer: TxnResponse,
 ): { readonly done: Stored<ApiObject> } | { readonly current: Stored<ApiObject> | undefined } {
   if (!answer.succeeded) {
-    // The winner's version is that of the key. The revision of the store may be higher, because of other keys.
+    // Another writer was faster, and its object has the `modRevision` of the key. The revision of the store may be
+    // higher, because of other keys.
     return { current: answer.current && decodeObject(answer.current.value, answer.current.modRevision) }
   }
   if ('remove' in outcome) return { done: atRevision(current ?? {}, answer.revision) }

@@ -12,9 +12,9 @@ import { definedOnly } from '#kit/defined-only.ts'
  * The object after an update of `/status`. A controller has read the object some time ago, and now sends its copy,
  * `draft`. The stored object is `old`.
  *
- * The draft's status is the controller's whole report, also if there is none. The controller may also write the
- * metadata, if it sends any. But it can neither undo nor add anything of what users write, whatever fields the kind
- * has. Must not change its arguments.
+ * The draft's status is the controller's whole report, even if the draft has no status. The controller may also write
+ * the metadata, if it sends any. But it cannot change, remove or add any of the fields that users write, whatever
+ * fields the kind has. Must not change its arguments.
  *
  * @lab 2.10 Update only the status
  */

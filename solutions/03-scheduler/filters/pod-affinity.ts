@@ -79,8 +79,8 @@ export function countAffinity(pod: Pod, nodes: readonly NodeInfo[]): AffinityCou
  * - "node(s) didn't match pod anti-affinity rules"
  * - "node(s) didn't satisfy existing pods anti-affinity rules"
  *
- * The first pod of a group needs no pod near it: that is one which all of its own affinity terms select, while no pod is
- * `wanted` anywhere. The node still needs the topology labels of these terms.
+ * The first pod of a group needs no pod near it. A pod is the first if it matches all of its own affinity terms, and no
+ * pod is `wanted` anywhere. The node still needs the topology labels of these terms.
  *
  * @lab 3.8 Filter by affinity and anti-affinity
  */

@@ -18,9 +18,9 @@ export const nodeResourcesFilter: FilterPlugin = {
 }
 
 /**
- * Whether the node can keep its promises to this pod and to those that it has, and may run one more pod. What a node
- * does not list in `allocatable`, it does not have. There are more resources than cpu and memory, such as
- * "example.com/gpu".
+ * Whether the node can keep its promises to this pod and to the pods that it already has, and may run one more pod. If
+ * a resource is not listed in `allocatable`, the node has none of it. There are more resources than cpu and memory,
+ * such as "example.com/gpu".
  *
  * A node can have promised too much already, for example after it has lost a CPU. It still takes a pod that does not
  * make this worse.
@@ -36,7 +36,8 @@ export const nodeResourcesFilter: FilterPlugin = {
 export function fitsResources(requests: ResourceAmounts, node: NodeInfo): FilterResult {
   const reasons: string[] = []
   if (node.pods.length + 1 > (node.allocatable.pods ?? 0)) reasons.push('Too many pods')
-  // The pod's resources decide, and not the node's: the node may lack one, or be short of one that the pod does not need.
+  // Check the resources that the pod requests, not those that the node lists. The node may lack a requested resource
+  // entirely, or be short of one that the pod does not need.
   for (const name in requests) {
     const amount = requests[name]!
     const free = (node.allocatable[name] ?? 0) - (node.requested[name] ?? 0)

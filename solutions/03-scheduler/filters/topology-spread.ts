@@ -49,9 +49,9 @@ export function countDomains(pod: Pod, nodes: readonly NodeInfo[]): CountedConst
 
 /**
  * Whether the pods would still be spread evenly. A constraint is only about the pods that match its `labelSelector`. If
- * the new pod runs on this node, the node's domain may have at most `maxSkew` such pods more than the domain with the
- * fewest has now. With fewer domains than `minDomains` (default 1), the fewest is taken as 0. A domain that was not
- * counted has 0 pods.
+ * the new pod runs on this node, the number of such pods in the node's domain may exceed the minimum by at most
+ * `maxSkew`. The minimum is the lowest number that any domain has now. With fewer domains than `minDomains` (default
+ * 1), the minimum counts as 0. A domain that was not counted has 0 pods.
  *
  * The reason if not: "node(s) didn't match pod topology spread constraints". If the node lacks the label, " (missing
  * required label)" follows, and evicting pods does not help. The first constraint that does not hold decides.

@@ -13,9 +13,9 @@ import { controllerOf } from '#kit/api/objects.ts'
 import { type Rollout, type RolloutStep, replicasOf } from './rollout.ts'
 
 /**
- * All that can safely be done now, on the way to this end: the old ReplicaSets want no pods, and the new one has the
- * size of the Deployment. The new one is neither created nor scaled while an old pod runs, or may yet be created.
- * `scaleTo` names only sizes that change.
+ * Returns everything that can safely be done now to get closer to the goal: the old ReplicaSets want no pods, and the
+ * new one has the size of the Deployment. The new one is neither created nor scaled while an old pod runs, or may yet
+ * be created. `scaleTo` names only sizes that change.
  *
  * You are called again after each change, and remember nothing. A ReplicaSet needs time to follow its spec. A pod that
  * is being deleted may run for minutes, and one that has ended (`isFinished`) may stay forever.
@@ -32,7 +32,7 @@ export function recreateStep(rollout: Rollout, pods: readonly Stored<Pod>[]): Ro
   if (stillWanted.length > 0)
     return { scaleTo: Object.fromEntries(stillWanted.map(({ metadata }) => [metadata.name, 0])) }
 
-  // A size of 0 is only a wish. The pods themselves say whether an old version still runs.
+  // A size of 0 is only the desired state. The pods themselves say whether an old version still runs.
   const oldPods = pods.filter((pod) => controllerOf(pod)?.uid !== newReplicaSet?.metadata.uid)
   if (oldPods.some((pod) => !isFinished(pod))) return { scaleTo: {} }
 

@@ -37,13 +37,13 @@ export function newReplicaSetSize(rollout: Rollout): number {
 }
 
 /**
- * The new sizes of the old ReplicaSets that may shrink now, by name. The others are left out. Shrink as far as the
- * Deployment can still count on `replicas - maxUnavailable` pods.
+ * The new sizes of the old ReplicaSets that may shrink now, by name. The others are left out. Shrink them as much as
+ * possible, as long as the Deployment can still count on `replicas - maxUnavailable` pods.
  *
  * - It counts on each pod that an old ReplicaSet asks for: that template has worked, so a broken pod may recover.
  * - It counts on a new pod only when that is available (`status.availableReplicas`, which is missing if it is 0).
- * - No available pod is stopped if a broken one could go in its place. Within one ReplicaSet, broken pods go first by
- *   themselves. Where you still have a choice, the oldest ReplicaSet shrinks first.
+ * - No available pod is stopped if a broken one could go in its place. A ReplicaSet that shrinks deletes its own broken
+ *   pods first. Where you still have a choice, the oldest ReplicaSet shrinks first.
  * - The status of an old ReplicaSet lags behind its spec: it may count more available pods than the spec asks for.
  *
  * Example: 4 replicas, none may be unavailable, and 1 new pod is available. `old-1` has 2 available pods. `old-2` has 2

@@ -22,14 +22,16 @@ export interface SlicePlan {
 }
 
 /**
- * The writes after which each endpoint of these groups is in exactly one slice with its ports, as the group describes
- * it now, and no other endpoint is left. No endpoint moves without need, and a slice that can stay as it is gets no
- * write. Two endpoints are the same if they have the same `targetRef.uid`, the uid of the pod.
+ * Plans the writes for these groups. Afterwards, each endpoint is in exactly one slice with its group's ports, and has
+ * the content that the group gives it now. The slices contain no other endpoints. No endpoint moves unnecessarily, and
+ * a slice that can stay as it is gets no write. Two endpoints are the same if they have the same `targetRef.uid`, the
+ * uid of the pod.
  *
  * A group lists its endpoints in any order. The controller may have been killed between any two writes of a plan.
  *
- * Rules of Kubernetes: a new endpoint goes into the fullest slice that has room, and endpoints that leave do not count.
- * No slice is empty, but a group without endpoints has exactly one: it says "this Service has no endpoints".
+ * Rules of Kubernetes: a new endpoint goes into the fullest slice that has room, not counting the endpoints that are
+ * being removed from it. No slice is empty, but a group without endpoints has exactly one: it says "this Service has no
+ * endpoints".
  *
  * Example: 200 endpoints fill two slices, and the first pod is deleted. The plan has one write, and not two.
  *
@@ -64,7 +66,8 @@ interface Draft extends PortGroup {
  * @solution-only
  */
 function draftSlices({ ports, endpoints }: PortGroup, existing: readonly Stored<EndpointSlice>[]): Draft[] {
-  // Each slice takes its endpoints out of this Map. So no second slice keeps them, and what is left is new.
+  // Each slice takes its endpoints out of this Map. So no endpoint stays in two slices, and those that remain in the
+  // Map are new.
   const arriving = new Map(endpoints.map((endpoint) => [endpoint.targetRef?.uid, endpoint]))
   const drafts: Draft[] = []
   for (const slice of existing.filter((candidate) => isDeepStrictEqual(candidate.ports ?? [], ports))) {

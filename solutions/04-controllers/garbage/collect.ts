@@ -48,11 +48,12 @@ export function reconcileGarbage(world: GarbageWorld): Decision {
 }
 
 /**
- * What to do with an object that is not being deleted. It lives as long as one of its owners will, and an object that
- * never had an owner lives forever. If it stays, one patch removes its references to the owners that are gone or going.
+ * What to do with an object that is not being deleted. It stays if at least one of its owners stays, and an object that
+ * never had an owner stays forever. If it stays, one patch removes its references to the owners that are `absent` or
+ * `waiting`.
  *
  * An owner that is `waiting` must outlive everything below it, at any depth: a Deployment is gone only after the pods
- * of its ReplicaSets. Delete in the Foreground only where that needs it, and otherwise in the Background.
+ * of its ReplicaSets. Delete in the Foreground only where this rule requires it, and otherwise in the Background.
  *
  * Given to use: `forgetOwners` and `deletion`, below.
  *

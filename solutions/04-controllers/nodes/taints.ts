@@ -44,7 +44,8 @@ export function isOurs({ key, effect }: Taint): boolean {
  * All taints of the node after this check, or undefined if there is nothing to write. The controller checks every few
  * seconds, and remembers nothing for you. Each key in `conditionKeys` is one problem that the node has now.
  *
- * - While a problem lasts, no new pods come to the node. When the problem is over, it leaves no trace.
+ * - While a problem lasts, no new pods come to the node. When the problem is over, the taints for that problem are
+ *   removed.
  * - `NOT_READY` and `UNREACHABLE` also evict the node's pods, but only from the second check of that problem on. They
  *   are two problems: if one replaces the other, the new one is at its first check.
  * - While `noneReady` is true, our taints evict no pod, not even one whose eviction is already on its way.

@@ -20,7 +20,7 @@ export interface NodeFit {
 
 /**
  * Whether the pods of a DaemonSet fit on a node. They belong only on nodes that match their node selector and node
- * affinity. Taints that they do not tolerate mean what they mean for all pods: `NoSchedule` keeps new pods away,
+ * affinity. Taints that they do not tolerate have the same effects as for any pod: `NoSchedule` keeps new pods away,
  * `NoExecute` also evicts, and `PreferNoSchedule` is only advice.
  *
  * Given to use: `matchesNode` and `daemonTolerations` (#controllers/given/daemon-set/pods.ts), and `tolerates`

@@ -30,9 +30,9 @@ export interface OrderedStep {
 }
 
 /**
- * What to do now on the way to the wanted pods. These have the ordinals from `spec.ordinals.start` (0 if it is
- * missing), as many as `spec.replicas` (1 if it is missing). All others are surplus. `members` are in any order, and
- * you are called again after each change.
+ * The next step towards the wanted pods. There are `spec.replicas` wanted pods (1 if it is missing), and their ordinals
+ * begin at `spec.ordinals.start` (0 if it is missing). All other pods are surplus. `members` are in any order, and you
+ * are called again after each change.
  *
  * A pod that has ended (`isFinished`) never runs again, and must be replaced. A name is taken until its pod is gone. No
  * pod is deleted twice.

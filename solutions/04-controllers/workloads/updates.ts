@@ -12,9 +12,9 @@ import type { Pod, StatefulSet, Stored } from '#kit/api/objects.ts'
 /**
  * The old pods of a DaemonSet to delete now: as many as possible, and each only once.
  *
- * The update may leave at most `maxUnavailable` nodes without a working pod. That includes the nodes on which it is
- * still at work from earlier calls. A pod that is being deleted counts as such a node, whoever has deleted it. An old
- * pod that is simply broken is not the fault of the update, and nobody would miss it.
+ * The update may leave at most `maxUnavailable` nodes without a working pod. That includes the nodes whose pods are
+ * still being replaced because of earlier calls. A pod that is being deleted counts as such a node, whoever has deleted
+ * it. An old pod that is simply broken is not the fault of the update, and nobody would miss it.
  *
  * Example: 1 may be unavailable. Of three old pods, two are broken. All three are deleted.
  *
@@ -36,13 +36,13 @@ export function daemonPodsToReplace(pods: readonly PodVersion[], maxUnavailable:
  * The old pod of a StatefulSet to delete now; undefined if there is none, or if it is too early. `members` are in any
  * order. You are called only while each wanted ordinal has a pod, and no other pod exists.
  *
- * A bad version must break at most one pod. So a pod is replaced only when each pod with a higher ordinal has proved
- * the new version: it is updated, available, and not being deleted. The state of lower pods does not matter. No pod is
- * deleted twice.
+ * A bad version must break at most one pod. So a pod is replaced only when each pod with a higher ordinal has shown
+ * that the new version works: that pod is updated, available, and not being deleted. The state of lower pods does not
+ * matter. No pod is deleted twice.
  *
- * Rules of the API, in `spec.updateStrategy`: with `rollingUpdate.partition`, only pods are updated whose ordinal is at
- * least `partition` above the first one (`spec.ordinals.start`, usually 0). So a user can try a new version on `db-2`
- * alone. With the type `OnDelete`, users delete the pods themselves.
+ * Rules of the API, in `spec.updateStrategy`: with `rollingUpdate.partition`, a pod is updated only if its ordinal is
+ * at least `partition` above the first one (`spec.ordinals.start`, usually 0). So a user can try a new version on
+ * `db-2` alone. With the type `OnDelete`, users delete the pods themselves.
  *
  * @lab 4.15 Choose the next pod of a StatefulSet to replace
  */

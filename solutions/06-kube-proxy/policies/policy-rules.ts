@@ -14,7 +14,8 @@ import { policyChain } from '#proxy/given/chain-names.ts'
  *
  * - In a closed direction, a connection is rejected (`REJECT`), unless one entry has both its peer and its port.
  * - Policies are about connections: all later packets of an allowed connection pass, in both directions, and so do
- *   errors about it. A packet that belongs to no connection is judged like a first one.
+ *   error packets that are related to it. A packet that belongs to no connection is treated like the first packet of a
+ *   new one.
  * - A pod can always reach itself.
  * - The caller puts the rules of all pods on this node into `KUBE-FORWARD`, in any order, and more rules after them.
  *   The rules of other pods, and those after them, must still be able to refuse a packet that you allow.

@@ -74,8 +74,8 @@ export class Lessor {
 
   /**
    * Called on the leader: gives a lease its full time again and returns its TTL in seconds. Others may already rely on
-   * the end of a lease, so an expired one cannot come back: `etcdErrors.leaseNotFound()`, although it may not be
-   * revoked yet.
+   * the end of a lease, so an expired lease cannot be renewed. Throw `etcdErrors.leaseNotFound()` for it, even if it
+   * has not been revoked yet.
    *
    * @lab 1.10 Renew a lease
    */
@@ -84,10 +84,11 @@ export class Lessor {
   }
 
   /**
-   * Tells whether this member is the leader now. It is called again and again, also when nothing has changed.
+   * The caller tells the lessor whether this member is the leader now. It does so repeatedly, even when nothing has
+   * changed.
    *
    * No lease may end before its TTL has passed since its last renewal, whichever member has received that renewal. But
-   * a lease that nobody renews must end, as early as this member can be sure.
+   * a lease that nobody renews must end, as soon as this member can be sure that its TTL has passed.
    *
    * Example: a lease of 10 seconds was granted an hour ago. Now the leader crashes, and this member is elected.
    *
@@ -103,8 +104,8 @@ export class Lessor {
   }
 
   /**
-   * The IDs of the leases of which this member knows that their time is over: a lease of 5 seconds that starts at 1000
-   * ms is over at 6000 ms. The caller proposes to revoke them. That may fail, so they exist until `revoke` is called.
+   * The IDs of the leases that this member knows to have expired. A lease of 5 seconds that starts at 1000 ms has
+   * expired at 6000 ms. The caller proposes to revoke them. That may fail, so they exist until `revoke` is called.
    *
    * @lab 1.10 Find expired leases
    */

@@ -18,7 +18,7 @@ import type {
  * Reads a range as it was at `request.revision`; 0 or less means the newest revision. `selectKvs` makes the response
  * from the key-values that existed then, in key order.
  *
- * A read at a given revision has the same answer for ever, or fails. Where the store cannot promise that, throw
+ * A read at a given revision must always give the same answer, or fail. If the store cannot promise that, throw
  * `etcdErrors.futureRevision()` or `etcdErrors.compacted()`.
  *
  * Example: a client reads a list in two pages, both at revision 7. In between, others delete one key and create

@@ -19,8 +19,9 @@ export type Selection = Pick<
 
 /**
  * Makes the response to a Range request from the key-values in its range. `found` is in key order, and stays as it is.
- * `count` is the number of all of them. The limit comes after filtering and sorting, and `more` says that it has
- * removed some. With `countOnly`, there are no `kvs`, and `more` is false. With `keysOnly`, the values are empty.
+ * `count` is the length of `found`. The limit applies after filtering and sorting, and `more` says whether the limit
+ * has left out any key-values. With `countOnly`, there are no `kvs`, and `more` is false. With `keysOnly`, the values
+ * are empty.
  *
  * @written 1.6 Filter, sort and limit
  */

@@ -34,7 +34,7 @@ const ABSENT = { createRevision: 0, modRevision: 0, version: 0, lease: '0' } as 
  *
  * - If the key does not exist (`kv` is undefined), its version, revisions and lease count as 0 (`ABSENT`). It has no
  *   value, so every comparison of its value is false, even NOT_EQUAL.
- * - If the comparison has no value to compare with, it is 0, or an empty string for VALUE.
+ * - If the comparison has no value to compare with, that value counts as 0, or an empty string for VALUE.
  * - Lease IDs are decimal strings. They are compared as numbers.
  *
  * @written 1.7 Compare a key
@@ -70,8 +70,8 @@ function relates<Value extends string | number | bigint>(have: Value, result: Co
 }
 
 /**
- * A comparison with a range is true if it is true for every key in the range. If the range is empty, it sees one key
- * that does not exist.
+ * A comparison with a range is true if it is true for every key in the range. If the range is empty, the comparison is
+ * evaluated for a single key that does not exist.
  */
 function rangeHolds(store: StoreView, compare: Compare): boolean {
   const kvs = [...store.keysIn(compare)].flatMap((key) => store.get(key) ?? [])

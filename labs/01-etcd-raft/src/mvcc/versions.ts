@@ -12,7 +12,7 @@ import type { ByteString } from '#kit/etcd-api/byte-string.ts'
 
 export interface Version {
   readonly revision: number
-  /** Left out: at this revision the key was deleted. */
+  /** Missing if the key was deleted at this revision. */
   readonly kv?: KeyValue
 }
 

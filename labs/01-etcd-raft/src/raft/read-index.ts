@@ -37,7 +37,7 @@ export function beginRead(raft: RaftState, context: string, from: MemberId): voi
 }
 
 /**
- * An answer of `from` has arrived, and it repeats `round`. Keeps `readRound` in the progress of that member true.
+ * An answer of `from` has arrived, and it repeats `round`. Keeps `readRound` in that member's progress up to date.
  * Answers may arrive late, twice and in any order.
  *
  * @lab 1.9 Store which round a follower has answered

@@ -91,12 +91,12 @@ export function nextBatch(raft: RaftState, to: MemberId): Entry[] {
  * the entry before the new ones. Requests may arrive late, twice and in any order, and the leader relies on every
  * answer that we have given. Afterwards:
  *
- * - If we have accepted, our log is equal to the leader's up to the request's last entry. It has lost no entry that the
- *   leader may have, too, and keeps none that the leader certainly lacks. A refusal leaves the log alone.
- * - `stableIndex` is still true: up to there, the disk has what the log has. Given code writes the entries after it,
- *   but only later, perhaps after several requests.
+ * - If we have accepted, our log is equal to the leader's up to the request's last entry. It keeps every entry that the
+ *   leader may also have, and no entry that the leader certainly lacks. A refusal leaves the log alone.
+ * - `stableIndex` is still correct: up to that index, the disk has the same entries as the log. Given code writes the
+ *   entries after it, but only later, perhaps after several requests.
  * - `electionElapsed` is 0, because the leader is alive. The commit index is unchanged.
- * - The leader gets one `AppendResponse`, which repeats `readRound`. An acceptance claims in `matchIndex` as much as
+ * - The leader gets one `AppendResponse`, which repeats `readRound`. If we accept, `matchIndex` confirms as much as
  *   this request proves, and no more. A refusal has `rejectedIndex` and `conflict`. Numbers that do not apply are 0.
  *
  * Example: the leader sends entry 5, then entries 5 to 7, and the second request overtakes the first.
@@ -113,17 +113,17 @@ export function handleAppendRequest(raft: RaftState, request: AppendRequest): bo
 }
 
 /**
- * Handles a follower's answer to an append request, and keeps its `Progress` true. Send nothing here: the next
+ * Handles a follower's answer to an append request, and keeps its `Progress` up to date. Send nothing here: the next
  * `Raft.ready` sends the entries from `nextIndex` on.
  *
  * Answers may arrive late, twice and in any order. The leader must never forget what a follower has confirmed, and
  * never send it those entries again. If it learns that a follower has more, it sets `progressChanged`.
  *
- * The modes of `progress.ts` need to hear of every acceptance (`noteAccepted`). A refusal makes the leader probe at an
- * earlier index (`probeFrom`), unless `isOldRefusal` says that it has been dealt with.
+ * Report every acceptance to `noteAccepted`, because the modes in `progress.ts` depend on it. A refusal makes the
+ * leader probe at an earlier index (`probeFrom`), unless `isOldRefusal` says that this refusal was handled already.
  *
- * Example: b has confirmed entry 3. Now a refusal of entry 4 arrives, which is not dealt with. b sent it long ago, when
- * its log ended at 1.
+ * Example: b has confirmed entry 3. Now a refusal of entry 4 arrives, which has not been handled yet. b sent it long
+ * ago, when its log ended at 1.
  *
  * @lab 1.2 Handle a follower's answer
  */

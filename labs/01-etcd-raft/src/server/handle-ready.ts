@@ -10,7 +10,7 @@ import { NotImplemented } from '#kit/contracts/not-implemented.ts'
 import type { Entry, Message, ReadState, Ready } from '#etcd/given/raft/messages.ts'
 import type { WalRecord } from '../wal/replay.ts'
 
-/** What the member does for Raft. Each function has one part of a `Ready` to do. */
+/** The I/O that the member does for Raft. Each function handles one part of a `Ready`. */
 export interface ReadyPorts {
   /** Resolves when the record is on disk. */
   persist(record: WalRecord): Promise<void>

@@ -31,12 +31,12 @@ export function usableSnapshots<Id extends Pick<SnapshotMetadata, 'index' | 'ter
 /**
  * Like `replay`, for a member that starts from `snapshot`: the last hard state that was written, and the entries after
  * `snapshot.index`. They must be exactly those that the member had before it stopped. If some are lost, throws an
- * `Error`. Entries up to `snapshot.index` may be missing. Those that are there still replace all entries from their
- * index on.
+ * `Error`. Entries up to `snapshot.index` may be missing. If such an entry is present, it still replaces all entries
+ * from its index on.
  *
- * A record may have a `snapshot`, of one of two kinds. The member took it itself, and its log went on. Or a leader sent
- * it because the log did not have its last entry, and it replaced the whole log (`replaceLog`). The record does not say
- * which. Snapshots before `snapshot.index` no longer matter.
+ * A record may have a `snapshot`, of one of two kinds. Either the member took the snapshot itself, and kept its log. Or
+ * a leader sent the snapshot because the member's log lacked the snapshot's last entry, and the snapshot replaced the
+ * whole log (`replaceLog`). The record does not say which. Snapshots before `snapshot.index` no longer matter.
  *
  * Examples, where S(6, 4) is the record of a snapshot up to entry 6 of term 4:
  *

@@ -52,9 +52,9 @@ export function openWatcher(request: WatchCreateRequest, revision: number): Watc
  * The event as this watcher gets it. Undefined if the key is not in its range, or if a filter excludes the event: NOPUT
  * excludes puts, NODELETE excludes deletions. All watchers share `event`.
  *
- * An event happens at `kv.modRevision`, also a deletion. Its `prevKv` is the key just before that. The watcher gets
- * `prevKv` only if it has asked for it, and if a read could still find it: `compactRevision` is the oldest revision
- * that can be read.
+ * The revision of an event is `kv.modRevision`, even for a deletion. Its `prevKv` is the key just before that revision.
+ * The watcher gets `prevKv` only if it has asked for it, and if a read could still find it: `compactRevision` is the
+ * oldest revision that can be read.
  *
  * @lab 1.8 Filter one event
  */
@@ -67,7 +67,7 @@ export function seenEvent(request: WatchCreateRequest, event: KeyEvent, compactR
  * client gets each of its events exactly once, from its start revision on. If that is no longer certain, the result is
  * `compacted`.
  *
- * The store may be compacted between any two calls. The watch must not end then if that could have been avoided.
+ * The store may be compacted between any two calls. A compaction may end the watch only if that is unavoidable.
  *
  * Example: a watcher of the key z is at revision 5. For an hour, only other keys change, and the store is compacted
  * every five minutes. The watch goes on. Another watcher starts at revision 500, while the store is at 9.

@@ -33,7 +33,7 @@ export function withServiceAccount(spec: PodSpec): PodSpec & { serviceAccountNam
  * The spec of a pod with its token: the volume `tokenVolume(name)`, which every container and init container mounts
  * read-only at `TOKEN_MOUNT_PATH`. New volumes and mounts come last. Must not change `spec`.
  *
- * The user's decisions have priority. The pod, or else its service account, may say no
+ * The user's decisions have priority. The pod, or else its service account, may turn the token off
  * (`automountServiceAccountToken`). A container may mount something else at this path. If the pod has a token volume
  * already (`TOKEN_VOLUME_PREFIX`), the containers mount that one. And a volume that no container needs is not added.
  *

@@ -16,12 +16,12 @@ export type TokenTable = ReadonlyMap<string, UserInfo>
 
 /**
  * The user who sends the request. A client certificate, which was verified before, has priority: its common name is the
- * user's name, and its organizations are the groups. Without a common name, it counts as no certificate. A bearer
- * token stands for its user in `tokens`.
+ * user's name, and its organizations are the groups. A certificate without a common name is ignored. A bearer token
+ * stands for its user in `tokens`.
  *
- * Only a client that shows neither is `ANONYMOUS`. One whose claim is false gets a 401 with the reason and the message
- * "Unauthorized". Every known user is in `AUTHENTICATED_GROUP`, once. All requests share the table, so it must not
- * change.
+ * Only a client that sends neither is `ANONYMOUS`. A client with invalid credentials gets a 401 with the reason and the
+ * message "Unauthorized". Every known user is in `AUTHENTICATED_GROUP`, once. All requests share the table, so it must
+ * not change.
  *
  * @lab 2.11 Authenticate the user
  */

@@ -12,7 +12,7 @@ const NODES_GROUP = 'system:nodes'
 
 /**
  * If the user is a kubelet, the name of its node; otherwise undefined. A kubelet is in the group `system:nodes`, and
- * its user name is `system:node:` followed by the name of the node, which is never empty: that user is no kubelet.
+ * its user name is `system:node:` followed by the name of the node. If that name is empty, the user is not a kubelet.
  *
  * @written 2.11 Recognize a kubelet
  */
@@ -29,7 +29,7 @@ const ALWAYS: Readonly<Record<string, readonly string[]>> = {
   csidrivers: ['get', 'list', 'watch'],
   // In both API groups.
   events: ['create', 'patch', 'update'],
-  // A kubelet asks these about the clients of its own server. It needs the last one to get its certificate.
+  // A kubelet uses the reviews to check the clients of its own server, and the signing requests to get its certificate.
   tokenreviews: ['create'],
   subjectaccessreviews: ['create'],
   localsubjectaccessreviews: ['create'],

@@ -19,7 +19,7 @@ export interface PolicyRule {
   readonly resources?: readonly string[]
   /** The rule allows only objects with these names. Missing or empty: all names. */
   readonly resourceNames?: readonly string[]
-  /** Paths that are no resources, such as "/healthz". */
+  /** Paths that are not resources, such as "/healthz". */
   readonly nonResourceURLs?: readonly string[]
 }
 
@@ -54,8 +54,8 @@ export function ruleAllows(rule: PolicyRule, info: RequestInfo): boolean {
  * Whether the user may do this. Members of the group `system:masters` may do everything, so that administrators cannot
  * lock themselves out. All others may do only what a binding gives them (`ruleAllows`).
  *
- * A binding with a namespace must open nothing outside of this namespace. Mind the requests that name none, such as a
- * list of all pods, or `/version`.
+ * A binding with a namespace must allow nothing outside of this namespace. Remember that some requests have no
+ * namespace, such as a list of all pods, or `/version`.
  *
  * @lab 2.11 Check all bindings of a user
  */

@@ -19,10 +19,10 @@ export interface FieldChanges {
  * `#apiserver/given/managed-fields/elements.ts`) returns the fields directly below both values, and `hasParts` says
  * whether one is divided further.
  *
- * The writer will own what is `written`, so it must get nothing that it has only sent again, perhaps with its keys in
- * another order. A divided field, such as the map of labels, is a field beside those in it. Whoever creates it writes
- * both the map and its labels. Whoever changes or removes a label, even the last one, does nothing to the map itself.
- * `nodeOf` makes the nodes of a set.
+ * The writer will own the fields in `written`. So that set must not contain a value that was only sent again, even with
+ * its keys in another order. A divided field, such as the map of labels, counts as a field of its own, in addition to
+ * the fields in it. Whoever creates the map writes both the map and its labels. Whoever changes or removes a label,
+ * even the last one, does nothing to the map itself. `nodeOf` makes the nodes of a set.
  *
  * @lab 2.14 Compare two objects by field
  */

@@ -33,8 +33,8 @@ export function fieldsOf(type: FieldType, value: unknown): FieldSet {
 }
 
 /**
- * The set with the structs that contain its members: with `.spec.replicas` also `.spec`. With it, a struct can be
- * deleted when nobody wants anything in it. Map entries and list items are not added.
+ * Adds the structs that contain the members of the set: for `.spec.replicas`, it adds `.spec`. This way, a struct can
+ * be deleted when nobody wants anything in it. Map entries and list items are not added.
  *
  * Source: structured-merge-diff `fieldpath/set.go` (EnsureNamedFieldsAreMembers).
  */

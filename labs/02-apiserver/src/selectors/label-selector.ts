@@ -31,8 +31,8 @@ export interface LabelRequirement {
 /**
  * The requirements of a selector. An empty text has none. `tokenize` cuts the text into tokens.
  *
- * Commas stand only between requirements. Throw a 400 (`unexpected`) for a text that is no selector: if a part of it
- * were ignored, `kubectl delete` would find too much. For `a=b c`, the error is
+ * Commas stand only between requirements. Throw a 400 (`unexpected`) for a string that is not a valid selector: if a
+ * part of it were ignored, `kubectl delete` would select too many objects. For `a=b c`, the error is
  * `unexpected('c', "',' or 'end of string'")`.
  *
  * @lab 2.6 Parse a label selector
@@ -50,8 +50,8 @@ export function parseLabelSelector(text: string): LabelRequirement[] {
  * The first requirement in `tokens`, and all tokens after it. The head of this file lists the forms. Keys and values
  * are words (`isWord`), and `==` becomes the operator `=`. A label may be empty, so `a=` and `a!=` have the value "".
  *
- * If the tokens begin with none of the forms, throw a 400 (`unexpected`). For `a b`, the error is `unexpected('b', 'in,
- * notin, =, ==, !=, gt, lt')`. The words of the other errors are yours.
+ * If the tokens begin with none of the forms, throw a 400 (`unexpected`). For `a b`, the error is
+ * `unexpected('b', 'in, notin, =, ==, !=, gt, lt')`. You may choose the wording of the other errors.
  *
  * @lab 2.6 Parse one requirement
  */
@@ -69,7 +69,7 @@ export function parseRequirement(tokens: readonly string[]): {
 
 /**
  * Whether all requirements are true for these labels, as the head of this file defines them. Users choose the labels: a
- * key may be `constructor`, and a value may be "" or "1e3", which is no integer (`isInteger`).
+ * key may be `constructor`, and a value may be "" or "1e3", which is not an integer (`isInteger`).
  *
  * @lab 2.6 Match labels
  */

@@ -70,8 +70,8 @@ export class WatchCache {
 
   /**
    * The server has listed all objects at `revision`: at its start, or after it lost its watch on etcd. Anything may
-   * have happened before this list. Afterwards, the cache is at exactly this revision, and the comment of each field is
-   * true. The caller goes on using the map `objects`.
+   * have happened before this list. Afterwards, the cache is at exactly this revision, and each field of this class
+   * holds what its comment says. The caller continues to use the map `objects`.
    *
    * @lab 2.7 Start from a list
    */
@@ -85,11 +85,13 @@ export class WatchCache {
   }
 
   /**
-   * etcd reports its next changes, oldest first, and that there are no others up to `revision`. There may be none, and
-   * a late report must not take the cache back in time. One transaction of etcd can change many keys at one revision.
+   * etcd reports its next changes, oldest first, and that there are no others up to `revision`. The list may be empty,
+   * and a late report must not take the cache back in time. One transaction of etcd can change many keys at one
+   * revision.
    *
-   * Afterwards, the comment of each field is true, and no position has expired without need. With a capacity of 2 and
-   * changes at 11, 14 and 15, a watcher at 11 can continue, and a watcher at 10 cannot.
+   * Afterwards, each field of this class holds what its comment says, and no position has expired earlier than
+   * necessary. With a capacity of 2 and changes at 11, 14 and 15, a watcher at 11 can continue, and a watcher at 10
+   * cannot.
    *
    * @lab 2.7 Apply changes
    */

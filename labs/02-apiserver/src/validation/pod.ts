@@ -84,8 +84,8 @@ export function validateContainer(container: Container, path: string, volumes: R
 }
 
 /**
- * All errors in the resources of a container: limits and requests that are no quantities, and requests above the limit
- * of the same resource.
+ * All errors in the resources of a container: limits and requests that are not valid quantities, and requests above the
+ * limit of the same resource.
  *
  * @written 2.5 Compare requests with limits
  */

@@ -11,9 +11,9 @@ import type { FieldError } from '#kit/contracts/apiserver.ts'
 /**
  * All errors in the selector and the pod template of a controller's object, in any order.
  *
- * The controller creates pods from the template until the selector finds enough of them. That must come to an end, and
- * the selector must not find the pods of everybody else. The server must accept the pods, too (`validatePodSpec`). They
- * must restart as the controller expects, if the template says anything about it: that is the parameter
+ * The controller creates pods from the template until the selector finds enough of them. This must not go on forever,
+ * and the selector must not find the pods of everybody else. The server must accept the pods, too (`validatePodSpec`).
+ * If the template has a restart policy, it must be the one that the controller expects, which is the parameter
  * `restartPolicy`.
  *
  * One mistake gives one error, and hides no other mistake. Only an unknown restart policy may give two, because

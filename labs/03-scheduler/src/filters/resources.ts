@@ -18,9 +18,9 @@ export const nodeResourcesFilter: FilterPlugin = {
 }
 
 /**
- * Whether the node can keep its promises to this pod and to those that it has, and may run one more pod. What a node
- * does not list in `allocatable`, it does not have. There are more resources than cpu and memory, such as
- * "example.com/gpu".
+ * Whether the node can keep its promises to this pod and to the pods that it already has, and may run one more pod. If
+ * a resource is not listed in `allocatable`, the node has none of it. There are more resources than cpu and memory,
+ * such as "example.com/gpu".
  *
  * A node can have promised too much already, for example after it has lost a CPU. It still takes a pod that does not
  * make this worse.

@@ -24,7 +24,7 @@ export const nodeResourcesScore: ScorePlugin = {
  *   left: 62 % of the CPUs, 37 % of the memory; score: 49
  *
  * - A node with a hundred pods that request nothing must not look empty, or it would get the next hundred, too.
- * - A shortage of one resource takes nothing from the points for the other.
+ * - A shortage of one resource does not reduce the points for the other.
  * - A node is judged only by the resources that it has. With neither, its score is 0.
  *
  * @param requests of the pod, with the default amounts

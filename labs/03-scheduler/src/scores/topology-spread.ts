@@ -2,8 +2,8 @@
  * Topology spread constraints as a score (`whenUnsatisfiable: ScheduleAnyway`): the fewer matching pods in the domains of a
  * node, the higher its score.
  *
- * A cluster has more hosts than zones, so a host has fewer pods than a zone. So that one pod more on a host matters more,
- * counts are multiplied by a weight that grows with the number of domains.
+ * A cluster has more hosts than zones, so a host has fewer pods than a zone. To make an extra pod matter more on a host
+ * than in a zone, counts are multiplied by a weight that grows with the number of domains.
  *
  * Source: kube-scheduler `plugins/podtopologyspread/scoring.go`.
  */

@@ -54,7 +54,7 @@ export function lessonScenes(controller: DeploymentController): Scene[] {
     }),
     scene('an old pod goes when a new one is ready', SOURCE, {
       scenario: 'Your controller starts. web wants 3 pods of web:2, and has 2. web:1 still has 3.',
-      rule: 'The old ReplicaSets keep only the ready pods that the current one lacks.',
+      rule: 'The old ReplicaSets keep only as many ready pods as the current one lacks.',
       async play(world, judge) {
         world.limits = ['no gap']
         await startAmidUpdate(world, 'web:2', { 'web:1': 3, 'web:2': 2 })

@@ -40,17 +40,17 @@ export function ingressAddresses(nodes: readonly Stored<Node>[]): string[] {
 }
 
 /**
- * Keeps `status.loadBalancer.ingress` true. For a Service of type LoadBalancer, it has `{ ip, ipMode: 'VIP' }` for each
- * of the `ingressAddresses`. A Service with a `loadBalancerClass` belongs to another controller, and one that is being
- * deleted is left alone, too.
+ * Keeps `status.loadBalancer.ingress` up to date. For a Service of type LoadBalancer, it has `{ ip, ipMode: 'VIP' }`
+ * for each of the `ingressAddresses`. A Service with a `loadBalancerClass` belongs to another controller, and one that
+ * is being deleted is left alone, too.
  *
  * - You are not told what has changed: a node, the type of the Service, or nothing at all.
  * - Each write causes an event, and so another call.
  * - Other controllers write other fields of the status. An update replaces the whole status.
  *
- * A status is written with `{ do: 'update', resource: 'services', subresource: 'status', object }`. Around the update
- * that gives a Service its first addresses, there are the `note`s `ensuring` and `ensured`. Around the one that removes
- * the last, there are `deleting` and `deleted`.
+ * A status is written with `{ do: 'update', resource: 'services', subresource: 'status', object }`. If the update gives
+ * a Service its first addresses, put the `note` `ensuring` before it, and `ensured` after it. If it removes the last
+ * addresses, use `deleting` and `deleted` in the same way.
  *
  * @lab 4.9 Set the addresses of a Service
  */

@@ -1,5 +1,6 @@
 /**
- * How far a rolling update may leave the wanted number of pods: `maxSurge` above it, and `maxUnavailable` below it.
+ * How far a rolling update may deviate from the wanted number of pods: `maxSurge` above it, and `maxUnavailable` below
+ * it.
  *
  * Source: kubernetes `pkg/controller/deployment/util/deployment_util.go` (ResolveFenceposts, MaxSurge, MaxUnavailable).
  */

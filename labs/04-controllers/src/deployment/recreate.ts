@@ -12,9 +12,9 @@ import type { Pod, Stored } from '#kit/api/objects.ts'
 import type { Rollout, RolloutStep } from './rollout.ts'
 
 /**
- * All that can safely be done now, on the way to this end: the old ReplicaSets want no pods, and the new one has the
- * size of the Deployment. The new one is neither created nor scaled while an old pod runs, or may yet be created.
- * `scaleTo` names only sizes that change.
+ * Returns everything that can safely be done now to get closer to the goal: the old ReplicaSets want no pods, and the
+ * new one has the size of the Deployment. The new one is neither created nor scaled while an old pod runs, or may yet
+ * be created. `scaleTo` names only sizes that change.
  *
  * You are called again after each change, and remember nothing. A ReplicaSet needs time to follow its spec. A pod that
  * is being deleted may run for minutes, and one that has ended (`isFinished`) may stay forever.

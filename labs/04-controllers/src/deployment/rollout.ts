@@ -30,8 +30,8 @@ export interface RolloutStep {
 }
 
 /**
- * The ReplicaSet that has the template of the Deployment, or undefined. After a wrong "undefined", the controller
- * creates one more ReplicaSet, again and again.
+ * The ReplicaSet that has the template of the Deployment, or undefined. If you return undefined by mistake, the
+ * controller keeps creating more ReplicaSets.
  *
  * The controller has added the label `POD_TEMPLATE_HASH` to the template of each ReplicaSet, and the server returns
  * fields in any order. Names prove nothing: an older controller may have used another hash. If several ReplicaSets
@@ -59,7 +59,10 @@ export function rolloutOf(deployment: Stored<Deployment>, replicaSets: readonly 
   return { deployment, newReplicaSet, oldReplicaSets }
 }
 
-/** Some clients write `creationTimestamp: null` into a template, and others do not. That is no difference. Given. */
+/**
+ * Some clients write `creationTimestamp: null` into a template, and others do not. This must not count as a difference.
+ * Given.
+ */
 function withoutTemplateTime<T extends Deployment | ReplicaSet>(object: T): T {
   const { creationTimestamp: _never, ...metadata } = object.spec?.template?.metadata ?? {}
   return { ...object, spec: { ...object.spec, template: { ...object.spec?.template, metadata } } }

@@ -46,7 +46,7 @@ export function availability(deployment: Deployment, counts: DeploymentStatus): 
  * The new content of the condition Progressing, or undefined if it stays as it is. The first rule that applies decides:
  *
  * 1. The condition already has the reason `NewReplicaSetAvailable`, and all pods have the new template (`replicas`
- *    equals `updatedReplicas`): undefined. If a pod dies after a rollout, that is no new rollout.
+ *    equals `updatedReplicas`): undefined. If a pod dies after a rollout, that is not a new rollout.
  * 2. The rollout is complete (as many replicas as wanted, all updated, all available): True, `NewReplicaSetAvailable`,
  *    `ReplicaSet "x" has successfully progressed.`
  * 3. Something got better since the last status (more updated, ready or available pods, or fewer old ones): True,

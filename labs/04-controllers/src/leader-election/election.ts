@@ -23,12 +23,12 @@ export const RETRY_PERIOD_MS = 2_000
 export interface Observation {
   /** Undefined: there is no Lease yet. */
   readonly lease: Stored<Lease> | undefined
-  /** Since when its holder has shown no sign of life, as far as this candidate can be sure. A `nowMs`. */
+  /** The `nowMs` since which this candidate is sure that the holder has shown no sign of life. */
   readonly sinceMs: number
 }
 
 export type ElectionStep =
-  /** Write this Lease; who succeeds, leads. */
+  /** Write this Lease. The candidate whose write succeeds is the leader. */
   | { readonly do: 'create' | 'update'; readonly lease: Lease }
   /** Somebody else leads. */
   | { readonly do: 'wait' }

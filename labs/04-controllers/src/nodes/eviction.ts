@@ -25,14 +25,14 @@ export function tolerates(toleration: Toleration, taint: Taint): boolean {
 
 /**
  * When the pod must leave its node, in milliseconds since the epoch; undefined if it may stay forever. A pod may stay
- * as long as it tolerates every NoExecute taint. If it could never stay, the answer is `seenMs`.
+ * as long as it tolerates every NoExecute taint. If it does not tolerate one of them at all, the answer is `seenMs`.
  *
  * Example: taint a was added at 12:00, and the pod tolerates it for 5 minutes. Taint b was added at 12:04, and the pod
  * tolerates it for 2 minutes. The pod must leave at 12:05.
  *
  * Rules of the API: if several of `spec.tolerations` match a taint, only the first one counts. Without
- * `tolerationSeconds` it has no end, and a negative number counts as 0. A taint without `timeAdded` counts as added at
- * `seenMs`.
+ * `tolerationSeconds` a toleration lasts forever, and a negative number counts as 0. A taint without `timeAdded` counts
+ * as added at `seenMs`.
  *
  * @param seenMs when this controller first saw the pod together with these taints
  *

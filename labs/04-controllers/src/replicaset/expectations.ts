@@ -69,7 +69,8 @@ export class Expectations {
   }
 
   /**
-   * Whether the controller of `key` may count its pods now. It may unless it still has a reason to wait for an event.
+   * Whether the controller of `key` may count its pods now. The answer is true unless it still has a reason to wait for
+   * an event.
    *
    * Example: the deletions of `a` and `b` are expected. Those of `a`, `a` and `c` are seen. The answer is false.
    *

@@ -31,12 +31,14 @@ export interface ReplicaSetWorld {
 }
 
 /**
- * What to write so that the owner has `spec.replicas` pods (1 if that is missing), and so that its status tells the
- * truth about them. A pod that has ended, or is being deleted, is no replica.
+ * What to write so that the owner has `spec.replicas` pods (1 if that is missing), and so that its status describes
+ * them correctly. A pod that has ended, or is being deleted, does not count as a replica.
  *
  * - The namespace has other pods, too. An orphan that the owner can adopt is as good as a new pod.
- * - `pods` may lack the owner's last writes. Then leave out what would do harm if it were done twice, and only that.
- * - An owner that is being deleted neither creates nor deletes pods. Others create or delete at most `MAX_AT_ONCE`.
+ * - `pods` may lack the owner's last writes. In that case, leave out only the actions that would do harm if they were
+ *   done twice.
+ * - An owner that is being deleted neither creates nor deletes pods. Any other owner creates or deletes at most
+ *   `MAX_AT_ONCE` pods.
  * - A pod becomes *available* by being ready for some time, and no event tells you. Ask to be called again.
  *
  * Changes of ownership come first in the actions, and the status comes last.

@@ -22,11 +22,11 @@ export interface PodUsage {
  * How many pods there should be so that they use `targetPercent` of their requests; undefined if no pod was measured.
  * The *ratio* of some pods is their total usage, divided by the usage that the target allows for their total requests.
  * The answer is `current` times the ratio, rounded up. But the number stays if the ratio is within `TOLERANCE` of 1.
- * Exactly at these limits, floating point may decide.
+ * Exactly at these limits, either answer is accepted, because of rounding errors.
  *
  * The measured pods say whether to grow or to shrink, if at all. Of the others, you know only that each uses between
- * nothing and its whole request (or the target, if that is more than 100 %). Make the change that is justified whatever
- * they use. If none is, the number stays.
+ * nothing and its whole request (or the target, if that is more than 100 %). Change the number only as far as is
+ * justified for every possible usage of these pods. If no change is justified, the number stays.
  *
  * Example: the target is 50 %. Three pods use 10 %, and a fourth was not measured. The answer is 3, and not 1.
  *
@@ -54,9 +54,9 @@ export interface Proposal {
 }
 
 /**
- * The number of pods to have, now that `proposed` is proposed. Load comes back, and new pods need time to start. So a
- * pod is added at once, but removed only if no proposal of the last `windowMs` has needed it. Earlier proposals never
- * add pods.
+ * The number of pods to have, given the newest proposal, `proposed`. The load may come back, and new pods need time to
+ * start. So a pod is added at once, but removed only if no proposal of the last `windowMs` has needed it. Earlier
+ * proposals never add pods.
  *
  * Example: there are 5 pods. In the window, 2, 4 and 3 were proposed, and now it is 1. The answer is 4.
  *
@@ -81,14 +81,14 @@ export interface ScaleLimits {
   /** `minReplicas` and `maxReplicas`. */
   readonly min: number
   readonly max: number
-  /** How far the policies of `spec.behavior` allow to go now: at least `down`, and at most `up` pods. */
+  /** The range that the policies of `spec.behavior` allow now: at least `down`, and at most `up` pods. */
   readonly down: number
   readonly up: number
 }
 
 /**
- * The number next to the wanted one that all limits allow. The policies only slow a change down. `min` and `max` always
- * hold, and at once.
+ * The number closest to `wanted` that all limits allow. The policies only slow a change down, while `min` and `max`
+ * always apply immediately.
  *
  * @written 4.16 Respect the limits
  */

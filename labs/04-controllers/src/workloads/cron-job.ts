@@ -1,6 +1,6 @@
 /**
- * A CronJob creates a Job at each time of its schedule. There is no timer that must not be missed: the controller asks which
- * time was due last, and whether its Job exists.
+ * A CronJob creates a Job at each time of its schedule. The controller does not depend on a timer that it could miss.
+ * It asks which time was due last, and whether its Job exists.
  *
  * Guarantees: there is one Job for each time, because its name contains the time. After an outage, the last missed time is
  * made up for, and the earlier ones are not.
@@ -19,8 +19,9 @@ const LONGEST_MS = 8 * 366 * 24 * HOUR_MS
 /**
  * The first full minute after `afterMs` that fits all fields; undefined if there is none, as for the 30th of February.
  *
- * A day fits if its month fits, and its days: if one of `daysOfMonth` and `daysOfWeek` is `*` (`anyDayOfMonth`,
- * `anyDayOfWeek`), both must fit. If both are restricted, one is enough: "0 0 13 * 5" runs on each 13th and on each Friday.
+ * The month must always fit. For the day, there are two fields. If one of `daysOfMonth` and `daysOfWeek` is `*`
+ * (`anyDayOfMonth`, `anyDayOfWeek`), both must fit. If both are restricted, one is enough: "0 0 13 * 5" runs on each
+ * 13th and on each Friday.
  *
  * The fields hold in the schedule's time zone, whose clocks may be changed twice a year. So do not calculate days: look at
  * the clock with `localTime`, and skip with `nextDay` and `nextHour` (all in #kit/cron/local-time.ts).
@@ -38,8 +39,8 @@ export function nextTime(fields: CronFields, afterMs: number): number | undefine
 
 /**
  * The last time of the schedule that is later than `sinceMs` and not later than `nowMs`. If `deadlineSeconds` is given,
- * a time that is longer ago does not count any more; one that is exactly that old may count, or not. Undefined: nothing
- * is due.
+ * a time that is more than that many seconds ago no longer counts. For a time exactly at the deadline, either answer is
+ * accepted. Undefined: nothing is due.
  *
  * After a pause of three years, there may be a million missed times, or only three. Both must be quick: do not visit
  * them all.

@@ -20,17 +20,18 @@ export interface FinishedPods {
 
 /**
  * The finished pods for the Job's next status. Each pod that has finished counts exactly once: in a number or in a
- * list, never in both. That must hold at every later look, too. A Job may have 100,000 pods, so a uid leaves its list
- * at the first look at which that is safe.
+ * list, never in both. That must hold in every later call, too. A Job may have 100,000 pods, so a uid leaves its list
+ * in the first call in which that is safe.
  *
  * The caller writes your result into the status. Afterwards it removes the finalizer from the pods in your lists, with
  * one write for each pod. Expect all of this:
  *
  * - The controller crashes between two writes. The next one knows only `job` and `pods`.
  * - Each pod begins with the finalizer. A pod without it may disappear at once, or stay for days.
- * - A pod that `hasFailed` at one look `hasSucceeded` at the next, or the reverse. What reached the status counts.
+ * - A pod may count as failed (`hasFailed`) in one call and as succeeded (`hasSucceeded`) in the next, or the reverse.
+ *   The result that was written into the status counts.
  *
- * Example: the status says `succeeded: 4`, and now a fifth pod succeeds. From this look on, `succeeded` plus the length
+ * Example: the status says `succeeded: 4`, and now a fifth pod succeeds. From this call on, `succeeded` plus the length
  * of `uncounted.succeeded` is 5. In the end, `succeeded` is 5 and the list is empty.
  *
  * Given to use: `isTracked` (the pod has the finalizer), `hasSucceeded` and `hasFailed`, all in

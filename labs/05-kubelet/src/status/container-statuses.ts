@@ -75,8 +75,8 @@ export function apiState(
  *   the pod has init containers.
  * - `waiting` says why the last try to start it has failed. This reason and its message are the `state`, but only while
  *   they are true: the container should run (`shouldRestart` from `../restart-policy.ts`), and does not.
- * - `lastState` says how the run before the present one has ended, or before the one that the container waits for. It
- *   is `{}` if there is no such attempt, or if that one has not exited.
+ * - `lastState` says how the previous run ended: the run before the current one, or before the one that the container
+ *   is waiting to start. It is `{}` if there is no such attempt, or if that one has not exited.
  * - `restartCount` counts all restarts, although the runtime keeps only the last few attempts.
  * - `started`: it runs, and its startup probe, if any, has succeeded. `ready`: it is started, and its readiness probe,
  *   if any, succeeds.

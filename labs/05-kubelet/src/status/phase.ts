@@ -10,7 +10,7 @@ import type { ContainerStatus, Pod } from '#kit/api/objects.ts'
 export type PodPhase = 'Pending' | 'Running' | 'Succeeded' | 'Failed'
 
 /**
- * The pod's phase. A Job replaces a pod that has `Failed`, so the wrong word makes work run twice.
+ * The pod's phase. A Job replaces a pod that has `Failed`, so a wrong phase can make the same work run twice.
  *
  * - `Succeeded` and `Failed` are final: nothing of the pod runs, and nothing will run again. It has `Succeeded` if the
  *   last run of each container, init containers included, ended with exit code 0.

@@ -1,7 +1,8 @@
 /**
  * Names of Services, and how to answer a question about a name.
  *
- * Guarantee: an answer depends only on the Services and endpoints of now. There is nothing to store and nothing to update.
+ * Guarantee: an answer depends only on the current Services and endpoints. There is nothing to store and nothing to
+ * update.
  *
  * Source: kubernetes/dns `docs/specification.md`; RFC 2308.
  */
@@ -36,7 +37,7 @@ export function recordsOf(service: Service, domain: string): DnsRecord[] {
 
 /**
  * Answers one question. `records` has all names that this server knows, in small letters and without a dot at the end.
- * The client's name may have both.
+ * The name in the question may have capital letters and a final dot.
  *
  * | result | what follows |
  * |---|---|
@@ -45,7 +46,7 @@ export function recordsOf(service: Service, domain: string): DnsRecord[] {
  * | `elsewhere` | a name server outside is asked. It knows all other names, but not `domain` and the names below it |
  *
  * Most clients ask for the IPv4 address (A) and the IPv6 address (AAAA) at once. They must reach a Service that has
- * only one of both.
+ * only one of the two.
  *
  * @lab 6.8 Answer a question
  */

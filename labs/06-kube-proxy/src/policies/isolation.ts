@@ -47,12 +47,14 @@ export function peerAddresses(
 }
 
 /**
- * What `pod` may do. A policy is about the pods of its own namespace that its `podSelector` matches, and only about the
- * directions in its `policyTypes`: "Ingress" (rules in `ingress`, with `from`) and "Egress" (`egress`, with `to`).
+ * The traffic that is allowed to and from `pod`. A policy applies to the pods of its own namespace that its
+ * `podSelector` matches, and only to the directions in its `policyTypes`: "Ingress" (rules in `ingress`, with `from`)
+ * and "Egress" (`egress`, with `to`).
  *
- * - A direction that no policy is about is open. In any other, a connection needs a rule that allows it.
+ * - A direction is open if no policy applies to it. Otherwise, a connection needs a rule that allows it.
  * - A rule allows each of its peers at each of its ports. A rule that lists no peers allows all addresses.
- * - What one rule allows, no other rule or policy takes away. Nor do two rules together allow more than each does.
+ * - If one rule allows a connection, no other rule or policy can forbid it. But two rules never combine to allow a
+ *   connection that neither of them allows alone.
  * - A named port is a port of the pod that is connected to. If that is another pod, any of `pods` counts.
  *   `portRanges(rule.ports, somePods)` gives the `ports` of a rule, and looks up names in `somePods`.
  *
