@@ -14,6 +14,7 @@ import { helpOf, listCommands } from './help.mjs'
 import { installPackages } from './install-packages.mjs'
 import { keptFlags, withoutSeparator } from './kept-flags.mjs'
 import { isSupported, SUPPORTED } from './node-version.mjs'
+import { describeUnknownFlag } from './test-flags.mjs'
 import { useDockerContext } from './use-docker-context.mjs'
 import { isWindowsShell, setVariable } from './user-shell.mjs'
 
@@ -101,6 +102,7 @@ if (isPackage && (FOR_LEARNERS.includes(command) || learnersLabs())) {
   process.exit(2)
 }
 checkKeptFlags()
+if (command === 'test') checkTestFlags()
 if (kind === 'vitest') checkFolder()
 if (kind === 'bare') await runBare()
 else {
@@ -153,6 +155,13 @@ function checkKeptFlags() {
   if (kept.length === 0) return
   console.error(`npm has kept ${kept.join(' and ')} for itself. Write -- before the first flag.`)
   if (isWindowsShell()) console.error('In PowerShell, also type npm.cmd instead of npm.')
+  process.exit(2)
+}
+
+function checkTestFlags() {
+  const message = describeUnknownFlag(args)
+  if (!message) return
+  console.error(message)
   process.exit(2)
 }
 

@@ -35,6 +35,7 @@ import { beginSampling, describeLeftOut } from '#testing/sampling.ts'
 import { prepareTools } from './prepare-tools.ts'
 import { describeCheck, gatesOf, hasPassed, ownTestsOf, type StepCheck } from './step-checks.ts'
 import { parseTestArguments, type TestArguments } from './test-arguments.ts'
+import { isStepFlag } from './test-flags.mjs'
 import { describeSlowest, reportFailuresAtOnce, reportProgress } from './test-reports.ts'
 
 export async function main(args: string[]): Promise<number> {
@@ -47,7 +48,7 @@ export async function main(args: string[]): Promise<number> {
   process.env.TEST_RUN_FOLDER = runFolder
   process.once('exit', () => rmSync(runFolder, { recursive: true, force: true }))
 
-  if (args.some((arg) => /^--step(=|$)/.test(arg))) return reportCounts(await runStep(args))
+  if (args.some(isStepFlag)) return reportCounts(await runStep(args))
 
   const chosen = parseTestArguments(args)
   const { isAll, isSampled } = chosen

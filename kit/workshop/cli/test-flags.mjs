@@ -1,0 +1,49 @@
+/**
+ * Finds unknown flags of `npm test`, before any package is installed. Vitest's parser would accept such a flag, and take
+ * the next word as its value. Without that word, every test would run.
+ */
+
+export const OWN_FLAGS = ['--quick', '--sampled', '--all']
+
+/** Vitest may not be installed yet, so its flags are listed here. A test compares them with its help. */
+export const VITEST_FLAGS = `
+  -r --root -c --config -u --update -w --watch -t --testNamePattern --dir --ui --open --api --silent
+  --hideSkippedTests --reporter --outputFile --coverage --mode --isolate --globals --dom --browser --pool --execArgv
+  --vmMemoryLimit --fileParallelism --maxWorkers --environment --passWithNoTests --logHeapUsage --detectAsyncLeaks
+  --allowOnly --dangerouslyIgnoreUnhandledErrors --shard --changed --sequence --inspect --inspectBrk --testTimeout
+  --hookTimeout --bail --retry --diff --exclude --expandSnapshotDiff --disableConsoleIntercept --typecheck --project
+  --slowTestThreshold --teardownTimeout --cache --maxConcurrency --expect --printConsoleTrace --includeTaskLocation
+  --attachmentsDir --run --no-color --clearScreen --configLoader --standalone --mergeReports --listTags --clearCache
+  --tagsFilter --strictTags --experimental -h --help
+`
+  .trim()
+  .split(/\s+/)
+
+/**
+ * The error message for the first unknown flag, or undefined if all flags are known.
+ * @param {readonly string[]} args
+ */
+export function describeUnknownFlag(args) {
+  const vitestNames = new Set(VITEST_FLAGS.map(nameOf))
+  const flags = args.filter((arg) => arg.startsWith('-'))
+  const unknown = flags.find((flag) => !OWN_FLAGS.includes(flag) && !isStepFlag(flag) && !vitestNames.has(nameOf(flag)))
+  if (!unknown) return undefined
+  return (
+    `Unknown option '${unknown}'. The options are ${OWN_FLAGS.join(', ')}, --step, and those of Vitest.\n` +
+    'To choose tests, name a part of their path: npm test -- 03-scheduler'
+  )
+}
+
+/** @param {string} arg */
+export function isStepFlag(arg) {
+  return /^--step(=|$)/.test(arg)
+}
+
+/**
+ * `--no-file-parallelism` and `--fileParallelism=false` have the same name. So do `--retry` and `--retry.count`.
+ * @param {string} flag
+ */
+function nameOf(flag) {
+  const [name = ''] = flag.replace(/^--no-/, '--').split(/[.=]/)
+  return name.replace(/(?<=\w)-([a-z])/g, (_, letter) => letter.toUpperCase())
+}
