@@ -193,10 +193,15 @@ export function shortPath(labs: readonly Lab[]): Step[] {
 /** The step's part of the guide, as a link that GitHub understands: `labs/03-scheduler/README.md#33-resources`. */
 export function guideSection(lab: Lab, step: Step): string {
   const heading = `${step.id} ${step.title}${step.star ? ' ★' : ''}`
-  return `labs/${lab.name}/README.md#${anchorOf(heading)}`
+  return `labs/${lab.name}/README.md#${gitHubAnchorOf(heading)}`
 }
 
-/** The anchor that GitHub gives a heading: lower case, without punctuation, spaces as hyphens. */
+/** The anchor that GitHub gives a heading. Unlike the site, GitHub keeps the space before a final star as a hyphen. */
+export function gitHubAnchorOf(heading: string): string {
+  return anchorOf(heading.replace(/ ★$/, '-'))
+}
+
+/** The anchor of a heading on the site: lower case, without punctuation, spaces as hyphens. */
 export function anchorOf(heading: string): string {
   return heading
     .toLowerCase()

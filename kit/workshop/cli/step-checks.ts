@@ -33,7 +33,7 @@ export function gatesOf(root: string, lab: Lab, step: Step): StepCheck[] {
       advice: 'Run npm run stubs. If the failure stays, correct the lab.yaml or the mutant that it names.',
     },
     {
-      claim: 'The guides name only files, headings and commands that exist',
+      claim: 'The guides name only files, symbols, headings and commands that exist',
       files: [gate('guides')],
       advice: 'Correct the line that the failure names. To try again: npm test -- gate/guides',
     },

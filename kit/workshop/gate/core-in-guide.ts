@@ -1,5 +1,5 @@
 /** Fills in the two places at which a guide tells of its core: at the lab's start, and after the core's last step. */
-import { anchorOf, type Lab, type Step } from '#course/catalog.ts'
+import { gitHubAnchorOf, type Lab, type Step } from '#course/catalog.ts'
 import { coreSteps, inLearningOrder, isInCore, labAfter, startCommand, timeOf, wholeComponentOf } from '#course/core.ts'
 import { wrap } from '#course/terminal/layout.ts'
 
@@ -42,5 +42,5 @@ function listOf(steps: readonly Step[]): string {
 
 function linkTo({ id, title, star }: Step): string {
   const heading = `${id} ${title}${star ? ' ★' : ''}`
-  return `[${heading}](#${anchorOf(heading)}${star ? '-' : ''})`
+  return `[${heading}](#${gitHubAnchorOf(heading)})`
 }

@@ -23,6 +23,8 @@ const CORE_RHYTHM = RHYTHM.slice(RHYTHM.indexOf('Task'))
 export interface GuideWorld extends PageWorld {
   readonly lab: Lab
   readonly stubs: StubTree
+  /** The code that a task may refer to, besides the stubs. */
+  readonly givenCode: string
 }
 
 /** Returns all problems of a guide, as sentences. */
@@ -88,8 +90,9 @@ function checkSections(prose: string, { lab }: GuideWorld): string[] {
   return problems
 }
 
-/** The task box of a step must name exactly its files and parts. */
-function checkTasks(prose: string, { lab, stubs }: GuideWorld): string[] {
+/** The task box of a step must name its files and parts. Each name in it must occur in the code that learners get. */
+function checkTasks(prose: string, { lab, stubs, givenCode }: GuideWorld): string[] {
+  const knownNames = new Set([...stubs.files.values(), givenCode].join('\n').match(/\w+/g))
   return lab.steps.flatMap((step) => {
     const tasks = stubs.tasks.filter((task) => task.step === step.id)
     const box = quotedBlocks(sectionOf(prose, step.id)).find((block) => block.startsWith(`**Task ${step.id}**`))
@@ -103,8 +106,18 @@ function checkTasks(prose: string, { lab, stubs }: GuideWorld): string[] {
     for (const { symbol } of tasks) {
       if (!spans.includes(symbol)) problems.push(`the box of ${step.id} does not name the symbol ${symbol}`)
     }
+    for (const name of spans.flatMap(namesIn)) {
+      if (!knownNames.has(name))
+        problems.push(`the box of ${step.id} names ${name}, which is not in the stubs or the given code`)
+    }
     return problems
   })
+}
+
+/** The names in a symbol or a call: `Queue` and `pop` for `Queue.pop(nowMs)`. Other code, such as a path, has none. */
+function namesIn(span: string): string[] {
+  const [, symbol] = /^([#A-Za-z_][#\w.]*)(?:\(.*\))?$/.exec(span) ?? []
+  return symbol?.match(/\w+/g) ?? []
 }
 
 /** Each step ends with upstream's file and function: "Read the real thing: [`fit.go`](https://…), function `fitsRequest`." */

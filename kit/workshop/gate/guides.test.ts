@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { UNSERVED_RESOURCES } from '#cluster/components/unserved-resources.ts'
 import { readAddresses } from '#course/addresses.ts'
-import { readCatalog } from '#course/catalog.ts'
+import { guideSection, readCatalog } from '#course/catalog.ts'
 import { AROUND_LABS, figuresFile } from '#course/guides/figure-blocks.ts'
 import { chapterFilesOf } from '#course/guides/reading-path.ts'
 import type { StepOutcome } from '#course/runner/outcomes/outcome.ts'
@@ -18,6 +18,7 @@ import { readBook } from '#pages/book/book.ts'
 import { escapeHtml } from '#pages/escape-html.ts'
 import { MAX_COLUMNS, renderDiagram } from '#pages/markdown/diagram.ts'
 import { readGuidePages } from '#pages/markdown/guide-pages.ts'
+import { isSupported, SUPPORTED } from '../cli/node-version.mjs'
 import { checkGuide, type GuideWorld } from './guide-claims.ts'
 import { checkGlossary, checkPage, codeSpans, type PageWorld } from './page-claims.ts'
 import { fillReadme } from './readme.ts'
@@ -49,9 +50,17 @@ describe('the guides', () => {
       const file = join(root, 'labs', lab.name, 'README.md')
       expect(existsSync(file), 'the guide exists').toBe(true)
       const stubs = generateStubTree(root, lab.name)
-      expect(checkGuide(readFileSync(file, 'utf8'), { ...world, lab, stubs })).toEqual([])
+      // The schemas have the fields of all API objects.
+      const givenCode = readSources(`labs/${lab.name}/given`, 'kit/core', 'labs/02-apiserver/given/schemas')
+      expect(checkGuide(readFileSync(file, 'utf8'), { ...world, lab, stubs, givenCode })).toEqual([])
     },
   )
+
+  it('have the sections that reports link to', () => {
+    const links = labs.flatMap((lab) => lab.steps.map((step) => `[${step.id}](${guideSection(lab, step)})`))
+    expect(links).toContain('[4.19](labs/04-controllers/README.md#419-an-operator-of-your-own-)')
+    expect(checkPage('README.md', links.join('\n'), world)).toEqual([])
+  })
 })
 
 describe('the other pages', () => {
@@ -125,6 +134,28 @@ describe('the other pages', () => {
   })
 })
 
+describe('the oldest supported versions of Node', () => {
+  const { engines } = JSON.parse(packageJson) as { engines: { node: string } }
+  const oldest = engines.node.match(/\d+\.\d+/g)!
+
+  it('are the same in package.json and in the check that each command makes', () => {
+    for (const version of oldest) {
+      const [major = 0, minor = 0] = version.split('.').map(Number)
+      expect(isSupported(`${version}.0`)).toBe(true)
+      expect(isSupported(`${major}.${minor - 1}.0`)).toBe(false)
+      expect(SUPPORTED).toContain(version)
+    }
+  })
+
+  it.each(['README.md', 'docs/compatibility.md', 'kit/workshop/edition/files/README.md'])(
+    'are the same in package.json and in %s',
+    (page) => {
+      const [line = ''] = /need (?:only )?Node\b.*\d.*/.exec(readFileSync(join(root, page), 'utf8')) ?? []
+      expect(line.match(/\d+\.\d+/g)?.sort()).toEqual(oldest)
+    },
+  )
+})
+
 describe('the README', () => {
   const readme = readFileSync(join(root, 'README.md'), 'utf8')
 
@@ -179,6 +210,7 @@ describe('the check of guides', () => {
     labs: [lab],
     scripts: ['lab', 'lesson', 'start'],
     options: new Set(['--mine']),
+    givenCode: '',
     stubs: {
       lab: lab.name,
       files: new Map([['queue.ts', 'export class Queue {\n  pop(): void {}\n}\n']]),
@@ -234,6 +266,12 @@ Read the real thing: [\`queue.go\`](https://example.org/queue.go), function \`Po
     ],
     ['a missing part of the rhythm', '### Task\n', '', 'section 3.1 lacks "### Task"'],
     ['a part that the box forgets', ', symbols `Queue.pop`', '', 'the box of 3.1 does not name the symbol Queue.pop'],
+    [
+      'a made-up symbol in the box',
+      'symbols `Queue.pop`',
+      'symbols `Queue.pop`. Use `sortPods(pods)`',
+      'the box of 3.1 names sortPods, which is not in the stubs or the given code',
+    ],
     [
       'a member that does not exist',
       '### The idea\n',

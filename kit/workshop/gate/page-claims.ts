@@ -4,7 +4,7 @@
 
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { anchorOf, type Lab } from '#course/catalog.ts'
+import { gitHubAnchorOf, type Lab } from '#course/catalog.ts'
 import { RECORD_FILE } from '#course/lessons/record.ts'
 import { LAB_OF } from '#loading/component-sources.ts'
 import { SHOP_MANIFEST } from '../../examples/shop/releases.ts'
@@ -61,9 +61,7 @@ function checkLinks(path: string, page: string, { root }: PageWorld): string[] {
     if (linked !== '' && !existsSync(file)) return [`the link ${target} leads nowhere`]
     if (!anchor) return []
     const text = linked === '' ? page : readFileSync(file, 'utf8')
-    // GitHub's anchor of a heading that ends with a star ends with a hyphen.
-    // GitHub turns the space before a star into a hyphen.
-    return headings(text).some((heading) => anchorOf(heading.text.replace(/ ★$/, '-')) === anchor)
+    return headings(text).some((heading) => gitHubAnchorOf(heading.text) === anchor)
       ? []
       : [`the link ${target} names no heading`]
   })
