@@ -12,9 +12,12 @@ export interface Addresses {
   readonly repository: string | undefined
   /** Where a fault of the kit can be reported. */
   readonly reports: string | undefined
+  /** The version of the kit that such a report names. */
+  readonly version: string
 }
 
 interface PackageFields {
+  readonly version: string
   readonly homepage?: string
   readonly repository?: string | { readonly url?: string }
 }
@@ -24,7 +27,12 @@ export function readAddresses(root: string): Addresses {
   const source = typeof fields.repository === 'object' ? fields.repository.url : fields.repository
   const repository = webAddress('repository', source?.replace(/^git\+|\.git$/g, ''))
   const site = webAddress('homepage', fields.homepage)
-  return { site: site && `${site}/`, repository, reports: repository && `${repository}/issues` }
+  return {
+    site: site && `${site}/`,
+    repository,
+    reports: repository && `${repository}/issues`,
+    version: fields.version,
+  }
 }
 
 function webAddress(field: string, value: string | undefined): string | undefined {

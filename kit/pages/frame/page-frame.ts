@@ -82,7 +82,7 @@ ${bookContents ?? FIRST_ENTRIES + contents(file, pages)}
 </details></nav>
 <main id="main">
 ${html}
-${isScreen ? '' : footer(addresses)}
+${isScreen ? reportLink(page, addresses) : footer(page, addresses)}
 </main>
 </div>
 </body>
@@ -96,10 +96,25 @@ function classOf({ isScreen, isWide, bookContents }: FramedPage): string {
   return bookContents ? 'book' : ''
 }
 
-function footer({ repository, reports }: Addresses): string {
-  const links = repository ? ` · <a href="${repository}">Get the kit</a> · <a href="${reports}">Report a fault</a>` : ''
-  return `<p class="colophon"><a href="map.html">The map</a>${links} · Nothing that you write leaves your browser.
+function footer(page: FramedPage, addresses: Addresses): string {
+  const links = [
+    '<a href="map.html">The map</a>',
+    addresses.repository && `<a href="${addresses.repository}">Get the kit</a>`,
+    reportLink(page, addresses),
+    '<a href="start-afresh.html">Start afresh</a>',
+  ]
+  return `<p class="colophon">${links.filter(Boolean).join(' · ')} · Nothing that you write leaves your browser.
 <span id="offline-copy" role="status"></span></p>`
+}
+
+/** Opens the form for a new issue in another tab, so that a running cluster is not lost. */
+function reportLink({ file, title }: FramedPage, { site = '', reports, version }: Addresses): string {
+  if (!reports) return ''
+  const fields = new URLSearchParams({
+    title: `A fault in "${title}"`,
+    body: `Page: ${site}${file}\nVersion: ${version}\n\nWhat I did:\n\nWhat I expected:\n\nWhat happened:\n`,
+  })
+  return `<a class="report-fault" href="${escapeHtml(`${reports}/new?${fields}`)}" target="_blank">Report a fault</a>`
 }
 
 function contents(current: string, pages: readonly ListedPage[]): string {

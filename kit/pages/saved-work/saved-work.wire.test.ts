@@ -400,6 +400,27 @@ describeWith(['chromium'], 'work in a page', () => {
     await editor.waitForText('.cm-content', '// mine')
   })
 
+  it('is removed only after a question, also in another tab, while the data of other sites stays', async () => {
+    const foreign = { theme: 'dark', 'kit.theme': 'dark' }
+    await store({ ...RELEASED.storage, ...foreign, 'kit.name': 'Leader', 'kit.puzzle.6.2': 'mine' })
+    await page.evaluate("Object.assign(sessionStorage, { 'kit.history./playground.html': '[]', cart: '1' }), 0")
+    const tab = await page.browserContext().newPage()
+    onTestFinished(() => tab.close())
+    await tab.goto(new URL('start-afresh.html', page.url()).href)
+    await tab.click('#download')
+    await expect.poll(() => existsSync(join(site.downloads, 'my-labs-Leader.zip'))).toBe(true)
+
+    tab.once('dialog', (dialog) => dialog.dismiss())
+    await tab.click('#remove')
+    expect(await tab.evaluate('({ ...localStorage })')).toMatchObject(RELEASED.storage)
+
+    tab.once('dialog', (dialog) => dialog.accept())
+    await Promise.all([page.waitForNavigation(), tab.click('#remove')])
+    const mark = { 'kit.fresh-start': expect.any(String) }
+    expect(await tab.evaluate('({ ...localStorage })')).toEqual({ ...foreign, ...mark })
+    expect(await page.evaluate('({ ...sessionStorage })')).toEqual({ cart: '1', ...mark })
+  })
+
   it('goes on offline once a step has run on a hosted site', async () => {
     const server = await serveSite(new Map([...files].map(([name, content]) => [`fork/${name}`, content])), 0)
     const address = `http://127.0.0.1:${(server.address() as AddressInfo).port}/fork`

@@ -32,6 +32,7 @@ import { puzzleScripts } from '../puzzle/puzzle-scripts.ts'
 import { readPuzzles } from '../puzzle/read-puzzles.ts'
 import { switchesScripts } from '../switches/switches-html.ts'
 import { editorFiles, labContent } from './editor-files.ts'
+import { startAfreshPage } from './start-afresh-page.ts'
 
 export type SiteFiles = ReadonlyMap<string, string | Buffer>
 
@@ -57,10 +58,12 @@ export async function siteFiles(root: string): Promise<SiteFiles> {
   const pages = withCoresFirst(readGuidePages(root), catalog)
   const book = readBook(root, catalog, pages)
   const addresses = readAddresses(root)
+  const puzzles = readPuzzles(root, catalog)
   const render = createRenderer(
     [...pages, ...book.stops, ...book.extensions, ...book.appendices],
     Object.keys(exampleFiles(root)),
     addresses,
+    puzzles.length > 0,
   )
   const files = faceFiles(root)
   const incidents = incidentPages(root)
@@ -69,7 +72,6 @@ export async function siteFiles(root: string): Promise<SiteFiles> {
   const chapters = readChapters(root)
   const lessons = lessonPages({ root, chapters, addresses }, renderText)
   const labs = catalog.map((lab) => labContent(root, lab))
-  const puzzles = readPuzzles(root, catalog)
   const sources = await readSources(root, catalog)
   const exits = findExits(book, { labs: catalog, chapters, incidents })
   const guides = await renderGuides({ root, pages, book, exits, labs, chapters, sources }, render)
@@ -82,6 +84,7 @@ export async function siteFiles(root: string): Promise<SiteFiles> {
   for (const [name, text] of switchesScripts(root)) files.set(name, text)
   add({ file: 'playground.html', title: 'Playground', html: playgroundPage(), isScreen: true })
   add({ file: 'map.html', title: 'The map', html: mapPage(chapters, catalog, incidents), isWide: true })
+  add(startAfreshPage())
   for (const [file, place] of MOVED_PAGES) {
     // An edition may lack the new page.
     if (files.has(fileOf(place))) add({ file, title: 'This page has moved', html: movedPage(place) })

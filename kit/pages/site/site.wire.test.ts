@@ -41,8 +41,8 @@ describe('the site', () => {
     expect([...readable].filter((path) => path.startsWith('solutions/'))).toEqual([])
     const broken = links.filter(({ page, link }) => {
       if (/^(https?|data):/.test(link)) return false
-      // For the playground, this is an order and no heading.
-      const [file = '', anchor] = link.replace(/(?<=^playground\.html)#run-small$/, '').split('#')
+      // For the playground and an incident, these are settings and not headings.
+      const [file = '', anchor] = link.replace(/(?<=^playground\.html)#run-small$|#seed=\d+$/, '').split('#')
       const target = files.get(file.split('?')[0] || page)
       const source = parseSourceAddress(`#${anchor}`)?.path
       if (source && target !== undefined) return !readable.has(source)

@@ -4,7 +4,9 @@
  * - What the browser refuses stays in the queue, and can be read as long as the page is open.
  * - Writes reach the browser in order, and none passes a refused one. So a file is never overwritten before its earlier
  *   version is stored.
+ * - A new kind of key must be added to `storage-keys.ts`.
  */
+import { isPageOutdated } from './fresh-start.ts'
 
 export type StorageProblem = 'denied' | 'full'
 
@@ -77,6 +79,7 @@ function flush(): void {
 }
 
 function store(key: string, value: string | undefined): void {
+  if (isPageOutdated()) return
   if (value === undefined) storage?.removeItem(key)
   else storage?.setItem(key, value)
 }

@@ -1,4 +1,5 @@
 /** What a page keeps over a reload. It belongs to one page in one tab, and ends with the tab. */
+import { isPageOutdated } from './fresh-start.ts'
 
 const keyOf = (name: string) => `kit.${name}.${location.pathname}`
 
@@ -13,6 +14,7 @@ export function readFromTab(name: string): unknown {
 
 /** Returns false if the browser refuses it. */
 export function storeInTab(name: string, value: unknown): boolean {
+  if (isPageOutdated()) return false
   try {
     sessionStorage.setItem(keyOf(name), JSON.stringify(value))
     return true

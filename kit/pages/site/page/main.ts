@@ -13,6 +13,7 @@ import { button } from '../../elements.ts'
 import { movedAddress } from '../../frame/moved-headings.ts'
 import { standInWhileLoading } from '../../lessons/page/while-loading.ts'
 import { offerPuzzle } from '../../puzzle/page/offer-puzzle.ts'
+import { followFreshStarts } from '../../saved-work/page/fresh-start.ts'
 import { onStorageChange } from '../../saved-work/page/storage.ts'
 import { markFound } from '../../search/page/mark-found.ts'
 import { offerSearch } from '../../search/page/search-field.ts'
@@ -26,6 +27,7 @@ const WIDE = '(min-width: 70rem)'
 // At once, so that the page never appears in the other colours.
 root.style.colorScheme = chosenColours()
 
+followFreshStarts()
 standInWhileLoading()
 followReleasedLink()
 addEventListener('hashchange', followReleasedLink)
