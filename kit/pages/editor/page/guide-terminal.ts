@@ -8,12 +8,24 @@ import type { MountedTerminal, MountTerminal } from '../../cluster/page/cluster-
 import { button, html } from '../../elements.ts'
 import { loadScript } from '../../workers/page/load-script.ts'
 
+/** A second time, these would fail with AlreadyExists, and the block's output would not be the guide's. */
+const CREATES = /^kubectl (create|run|expose|autoscale) /m
+
 /** @param run is told whether the guide starts the cluster for this block with the learner's code */
-export function offerCommands(run: (script: string, isMine: boolean) => unknown): void {
+export function offerCommands(run: (script: string, isMine: boolean) => unknown, renewCluster: () => unknown): void {
   for (const block of document.querySelectorAll<HTMLElement>('[data-commands]')) {
     const isMine = block.hasAttribute('data-mine')
     const label = isMine ? 'Run with your code' : 'Run in the cluster'
-    block.append(button(label, () => run(block.dataset.commands!, isMine), { class: 'run-block' }))
+    const script = block.dataset.commands!
+    let needsNewCluster = false
+    const runBlock = () => {
+      if (needsNewCluster) renewCluster()
+      needsNewCluster = CREATES.test(script)
+      if (needsNewCluster) runButton.textContent = 'Run again in a new cluster'
+      run(script, isMine)
+    }
+    const runButton = button(label, runBlock, { class: 'run-block' })
+    block.append(runButton)
   }
 }
 
@@ -57,7 +69,7 @@ export function dockGuideTerminal(): void {
     dock.hidden = false
     started ??= mount()
     await (await started)?.run(script)
-  })
+  }, restart)
   dock.append(html('div', { class: 'guide-terminal' }, bar))
   document.body.append(dock)
 }

@@ -140,7 +140,7 @@ async function start(): Promise<void> {
   offerCommands((script, isMine) => {
     showPanel(panels.cluster)
     return cluster.play([script], isMine || undefined)
-  })
+  }, cluster.end)
   await files.open(parts.firstPlace())
   followLinks()
   await runPanel.listTests()
