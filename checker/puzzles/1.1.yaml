@@ -1,3 +1,14 @@
+title: Why does the database have two leaders?
+story: >-
+  Kubernetes keeps its data in **etcd**, which here has the members A, B and C. They elect a **leader**, which adds all
+  writes to a list, the **log**. Each election begins a numbered **term**, and a candidate wins with two of the three
+  votes, including its own. This code decides whether a member grants its vote.
+hint: >-
+  A member has one vote per term, but the same candidate may ask twice. For the second problem, compare the last entries
+  of the logs: first by term, and then by index.
+found: >-
+  Any two majorities share a member. So one vote per term prevents two leaders, or **split brain**, and refusing older
+  logs protects confirmed writes. These are the rules for **leader election** in **Raft**, the algorithm inside etcd.
 task: Change these lines so that a term cannot have two leaders. After that, a second problem appears.
 result: Return `true` to grant the vote, and `false` to refuse it.
 names:
@@ -7,9 +18,8 @@ names:
 situations: [demo, lateRequest, lostAnswer, outdatedRequest, missedWrite, shorterLog]
 notes:
   missedWrite: >-
-    You have answered the chapter's first question, and this is its second: a candidate that lacks a confirmed write
-    must not win. C led term 1, and could never confirm x and y. t2 marks an entry of term 2, and `lastLogIndex` and
-    `lastLogTerm` describe the last entry of a log.
+    This is the second problem: a candidate that lacks a confirmed write must not win. C led term 1, and could never
+    confirm x and y. t2 marks an entry of term 2, and `lastLogIndex` and `lastLogTerm` describe the last entry of a log.
 # The voter is a copy. If it were not sealed, a new field would be forgotten without an error.
 call: "return required(yourLines({ request, voter: Object.seal(voter) }))"
 repair: |

@@ -1,3 +1,14 @@
+title: Why does a late message erase a confirmed write?
+story: >-
+  In the database **etcd**, a **leader** sends the entries of its log to the **followers**, which run this code. A
+  follower may have **leftovers**: unconfirmed entries of an earlier leader. Each leader has a number, its **term** (t1
+  in the figure). Two entries are the same if index and term are equal. Messages can arrive late, or twice.
+hint: >-
+  Delete only with proof. Look for the first entry of the request that the follower lacks, or has with another term.
+  What if there is none?
+found: >-
+  A follower deletes only from a **conflict** onwards: an entry with the same index, but another term. So a late message
+  does no harm. Raft, the algorithm inside etcd, calls this **log replication**, and the message **AppendEntries**.
 task: Change these lines so that the follower removes leftovers, but keeps every entry that the leader relies on.
 result: Change the log with `replaceFrom`.
 names:

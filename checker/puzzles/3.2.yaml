@@ -1,3 +1,14 @@
+title: Why does a half-empty machine look full?
+story: >-
+  The **scheduler** assigns, or **binds**, pods to machines, called **nodes**. Its cache adds up the CPUs that each
+  node's pods request, and counts a pod as soon as its node is chosen. Later, each event about that pod calls this
+  method.
+hint: >-
+  `this.#pods` says where the pod has been counted so far. Take it away from there first, and then treat it as a new
+  pod.
+found: >-
+  An event carries the whole state of a pod, so it replaces what the cache knew. Kubernetes calls this the **scheduler
+  cache**. A pod that counts there before its binding is confirmed is an **assumed pod**.
 task: Change this method so that each pod counts exactly once, on the right node, and only until it has finished.
 result: The method `setPod` must keep `this.#nodes` and `this.#pods` up to date.
 names:

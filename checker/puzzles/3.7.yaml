@@ -1,3 +1,12 @@
+title: Why is the scheduler so slow in a large cluster?
+story: >-
+  The **scheduler** chooses a machine, or **node**, for each new pod. It asks several filter plugins about each node,
+  and keeps the first rejection. Nodes without one are **feasible**.
+hint: >-
+  Does `plugin.forPod(pod, nodes)` depend on `node`? And once a plugin has rejected a node, who needs the other answers?
+found: >-
+  Each plugin can examine the cluster once, and then judge each node quickly. Kubernetes calls these two phases
+  **PreFilter** and **Filter**. It also stops at the first rejection of a node.
 task: Change these lines so that they give the same answers without needless work.
 result: Return `{ rejections, feasible }`, in the same form as the printed code.
 names:

@@ -1,10 +1,20 @@
+title: Why does the shop get eight pods instead of five?
+story: >-
+  When an object changes, an **informer** puts its name, or **key**, into this queue. Several workers take keys, and
+  **reconcile** them: they count the object's pods, and create the missing ones.
+hint: >-
+  Remember two sets: the keys that a worker has, and the keys that have changed since they were taken. `done` can put a
+  key back.
+found: >-
+  A key that changes during its reconcile must wait until that reconcile is done. Kubernetes' controllers use such a
+  **workqueue**, which calls the two states of a key **dirty** and **processing**.
 task: Change this class so that no two workers have the same key, and yet no change is lost.
 result: The class `Queue` needs these three methods, and may have any fields.
 names:
   add('default/shop'): The informer calls it whenever the object has changed.
   take(): A free worker calls it. Return a key, or `undefined` if there is nothing to do.
   done('default/shop'): The worker calls it at the end of its reconcile.
-situations: [demo, comesToRest, manyEvents, twoObjects]
+situations: [demo, comesToRest, manyEvents, twoObjects, bothChange]
 call: |
   function Queue() {
     const queue = new (yourLines({}))()
@@ -49,6 +59,26 @@ secondDesign: |
     }
   }
 wrong:
+  - harms: bothChange
+    lines: |
+      class Queue {
+        waiting = []
+        busy = new Set()
+        add(key) {
+          if (this.busy.has(key)) this.dirty = key
+          else if (!this.waiting.includes(key)) this.waiting.push(key)
+        }
+        take() {
+          this.busy.add(this.waiting[0])
+          return this.waiting.shift()
+        }
+        done(key) {
+          this.busy.delete(key)
+          if (this.dirty !== key) return
+          this.dirty = undefined
+          this.add(key)
+        }
+      }
   - harms: manyEvents
     lines: |
       class Queue {

@@ -1,3 +1,14 @@
+title: Why does the database migration run twice?
+story: >-
+  Before the shop starts, two **init containers** must succeed, in order: `migrate` and `catalog`. The **kubelet**
+  starts them, but keeps no notes. Each time, this code finds the next action from the container runtime's list,
+  `status`, which includes exited containers until somebody removes them.
+hint: >-
+  A container is created only after all init containers before it have succeeded. So what does it prove if `catalog` or
+  `shop` exists?
+found: >-
+  A later container proves that the earlier **init containers** have succeeded. The kubelet needs no memory, because
+  each **pod sync** decides from the current state. Kubernetes calls such a design **level-triggered**.
 task: Change these lines so that an init container does not run again merely because it was removed.
 result: "Return `{ kind: 'start', name }` for an init container, `{ kind: 'wait' }`, or `{ kind: 'done' }` once all have succeeded."
 names:

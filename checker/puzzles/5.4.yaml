@@ -1,3 +1,13 @@
+title: Why does a restart take five minutes?
+story: >-
+  The **kubelet** is the program that runs the containers of one machine. It restarts a crashed container at once. If
+  that keeps crashing, the kubelet should wait 10 seconds, then 20, then 40. It runs this code at each check, or
+  **sync**, which here is every five seconds.
+hint: >-
+  The code runs many times during one wait. Which of its two `return` lines is reached only once for each crash?
+found: >-
+  A check that is repeated must change nothing while it waits, so the delay grows only at a restart. This is an
+  **exponential back-off**. During the wait, Kubernetes shows the status **CrashLoopBackOff**.
 task: Change these lines so that the delay doubles once for each crash.
 result: "Return `{ start: true }` to restart the container now, or `{ start: false, retryAfterMs }` with the rest of the delay."
 names:

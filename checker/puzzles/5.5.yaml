@@ -1,5 +1,15 @@
+title: Why does nobody notice that a container has died?
+story: >-
+  Once a second, the **kubelet** lists the containers of its machine. This code compares a container's state in the last
+  two lists, and reports events. After each event except `ContainerRemoved`, the kubelet **syncs** the container's pod,
+  which restarts whatever has died.
+hint: >-
+  If a container has vanished and was never seen as `exited`, two things have happened between the lists.
+found: >-
+  Two lists do not show all that happened between them, so you must infer the missing step. This part of the kubelet is
+  the **pod lifecycle event generator**, or **PLEG**.
 task: Change these lines so that the events report every death and every removal of a container, and none twice.
-result: Return a list with any number of events, each of the form `{ podUid, id, type }`.
+result: Return a list of events, `{ podUid, id, type }`, in the order in which they happened.
 names:
   before, after: "`'running'`, `'exited'`, `'unknown'` or `'non-existent'`"
   podUid, id: "`'shop'` and `'shop'`, which name the pod and its container."

@@ -1,9 +1,20 @@
+title: Why do connections get lost?
+story: >-
+  A web shop runs in three copies, called **pods**. For each new connection, the kernel goes down a list of rules, and
+  the first rule that matches picks the pod. This code gives each pod a rule that matches at random, a third of the
+  time.
+hint: >-
+  The second rule sees only the connections that the first has left. What share of those should it take? `map` also
+  passes each pod's position: `(pod, i) => …`.
+found: >-
+  Each rule must divide by the number of pods that are left: a third, then half, then all. Kubernetes calls one address
+  for several pods a **Service**, and **kube-proxy** writes these very rules on each machine to balance its load.
 task: Change these lines so that every connection reaches a pod, and all pods get the same share.
-result: Put the rules into a list named `rules`.
+result: Put the rules into a list named `rules`. Each is a string with a match, then `-j`, then a chain.
 names:
   endpoints: "`[{ ip: '10.244.1.5', port: 8080 }, …]`, one for each pod."
-  withProbability(0.25): the text for a rule that matches a quarter of the time.
-  endpointChain(service, pod): "`'KUBE-SEP-…'`. A rule that jumps there with `-j` sends the connection to that pod."
+  withProbability(0.25): a match that succeeds a quarter of the time.
+  endpointChain(service, pod): "the name of the chain that leads to this pod. `-j` means: jump there."
 situations: [demo, fivePods]
 call: "const rules = required(yourLines({ endpoints: [...endpoints], service, withProbability, endpointChain }))"
 after: return rules

@@ -1,8 +1,19 @@
+title: Why do customers still go to the old pod?
+story: >-
+  **kube-proxy** routes connections with named lists of rules, called **chains**. It sends its changes to the kernel as
+  lines of text. `:NAME` creates or empties a chain, `-A` appends a rule, `-F` empties a chain, and `-X` deletes it. A
+  rule can jump (`-j`) to another chain. If one line is refused, nothing changes.
+hint: >-
+  A chain must exist before a rule jumps to it, and can be deleted only when no rule does. Do one kind of line for all
+  chains, and then the next kind.
+found: >-
+  If you first create or empty all chains, and delete last, you need not know which chain jumps to which. No packet sees
+  the empty chains, because kube-proxy applies the lines as one **transaction**, with **iptables-restore**.
 task: Change the order of the lines so that none is refused, however the chains jump to each other.
 result: Return the list of lines.
 names:
-  changed: "`['KUBE-SVC-SHOP', 'KUBE-SEP-B']`, in any order. The real names end in a hash."
-  stale: "`['KUBE-SEP-A']`, in any order."
+  changed: "`['KUBE-SVC-SHOP', 'KUBE-SEP-B']`, the new or changed chains, in any order."
+  stale: "`['KUBE-SEP-A']`, the chains to delete, in any order."
   wanted[chain]: "`['… -j KUBE-MARK-MASQ', '… -j KUBE-SEP-B']`, the rules of a chain."
   jumps: "`['-A OUTPUT … -j KUBE-SERVICES', …]`, finished lines that a new node needs."
 situations: [demo, deletedService, newNode]

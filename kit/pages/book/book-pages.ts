@@ -10,6 +10,7 @@ import type { Term } from './mentions.ts'
 /** The switch is hidden until `page/answers.ts` runs. With autocomplete, Back would restore an outdated position. */
 const ANSWERS_SWITCH =
   '<label hidden><input type="checkbox" role="switch" id="all-answers" autocomplete="off"> Open all answers</label>'
+const LINK_TO_PUZZLES = '<a href="puzzles.html">Puzzles</a>'
 
 /** @param texts the rendered text of each page, by its file */
 export function bookPages(
@@ -23,7 +24,7 @@ export function bookPages(
     { file: PRINT_PAGE, title: 'The whole book on one page', html: printPage(book, texts, terms) },
     ...book.appendices.map((page) => ({
       ...page,
-      html: `<article class="questions">${aboveTitle(book, page)}${texts.get(page.file)}</article>`,
+      html: `<article class="questions">${aboveTitle(book, page)}${withChapterNames(book, texts.get(page.file)!)}</article>`,
     })),
     ...[...book.stops, ...book.extensions].map((page) => ({
       ...page,
@@ -32,6 +33,14 @@ export function bookPages(
     })),
   ]
   return pages.map((page) => ({ ...page, bookContents: sidebar(book, page.file) }))
+}
+
+/** On paper, nobody can follow a link. So each entry of the index carries the number or the title of its chapter. */
+function withChapterNames({ stops, extensions }: Book, index: string): string {
+  return index.replace(/(?<=<li><a )href="(read-.+?\.html)/g, (link, file: string) => {
+    const title = [...stops, ...extensions].find((page) => page.file === file)?.title
+    return title ? `data-place="${escapeHtml(/^\d\S+/.exec(title)?.[0] ?? title)}" ${link}` : link
+  })
 }
 
 /** Lists all parts, and the chapters of the current one. */
@@ -47,7 +56,7 @@ export function sidebar(book: Book, current: string): string {
   })
   return `<ul>${items.join('\n')}</ul>
 <ul class="appendix"><li><a href="${CONTENTS_PAGE}">All pages</a></li>${book.appendices.map((page) => item(page)).join('')}
-<li><a href="glossary.html">Glossary</a></li></ul>`
+${book.hasPuzzles ? `<li>${LINK_TO_PUZZLES}</li>` : ''}<li><a href="glossary.html">Glossary</a></li></ul>`
 }
 
 function textPage(book: Book, page: BookPage, text: string): string {
@@ -100,6 +109,7 @@ question. You need not know Kubernetes, and you need not write any code. It take
 to read, without the extensions and the chapters that are marked <i>in depth</i>.</p>
 <p class="byline"><a class="begin" data-continue-reading href="${book.path[0]!.file}">Begin to read</a>
 ${book.appendices.map(({ file, title }) => `<a href="${file}">${escapeHtml(title)}</a>`).join('')}
+${book.hasPuzzles ? LINK_TO_PUZZLES : ''}
 <a href="${PRINT_PAGE}">All on one page, to print</a></p>
 ${tableOfContents(book)}
 </article>`

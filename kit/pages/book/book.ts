@@ -37,6 +37,8 @@ export interface Book {
   readonly extensions: readonly BookPage[]
   /** The index, unless this copy of the kit lacks it. */
   readonly appendices: readonly BookPage[]
+  /** An edition has none. */
+  readonly hasPuzzles: boolean
 }
 
 export const CONTENTS_PAGE = 'read.html'
@@ -62,6 +64,7 @@ export function readBook(root: string, labs: readonly Lab[], guides: readonly Gu
     path: pages.filter(({ isInDepth }) => !isInDepth),
     extensions: twins.filter((twin) => !pages.some(({ file }) => file === twin.file)),
     appendices: existsSync(join(root, INDEX.source)) ? [pageOfStop(root, INDEX, twins)] : [],
+    hasPuzzles: existsSync(join(root, 'checker/puzzles')),
   }
 }
 

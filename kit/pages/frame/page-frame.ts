@@ -45,6 +45,7 @@ type NamedPage = Pick<GuidePage, 'file' | 'title'>
 
 const SECTIONS = [
   ['read.html', 'Read'],
+  ['puzzles.html', 'Puzzles'],
   ['map.html#lessons', 'Lessons'],
   ['map.html#labs', 'Labs'],
   ['map.html#incidents', 'Incidents'],
@@ -55,7 +56,11 @@ const FIRST_ENTRIES = `<ul><li><a href="read.html">Read the book</a></li><li><a 
 
 export function framePage(page: FramedPage, pages: readonly ListedPage[], addresses: Addresses): string {
   const { file, html, isScreen, progress, bookContents } = page
-  const sections = SECTIONS.map(([link, name]) => `<a href="${link}">${name}</a>`)
+  // An edition has no puzzles.
+  const hasPuzzles = pages.some((each) => each.file === 'puzzles.html')
+  const sections = SECTIONS.filter(([link]) => hasPuzzles || link !== 'puzzles.html').map(
+    ([link, name]) => `<a href="${link}">${name}</a>`,
+  )
   return `<!doctype html>
 <html lang="en">
 <head>

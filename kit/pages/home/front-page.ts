@@ -42,6 +42,7 @@ Kubernetes works inside.</p>
 <p><a class="begin" data-continue-reading href="${book.path[0]!.file}">Read the book</a>
 <span class="notes">About ${readingTime(book.path)}, with no code to write. <a href="read.html">Contents</a></span></p>
 </div>
+${puzzleHtml && '<p class="notes">Only five minutes? <a href="puzzles.html">Solve a puzzle</a>.</p>'}
 </div>
 ${livingClusterMarkup(chapters)}
 </div>

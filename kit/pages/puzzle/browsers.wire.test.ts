@@ -18,10 +18,13 @@ import { builtSite } from '#verification/testing/built-site.ts'
 import { editorIn } from '#verification/testing/editor-in-browser.ts'
 import type { SiteFiles } from '../site/site-files.ts'
 import { readPuzzles } from './read-puzzles.ts'
+import { readTrail } from './trail.ts'
 
 const MAX_CLICK_BYTES = 400_000
 const AXE = createRequire(import.meta.url).resolve('axe-core/axe.min.js')
-const PAGES = readPuzzles(repositoryRoot, readCatalog()).map(({ puzzle }) => `read-${puzzle.step}.html`)
+const SOURCES = readPuzzles(repositoryRoot, readCatalog())
+const TRAIL = readTrail(repositoryRoot, SOURCES)
+const PAGES = SOURCES.map(({ puzzle }) => `read-${puzzle.step}.html`)
 const rulesWith = (chance: string) =>
   `const rules = endpoints.map((pod, i) => withProbability(${chance}) + ' -j ' + endpointChain(service, pod))`
 
@@ -92,7 +95,7 @@ for (const [name, tools, open] of sample('puzzle/browsers', BROWSERS, ([name]) =
       await page.waitForText('#puzzle-result', /scale the shop to five pods[\s\S]*pod e: 0%/)
       expect(await page.texts('.puzzle-ending')).toEqual([])
       await run(rulesWith('1 / (endpoints.length - i)'))
-      await page.waitForText('.puzzle-ending:has([href="lab-6.2.html"])', 'No harm in these situations')
+      await page.waitForText('.puzzle-ending:has([href="lab-6.2.html"])', /You have solved it[\s\S]*kube-proxy/)
     })
 
     it('lets the keyboard leave the editor', async () => {
@@ -108,20 +111,102 @@ for (const [name, tools, open] of sample('puzzle/browsers', BROWSERS, ([name]) =
       await pressButton('show-repair')
       await page.waitForText('.cm-content', 'endpoints.length - position')
       await tab.reload()
-      await page.waitForText('#open-puzzle', 'Continue')
+      await page.waitForText('#open-puzzle', 'Solved')
       await pressButton('open-puzzle')
       await page.waitForText('.cm-content', 'endpoints.length - i)')
       const keys = await tab.evaluate<string[]>('Object.keys(localStorage)')
-      expect(keys.filter((key) => !key.startsWith('kit.book'))).toEqual(['kit.puzzle.6.2'])
+      expect(keys.filter((key) => !key.startsWith('kit.book')).sort()).toEqual([
+        'kit.puzzle.6.2',
+        'kit.puzzle.solved.6.2',
+      ])
     })
 
-    it('brings the printed code and its figure back', async () => {
+    it("returns to its button, which follows the chapter's figure", async () => {
       await pressButton('close-puzzle')
-      expect(await page.text('#puzzle pre')).toContain('1 / endpoints.length')
-      expect(await page.text('#puzzle ~ figure')).toContain('30% of the connections fail')
+      expect(await tab.evaluate('document.activeElement.id')).toBe('open-puzzle')
+      expect(await page.text('figure:has(+ p #open-puzzle)')).toContain('30% of the connections fail')
     })
   })
 }
+
+describeWith(['chromium'], 'the trail on a projector', () => {
+  const defaultViewport = { width: 1280, height: 720 }
+  let opened: OpenBrowser
+  beforeAll(async () => {
+    opened = await openBrowser(join(folder, 'projector'), { defaultViewport })
+  })
+  afterAll(() => opened?.browser.close())
+
+  const textsOf = (selector: string) => opened.page.$$eval(selector, (all) => all.map((each) => each.textContent))
+
+  async function open(id: string, query = '', page = opened.page): Promise<void> {
+    await page.goto(addressOf(`puzzle-${id}.html`) + query)
+    await page.waitForSelector('.puzzle-open')
+    await page.evaluate('document.fonts.ready.then(() => {})')
+  }
+
+  async function expectHarmBesideTask(): Promise<void> {
+    for (const selector of ['.puzzle-panel', '.run-harm, .sw-chart, .puzzle-failure']) {
+      const { top, bottom } = await opened.page.$eval(selector, (each) => each.getBoundingClientRect().toJSON())
+      expect(top, selector).toBeGreaterThan(-1)
+      expect(bottom, selector).toBeLessThan(defaultViewport.height + 1)
+    }
+  }
+
+  it.each(TRAIL)('the screen of $id shows the task, the code and the harm together', async ({ id }) => {
+    await open(id)
+    await expectHarmBesideTask()
+    expect(opened.problems).toEqual([])
+  })
+
+  it('runs lines that version 0.11 has saved, and keeps a late row in view beside long code', async () => {
+    const { page } = opened
+    const { lines } = SOURCES.find(({ puzzle }) => puzzle.step === '4.2')!.wrong[0]!
+    await page.evaluate(`localStorage['kit.puzzle.4.2'] = ${JSON.stringify(lines + '\n'.repeat(20))}`)
+    await open('4.2')
+    await page.click('#run-puzzle')
+    await page.waitForSelector('.puzzle-onward')
+    await expectHarmBesideTask()
+  })
+
+  it('offers our repair after the hint, and marks only what the reader has solved', async () => {
+    const { page } = opened
+    for (const id of ['6.2', 'releases']) {
+      await open(id)
+      expect(await textsOf('.puzzle-tools [hidden]')).toEqual(['Show a repair'])
+      await page.click('#show-hint')
+      await page.click('#show-repair')
+      await page.waitForSelector('.puzzle-ending')
+    }
+    await open('probes', '?situation=hang&readiness=/alive&liveness=/alive&startup=nonsense')
+    expect(await textsOf('[aria-expanded="true"] .sw-title')).toEqual(['One pod hangs'])
+    await page.click('[name="startup"][value="/alive"]')
+    expect(await textsOf('.puzzle-ending [href="puzzle-5.4.html"]')).toEqual(['Next puzzle'])
+    await page.addScriptTag({ path: AXE })
+    expect(await page.evaluate('axe.run().then(({ violations }) => violations)')).toEqual([])
+    await page.goto(addressOf('puzzles.html'))
+    expect(await textsOf('.trail .passed b')).toEqual(['Why does a health check take the shop down?'])
+  })
+
+  it('adds a key in an older tab to the lines of the newer one', async () => {
+    const { page, browser } = opened
+    await open('3.3')
+    const newer = await browser.newPage()
+    await open('3.3', '', newer)
+    await newer.type('.cm-content', '1234')
+    await page.bringToFront()
+    await page.waitForFunction("document.querySelector('.cm-content').textContent.includes('1234')")
+    await page.type('.cm-content', '5')
+    expect(await page.evaluate("localStorage['kit.puzzle.3.3']")).toMatch(/51234|12345/)
+  })
+
+  it('is the first result of a search for "puzzle"', async () => {
+    const { page } = opened
+    await page.type('#query', 'puzzle')
+    await page.waitForSelector('#found li:first-child [href^="puzzles.html"]')
+    expect((await textsOf('#found li'))[0]).toContain('All puzzles')
+  })
+})
 
 describeWith(['chromium'], 'puzzles on a phone', () => {
   let opened: OpenBrowser
@@ -137,6 +222,7 @@ describeWith(['chromium'], 'puzzles on a phone', () => {
       const { page, problems } = opened
       await page.goto(addressOf(name))
       await page.tap('#open-puzzle')
+      await page.locator('#show-hint').click()
       await page.locator('#show-repair').click()
       await page.waitForSelector('.puzzle-ending')
       expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(390)
@@ -161,6 +247,6 @@ describeWith(['chromium'], 'puzzles on a phone', () => {
     await page.setJavaScriptEnabled(false)
     await page.goto(addressOf('read-6.2.html'))
     const isVisible = async (selector: string) => (await (await page.$(selector))!.boundingBox()) !== null
-    expect([await isVisible('#puzzle pre'), await isVisible('#open-puzzle')]).toEqual([true, false])
+    expect([await isVisible('article pre'), await isVisible('#open-puzzle')]).toEqual([true, false])
   })
 })

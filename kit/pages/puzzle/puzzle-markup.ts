@@ -1,30 +1,111 @@
-/** A puzzle before the first click: printed code with a button, and a figure below it. It needs no script. */
-import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
-import { figuresFile } from '#course/guides/figure-blocks.ts'
-import { guideOf } from '#course/guides/reading-path.ts'
-import type { Figure } from '#course/runner/demos/figure.ts'
+/**
+ * The layout of a puzzle, which is the same on its own screen, on the front page and in its chapter: the story, the task
+ * and the code on the left, and the figure on the right. One can read it without scripts.
+ */
+import MarkdownIt from 'markdown-it'
+import { excerptOf, filled } from '#course/switches/manifest.ts'
+import type { Switch } from '#course/switches/recording.ts'
+import { viewOf } from '#course/switches/view.ts'
 import { readingPage } from '../book/book.ts'
-import type { FramedPage } from '../frame/page-frame.ts'
+import { escapeHtml } from '../escape-html.ts'
+import { figureHtml } from '../figure/figure-html.ts'
 import { codeBlock } from '../markdown/code-block.ts'
-import type { Puzzle } from './puzzle.ts'
-import type { PuzzleSource } from './read-puzzles.ts'
+import { buttonsHtml } from '../switches/manifest-html.ts'
+import { timelinesHtml } from '../switches/timeline-html.ts'
+import type { Puzzle, SwitchPuzzle } from './puzzle.ts'
+import { LIST_PAGE, puzzlePage, type Trail, type TrailStop } from './trail.ts'
 
-/** If the page is a chapter with a puzzle, its obvious code gets the button. */
-export function withPuzzle(page: FramedPage, sources: readonly PuzzleSource[]): FramedPage {
-  const puzzle = sources.find((each) => readingPage(each.puzzle.step) === page.file)?.puzzle
-  if (!puzzle) return page
-  return { ...page, html: page.html.replace(codeBlock(puzzle.obvious, 'ts'), () => puzzleMarkup(puzzle)) }
+/** The HTML that differs between the two kinds of puzzles. */
+interface Parts {
+  readonly briefing: string
+  readonly code: string
+  readonly runButton: string
+  readonly figure: string
+  readonly further: string
 }
 
-/** The first figure after it is the one that is drawn again. */
-export function puzzleMarkup({ step, obvious }: Puzzle): string {
-  return `<div id="puzzle" data-puzzle="${step}">${codeBlock(obvious, 'ts')}<div class="puzzle-offer">
-<button type="button" id="open-puzzle">Repair this code</button>
-<span role="status">Edit it here, and the figure shows what your lines do.</span></div></div>\n`
+/** HTML for the tops of the two columns, and for the place below the code. */
+interface Surroundings {
+  readonly heading?: string
+  readonly links?: string
+  readonly offer?: string
 }
 
-/** The run of the obvious code, as the chapter shows it. */
-export function printedFigure(root: string, { lab, puzzle }: PuzzleSource): Figure {
-  return JSON.parse(readFileSync(join(root, figuresFile(guideOf(lab))), 'utf8'))[`${puzzle.step} obvious`]
+const markdown = new MarkdownIt()
+const inline = (text: string) => markdown.renderInline(text)
+
+/** It is made of `span` elements, so that it can stand inside a paragraph. */
+export function offerMarkup(invitation: string): string {
+  return `<span class="puzzle-offer"><button type="button" id="open-puzzle">Repair this code</button>
+<span role="status">${invitation}</span></span>`
+}
+
+export function puzzleMarkup(trail: Trail, stop: TrailStop, surroundings: Surroundings): string {
+  const { heading = '', links = '', offer = '' } = surroundings
+  const { id, task } = stop
+  const parts = 'recording' in task ? switchParts(stop, task) : codeParts(task)
+  const script = 'recording' in task ? `puzzle-${id}` : 'puzzle'
+  return `<div id="puzzle" data-puzzle="${id}" data-script="${script}">
+<div class="puzzle-work">${heading}<p>${inline(stop.story)}</p>
+<section class="puzzle-panel" aria-label="Your task">
+<div class="puzzle-briefing">${parts.briefing}</div>
+${parts.code}
+<div class="puzzle-tools">${parts.runButton}
+<button type="button" id="restart-puzzle">Start again</button>
+<button type="button" id="show-hint" aria-expanded="false">Hint</button>
+<button type="button" id="show-repair" hidden>Show a repair</button></div>
+<div aria-live="polite"><p id="puzzle-hint" hidden><b>Hint:</b> ${inline(stop.hint)}</p></div>
+<p id="puzzle-status" role="status"></p>
+</section>${offer}</div>
+<div class="puzzle-outcome" tabindex="0" role="group" aria-label="What happens">${links}
+<template id="puzzle-ending">${ending(trail, stop, parts.further)}</template>
+<div id="puzzle-result">${parts.figure}</div></div>
+</div>`
+}
+
+function ending(trail: Trail, stop: TrailStop, further: string): string {
+  const next = trail[trail.indexOf(stop) + 1]
+  const onward = next
+    ? `<a class="begin" href="${puzzlePage(next)}">Next puzzle</a>`
+    : `<a class="begin" href="${LIST_PAGE}">This was the last. See all puzzles</a>`
+  return `<div class="puzzle-ending"><p><b class="run-good"></b> ${inline(stop.found)}</p>
+<p class="puzzle-ways">${onward} <a href="${readingPage(stop.id)}">Read the chapter</a> ${further}</p></div>`
+}
+
+function codeParts({ step, task, result, names, obvious, figure }: Puzzle): Parts {
+  const entries = Object.entries(names).map(
+    ([name, example]) => `<div><dt><code>${escapeHtml(name)}</code></dt> <dd>${inline(example)}</dd></div>`,
+  )
+  return {
+    briefing: `<p><b>${inline(task)}</b> ${inline(result)}</p><dl>${entries.join('')}</dl>`,
+    code: codeBlock(obvious, 'ts'),
+    runButton: '<button type="button" id="run-puzzle" class="begin">Run</button>',
+    figure: figureHtml(figure),
+    further: `<a href="lab-${step}.html">Write all of step ${step}</a>`,
+  }
+}
+
+function switchParts({ switches = {} }: TrailStop, { recording, goal }: SwitchPuzzle): Parts {
+  const view = viewOf(recording, goal)
+  const setting = view.discussed[0]!
+
+  function switchHtml(control: Switch): string {
+    const { name, label, values } = control
+    const line = excerptOf(recording, [control]).at(-1)!
+    const variants = values.map((value) => {
+      const yaml = filled({ ...line, text: line.text.trimStart() }, { [name]: value }).join('\n')
+      const shown = escapeHtml(yaml.replace(/^---\napiVersion.*\n/, '') || '# not set')
+      return `<pre data-switch="${name}" data-value="${value}"${value === setting[name] ? '' : ' hidden'}>${shown}</pre>`
+    })
+    return `<div class="puzzle-switch"><div>${buttonsHtml(control, label, setting[name]!)}
+<p>${inline(switches[name] ?? '')}</p></div>${variants.join('')}</div>`
+  }
+
+  return {
+    briefing: `<p><b>${escapeHtml(recording.goal)}</b></p>`,
+    code: `<form autocomplete="off">${recording.switches.map(switchHtml).join('')}</form>`,
+    runButton: '',
+    figure: `<div class="switches">${timelinesHtml(view, setting)}</div>`,
+    further: '',
+  }
 }

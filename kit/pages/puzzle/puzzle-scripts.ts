@@ -1,7 +1,9 @@
 /** The scripts that a puzzle loads at its first click: the editor, the Worker's program, and the step's demo. */
+import { bundlePage } from '#loading/bundle-page.ts'
 import { createCollector, packChunk } from '../linker/collect-modules.ts'
 import { pageCode } from '../workers/page-code.ts'
 import { type PuzzleSource, puzzleModules } from './read-puzzles.ts'
+import type { Trail } from './trail.ts'
 
 const PROGRAM = ['kit/pages/puzzle/run-puzzle.ts', 'kit/pages/linker/node/globals.ts']
 
@@ -17,4 +19,12 @@ export async function puzzleScripts(root: string, sources: readonly PuzzleSource
     files.set(`${name}.js`, packChunk(name, await puzzleModules(source, collector)))
   }
   return files
+}
+
+/** A puzzle with switches has a single script, which includes its recorded runs. */
+export function switchPuzzleScripts(trail: Trail): [name: string, text: string][] {
+  const code = bundlePage(new URL('./page/switch-puzzle.ts', import.meta.url))
+  return trail.flatMap(({ id, task }) =>
+    'recording' in task ? [[`puzzle-${id}.js`, `const PUZZLE = ${JSON.stringify(task)};\n${code}`]] : [],
+  )
 }

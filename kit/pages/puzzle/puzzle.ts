@@ -5,8 +5,10 @@
  * puzzle offers, they cannot clash with ours, and their line numbers are the editor's.
  *
  * Each puzzle is a file in `checker/puzzles`, named after its step. Its texts may have `code` in backticks.
+ * The file also has the fields of `TrailTexts` in `trail.ts`.
  */
 import { type Figure, hasHarm } from '#course/runner/demos/figure.ts'
+import type { Recording } from '#course/switches/recording.ts'
 
 /** The fields of a puzzle's file that a page needs. */
 interface PuzzleTexts {
@@ -43,6 +45,16 @@ export interface Puzzle extends PuzzleTexts {
   readonly obvious: string
   /** The path of the step's demo, from the root. */
   readonly demo: string
+  /** The run of the obvious code, as the chapter shows it. */
+  readonly figure: Figure
+}
+
+/** The other kind of puzzle has no code. Its reader sets the switches of a manifest, and sees recorded runs. */
+export interface SwitchPuzzle {
+  readonly recording: Recording
+  /** The first setting and our repair, as `viewOf` takes them. */
+  readonly goal: string
+  readonly answer: string
 }
 
 /** Why a situation has no figure. */

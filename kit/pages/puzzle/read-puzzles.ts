@@ -2,6 +2,8 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Lab } from '#course/catalog.ts'
+import { figuresFile } from '#course/guides/figure-blocks.ts'
+import { guideOf } from '#course/guides/reading-path.ts'
 import { findDemo } from '#course/runner/demos/find-demo.ts'
 import { dedent } from '#course/stubs/guide-includes.ts'
 import { parseYaml } from '#kit/yaml.ts'
@@ -12,7 +14,6 @@ import type { Puzzle, PuzzleFile } from './puzzle.ts'
 
 export interface PuzzleSource extends Pick<PuzzleFile, 'secondDesign' | 'wrong'> {
   readonly puzzle: Puzzle
-  readonly lab: Lab
   /** The file of our solution that calls the reader's lines. */
   readonly caller: { readonly path: string; readonly text: string }
 }
@@ -32,14 +33,16 @@ export function readPuzzles(root: string, labs: readonly Lab[]): PuzzleSource[] 
     const steps = lab.steps.filter(({ id }) => existsSync(join(root, fileOf(id))))
     if (steps.length === 0) return []
     const mutants = read(`checker/mutants/${lab.name}.yaml`) as MutantEntry[]
+    const figures = JSON.parse(readFileSync(join(root, figuresFile(guideOf(lab))), 'utf8'))
     return steps.map((step) => {
       const { call, secondDesign, wrong, ...texts } = read(fileOf(step.id)) as PuzzleFile
       const mutant = mutants.find((each) => each.step === step.id && each.demo)!
       const path = `solutions/${lab.name}/${mutant.file}`
       const { before, lines, after } = applyEdit(root, path, mutant)
       const { module } = findDemo(root, lab, step) as { module: string }
-      const puzzle = { ...texts, step: step.id, obvious: dedent(lines), demo: module }
-      return { puzzle, lab, secondDesign, wrong, caller: { path, text: `${IMPORT}\n${before}${call}${after}` } }
+      const figure = figures[`${step.id} obvious`]
+      const puzzle = { ...texts, step: step.id, obvious: dedent(lines), demo: module, figure }
+      return { puzzle, secondDesign, wrong, caller: { path, text: `${IMPORT}\n${before}${call}${after}` } }
     })
   })
 }

@@ -4,6 +4,7 @@ import { compileModule } from '#loading/compile-module.ts'
 import { readableStack } from '../linker/evaluate.ts'
 import type { Host } from '../linker/program.ts'
 import type { Failure, Puzzle } from './puzzle.ts'
+import { unusableResult } from './unusable-result.ts'
 
 export type Modules = Pick<Host, 'define' | 'load'>
 type Lines = (names: object) => unknown
@@ -13,6 +14,7 @@ const PATH = 'labs/puzzle/tests/lines.ts'
 const PLACE_IN_STACK = /labs\/puzzle\/tests\/lines\.ts:(\d+)/
 
 let current: Lines
+let latestResult: unknown
 
 /** Throws if the text has a syntax error. */
 export async function loadLines({ before = '', after = '' }: Puzzle, text: string, modules: Modules): Promise<void> {
@@ -26,7 +28,8 @@ export async function loadLines({ before = '', after = '' }: Puzzle, text: strin
 }
 
 export function yourLines(names: object): unknown {
-  return current(names)
+  latestResult = current(names)
+  return latestResult
 }
 
 export function required(result: unknown): unknown {
@@ -52,12 +55,15 @@ export function describeFailure(error: unknown, { result }: Puzzle, text: string
       advice: 'Check that its brackets match.',
     }
   }
-  return { message: `The result of your lines could not be used. ${message}`, advice: result }
+  return unusableResult(latestResult, error, result)
 }
 
 function adviceFor({ message }: Error): string | undefined {
   if (/not defined|find variable/.test(message))
     return 'You can use the names above the editor, and those that you declare.'
+  if (/Unexpected character '[‘’‚“”„´]/.test(message))
+    return 'Code needs straight quotation marks: `\'` or `"`. On a phone, hold the key down to choose them.'
+  if (/Unexpected character/.test(message)) return 'Delete this character, and type the plain one that you meant.'
   if (/Missing semicolon/.test(message)) return 'Often, the real cause is a misspelled keyword or a missing operator.'
   if (/outside of function/.test(message)) return 'There is an extra closing brace above this line.'
   if (/not extensible/.test(message)) return 'This object cannot remember a new field. Use the fields that it has.'

@@ -27,9 +27,11 @@ import { frontPuzzle } from '../home/front-puzzle.ts'
 import { mapPage } from '../home/map-page.ts'
 import { incidentPages, linkIncidents } from '../incidents/incident-pages.ts'
 import { readGuidePages, withCoresFirst } from '../markdown/guide-pages.ts'
-import { withPuzzle } from '../puzzle/puzzle-markup.ts'
-import { puzzleScripts } from '../puzzle/puzzle-scripts.ts'
+import { withPuzzle } from '../puzzle/chapter-puzzle.ts'
+import { puzzleScripts, switchPuzzleScripts } from '../puzzle/puzzle-scripts.ts'
 import { readPuzzles } from '../puzzle/read-puzzles.ts'
+import { readTrail } from '../puzzle/trail.ts'
+import { trailPages, trailSections } from '../puzzle/trail-pages.ts'
 import { switchesScripts } from '../switches/switches-html.ts'
 import { editorFiles, labContent } from './editor-files.ts'
 import { startAfreshPage } from './start-afresh-page.ts'
@@ -72,16 +74,19 @@ export async function siteFiles(root: string): Promise<SiteFiles> {
   const chapters = readChapters(root)
   const lessons = lessonPages({ root, chapters, addresses }, renderText)
   const labs = catalog.map((lab) => labContent(root, lab))
+  const trail = readTrail(root, puzzles)
   const sources = await readSources(root, catalog)
   const exits = findExits(book, { labs: catalog, chapters, incidents })
   const guides = await renderGuides({ root, pages, book, exits, labs, chapters, sources }, render)
-  const contents = [...lessons, ...guides.listed, ...incidents].map((page) => withLinksToBook(page, exits))
+  const contents = [...trailPages(trail), ...lessons, ...guides.listed, ...incidents].map((page) =>
+    withLinksToBook(page, exits),
+  )
   const add = (page: FramedPage) => files.set(page.file, framePage(page, contents, addresses))
-  for (const page of [...contents, ...guides.ofBook]) add(withPuzzle(page, puzzles))
+  for (const page of [...contents, ...guides.ofBook]) add(withPuzzle(page, trail))
   for (const page of labs.flatMap((lab) => solutionPages(root, lab, book))) add(page)
   for (const [name, text] of await editorFiles(root, labs, sources)) files.set(name, text)
   for (const [name, text] of await puzzleScripts(root, puzzles)) files.set(name, text)
-  for (const [name, text] of switchesScripts(root)) files.set(name, text)
+  for (const [name, text] of [...switchesScripts(root), ...switchPuzzleScripts(trail)]) files.set(name, text)
   add({ file: 'playground.html', title: 'Playground', html: playgroundPage(), isScreen: true })
   add({ file: 'map.html', title: 'The map', html: mapPage(chapters, catalog, incidents), isWide: true })
   add(startAfreshPage())
@@ -92,7 +97,7 @@ export async function siteFiles(root: string): Promise<SiteFiles> {
   // In a deeper path, the page could not load a script by its name.
   const findSite = `<script type="module">${bundlePage(new URL('./page/find-site.ts', import.meta.url))}</script>`
   add({ file: '404.html', title: 'No such page', html: NO_SUCH_PAGE + findSite })
-  const front = frontPage(chapters, catalog, book, frontPuzzle(root, puzzles), (file) => files.has(file))
+  const front = frontPage(chapters, catalog, book, frontPuzzle(trail), (file) => files.has(file))
   add({ file: 'index.html', title: 'Build Kubernetes yourself', html: front, isWide: true })
   const styles = [
     '../frame/site.css',
@@ -120,13 +125,18 @@ export async function siteFiles(root: string): Promise<SiteFiles> {
     '../lessons/page/lesson-picture.css',
     '../book/page/book.css',
     '../puzzle/page/puzzle.css',
+    '../puzzle/page/switch-puzzle.css',
+    '../puzzle/page/trail.css',
     '../book/page/print.css',
   ].map((path) => readFileSync(join(import.meta.dirname, path), 'utf8'))
   files.set('site.css', styles.join(''))
   files.set('site.js', bundlePage(new URL('./page/main.ts', import.meta.url)))
   // A page that was opened as a file may load scripts, but no other data.
   const search = bundlePage(new URL('../search/page/main.ts', import.meta.url))
-  files.set('search.js', `const SECTIONS = ${JSON.stringify(guides.sections)};\n${search}`)
+  files.set(
+    'search.js',
+    `const SECTIONS = ${JSON.stringify([...guides.sections, ...trailSections(trail)])};\n${search}`,
+  )
   addVersion(files)
   if (addresses.site) files.set('sitemap.xml', sitemap([...files.keys()], addresses.site))
   files.set('service-worker.js', serviceWorker(files))

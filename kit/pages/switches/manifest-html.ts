@@ -30,7 +30,7 @@ function lineHtml({ offered, discussed }: View, line: ManifestLine): string {
   return `<div class="sw-switch">${buttonsHtml(offer, head, value)}${variants.join('')}</div>`
 }
 
-function buttonsHtml({ name, label, values }: Switch, head: string, chosen: string): string {
+export function buttonsHtml({ name, label, values }: Switch, head: string, chosen: string): string {
   const buttons = values.map(
     (value) =>
       `<label><input type="radio" name="${name}" value="${escapeHtml(value)}"${value === chosen ? ' checked' : ''}>${escapeHtml(value)}</label>`,

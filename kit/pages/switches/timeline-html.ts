@@ -23,6 +23,11 @@ const MARK_WIDTH_EM = 1.4
 
 export function timelinesHtml(view: View, setting: Setting): string {
   const runs = runsOf(view, setting)
+  const drawn = runs.map((run) => `<div class="sw-run">${verdictHtml(run)}${chartHtml(view, run)}</div>`)
+  return drawn.join('') + legendHtml(view, runs)
+}
+
+export function legendHtml(view: View, runs: readonly ShownRun[]): string {
   const { good, bad } = view.recording.counted
   const key = (name: string, meaning: string) => `<span><i class="is-${name}"></i>${meaning}</span>`
   const legend = [
@@ -30,7 +35,7 @@ export function timelinesHtml(view: View, setting: Setting): string {
     key('good', good),
     key('bad', bad),
   ]
-  return `${runs.map((run) => runHtml(view, run)).join('')}<div class="sw-legend" aria-hidden="true">${legend.join('')}</div>`
+  return `<div class="sw-legend" aria-hidden="true">${legend.join('')}</div>`
 }
 
 /** How far the setting is from the goal. */
@@ -47,7 +52,11 @@ function signOf({ meetsGoal }: ShownRun): string {
   return `<span class="sw-${name}" role="img" aria-label="${label}">${sign}</span>`
 }
 
-function runHtml({ recording }: View, run: ShownRun): string {
+export function verdictHtml(run: ShownRun): string {
+  return `<div class="sw-title">${escapeHtml(run.title)}</div><div class="sw-outcome">${signOf(run)}<span>${escapeHtml(run.outcome)}</span></div>`
+}
+
+export function chartHtml({ recording }: View, run: ShownRun): string {
   const line = (name: string, label: string, content: string) =>
     `<div class="sw-${name}"><span>${escapeHtml(label)}</span><div>${content}</div></div>`
   const pods = run.rows.map(({ label, bars }, index) => {
@@ -68,15 +77,13 @@ function runHtml({ recording }: View, run: ShownRun): string {
     ...describeHarm(recording, run),
   ].join('. ')
   return [
-    `<div class="sw-run"><div class="sw-title">${escapeHtml(run.title)}</div>`,
-    `<div class="sw-outcome">${signOf(run)}<span>${escapeHtml(run.outcome)}</span></div>`,
     `<div class="sw-chart${run.rows.length > MAX_FULL_ROWS ? ' sw-thin' : ''}" role="img" aria-label="Time line. ${escapeHtml(description)}.">`,
     line('periods', '', periods.join('')),
     otherMarks && line('decided', '', otherMarks),
     ...pods,
     line('counts', recording.counted.label, countsSvg(run)),
     line('axis', 'minutes', ticks.join('')),
-    `</div>${decisions.length > 0 ? `<ol>${decisions.join('')}</ol>` : ''}</div>`,
+    `</div>${decisions.length > 0 ? `<ol>${decisions.join('')}</ol>` : ''}`,
   ].join('')
 }
 

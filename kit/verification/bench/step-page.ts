@@ -64,8 +64,8 @@ export const stepPage: Benchmark = {
 
     for (const { puzzle } of readPuzzles(repositoryRoot, readCatalog())) {
       await row(`puzzle ${puzzle.step}`, async () => {
-        await site.open(`read-${puzzle.step}.html`)
-        await page.click('#open-puzzle')
+        await site.open(`puzzle-${puzzle.step}.html`)
+        await page.locator('#show-hint').click()
         // The repair takes longest, because all situations are played with it.
         await page.locator('#show-repair').click()
         await page.waitForSelector('.puzzle-ending')

@@ -1,13 +1,13 @@
-/** An open puzzle: an editor in the place of the printed code, and its latest run in the place of the printed figure. */
+/** An open puzzle with code: an editor in the place of the printed code, and its latest run beside it. */
 import { typescriptLanguage } from '@codemirror/lang-javascript'
 import { createCodeView } from '../../code/page/code-view.ts'
-import { withInlineCode } from '../../code/page/inline-code.ts'
-import { button, html } from '../../elements.ts'
-import { read, storageProblem, write } from '../../saved-work/page/storage.ts'
+import { html } from '../../elements.ts'
+import { onStorageChange, storageProblem } from '../../saved-work/page/storage.ts'
 import type { Puzzle } from '../puzzle.ts'
-import { CONTINUE_REPAIR, storageKey } from './offer-puzzle.ts'
+import { hideEnding, offerHint, part, place, showEnding, tell } from './puzzle-frame.ts'
 import { isSolved, roundsView, summaryOf } from './rounds-view.ts'
 import { createRunner } from './runner.ts'
+import { savedLines, saveLines } from './saved-puzzles.ts'
 
 /** The build defines it. */
 declare const PUZZLES: readonly Puzzle[]
@@ -16,17 +16,12 @@ const HAS_TOUCH_SCREEN = matchMedia('(pointer: coarse)').matches
 const HOW_TO = HAS_TOUCH_SCREEN
   ? 'Tap the code to edit it. `console.log` prints values.'
   : 'Ctrl+Enter runs. `console.log` prints values. Escape, then Tab leaves the editor.'
-const SCROLL_MARGIN = 12
 
-const place = document.getElementById('puzzle')!
-const opener = document.getElementById('open-puzzle')!
 const puzzle = PUZZLES.find(({ step }) => step === place.dataset.puzzle)!
-const key = storageKey(puzzle.step)
-const printedCode = [...place.children]
-const printedFigure = [...document.querySelectorAll('figure.run')].find(
-  (figure) => place.compareDocumentPosition(figure) & Node.DOCUMENT_POSITION_FOLLOWING,
-)!
 const play = createRunner(puzzle)
+const panel = part('.puzzle-panel')
+const result = part('#puzzle-result')
+const dialog = place.closest('dialog')
 
 let ownText = puzzle.obvious
 /** The text that "Start again" has replaced, until the next edit. */
@@ -38,67 +33,54 @@ let latestRun = 0
 const isMethod = puzzle.before?.includes('class {')
 const language = typescriptLanguage.configure({ top: isMethod ? 'SingleClassItem' : 'Script' })
 const code = createCodeView({ edited, run, extend: () => [] }, language)
-const status = html('p', { id: 'puzzle-status', role: 'status' })
 const warning = html(
   'p',
   { class: 'run-bad', hidden: '' },
   'This browser cannot store your lines. Copy them to keep them.',
 )
-const result = html('div', { id: 'puzzle-result' })
-const restart = button('', startAgain, { id: 'restart-puzzle' })
-const repair = button('', toggleRepair, { id: 'show-repair' })
-const runButton = button('Run', run, { id: 'run-puzzle', class: 'begin' })
-const tools = html(
-  'div',
-  { class: 'puzzle-tools' },
-  runButton,
-  restart,
-  repair,
-  button('Close', close, { id: 'close-puzzle' }),
-)
-const panel = html(
-  'section',
-  { class: 'puzzle-panel', 'aria-label': 'Puzzle' },
-  briefing(),
-  code.element,
-  tools,
-  status,
-  warning,
-)
 
-opener.addEventListener('open-puzzle', open)
+part('.code').replaceWith(code.element)
+panel.append(warning)
+offerHint()
+part('#run-puzzle').addEventListener('click', run)
+part('#restart-puzzle').addEventListener('click', startAgain)
+part('#show-repair').addEventListener('click', toggleRepair)
+place.addEventListener('open-puzzle', open)
+// Otherwise, one key in this tab would overwrite all that the reader has written in another.
+onStorageChange(() => {
+  if ((savedLines(puzzle.step) ?? puzzle.obvious) !== ownText) showSavedLines()
+})
+// In the editor, Escape frees the Tab key, and must not close the dialog.
+code.element.addEventListener('keydown', (event) => {
+  if (event.key === 'Escape') event.preventDefault()
+})
+// The link to the chapter would lose the reader's place in it.
+dialog?.addEventListener('click', (event) => {
+  if (!(event.target as Element).matches('[href^="read-"]')) return
+  event.preventDefault()
+  dialog.close()
+})
 
-function briefing(): HTMLElement {
-  const names = Object.entries(puzzle.names).map(([name, example]) =>
-    html('div', {}, html('dt', {}, html('code', {}, name)), ' ', html('dd', {}, ...withInlineCode(example))),
-  )
-  const task = html('p', {}, html('b', {}, ...withInlineCode(puzzle.task)), ' ', ...withInlineCode(puzzle.result))
-  return html('div', { class: 'puzzle-briefing' }, task, html('dl', {}, ...names))
+function open(): void {
+  showSavedLines()
+  // On the puzzle's own screen, a screen reader should begin with the story.
+  if (!document.getElementById('open-puzzle')) return
+  if (!dialog) panel.scrollIntoView({ block: 'nearest' })
+  // On a phone, the keyboard would cover the task.
+  if (!HAS_TOUCH_SCREEN) code.focus()
 }
 
 /** A stored text does not run by itself, because it may be the endless loop that made the reader reload. */
-function open(): void {
-  ownText = read(key) ?? puzzle.obvious
+function showSavedLines(): void {
+  ownText = savedLines(puzzle.step) ?? puzzle.obvious
   showsRepair = false
-  place.replaceChildren(panel)
-  result.replaceChildren(printedFigure.cloneNode(true))
-  printedFigure.replaceWith(result)
-  const isBegun = ownText !== puzzle.obvious
-  result.classList.toggle('outdated', isBegun)
-  tell(isBegun ? 'Here are your lines again. Run them to draw their figure.' : HOW_TO)
-  showText()
-  panel.scrollIntoView({ block: 'nearest' })
-  // On a phone, the keyboard would cover the task.
-  if (HAS_TOUCH_SCREEN) runButton.focus({ preventScroll: true })
-  else code.focus()
-}
-
-function close(): void {
+  discarded = undefined
   abandonRun()
-  place.replaceChildren(...printedCode)
-  result.replaceWith(printedFigure)
-  if (ownText !== puzzle.obvious) opener.textContent = CONTINUE_REPAIR
-  opener.focus()
+  const { figure, obvious } = puzzle
+  result.replaceChildren(...roundsView(puzzle, [{ about: figure.about, figure, printed: [] }], obvious))
+  result.classList.toggle('outdated', ownText !== obvious)
+  tell(ownText === obvious ? HOW_TO : 'Here are your lines again. Run them to draw their figure.')
+  showText()
 }
 
 function edited(_path: string, _previous: string, text: string): void {
@@ -106,7 +88,7 @@ function edited(_path: string, _previous: string, text: string): void {
   save(text)
   labelButtons()
   // A ✖ is what the reader is working on, and stays. A ✔ must not vouch for lines that have not run.
-  if (status.className !== 'run-good' && !result.hasAttribute('aria-busy')) return
+  if (!part('.puzzle-ending') && !result.hasAttribute('aria-busy')) return
   abandonRun()
   result.classList.add('outdated')
   tell('Run the changed lines to draw their figure.')
@@ -114,7 +96,7 @@ function edited(_path: string, _previous: string, text: string): void {
 
 function save(text: string): void {
   ownText = text
-  write(key, text === puzzle.obvious ? undefined : text)
+  saveLines(puzzle.step, text === puzzle.obvious ? undefined : text)
   warning.hidden = storageProblem() === undefined
 }
 
@@ -144,12 +126,13 @@ function showText(): void {
 }
 
 function labelButtons(): void {
-  restart.textContent = discarded === undefined ? 'Start again' : 'Restore my lines'
-  repair.textContent = showsRepair ? 'Back to my lines' : 'Show a repair'
+  part('#restart-puzzle').textContent = discarded === undefined ? 'Start again' : 'Restore my lines'
+  part('#show-repair').textContent = showsRepair ? 'Back to my lines' : 'Show a repair'
 }
 
 async function run(): Promise<void> {
-  const thisRun = ++latestRun
+  abandonRun()
+  const thisRun = latestRun
   const text = shownText()
   result.setAttribute('aria-busy', 'true')
   tell('Running …')
@@ -159,11 +142,13 @@ async function run(): Promise<void> {
     result.replaceChildren(...roundsView(puzzle, rounds, text))
     result.classList.remove('outdated')
     const summary = summaryOf(puzzle, rounds)
-    const colour = isSolved(puzzle, rounds) ? 'run-good' : summary.startsWith('✖') ? 'run-bad' : 'puzzle-onward'
-    tell(showsRepair ? `${summary} This is our repair, and your own lines are kept.` : summary, colour)
-    // A phone has room for either the code or the figure.
-    const isAboutCode = showsRepair || text === puzzle.obvious || rounds.some(({ failure }) => failure)
-    revealResult(HAS_TOUCH_SCREEN && !isAboutCode ? tools : code.element)
+    if (isSolved(puzzle, rounds)) {
+      tell(showsRepair ? '✔ This is our repair. Your own lines are kept.' : summary, 'run-good')
+      showEnding(!showsRepair)
+    } else {
+      tell(summary, summary.startsWith('✖') ? 'run-bad' : 'puzzle-onward')
+    }
+    revealResult(showsRepair || text === puzzle.obvious || rounds.some(({ failure }) => failure))
   } catch (error) {
     if (thisRun !== latestRun) return
     result.classList.add('outdated')
@@ -175,17 +160,16 @@ async function run(): Promise<void> {
 function abandonRun(): void {
   latestRun++
   result.removeAttribute('aria-busy')
+  hideEnding()
 }
 
-function tell(words: string, colour = ''): void {
-  status.replaceChildren(...withInlineCode(words))
-  status.className = colour
-}
-
-/** Scrolls down towards the end of the figure, but only as far as `kept` stays in view. */
-function revealResult(kept: HTMLElement): void {
-  const hidden = result.getBoundingClientRect().bottom + SCROLL_MARGIN - innerHeight
-  const room = kept.getBoundingClientRect().top - SCROLL_MARGIN
-  const behavior = matchMedia('(prefers-reduced-motion)').matches ? 'instant' : 'smooth'
-  if (hidden > 0 && room > 0) scrollBy({ top: Math.min(hidden, room), behavior })
+/** Shows the task, the code and the first row that goes wrong. A phone has room for either the code or the figure. */
+function revealResult(isAboutCode: boolean): void {
+  const isBeside = result.getBoundingClientRect().left > panel.getBoundingClientRect().right
+  if (isBeside) {
+    result.querySelector('.run-harm')?.scrollIntoView({ block: 'nearest' })
+    panel.scrollIntoView({ block: 'nearest' })
+  } else if (!isAboutCode) {
+    part('.puzzle-tools').scrollIntoView()
+  }
 }

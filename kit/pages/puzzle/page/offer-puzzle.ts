@@ -1,30 +1,48 @@
-/** The only part of a puzzle that every reader loads: its button fetches the rest. */
-
-import { read } from '../../saved-work/page/storage.ts'
+/** The only part of a puzzle that every reader loads. It fetches the rest: at a click, or at once on a puzzle's screen. */
+import { onStorageChange } from '../../saved-work/page/storage.ts'
 import { loadScript } from '../../workers/page/load-script.ts'
-
-export const CONTINUE_REPAIR = 'Continue your repair'
-
-/** Where the reader's text is stored. Nothing that concerns labs, lessons or points reads this key. */
-export function storageKey(step: string): string {
-  return `kit.puzzle.${step}`
-}
+import { isPuzzleSolved, markPuzzleSolved, savedLines } from './saved-puzzles.ts'
 
 export function offerPuzzle(): void {
-  const step = document.getElementById('puzzle')?.dataset.puzzle
-  if (!step) return
-  const opener = document.getElementById('open-puzzle')!
-  const status = opener.nextElementSibling!
-  const invitation = status.textContent
-  if (read(storageKey(step)) !== undefined) opener.textContent = CONTINUE_REPAIR
-  opener.addEventListener('click', async () => {
-    status.textContent = 'Loading the editor …'
-    try {
-      await loadScript('puzzle')
-      status.textContent = invitation
-      opener.dispatchEvent(new Event('open-puzzle'))
-    } catch {
-      status.textContent = 'The editor could not be loaded. Check your connection, and try again.'
-    }
+  noteGoalOfChapter()
+  const place = document.getElementById('puzzle')
+  if (!place) return
+  const opener = document.getElementById('open-puzzle')
+  if (!opener) {
+    void open(place, document.getElementById('puzzle-status')!)
+    return
+  }
+  const label = () => {
+    opener.textContent = invitationTo(place.dataset.puzzle!)
+  }
+  label()
+  onStorageChange(label)
+  opener.addEventListener('click', () => open(place, opener.nextElementSibling!))
+}
+
+function invitationTo(id: string): string {
+  if (isPuzzleSolved(id)) return '✔ Solved. Open it again'
+  return savedLines(id) === undefined ? 'Repair this code' : 'Continue your repair'
+}
+
+async function open(place: HTMLElement, status: Element): Promise<void> {
+  status.textContent = 'Loading the puzzle …'
+  try {
+    await loadScript(place.dataset.script!)
+  } catch {
+    status.textContent = 'The puzzle could not be loaded. Check your connection, and reload the page.'
+    return
+  }
+  status.textContent = ''
+  place.classList.add('puzzle-open')
+  place.closest('dialog')?.showModal()
+  place.dispatchEvent(new Event('open-puzzle'))
+}
+
+/** A reader who reaches the goal of a chapter's switches has solved that puzzle. */
+function noteGoalOfChapter(): void {
+  document.addEventListener('change', ({ target }) => {
+    const figure = (target as Element).closest<HTMLElement>('.sw-with-goal')
+    if (figure && !figure.querySelector('.sw-missed')) markPuzzleSolved(figure.dataset.chapter!)
   })
 }

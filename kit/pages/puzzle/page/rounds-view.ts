@@ -1,11 +1,9 @@
-/** What stands in the place of the printed figure: one situation of a run, and buttons for the others. */
+/** The figure beside the code: one situation of a run, and buttons for the others. */
 import { withInlineCode } from '../../code/page/inline-code.ts'
 import { button, html } from '../../elements.ts'
 import { figureHtml } from '../../figure/figure-html.ts'
 import { type Failure, isHarmless, type Puzzle } from '../puzzle.ts'
 import type { PlayedRound } from './runner.ts'
-
-const ABOUT_THE_TEXT = "The chapter's text describes the original code and figure. Close the puzzle to see them again."
 
 export function isSolved({ situations }: Puzzle, rounds: readonly PlayedRound[]): boolean {
   return rounds.length === situations.length && rounds.every(isHarmless)
@@ -17,11 +15,11 @@ export function summaryOf(puzzle: Puzzle, rounds: readonly PlayedRound[]): strin
   const { figure, failure } = rounds.at(-1)!
   if (failure) return `✖ ${failure.line ? `Line ${failure.line}: ` : ''}${failure.message}`
   if (rounds.length === 1) return `✖ ${figure!.outcome}`
-  const passed = rounds.length === 2 ? 'The first situation shows' : `The first ${rounds.length - 1} situations show`
-  return `${passed} no harm now. The next one does: ${figure!.outcome}`
+  const passed = rounds.length === 2 ? 'Situation 1 works' : `${rounds.length - 1} situations work`
+  return `${passed} now, but situation ${rounds.length} goes wrong. ${figure!.outcome}`
 }
 
-/** At first, it shows the situation that goes wrong. If there is none, it shows the chapter's own. */
+/** At first, it shows the situation that goes wrong. If there is none, it shows the first. */
 export function roundsView(puzzle: Puzzle, rounds: readonly PlayedRound[], text: string): HTMLElement[] {
   const stage = html('div')
   const tabs = puzzle.situations.map((_, index) => tabOf(rounds[index], index, () => show(index)))
@@ -39,12 +37,9 @@ export function roundsView(puzzle: Puzzle, rounds: readonly PlayedRound[], text:
     if (failure) stage.append(failureView(failure, text))
   }
 
-  const hasEnded = isSolved(puzzle, rounds)
-  show(hasEnded ? 0 : rounds.length - 1)
+  show(isSolved(puzzle, rounds) ? 0 : rounds.length - 1)
   const choice = tabs.length > 1 ? [html('div', { class: 'puzzle-rounds' }, 'Situations', ...tabs)] : []
-  const isChanged = text !== puzzle.obvious && isInChapter()
-  const reminder = isChanged ? [html('p', { class: 'puzzle-reminder' }, ABOUT_THE_TEXT)] : []
-  return [...choice, stage, ...(hasEnded ? [ending(puzzle)] : []), ...reminder]
+  return [...choice, stage]
 }
 
 function tabOf(round: PlayedRound | undefined, index: number, show: () => void): HTMLElement {
@@ -55,23 +50,12 @@ function tabOf(round: PlayedRound | undefined, index: number, show: () => void):
 }
 
 function failureView({ message, line, advice }: Failure, text: string): HTMLElement {
-  const view = html('div', { class: 'puzzle-failure' }, html('b', { class: 'run-bad' }, `✖ ${message}`))
+  const view = html(
+    'div',
+    { class: 'puzzle-failure' },
+    html('b', { class: 'run-bad' }, ...withInlineCode(`✖ ${message}`)),
+  )
   if (line) view.append(html('pre', {}, `Line ${line}: ${text.split('\n')[line - 1]?.trim()}`))
   if (advice) view.append(html('p', {}, ...withInlineCode(advice)))
   return view
-}
-
-function isInChapter(): boolean {
-  return document.querySelector('article #puzzle') !== null
-}
-
-function noHarm({ situations }: Puzzle): string {
-  return `No harm in ${situations.length === 1 ? 'this situation' : 'these situations'}.`
-}
-
-function ending(puzzle: Puzzle): HTMLElement {
-  const step = html('a', { href: `lab-${puzzle.step}.html` }, `write all of step ${puzzle.step}`)
-  const reading = isInChapter() ? 'Read on' : html('a', { href: `read-${puzzle.step}.html` }, 'Read the chapter')
-  const onward = [reading, ' to see how Kubernetes does it, or ', step, ', whose tests try many more cases.']
-  return html('p', { class: 'puzzle-ending' }, html('b', { class: 'run-good' }, noHarm(puzzle)), ...onward)
 }

@@ -1,8 +1,9 @@
 /**
- * Marks the lessons, steps and incidents that are passed in this browser, wherever a page lists them, and counts them.
+ * Marks the lessons, steps, incidents and puzzles that are passed in this browser, wherever a page lists them, and counts them.
  */
 import { readBookmark } from '../../book/page/bookmarks.ts'
 import { isIncidentSolved } from '../../incidents/page/saved-game.ts'
+import { isPuzzleSolved } from '../../puzzle/page/saved-puzzles.ts'
 import { markPassedLessons } from '../../saved-work/page/saved-lessons.ts'
 import { stepStatus } from '../../saved-work/page/saved-work.ts'
 
@@ -16,6 +17,9 @@ export function markProgress(): void {
   }
   for (const link of document.querySelectorAll<HTMLElement>('[data-incident]')) {
     mark(link, isIncidentSolved(link.dataset.incident!), 'Solved')
+  }
+  for (const link of document.querySelectorAll<HTMLElement>(':is(#contents, .trail li) a[href^="puzzle-"]')) {
+    mark(link, isPuzzleSolved(link.getAttribute('href')!.replace(/^puzzle-|\.html$/g, '')), 'Solved')
   }
   for (const group of document.querySelectorAll<HTMLElement>('[data-counts]')) showCount(group)
   for (const lab of document.querySelectorAll('.lab-progress')) showNextStep(lab)

@@ -108,6 +108,25 @@ export const twoObjects: FigureDemo = {
   },
 }
 
+export const bothChange: FigureDemo = {
+  ...twoObjects,
+  about: 'Both the shop and the search change while workers are busy with them.',
+  play(show) {
+    const { add, take, done, outcome } = watchQueue(show)
+    add(KEY)
+    take(FIRST, KEY)
+    add(OTHER_KEY)
+    take(SECOND, OTHER_KEY)
+    add(KEY)
+    add(OTHER_KEY)
+    done(FIRST)
+    take(FIRST, KEY)
+    done(SECOND)
+    take(SECOND, OTHER_KEY)
+    return outcome()
+  },
+}
+
 const HOUR_MS = 3_600_000
 const FAILURES = 130
 const RETRIES_PER_SECOND = 10

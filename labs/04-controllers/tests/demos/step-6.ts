@@ -54,6 +54,25 @@ export const demo: FigureDemo = {
   },
 }
 
+export const noLease: FigureDemo = {
+  ...demo,
+  about:
+    'A new node loses power before its first heartbeat, so it has no Lease. After 50 seconds, it should count as dead.',
+  play(show) {
+    const checked = node('node-5', 'True')
+    const verdicts: boolean[] = []
+    let heartbeat: Heartbeat | undefined
+    for (let seconds = 0; seconds < WATCHED_SECONDS; seconds += CHECK_SECONDS) {
+      const nowMs = NOW_MS + seconds * 1000
+      heartbeat = observeHeartbeat(heartbeat, checked, undefined, nowMs)
+      verdicts.push(!conditionsWhenSilent(checked, heartbeat, nowMs, GRACE_MS))
+    }
+    const harm = verdicts.at(-1) === true
+    show({ text: 'node-5 never sends a heartbeat.', bars: [verdictBar(verdicts)], harm })
+    return harm ? 'After two minutes, the dead node still counts as alive.' : 'The controller finds the dead node.'
+  },
+}
+
 export const deadNode: FigureDemo = {
   about: `A node has just become Unknown. The shop's pod on it tolerates that for ${TOLERATION_SECONDS} seconds.`,
   lanes: ['time', 'what happens'],

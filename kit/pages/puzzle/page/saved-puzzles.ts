@@ -1,0 +1,18 @@
+/** What the browser keeps of the puzzles. Nothing that concerns labs, lessons or points reads these keys. */
+import { read, write } from '../../saved-work/page/storage.ts'
+
+export function savedLines(step: string): string | undefined {
+  return read(`kit.puzzle.${step}`)
+}
+
+export function saveLines(step: string, text: string | undefined): void {
+  write(`kit.puzzle.${step}`, text)
+}
+
+export function isPuzzleSolved(id: string): boolean {
+  return read(`kit.puzzle.solved.${id}`) !== undefined
+}
+
+export function markPuzzleSolved(id: string): void {
+  write(`kit.puzzle.solved.${id}`, 'true')
+}
