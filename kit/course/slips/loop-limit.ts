@@ -22,12 +22,18 @@ const MAX_ROUND_MS = 2
 /** While a loop waits in simulated time, other code computes. Right code makes far fewer rounds then. */
 const MIN_WAITING_ROUNDS = 200_000
 
-/** What a loop calls when it begins. It calls the result in each round. @param waits it has `await` or `yield` */
-export type StartLoop = (place: LoopPlace, waits: boolean) => () => void
+/**
+ * What a loop calls when it begins. It calls the result in each round.
+ *
+ * @param place undefined for a loop of ours. If that does not end, it only throws, so that its test fails
+ * @param waits it has `await` or `yield`
+ */
+export type StartLoop = (place: LoopPlace | undefined, waits: boolean) => () => void
 
 /** @param onEndless is called once. From then on, every loop throws, also one that has caught the error of another */
 export function limitLoops(onEndless: (place: LoopPlace) => void, now = performance.now.bind(performance)): StartLoop {
   let hasFound = false
+  let isOursEndless = false
   return (place, waits) => {
     let rounds = 0
     let usedMs = 0
@@ -35,13 +41,18 @@ export function limitLoops(onEndless: (place: LoopPlace) => void, now = performa
     return () => {
       if (hasFound) throw new Error('A loop does not end.')
       if (++rounds < UNTIMED_ROUNDS) return
+      if (isOursEndless && !place) throw new Error('Our code for the other parts never ends with the results of yours.')
       const nowMs = now()
       if (rounds > UNTIMED_ROUNDS) usedMs += Math.min(nowMs - lastMs, MAX_ROUND_MS)
       else if (waits) setTimeout(startAgain)
       lastMs = nowMs
       if (usedMs < LOOP_LIMIT_MS || (waits && rounds < MIN_WAITING_ROUNDS)) return
-      hasFound = true
-      onEndless(place)
+      if (place) {
+        hasFound = true
+        onEndless(place)
+      } else {
+        isOursEndless = true
+      }
     }
 
     /** A loop that lets timers fire blocks nothing, and may run for ever. */

@@ -64,11 +64,17 @@ export function isLoop({ type }: Node): boolean {
   return /^(While|DoWhile|For|ForOf)Statement$/.test(type)
 }
 
+const ROUND_BEGINS = '{ $round(); '
+
+export function isWrappedLoop(loop: Node, text: string): boolean {
+  return text.startsWith(ROUND_BEGINS, loop.body!.start)
+}
+
 /** @param start code that runs when the loop begins. Its value is a function, which each round calls */
 export function wrapLoop(loop: Visit, wrap: Wrap, start: string): void {
   // `continue` needs its label directly before the loop.
   let statement = loop
   while (statement.parent?.node.type === 'LabeledStatement') statement = statement.parent
   wrap(statement.node, `{ const $round = ${start}; `, ' }')
-  wrap(loop.node.body!, '{ $round(); ', ' }')
+  wrap(loop.node.body!, ROUND_BEGINS, ' }')
 }

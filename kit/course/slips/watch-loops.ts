@@ -3,16 +3,31 @@
  * its function and line, in the terminal and in a page.
  */
 import type { LoopPlace } from './loop-limit.ts'
-import { childrenOf, isLoop, type Node, type Visit, withInsertions, wrapLoop } from './syntax-tree.ts'
+import { childrenOf, isLoop, isWrappedLoop, type Node, type Visit, withInsertions, wrapLoop } from './syntax-tree.ts'
+
+const LOOP = /\b(for|while)\s*(await\s*)?\(/
 
 /** @param file from the root */
 export function withWatchedLoops(file: string, text: string): string {
-  if (!/\b(for|while)\s*(await\s*)?\(/.test(text)) return text
+  if (!LOOP.test(text)) return text
   return withInsertions(text, (visit, wrap) => {
     if (!isLoop(visit.node)) return
     const { line, column } = visit.node.loc.start
     const place: LoopPlace = { file, line, column: column + 1, symbol: symbolAround(visit) }
     wrapLoop(visit, wrap, `globalThis.startLoop(${JSON.stringify(place)}, ${waits(visit.node)})`)
+  })
+}
+
+/**
+ * Limits the other loops of a trial's file, which are ours. They may rely on a learner's function to make progress.
+ *
+ * @param text the learner's loops in it are watched already
+ */
+export function withOurLoopsLimited(text: string): string {
+  if (!LOOP.test(text)) return text
+  return withInsertions(text, (visit, wrap) => {
+    if (!isLoop(visit.node) || isWrappedLoop(visit.node, text)) return
+    wrapLoop(visit, wrap, `globalThis.startLoop(undefined, ${waits(visit.node)})`)
   })
 }
 

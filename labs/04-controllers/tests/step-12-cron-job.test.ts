@@ -118,8 +118,15 @@ labTest(
   },
 )
 
+/** Otherwise, a right `latestDue` that steps from one time to the next would be reported as an endless loop. */
+function expectProgress(): void {
+  const after = '2026-01-01T06:00:00'
+  expect(next('0 * * * *', after), 'nextTime, on which latestDue relies').toBe('2026-01-01T07:00')
+}
+
 describe('the time that was due last', () => {
   const due = (since: string, now: string, deadlineSeconds?: number) => {
+    expectProgress()
     noteInput({ schedule: '0 * * * *', since, now, deadlineSeconds })
     return text(latestDue(fields('0 * * * *'), ms(since), ms(now), deadlineSeconds))
   }
@@ -185,6 +192,7 @@ describe('the time that was due last', () => {
       source: 'kubernetes pkg/controller/cronjob/utils.go: mostRecentScheduleTime',
     },
     () => {
+      expectProgress()
       const last = (schedule: string) => {
         let looked = 0
         const all = fields(schedule)

@@ -1,5 +1,6 @@
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import type { Lab, Step } from '../../catalog.ts'
+import { limitLoops } from '../../slips/loop-limit.ts'
 import { withWatchedLoops } from '../../slips/watch-loops.ts'
 import { faultOf, judgeStep, loopFailure, stuckMessage, type TestOutcome } from '../outcomes/outcome.ts'
 import { findByTrials, type TrialPlace } from './trials.ts'
@@ -85,6 +86,27 @@ it("tells of an endless loop in a trial, with its line in the learner's file", a
   expect(examined.endlessTrial?.code).toMatchObject({ file: FILE, line: 6 })
   expect(faultOf(examined)).toBe('Box.put')
   expect(examined.confirmed?.map(({ symbol }) => symbol)).toEqual(['Box.take'])
+})
+
+it("blames the learner's part, and no loop, if its result keeps a loop of ours from ending", async () => {
+  const ours = box('put(a) { return a + 1 }\ntake() { let a = 0; while (a < 1) a = this.put(a); return a }')
+  const own = box('put(a) { return a }\ntake() { for (const a of [0]) return this.put(a) }')
+  const onEndless = vi.fn()
+  const run: TrialPlace['run'] = async ({ texts }) => {
+    let nowMs = 0
+    const code = `${(texts.get(FILE) ?? own).replace('export ', '')}; return new Box().take()`
+    try {
+      const taken = new Function('globalThis', code)({ startLoop: limitLoops(onEndless, () => nowMs++) })
+      return { tests: [{ ...failed, state: taken === 1 ? 'passed' : 'failed' }] }
+    } catch {
+      return { tests: [failed] }
+    }
+  }
+  const outcome = judgeStep({ lab, step, tests: [failed] }, () => labParts)
+  const read = (path: string) => (path === FILE ? own : ours)
+  const findings = await findByTrials(outcome, { ...CODE, labParts, tasks: labParts, read, run })
+  expect(findings).toMatchObject({ suspect: { part: { symbol: 'Box.put' } }, confirmed: [{ symbol: 'Box.take' }] })
+  expect(onEndless).not.toHaveBeenCalled()
 })
 
 it('tells of a trial that was given up, and not of mixed code that does not load', async () => {

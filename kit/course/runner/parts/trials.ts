@@ -1,4 +1,5 @@
 /** Prepares the code for the trials of `examine-parts.ts`, and reads their results. A terminal or a page runs them. */
+import { withOurLoopsLimited } from '../../slips/watch-loops.ts'
 import { parseOwnFile } from '../../stubs/declarations.ts'
 import {
   blamedParts,
@@ -40,10 +41,20 @@ export interface TrialPlace extends LabCode {
 }
 
 /** Undefined if there is nothing to find out. */
-export async function findByTrials(outcome: StepOutcome, place: TrialPlace): Promise<Findings | undefined> {
+export async function findByTrials(outcome: StepOutcome, given: TrialPlace): Promise<Findings | undefined> {
+  const place: TrialPlace = { ...given, run: (trial) => given.run(limitOurLoops(trial, outcome.parts)) }
   const findings = await findRightAndWrong(outcome, place)
   const simpler = findings && (await findSimplerTest(outcome, blamedParts(findings), place))
   return simpler ? { ...findings, shown: simpler } : findings
+}
+
+/** Only the files of these parts are changed, because parsing all others would slow down each trial. */
+function limitOurLoops(trial: Trial, parts: readonly Part[]): Trial {
+  const texts = new Map(trial.texts)
+  for (const [path, text] of trial.texts) {
+    if (parts.some(({ file }) => file === path)) texts.set(path, withOurLoopsLimited(text))
+  }
+  return { ...trial, texts }
 }
 
 /**
