@@ -16,6 +16,9 @@ export interface AnyObject {
   readonly metadata?: ObjectMeta
 }
 
+/** The second form lets a literal have the fields of its kind, as in `{ ...namespace, status }`. */
+type WrittenObject = AnyObject | (AnyObject & Readonly<Record<string, unknown>>)
+
 /** The name of a row in kit/core/api/resources.ts: "pods", "replicaSets". */
 export type ResourceName = keyof typeof resources
 
@@ -41,7 +44,7 @@ export interface EventNote {
 export interface CreateAction {
   readonly do: 'create'
   readonly resource: ResourceName
-  readonly object: AnyObject
+  readonly object: WrittenObject
   readonly onSuccess?: EventNote
   readonly onFailure?: EventNote
 }
@@ -55,7 +58,7 @@ export interface UpdateAction {
   readonly resource: ResourceName
   /** "status", "finalize"; absent: the object itself. */
   readonly subresource?: string
-  readonly object: AnyObject
+  readonly object: WrittenObject
   readonly onSuccess?: EventNote
 }
 

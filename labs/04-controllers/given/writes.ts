@@ -33,7 +33,7 @@ export function writeStatus(
   status: object,
 ): UpdateAction[] {
   if (isDeepStrictEqual(status, object.status ?? {})) return []
-  return [{ do: 'update', resource, subresource: 'status', object: { ...object, status } as AnyObject }]
+  return [{ do: 'update', resource, subresource: 'status', object: { ...object, status } }]
 }
 
 export function deletion(

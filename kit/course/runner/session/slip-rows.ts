@@ -7,8 +7,10 @@ import { promisify } from 'node:util'
 import { SHORT_RUN_FLAGS } from '#loading/node-flags.ts'
 import type { Slip } from '../../slips/remark.ts'
 import { importsToWrite } from '../../slips/wrong-imports.ts'
+import { parseOwnFile } from '../../stubs/declarations.ts'
 import type { Paint } from '../../terminal/paint.ts'
 import type { StepOutcome, TestFailure } from '../outcomes/outcome.ts'
+import { readForTrial } from '../parts/solution-files.ts'
 import type { Row } from '../reports/difference.ts'
 
 const MAX_SLIPS = 3
@@ -34,11 +36,23 @@ export async function slipRows(root: string, outcome: StepOutcome, paint: Paint,
   ]
   try {
     const { stdout } = await promisify(execFile)(process.execPath, args, { signal })
-    return (JSON.parse(stdout) as Slip[]).slice(0, MAX_SLIPS).flatMap(({ text, file, line }): Row[] => [
+    const slips = (JSON.parse(stdout) as Slip[]).filter((slip) => !isInRightPart(root, slip, outcome))
+    return slips.slice(0, MAX_SLIPS).flatMap(({ text, file, line }): Row[] => [
       ['Note', `${paint.link(`${file}:${line}`)}\n${text}`],
       ['Try this', importsToWrite(root, file, text)],
     ])
   } catch {
     return signal?.aborted ? [] : [['Types', 'They could not be checked. Try npm run typecheck.']]
   }
+}
+
+/** Once the trials have found the fault, a slip in a part that has its ✔ would only lead away from it. */
+function isInRightPart(root: string, { file, line }: Slip, { suspect, confirmed = [] }: StepOutcome): boolean {
+  const right = confirmed.filter((part) => part.file === file && part.symbol !== suspect?.part.symbol)
+  if (!suspect || right.length === 0) return false
+  const text = readForTrial(root, file)
+  const lineAt = (offset: number) => text.slice(0, offset).split('\n').length
+  return parseOwnFile(file, text)
+    .declarations.filter(({ symbol }) => right.some((part) => part.symbol === symbol))
+    .some(({ start, end }) => lineAt(start) <= line && line <= lineAt(end))
 }
