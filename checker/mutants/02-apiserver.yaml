@@ -1093,6 +1093,12 @@
   find: "namesAbove(onlyNamed(total, Object.keys(requested)), hard)"
   replace: "namesAbove(total, hard)"
 - step: "2.16"
+  name: checks-the-old-usage
+  mistake: Compares the limit with the usage before the write, so a full quota admits one more pod.
+  file: counting/quotas.ts
+  find: "namesAbove(onlyNamed(total,"
+  replace: "namesAbove(onlyNamed(used,"
+- step: "2.16"
   name: counts-the-unlimited
   mistake: Adds resources to the status that the quota does not limit.
   file: counting/quotas.ts

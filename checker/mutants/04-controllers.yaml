@@ -573,6 +573,12 @@
   replace: |-
     uid === item.metadata.uid && blockOwnerDeletion !== undefined)
 - step: "4.8"
+  name: waits-for-blockers-of-other-owners
+  mistake: An owner waits for a dependent that blocks only another owner.
+  file: garbage/collect.ts
+  find: "({ uid, blockOwnerDeletion }) => uid === item.metadata.uid && blockOwnerDeletion"
+  replace: "({ blockOwnerDeletion }) => blockOwnerDeletion"
+- step: "4.8"
   name: lets-a-full-namespace-go
   mistake: Removes the finalizer when all deletions have been requested, instead of when all objects are gone.
   file: namespaces/reconcile.ts
@@ -1975,6 +1981,18 @@
   file: deployment/proportions.ts
   find: "const size = replicasOf(replicaSet)"
   replace: "const size = replicaSet.status?.replicas ?? 0"
+- step: "4.5"
+  name: largest-by-status
+  mistake: Gives the remainder to the ReplicaSet that has the most pods, and not to the one that asks for the most.
+  file: deployment/proportions.ts
+  find: "replicasOf(other) - replicasOf(one)"
+  replace: "(other.status?.replicas ?? 0) - (one.status?.replicas ?? 0)"
+- step: "4.5"
+  name: spends-the-budget-again
+  mistake: Lets each old ReplicaSet give up as many pods as all of them may give up together.
+  file: deployment/rolling-update.ts
+  find: "budget -= fewer"
+  replace: "budget -= 0"
 - step: "4.5"
   name: complete-before-available
   mistake: Reports the end of a rollout whose pods are not available yet.

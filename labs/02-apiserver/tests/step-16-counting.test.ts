@@ -131,12 +131,15 @@ describe('a quota', () => {
     'refuses more than the limit, and names the exceeded limits',
     {
       scenario: 'Three of three pods and 100m of 1 CPU are used. A new pod requests 200m of CPU.',
-      rule: 'The message has the requested amount, the used amount and the limit, but only for exceeded resources.',
+      rule: 'A write is refused if the used amount plus the requested amount is above the limit.',
       source: `${QUOTA} (CheckRequest: "exceeded quota")`,
     },
     () => {
       const full = quota({ pods: '3', 'requests.cpu': '1' }, { pods: '3', 'requests.cpu': '100m' })
-      expect(chargeQuota(full, { pods: '1', 'requests.cpu': '200m' })).toEqual({
+      const outcome = chargeQuota(full, { pods: '1', 'requests.cpu': '200m' })
+      expect({ fits: outcome.fits }).toEqual({ fits: false })
+      noteRule('The message has the requested amount, the used amount and the limit, but only for exceeded resources.')
+      expect(outcome).toEqual({
         fits: false,
         why: 'exceeded quota: q, requested: pods=1, used: pods=3, limited: pods=3',
       })

@@ -164,7 +164,9 @@ describe('the old ReplicaSets', () => {
       noteRule('Without a new ReplicaSet, no new replica is unavailable.')
       noteInput('no new ReplicaSet, and 4 old pods')
       expect(oldReplicaSetSizes(rollout(rolling(4), undefined, '4'))).toEqual({ 'old-1': 3 })
-      noteRule('As many pods are stopped as may be. The oldest ReplicaSet shrinks first, but not below 0.')
+      noteRule(
+        'The old ReplicaSets share one limit: here, they give up 2 pods in all. The oldest shrinks first, but not below 0.',
+      )
       noteInput('2 new pods that are available, and three old ReplicaSets with 1 pod each')
       expect(oldReplicaSetSizes(rollout(rolling(4), '2', '1', '1', '1'))).toEqual({ 'old-1': 0, 'old-2': 0 })
       noteRule('The size of a ReplicaSet is what its spec asks for. Its status may still count more pods.')
@@ -199,7 +201,7 @@ describe('the old ReplicaSets', () => {
     {
       scenario:
         '4 replicas are wanted, and 1 new pod is available. Two old ReplicaSets have 4 pods, of which some are broken.',
-      rule: 'No available pod is stopped if a broken one could go in its place. Otherwise, the oldest ReplicaSet shrinks first.',
+      rule: 'The old ReplicaSets share one limit: each pod that one of them gives up, broken or not, leaves one less to stop. Broken pods go first, and then those of the oldest ReplicaSet.',
       source: 'kubernetes rolling.go: cleanupUnhealthyReplicas, scaleDownOldReplicaSetsForRollingUpdate',
     },
     () => {
@@ -371,6 +373,10 @@ describe('scaling during a rollout', () => {
       )
       noteInput('old has 3 of 11, and new has 8 of 13; the total is 18 now')
       expect(proportionalSizes(rolling(15, 3, 2), unequal)).toEqual({ old: 5, new: 13 })
+      noteRule('The largest ReplicaSet is the one whose spec asks for the most pods, however many its status counts.')
+      noteInput('old has 3 of 11; new has 8 of 13, but its status counts only 1 pod; the total is 18 now')
+      const lagging = unequal.with(1, set('new', '8/1', { ...share(13), age: 5, pods: 1 }))
+      expect(proportionalSizes(rolling(15, 3, 2), lagging)).toEqual({ old: 5, new: 13 })
     },
   )
 

@@ -151,16 +151,17 @@ describe('an owner that is deleted in the Foreground', () => {
       const free = item('z', { ownerReferences: [reference('x'), reference('other', true)] })
       noteInput('the second of two dependents blocks, with its second owner reference')
       expect(awaitDependents(world({ item: owner, dependents: [free, blocking] }))).toEqual([])
-      noteInput('one dependent, which blocks only another owner')
       const removal = [
         { do: 'patch', name: 'x', patch: { metadata: { resourceVersion: '1', finalizers: ['example.com/mine'] } } },
       ]
-      expect(awaitDependents(world({ item: owner, dependents: [free] }))).toMatchObject(removal)
       noteInput('no dependents')
       expect(awaitDependents(world({ item: owner }))).toMatchObject(removal)
       const unsaid = item('z', { ownerReferences: [{ ...reference('x'), blockOwnerDeletion: undefined }] })
       noteInput('one dependent, whose reference has no blockOwnerDeletion')
       expect(awaitDependents(world({ item: owner, dependents: [unsaid] }))).toMatchObject(removal)
+      noteRule("A dependent blocks an owner only if the reference with this owner's uid has blockOwnerDeletion: true.")
+      noteInput('one dependent, with blockOwnerDeletion: false for this owner, and true for another one')
+      expect(awaitDependents(world({ item: owner, dependents: [free] }))).toMatchObject(removal)
       const leaving = item('y', { deletionTimestamp: ago(1), ownerReferences: [reference('x', true)] })
       noteRule('The owner waits until the dependents are gone. One that is being deleted is still there.')
       noteInput('one dependent that blocks, and is being deleted')
