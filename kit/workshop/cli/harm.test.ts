@@ -70,8 +70,27 @@ describe('a core step', { timeout: 0 }, () => {
   })
 })
 
-it('shows the harm of a mistake in an extension with showsHarm', { timeout: 0 }, async () => {
-  const mutant = mutants.find(({ step, changesDemo }) => step.id === '4.16' && changesDemo)!
-  writeFileSync(own(mutant.file), mutant.source)
-  expect((await run('4.16')).stdout).toMatch(/the shop gets 32\.\s+Fault in .*is careful with pods/s)
+describe('an extension with showsHarm', { timeout: 0 }, () => {
+  function plant(mistake: string, edit = (source: string) => source): void {
+    const { step, file, source } = mutants.find(({ name }) => name === mistake)!
+    const files = step.files.map((path) => `solutions/${lab.name}/${path}`)
+    for (const each of files) copyFileSync(join(repositoryRoot, each), own(each))
+    writeFileSync(own(file), edit(source))
+  }
+
+  it('shows the harm and the rule of a mistake, and errors of types only where they can be its cause', async () => {
+    plant('waits-for-blockers-of-other-owners', (source) =>
+      source.replace(/^export function (awaitDependents|orphanDependents)\(.*/gm, '$&\n  void item.typoIn_$1'),
+    )
+    const { stdout } = await run('4.8')
+    expect(stdout).toMatch(/never finishes.*Fault in +awaitDependents.*Rule .*uid.*typoIn_awaitDependents/s)
+    expect(stdout).not.toContain('typoIn_orphanDependents')
+  })
+
+  it('blames a function that makes no progress, and not the loop that calls it', async () => {
+    plant('same-minute-twice')
+    const { stdout } = await run('4.12')
+    expect(stdout).toMatch(/invoices.*Fault in +nextTime.*Right +✔ latestDue, cronStep/s)
+    expect(stdout).not.toContain('endless')
+  })
 })

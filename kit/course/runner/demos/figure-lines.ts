@@ -8,6 +8,8 @@ import { type Figure, hasActors, hasHarm, spansOf } from './figure.ts'
 const WIDTH = 70
 const LABEL_WIDTH = 20
 const BAR_WIDTH = WIDTH - LABEL_WIDTH - 2
+/** With a single space between them, two cells of a table would read as one sentence. */
+const CELL_GAP = 2
 /** Keeps the words of an item on one line. */
 const NO_BREAK = '\u00a0'
 
@@ -66,7 +68,8 @@ function inLanes(figure: Figure, texts: readonly string[], background = laneLine
   const laneWidth = Math.floor(WIDTH / figure.lanes.length)
   const lines: string[] = []
   for (const [lane, text] of texts.entries()) {
-    for (const [row, words] of (text === '' ? [] : fitted(text, laneWidth - 1)).entries()) {
+    const gap = !hasActors(figure) && lane < figure.lanes.length - 1 ? CELL_GAP : 1
+    for (const [row, words] of (text === '' ? [] : fitted(text, laneWidth - gap)).entries()) {
       const line = lines[row] ?? background
       lines[row] = hasActors(figure)
         ? centred(line, middleOf(figure, figure.lanes[lane]!), words)

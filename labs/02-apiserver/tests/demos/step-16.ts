@@ -18,7 +18,12 @@ const quota = (name: string, hard: Amounts, used: Amounts) =>
 export const demo: FigureDemo = {
   about: "The shop's quota allows 10 pods, and it has 9. The pods a, b and c are created at the same moment.",
   lanes: [SERVER, QUOTA],
-  tests: ['allows usage up to exactly the limit', 'is decided again if it has changed', 'is never exceeded, even by'],
+  tests: [
+    'allows usage up to exactly the limit',
+    'refuses more than the limit',
+    'is decided again if it has changed',
+    'is never exceeded, even by',
+  ],
   async play(show) {
     let pods = MAX_PODS - 1
     const quotas = { shop: quota('shop', { pods: `${MAX_PODS}` }, { pods: `${pods}` }) }
@@ -75,8 +80,8 @@ const WRITES: readonly Write[] = [
 
 export const twoQuotas: FigureDemo = {
   about:
-    'One quota allows 10 pods and 5 Services, and another one 10 CPUs. Before each row, the shop uses 3 pods, 1 Service and 6 CPUs.',
-  lanes: ['the request', 'the quotas', 'they count'],
+    'One quota allows 10 pods and 5 Services, and another one 10 CPUs. Each row starts from a shop that uses 3 pods, 1 Service and 6 CPUs.',
+  lanes: ['the request', 'the answer', 'charged afterwards'],
   tests: [
     'is charged with what a write adds',
     'allows usage up to exactly the limit',
@@ -112,9 +117,9 @@ async function charge({ what, usage, before, maxCpus = '10', hasNoRoom, inUse }:
   const refusal = await chargeAll(Object.keys(quotas), addedBy(usage, before), storeOf(quotas))
   const { pods, services } = quotas.objects.status?.used ?? {}
   const charged = describeUsage([pods, services, quotas.compute.status?.used?.cpu].map((text) => Number(text ?? 0)))
-  const cells = [what, refusal ? 'refuse it' : 'allow it', charged]
+  const cells = [what, refusal ? 'refused' : 'allowed', charged]
   if (refusal && !hasNoRoom)
-    return { cells, damage: `The shop is refused ${what}, although that adds nothing above a limit.` }
+    return { cells, damage: `The quotas refuse ${what}, although the request needs nothing that is used up.` }
   if (!refusal && hasNoRoom) return { cells, damage: `The shop gets ${what}, and exceeds its quota.` }
   if (charged === describeUsage(inUse)) return { cells }
   return { cells, damage: `The shop uses ${describeUsage(inUse)}, but is charged for ${charged}.` }
@@ -140,7 +145,10 @@ function evict({ ready, healthy, policy }: { ready: string; healthy: number; pol
   if (isEvicted && ready === 'True')
     return { cells, damage: 'The budget demands 2 healthy pods, and the drain leaves 1.' }
   if (isEvicted && isProtected)
-    return { cells, damage: 'The shop is short of pods, and loses one that may be about to help.' }
+    return {
+      cells,
+      damage: 'The shop already has too few healthy pods, and the drain evicts one that may soon be ready.',
+    }
   if (!isEvicted && !isProtected) return { cells, damage: 'A broken pod that serves no customer blocks the drain.' }
   return { cells }
 }

@@ -29,7 +29,7 @@ const LANES = ['pods (priority, CPUs)', 'evicted']
 
 export const demo: FigureDemo = {
   about:
-    'A node with 6 CPUs is full. The search is its most important pod, then the report, then the mail. A pod of the shop outranks them all, and needs 3 CPUs.',
+    'A node with 6 CPUs is full. Its pods are search, report and mail, from the highest priority to the lowest. A pod of the shop outranks them all, and needs 3 CPUs.',
   lanes: [],
   scale: 6,
   tests: ['no more pods are evicted than necessary', 'a small pod stays if a large one must go anyway'],
@@ -49,12 +49,12 @@ export const demo: FigureDemo = {
       { text: `The scheduler evicts ${namesOf(victims)}.`, damage: damageOf(cluster, victims) },
       { bars: [bar('after', after)] },
     ]
-    return showRows(show, rows, `The shop's pod runs, and only ${namesOf(victims)} had to go.`)
+    return showRows(show, rows, `The shop's pod runs, and only the pod ${namesOf(victims)} was evicted.`)
   },
 }
 
 export const fullNodes: FigureDemo = {
-  about: 'A pod of the shop has the priority 10, and needs 3 CPUs. Each row is another full node.',
+  about: 'A pod of the shop has the priority 10, and needs 3 CPUs. Each row is a different full node.',
   lanes: LANES,
   tests: [
     'only pods with a lower priority are victims',
@@ -102,7 +102,10 @@ function rowOf(cluster: Cluster): Row {
   const pods = nodes.map((tenants) =>
     tenants.map(({ name, priority, cpus }) => `${name} (${priority}, ${cpus})`).join(', '),
   )
-  const facts = [pods.join('; on another node '), ...budgets.map((allowed) => `a budget allows ${allowed}`)]
+  const facts = [
+    pods.join('; on another node '),
+    ...budgets.map((allowed) => `a budget allows ${counted(allowed, 'eviction')}`),
+  ]
   return { cells: [facts.join('; '), namesOf(victims)], damage: damageOf(cluster, victims) }
 }
 
@@ -113,17 +116,20 @@ function damageOf({ nodes, budgets = [], precious }: Cluster, victims: readonly 
   if (victims.length === 0) {
     return canMakeRoom(isLower) ? "The shop's pod stays Pending, while less important pods fill the node." : undefined
   }
-  if (!victims.every(isLower)) return `The shop evicts ${namesOf(victims)}, although it is not more important.`
+  const wronged = victims.find((each) => !isLower(each))
+  if (wronged) {
+    return `The pod ${wronged.name} has the priority ${wronged.priority}, and was evicted. The shop may only preempt pods below ${SHOP.priority}.`
+  }
   const spareCpus = cpusOf(victims) - SHOP.cpus
   if (spareCpus < 0) return `The scheduler evicts ${namesOf(victims)}, and the shop's pod still does not fit.`
   const needless = victims.findLast(({ cpus }) => cpus <= spareCpus)
   if (needless) return `The pod ${needless.name} was evicted for nothing: it fits beside the shop's pod.`
   const lost = victims.filter(isDatabase).length
   if (lost > Math.min(...budgets) && canMakeRoom((each) => !isDatabase(each))) {
-    return `The database loses ${counted(lost, 'pod')} against its budget, although another pod could have made room.`
+    return `The database loses ${counted(lost, 'pod')} in violation of its disruption budget, although another pod could have made room.`
   }
   if (victims.some(({ name }) => name === precious))
-    return `The pod ${precious} was evicted in place of less important ones.`
+    return `The pod ${precious} was evicted, although less important pods could have made room.`
   return undefined
 }
 

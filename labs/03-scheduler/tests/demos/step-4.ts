@@ -5,7 +5,7 @@ import { type Row, showRows } from '#testing/demo-rows.ts'
 import { nodeInfo, pod, reasonsOf } from '../fixtures.ts'
 
 const FOR_DATABASE: Taint = { key: 'team', value: 'db', effect: 'NoSchedule' }
-const FOR_SEARCH: Taint = { key: 'team', value: 'search', effect: 'NoSchedule' }
+const FOR_MAIL: Taint = { key: 'team', value: 'mail', effect: 'NoSchedule' }
 const REPAIR: Taint = { key: 'repair', effect: 'NoSchedule' }
 const OFFLINE: Taint = { key: 'offline', effect: 'NoExecute' }
 const SLOW: Taint = { key: 'slow', effect: 'PreferNoSchedule' }
@@ -32,7 +32,7 @@ export const demo: FigureDemo = {
     const nodes = [
       { node: 'is open to all', taints: [] },
       { node: 'is kept for databases', taints: [FOR_DATABASE] },
-      { node: 'is kept for the search', taints: [FOR_SEARCH], barrier: FOR_SEARCH },
+      { node: 'is kept for mail', taints: [FOR_MAIL], barrier: FOR_MAIL },
       { node: 'is a little slow', taints: [SLOW] },
       { node: 'has lost its network', taints: [OFFLINE], barrier: OFFLINE },
       { node: 'is about to be switched off', taints: [FOR_DATABASE, REPAIR], barrier: REPAIR },
@@ -44,7 +44,7 @@ export const demo: FigureDemo = {
 }
 
 export const patterns: FigureDemo = {
-  about: 'In each row, a pod of the shop has other tolerations, and only one node has room for it.',
+  about: 'In each row, a pod of the shop has different tolerations, and only one node has room for it.',
   lanes: ['the pod tolerates', "the node's taints", 'the pod'],
   tests: [
     'a toleration matches a taint with the same key',
@@ -81,7 +81,7 @@ function place(label: string, subject: string, { node, taints, tolerations, barr
   if (reasonsOf(result).includes(`${barrier.key}: ${barrier.value ?? ''}}`)) return { cells }
   return {
     cells,
-    damage: `${subject} waits because of ${describeTaint(barrier)}, but you read "${reasonsOf(result)}".`,
+    damage: `${subject} waits because of ${describeTaint(barrier)}, but its event says "${reasonsOf(result)}".`,
   }
 }
 

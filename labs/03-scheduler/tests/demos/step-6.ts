@@ -6,6 +6,8 @@ import type { FigureDemo } from '#testing/demo.ts'
 import { counted, type Row, showRows } from '#testing/demo-rows.ts'
 import { GIB, nodeInfo } from '../fixtures.ts'
 
+/** So many pods without requests run on node-1 at first. */
+const CROWD = 30
 const TAINT_WEIGHT = 3
 const AFFINITY_WEIGHT = 2
 
@@ -30,7 +32,7 @@ export const demo: FigureDemo = {
   lanes: ['node-1', 'node-2', 'the new pod goes to'],
   tests: ['least allocated is the mean', 'least allocated uses the default amounts'],
   play(show) {
-    let onFirst = 30
+    let onFirst = CROWD
     let onSecond = 1
     for (let placed = 0; placed < 4; placed++) {
       const first = leastAllocatedScore(SCORING_DEFAULTS, nodeOf({ podsWithoutRequests: onFirst }))
@@ -44,7 +46,8 @@ export const demo: FigureDemo = {
       if (avoidsCrowd) onSecond++
       else onFirst++
     }
-    return `${onFirst} pods share the CPUs of node-1, while node-2 runs ${onSecond}.`
+    if (onFirst === CROWD) return "The shop's new pods avoid the crowded node, and all go to node-2."
+    return `${onFirst} pods are crowded onto node-1, while node-2 runs only ${onSecond}.`
   },
 }
 

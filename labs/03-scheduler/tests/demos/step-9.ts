@@ -2,7 +2,7 @@ import type { TopologySpreadConstraint } from 'kubernetes-types/core/v1.js'
 import type { Pod } from '#kit/api/objects.ts'
 import { topologySpreadFilter } from '#scheduler/filters/topology-spread.ts'
 import type { FigureDemo } from '#testing/demo.ts'
-import { type Row, showRows } from '#testing/demo-rows.ts'
+import { counted, type Row, showRows } from '#testing/demo-rows.ts'
 import { inNamespace, nodeInfo, pod } from '../fixtures.ts'
 
 const REPLICAS = 6
@@ -47,19 +47,22 @@ export const demo: FigureDemo = {
       const skew = most - Math.min(...counts)
       show({ cells, harm: skew > BY_ZONE.maxSkew })
       worstSkew = Math.max(worstSkew, skew)
-      // The outcome is about the worst moment, or about the end if no moment was harmful.
-      if (skew === worstSkew || worstSkew <= BY_ZONE.maxSkew) {
-        risk = `If ${ZONES[counts.indexOf(most)]} fails, the shop loses ${most} of its ${last + 1} pods.`
+      if (skew === worstSkew) {
+        const lost = most === last + 1 ? 'all its' : `${most} of its ${last + 1}`
+        risk = `If ${ZONES[counts.indexOf(most)]} fails, the shop loses ${lost} pods.`
       }
     }
-    if (zones.length === REPLICAS) return risk
+    if (zones.length === REPLICAS) {
+      return worstSkew > BY_ZONE.maxSkew
+        ? risk
+        : 'The pods are spread evenly, so the shop survives the loss of any zone.'
+    }
     show({ text: 'Every node is refused for the next pod.', harm: true })
-    return `All zones have room, but only ${zones.length} of the shop's ${REPLICAS} pods get a node.`
+    return `All zones have room, but the shop is left with ${counted(REPLICAS - zones.length, 'Pending pod')}.`
   },
 }
 
 interface Cluster {
-  /** It continues "When". */
   readonly what: string
   readonly machines: readonly Machine[]
   readonly template?: Pod
@@ -79,7 +82,7 @@ const CLUSTERS: readonly Cluster[] = [
   },
   { what: 'the first node has no zone', machines: [{}, A, B], running: 6, mostOnNode: 3 },
   {
-    what: 'zone c has foreign and terminating pods',
+    what: 'zone c has only unrelated or terminating pods',
     machines: [A, B, { ...C, pods: [pod('search'), inNamespace('test', oldPod), terminating] }],
     running: 6,
     mostOnNode: 2,
@@ -106,14 +109,14 @@ const CLUSTERS: readonly Cluster[] = [
     mostOnNode: 3,
   },
   {
-    what: 'the shop also spreads over hosts, and the last has no zone',
+    what: 'the shop also spreads over hosts, and one host has no zone',
     machines: [A, A, B, B, {}],
     template: newPod([BY_ZONE, BY_HOST]),
     running: 6,
     mostOnNode: 2,
   },
   {
-    what: 'the selector matches only an old pod, and zone b is full',
+    what: 'zone b is full, and the new pods do not match the labelSelector',
     machines: [
       { ...A, pods: [oldPod] },
       { ...B, isFull: true },
@@ -125,7 +128,7 @@ const CLUSTERS: readonly Cluster[] = [
 ]
 
 export const unevenClusters: FigureDemo = {
-  about: 'The shop starts 6 pods, with a maxSkew of 1 over zones. In each row, something else is special.',
+  about: 'The shop starts 6 pods, with a maxSkew of 1 over zones. Each row is a different cluster.',
   lanes: ['the cluster', 'new pods on each node', 'Pending'],
   tests: [
     'the pods of each domain are counted',
@@ -145,10 +148,17 @@ function spread({ what, machines, template = newPod(), running, mostOnNode }: Cl
   const cells = [what, counts.join(', '), String(REPLICAS - placed.length)]
   const most = Math.max(...counts)
   if (placed.some((at) => !machines[at]!.zone))
-    return { cells, damage: 'The shop runs on a node whose zone nobody knows.' }
+    return { cells, damage: 'A pod of the shop lands on a node that has no zone label.' }
   if (placed.length < running)
-    return { cells, damage: `When ${what}, the shop could run ${running} pods, and runs ${placed.length}.` }
-  if (most > mostOnNode) return { cells, damage: `When ${what}, ${most} of the shop's pods depend on one node.` }
+    return {
+      cells,
+      damage: `The shop has ${counted(running - placed.length, 'Pending pod')} that its constraints would allow to run.`,
+    }
+  if (most > mostOnNode)
+    return {
+      cells,
+      damage: `One node gets ${most} of the shop's pods, although the constraints allow only ${mostOnNode}.`,
+    }
   return { cells }
 }
 

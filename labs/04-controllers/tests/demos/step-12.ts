@@ -55,7 +55,7 @@ export const deadline: FigureDemo = {
 }
 
 export const calendar: FigureDemo = {
-  about: 'In each row, the shop sends its invoices on another schedule. The dates are in UTC.',
+  about: 'In each row, the shop sends its invoices on a different schedule. The dates are in UTC.',
   lanes: ['schedule', 'now', 'the next Job'],
   tests: [
     'is a full minute',
@@ -105,6 +105,12 @@ function sendInvoices(show: Show, looks: readonly Look[], deadlineSeconds?: numb
   const fields = fieldsOf('0 2 * * *')
   const jobs = new Set<string>()
   let lastMs = inWeek('Monday 02:00')
+  // A right `latestDue` may never end in this case.
+  if (nextTime(fields, lastMs) === lastMs) {
+    show({ cells: ['Monday 02:00', 'starts the Job for Monday 02:00'] })
+    show({ cells: ['Monday 02:00', 'plans the next for Monday 02:00'], harm: true })
+    return "The controller has just sent Monday's invoices, and plans to send them again."
+  }
   const rows = looks.map((look): Row => {
     if (typeof look === 'string') return { text: look }
     const { at, owed } = look
@@ -115,7 +121,7 @@ function sendInvoices(show: Show, looks: readonly Look[], deadlineSeconds?: numb
     const due = dueMs === undefined ? 'no time' : timeOf(dueMs)
     const cells = [at, `starts the Job for ${due}`]
     if (jobs.has(create)) {
-      const repeated = `Only the name of the old Job keeps the invoices of ${due} from being sent twice.`
+      const repeated = `The controller tries to send the invoices of ${due} a second time.`
       return { cells: [at, `tries to create ${create} again`], damage: missed ?? repeated }
     }
     jobs.add(create)
@@ -125,7 +131,7 @@ function sendInvoices(show: Show, looks: readonly Look[], deadlineSeconds?: numb
       damage: due === owed ? undefined : `On ${at}, customers get the invoices of ${due}, which are not due.`,
     }
   })
-  return showRows(show, rows, 'The invoices that were due last went out, and none went out twice.')
+  return showRows(show, rows, 'The controller caught up on the latest invoices, and sent none twice.')
 }
 
 function overlap({ policy, suspend, hasEnded }: { policy?: string; suspend?: boolean; hasEnded?: boolean }): Row {
@@ -136,7 +142,7 @@ function overlap({ policy, suspend, hasEnded }: { policy?: string; suspend?: boo
     inWeek('Tuesday 02:00'),
   )
   const isDeleted = replace.length > 0
-  const fate = isDeleted ? 'is deleted' : 'runs on'
+  const fate = isDeleted ? 'is deleted' : 'keeps running'
   const cells = [
     `${policy ?? 'no policy'}${suspend ? ', suspended' : ''}`,
     hasEnded ? 'has ended' : fate,
@@ -150,6 +156,9 @@ function overlap({ policy, suspend, hasEnded }: { policy?: string; suspend?: boo
   const mayWait = suspend || (policy === 'Forbid' && !hasEnded)
   return {
     cells,
-    damage: create || mayWait ? undefined : "Nothing is in the way, but the shop's invoices are not sent.",
+    damage:
+      create || mayWait
+        ? undefined
+        : "The shop's invoices are not sent, although the CronJob's policy allows a new Job.",
   }
 }

@@ -50,17 +50,18 @@ export const lull: FigureDemo = {
       const recent = needs.slice(0, turn + 1).filter((each) => each.atMs > atMs - WINDOW_MS)
       const peak = Math.max(...recent.map((each) => each.pods))
       if (replicas < pods) return { cells, damage: `The shop needs ${pods} pods, and has ${replicas}.` }
-      if (replicas < peak) return { cells, damage: `A short lull takes the shop from ${peak} pods to ${replicas}.` }
+      if (replicas < peak)
+        return { cells, damage: `A short drop in load takes the shop from ${peak} pods to ${replicas}.` }
       if (replicas > peak)
         return { cells, damage: `The shop pays for ${replicas} pods, although ${peak} have been enough for 5 minutes.` }
       return { cells }
     })
-    return showRows(show, rows, 'The shop keeps its pods through the lull, and gives them up afterwards.')
+    return showRows(show, rows, 'The shop keeps its pods through a short drop in load, and shrinks after a long one.')
   },
 }
 
 export const readings: FigureDemo = {
-  about: "Each row is another moment in the shop's week. The target is 50%, with a tolerance of a tenth.",
+  about: "Each row is a different moment in the shop's week. The target is 50%, with a tolerance of a tenth.",
   lanes: ['the moment', 'the autoscaler sees', 'and scales to'],
   tests: [
     ...RATIO_TESTS,
@@ -72,13 +73,13 @@ export const readings: FigureDemo = {
   play(show) {
     const moments = [
       { what: 'the load rises slowly', percents: [58, 58], justified: 3 },
-      { what: 'the load wobbles', percents: [53, 53, 53], justified: 3 },
+      { what: 'the load barely changes', percents: [53, 53, 53], justified: 3 },
       { what: 'most pods are idle', percents: [80, 0, 0, 0], justified: 2 },
       { what: 'the metrics are down', percents: [undefined, undefined, undefined], justified: 3 },
-      { what: 'one pod may be busy', percents: [10, 10, 10, undefined], justified: 3 },
-      { what: 'two pods may be busy', percents: [40, 40, undefined, undefined], justified: 4 },
-      { what: 'two pods may be idle', percents: [60, 60, undefined, undefined], justified: 4 },
-      { what: 'one pod may be idle', percents: [70, 70, 70, undefined], justified: 4 },
+      { what: 'one unmeasured pod may be busy', percents: [10, 10, 10, undefined], justified: 3 },
+      { what: 'two unmeasured pods may be busy', percents: [40, 40, undefined, undefined], justified: 4 },
+      { what: 'two unmeasured pods may be idle', percents: [60, 60, undefined, undefined], justified: 4 },
+      { what: 'one unmeasured pod may be idle', percents: [70, 70, 70, undefined], justified: 4 },
       { what: 'a rush goes on', percents: [140, 140, undefined], justified: 6 },
       {
         what: 'you have just scaled down from 8',

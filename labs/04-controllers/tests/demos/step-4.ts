@@ -96,7 +96,9 @@ export const names: FigureDemo = {
       }
       return row(
         'creates it',
-        isRepeated ? 'The shop has two ReplicaSets for one template, and twice its pods.' : undefined,
+        isRepeated
+          ? 'The shop has two ReplicaSets for one template, and so twice as many pods as it asked for.'
+          : undefined,
       )
     }
     const rows = [

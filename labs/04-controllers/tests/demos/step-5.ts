@@ -10,7 +10,7 @@ import { ago, deployment, replicaSet } from '../support/objects.ts'
 const MAX_ROWS = 24
 const MAX_DRAWN = 11
 const LANES = ['what happens', 'old pods', 'new pods']
-const LEGEND = '● is an available pod, and ○ any other.'
+const LEGEND = '● is an available pod, and ○ an unavailable one.'
 const LIMIT_TESTS = [
   'is created with as many replicas as maxSurge allows',
   'grows when the old ones shrink',
@@ -82,7 +82,8 @@ export const repairedVersion: FigureDemo = {
 }
 
 export const scaledMeanwhile: FigureDemo = {
-  about: 'An update with maxSurge 3 is stuck, because version 2 is broken. In each row, you scale the shop meanwhile.',
+  about:
+    'An update with maxSurge 3 is stuck, because version 2 is broken. In each row, you change the number of replicas.',
   lanes: ['replicas', 'pods of version 1', 'pods of version 2'],
   tests: [
     'gives each ReplicaSet its share',
@@ -143,20 +144,20 @@ function roll(show: Show, update: Update): string {
     if (!newest || newest.ready === newest.size) break
     newest.ready = newest.size
     if (!crashes) newest.available = newest.size
-    record('the new pods are ready')
+    record('new pods become ready')
   }
   if (crashes) record('the new pods crash')
 
   const fewest = Math.min(...history.map(({ available }) => available))
   const peak = Math.max(...history.map(({ size }) => size))
-  if (fewest < least) return `The shop must keep ${least} pods available, and was down to ${fewest}.`
-  if (peak > most) return `The shop may have ${most} pods during the update, and had ${peak}.`
+  if (fewest < least) return `The shop must keep ${least} pods available, but was down to ${fewest}.`
+  if (peak > most) return `The shop may have at most ${most} pods during the update, but had ${peak}.`
   const updated = versions[old.length]?.size ?? 0
   if (crashes || (updated === replicas && total('size') === replicas)) {
     return `The shop always had at least ${fewest} available pods, and at most ${peak} in all.`
   }
   show({ text: 'The update gets no further.', harm: true })
-  return `The shop asked for ${replicas} new pods, and is left with ${updated} new and ${total('size') - updated} old.`
+  return `The update should end with ${replicas} new pods, but stops at ${updated} new and ${total('size') - updated} old.`
 }
 
 function versionOf(number: number, size: number, available: number): Version {
@@ -203,7 +204,7 @@ function scale(working: number, broken: number, replicas: number): Row {
   if (v1 + v2 !== allowed) {
     return {
       cells,
-      damage: `With ${replicas} replicas, the shop should have ${allowed} pods during the update, and has ${v1 + v2}.`,
+      damage: `With ${replicas} replicas, the shop should have ${allowed} pods during the update, but has ${v1 + v2}.`,
     }
   }
   if (Math.abs(v2 - (broken * allowed) / before) < 1) return { cells }

@@ -31,7 +31,7 @@ const SLICES = [group(range(0, 100)), group(range(100, 200)), group(range(200, 2
 
 export const demo: FigureDemo = {
   about:
-    'Before each row, the shop has 250 pods in slices of 100, 100 and 50. Each slice that is written goes to every node.',
+    'Each row starts from a shop with 250 pods in slices of 100, 100 and 50. Each slice that is written goes to every node.',
   lanes: LANES,
   tests: [
     'changes only the slices that must change',
@@ -51,7 +51,7 @@ export const demo: FigureDemo = {
 }
 
 export const largeChanges: FigureDemo = {
-  about: 'Before each row, the shop has 250 pods on port 8080, in slices of 100, 100 and 50.',
+  about: 'Each row starts from a shop with 250 pods on port 8080, in slices of 100, 100 and 50.',
   lanes: LANES,
   tests: [
     'creates slices of at most 100',
@@ -64,9 +64,9 @@ export const largeChanges: FigureDemo = {
   play(show) {
     const changes = [
       { what: 'the pods are listed in another order', groups: [group(PODS.toReversed())], concerns: 0 },
-      { what: 'the shop grows to 420', groups: [group(range(0, 420))], concerns: 3 },
-      { what: 'the shop shrinks to 200', groups: [group(range(0, 200))], concerns: 1 },
-      { what: 'the shop shrinks to 0', groups: [group([])], concerns: 3 },
+      { what: 'the shop grows to 420 pods', groups: [group(range(0, 420))], concerns: 3 },
+      { what: 'the shop shrinks to 200 pods', groups: [group(range(0, 200))], concerns: 1 },
+      { what: 'the shop shrinks to 0 pods', groups: [group([])], concerns: 3 },
       { what: 'a new pod has port 9090', groups: [group(PODS), group([endpoint(250)], 9090)], concerns: 1 },
       { what: 'all pods move to port 9090', groups: [group(PODS, 9090)], concerns: 3 },
       {
@@ -121,7 +121,7 @@ export const namedPorts: FigureDemo = {
       connect({ targetPort: 'quic', protocol: 'TCP' }, undefined),
       connect({ targetPort: 'https' }, undefined),
     ]
-    return showRows(show, rows, 'Traffic reaches only the port that the Service means.')
+    return showRows(show, rows, 'Traffic reaches only the port that the Service names.')
   },
 }
 
@@ -147,11 +147,13 @@ function problemOf(groups: readonly PortGroup[], slices: readonly PortGroup[]): 
   const dead = routed.find((address) => !answering.includes(address))
   if (dead) return `customers are sent to ${dead}, where nobody answers`
   const idle = answering.filter((address) => !routed.includes(address))
-  if (idle.length > 0) return `no customer reaches ${idle.length} of the shop's pods`
+  if (idle.length > 0) return `the shop has ${counted(idle.length, 'ready pod')} that no customer can reach`
   if (routed.length > answering.length) return 'the nodes are told about the same pod twice'
   const sizes = slices.map(({ endpoints }) => endpoints.length)
-  if (Math.max(...sizes) > MOST_PER_SLICE) return `one slice grows to ${Math.max(...sizes)} endpoints`
-  if (sizes.length === 0) return 'no slice tells clients that it has no pods'
+  if (Math.max(...sizes) > MOST_PER_SLICE)
+    return `a slice gets ${Math.max(...sizes)} endpoints, although the limit is ${MOST_PER_SLICE}`
+  if (sizes.length === 0)
+    return 'the Service has no slice, so clients cannot tell whether it is empty or not processed yet'
   if (sizes.length > 1 && sizes.includes(0)) return 'every node has to keep a useless, empty slice'
   return undefined
 }

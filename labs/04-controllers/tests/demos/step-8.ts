@@ -43,12 +43,13 @@ export const background: FigureDemo = {
 
 export const foreground: FigureDemo = {
   about:
-    'You delete the Deployment shop in the foreground. It shares the ConfigMap prices with search. Its ConfigMap log waits for a backup, but does not block its owner.',
+    'You delete the Deployment shop in the foreground. It shares two ConfigMaps, prices and log, with the Deployment search. The deletion of log is waiting for a backup, but log has blockOwnerDeletion only for search.',
   lanes: [COLLECTOR, SERVER],
   tests: ['is deleted in the Foreground if', 'waits for the dependents that block', ...COLLECT_TESTS],
   play(show) {
+    const log = owned('configMaps', 'log', { shop: false, search: true }, [BACKUP])
     const others = [
-      owned('configMaps', 'log', { shop: false }, [BACKUP]),
+      { ...log, metadata: { ...log.metadata, deletionTimestamp: NOW } },
       owned('deployments', 'search'),
       owned('configMaps', 'prices', { shop: true, search: true }),
     ]
@@ -66,7 +67,7 @@ export const wholeNamespace: FigureDemo = {
     'that only waits writes nothing',
     'that is empty loses its finalizer',
   ],
-  play: (show) => showRows(show, [...deleteNamespace()], 'The namespace was released only when it was empty.'),
+  play: (show) => showRows(show, [...deleteNamespace()], 'The namespace lost its finalizer only when it was empty.'),
 }
 
 function deleteShop(show: Show, policy: string, items: readonly GarbageItem[], toKeep: readonly string[]): string {
@@ -96,7 +97,7 @@ function deleteShop(show: Show, policy: string, items: readonly GarbageItem[], t
     rows.push({
       who: COLLECTOR,
       text: 'does nothing more',
-      damage: `The deletion never gets rid of ${listed(left)}.`,
+      damage: `The deletion never finishes: kubectl still lists ${listed(left.map((name) => `"${name}"`))}.`,
     })
   }
   const outcome = showRows(show, rows, `The Deployment is gone, and ${listed(toKeep)} are still there.`)
@@ -141,7 +142,7 @@ function* deleteNamespace(): Generator<Row> {
       if (write.do === 'update' && write.subresource === 'finalize') {
         const finalizers = (write.object as Namespace).spec?.finalizers ?? []
         if (finalizers.includes('kubernetes')) continue
-        yield sent('release the namespace', damageOfRelease(objects, finalizers))
+        yield sent('namespace: remove finalizer', damageOfRelease(objects, finalizers))
         return
       }
       const text = objects.write(write)
@@ -156,7 +157,7 @@ function* deleteNamespace(): Generator<Row> {
 
 function damageOfRelease(objects: OwnedObjects, finalizers: readonly string[]): string | undefined {
   const left = objects.list().map(({ metadata }) => metadata.name)
-  if (left.length > 0) return `The shop's namespace is released with ${listed(left)} still in it.`
+  if (left.length > 0) return `The shop's namespace loses its finalizer with ${listed(left)} still in it.`
   return finalizers.includes(BACKUP) ? undefined : "The shop's namespace is gone before the backup tool has finished."
 }
 

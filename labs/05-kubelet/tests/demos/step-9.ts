@@ -60,7 +60,7 @@ export const initialDelay: FigureDemo = {
 
 export const lostDatabase: FigureDemo = {
   about:
-    "The shop's database comes and goes. The startup and readiness probes ask for it, and both thresholds of the readiness probe are 2.",
+    "The shop's database comes and goes. The startup and readiness probes check it, and both thresholds of the readiness probe are 2.",
   lanes: LANES,
   tests: [...COUNTING_TESTS, 'waits for the startup probe'],
   play: (show) =>
@@ -99,7 +99,7 @@ function watch(show: Show, probes: Probes, story: readonly Condition[]): string 
 function damageOfKill(condition: Condition, turns: number): string | undefined {
   if (condition === 'is starting') return 'The shop is killed while it starts, so it never serves a customer.'
   if (condition === 'hangs' && turns >= DEFAULT_FAILURES) return undefined
-  if (condition === 'hangs') return 'The shop is killed before it has had its three chances to answer.'
+  if (condition === 'hangs') return 'The shop is killed before its liveness probe has failed three times.'
   return `The shop ${condition}, and is killed although it does not hang.`
 }
 
@@ -117,7 +117,7 @@ function damageOfReadiness(
   }
   if (!wasReady || turns >= failureThreshold)
     return isReady ? `Customers are sent to a shop that ${condition}.` : undefined
-  return isReady ? undefined : 'The shop loses its customers because of a short hiccup.'
+  return isReady ? undefined : 'The shop gets no more customers, although its readiness probe has failed only briefly.'
 }
 
 /** Calls the step's code as `given/probes/prober.ts` does. */
