@@ -18,24 +18,23 @@ export interface CodeLinks {
 /** The symbols under this heading are upstream's. */
 const ABOUT_UPSTREAM = 'What production does differently'
 /**
- * A link's title can name a page that only the site has: `[Try it](probes.md "On the site: puzzles/probes.html")`.
- * GitHub follows the link itself. So does a site that lacks the code puzzles, such as that of the installed package.
+ * A link's title can name a page that only the site has: `[Try it](probes.md "On the site: puzzle-probes.html")`.
+ * GitHub follows the link itself. So does a site that lacks the puzzles, such as that of the installed package.
  */
 const ON_THE_SITE = /^On the site: (\S+)$/
-const CODE_PUZZLE = /^puzzles\/\d/
 
 /** Points the links to Markdown files, and to files of our solution, to the pages that show them. */
 export function linkPages(
   tokens: readonly Token[],
   page: GuidePage,
   pages: readonly GuidePage[],
-  hasCodePuzzles: boolean,
+  hasPuzzles: boolean,
 ): void {
   // A reader stays in the book, and a builder in the labs, if the heading is in both.
   const ofSameKind = pages.filter(({ file }) => isReadingPage(file) === isReadingPage(page.file))
   for (const link of tokens.flatMap(({ children }) => children ?? []).filter(({ type }) => type === 'link_open')) {
     const screen = ON_THE_SITE.exec(String(link.attrGet('title')))?.[1]
-    if (screen && (hasCodePuzzles || !CODE_PUZZLE.test(screen))) {
+    if (screen && (hasPuzzles || !screen.startsWith('puzzle'))) {
       link.attrs = [['href', screen]]
       continue
     }

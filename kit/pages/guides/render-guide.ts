@@ -36,7 +36,7 @@ export function createRenderer(
   pages: readonly GuidePage[],
   terminalFiles: readonly string[],
   addresses: Addresses,
-  hasCodePuzzles: boolean,
+  hasPuzzles: boolean,
 ): Renderer {
   const markdown = new MarkdownIt({ html: true })
   markdown.renderer.rules.code_inline = (tokens, at) => `<code>${withWholeWords(tokens[at]!.content)}</code>`
@@ -66,7 +66,7 @@ export function createRenderer(
     // A step is a part of a lab's guide, and a page of its own here.
     nameHeadings(tokens, /^#(#*) /.exec(page.markdown)?.[1]?.length ?? 0)
     if (page.question) tokens[1] = markdown.parseInline(page.question, {})[0]!
-    linkPages(tokens, page, pages, hasCodePuzzles)
+    linkPages(tokens, page, pages, hasPuzzles)
     const sections = page.source === INDEX.source ? sectionsOfIndex(tokens, page, pages) : sectionsOf(tokens, page)
     if (links) linkCode(tokens, links)
     if (isGuide) {

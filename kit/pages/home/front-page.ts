@@ -15,7 +15,7 @@ const DOORS = [
   ['map.html#labs', 'Extensions', 'Go deeper in a lab: snapshots, preemption, rolling updates, network policies.'],
   ['map.html#incidents', 'Incidents', "Find the fault. You get a broken cluster, a colleague's report, and kubectl."],
   ['playground.html', 'Playground', 'Just look. Break a running cluster, wind it back, and ask why.'],
-  ['teaching.html', 'Teachers', 'Teach it: a workshop of three hours or two days, or a term with grades.'],
+  ['workshop.html', 'Teachers', 'Teach it: a workshop of 90 minutes to two days, or a term with grades.'],
 ] as const
 
 /** @param hasPage an edition for the classroom lacks some pages */

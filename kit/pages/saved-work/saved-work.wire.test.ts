@@ -417,7 +417,7 @@ describeWith(['chromium'], 'work in a page', () => {
     tab.once('dialog', (dialog) => dialog.accept())
     await Promise.all([page.waitForNavigation(), tab.click('#remove')])
     const mark = { 'kit.fresh-start': expect.any(String) }
-    expect(await tab.evaluate('({ ...localStorage })')).toEqual({ ...foreign, ...mark })
+    expect(await tab.evaluate('({ ...localStorage })')).toEqual({ ...foreign, ...mark, colours: 'dark' })
     expect(await page.evaluate('({ ...sessionStorage })')).toEqual({ cart: '1', ...mark })
   })
 

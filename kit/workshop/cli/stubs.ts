@@ -1,7 +1,7 @@
 /**
  * `npm run stubs [-- 3 4] [--check] [--force]`: updates everything that is generated from the solutions: the stubs of
  * the labs, the code and figures in their guides, the hours in `lab.yaml`, and the tables of steps in
- * `docs/teaching.md` and `docs/likely-mistakes.md`. If package.json has a `homepage`, the README gets a link to it.
+ * the pages for teachers. If package.json has a `homepage`, the README gets a link to it.
  *
  * `--check` only says what would change. `--force` overwrites edited stubs too, and keeps a copy of them.
  * If something cannot be generated, no file changes.

@@ -44,7 +44,7 @@ export async function outdatedTexts(course: Course, request: TextsRequest): Prom
     return parseLab(lab.name, drafts.read(path))
   })
   for (const lab of labs) drafts.fill(`labs/${lab.name}/README.md`, (guide) => fillCore(guide, lab, labs))
-  for (const path of ['docs/teaching.md', 'docs/likely-mistakes.md']) {
+  for (const path of ['docs/workshop.md', 'docs/teaching.md', 'docs/likely-mistakes.md']) {
     drafts.fill(path, (page) => fillTeachingPage(page, { ...course, labs }))
   }
   drafts.fill('README.md', (readme) => fillReadme(readme, readAddresses(root).site))

@@ -53,7 +53,8 @@ function fileOf(path: string): string {
 
 function checkLinks(path: string, page: string, { root }: PageWorld): string[] {
   const links = [...withoutCode(page).matchAll(/\]\(([^)\s]+)(?: "[^"]*")?\)|(?:src|srcset)="([^"]+)"/g)]
-  return links.flatMap(([, link, picture]) => {
+  const definitions = withoutCode(page).matchAll(/^\[[^\]\n]+\]: (\S+)/gm)
+  return [...links, ...definitions].flatMap(([, link, picture]) => {
     const target = link ?? picture!
     if (/^[a-z]+:/.test(target)) return []
     const [linked, anchor] = target.split('#') as [string, string?]

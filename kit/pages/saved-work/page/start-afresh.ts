@@ -28,6 +28,8 @@ onClick('remove', () => {
 /** @param act returns the sentence to show below the button */
 function onClick(id: string, act: () => string): void {
   document.getElementById(id)!.addEventListener('click', () => {
-    document.getElementById(`${id}-result`)!.textContent = act()
+    const result = document.getElementById(`${id}-result`)!
+    result.textContent = act()
+    result.scrollIntoView({ block: 'center' })
   })
 }
