@@ -34,6 +34,8 @@ export interface StubState {
  * stub of a stub is the same stub.
  */
 export const STUBS = '.stubs'
+/** Hashes of an edition's files as they were handed out: where one differs, somebody has changed it. */
+export const HANDED_OUT = '.handed-out.json'
 
 interface Manifest {
   readonly stubs: Readonly<Record<string, string>>

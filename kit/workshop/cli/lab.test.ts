@@ -151,6 +151,11 @@ describe('a learner’s way through a lab', { timeout: 0 }, () => {
     expect(exitCode).toBe(0)
   })
 
+  it('warns in the overview of an import that the checker refuses', async () => {
+    edit('add.ts', `import '../../../package.json'\n${small.add.replace('a + b', 'a - b')}`)
+    expect((await inSmall('lab')).stdout).toContain('add.ts imports ../../../package.json')
+  })
+
   it('continues: a right step passes, and the next one is to be written', async () => {
     edit('add.ts', small.add)
     const { exitCode, stdout } = await inSmall('lab', '3')

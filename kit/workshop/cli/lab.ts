@@ -13,16 +13,19 @@
  */
 
 import { parseArgs } from 'node:util'
-import { courseSteps, readCatalog } from '#course/catalog.ts'
+import { courseSteps, type Lab, readCatalog } from '#course/catalog.ts'
 import { readChapters } from '#course/lessons/read-chapters.ts'
 import { placesInChapters } from '#course/lessons/record-file.ts'
 import { remindOfNotes } from '#course/passes/reminder.ts'
 import { jsonReport } from '#course/runner/reports/json-report.ts'
+import { importWarningLines } from '#course/runner/session/import-warnings.ts'
 import { runLabOnce } from '#course/runner/session/lab-session.ts'
 import { judgeAll, printOverview, printShortPath } from '#course/runner/session/overview.ts'
 import { SMALL, select, selectByFile } from '#course/runner/session/selection.ts'
 import { watchLab } from '#course/runner/session/watch.ts'
 import { createLabRunner, type LabRunner } from '#course/runner/testing/run-labs.ts'
+import { pageWidth } from '#course/terminal/layout.ts'
+import { createPaint, wantsColours } from '#course/terminal/paint.ts'
 import { UsageError } from '#course/terminal/usage-error.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 
@@ -54,7 +57,11 @@ export async function main(args: string[]): Promise<number> {
     if (json) printJson(word ? jsonReport(whole) : { ...jsonReport(course), small: jsonReport(whole) })
     else if (word) printShortPath(labs, outcomes, placesInChapters(root))
     else printOverview(labs, outcomes, placesInChapters(root), readChapters().length > 0)
-    if (!json) remindOfNotes(root)
+    if (!json) {
+      const begun = outcomes.filter(({ status }) => status !== 'not begun').map(({ lab }) => lab.name)
+      warnOfImports(labs.filter(({ name }) => begun.includes(name)))
+      remindOfNotes(root)
+    }
     return !word || whole.every(({ status }) => status === 'passed') ? 0 : 1
   }
 
@@ -73,6 +80,12 @@ export async function main(args: string[]): Promise<number> {
   const passed = outcomes.length === steps.length && outcomes.every((outcome) => outcome.status === 'passed')
   await runner?.close()
   return passed ? 0 : 1
+}
+
+function warnOfImports(labs: readonly Lab[]): void {
+  const paint = createPaint(wantsColours(process.stdout))
+  const lines = labs.flatMap((lab) => importWarningLines(root, lab, paint, pageWidth(process.stdout)))
+  if (lines.length > 0) process.stdout.write(`${lines.join('\n')}\n`)
 }
 
 function printJson(report: object): void {

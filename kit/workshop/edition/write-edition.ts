@@ -7,7 +7,7 @@ import { appendFileSync, cpSync, existsSync, mkdirSync, readFileSync, rmSync, st
 import { basename, join } from 'node:path'
 import type { Exports } from '#course/carry/homes.ts'
 import { RECORD_FILE } from '#course/lessons/record.ts'
-import { backupFolder, labNames, listFiles, STUBS, writeFiles } from '#course/stubs/stub-tree.ts'
+import { backupFolder, HANDED_OUT, labNames, listFiles, STUBS, writeFiles } from '#course/stubs/stub-tree.ts'
 import { renameSync } from '#kit/system/files.mjs'
 import { isLitter, listFolder } from '#kit/system/litter.ts'
 import { SHOP_MANIFEST } from '../../examples/shop/releases.ts'
@@ -16,8 +16,6 @@ import type { Tree } from '../update/repository.ts'
 import { changedFiles, isBelow, isNeeded, MINE, removedPaths } from './teachers-changes.ts'
 
 const REPLACED = ['checker', 'kit', 'labs', 'solutions']
-/** Hashes of the files as they were handed out: where one differs, somebody has changed it. */
-const HANDED_OUT = '.handed-out.json'
 /** Hashes of the files that the teacher had changed in earlier versions, one a line. They are no work of a student. */
 const TEACHERS_VERSIONS = '.handed-out-before'
 

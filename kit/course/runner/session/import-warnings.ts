@@ -2,16 +2,28 @@
 import { join } from 'node:path'
 import { parseSync } from 'oxc-parser'
 import { mayImport } from '#loading/allowed-imports.ts'
-import { withEndingOnDisk } from '#loading/component-sources.ts'
+import { pathOfImport, withEndingOnDisk } from '#loading/component-sources.ts'
 import type { Lab } from '../../catalog.ts'
 import { readFiles } from '../../stubs/stub-tree.ts'
+import { indent, wrap } from '../../terminal/layout.ts'
+import type { Paint } from '../../terminal/paint.ts'
+import { addedFiles } from './added-files.ts'
+
+export function importWarningLines(root: string, lab: Lab, paint: Paint, width: number): string[] {
+  return importWarnings(root, lab).flatMap((warning) => [...indent(wrap(warning, width - 4), 2).map(paint.open), ''])
+}
 
 export function importWarnings(root: string, lab: Lab): string[] {
   const src = `labs/${lab.name}/src`
   const files = [...readFiles(join(root, src))].filter(([path]) => path.endsWith('.ts'))
+  const added = new Set(addedFiles(root, [`labs/${lab.name}/given`, 'kit/core']))
+  const worksInChecker = (written: string, path: string) => {
+    const specifier = withEndingOnDisk(written, `${src}/${path}`, root)
+    return mayImport(specifier, path, lab.name) && !added.has(pathOfImport(specifier, `${src}/${path}`))
+  }
   const refused = files.flatMap(([path, text]) =>
     loadedBy(text)
-      .filter((specifier) => !mayImport(withEndingOnDisk(specifier, `${src}/${path}`, root), path, lab.name))
+      .filter((specifier) => !worksInChecker(specifier, path))
       .map((specifier) => `${path} imports ${specifier}`),
   )
   const advice = `Keep your helpers in TypeScript files in ${src}.`

@@ -36,7 +36,7 @@ import { unwrittenSteps } from '../reports/stand-in-report.ts'
 import { afterEarlyDemo, endOfCore, endOfLab, endOfStep, explanationOffer, startOfLab } from '../reports/what-next.ts'
 import type { LabRunner } from '../testing/run-labs.ts'
 import { hasContainerTests, runContainerTests } from './container-tests.ts'
-import { importWarnings } from './import-warnings.ts'
+import { importWarningLines } from './import-warnings.ts'
 import { type JudgeOptions, judgeSteps } from './judge-steps.ts'
 import { tellFailure } from './tell-failure.ts'
 
@@ -147,7 +147,7 @@ async function tellVerdict(
   await harmSearch.end()
   const score = steps.length > 1 && shown ? paint.quiet(scoreOf(outcomes)) : ''
   say(['', spread(labHeading(lab, paint), score, width - 2), ''])
-  for (const warning of importWarnings(root, lab)) say([...indent(wrap(warning, width - 4), 2).map(paint.open), ''])
+  say(importWarningLines(root, lab, paint, width))
   if (!shown) {
     say([...outcomes.flatMap((outcome) => stepReport(outcome, paint, width)), ''])
     say([...indent(endOfLab(lab, outcomes, paint), 2), ''])

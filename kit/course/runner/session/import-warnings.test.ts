@@ -1,0 +1,29 @@
+import { execFileSync } from 'node:child_process'
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, it, onTestFinished } from 'vitest'
+import type { Lab } from '../../catalog.ts'
+import { HANDED_OUT, writeFiles } from '../../stubs/stub-tree.ts'
+import { importWarnings } from './import-warnings.ts'
+
+const lab = { name: '03-scheduler' } as Lab
+const OURS = 'labs/03-scheduler/given/types.ts'
+
+it.each(['an edition', 'a clone'])('warns of a helper that was added to the given code of %s', (kind) => {
+  const root = mkdtempSync(join(tmpdir(), 'import-warnings-'))
+  onTestFinished(() => rmSync(root, { recursive: true, force: true }))
+  writeFiles(root, [[OURS, '']])
+  if (kind === 'an edition') writeFiles(root, [[HANDED_OUT, JSON.stringify({ [OURS]: 'hash' })]])
+  else {
+    const git = (...args: string[]) => execFileSync('git', args, { cwd: root, stdio: 'ignore' })
+    git('init')
+    git('add', '.')
+    git('-c', 'user.name=Ann', '-c', 'user.email=ann@uni.example', 'commit', '--no-gpg-sign', '-m', 'Begin')
+  }
+  writeFiles(root, [
+    ['labs/03-scheduler/given/mine.ts', ''],
+    ['labs/03-scheduler/src/queue.ts', "import '#scheduler/given/types.ts'\nimport '../given/mine'"],
+  ])
+  expect(importWarnings(root, lab)).toEqual([expect.stringContaining('queue.ts imports ../given/mine,')])
+})
