@@ -30,6 +30,7 @@ import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { autograderFor } from '../edition/autograder.ts'
 import { editionFiles } from '../edition/edition-files.ts'
 import { describeRecipes, removeRecipes, WITHOUT_RECIPES } from '../edition/recipes.ts'
+import { adviceAboutReadme } from '../edition/texts.ts'
 import { describeWritten, isFree, writeEdition } from '../edition/write-edition.ts'
 
 export async function main(args: string[]): Promise<number> {
@@ -88,6 +89,8 @@ async function write(
   console.log(describeRecipes(folder, withRecipes))
   const previous = written.previous && resolve(folder, written.previous)
   for (const line of describeWritten({ ...written, previous })) console.log(line)
+  const advice = adviceAboutReadme(folder)
+  if (advice) console.log(advice)
   const backups = resolve(folder, '.lab/backups')
   if (existsSync(backups))
     console.log(`${backups} has older versions. Remove it before you hand out the folder as a zip.`)

@@ -18,7 +18,7 @@ import { createImportGraph } from './import-graph.ts'
 import { chapterFiles, withoutBrokenLinks } from './lesson-files.ts'
 import { packIncidents, packParts, packSolution } from './pack-solutions.ts'
 import { WITHOUT_RECIPES, withoutRecipes } from './recipes.ts'
-import { ATTRIBUTES, IGNORED, packageFor, readmeFor, template, typesFor } from './texts.ts'
+import { ATTRIBUTES, IGNORED, packageFor, publishingPageFor, readmeFor, template, typesFor } from './texts.ts'
 
 /** By path from the edition's root. */
 export type EditionFiles = Map<string, string | Buffer>
@@ -46,7 +46,6 @@ const ROOT_FILES = [
   '.devcontainer/devcontainer.json',
   'docs/browser.md',
   'docs/incidents.md',
-  'docs/publishing.md',
   'docs/cluster.md',
   'docs/own-app.md',
   'docs/dashboard.md',
@@ -127,6 +126,7 @@ export async function editionFiles(
   files.set('.gitignore', IGNORED)
   files.set('.gitattributes', ATTRIBUTES)
   files.set('README.md', readmeFor(offered, withCheckpoints))
+  files.set('docs/publishing.md', publishingPageFor(root))
   files.set('.github/workflows/classroom.yml', template('classroom.yml'))
   files.set('package.json', packageFor(root))
   for (const folder of ['kit', 'labs']) files.set(`${folder}/tsconfig.json`, typesFor(root, folder, offered))

@@ -21,7 +21,7 @@ import { withoutUnansweredQuestions } from './guide-files.ts'
 import { chapterFiles, withoutBrokenLinks } from './lesson-files.ts'
 import { withoutRecipes } from './recipes.ts'
 import { createAnswerSearch } from './test-answers.ts'
-import { template } from './texts.ts'
+import { adviceAboutReadme, template } from './texts.ts'
 import { workshopFiles } from './workshop-files.ts'
 import { isFree, writeEdition } from './write-edition.ts'
 
@@ -143,6 +143,12 @@ describe('the kit for a class', () => {
     expect(withoutBrokenLinks('labs/3/end.md', page, (path) => path === 'labs/3/README.md')).toBe(
       'Step 2.7, [Step 3.1](README.md#31), [source](https://example.com/a)',
     )
+  })
+
+  it('explains how to publish its site with only what it has', () => {
+    const page = String(files.get('docs/publishing.md'))
+    expect(page).toContain('## On a web server')
+    expect(page).not.toMatch(/npm run stubs|Check and publish/)
   })
 
   it('has all pages and pictures that its pages link to', () => {
@@ -276,6 +282,7 @@ describe('a kit for a class that is written again', () => {
 
     expect(readdirSync(classroom).sort()).toEqual(['.handed-out-before', '.handed-out.json', 'README.md', 'labs'])
     expect(readFileSync(join(classroom, 'README.md'), 'utf8')).toBe('My course')
+    expect(adviceAboutReadme(classroom)).toContain('- Run `npm run lab` just before you hand in.')
     expect(readFileSync(join(classroom, previous!, 'README.md.new'), 'utf8')).toBe('New')
     expect(notes.map((note) => note.split(' ')[0])).toEqual(['README.md', 'LICENSE.mine', 'AGENTS.md', 'docs'])
 

@@ -1,5 +1,5 @@
 /** The files of an edition that depend on the labs that it offers. */
-import { readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { join, posix } from 'node:path'
 import type { Lab } from '#course/catalog.ts'
 import { STUBS } from '#course/stubs/stub-tree.ts'
@@ -30,6 +30,22 @@ export function readmeFor(offered: readonly Lab[], withCheckpoints: boolean): st
     .replace('<!-- labs -->', table)
     .replace('<!-- help -->', withCheckpoints ? WITH_CHECKPOINTS : WITHOUT_CHECKPOINTS)
     .replaceAll(/\bN\b/g, String(offered[0]!.number))
+}
+
+/** A README that the teacher has edited stays as it is, so it may be older than the pass notes. */
+export function adviceAboutReadme(folder: string): string | undefined {
+  const file = join(folder, 'README.md')
+  if (!existsSync(file) || readFileSync(file, 'utf8').includes('passed-')) return undefined
+  const item = template('README.md')
+    .split(/^- /m)
+    .find((text) => text.includes('passed-'))
+  return `Your README.md does not tell students to hand in their pass notes. Add these lines to it:\n\n- ${item}`
+}
+
+/** The kit's steps for GitHub Pages need a workflow and a command that an edition lacks. */
+export function publishingPageFor(root: string): string {
+  const page = readFileSync(join(root, 'docs/publishing.md'), 'utf8')
+  return `${template('publishing.md')}\n${page.slice(page.indexOf('## On a web server'))}`
 }
 
 /**
