@@ -6,6 +6,7 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { readCatalog } from '#course/catalog.ts'
 import { timeoutFactor } from '#testing/timeout-factor.ts'
 import { createSmallRepository, type SmallRepository, writeFiles } from '#verification/testing/small-repository.ts'
+import { finalGrade } from './grade/final-grade.ts'
 import { gradeOne } from './grade/grade.ts'
 import { isHidden, withHiddenTests } from './judge/hidden-tests.ts'
 import { gradeLab, judgeLab, readReport } from './judge/judge.ts'
@@ -70,6 +71,13 @@ const CASES: readonly SumCase[] = [
     ),
     status: 'passed 1',
   },
+  ...['./helpers.ts', './helpers'].map(
+    (helper): SumCase => ({
+      name: `lacks ${helper}`,
+      text: answering('return add(a, b)', `import { add } from '${helper}'`),
+      status: 'broken 0',
+    }),
+  ),
 ]
 /** None of it may have an effect. */
 const NOT_OURS = {
@@ -96,7 +104,7 @@ describe('a run of the judge', () => {
     const checkout = writeFiles(join(submissions, 'Jürg Maier (2)'), { ...makeLabOfCases(small, CASES), ...NOT_OURS })
     const hidden = writeFiles(join(submissions, 'hidden'), { '3.3/more.test.ts': HIDDEN_TEST })
     const labs = readCatalog(small.root).map((lab) => withHiddenTests(lab, hidden))
-    const options = { root: small.root, labs, isolation: processIsolation, bounds: BOUNDS, hidden }
+    const options = { root: small.root, labs, isolation: processIsolation, bounds: { ...BOUNDS, seed: 4711 }, hidden }
     const result = await gradeOne(checkout, options)
     const all = result.labs[0]?.steps ?? []
     const steps = all.filter(({ step }) => !isHidden(step))
@@ -106,6 +114,11 @@ describe('a run of the judge', () => {
     )
     expect([result.status, result.points, result.maxPoints]).toEqual(['graded', 5, CASES.length + 1])
     expect(steps[2]?.detail).toContain('to deeply equal')
+    expect(steps[2]?.seed).toBe(4711)
+    expect(finalGrade(result).questions.filter((question) => question.includes('not handed in'))).toEqual([
+      expect.stringContaining('3.10: the code imports ./helpers.ts,'),
+      expect.stringContaining('3.11: the code imports ./helpers,'),
+    ])
     // Line and column of the mistake, as at home.
     const [unparsed] = steps.filter((_, index) => CASES[index]?.name === 'does not parse')
     expect(unparsed?.report).toMatch(/SyntaxError: case-\d\.ts:4:1: Expected "\)".*\nWhere +\S+\/case-\d\.ts:4:/)

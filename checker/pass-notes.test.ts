@@ -22,7 +22,9 @@ import { openStore } from './grade/store.ts'
 import { type Delivery, receive } from './intake/deliveries.ts'
 import { gradeLab } from './judge/judge.ts'
 import { processIsolation } from './judge/sandbox/isolate.ts'
+import { classPage } from './report/class-page.ts'
 import { FORMATS } from './report/formats.ts'
+import { studentText } from './report/student-page.ts'
 import type { Decisions } from './shared/decisions.ts'
 import type { KeptStep } from './shared/results.ts'
 
@@ -73,7 +75,8 @@ describe('a pass note', () => {
     'Lab 3_ann_attempt_2026-03-01-10-00-00_',
   ])('arrives with the prefix "%s"', async (prefix) => {
     for (const isZipped of [false, true]) {
-      expect((await handIn(runAtHome(), prefix, isZipped)).passedAtHome).toEqual(['3.1'])
+      const files = { ...runAtHome(), 'report.pdf': 'words' }
+      expect(await handIn(files, prefix, isZipped)).toMatchObject({ passedAtHome: ['3.1'], replaced: [] })
     }
   })
 
@@ -198,15 +201,55 @@ describe('a pass note', () => {
 describe('a step that fails in the checker', () => {
   const FAILED = { status: 'wrong', passed: 23, total: 26, detail: 'pops the oldest pod' } as const
 
-  async function grade(files: Files, result: Partial<KeptStep>, decisions?: Decisions) {
+  async function report(files: Files, result: Partial<KeptStep>, decisions?: Decisions) {
     const blank = gradeLab(lab)
     const graded = [{ ...blank, steps: [{ ...blank.steps[0]!, key: 'key', ...result }] }]
     const about = { ...describeDelivery(await handIn(files)), id: 'ann' }
-    return finalGrade({ ...about, status: 'graded', points: 0, maxPoints: 10, labs: graded }, decisions)
+    const grade = { ...about, status: 'graded', points: 0, maxPoints: 10, labs: graded } as const
+    const final = finalGrade(grade, decisions)
+    const toTeacher = classPage([{ grade, final }], { groups: 0, checkpoints: 0 })
+    return { final, toTeacher, toStudent: studentText(grade, final).replace(/\s+/g, ' ') }
   }
+  const grade = async (...args: Parameters<typeof report>) => (await report(...args)).final
+  const giving = (points: number): Decisions => ({ students: { ann: { points: { '3.1': points } } } })
+
+  it('needs a look, and keeps its grade, if its files have changed since the pass', async () => {
+    const files = { ...runAtHome(), 'queue.ts': `// Ann Lee\n${CODE['queue.ts']}` }
+    const { final, toTeacher } = await report(files, FAILED)
+    expect(final.questions).toEqual([])
+    expect(toTeacher).toMatch(/Who needs a look.*3\.1 fails here\. It passed at home/)
+    expect((await report(files, { status: 'passed' })).toTeacher).not.toContain('at home')
+    expect((await report(files, FAILED, giving(0))).toTeacher).not.toContain('at home')
+  })
+
+  it('needs a look if it passes later, and the answer still gives it no points', async () => {
+    const { toTeacher } = await report(CODE, { status: 'passed' }, giving(0))
+    expect(toTeacher).toContain('3.1 passes, but your decisions give it 0 points')
+  })
+
+  it('names its file if that was not handed in', async () => {
+    const { 'queue.ts': _, ...files } = runAtHome()
+    const { final, toStudent } = await report(files, { status: 'not begun' })
+    expect(final.questions).toEqual([expect.stringContaining('but queue.ts was not handed in')])
+    expect(toStudent).toContain('but queue.ts was not handed in')
+  })
+
+  it('tells the student of the pass at home, and asks for no change after full points', async () => {
+    const failed = { ...FAILED, report: 'once you have changed it' }
+    expect((await report(runAtHome(), failed, giving(0))).toStudent).toMatch(/passed on your computer.*changed it/)
+    const { toStudent } = await report(runAtHome(), failed, giving(10))
+    expect(toStudent).toMatch(/passed on your computer.*full points/)
+    expect(toStudent).not.toContain('changed it')
+  })
+
+  it('keeps its weight and its partial credit in the two answers', async () => {
+    const parts = [true, false].map((passed) => ({ name: String(passed), passed }))
+    const { inDoubt } = await grade(runAtHome(), { ...FAILED, parts }, { partial: 'all', weights: { 3: 3 } })
+    expect(inDoubt).toMatchObject([{ step: '3.1', fullPoints: 30, points: 15 }])
+  })
 
   it('is a question with both results, and earns no points', async () => {
-    const question = expect.stringMatching(/^3\.1 passed .* at home.* 23 of 26 .*oldest pod.*confirmed: true$/)
+    const question = expect.stringMatching(/^3\.1 passed .* at home.* 23 of 26 .*oldest pod.*checker may be .* wrong/)
     expect(await grade(runAtHome(), FAILED)).toMatchObject({ points: 0, questions: [question] })
   })
 

@@ -4,7 +4,7 @@ import type { LabGrade, StepGrade, SubmissionGrade } from '../shared/results.ts'
 import { latenessOf } from './late-days.ts'
 import { oralOf } from './oral-marks.ts'
 import { earnsShare, RULES, type Share, shareOf } from './partial-credit.ts'
-import { isExcusedFrom, NO_MAXIMUM, questionsAbout } from './questions.ts'
+import { isExcusedFrom, NO_MAXIMUM, questionsAbout, stepsInDoubt } from './questions.ts'
 
 export interface FinalStep {
   readonly step: string
@@ -13,6 +13,18 @@ export interface FinalStep {
   readonly maxPoints: number
   /** Set if the points are partial credit. */
   readonly share?: Share
+  /** Set if the instructor has decided the points: whether they are all that the step can give. */
+  readonly decided?: 'full' | 'less'
+}
+
+/** A failing step whose points the instructor has to decide. */
+export interface StepInDoubt {
+  readonly step: string
+  /** With the step's weight. */
+  readonly fullPoints: number
+  /** The points if the failure stands, which may be partial credit. */
+  readonly points: number
+  readonly seed: number | undefined
 }
 
 export interface FinalGrade {
@@ -26,6 +38,7 @@ export interface FinalGrade {
   readonly isExcused: boolean
   /** While there are any, the points are in doubt. */
   readonly questions: readonly string[]
+  readonly inDoubt: readonly StepInDoubt[]
   readonly lateDays: number
   readonly hidden: Telling
   /** The steps for which the instructor gives partial credit. */
@@ -45,14 +58,17 @@ export function finalGrade(grade: SubmissionGrade, decisions: Decisions = {}): F
     .flatMap((lab) => lab.steps)
     .map((step): FinalStep => {
       if (isExcusedFrom(step.step, excused)) return { step: step.step, points: 0, maxPoints: 0 }
-      const weight = decisions.weights?.[step.step] ?? decisions.weights?.[step.step.split('.')[0]!] ?? 1
-      const share = decided[step.step] === undefined && earnsShare(step, decisions) ? shareOf(step) : undefined
+      const weight = weightOf(step.step, decisions)
+      const fullPoints = round(step.maxPoints * weight)
+      const given = decided[step.step]
+      const share = given === undefined && earnsShare(step, decisions) ? shareOf(step) : undefined
       const earned = share ? toTenths((step.maxPoints * share.passed) / share.total) : step.points
       return {
         step: step.step,
-        points: round(decided[step.step] ?? earned * weight),
-        maxPoints: decisions.bonus?.includes(step.step) ? 0 : round(step.maxPoints * weight),
+        points: round(given ?? earned * weight),
+        maxPoints: decisions.bonus?.includes(step.step) ? 0 : fullPoints,
         ...(share && { share }),
+        ...(given !== undefined && { decided: given >= fullPoints ? 'full' : 'less' }),
       }
     })
   notes.push(...new Set(steps.flatMap(({ share }) => (share ? RULES[share.unit] : []))))
@@ -78,11 +94,21 @@ export function finalGrade(grade: SubmissionGrade, decisions: Decisions = {}): F
     counts: wasJudged(grade) || extra !== 0 || oral.points > 0 || Object.keys(decided).length > 0,
     isExcused,
     questions: [...questionsAbout(grade, decisions), ...oral.questions, ...(lacksMaximum ? [NO_MAXIMUM] : [])],
+    inDoubt: stepsInDoubt(grade, decisions).map(({ step, maxPoints, seed }) => ({
+      step,
+      fullPoints: round(maxPoints * weightOf(step, decisions)),
+      points: steps.find((each) => each.step === step)!.points,
+      seed,
+    })),
     lateDays,
     hidden: decisions.hidden ?? 'count',
     ...(decisions.partial && { partial: decisions.partial }),
     notes,
   }
+}
+
+function weightOf(step: string, { weights }: Decisions): number {
+  return weights?.[step] ?? weights?.[step.split('.')[0]!] ?? 1
 }
 
 /** "7.5 of 10", with a question mark for points that are in doubt. */

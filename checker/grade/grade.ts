@@ -74,7 +74,9 @@ export async function gradeDelivery(
       const parts = options.parts ?? readKitParts(root, options.hidden)
       const take = (judged: LabGrade) => {
         const code = hashOf(filesOf(submission, judged.name))
-        const steps = judged.steps.map((step) => ({ ...step, key: keys.get(judged.lab)!, code }))
+        // A step from a cluster has its seed already.
+        const seed = judged.seed === undefined ? {} : { seed: judged.seed }
+        const steps = judged.steps.map((step) => ({ ...seed, ...step, key: keys.get(judged.lab)!, code }))
         grades = mergeLab(grades, { ...judged, steps })
         keep(graded())
       }
@@ -107,6 +109,8 @@ export function describeDelivery({
   replaced,
   ambiguous,
   passedAtHome,
+  changedSincePass,
+  notHandedIn,
   doubts = [],
   remarks = [],
   lessonHistory,
@@ -118,6 +122,8 @@ export function describeDelivery({
     ...(replaced.length > 0 && { replaced }),
     ...(ambiguous && { ambiguous }),
     ...(passedAtHome && { passedAtHome }),
+    ...(changedSincePass && { changedSincePass }),
+    ...(notHandedIn && { notHandedIn }),
     ...(doubts.length > 0 && { doubts }),
     ...(remarks.length > 0 && { remarks }),
     ...(lessonHistory && { lessonHistory }),

@@ -1,12 +1,13 @@
 /**
  * A grade that is in doubt is a question to the instructor, never a number: it reaches no gradebook and no student
- * until the decisions answer it. Each question names the field that does.
+ * until the decisions answer it. Each question names the field that does, or `report/answers.ts` prints its answers.
  */
 
 import { visibleIdOf } from '../judge/hidden-tests.ts'
-import { hasRenamedFile } from '../judge/missing-files.ts'
+import { hasRenamedFile, missingImportOf } from '../judge/missing-files.ts'
 import type { Decisions } from '../shared/decisions.ts'
-import type { PartDoubt, StepGrade, SubmissionGrade } from '../shared/results.ts'
+import { isIncident } from '../shared/incident-steps.ts'
+import type { KeptStep, PartDoubt, StepGrade, SubmissionGrade } from '../shared/results.ts'
 import { latenessOf } from './late-days.ts'
 import { isInChapter } from './lesson-progress.ts'
 import { earnsShare, shareOf } from './partial-credit.ts'
@@ -16,6 +17,11 @@ export const NO_MAXIMUM =
 
 const MAX_REASON_LENGTH = 160
 const PASSED_AT_HOME = 'passed all its tests at home'
+const POSSIBLE_CAUSES =
+  'The checker may be the one that is wrong, because it runs code differently from "npm run lab". But a random or ' +
+  "newer test can also find a real mistake, and a note can be forged. Read the student's report and code"
+const ASK_FOR_FILE = 'Ask the student for the missing code and grade again, or decide the points'
+const HOW_TO_DECIDE = "In your decisions, write points, or confirmed: true to keep the checker's result"
 
 const PART_DOUBTS: Readonly<Record<PartDoubt, string>> = {
   'not mixed': 'our other parts could not be put into the file',
@@ -31,23 +37,27 @@ export function isExcusedFrom(step: string, excused: readonly string[]): boolean
 
 export function questionsAbout(grade: SubmissionGrade, decisions: Decisions): string[] {
   const { id, question, submitted } = grade
-  const { confirmed, submitted: decidedTime } = decisions.students?.[id] ?? {}
+  const { submitted: decidedTime } = decisions.students?.[id] ?? {}
   const isTimed = (decidedTime ?? submitted) !== undefined && (decisions.late?.percent_per_day ?? 0) > 0
   const reused = (decisions.reused ?? []).filter(({ student }) => (student === undefined ? isTimed : student === id))
   return [
-    ...(question ? [`Unknown student: ${question}. Whose is it? Write owners: { "${id}": ID }`] : []),
+    ...(question ? [`Unknown student: ${question}. Whose is it? Write owners: { ${JSON.stringify(id)}: ID }`] : []),
     ...reused.map(
       ({ field, steps }) =>
         `${field} was written for ${steps.join(', ')}. ` +
         'Give each assignment its own file of decisions, with --overrides',
     ),
     ...[latenessOf(grade, decisions).question ?? []].flat(),
-    ...(confirmed
-      ? []
-      : doubtsAboutPoints(grade, decisions).map(
-          (doubt) => `${doubt}. In your decisions, write points or confirmed: true`,
-        )),
+    ...questionsAboutPoints(grade, decisions),
   ]
+}
+
+/** The failing steps of labs whose points the instructor has to decide. */
+export function stepsInDoubt(grade: SubmissionGrade, decisions: Decisions): KeptStep[] {
+  if (grade.status !== 'graded') return []
+  return undecidedSteps(grade, decisions).filter(
+    (step) => hasPrintedAnswers(step) && doubtsAbout(grade, step, decisions).length > 0,
+  )
 }
 
 /** Whether one of the open questions is about the pass note of this step. */
@@ -55,52 +65,79 @@ export function asksAboutNote(questions: readonly string[], step: string): boole
   return questions.some((question) => question.startsWith(`${step} ${PASSED_AT_HOME}`))
 }
 
-function doubtsAboutPoints(grade: SubmissionGrade, decisions: Decisions): string[] {
-  const { id, status, labs, ambiguous = [], passedAtHome = [] } = grade
-  const { points = {}, excused = [] } = decisions.students?.[id] ?? {}
-  const all = labs.flatMap((lab) => lab.steps)
-  const open = all.filter(({ step }) => points[step] === undefined && !isExcusedFrom(step, excused))
-  if (status === 'rejected') {
-    return open.some(({ key }) => key !== '') ? ['The points are those of an earlier submission'] : []
+function hasPrintedAnswers({ step, status }: StepGrade): boolean {
+  return status !== 'passed' && !isIncident(step)
+}
+
+function undecidedSteps({ id, labs }: SubmissionGrade, decisions: Decisions): KeptStep[] {
+  const { confirmed, points = {}, excused = [] } = decisions.students?.[id] ?? {}
+  if (confirmed) return []
+  return labs
+    .flatMap((lab) => lab.steps)
+    .filter(({ step }) => points[step] === undefined && !isExcusedFrom(step, excused))
+}
+
+function questionsAboutPoints(grade: SubmissionGrade, decisions: Decisions): string[] {
+  const all = grade.labs.flatMap((lab) => lab.steps)
+  const open = undecidedSteps(grade, decisions)
+  if (grade.status === 'rejected') {
+    return open.some(({ key }) => key !== '') ? [`The points are those of an earlier submission. ${HOW_TO_DECIDE}`] : []
   }
-  if (status === 'error') return []
-  const failed = open.filter((step) => step.status !== 'passed')
-  const doubts = [
-    ...failed.filter(({ step }) => passedAtHome.includes(step)).map(describeDifference),
-    ...ambiguous
-      .filter(({ steps }) => failed.some(({ step }) => steps.includes(step)))
-      .map(({ path }) => `${path} was handed in more than once, and the version that was judged does not pass`),
-    ...failed.filter(hasRenamedFile).map(({ step }) => `${step}: a file seems to have been renamed`),
-    ...failed
-      .filter(({ status, doubt }) => !doubt && ['skipped', 'error'].includes(status))
-      .map(({ step }) => `${step} was not judged`),
-    ...failed
-      .filter((step) => step.status === 'timeout' && !(step.lessons && earnsShare(step, decisions)))
-      .map(({ step }) => `${step} was not judged within the time limit. --again with a higher --timeout may judge it`),
-    ...failed
-      .filter((step) => step.status !== 'timeout' && earnsShare(step, decisions) && !shareOf(step))
-      .map(
-        ({ step }) => `${step}: the share for partial credit is not known. --again with a higher --timeout finds it`,
-      ),
-    ...failed.filter((step) => earnsShare(step, decisions)).flatMap(doubtsAboutParts),
-    ...open.flatMap((step) => doubtsAboutStep(grade, step).map((doubt) => `${step.step}: ${doubt}`)),
-  ]
+  if (grade.status === 'error') return []
+  const questions = open.flatMap((step) =>
+    doubtsAbout(grade, step, decisions).map((doubt) =>
+      hasPrintedAnswers(step) ? doubt : `${doubt}. ${HOW_TO_DECIDE}`,
+    ),
+  )
   const isEmpty = open.length === all.length && all.length > 0 && all.every((step) => step.status === 'not begun')
   const isWatcher = all.some((step) => isInChapter(grade, step))
-  return isEmpty && !isWatcher && doubts.length === 0
-    ? ['Files were handed in, but none of these steps is begun in them']
-    : doubts
+  return isEmpty && !isWatcher && questions.length === 0
+    ? [`Files were handed in, but none of these steps is begun in them. ${HOW_TO_DECIDE}`]
+    : questions
+}
+
+/** Each begins with the step's id. */
+function doubtsAbout(grade: SubmissionGrade, step: StepGrade, decisions: Decisions): string[] {
+  const { step: id, status } = step
+  const doubts = doubtsAboutStep(grade, step).map((doubt) => `${id}: ${doubt}`)
+  if (status === 'passed') return doubts
+
+  const missing = describeMissingFile(grade, step)
+  if (grade.passedAtHome?.includes(id)) {
+    const difference = missing ? `${missing}. ${ASK_FOR_FILE}` : describeDifference(step)
+    doubts.push(`${id} ${PASSED_AT_HOME}, according to the student's note, but ${difference}`)
+  } else if (missing) doubts.push(`${id}: ${missing}. ${ASK_FOR_FILE}`)
+  for (const { path } of grade.ambiguous?.filter(({ steps }) => steps.includes(id)) ?? []) {
+    doubts.push(`${id}: ${path} was handed in more than once, and the version that was judged does not pass`)
+  }
+  if (hasRenamedFile(step)) doubts.push(`${id}: a file seems to have been renamed`)
+  if (!step.doubt && ['skipped', 'error'].includes(status)) doubts.push(`${id} was not judged`)
+
+  const isPartial = earnsShare(step, decisions)
+  if (status === 'timeout' && !(step.lessons && isPartial)) {
+    doubts.push(`${id} was not judged within the time limit. --again with a higher --timeout may judge it`)
+  }
+  if (status !== 'timeout' && isPartial && !shareOf(step)) {
+    doubts.push(`${id}: the share for partial credit is not known. --again with a higher --timeout finds it`)
+  }
+  return isPartial ? [...doubts, ...doubtsAboutParts(step)] : doubts
+}
+
+/** A clause about a file that a failing step lacks, for the instructor and for the student. */
+export function describeMissingFile({ notHandedIn }: SubmissionGrade, step: StepGrade): string | undefined {
+  const files = notHandedIn?.[step.step]
+  if (files) return `${files.join(' and ')} ${files.length === 1 ? 'was' : 'were'} not handed in`
+  const helper = missingImportOf(step)
+  return helper && `the code imports ${helper}, which was not handed in as a TypeScript file in the lab's src`
 }
 
 /** Hidden tests have ids of their own, such as `3.2h`, so they never come here. */
-function describeDifference({ step, status, passed, total, failed, detail }: StepGrade): string {
+function describeDifference({ status, passed, total, failed, detail }: StepGrade): string {
+  const isUnfinished = status === 'begun' || status === 'not begun'
   const result = total > 0 ? `${passed} of ${total} tests pass` : `its status is "${status}"`
-  const reason = (failed?.[0] ?? detail).split('\n', 1)[0]!.slice(0, MAX_REASON_LENGTH)
-  return (
-    `${step} ${PASSED_AT_HOME}, according to the student's note, but here ${result}` +
-    `${reason && ` (${reason})`}. A note can be forged, so read the student's report and code, ` +
-    `or have them show you "npm run lab ${step}"`
-  )
+  const cause = isUnfinished ? 'some of its functions are not written' : (failed?.[0] ?? detail)
+  const reason = cause.split('\n', 1)[0]!.slice(0, MAX_REASON_LENGTH)
+  return `here ${result}${reason && ` (${reason})`}. ${POSSIBLE_CAUSES}`
 }
 
 function doubtsAboutParts({ step, status, parts = [] }: StepGrade): string[] {

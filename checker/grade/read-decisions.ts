@@ -5,11 +5,11 @@
  * made one here. A mistake in the file would silently change a grade, so it is refused.
  */
 import { readFileSync } from 'node:fs'
-import { FAILSAFE_SCHEMA, load } from 'js-yaml'
 import { decodeText } from '#kit/decode-text.ts'
 import { offsetMsOf, readTime } from '../intake/platform-time.ts'
 import type { Decisions } from '../shared/decisions.ts'
 import { problemOfMarks } from './oral-marks.ts'
+import { parseWithAnswers } from './pasted-answers.ts'
 
 type Read = (value: unknown, where: string) => unknown
 
@@ -89,11 +89,15 @@ export function readDecisions(
         given.map(([name, each]) => [name, known[name]!(each, where === 'the file' ? name : `${where}: ${name}`)]),
       )
     }
+  const byStep: Read = (value, where) =>
+    typeof value === 'string'
+      ? fail(where, `must name each step, as in { "3.1": ${value} }`)
+      : record(number, step)(value, where)
   const student = fields({
     extra: number,
     oral: number,
     excused: steps,
-    points: record(number, step),
+    points: byStep,
     submitted: time,
     late_days: number,
     note: text,
@@ -105,7 +109,7 @@ export function readDecisions(
     owners: record(ids),
     groups,
     late: fields({ free_days: number, percent_per_day: number }),
-    weights: record(number, step),
+    weights: byStep,
     bonus: steps,
     oral: number,
     partial: (value, where) => (Array.isArray(value) ? steps(value, where) : oneOf('all')(value, where)),
@@ -122,7 +126,7 @@ function readYaml(file: string): unknown {
   // Text that is copied from a web page may have no-break spaces, which YAML would take for letters.
   const text = decodeText(readFileSync(file)).replaceAll('\u00a0', ' ')
   try {
-    return load(text, { schema: FAILSAFE_SCHEMA })
+    return parseWithAnswers(text)
   } catch (error) {
     throw new Error(`${file} is not valid YAML: ${(error as Error).message}`)
   }

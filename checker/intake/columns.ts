@@ -46,6 +46,8 @@ const IDS = [
   'user_id',
   'login_id',
 ]
+/** What teachers call the column that GitHub Classroom calls `github_username`. */
+const ACCOUNTS = ['GitHub', 'GitHub account', 'GitHub login', 'GitHub user', 'GitHub name', 'GitHub handle']
 const GROUPS = ['Group', 'Groups', 'group_name', 'Team']
 const NAMES = ['Student', 'Full name', 'Name']
 const FIRST_NAMES = ['First name', 'FirstName']
@@ -67,7 +69,13 @@ export function columnsOf(table: Table, idColumn?: string): Columns {
     grade: -1,
     maximum: -1,
   }
-  const columns = blackboardColumns(table, known) ?? moodleColumns(table, known) ?? known
+  const ofPlatform = blackboardColumns(table, known) ?? moodleColumns(table, known) ?? known
+  // A teacher may add the accounts to any platform's table, so they must not change which platform it is taken for.
+  const columns = {
+    ...ofPlatform,
+    keys: [...ofPlatform.keys, ...own(ACCOUNTS)],
+    login: known.login >= 0 ? known.login : table.indexOf(...ACCOUNTS),
+  }
   return idColumn === undefined ? columns : { ...columns, id: named(table, idColumn) }
 }
 

@@ -1,4 +1,4 @@
-/** Every form in which submissions arrive: each row of the table in docs/grading.md. */
+/** Every form in which submissions arrive: each row of the table in docs/grading-reference.md. */
 import {
   mkdirSync,
   mkdtempSync,
@@ -107,6 +107,26 @@ describe('a submission', () => {
       { path: 'brain-and-muscle-main-1a2b3c4/node_modules/.bin/tsx', content: '../tsx', mode: LINK },
     )
     expect(await rows([archive])).toEqual(['alice: 03-scheduler/cache.ts'])
+  })
+
+  it.each([
+    ['dl', 'wanda.zip', 'wanda'],
+    ['ann', 'labs (1).zip', 'ann'],
+    ['ann', 'lab3.zip', 'ann'],
+    ['ann', 'homework-2.zip', 'ann'],
+  ])('in the folder %s with only %s is that of %s', async (folder, archive, id) => {
+    zip(`${folder}/${archive}`, { path: file })
+    expect(await rows([join(place, folder)])).toEqual([`${id}: 03-scheduler/cache.ts`])
+  })
+
+  it("keeps its folder's name if the roster or the decisions know that name", async () => {
+    zip('ann/final.zip', { path: file })
+    const roster = readRoster(put('roster.csv', 'id,name\n1,Ann\n'))
+    for (const course of [{ roster }, { owners: { ann: ['1'] } }]) {
+      expect(await receive([join(place, 'ann')], { labs, scratch: scratch(), ...course })).toMatchObject([
+        { student: { id: '1' } },
+      ])
+    }
   })
 
   it('is a tar.gz', async () => {
@@ -286,6 +306,16 @@ describe('a roster', () => {
       const roster = put(`${title}-${encoding}.csv`, bytes)
       expect((await receiveAll([clone(folder)], roster))[0]?.student.id).toBe(id)
     }
+  })
+
+  it('has the accounts in a column "github", as the sample does, and the question says so', async () => {
+    const page = readFileSync(new URL('../../docs/grading.md', import.meta.url), 'utf8')
+    const sample = page.split('```csv')[1]!.split('```')[0]!.trim()
+    const studentBy = async (roster: string) =>
+      (await receiveAll([clone('k8s-submissions/k8s-annlee')], put('roster.csv', roster)))[0]!.student
+    expect(await studentBy(sample)).toEqual({ id: '4711', name: 'Ann Lee' })
+    expect((await studentBy('Identifier,Full name,GitHub\nParticipant 12,Ann Lee,annlee')).id).toBe('12')
+    expect((await studentBy('id,name\n4711,Ann Lee')).question).toContain('Add a column "github"')
   })
 
   it('knows who it is by student.txt, but lets nobody take another’s row', async () => {

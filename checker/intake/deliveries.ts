@@ -6,29 +6,28 @@
  */
 import { basename } from 'node:path'
 import type { Lab } from '#course/catalog.ts'
-import type { AmbiguousFile, Doubt, LessonHistory, Student } from '../shared/submission.ts'
+import type { AmbiguousFile, Doubt, LessonHistory, NotedPasses, Student } from '../shared/submission.ts'
 import { copyNumber } from './copy-names.ts'
 import { asOriginal, findNamesakes, nameOf } from './download-names.ts'
 import { labNamed } from './find-code.ts'
 import { findSubmissions, type Search } from './find-submissions.ts'
 import type { FoundSubmission } from './found-submission.ts'
-import { findPassedAtHome } from './passed-at-home.ts'
+import { findNotedPasses } from './passed-at-home.ts'
 import { readTime } from './platform-time.ts'
-import { type Course, identify } from './students.ts'
+import { type Course, identify, withLikeliestName } from './students.ts'
 import { type MergedRecords, mergeSubmittedRecords } from './submitted-record.ts'
 import { chooseFiles } from './versions.ts'
 
 export interface Delivery
   extends Pick<FoundSubmission, 'source' | 'work' | 'problem'>,
-    Pick<MergedRecords, 'lessonRecords'> {
+    Pick<MergedRecords, 'lessonRecords'>,
+    NotedPasses {
   readonly student: Student
   readonly lessonHistory?: LessonHistory
   /** Earlier submissions of the same student, which do not count. */
   readonly replaced: readonly string[]
   readonly ambiguous?: readonly AmbiguousFile[]
   readonly doubts?: readonly Doubt[]
-  /** The steps that have passed with these files, according to the student's pass notes. */
-  readonly passedAtHome?: readonly string[]
   /** For the instructor. They hold no grade back. */
   readonly remarks?: readonly string[]
 }
@@ -39,7 +38,9 @@ export async function receive(paths: readonly string[], options: Search & Course
   const uploads = new Map<string, Upload[]>()
   const all = await findSubmissions(paths, options)
   const namesakes = options.isOneStudent ? undefined : findNamesakes(all)
-  for (const found of options.isOneStudent ? all.map(asOriginal) : all) {
+  for (const found of options.isOneStudent
+    ? all.map(asOriginal)
+    : all.map((each) => withLikeliestName(each, options))) {
     for (const student of identify(found, options, namesakes?.get(found))) {
       uploads.set(student.id, [...(uploads.get(student.id) ?? []), { ...found, student }])
     }
@@ -82,12 +83,11 @@ function putTogether(uploads: readonly Upload[], labs: readonly Lab[]): Delivery
     for (const { upload } of chosen.files.values()) used.add(upload)
     ambiguous.push(...chosen.ambiguous)
   }
-  const replaced = sorted.filter((upload) => !used.has(upload)).map(({ source }) => source)
+  const replaced = sorted.filter((upload) => !used.has(upload) && !upload.isAttachment).map(({ source }) => source)
   // The latest upload tells the time. It may be a partner's, which has no entry for this student's report.
   const student: Student = Object.assign({}, ...theirs.map((upload) => upload.student).reverse())
   const { source, problem } = first
   const uploaded = theirs.flatMap((upload) => upload.work ?? [])
-  const passedAtHome = findPassedAtHome(work, uploaded, labs)
   return {
     student,
     source,
@@ -95,7 +95,7 @@ function putTogether(uploads: readonly Upload[], labs: readonly Lab[]): Delivery
     replaced: replaced.reverse(),
     ...(problem !== undefined && { problem }),
     ...(ambiguous.length > 0 && { ambiguous }),
-    ...(passedAtHome.length > 0 && { passedAtHome }),
+    ...findNotedPasses(work, uploaded, labs),
     ...mergeSubmittedRecords(theirs.flatMap(({ record }) => record ?? [])),
   }
 }

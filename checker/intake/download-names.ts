@@ -15,6 +15,13 @@ const COMMON_NAME =
   /^(brain-and-muscle|labs|src|repo|repository|checkout|submission|project|kit)(-(main|master|[0-9a-f]{7,40}))*$/i
 /** The page adds the name that the learner has given, if there is one. */
 const DOWNLOAD = /^my-labs(?:-(?<name>.+))?$/i
+/** What students and their file managers call an archive, if they do not name it after themselves. */
+const NAME_OF_WORK =
+  /^(my-labs|archive|assignment|code|download|files|hand-in|homework|hw|incident|solution|submission|week|work)s?[\d ._-]*$/i
+
+export function mayNameStudent(name: string): boolean {
+  return !NAME_OF_WORK.test(originalFolder(name)) && !isCommonName(originalFolder(name))
+}
 
 export function isCommonName(name: string): boolean {
   return COMMON_NAME.test(name)

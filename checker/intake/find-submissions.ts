@@ -57,6 +57,11 @@ export async function findSubmissions(paths: readonly string[], search: Search):
       assignment: assignmentOf(above) ?? search.assignment,
     }
     const inside = await new Finder(search).search(path, place, 0, run)
+    const only = paths.length === 1 && inside.length === 1 ? inside[0] : undefined
+    if (only && hasContent(only) && !place.known && only.owner === place.owners[0]) {
+      const [, innerName] = only.source.slice(path.length).split('/')
+      if (innerName && !labNamed(withoutExtension(innerName), search.labs)) return [{ ...only, innerName }]
+    }
     // A single folder or archive without labs is one refused submission.
     const any = inside.some((each) => each.work || each.record || each.owner.id !== undefined)
     const several = inside.map((each) =>
@@ -118,7 +123,11 @@ class Finder {
     const stat = lstatSync(path, { throwIfNoEntry: false })
     if (!stat) return nothing(place, 'there is no such file or folder')
     if (depth > MAX_DEPTH || stat.isSymbolicLink()) return nothing(place)
-    if (stat.isFile()) return this.#searchFile(path, place, depth, allowance)
+    if (stat.isFile()) {
+      const inFile = await this.#searchFile(path, place, depth, allowance)
+      const isAttachment = !ARCHIVE.test(path) && !inFile.some(({ work }) => work)
+      return isAttachment ? inFile.map((each) => ({ ...each, isAttachment })) : inFile
+    }
     if (findLabsFolder(path, this.#labs)) return this.#found(path, place)
 
     const entries = readdirSync(path, { withFileTypes: true })

@@ -15,6 +15,10 @@ export interface FoundSubmission {
   readonly work: Work | undefined
   /** The reason why there is nothing to grade. */
   readonly problem?: string
+  /** True for a single file that is neither code nor an archive, such as a pass note or a PDF. */
+  readonly isAttachment?: boolean
+  /** For the only submission of a run: the only folder or archive in its folder. Either name may be the student's. */
+  readonly innerName?: string
   /** The first line of the `student.txt` in it. */
   readonly ownId?: string | undefined
   /** Its record of lessons. Somebody who only answers and watches has a record, and no work. */

@@ -1,6 +1,6 @@
 /**
  * Finds the steps that have passed at home with the files that were handed in, if the student's pass notes are true.
- * Only the ids of our own steps leave this file, so nothing that a note says can reach a report.
+ * Only the names of our own steps and files leave this file, so nothing that a note says can reach a report.
  */
 
 import { basename, dirname, join } from 'node:path'
@@ -8,6 +8,7 @@ import type { Lab } from '#course/catalog.ts'
 import { hashOfCode, MAX_NOTE_BYTES, NOTE_FILE, type PassNote, parseNotes } from '#course/passes/pass-note.ts'
 import { memoize } from '#kit/memoize.ts'
 import { listFolder } from '#kit/system/litter.ts'
+import type { NotedPasses } from '../shared/submission.ts'
 import { uploadOf } from './owners.ts'
 import { readNote, readRegularFile, type Work } from './take-in.ts'
 
@@ -18,23 +19,35 @@ const MAX_NOTE_FILES = 50
  * @param work the files that are graded
  * @param uploads the work of each of the student's uploads
  */
-export function findPassedAtHome(work: Work, uploads: readonly Work[], labs: readonly Lab[]): string[] {
-  return labs.flatMap((lab) => {
+export function findNotedPasses(work: Work, uploads: readonly Work[], labs: readonly Lab[]): NotedPasses {
+  const passedAtHome: string[] = []
+  const changedSincePass: string[] = []
+  const notHandedIn: Record<string, string[]> = {}
+  for (const lab of labs) {
     const files = work.get(lab.name)
-    if (!files) return []
+    if (!files) continue
     const noteFiles = new Set(uploads.flatMap((upload) => noteFilesOf(upload, lab)))
     const notes = [...noteFiles].slice(0, MAX_NOTE_FILES).flatMap(readNotes)
     const hashOf = memoize((path: string) => hashOfCode(readNote(files.get(path)!) ?? ''), Number.POSITIVE_INFINITY)
-    const passed = lab.steps.filter((step) =>
-      notes.some((note) => {
-        if (note.step !== step.id) return false
-        // A file that got lost on the way is worth a question, too.
-        const handedIn = [...step.files, ...Object.keys(note.files)].filter((path) => files.has(path))
-        return handedIn.length > 0 && handedIn.every((path) => note.files[path] === hashOf(path))
-      }),
-    )
-    return passed.map(({ id }) => id)
-  })
+    for (const step of lab.steps) {
+      const ofStep = notes.filter((note) => note.step === step.id)
+      // A file that got lost on the way is worth a question, too.
+      const matches = (note: PassNote) =>
+        [...step.files, ...Object.keys(note.files)].every(
+          (path) => !files.has(path) || note.files[path] === hashOf(path),
+        )
+      if (ofStep.some(matches)) {
+        passedAtHome.push(step.id)
+        const missing = step.files.filter((path) => !files.has(path))
+        if (missing.length > 0) notHandedIn[step.id] = missing
+      } else if (ofStep.length > 0) changedSincePass.push(step.id)
+    }
+  }
+  return {
+    ...(passedAtHome.length > 0 && { passedAtHome }),
+    ...(changedSincePass.length > 0 && { changedSincePass }),
+    ...(Object.keys(notHandedIn).length > 0 && { notHandedIn }),
+  }
 }
 
 /** They lie in the folder that was `src`. A platform puts the single files of a whole class into one folder. */

@@ -9,12 +9,13 @@
 
 import type { Decisions } from '../shared/decisions.ts'
 import type { Owner, Student } from '../shared/submission.ts'
-import { claimedName, isUnnamed, nameOf } from './download-names.ts'
+import { ARCHIVE } from './copy-names.ts'
+import { claimedName, isUnnamed, mayNameStudent, nameOf } from './download-names.ts'
 import type { FoundSubmission } from './found-submission.ts'
 import { canvasReadings, isFromMoodle } from './owners.ts'
 import { keyOf, mentions, type Person, type Roster, slugOf } from './roster.ts'
 
-export interface Course extends Pick<Decisions, 'owners' | 'groups'> {
+export interface Course extends Pick<Decisions, 'owners' | 'groups' | 'students'> {
   readonly roster?: Roster | undefined
   /** The name with which repositories begin, if their folder does not tell it. */
   readonly assignment?: string | undefined
@@ -43,6 +44,23 @@ export function identify(found: FoundSubmission, course: Course, namesakeId?: st
     })
   })
   return [...students, ...partners].filter(({ id }, at, all) => all.findIndex((each) => each.id === id) === at)
+}
+
+/**
+ * `downloads/wanda.zip` is Wanda's, and `ann/homework.zip` is Ann's. A name that the roster or the decisions know comes
+ * first.
+ */
+export function withLikeliestName(found: FoundSubmission, course: Course): FoundSubmission {
+  const { owner, innerName } = found
+  if (innerName === undefined) return found
+  const { roster = [], owners, students, groups = [] } = course
+  const decided = [...Object.keys({ ...owners, ...students }), ...groups.flat()]
+  const isKnown = (each: FoundSubmission) =>
+    decided.includes(nameOf(each.owner)) || (roster.length > 0 && !byRules(each, course)[0]?.question)
+  const name = innerName.normalize('NFC').replace(ARCHIVE, '')
+  const renamed = { ...found, owner: { ...owner, name } }
+  if (isKnown(found)) return found
+  return isKnown(renamed) || (ARCHIVE.test(innerName) && mayNameStudent(name)) ? renamed : found
 }
 
 /** A name from Canvas may have several numbers that could be the id. The roster tells which one is. */
@@ -126,10 +144,11 @@ function byRepository(roster: Roster, suffix: string): Student[] | Doubt {
   const first = roster.every(({ login }) => login) ? /^(.+)-\d$/.exec(suffix)?.[1] : undefined
   const second = first === undefined ? undefined : exact(first)
   const assumption = `"${suffix}" is taken for a second repository of "${first}"`
+  const advice = roster.some(({ login }) => login) ? '' : '. Add a column "github" with the accounts to the roster'
   return (
     exact(suffix) ??
     (Array.isArray(second) ? second.map((student) => ({ ...student, assumption })) : undefined) ?? {
-      doubt: `no match on the roster for the GitHub account "${suffix}"`,
+      doubt: `no match on the roster for the GitHub account "${suffix}"${advice}`,
     }
   )
 }

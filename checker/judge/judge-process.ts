@@ -16,7 +16,7 @@ export interface Execution {
   readonly output: string
   readonly ended: 'exit' | 'timeout' | 'output'
   readonly exitCode: number | undefined
-  /** Shifts the seeds of random tests: new for each run, and unknown to the submission. */
+  /** Shifts the seeds of random tests. The submission does not know it. */
   readonly seed: number
 }
 
@@ -24,7 +24,7 @@ const KEPT_OUTPUT = 4_000
 
 /** Runs Node with these arguments in a folder. Resolves once nothing of the process group is left. */
 export function runJudge(folder: string, nodeArgs: readonly string[], bounds: Bounds): Promise<Execution> {
-  const seed = randomInt(1, 2 ** 32)
+  const seed = bounds.seed ?? randomInt(1, 2 ** 32)
   const child = spawn(process.execPath, nodeArgs, {
     cwd: folder,
     ...OWN_GROUP,

@@ -27,9 +27,9 @@ export async function judgeLab(
   bounds: Bounds,
   partial: readonly string[] = [],
 ): Promise<LabGrade> {
-  const run = async (job: 'steps' | 'parts', ids: readonly string[]) => {
+  const run = async (job: 'steps' | 'parts', ids: readonly string[], seed = bounds.seed) => {
     const args = [JUDGE, job, String(lab.number), String(bounds.stuckAfterMs), isolation.name, ...ids]
-    const execution = await runJudge(folder, args, bounds)
+    const execution = await runJudge(folder, args, { ...bounds, seed })
     const report = readReport(execution.report)
     await isolation.removeLeftovers?.(ownerOf(folder, lab.name)).catch((error: unknown) => {
       // An engine that has gone has no sandboxes either, and the judge has said so.
@@ -50,7 +50,9 @@ export async function judgeLab(
   for (const step of grade.steps) {
     // The parts of each step have the whole time limit, so that one step takes none from another.
     const isWanted = partial.includes(step.step) && mayHaveRightParts(step) && !bounds.signal?.aborted
-    steps.push(isWanted ? { ...step, parts: (await run('parts', [step.step])).report.parts ?? [] } : step)
+    steps.push(
+      isWanted ? { ...step, parts: (await run('parts', [step.step], execution.seed)).report.parts ?? [] } : step,
+    )
   }
   return { ...grade, steps, sandbox: isolation.name }
 }

@@ -4,6 +4,8 @@ import { exportsOf } from '../shared/exports-of.ts'
 import type { LabGrade, StepGrade } from '../shared/results.ts'
 
 const KEEP_NAMES = 'files must keep their names.'
+/** How `apart/bundle-submission.ts` and esbuild report the import of a file that is not in the sandbox. */
+const FAILED_IMPORT = /(?:Could not resolve "|a submission cannot import )([.#][^"\n]{0,100})/
 
 type Files = ReadonlyMap<string, string>
 
@@ -31,6 +33,11 @@ export function explainMissingFiles(
 /** True for a step that got such a message. */
 export function hasRenamedFile({ points, detail }: StepGrade): boolean {
   return points === 0 && detail.endsWith(KEEP_NAMES)
+}
+
+/** The import of a helper file that was not handed in, or lies outside `src`, if the step has failed because of it. */
+export function missingImportOf({ detail }: StepGrade): string | undefined {
+  return FAILED_IMPORT.exec(detail)?.[1]
 }
 
 /** Among the files that the lab does not know, the one that exports the most of what the stub does. */

@@ -3,8 +3,10 @@
 import { type FinalGrade, finalSteps } from '../grade/final-grade.ts'
 import { describeCode, describeWork, isInChapter, progressOf } from '../grade/lesson-progress.ts'
 import { describeLostPoints } from '../grade/lost-points.ts'
+import { stepsThatNeedALook } from '../grade/needs-a-look.ts'
 import { fileNameOf } from '../grade/store.ts'
 import type { StepGrade, SubmissionGrade } from '../shared/results.ts'
+import { type Answering, howToAnswer, type ShownQuestion, withAnswers } from './answers.ts'
 import { type ClassLessons, lessonsSection } from './lessons-section.ts'
 import { pageOf } from './page.ts'
 import { escapeMarkup } from './plain-text.ts'
@@ -25,9 +27,7 @@ export interface CopyCounts {
 
 const STUCK_STEPS = 10
 const TESTS_OF_STEP = 3
-const HOW_TO_ANSWER =
-  '<p><small>Answer in your file of decisions, such as <code>students: { "4711": { late_days: 1 } }</code> in ' +
-  'overrides.yaml, and run the same command again.</small></p>'
+const EXAMPLE_ANSWER = 'An answer about one student looks like <code>students: { "4711": { late_days: 1 } }</code>.'
 const ABOUT_PROGRESS =
   'The checker has tested the code against the lessons. What was written, watched or taken from a checkpoint is mostly ' +
   "from the student's own record, which students can edit."
@@ -40,8 +40,12 @@ export function classPage(
   copies: CopyCounts,
   remarks: readonly string[] = [],
   lessons: ClassLessons = { chapters: [], records: [] },
+  answering: Answering = {},
 ): string {
-  const questions = rows.flatMap(({ grade, final }) => final.questions.map((each) => [link(grade), escapeMarkup(each)]))
+  const questions = rows.flatMap(({ grade, final }) =>
+    withAnswers(grade.id, final, answering).map((question) => [link(grade), questionCell(question)]),
+  )
+  const advice = `<p>${escapeMarkup(howToAnswer(answering))} ${EXAMPLE_ANSWER}</p>`
   const look = rows.flatMap((row) => concerns(row).map((concern) => [link(row.grade), escapeMarkup(concern)]))
   const stuck = hardestSteps(rows).map(({ step, wrong, reached, tests }) => [
     escapeMarkup(`${step.step} ${step.title}`),
@@ -64,7 +68,7 @@ export function classPage(
   const progress = progressSection(rows)
   const parts = [
     `<p>${[counted(rows.length, 'student'), ...sandboxNote(rows.flatMap(({ grade }) => grade.labs))].join('. ')}</p>`,
-    questions.length > 0 ? section('Questions to you', questions, '') + HOW_TO_ANSWER : '',
+    questions.length > 0 ? section('Questions to you', questions, '') + advice : '',
     section('Who needs a look', look, questions.length + remarks.length > 0 ? '' : 'Nobody.'),
     ...remarks.map((sentence) => `<p>${escapeMarkup(sentence)}</p>`),
     copies.groups > 0 ? copiesLink(`Similar code: ${counted(copies.groups, 'group')}`) : '',
@@ -81,6 +85,13 @@ export function classPage(
   return pageOf('The class', parts.join('\n'))
 }
 
+function questionCell({ text, lines }: ShownQuestion): string {
+  const blocks = lines.map(
+    ({ label, line }) => `<div><small>${label}</small><pre class="paste">${escapeMarkup(line)}</pre></div>`,
+  )
+  return escapeMarkup(text) + blocks.join('')
+}
+
 /** Problems for the instructor to check before the points are published. */
 function concerns({ grade, final }: ClassRow): string[] {
   const { status, reason, assumption, late, replaced = [], labs } = grade
@@ -94,6 +105,7 @@ function concerns({ grade, final }: ClassRow): string[] {
     ...(assumption ? [assumption] : []),
     ...(grade.remarks ?? []),
     ...describeLostPoints(grade, final),
+    ...stepsThatNeedALook(grade, final),
     ...(isSettled && late && final.lateDays === 0 ? ['Canvas says that it is late; no points were deducted'] : []),
     ...about(only('timeout'), 'did not finish'),
     ...about(only('output', 'memory', 'error'), 'could not be judged completely'),

@@ -46,7 +46,7 @@ export async function writeFeedback(
   const done = new Set<string | undefined>()
   for (const grade of grades) {
     if (done.has(grade.entry)) continue
-    const file = open.has(grade.entry) ? undefined : await feedbackFile(grade, reportOf(grade, decisions))
+    const file = open.has(grade.entry) ? undefined : await feedbackFile(grade, reportOf(grade, grades, decisions))
     if (file) done.add(grade.entry)
     if (file) zips.set(file.zip, [...(zips.get(file.zip) ?? []), file.entry])
     else missed.push(plainLine(grade.name))
@@ -63,12 +63,22 @@ interface Report {
   readonly text: Buffer
 }
 
-function reportOf(grade: SubmissionGrade, decisions: Decisions): Report {
+function reportOf(grade: SubmissionGrade, all: readonly SubmissionGrade[], decisions: Decisions): Report {
   const { group, ...own } = grade
   const shown = group === undefined ? grade : { ...own, name: group }
-  const shared = { [grade.id]: { note: 'The points of the group, before decisions about single members' } }
+  const members = group === undefined ? [] : all.filter((each) => each.group === group)
+  const note = 'The points of the group, before decisions about single members'
+  const shared = { [grade.id]: { note, points: commonPoints(members, decisions) } }
   const final = finalGrade(shown, group === undefined ? decisions : { ...decisions, students: shared })
   return { page: Buffer.from(studentPage(shown, final)), text: Buffer.from(studentText(shown, final)) }
+}
+
+/** The points of steps that the instructor has decided in the same way for all members. */
+function commonPoints(members: readonly SubmissionGrade[], { students }: Decisions): Record<string, number> {
+  const [first = {}, ...others] = members.map(({ id }) => students?.[id]?.points ?? {})
+  return Object.fromEntries(
+    Object.entries(first).filter(([step, points]) => others.every((each) => each[step] === points)),
+  )
 }
 
 /**

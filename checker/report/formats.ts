@@ -12,6 +12,7 @@ import type { Isolation } from '../judge/sandbox/isolate.ts'
 import type { Decisions } from '../shared/decisions.ts'
 import { isIncident } from '../shared/incident-steps.ts'
 import type { StepGrade, SubmissionGrade } from '../shared/results.ts'
+import type { Answering } from './answers.ts'
 import type { ClassRow } from './class-page.ts'
 import { hasGrade } from './gradebook.ts'
 import { escapeMarkup, plainJson, plainLine, plainText } from './plain-text.ts'
@@ -23,6 +24,7 @@ interface Printed {
   readonly grades: readonly SubmissionGrade[]
   readonly decisions: Decisions | undefined
   readonly isolation: Isolation
+  readonly answering?: Answering
 }
 
 /** PrairieLearn takes no more than 1 MB in all. */
@@ -53,7 +55,8 @@ export const FORMATS_OF_ONE = {
 
 /** Undefined when there is nothing to print. */
 export const FORMATS: Readonly<Record<string, (printed: Printed) => string | undefined>> = {
-  table: ({ grades, decisions }) => tableOf(grades, createPaint(wantsColours(process.stdout)), decisions),
+  table: ({ grades, decisions, answering }) =>
+    tableOf(grades, createPaint(wantsColours(process.stdout)), decisions, answering),
   json: ({ grades, isolation }) => plainJson(jsonOf(grades, isolation)),
   junit: ({ grades }) => junitOf(grades),
   tap: (printed) => tapOf(rowsOf(printed)),

@@ -13,6 +13,7 @@ h1 { font-size: 1.6rem } h2 { font-size: 1.2rem; margin-top: 2rem }
 details > summary { cursor: pointer; list-style: none }
 summary::after { content: ' ▸'; opacity: .5 } [open] > summary::after { content: ' ▾' }
 pre { overflow-x: auto; padding: .8rem 1rem; margin: 0 0 .6rem; background: #8881; border-radius: 6px; font-size: .85rem }
+.paste { padding: .3rem .6rem; margin-bottom: .3rem; white-space: pre-wrap; overflow-wrap: anywhere; user-select: all }
 small { opacity: .7 }
 .good { color: var(--good) } .bad { color: var(--bad) } .open { color: var(--open) }
 .wide { overflow-x: auto }

@@ -65,6 +65,17 @@ beforeAll(() => {
 afterAll(() => rmSync(place, { recursive: true, force: true }))
 
 describe('reports', () => {
+  it('print the lines that the README shows', () => {
+    const later = [step('3.2', 'passed'), step('3.3', 'passed')]
+    const grades = [
+      gradeOf('4711', 'Ann Lee', [step('3.1', 'passed'), ...later]),
+      gradeOf('4713', "Finn O'Neil", [step('3.1', 'wrong'), ...later], { passedAtHome: ['3.1'] }),
+    ]
+    const readme = readFileSync(new URL('../../README.md', import.meta.url), 'utf8')
+    const [, shown] = /npm run checker.*?```text\n(.+?)```/s.exec(readme)!
+    expect(tableOf(grades, createPaint(false))).toContain(shown)
+  })
+
   it('warn of ids that differ only in case', () => {
     const grades = ['Alex', 'alex', 'bob'].map((id) => gradeOf(id, id, [step('3.1', 'passed')]))
     const sentences = writeReports(join(place, 'namesakes'), grades, processIsolation)

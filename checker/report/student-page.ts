@@ -3,6 +3,7 @@ import { indent, wrap } from '#course/terminal/layout.ts'
 import { type FinalGrade, type FinalStep, finalSteps, totalOf } from '../grade/final-grade.ts'
 import { describeProgress, progressIn } from '../grade/lesson-progress.ts'
 import { describeLostPoints } from '../grade/lost-points.ts'
+import { describeMissingFile } from '../grade/questions.ts'
 import { isHidden } from '../judge/hidden-tests.ts'
 import { INCIDENTS_FOLDER, isIncident } from '../shared/incident-steps.ts'
 import type { JudgedPart, LabGrade, StepGrade, SubmissionGrade } from '../shared/results.ts'
@@ -11,6 +12,7 @@ import { escapeMarkup, plainLine, plainText } from './plain-text.ts'
 import { sandboxNote } from './sandbox-note.ts'
 
 const WIDTH = 80
+const ACCEPTED = 'Your teacher has given this step full points, so you can leave it as it is.'
 const SHARE_WITHHELD =
   'Each part passes the quick tests together with our code. But the step as a whole fails, so the points of one part are deducted.'
 
@@ -20,7 +22,7 @@ export function studentText(grade: SubmissionGrade, final: FinalGrade): string {
     lines.push(headingOf(lab), '')
     for (const step of toldSteps(lab, final)) {
       lines.push(`${MARKS[kindOf(step)]} ${step.step.padEnd(4)} ${titleOf(step)}: ${summaryOf(grade, step)}`)
-      const report = reportOf(step)
+      const report = explain(grade, step)
       if (report !== '') lines.push('', ...indent(report.split('\n'), 6), '')
     }
     lines.push('')
@@ -42,7 +44,8 @@ function remarks(grade: SubmissionGrade, final: FinalGrade): string[] {
     ...(group ? [`Handed in by ${plainLine(group)}`] : []),
     ...(status === 'graded' ? [] : [`${status}: ${plainLine(reason ?? '')}`]),
     ...[...final.notes, ...describeLostPoints(grade, final, true)].map(plainLine),
-    ...(replaced.length > 0 ? [`${replaced.length} earlier submissions do not count`] : []),
+    ...(replaced.length === 1 ? ['1 earlier submission does not count'] : []),
+    ...(replaced.length > 1 ? [`${replaced.length} earlier submissions do not count`] : []),
     ...sandboxNote(labs),
   ]
 }
@@ -51,7 +54,7 @@ function labSection(grade: SubmissionGrade, lab: LabGrade, final: FinalGrade): s
   const steps = toldSteps(lab, final).map((step) => {
     const title = `<span class="${kindOf(step)}">${MARKS[kindOf(step)]}</span> ${step.step} ${escapeMarkup(titleOf(step))}`
     const line = `${title} <small>${escapeMarkup(summaryOf(grade, step))}</small>`
-    const report = reportOf(step)
+    const report = explain(grade, step)
     if (report === '') return `<p class="step">${line}</p>`
     const open = kindOf(step) === 'bad' ? ' open' : ''
     return `<details${open}><summary>${line}</summary><pre>${escapeMarkup(report)}</pre></details>`
@@ -65,11 +68,16 @@ function headingOf({ lab, name, title }: LabGrade): string {
 
 /** The steps as the student may see them. */
 export function toldSteps(lab: LabGrade, final: FinalGrade): (StepGrade & FinalStep)[] {
-  const steps = finalSteps(lab, final)
+  const steps = finalSteps(lab, final).map((step) => (isAccepted(step) ? { ...step, report: ACCEPTED } : step))
   if (final.hidden === 'all') return steps
   return steps
     .filter(({ step }) => final.hidden === 'count' || !isHidden(step))
     .map((step) => (isHidden(step.step) ? { ...step, detail: '', report: '', otherFault: '', parts: [] } : step))
+}
+
+/** The instructor has overruled a failure, so the report must not ask for a change of the code. */
+function isAccepted({ step, status, decided, points }: StepGrade & FinalStep): boolean {
+  return status !== 'passed' && decided === 'full' && points > 0 && !isIncident(step)
 }
 
 const MARKS = { good: '✔', bad: '✖', open: '○' } as const
@@ -98,6 +106,21 @@ function resultOf({ status, share, passed, total, leftOut, parts }: StepGrade & 
 
 function describePoints({ points, maxPoints }: Pick<FinalStep, 'points' | 'maxPoints'>): string {
   return maxPoints === 0 && points > 0 ? `${points} bonus points` : `${points} of ${maxPoints} points`
+}
+
+function explain(grade: SubmissionGrade, step: StepGrade & FinalStep): string {
+  const difference = step.status === 'passed' ? '' : plainText(differenceFromHome(grade, step))
+  return [wrap(difference, WIDTH).join('\n'), reportOf(step)].filter((text) => text !== '').join('\n\n')
+}
+
+/** Empty if nothing suggests that the student has seen this failing step pass. */
+function differenceFromHome(grade: SubmissionGrade, step: StepGrade): string {
+  const missing = describeMissingFile(grade, step)
+  const noted = 'According to your note, this step passed on your computer'
+  if (grade.passedAtHome?.includes(step.step)) return `${noted}, but ${missing ?? 'it fails in the checker'}.`
+  if (missing) return `This step fails because ${missing}.`
+  if (!grade.changedSincePass?.includes(step.step)) return ''
+  return `${noted}, but its files have changed since.`
 }
 
 /** The report of an incident has the commands, which are of interest whatever the result. */

@@ -6,9 +6,11 @@ import { versionNumber } from '#course/version-number.ts'
 import { describeTotal, finalGrade, finalSteps, totalOf } from '../grade/final-grade.ts'
 import { describeProgress, progressOf } from '../grade/lesson-progress.ts'
 import { describeLostPoints } from '../grade/lost-points.ts'
+import { stepsThatNeedALook } from '../grade/needs-a-look.ts'
 import { createNamer } from '../intake/roster.ts'
 import type { Decisions } from '../shared/decisions.ts'
 import type { LabGrade, StepGrade, SubmissionGrade } from '../shared/results.ts'
+import { type Answering, howToAnswer, type ShownQuestion, withAnswers } from './answers.ts'
 import { plainLine, plainText } from './plain-text.ts'
 import { sandboxNote } from './sandbox-note.ts'
 
@@ -28,7 +30,12 @@ const MARKS: Readonly<Record<string, string>> = {
 const LEGEND =
   '· not begun  ○ begun  0 wrong  ! does not run  T time limit  O output limit  M memory limit  E error  ↷ not judged'
 
-export function tableOf(grades: readonly SubmissionGrade[], paint: Paint, decisions?: Decisions): string {
+export function tableOf(
+  grades: readonly SubmissionGrade[],
+  paint: Paint,
+  decisions?: Decisions,
+  answering: Answering = {},
+): string {
   const nameOf = createNamer(grades)
   const steps = columnsOf(grades)
   const rows = grades.map((grade) => ({ grade, final: finalGrade(grade, decisions) }))
@@ -43,8 +50,10 @@ export function tableOf(grades: readonly SubmissionGrade[], paint: Paint, decisi
     const total = final.isExcused ? 'excused' : describeTotal(final)
     const remarks = [
       ...final.notes.map((note) => `    ${plainLine(note)}`),
-      ...[...(grade.remarks ?? []), ...describeLostPoints(grade, final)].map((remark) => `    ${plainLine(remark)}`),
-      ...final.questions.map((question) => `    ${paint.bad('?')} ${plainText(question).replaceAll('\n', ' ')}`),
+      ...[...(grade.remarks ?? []), ...describeLostPoints(grade, final), ...stepsThatNeedALook(grade, final)].map(
+        (remark) => `    ${plainLine(remark)}`,
+      ),
+      ...withAnswers(grade.id, final, answering).flatMap((question) => questionLines(question, paint)),
     ]
     if (grade.status !== 'graded') {
       lines.push(
@@ -65,9 +74,19 @@ export function tableOf(grades: readonly SubmissionGrade[], paint: Paint, decisi
       lines.push(`    does not count, replaced by a later submission: ${plainLine(source)}`)
     lines.push('')
   }
+  if (rows.some(({ final }) => final.inDoubt.length > 0)) lines.push(`  ${howToAnswer(answering)}`, '')
   const notes = sandboxNote(grades.flatMap(({ labs }) => labs)).map((note) => `  ${note}`)
   const version = paint.quiet(`Brain & Muscle ${versionNumber()}`)
   return [...lines, `  ${paint.quiet(LEGEND)}`, ...notes, `  ${version}`, ''].join('\n')
+}
+
+/** Nothing is cut or wrapped, so that each line can be pasted. */
+function questionLines({ text, lines }: ShownQuestion, paint: Paint): string[] {
+  const whole = (each: string) => plainText(each).replace(/[\n\t]/g, ' ')
+  return [
+    `    ${paint.bad('?')} ${whole(text)}`,
+    ...lines.flatMap(({ label, line }) => [`      ${paint.quiet(label)}`, `        ${whole(line)}`]),
+  ]
 }
 
 /** The numbers of all steps after the lab's: `2` of step 3.2, and `2h` of its hidden tests. */

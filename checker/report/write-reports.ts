@@ -15,6 +15,7 @@ import type { Isolation } from '../judge/sandbox/isolate.ts'
 import type { Decisions } from '../shared/decisions.ts'
 import type { SubmissionGrade } from '../shared/results.ts'
 import type { Student } from '../shared/submission.ts'
+import type { Answering } from './answers.ts'
 import { type ClassRow, classPage } from './class-page.ts'
 import type { CopiedPair } from './copies/find-copies.ts'
 import { groupCopies } from './copies/group-copies.ts'
@@ -27,6 +28,7 @@ import { studentPage, studentText } from './student-page.ts'
 
 export interface ReportOptions {
   readonly decisions?: Decisions | undefined
+  readonly answering?: Answering
   /** Export of Canvas or Moodle to fill in. */
   readonly gradebook?: string | undefined
   /** Its column for these points. */
@@ -69,7 +71,7 @@ export function writeReports(
   const groups = groupCopies(copies.filter(({ isCheckpoint }) => !isCheckpoint))
   const checkpoints = copies.filter(({ isCheckpoint }) => isCheckpoint)
   const counts = { groups: groups.length, checkpoints: checkpoints.length }
-  write('class.html', classPage(rows, counts, [...sentences, ...remarks], lessons))
+  write('class.html', classPage(rows, counts, [...sentences, ...remarks], lessons, options.answering))
   write('copies.html', copiesPage(groups, checkpoints))
   write('grades.csv', gradesTable(rows))
   if (filled) write('gradebook.csv', filled.text)

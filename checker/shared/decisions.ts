@@ -1,6 +1,6 @@
 /** The instructor's decisions. `grade/read-decisions.ts` reads them from their file. */
 
-/** `overrides.yaml`; docs/grading.md explains each field. */
+/** `overrides.yaml`; docs/grading-reference.md explains each field. */
 export interface Decisions {
   readonly due?: string
   /** Of times that name none: `Europe/Berlin`. */

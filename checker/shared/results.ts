@@ -1,6 +1,6 @@
 /** The results of a step, a lab and a submission, as the judge gives them and the result files keep them. */
 import type { StepStatus } from '#course/runner/outcomes/outcome.ts'
-import type { AmbiguousFile, Doubt, LessonHistory, Student } from './submission.ts'
+import type { AmbiguousFile, Doubt, LessonHistory, NotedPasses, Student } from './submission.ts'
 
 export type IsolationName = 'process' | 'namespace' | 'docker' | 'pod'
 
@@ -82,6 +82,8 @@ export interface KeptStep extends StepGrade {
   readonly key: string
   /** A hash of the submission's files in the lab. Results of releases up to d796a670 have none. */
   readonly code?: string
+  /** Of the run that judged this step. The lab has only the seed of its latest run. Older results have none. */
+  readonly seed?: number
   /** The higher points that an earlier run has given, for code that is or may be the same. */
   readonly earlier?: { readonly points: number; readonly isSameCode: boolean; readonly isPartial?: true }
   /** Up to version 0.8, partial credit counted these groups of tests. */
@@ -94,7 +96,7 @@ export interface KeptLab extends LabGrade {
   readonly steps: readonly KeptStep[]
 }
 
-export interface SubmissionGrade extends Omit<Student, 'claimed'> {
+export interface SubmissionGrade extends Omit<Student, 'claimed'>, NotedPasses {
   readonly path: string
   /** `rejected`: the submission is at fault. `error`: the grader is, and an earlier grade stays. */
   readonly status: 'graded' | 'rejected' | 'error'
@@ -107,8 +109,6 @@ export interface SubmissionGrade extends Omit<Student, 'claimed'> {
   readonly replaced?: readonly string[]
   readonly ambiguous?: readonly AmbiguousFile[]
   readonly doubts?: readonly Doubt[]
-  /** The steps that have passed with these files, according to the student's pass notes. */
-  readonly passedAtHome?: readonly string[]
   readonly remarks?: readonly string[]
   readonly lessonHistory?: LessonHistory
 }

@@ -41,6 +41,16 @@ export interface Doubt {
   readonly onlyIf?: 'passed' | 'failed'
 }
 
+/** What the student's pass notes say about the files that were handed in. */
+export interface NotedPasses {
+  /** The steps that have passed with these files. */
+  readonly passedAtHome?: readonly string[]
+  /** The steps that have passed only with another version of their files. */
+  readonly changedSincePass?: readonly string[]
+  /** The files that the submission lacks, by the id of a step in `passedAtHome`. */
+  readonly notHandedIn?: Readonly<Record<string, readonly string[]>>
+}
+
 /** A file in several versions, of which another one may be the intended one. */
 export interface AmbiguousFile {
   /** Under the lab's `src`. */

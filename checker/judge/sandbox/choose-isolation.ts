@@ -25,7 +25,7 @@ export async function strongestIsolation(platform = process.platform): Promise<I
 /** Why `strongestIsolation` has found only a plain process, and what to do. */
 export function whyNoSandbox(platform = process.platform): string {
   if (platform === 'linux')
-    return `No Docker engine answers, and ${whyNoNamespaces()}. docs/grading.md says what to do.`
+    return `No Docker engine answers, and ${whyNoNamespaces()}. docs/grading-reference.md says what to do.`
   return (
     'The sandboxes need Linux, also where Docker runs. Open this folder in its dev container (.devcontainer), and ' +
     'run the same command there. Or let a cluster judge: --on-cluster --image NAME.'

@@ -16,6 +16,8 @@ export interface Bounds {
   /** Code that does not answer for this long is given up. */
   readonly stuckAfterMs: number
   readonly outputBytes: number
+  /** For random tests, to repeat an earlier run. By default, each run draws a new seed. */
+  readonly seed?: number | undefined
   /** Ends the judge at once, after Ctrl-C. Its report is then incomplete, and must not be used. */
   readonly signal?: AbortSignal
 }

@@ -21,10 +21,12 @@ const RIGHT = 'right'
 const WRONG = 'wrong'
 /** Code in which one of two parts is right. */
 const HALF = 'half'
+const LACKS_HELPER = "import './helpers.ts'"
 const labs = readCatalog()
 let judgedCount = 0
+let lastSeed = 0
 
-const judge: typeof judgeSubmission = async (submission, asked, _, judged) => {
+const judge: typeof judgeSubmission = async (submission, asked, { bounds }, judged) => {
   judgedCount++
   for (const lab of asked) {
     const steps = lab.steps.map(({ id, files }) => {
@@ -32,10 +34,11 @@ const judge: typeof judgeSubmission = async (submission, asked, _, judged) => {
       const begun = texts.every((text) => text === RIGHT) ? 'passed' : 'wrong'
       const status = texts.some(Boolean) ? begun : 'not begun'
       const parts = [true, false].map((passed) => ({ name: `${passed}`, passed }))
-      const judgedStep = { step: id, status, passed: 1, total: 1, detail: '', report: '' } as const
+      const detail = texts.includes(LACKS_HELPER) ? 'Could not resolve "./helpers.ts"' : ''
+      const judgedStep = { step: id, status, passed: 1, total: 1, detail, report: '' } as const
       return texts.includes(HALF) ? { ...judgedStep, parts } : judgedStep
     })
-    judged(gradeLab(lab, { steps }))
+    judged({ ...gradeLab(lab, { steps }), seed: bounds.seed ?? ++lastSeed })
   }
 }
 const STAND_INS = { judgeSubmission: judge, kit: '', parts: { root: '', stubs: new Map(), exports: new Map() } }
@@ -429,4 +432,26 @@ it('tells each result of a group in the line of progress, if its members get dif
     STAND_INS,
   )
   expect(printed).toMatch(/^1 of 1: \w+: 11 of 10 points, 10 of 10 points$/m)
+})
+
+it("takes the answers that it has printed, also into a group's report, and keeps the seed of each step", async () => {
+  const file = download('1.zip', { 'red_1_10_labs.zip': work(LACKS_HELPER, '3.1', '3.3') })
+  const roster = put('roster.csv', 'id,name,group\n1,Ann Lee,Red\n2,Bob Ray,Red\n')
+  const flags = ['--roster', roster, '--gradebook', put('canvas.csv', CANVAS), '--column', 'Week 1', '--feedback']
+  const run = (steps: string) => grade('Week 1', file, '--step', steps, ...flags)
+  await run('3.1')
+  expect(await run('3.1,3.3')).toEqual(['', '', '', ''])
+  expect(printed).toContain(`--only 1 --step 3.1 --seed ${lastSeed - 1}\n`)
+  expect(result('class.html')).toContain(`--only 1 --step 3.3 --seed ${lastSeed}<`)
+
+  const answers = printed.split('\n').filter((line) => /"3\.1": 10|"3\.3": 0/.test(line))
+  put('results/overrides.yaml', answers.join('\n'))
+  expect(await run('3.1,3.3')).toEqual(['50', '50', '', ''])
+  const [returned] = Object.values(unzipSync(readFileSync(join(place, 'results/feedback-canvas.zip'))))
+  expect(strFromU8(unzipSync(returned!)['report.html']!)).toContain('10 of 20 points')
+
+  await main([file, '--step', '3.1', '--seed', '4711', '--trust'], STAND_INS)
+  expect(printed).toContain('--seed 4711')
+  put('results/overrides.yaml', 'students: { "1": { points: 10 } }')
+  await expect(run('3.1')).rejects.toThrow('must name each step, as in { "3.1": 10 }')
 })

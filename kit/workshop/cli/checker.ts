@@ -7,7 +7,7 @@
  *
  * `--roster FILE`: the ids of the students, as CSV from Canvas, Moodle, Classroom 50, Gradescope or Blackboard. Without
  * it, the students are taken from the file of `--gradebook`. `--id-column NAME` names the column with the ids, if it is
- * not clear.
+ * not clear. A table of your own needs the columns id and name, and github if you collect repositories.
  *
  * `--assignment NAME`: the prefix in the names of the students' repositories, such as k8s-lab-6 in k8s-lab-6-ann. You
  * do not need it for a folder that `gh teacher download` has made.
@@ -23,6 +23,8 @@
  * `--star-bonus`: advanced steps (★) earn bonus points. Without this option, their points are part of the maximum.
  *
  * `--again`: judge all submissions again, also those that have not changed since the last run.
+ *
+ * `--seed NUMBER`: repeat a graded run with the same random numbers. A question about a step prints the whole command.
  *
  * `--timeout SECONDS`: the time limit for one lab of one submission. The default is 120, and 300 for the replay of an
  * incident.
@@ -53,7 +55,7 @@
  * `--incident 3,7`: grade the files that students hand in for these incidents, instead of labs. With `--own-seeds`, the
  * checker also verifies that each student has used their own id as the incident's seed.
  *
- * docs/grading.md explains all of this.
+ * docs/grading.md leads through a first class, and docs/grading-reference.md has the details.
  *
  * Exit code: 0 when all submissions were graded, whatever their points; 1 when one could not be graded; 2 for a wrong
  * command line; 130 after Ctrl-C.
@@ -97,7 +99,7 @@ export async function main(
 ): Promise<number> {
   const { values, positionals } = readFlags(args)
   const task = await readTask(values, positionals, grader)
-  const { incidents, catalog, labs, hidden, seconds, workers, roster, decisions } = task
+  const { incidents, catalog, labs, hidden, seconds, workers, seed, answering, roster, decisions } = task
 
   const interrupt = new AbortController()
   const stop = () => interrupt.abort()
@@ -109,10 +111,10 @@ export async function main(
   const scratch = mkdtempSync(join(tmpdir(), 'brain-and-muscle-submissions-'))
   try {
     const paths = positionals.map((path) => resolve(path))
-    const { owners, groups } = decisions
+    const { owners, groups, students } = decisions
     const search = { labs: catalog, wantsHandIns: incidents !== undefined, scratch, assignment: values.assignment }
     const isOneStudent = values.format in FORMATS_OF_ONE
-    const received = await receive(paths, { ...search, isOneStudent, roster, owners, groups })
+    const received = await receive(paths, { ...search, isOneStudent, roster, owners, groups, students })
     const all = incidents
       ? incidents.choose(received, roster)
       : withLessonHistory(root, setAsideDeepFiles(received, labs), labs)
@@ -154,6 +156,7 @@ export async function main(
         timeoutMs: seconds * 1000,
         stuckAfterMs: STUCK_AFTER_MS,
         outputBytes: OUTPUT_BYTES,
+        seed,
         signal: interrupt.signal,
       },
       kit: standIns.kit ?? `${hashKit(root)}${hidden ? hashOfHidden(hidden) : ''}`,
@@ -175,7 +178,7 @@ export async function main(
     const text =
       incidents && values.format === 'table'
         ? incidents.table(rowsOf(grades, decisions), values.only.length > 0 ? [] : roster)
-        : FORMATS[values.format]!({ grades, decisions, isolation })
+        : FORMATS[values.format]!({ grades, decisions, isolation, answering })
     if (text !== undefined) console.log(text)
     // After the table, which can be longer than the screen.
     for (const sentence of [...remarks, ...written]) console.error(plainText(sentence))

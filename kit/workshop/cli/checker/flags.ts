@@ -1,4 +1,5 @@
 /** The command line of the checker, and which of its flags need each other. */
+import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { UsageError } from '#course/terminal/usage-error.ts'
 import { FORMATS } from '../../../../checker/report/formats.ts'
@@ -7,6 +8,7 @@ const OPTIONS = {
   format: { type: 'string', default: 'table' },
   out: { type: 'string' },
   timeout: { type: 'string' },
+  seed: { type: 'string' },
   roster: { type: 'string' },
   only: { type: 'string', multiple: true, default: [] as string[] },
   lab: { type: 'string', multiple: true, default: [] as string[] },
@@ -43,6 +45,9 @@ export function readFlags(args: string[]): { values: Flags; positionals: string[
   if (values.gradebook && !values.out) throw new UsageError('--gradebook needs --out DIR for the filled copy')
   if (values.column && !values.gradebook) throw new UsageError('--column needs --gradebook FILE')
   if (values.feedback && !values.out) throw new UsageError('--feedback needs --out DIR for the zips')
+  if (values.seed !== undefined && values.out) {
+    throw new UsageError('--seed only repeats a run, and changes no stored results. Leave out --out.')
+  }
   if (values.oral && !values.out) throw new UsageError('--oral needs --out DIR for the sheets')
   if (values.oral && values['on-cluster']) {
     throw new UsageError('--oral runs on this machine. Grade with --on-cluster first, and then run --oral without it.')
@@ -51,6 +56,11 @@ export function readFlags(args: string[]): { values: Flags; positionals: string[
     if (values[option] && !values['on-cluster']) throw new UsageError(`--${option} needs --on-cluster`)
   }
   return { values, positionals }
+}
+
+/** `overrides.yaml` in the folder of results, unless another one is named. */
+export function decisionsFile({ overrides, out }: Flags): string | undefined {
+  return overrides || (out ? join(out, 'overrides.yaml') : undefined)
 }
 
 function parse(args: string[]) {

@@ -12,15 +12,17 @@ import { withStarBonus } from '../../../../checker/grade/star-steps.ts'
 import type { Grader } from '../../../../checker/incidents/grade-hand-in.ts'
 import { type Roster, readRoster } from '../../../../checker/intake/roster.ts'
 import { withHiddenTests } from '../../../../checker/judge/hidden-tests.ts'
+import type { Answering } from '../../../../checker/report/answers.ts'
 import { fillGradebook } from '../../../../checker/report/gradebook.ts'
 import { plainLine } from '../../../../checker/report/plain-text.ts'
 import type { Decisions } from '../../../../checker/shared/decisions.ts'
 import { ALL_INCIDENTS, isIncident } from '../../../../checker/shared/incident-steps.ts'
-import type { Flags } from './flags.ts'
+import { answeringFor } from './answering.ts'
+import { decisionsFile, type Flags } from './flags.ts'
 
 const LAB_SECONDS = 120
 const REPLAY_SECONDS = 300
-const ONLY_FOR_LABS = ['lab', 'step', 'hidden', 'oral', 'on-cluster', 'star-bonus'] as const
+const ONLY_FOR_LABS = ['lab', 'step', 'hidden', 'oral', 'on-cluster', 'star-bonus', 'seed'] as const
 
 export interface Task {
   /** Undefined if labs are graded. */
@@ -36,6 +38,9 @@ export interface Task {
   /** The time limit for one lab of one submission. */
   readonly seconds: number
   readonly workers: number
+  /** Of the run that is repeated. */
+  readonly seed: number | undefined
+  readonly answering: Answering
   readonly roster: Roster | undefined
   readonly decisions: Decisions
 }
@@ -47,6 +52,7 @@ export async function readTask(values: Flags, paths: readonly string[], grader: 
   if (!(seconds > 0))
     throw new UsageError('--timeout must be a number of seconds greater than 0, for each lab of a submission')
   const workers = wholeNumber('--workers', values.workers, 1)
+  const seed = values.seed === undefined ? undefined : wholeNumber('--seed', values.seed, 0)
   const asked = [...values.lab, ...values.step].flatMap((word) => word.split(',')).map((word) => word.trim())
   const hidden = values.hidden && resolve(values.hidden)
   if (hidden && !existsSync(hidden)) throw new UsageError(`--hidden: there is no folder ${hidden}`)
@@ -59,7 +65,7 @@ export async function readTask(values: Flags, paths: readonly string[], grader: 
     if (values.gradebook) fillGradebook(resolve(values.gradebook), [], values.column)
     const people = values.roster ?? values.gradebook
     const roster = people ? readRoster(resolve(people), values['id-column']) : undefined
-    return { roster, decided: findDecisions(values.overrides, values.out, labs, roster) }
+    return { roster, decided: findDecisions(values, labs, roster) }
   })
   const decisions = values['star-bonus'] ? withStarBonus(decided, labs) : decided
   if (values['star-bonus'] && labs.every((lab) => lab.steps.every(({ star }) => star))) {
@@ -67,7 +73,8 @@ export async function readTask(values: Flags, paths: readonly string[], grader: 
       'With --star-bonus, these steps have no maximum, because all have a ★. Leave out --star-bonus.',
     )
   }
-  return { incidents, catalog, labs, asked, hidden, seconds, workers, roster, decisions }
+  const answering = answeringFor(values, paths)
+  return { incidents, catalog, labs, asked, hidden, seconds, workers, seed, answering, roster, decisions }
 }
 
 async function assignIncidents(values: Flags, paths: readonly string[], grader: Grader | undefined) {
@@ -87,15 +94,11 @@ function readOrExplain<Result>(read: () => Result): Result {
   }
 }
 
-/** `overrides.yaml` in the folder of results, unless another one is named. */
-function findDecisions(
-  named: string | undefined,
-  out: string | undefined,
-  labs: readonly Lab[],
-  roster: Roster | undefined,
-): Decisions {
-  const file = named ? resolve(named) : out && resolve(out, 'overrides.yaml')
-  if (!file || (!named && !existsSync(file))) return {}
+function findDecisions(values: Flags, labs: readonly Lab[], roster: Roster | undefined): Decisions {
+  const { overrides, out } = values
+  const path = decisionsFile(values)
+  if (!path || (!overrides && !existsSync(path))) return {}
+  const file = resolve(path)
   const steps = new Set(readCatalog().flatMap((lab) => [String(lab.number), ...lab.steps.map(({ id }) => id)]))
   const known = { has: (name: string) => steps.has(name) || name === ALL_INCIDENTS || isIncident(name) }
   const decisions = readDecisions(file, known, roster && new Set(roster.map(({ id }) => id)))

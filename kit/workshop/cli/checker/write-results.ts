@@ -27,7 +27,7 @@ export interface Results {
 
 /** Returns sentences that say what was written. */
 export async function writeResults(out: string, values: Flags, task: Task, results: Results): Promise<string[]> {
-  const { incidents, labs, asked, roster, decisions } = task
+  const { incidents, labs, asked, roster, decisions, answering } = task
   const { run, all, chosen, grades, remarks } = results
   const sentences: string[] = []
   const gradebook = values.gradebook && resolve(values.gradebook)
@@ -37,7 +37,7 @@ export async function writeResults(out: string, values: Flags, task: Task, resul
   const unjudged = others.map(({ student }) => student).filter(({ id }) => !reported.some((each) => each.id === id))
   const records = groupByWork(all).flatMap(([{ lessonRecords }]) => (lessonRecords ? [lessonRecords] : []))
   const lessons = { chapters: readChapters(root), records }
-  const reports = { decisions, gradebook, column: values.column, copies, lessons, roster, unjudged, remarks }
+  const reports = { decisions, answering, gradebook, column: values.column, copies, lessons, roster, unjudged, remarks }
   sentences.push(...writeReports(out, reported, run.isolation, reports))
   if (incidents) sentences.push(incidents.write(out, rowsOf(reported, decisions), roster))
   const graded = incidents ? incidents.lab.steps.map(({ id }) => id) : asked
