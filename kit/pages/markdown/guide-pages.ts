@@ -43,7 +43,16 @@ const BEFORE_LABS = {
 /** By reader, as in `docs/README.md`. The pages of the incidents join the first group. */
 const AFTER_LABS = {
   Incidents: docs('incidents'),
-  Teach: docs('workshop', 'teaching', 'likely-mistakes', 'editions', 'grading', 'grading-on-a-cluster', 'publishing'),
+  Teach: docs(
+    'workshop',
+    'teaching',
+    'likely-mistakes',
+    'editions',
+    'grading',
+    'grading-reference',
+    'grading-on-a-cluster',
+    'publishing',
+  ),
   'Run a cluster': docs('cluster', 'own-app', 'dashboard', 'compatibility', 'security'),
   'Test an operator': [...docs('operators', 'simulation', 'install'), 'kit/examples/operator/README.md'],
   Contribute: [...docs('authoring', 'architecture', 'checks', 'benchmarks'), 'kit/README.md', 'checker/README.md'],
