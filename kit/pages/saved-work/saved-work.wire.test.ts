@@ -415,7 +415,9 @@ describeWith(['chromium'], 'work in a page', () => {
     expect(await tab.evaluate('({ ...localStorage })')).toMatchObject(RELEASED.storage)
 
     tab.once('dialog', (dialog) => dialog.accept())
-    await Promise.all([page.waitForNavigation(), tab.click('#remove')])
+    const reloaded = new Promise((resolve) => page.once('load', resolve))
+    await tab.click('#remove')
+    await reloaded
     const mark = { 'kit.fresh-start': expect.any(String) }
     expect(await tab.evaluate('({ ...localStorage })')).toEqual({ ...foreign, ...mark, colours: 'dark' })
     expect(await page.evaluate('({ ...sessionStorage })')).toEqual({ cart: '1', ...mark })
