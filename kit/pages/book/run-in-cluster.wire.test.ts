@@ -79,4 +79,15 @@ describeWith(['chromium'], 'Run in the cluster', () => {
     expect(await brokenPromises(promises)).toEqual([])
     expect(site.problems).toEqual([])
   })
+
+  it.each(['read-4.4.html', 'lab-4.4.html'])('prints the same revisions at a second click in %s', async (name) => {
+    const { page } = site
+    await site.open(name)
+    for (let click = 0; click < 2; click++) {
+      const earlier = await page.$('.terminal .command')
+      await (await page.waitForSelector(`${BLOCKS} .run-block`))!.press('Enter')
+      await expect.poll(() => earlier?.evaluate((each) => each.isConnected)).toBeFalsy()
+      await expect.poll(() => brokenPromises(PROMISES['4.4 Predict']!)).toEqual([])
+    }
+  })
 })

@@ -221,9 +221,12 @@ describeWith(['chromium'], 'puzzles on a phone', () => {
     async (name) => {
       const { page, problems } = opened
       await page.goto(addressOf(name))
+      await page.evaluate("document.querySelector('details:has(#open-puzzle) > summary')?.click()")
+      // The button moves when the fonts arrive.
+      await page.evaluate('document.fonts.ready.then(() => {})')
       await page.tap('#open-puzzle')
-      await page.locator('#show-hint').click()
-      await page.locator('#show-repair').click()
+      await page.waitForSelector('.puzzle-open')
+      for (const button of ['#show-hint', '#show-repair']) await (await page.$(button))!.press('Enter')
       await page.waitForSelector('.puzzle-ending')
       expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(390)
       const scripts = await page.$$eval('script[src*="puzzle"]', (all) =>
