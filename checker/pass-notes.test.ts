@@ -276,6 +276,13 @@ describe('a stored result of code that passes only at home', () => {
     expect(finalGrade(storedBy('92f8d75e'))).toMatchObject({ points: 10, maxPoints: 20, questions })
   })
 
+  it('keeps the seed of its step, and needs a look, if 63421caa has stored it', () => {
+    const grade = storedBy('63421caa')
+    expect(grade.labs[0]!.steps[0]!.seed).toBe(4058270029)
+    const page = classPage([{ grade, final: finalGrade(grade) }], { groups: 0, checkpoints: 0 })
+    expect(page).toContain('3.1 fails here. It passed at home')
+  })
+
   it.each(['gradescope', 'autolab', 'check50', 'prairielearn', 'exercism'])('asks for a review in %s', (format) => {
     const print = (decisions: Decisions) =>
       FORMATS[format]!({ grades: [storedBy('92f8d75e')], decisions, isolation: processIsolation })

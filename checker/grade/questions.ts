@@ -20,7 +20,7 @@ const PASSED_AT_HOME = 'passed all its tests at home'
 const POSSIBLE_CAUSES =
   'The checker may be the one that is wrong, because it runs code differently from "npm run lab". But a random or ' +
   "newer test can also find a real mistake, and a note can be forged. Read the student's report and code"
-const ASK_FOR_FILE = 'Ask the student for the missing code and grade again, or decide the points'
+const ASK_FOR_FILE = "If the file is the student's own, ask for it and grade again. Otherwise, decide the points"
 const HOW_TO_DECIDE = "In your decisions, write points, or confirmed: true to keep the checker's result"
 
 const PART_DOUBTS: Readonly<Record<PartDoubt, string>> = {
