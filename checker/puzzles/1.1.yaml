@@ -1,8 +1,8 @@
 title: Why does the database have two leaders?
 story: >-
   Kubernetes keeps its data in **etcd**, which here has the members A, B and C. They elect a **leader**, which adds all
-  writes to a list, the **log**. Each election begins a numbered **term**, and a candidate wins with two of the three
-  votes, including its own. This code decides whether a member grants its vote.
+  writes, such as v2, to a list, the **log**. Each election begins a numbered **term**, and a candidate wins with two of
+  the three votes, including its own. This code decides whether a member grants its vote.
 hint: >-
   A member has one vote per term, but the same candidate may ask twice. For the second problem, compare the last entries
   of the logs: first by term, and then by index.
@@ -13,13 +13,14 @@ task: Change these lines so that a term cannot have two leaders. After that, a s
 result: Return `true` to grant the vote, and `false` to refuse it.
 names:
   request: "`{ from: 'C', term: 2, lastLogIndex: 1, lastLogTerm: 1 }`"
-  voter: "`{ term: 2, votedFor: 'A', lastLogIndex: 1, lastLogTerm: 1 }`. It has already adopted a newer term of the request."
+  voter: "`{ term: 2, votedFor: 'A', lastLogIndex: 1, lastLogTerm: 1 }`. If the request's term was newer, `voter.term` has been raised to it."
   voter.votedFor: is `null` at the start of each term. When you return `true`, the member stores the candidate there.
 situations: [demo, lateRequest, lostAnswer, outdatedRequest, missedWrite, shorterLog]
 notes:
   missedWrite: >-
-    This is the second problem: a candidate that lacks a confirmed write must not win. C led term 1, and could never
-    confirm x and y. t2 marks an entry of term 2, and `lastLogIndex` and `lastLogTerm` describe the last entry of a log.
+    This is the second problem: a candidate that lacks a confirmed write must not win. C's log is longer, but x and y
+    are unconfirmed writes of an older term. In the figure, t2 means term 2, and a dash is an empty entry.
+    `lastLogIndex` and `lastLogTerm` describe the last entry of a log.
 # The voter is a copy. If it were not sealed, a new field would be forgotten without an error.
 call: "return required(yourLines({ request, voter: Object.seal(voter) }))"
 repair: |

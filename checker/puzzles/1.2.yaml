@@ -12,7 +12,7 @@ found: >-
 task: Change these lines so that the follower removes leftovers, but keeps every entry that the leader relies on.
 result: Change the log with `replaceFrom`.
 names:
-  entries: "`[{ index: 2, term: 1, data: 'v2' }, …]`. A heartbeat has none."
+  entries: "`[{ index: 2, term: 1, data: 'v2' }, …]`. The list may be empty."
   prevLogIndex: "`1`. The follower has this entry, and `entries` come after it."
   termAt(raft.log, 2): "`1`, the term of the follower's entry 2, or `undefined` if it has no such entry."
   replaceFrom(raft.log, 2, entries): deletes entry 2 and all after it, and then appends `entries`.

@@ -2,8 +2,8 @@ title: Why is a write lost although a majority has it?
 story: >-
   The leader of the database **etcd** confirms the entries of its log up to the **commit index**, so these must never be
   lost. Each leader has a higher **term** than the last, and begins with an empty entry (–). It overwrites entries that
-  differ from its own. In an election, a member refuses a candidate whose log ends in a lower term than its own, or in
-  the same term but earlier.
+  differ from its own. In an election, a member refuses a candidate whose last entry has a lower term than its own last
+  entry. If the terms are equal, it refuses a shorter log.
 hint: >-
   B votes for C because B's log ends in term 1, and C's in term 2. Which of A's entries would have made B refuse?
 found: >-

@@ -5,7 +5,7 @@ story: >-
   method.
 hint: >-
   `this.#pods` says where the pod has been counted so far. Take it away from there first, and then treat it as a new
-  pod.
+  pod. A finished pod must also leave `this.#pods`.
 found: >-
   An event carries the whole state of a pod, so it replaces what the cache knew. Kubernetes calls this the **scheduler
   cache**. A pod that counts there before its binding is confirmed is an **assumed pod**.
@@ -14,7 +14,7 @@ result: The method `setPod` must keep `this.#nodes` and `this.#pods` up to date.
 names:
   pod.status?.phase: "`'Running'`, for example. A finished pod has `'Succeeded'` or `'Failed'`."
   this.#pods.get(podIdentity(pod)): "`{ pod, nodeName: 'node-1', assumed: true }`, or `undefined` for an unknown pod."
-  this.#nodes.get('node-1'): "the node's `info`: `{ pods: […], requested: { cpu: 2000 }, … }`, or `undefined` for an unknown node."
+  this.#nodes.get('node-1'): "returns the node's `info`: `{ pods: […], requested: { cpu: 2000 }, … }`, or `undefined` for an unknown node."
   withPod(info, pod), withoutPod(info, pod): return a new `info`, and leave the old one as it is.
 situations: [demo, boundElsewhere, boundHere, finishedPods, finishedBeforeNode]
 notes:

@@ -9,7 +9,7 @@ hint: >-
 found: >-
   The filter must check what the pod asks for, and nothing else. Kubernetes calls this filter **NodeResourcesFit**. If
   it refuses every node, the pod stays **Pending**, with a message such as `Insufficient cpu`.
-task: Change these lines so that a pod fits exactly if the node can give it what it asks for.
+task: Change these lines so that a pod fits if, and only if, the node can give it what it asks for.
 result: Push a string such as `Insufficient cpu` to `reasons` for each resource that is short.
 names:
   requests: "`{ cpu: 0, memory: 1073741824 }` or `{ 'example.com/gpu': 1 }`"

@@ -8,7 +8,7 @@ found: >-
   Each plugin can examine the cluster once, and then judge each node quickly. Kubernetes calls these two phases
   **PreFilter** and **Filter**. It also stops at the first rejection of a node.
 task: Change these lines so that they give the same answers without needless work.
-result: Return `{ rejections, feasible }`, in the same form as the printed code.
+result: Return `{ rejections, feasible }`, in the same form as the original code.
 names:
   nodes: "`[{ name: 'node-1', pods: […], … }, …]`"
   FILTERS: "`[{ name: 'NodeUnschedulable', forPod }, …]`, with the cheap plugins first."

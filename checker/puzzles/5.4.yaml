@@ -1,8 +1,8 @@
 title: Why does a restart take five minutes?
 story: >-
   The **kubelet** is the program that runs the containers of one machine. It restarts a crashed container at once. If
-  that keeps crashing, the kubelet should wait 10 seconds, then 20, then 40. It runs this code at each check, or
-  **sync**, which here is every five seconds.
+  the container keeps crashing, the kubelet should wait 10 seconds, then 20, then 40. It runs this code at each check,
+  or **sync**, which here is every five seconds.
 hint: >-
   The code runs many times during one wait. Which of its two `return` lines is reached only once for each crash?
 found: >-

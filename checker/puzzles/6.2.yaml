@@ -13,8 +13,8 @@ task: Change these lines so that every connection reaches a pod, and all pods ge
 result: Put the rules into a list named `rules`. Each is a string with a match, then `-j`, then a chain.
 names:
   endpoints: "`[{ ip: '10.244.1.5', port: 8080 }, …]`, one for each pod."
-  withProbability(0.25): a match that succeeds a quarter of the time.
-  endpointChain(service, pod): "the name of the chain that leads to this pod. `-j` means: jump there."
+  withProbability(0.25): returns a match that succeeds a quarter of the time.
+  endpointChain(service, pod): "names a further list of rules, or chain, that leads to this pod. `-j` jumps there."
 situations: [demo, fivePods]
 call: "const rules = required(yourLines({ endpoints: [...endpoints], service, withProbability, endpointChain }))"
 after: return rules

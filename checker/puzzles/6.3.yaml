@@ -15,7 +15,7 @@ result: Return `{ nat, filter }`, each with a list of rules for its chain.
 names:
   sourceRanges: "`['198.51.100.0/24']`, the clients that are allowed."
   loadBalancerIPs: "`['203.0.113.7']`"
-  firewall: "the chain (list of rules) for the load balancer's packets. If no rule matches, they go on to `filter` unchanged."
+  firewall: "is the chain (list of rules) for the load balancer's packets. If no rule matches, they go on to `filter` unchanged."
   serviceChain('EXT', service): "`'KUBE-EXT-…'`, the chain that replaces the destination with a pod's address."
 situations: [demo, secondRange, secondAddress]
 # iptables turns `-s a,b` into one rule for each address, unless it is negated. The simulator expects the single rules.

@@ -1,8 +1,9 @@
 title: Why do customers still go to the old pod?
 story: >-
-  **kube-proxy** routes connections with named lists of rules, called **chains**. It sends its changes to the kernel as
-  lines of text. `:NAME` creates or empties a chain, `-A` appends a rule, `-F` empties a chain, and `-X` deletes it. A
-  rule can jump (`-j`) to another chain. If one line is refused, nothing changes.
+  **kube-proxy** leads connections from a **Service** (an address) to its pods, with named lists of rules, called
+  **chains**. It sends its changes to the kernel as lines of text. `:NAME` creates or empties a chain, `-A` appends a
+  rule, `-F` empties a chain, and `-X` deletes it. A rule can jump (`-j`) to another chain. If one line is refused,
+  nothing changes.
 hint: >-
   A chain must exist before a rule jumps to it, and can be deleted only when no rule does. Do one kind of line for all
   chains, and then the next kind.

@@ -7,7 +7,8 @@ hint: >-
   many must already be there?
 found: >-
   A **HorizontalPodAutoscaler** measures usage as a share of the **CPU request**, and reacts only after the load has
-  come. A low target leaves time during a slow rise, but only **minReplicas** helps against a sudden rush.
+  come. A low target leaves time during a slow rise, but in a sudden rush, only pods that already run can help.
+  **minReplicas** keeps them there.
 switches:
   request: The CPU that is reserved for a pod. 1000m is one CPU.
   minimum: The autoscaler keeps at least this many pods, and at most eight.

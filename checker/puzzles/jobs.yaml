@@ -1,8 +1,8 @@
 title: Why are invoices sent twice, or never?
 story: >-
   Every three minutes, a **CronJob** creates a **Job**, which runs a program in a pod until it succeeds. Ours reads the
-  list of unsent invoices, sends each one, and then marks it as sent. If its pod is told to stop (**evicted**), it works
-  on until it is killed.
+  list of unsent invoices, sends each one, and then marks it as sent. If its pod is told to stop (**evicted**), it keeps
+  working until it is killed.
 hint: >-
   Two pods that run at the same time send the same invoices. Two of the switches can prevent that. The other two decide
   whether Kubernetes gives up.

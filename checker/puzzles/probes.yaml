@@ -1,8 +1,8 @@
 title: Why does a health check take the shop down?
 story: >-
   A web shop runs in three copies, called **pods**. The **kubelet**, Kubernetes' agent on each machine, can check a pod
-  by requesting a page every five seconds. `/alive` simply answers "ok". `/health` also asks the database, which
-  customers need only to pay.
+  by requesting a page every five seconds. `/alive` simply answers "ok". `/health` also asks the database. Customers
+  need the database only at checkout.
 hint: >-
   All pods share the database, so a check of `/health` fails in all of them at once. And a pod that starts slowly looks
   just like one that hangs.

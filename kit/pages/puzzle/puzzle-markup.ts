@@ -74,15 +74,23 @@ function ending(trail: Trail, stop: TrailStop, further: string): string {
 
 function codeParts({ step, task, result, names, obvious, figure }: Puzzle): Parts {
   const entries = Object.entries(names).map(
-    ([name, example]) => `<div><dt><code>${escapeHtml(name)}</code></dt> <dd>${inline(example)}</dd></div>`,
+    ([name, example]) =>
+      `<div><dt><code>${escapeHtml(name)}</code></dt> <dd>${inline(withVerb(name, example))}</dd></div>`,
   )
   return {
-    briefing: `<p><b>${inline(task)}</b> ${inline(result)}</p><dl>${entries.join('')}</dl>`,
+    briefing: `<p><b>${inline(task)}</b> ${inline(result)} The values below are examples.</p><dl>${entries.join('')}</dl>`,
     code: codeBlock(obvious, 'ts'),
     runButton: '<button type="button" id="run-puzzle" class="begin">Run</button>',
     figure: figureHtml(figure),
-    further: `<a href="lab-${step}.html">Write all of step ${step}</a>`,
+    further: `<a href="lab-${step}.html">Build it in the lab</a>`,
   }
+}
+
+/** Without a verb, a name and its example value would read as one piece of code. */
+function withVerb(name: string, example: string): string {
+  if (!example.startsWith('`')) return example
+  if (name.endsWith(')')) return `returns ${example}`
+  return `${name.includes(',') ? 'are' : 'is'} ${example}`
 }
 
 function switchParts({ switches = {} }: TrailStop, { recording, goal }: SwitchPuzzle): Parts {

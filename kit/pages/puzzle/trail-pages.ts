@@ -8,7 +8,7 @@ import { LIST_PAGE, puzzlePage, TIME_OF_LEVEL, type Trail, type TrailStop } from
 
 const COMPONENT_OF_LAB = ['etcd', 'API server', 'scheduler', 'controllers', 'kubelet', 'kube-proxy']
 const INTRODUCTION =
-  'In each puzzle, something in Kubernetes goes wrong for a small web shop, and you repair it. You either change a few lines of JavaScript, or set the switches of a manifest. You need not know Kubernetes, or read anything first.'
+  'In each puzzle, something in Kubernetes goes wrong for a small web shop, and you repair it. You either change a few lines of TypeScript (plain JavaScript works, too), or choose the shop’s settings with switches. You need not know Kubernetes, or read anything first.'
 /** Whoever searches for "puzzle" wants the list, and not the manual. */
 const WEIGHT_OF_LIST = 3
 

@@ -1,6 +1,7 @@
 /** The trail: all puzzles, with code or with switches, in the order of `checker/puzzles/trail.yaml`. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { fileInLastPart } from '#course/guides/reading-path.ts'
 import { readRecording, replaceSwitches } from '#course/switches/blocks.ts'
 import { parseYaml } from '#kit/yaml.ts'
 import type { Puzzle, SwitchPuzzle } from './puzzle.ts'
@@ -28,10 +29,12 @@ export interface TrailStop extends TrailTexts {
 export type Trail = readonly TrailStop[]
 export type Level = keyof typeof TIME_OF_LEVEL
 
+/** These are estimates. */
+export const PUZZLE_MINUTES = { easy: 5, medium: 10, hard: 20 }
 export const TIME_OF_LEVEL = {
-  easy: 'about five minutes',
-  medium: 'ten minutes or more',
-  hard: 'twenty minutes or more',
+  easy: `about ${PUZZLE_MINUTES.easy} minutes`,
+  medium: `${PUZZLE_MINUTES.medium} minutes or more`,
+  hard: `${PUZZLE_MINUTES.hard} minutes or more`,
 }
 export const LIST_PAGE = 'puzzles.html'
 
@@ -54,7 +57,7 @@ export function readTrail(root: string, sources: readonly PuzzleSource[]): Trail
 
 /** It begins like the chapter's figure with the goal. The figure after that one shows the chapter's answer. */
 function readSwitchPuzzle(root: string, id: string): SwitchPuzzle {
-  const chapter = `labs/running/${id}.md`
+  const chapter = fileInLastPart(id)
   const figures: string[] = []
   replaceSwitches(readFileSync(join(root, chapter), 'utf8'), root, chapter, (_view, words) => {
     figures.push(words)

@@ -9,7 +9,7 @@ import { readChapters } from '#course/lessons/read-chapters.ts'
 import { stopsOf } from '#course/lessons/stops.ts'
 import { INCIDENTS } from '#incidents/list.ts'
 import { readPuzzles } from '#pages/puzzle/read-puzzles.ts'
-import { type Level, readTrail } from '#pages/puzzle/trail.ts'
+import { PUZZLE_MINUTES, readTrail } from '#pages/puzzle/trail.ts'
 import type { Course } from './read-course.ts'
 
 const STEPS = /(<!-- steps -->\n)[\s\S]*?(<!-- \/steps -->)/
@@ -21,8 +21,6 @@ const CORE = /(?<=\| core: )(\d)[\d., ]+(?= \|)/g
 const BLOCK = /^(\| \d+:\d\d \|[^|]+\| ([^|]+) \| )\d+ \|/gm
 /** The label of a link, such as `[puzzle 6.2]` or the second half of `[Lesson 1][scheduler-bind]`. */
 const LABEL = /(?<=\[)[^[\]]+(?=\](?!\[))/g
-/** The numbers in `TIME_OF_LEVEL`. */
-const PUZZLE_MINUTES: Readonly<Record<Level, number>> = { easy: 5, medium: 10, hard: 20 }
 
 export function fillTeachingPage(page: string, { root, labs, mutants }: Course): string {
   const hours = new Map(labs.flatMap(({ steps }) => steps.map(({ id, hours }) => [id, hours ?? 0] as const)))

@@ -29,6 +29,8 @@ let discarded: string | undefined
 let showsRepair = false
 /** Counts the runs, so that the result of an outdated one is not shown. */
 let latestRun = 0
+/** The index of the situation that went wrong last. A reader who has repaired it wants to see it. */
+let lastWrong = 0
 
 const isMethod = puzzle.before?.includes('class {')
 const language = typescriptLanguage.configure({ top: isMethod ? 'SingleClassItem' : 'Script' })
@@ -139,13 +141,14 @@ async function run(): Promise<void> {
   try {
     const rounds = await play(text)
     if (thisRun !== latestRun) return
-    result.replaceChildren(...roundsView(puzzle, rounds, text))
+    result.replaceChildren(...roundsView(puzzle, rounds, text, lastWrong))
     result.classList.remove('outdated')
     const summary = summaryOf(puzzle, rounds)
     if (isSolved(puzzle, rounds)) {
       tell(showsRepair ? '✔ This is our repair. Your own lines are kept.' : summary, 'run-good')
       showEnding(!showsRepair)
     } else {
+      lastWrong = rounds.length - 1
       tell(summary, summary.startsWith('✖') ? 'run-bad' : 'puzzle-onward')
     }
     revealResult(showsRepair || text === puzzle.obvious || rounds.some(({ failure }) => failure))

@@ -17,7 +17,9 @@ export function offerPuzzle(): void {
   }
   label()
   onStorageChange(label)
-  opener.addEventListener('click', () => open(place, opener.nextElementSibling!))
+  const status = opener.nextElementSibling!
+  const note = [...status.childNodes]
+  opener.addEventListener('click', () => open(place, status, note))
 }
 
 function invitationTo(id: string): string {
@@ -25,7 +27,8 @@ function invitationTo(id: string): string {
   return savedLines(id) === undefined ? 'Repair this code' : 'Continue your repair'
 }
 
-async function open(place: HTMLElement, status: Element): Promise<void> {
+/** @param note what the status shows again after the loading */
+async function open(place: HTMLElement, status: Element, note: readonly Node[] = []): Promise<void> {
   status.textContent = 'Loading the puzzle …'
   try {
     await loadScript(place.dataset.script!)
@@ -33,7 +36,7 @@ async function open(place: HTMLElement, status: Element): Promise<void> {
     status.textContent = 'The puzzle could not be loaded. Check your connection, and reload the page.'
     return
   }
-  status.textContent = ''
+  status.replaceChildren(...note)
   place.classList.add('puzzle-open')
   place.closest('dialog')?.showModal()
   place.dispatchEvent(new Event('open-puzzle'))

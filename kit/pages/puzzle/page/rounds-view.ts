@@ -19,8 +19,8 @@ export function summaryOf(puzzle: Puzzle, rounds: readonly PlayedRound[]): strin
   return `${passed} now, but situation ${rounds.length} goes wrong. ${figure!.outcome}`
 }
 
-/** At first, it shows the situation that goes wrong. If there is none, it shows the first. */
-export function roundsView(puzzle: Puzzle, rounds: readonly PlayedRound[], text: string): HTMLElement[] {
+/** At first, it shows the situation that goes wrong. If there is none, it shows the one at the index `repaired`. */
+export function roundsView(puzzle: Puzzle, rounds: readonly PlayedRound[], text: string, repaired = 0): HTMLElement[] {
   const stage = html('div')
   const tabs = puzzle.situations.map((_, index) => tabOf(rounds[index], index, () => show(index)))
 
@@ -37,7 +37,7 @@ export function roundsView(puzzle: Puzzle, rounds: readonly PlayedRound[], text:
     if (failure) stage.append(failureView(failure, text))
   }
 
-  show(isSolved(puzzle, rounds) ? 0 : rounds.length - 1)
+  show(isSolved(puzzle, rounds) ? repaired : rounds.length - 1)
   const choice = tabs.length > 1 ? [html('div', { class: 'puzzle-rounds' }, 'Situations', ...tabs)] : []
   return [...choice, stage]
 }

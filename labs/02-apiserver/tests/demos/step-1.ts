@@ -34,7 +34,9 @@ export const otherPaths: FigureDemo = {
       'GET namespaces/test/status': 'get namespaces/status "test"',
       'GET nodes/a/proxy': 'get nodes/proxy "a"',
     })
-    return misread.length === 0 ? 'The server understands every request.' : `A client meant: ${misread[0]}.`
+    return misread.length === 0
+      ? 'The server understands every request.'
+      : `The server misreads a request. It should understand: ${misread[0]}.`
   },
 }
 

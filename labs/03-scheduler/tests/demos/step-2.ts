@@ -78,7 +78,7 @@ export const boundHere: FigureDemo = {
 
 export const finishedPods: FigureDemo = {
   ...BARS,
-  about: 'Two pods that this scheduler has not placed run on node-1, one after the other. One succeeds, and one fails.',
+  about: 'Somebody else puts two pods on node-1, one after the other. One succeeds, and one fails.',
   tests: ['the newest report of a pod replaces'],
   play(show) {
     const { cache, check } = createCache(show)
