@@ -276,8 +276,8 @@ describe('a stored result of code that passes only at home', () => {
     expect(finalGrade(storedBy('92f8d75e'))).toMatchObject({ points: 10, maxPoints: 20, questions })
   })
 
-  it('keeps the seed of its step, and needs a look, if 63421caa has stored it', () => {
-    const grade = storedBy('63421caa')
+  it('keeps the seed of its step, and needs a look, if 5ddb6d13 has stored it', () => {
+    const grade = storedBy('5ddb6d13')
     expect(grade.labs[0]!.steps[0]!.seed).toBe(4058270029)
     const page = classPage([{ grade, final: finalGrade(grade) }], { groups: 0, checkpoints: 0 })
     expect(page).toContain('3.1 fails here. It passed at home')
