@@ -221,7 +221,9 @@ describeWith(['chromium'], 'lessons in a page', () => {
     await lesson.answer()
     const own = await ownText()
     const released: string = JSON.parse(RELEASED_LESSONS.storage[`kit.file.${file}`]!).text
-    expect(own.split('\n')).toEqual(expect.arrayContaining(released.split('\n')))
+    // The update brings our present wording of the opening comment, which this learner has not edited.
+    const replaced = released.split('\n').filter((line) => !own.split('\n').includes(line))
+    expect(replaced).toEqual([expect.stringContaining(' * A whole scheduler.')])
     expect(await lesson.isShown('#take-start')).toBe(false)
 
     await site.open(`lesson-${lessons.find(({ kind }) => kind === 'hunt')!.id}.html`)
