@@ -213,6 +213,7 @@ describeWith(['chromium'], 'lessons in a page', () => {
 
   it('goes on where a learner of the release 53904300 is, and leaves their file alone in a hunt', async () => {
     const { file, lessons } = readChapters()[0]!
+    await site.open('map.html')
     await tab.evaluate('localStorage.clear()')
     await store(RELEASED_LESSONS.storage)
     await site.open('index.html')
