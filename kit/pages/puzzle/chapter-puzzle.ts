@@ -22,7 +22,7 @@ function withOffer(html: string, { level }: TrailStop, { step, obvious }: Puzzle
   const end = html.indexOf('</p>\n<details>', code)
   if (code < 0 || end < 0) throw new Error(`The puzzle of step ${step} needs a folded answer after the obvious code.`)
   const easier = level === 'easy' ? '' : ` There are <a href="${LIST_PAGE}">easier ones</a>.`
-  const offer = offerMarkup(`This puzzle takes ${TIME_OF_LEVEL[level]}.${easier}`)
+  const offer = offerMarkup(`We estimate ${TIME_OF_LEVEL[level]} for this puzzle.${easier}`)
   return html.slice(0, end) + offer + html.slice(end)
 }
 

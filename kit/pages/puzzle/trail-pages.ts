@@ -40,7 +40,7 @@ function list(trail: Trail): string {
 <small>${subjectOf(stop)}</small></a></li>`
   const levels = Object.entries(TIME_OF_LEVEL).map(([level, time]) => {
     const entries = trail.filter((stop) => stop.level === level).map(entry)
-    return `<h2>${level} <small>Each takes ${time}.</small></h2>\n<ul>${entries.join('\n')}</ul>`
+    return `<h2>${level} <small>We estimate ${time} for each.</small></h2>\n<ul>${entries.join('\n')}</ul>`
   })
   return `<div class="trail" data-counts="solved">
 <h1>Puzzles <small class="count"></small></h1>
