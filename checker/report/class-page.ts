@@ -1,5 +1,6 @@
 /** The class on one page: who has which steps, who needs a look, and where many are stuck. */
 
+import { counted } from '#kit/counted.ts'
 import { type FinalGrade, finalSteps } from '../grade/final-grade.ts'
 import { describeCode, describeWork, isInChapter, progressOf } from '../grade/lesson-progress.ts'
 import { describeLostPoints } from '../grade/lost-points.ts'
@@ -157,10 +158,6 @@ function hardestTests(steps: readonly StepGrade[]): [title: string, count: numbe
 
 function copiesLink(text: string): string {
   return `<p><a href="copies.html">${text}</a></p>`
-}
-
-function counted(number: number, what: string): string {
-  return `${number} ${what}${number === 1 ? '' : 's'}`
 }
 
 function square(grade: SubmissionGrade, step: StepGrade): string {

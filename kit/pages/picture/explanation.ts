@@ -1,6 +1,7 @@
 /**
  * The answer to a click, as far as the picture and the timeline know it: what something is, what it does now, and why.
  */
+import { counted } from '#kit/counted.ts'
 import { CLUSTER, componentId, componentTitle, type Mark, nodeId, type Overview, timeOf, USER } from './overview.ts'
 import { componentStories, kindStories } from './stories.ts'
 
@@ -131,8 +132,4 @@ function explainMark(number: number, marks: readonly Mark[]): Explanation<never>
 function lastChain(marks: readonly Mark[], matches: (mark: Mark) => boolean): Mark[] {
   const last = marks.findLast((mark) => matches(mark) && mark.kind !== 'minor') ?? marks.findLast(matches)
   return chainTo(last?.number, marks)
-}
-
-function counted(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? '' : 's'}`
 }

@@ -28,6 +28,7 @@ import { standIns } from '#course/runner/reports/stand-in-report.ts'
 import { offerReport } from '#course/terminal/offer-report.ts'
 import { isUsageError, UsageError, wholeNumber } from '#course/terminal/usage-error.ts'
 import { describeError } from '#kit/contracts/log.ts'
+import { counted } from '#kit/counted.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { parseMine } from '#loading/component-sources.ts'
 import { setVariable } from './user-shell.mjs'
@@ -112,7 +113,7 @@ function say(etcd: EtcdAlone, flags: Flags): void {
   const tls = flags['cert-file'] ? ` --cacert ${flags['trusted-ca-file'] ?? flags['cert-file']}` : ''
   const identity = flags['trusted-ca-file'] ? ' --cert CLIENT.crt --key CLIENT.key' : ''
   const lines = [
-    `${chalk.green('Ready')}: ${etcd.members.length} member${etcd.members.length === 1 ? '' : 's'}.`,
+    `${chalk.green('Ready')}: ${counted(etcd.members.length, 'member')}.`,
     ...etcd.members.map(({ name, clientUrl, logFile }) => `    ${name}  ${clientUrl}   log: ${relative('.', logFile)}`),
     '',
     'Try it:',

@@ -1,5 +1,6 @@
 /** The lines that list labs and steps with what the tests said about them. */
 
+import { counted } from '#kit/counted.ts'
 import { type Lab, namesOf, type Step } from '../../catalog.ts'
 import { timeOf } from '../../core.ts'
 import { indent, printable, spread, visibleWidth, wrap } from '../../terminal/layout.ts'
@@ -169,7 +170,7 @@ export function summary(outcome: StepOutcome): string {
   const tests = outcome.slowTestsWait ? 'quick tests' : 'tests'
   switch (outcome.status) {
     case 'passed':
-      return `${count(passed, 'test')}${skipped > 0 ? `, ${skipped} skipped` : ''}   ${points(outcome.step.points)}`
+      return `${counted(passed, 'test')}${skipped > 0 ? `, ${skipped} skipped` : ''}   ${points(outcome.step.points)}`
     case 'not begun':
       return ['not begun', timeOf([outcome.step])].filter((text) => text !== '').join(', ')
     case 'skipped':
@@ -201,11 +202,7 @@ export function scoreOf(outcomes: readonly StepOutcome[]): string {
 }
 
 export function points(amount: number): string {
-  return count(amount, 'point')
-}
-
-function count(amount: number, noun: string): string {
-  return `${amount} ${noun}${amount === 1 ? '' : 's'}`
+  return counted(amount, 'point')
 }
 
 function mark(status: StepStatus | undefined, paint: Paint): string {

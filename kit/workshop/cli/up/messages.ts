@@ -7,6 +7,7 @@ import { otherClusterWarning } from '#cluster/operations/other-cluster.ts'
 import { type Diagnosis, explained } from '#cluster/readiness/diagnosis.ts'
 import { isAllSmall } from '#cluster/small/small-cluster.ts'
 import { standIns } from '#course/runner/reports/stand-in-report.ts'
+import { counted } from '#kit/counted.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { parseMine, withSlashes } from '#loading/component-sources.ts'
 import type { UpFlags } from '../cluster-options.ts'
@@ -43,7 +44,7 @@ export function sayHowToUse(directory: ClusterDirectory, flags: UpFlags, outcome
   const otherCluster = otherClusterWarning()
   const lines = [
     '',
-    `${chalk.green('Ready')} in ${(tookMs / 1000).toFixed(1)} s: ${flags.nodes} node${flags.nodes === 1 ? '' : 's'}. To use it with kubectl:`,
+    `${chalk.green('Ready')} in ${(tookMs / 1000).toFixed(1)} s: ${counted(flags.nodes, 'node')}. To use it with kubectl:`,
     '',
     chalk.bold(`    ${useKubeconfig(relative(process.cwd(), directory.kubeconfig))}`),
     '',

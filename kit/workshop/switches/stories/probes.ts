@@ -2,6 +2,7 @@
 import { isReady } from '#controllers/given/pods.ts'
 import { type Switch, sum, type Verdict } from '#course/switches/recording.ts'
 import type { AppOptions } from '#incidents/parts/app.ts'
+import { counted } from '#kit/counted.ts'
 import type { PretendImage } from '#simulation/images/pretend-image.ts'
 import { shopImage } from '../../../examples/shop/releases.ts'
 import { backsOff, becomesReady, fromEvent, fromPod, killsAfterGracePeriod } from '../decisions.ts'
@@ -113,7 +114,7 @@ async function judge(stage: Stage): Promise<Verdict> {
   const totals = await stage.finish()
   const serving = totals.serving.at(-1)!
   const restarts = sum(livePods(stage.cluster).map(({ status }) => status?.containerStatuses?.[0]?.restartCount ?? 0))
-  const afterRestarts = restarts === 0 ? '' : `, after ${restarts} ${restarts === 1 ? 'restart' : 'restarts'}`
+  const afterRestarts = restarts === 0 ? '' : `, after ${counted(restarts, 'restart')}`
   return {
     meetsGoal: totals.bad <= MAX_LOST && serving === REPLICAS,
     outcome: `${describeLoss(totals)} In the end, ${serving < REPLICAS ? 'only ' : ''}${podCount(serving)} served${afterRestarts}.`,
