@@ -15,6 +15,11 @@ export function readRecording(root: string, chapter: string): Recording {
   return JSON.parse(readFileSync(join(root, recordingFile(chapter)), 'utf8'))
 }
 
+/** The words in the comment of each figure, as `viewOf` takes them. */
+export function figuresIn(markdown: string): string[] {
+  return [...markdown.matchAll(SWITCHES_BLOCK)].map(([, words]) => words!)
+}
+
 /** @param chapter the path of the Markdown file, from the root */
 export function replaceSwitches(
   markdown: string,

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileInLastPart } from '#course/guides/reading-path.ts'
-import { readRecording, replaceSwitches } from '#course/switches/blocks.ts'
+import { figuresIn, readRecording } from '#course/switches/blocks.ts'
 import { parseYaml } from '#kit/yaml.ts'
 import type { Puzzle, SwitchPuzzle } from './puzzle.ts'
 import type { PuzzleSource } from './read-puzzles.ts'
@@ -58,11 +58,7 @@ export function readTrail(root: string, sources: readonly PuzzleSource[]): Trail
 /** It begins like the chapter's figure with the goal. The figure after that one shows the chapter's answer. */
 function readSwitchPuzzle(root: string, id: string): SwitchPuzzle {
   const chapter = fileInLastPart(id)
-  const figures: string[] = []
-  replaceSwitches(readFileSync(join(root, chapter), 'utf8'), root, chapter, (_view, words) => {
-    figures.push(words)
-    return ''
-  })
+  const figures = figuresIn(readFileSync(join(root, chapter), 'utf8'))
   const [goal, answer] = figures.slice(figures.findIndex((words) => words.startsWith('goal')))
   if (!goal || !answer) throw new Error(`${chapter} needs a figure "switches: goal", and one with the answer after it.`)
   return { recording: readRecording(root, chapter), goal, answer }
