@@ -152,7 +152,7 @@ function doubtsAboutParts({ step, status, parts = [] }: StepGrade): string[] {
 }
 
 /** Those that the judge has, and those that the files raise. */
-export function doubtsAboutStep({ doubts = [] }: SubmissionGrade, { step, status, doubt }: StepGrade): string[] {
+function doubtsAboutStep({ doubts = [] }: SubmissionGrade, { step, status, doubt }: StepGrade): string[] {
   const result = status === 'passed' ? 'passed' : 'failed'
   const own = doubts.filter((each) => each.step === step && (each.onlyIf ?? result) === result)
   return [...(doubt ? [doubt] : []), ...own.map(({ text }) => text)]

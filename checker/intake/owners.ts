@@ -46,7 +46,7 @@ export function isFromMoodle({ entry = '' }: Owner): boolean {
   return MOODLE.test(entry)
 }
 
-export function isPlatformName(name: string): boolean {
+function isPlatformName(name: string): boolean {
   return !REPOSITORIES.test(name) && [MOODLE, CANVAS, BLACKBOARD].some((pattern) => pattern.test(name))
 }
 

@@ -10,7 +10,7 @@ export interface Answering {
   readonly repeatCommand?: (student: string, step: string, seed: number) => string | undefined
 }
 
-export interface LineToPaste {
+interface LineToPaste {
   readonly label: string
   readonly line: string
 }

@@ -43,7 +43,7 @@ export function hasReadyPods(world: World, atLeast: number, deployment = 'shop')
   return `There are ${countPods(pods.length)}, and ${wanted} should be left.${pointToUnready(pods)}`
 }
 
-export function servesAll({ customers }: World): string | undefined {
+function servesAll({ customers }: World): string | undefined {
   const { areAllServed, sentence } = customers.summary()
   return areAllServed ? undefined : sentence
 }

@@ -9,7 +9,7 @@ import { describeFailure, percentServed, USUAL_PER_SECOND } from './customers.ts
 import type { World } from './exercise.ts'
 import { CUSTOMERS_PER_SECOND } from './images.ts'
 
-export const RUSH_PER_SECOND = 4 * CUSTOMERS_PER_SECOND
+const RUSH_PER_SECOND = 4 * CUSTOMERS_PER_SECOND
 const RUSH_MS = 30_000
 /** Right designs can be slow: one etcd needs more than a second for each write. A fault ends as soon as the shop is well. */
 const RECOVERY_MS = 300_000

@@ -69,7 +69,7 @@ export function deploymentText(options: DeploymentText = {}): string {
   ])
 }
 
-export function serviceText({ selector = { app: 'shop' }, targetPort = SHOP_PORT }: ServiceText = {}): string {
+function serviceText({ selector = { app: 'shop' }, targetPort = SHOP_PORT }: ServiceText = {}): string {
   return textOf([
     'apiVersion: v1',
     'kind: Service',

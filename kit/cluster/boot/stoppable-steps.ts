@@ -3,7 +3,7 @@
  *
  * Guarantee: when `stop` resolves, no step is running, none will start, and all clean-ups have run.
  */
-export class Interrupted extends Error {
+class Interrupted extends Error {
   override readonly name = 'Interrupted'
   override readonly message = 'interrupted'
 }

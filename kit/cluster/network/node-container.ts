@@ -33,7 +33,7 @@ export interface NodeContainerOptions {
   readonly kubeletFolder?: string | undefined
 }
 
-export const NODE_LABEL = 'brain-and-muscle.node'
+const NODE_LABEL = 'brain-and-muscle.node'
 const CONFIG_LABEL = 'brain-and-muscle.config'
 
 const SYSCTLS = {

@@ -38,7 +38,7 @@ export function isReady({ metadata, status }: Pod): boolean {
   )
 }
 
-export function demandDeployment(stage: IncidentStage, workload: Workload): Stored<Deployment> {
+function demandDeployment(stage: IncidentStage, workload: Workload): Stored<Deployment> {
   const { namespace, name } = placeOf(stage, workload)
   const found = stage.cluster.get<Deployment>(resources.deployments, name, namespace)
   demand(found, `The Deployment ${name} is gone from the namespace ${namespace}.`)

@@ -71,7 +71,7 @@ export async function run({ chunks, roots }: LanguageInput, host: Host): Promise
 }
 
 /** Paths are relative to the repository's root, and offsets count characters. */
-export function createLanguageService(sources: ReadonlyMap<string, string>, roots: readonly string[]) {
+function createLanguageService(sources: ReadonlyMap<string, string>, roots: readonly string[]) {
   const files = new Map([...sources].map(([path, text]) => [`/${path}`, { text, version: 0 }]))
   const included = new Set([...roots, 'node_modules/@types/node/index.d.ts'].map((path) => `/${path}`))
   const options = compilerOptions((JSON.parse(sources.get('package.json')!) as { imports: ImportPatterns }).imports)

@@ -9,13 +9,13 @@ export const MAX_BACKOFF_MS = 1_020_000
 const STALE_REASONS = ['Conflict', 'NotFound']
 const MAX_STALE_ATTEMPTS = 3
 
-export const componentsRun: Rule = {
+const componentsRun: Rule = {
   name: 'components-run',
   statement: 'An added component runs, and does not fail again and again',
   keptBy: [],
 }
 
-export const requestsSucceed: Rule = {
+const requestsSucceed: Rule = {
   name: 'requests-succeed',
   statement: 'The API server does not keep refusing a request of an added component',
   exception: 'A component may read or delete an object that is missing, and create one that exists.',

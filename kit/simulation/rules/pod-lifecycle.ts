@@ -36,7 +36,7 @@ export const podLifecycle: WriteRule<Pod> = {
   },
 }
 
-export const isNeverReady = ({ readinessProbe }: Container) => readinessProbe?.exec?.command?.join() === 'false'
+const isNeverReady = ({ readinessProbe }: Container) => readinessProbe?.exec?.command?.join() === 'false'
 
 /** The first readiness gate whose condition is not true. */
 export function closedGateOf({ spec, status }: Pod): string | undefined {

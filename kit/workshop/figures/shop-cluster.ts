@@ -10,7 +10,7 @@ import { applyManifest } from '#simulation/apply-manifest.ts'
 import { createCluster, type SimulatedCluster } from '#simulation/cluster.ts'
 import { OUR_SHOP_MANIFEST, SHOP } from '../../examples/shop/releases.ts'
 
-export const MANIFEST = readFileSync(join(repositoryRoot, OUR_SHOP_MANIFEST), 'utf8')
+const MANIFEST = readFileSync(join(repositoryRoot, OUR_SHOP_MANIFEST), 'utf8')
 /** In this time, the cluster has finished whatever the figures ask of it. */
 export const SETTLE_MS = 90_000
 const OPEN_MS = 15_000

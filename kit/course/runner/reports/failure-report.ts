@@ -85,7 +85,7 @@ export function testBlocks(test: TestOutcome, paint: Paint, width: number, more:
   return [{ heading: paint.strong(titleWithoutSource(test)) }, { rows: [...explain(test, paint, width), ...more] }]
 }
 
-export function problemBlocks(problem: TestFailure, paint: Paint): Block[] {
+function problemBlocks(problem: TestFailure, paint: Paint): Block[] {
   return [
     { heading: paint.strong(problem.loop ? 'The tests were stopped' : 'The tests could not run') },
     { rows: [['Problem', problemText(problem)], ...causeRows(problem), ...where(problem, paint)] },
