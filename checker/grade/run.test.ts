@@ -333,4 +333,11 @@ describe('the files of results', () => {
     writeFileSync(join(place, 'ann.json'), '{"name": "ann", "status": "graded", "points": 10, "labs": []}')
     expect(openStore(place).readAll()).toMatchObject([{ id: 'ann', points: 10 }])
   })
+
+  it('are not taken for those of a student whose id differs only in case', () => {
+    // A disk that ignores case returns Ann's file under this name.
+    writeFileSync(join(place, 'ann.json'), '{"id": "Ann", "name": "Ann", "status": "graded", "labs": []}')
+    expect(openStore(place).readAll()).toMatchObject([{ id: 'Ann' }])
+    expect(openStore(place).read('ann')).toBeUndefined()
+  })
 })
