@@ -154,6 +154,7 @@ describe('a pass note', () => {
     { isEdition: false, code: CODE['queue.ts'], reminders: 1 },
     { isEdition: false, code: '// changed', reminders: 0 },
     { isEdition: true, code: CODE['queue.ts'], reminders: 3 },
+    { isEdition: true, code: '// changed', reminders: 0 },
   ])('is mentioned only once outside an edition, and only if it is current: %j', ({ isEdition, code, reminders }) => {
     const told = vi.spyOn(console, 'error').mockImplementation(() => {})
     onTestFinished(() => told.mockRestore())

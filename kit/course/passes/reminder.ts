@@ -20,10 +20,10 @@ export function remindOfNotes(root: string): void {
   if (reminder && (isEdition(root) || takeOnlyReminder(root))) console.error(`\n${reminder}`)
 }
 
-/** Undefined if there are no notes, or if Git tracks them and all helper files. */
+/** Undefined if no note is about the present code, or if Git tracks all notes and all helper files. */
 export function handInReminder(root: string): string | undefined {
   const folders = labNames(root).map((lab) => `labs/${lab}/src`)
-  if (labNames(root).every((lab) => readNotes(root, lab).length === 0)) return undefined
+  if (!labNames(root).some((lab) => hasCurrentNote(root, lab))) return undefined
   const reminder = '  If your work is graded, hand in all of labs/*/src, including passed-*.txt.'
   const untracked = untrackedFiles(root, folders)
   if (!untracked) return reminder
@@ -36,9 +36,9 @@ function isEdition(root: string): boolean {
   return existsSync(join(root, VERSION_FILE))
 }
 
-/** Outside an edition, most learners have no teacher. This is true only once, when a note is about their present code. */
+/** Outside an edition, most learners have no teacher. So this returns true only once. */
 function takeOnlyReminder(root: string): boolean {
-  if (existsSync(join(root, REMINDED_FILE)) || !labNames(root).some((lab) => hasCurrentNote(root, lab))) return false
+  if (existsSync(join(root, REMINDED_FILE))) return false
   try {
     writeFiles(root, [[REMINDED_FILE, '']])
     return true
