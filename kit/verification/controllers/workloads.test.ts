@@ -432,6 +432,14 @@ describe('an autoscaler', () => {
     return (scaled as { object?: { spec: object } } | undefined)?.object?.spec
   }
 
+  it.each([29, 57, 58])('reports %i of 100 millicores as exactly that percentage', (percent) => {
+    const status = { currentMetrics: [{ resource: { current: { averageUtilization: percent } } }] }
+    const write = decide(`${percent}m`).actions.find(
+      (action) => 'subresource' in action && action.subresource === 'status',
+    )
+    expect(write).toMatchObject({ object: { status } })
+  })
+
   it('scales its target by the usage of the pods', () => {
     expect(look('200m')).toEqual({ replicas: 4 })
     expect(look('1')).toEqual({ replicas: 5 })

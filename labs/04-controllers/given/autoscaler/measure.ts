@@ -75,6 +75,6 @@ function averages(resource: string, values: readonly PodUsage[], percent: number
   const average = Math.round(total / measured.length)
   return {
     averageValue: resource === 'cpu' ? `${average}m` : String(average),
-    ...(percent !== undefined && { averageUtilization: Math.floor((total / requests) * 100) }),
+    ...(percent !== undefined && { averageUtilization: Math.floor((total * 100) / requests) }),
   }
 }
