@@ -76,10 +76,12 @@ export function describeSetting(view: View, setting: Setting): string[] {
   return view.shown.map(({ name, label }) => `${label}: ${setting[name]}`)
 }
 
-/** Where nobody can switch, a figure shows the YAML of its last setting. */
+/** Where nobody can switch, a figure shows the YAML of its last setting that sets all of these fields. */
 export function discussedYaml({ recording, shown, offered, discussed }: View): string {
   const excerpt = excerptOf(recording, offered.length > 0 ? offered : shown)
-  return excerpt.flatMap((line) => filled(line, discussed.at(-1)!)).join('\n')
+  const setsAll = (setting: Setting) => excerpt.every((line) => filled(line, setting).length > 0)
+  const setting = discussed.findLast(setsAll) ?? discussed.at(-1)!
+  return excerpt.flatMap((line) => filled(line, setting)).join('\n')
 }
 
 /** The states that a legend must explain. */
