@@ -71,7 +71,7 @@ const COMMANDS_LEFT_OUT = 'bench|checker|checkpoints|compat|edition|green|mutant
 const LEFT_OUT = [
   /\.test\.ts$|\.fixture\.|\/test-(attempts|incident)\.ts$/,
   new RegExp(`^kit/workshop/cli/(${COMMANDS_LEFT_OUT})(\\.ts$|/)`),
-  /^kit\/workshop\/(checkpoints|edition|figures|gate)\//,
+  /^kit\/workshop\/(checkpoints|edition|figures|gate|switches)\//,
   /^kit\/course\/mutants\.ts$/,
   // In the first release, the code of some of today's steps was given.
   /^kit\/course\/carry\/(record-stubs|stubs-)/,
