@@ -42,7 +42,9 @@ describe('the site', () => {
     const broken = links.filter(({ page, link }) => {
       if (/^(https?|data):/.test(link)) return false
       // For the playground and an incident, these are settings and not headings.
-      const [file = '', anchor] = link.replace(/(?<=^playground\.html)#run-small$|#seed=\d+$/, '').split('#')
+      const [file = '', anchor] = link
+        .replace(/(?<=^playground\.html)#run-small$|(?<=^incident-.+)#seed=\d+$/, '')
+        .split('#')
       const target = files.get(file.split('?')[0] || page)
       const source = parseSourceAddress(`#${anchor}`)?.path
       if (source && target !== undefined) return !readable.has(source)

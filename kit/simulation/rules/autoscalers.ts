@@ -21,9 +21,8 @@ export const replicasFollowLoad: EndRule = {
     '04-controllers/workloads/autoscaler.ts#withinLimits',
   ],
   *check({ cluster }) {
-    for (const { metadata, spec, status } of cluster.list<HorizontalPodAutoscaler>(
-      resources.horizontalPodAutoscalers,
-    )) {
+    const autoscalers = cluster.list<HorizontalPodAutoscaler>(resources.horizontalPodAutoscalers)
+    for (const { metadata, spec, status } of autoscalers) {
       const { scaleTargetRef, minReplicas = 1, maxReplicas, metrics = [], behavior } = spec!
       const deployment = cluster.get<Deployment>(resources.deployments, scaleTargetRef.name, metadata.namespace)
       const replicas = deployment?.spec?.replicas
@@ -32,7 +31,8 @@ export const replicasFollowLoad: EndRule = {
       // Pods that are not ready have no load that could be measured.
       const isMeasured = readyReplicas === replicas && existing === replicas && metrics.length === 1
       const isRestricted = [behavior?.scaleUp, behavior?.scaleDown].some((rules) => rules?.selectPolicy === 'Disabled')
-      const isAmbiguous = status?.conditions?.some(({ reason }) => reason === 'AmbiguousSelector')
+      const isAlone = autoscalers.filter((each) => each.metadata.namespace === metadata.namespace).length === 1
+      const isAmbiguous = !isAlone && status?.conditions?.some(({ reason }) => reason === 'AmbiguousSelector')
       const ratio = isMeasured && !isRestricted && !isAmbiguous ? loadRatio(deployment, metrics[0]?.resource) : 1
       const wanted = Math.abs(ratio - 1) > TOLERANCE ? Math.ceil(replicas * ratio) : replicas
       const allowed = Math.min(maxReplicas, Math.max(minReplicas, wanted))

@@ -18,8 +18,7 @@ export const PROMISED_OUTPUTS = {
     '1.9 Check your work': {
       'etcdctl get': /^hello\nworld\n$/,
       'etcdctl endpoint status': /\| +true \|/,
-      // Nobody changes the key while the test watches.
-      'etcdctl watch': /^$/,
+      'etcdctl watch': /^PUT\nhello\nworld\n$/,
     },
     '1.9 Experiment': { 'kubectl get deployment': /shop +3\/3/, sort: /was killed.*is leader in term/s },
     '1.10 Check your work': { 'etcdctl get lock': /^$/ },

@@ -53,6 +53,7 @@ describe.each(steps)('the demo of step $id', ({ lab, step }) => {
   it('shows no harm with a second design', async () => {
     const design = parseYaml(read(`kit/verification/second-designs/${lab.name}.yaml`)) as Record<string, string>
     const toWrite = step.files.filter((file) => read(`solutions/${lab.name}/${file}`).includes(`@lab ${step.id} `))
+    expect(toWrite).not.toEqual([])
     expect(Object.keys(design)).toEqual(expect.arrayContaining(toWrite))
     const files = step.files.filter((file) => file in design)
     await expectNoHarm(new Map(files.map((file) => [join(root, 'solutions', lab.name, file), design[file]!])))

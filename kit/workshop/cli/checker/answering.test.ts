@@ -1,5 +1,7 @@
-import { readdirSync } from 'node:fs'
-import { expect, it } from 'vitest'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, it, onTestFinished } from 'vitest'
 import { answeringFor } from './answering.ts'
 import { readFlags } from './flags.ts'
 
@@ -24,7 +26,11 @@ it('keeps a name from being read as a flag or a command', () => {
 })
 
 it('shortens the paths only if they are all that a pattern matches', () => {
-  const paths = readdirSync(import.meta.dirname).map((name) => `${import.meta.dirname}/${name}`)
+  const folder = mkdtempSync(join(tmpdir(), 'downloads-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  const paths = ['notes.txt', 'a.zip', 'b.zip', 'c.zip', 'd.zip', 'e.zip'].map((name) => join(folder, name))
+  for (const path of paths) writeFileSync(path, '')
   expect(repeat('ann', paths)).toContain('/* --only')
-  expect(repeat('ann', paths.slice(1))).not.toContain('*')
+  expect(repeat('ann', paths.slice(1))).toContain('/*.zip --only')
+  expect(repeat('ann', paths.slice(2))).not.toContain('*')
 })
