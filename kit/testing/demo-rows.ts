@@ -11,8 +11,3 @@ export function showRows(show: Show, rows: readonly Row[], ifUnharmed: string): 
   for (const { damage, ...moment } of rows) show({ ...moment, harm: damage !== undefined })
   return rows.find(({ damage }) => damage !== undefined)?.damage ?? ifUnharmed
 }
-
-/** "1 pod", "3 pods" */
-export function counted(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? '' : 's'}`
-}

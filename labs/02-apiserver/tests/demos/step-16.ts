@@ -1,9 +1,10 @@
 import { mayGoUnhealthy } from '#apiserver/counting/disruptions.ts'
 import { addedBy, chargeAll, type QuotaStore } from '#apiserver/counting/quotas.ts'
 import type { Pod, PodDisruptionBudget, ResourceQuota, Stored } from '#kit/api/objects.ts'
+import { counted } from '#kit/counted.ts'
 import type { Amounts } from '#kit/counting/amounts.ts'
 import type { FigureDemo } from '#testing/demo.ts'
-import { counted, type Row, showRows } from '#testing/demo-rows.ts'
+import { type Row, showRows } from '#testing/demo-rows.ts'
 import { stored } from './objects.ts'
 
 const SERVER = 'API server'

@@ -1,9 +1,10 @@
 import type { Pod, PodDisruptionBudget } from '#kit/api/objects.ts'
+import { counted } from '#kit/counted.ts'
 import { FITS, unschedulable } from '#scheduler/given/filters/filter-result.ts'
 import { createNodeInfo } from '#scheduler/given/node-info.ts'
 import { pickCandidate, selectVictims } from '#scheduler/preemption.ts'
 import type { FigureDemo } from '#testing/demo.ts'
-import { counted, type Row, showRows } from '#testing/demo-rows.ts'
+import { type Row, showRows } from '#testing/demo-rows.ts'
 import { container, node, pod } from '../fixtures.ts'
 
 interface Tenant {

@@ -1,9 +1,10 @@
 import type { NodeInfo } from '#kit/contracts/scheduling.ts'
+import { counted } from '#kit/counted.ts'
 import { SCORING_DEFAULTS } from '#scheduler/pod-requests.ts'
 import { leastAllocatedScore } from '#scheduler/scores/least-allocated.ts'
 import { normalizeScores } from '#scheduler/scores/normalize.ts'
 import type { FigureDemo } from '#testing/demo.ts'
-import { counted, type Row, showRows } from '#testing/demo-rows.ts'
+import { type Row, showRows } from '#testing/demo-rows.ts'
 import { GIB, nodeInfo } from '../fixtures.ts'
 
 /** So many pods without requests run on node-1 at first. */

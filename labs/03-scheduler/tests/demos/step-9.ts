@@ -1,8 +1,9 @@
 import type { TopologySpreadConstraint } from 'kubernetes-types/core/v1.js'
 import type { Pod } from '#kit/api/objects.ts'
+import { counted } from '#kit/counted.ts'
 import { topologySpreadFilter } from '#scheduler/filters/topology-spread.ts'
 import type { FigureDemo } from '#testing/demo.ts'
-import { counted, type Row, showRows } from '#testing/demo-rows.ts'
+import { type Row, showRows } from '#testing/demo-rows.ts'
 import { inNamespace, nodeInfo, pod } from '../fixtures.ts'
 
 const REPLICAS = 6

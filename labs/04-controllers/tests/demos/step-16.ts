@@ -1,6 +1,7 @@
 import { type Proposal, proposedReplicas, stabilized } from '#controllers/workloads/autoscaler.ts'
+import { counted } from '#kit/counted.ts'
 import type { FigureDemo } from '#testing/demo.ts'
-import { counted, type Row, showRows } from '#testing/demo-rows.ts'
+import { type Row, showRows } from '#testing/demo-rows.ts'
 
 const REQUEST_MILLICORES = 200
 const TARGET_PERCENT = 50

@@ -2,8 +2,9 @@ import { recreateStep } from '#controllers/deployment/recreate.ts'
 import { findNewReplicaSet, POD_TEMPLATE_HASH } from '#controllers/deployment/rollout.ts'
 import { podTemplateHash } from '#controllers/deployment/template-hash.ts'
 import type { PodTemplateSpec, ReplicaSet, Stored } from '#kit/api/objects.ts'
+import { counted } from '#kit/counted.ts'
 import type { FigureDemo, Show } from '#testing/demo.ts'
-import { counted, type Row, showRows } from '#testing/demo-rows.ts'
+import { type Row, showRows } from '#testing/demo-rows.ts'
 import { ago, controlledBy, deployment, pod, replicaSet, template } from '../support/objects.ts'
 
 const TICK_SECONDS = 10

@@ -1,8 +1,9 @@
 import { MOST_PER_SLICE, type PortGroup, packSlices, recycle } from '#controllers/endpoints/pack.ts'
 import { targetPort } from '#controllers/endpoints/pod-endpoint.ts'
 import type { Endpoint, EndpointSlice, ServicePort, Stored } from '#kit/api/objects.ts'
+import { counted } from '#kit/counted.ts'
 import type { FigureDemo } from '#testing/demo.ts'
-import { counted, type Row, showRows } from '#testing/demo-rows.ts'
+import { type Row, showRows } from '#testing/demo-rows.ts'
 import { pod, stored } from '../support/objects.ts'
 
 const LANES = ['the change', 'slices afterwards', 'sent to every node']
