@@ -1,10 +1,14 @@
 /** What a task demands, its own lesson checks. */
+import { setMaxListeners } from 'node:events'
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { readChapters } from '#course/lessons/read-chapters.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { checkVariants } from './lesson-variants.ts'
+
+// A variant may wait on its signal once for each pod. Node would warn of a leak.
+setMaxListeners(0)
 
 // Only inside the kit do imports such as `#kit/…` work.
 mkdirSync(join(root, '.lab'), { recursive: true })
