@@ -47,7 +47,7 @@ export function classPage(
     withAnswers(grade.id, final, answering).map((question) => [link(grade), questionCell(question)]),
   )
   const advice = `<p>${escapeMarkup(howToAnswer(answering))} ${EXAMPLE_ANSWER}</p>`
-  const look = rows.flatMap((row) => concerns(row).map((concern) => [link(row.grade), escapeMarkup(concern)]))
+  const look = rows.flatMap((row) => reasonsToLook(row).map((reason) => [link(row.grade), escapeMarkup(reason)]))
   const stuck = hardestSteps(rows).map(({ step, wrong, reached, tests }) => [
     escapeMarkup(`${step.step} ${step.title}`),
     `${wrong} of ${reached} students who started it did not pass`,
@@ -94,7 +94,7 @@ function questionCell({ text, lines }: ShownQuestion): string {
 }
 
 /** Problems for the instructor to check before the points are published. */
-function concerns({ grade, final }: ClassRow): string[] {
+function reasonsToLook({ grade, final }: ClassRow): string[] {
   const { status, reason, assumption, late, replaced = [], labs } = grade
   const isSettled = status === 'graded' && final.questions.length === 0 && !final.isExcused
   const steps = labs.flatMap((lab) => lab.steps)

@@ -22,7 +22,7 @@ import {
   slowSimulations,
 } from './test-lists.ts'
 
-/** The longest first, so that no processor waits at the end. */
+/** The longest first, so that no CPU waits at the end. */
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const place = ({ moduleId }: TestSpecification) => {
@@ -35,9 +35,9 @@ class LongestFirst extends BaseSequencer {
   }
 }
 
-/** Most of these tests wait for sockets and for other processes: with a worker per processor, half the machine would sleep. */
+/** Most of these tests wait for sockets and for other processes: with a worker per CPU, half the machine would sleep. */
 const maxWorkers = 2 * availableParallelism()
-/** Some slow tests wait for minutes of real time. Others keep all processors busy. */
+/** Some slow tests wait for minutes of real time. Others keep all CPUs busy. */
 const slowWorkers = availableParallelism() + 1
 
 /** See kit/testing/timeout-factor.ts. */

@@ -10,7 +10,7 @@ export interface OpenBrowser {
   readonly problems: string[]
 }
 
-/** Work that a test does not need, and that takes much of the processor time of loading a page. */
+/** Work that a test does not need, and that takes much of the CPU time of loading a page. */
 const LEAN_CHROMIUM = [
   '--disable-gpu',
   '--disable-software-rasterizer',
@@ -21,7 +21,7 @@ const LEAN_CHROMIUM = [
   // The next page uses the process of the previous one, which ends with its Workers.
   '--disable-features=BackForwardCache,ProactivelySwapBrowsingInstance,RenderDocument,SpareRendererForSitePerProcess',
 ]
-/** Without a graphics card, the processor draws each frame. */
+/** Without a graphics card, the CPU draws each frame. */
 const LEAN_FIREFOX = { 'layout.frame_rate': 15, 'dom.ipc.processPrelaunch.enabled': false }
 
 /** @param profile a folder that the browser may fill */

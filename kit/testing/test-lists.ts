@@ -10,7 +10,7 @@ export const alone = [
   'kit/verification/*/interrupted-*.test.ts',
   'kit/cluster/programs/small-program.test.ts',
 ]
-/** Minutes of processor time, for checks that rarely change: `npm run soak -- tests` runs them, and `npm test -- <word>` one of them. */
+/** Minutes of CPU time, for checks that rarely change: `npm run soak -- tests` runs them, and `npm test -- <word>` one of them. */
 export const slow = [
   'checker/{judge/hostile.docker,interrupt,full-points,same-verdict,cluster/*.docker}.test.ts',
   'checker/grade/partial-credit.test.ts',

@@ -196,7 +196,7 @@ describe('a promise', () => {
     const own = new Promises()
     const other = new Promises()
     const tell = () =>
-      other.hear(
+      other.settle(
         own.report((value) => value as Wire),
         (wire) => wire,
       )

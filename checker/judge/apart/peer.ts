@@ -188,7 +188,7 @@ export class Peer {
       return { to: Number(text.slice(0, space)), value: text.slice(space + 1) }
     }
     const message = JSON.parse(text) as Call | Answer
-    if (message.settled) this.#promises.hear(message.settled, (wire) => decode(wire, this.#lending))
+    if (message.settled) this.#promises.settle(message.settled, (wire) => decode(wire, this.#lending))
     return message
   }
 

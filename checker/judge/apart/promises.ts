@@ -75,7 +75,8 @@ export class Promises {
     )
   }
 
-  hear(settled: readonly Settled[], decode: (wire: Wire) => unknown): void {
+  /** Settles the borrowed promises whose results the other side has sent. */
+  settle(settled: readonly Settled[], decode: (wire: Wire) => unknown): void {
     for (const { promise, value, error } of settled) {
       const end = this.#borrowed.get(promise)
       this.#borrowed.delete(promise)

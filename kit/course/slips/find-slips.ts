@@ -14,7 +14,7 @@ const RULES = [...PROMISE_RULES, ...OTHER_RULES]
 const MAX_SLIPS = 3
 const MAX_TYPE_ERRORS = 2
 
-/** @param hasFailed whether the code has failed its lesson. Only then can an error of types be the cause of something */
+/** @param hasFailed whether the code has failed its lesson. Only then can a type error be the cause of something */
 export function findSlips(program: ts.Program, path: string, hasFailed: boolean): Remark[] {
   const file = program.getSourceFile(path)
   if (!file || program.getSyntacticDiagnostics(file).length > 0) return []
@@ -29,7 +29,7 @@ export function findSlips(program: ts.Program, path: string, hasFailed: boolean)
     node.forEachChild(visit)
   }
   visit(file)
-  // A slip often causes an error of types in its line, and a promise causes more wherever it goes.
+  // A slip often causes a type error in its line, and a promise causes more wherever it goes.
   const isExplained = ({ text, lines }: Remark) =>
     slips.some((slip) => slip.lines[0] === lines[0] || (slip.text.includes('`await`') && text.includes('Promise<')))
   const errors = (hasFailed ? typeErrorsThatMatter(program, file) : []).map(({ text, at }) => remark(text, at))

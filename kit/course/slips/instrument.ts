@@ -19,9 +19,9 @@ export function instrument(text: string): string {
     if (isLoop(node)) wrapLoop(visit, wrap, `$probe.loops(${line})`)
     if (node.type === 'ForOfStatement' && node.await) probe(node.right!, 'iterates')
     if (node.type === 'AwaitExpression') probe(node.argument!, 'waits')
-    if (nameOf(node.callee) === 'cache') probe(node, 'lends')
+    if (nameOf(node.callee) === 'cache') probe(node, 'watchCache')
     if (node.callee?.name === 'edit' && node.arguments?.[0]?.name === 'old') {
-      wrap(node, '$probe.lendsToEdit(old, () => ', ')')
+      wrap(node, '$probe.watchEdit(old, () => ', ')')
     }
     const changed = changedObject(node)
     if (changed && changed.type !== 'Super' && changed.type !== 'SpreadElement') probe(changed, 'changes')

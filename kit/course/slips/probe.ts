@@ -12,7 +12,7 @@ export interface Wait {
   readonly sinceMs: number
 }
 
-/** A loop that makes so many rounds while the time stands still never ends. */
+/** A loop counts as endless after this many rounds in which no simulated time has passed. */
 const MAX_ROUNDS_AT_ONCE = 200_000
 /** Formatting takes time, and a loop can print millions of lines. */
 const MAX_PRINTS = 300
@@ -26,7 +26,7 @@ const CHANGES_OLD =
 export class Probe {
   /** The text of the file. */
   readonly lines: readonly string[]
-  /** Of the present scene, the oldest first. */
+  /** The waits of the present scene, with the oldest one first. */
   pendingWaits = new Set<Wait>()
   /** The notes for lines that have changed a lent object, in any scene. */
   readonly changingLines = new Map<number, string>()
@@ -43,7 +43,7 @@ export class Probe {
     this.lines = text.split('\n')
   }
 
-  /** A scene begins. */
+  /** Resets the probe for a new scene, and sends its reports to the judge of that scene. */
   follow(judge: Judge): void {
     this.#judge = judge
     this.pendingWaits = new Set()
@@ -60,6 +60,7 @@ export class Probe {
     else this.#earlyPrints.push(text)
   }
 
+  /** Wraps the operand of an `await`, and lists it in `pendingWaits` until it has settled. */
   waits(line: number, value: unknown): unknown {
     if (!(value instanceof Promise)) return value
     const wait = { line, sinceMs: this.#nowMs }
@@ -77,7 +78,7 @@ export class Probe {
     )
   }
 
-  /** For `for await`, which waits for each item. */
+  /** Wraps the iterable of a `for await`, so that the wait for each item is listed, too. */
   iterates(line: number, items: Partial<AsyncIterable<unknown>> | undefined): unknown {
     const iterator = items?.[Symbol.asyncIterator]?.()
     if (!iterator) return items
@@ -85,7 +86,7 @@ export class Probe {
     return { [Symbol.asyncIterator]: () => watched }
   }
 
-  /** A loop begins. It calls the result in each round. */
+  /** Returns a function that a loop calls in each round. The function throws if the loop is endless. */
   loops(line: number): () => void {
     let atMs = this.#nowMs
     let rounds = 0
@@ -103,9 +104,13 @@ export class Probe {
     }
   }
 
-  /** @param cache a function that returns the cached objects, or the promise of one */
-  lends(line: number, cache: unknown): unknown {
-    if (cache instanceof Promise) return cache.then((read) => this.lends(line, read))
+  /**
+   * Remembers the objects that a cache returns, so that `changes` can recognize them.
+   *
+   * @param cache a function that returns the cached objects, or a promise of such a function
+   */
+  watchCache(line: number, cache: unknown): unknown {
+    if (cache instanceof Promise) return cache.then((read) => this.watchCache(line, read))
     if (typeof cache !== 'function') return cache
     // A proxy keeps whatever else the function has.
     return new Proxy(cache, {
@@ -117,7 +122,8 @@ export class Probe {
     })
   }
 
-  lendsToEdit(old: unknown, callEdit: () => unknown): unknown {
+  /** Calls an edit, and notes the lines in it that change `old`. */
+  watchEdit(old: unknown, callEdit: () => unknown): unknown {
     this.#edited = addDeeply(new WeakSet(), old)
     try {
       return callEdit()
@@ -126,6 +132,7 @@ export class Probe {
     }
   }
 
+  /** The code calls this before it changes an object. The line gets a note if the object is only lent. */
   changes<Value>(line: number, object: Value): Value {
     if (this.#cached.has(object as object)) this.changingLines.set(line, CHANGES_CACHED)
     if (this.#edited?.has(object as object)) this.changingLines.set(line, CHANGES_OLD)

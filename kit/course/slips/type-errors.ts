@@ -1,5 +1,5 @@
 /**
- * The errors of types that can make a run fail. Types are removed before the code runs, so most errors cannot: a missing
+ * The type errors that can make a run fail. Types are removed before the code runs, so most errors cannot: a missing
  * annotation, a value that is "possibly undefined", a type that is not imported.
  */
 import { ts } from '@ts-morph/common'

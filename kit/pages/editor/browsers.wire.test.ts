@@ -50,7 +50,7 @@ for (const [name, tools, open] of sample('editor/browsers', BROWSERS, ([name]) =
       expect(await editor.run()).toContain('Step 1.1: not begun')
     })
 
-    it('marks an error of types, names the line of a thrown error, and opens the test', async () => {
+    it('marks a type error, names the line of a thrown error, and opens the test', async () => {
       await editor.writePart('isUpToDate', 'throw new RangeError(6 / 3)')
       await editor.waitForText('.cm-lintRange-error', '6')
       const line = await editor.text('.cm-lineNumbers .cm-activeLineGutter')
@@ -59,7 +59,7 @@ for (const [name, tools, open] of sample('editor/browsers', BROWSERS, ([name]) =
       expect(await editor.verdict()).not.toContain('passes')
       expect(await editor.text('.report')).toContain(`labs/01-etcd-raft/src/raft/election.ts:${line}:`)
       expect(await editor.texts('.parts .good')).toEqual([])
-      // The errors of types come after the verdict, and must not move this link.
+      // The type errors come after the verdict, and must not move this link.
       await tab.click('.report a[href*="/tests/"]')
       await editor.waitForText('#type-errors', /election\.ts:\d+/)
       await editor.waitForText('.caption', /tests.*read-only/)
@@ -197,7 +197,7 @@ describeWith(['chromium'], 'the screen of a step', () => {
     await editor.waitForText('#cluster-problems', /mine.*taints\.ts:\d+/)
   })
 
-  it('names an error of types and an endless loop', async () => {
+  it('names a type error and an endless loop', async () => {
     await editor.writePart('tolerationCovers', 'return toleration.kye === taint.key;')
     await editor.run()
     await editor.waitForText('#type-errors', /tolerations\.ts:\d+: Property 'kye' does not exist/)

@@ -24,7 +24,7 @@ export const stepPage: Benchmark = {
   name: 'step-page',
   about:
     'The page of a step in Chromium: from its opening to its text, to its judged tests, and ' +
-    'to its first error of types. For each puzzle: from a click on Run to its figure',
+    'to its first type error. For each puzzle: from a click on Run to its figure',
 
   async run({ quick, signal, progress, row, measured, cleanup }) {
     progress('building the site')
@@ -57,7 +57,7 @@ export const stepPage: Benchmark = {
           await page.click('.parts button')
           await page.keyboard.type('unknownName;')
           await page.waitForSelector('.cm-lintRange-error')
-          await report(`step ${step}: an error of types is marked`)
+          await report(`step ${step}: a type error is marked`)
         }
       })
     }

@@ -39,12 +39,12 @@ describe.runIf(process.platform === 'linux')('a subPath', () => {
     expect(await textAt('current')).toBe('from the volume')
     await expect(textAt('relative')).rejects.toThrow('subPath "relative" leads outside its volume')
     await expect(textAt('absolute/pages')).rejects.toThrow('leads outside its volume')
-    // A folder that is missing is not made outside, either.
+    // A missing folder is not created outside the volume, either.
     await expect(textAt('absolute/new')).rejects.toThrow('leads outside its volume')
     await expect(stat(join(host, 'etc', 'new'))).rejects.toThrow('ENOENT')
   })
 
-  it('is made with the mode of its volume if it is missing', async () => {
+  it('is created with the mode of its volume if it is missing', async () => {
     await (await openInside(volume, 'a/b/')).close()
     const modes = [volume, join(volume, 'a'), join(volume, 'a', 'b')].map(async (path) => (await stat(path)).mode)
     expect(new Set(await Promise.all(modes)).size).toBe(1)
@@ -53,7 +53,7 @@ describe.runIf(process.platform === 'linux')('a subPath', () => {
   describe('that a pod replaces by a link and back, in a loop', () => {
     let pod: ChildProcess
     beforeEach(async () => {
-      // The kubelet may make the missing folder just when there is none: then it is cleared away.
+      // The kubelet may create the folder while it is missing. That new folder is then removed.
       const script = `const fs = require('node:fs'); process.chdir(process.argv[1]); process.stdout.write('started')
         const attempt = (change) => { try { change() } catch {} }
         for (;;) {
@@ -72,7 +72,7 @@ describe.runIf(process.platform === 'linux')('a subPath', () => {
       await ended
     })
 
-    it('never gives a folder of the host', async () => {
+    it('never opens a folder of the host', async () => {
       const seen = new Set<string>()
       for (let attempt = 0; attempt < 40 || !seen.has('from the volume'); attempt++) {
         seen.add(await textAt('web/pages').catch((error: Error) => error.message.replace(/ENOENT.*/, 'ENOENT')))
@@ -81,7 +81,7 @@ describe.runIf(process.platform === 'linux')('a subPath', () => {
     })
   })
 
-  it('that is a folder or a file is given to a runtime in a place that pods cannot reach', async () => {
+  it('is given to the runtime in a place that pods cannot reach, both as a folder and as a file', async () => {
     const pod: Pod = { spec: { containers: [], volumes: [{ name: 'v', emptyDir: {} }] } }
     const volumeMounts = ['', 'web', 'web/pages/index'].map((subPath) => ({ name: 'v', mountPath: '/x', subPath }))
     const mounts = volumeMounts.map(({ subPath }) => {
@@ -101,8 +101,8 @@ describe.runIf(process.platform === 'linux')('a subPath', () => {
   })
 })
 
-it('what a killed kubelet has left mounted is not deleted with its folder', async ({ skip }) => {
-  // As a home folder that lies on another disk.
+it('deleting a folder spares the files of a mount that a killed kubelet has left in it', async ({ skip }) => {
+  // This imitates a home folder on another disk.
   await mkdir(join(host, 'disk', 'pod', 'place'), { recursive: true })
   await symlink('disk', join(host, 'home'))
   const mounted = spawnSync('mount', ['--bind', volume, join(host, 'disk', 'pod', 'place')])
@@ -112,7 +112,7 @@ it('what a killed kubelet has left mounted is not deleted with its folder', asyn
   expect(await textAt('web/pages')).toBe('from the volume')
 })
 
-it('links in a volume are neither measured nor cleared away with it', async () => {
+it('measuring or deleting a volume does not follow the links in it', async () => {
   await writeFile(join(host, 'etc', 'large'), Buffer.alloc(1024 * 1024, 1))
   await symlink(join(host, 'etc'), join(volume, 'link'))
   expect(await usedBytes(volume)).toBeLessThan(1024 * 1024)

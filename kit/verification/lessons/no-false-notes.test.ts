@@ -16,7 +16,7 @@ describe.each(readChapters(root))('the chapter $id', (chapter) => {
   const designs = listFiles(DESIGNS).filter((path) => path.endsWith(`other-${chapter.id}.ts`))
   const textOf = (design: string) => readFileSync(join(DESIGNS, design), 'utf8')
 
-  it('has no slip and no error of types that a failed run would show', () => {
+  it('has no slip and no type error that a failed run would show', () => {
     expect(designs).not.toEqual([])
     for (const text of [...checkpoints, ...designs.map(textOf)]) {
       expect(readSlips(root, { file: chapter.file, text }, true)).toEqual([])

@@ -146,7 +146,7 @@ describe('a real timer', () => {
   })
 })
 
-describe('an error of types', () => {
+describe('a type error', () => {
   const UNTYPED: Edit = ['choose(pod: Pod)', 'choose(pod)']
 
   it('is shown if it can be the cause, and a missing annotation is not', async () => {

@@ -78,7 +78,7 @@ describe('an extension with showsHarm', { timeout: 0 }, () => {
     writeFileSync(own(file), edit(source))
   }
 
-  it('shows the harm and the rule of a mistake, and errors of types only where they can be its cause', async () => {
+  it('shows the harm and the rule of a mistake, and type errors only where they can be its cause', async () => {
     plant('waits-for-blockers-of-other-owners', (source) =>
       source.replace(/^export function (awaitDependents|orphanDependents)\(.*/gm, '$&\n  void item.typoIn_$1'),
     )

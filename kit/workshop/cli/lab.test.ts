@@ -209,7 +209,7 @@ describe('a learner’s way through a lab', { timeout: 0 }, () => {
     expect((await inSmall('lab', '3.2')).stdout).toMatch(/Try this +import \{ add \} from '\.\/add\.ts'/)
   })
 
-  it('shows a missing await and an error of types after the verdict', async () => {
+  it('shows a missing await and a type error after the verdict', async () => {
     const body = "let sum = 0\n  const store = async () => (sum = await a)\n  store()\n  return b === '2' ? b : sum"
     edit('plus.ts', small.plus.replace('return a + b', body))
     const { stdout } = await inSmall('lab', '3.2')

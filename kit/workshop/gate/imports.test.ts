@@ -1,7 +1,7 @@
 /**
  * Imports point one way, and never in a circle.
  *
- * `ROOMS` has their order. Tests may import anything. Outside the checker and the cluster, files of one folder may
+ * `AREAS` has their order. Tests may import anything. Outside the checker and the cluster, files of one folder may
  * import each other's types.
  */
 import { readFileSync } from 'node:fs'
@@ -11,8 +11,8 @@ import { listFiles } from '#course/stubs/stub-tree.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { createImportGraph } from '../edition/import-graph.ts'
 
-/** From the inside out. A room imports only rooms that stand before it, and a lab imports no other lab. */
-const ROOMS =
+/** The top folders of the code. Each imports only those before it in this list, and a lab imports no other lab. */
+const AREAS =
   'core loading lab examples cluster testing simulation incidents shop course pages verification checker workshop'.split(
     ' ',
   )
@@ -26,7 +26,7 @@ const SIMULATION_PARTS: Readonly<Record<string, readonly string[]>> = {
   judge: ['engine', 'rules'],
 }
 
-/** The folders of two rooms, from the bottom up. A folder imports only those in the rows before its own. */
+/** The folders of two areas, from the bottom up. A folder imports only those in the rows before its own. */
 const LAYERS = {
   'checker/': [['shared'], ['intake'], ['judge'], ['grade'], ['report'], ['cluster', 'incidents', 'oral']],
   'kit/cluster/': [
@@ -40,8 +40,8 @@ const LAYERS = {
     ['boot'],
   ],
 }
-type LayeredRoom = keyof typeof LAYERS
-const LAYERED_ROOMS = Object.keys(LAYERS) as LayeredRoom[]
+type LayeredArea = keyof typeof LAYERS
+const LAYERED_AREAS = Object.keys(LAYERS) as LayeredArea[]
 
 const graph = createImportGraph((path) => readFileSync(join(root, path), 'utf8'))
 const sources = ['kit', 'checker', 'solutions', 'labs']
@@ -52,28 +52,28 @@ const imports = all.filter(({ isPackage, isDynamic }) => !isPackage && !isDynami
 
 describe('imports', () => {
   it('lead only from outer folders to inner ones', () => {
-    const wrong = imports.filter(({ from, to }) => !mayImport(roomOf(from), roomOf(to)))
+    const wrong = imports.filter(({ from, to }) => !mayImport(areaOf(from), areaOf(to)))
     expect(wrong.map(({ from, to }) => `${from} imports ${to}`)).toEqual([])
   })
 
   it('lead within the simulation only to the parts that kit/simulation/README.md allows', () => {
-    const within = imports.filter(({ from, to }) => [from, to].every((path) => roomOf(path) === 'simulation'))
+    const within = imports.filter(({ from, to }) => [from, to].every((path) => areaOf(path) === 'simulation'))
     const wrong = within.filter(({ from, to }) => !mayImportPart(partOf(from), partOf(to)))
     expect(wrong.map(({ from, to }) => `${from} imports ${to}`)).toEqual([])
     expect(new Set(within.map(({ from }) => partOf(from)))).toEqual(new Set(Object.keys(SIMULATION_PARTS)))
     expect(mayImportPart('engine', 'rules')).toBe(false)
   })
 
-  it.each(LAYERED_ROOMS)('lead within %s only from a layer to lower ones', (room) => {
-    const within = all.filter(({ from, to }) => [from, to].every((path) => path.startsWith(room)))
-    const wrong = within.filter(({ from, to }) => !mayImportLayer(room, from, to))
+  it.each(LAYERED_AREAS)('lead within %s only from a layer to lower ones', (area) => {
+    const within = all.filter(({ from, to }) => [from, to].every((path) => path.startsWith(area)))
+    const wrong = within.filter(({ from, to }) => !mayImportLayer(area, from, to))
     expect(wrong.map(({ from, to }) => `${from} imports ${to}`)).toEqual([])
     expect(circlesIn(within)).toEqual([])
   })
 
   it('start in the checker and the cluster only from their layers, and from the command that makes a class', () => {
-    const outside = LAYERED_ROOMS.flatMap((room) =>
-      sources.filter((path) => path.startsWith(room) && layerOf(room, path) === -1),
+    const outside = LAYERED_AREAS.flatMap((area) =>
+      sources.filter((path) => path.startsWith(area) && layerOf(area, path) === -1),
     )
     expect(outside).toEqual(['checker/make-class.ts'])
   })
@@ -91,7 +91,7 @@ describe('imports', () => {
 
   it('lead neither from steps to lessons nor back, and from what they share to neither', () => {
     const sideOf = (path: string) => /^kit\/course\/(runner|lessons)\//.exec(path)?.[1]
-    const inCourse = imports.filter(({ from }) => roomOf(from) === 'course')
+    const inCourse = imports.filter(({ from }) => areaOf(from) === 'course')
     const wrong = inCourse.filter(({ from, to }) => sideOf(to) !== undefined && sideOf(to) !== sideOf(from))
     expect(wrong.map(({ from, to }) => `${from} imports ${to}`)).toEqual([])
   })
@@ -140,9 +140,9 @@ describe('imports', () => {
     expect(wrong.map(({ from, to }) => `${from}: import('${to}')`)).toEqual([])
   })
 
-  it('of esbuild, sucrase and tsx are in the room that loads code, and only there', () => {
+  it('of esbuild, sucrase and tsx are in the area that loads code, and only there', () => {
     const loaders = all.filter(({ to }) => /^(esbuild|sucrase|tsx)(\/|$)/.test(to))
-    expect([...new Set(loaders.map(({ from }) => roomOf(from)))]).toEqual(['loading'])
+    expect([...new Set(loaders.map(({ from }) => areaOf(from)))]).toEqual(['loading'])
   })
 
   it('of packages are declared in package.json', () => {
@@ -182,14 +182,14 @@ describe('imports', () => {
 })
 
 /** `core`, `lab 3`, `cluster` … */
-function roomOf(path: string): string {
+function areaOf(path: string): string {
   const [, lab] = /^(?:labs|solutions)\/(\d+)-/.exec(path) ?? []
   if (lab) return `lab ${Number(lab)}`
   return path.startsWith('kit/') ? path.split('/')[1]! : 'checker'
 }
 
 function mayImport(from: string, to: string): boolean {
-  const placeOf = (room: string) => ROOMS.indexOf(room.startsWith('lab ') ? 'lab' : room)
+  const placeOf = (area: string) => AREAS.indexOf(area.startsWith('lab ') ? 'lab' : area)
   return from === to || (placeOf(to) !== -1 && placeOf(to) < placeOf(from))
 }
 
@@ -209,18 +209,18 @@ function mayImportPart(from: string, to: string): boolean {
   return from === to || SIMULATION_PARTS[from]!.includes(to)
 }
 
-function folderIn(room: LayeredRoom, path: string): string {
-  return path.slice(room.length).split('/')[0]!
+function folderIn(area: LayeredArea, path: string): string {
+  return path.slice(area.length).split('/')[0]!
 }
 
 /** The row of a file's folder in `LAYERS`, or -1. */
-function layerOf(room: LayeredRoom, path: string): number {
-  return LAYERS[room].findIndex((folders) => folders.includes(folderIn(room, path)))
+function layerOf(area: LayeredArea, path: string): number {
+  return LAYERS[area].findIndex((folders) => folders.includes(folderIn(area, path)))
 }
 
-function mayImportLayer(room: LayeredRoom, from: string, to: string): boolean {
-  if (folderIn(room, from) === folderIn(room, to)) return true
-  return layerOf(room, to) !== -1 && layerOf(room, to) < layerOf(room, from)
+function mayImportLayer(area: LayeredArea, from: string, to: string): boolean {
+  if (folderIn(area, from) === folderIn(area, to)) return true
+  return layerOf(area, to) !== -1 && layerOf(area, to) < layerOf(area, from)
 }
 
 /** True for modules with access to a network, files or processes. */

@@ -54,7 +54,7 @@ describe.each(chapters)('the chapter $id', (chapter) => {
   })
 })
 
-it('finds a blind rule that wins, and an answer without a reply', () => {
+it('finds questions that can be guessed without reading them, and an answer without a reply', () => {
   const answers = [
     { text: 'Short.', reply: 'No.' },
     { text: 'The longest one.', reply: 'Yes.' },

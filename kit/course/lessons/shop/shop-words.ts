@@ -23,7 +23,7 @@ export function describeComponents(files: readonly ComponentFile[]): string {
 export function describeStandIn(files: readonly ComponentFile[], chapterId: string): string | undefined {
   if (files.some(({ component }) => component === chapterId)) return undefined
   const { noun } = COMPONENTS[chapterId as ComponentName]
-  return `For now, "your ${noun}" in this text means our version of it.`
+  return `For now, "your ${noun}" in this text means our version.`
 }
 
 /** "Your scheduler bound shop-x2k8p to node-1 (line 34, called from line 19)." */

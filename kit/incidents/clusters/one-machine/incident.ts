@@ -191,7 +191,7 @@ function debriefOf(details: Details): Explanation {
       url: 'https://updates.moonlightwork.com/outage-post-mortem-87370',
       story:
         "Moonlight's website had outages over five days, which the team first blamed on its provider's " +
-        'network. In fact the scheduler had put several pods that need much processor time on the same node, ' +
+        'network. In fact the scheduler had put several pods that need much CPU time on the same node, ' +
         'and under their load the machine crashed.',
     },
   }

@@ -96,7 +96,7 @@ function bugOf(details: Details) {
       mistake:
         'It adds the requests of init containers to those of the other containers, although they never run at ' +
         'the same time.',
-      effect: 'So a pod that needs 2.5 processors seemed to need 4.5, and a node has 4.',
+      effect: 'So a pod that needs 2.5 CPUs seemed to need 4.5, and a node has 4.',
       event: 'Insufficient cpu',
       next: {
         command: `kubectl describe deployment ${front}`,
@@ -154,7 +154,7 @@ async function check(stage: IncidentStage, details: Details): Promise<void> {
   await demandPending(
     'large',
     { initContainers: migration('5') },
-    'A pod got a node that has fewer processors than its init container needs.',
+    'A pod got a node that has fewer CPUs than its init container needs.',
   )
   await demandPending('newest', { affinity: newerThan(100)! }, 'A pod got a node that its node affinity rules out.')
   await stage.run('kubectl taint nodes --all reserved=true:NoSchedule')

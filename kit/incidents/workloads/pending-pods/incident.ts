@@ -66,11 +66,11 @@ function storyOf(details: Details) {
     requests: {
       maintenance: undefined,
       cause:
-        `The release asks for ${millicores} processors for each pod, not for ${millicores}m: the "m" for ` +
+        `The release asks for ${millicores} CPUs for each pod, not for ${millicores}m: the "m" for ` +
         'thousandths is missing. No node has so many.',
       event: 'Insufficient cpu',
       next: { command: `kubectl describe deployment ${front}`, shows: `${millicores}\n` },
-      meaning: `Each pod requests ${millicores} whole processors.`,
+      meaning: `Each pod requests ${millicores} whole CPUs.`,
       repair: `kubectl set resources deployment ${front} --requests=cpu=${millicores}m`,
       prevention: 'A LimitRange with a maximum refuses such a pod at once, with a clear message.',
       step: '3.3',
@@ -133,7 +133,7 @@ async function check(stage: IncidentStage, details: Details): Promise<void> {
   const containers = podsOf(stage, front).flatMap(({ spec }) => spec?.containers ?? [])
   demand(
     containers.every(({ resources }) => cpuMillicores(resources?.requests?.cpu ?? 0) > 0),
-    `The pods of ${front} do not say how much processor time they need.`,
+    `The pods of ${front} do not say how much CPU time they need.`,
   )
   await demandReservation(stage, reserved)
   await stage.attempt(`kubectl cordon ${others}`)

@@ -4,7 +4,7 @@ import { app, quietLog } from '../../parts/app.ts'
 import { CAPACITY, SharedLoad } from '../../parts/shared-load.ts'
 
 const WINDOW_MS = 5_000
-/** A busy server needs this much processor time. With a lower limit, it is slower by that factor. */
+/** A busy server needs this much CPU time. With a lower limit, it is slower by that factor. */
 const BUSY_MILLICORES = 500
 const IDLE_MILLICORES = 30
 const IDLE_REPLY_MS = 20

@@ -99,10 +99,10 @@ function storyOf(details: Details) {
     },
     'cpu-limit': {
       cause:
-        `A busy ${front} needs half a processor, and its limit is ${limit}. Throttled, it answers neither the ` +
+        `A busy ${front} needs half a CPU, and its limit is ${limit}. Throttled, it answers neither the ` +
         'customers nor the liveness probe in time.',
       setting: limit,
-      meaning: 'The processor limit is low, and the log says that the server is throttled.',
+      meaning: 'The CPU limit is low, and the log says that the server is throttled.',
       repair: `kubectl set resources ${target} --requests=cpu=500m --limits=cpu=1`,
     },
   }[cause]

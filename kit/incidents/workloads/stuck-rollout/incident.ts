@@ -59,7 +59,7 @@ page is still "not found", and the pipeline just waits. Its log is in build.log.
 
 Finish the rollout, with all ${REPLICAS} replicas. The next release must get through by itself within a minute,
 without a failed request. And the guards must still work: a release that never starts to listen costs no request, a
-quota keeps the namespace from requesting more than six processors, and pods that must not share a node never do.`,
+quota keeps the namespace from requesting more than six CPUs, and pods that must not share a node never do.`,
     hints: [
       'A Deployment makes a ReplicaSet, which makes pods, which get a node, an image, and at last become ready. ' +
         'How far did the new version get?',
@@ -225,12 +225,12 @@ function repairsOf(details: Details): Pick<IncidentScenario, 'repairs' | 'wrongR
   }
 }
 
-/** With the pods that exist, this one exceeds six processors. */
+/** With the pods that exist, this one exceeds six CPUs. */
 async function demandQuota(stage: IncidentStage): Promise<void> {
   const amounts = { cpu: '6', memory: '64Mi' }
   const containers = [{ name: 'greedy', image: 'busybox', resources: { requests: amounts, limits: amounts } }]
   const refusal = await tryToCreate(stage, { namespace: stage.namespace, name: 'greedy', spec: { containers } })
-  demand(refusal?.includes('exceeded quota'), 'No quota refuses a pod that requests six more processors.')
+  demand(refusal?.includes('exceeded quota'), 'No quota refuses a pod that requests six more CPUs.')
 }
 
 /** All pods are replaced while only one node takes pods. Pods of different releases may share it. */

@@ -1,5 +1,5 @@
 /**
- * The slips and errors of types in a step's files, which are often the cause of a failure. They come after the verdict,
+ * The slips and type errors in a step's files, which are often the cause of a failure. They come after the verdict,
  * so they stand below the report: there, they move nothing that the reader is about to click.
  */
 

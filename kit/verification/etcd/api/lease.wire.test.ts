@@ -75,7 +75,7 @@ describeApi('Lease', (target) => {
       expect(await client.leaseKeepAlive({ ID: '3001' })).toMatchObject({ ID: '3001', TTL: 600 })
       const stream = wire.open<LeaseKeepAliveRequest, LeaseKeepAliveResponse>('Lease', 'LeaseKeepAlive')
       for (const ID of ['3001', '404', '3001']) stream.say({ ID })
-      const answers = [await stream.hear(), await stream.hear(), await stream.hear()]
+      const answers = [await stream.receive(), await stream.receive(), await stream.receive()]
       expect(answers.map(({ ID, TTL }) => [ID, TTL])).toEqual([
         ['3001', 600],
         ['404', 0],

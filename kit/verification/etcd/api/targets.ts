@@ -113,7 +113,7 @@ export interface Wire {
 /** A stream in both directions. */
 export interface Conversation<Request, Response> {
   say(request: Request): void
-  hear(): Promise<Response>
+  receive(): Promise<Response>
   /** Received messages that are not read yet. */
   readonly unheard: readonly Response[]
   end(): void
@@ -168,7 +168,7 @@ function converse<Request extends object, Response>(
   return {
     unheard,
     say: (request) => void stream.write(request),
-    async hear() {
+    async receive() {
       while (unheard.length === 0) {
         if (failure) throw failure
         await new Promise<void>((resolve) => {

@@ -14,7 +14,7 @@ describeApi(
     /** Hears until there are so many events. */
     const events = async (stream: Stream, count: number): Promise<readonly KeyEvent[]> => {
       const heard: KeyEvent[] = []
-      while (heard.length < count) heard.push(...(await stream.hear()).events)
+      while (heard.length < count) heard.push(...(await stream.receive()).events)
       return heard
     }
     const shown = ({ type, kv, prevKv }: KeyEvent) =>
@@ -39,12 +39,12 @@ describeApi(
     const watchChange = async (request: Sparse<WatchCreateRequest>, change: () => Promise<unknown>) => {
       const live = open()
       create(live, request)
-      const startRevision = (await live.hear()).header!.revision + 1
+      const startRevision = (await live.receive()).header!.revision + 1
       await change()
       if (!target.isOurs) return [live]
       const late = open()
       create(late, { ...request, startRevision })
-      await late.hear()
+      await late.receive()
       return [live, late]
     }
 
@@ -56,17 +56,17 @@ describeApi(
         const last = await write(prefix, 'a=1 a=2 a=3')
         const stream = open()
         create(stream, { ...all, startRevision: last - 1 })
-        const created = await stream.hear()
+        const created = await stream.receive()
         expect(created).toMatchObject({ created: true, canceled: false, watchId: 0, events: [] })
         expect(created.header!.revision).toBe(last)
         expect((await events(stream, 2)).map(shown)).toEqual(['PUT a=2', 'PUT a=3'])
         create(stream, { ...all, watchId: 7 })
         create(stream, { ...all, watchId: 8, startRevision: last + 2 })
-        expect([(await stream.hear()).watchId, (await stream.hear()).watchId]).toEqual([7, 8])
+        expect([(await stream.receive()).watchId, (await stream.receive()).watchId]).toEqual([7, 8])
         await write(prefix, 'a=4 a=5')
         const heard: Record<number, string[]> = { 0: [], 7: [], 8: [] }
         while (Object.values(heard).flat().length < 5) {
-          const response = await stream.hear()
+          const response = await stream.receive()
           heard[response.watchId]!.push(...response.events.map(shown))
         }
         const both = ['PUT a=4', 'PUT a=5']
@@ -128,8 +128,8 @@ describeApi(
         await target.client.txn({ success: [put('b'), remove, put('a')] })
         const stream = open()
         create(stream, { ...all, startRevision: last + 1 })
-        await stream.hear()
-        const answer = await stream.hear()
+        await stream.receive()
+        const answer = await stream.receive()
         expect(answer.events.map(shown)).toEqual(['PUT b=b', 'DELETE y=', 'DELETE z=', 'PUT a=a'])
         stream.end()
       },
@@ -143,7 +143,7 @@ describeApi(
         const stream = open()
         const answerTo = async (request: Sparse<WatchCreateRequest>) => {
           create(stream, request)
-          const { watchId, created, canceled, cancelReason } = await stream.hear()
+          const { watchId, created, canceled, cancelReason } = await stream.receive()
           return [watchId, created, canceled, cancelReason]
         }
         expect(await answerTo({ ...all, watchId: 1 })).toEqual([1, true, false, ''])
@@ -167,15 +167,15 @@ describeApi(
         const { prefix, all } = freshPrefix('cancel')
         const stream = open()
         for (const watchId of [1, 2]) create(stream, { ...all, watchId })
-        await stream.hear()
-        await stream.hear()
+        await stream.receive()
+        await stream.receive()
         stream.say({ cancelRequest: { watchId: 99 } })
         stream.say({ cancelRequest: { watchId: 1 } })
-        expect(await stream.hear()).toMatchObject({ watchId: 1, canceled: true, created: false, compactRevision: 0 })
+        expect(await stream.receive()).toMatchObject({ watchId: 1, canceled: true, created: false, compactRevision: 0 })
         await write(prefix, 'a=1')
-        expect(await stream.hear()).toMatchObject({ watchId: 2, events: [{ type: 'PUT' }] })
+        expect(await stream.receive()).toMatchObject({ watchId: 2, events: [{ type: 'PUT' }] })
         create(stream, { ...all, watchId: 1 })
-        expect(await stream.hear()).toMatchObject({ watchId: 1, created: true, canceled: false })
+        expect(await stream.receive()).toMatchObject({ watchId: 1, created: true, canceled: false })
         stream.end()
       },
     )
@@ -192,8 +192,8 @@ describeApi(
         await target.client.compact({ revision: last, physical: true })
         const stream = open()
         create(stream, { ...all, startRevision: last - 1 })
-        expect(await stream.hear()).toMatchObject({ created: true, canceled: false })
-        expect(await stream.hear()).toMatchObject({
+        expect(await stream.receive()).toMatchObject({ created: true, canceled: false })
+        expect(await stream.receive()).toMatchObject({
           watchId: 0,
           created: false,
           canceled: true,
@@ -202,7 +202,7 @@ describeApi(
           events: [],
         })
         create(stream, { ...all, startRevision: last, prevKv: true })
-        await stream.hear()
+        await stream.receive()
         expect((await events(stream, 1)).map(shown)).toEqual(['PUT a=3'])
         stream.end()
       },
@@ -219,9 +219,9 @@ describeApi(
         create(stream, { key: `${prefix}other` })
         const heard: WatchResponse[] = []
         while (heard.flatMap((response) => response.events).length < 3 || heard.length < 3)
-          heard.push(await stream.hear())
+          heard.push(await stream.receive())
         stream.say({ progressRequest: {} })
-        expect(await stream.hear()).toMatchObject({ watchId: -1, events: [], header: { revision: last } })
+        expect(await stream.receive()).toMatchObject({ watchId: -1, events: [], header: { revision: last } })
         stream.end()
       },
     )
@@ -235,10 +235,10 @@ describeApi(
         const stream = open()
         create(stream, { ...all, watchId: 1 })
         create(stream, { ...all, watchId: 2, progressNotify: true })
-        await stream.hear()
-        await stream.hear()
+        await stream.receive()
+        await stream.receive()
         for (let time = 0; time < 2; time++) {
-          expect(await stream.hear()).toMatchObject({ watchId: 2, events: [], created: false, header: { revision } })
+          expect(await stream.receive()).toMatchObject({ watchId: 2, events: [], created: false, header: { revision } })
         }
         stream.end()
       },
@@ -260,7 +260,7 @@ describeApi(
         for (const stream of await watchDeletion(true)) {
           const { revision } = (await target.client.range(all)).header!
           const fragments: WatchResponse[] = []
-          do fragments.push(await stream.hear())
+          do fragments.push(await stream.receive())
           while (fragments.at(-1)!.fragment)
           expect(fragments.length).toBeGreaterThan(1)
           expect(fragments.flatMap((response) => response.events)).toHaveLength(6)
@@ -268,7 +268,7 @@ describeApi(
           stream.end()
         }
         for (const stream of await watchDeletion(false)) {
-          expect(await stream.hear()).toMatchObject({ fragment: false, events: { length: 6 } })
+          expect(await stream.receive()).toMatchObject({ fragment: false, events: { length: 6 } })
           stream.end()
         }
       },
@@ -304,7 +304,7 @@ describeApi(
         })
         const total = expected.flatMap(([, values]) => values).length
         while (count() < total) {
-          const { watchId, events: some } = await stream.hear()
+          const { watchId, events: some } = await stream.receive()
           told.set(watchId, [...(told.get(watchId) ?? []), ...some.map(shown)])
         }
         for (const [watchId, values] of expected) expect(told.get(watchId), `watch ${watchId}`).toEqual(values)

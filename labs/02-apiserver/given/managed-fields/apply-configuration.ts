@@ -40,38 +40,47 @@ export interface Configuration {
 }
 
 /**
- * The object, in the row's version, and its entries. Throws a Conflict if other managers own fields that would change.
+ * Returns the merged object, in the API version of the request, and its new `managedFields` entries. Throws a Conflict
+ * if other managers own fields that would change.
  */
 export async function applyConfiguration(
   write: AppliedWrite,
-  knowledge: KindKnowledge,
+  kinds: KindKnowledge,
   now: string,
 ): Promise<{ readonly object: ApiObject; readonly entries: readonly FieldsEntry[] }> {
   const { row, subresource, manager, force, live, config } = write
-  const type = knowledge.fieldsOf(row.resource)?.type
+  const type = kinds.fieldsOf(row.resource)?.type
   if (!type) throw badRequest(`the kind ${row.resource.kind} has no schema`)
   const duplicates = duplicatesIn(type, config.object)
   if (duplicates.length > 0) throw untypedConfiguration(config.sent, duplicates)
+
+  // The manager will own exactly the fields of its configuration.
   const apiVersion = apiVersionOf(row.resource)
   const writer: Writer = { manager, operation: 'Apply', apiVersion, subresource }
-  const entries = live ? await entriesBefore(write, live, knowledge, now) : []
+  const entries = live ? await entriesBefore(write, live, kinds, now) : []
   const previous = entries.find((entry) => isSameWriter(entry, writer))
   const own = withoutUnwritable(fieldsOf(type, config.object), row, subresource)
   const owned = [...entries.filter((entry) => entry !== previous), { apiVersion, fieldsV1: own }]
+
+  // The merge removes a field that the manager has dropped from its configuration, unless another manager owns it.
+  // If the entries are in several API versions, `withoutDropped` does that afterwards.
   const before = live ? withoutEntries(row.conversion?.fromStorage(live) ?? live) : {}
   const isInOneVersion = entries.every((entry) => entry.apiVersion === apiVersion)
   const dropped = isInOneVersion && previous ? previous.fieldsV1 : EMPTY
   const wanted = owned.reduce((set, { fieldsV1 }) => union(set, fieldsV1), EMPTY)
   const target = customKindOf(row.resource) ? withoutReplaced(before, config.object) : before
   const merged = appliedObject(type, target, config.object, dropped, wanted) as ApiObject
-  const object = isInOneVersion || !previous ? merged : await withoutDropped(merged, row, previous, owned, knowledge)
+  const object = isInOneVersion || !previous ? merged : await withoutDropped(merged, row, previous, owned, kinds)
+
+  // A change to a field of another manager is a conflict.
   const draft = row.conversion?.toStorage(structuredClone(object)) ?? object
-  const changesIn = await changesOf({ row, subresource, live, draft }, entries, knowledge)
+  const changesIn = await changesOf({ row, subresource, live, draft }, entries, kinds)
   if (live && !force) {
     const conflicts = conflictsOf(entries, changesIn, writer)
     const remaining = manager === 'kubectl' ? withoutLastApplied(conflicts, type, before) : conflicts
     if (remaining.length > 0) throw applyConflict(remaining)
   }
+
   const changedAt = isDeepStrictEqual(object, before) ? undefined : now
   return {
     object: manager === 'kubectl' ? withLastApplied(object, config.sent) : object,
@@ -79,7 +88,7 @@ export async function applyConfiguration(
   }
 }
 
-/** A field without a schema may hold a list or a text, and then a map. One replaces the other: they cannot be merged. */
+/** A field without a schema may hold a list or a string, and then a map. One replaces the other: they cannot be merged. */
 function withoutReplaced(live: object, applied: object): object {
   const fields = Object.entries(live).flatMap(([name, before]) => {
     if (!Object.hasOwn(applied, name)) return [[name, before]]
@@ -107,14 +116,14 @@ export function kindText(apiVersion: unknown, kind: unknown): string {
 async function entriesBefore(
   { row, subresource }: AppliedWrite,
   live: Stored<ApiObject>,
-  knowledge: KindKnowledge,
+  kinds: KindKnowledge,
   now: string,
 ): Promise<readonly FieldsEntry[]> {
   const entries = entriesOf(live)
   if (entries.length > 0) return entries
   const apiVersion = apiVersionOf(row.resource)
   const writer: Writer = { manager: 'before-first-apply', operation: 'Update', apiVersion, subresource }
-  const changesIn = await changesOf({ row, subresource, live: undefined, draft: live }, [], knowledge)
+  const changesIn = await changesOf({ row, subresource, live: undefined, draft: live }, [], kinds)
   return entriesAfterUpdate([], changesIn, writer, now)
 }
 
