@@ -72,7 +72,14 @@ export function testGuideCommands(lab: 1 | 2 | 3 | 4 | 5 | 6, tools: readonly To
       expect(expected, 'no command begins like this').toEqual([])
     })
 
-    it('has all places that the test names', () => expect(places).toEqual(expect.arrayContaining(Object.keys(outputs))))
+    it('has all places and commands that the test names, also outside the sample', () => {
+      expect(places).toEqual(expect.arrayContaining(Object.keys(outputs)))
+      for (const [place, promised] of Object.entries(outputs)) {
+        const commands = blocks.flatMap((block) => (block.place === place ? block.commands : []))
+        const missing = Object.keys(promised).filter((start) => !commands.some((command) => command.startsWith(start)))
+        expect(missing, place).toEqual([])
+      }
+    })
   })
 }
 
@@ -143,7 +150,9 @@ export function createTerminal(cluster: string) {
           await eventually(() => succeed(typed), ANSWER_WITHIN_MS)
         else if (shows === undefined) await succeed(typed)
         else await eventually(() => ask(run(typed), command, shows), ASKS.test(command) ? ANSWER_WITHIN_MS : 0)
-        if (command.startsWith('npm run cluster -- down')) running = undefined
+        // This command does not stop an etcd that runs alone.
+        if (command.startsWith('npm run cluster -- down') && running?.command.startsWith('npm start'))
+          running = undefined
       }
       for (const each of open) await watch(...each)
       // Without --now, a pod that ignores SIGTERM would hold up each block for 30 seconds.

@@ -57,7 +57,7 @@ export const PROMISED_OUTPUTS = {
     '2.15 Predict': { 'kubectl get deployment web': /4\/4/, 'kubectl get deployment shop': / 1\/1/ },
     '2.16 Check your work': { 'kubectl describe replicaset': /exceeded quota/, 'kubectl drain': /drained/ },
     '2.17 Check your work': { 'kubectl get backups': /keep: 7/ },
-    '2.18 Check your work': { 'kubectl create configmap asked  ': /failed calling webhook/ },
+    '2.18 Check your work': { 'kubectl create configmap asked': /failed calling webhook/ },
   },
   3: {
     '3.2 Predict': { 'npx tsx': /cpu: 2000, memory: 2147483648/ },
