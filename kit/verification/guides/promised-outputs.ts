@@ -37,7 +37,7 @@ export const PROMISED_OUTPUTS = {
     '2.8 Predict': { 'kubectl patch': /may not be specified/ },
     '2.9 Predict': { 'kubectl get pod lost': /Terminating/ },
     '2.9 Experiment': {
-      'kubectl get pod shop --watch': / 5 +Running.* 0 +Succeeded/s,
+      'kubectl get pod shop --watch': / 20 +Running.* 0 +Succeeded/s,
       'kubectl get pod shop': /Completed/,
     },
     '2.10 Predict': { 'kubectl auth can-i update pods': /^no/, 'kubectl auth can-i create pods': /^yes/ },
