@@ -1,7 +1,7 @@
 /**
  * Whose code the tests judge:
  *
- *   npx vitest, an editor   the tests of the labs judge the learner's files, as in `npm run lab`
+ *   npx vitest, an editor   the tests of the labs judge the learner's files, as in `npm run lab`, and their own tests run
  *   npm test                all tests judge the solutions
  *
  * With LAB_MINE ("3", "1,4", "all"), both use the learner's code of these labs, and the solutions of the others.
@@ -22,7 +22,7 @@ const mine = parseMine(process.env.LAB_MINE || (isNpmTest ? '' : 'all'))
 const ownLabs = isNpmTest ? [] : readCatalog().filter(({ number }) => mine.includes(number))
 const ownProjects = labProjects(
   ownLabs.map((lab) => ({ lab, steps: lab.steps })),
-  { root: withSlashes(repositoryRoot) },
+  { root: withSlashes(repositoryRoot), isPlainVitest: true },
 )
 
 /** An editor lists all tests that it finds. So the kit's own are there only if the command asks for them. */

@@ -96,11 +96,24 @@ declare module 'vitest' {
   }
 }
 
-export function labTest(title: string, texts: TestTexts, run: (context: LabTestContext) => void | Promise<void>): void {
-  const skip = texts.watchesGivenCode === true && process.env.JUDGED_APART === '1'
+type TestBody = (context: LabTestContext) => void | Promise<void>
+
+export function labTest(title: string, texts: TestTexts, run: TestBody): void {
+  addTest(title, texts, run)
+}
+
+/** As Vitest's `it.only`: the other tests of the file are left out. */
+labTest.only = (title: string, texts: TestTexts, run: TestBody): void => addTest(title, texts, run, 'only')
+
+/** As Vitest's `it.skip`: this test is left out. */
+labTest.skip = (title: string, texts: TestTexts, run: TestBody): void => addTest(title, texts, run, 'skip')
+
+function addTest(title: string, texts: TestTexts, run: TestBody, mode?: 'only' | 'skip'): void {
+  const skip = mode === 'skip' || (texts.watchesGivenCode === true && process.env.JUDGED_APART === '1')
   // An editor's test button finds a test by the title that stands in the file.
   it(title, {
     skip,
+    only: mode === 'only',
     meta: { texts },
     ...(texts.timeoutMs !== undefined && { timeout: texts.timeoutMs * timeoutFactor }),
   }, async ({ task }) => {

@@ -27,11 +27,13 @@ export class NotImplemented extends Error {
 declare global {
   /** The step whose tests run in this process, such as "3.2". */
   var judgedStep: string | undefined
+  /** While a learner's own test file runs: the steps whose files it imports. */
+  var importedSteps: readonly string[] | undefined
 }
 
 /** Whether this step's own parts count now, also the missing ones. Elsewhere, the solution stands in for what is missing. */
 export function isJudged(step: string): boolean {
-  return globalThis.judgedStep === step
+  return globalThis.judgedStep === step || (globalThis.importedSteps?.includes(step) ?? false)
 }
 
 /** True also for a NotImplemented that crossed a process or worker boundary and lost its class. */

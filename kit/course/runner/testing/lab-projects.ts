@@ -35,6 +35,8 @@ export interface ProjectOptions {
    * before.
    */
   readonly cleanUp?: string | undefined
+  /** Vitest itself reports the results, and not the lab runner. Only then do the learner's own test files run. */
+  readonly isPlainVitest?: boolean | undefined
 }
 
 /**
@@ -46,7 +48,7 @@ const TEST_TIMEOUT_MS = 10_000
 const DEBUGGER_FACTOR = 20_000
 
 export function labProjects(selection: readonly LabSteps[], options: ProjectOptions): TestProjectInlineConfiguration[] {
-  const { root, plugins = [], replaced, cleanUp } = options
+  const { root, plugins = [], replaced, cleanUp, isPlainVitest } = options
   // A debugger would step into the added code.
   const prepare = options.watchesLoops && !IS_DEBUGGED ? withWatchedLoops : undefined
   const timeoutMs = IS_DEBUGGED
@@ -56,23 +58,33 @@ export function labProjects(selection: readonly LabSteps[], options: ProjectOpti
     const whole = steps.find((step) => step.whole)
     const only = whole?.files.map((path) => `labs/${lab.name}/src/${path}`)
     const tests = steps.flatMap(({ id, tests }) => tests.map((test) => ({ id, path: `labs/${lab.name}/${test}` })))
+    const ownTests = isPlainVitest && !whole ? [`labs/${lab.name}/src/**/*.test.ts`] : []
     return {
       root,
       plugins: [...plugins, learnersFiles(String(lab.number), root, only, replaced, prepare)],
       test: {
         name: whole?.id ?? lab.name,
-        include: tests.map(({ path }) => path),
+        include: [...tests.map(({ path }) => path), ...ownTests],
         // Quicker to start than processes, by a third of the learner's waiting time.
         pool: options.pool ?? 'threads',
         isolate: cleanUp === undefined,
-        setupFiles: [...(cleanUp ? [cleanUp] : []), `${root}/kit/course/runner/testing/heartbeat.ts`],
+        setupFiles: [
+          ...(cleanUp ? [cleanUp] : []),
+          `${root}/kit/course/runner/testing/heartbeat.ts`,
+          ...(isPlainVitest ? [`${root}/kit/course/runner/testing/plain-vitest.ts`] : []),
+        ],
         // One after the other.
         sequence: { setupFiles: 'list' },
         testTimeout: timeoutMs,
         hookTimeout: timeoutMs,
         expect: { poll: { timeout: timeoutMs / 2 } },
         env: IS_DEBUGGED ? { TEST_TIMEOUT_FACTOR: String(DEBUGGER_FACTOR) } : {},
-        provide: { stepOf: Object.fromEntries(tests.map(({ id, path }) => [`${root}/${path}`, id])) },
+        provide: {
+          stepOf: Object.fromEntries(tests.map(({ id, path }) => [`${root}/${path}`, id])),
+          ...(isPlainVitest && {
+            ownCode: { root, lab: lab.name, steps: lab.steps.map(({ id, files }) => ({ id, files })) },
+          }),
+        },
       },
     }
   })
