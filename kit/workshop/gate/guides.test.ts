@@ -178,6 +178,7 @@ describe('the README', () => {
   it('links to the site only while its address is set', () => {
     const linked = fillReadme(readme, 'https://example.org/kit/')
     expect(linked).toContain('](<https://example.org/kit/>)')
+    expect(checkPage('README.md', linked, world)).toEqual([])
     expect(fillReadme(linked, undefined)).not.toContain('example.org')
   })
 })

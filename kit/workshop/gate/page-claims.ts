@@ -55,7 +55,8 @@ function checkLinks(path: string, page: string, { root }: PageWorld): string[] {
   const links = [...withoutCode(page).matchAll(/\]\(([^)\s]+)(?: "[^"]*")?\)|(?:src|srcset)="([^"]+)"/g)]
   const definitions = withoutCode(page).matchAll(/^\[[^\]\n]+\]: (\S+)/gm)
   return [...links, ...definitions].flatMap(([, link, picture]) => {
-    const target = link ?? picture!
+    // Markdown allows angle brackets around the target of a link.
+    const target = (link ?? picture!).replace(/^<(.*)>$/, '$1')
     if (/^[a-z]+:/.test(target)) return []
     const [linked, anchor] = target.split('#') as [string, string?]
     const file = linked === '' ? join(root, path) : join(root, dirname(path), linked)
