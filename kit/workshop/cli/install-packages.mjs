@@ -11,6 +11,7 @@ import { createRequire } from 'node:module'
 import { basename, dirname, join } from 'node:path'
 import { Worker } from 'node:worker_threads'
 import { renameSync } from '#kit/system/files.mjs'
+import { createDraft, removeDrafts, withLock } from './install-drafts.mjs'
 
 /**
  * @typedef {{ name?: string, version?: string, integrity?: string, resolved?: string, optional?: boolean,
@@ -22,30 +23,21 @@ import { renameSync } from '#kit/system/files.mjs'
 const RECORD = join('node_modules', '.package-lock.json')
 const PROGRAMS = join('node_modules', '.bin')
 const MAX_CAUSE_LINES = 6
-const INTERRUPTED = 130
 /** npm puts the registry that it is set up for in the place of this host. */
 const ANY_REGISTRY = 'registry.invalid'
 
 /** @param {string} root the folder with package.json */
 export function installPackages(root, { needsTools = false } = {}) {
-  const installed = installedPackages(root)
-  const wanted = wantedPackages(root)
-  if (installed && wanted && hasAll(installed, needsTools ? wanted : withoutTools(wanted))) return
-  const hasTools = Object.values(installed ?? {}).some(({ dev }) => dev)
-  const lacksOnlyTools =
-    installed && wanted && !hasTools && hasAll(installed, withoutTools(wanted)) && hasAll(wanted, installed)
+  const { installed, wanted, isComplete, hasTools, lacksOnlyTools } = readState(root, needsTools)
+  if (isComplete) return
   if (lacksOnlyTools) console.error('Installing the development tools (once) …')
   else console.error(installed ? 'Updating dependencies …' : 'Installing dependencies (once) …')
   // In a folder of its own: npm removes the old packages first, and cannot fetch the new ones without a network.
-  const draft = join(root, '.lab', 'installation')
+  const draft = createDraft(root)
   prepareDraft(root, draft, wanted)
   const failure = runNpm(draft, wanted, needsTools || hasTools)
-  if (failure === undefined) {
-    if (lacksOnlyTools) addPackages(draft, root)
-    else replacePackages(draft, root)
-    if (!wanted) copyFileSync(join(draft, 'package-lock.json'), join(root, 'package-lock.json'))
-  }
-  rmSync(draft, { recursive: true, force: true })
+  if (failure === undefined) withLock(root, () => takeDraft(draft, root, needsTools))
+  removeDrafts(root)
   if (failure === undefined) return
   const canContinue = installed && (hasTools || !needsTools)
   const next = canContinue
@@ -55,8 +47,31 @@ export function installPackages(root, { needsTools = false } = {}) {
   if (!canContinue) process.exit(1)
 }
 
+/** @param {string} root @param {boolean} needsTools */
+function readState(root, needsTools) {
+  const installed = installedPackages(root)
+  const wanted = wantedPackages(root)
+  const hasTools = Object.values(installed ?? {}).some(({ dev }) => dev)
+  const isComplete = installed && wanted && hasAll(installed, needsTools ? wanted : withoutTools(wanted))
+  const lacksOnlyTools =
+    installed && wanted && !hasTools && hasAll(installed, withoutTools(wanted)) && hasAll(wanted, installed)
+  return { installed, wanted, isComplete, hasTools, lacksOnlyTools }
+}
+
+/** @param {string} draft @param {string} root @param {boolean} needsTools */
+function takeDraft(draft, root, needsTools) {
+  // Another command may have installed packages in the meantime, and may be using them now.
+  const { wanted, isComplete, lacksOnlyTools } = readState(root, needsTools)
+  if (isComplete) return
+  if (lacksOnlyTools) addPackages(draft, root)
+  else replacePackages(draft, root)
+  if (!wanted) renameSync(join(draft, 'package-lock.json'), join(root, 'package-lock.json'))
+}
+
 /** @param {string} draft @param {string} root */
 function replacePackages(draft, root) {
+  // The record goes first, so that half-deleted packages never count as installed.
+  rmSync(join(root, RECORD), { force: true })
   rmSync(join(root, 'node_modules'), { recursive: true, force: true })
   renameSync(join(draft, 'node_modules'), join(root, 'node_modules'))
 }
@@ -83,8 +98,6 @@ function withoutTools(packages) {
 
 /** @param {string} root @param {string} draft @param {Packages | undefined} wanted */
 function prepareDraft(root, draft, wanted) {
-  rmSync(draft, { recursive: true, force: true })
-  mkdirSync(draft, { recursive: true })
   for (const name of ['package.json', 'package-lock.json', '.npmrc']) {
     if (existsSync(join(root, name))) copyFileSync(join(root, name), join(draft, name))
   }
@@ -103,10 +116,6 @@ function runNpm(folder, wanted, withTools) {
   const way = wanted ? ['ci', `--replace-registry-host=${ANY_REGISTRY}`] : ['install', '--package-lock']
   // No package needs its scripts: ssh2 would compile code for ten seconds that it can do without.
   const install = [...way, tools, '--ignore-scripts', '--no-audit', '--no-fund', '--no-progress', '--loglevel=error']
-  // Ctrl-C ends npm first. This process tidies up before it ends, too.
-  const end = () => process.exit(INTERRUPTED)
-  process.once('SIGINT', end)
-  setImmediate(() => process.off('SIGINT', end))
   const progress = showProgress(folder, wanted && !withTools ? withoutTools(wanted) : wanted)
   const options = { cwd: folder, encoding: /** @type {const} */ ('utf8') }
   // Other package managers set this variable to their own program.

@@ -1,24 +1,41 @@
 /** Packages are brought up to date by themselves; a learner without a network keeps those that were there. */
-import { spawnSync } from 'node:child_process'
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { spawn, spawnSync } from 'node:child_process'
+import { once } from 'node:events'
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterEach, beforeEach, expect, it } from 'vitest'
+import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest'
 import { writeFiles } from '#verification/testing/small-repository.ts'
 import { isSupported } from './node-version.mjs'
 
 const WANTED = { '': { dependencies: {} }, 'node_modules/@some/tool': { version: '2.0.0', integrity: 'sha512-' } }
 const READ_LOCK = `import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 const lock = readFileSync('package-lock.json', 'utf8')`
-const NPM = {
-  online: `${READ_LOCK}
+const INSTALL = `${READ_LOCK}
 const wanted = Object.entries(JSON.parse(lock).packages)
 const chosen = wanted.filter(([path, { dev }]) => path && !(dev && process.argv.includes('--omit=dev')))
 for (const [path] of chosen) {
   mkdirSync(path, { recursive: true })
   writeFileSync(path + '/package.json', '{}')
 }
-writeFileSync('node_modules/.package-lock.json', JSON.stringify({ packages: Object.fromEntries(chosen) }))`,
+writeFileSync('node_modules/.package-lock.json', JSON.stringify({ packages: Object.fromEntries(chosen) }))`
+const NPM = {
+  online: INSTALL,
+  // It stops after the packages are unpacked, until the test removes the file `paused`.
+  paused: `${INSTALL}
+const { existsSync } = await import('node:fs')
+const paused = new URL('paused', import.meta.url)
+writeFileSync(paused, String(process.pid))
+while (existsSync(paused)) await new Promise((resolve) => setTimeout(resolve, 10))`,
   offline: `${READ_LOCK}
 console.error('npm error cannot reach', JSON.parse(lock).packages['node_modules/@some/tool'].resolved)
 process.exit(1)`,
@@ -42,15 +59,32 @@ const have = (packages: object) =>
     'node_modules/earlier': '',
   })
 
-function install(npm: keyof typeof NPM, environment: NodeJS.ProcessEnv = {}, options = { needsTools: false }) {
+function command(npm: keyof typeof NPM, environment: NodeJS.ProcessEnv, options: { needsTools: boolean }) {
   writeFiles(root, { 'npm.js': NPM[npm] })
   const code = `import { installPackages } from '${new URL('./install-packages.mjs', import.meta.url)}'
 installPackages(process.cwd(), ${JSON.stringify(options)})`
   const env = { ...process.env, npm_execpath: join(root, 'npm.js'), ...environment }
-  const how = { cwd: root, encoding: 'utf8', env } as const
-  const { status, stderr } = spawnSync(process.execPath, ['--input-type=module', '-e', code], how)
+  return { args: ['--input-type=module', '-e', code], how: { cwd: root, env } }
+}
+
+function install(npm: keyof typeof NPM, environment: NodeJS.ProcessEnv = {}, options = { needsTools: false }) {
+  const { args, how } = command(npm, environment, options)
+  const { status, stderr } = spawnSync(process.execPath, args, { ...how, encoding: 'utf8' })
   return { status, stderr, hasEarlier: existsSync(join(root, 'node_modules/earlier')) }
 }
+
+function beginInstallation(npm: keyof typeof NPM, options = { needsTools: false }) {
+  const { args, how } = command(npm, {}, options)
+  const child = spawn(process.execPath, args, how)
+  onTestFinished(() => void child.kill())
+  let stderr = ''
+  child.stderr.on('data', (text) => (stderr += text))
+  return { child, stderr: () => stderr, ended: once(child, 'close') }
+}
+
+const has = (path: string) => existsSync(join(root, path))
+const untilPaused = () => expect.poll(() => has('paused') && readFileSync(join(root, 'paused'), 'utf8')).toBeTruthy()
+const drafts = () => readdirSync(join(root, '.lab/installation'))
 
 it('a command stops if it needs the development tools, and they cannot be downloaded', () => {
   have({ 'node_modules/@some/tool': { version: '1.0.0' } })
@@ -99,6 +133,53 @@ it('development tools are added only for a command that needs them, and then sta
   writeFiles(root, { 'package-lock.json': JSON.stringify({ packages: newer }) })
   expect(install('online')).toMatchObject({ status: 0, hasEarlier: false })
   expect(hasLinter()).toBe(true)
+})
+
+it.each([false, true])('a command keeps what a second one has installed meanwhile (tools: %s)', async (needsTools) => {
+  const packages = { ...WANTED, 'node_modules/linter': { version: '1.0.0', dev: true } }
+  writeFiles(root, { 'package-lock.json': JSON.stringify({ packages }) })
+  const first = beginInstallation('paused', { needsTools })
+  await untilPaused()
+  expect(install('online')).toMatchObject({ status: 0 })
+  writeFiles(root, { 'node_modules/in-use': '' })
+
+  rmSync(join(root, 'paused'))
+
+  expect(await first.ended, first.stderr()).toEqual([0, null])
+  expect(has('node_modules/in-use')).toBe(true)
+  expect(has('node_modules/linter')).toBe(needsTools)
+  expect(install('offline', {}, { needsTools })).toMatchObject({ status: 0, stderr: '' })
+  expect(drafts()).toEqual([])
+})
+
+it.runIf(process.platform !== 'win32').each(['SIGINT', 'SIGKILL'] as const)(
+  'an installation that %s ends reports no failure, and the next one removes its files',
+  async (signal) => {
+    const first = beginInstallation('paused')
+    await untilPaused()
+    first.child.kill(signal)
+    process.kill(Number(readFileSync(join(root, 'paused'), 'utf8')), signal)
+    expect(await first.ended).toEqual([null, signal])
+    expect(first.stderr()).not.toContain('failed')
+
+    expect(install('online')).toMatchObject({ status: 0 })
+    expect(has('node_modules/@some/tool')).toBe(true)
+    expect(drafts()).toEqual([])
+  },
+)
+
+it('a command waits while another one moves packages, but not for one that was killed at that moment', async () => {
+  const lock = join(root, '.lab/installation.lock')
+  mkdirSync(lock, { recursive: true })
+  const second = beginInstallation('online')
+  await expect.poll(second.stderr).toContain('Waiting')
+  expect(has('node_modules')).toBe(false)
+
+  utimesSync(lock, 0, 0)
+
+  expect(await second.ended).toEqual([0, null])
+  expect(has('node_modules/@some/tool')).toBe(true)
+  expect(existsSync(lock)).toBe(false)
 })
 
 it('a package that has been deleted is installed again', () => {
