@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process'
-import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
@@ -32,6 +32,14 @@ it('gives away what a process has left that has ended, and leaves no other files
   writeFileSync(join(claims, '1'), `${pid} old`)
   expect([claimPort(1, 'b'), claimPort(1, 'c')]).toEqual([true, false])
   expect(readdirSync(claims)).toEqual(['1'])
+})
+
+it('gives a port to only one owner if a stale claim cannot be moved, like that of another user', () => {
+  const { pid } = spawnSync(process.execPath, ['--version'])
+  // Root may move any file, but not onto a folder.
+  mkdirSync(join(claims, `1.${process.pid}`), { recursive: true })
+  writeFileSync(join(claims, '1'), `${pid} old`)
+  expect([claimPort(1, 'a'), claimPort(1, 'b'), claimPort(1, 'a')]).toEqual([true, false, true])
 })
 
 it('gives every port where claims cannot be written', () => {

@@ -13,13 +13,17 @@ const ours = new Set<string>()
 export function claimPort(port: number, owner: string): boolean {
   const directory = join(tmpdir(), NAME)
   makeDirectory(directory)
-  const file = join(directory, String(port))
+  return claimFile(join(directory, String(port)), owner)
+}
+
+function claimFile(file: string, owner: string): boolean {
   const claim = `${process.pid} ${owner}`
   const found = read(file)
   if (found === '') return create(file, claim)
   const [pid, holder] = found.split(/ (.*)/)
   if (holder !== owner && isAlive(Number(pid))) return false
-  return replace(file, found, claim)
+  // Only its user can remove a stale claim. All other users then compete for a second file beside it.
+  return replace(file, found, claim) ?? claimFile(`${file}+`, owner)
 }
 
 /** All users of the machine share it, as they do its parent. */
@@ -51,14 +55,16 @@ function create(file: string, claim: string): boolean {
   return true
 }
 
-/** Puts our claim in the place of one that counts no more. @returns false when another start was faster. */
-function replace(file: string, old: string, claim: string): boolean {
+/**
+ * Puts our claim in the place of a stale one.
+ * @returns false when another start was faster, and undefined when the stale claim cannot be moved.
+ */
+function replace(file: string, old: string, claim: string): boolean | undefined {
   const aside = `${file}.${process.pid}`
   try {
     renameSync(file, aside)
   } catch (error) {
-    // A stale file of another user cannot be moved. It is ignored.
-    return codeOf(error) !== 'ENOENT'
+    return codeOf(error) === 'ENOENT' ? false : undefined
   }
   if (read(aside) === old) {
     remove(aside)
