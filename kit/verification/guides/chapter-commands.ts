@@ -9,6 +9,7 @@ import { expect } from 'vitest'
 import { readTranscript } from '#course/guides/transcript.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { eventually } from '#testing/eventually.ts'
+import { withoutDeletionNamespace } from '#verification/apiserver/testing/kubectl.ts'
 import { ANSWER_WITHIN_MS, createTerminal } from './guide-commands.ts'
 
 /** By a part of the command. If several commands contain that part, each has its own pattern, in their order. */
@@ -77,11 +78,6 @@ function commandsIn(markdown: string): { command: string; shown: string }[] {
     .map(({ commandLines, outputLines }) => ({ command: commandLines.join('\n'), shown: outputLines.join('\n') }))
 }
 
-/** Newer versions of kubectl also say from which namespace they have deleted an object. */
 function normalized(output: string): string {
-  return output
-    .replaceAll(CLUSTER, 'book')
-    .replace(/ from \S+ namespace$/gm, '')
-    .replace(/ +$/gm, '')
-    .trimEnd()
+  return withoutDeletionNamespace(output).replaceAll(CLUSTER, 'book').replace(/ +$/gm, '').trimEnd()
 }

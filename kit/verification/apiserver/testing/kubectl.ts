@@ -71,7 +71,7 @@ export function createKubectl(target: KubectlTarget, program = 'kubectl'): Kubec
       child.once('error', reject)
       child.once('close', (code) => {
         clearTimeout(limit)
-        resolve({ code, stdout, stderr })
+        resolve({ code, stdout: withoutDeletionNamespace(stdout), stderr })
       })
     })
   return Object.assign(kubectl, {
@@ -84,6 +84,11 @@ export function createKubectl(target: KubectlTarget, program = 'kubectl'): Kubec
     },
     remove: () => rmSync(home, { recursive: true, force: true }),
   })
+}
+
+/** kubectl 1.34 and newer name the namespace of a deleted object. Without these words, all versions print the same. */
+export function withoutDeletionNamespace(output: string): string {
+  return output.replace(/(?<= deleted) from \S+ namespace/g, '')
 }
 
 /** As a shell does it, without its substitutions: quotes keep words together, a backslash keeps one character. */
