@@ -1,10 +1,10 @@
 /**
- * Tests that need a tool of the machine (Docker, kubectl, etcdctl, …) run where it is installed, are skipped with a warning where it is not, and fail
- * there if CI is set. So a green CI has run all of them.
+ * Tests that need a tool of the machine (Docker, kubectl, etcdctl, …) run where it is installed, are skipped where it
+ * is not, and fail there if CI is set. So a green CI has run all of them.
  */
 import { spawnSync } from 'node:child_process'
 import { devNull } from 'node:os'
-import { describe, it } from 'vitest'
+import { describe, it, type TestOptions } from 'vitest'
 import { searchPath } from '#cluster/images/host-program.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 
@@ -31,11 +31,16 @@ export type Tool =
   | 'kube-scheduler'
 
 const LOADER = new URL('../loading/register.mjs', import.meta.url).href
+/** The exit code of the probe if an engine is there, but this user may not use it. */
+const ENGINE_FORBIDDEN = 77
 /** Tests reach containers directly, and mount folders of this machine. An engine such as Docker Desktop allows neither. */
 const ENGINE_PROBE = `
   import Dockerode from 'dockerode'
   import { isEngineHere } from '#cluster/engine/engine-place.ts'
-  process.exit((await isEngineHere(new Dockerode())) ? 0 : 1)`
+  import { refusalOf } from '#cluster/engine/ensure-docker-engine.ts'
+  const docker = new Dockerode()
+  if ((await refusalOf(docker)) === 'forbidden') process.exit(${ENGINE_FORBIDDEN})
+  process.exit((await isEngineHere(docker)) ? 0 : 1)`
 
 const probes: Record<Tool, readonly [string, ...string[]]> = {
   bwrap: ['bwrap', '--version'],
@@ -63,35 +68,54 @@ const probes: Record<Tool, readonly [string, ...string[]]> = {
 
 /** The kubectl of Google's Cloud SDK contacts the current cluster even for "version --client". */
 const env = { ...process.env, PATH: searchPath().join(':'), KUBECONFIG: devNull }
-const answers = new Map<Tool, boolean>()
+const PROBE_OPTIONS = { timeout: 60_000, env, cwd: repositoryRoot }
+const exitCodes = new Map<Tool, number | null>()
 
 /** True if the tool is installed and works. */
 export function hasTool(tool: Tool): boolean {
-  let answer = answers.get(tool)
-  if (answer === undefined) {
-    const [command, ...args] = probes[tool]
-    answer = spawnSync(command, args, { stdio: 'ignore', timeout: 60_000, env, cwd: repositoryRoot }).status === 0
-    answers.set(tool, answer)
-  }
-  return answer
+  return probe(tool) === 0
 }
 
 /** `describe`, for tests that need these tools. */
 export function describeWith(tools: readonly Tool[], title: string, body: () => void): void {
-  const missing = tools
-    .filter((tool) => !hasTool(tool))
-    .map((tool) => (tool === 'docker' ? 'a Docker engine that runs directly on Linux' : tool))
-  if (missing.length > 0 && !process.env.CI) {
-    console.warn(
-      `SKIPPED: "${title}" needs ${missing.join(' and ')}, which this machine lacks (npm run doctor says how to get it).`,
-    )
-    describe.skip(title, { meta: { lacks: missing.join(' and ') } }, body)
-    return
-  }
-  describe(title, body)
+  describe(title, skipWithout(process.env.CI ? [] : missingTools(tools)), body)
 }
 
 /** `it`, for one test that needs these tools. */
-export function itWith(tools: readonly Tool[]) {
-  return it.skipIf(!process.env.CI && !tools.every(hasTool))
+export function itWith(tools: readonly Tool[]): (title: string, body: () => Promise<void>) => void {
+  return (title, body) => it(title, skipWithout(process.env.CI ? [] : missingTools(tools)), body)
+}
+
+/**
+ * Options of `describe` or `it`, which skip the tests if anything is missing. `npm test` names the causes at its end.
+ * @param missing each completes the sentence "These tests need …", and does not contain the word "and"
+ */
+export function skipWithout(missing: readonly string[]): TestOptions {
+  return missing.length === 0 ? {} : { skip: true, meta: { lacks: missing.join(' and ') } }
+}
+
+/** What this user lacks of these tools, in words for `skipWithout`. */
+export function missingTools(tools: readonly Tool[]): string[] {
+  return tools
+    .filter((tool) => !hasTool(tool))
+    .map((tool) => {
+      if (tool !== 'docker') return tool
+      const isForbidden = process.platform === 'linux' && probe(tool) === ENGINE_FORBIDDEN
+      return isForbidden ? 'permission to use the Docker engine' : 'a Docker engine that runs directly on Linux'
+    })
+}
+
+/** Such as "1.32". Undefined without kubectl. */
+export function kubectlVersion(): string | undefined {
+  const [command, ...args] = probes.kubectl
+  const { stdout } = spawnSync(command, [...args, '--output=json'], { ...PROBE_OPTIONS, encoding: 'utf8' })
+  return /"gitVersion": "v(\d+\.\d+)/.exec(stdout ?? '')?.[1]
+}
+
+function probe(tool: Tool): number | null | undefined {
+  if (!exitCodes.has(tool)) {
+    const [command, ...args] = probes[tool]
+    exitCodes.set(tool, spawnSync(command, args, { ...PROBE_OPTIONS, stdio: 'ignore' }).status)
+  }
+  return exitCodes.get(tool)
 }

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'v
 import { untilDone } from '#kubelet/given/docker/docker-engine.ts'
 import { localProcesses } from '#pages/dashboard/local-processes.ts'
 import { eventually } from '#testing/eventually.ts'
-import { hasTool } from '#testing/tools.ts'
+import { missingTools, skipWithout } from '#testing/tools.ts'
 import { makeBaseImage, mayStartEngine, startOtherEngine } from '#verification/testing/other-engine.ts'
 import { createTestCluster } from '#verification/testing/test-cluster.ts'
 import { DEMO_IMAGE } from '../images/recipes.ts'
@@ -57,11 +57,9 @@ items:
           volumeMounts: [{ name: data, mountPath: /data, subPath: records }, { name: engine, mountPath: /engine, readOnly: true }]
           readinessProbe: { tcpSocket: { port: 3000 }, periodSeconds: 1 }`
 
-const canRun = Boolean(process.env.CI) || (mayStartEngine && hasTool('busybox') && hasTool('kubectl'))
-if (!canRun)
-  console.warn('SKIPPED: the test of another Docker engine needs root, dockerd, busybox and kubectl on this Linux.')
+const missing = [...missingTools(['busybox', 'kubectl']), ...(mayStartEngine ? [] : ['root on a Linux with dockerd'])]
 
-describe.runIf(canRun)('a Docker engine that is somewhere else', () => {
+describe('a Docker engine that is somewhere else', skipWithout(process.env.CI ? [] : missing), () => {
   let engine: Awaited<ReturnType<typeof startOtherEngine>>
   beforeAll(async () => {
     engine = await startOtherEngine()

@@ -16,13 +16,12 @@ import { resources } from '#kit/api/resources.ts'
 import { createApiClient } from '#kit/client/api-client.ts'
 import { loadKubeconfig } from '#kit/client/kubeconfig.ts'
 import { eventually } from '#testing/eventually.ts'
+import { skipWithout } from '#testing/tools.ts'
 import { createKitFolder, type KitFolder } from '#verification/testing/kit-folder.ts'
 import { clusterDirectory } from '../data/cluster-directory.ts'
 
 const LIMIT_MS = 400_000
 const mayStartEngine = process.getuid?.() === 0 && spawnSync('dockerd', ['--version']).status === 0
-if (!mayStartEngine)
-  console.warn('SKIPPED: "a restart of the Docker engine" starts an engine, for which one must be root on Linux.')
 
 let folder: KitFolder
 let home: string
@@ -75,7 +74,7 @@ async function stopEngine(): Promise<void> {
   await ended
 }
 
-describe.skipIf(!mayStartEngine)('a restart of the Docker engine', () => {
+describe('a restart of the Docker engine', skipWithout(mayStartEngine ? [] : ['root on a Linux with dockerd']), () => {
   it('stops nodes and pods, and the cluster starts them again', { timeout: LIMIT_MS }, async () => {
     await startEngine()
     const up = folder.run(['up', '--detach', '--nodes', '1', '--etcd-members', '1'], environment())

@@ -13,7 +13,7 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import type { BindingObject, RoleObject } from '#apiserver/auth/role-objects.ts'
 import { freePort, type RealEtcd, startRealEtcd } from '#kit/etcd-api/real-etcd.ts'
 import { askUntil, eventually } from '#testing/eventually.ts'
-import { hasTool, type Tool } from '#testing/tools.ts'
+import { missingTools, skipWithout, type Tool } from '#testing/tools.ts'
 import { createTestCluster } from '#verification/testing/test-cluster.ts'
 import { programFile } from '../components/bundle-programs.ts'
 import type { Program } from '../components/components.ts'
@@ -21,10 +21,8 @@ import type { Program } from '../components/components.ts'
 vi.setConfig({ testTimeout: 600_000, hookTimeout: 600_000 })
 
 const NEEDED: Tool[] = ['kubectl', 'etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler']
-const missing = NEEDED.filter((tool) => !hasTool(tool))
-if (missing.length > 0) console.warn(`SKIPPED: "real components" needs ${missing.join(', ')} on the PATH.`)
 
-describe.skipIf(missing.length > 0)('real components', () => {
+describe('real components', skipWithout(missingTools(NEEDED)), () => {
   const name = `real-${process.pid}`
   const leftOut = 'kube-scheduler,kube-controller-manager,cloud-controller-manager,cluster-dns,kube-proxy'
   const cluster = createTestCluster(name, () => [

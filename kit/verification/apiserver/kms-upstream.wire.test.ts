@@ -12,16 +12,13 @@ import { resources } from '#kit/api/resources.ts'
 import { createApiClient } from '#kit/client/api-client.ts'
 import { freePort, startRealEtcd } from '#kit/etcd-api/real-etcd.ts'
 import { eventually } from '#testing/eventually.ts'
-import { hasTool, type Tool } from '#testing/tools.ts'
+import { missingTools, skipWithout } from '#testing/tools.ts'
 import { startKmsPlugin } from './testing/kms-plugin.ts'
 import { startTestApiServer, type TestApiServer } from './testing/test-api-server.ts'
 
-const missing = (['etcd', 'kube-apiserver'] as Tool[]).filter((tool) => !hasTool(tool))
-if (missing.length > 0)
-  console.warn(`SKIPPED: "KMS with upstream's API server" needs ${missing.join(', ')} on the PATH.`)
-
-it.skipIf(missing.length > 0)(
+it(
   'values that are encrypted with a KMS plugin are the same for kube-apiserver',
+  skipWithout(missingTools(['etcd', 'kube-apiserver'])),
   async () => {
     const directory = mkdtempSync(join(tmpdir(), 'kms-upstream-'))
     onTestFinished(() => rmSync(directory, { recursive: true }))

@@ -10,9 +10,9 @@ import { type EtcdProcesses, startEtcdProcesses } from '#cluster/processes/etcd-
 import { createEtcdClient, type EtcdClient } from '#kit/etcd-api/client.ts'
 import { eventually } from '#testing/eventually.ts'
 import { labTest } from '#testing/lab-test.ts'
+import { skipWithout } from '#testing/tools.ts'
 
 const mayMount = process.platform === 'linux' && process.getuid?.() === 0 && canMount()
-if (!mayMount) console.warn('SKIPPED: "a file system of 12 MiB" mounts one, for which one must be root on Linux.')
 
 /** Root in a container may still not be allowed to. */
 function canMount(): boolean {
@@ -20,7 +20,7 @@ function canMount(): boolean {
   return probe.status === 0
 }
 
-describe.skipIf(!mayMount)('a file system of 12 MiB', () => {
+describe('a file system of 12 MiB', skipWithout(mayMount ? [] : ['root on Linux, with the right to mount']), () => {
   let directory: string
   let members: EtcdProcesses
   let client: EtcdClient

@@ -22,7 +22,7 @@ it.each(sample('soak/simulation.test', SEEDS))('the solutions break no rule with
 })
 
 it('no rule judges next to nothing', ({ skip }) => {
-  skip(played < SEEDS.length, 'Only some seeds were played.')
+  skip(played < SEEDS.length, 'only some seeds were played')
   const idle = Object.entries(counts).filter(
     ([, { judged, excused }]) => judged < Math.max(MIN_JUDGED, MIN_SHARE * (judged + excused)),
   )

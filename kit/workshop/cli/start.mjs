@@ -14,7 +14,7 @@ import { helpOf, listCommands } from './help.mjs'
 import { installPackages } from './install-packages.mjs'
 import { keptFlags, withoutSeparator } from './kept-flags.mjs'
 import { isSupported, SUPPORTED } from './node-version.mjs'
-import { describeUnknownFlag } from './test-flags.mjs'
+import { describeStepNumber, describeUnknownFlag } from './test-flags.mjs'
 import { useDockerContext } from './use-docker-context.mjs'
 import { isWindowsShell, setVariable } from './user-shell.mjs'
 
@@ -159,7 +159,7 @@ function checkKeptFlags() {
 }
 
 function checkTestFlags() {
-  const message = describeUnknownFlag(args)
+  const message = describeUnknownFlag(args) ?? describeStepNumber(args)
   if (!message) return
   console.error(message)
   process.exit(2)

@@ -6,7 +6,7 @@ import { expect, it, onTestFinished } from 'vitest'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { copyWithoutLitter } from '#kit/system/copy.ts'
 import { parseTestArguments } from './test-arguments.ts'
-import { describeUnknownFlag, VITEST_FLAGS } from './test-flags.mjs'
+import { describeStepNumber, describeUnknownFlag, VITEST_FLAGS } from './test-flags.mjs'
 
 it.each(['--all', '--sampled', '--quick'])('the word after %s chooses the files', (flag) => {
   expect(parseTestArguments([flag, 'taints']).filter).toEqual(['taints'])
@@ -18,6 +18,14 @@ it.each(['--lab', '--steps', '--all=taints', '--'])('%s is refused', (flag) => {
 
 it('the flags of the kit are accepted', () => {
   expect(describeUnknownFlag(['--all', '--sampled', '--quick', '--step', '--step=3.4'])).toBeUndefined()
+})
+
+it.each(['3.1', '--quick 3.1', 'queue 3.1'])('npm test %s points to npm run lab', (words) => {
+  expect(describeStepNumber(words.split(' '))).toContain('npm run lab 3.1')
+})
+
+it.each(['--step 5.4', '--step=5.4', '-t 5.4', '03-scheduler'])('npm test -- %s is left alone', (words) => {
+  expect(describeStepNumber(words.split(' '))).toBeUndefined()
 })
 
 it('an unknown flag is refused before packages are installed', () => {

@@ -34,6 +34,20 @@ export function describeUnknownFlag(args) {
   )
 }
 
+/**
+ * The error message if a step's number stands in the place of a test file's name. Otherwise undefined.
+ * @param {readonly string[]} args
+ */
+export function describeStepNumber(args) {
+  const words = args.filter((arg) => !OWN_FLAGS.includes(arg))
+  const step = words.find((word, index) => /^\d+\.\d+$/.test(word) && !words[index - 1]?.startsWith('-'))
+  if (!step) return undefined
+  return (
+    `npm test judges our solutions. To test your code of step ${step}: npm run lab ${step}\n` +
+    `If you have changed the kit itself, check the step with: npm test -- --step ${step}`
+  )
+}
+
 /** @param {string} arg */
 export function isStepFlag(arg) {
   return /^--step(=|$)/.test(arg)

@@ -1,5 +1,5 @@
-/** What a whole run of `npm test` prints: its progress, each failure at once, and the slowest files. */
-import type { Reporter, TestModule } from 'vitest/node'
+/** What a whole run of `npm test` prints: its progress, each failure at once, the skips, and the slowest files. */
+import type { Reporter, TestCase, TestModule } from 'vitest/node'
 
 type TestError = ReturnType<TestModule['errors']>[number]
 
@@ -8,7 +8,7 @@ const MAX_ERROR_LINES = 40
 /** With this pause between two lines, a green run fits on a screen. */
 const PROGRESS_EVERY_MS = 30_000
 /** Other output of a test is shown only if its file fails. */
-const ALWAYS_SHOWN = /^(SKIPPED|RETRY)\b/
+const ALWAYS_SHOWN = /^RETRY\b/
 
 /** @param allFiles the number of test files, if several runs share this reporter */
 export function reportProgress(title: string, write: (text: string) => void, allFiles?: number): Reporter {
@@ -75,6 +75,36 @@ export function describeSlowest(modules: readonly TestModule[]): string {
   const slowest = files.sort((a, b) => b.seconds - a.seconds).slice(0, SLOWEST)
   const lines = slowest.map(({ path, seconds }) => `${seconds.toFixed(0).padStart(6)} s  ${path}`)
   return ['The slowest files:', ...lines].join('\n')
+}
+
+/** A line for each cause of skipped tests. A test that lacks two tools counts for both. */
+export function describeSkips(modules: readonly TestModule[]): string[] {
+  const counts = new Map<string, number>()
+  for (const module of modules) {
+    for (const test of module.children.allTests('skipped')) {
+      for (const cause of causesOfSkip(test)) counts.set(cause, (counts.get(cause) ?? 0) + 1)
+    }
+  }
+  return [...counts].map(([cause, count]) => `SKIPPED: ${count} ${count === 1 ? 'test' : 'tests'} (${cause})`)
+}
+
+function causesOfSkip(test: TestCase): string[] {
+  const { lacks } = test.meta()
+  if (lacks) return lacks.split(' and ').map((missing) => `missing: ${missing}`)
+  const result = test.result()
+  if (result.state === 'skipped' && result.note) return [result.note]
+  return [test.options.mode === 'run' ? 'a hook has failed' : 'not chosen, or not meant for this system']
+}
+
+/**
+ * A learner who runs a lab's test file could take a green result for their own. Undefined if no such file has run.
+ * @param paths of the test files, from the repository's root
+ */
+export function describeJudged(paths: readonly string[]): string | undefined {
+  const labs = new Set(paths.flatMap((path) => /^labs\/0?(\d+)-[^/]+\/tests\//.exec(path)?.[1] ?? []))
+  if (labs.size === 0) return undefined
+  const command = labs.size === 1 ? `npm run lab ${[...labs][0]}` : 'npm run lab'
+  return `These tests have judged our solutions, not your code. To test your code: ${command}`
 }
 
 function describeError({ message, diff, stacks }: TestError): string {

@@ -36,7 +36,7 @@ import { prepareTools } from './prepare-tools.ts'
 import { describeCheck, gatesOf, hasPassed, ownTestsOf, type StepCheck } from './step-checks.ts'
 import { parseTestArguments, type TestArguments } from './test-arguments.ts'
 import { isStepFlag } from './test-flags.mjs'
-import { describeSlowest, reportFailuresAtOnce, reportProgress } from './test-reports.ts'
+import { describeJudged, describeSkips, describeSlowest, reportFailuresAtOnce, reportProgress } from './test-reports.ts'
 
 export async function main(args: string[]): Promise<number> {
   // Without this, the tests of the labs would judge the learner's files: see vitest.config.ts.
@@ -61,12 +61,17 @@ export async function main(args: string[]): Promise<number> {
   const modules = runs.flatMap((vitest) => vitest.state.getTestModules())
   if (withSlow) console.log(describeSlowest(modules))
   if (isSampled) console.log(describeLeftOut(samplesLog))
-  return reportCounts(runs)
+  // With LAB_MINE, the tests judge the learner's code of some labs.
+  const judged = process.env.LAB_MINE ? undefined : describeJudged(modules.map((module) => module.relativeModuleId))
+  return reportCounts(runs, judged)
 }
 
-/** Prints the last line, and returns the exit code. */
-function reportCounts(runs: readonly Vitest[]): number {
-  const counts = count(runs.flatMap((vitest) => vitest.state.getTestModules()))
+/** Prints the last lines, and returns the exit code. */
+function reportCounts(runs: readonly Vitest[], notice?: string): number {
+  const modules = runs.flatMap((vitest) => vitest.state.getTestModules())
+  for (const line of describeSkips(modules)) console.log(line)
+  if (notice) console.log(notice)
+  const counts = count(modules)
   const failed = counts.failed + runs.flatMap((vitest) => vitest.state.getUnhandledErrors()).length
   console.log(`${counts.passed} passed, ${failed} failed, ${counts.skipped} skipped`)
   return failed === 0 && counts.passed > 0 ? 0 : 1

@@ -4,6 +4,7 @@
  *
  * Most of this code is the same as today's solution, or as that of a newer release. Only the rest needs a run.
  */
+import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseSync } from 'oxc-parser'
@@ -91,9 +92,14 @@ export function stepsOf(release: Release, lab: Lab): Step[] {
   return lab.steps.filter(({ id }) => parts.some((part) => part.startsWith(`${id} `)))
 }
 
+/** False in a shallow clone, and in a download without a repository. */
+export function hasRelease(root: string, release: Release): boolean {
+  return spawnSync('git', ['rev-parse', '--verify', '--quiet', `${release}^{commit}`], { cwd: root }).status === 0
+}
+
 function readReleasedSolutions(root: string, release: Release, labs: readonly Lab[]): Submission['labs'] | undefined {
+  if (!hasRelease(root, release)) return undefined
   const repository = new Repository(root)
-  if (repository.ask('rev-parse', '--verify', '--quiet', `${release}^{commit}`) === undefined) return undefined
   const files = [...repository.treeOf(release)].flatMap(([path, { id }]) => {
     const [, lab, inner] = /^solutions\/([^/]+)\/(.+(?<!\.test)\.ts)$/.exec(path) ?? []
     return lab && inner && labs.some(({ name }) => name === lab) ? [{ lab, inner, id }] : []

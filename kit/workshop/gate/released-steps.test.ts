@@ -2,12 +2,17 @@
 import { expect, it } from 'vitest'
 import { RELEASES } from '#course/carry/releases.ts'
 import { readCatalog } from '#course/catalog.ts'
+import { repositoryRoot } from '#kit/repository-root.ts'
 import { isStepChosen, labsToCheck } from '#testing/chosen-step.ts'
 import { runForResults } from './command-line.ts'
-import { stepsOf } from './released-labs.ts'
+import { hasRelease, stepsOf } from './released-labs.ts'
 import type { SolvedStep } from './solved-steps.ts'
 
-it('steps that were solved on a release pass in this version', { timeout: 0 }, async () => {
+it('steps that were solved on a release pass in this version', { timeout: 0 }, async ({ skip }) => {
+  // CI and the check of a step must not pass without this test.
+  const maySkip = !process.env.CI && !isStepChosen()
+  const hasHistory = RELEASES.every((release) => hasRelease(repositoryRoot, release))
+  skip(maySkip && !hasHistory, 'this copy lacks the Git history of the releases')
   const labs = labsToCheck(readCatalog())
   const ids = labs.flatMap(({ steps }) => steps.map(({ id }) => id))
   const { results, stderr } = await runForResults<SolvedStep & { release: string }>('green', '--released', ...ids)

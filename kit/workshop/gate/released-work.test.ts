@@ -22,7 +22,7 @@ const include = isStepChosen()
 
 it('labs that were solved on a release type-check in this version', { timeout: 0 }, ({ skip }) => {
   for (const { release, tree, steps } of carryReleases(root, labs)) {
-    if (!tree) return skip(`git does not have release ${release}`)
+    if (!tree) return skip('this copy lacks the Git history of the releases')
     if (steps.every(({ sameAs }) => sameAs)) continue
     const project = join(tree.root, 'labs', 'tsconfig.checked.json')
     writeFileSync(project, JSON.stringify({ extends: './tsconfig.json', include }))

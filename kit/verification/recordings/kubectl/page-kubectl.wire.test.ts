@@ -10,12 +10,12 @@ import { execFile } from 'node:child_process'
 import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, beforeAll, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { createCluster, type SimulatedCluster } from '#simulation/cluster.ts'
 import { exampleFiles } from '#simulation/terminal/example-files.ts'
 import { createTerminal, type Terminal } from '#simulation/terminal/terminal.ts'
-import { describeWith } from '#testing/tools.ts'
+import { kubectlVersion, skipWithout } from '#testing/tools.ts'
 import { serveSimulation } from './simulation-server.ts'
 
 /** The simulation has no OpenAPI, so the real kubectl cannot validate. */
@@ -109,7 +109,10 @@ kubectl get all -A
   .trim()
   .split('\n')
 
-describeWith(['kubectl'], 'kubectl in the page answers as the real one', () => {
+/** The page imitates the wording of one version, and the comparison is word for word. */
+const missing = process.env.CI || kubectlVersion() === '1.32' ? [] : ['kubectl 1.32, whose exact output they compare']
+
+describe('kubectl in the page answers as the real one', skipWithout(missing), () => {
   let folder: string
   let clusters: SimulatedCluster[]
   let terminal: Terminal
