@@ -70,6 +70,24 @@ jobs:
       # As root, as in .ci/run. With --quick, it installs no browsers. With CI set, a test that lacks a tool fails.
       - run: sudo env CI=true "PATH=$PATH" npm test -- --quick --project docker .docker.test
       - run: sudo env CI=true "PATH=$PATH" npm test -- --quick network/network.docker volume-walls.docker
+  # The whole `npm test`, as CONTRIBUTING.md asks for it. The site does not wait for this job.
+  whole-test:
+    if: github.event_name == 'pull_request' && github.event.repository.has_pages
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 24
+          cache: npm
+      - uses: azure/setup-kubectl@v5
+        with:
+          version: v1.32.4
+      - run: npm ci --ignore-scripts
+      - run: sudo apt-get update && sudo apt-get install --yes busybox-static nftables
+      # Ubuntu lacks some of Debian's packages. With CI=false, their tests are skipped here, and only Nightly runs them.
+      - run: sudo env CI=false "PATH=$PATH" npm test
   build:
     needs: linux
     if: >-
