@@ -1,10 +1,13 @@
 /** The points from the tests, changed by the instructor's decisions, which are applied each time a report is written. */
+import { counted } from '#kit/counted.ts'
 import type { Decisions, Telling } from '../shared/decisions.ts'
 import type { LabGrade, StepGrade, SubmissionGrade } from '../shared/results.ts'
 import { latenessOf } from './late-days.ts'
 import { oralOf } from './oral-marks.ts'
 import { earnsShare, RULES, type Share, shareOf } from './partial-credit.ts'
-import { isExcusedFrom, NO_MAXIMUM, questionsAbout, stepsInDoubt } from './questions.ts'
+import type { Question } from './pasted-answers.ts'
+import { questionAboutMaximum, questionsAbout, stepsInDoubt, undecidedSteps } from './questions.ts'
+import { isListed, round, weightOf } from './weights.ts'
 
 export interface FinalStep {
   readonly step: string
@@ -17,13 +20,14 @@ export interface FinalStep {
   readonly decided?: 'full' | 'less'
 }
 
-/** A failing step whose points the instructor has to decide. */
+/** A row whose points the instructor has to decide. The hidden row of a step in doubt is in doubt, too. */
 export interface StepInDoubt {
   readonly step: string
   /** With the step's weight. */
   readonly fullPoints: number
-  /** The points if the failure stands, which may be partial credit. */
+  /** The points if the result stands, which may be partial credit. */
   readonly points: number
+  readonly hasPassed: boolean
   readonly seed: number | undefined
 }
 
@@ -38,6 +42,8 @@ export interface FinalGrade {
   readonly isExcused: boolean
   /** While there are any, the points are in doubt. */
   readonly questions: readonly string[]
+  /** The same questions, with their answers. */
+  readonly asked: readonly Question[]
   readonly inDoubt: readonly StepInDoubt[]
   readonly lateDays: number
   readonly hidden: Telling
@@ -57,7 +63,7 @@ export function finalGrade(grade: SubmissionGrade, decisions: Decisions = {}): F
   const steps = grade.labs
     .flatMap((lab) => lab.steps)
     .map((step): FinalStep => {
-      if (isExcusedFrom(step.step, excused)) return { step: step.step, points: 0, maxPoints: 0 }
+      if (isListed(step.step, excused)) return { step: step.step, points: 0, maxPoints: 0 }
       const weight = weightOf(step.step, decisions)
       const fullPoints = round(step.maxPoints * weight)
       const given = decided[step.step]
@@ -66,38 +72,48 @@ export function finalGrade(grade: SubmissionGrade, decisions: Decisions = {}): F
       return {
         step: step.step,
         points: round(given ?? earned * weight),
-        maxPoints: decisions.bonus?.includes(step.step) ? 0 : fullPoints,
+        maxPoints: isListed(step.step, decisions.bonus) ? 0 : fullPoints,
         ...(share && { share }),
         ...(given !== undefined && { decided: given >= fullPoints ? 'full' : 'less' }),
       }
     })
   notes.push(...new Set(steps.flatMap(({ share }) => (share ? RULES[share.unit] : []))))
   for (const [step, points] of Object.entries(decided))
-    notes.push(`step ${step}: ${points} points, decided by the instructor`)
+    notes.push(`step ${step}: ${counted(points, 'point')}, decided by the instructor`)
   if (excused.length > 0) notes.push(`excused: ${excused.join(', ')}`)
-  if (extra !== 0) notes.push(`${extra} extra points`)
+  if (extra !== 0) notes.push(counted(extra, 'extra point'))
 
   const { days: lateDays, kept } = latenessOf(grade, decisions)
   const ofSteps = totalOf(steps)
   const deducted = kept < 1 ? round(ofSteps.points - toTenths(ofSteps.points * kept)) : 0
-  const days = `${lateDays} ${lateDays === 1 ? 'day' : 'days'}`
-  if (lateDays > 0) notes.push(`${days} late: ${round(100 - kept * 100)} % less, which is ${deducted} points`)
-  const isExcused = excused.length > 0 && steps.every(({ step }) => isExcusedFrom(step, excused))
+  const deduction = `${round(100 - kept * 100)} % less, which is ${counted(deducted, 'point')}`
+  if (lateDays > 0) notes.push(`${counted(lateDays, 'day')} late: ${deduction}`)
+  const isExcused = excused.length > 0 && steps.every(({ step }) => isListed(step, excused))
   const oral = oralOf(grade.id, isExcused ? {} : decisions)
   notes.push(...oral.notes)
   const maxPoints = round(ofSteps.maxPoints + oral.maxPoints)
   const lacksMaximum = maxPoints <= 0 && steps.length > 0 && !isExcused
+  const counts = wasJudged(grade) || extra !== 0 || oral.points > 0 || Object.keys(decided).length > 0
+  const asked = [
+    ...questionsAbout(grade, decisions, counts),
+    ...oral.questions,
+    ...(lacksMaximum ? [questionAboutMaximum(grade)] : []),
+  ]
+  const doubted = stepsInDoubt(grade, decisions).map(({ step }) => step)
+  const rowsInDoubt = undecidedSteps(grade, decisions).filter(({ step }) => isListed(step, doubted))
   return {
     points: round(ofSteps.points - deducted + extra + oral.points),
     maxPoints,
     steps,
-    counts: wasJudged(grade) || extra !== 0 || oral.points > 0 || Object.keys(decided).length > 0,
+    counts,
     isExcused,
-    questions: [...questionsAbout(grade, decisions), ...oral.questions, ...(lacksMaximum ? [NO_MAXIMUM] : [])],
-    inDoubt: stepsInDoubt(grade, decisions).map(({ step, maxPoints, seed }) => ({
+    questions: asked.map(({ text }) => text),
+    asked,
+    inDoubt: rowsInDoubt.map(({ step, status, maxPoints, seed }) => ({
       step,
       fullPoints: round(maxPoints * weightOf(step, decisions)),
       points: steps.find((each) => each.step === step)!.points,
+      hasPassed: status === 'passed',
       seed,
     })),
     lateDays,
@@ -105,10 +121,6 @@ export function finalGrade(grade: SubmissionGrade, decisions: Decisions = {}): F
     ...(decisions.partial && { partial: decisions.partial }),
     notes,
   }
-}
-
-function weightOf(step: string, { weights }: Decisions): number {
-  return weights?.[step] ?? weights?.[step.split('.')[0]!] ?? 1
 }
 
 /** "7.5 of 10", with a question mark for points that are in doubt. */
@@ -131,11 +143,6 @@ export function totalOf(steps: readonly FinalStep[]): { points: number; maxPoint
     points: round(steps.reduce((sum, step) => sum + step.points, 0)),
     maxPoints: round(steps.reduce((sum, step) => sum + step.maxPoints, 0)),
   }
-}
-
-/** Reports show hundredths, which a weight such as 0.25 needs. */
-export function round(value: number): number {
-  return Math.round(value * 100) / 100
 }
 
 export function toTenths(value: number): number {

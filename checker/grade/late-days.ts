@@ -8,6 +8,7 @@
 import { offsetMsAt, offsetMsOf, readTime, zoneIn } from '../intake/platform-time.ts'
 import type { Decisions } from '../shared/decisions.ts'
 import type { SubmissionGrade } from '../shared/results.ts'
+import { answerAbout, type Question } from './pasted-answers.ts'
 
 export interface Lateness {
   /** The lowest possible number. */
@@ -15,45 +16,50 @@ export interface Lateness {
   /** The share of the points that remains, from 0 to 1. */
   readonly kept: number
   /** Set if the deduction may be higher. */
-  readonly question?: string
+  readonly question?: Question
 }
 
 const DAY_MS = 24 * 60 * 60 * 1000
 /** The zones of the world lie between these. */
 const ANY_ZONE = ['+14:00', '-12:00']
+const LOCAL_ZONE = Intl.DateTimeFormat().resolvedOptions().timeZone ?? 'UTC'
 
 export function latenessOf(grade: SubmissionGrade, decisions: Decisions): Lateness {
   const { free_days = 0, percent_per_day = 0 } = decisions.late ?? {}
   const keptAfter = (days: number) => Math.max(0, 1 - (Math.max(0, days - free_days) * percent_per_day) / 100)
-  const between = (possible: readonly number[], question?: string): Lateness => {
+  const between = (possible: readonly number[], question?: Question): Lateness => {
     const days = Math.min(...possible)
     const matters = new Set(possible.map(keptAfter)).size > 1
     return { days, kept: keptAfter(days), ...(matters && question && { question }) }
   }
-  const unknown = [0, Number.MAX_SAFE_INTEGER]
+  const unknown = (reason: string) =>
+    between([0, Number.MAX_SAFE_INTEGER], {
+      text: `${reason}. By how many days?`,
+      lines: [
+        answerAbout(grade.id, 'To count it as on time:', 'late_days: 0'),
+        answerAbout(grade.id, 'To count it as late, with your number of days:', 'late_days: 1'),
+      ],
+    })
   const { late_days, submitted = grade.submitted } = decisions.students?.[grade.id] ?? {}
   if (late_days !== undefined) return between([late_days])
   if (submitted === undefined || decisions.due === undefined) {
-    return grade.late
-      ? between(unknown, 'Canvas says that it is late. By how many days? Write late_days in your decisions')
-      : between([0])
+    return grade.late ? unknown('Canvas says that it is late') : between([0])
   }
   // A date alone lasts until its end.
   const due = decisions.due.replace(/^\d{4}-\d\d-\d\d$/, '$&T23:59:59')
-  if (readTime(submitted) === undefined)
-    return between(unknown, `"${submitted}" cannot be read as a time. Write submitted in your decisions`)
+  if (readTime(submitted) === undefined) return unknown(`"${submitted}" cannot be read as a time, so it may be late`)
   if (grade.due !== undefined && readTime(grade.due) === undefined) {
-    return between(
-      unknown,
-      `The student's own due date, "${grade.due}", cannot be read as a time. Write late_days in your decisions`,
-    )
+    return unknown(`The student's own due date, "${grade.due}", cannot be read as a time, so the work may be late`)
   }
   const zone = decisions.time_zone ?? offsetIn(due)
   const days = (zone ? [zone] : ANY_ZONE).map((each) => {
     const dueMs = Math.max(instantOf(due, each), instantOf(grade.due ?? due, each))
     return daysBetween(dueMs, instantOf(submitted, each), each)
   })
-  return between(days, `Whether "${submitted}" is late depends on the time zone. Write time_zone in your decisions`)
+  return between(days, {
+    text: `Whether "${submitted}" is late depends on the time zone`,
+    lines: [{ label: "If the course is in this computer's zone:", line: `time_zone: ${LOCAL_ZONE}` }],
+  })
 }
 
 /** Each day ends when the zone's clocks show the time of `due` again, so it can have 23 or 25 hours. */

@@ -1,4 +1,5 @@
 /** The marks of an oral exam, from the instructor's decisions. They are added to the points of the steps. */
+import { answerAbout, type Question } from './pasted-answers.ts'
 
 /** The part of the decisions that is about the exam. */
 interface Marks {
@@ -11,15 +12,17 @@ export interface OralGrade {
   readonly maxPoints: number
   readonly notes: readonly string[]
   /** A mark that is missing is a question, and not 0. */
-  readonly questions: readonly string[]
+  readonly questions: readonly Question[]
 }
 
 export function oralOf(id: string, { oral: maxPoints, students }: Marks): OralGrade {
   const none = { points: 0, maxPoints: maxPoints ?? 0, notes: [], questions: [] }
   if (!maxPoints) return none
   const points = students?.[id]?.oral
-  if (points === undefined)
-    return { ...none, questions: [`The oral exam has no mark. Write oral in your decisions, from 0 to ${maxPoints}`] }
+  if (points === undefined) {
+    const answer = answerAbout(id, `To give a mark, with your number from 0 to ${maxPoints}:`, `oral: ${maxPoints}`)
+    return { ...none, questions: [{ text: 'The oral exam has no mark', lines: [answer] }] }
+  }
   return { ...none, points, notes: [`oral exam: ${points} of ${maxPoints} points`] }
 }
 

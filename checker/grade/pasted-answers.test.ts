@@ -9,6 +9,26 @@ it('merges pasted answers with each other, and with the rest of the file', () =>
   expect(parseWithAnswers(text)).toEqual({ students: { ann }, partial: 'all' })
 })
 
+it('takes each kind of answer with a comment behind it, and joins lists', () => {
+  const lines = [
+    'partial: all',
+    '    students: { ann: { excused: ["3.1"] } }  # ill: see {mail}, &more',
+    '    students: { ann: { excused: ["3.2"] } } # again',
+    '    owners: { "a # b": bob } # asked',
+    '    also_for: ["3.1"] # forgotten',
+    '    also_for: ["3.2"]',
+    '    time_zone: UTC # for Ann',
+    '    time_zone: UTC',
+  ]
+  expect(parseWithAnswers(lines.join('\n'))).toEqual({
+    partial: 'all',
+    students: { ann: { excused: ['3.1', '3.2'] } },
+    owners: { 'a # b': 'bob' },
+    also_for: ['3.1', '3.2'],
+    time_zone: 'UTC',
+  })
+})
+
 it('refuses both answers to one question', () => {
   expect(() => parseWithAnswers(answer('3.1', 10) + answer('3.1', 0))).toThrow('ann: points: 3.1 has different values')
 })

@@ -1,16 +1,38 @@
 /**
- * Parses a file of decisions into which answers were pasted. Each answer is one line, such as `students: { … }`. YAML
- * allows a field only once, so these lines are parsed one by one, and merged with the rest of the file.
+ * Answers are lines that the instructor pastes into the file of decisions, such as `students: { … }`. YAML allows a
+ * field only once, so these lines are parsed one by one, and merged with the rest of the file.
  */
 import { FAILSAFE_SCHEMA, load } from 'js-yaml'
 
-const ANSWER = /^(students|owners): \{.*\}$/
-/** Other lines may refer to it, so its line must stay with them. */
-const ANCHOR = /[:,[{] *&/
+export interface LineToPaste {
+  readonly label: string
+  readonly line: string
+}
+
+/** A question to the instructor. `report/answers.ts` adds the answers to a question about one step. */
+export interface Question {
+  readonly text: string
+  readonly lines: readonly LineToPaste[]
+}
+
+const ANSWER = /^((students|owners): \{|also_for: \[|time_zone: [^\s#])/
+const ANCHOR = /[:,[{] *&([^\s,[\]{}]+)/g
+/** Each answer adds to these lists. */
+const GROWING_LISTS = ['also_for', 'excused']
+
+/** @param fields those of the student, such as `late_days: 1` */
+export function answerAbout(student: string, label: string, fields: string): LineToPaste {
+  return { label, line: `students: { ${JSON.stringify(student)}: { ${fields} } }` }
+}
+
+/** The field `points` of an answer. */
+export function pointsField(rows: readonly (readonly [step: string, points: number])[]): string {
+  return `points: { ${rows.map(([step, points]) => `"${step}": ${points}`).join(', ')} }`
+}
 
 export function parseWithAnswers(text: string): unknown {
   const lines = text.split('\n')
-  const answers = lines.map((line) => parseAnswer(line.trim()))
+  const answers = lines.map((line) => parseAnswer(line.trim(), text))
   // Empty lines keep the line numbers in error messages right.
   const rest = parse(lines.map((line, at) => (answers[at] ? '' : line)).join('\n'))
   return merge([rest, ...answers], [])
@@ -20,9 +42,11 @@ function parse(text: string): unknown {
   return load(text, { schema: FAILSAFE_SCHEMA })
 }
 
-function parseAnswer(line: string): unknown {
+function parseAnswer(line: string, file: string): unknown {
+  // A line must stay with the others if they refer to one of its anchors.
+  const isReferredTo = () => [...line.matchAll(ANCHOR)].some(([, name]) => file.includes(`*${name}`))
   try {
-    return ANSWER.test(line) && !ANCHOR.test(line) ? parse(line) : undefined
+    return ANSWER.test(line) && !isReferredTo() ? parse(line) : undefined
   } catch {
     // The mapping continues on the next line, or has a mistake that is reported with the rest of the file.
     return undefined
@@ -33,6 +57,7 @@ function parseAnswer(line: string): unknown {
 function merge(values: readonly unknown[], path: readonly string[]): unknown {
   const given = values.filter(Boolean)
   if (given.length < 2) return given[0] ?? values[0]
+  if (GROWING_LISTS.includes(path.at(-1)!) && given.every(Array.isArray)) return [...new Set(given.flat())]
   if (!given.every(isMapping)) {
     if (new Set(given.map((value) => JSON.stringify(value))).size === 1) return given[0]
     throw new Error(`${path.join(': ') || 'the file'} has different values. Keep only one of them.`)

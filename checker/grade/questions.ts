@@ -1,19 +1,16 @@
 /**
  * A grade that is in doubt is a question to the instructor, never a number: it reaches no gradebook and no student
- * until the decisions answer it. Each question names the field that does, or `report/answers.ts` prints its answers.
+ * until the decisions answer it. Each question comes with answers that can be pasted there.
  */
 
-import { visibleIdOf } from '../judge/hidden-tests.ts'
 import { hasRenamedFile, missingImportOf } from '../judge/missing-files.ts'
-import type { Decisions } from '../shared/decisions.ts'
-import { isIncident } from '../shared/incident-steps.ts'
+import type { Decisions, ReusedDecision } from '../shared/decisions.ts'
 import type { KeptStep, PartDoubt, StepGrade, SubmissionGrade } from '../shared/results.ts'
 import { latenessOf } from './late-days.ts'
 import { isInChapter } from './lesson-progress.ts'
 import { earnsShare, shareOf } from './partial-credit.ts'
-
-export const NO_MAXIMUM =
-  'The maximum is 0, because no step counts in it. Change weights or bonus, or write all steps under excused'
+import { answerAbout, pointsField, type Question } from './pasted-answers.ts'
+import { isListed, round, weightOf } from './weights.ts'
 
 const MAX_REASON_LENGTH = 160
 const PASSED_AT_HOME = 'passed all its tests at home'
@@ -21,7 +18,6 @@ const POSSIBLE_CAUSES =
   'The checker may be the one that is wrong, because it runs code differently from "npm run lab". But a random or ' +
   "newer test can also find a real mistake, and a note can be forged. Read the student's report and code"
 const ASK_FOR_FILE = "If the file is the student's own, ask for it and grade again. Otherwise, decide the points"
-const HOW_TO_DECIDE = "In your decisions, write points, or confirmed: true to keep the checker's result"
 
 const PART_DOUBTS: Readonly<Record<PartDoubt, string>> = {
   'not mixed': 'our other parts could not be put into the file',
@@ -30,34 +26,35 @@ const PART_DOUBTS: Readonly<Record<PartDoubt, string>> = {
   'own state': "our other parts cannot work with the student's own fields",
 }
 
-/** Whoever is excused from a step is excused from its hidden tests, too. */
-export function isExcusedFrom(step: string, excused: readonly string[]): boolean {
-  return excused.includes(step) || excused.includes(visibleIdOf(step))
-}
-
-export function questionsAbout(grade: SubmissionGrade, decisions: Decisions): string[] {
+/** @param counts whether the student gets a grade, which an oral mark alone can cause */
+export function questionsAbout(grade: SubmissionGrade, decisions: Decisions, counts: boolean): Question[] {
   const { id, question, submitted } = grade
   const { submitted: decidedTime } = decisions.students?.[id] ?? {}
   const isTimed = (decidedTime ?? submitted) !== undefined && (decisions.late?.percent_per_day ?? 0) > 0
-  const reused = (decisions.reused ?? []).filter(({ student }) => (student === undefined ? isTimed : student === id))
+  const reused = (decisions.reused ?? []).filter(
+    ({ student, isColumn }) => isColumn || (student === undefined ? isTimed : student === id),
+  )
+  const owner = { label: "With the student's id in place of ID:", line: `owners: { ${JSON.stringify(id)}: ID }` }
   return [
-    ...(question ? [`Unknown student: ${question}. Whose is it? Write owners: { ${JSON.stringify(id)}: ID }`] : []),
-    ...reused.map(
-      ({ field, steps }) =>
-        `${field} was written for ${steps.join(', ')}. ` +
-        'Give each assignment its own file of decisions, with --overrides',
-    ),
+    ...(question ? [{ text: `Unknown student: ${question}. Whose is it?`, lines: [owner] }] : []),
+    ...reused.map(questionAboutReuse),
     ...[latenessOf(grade, decisions).question ?? []].flat(),
-    ...questionsAboutPoints(grade, decisions),
+    ...questionsAboutPoints(grade, decisions, counts),
   ]
 }
 
-/** The failing steps of labs whose points the instructor has to decide. */
+export function questionAboutMaximum({ id, labs }: SubmissionGrade): Question {
+  const steps = labs.flatMap((lab) => lab.steps.map(({ step }) => step))
+  return {
+    text: 'The maximum is 0, because no step counts in it. Change weights or bonus, or excuse the student',
+    lines: [answerAbout(id, 'To give no grade:', `excused: ${listOf(steps)}`)],
+  }
+}
+
+/** The steps whose points the instructor has to decide. */
 export function stepsInDoubt(grade: SubmissionGrade, decisions: Decisions): KeptStep[] {
   if (grade.status !== 'graded') return []
-  return undecidedSteps(grade, decisions).filter(
-    (step) => hasPrintedAnswers(step) && doubtsAbout(grade, step, decisions).length > 0,
-  )
+  return undecidedSteps(grade, decisions).filter((step) => doubtsAbout(grade, step, decisions).length > 0)
 }
 
 /** Whether one of the open questions is about the pass note of this step. */
@@ -65,34 +62,49 @@ export function asksAboutNote(questions: readonly string[], step: string): boole
   return questions.some((question) => question.startsWith(`${step} ${PASSED_AT_HOME}`))
 }
 
-function hasPrintedAnswers({ step, status }: StepGrade): boolean {
-  return status !== 'passed' && !isIncident(step)
+function questionAboutReuse({ field, isColumn, steps, newSteps }: ReusedDecision): Question {
+  const past = steps.length > 0 ? `was written for ${steps.join(', ')}` : 'has points already'
+  const advice = isColumn
+    ? 'Give each assignment its own column on the platform, export again, and name the column with --column'
+    : 'Give each assignment its own file of decisions, with --overrides'
+  const answer = { label: 'If this is the same assignment:', line: `also_for: ${listOf(newSteps)}` }
+  return { text: `${field} ${past}. ${advice}`, lines: [answer] }
 }
 
-function undecidedSteps({ id, labs }: SubmissionGrade, decisions: Decisions): KeptStep[] {
+function listOf(steps: readonly string[]): string {
+  return `[${steps.map((step) => `"${step}"`).join(', ')}]`
+}
+
+export function undecidedSteps({ id, labs }: SubmissionGrade, decisions: Decisions): KeptStep[] {
   const { confirmed, points = {}, excused = [] } = decisions.students?.[id] ?? {}
   if (confirmed) return []
-  return labs
-    .flatMap((lab) => lab.steps)
-    .filter(({ step }) => points[step] === undefined && !isExcusedFrom(step, excused))
+  return labs.flatMap((lab) => lab.steps).filter(({ step }) => points[step] === undefined && !isListed(step, excused))
 }
 
-function questionsAboutPoints(grade: SubmissionGrade, decisions: Decisions): string[] {
+function questionsAboutPoints(grade: SubmissionGrade, decisions: Decisions, counts: boolean): Question[] {
   const all = grade.labs.flatMap((lab) => lab.steps)
   const open = undecidedSteps(grade, decisions)
+  const fullPoints = open.map(({ step, maxPoints }) => [step, round(maxPoints * weightOf(step, decisions))] as const)
+  const aboutAll = (text: string, toConfirm: string): Question => ({
+    text,
+    lines: [
+      answerAbout(grade.id, 'To give full points:', pointsField(fullPoints)),
+      answerAbout(grade.id, toConfirm, 'confirmed: true'),
+    ],
+  })
   if (grade.status === 'rejected') {
-    return open.some(({ key }) => key !== '') ? [`The points are those of an earlier submission. ${HOW_TO_DECIDE}`] : []
+    if (open.some(({ key }) => key !== '')) {
+      return [aboutAll('The points are those of an earlier submission', 'To keep these points:')]
+    }
+    const unread = `The submission was rejected, so no code was judged for ${open.map(({ step }) => step).join(', ')}`
+    return counts && open.length > 0 ? [aboutAll(unread, 'To give no points for the code:')] : []
   }
   if (grade.status === 'error') return []
-  const questions = open.flatMap((step) =>
-    doubtsAbout(grade, step, decisions).map((doubt) =>
-      hasPrintedAnswers(step) ? doubt : `${doubt}. ${HOW_TO_DECIDE}`,
-    ),
-  )
+  const questions = open.flatMap((step) => doubtsAbout(grade, step, decisions).map((text) => ({ text, lines: [] })))
   const isEmpty = open.length === all.length && all.length > 0 && all.every((step) => step.status === 'not begun')
   const isWatcher = all.some((step) => isInChapter(grade, step))
   return isEmpty && !isWatcher && questions.length === 0
-    ? [`Files were handed in, but none of these steps is begun in them. ${HOW_TO_DECIDE}`]
+    ? [aboutAll('Files were handed in, but none of these steps is begun in them', 'To give no points:')]
     : questions
 }
 

@@ -111,6 +111,7 @@ export function readDecisions(
     late: fields({ free_days: number, percent_per_day: number }),
     weights: byStep,
     bonus: steps,
+    also_for: steps,
     oral: number,
     partial: (value, where) => (Array.isArray(value) ? steps(value, where) : oneOf('all')(value, where)),
     students: (value) =>

@@ -4,6 +4,7 @@
  */
 import type { Lab } from '#course/catalog.ts'
 import type { Decisions } from '../shared/decisions.ts'
+import { isListed, weightOf } from './weights.ts'
 
 export function withStarBonus(decisions: Decisions, labs: readonly Lab[]): Decisions {
   const stars = labs.flatMap((lab) => lab.steps.filter(({ star }) => star).map(({ id }) => id))
@@ -11,10 +12,10 @@ export function withStarBonus(decisions: Decisions, labs: readonly Lab[]): Decis
 }
 
 /** A sentence for the instructor, if a student who does all steps without a star would not get full points. */
-export function warnAboutStars(labs: readonly Lab[], { bonus = [], weights = {} }: Decisions): string[] {
+export function warnAboutStars(labs: readonly Lab[], decisions: Decisions): string[] {
   const steps = labs
-    .flatMap((lab) => lab.steps.map((step) => ({ ...step, weight: weights[step.id] ?? weights[lab.number] ?? 1 })))
-    .filter(({ id, weight }) => weight > 0 && !bonus.includes(id))
+    .flatMap((lab) => lab.steps.map((step) => ({ ...step, weight: weightOf(step.id, decisions) })))
+    .filter(({ id, weight }) => weight > 0 && !isListed(id, decisions.bonus))
   const stars = steps.filter(({ star }) => star)
   const required = steps.filter(({ star }) => !star)
   if (stars.length === 0 || required.length === 0) return []

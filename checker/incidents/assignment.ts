@@ -8,6 +8,7 @@ import { hasBugs } from '#incidents/components/read-bug.ts'
 import { INCIDENTS } from '#incidents/list.ts'
 import type { Delivery } from '../intake/deliveries.ts'
 import type { Roster } from '../intake/roster.ts'
+import type { Answering } from '../report/answers.ts'
 import type { ClassRow } from '../report/class-page.ts'
 import { labOfIncidents } from '../shared/incident-steps.ts'
 import { chooseHandIns } from './choose-hand-ins.ts'
@@ -31,7 +32,8 @@ export function assignIncidents(root: string, words: readonly string[], ownSeeds
     lab,
     judging: judgingOfIncidents(root, standIn),
     choose: (all: readonly Delivery[], roster: Roster = []) => chooseHandIns(all, { lab, roster, ownSeeds }),
-    table: (rows: readonly ClassRow[], roster: Roster = []) => tableOfIncidents(rows, lab, roster),
+    table: (rows: readonly ClassRow[], answering: Answering, roster: Roster = []) =>
+      tableOfIncidents(rows, lab, roster, answering),
     write: (out: string, rows: readonly ClassRow[], roster: Roster = []) =>
       writeIncidentReports(out, rows, lab, roster),
   }

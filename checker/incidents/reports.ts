@@ -5,6 +5,7 @@ import { alignColumns } from '#course/terminal/layout.ts'
 import { writeWhole } from '../grade/store.ts'
 import type { Roster } from '../intake/roster.ts'
 import { writeTable } from '../intake/spreadsheet.ts'
+import { type Answering, howToAnswer, withAnswers } from '../report/answers.ts'
 import type { ClassRow } from '../report/class-page.ts'
 import { plainLine, plainText } from '../report/plain-text.ts'
 import { sandboxNote } from '../report/sandbox-note.ts'
@@ -24,7 +25,7 @@ interface Line {
 /** Of a file's name, without `.html.tmp`. */
 const MAX_NAME = 200
 
-export function tableOfIncidents(rows: readonly ClassRow[], lab: Lab, roster: Roster): string {
+export function tableOfIncidents(rows: readonly ClassRow[], lab: Lab, roster: Roster, answering: Answering): string {
   const lines = linesOf(rows, lab, roster)
   const table = alignColumns([
     ['Student', ...titlesOf(lab), 'Points'],
@@ -36,7 +37,16 @@ export function tableOfIncidents(rows: readonly ClassRow[], lab: Lab, roster: Ro
   ])
   const notes = lines.flatMap(({ id, notes }) => notes.map((note) => `  ${id}: ${note}`))
   const sandbox = sandboxNote(rows.flatMap(({ grade }) => grade.labs))
-  return [table, ...(notes.length > 0 ? ['', 'Who needs a look', ...notes] : []), '', ...sandbox].join('\n')
+  const answers = rows
+    .flatMap(({ grade, final }) => withAnswers(grade.id, final, answering))
+    .flatMap(({ lines }) => lines.flatMap(({ label, line }) => [`  ${label}`, `    ${plainText(line)}`]))
+  return [
+    table,
+    ...(notes.length > 0 ? ['', 'Who needs a look', ...notes] : []),
+    ...(answers.length > 0 ? ['', howToAnswer(answering), ...answers] : []),
+    '',
+    ...sandbox,
+  ].join('\n')
 }
 
 /** Unlike the other reports, these stay when a later run grades labs into the same folder. */

@@ -1,5 +1,8 @@
 /** The questions to the instructor, with lines to paste: the two answers, and the command that repeats the run. */
 import type { FinalGrade, StepInDoubt } from '../grade/final-grade.ts'
+import { answerAbout, type LineToPaste, pointsField, type Question } from '../grade/pasted-answers.ts'
+import { visibleIdOf } from '../judge/hidden-tests.ts'
+import { isIncident } from '../shared/incident-steps.ts'
 
 /** What only the command line knows. */
 export interface Answering {
@@ -10,26 +13,12 @@ export interface Answering {
   readonly repeatCommand?: (student: string, step: string, seed: number) => string | undefined
 }
 
-interface LineToPaste {
-  readonly label: string
-  readonly line: string
-}
-
-export interface ShownQuestion {
-  readonly text: string
-  readonly lines: readonly LineToPaste[]
-}
-
-/** If a step raises several questions, its lines follow the last one. */
-export function withAnswers(
-  student: string,
-  { questions, inDoubt }: FinalGrade,
-  answering: Answering,
-): ShownQuestion[] {
-  const subjects = questions.map((text) => text.split(/[: ]/, 1)[0])
-  return questions.map((text, at) => {
-    const step = inDoubt.find(({ step }) => subjects.lastIndexOf(step) === at)
-    return { text, lines: step ? linesFor(student, step, answering) : [] }
+/** If a step and its hidden tests raise several questions, the lines follow the last one. */
+export function withAnswers(student: string, { asked, inDoubt }: FinalGrade, answering: Answering): Question[] {
+  const subjects = asked.map(({ text }) => visibleIdOf(text.split(/[: ]/, 1)[0]!))
+  return asked.map((question, at) => {
+    const rows = inDoubt.filter(({ step }) => subjects.lastIndexOf(visibleIdOf(step)) === at)
+    return rows.length > 0 ? { ...question, lines: linesFor(student, rows, answering) } : question
   })
 }
 
@@ -40,16 +29,15 @@ export function howToAnswer({ file, isRepeat }: Answering): string {
     : 'Write each answer as a line of a file, and run the same command again with --overrides FILE.'
 }
 
-function linesFor(
-  student: string,
-  { step, fullPoints, points, seed }: StepInDoubt,
-  answering: Answering,
-): LineToPaste[] {
-  const answer = (given: number) => `students: { ${JSON.stringify(student)}: { points: { "${step}": ${given} } } }`
-  const command = seed === undefined ? undefined : answering.repeatCommand?.(student, step, seed)
+/** @param rows those of one step */
+function linesFor(student: string, rows: readonly StepInDoubt[], answering: Answering): LineToPaste[] {
+  const answer = (label: string, pointsOf: (row: StepInDoubt) => number) =>
+    answerAbout(student, label, pointsField(rows.map((row) => [row.step, pointsOf(row)])))
+  const { step, seed, hasPassed } = rows[0]!
+  const command = seed === undefined || isIncident(step) ? undefined : answering.repeatCommand?.(student, step, seed)
   return [
-    { label: 'To give full points:', line: answer(fullPoints) },
-    { label: 'To let the failure stand:', line: answer(points) },
+    answer('To give full points:', ({ fullPoints }) => fullPoints),
+    hasPassed ? answer('To give no points:', () => 0) : answer('To let the failure stand:', ({ points }) => points),
     ...(command ? [{ label: 'To repeat the graded run:', line: command }] : []),
   ]
 }

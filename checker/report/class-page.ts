@@ -5,9 +5,10 @@ import { type FinalGrade, finalSteps } from '../grade/final-grade.ts'
 import { describeCode, describeWork, isInChapter, progressOf } from '../grade/lesson-progress.ts'
 import { describeLostPoints } from '../grade/lost-points.ts'
 import { stepsThatNeedALook } from '../grade/needs-a-look.ts'
+import type { Question } from '../grade/pasted-answers.ts'
 import { fileNameOf } from '../grade/store.ts'
 import type { StepGrade, SubmissionGrade } from '../shared/results.ts'
-import { type Answering, howToAnswer, type ShownQuestion, withAnswers } from './answers.ts'
+import { type Answering, howToAnswer, withAnswers } from './answers.ts'
 import { type ClassLessons, lessonsSection } from './lessons-section.ts'
 import { pageOf } from './page.ts'
 import { escapeMarkup } from './plain-text.ts'
@@ -28,7 +29,6 @@ export interface CopyCounts {
 
 const STUCK_STEPS = 10
 const TESTS_OF_STEP = 3
-const EXAMPLE_ANSWER = 'An answer about one student looks like <code>students: { "4711": { late_days: 1 } }</code>.'
 const ABOUT_PROGRESS =
   'The checker has tested the code against the lessons. What was written, watched or taken from a checkpoint is mostly ' +
   "from the student's own record, which students can edit."
@@ -46,7 +46,7 @@ export function classPage(
   const questions = rows.flatMap(({ grade, final }) =>
     withAnswers(grade.id, final, answering).map((question) => [link(grade), questionCell(question)]),
   )
-  const advice = `<p>${escapeMarkup(howToAnswer(answering))} ${EXAMPLE_ANSWER}</p>`
+  const advice = `<p>${escapeMarkup(howToAnswer(answering))}</p>`
   const look = rows.flatMap((row) => reasonsToLook(row).map((reason) => [link(row.grade), escapeMarkup(reason)]))
   const stuck = hardestSteps(rows).map(({ step, wrong, reached, tests }) => [
     escapeMarkup(`${step.step} ${step.title}`),
@@ -86,7 +86,7 @@ export function classPage(
   return pageOf('The class', parts.join('\n'))
 }
 
-function questionCell({ text, lines }: ShownQuestion): string {
+function questionCell({ text, lines }: Question): string {
   const blocks = lines.map(
     ({ label, line }) => `<div><small>${label}</small><pre class="paste">${escapeMarkup(line)}</pre></div>`,
   )

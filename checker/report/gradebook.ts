@@ -1,7 +1,9 @@
 /** Points for the gradebook: into the platform's own export, which it then takes back, or as a table of our own. */
 
-import { type FinalGrade, type FinalStep, round, totalOf } from '../grade/final-grade.ts'
+import { type FinalGrade, type FinalStep, totalOf } from '../grade/final-grade.ts'
 import { type Progress, progressOf } from '../grade/lesson-progress.ts'
+import type { FilledColumn } from '../grade/reused-decisions.ts'
+import { round } from '../grade/weights.ts'
 import { columnsOf, isBlackboardTitle, named, numberIn } from '../intake/columns.ts'
 import { createNamer, type Roster } from '../intake/roster.ts'
 import { plainTitle, readTable, type Table, writeTable } from '../intake/spreadsheet.ts'
@@ -123,6 +125,19 @@ export function fillGradebook(
   return { text, title, isNew, withoutPoints, withoutRow, aboveMaximum, excused, changed }
 }
 
+/** Throws if the export has no such column. */
+export function columnToFill(file: string, column: string | undefined): FilledColumn {
+  const table = readTable(file)
+  const { index, title, isNew } = explainedBy(file, () => targetIn(table, column))
+  return {
+    name: title.replace(/ \(\d+\)$| \[.*\]/, ''),
+    isNew,
+    // Moodle's worksheet belongs to one assignment.
+    isDefault: column === undefined && columnsOf(table).platform !== 'Moodle',
+    hasPoints: table.rows.some((cells) => !isPointsPossible(cells) && numberIn(cells[index] ?? '') !== undefined),
+  }
+}
+
 interface Maximum {
   readonly value: number
   readonly hasComma: boolean
@@ -164,7 +179,7 @@ function targetIn(table: Table, column: string | undefined): Target {
     if (column && assignments.length > 0) {
       throw new Error(
         `no single assignment is named "${column}". There are: ${assignments.join(', ')}. For a new one, create ` +
-          'it on the platform and export again, or leave out --column.',
+          'it on the platform and export again.',
       )
     }
     if (column && /\(\d+\)$/.test(column)) named(table, column)

@@ -412,10 +412,32 @@ describe('the ends of the arithmetic', () => {
     expect(finalGrade(lee, { students: { 104: { excused: ['3.2'] } } })).toMatchObject({ points: 10, maxPoints: 10 })
   })
 
+  it.each<[Decisions, number]>([
+    [{ bonus: ['3.2'] }, 10],
+    [{ bonus: ['3.2h'] }, 20],
+    [{ weights: { '3.2': 0 } }, 10],
+    [{ weights: { 3: 2, '3.2': 3 } }, 80],
+    [{ weights: { 3: 2, '3.2h': 0.5 } }, 45],
+  ])('a hidden row follows its step, unless it is named: %j', (decisions, maxPoints) => {
+    expect(finalGrade(lee, decisions).maxPoints).toBe(maxPoints)
+  })
+
+  it('an answer about a step names its hidden row, too', () => {
+    const table = tableOf([{ ...lee, passedAtHome: ['3.2'] }], createPaint(false), { weights: { '3.2h': 0.5 } })
+    expect(table).toContain('students: { "104": { points: { "3.2": 10, "3.2h": 5 } } }')
+    expect(table).toContain('students: { "104": { points: { "3.2": 0, "3.2h": 0 } } }')
+  })
+
   it('a total is the sum of what the report lists', () => {
     const students = { 104: { late_days: 1, extra: 2 } }
     const late = { percent_per_day: 10 }
-    const decisions: Decisions = { partial: 'all', weights: { '3.2': 0.25 }, hidden: 'nothing', late, students }
+    const decisions: Decisions = {
+      partial: 'all',
+      weights: { '3.2': 0.25, '3.2h': 1 },
+      hidden: 'nothing',
+      late,
+      students,
+    }
     writeReports(join(place, 'sum'), [lee], processIsolation, { decisions })
     const [total, ...listed] = read('sum/104.txt').match(/[\d.]+ (of [\d.]+ |extra )?points/g) ?? []
     expect(total).toBe('19.4 of 22.5 points')

@@ -7,10 +7,11 @@ import { describeTotal, finalGrade, finalSteps, totalOf } from '../grade/final-g
 import { describeProgress, progressOf } from '../grade/lesson-progress.ts'
 import { describeLostPoints } from '../grade/lost-points.ts'
 import { stepsThatNeedALook } from '../grade/needs-a-look.ts'
+import type { Question } from '../grade/pasted-answers.ts'
 import { createNamer } from '../intake/roster.ts'
 import type { Decisions } from '../shared/decisions.ts'
 import type { LabGrade, StepGrade, SubmissionGrade } from '../shared/results.ts'
-import { type Answering, howToAnswer, type ShownQuestion, withAnswers } from './answers.ts'
+import { type Answering, howToAnswer, withAnswers } from './answers.ts'
 import { plainLine, plainText } from './plain-text.ts'
 import { sandboxNote } from './sandbox-note.ts'
 
@@ -74,14 +75,14 @@ export function tableOf(
       lines.push(`    does not count, replaced by a later submission: ${plainLine(source)}`)
     lines.push('')
   }
-  if (rows.some(({ final }) => final.inDoubt.length > 0)) lines.push(`  ${howToAnswer(answering)}`, '')
+  if (rows.some(({ final }) => final.questions.length > 0)) lines.push(`  ${howToAnswer(answering)}`, '')
   const notes = sandboxNote(grades.flatMap(({ labs }) => labs)).map((note) => `  ${note}`)
   const version = paint.quiet(`Brain & Muscle ${versionNumber()}`)
   return [...lines, `  ${paint.quiet(LEGEND)}`, ...notes, `  ${version}`, ''].join('\n')
 }
 
 /** Nothing is cut or wrapped, so that each line can be pasted. */
-function questionLines({ text, lines }: ShownQuestion, paint: Paint): string[] {
+function questionLines({ text, lines }: Question, paint: Paint): string[] {
   const whole = (each: string) => plainText(each).replace(/[\n\t]/g, ' ')
   return [
     `    ${paint.bad('?')} ${whole(text)}`,

@@ -19,6 +19,8 @@ export interface Decisions {
   readonly owners?: Readonly<Record<string, readonly string[]>> | undefined
   /** Ids of students who work together: a submission of one counts for all. */
   readonly groups?: readonly (readonly string[])[] | undefined
+  /** Steps that belong to this assignment, although earlier runs applied these decisions only to others. */
+  readonly also_for?: readonly string[]
   /** Not in the file: those of its decisions that belong to another assignment. */
   readonly reused?: readonly ReusedDecision[]
   /** The results of hidden tests that students see. Default: `count`. */
@@ -44,8 +46,12 @@ export interface ReusedDecision {
   /** Undefined for a decision about everybody. */
   readonly student?: string
   readonly field: string
-  /** To which it was applied before. */
+  /** True if the decision is the gradebook's default column. */
+  readonly isColumn?: true
+  /** To which it was applied before. Empty if they are not known. */
   readonly steps: readonly string[]
+  /** The steps of this run that are not among them. */
+  readonly newSteps: readonly string[]
 }
 
 /** The results that a student sees: nothing, the number of passed tests, or the complete failures. */

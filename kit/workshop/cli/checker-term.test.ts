@@ -201,7 +201,7 @@ it('Moodle', async () => {
   expect(await week(third, sheet, '3.5', ...own)).toEqual(['', '', '', ''])
   expect(printed).toContain('may be that of another assignment')
   expect(await week(third, worksheet(3), '3.5', ...own)).toEqual(['', '', '', '100'])
-  expect(printed).toContain('Write owners: { "Grün_30": ID }')
+  expect(printed).toContain('owners: { "Grün_30": ID }')
   put('3.yaml', 'owners: { "Grün_30": [31, 32] }')
   expect(await week(third, worksheet(3), '3.5', ...own)).toEqual(['', '100', '100', '100'])
   put('3.yaml', 'owners: { "Grün_30": 99 }')
@@ -244,7 +244,7 @@ it.each([
   expect(result('class.html')).toContain('is taken for a second repository')
   expect(await week(2, '6.1', { bob: RIGHT })).toEqual(['', '100', 'EX', ''])
   expect(await week(3, '3.5', { [team]: RIGHT, who: RIGHT })).toEqual(['100', '', team === 'ann' ? '' : '100', ''])
-  expect(printed).toContain('Write owners: { "k8s-3-who": ID }')
+  expect(printed).toContain('owners: { "k8s-3-who": ID }')
   expect(await week(3, '3.5', {}, '--overrides', put('3.yaml', LATE + decisions))).toEqual(['100', '', '100', '90'])
 })
 
@@ -454,4 +454,55 @@ it("takes the answers that it has printed, also into a group's report, and keeps
   expect(printed).toContain('--seed 4711')
   put('results/overrides.yaml', 'students: { "1": { points: 10 } }')
   await expect(run('3.1')).rejects.toThrow('must name each step, as in { "3.1": 10 }')
+})
+
+/** The answer that was printed under this label, with a comment behind it. */
+function answerUnder(label: string): string {
+  const lines = printed.split('\n')
+  const at = lines.findIndex((line) => line.includes(label))
+  expect(at, printed).toBeGreaterThan(0)
+  return `${lines[at + 1]}  # as agreed\n`
+}
+
+const ANN = 'Last Name,First Name,Username,Student ID,Lab [Total Pts: 100 Score] |7\nLee,Ann,ann,s1,\n'
+const ANNS_UPLOAD = 'Lab_ann_attempt_2026-03-01-10-00-00_labs.zip'
+
+it('asks when a deadline meets a new step, but not when some of its steps are graded again', async () => {
+  const file = download('1.zip', { [ANNS_UPLOAD]: work(RIGHT, '3.1', '3.2', '3.3') })
+  const run = (steps: string) => grade('Lab', file, '--step', steps, '--gradebook', put('a.csv', ANN), '--column=Lab')
+  put('results/overrides.yaml', DUE_MARCH_1)
+  expect(await run('3.1,3.2')).toEqual(['100'])
+  const extended = DUE_MARCH_1.replace('03-01', '03-02')
+  put('results/overrides.yaml', extended)
+  expect([await run('3.1'), await run('3.1,3.2'), await run('3.2')]).toEqual([['100'], ['100'], ['100']])
+  expect([await run('3.1-3.3'), await run('3.1-3.3')]).toEqual([[''], ['']])
+  put('results/overrides.yaml', extended + answerUnder('If this is the same assignment'))
+  expect(await run('3.1-3.3')).toEqual(['100'])
+})
+
+it("asks before the default column loses another assignment's points", async () => {
+  const file = download('1.zip', { 'leeann_1_10_labs.zip': work(RIGHT, '3.1', '3.2') })
+  const fresh = 'Student,ID,SIS User ID,SIS Login ID,Section\nPoints Possible,,,,\n"Lee, Ann",1,s1,ann,A\n'
+  const imported = fresh.replace('Section', '$&,Brain & Muscle (5)').replace(',,,,', '$&,100').replace(',A\n', ',A,7\n')
+  const run = (steps: string, text: string) => grade('Brain', file, '--step', steps, '--gradebook', put('a.csv', text))
+  expect([await run('3.1', imported), printed]).toEqual([['7'], expect.stringContaining('has points already')])
+  expect([await run('3.1', fresh), await run('3.1', imported)]).toEqual([['10'], ['100']])
+  expect([await run('3.2', imported), printed]).toEqual([['7'], expect.stringContaining('was written for 3.1')])
+  put('results/overrides.yaml', answerUnder('If this is the same assignment'))
+  expect(await run('3.2', imported)).toEqual(['100'])
+})
+
+it.each([
+  { decisions: 'oral: 10', upload: work(RIGHT, '3.1'), label: 'To give a mark', cell: '100' },
+  { decisions: 'oral: 10\nstudents: { ann: { oral: 10 } }', upload: 'Rar!', label: 'To give no points', cell: '50' },
+  { decisions: 'students: { ann: { extra: 1 } }', upload: 'Rar!', label: 'To give full points', cell: '110' },
+  { decisions: '', upload: work(RIGHT, '3.2'), label: 'To give no points', cell: '0' },
+  { decisions: `${LATE}due: 2026-03-01T09:00Z`, upload: work(RIGHT, '3.1'), label: "computer's zone", cell: /^\d+$/ },
+])('holds a grade back until "$label" is pasted: $decisions', async ({ decisions, upload, label, cell }) => {
+  const file = download('1.zip', { [ANNS_UPLOAD]: upload })
+  const run = () => grade('Lab', file, '--step', '3.1', '--gradebook', put('a.csv', ANN))
+  put('results/overrides.yaml', decisions)
+  expect(await run()).toEqual([''])
+  put('results/overrides.yaml', `${decisions}\n${answerUnder(label)}`)
+  expect(await run()).toEqual([typeof cell === 'string' ? cell : expect.stringMatching(cell)])
 })

@@ -177,7 +177,7 @@ export async function main(
     progressLine.clear()
     const text =
       incidents && values.format === 'table'
-        ? incidents.table(rowsOf(grades, decisions), values.only.length > 0 ? [] : roster)
+        ? incidents.table(rowsOf(grades, decisions), answering, values.only.length > 0 ? [] : roster)
         : FORMATS[values.format]!({ grades, decisions, isolation, answering })
     if (text !== undefined) console.log(text)
     // After the table, which can be longer than the screen.

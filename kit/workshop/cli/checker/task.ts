@@ -7,13 +7,13 @@ import { UsageError, wholeNumber } from '#course/terminal/usage-error.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { onlySteps } from '../../../../checker/grade/merge.ts'
 import { readDecisions } from '../../../../checker/grade/read-decisions.ts'
-import { findReused } from '../../../../checker/grade/reused-decisions.ts'
+import { findReused, type Reuse } from '../../../../checker/grade/reused-decisions.ts'
 import { withStarBonus } from '../../../../checker/grade/star-steps.ts'
 import type { Grader } from '../../../../checker/incidents/grade-hand-in.ts'
 import { type Roster, readRoster } from '../../../../checker/intake/roster.ts'
 import { withHiddenTests } from '../../../../checker/judge/hidden-tests.ts'
 import type { Answering } from '../../../../checker/report/answers.ts'
-import { fillGradebook } from '../../../../checker/report/gradebook.ts'
+import { columnToFill } from '../../../../checker/report/gradebook.ts'
 import { plainLine } from '../../../../checker/report/plain-text.ts'
 import type { Decisions } from '../../../../checker/shared/decisions.ts'
 import { ALL_INCIDENTS, isIncident } from '../../../../checker/shared/incident-steps.ts'
@@ -43,6 +43,8 @@ export interface Task {
   readonly answering: Answering
   readonly roster: Roster | undefined
   readonly decisions: Decisions
+  /** Undefined without a folder of results. */
+  readonly reuse: Reuse | undefined
 }
 
 export async function readTask(values: Flags, paths: readonly string[], grader: Grader | undefined): Promise<Task> {
@@ -61,11 +63,15 @@ export async function readTask(values: Flags, paths: readonly string[], grader: 
     ? catalog
     : onlySteps(catalog, stepFilter(catalog, asked, courseSteps)).map((lab) => withHiddenTests(lab, hidden))
 
-  const { roster, decided } = readOrExplain(() => {
-    if (values.gradebook) fillGradebook(resolve(values.gradebook), [], values.column)
+  const { roster, decided, reuse } = readOrExplain(() => {
+    const column = values.gradebook ? columnToFill(resolve(values.gradebook), values.column) : undefined
     const people = values.roster ?? values.gradebook
     const roster = people ? readRoster(resolve(people), values['id-column']) : undefined
-    return { roster, decided: findDecisions(values, labs, roster) }
+    const decisions = findDecisions(values, roster)
+    if (!values.out) return { roster, decided: decisions }
+    const steps = labs.flatMap((lab) => lab.steps.map(({ id }) => id))
+    const reuse = findReused(resolve(values.out), { steps, file: resolve(decisionsFile(values)!), decisions, column })
+    return { roster, decided: { ...decisions, reused: reuse.reused }, reuse }
   })
   const decisions = values['star-bonus'] ? withStarBonus(decided, labs) : decided
   if (values['star-bonus'] && labs.every((lab) => lab.steps.every(({ star }) => star))) {
@@ -74,7 +80,7 @@ export async function readTask(values: Flags, paths: readonly string[], grader: 
     )
   }
   const answering = answeringFor(values, paths)
-  return { incidents, catalog, labs, asked, hidden, seconds, workers, seed, answering, roster, decisions }
+  return { incidents, catalog, labs, asked, hidden, seconds, workers, seed, answering, roster, decisions, reuse }
 }
 
 async function assignIncidents(values: Flags, paths: readonly string[], grader: Grader | undefined) {
@@ -94,14 +100,10 @@ function readOrExplain<Result>(read: () => Result): Result {
   }
 }
 
-function findDecisions(values: Flags, labs: readonly Lab[], roster: Roster | undefined): Decisions {
-  const { overrides, out } = values
+function findDecisions(values: Flags, roster: Roster | undefined): Decisions {
   const path = decisionsFile(values)
-  if (!path || (!overrides && !existsSync(path))) return {}
-  const file = resolve(path)
+  if (!path || (!values.overrides && !existsSync(path))) return {}
   const steps = new Set(readCatalog().flatMap((lab) => [String(lab.number), ...lab.steps.map(({ id }) => id)]))
   const known = { has: (name: string) => steps.has(name) || name === ALL_INCIDENTS || isIncident(name) }
-  const decisions = readDecisions(file, known, roster && new Set(roster.map(({ id }) => id)))
-  const asked = labs.flatMap((lab) => lab.steps.map(({ id }) => id))
-  return out ? { ...decisions, reused: findReused(resolve(out), file, decisions, asked) } : decisions
+  return readDecisions(resolve(path), known, roster && new Set(roster.map(({ id }) => id)))
 }

@@ -38,6 +38,7 @@ export async function writeResults(out: string, values: Flags, task: Task, resul
   const records = groupByWork(all).flatMap(([{ lessonRecords }]) => (lessonRecords ? [lessonRecords] : []))
   const lessons = { chapters: readChapters(root), records }
   const reports = { decisions, answering, gradebook, column: values.column, copies, lessons, roster, unjudged, remarks }
+  task.reuse?.remember()
   sentences.push(...writeReports(out, reported, run.isolation, reports))
   if (incidents) sentences.push(incidents.write(out, rowsOf(reported, decisions), roster))
   const graded = incidents ? incidents.lab.steps.map(({ id }) => id) : asked
