@@ -38,6 +38,7 @@ export const start: StartProgram = async (argv) => {
     flags.listenClientUrls,
     tls,
     startMember({ raft, disk, network, clock, uniqueId: () => randomUUID() }),
+    log,
   )
   log.info(`serving, with ${records.length} records from its disk`)
 

@@ -3,7 +3,7 @@
  * its request.
  */
 import { type MemberConnection, NotSentError } from '#apiserver/given/small/store-client.ts'
-import { describeError } from '#kit/contracts/log.ts'
+import { describeError, type Log, logIfBug } from '#kit/contracts/log.ts'
 import type { Change, Store } from '#kit/contracts/small-store.ts'
 import { dialer, type JsonSocket, listen, type TlsFiles } from './json-socket.ts'
 
@@ -26,7 +26,7 @@ interface Answer {
   readonly error?: string
 }
 
-export async function serveStore(url: string, tls: TlsFiles, store: Store): Promise<void> {
+export async function serveStore(url: string, tls: TlsFiles, store: Store, log: Log): Promise<void> {
   await listen<Answer, Request>(url, tls, (socket) => {
     const watches = new Map<number, () => void>()
     async function answer(request: Request): Promise<void> {
@@ -41,7 +41,11 @@ export async function serveStore(url: string, tls: TlsFiles, store: Store): Prom
       watches.delete(id)
     }
     socket.onValue((request) =>
-      answer(request).catch((error) => socket.send({ id: request.id, error: describeError(error) })),
+      answer(request).catch((error) => {
+        // With a plain Error, a right member says that it does not know the outcome.
+        if (error?.name !== 'Error') logIfBug(log, request.type, error)
+        socket.send({ id: request.id, error: describeError(error) })
+      }),
     )
     socket.onClose(() => {
       for (const stop of watches.values()) stop()

@@ -57,6 +57,7 @@ import { readUpFlags, type UpFlags } from './cluster-options.ts'
 import { runDetached, starterOf } from './up/detached.ts'
 import { stopOnSignal, surviveClosedTerminal } from './up/interruption.ts'
 import { explainThrown, failureOf, sayHowToUse } from './up/messages.ts'
+import { followOwnErrors } from './up/own-errors.ts'
 
 const FOLLOW_EVERY_MS = 200
 
@@ -93,6 +94,8 @@ async function bootHere(flags: UpFlags): Promise<number> {
   const cluster = createCluster({ ...flags, apiServerPort: flags.port })
   const interruption = stopOnSignal(cluster)
   const starter = starterOf(interruption)
+  // Already during the boot, which such an error may hold up for minutes.
+  if (flags.mine) setInterval(followOwnErrors(cluster.directory, console.error), FOLLOW_EVERY_MS).unref()
   let failure: string | undefined
   let limits: readonly string[] = []
   try {

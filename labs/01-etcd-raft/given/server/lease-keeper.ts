@@ -7,7 +7,7 @@
 
 import type { Lessor } from '#etcd/lease/lessor.ts'
 import type { Clock, Timer } from '#kit/contracts/clock.ts'
-import type { Log } from '#kit/contracts/log.ts'
+import { type Log, logIfBug } from '#kit/contracts/log.ts'
 import { EtcdError, etcdErrors } from '#kit/etcd-api/errors.ts'
 import type { LeaseAnswer, LeaseCall, PeerFrame } from '../transport/wire.ts'
 import { OpenCalls } from './open-calls.ts'
@@ -72,6 +72,7 @@ export class LeaseKeeper {
       this.#beingRevoked.add(id)
       revoke(id)
         .catch((error) => {
+          logIfBug(log, `revoking lease ${id}`, error)
           if (!(error instanceof EtcdError && error.code === 'NOT_FOUND')) log.warn(`lease ${id} not revoked: ${error}`)
         })
         .finally(() => this.#beingRevoked.delete(id))

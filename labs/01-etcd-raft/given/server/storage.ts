@@ -122,6 +122,7 @@ function whole(replayed: () => Restored, broken: readonly string[]): Restored {
       `${cause}the log is not whole: ${describeError(error)}. ` +
         'The member does not start, because it would lack entries that it has acknowledged. ' +
         'Remove it from the cluster, delete its data directory and add it again, or restore the directory from a copy.',
+      { cause: error },
     )
   }
 }

@@ -8,7 +8,7 @@
  * Source: kubernetes `pkg/controlplane/instance.go` (PostStartHooks).
  */
 import type { Timer } from '#kit/contracts/clock.ts'
-import { describeError, type Log } from '#kit/contracts/log.ts'
+import { describeError, type Log, logIfBug } from '#kit/contracts/log.ts'
 import type { ApiContext } from '../verbs/context.ts'
 import { bootstrapRoles, reconcileRoles } from './ensure.ts'
 import { type BootstrapOptions, bootstrap, createSeedObjects, repairAddresses, type SeedOptions } from './seed.ts'
@@ -90,6 +90,7 @@ async function seedCluster(context: ApiContext, options: SeedOptions, log: Log):
   try {
     await createSeedObjects(context, options)
   } catch (error) {
+    logIfBug(log, 'creating seed objects', error)
     log.warn(`creating seed objects: ${describeError(error)}`)
   }
 }

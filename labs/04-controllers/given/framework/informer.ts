@@ -14,7 +14,7 @@ import { StatusError } from '#kit/api/status-error.ts'
 import { traceEvent } from '#kit/client/trace-event.ts'
 import type { ApiClient } from '#kit/contracts/api-client.ts'
 import { type Clock, pause } from '#kit/contracts/clock.ts'
-import { describeError, type Log } from '#kit/contracts/log.ts'
+import { describeError, type Log, logIfBug } from '#kit/contracts/log.ts'
 import { isNotImplemented } from '#kit/contracts/not-implemented.ts'
 
 /** The pause before the next try. It doubles after each failure, and starts again after a success. */
@@ -97,6 +97,7 @@ export function startInformer<T>(options: InformerOptions): Informer<T> {
       } catch (error) {
         if (stopping.signal.aborted) return
         if (isNotImplemented(error)) throw error
+        logIfBug(log, `informer for ${resource.plural}`, error)
         if (retryMs === RETRY_FIRST_MS)
           log.warn(`informer for ${resource.plural}: ${describeError(error)}; trying again`)
         store.interrupted(error instanceof StatusError ? error.reason : 'ConnectionLost')

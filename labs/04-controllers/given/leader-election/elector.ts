@@ -17,7 +17,7 @@ import { hasReason, unlessMissing } from '#kit/api/status-error.ts'
 import type { ApiClient } from '#kit/contracts/api-client.ts'
 import { type Clock, pause } from '#kit/contracts/clock.ts'
 import { systemEntropy } from '#kit/contracts/entropy.ts'
-import { describeError, type Log } from '#kit/contracts/log.ts'
+import { describeError, type Log, logIfBug } from '#kit/contracts/log.ts'
 import { isNotImplemented } from '#kit/contracts/not-implemented.ts'
 import type { RunningComponent } from '#kit/contracts/running-component.ts'
 
@@ -89,6 +89,7 @@ export function runAsLeader(options: ElectorOptions): RunningComponent {
         else heldUntilMs = Number.NEGATIVE_INFINITY
       } catch (error) {
         if (isNotImplemented(error)) throw error
+        logIfBug(log, 'leader election', error)
         if (!hasReason(error, 'Conflict', 'AlreadyExists')) log.warn(`leader election: ${describeError(error)}`)
       }
       if (stopping.signal.aborted) return

@@ -9,7 +9,7 @@
 import type { Container } from '#kit/api/objects.ts'
 import type { Clock } from '#kit/contracts/clock.ts'
 import type { AuthConfig, ImageService } from '#kit/contracts/cri.ts'
-import { describeError } from '#kit/contracts/log.ts'
+import { describeError, type Log, logIfBug, silentLog } from '#kit/contracts/log.ts'
 import { decideImage, LOOK_AGAIN_MS, type PullFailure, pullFailure, type WantedImage } from '#kubelet/image-pull.ts'
 import type { WaitingReason } from '#kubelet/status/container-statuses.ts'
 
@@ -28,7 +28,7 @@ export type ImageResult =
 /** After a failed pull, the next look does not pull, but changes the reason to ImagePullBackOff. */
 const SHOW_BACKOFF_MS = 2000
 
-export function createImagePuller(images: ImageService, clock: Clock) {
+export function createImagePuller(images: ImageService, clock: Clock, log: Log = silentLog) {
   /** By pod and image. */
   const failures = new Map<string, PullFailure>()
 
@@ -43,6 +43,7 @@ export function createImagePuller(images: ImageService, clock: Clock) {
     try {
       await images.pullImage(image, await credentials())
     } catch (error) {
+      logIfBug(log, `pulling ${image}`, error)
       const message = describeError(error)
       const failure = pullFailure(failures.get(key), message, clock.now())
       failures.set(key, failure)
@@ -70,6 +71,7 @@ export function createImagePuller(images: ImageService, clock: Clock) {
       try {
         isPresent = (await images.imageStatus(image)) !== undefined
       } catch (error) {
+        logIfBug(log, `inspecting ${image}`, error)
         return refuseUninspected(image, describeError(error), tell)
       }
       const key = `${podUid}/${image}`

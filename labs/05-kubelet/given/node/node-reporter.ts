@@ -14,7 +14,7 @@ import { hasReason, unlessMissing } from '#kit/api/status-error.ts'
 import type { EventRecorder } from '#kit/client/event-recorder.ts'
 import type { ApiClient } from '#kit/contracts/api-client.ts'
 import type { Clock, Timer } from '#kit/contracts/clock.ts'
-import { describeError, type Log } from '#kit/contracts/log.ts'
+import { describeError, type Log, logIfBug } from '#kit/contracts/log.ts'
 import { type Machine, type NotReadyReasons, newNode, nodeConditions, renewedLease } from '#kubelet/node-status.ts'
 import { isStoredAs } from '../status/is-stored-as.ts'
 import { type NodeNetwork, withSecondNetwork } from './dual-stack.ts'
@@ -127,6 +127,7 @@ export function startNodeReporter(options: NodeReporterOptions) {
       const trouble = describeError(error)
       if (trouble !== lastTrouble) {
         log.warn(`heartbeat: ${trouble}; trying again`)
+        logIfBug(log, 'heartbeat', error)
         retryMs = RETRY_FIRST_MS
       }
       lastTrouble = trouble

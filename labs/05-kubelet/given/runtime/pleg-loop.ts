@@ -12,7 +12,7 @@ import {
   type RuntimeCondition,
   type RuntimeService,
 } from '#kit/contracts/cri.ts'
-import { describeError, type Log } from '#kit/contracts/log.ts'
+import { describeError, type Log, logIfBug } from '#kit/contracts/log.ts'
 import { diffRelist, type PlegRecord, plegRecords, podsToSync } from '#kubelet/pleg.ts'
 
 export const RELIST_PERIOD_MS = 1000
@@ -70,7 +70,10 @@ export function createPlegLoop(options: PlegLoopOptions) {
     timer?.cancel()
     do {
       again = false
-      const trouble = await relist().then(troubleOf, (error) => `container runtime is down: ${describeError(error)}`)
+      const trouble = await relist().then(troubleOf, (error) => {
+        if (!lastTrouble) logIfBug(log, 'relist', error)
+        return `container runtime is down: ${describeError(error)}`
+      })
       if (trouble !== lastTrouble) {
         if (trouble) log.error(`relist: ${trouble}`)
         lastTrouble = trouble

@@ -12,7 +12,7 @@ import { resources } from '#kit/api/resources.ts'
 import { hasReason, StatusError } from '#kit/api/status-error.ts'
 import type { ApiClient } from '#kit/contracts/api-client.ts'
 import type { Clock } from '#kit/contracts/clock.ts'
-import type { Log } from '#kit/contracts/log.ts'
+import { type Log, logIfBug } from '#kit/contracts/log.ts'
 import { isStoredAs } from './is-stored-as.ts'
 
 export type MakeStatus = (pod: Stored<Pod>) => PodStatus
@@ -56,6 +56,7 @@ export function createStatusWriter({ client, clock, log }: { client: ApiClient; 
     } catch (second) {
       if (hasGone(second, entry.pod)) return
       if (second instanceof StatusError) log.error(`status of pod ${namespace}/${name}`, second)
+      else logIfBug(log, `status of pod ${namespace}/${name}`, second)
       await new Promise<void>((resolve) => clock.setTimer(RETRY_MS, resolve))
     }
     if (entries.get(uid) === entry) entry.make ??= make

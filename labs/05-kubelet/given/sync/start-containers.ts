@@ -9,7 +9,7 @@
 import { join } from 'node:path'
 import type { Container, Pod, Stored } from '#kit/api/objects.ts'
 import type { Mount, PodSandboxConfig, ContainerStatus as RuntimeContainer } from '#kit/contracts/cri.ts'
-import { describeError } from '#kit/contracts/log.ts'
+import { describeError, logIfBug } from '#kit/contracts/log.ts'
 import { decideStart } from '#kubelet/backoff.ts'
 import type { PodActions } from '#kubelet/pod-actions.ts'
 import { containerHash, definitionChanged } from '#kubelet/restart-policy.ts'
@@ -202,6 +202,7 @@ async function startContainer(
     id = await runtime.createContainer(place.sandboxId, config, place.config)
   } catch (error) {
     await release()
+    logIfBug(parts.log, `creating container ${name}`, error)
     const message = describeError(error)
     recorder.record(subject, 'Warning', 'Failed', `Error: ${message}`)
     const isConfig = error instanceof ContainerConfigError
@@ -211,6 +212,7 @@ async function startContainer(
   try {
     await runtime.startContainer(id)
   } catch (error) {
+    logIfBug(parts.log, `starting container ${name}`, error)
     const message = describeError(error)
     recorder.record(subject, 'Warning', 'Failed', `Error: ${message}`)
     return fail({ reason: 'RunContainerError', message }, 0)

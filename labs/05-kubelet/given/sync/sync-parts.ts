@@ -67,7 +67,7 @@ export function createSyncParts({ images, machine, services, ...given }: Surroun
     podData,
     memoryCapacityBytes: machine.memoryBytes,
     addresses: createPodAddresses(machine.podCidr),
-    images: createImagePuller(images, clock),
+    images: createImagePuller(images, clock, log),
     backoff: new Backoff(),
     prober: createProber({
       runtime,

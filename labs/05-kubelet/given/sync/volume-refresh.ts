@@ -7,7 +7,7 @@
  * Source: kubernetes `pkg/kubelet/volumemanager` (MarkRemountRequired), `pkg/kubelet/util/manager`.
  */
 import type { Pod, Stored } from '#kit/api/objects.ts'
-import { describeError } from '#kit/contracts/log.ts'
+import { describeError, logIfBug } from '#kit/contracts/log.ts'
 import { isMadeOfFiles } from '../volumes/volume-files.ts'
 import { eventSubject } from './pod-containers.ts'
 import type { PodMemory, SyncParts } from './sync-parts.ts'
@@ -36,6 +36,7 @@ export async function makeVolumes(
     return volumes
   } catch (error) {
     memory.mountFailures++
+    logIfBug(parts.log, `volumes of pod ${pod.metadata.name}`, error)
     parts.recorder.record(eventSubject(pod), 'Warning', 'FailedMount', describeError(error))
     throw error
   }
