@@ -15,6 +15,7 @@ const OPTIONS: ts.CompilerOptions = {
   noEmit: true,
   allowImportingTsExtensions: true,
   strict: true,
+  noImplicitReturns: true,
 }
 const libs = new Map(getLibFiles().map(({ fileName, text }) => [`${libFolderInMemoryPath}/${fileName}`, text]))
 /** The kit's files are parsed once. */

@@ -13,20 +13,53 @@ const CODES = new Set([
   // A comparison or a condition always has the same result.
   2367, 2678, 2774, 2839,
   // Arguments are missing or too many, a result is missing, or a variable is constant or not yet set.
-  2355, 2448, 2554, 2555, 2588,
+  1345, 2448, 2554, 2555, 2588,
 ])
+/** A function has a result by its type, and no `return` at all. */
+const NO_RETURN = 2355
+/** A function has a result by its type, and a path without `return`. */
+const PATH_WITHOUT_RETURN = 2366
+/** Only some paths return a value. That is right if the function's type allows `undefined`. */
+const MIXED_PATHS = 7030
 /** TypeScript knows too little about a value, because an annotation is missing. */
 const VAGUE_TYPE = /[Tt]ype '(\{\}|never|never\[\]|unknown|object|(Stored<)?ApiObject.*?)'/
 /** The value is right whenever it is there, it is only read, or it comes from Node, whose types may be missing. */
 const ONLY_STRICTNESS = /[Tt]ype '(undefined|null)' is not assignable|'readonly'|'node:/
 
-export function typeErrorsThatMatter(program: ts.Program, file: ts.SourceFile): { text: string; at: number }[] {
-  return program.getSemanticDiagnostics(file).flatMap(({ code, start = 0, messageText }) => {
+interface TypeProblem {
+  readonly text: string
+  readonly at: number
+}
+
+/** A missing `return` comes first, because the failure that it causes shows nothing that the learner has written. */
+export function typeErrorsThatMatter(program: ts.Program, file: ts.SourceFile): TypeProblem[] {
+  const diagnostics = program.getSemanticDiagnostics(file)
+  const others = diagnostics.flatMap(({ code, start = 0, messageText }) => {
     const message = ts.flattenDiagnosticMessageText(messageText, '\n')
     if (!CODES.has(code) || VAGUE_TYPE.test(message) || ONLY_STRICTNESS.test(message) || isInType(file, start))
       return []
-    return { text: `TypeScript finds an error that may be the cause: ${message.split('\n', 1)[0]}`, at: start }
+    const why = /[Tt]ype '(Promise<)?void\b/.test(message)
+      ? ' `void` is the result of a function without a `return`.'
+      : ''
+    return { text: `TypeScript finds an error that may be the cause: ${message.split('\n', 1)[0]}${why}`, at: start }
   })
+  return [...diagnostics.flatMap((diagnostic) => missingReturn(file, diagnostic)), ...others]
+}
+
+function missingReturn(file: ts.SourceFile, { code, start = 0 }: ts.Diagnostic): TypeProblem[] {
+  if (code !== NO_RETURN && code !== PATH_WITHOUT_RETURN && code !== MIXED_PATHS) return []
+  const around = functionAt(file, start)
+  if (!around || (code === MIXED_PATHS && around.type)) return []
+  const name = ts.getNameOfDeclaration(around)?.getText(file)
+  const what = code === NO_RETURN ? 'has no `return`, so' : 'can end without a `return` of a value. Then'
+  return [{ text: `${name ? `\`${name}\`` : 'The function in this line'} ${what} its result is undefined.`, at: start }]
+}
+
+/** The innermost one. TypeScript marks a function that is assigned to a variable at the variable's name. */
+function functionAt(node: ts.Node, at: number): ts.SignatureDeclaration | undefined {
+  const inner = node.forEachChild((child) => (child.pos <= at && at < child.end ? functionAt(child, at) : undefined))
+  const own = ts.isVariableDeclaration(node) || ts.isPropertyAssignment(node) ? node.initializer : node
+  return inner ?? (own && ts.isFunctionLike(own) && !ts.isTypeNode(own) ? own : undefined)
 }
 
 function isInType(node: ts.Node, at: number): boolean {
