@@ -14,7 +14,14 @@ export interface Passage {
   readonly text: string
 }
 
-/** Returns the solution's text of a step: its parts, the helpers that they use, and its chores. */
+interface StepSolution {
+  readonly parts: Passage[]
+  readonly chores: Passage[]
+  /** Those that the parts use, and the chores that were asked for by name. */
+  readonly helpers: Passage[]
+}
+
+/** Returns a function that gives the solution's text of a step, or only of some of its symbols. */
 export function readSolution(root: string, lab: string, tasks: readonly Task[]) {
   const folder = `solutions/${lab}`
   const paths = listFiles(join(root, folder)).filter((path) => path.endsWith('.ts'))
@@ -26,10 +33,11 @@ export function readSolution(root: string, lab: string, tasks: readonly Task[]) 
       const path = file.replace(`labs/${lab}/src`, folder)
       return passageOf(path, files.get(path) ?? '', symbol) ?? []
     })
-  return (step: string): { readonly parts: Passage[]; readonly chores: Passage[]; readonly helpers: Passage[] } => {
-    const parts = passagesOf(tasks.filter((task) => task.step === step && !task.isChore))
-    const chores = passagesOf(tasks.filter((task) => task.step === step && task.isChore))
-    return { parts, chores, helpers: helpersOf(parts, all) }
+  return (step: string, symbols?: readonly string[]): StepSolution => {
+    const chosen = tasks.filter((task) => task.step === step && (symbols?.includes(task.symbol) ?? true))
+    const parts = passagesOf(chosen.filter((task) => !task.isChore))
+    const chores = passagesOf(chosen.filter((task) => task.isChore))
+    return { parts, chores, helpers: helpersOf(symbols ? [...parts, ...chores] : parts, all) }
   }
 }
 

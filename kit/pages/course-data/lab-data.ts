@@ -26,6 +26,8 @@ export interface SolutionText {
   readonly text: string
   /** The solution has it, and other code can do without. */
   readonly isHelper: boolean
+  /** Of a part: the symbols of the helpers that it uses, directly or through each other. */
+  readonly uses?: readonly string[]
 }
 
 /** Of each step, in the chunk `lab-3-solutions`. */

@@ -167,8 +167,9 @@ function solutionTexts(root: string, { lab, tasks }: LabContent): SolutionTexts 
   const solutionOf = readSolution(root, lab.name, tasks)
   const textsOf = (step: string): SolutionText[] => {
     const { parts, chores, helpers } = solutionOf(step)
+    const usedBy = (part: string) => solutionOf(step, [part]).helpers.map(({ symbol }) => symbol)
     return [
-      ...[...parts, ...chores].map((passage) => ({ ...passage, isHelper: false })),
+      ...[...parts, ...chores].map((passage) => ({ ...passage, isHelper: false, uses: usedBy(passage.symbol) })),
       ...helpers.map((passage) => ({ ...passage, isHelper: true })),
     ]
   }

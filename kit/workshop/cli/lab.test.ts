@@ -144,6 +144,13 @@ describe('a learner’s way through a lab', { timeout: 0 }, () => {
     expect(stdout).not.toContain('NotImplemented')
   })
 
+  it('shows the solution of a named function, and refuses a name that the step does not have', async () => {
+    expect((await inSmall('solution', '3.1', 'add')).stdout).toContain('return a + b')
+    const { exitCode, stderr } = await inSmall('solution', '3.1', 'plus')
+    expect(stderr).toContain('Step 3.1 has no part "plus". Its parts are: add')
+    expect(exitCode).not.toBe(0)
+  })
+
   it('shows in the overview that nothing is begun', async () => {
     const { exitCode, stdout } = await inSmall('lab')
     expect(stdout).toContain('0 of 30 points')

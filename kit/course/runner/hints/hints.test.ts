@@ -135,6 +135,7 @@ describe('npm run hint', () => {
     const edition = labWith(() => [])
     const text = stripAnsi(nextHint(small.root, edition, edition.steps[1]!).join('\n'))
     expect(text).toContain('There are no more hints for forget.')
+    expect(text).toMatch(/npm run solution \S+ forget/)
     expect(text).not.toMatch(/A question|Nearly the code|Next hint/)
   })
 })

@@ -68,7 +68,7 @@ export function hintOffer(root: string, lab: Lab, step: Step): string[] {
 }
 
 /** A method can be named without its class. The function of a whole component stands for its current stage. */
-function findPart(step: Step, parts: readonly Part[], name: string, current: string | undefined): string | undefined {
+export function findPart(step: Step, parts: readonly Part[], name: string, current?: string): string | undefined {
   const stages = stagesOf(step)
   const part = parts.find(({ symbol }) => symbol === name) ?? parts.find(({ symbol }) => symbol.endsWith(`.${name}`))
   if (part) return stages.length > 0 ? current : part.symbol
@@ -89,7 +89,9 @@ function askForPart(step: Step, parts: readonly Part[], paint: Paint): string[] 
 }
 
 function noMoreHints({ step, symbol }: Hints, paint: Paint): string[] {
-  const solution = `${paint.quiet('The solution of the whole step: ')}${paint.link(`npm run solution ${step.id}`)}`
+  const solution = step.whole
+    ? `${paint.quiet('The solution of the whole step: ')}${paint.link(`npm run solution ${step.id}`)}`
+    : `${paint.quiet('Its solution: ')}${paint.link(`npm run solution ${step.id} ${symbol}`)}`
   return indent([paint.quiet(`There are no more hints for ${symbol}.`), ...(HAS_SOLUTIONS ? [solution] : [])], 2)
 }
 

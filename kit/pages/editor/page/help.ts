@@ -73,15 +73,9 @@ export function createHelp(data: LabData, step: Step, parts: readonly Part[], cu
   return { elements: [choices, panel, html('p', {}, more)], refresh }
 }
 
-/** A part, and the helpers that it or one of those helpers names. */
 function withHelpers(symbol: string, texts: readonly SolutionText[]): SolutionText[] {
-  const needed = new Set(texts.filter((each) => each.symbol === symbol))
-  for (const { text } of needed) {
-    const words: string[] = text.match(/\w+/g) ?? []
-    const isNamed = (helper: SolutionText) => words.includes(helper.symbol.split(/[.#]/).at(-1)!)
-    for (const helper of texts) if (helper.isHelper && isNamed(helper)) needed.add(helper)
-  }
-  return [...needed]
+  const uses = texts.find((each) => each.symbol === symbol)?.uses ?? []
+  return texts.filter((each) => each.symbol === symbol || (each.isHelper && uses.includes(each.symbol)))
 }
 
 function entry(title: string, text: readonly HTMLElement[]): HTMLElement {
