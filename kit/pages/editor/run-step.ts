@@ -29,6 +29,7 @@ import { createPaint } from '#course/terminal/paint.ts'
 import { withCallRecords } from '#loading/call-records.ts'
 import type { Texts } from '../course-data/lab-data.ts'
 import type { Host } from '../linker/program.ts'
+import { mayPause } from '../workers/may-pause.ts'
 import { defineOwnFile, type OwnFiles } from '../workers/own-files.ts'
 import { type JudgedTest, judgeTest, type NamedTest } from './judge-test.ts'
 import { runTests } from './run-tests.ts'
@@ -76,12 +77,15 @@ export type ExaminedStep = Pick<JudgedStep, 'report' | 'passedParts' | 'fault' |
 
 /** A line of the report has so many characters. They fit its pane on a screen that is 1280 pixels wide. */
 const WIDTH = 62
+/** The limit of a test becomes hours, so that it does not time out during a pause. */
+const DEBUGGER_FACTOR = 1_000
 /** The modules that are the learner's, or may have imported one that is. */
 const DEPENDS_ON_LEARNER = /^(labs|solutions|kit\/(testing|simulation|cluster))\//
 
 export async function run(toRun: StepToRun, host: Host): Promise<JudgedStep> {
   const { lab, step, tasks, files, only, solutions } = toRun
   globalThis.judgedStep = step.id
+  if (Object.values(files).some(mayPause)) process.env.TEST_TIMEOUT_FACTOR = String(DEBUGGER_FACTOR)
   const code = codeOf(toRun, solutions ?? {}, host)
   const labParts = writtenParts(tasks, (file) => files[file])
   const parts = partsOfStep(labParts, lab, step)

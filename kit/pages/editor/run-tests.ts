@@ -79,9 +79,10 @@ export async function runTests(lab: Lab, step: Step, choice: TestChoice, host: H
     const finished = { title: titleOf(test), state, errors, meta: test.meta, output: output.get(test) ?? [] }
     return { ...outcomeOf(finished, ROOT, lab), file: test.file.filepath.slice(ROOT.length + 1), names: namesOf(test) }
   }
+  const isDebugged = process.env.TEST_TIMEOUT_FACTOR !== undefined
   const runner: VitestTestRunner = {
     // A whole component is judged in simulated time. A limit in real time would only judge the reader's machine.
-    config: step.whole ? { ...CONFIG, testTimeout: 0 } : CONFIG,
+    config: step.whole || isDebugged ? { ...CONFIG, testTimeout: 0, hookTimeout: 0 } : CONFIG,
     importFile: (path) => host.load(path.slice(ROOT.length + 1)),
     onCollected(files) {
       for (const [index, test] of files.flatMap(testsOf).entries()) {

@@ -7,6 +7,7 @@ import type { TestFailure } from '#course/runner/outcomes/outcome.ts'
 import type { Row } from '#course/runner/reports/difference.ts'
 import { manifests } from '../../cluster/page/connection.ts'
 import type { LabData, Texts } from '../../course-data/lab-data.ts'
+import { mayPause } from '../../workers/may-pause.ts'
 import { loadChunk, loadJson, type RunningProgram, startProgram } from '../../workers/page/start-worker.ts'
 import type { DemoToRun } from '../run-demo.ts'
 import type { ExaminedStep, JudgedStep, StepToExamine, StepToRun, VerdictSoFar } from '../run-step.ts'
@@ -78,7 +79,9 @@ export async function runInWorker(
   let hasVerdict = false
   /** The result of the first run. It counts if the second run hangs. */
   let soFar: JudgedStep | undefined
-  const watchdog = startWatchdog(step.whole ? WHOLE_STUCK_AFTER_MS : STUCK_AFTER_MS)
+  const isDebugged = Object.values(files).some(mayPause)
+  const limitMs = step.whole ? WHOLE_STUCK_AFTER_MS : STUCK_AFTER_MS
+  const watchdog = startWatchdog(isDebugged ? Number.POSITIVE_INFINITY : limitMs)
   const stuck = watchdog.problem.then(
     (problem): StepRun => (soFar && !hasVerdict ? soFar : { ...stuckStep(problem, tasks), stuck: problem }),
   )
@@ -109,7 +112,8 @@ export async function runInWorker(
     return Promise.race([program.ask<ExaminedStep>({ solutions, shown } satisfies StepToExamine), endless, stopped])
   }
 
-  const demo = explainsFailure && showsHarm(lab, step) ? demos[step.id] : undefined
+  // A demo would pause, too, with other inputs than the test's.
+  const demo = explainsFailure && !isDebugged && showsHarm(lab, step) ? demos[step.id] : undefined
   const verdict = program.result.then((result) =>
     demo && result.status === 'wrong' ? withHarm(result, startDemo(lab, step, demo, texts)) : result,
   )

@@ -11,6 +11,7 @@ export interface Watchdog {
   stop(): void
 }
 
+/** @param limitMs may be infinite */
 export function startWatchdog(limitMs: number): Watchdog {
   let timer: number | undefined
   let lastTest: string | undefined
@@ -26,7 +27,7 @@ export function startWatchdog(limitMs: number): Watchdog {
   const restart = (test = lastTest) => {
     stop()
     lastTest = test
-    timer = window.setTimeout(() => giveUp(timeoutFailure(test, limitMs)), limitMs)
+    if (Number.isFinite(limitMs)) timer = window.setTimeout(() => giveUp(timeoutFailure(test, limitMs)), limitMs)
   }
   restart()
   return { problem, hasGivenUp: () => hasGivenUp, giveUp, restart, stop }

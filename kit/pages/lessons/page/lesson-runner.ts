@@ -11,11 +11,15 @@ export function createLessonRunner(data: ChapterData, lesson: Lesson): (text: st
   const { chapter } = data
   const input: ChapterToPlay = { program: `labs/${chapter.lab}/lessons/${chapter.id}/chapter.ts`, file: chapter.file }
   const program = { chunks: [chunksOf(chapter.id).scenes], program: 'kit/pages/lessons/run-lesson.ts', input }
-  const connection = new LessonConnection<CodeToPlay>(workerStarter(program, STUCK_AFTER_SECONDS))
+  let running = ''
+  const connection = new LessonConnection<CodeToPlay>(workerStarter(program, STUCK_AFTER_SECONDS, () => [running]))
   let previous: Promise<unknown> = Promise.resolve()
 
   return async (text) => {
-    const outcome = previous.then(() => connection.play({ lesson, text }))
+    const outcome = previous.then(() => {
+      running = text
+      return connection.play({ lesson, text })
+    })
     previous = outcome
     return { ...(await outcome), source: sourceOf(data, chapter, lesson, text) }
   }

@@ -2,6 +2,7 @@
  * Runs the reader's lines. Each run gets a Worker of its own, so that nothing is left of the one before. That Worker is
  * started in advance, so that a run does not wait for it.
  */
+import { mayPause } from '../../workers/may-pause.ts'
 import { startProgram } from '../../workers/page/start-worker.ts'
 import type { Puzzle, Round } from '../puzzle.ts'
 import type { PuzzleSign } from '../run-puzzle.ts'
@@ -57,7 +58,7 @@ function prepare(puzzle: Puzzle) {
   async function play(text: string): Promise<PlayedRound[]> {
     await program.result
     const timeUp = new Promise((resolve) => {
-      timer = window.setTimeout(resolve, STUCK_AFTER_SECONDS * 1000, STUCK)
+      if (!mayPause(text)) timer = window.setTimeout(resolve, STUCK_AFTER_SECONDS * 1000, STUCK)
     })
     if ((await Promise.race([program.ask(text), timeUp])) !== STUCK) return rounds
     const { about = '', printed = [] } = rounds.at(-1) ?? {}

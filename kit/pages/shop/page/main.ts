@@ -33,12 +33,16 @@ const say: Say = (...sentences) => notice.replaceChildren(...sentences.map((each
 const picture = new ShopPicture()
 const editor = createManifestEditor(document.getElementById('manifest-pane')!, data, () => terminal.type(APPLY), say)
 const terminal = new TerminalView(document.getElementById('terminal-pane')!.appendChild(html('div')), answerTerminal)
+/** The files of the running cluster. */
+let files: ReturnType<typeof filesToRun> = []
 const flow = new ShopFlow(
   { id, part },
   {
-    start: workerStarter(PROGRAM, SILENT_SECONDS),
-    readFiles: () =>
-      filesToRun(data.chapters, { id: data.chapter, part }, readRecords(), ({ file }) => readFile(file)?.text),
+    start: workerStarter(PROGRAM, SILENT_SECONDS, () => files.map(({ text }) => text)),
+    readFiles() {
+      files = filesToRun(data.chapters, { id: data.chapter, part }, readRecords(), ({ file }) => readFile(file)?.text)
+      return files
+    },
     readManifest: editor.text,
     replaceManifest: editor.replace,
     readRecords,
