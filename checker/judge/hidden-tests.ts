@@ -5,14 +5,15 @@
  * told of them, the instructor decides.
  */
 import { createHash } from 'node:crypto'
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { join, sep } from 'node:path'
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { dirname, join, posix, sep } from 'node:path'
 import type { Lab, Step } from '#course/catalog.ts'
 import { listFiles } from '#course/stubs/stub-tree.ts'
 import { copyWithoutLitter } from '#kit/system/copy.ts'
 
 /** Under a lab's folder in a pristine tree, where its own tests are. */
 const PLACE = 'tests/hidden'
+const RELATIVE_IMPORT = /(?<=\b(?:from|import) *\(? *['"])\.\.?\/[^'"\n]+/g
 
 export function isHidden(step: string): boolean {
   return step.endsWith('h')
@@ -38,9 +39,24 @@ function hiddenStep(step: Step, folder: string): Step[] {
 /** Puts them into a lab of a pristine tree. */
 export function copyHiddenTests(folder: string, lab: string): void {
   const number = Number(lab.split(sep).at(-1)!.slice(0, 2))
-  for (const step of readdirSync(folder).filter((name) => name.startsWith(`${number}.`))) {
+  for (const step of readdirSync(folder).filter((name) => name.match(/^(\d+)\.\d+$/)?.[1] === String(number))) {
     copyWithoutLitter(join(folder, step), join(lab, PLACE, step))
+    const paths = listFiles(join(lab, PLACE, step), true).filter((path) => path.endsWith('.ts'))
+    for (const path of paths) redirectImports(lab, `${PLACE}/${step}/${path}`)
   }
+}
+
+/** A copy of a public test imports `./fixtures.ts`. If no such file is beside it, that means the lab's own. */
+function redirectImports(lab: string, path: string): void {
+  const file = join(lab, path)
+  const isIn = (folder: string, specifier: string) =>
+    [specifier, `${specifier}.ts`].some((name) => existsSync(join(folder, name)))
+  const text = readFileSync(file, 'utf8').replace(RELATIVE_IMPORT, (specifier) =>
+    isIn(dirname(file), specifier) || !isIn(join(lab, 'tests'), specifier)
+      ? specifier
+      : posix.relative(`/${posix.dirname(path)}`, posix.join('/tests', specifier)),
+  )
+  writeFileSync(file, text)
 }
 
 /** As the judge finds them, in the tree that it runs in. */

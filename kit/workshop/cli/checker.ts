@@ -39,7 +39,7 @@
  *
  * `--oral`: also write a sheet for each student, for an oral exam of five minutes, and a key for you.
  *
- * `--hidden DIR`: also run tests of your own. Those in DIR/3.2 belong to step 3.2.
+ * `--hidden DIR`: also run tests of your own. Those in DIR/3.2 belong to step 3.2. Our solution must pass them.
  *
  * `--overrides FILE`: a YAML file with your decisions, such as extra points and late days. The default is
  * overrides.yaml in the folder of results.
@@ -74,11 +74,13 @@ import { stepsWithPartCredit } from '../../../checker/grade/partial-credit.ts'
 import { gradeAll, type RunOptions } from '../../../checker/grade/run.ts'
 import { warnAboutStars } from '../../../checker/grade/star-steps.ts'
 import { openStore } from '../../../checker/grade/store.ts'
+import { tryHiddenTests } from '../../../checker/grade/try-hidden-tests.ts'
 import type { Grader } from '../../../checker/incidents/grade-hand-in.ts'
 import { setAsideDeepFiles } from '../../../checker/intake/deep-files.ts'
 import { type Delivery, groupByWork, receive } from '../../../checker/intake/deliveries.ts'
 import { withLessonHistory } from '../../../checker/intake/lesson-history.ts'
 import { hashOfHidden } from '../../../checker/judge/hidden-tests.ts'
+import { judgeSubmission } from '../../../checker/judge/judge-submission.ts'
 import { strongestIsolation, whyNoSandbox } from '../../../checker/judge/sandbox/choose-isolation.ts'
 import { type Isolation, podIsolation, processIsolation } from '../../../checker/judge/sandbox/isolate.ts'
 import { FORMATS, FORMATS_OF_ONE } from '../../../checker/report/formats.ts'
@@ -91,6 +93,8 @@ const OUTPUT_BYTES = 16 * 1024 * 1024
 /** Shorter than for a learner, who may use a debugger. No honest test is silent for so long. */
 const STUCK_AFTER_MS = 20_000
 const INTERRUPTED = 130
+/** In the folder of results. It keeps our solution's result for the hidden tests. */
+const TRIAL_FOLDER = '.solution'
 
 /** @param standIns for tests, which need no real judge */
 export async function main(
@@ -169,9 +173,16 @@ export async function main(
       ...incidents?.judging,
       ...standIns,
     }
+    const trial: RunOptions = {
+      ...run,
+      store: values.out ? openStore(resolve(values.out, TRIAL_FOLDER)) : undefined,
+      // A cluster has one pod for each student, and our solution needs no sandbox.
+      ...(cluster && { judgeSubmission, isolation: processIsolation }),
+    }
+    const aboutHiddenTests = hidden ? await tryHiddenTests(hidden, trial) : []
     const grades = (await gradeAll(chosen, run)).map((grade) => limitTo(grade, labs))
     progressLine.clear()
-    const remarks = warnAboutStars(labs, decisions)
+    const remarks = [...aboutHiddenTests, ...warnAboutStars(labs, decisions)]
     const results = { run, all, chosen, grades, remarks }
     const written = values.out ? await writeResults(resolve(values.out), values, task, results) : []
     progressLine.clear()
