@@ -3,7 +3,15 @@
  *
  * `--check` changes nothing and says where disk and generated text differ.
  */
-import { compareStubs, generateStubTree, keepCopies, labNames, writeStubs } from './stub-tree.ts'
+import {
+  compareStubs,
+  generateStubTree,
+  isGivenRecorded,
+  keepCopies,
+  labNames,
+  recordGiven,
+  writeStubs,
+} from './stub-tree.ts'
 
 export interface StubsRequest {
   /** Lab numbers; empty means all. */
@@ -29,6 +37,10 @@ export function runStubs(root: string, request: StubsRequest): { ok: boolean; li
       for (const path of state.leftover) lines.push(`no longer generated: ${at(path)}`)
       for (const path of state.edited) lines.push(`edited: ${at(path)}`)
       if (state.outdated.length + state.leftover.length + state.edited.length > 0) ok = false
+      if (!isGivenRecorded(root, tree.lab)) {
+        lines.push(`outdated: the hashes of given/ in labs/${tree.lab}/.stubs.json`)
+        ok = false
+      }
     } else {
       if (state.edited.length > 0 && request.force) {
         lines.push(`Kept a copy of the edited files in ${keepCopies(root, tree.lab, state.edited)}.`)
@@ -37,6 +49,7 @@ export function runStubs(root: string, request: StubsRequest): { ok: boolean; li
         if (state.edited.length > 0) ok = false
       }
       writeStubs(root, tree, request.force ? [] : state.edited)
+      recordGiven(root, tree.lab)
       const parts = tree.tasks.filter(({ isChore }) => !isChore)
       lines.push(`${tree.lab}: ${tree.files.size} files, ${parts.length} parts to write`)
     }

@@ -90,6 +90,16 @@ describe('the stubs of a lab', () => {
     expect(check().ok).toBe(true)
   })
 
+  it('are outdated after a change to given code, which resetting a stub does not accept', () => {
+    write(`labs/${LAB}/given/a.ts`, '// old\n')
+    generate()
+    write(`labs/${LAB}/given/a.ts`, '// new\n')
+    writeStubs(root, generateStubTree(root, LAB), [])
+    expect(check()).toEqual({ ok: false, lines: [expect.stringContaining('the hashes of given/')] })
+    generate()
+    expect(check().ok).toBe(true)
+  })
+
   it('do not affect files that a learner has added', () => {
     write(`labs/${LAB}/src/notes.ts`, '// mine\n')
     expect(generate().ok).toBe(true)

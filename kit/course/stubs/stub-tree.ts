@@ -3,6 +3,7 @@
  *
  * `labs/NN/.stubs.json` (committed) keeps the hash of each stub as generated. A file whose content is neither that nor
  * the new stub has been edited by a learner, and is overwritten only on request, after a copy was kept.
+ * It also keeps the hashes of the lab's given code, so that a change there is noticed without Git.
  */
 
 import { createHash } from 'node:crypto'
@@ -39,6 +40,8 @@ export const HANDED_OUT = '.handed-out.json'
 
 interface Manifest {
   readonly stubs: Readonly<Record<string, string>>
+  /** By path under `labs/NN/given`. Earlier versions have none. */
+  readonly given?: Readonly<Record<string, string>> | undefined
 }
 
 /** The names of all labs, in order: `01-etcd-raft` … */
@@ -101,8 +104,32 @@ export function writeStubs(root: string, tree: StubTree, keep: readonly string[]
     if (existsSync(file) && hash(readText(file)) === known) rmSync(file)
   }
   const sorted = Object.fromEntries(Object.entries(stubs).sort(([a], [b]) => (a < b ? -1 : 1)))
-  const text = `${JSON.stringify({ stubs: sorted }, null, 2)}\n`
-  const file = manifestPath(root, tree.lab)
+  writeManifest(root, tree.lab, { stubs: sorted, given: previous.given })
+}
+
+/** The files of `given/` that differ from those that `npm run stubs` last saw, as paths from the root. */
+export function changedGivenFiles(root: string, lab: string): string[] {
+  const { given = {} } = readManifest(root, lab)
+  const changed = Object.entries(hashGiven(root, lab)).filter(([path, now]) => (given[path] ?? now) !== now)
+  return changed.map(([path]) => `labs/${lab}/given/${path}`)
+}
+
+export function isGivenRecorded(root: string, lab: string): boolean {
+  return JSON.stringify(readManifest(root, lab).given ?? {}) === JSON.stringify(hashGiven(root, lab))
+}
+
+export function recordGiven(root: string, lab: string): void {
+  if (!isGivenRecorded(root, lab)) writeManifest(root, lab, { ...readManifest(root, lab), given: hashGiven(root, lab) })
+}
+
+function hashGiven(root: string, lab: string): Record<string, string> {
+  const folder = join(root, 'labs', lab, 'given')
+  return Object.fromEntries(listFiles(folder).map((path) => [path, hash(readText(join(folder, path)))]))
+}
+
+function writeManifest(root: string, lab: string, manifest: Manifest): void {
+  const text = `${JSON.stringify(manifest, null, 2)}\n`
+  const file = manifestPath(root, lab)
   if (!existsSync(file) || readText(file) !== text) writeFileSync(file, text)
 }
 
@@ -169,7 +196,8 @@ function readManifest(root: string, lab: string): Manifest {
   const file = manifestPath(root, lab)
   if (!existsSync(file)) return { stubs: {} }
   try {
-    return { stubs: Object.fromEntries(Object.entries((JSON.parse(readText(file)) as Manifest).stubs)) }
+    const { stubs, given } = JSON.parse(readText(file)) as Manifest
+    return { stubs: Object.fromEntries(Object.entries(stubs)), given: given ?? undefined }
   } catch {
     console.error(`${file} is damaged. So every file that differs from its stub counts as your work, and is kept.`)
     return { stubs: {} }

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import type { Lab } from '../../catalog.ts'
-import { HANDED_OUT, writeFiles } from '../../stubs/stub-tree.ts'
+import { HANDED_OUT, recordGiven, writeFiles } from '../../stubs/stub-tree.ts'
 import { importWarnings } from './import-warnings.ts'
 
 const lab = { name: '03-scheduler' } as Lab
@@ -26,4 +26,17 @@ it.each(['an edition', 'a clone'])('warns of a helper that was added to the give
     ['labs/03-scheduler/src/queue.ts', "import '#scheduler/given/types.ts'\nimport '../given/mine'"],
   ])
   expect(importWarnings(root, lab)).toEqual([expect.stringContaining('queue.ts imports ../given/mine,')])
+})
+
+it('warns of a change to given code without Git, but not of other line ends', () => {
+  const root = mkdtempSync(join(tmpdir(), 'import-warnings-'))
+  onTestFinished(() => rmSync(root, { recursive: true, force: true }))
+  const warningsAfter = (text: string) => {
+    writeFiles(root, [[OURS, text]])
+    return importWarnings(root, lab)
+  }
+  expect(warningsAfter('export const a = 1\n'), 'without hashes, as in earlier versions').toEqual([])
+  recordGiven(root, lab.name)
+  expect(warningsAfter('export const a = 1\r\n')).toEqual([])
+  expect(warningsAfter('export const a = 2\n')).toEqual([expect.stringContaining(`You have changed ${OURS}.`)])
 })

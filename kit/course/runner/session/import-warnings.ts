@@ -1,10 +1,14 @@
-/** Some imports work at home, but not in the checker's sandbox. A learner must hear of them before handing in. */
+/**
+ * Some imports, and changes to given code, work at home but not in the checker. A learner must hear of them before
+ * handing in.
+ */
 import { join } from 'node:path'
 import { parseSync } from 'oxc-parser'
+import { counted } from '#kit/counted.ts'
 import { mayImport } from '#loading/allowed-imports.ts'
 import { pathOfImport, withEndingOnDisk } from '#loading/component-sources.ts'
 import type { Lab } from '../../catalog.ts'
-import { readFiles } from '../../stubs/stub-tree.ts'
+import { changedGivenFiles, readFiles } from '../../stubs/stub-tree.ts'
 import { indent, wrap } from '../../terminal/layout.ts'
 import type { Paint } from '../../terminal/paint.ts'
 import { addedFiles } from './added-files.ts'
@@ -27,7 +31,11 @@ export function importWarnings(root: string, lab: Lab): string[] {
       .map((specifier) => `${path} imports ${specifier}`),
   )
   const advice = `Keep your helpers in TypeScript files in ${src}.`
-  return [...new Set(refused)].map((what) => `${what}, which can cost points when you hand it in. ${advice}`)
+  const warnings = [...new Set(refused)].map((what) => `${what}, which can cost points when you hand it in. ${advice}`)
+  const [changed, ...others] = changedGivenFiles(root, lab.name)
+  if (!changed) return warnings
+  const which = others.length > 0 ? `${changed} and ${counted(others.length, 'other file')}` : changed
+  return [...warnings, `You have changed ${which}. Changes to given code are not graded, so undo them. ${advice}`]
 }
 
 /** The modules that a file loads when it runs. Imports of types do not count. */
