@@ -25,6 +25,7 @@ export interface CopyCounts {
   readonly groups: number
   /** Files of chapters that are like a checkpoint. */
   readonly checkpoints: number
+  readonly hasCommonCode?: boolean
 }
 
 const STUCK_STEPS = 10
@@ -72,6 +73,7 @@ export function classPage(
     questions.length > 0 ? section('Questions to you', questions, '') + advice : '',
     section('Who needs a look', look, questions.length + remarks.length > 0 ? '' : 'Nobody.'),
     ...remarks.map((sentence) => `<p>${escapeMarkup(sentence)}</p>`),
+    copies.hasCommonCode ? copiesLink('Most of the class shares the same code') : '',
     copies.groups > 0 ? copiesLink(`Similar code: ${counted(copies.groups, 'group')}`) : '',
     copies.checkpoints > 0 ? copiesLink(`Like a checkpoint: ${counted(copies.checkpoints, 'file')}`) : '',
     progress,

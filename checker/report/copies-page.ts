@@ -13,8 +13,18 @@ const ABOUT_CHECKPOINTS = `<p>Lessons offer their checkpoints as help, and code 
 closely is like its checkpoint, too. So this is no sign of copying. What students share with a checkpoint does not count
 as shared between them.</p>`
 
-/** @param checkpoints pairs of a student and a checkpoint */
-export function copiesPage(groups: readonly CopyGroup[], checkpoints: readonly CopiedPair[]): string {
+const ABOUT_COMMON = `<p>More than half of the class has the same code, which is neither given nor our solution. It may
+come from your lecture, from an assistant, or from one student. It does not count as shared between two students.</p>`
+
+/**
+ * @param checkpoints pairs of a student and a checkpoint
+ * @param common pairs of a student and the code that most of the class shares
+ */
+export function copiesPage(
+  groups: readonly CopyGroup[],
+  checkpoints: readonly CopiedPair[],
+  common: readonly CopiedPair[],
+): string {
   const about = `<p>Names, comments and formatting are ignored, and given code does not count. Short steps have few good answers, and the last
 hint of a step contains most of its code. So look at the functions before you decide.</p>`
   const shown = groups.slice(0, MAX_GROUPS).map(({ lab, names, pairs }) => {
@@ -22,8 +32,21 @@ hint of a step contains most of its code. So look at the functions before you de
     const parts = [title, ...pairs.slice(0, MAX_PAIRS).map(pairSection), more(pairs.length - MAX_PAIRS, 'pairs')]
     return `<section>${parts.join('\n')}</section>`
   })
-  const end = groups.length === 0 ? '<p>None.</p>' : more(groups.length - MAX_GROUPS, 'groups')
-  return pageOf('Similar code', [about, ...shown, end, checkpointSection(checkpoints)].join('\n'))
+  const end = groups.length + common.length === 0 ? '<p>None.</p>' : more(groups.length - MAX_GROUPS, 'groups')
+  return pageOf(
+    'Similar code',
+    [about, ...commonSections(common), ...shown, end, checkpointSection(checkpoints)].join('\n'),
+  )
+}
+
+function commonSections(common: readonly CopiedPair[]): string[] {
+  return [...new Set(common.map(({ lab }) => lab.number))].map((lab) => {
+    const pairs = common.filter((pair) => pair.lab.number === lab)
+    const names = `<p>${escapeMarkup(pairs.map(({ names }) => names[0]).join(' · '))}</p>`
+    const title = `<h2>Lab ${lab}: most of the class shares the same code</h2>`
+    const parts = [title, ABOUT_COMMON, names, ...pairs.slice(0, MAX_PAIRS).map(pairSection)]
+    return `<section>${parts.join('\n')}</section>`
+  })
 }
 
 function checkpointSection(pairs: readonly CopiedPair[]): string {

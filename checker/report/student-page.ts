@@ -1,5 +1,6 @@
 /** The report for a learner: the output of `npm run lab`, as text and as one HTML page without scripts. */
 import { indent, wrap } from '#course/terminal/layout.ts'
+import { counted } from '#kit/counted.ts'
 import { type FinalGrade, type FinalStep, finalSteps, totalOf } from '../grade/final-grade.ts'
 import { describeProgress, progressIn } from '../grade/lesson-progress.ts'
 import { describeLostPoints } from '../grade/lost-points.ts'
@@ -13,6 +14,8 @@ import { sandboxNote } from './sandbox-note.ts'
 
 const WIDTH = 80
 const ACCEPTED = 'Your teacher has given this step full points, so you can leave it as it is.'
+const ONLY_SRC = 'Only your files in src are graded, so a change in given/ does not count.'
+const PROVISIONAL = 'These points are provisional. Your teacher still has to look at your submission.'
 const SHARE_WITHHELD =
   'Each part passes the quick tests together with our code. But the step as a whole fails, so the points of one part are deducted.'
 
@@ -40,6 +43,7 @@ function remarks(grade: SubmissionGrade, final: FinalGrade): string[] {
   const untold = totalOf(final.steps.filter(({ step }) => final.hidden === 'nothing' && isHidden(step)))
   return [
     final.isExcused ? 'Excused: there is no grade' : describePoints(final),
+    ...(final.questions.length > 0 ? [PROVISIONAL] : []),
     ...(untold.points + untold.maxPoints > 0 ? [`Tests that are not listed: ${describePoints(untold)}`] : []),
     ...(group ? [`Handed in by ${plainLine(group)}`] : []),
     ...(status === 'graded' ? [] : [`${status}: ${plainLine(reason ?? '')}`]),
@@ -105,7 +109,7 @@ function resultOf({ status, share, passed, total, leftOut, parts }: StepGrade & 
 }
 
 function describePoints({ points, maxPoints }: Pick<FinalStep, 'points' | 'maxPoints'>): string {
-  return maxPoints === 0 && points > 0 ? `${points} bonus points` : `${points} of ${maxPoints} points`
+  return maxPoints === 0 && points > 0 ? counted(points, 'bonus point') : `${points} of ${maxPoints} points`
 }
 
 function explain(grade: SubmissionGrade, step: StepGrade & FinalStep): string {
@@ -117,10 +121,12 @@ function explain(grade: SubmissionGrade, step: StepGrade & FinalStep): string {
 function differenceFromHome(grade: SubmissionGrade, step: StepGrade): string {
   const missing = describeMissingFile(grade, step)
   const noted = 'According to your note, this step passed on your computer'
-  if (grade.passedAtHome?.includes(step.step)) return `${noted}, but ${missing ?? 'it fails in the checker'}.`
+  if (grade.passedAtHome?.includes(step.step)) {
+    return missing ? `${noted}, but ${missing}.` : `${noted}, but it fails in the checker. ${ONLY_SRC}`
+  }
   if (missing) return `This step fails because ${missing}.`
   if (!grade.changedSincePass?.includes(step.step)) return ''
-  return `${noted}, but its files have changed since.`
+  return `${noted}, but its files have changed since. ${ONLY_SRC}`
 }
 
 /** The report of an incident has the commands, which are of interest whatever the result. */

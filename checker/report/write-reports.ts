@@ -68,11 +68,12 @@ export function writeReports(
 
   const filled = gradebook ? fillGradebook(gradebook, rows, column, roster) : undefined
   const sentences = [...aboutPeople(rows, [...kept.values()], options), ...(filled ? aboutGradebook(filled) : [])]
-  const groups = groupCopies(copies.filter(({ isCheckpoint }) => !isCheckpoint))
+  const groups = groupCopies(copies.filter(({ isCheckpoint, isCommon }) => !isCheckpoint && !isCommon))
+  const common = copies.filter(({ isCommon }) => isCommon)
   const checkpoints = copies.filter(({ isCheckpoint }) => isCheckpoint)
-  const counts = { groups: groups.length, checkpoints: checkpoints.length }
+  const counts = { groups: groups.length, checkpoints: checkpoints.length, hasCommonCode: common.length > 0 }
   write('class.html', classPage(rows, counts, [...sentences, ...remarks], lessons, options.answering))
-  write('copies.html', copiesPage(groups, checkpoints))
+  write('copies.html', copiesPage(groups, checkpoints, common))
   write('grades.csv', gradesTable(rows))
   if (filled) write('gradebook.csv', filled.text)
   write('junit.xml', junitOf(all))

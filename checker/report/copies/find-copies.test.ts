@@ -7,6 +7,7 @@ import { readCheckpoints } from '#course/lessons/checkpoints.ts'
 import { readChapters } from '#course/lessons/read-chapters.ts'
 import { generateStubTree } from '#course/stubs/stub-tree.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
+import { copiesPage } from '../copies-page.ts'
 import { type Author, findCopies, SOLUTION } from './find-copies.ts'
 import { groupCopies } from './group-copies.ts'
 
@@ -47,6 +48,13 @@ describe('code that is alike', () => {
     expect(pairs(author('ann', own), author('bob', new Map([['x.ts', OWN.replaceAll('total', 'sum')]])))).toEqual([
       'ann and bob',
     ])
+  })
+
+  it('is one finding if most of a class shares it', () => {
+    const authors = [...'abcdefghij'].map((name, at) => author(name, at < 8 ? new Map([['own.ts', OWN]]) : stubs))
+    const copies = findCopies(root, [lab], authors)
+    expect(copies.map(({ names, isCommon }) => isCommon && names[0])).toEqual([...'abcdefgh'])
+    expect(copiesPage([], [], copies)).toMatch(/Lab 3: most of the class shares the same code.*a · b/s)
   })
 
   it('is one group for seven equal submissions', () => {

@@ -29,6 +29,8 @@ export interface CopiedPair {
   readonly names: readonly [string, string]
   /** The second name is that of a checkpoint. */
   readonly isCheckpoint?: true
+  /** The second name stands for the code that most of the class shares. */
+  readonly isCommon?: true
   /** Of the smaller of the two, from 0 to 1. */
   readonly share: number
   /** The functions that are most alike, beside each other. */
@@ -36,6 +38,7 @@ export interface CopiedPair {
 }
 
 export const SOLUTION = 'the solution'
+const MOST_OF_CLASS = 'most of the class'
 
 /**
  * A submission is compared only if the student wrote at least this much code, which is about five functions.
@@ -43,7 +46,7 @@ export const SOLUTION = 'the solution'
  */
 const MIN_RUNS = 200
 const MIN_SHARE = 0.6
-/** Code in at least half of the submissions probably comes from the lecture. */
+/** Code in at least half of the submissions may come from the lecture. So it pairs no two students. */
 const COMMON_SHARE = 0.5
 const MIN_CLASS = 10
 const MAX_FUNCTIONS = 4
@@ -138,8 +141,10 @@ function compareAuthors(root: string, lab: Lab, authors: readonly Author[], give
     }
   }
   const shared = new Map<string, number>()
-  for (const indexes of owners.values()) {
+  const commonRuns = new Set<string>()
+  for (const [run, indexes] of owners) {
     const common = students.length >= MIN_CLASS && indexes.length > students.length * COMMON_SHARE
+    if (common && indexes.at(-1) !== works.length - 1) commonRuns.add(run)
     for (const [at, first] of indexes.entries()) {
       // The solution is the last.
       for (const second of indexes.slice(common ? Math.max(at + 1, indexes.length - 1) : at + 1)) {
@@ -148,10 +153,21 @@ function compareAuthors(root: string, lab: Lab, authors: readonly Author[], give
       }
     }
   }
-  return [...shared].flatMap(([key, count]) => {
+  const pairs = [...shared].flatMap(([key, count]) => {
     const [first, second] = key.split(' ').map((index) => works[Number(index)]!) as [Work, Work]
     return pairIfAlike(lab, first, second, count)
   })
+  return [...pairs, ...compareWithCommonCode(lab, students, commonRuns)]
+}
+
+/** @param runs those that most of the class has, and our solution has not */
+function compareWithCommonCode(lab: Lab, students: readonly Work[], runs: ReadonlySet<string>): CopiedPair[] {
+  const sharedBy = (student: Work) => runs.size - difference(runs, student.runs).size
+  const [typical] = students.toSorted((a, b) => sharedBy(b) - sharedBy(a))
+  const common = { name: MOST_OF_CLASS, shapes: typical?.shapes ?? [], runs }
+  return students
+    .flatMap((student) => pairIfAlike(lab, student, common, sharedBy(student)))
+    .map((pair) => ({ ...pair, isCommon: true }))
 }
 
 function pairIfAlike(lab: Lab, first: Work, second: Work, sharedRuns: number): CopiedPair[] {

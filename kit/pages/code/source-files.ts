@@ -13,12 +13,14 @@ import { LIB_FOLDER } from '../course-data/source-address.ts'
 export type Sources = ReadonlyMap<string, string>
 
 const KIT_FOLDERS = ['kit/core', 'kit/testing', 'kit/cluster', 'kit/simulation', 'kit/examples']
+/** The kit's own tests, and a teacher's hidden ones. */
+const NOT_SHOWN = /^kit\/.*\.test\.ts$|^labs\/[^/]+\/tests\/hidden\//
 /** What the files of learners can import. */
 const TYPE_PACKAGES = ['kubernetes-types', '@types/node']
 
 export async function readSources(root: string, labs: readonly Lab[]): Promise<Sources> {
   const folders = [...KIT_FOLDERS, ...labs.flatMap(({ name }) => [`labs/${name}/given`, `labs/${name}/tests`])]
-  const isShown = (path: string) => /\.(ts|yaml)$/.test(path) && !/^kit\/.*\.test\.ts$/.test(path)
+  const isShown = (path: string) => /\.(ts|yaml)$/.test(path) && !NOT_SHOWN.test(path)
   const { imports } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { imports: unknown }
   const { getLibFiles } = await import('@ts-morph/common')
   const libs = getLibFiles().filter(({ fileName }) => /^lib\.(es|decorators)/.test(fileName))

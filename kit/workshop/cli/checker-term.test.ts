@@ -503,6 +503,8 @@ it.each([
   const run = () => grade('Lab', file, '--step', '3.1', '--gradebook', put('a.csv', ANN))
   put('results/overrides.yaml', decisions)
   expect(await run()).toEqual([''])
+  expect(result('ann.html')).toContain('These points are provisional')
   put('results/overrides.yaml', `${decisions}\n${answerUnder(label)}`)
   expect(await run()).toEqual([typeof cell === 'string' ? cell : expect.stringMatching(cell)])
+  expect(result('ann.html')).not.toContain('These points are provisional')
 })

@@ -24,12 +24,14 @@ import { parseArgs } from 'node:util'
 import { readExports } from '#course/carry/homes.ts'
 import { type Lab, readCatalog } from '#course/catalog.ts'
 import { SMALL, select } from '#course/runner/session/selection.ts'
+import { listFiles } from '#course/stubs/stub-tree.ts'
 import { createProgressLine } from '#course/terminal/progress-line.ts'
 import { UsageError } from '#course/terminal/usage-error.ts'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
 import { autograderFor } from '../edition/autograder.ts'
 import { editionFiles } from '../edition/edition-files.ts'
 import { describeRecipes, removeRecipes, WITHOUT_RECIPES } from '../edition/recipes.ts'
+import { MINE } from '../edition/teachers-changes.ts'
 import { adviceAboutReadme } from '../edition/texts.ts'
 import { describeWritten, isFree, writeEdition } from '../edition/write-edition.ts'
 
@@ -91,6 +93,13 @@ async function write(
   for (const line of describeWritten({ ...written, previous })) console.log(line)
   const advice = adviceAboutReadme(folder)
   if (advice) console.log(advice)
+  const unmerged = ['labs', 'solutions'].flatMap((each) =>
+    listFiles(resolve(root, each), true).flatMap((path) => (MINE.test(path) ? `${each}/${path}` : [])),
+  )
+  if (unmerged.length > 0) {
+    console.log(`An update has set aside your changes in ${unmerged.join(', ')}. This edition does not have them.`)
+    console.log('To get them back, see "Changing the course" in docs/teaching.md.')
+  }
   const backups = resolve(folder, '.lab/backups')
   if (existsSync(backups))
     console.log(`${backups} has older versions. Remove it before you hand out the folder as a zip.`)

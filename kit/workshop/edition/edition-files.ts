@@ -79,6 +79,17 @@ const LEFT_OUT = [
 /** These have the causes and the repairs. */
 const INCIDENT_FILE = /^kit\/incidents\/((workloads|clusters|components)\/[^/]+|monday)\/.*\.ts$/
 
+/** The checker's `--hidden` takes tests from folders that are named after steps. */
+const HIDDEN_FOLDER = /\/(hidden|\d+\.\d+)\//
+
+/** The tests that the lab's steps name, and their helpers, as paths from the lab's folder. */
+export function publicTests(root: string, { name, steps }: Lab): string[] {
+  const named = new Set(steps.flatMap(({ tests }) => tests))
+  return listFiles(join(root, 'labs', name, 'tests'), true)
+    .map((path) => `tests/${path}`)
+    .filter((path) => named.has(path) || !(HIDDEN_FOLDER.test(path) || /\.(test|spec)\.\w+$/.test(path)))
+}
+
 /** @param offered the labs that learners work on */
 export async function editionFiles(
   root: string,
@@ -107,7 +118,7 @@ export async function editionFiles(
     if (!isOffered) continue
     files.set(`solutions/${name}/${PACKED_PARTS}`, await packParts(root, name))
     for (const path of ['lab.yaml', '.stubs.json']) copy(`labs/${name}/${path}`)
-    copyFolder(`labs/${name}/tests`)
+    for (const path of publicTests(root, offered.find((lab) => lab.name === name)!)) copy(`labs/${name}/${path}`)
     const labYaml = `labs/${name}/lab.yaml`
     if (!withRecipes) files.set(labYaml, withoutRecipes(String(files.get(labYaml))))
   }

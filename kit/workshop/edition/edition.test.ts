@@ -16,7 +16,7 @@ import { parseYaml } from '#kit/yaml.ts'
 import { codeBlock } from '#pages/markdown/code-block.ts'
 import { describeWith } from '#testing/tools.ts'
 import { packedFiles } from '../gate/packed-files.ts'
-import { type EditionFiles, editionFiles } from './edition-files.ts'
+import { type EditionFiles, editionFiles, publicTests } from './edition-files.ts'
 import { withoutUnansweredQuestions } from './guide-files.ts'
 import { chapterFiles, withoutBrokenLinks } from './lesson-files.ts'
 import { withoutRecipes } from './recipes.ts'
@@ -58,6 +58,22 @@ describe('the kit for a class', () => {
     const text = withoutRecipes(readFileSync(join(root, 'labs', lab.name, 'lab.yaml'), 'utf8'))
     const steps = lab.steps.map((step) => ({ ...step, hints: step.hints.map((hints) => ({ ...hints, recipe: '' })) }))
     expect(parseLab(lab.name, text)).toEqual({ ...lab, steps })
+  })
+
+  it("has all of a lab's tests, but no hidden ones that lie among them", ({ onTestFinished }) => {
+    for (const lab of readCatalog()) {
+      expect(publicTests(root, lab)).toHaveLength(listFiles(join(root, 'labs', lab.name, 'tests'), true).length)
+    }
+    const folder = mkdtempSync(join(tmpdir(), 'edition-'))
+    onTestFinished(() => rmSync(folder, { recursive: true }))
+    const lab = readCatalog()[2]!
+    const open = ['tests/fixtures.ts', lab.steps[0]!.tests[0]!]
+    const hidden = ['tests/hidden/3.4/a.test.ts', 'tests/hidden/cases.ts', 'tests/exam/3.4/cases.ts', 'tests/a.test.ts']
+    writeFiles(
+      join(folder, 'labs', lab.name),
+      [...open, ...hidden].map((path) => [path, '']),
+    )
+    expect(publicTests(folder, lab)).toEqual(open)
   })
 
   it('has packed parts that can stand in for each part of a learner', ({ onTestFinished }) => {

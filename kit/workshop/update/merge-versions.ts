@@ -34,6 +34,9 @@ export interface MergedVersions {
   readonly notes: readonly string[]
 }
 
+/** In the note about a file that could not be merged. */
+export const KEPT_AS = 'yours is kept as'
+
 const SOURCE = /^labs\/([^/]+)\/src\/(.+\.ts)$/
 /** Written by `npm run stubs`, never by hand. */
 const GENERATED = /^labs\/[^/]+\/\.stubs\.json$/
@@ -71,7 +74,7 @@ export function mergeVersions({ base, mine, target, exports }: Versions, content
     for (let n = 2; tree.has(name) && !isSame(tree.get(name), own); n++) name = `${path}.mine-${n}`
     tree.set(name, own)
     if (!target.has(path)) tree.delete(path)
-    notes.push(`${path} ${why}: yours is kept as ${name}`)
+    notes.push(`${path} ${why}: ${KEPT_AS} ${name}`)
   }
 
   const carry = (lab: string) => {

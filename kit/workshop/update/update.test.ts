@@ -95,7 +95,7 @@ const copyIn = (lines: readonly string[]) =>
 
 describe('an update', () => {
   it('without any work is the new version', () => {
-    expect(run()).toEqual(['You have the new version. Continue with: npm run lab'])
+    expect(run()).toEqual(['You have the new version. If you work on the labs, continue with: npm run lab'])
     expect([git(clone, 'rev-parse', 'HEAD'), status()]).toEqual([target, []])
     expect(existsSync(join(clone, SRC, 'entry.ts'))).toBe(false)
   })
@@ -175,6 +175,7 @@ describe('an update', () => {
     expect(read('README.md')).toBe('Read me first.\n\nSix labs.\n\nHave fun.\nMine.\n')
     expect([read('kit/clock.ts'), read('kit/clock.ts.mine')]).toEqual([NEW['kit/clock.ts'], 'export const now = 3\n'])
     expect(lines).toContain('  kit/clock.ts has changed in the new version, too: yours is kept as kit/clock.ts.mine')
+    expect(lines).toContainEqual(expect.stringContaining('None of your changes in a .mine file applies'))
   })
 
   it('changes nothing the second time', () => {

@@ -10,9 +10,10 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { readExports } from '#course/carry/homes.ts'
 import { DOWNLOADS } from '#course/carry/releases.ts'
+import { counted } from '#kit/counted.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { keepCopy } from './keep-copy.ts'
-import { type MergedVersions, mergeVersions } from './merge-versions.ts'
+import { KEPT_AS, type MergedVersions, mergeVersions } from './merge-versions.ts'
 import { carryOut, finishPlan, type Plan } from './plan.ts'
 import { Repository } from './repository.ts'
 
@@ -106,10 +107,15 @@ function report(
   say: (line: string) => void,
 ): void {
   if (copy) say(`A copy of your files as they were is in ${copy}/`)
-  if (carried.length > 0) say(`Carried your work into the new version: ${carried.length} files in labs/*/src.`)
+  if (carried.length > 0)
+    say(`Carried your work into the new version: ${counted(carried.length, 'file')} in labs/*/src.`)
   if (carried.length > 0)
     say('Right code still passes. A mistake that older tests did not notice can now fail its step.')
   if (rewritten.length > 0) say(['The update has changed these lines of yours:', ...rewritten].join('\n  '))
   if (notes.length > 0) say(['Please check these files:', ...notes.map((note) => `  ${note}`)].join('\n'))
-  say('You have the new version. Continue with: npm run lab')
+  if (notes.some((note) => note.includes(KEPT_AS))) {
+    say('None of your changes in a .mine file applies any more, until you copy it back.')
+    say('If you have changed the course for your class, see "Changing the course" in docs/teaching.md.')
+  }
+  say('You have the new version. If you work on the labs, continue with: npm run lab')
 }
