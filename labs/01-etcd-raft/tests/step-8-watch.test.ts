@@ -5,7 +5,7 @@ import type { Watcher } from '#etcd/watch/watcher.ts'
 import * as watcherModule from '#etcd/watch/watcher.ts'
 import { withFrozenInputs } from '#testing/deep-freeze.ts'
 import { deleteRequest, putRequest, watchRequest } from '#testing/etcd-requests.ts'
-import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
+import { labTest, noteInput, noteRule, noteScenario } from '#testing/lab-test.ts'
 import { createRandom, seeds } from '#testing/simulators/random.ts'
 
 const { openWatcher, seenEvent, stepWatcher } = withFrozenInputs(watcherModule)
@@ -162,7 +162,7 @@ describe('stepWatcher', () => {
     'skips nothing, and is safe from compaction, also if its keys do not change',
     {
       scenario:
-        'A watcher of key "z" is at revision 4, and the store at 9. It gets a part of the history in which only other keys change, or there are no changes.',
+        'A watcher of key "z" is at revision 4, and the store at 9. It gets a part of the history in which only other keys change.',
       rule: 'A watcher misses no event, and no compaction ends its watch if that can be avoided.',
       source: 'etcd server/storage/mvcc/watchable_store.go',
     },
@@ -170,6 +170,13 @@ describe('stepWatcher', () => {
       const watcher = watcherAt(4, { key: 'z' })
       const changes = [change(4, 'a'), change(6, 'b')]
       expect(told(watcher, { revision: 9, compactRevision: -1, changes })).toBe(' | next 7')
+
+      noteRule(
+        "A history without changes says that the store has none from the watcher's position on. So the watcher has seen everything up to the store's revision, and moves past it.",
+      )
+      noteScenario(
+        'A revision need not have a change: the first one of a new store has none. Here, a watcher is at revision 4, the store is at 9, and the history has no changes.',
+      )
       expect(told(watcher, { revision: 9, compactRevision: -1, changes: [] })).toBe(' | next 10')
     },
   )

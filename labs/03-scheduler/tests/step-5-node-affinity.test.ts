@@ -30,7 +30,7 @@ describe('a requirement', () => {
     'In and NotIn compare the label with a list',
     {
       scenario:
-        'A node has the label zone=z1, or no label zone. Read "z1 In z1,z2" as: value of the label, operator, list of values.',
+        'A node has the label zone with a value such as z1, with an empty value, or no such label. Read "z1 In z1,z2" as: value of the label, operator, list of values. "empty" stands for the empty string.',
       rule: 'In holds if the node has the label, and its value is in the list. NotIn is the opposite. An empty value is not a missing label.',
       source: DOCUMENTATION,
     },

@@ -153,6 +153,7 @@ describe('the scores', () => {
       const card: ScoreCard = { nodes: ['a', 'b', 'c', 'd'], byPlugin: {}, totals: [500, 499, 500, 500] }
       const expected = { 'at 0': 'a', 'at 0.33': 'a', 'at 0.34': 'c', 'at 0.66': 'c', 'at 0.67': 'd', 'at 0.999': 'd' }
       expectAnswers(expected, (at) => pickNode(card, Number(at.slice(3))))
+      noteScenario('There are two nodes, a and b.')
       const pick = (totals: number[], tieBreak: number) =>
         expectFor(`a and b have the totals ${totals.join(' and ')}; tieBreak is ${tieBreak}`, () =>
           pickNode({ nodes: ['a', 'b'], byPlugin: {}, totals }, tieBreak),

@@ -1,48 +1,12 @@
 /** Step 6.7 ★: UDP flows that lead to an endpoint which is gone. */
 import { describe, expect } from 'vitest'
-import type { Flow } from '#kit/contracts/proxy.ts'
 import { staleFlows } from '#proxy/stale-flows.ts'
 import { deepFreeze } from '#testing/deep-freeze.ts'
 import { labTest, noteInput, noteRule } from '#testing/lab-test.ts'
-import { CLIENT_POD, config, endpoint, NODE, servicePort } from './fixtures.ts'
-import { describeService } from './packets.ts'
+import { config, endpoint, NODE, servicePort } from './fixtures.ts'
+import { dns, expectStale, flow, GONE, HERE } from './flows.ts'
 
 const source = 'pkg/proxy/conntrack/cleanup.go (CleanStaleEntries)'
-const HERE = '10.244.1.5'
-const GONE = '10.244.1.6'
-const dns = servicePort({ name: 'kube-system/dns:dns', clusterIP: '10.96.0.10', port: 53, protocol: 'UDP' })
-
-/** A pod asks the Service `dns`, and the endpoint 10.244.1.5 replies, unless said otherwise. */
-const flow = (different: Partial<Flow> = {}): Flow =>
-  deepFreeze({
-    protocol: 'UDP',
-    source: CLIENT_POD,
-    sourcePort: 40_000,
-    destination: dns.clusterIP,
-    port: 53,
-    replySource: HERE,
-    ...different,
-  })
-
-/** Each flow alone is stale, or none is. The endpoints are those of the Service port `dns`. */
-function expectStale(isStale: boolean, flows: readonly Flow[], endpoints = [endpoint(HERE)], services = [dns]): void {
-  const others = { 'default/other': [endpoint(GONE)] }
-  for (const each of flows) {
-    const ports = services.map(describeService).join('; ') || 'No Service'
-    const addresses = endpoints.map(({ ip }) => ip).join(', ') || 'none'
-    noteInput(
-      `${ports}. Endpoints: ${addresses}. ` +
-        `Flow: ${each.protocol} to ${each.destination}:${each.port}, and ${each.replySource} replies`,
-    )
-    const stale = staleFlows(
-      deepFreeze([each]),
-      deepFreeze(services),
-      deepFreeze({ ...others, [dns.name]: endpoints }),
-      config,
-    )
-    expect(stale.length > 0 ? 'stale' : 'not stale').toBe(isStale ? 'stale' : 'not stale')
-  }
-}
 
 describe('a UDP flow to a Service', () => {
   labTest(

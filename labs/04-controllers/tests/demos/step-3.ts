@@ -17,9 +17,9 @@ export const demo: FigureDemo = {
   about: 'The shop starts, and asks for 3 pods. The controller hears of its new pods one by one.',
   lanes: [CONTROLLER, SERVER],
   tests: [
+    'creates the missing pods from its template',
     'creates and deletes nothing while expectations are open',
     'are met when all creations and deletions have been seen',
-    'creates the missing pods from its template',
   ],
   play(show) {
     const shop = createShop(show)
@@ -53,9 +53,9 @@ export const scaleDown: FigureDemo = {
   about: 'You scale the shop from 5 pods to 3. The controller hears of its deletions one by one.',
   lanes: [CONTROLLER, SERVER],
   tests: [
+    'deletes the pods that are too many',
     'creates and deletes nothing while expectations are open',
     'are met when all creations and deletions have been seen',
-    'deletes the pods that are too many',
   ],
   play(show) {
     const expectations = new Expectations()
