@@ -8,7 +8,7 @@ import {
   type TestOutcome,
   titleWithoutSource,
 } from '#course/runner/outcomes/outcome.ts'
-import { reportFailure } from '#course/runner/reports/failure-report.ts'
+import { nextRows, reportFailure } from '#course/runner/reports/failure-report.ts'
 import { createPaint } from '#course/terminal/paint.ts'
 import type { JudgedStep } from '../shared/results.ts'
 import { NoSandbox } from './sandbox/sandbox.ts'
@@ -28,8 +28,9 @@ export function describeStep(outcome: StepOutcome): JudgedStep | NoSandbox {
   const status = end?.status ?? limit ?? outcome.status
   // After its sandbox has ended, each test fails, also those of right functions.
   const told = end ? { ...outcome, tests: shown ? [shown] : [] } : outcome
+  const paint = createPaint(false)
   const page = () =>
-    outcome.status === 'passed' ? '' : reportFailure(told, createPaint(false), REPORT_WIDTH, false).join('\n')
+    outcome.status === 'passed' ? '' : reportFailure(told, paint, REPORT_WIDTH, nextRows(told, paint, false)).join('\n')
   const counted = tests.filter((test) => !isLeftOut(test))
   const leftOut = tests.length - counted.length
   return {

@@ -24,6 +24,11 @@ export interface Sequences<Call> {
   play(calls: readonly Call[], tell: Tell): void
 }
 
+declare global {
+  /** Drops what the learner's code has printed in the running test. The lab runner and the page provide it. */
+  var forgetOutput: (() => void) | undefined
+}
+
 interface Failure<Call> {
   readonly calls: readonly Call[]
   readonly story: readonly string[]
@@ -37,7 +42,10 @@ export function checkSequences<Call>(context: Pick<LabTestContext, 'seed'>, sequ
     const calls = Array.from({ length: sequences.length }, () => sequences.draw(random))
     const failure = failureOf(sequences, calls)
     if (!failure) continue
-    const { story, error } = shorten(sequences, failure)
+    const shortest = shorten(sequences, failure)
+    // The report shows what the code has printed in this sequence, so it is played once more, and alone.
+    globalThis.forgetOutput?.()
+    const { story, error } = failureOf(sequences, shortest.calls) ?? shortest
     noteInput(story.join('; '))
     throw error
   }

@@ -41,7 +41,7 @@ export const slow = [
   'kit/verification/simulation/{engines,examples}.wire.test.ts',
   'kit/verification/soak/{cluster.wire,simulation-report,soak}.test.ts',
   'kit/workshop/cli/{first-step,green-parts}.test.ts',
-  'kit/workshop/cli/{harm,keep-work}.test.ts',
+  'kit/workshop/cli/{harm,keep-work,stuck}.test.ts',
   'kit/workshop/gate/{demos,figures,lesson-variants,mutants,green-run,part-marks,released-steps,released-work}.test.ts',
   // It repeats `npm run typecheck` and `npm run lint`, which contributors run before a commit.
   'kit/workshop/gate/source.test.ts',

@@ -3,6 +3,7 @@
  * its own, so that both can end code that never comes back.
  */
 
+import { captureConsole } from '../slips/capture-console.ts'
 import { instrument } from '../slips/instrument.ts'
 import { Probe } from '../slips/probe.ts'
 import { findSyntaxError } from '../slips/syntax-error.ts'
@@ -16,8 +17,6 @@ export interface Loader {
   readonly linesIn: Component['linesIn']
 }
 
-const LEVELS = ['log', 'info', 'debug', 'warn', 'error', 'dir', 'table'] as const
-
 /** @param onScene is called before each scene, as a sign of life */
 export async function playText(
   program: ChapterProgram,
@@ -28,8 +27,7 @@ export async function playText(
 ): Promise<RunResult> {
   const probe = new Probe(text)
   Object.assign(globalThis, { $probe: probe })
-  const realConsole = { ...console }
-  for (const level of LEVELS) console[level] = (...values: unknown[]) => probe.print(values)
+  const releaseConsole = captureConsole((values) => probe.print(values))
   try {
     const exports = await load(instrument(text))
     const run = await playLesson(program, lesson, { exports, linesIn, probe }, onScene)
@@ -41,7 +39,7 @@ export async function playText(
     const line = probe.endlessLine ?? loc?.line ?? linesIn(stack)[0] ?? lineOfImport(message, probe.lines)
     return { problem: message.replace(/^(Error transforming )?\S+\.ts: /, ''), lines: line ? [line] : [] }
   } finally {
-    Object.assign(console, realConsole)
+    releaseConsole()
   }
 }
 

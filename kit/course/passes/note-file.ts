@@ -18,6 +18,8 @@ const ID_FILE = '.lab/note-id'
 interface Result {
   readonly step: Step
   readonly status: string
+  /** A run of only some tests neither makes a note nor withdraws one. */
+  readonly leftOutBy?: string | undefined
 }
 
 /** Call it before the tests run, and its result afterwards. A file that is saved in between gets no note. */
@@ -25,7 +27,9 @@ export function prepareNotes(root: string, lab: Lab): (results: readonly Result[
   const texts = readCode(root, lab.name)
   return (results) => {
     const notesOf = (wanted: string) =>
-      results.filter(({ status }) => status === wanted).map(({ step }) => makeNote(step, lab.steps, texts))
+      results
+        .filter(({ status, leftOutBy }) => status === wanted && !leftOutBy)
+        .map(({ step }) => makeNote(step, lab.steps, texts))
     return keepNotes(root, lab.name, notesOf('passed'), notesOf('wrong'))
   }
 }

@@ -38,12 +38,11 @@ export function judgeTest(outcome: StepOutcome, test: NamedTest, width: number):
   const paint = createPaint(true)
   const missing = readNotImplemented(test.failure)
   const names = test.names.flatMap((name) => STAGE.exec(name)?.slice(1) ?? name)
-  // The page has its own ways to show the output and the trace.
+  // The page has its own way to show the trace.
   const failure = test.failure && { ...test.failure, message: test.failure.message.replace(WAYS_TO_TRACE, '') }
   const shown = {
     ...test,
     title: names.at(-1)!,
-    output: [],
     trace: undefined,
     failure: missing ? undefined : failure,
   }
@@ -51,7 +50,6 @@ export function judgeTest(outcome: StepOutcome, test: NamedTest, width: number):
   const blocks = failureBlocks({ ...outcome, status: 'wrong', shown, tests: [shown], parts }, paint, width)
   const report = blocks.map(withRuleFirst)
   if (missing) report.splice(1, 0, { rows: [['Waits for', `${missing.symbol} in ${missing.file}`]] })
-  if (test.output.length > 0) report.push({ rows: [['Printed', [...test.output]]] })
   return {
     file: test.file,
     names,

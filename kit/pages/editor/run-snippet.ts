@@ -1,16 +1,18 @@
 /**
  * Runs the code of a guide's `npx tsx -e "…"` in a page's Worker. As in a terminal, its imports lead to the solutions.
  */
+
+import { captureConsole } from '#course/slips/capture-console.ts'
+import { formatValues } from '#course/slips/format-values.ts'
 import { compileModule } from '#loading/compile-module.ts'
 import type { Host } from '../linker/program.ts'
-import { captureConsole } from '../workers/capture-console.ts'
 
 const PATH = 'snippet.ts'
 
 /** Resolves with what the code has printed. */
 export async function run(code: string, host: Host): Promise<string> {
   const printed: string[] = []
-  captureConsole((lines) => printed.push(...lines))
+  captureConsole((values) => printed.push(formatValues(values)))
   host.define(PATH, compileModule(code, PATH))
   await host.load(PATH)
   return printed.join('\n')

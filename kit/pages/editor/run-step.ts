@@ -12,6 +12,7 @@ import {
   hasPassed,
   judgeStep,
   passedParts,
+  reportedTest,
   type StepOutcome,
   type StepStatus,
   type TestFailure,
@@ -20,7 +21,7 @@ import type { LabCode } from '#course/runner/parts/judged-code.ts'
 import { describeOtherFault, explainOtherFault } from '#course/runner/parts/other-fault.ts'
 import { findByTrials, type Trial } from '#course/runner/parts/trials.ts'
 import { partsOfStep, writtenParts } from '#course/runner/parts/written-parts.ts'
-import { type Block, failureBlocks, findingRows } from '#course/runner/reports/failure-report.ts'
+import { type Block, failureBlocks, findingRows, passingBlocks } from '#course/runner/reports/failure-report.ts'
 import { summary } from '#course/runner/reports/lab-report.ts'
 import { type RunTests, reachVerdicts } from '#course/runner/verdict/verdict.ts'
 import { withWatchedLoops } from '#course/slips/watch-loops.ts'
@@ -32,7 +33,7 @@ import type { Host } from '../linker/program.ts'
 import { mayPause } from '../workers/may-pause.ts'
 import { defineOwnFile, type OwnFiles } from '../workers/own-files.ts'
 import { type JudgedTest, judgeTest, type NamedTest } from './judge-test.ts'
-import { runTests } from './run-tests.ts'
+import { runTests, WIDTH } from './run-tests.ts'
 
 export interface StepToRun {
   readonly lab: Lab
@@ -75,8 +76,6 @@ export interface StepToExamine {
 /** What trials change of a verdict. `found` adds to the report about the test that fails. */
 export type ExaminedStep = Pick<JudgedStep, 'report' | 'passedParts' | 'fault' | 'shown'> & { readonly found: Block }
 
-/** A line of the report has so many characters. They fit its pane on a screen that is 1280 pixels wide. */
-const WIDTH = 62
 /** The limit of a test becomes hours, so that it does not time out during a pause. */
 const DEBUGGER_FACTOR = 1_000
 /** The modules that are the learner's, or may have imported one that is. */
@@ -107,9 +106,9 @@ export async function run(toRun: StepToRun, host: Host): Promise<JudgedStep> {
   })
   const { first, second } = verdict!
   if (second?.status === 'passed') {
-    host.say({ soFar: withOtherFault(describe(second), describeOtherFault(step.id)) } satisfies VerdictSoFar)
+    host.say({ soFar: withOtherFault(describe(second), first, describeOtherFault(step.id)) } satisfies VerdictSoFar)
     const passes = async (trial: Trial) => hasPassed(await runTrial(toRun, step.tests, trial, host))
-    return withOtherFault(describe(second), await explainOtherFault(code, step.id, first, passes))
+    return withOtherFault(describe(second), first, await explainOtherFault(code, step.id, first, passes))
   }
 
   const outcome = await withAllTests(withSyntaxError(verdict!.outcome), host)
@@ -170,15 +169,16 @@ function withSyntaxError(outcome: StepOutcome): StepOutcome {
 
 function describeStep(outcome: StepOutcome): JudgedStep {
   const { status } = outcome
-  const firstToShow = status === 'wrong' ? outcome.shown : outcome.tests.find(({ output }) => output.length > 0)
+  const firstToShow = reportedTest(outcome)
   const shown = status === 'wrong' || status === 'passed' ? Math.max(0, outcome.tests.indexOf(firstToShow!)) : undefined
   // All of them come from `runTests`.
   const tests = outcome.tests.map((test) => judgeTest(outcome, test as NamedTest, WIDTH))
   return { status, summary: summary(outcome), tests, shown, ...describeParts(outcome) }
 }
 
-function withOtherFault(judged: JudgedStep, otherFault: string): JudgedStep {
-  const report: Block[] = [{ heading: 'Another step has a mistake' }, { rows: [['Note', otherFault]] }]
+function withOtherFault(judged: JudgedStep, first: StepOutcome, otherFault: string): JudgedStep {
+  const failure = passingBlocks({ ...first, firstFailure: first }, createPaint(true), WIDTH)
+  const report: Block[] = [{ heading: 'Another step has a mistake' }, { rows: [['Note', otherFault]] }, ...failure]
   return { ...judged, shown: undefined, report }
 }
 

@@ -3,12 +3,14 @@ import type { RunnerTask, RunnerTestCase, RunnerTestFile, TestRunnerConfig, Vite
 import { startTests } from 'vitest/internal/browser'
 import type { Lab, Step } from '#course/catalog.ts'
 import { describeError, outcomeOf, type VitestError } from '#course/runner/outcomes/describe-test.ts'
-import { loopFailure, type TestFailure } from '#course/runner/outcomes/outcome.ts'
+import { loopFailure, type Printed, type TestFailure } from '#course/runner/outcomes/outcome.ts'
+import { outputLines } from '#course/runner/reports/printed-output.ts'
+import { recordOutput } from '#course/runner/testing/test-output.ts'
 import { limitLoops } from '#course/slips/loop-limit.ts'
+import { createPaint } from '#course/terminal/paint.ts'
 import { readableStack } from '../linker/evaluate.ts'
 import { ROOT } from '../linker/linker.ts'
 import type { Host } from '../linker/program.ts'
-import { captureConsole } from '../workers/capture-console.ts'
 import type { NamedTest } from './judge-test.ts'
 
 export interface TestChoice {
@@ -32,10 +34,16 @@ export interface EndlessLoop {
   readonly endless: TestFailure
 }
 
+/** Said from time to time while the code prints. The page shows the last one if it has to end the Worker. */
+export interface PrintedSoFar {
+  /** The lines for a report. */
+  readonly printed: string[]
+}
+
+/** A line of a report has so many characters. They fit its pane on a screen that is 1280 pixels wide. */
+export const WIDTH = 62
 /** As in the terminal. */
 const TEST_TIMEOUT_MS = 10_000
-/** Of one test. A loop can print millions. */
-const MAX_PRINTED_LINES = 1000
 
 const CONFIG: TestRunnerConfig = {
   root: ROOT,
@@ -60,23 +68,21 @@ const CONFIG: TestRunnerConfig = {
 const VITEST_STATE = { config: { expect: { poll: { timeout: TEST_TIMEOUT_MS / 2 } }, snapshotOptions: {} } }
 
 export async function runTests(lab: Lab, step: Step, choice: TestChoice, host: Host): Promise<TestResults> {
-  const output = new Map<RunnerTask, string[]>()
   let current: RunnerTestCase | undefined
   let testsDone = 0
-  captureConsole((lines) => {
-    const printed = current && output.get(current)
-    if (!printed || printed.length > MAX_PRINTED_LINES) return
-    printed.push(...lines.slice(0, MAX_PRINTED_LINES))
-    if (printed.length > MAX_PRINTED_LINES) printed.push('… The rest is left out.')
-  })
+  const paint = createPaint(true)
+  const tellPrinted = (printed: Printed) =>
+    host.say({ printed: outputLines(printed, paint, WIDTH) } satisfies PrintedSoFar)
+  const output = recordOutput(tellPrinted)
   const startLoop = limitLoops((loop) => {
+    tellPrinted(output.read())
     host.say({ endless: loopFailure(loop, current && titleOf(current)) } satisfies EndlessLoop)
   })
-  Object.assign(globalThis, { __vitest_worker__: VITEST_STATE, startLoop })
+  Object.assign(globalThis, { __vitest_worker__: VITEST_STATE, startLoop, forgetOutput: output.beginTest })
   const describe = (test: RunnerTestCase): NamedTest => {
     const state = test.result?.state === 'pass' ? 'passed' : test.result?.state === 'fail' ? 'failed' : 'skipped'
     const errors = test.result?.errors?.map(withPlaces)
-    const finished = { title: titleOf(test), state, errors, meta: test.meta, output: output.get(test) ?? [] }
+    const finished = { title: titleOf(test), state, errors, meta: test.meta }
     return { ...outcomeOf(finished, ROOT, lab), file: test.file.filepath.slice(ROOT.length + 1), names: namesOf(test) }
   }
   const isDebugged = process.env.TEST_TIMEOUT_FACTOR !== undefined
@@ -92,10 +98,12 @@ export async function runTests(lab: Lab, step: Step, choice: TestChoice, host: H
     onBeforeRunTask(test) {
       if (test.mode !== 'run') return
       current = test
-      output.set(test, [])
+      output.beginTest()
+      tellPrinted(output.read())
       host.say({ test: titleOf(test), testsDone } satisfies TestBegins)
     },
-    onAfterRunTask() {
+    onAfterRunTask(test) {
+      if (test === current) test.meta.printed = output.read()
       testsDone++
     },
   }
@@ -106,7 +114,7 @@ export async function runTests(lab: Lab, step: Step, choice: TestChoice, host: H
   const problem = ended.flatMap(problemsOf)[0]
   return {
     tests: ended.flatMap(testsOf).map(describe),
-    problem: problem && describeError(ROOT, lab, withPlaces(problem)),
+    problem: problem && { ...describeError(ROOT, lab, withPlaces(problem)), printed: output.read() },
   }
 }
 

@@ -1,7 +1,8 @@
 /** The program of a puzzle's Worker. It loads the demo while the reader is still typing, and then waits for the text. */
 
+import { captureConsole } from '#course/slips/capture-console.ts'
+import { formatValues } from '#course/slips/format-values.ts'
 import type { Host } from '../linker/program.ts'
-import { captureConsole } from '../workers/capture-console.ts'
 import { playPuzzle } from './play-puzzle.ts'
 import type { Puzzle, Round } from './puzzle.ts'
 
@@ -15,8 +16,9 @@ const MAX_LINE_LENGTH = 1000
 export async function run(puzzle: Puzzle, host: Host): Promise<void> {
   const say = (sign: PuzzleSign) => host.say(sign)
   let count = 0
-  captureConsole((lines) => {
-    for (const line of lines) {
+  captureConsole((values) => {
+    if (count > MAX_PRINTED_LINES) return
+    for (const line of formatValues(values).split('\n')) {
       count++
       if (count <= MAX_PRINTED_LINES) say({ printed: line.slice(0, MAX_LINE_LENGTH) })
       if (count === MAX_PRINTED_LINES + 1) say({ printed: '… (further lines are left out)' })

@@ -1,15 +1,17 @@
 /**
- * `npm run lab [3 | 3.2 | small | FILE] [-- --watch | --demo | --json]`: runs the tests of a lab or a step.
+ * `npm run lab [3 | 3.2 | small | FILE] [-- --watch | -t WORDS | --demo | --json]`: runs the tests of a lab or a step.
  *
  * Without a number, it shows how far you are: all labs, and the steps of those that you have begun. `small` lists the
  * steps in which you write a small component. `--watch` runs the tests again each time you save a file.
+ *
+ * `-t WORDS` runs only the tests with these words in their titles, also with `--watch`. Such a run gives no points.
  *
  * When a step passes, a demo shows your code at work. `--demo` plays the demo at any time, even if the step still
  * fails. If you name a FILE, such as labs/03-scheduler/src/queue.ts, the command tests the step that the file belongs
  * to. `--json` prints the result for scripts.
  *
- * Exit code: 0 if all the steps that you asked for pass, 1 if not, 2 for a mistake on the command line. Without an
- * argument, the exit code is always 0.
+ * Exit code: 0 if all the steps or tests that you asked for pass, 1 if not, 2 for a mistake on the command line.
+ * Without an argument, the exit code is always 0.
  */
 
 import { parseArgs } from 'node:util'
@@ -17,13 +19,16 @@ import { courseSteps, type Lab, readCatalog } from '#course/catalog.ts'
 import { readChapters } from '#course/lessons/read-chapters.ts'
 import { placesInChapters } from '#course/lessons/record-file.ts'
 import { remindOfNotes } from '#course/passes/reminder.ts'
+import { hasPassed, type StepOutcome } from '#course/runner/outcomes/outcome.ts'
 import { jsonReport } from '#course/runner/reports/json-report.ts'
+import { runLastReportedTest } from '#course/runner/session/chosen-tests.ts'
 import { importWarningLines } from '#course/runner/session/import-warnings.ts'
 import { runLabOnce } from '#course/runner/session/lab-session.ts'
 import { judgeAll, printOverview, printShortPath } from '#course/runner/session/overview.ts'
 import { SMALL, select, selectByFile } from '#course/runner/session/selection.ts'
 import { watchLab } from '#course/runner/session/watch.ts'
 import { createLabRunner, type LabRunner } from '#course/runner/testing/run-labs.ts'
+import { IS_DEBUGGED } from '#course/runner/testing/signs-of-life.ts'
 import { pageWidth } from '#course/terminal/layout.ts'
 import { createPaint, wantsColours } from '#course/terminal/paint.ts'
 import { UsageError } from '#course/terminal/usage-error.ts'
@@ -37,6 +42,7 @@ export async function main(args: string[]): Promise<number> {
       demo: { type: 'boolean', default: false },
       watch: { type: 'boolean', default: false },
       json: { type: 'boolean', default: false },
+      testNamePattern: { type: 'string', short: 't' },
     },
   })
   // `npm run lab 3 --watch`: npm keeps what stands before a `--` for itself, and tells.
@@ -45,12 +51,20 @@ export async function main(args: string[]): Promise<number> {
   const wantsDemo = values.demo || process.env.npm_config_demo === 'true'
   const labs = readCatalog()
   const [word, ...more] = positionals
-  if (more.length > 0) throw new UsageError('One lab or step at a time: npm run lab 3, or npm run lab 3.2')
-  if (wantsDemo && (watch || json || !/\./.test(word ?? ''))) {
+  // Without quotes, the shell hands over each word on its own.
+  const words = values.testNamePattern === undefined ? undefined : [values.testNamePattern, ...more].join(' ')
+  if (more.length > 0 && words === undefined) {
+    throw new UsageError(
+      'One lab or step at a time: npm run lab 3, or npm run lab 3.2\n' +
+        `To run only some tests: npm run lab ${word} -- -t "${more.join(' ')}"`,
+    )
+  }
+  if (wantsDemo && (watch || json || words !== undefined || !/\./.test(word ?? ''))) {
     throw new UsageError('--demo needs one step, and no other option. For instance: npm run lab 3.2 -- --demo')
   }
   if (!word || word === SMALL) {
     if (watch) throw new UsageError('Which lab or step? For instance: npm run lab 3 -- --watch')
+    if (words !== undefined) throw new UsageError(`Which step? For instance: npm run lab 3.1 -- -t "${words}"`)
     const outcomes = await judgeAll(root, labs, json)
     const course = outcomes.filter(({ step }) => !step.whole)
     const whole = outcomes.filter(({ step }) => step.whole && !step.encore)
@@ -67,19 +81,26 @@ export async function main(args: string[]): Promise<number> {
 
   const { lab, step } = /[/\\]|\.[a-z]+$/.test(word) ? selectByFile(labs, word) : select(labs, word)
   const steps = step ? [step] : courseSteps(lab)
-  if (watch) return watchLab(root, lab, steps)
+  if (IS_DEBUGGED && words === undefined) await runLastReportedTest(root, lab)
+  if (watch) return exitCodeOf(await watchLab(root, lab, steps, words))
   let runner: LabRunner | undefined
   const prepare = async () => {
     runner = await createLabRunner([{ lab, steps }], { watchesLoops: true })
     return runner
   }
   const lessonPlace = step?.whole ? placesInChapters(root).get(step.id) : undefined
-  const outcomes = await runLabOnce(prepare, { root, lab, steps, print: !json, wantsDemo, lessonPlace })
-  if (json) printJson(jsonReport(outcomes))
-  // The verdict stands; what Vitest still has to tidy up need not keep anyone waiting.
-  const passed = outcomes.length === steps.length && outcomes.every((outcome) => outcome.status === 'passed')
+  const outcomes = await runLabOnce(prepare, { root, lab, steps, words, print: !json, wantsDemo, lessonPlace })
+  const hasNoTest = words !== undefined && outcomes.length === 0
+  if (json && !hasNoTest) printJson(jsonReport(outcomes))
   await runner?.close()
-  return passed ? 0 : 1
+  if (hasNoTest) return 2
+  return words !== undefined || outcomes.length === steps.length ? exitCodeOf(outcomes) : 1
+}
+
+function exitCodeOf(outcomes: readonly StepOutcome[]): number {
+  const isGood = (outcome: StepOutcome) =>
+    outcome.leftOutBy === 'words' ? hasPassed(outcome) : outcome.status === 'passed'
+  return outcomes.length > 0 && outcomes.every(isGood) ? 0 : 1
 }
 
 function warnOfImports(labs: readonly Lab[]): void {

@@ -1,11 +1,14 @@
-/** Where the learner was at the last `npm run lab`. `npm run hint` helps there. */
+/** Where the learner was at the last `npm run lab`. `npm run hint` helps there, and the debugger begins there. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { faultOf, type StepOutcome } from '../outcomes/outcome.ts'
+import { faultOf, reportedTitle, type StepOutcome } from '../outcomes/outcome.ts'
+import { IS_DEBUGGED } from '../testing/signs-of-life.ts'
 
 export interface LastRun {
   /** The id of the step that the report was about. */
   readonly step: string
+  /** The title of the test that the report was about, if there was one. */
+  readonly test?: string | undefined
   /** By the id of a step: what `faultOf` has said about its last run. */
   readonly faults: Readonly<Record<string, string | null | undefined>>
   /** The ids of the steps that passed when they last ran. A step that is not among them can turn green. */
@@ -20,12 +23,16 @@ export function writeLastRun(root: string, shown: StepOutcome, all: readonly Ste
   const { id } = shown.step
   const before = readLastRun(root)
   const green = new Set(before?.green)
-  for (const { step, status } of all) {
+  for (const { step, status } of all.filter(({ leftOutBy }) => !leftOutBy)) {
     if (status !== 'passed') green.delete(step.id)
     // Beside a failure, there was no room for a demo.
     else if (shown.status === 'passed' || shown.status === 'not begun') green.add(step.id)
   }
-  const lastRun: LastRun = { step: id, faults: { ...before?.faults, [id]: faultOf(shown) }, green: [...green] }
+  const faults = { ...before?.faults, ...(!shown.leftOutBy && { [id]: faultOf(shown) }) }
+  // Under a debugger, no trials run. So a half-written step does not find its failing test again.
+  const keepsTest = IS_DEBUGGED && shown.status === 'begun' && before?.step === id
+  const test = (keepsTest && before.test) || reportedTitle(shown)
+  const lastRun: LastRun = { step: id, test, faults, green: [...green] }
   try {
     mkdirSync(join(root, '.lab'), { recursive: true })
     writeFileSync(fileIn(root), `${JSON.stringify(lastRun)}\n`)
@@ -37,8 +44,9 @@ export function writeLastRun(root: string, shown: StepOutcome, all: readonly Ste
 /** Undefined if there was no run, or if the file is damaged. */
 export function readLastRun(root: string): LastRun | undefined {
   try {
-    const { step, faults, green = [] } = JSON.parse(readFileSync(fileIn(root), 'utf8')) as LastRun
-    return typeof step === 'string' ? { step, faults: { ...faults }, green: [...green] } : undefined
+    const { step, test, faults, green = [] } = JSON.parse(readFileSync(fileIn(root), 'utf8')) as LastRun
+    if (typeof step !== 'string') return undefined
+    return { step, test: typeof test === 'string' ? test : undefined, faults: { ...faults }, green: [...green] }
   } catch {
     return undefined
   }

@@ -3,7 +3,13 @@ import { relative } from 'node:path'
 import type { TaskMeta } from 'vitest'
 import type { Lab } from '../../catalog.ts'
 import { stripAnsi } from '../../terminal/layout.ts'
-import { type TestFailure, type TestOutcome, timeLimitOf } from './outcome.ts'
+import { type Printed, type TestFailure, type TestOutcome, timeLimitOf } from './outcome.ts'
+
+declare module 'vitest' {
+  interface TaskMeta {
+    printed?: Printed
+  }
+}
 
 export interface VitestError {
   readonly name?: string
@@ -20,11 +26,10 @@ export interface FinishedTest {
   readonly state: string
   readonly errors: readonly VitestError[] | undefined
   readonly meta: TaskMeta
-  readonly output: readonly string[]
 }
 
-export function outcomeOf({ title, state, errors, meta, output }: FinishedTest, root: string, lab: Lab): TestOutcome {
-  const { texts, seed, trace, finished, called, lacks } = meta
+export function outcomeOf({ title, state, errors, meta }: FinishedTest, root: string, lab: Lab): TestOutcome {
+  const { texts, seed, trace, finished, called, lacks, printed = { output: [] } } = meta
   // Vitest fails a test that only computes when it ends late. It has passed: the machine was busy.
   const isLate = finished === true && timeLimitOf(errors?.[0]) !== undefined
   const error = isLate ? undefined : errors?.[0]
@@ -37,7 +42,7 @@ export function outcomeOf({ title, state, errors, meta, output }: FinishedTest, 
     called,
     lacks,
     failure: error && describeError(root, lab, error),
-    output,
+    ...printed,
   }
 }
 

@@ -16,6 +16,14 @@ export interface SourceLine {
   readonly column: number
 }
 
+/** What the learner's code has printed, as lines. */
+export interface Printed {
+  /** While one test ran. */
+  readonly output: readonly string[]
+  /** Before the first test of the file, as at the top level of a module. */
+  readonly earlyOutput?: readonly string[] | undefined
+}
+
 export interface TestFailure {
   /** `AssertionError`, `TypeError`, … */
   readonly name: string
@@ -33,10 +41,16 @@ export interface TestFailure {
   readonly loop?: LoopPlace | undefined
   /** The imports to write, if one is wrong or missing. */
   readonly imports?: readonly string[] | undefined
+  /** If this failure has ended a whole test file: the title of the test that was running. */
+  readonly during?: string | undefined
+  /** If this failure has ended a whole test file: what the code had printed until then. */
+  readonly printed?: Printed | undefined
 }
 
-export interface TestOutcome {
+export interface TestOutcome extends Printed {
   readonly title: string
+  /** Where the test begins. */
+  readonly place?: SourceLine | undefined
   readonly state: 'passed' | 'failed' | 'skipped'
   readonly texts?: TestTexts | undefined
   readonly seed?: number | undefined
@@ -47,8 +61,8 @@ export interface TestOutcome {
   readonly failure?: TestFailure | undefined
   /** The missing tools, if the test was skipped because of them. */
   readonly lacks?: string | undefined
-  /** What the code printed while this test ran. */
-  readonly output: readonly string[]
+  /** The test was skipped because of a `.only`, a `.skip`, or a choice of titles. */
+  readonly isLeftOut?: boolean | undefined
 }
 
 /** The results of the step's test files, in their order. */
@@ -61,6 +75,8 @@ export interface StepRun {
   /** The step has slow test files, too. They have not run, because the quick ones do not pass. */
   readonly slowTestsWait?: boolean | undefined
   readonly ending?: Ending | undefined
+  /** The learner has left tests out: with `-t`, or with `.only` or `.skip` in a test file. */
+  readonly leftOutBy?: 'words' | 'marks' | undefined
 }
 
 /** Why the checker's sandbox has ended before the tests did. */
@@ -98,6 +114,8 @@ export type StepStatus =
   | 'broken'
   /** All its tests need a tool that this machine lacks. */
   | 'skipped'
+  /** The tests that have run find no mistake, but the learner has left others out. */
+  | 'partly tested'
 
 /** What trials with the solution have shown: see `examine-parts.ts`. */
 export interface Findings {
@@ -123,9 +141,13 @@ export interface StepOutcome extends StepRun, Findings {
   readonly harm?: Figure | undefined
   /** For the report, if the step passes only with our code for the other steps. */
   readonly otherFault?: string
+  /** How such a step has failed with all of the learner's code. */
+  readonly firstFailure?: FirstFailure
   /** Known when the step did not pass. */
   readonly parts: readonly Part[]
 }
+
+export type FirstFailure = Pick<StepOutcome, 'shown' | 'problem'>
 
 /** A step passes when all its parts are written and all its tests pass. */
 export function judgeStep(run: StepRun, partsOf: (step: Step) => readonly Part[]): StepOutcome {
@@ -137,6 +159,7 @@ export function judgeStep(run: StepRun, partsOf: (step: Step) => readonly Part[]
   if (run.problem?.loop) return { ...run, status: 'broken', parts }
   if (failed.length === 0 && !run.problem) {
     if (unwritten.length > 0) return { ...run, status: 'begun', parts }
+    if (run.leftOutBy) return { ...run, status: 'partly tested', parts: [] }
     if (passed.length > 0) return { ...run, status: 'passed', parts: [] }
     if (run.tests.length > 0) return { ...run, status: 'skipped', parts: [] }
     const problem = { name: 'Error', message: `no test was found in ${run.step.tests.join(', ')}` }
@@ -175,9 +198,12 @@ export function passedParts({
   tests,
   parts,
   confirmed,
-}: Pick<StepOutcome, 'status' | 'tests' | 'parts' | 'confirmed'>): readonly Part[] {
+  leftOutBy,
+}: Pick<StepOutcome, 'status' | 'tests' | 'parts' | 'confirmed' | 'leftOutBy'>): readonly Part[] {
   if (status === 'passed') return parts
-  if (confirmed) return confirmed
+  if (leftOutBy) return []
+  // Trials run only the quick tests, and each part apart from the others. Beside a failure, not all parts can be right.
+  if (confirmed) return confirmed.length < parts.length ? confirmed : []
   const calledBy = (some: readonly TestOutcome[]) => new Set(some.flatMap(({ called }) => called ?? []))
   const good = calledBy(tests.filter(({ state }) => state === 'passed'))
   const suspect = calledBy(mistakesOf(tests))
@@ -205,6 +231,34 @@ export function faultOf(outcome: StepOutcome): string | null | undefined {
   if (isUnclear) return null
   const called = parts.filter(({ symbol, written }) => written && shown?.called?.includes(symbol))
   return called.length === 1 ? called[0]!.symbol : null
+}
+
+/**
+ * The one test that a report is about. Its output is shown, and the debugger begins with it. That is the test that
+ * fails, or else the first one in which the code has printed something.
+ */
+export function reportedTest(outcome: StepOutcome): TestOutcome | undefined {
+  const { tests } = outcome
+  const printing = tests.find(({ output }) => output.length > 0) ?? tests.find(({ earlyOutput }) => earlyOutput?.length)
+  return failingTest(outcome) ?? printing
+}
+
+/** The test that shows a mistake: in this step, in a trial of a half-written step, or in another step. */
+export function failingTest({ status, shown, suspect, firstFailure }: StepOutcome): TestOutcome | undefined {
+  return status === 'wrong' ? shown : (suspect?.test ?? firstFailure?.shown)
+}
+
+/** The failure that has ended a whole test file, if the report is about one. */
+export function reportedProblem(outcome: StepOutcome): TestFailure | undefined {
+  const { status, problem, endlessTrial, firstFailure } = outcome
+  if (status === 'wrong' || firstFailure?.shown) return undefined
+  return status === 'broken' ? problem : (endlessTrial ?? firstFailure?.problem)
+}
+
+/** The title of the test that a report is about, also if that test has never ended. */
+export function reportedTitle(outcome: StepOutcome): string | undefined {
+  const test = failingTest(outcome) ?? outcome.tests.find(({ output }) => output.length > 0)
+  return reportedProblem(outcome)?.during ?? (test && titleWithoutSource(test))
 }
 
 /** The parts that the line "Fault in" names. */
@@ -262,7 +316,7 @@ export function loopFailure(loop: LoopPlace, test: string | undefined): TestFail
   const { symbol, ...code } = loop
   const which = symbol ? `A loop in \`${symbol}\`` : 'A loop'
   const message = `${which} was still running after ${LOOP_LIMIT_MS / 1000} seconds. Is it an endless loop?`
-  return { name: 'Error', message: test ? `${message} The test was "${test}".` : message, code, loop }
+  return { name: 'Error', message: test ? `${message} The test was "${test}".` : message, code, loop, during: test }
 }
 
 /** Whether it comes from `stuckMessage` or `loopFailure`. */

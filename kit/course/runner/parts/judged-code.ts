@@ -8,6 +8,7 @@
  *
  * Guarantee: the code never has our version of a part that is judged.
  */
+import { memoize } from '#kit/memoize.ts'
 import { withStandIns } from '#loading/stand-ins.ts'
 import { solutionFile } from '#loading/whose-file.ts'
 import type { Lab } from '../../catalog.ts'
@@ -18,6 +19,9 @@ import { mixParts } from '../../stubs/mix-parts.ts'
 /** Texts that take the place of the learner's files, by path from the root. */
 export type LabTexts = ReadonlyMap<string, string>
 type Placed = Pick<Task, 'symbol' | 'file'>
+
+/** Each trial asks about the same files again, and to parse them takes longer than its tests. */
+const MAX_REMEMBERED_LENGTH = 50_000
 
 export interface LabCode {
   readonly lab: Pick<Lab, 'steps'>
@@ -130,7 +134,7 @@ export function addedNames(code: Pick<LabCode, 'read'>, file: string): string[] 
   return publicNames(code.read(file)).filter((name) => !ours.has(name))
 }
 
-function publicNames(text: string): string[] {
+const publicNames = memoize((text): readonly string[] => {
   const { declarations, statements } = parseOwnFile('file.ts', text)
   const values = declarations.filter(({ kind, symbol }) => kind !== 'type' && !symbol.includes('#'))
   const exported = new Set(values.filter(({ start }) => text.startsWith('export', start)).map(({ symbol }) => symbol))
@@ -139,12 +143,17 @@ function publicNames(text: string): string[] {
     ...values.map(({ symbol }) => symbol).filter((symbol) => exported.has(symbol.split('.')[0]!)),
     ...listed.map(({ exported }) => text.slice(exported.start, exported.end)),
   ]
-}
+}, MAX_REMEMBERED_LENGTH)
+
+const symbolsIn = memoize(
+  (text): readonly string[] => parseOwnFile('file.ts', text).declarations.map(({ symbol }) => symbol),
+  MAX_REMEMBERED_LENGTH,
+)
 
 /** Undefined if the file is missing, or has a syntax error. */
-function declaredIn({ read }: Pick<LabCode, 'read'>, file: string): string[] | undefined {
+function declaredIn({ read }: Pick<LabCode, 'read'>, file: string): readonly string[] | undefined {
   try {
-    return parseOwnFile(file, read(file)).declarations.map(({ symbol }) => symbol)
+    return symbolsIn(read(file))
   } catch {
     return undefined
   }

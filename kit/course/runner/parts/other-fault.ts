@@ -3,12 +3,9 @@
  * would still run the learner's other code. So the report names the function that made the step fail.
  */
 import type { Task } from '../../stubs/generate-stub.ts'
-import { type StepOutcome, timeLimitOf, titleWithoutSource } from '../outcomes/outcome.ts'
+import { type FirstFailure, timeLimitOf, titleWithoutSource } from '../outcomes/outcome.ts'
 import { isDeclared, type LabCode, tasksOfOtherSteps, withOurParts } from './judged-code.ts'
 import type { Trial } from './trials.ts'
-
-/** How the step has failed with all of the learner's code. */
-export type FirstFailure = Pick<StepOutcome, 'shown' | 'problem'>
 
 /** Returns the sentences for the report. */
 export async function explainOtherFault(

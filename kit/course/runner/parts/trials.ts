@@ -31,7 +31,9 @@ export interface Trial {
   /** The texts of some of the learner's files, by path from the root. Their loops are watched. */
   readonly texts: ReadonlyMap<string, string>
   /** The titles of the tests to run, without their sources. The others are skipped. Without titles, all run. */
-  readonly titles?: readonly string[]
+  readonly titles?: readonly string[] | undefined
+  /** The only question is whether all tests pass, so those after a failure need not run. */
+  readonly stopsAtFailure?: boolean
 }
 
 export interface TrialPlace extends LabCode {
@@ -82,12 +84,14 @@ function lengthOf({ texts, failure }: TestOutcome): number {
 
 async function findRightAndWrong(outcome: StepOutcome, place: TrialPlace): Promise<Findings | undefined> {
   const findings = await findFault(outcome, place)
+  // Some of the tests can find a fault, but they cannot show that a part is right.
+  if (outcome.leftOutBy) return findings && { ...findings, confirmed: undefined }
   const written = outcome.parts.filter((part) => part.written)
   const isSettled = outcome.parts.length < 2 || findings?.confirmed?.length === written.length
   // Each trial of a test that was given up would take as long again.
   const isSlow = timeLimitOf(outcome.shown?.failure) !== undefined || isStuck(outcome.problem ?? findings?.endlessTrial)
   if (isSettled || isSlow) return findings
-  const confirmed = await confirmParts(outcome, written, place)
+  const confirmed = await confirmParts({ ...outcome, ...findings }, written, place)
   // A part that gets a ✔ is no longer a candidate, unless all of them get one.
   const left = findings?.candidates?.filter((part) => confirmed.every(({ symbol }) => symbol !== part.symbol)) ?? []
   return { ...findings, confirmed, ...(left.length > 0 && { candidates: left }) }
@@ -96,10 +100,13 @@ async function findRightAndWrong(outcome: StepOutcome, place: TrialPlace): Promi
 async function confirmParts(outcome: StepOutcome, written: readonly Part[], place: TrialPlace): Promise<Part[]> {
   let isStopped = false
   const candidates = written.filter((part) => isPresent(place, part) && part.symbol !== outcome.problem?.loop?.symbol)
+  // A trial has already shown that a test fails with this part, even if our code stands in for the others.
+  const wrong = outcome.status === 'wrong' ? outcome.suspect?.part.symbol : undefined
   return findRightParts(candidates, async (own) => {
+    if (own.some(({ symbol }) => symbol === wrong)) return false
     const texts = codeOfParts(place, outcome.step.id, own)
     if (!texts || isStopped) return false
-    const run = await place.run({ texts })
+    const run = await place.run({ texts, stopsAtFailure: true })
     isStopped = !run || isStuck(run.problem)
     return hasPassed(run)
   })
@@ -134,19 +141,25 @@ async function findFault(outcome: StepOutcome, place: TrialPlace): Promise<Findi
     if (!findings?.suspect) {
       if (!findings?.isUnclear || findings.candidates) return findings
       // No single replacement helps if our method cannot work with the learner's fields. All of them together may.
-      const candidates = outcome.parts.filter(sharesState)
+      const candidates = calledBy(outcome.shown!, outcome.parts.filter(sharesState))
       const isAmongThem = candidates.length > 1 && (await runTrial(candidates, [outcome.shown!])).length === 0
       return isAmongThem ? { ...findings, candidates } : findings
     }
     const { part, test } = findings.suspect
     if (!isDeclared(place, part)) return findings
     const candidates = sharesState(part) ? labParts.filter((each) => each.file === part.file && sharesState(each)) : []
-    if (candidates.length > 1) return { ...findings, suspect: undefined, isUnclear: true, candidates }
+    const called = calledBy(test, candidates)
+    if (called.length > 1) return { ...findings, suspect: undefined, isUnclear: true, candidates: called }
     return { ...findings, suspect: { part: withLine(part, read(part.file)), test } }
   } catch (error) {
     if (!(error instanceof TrialFailed)) throw error
     return { isUnclear: true, endlessTrial: isEndless(error.problem) ? error.problem : undefined }
   }
+}
+
+/** A part that a test has not called cannot have made it fail. */
+function calledBy<Some extends Part>({ called }: TestOutcome, parts: readonly Some[]): Some[] {
+  return parts.filter(({ symbol }) => called?.includes(symbol) ?? true)
 }
 
 /** The mixed code does not load or does not end, or the run was stopped. */

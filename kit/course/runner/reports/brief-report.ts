@@ -7,8 +7,10 @@ import { rows } from './failure-report.ts'
 /** By their labels. Other rows come after these. */
 const BY_IMPORTANCE = [
   'Effect',
+  'Left out',
   ...['Your code', 'Expected', 'Difference', 'Result', 'Problem', 'Try this', 'Fault in', 'Check again', 'Where'],
   ...['Note', 'Because', 'To remove', 'Check', 'Input', 'Printed', 'Rule', 'Scenario', 'Look at it', 'Next', 'Test'],
+  'This test',
 ]
 /** At first, no row gets more than this share of the room, so that a long value leaves some for the others. */
 const FIRST_SHARE = 1 / 3

@@ -79,6 +79,7 @@ describe('the report for a learner', () => {
 
       Write next  fitsResources
                   labs/03-scheduler/src/filters/resources.ts:40
+      Tests       labs/03-scheduler/tests/step-3-filters.test.ts
       Guide       npm run guide 3.3
                   labs/03-scheduler/README.md#33-room-ports-and-names
       Next        npm run lab 3.3     when you have written it
@@ -139,6 +140,7 @@ describe('the report for a learner', () => {
       Test        labs/03-scheduler/tests/step-3-filters.test.ts:12:5
 
       Parts       1 of 2 are written. Tests that need the others wait.
+      This test   npm run lab 3.3 -- -t "counts an assumed pod kube-scheduler"
       Guide       npm run guide 3.3
                   labs/03-scheduler/README.md#33-room-ports-and-names
       Next        npm run lab 3.3     once you have changed it
@@ -180,6 +182,7 @@ describe('the report for a learner', () => {
         adding { cpu: 700 }
         adding { cpu: 400 }
 
+      This test   npm run lab 3.3 -- -t "counts an assumed pod"
       Guide       npm run guide 3.3
                   labs/03-scheduler/README.md#33-room-ports-and-names
       Next        npm run lab 3.3     once you have changed it
@@ -232,6 +235,7 @@ describe('the report for a learner', () => {
       Expected    1
       Test        labs/03-scheduler/tests/step-3-filters.test.ts:12:5
 
+      This test   npm run lab 3.3 -- --watch -t "counts an assumed pod kube-scheduler"
       Guide       npm run guide 3.3
 `)
   })
@@ -305,6 +309,7 @@ describe('the report for a learner', () => {
                   for something that never happens.
       Test        labs/03-scheduler/tests/step-3-filters.test.ts:12:5
 
+      This test   npm run lab 3.3 -- -t "counts an assumed pod kube-scheduler"
       Guide       npm run guide 3.3
                   labs/03-scheduler/README.md#33-room-ports-and-names
       Next        npm run lab 3.3     to run it again

@@ -24,6 +24,7 @@ import {
   titleWithoutSource,
 } from '../outcomes/outcome.ts'
 import { type Row, showDifference } from './difference.ts'
+import { printedLines } from './printed-output.ts'
 
 const LABEL_WIDTH = 12
 /** More than this is no longer read; the whole is one `npm run lab 3.2 -- --json` away. */
@@ -36,20 +37,9 @@ const UNCONFIRMED = '◐ means: written, but the tests have not confirmed it yet
 /** A heading, rows with their labels, or lines to print as they are. */
 export type Block = { readonly heading: string } | { readonly rows: readonly Row[] } | { readonly lines: string[] }
 
-/**
- * The lines of the report, without the line of the step itself.
- *
- * @param watching the run comes again by itself, and a key gives the hint: there is nothing to type
- * @param guideLine where the step begins in its guide. An editor opens a line, and only a web page knows an anchor
- */
-export function reportFailure(
-  outcome: StepOutcome,
-  paint: Paint,
-  width: number,
-  watching: boolean,
-  guideLine?: number,
-): string[] {
-  return blockLines(failureBlocks(outcome, paint, width, nextRows(outcome, paint, watching, guideLine)), paint, width)
+/** The lines of the report, without the line of the step itself. */
+export function reportFailure(outcome: StepOutcome, paint: Paint, width: number, next: readonly Row[]): string[] {
+  return blockLines(failureBlocks(outcome, paint, width, next), paint, width)
 }
 
 export function blockLines(blocks: readonly Block[], paint: Paint, width: number): string[] {
@@ -70,14 +60,28 @@ export function failureBlocks(outcome: StepOutcome, paint: Paint, width: number,
     const fault = outcome.harm ? [] : findingRows(outcome, paint)
     const found = [...fault, ...others(outcome, width), ...page(outcome, paint)]
     blocks.push(...testBlocks(shown, paint, width, found))
-    if (shown.output.length > 0) blocks.push({ lines: printed(shown.output, paint) })
   } else if (outcome.status === 'broken' && outcome.problem) {
     blocks.push(...problemBlocks(outcome.problem, paint))
   } else {
     blocks.push({ lines: unwritten(outcome, paint, width) })
   }
+  const state = [...rightRows(outcome, paint), ...progress(outcome, paint, width)]
   const slow: Row[] = outcome.status === 'wrong' && outcome.slowTestsWait ? [['Slow tests', SLOW_TESTS_WAIT]] : []
-  return [...blocks, { rows: [...rightRows(outcome, paint), ...progress(outcome, paint, width), ...slow, ...next] }]
+  const printed = printedLines(outcome, paint, width)
+  if (printed.length === 0) return [...blocks, { rows: [...state, ...slow, ...next] }]
+  // A half-written step tells of its failing test in these rows, and that test's output must follow them.
+  if (outcome.status === 'begun' && (outcome.suspect || outcome.endlessTrial)) {
+    return [...blocks, { rows: state }, { lines: printed }, { rows: next }]
+  }
+  return [...blocks, { lines: printed }, { rows: [...state, ...slow, ...next] }]
+}
+
+/** What there is to say below a step without a failure: how it has failed with other steps, and what it has printed. */
+export function passingBlocks(outcome: StepOutcome, paint: Paint, width: number): Block[] {
+  const { shown, problem } = outcome.firstFailure ?? {}
+  const failure = shown ? testBlocks(shown, paint, width) : problem ? problemBlocks(problem, paint) : []
+  const printed = printedLines(outcome, paint, width)
+  return [...failure, ...(printed.length > 0 ? [{ lines: printed }] : [])]
 }
 
 /** The beginning of the report about a test that fails. It needs no trials. */
@@ -92,11 +96,6 @@ function problemBlocks(problem: TestFailure, paint: Paint): Block[] {
   ]
 }
 
-/** What the code printed: its own `console.log` is the first debugger. */
-export function printed(output: readonly string[], paint: Paint): string[] {
-  return [paint.quiet('Printed by the code'), ...indent(lastLines(output, MAX_LINES), 2)]
-}
-
 function explain(test: TestOutcome, paint: Paint, width: number): Row[] {
   const { texts, seed, failure } = test
   const list: Row[] = []
@@ -104,9 +103,15 @@ function explain(test: TestOutcome, paint: Paint, width: number): Row[] {
   if (texts?.input) list.push(['Input', texts.input])
   if (failure) list.push(...mistakeRows(failure, paint, width), ...causeRows(failure))
   if (texts) list.push(['Rule', texts.rule], ['Source', texts.source])
-  if (failure) list.push(...where(failure, paint))
+  if (failure) list.push(...where({ ...failure, test: lineToRead(test) }, paint))
   if (seed !== undefined) list.push(['Seed', String(seed)])
   return list
+}
+
+/** The line of the check that has failed. If that is in a helper above the test, or unknown: where the test begins. */
+function lineToRead({ failure, place }: TestOutcome): SourceLine | undefined {
+  const check = failure?.test
+  return !place || (check?.file === place.file && check.line >= place.line) ? check : place
 }
 
 /** What the error means, if it comes from an everyday slip. */
@@ -210,7 +215,9 @@ function partLines(part: Part, mark: string, symbolWidth: number, paint: Paint, 
 function rightRows(outcome: StepOutcome, paint: Paint): Row[] {
   const blamed = blamedParts(outcome).map(({ symbol }) => symbol)
   const right = (outcome.confirmed ?? []).map(({ symbol }) => symbol).filter((symbol) => !blamed.includes(symbol))
-  if (outcome.status === 'begun' || right.length === 0) return []
+  // Our code brings its imports into a trial, so a part passes there although it needs the import that is missing.
+  const lacksImport = Boolean(outcome.shown?.failure?.imports?.length)
+  if (outcome.status === 'begun' || lacksImport || [0, outcome.parts.length].includes(right.length)) return []
   return [['Right', `${paint.good('✔')} ${right.join(', ')}`]]
 }
 
@@ -227,9 +234,10 @@ function progress(outcome: StepOutcome, paint: Paint, width: number): Row[] {
     return [['Parts', `${written} of ${parts.length} are written. Tests that need the others wait.`]]
   if (suspect) return laterFailureRows(suspect.part, suspect.test, paint, width)
   const passed = tests.filter((test) => test.state === 'passed').length
+  const isDone = outcome.leftOutBy && tests.every(({ state }) => state !== 'failed')
   const verdict =
     passed > 0
-      ? `${passed} ${passed === 1 ? 'passes' : 'pass'}. The others wait for the next parts.`
+      ? `${passed} ${passed === 1 ? 'passes' : 'pass'}.${isDone ? '' : ' The others wait for the next parts.'}`
       : 'They can check your code once the next part is written, too.'
   // The list of parts may have left a small terminal by now.
   const newest = confirmed?.at(-1)
@@ -248,11 +256,13 @@ function laterFailureRows(part: Part, test: TestOutcome, paint: Paint, width: nu
   return [
     ['Check again', [paint.strong(part.symbol), placeOf(part, paint)]],
     ['Because', fails],
-    ['Scenario', test.texts?.scenario ?? titleWithoutSource(test)],
+    ['In the test', titleWithoutSource(test)],
+    ['Scenario', test.texts?.scenario ?? ''],
     ...(test.texts?.input ? [['Input', test.texts.input] as const] : []),
     ...(test.failure ? mistakeRows({ ...test.failure, code: undefined }, paint, width) : []),
     ...(test.failure ? causeRows(test.failure) : []),
     ['Rule', test.texts?.rule ?? ''],
+    ...where({ test: lineToRead(test) }, paint),
     ...(part.symbol.includes('.') ? [['Note', otherDesign] as const] : []),
   ]
 }
@@ -264,7 +274,11 @@ function leftoverThrowRows(parts: readonly Part[], paint: Paint): Row[] {
   ])
 }
 
-export function nextRows(outcome: StepOutcome, paint: Paint, watching: boolean, guideLine: number | undefined): Row[] {
+/**
+ * @param watching the run comes again by itself, and a key gives the hint: there is nothing to type
+ * @param guideLine where the step begins in its guide. An editor opens a line, and only a web page knows an anchor
+ */
+export function nextRows(outcome: StepOutcome, paint: Paint, watching: boolean, guideLine?: number): Row[] {
   const { lab, step } = outcome
   const guide = paint.link(`npm run guide ${step.id}`)
   if (watching) return [['Guide', guide]]
@@ -285,7 +299,7 @@ function whenToRunAgain(outcome: StepOutcome): string {
     : 'when you have written it'
 }
 
-function where({ code, test }: TestFailure, paint: Paint): Row[] {
+function where({ code, test }: Pick<TestFailure, 'code' | 'test'>, paint: Paint): Row[] {
   const at = ({ file, line, column }: SourceLine) => paint.link(`${file}:${line}:${column}`)
   return [...(code ? [['Where', at(code)] as const] : []), ...(test ? [['Test', at(test)] as const] : [])]
 }
@@ -298,10 +312,6 @@ function problemText(failure: TestFailure): string {
 function firstLines(text: string): string {
   const lines = text.split('\n')
   return lines.length <= MAX_LINES ? text : [...lines.slice(0, MAX_LINES), '…'].join('\n')
-}
-
-function lastLines(lines: readonly string[], count: number): string[] {
-  return lines.length <= count ? [...lines] : [`… ${lines.length - count} earlier lines`, ...lines.slice(-count)]
 }
 
 export function rows(list: readonly Row[], paint: Paint, width: number): string[] {

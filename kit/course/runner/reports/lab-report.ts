@@ -11,7 +11,9 @@ import { WITH_YOUR_CODE, warningAbout } from '../demos/harm.ts'
 import { mistakesOf, ranOutOfTime, type StepOutcome, type StepStatus } from '../outcomes/outcome.ts'
 import { STUCK_AFTER_MS } from '../testing/signs-of-life.ts'
 import type { Row } from './difference.ts'
-import { blockLines, findingRows, printed, reportFailure, rows, testBlocks } from './failure-report.ts'
+import { blockLines, findingRows, nextRows, passingBlocks, reportFailure, rows, testBlocks } from './failure-report.ts'
+import { printedLines } from './printed-output.ts'
+import { testFilesRow, testRows } from './test-rows.ts'
 
 /** Below a list of steps. */
 export const STAR = '★ means advanced. All times are estimates.'
@@ -60,6 +62,7 @@ export function firstTaskReport(outcome: StepOutcome, paint: Paint, width: numbe
   const list: Row[] = [
     ['Begin with', [paint.strong(symbol), paint.link(`${file}:${line}`)]],
     ['', `${task}. The comment above it says what it must do.`],
+    testFilesRow(outcome, paint),
     ['Then', watching ? 'Save the file, and the tests run.' : [watch]],
     ['If stuck', [`${hint}the guide: ${paint.link(`npm run guide ${step.id}`)}`]],
   ]
@@ -67,7 +70,7 @@ export function firstTaskReport(outcome: StepOutcome, paint: Paint, width: numbe
 }
 
 export interface ReportOptions {
-  /** Show what the code printed even though the step passes. */
+  /** Even though the step passes, show what the code has printed, and how it has failed with the other steps. */
   readonly showOutput?: boolean
   readonly watching?: boolean
   readonly guideLine?: number | undefined
@@ -81,19 +84,26 @@ export function stepReport(
   { showOutput = false, watching = false, guideLine }: ReportOptions = {},
 ): string[] {
   const line = outcomeLine(outcome, summary(outcome), paint, width)
-  const output = outcome.tests.flatMap((test) => test.output)
-  if (isSettled(outcome)) {
-    const warning = outcome.otherFault ? indent(wrap(outcome.otherFault, width - 6), 4).map(paint.open) : []
+  const aboutTests = testRows(outcome, paint, watching)
+  const isPartlyTested = outcome.status === 'partly tested'
+  if (isSettled(outcome) || isPartlyTested) {
+    const whereToLook = showOutput ? '' : ` To see the test: npm run lab ${outcome.step.id}`
+    const warning = outcome.otherFault
+      ? indent(wrap(outcome.otherFault + whereToLook, width - 6), 4).map(paint.open)
+      : []
     const verdict = [line, ...warning, ...skippedReport(outcome, paint, width)]
-    return showOutput && output.length > 0 ? [...verdict, '', ...indent(printed(output, paint), 6)] : verdict
+    const blocks = showOutput || isPartlyTested ? passingBlocks(outcome, paint, width - 8) : []
+    if (isPartlyTested || (showOutput && aboutTests.length > 0)) blocks.push({ rows: aboutTests })
+    return blocks.length > 0 ? [...verdict, '', ...indent(blockLines(blocks, paint, width - 8), 6)] : verdict
   }
   const otherFaults = outcome.harm ? warningAbout(outcome.harm, outcome.shown?.title ?? '') : ''
+  const next = [...aboutTests, ...nextRows(outcome, paint, watching, guideLine)]
   return [
     line,
     '',
     ...harmLines(outcome, paint, width),
     ...(otherFaults ? [...indent(wrap(otherFaults, width - 8), 6), ''] : []),
-    ...indent(reportFailure(outcome, paint, width - 8, watching, guideLine), 6),
+    ...indent(reportFailure(outcome, paint, width - 8, next), 6),
   ]
 }
 
@@ -131,6 +141,14 @@ export function containerReport(outcome: StepOutcome, paint: Paint, width: numbe
   if (outcome.status === 'passed') return [`  ${paint.good('✔')} ${about} pass, too.`]
   if (outcome.status === 'skipped') return [`  ${paint.quiet(`${about} need Docker:`)} ${paint.link('npm run doctor')}`]
   return ['', `  ${about} have found a mistake.`, '', ...stepReport(outcome, paint, width), '']
+}
+
+/** A report is about one step. If others have printed something, the learner must hear where to find that. */
+export function otherOutputReport(others: readonly StepOutcome[], paint: Paint, width: number): string[] {
+  const ids = others.filter((outcome) => printedLines(outcome, paint, width).length > 0).map(({ step }) => step.id)
+  const command = paint.link(`npm run lab ${ids[0]}`)
+  const text = `Your code has printed something in the tests of ${ids.join(', ')}. To see it: ${command}`
+  return ids.length > 0 ? [...indent(wrap(text, width - 4), 2), ''] : []
 }
 
 /** Why tests were skipped, and what that means. */
@@ -175,6 +193,8 @@ export function summary(outcome: StepOutcome): string {
       return ['not begun', timeOf([outcome.step])].filter((text) => text !== '').join(', ')
     case 'skipped':
       return 'not tested: a tool is missing (npm run doctor)'
+    case 'partly tested':
+      return `${counted(passed, 'test')} passed, ${skipped} left out`
     case 'broken':
       return outcome.problem?.loop ? 'does not end' : 'does not run'
     case 'begun':
@@ -216,6 +236,7 @@ function mark(status: StepStatus | undefined, paint: Paint): string {
     case 'begun':
       return paint.open('○')
     case 'skipped':
+    case 'partly tested':
       return paint.open('↷')
     default:
       return paint.quiet('·')

@@ -21,6 +21,8 @@ type Runner = Pick<LabRunner, 'run'>
 export interface JudgeOptions extends Pick<RunEvents, 'progress' | 'silent'> {
   /** Scripts get the counts of all tests. */
   readonly runsAllTests?: boolean
+  /** Only the tests with these titles run, and they give no points. */
+  readonly titles?: readonly string[] | undefined
   /** A step has failed. Others may still be running. */
   failed?(outcome: StepOutcome): void
 }
@@ -30,22 +32,27 @@ export async function judgeSteps(
   root: string,
   runner: Runner,
   steps: readonly Step[],
-  { runsAllTests, failed, ...events }: JudgeOptions = {},
+  { runsAllTests, titles, failed, ...events }: JudgeOptions = {},
 ): Promise<StepOutcome[]> {
   const failures = new Map<string, StepOutcome>()
   const run: RunTests = (chosen, texts, ended) => {
     const stepEnded = ({ problem, ...rest }: StepRun) =>
-      ended({ ...rest, problem: problem && explainSyntax(problem, (file) => readIfThere(join(root, file))) })
-    const start = () => runner.run({ ...events, stepEnded, errorEscaped: stepEnded }, chosen, { texts })
+      ended({
+        ...rest,
+        problem: problem && explainSyntax(problem, (file) => readIfThere(join(root, file))),
+        leftOutBy: titles ? 'words' : rest.tests.some(({ isLeftOut }) => isLeftOut) ? 'marks' : undefined,
+      })
+    const start = () => runner.run({ ...events, stepEnded, errorEscaped: stepEnded }, chosen, { texts, titles })
     const earlier = chosen[0] && failures.get(chosen[0].id)
     return earlier ? keepingTrace(root, earlier, start) : start()
   }
   const verdicts = await reachVerdicts(steps, {
     run,
-    runsAllTests,
+    runsAllTests: runsAllTests || titles !== undefined,
     partsOf: (lab, step) => readParts(root, lab, step),
-    // A second run would halt at the learner's breakpoints, in code that is not theirs.
-    codeOf: (lab) => (IS_DEBUGGED ? undefined : readLabCode(root, lab)),
+    // A second run would halt at the learner's breakpoints, in code that is not theirs. And somebody who asks for
+    // one test wants to see how it fails.
+    codeOf: (lab) => (IS_DEBUGGED || titles ? undefined : readLabCode(root, lab)),
     onVerdict({ first, second }) {
       if (second || isSettled(first)) return
       failures.set(first.step.id, first)
@@ -63,7 +70,7 @@ export async function judgeSteps(
       ? undefined
       : await keepingTrace(root, first, () => findOtherFault(root, runner, first))
     if (!otherFault) break
-    outcomes.push({ ...outcome, otherFault })
+    outcomes.push({ ...outcome, otherFault, firstFailure: { shown: first.shown, problem: first.problem } })
   }
   return outcomes
 }

@@ -3,7 +3,7 @@
  * pass. That report comes last and the list of steps is short then, so both fit on a small screen.
  */
 
-import { existsSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { listFolder } from '#kit/system/litter.ts'
 import { type Lab, namesOf, readCatalog, type Step } from '../../catalog.ts'
@@ -24,6 +24,7 @@ import {
   harmLines,
   isSettled,
   labHeading,
+  otherOutputReport,
   scoreOf,
   silenceReport,
   skippedReport,
@@ -35,9 +36,12 @@ import {
 import { unwrittenSteps } from '../reports/stand-in-report.ts'
 import { afterEarlyDemo, endOfCore, endOfLab, endOfStep, explanationOffer, startOfLab } from '../reports/what-next.ts'
 import type { LabRunner } from '../testing/run-labs.ts'
+import { IS_DEBUGGED } from '../testing/signs-of-life.ts'
+import { runChosenTests } from './chosen-tests.ts'
 import { hasContainerTests, runContainerTests } from './container-tests.ts'
 import { importWarningLines } from './import-warnings.ts'
 import { type JudgeOptions, judgeSteps } from './judge-steps.ts'
+import { startSlipSearch } from './slip-rows.ts'
 import { tellFailure } from './tell-failure.ts'
 
 /** What a screen of 24 lines has left. The words about skipped tests take two of them. */
@@ -56,6 +60,8 @@ export interface SessionOptions {
   readonly wantsDemo?: boolean
   /** "lesson 4 of 11", if the learner is writing the one step in its chapter. */
   readonly lessonPlace?: string | undefined
+  /** Only the tests with these words in their titles run. */
+  readonly words?: string | undefined
   /** Ends what follows a verdict: the search for its cause, or a demo. */
   readonly signal?: AbortSignal
 }
@@ -66,6 +72,7 @@ export interface SessionOptions {
  * @param prepare is called only if there is something to run
  */
 export async function runLabOnce(prepare: () => Promise<LabRunner>, options: SessionOptions): Promise<StepOutcome[]> {
+  if (options.words !== undefined) return runChosenTests(await prepare(), options.words, options)
   let runner: LabRunner | undefined
   const prepareAndKeep = async () => {
     runner = await prepare()
@@ -112,7 +119,10 @@ async function tellVerdict(
     if (print) line.show(stepLine(step, what, undefined, paint, width))
   }
 
-  const notBegun = findNotBegun(root, lab)
+  // Somebody who prints or debugs wants to see the tests run, even before a part is begun.
+  const isExplored = (step: Step) =>
+    steps.includes(step) && (hasLog(root, lab, step) || (IS_DEBUGGED && steps.length === 1))
+  const notBegun = findNotBegun(root, lab).filter(({ step }) => !isExplored(step))
   const known = new Map(notBegun.map((outcome) => [outcome.step, outcome]))
   const begun = steps.filter((step) => !known.has(step))
   const events: JudgeOptions = {
@@ -126,12 +136,15 @@ async function tellVerdict(
     },
   }
   if (begun[0]) showProgress(begun[0], 'running')
-  const harmSearch = startHarmSearch(root, lab, print && begun.length === 1 ? begun[0] : undefined)
+  const expected = print && begun.length === 1 ? begun[0] : undefined
+  const harmSearch = startHarmSearch(root, lab, expected)
+  const slipSearch = expected && startSlipSearch(root, lab, expected, signal)
   const runner = begun.length > 0 ? await prepare() : undefined
   for (const outcome of runner ? await judgeSteps(root, runner, begun, events) : []) known.set(outcome.step, outcome)
   line.clear()
   const outcomes = steps.flatMap((step) => known.get(step) ?? [])
   onJudged(outcomes)
+  if (wantsDemo || outcomes.every((outcome) => isSettled(outcome) || outcome.status === 'not begun')) slipSearch?.end()
   if (outcomes.length < steps.length || signal?.aborted || !print) {
     await harmSearch.end()
     return outcomes
@@ -148,6 +161,13 @@ async function tellVerdict(
   const score = steps.length > 1 && shown ? paint.quiet(scoreOf(outcomes)) : ''
   say(['', spread(labHeading(lab, paint), score, width - 2), ''])
   say(importWarningLines(root, lab, paint, width))
+  say(
+    otherOutputReport(
+      outcomes.filter(({ step }) => step !== shown?.step),
+      paint,
+      width,
+    ),
+  )
   if (!shown) {
     say([...outcomes.flatMap((outcome) => stepReport(outcome, paint, width)), ''])
     say([...indent(endOfLab(lab, outcomes, paint), 2), ''])
@@ -155,7 +175,8 @@ async function tellVerdict(
   }
 
   say(stepsInBrief(lab, outcomes, paint, width))
-  if (steps.length > 1 && !openInCore && shown.status === 'not begun') {
+  const isUntouched = shown.status === 'not begun' && shown.tests.length === 0
+  if (steps.length > 1 && !openInCore && isUntouched) {
     writeLastRun(root, shown, outcomes)
     say(coreEnding())
     return outcomes
@@ -172,7 +193,7 @@ async function tellVerdict(
   }
 
   const isFirstStep = shown.step.id === lab.core.steps[0]
-  if (isFirstStep && shown.status === 'not begun') {
+  if (isFirstStep && isUntouched) {
     writeLastRun(root, shown, outcomes)
     say([...firstTaskReport(shown, paint, width, watching), ''])
     say([...indent(startOfLab(lab, paint), 2), ''])
@@ -184,12 +205,13 @@ async function tellVerdict(
     const lastLines = lessonPlace
       ? [`  This step passes at the end of its chapter. You are in ${lessonPlace}: npm run lesson`, '']
       : []
-    await tellFailure(shown, { root, runner, outcomes, paint, width, line, watching, lastLines, signal })
+    const telling = { root, runner, outcomes, paint, width, line, watching, lastLines, signal }
+    await tellFailure(shown, { ...telling, slipSearch: shown.step === expected ? slipSearch : undefined })
     return outcomes
   }
 
   writeLastRun(root, shown, outcomes)
-  say([...stepReport(shown, paint, width, { showOutput: steps.length === 1 }), ''])
+  say([...stepReport(shown, paint, width, { showOutput: true, watching }), ''])
   if (shown.status !== 'passed') return outcomes
 
   const playsDemo = wantsDemo || (newlyGreen.includes(shown) && !shown.otherFault)
@@ -212,6 +234,11 @@ async function tellVerdict(
   return outcomes
 }
 
+function hasLog(root: string, lab: Lab, step: Step): boolean {
+  const paths = step.files.map((file) => join(root, 'labs', lab.name, 'src', file))
+  return paths.some((path) => existsSync(path) && readFileSync(path, 'utf8').includes('console.'))
+}
+
 /** The step that the report is about. Undefined if a whole lab has none that is open. */
 function chooseShown(
   lab: Lab,
@@ -222,7 +249,7 @@ function chooseShown(
   const open = inLearningOrder(lab).flatMap((step) => outcomes.filter((each) => each.step === step && !isSettled(each)))
   // A learner who has just finished a step sees it at work.
   const finished = newlyGreen.length === 1 ? newlyGreen[0] : undefined
-  return open.find(({ status }) => status !== 'not begun') ?? finished ?? open[0]
+  return open.find(({ status, tests }) => status !== 'not begun' || tests.length > 0) ?? finished ?? open[0]
 }
 
 /** An edition may lack the lessons. The first folder is the chapter about the component. */

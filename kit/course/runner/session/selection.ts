@@ -30,7 +30,7 @@ export function select(labs: readonly Lab[], word: string): Selection {
  * or test, and for the whole lab if no step or several have it.
  */
 export function selectByFile(labs: readonly Lab[], file: string): Selection {
-  const [, name, path] = /labs\/(\d[^/]*)\/(.*)$/.exec(file.replaceAll('\\', '/')) ?? []
+  const [, name, path] = /labs\/(\d[^/]*)\/(.*)$/.exec(file.replaceAll('\\', '/').replace(/(:\d+)+$/, '')) ?? []
   const lab = labs.find((each) => each.name === name)
   if (!lab)
     throw new UsageError(`${file} belongs to no lab. Open a file in labs/${labs[0]?.name}/src, or in another lab.`)

@@ -4,7 +4,9 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
+import { compileCommand } from '#loading/commands.mjs'
 import { SHORT_RUN_FLAGS } from '#loading/node-flags.ts'
+import type { Lab, Step } from '../../catalog.ts'
 import type { Slip } from '../../slips/remark.ts'
 import { importsToWrite } from '../../slips/wrong-imports.ts'
 import { parseOwnFile } from '../../stubs/declarations.ts'
@@ -22,27 +24,51 @@ export function withImports<Failure extends TestFailure | undefined>(root: strin
   return { ...failure, message, imports: importsToWrite(root, failure.code.file, message) }
 }
 
-/** Errors of types, a missing `await`, and their like. TypeScript needs seconds for that. The signal ends it. */
-export async function slipRows(root: string, outcome: StepOutcome, paint: Paint, signal?: AbortSignal): Promise<Row[]> {
-  const { lab, step, shown, problem } = outcome
-  const thrownIn = (shown?.failure ?? problem)?.code?.file
-  const files = new Set([...(thrownIn ? [thrownIn] : []), ...step.files.map((path) => `labs/${lab.name}/src/${path}`)])
-  const args = [
-    ...SHORT_RUN_FLAGS,
-    '--import',
-    pathToFileURL(join(root, 'kit/loading/register.mjs')).href,
-    join(root, 'kit/course/slips/print-slips.ts'),
-    ...[...files].filter((file) => file.endsWith('.ts') && existsSync(join(root, file))),
-  ]
+export interface SlipSearch {
+  /** @param outcome with the findings of the trials */
+  rows(outcome: StepOutcome, paint: Paint): Promise<Row[]>
+  end(): void
+}
+
+/**
+ * Looks for errors of types, a missing `await`, and their like. TypeScript needs as long for that as the tests, so it
+ * begins beside them, before anybody knows whether they fail.
+ */
+export function startSlipSearch(root: string, lab: Lab, step: Step, signal?: AbortSignal): SlipSearch {
+  const stop = new AbortController()
+  const ended = AbortSignal.any([stop.signal, ...(signal ? [signal] : [])])
+  const files = step.files.map((path) => `labs/${lab.name}/src/${path}`)
+  const inStep = findSlips(root, files, ended)
+  return {
+    async rows(outcome, paint) {
+      const thrownIn = (outcome.shown?.failure ?? outcome.problem)?.code?.file
+      const elsewhere = thrownIn && !files.includes(thrownIn) ? await findSlips(root, [thrownIn], ended) : []
+      const own = await inStep
+      if (!own || !elsewhere)
+        return ended.aborted ? [] : [['Types', 'They could not be checked. Try npm run typecheck.']]
+      const slips = [...elsewhere, ...own].filter((slip) => !isInRightPart(root, slip, outcome))
+      const thrownFirst = slips.toSorted((a, b) => Number(b.file === thrownIn) - Number(a.file === thrownIn))
+      return thrownFirst.slice(0, MAX_SLIPS).flatMap(({ text, file, line }): Row[] => [
+        ['Note', `${paint.link(`${file}:${line}`)}\n${text}`],
+        ['Try this', importsToWrite(root, file, text)],
+      ])
+    },
+    end: () => stop.abort(),
+  }
+}
+
+/** Undefined if the program has failed, or was ended. */
+async function findSlips(root: string, files: readonly string[], signal: AbortSignal): Promise<Slip[] | undefined> {
+  const source = join(root, 'kit/course/slips/print-slips.ts')
+  const loader = pathToFileURL(join(root, 'kit/loading/register.mjs')).href
+  const present = files.filter((file) => file.endsWith('.ts') && existsSync(join(root, file)))
   try {
+    const compiled = await compileCommand(root, source)
+    const args = [...SHORT_RUN_FLAGS, ...(compiled ? [compiled] : ['--import', loader, source]), ...present]
     const { stdout } = await promisify(execFile)(process.execPath, args, { signal })
-    const slips = (JSON.parse(stdout) as Slip[]).filter((slip) => !isInRightPart(root, slip, outcome))
-    return slips.slice(0, MAX_SLIPS).flatMap(({ text, file, line }): Row[] => [
-      ['Note', `${paint.link(`${file}:${line}`)}\n${text}`],
-      ['Try this', importsToWrite(root, file, text)],
-    ])
+    return JSON.parse(stdout) as Slip[]
   } catch {
-    return signal?.aborted ? [] : [['Types', 'They could not be checked. Try npm run typecheck.']]
+    return undefined
   }
 }
 

@@ -17,8 +17,10 @@ import { briefReport, heightOf, type Room } from '../reports/brief-report.ts'
 import type { Row } from '../reports/difference.ts'
 import { failureBlocks, findingRows, nextRows, rows } from '../reports/failure-report.ts'
 import { silenceReport, stepLine, stepReport, verdictReport } from '../reports/lab-report.ts'
+import { bareOutput } from '../reports/printed-output.ts'
+import { testRows } from '../reports/test-rows.ts'
 import type { LabRunner, RunEvents } from '../testing/run-labs.ts'
-import { slipRows, withImports } from './slip-rows.ts'
+import { type SlipSearch, startSlipSearch, withImports } from './slip-rows.ts'
 
 export interface Telling {
   readonly root: string
@@ -32,6 +34,8 @@ export interface Telling {
   readonly watching: boolean
   /** They follow the report. */
   readonly lastLines: readonly string[]
+  /** The search for slips in this step, if it has already begun. */
+  readonly slipSearch?: SlipSearch | undefined
   /** Ends what comes after the verdict. */
   readonly signal: AbortSignal | undefined
 }
@@ -52,8 +56,9 @@ export async function tellFailure(judged: StepOutcome, telling: Telling): Promis
   const verdict = verdictReport(outcome, paint, width)
   const add = createScreen(line, (room) => {
     if (!hasMistake(outcome)) return []
-    const blocks = failureBlocks(outcome, paint, width - 8, nextRows(outcome, paint, watching, guideLine))
-    const printed: Row = ['Printed', outcome.shown?.output.slice(-room.rows) ?? []]
+    const next = [...testRows(outcome, paint, watching), ...nextRows(outcome, paint, watching, guideLine)]
+    const blocks = failureBlocks(outcome, paint, width - 8, next)
+    const printed: Row = ['Printed', bareOutput(outcome).slice(-room.rows)]
     const effect: Row = ['Effect', printable(outcome.harm?.outcome ?? '')]
     const fault = outcome.harm ? findingRows(outcome, paint) : []
     const all = [effect, ...fault, ...blocks.flatMap((block) => ('rows' in block ? block.rows : [])), printed, ...slips]
@@ -62,6 +67,8 @@ export async function tellFailure(judged: StepOutcome, telling: Telling): Promis
   add(verdict)
   writeLastRun(root, outcome, outcomes)
 
+  const startSearch = () => startSlipSearch(root, judged.lab, step, signal)
+  const slipSearch = telling.slipSearch ?? (hasMistake(outcome) ? startSearch() : undefined)
   line.show(stepLine(step, 'checking each part', undefined, paint, width))
   const silent: RunEvents['silent'] = (_, test, silentMs) => add(silenceReport(test, silentMs, watching, paint, width))
   const findings = runner && (await runPartTrials(root, runner, outcome, { silent }))
@@ -71,9 +78,9 @@ export async function tellFailure(judged: StepOutcome, telling: Telling): Promis
   add([...stepReport(outcome, paint, width, { watching, guideLine }).slice(verdict.length), '', ...lastLines])
 
   const failure = outcome.shown?.failure ?? outcome.problem
-  if (!hasMistake(outcome) || failure?.imports?.length) return
+  if (!hasMistake(outcome) || failure?.imports?.length) return slipSearch?.end()
   line.show(stepLine(step, 'checking the types', undefined, paint, width))
-  slips = await slipRows(root, outcome, paint, signal)
+  slips = await (slipSearch ?? startSearch()).rows(outcome, paint)
   line.clear()
   if (slips.length > 0) add([...indent(rows(slips, paint, width - 8), 6), ''])
 }

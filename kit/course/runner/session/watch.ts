@@ -13,7 +13,6 @@ import { createPaint, wantsColours } from '../../terminal/paint.ts'
 import { hintOffer, nextHint } from '../hints/hints.ts'
 import type { StepOutcome } from '../outcomes/outcome.ts'
 import { createLabRunner, type LabRunner } from '../testing/run-labs.ts'
-import { IS_DEBUGGED } from '../testing/signs-of-life.ts'
 import { runLabOnce } from './lab-session.ts'
 
 /**
@@ -31,11 +30,21 @@ const KEYS = [
   ['q', 'quit'],
 ] as const
 
-/** Resolves with the exit code when the learner quits: 0 when the last run passed. */
-export async function watchLab(root: string, lab: Lab, first: readonly Step[]): Promise<number> {
+/**
+ * Resolves with the outcomes of the last run when the learner quits, or with none if that run has not ended.
+ *
+ * @param firstWords those of `-t`. They hold until a key chooses other steps
+ */
+export async function watchLab(
+  root: string,
+  lab: Lab,
+  first: readonly Step[],
+  firstWords?: string,
+): Promise<StepOutcome[]> {
   const paint = createPaint(wantsColours(process.stdout))
   let steps = first
-  const createRunner = () => createLabRunner([{ lab, steps }], { watchesLoops: true, keepsSpareThread: !IS_DEBUGGED })
+  let words = firstWords
+  const createRunner = () => createLabRunner([{ lab, steps }], { watchesLoops: true, keepsSpareThread: true })
   let runner: LabRunner = await createRunner()
   let outcomes: StepOutcome[] = []
   let busy = false
@@ -60,7 +69,7 @@ export async function watchLab(root: string, lab: Lab, first: readonly Step[]): 
       loaded = times
       if (process.stdout.isTTY) process.stdout.write('\u001b[2J\u001b[3J\u001b[H')
       afterVerdict = new AbortController()
-      const options = { root, lab, steps, print: true, watching: true, wantsDemo, signal: afterVerdict.signal }
+      const options = { root, lab, steps, words, print: true, watching: true, wantsDemo, signal: afterVerdict.signal }
       wantsDemo = false
       outcomes = await runLabOnce(async () => runner, options)
     } while (again)
@@ -91,6 +100,7 @@ export async function watchLab(root: string, lab: Lab, first: readonly Step[]): 
   const choose = async (chosen: readonly Step[]) => {
     await runner.close()
     steps = chosen
+    words = undefined
     runner = await createRunner()
     startOver()
   }
@@ -139,7 +149,7 @@ export async function watchLab(root: string, lab: Lab, first: readonly Step[]): 
   runner.stop()
   await current
   await runner.close()
-  return outcomes.length === steps.length && outcomes.every((outcome) => outcome.status === 'passed') ? 0 : 1
+  return words !== undefined || outcomes.length === steps.length ? outcomes : []
 }
 
 /** When each file of the lab was last written, by absolute path. */

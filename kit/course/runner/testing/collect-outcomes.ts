@@ -4,11 +4,20 @@
  * Everything that is not a clean end becomes a problem of the step it belongs to: a file that does not load, an error
  * that no test waited for, a process that died, code that never comes back. Silence is never a pass.
  */
+import { existsSync, readFileSync } from 'node:fs'
 import type { TestCase, TestModule, TestSuite } from 'vitest/node'
 import type { Lab, Step } from '../../catalog.ts'
-import { stripAnsi } from '../../terminal/layout.ts'
 import { describeError, outcomeOf, type VitestError } from '../outcomes/describe-test.ts'
-import { readNotImplemented, type StepRun, type TestFailure, type TestOutcome } from '../outcomes/outcome.ts'
+import {
+  type Printed,
+  readNotImplemented,
+  type SourceLine,
+  type StepRun,
+  type TestFailure,
+  type TestOutcome,
+  timeLimitOf,
+} from '../outcomes/outcome.ts'
+import { lineOfTest } from './test-titles.ts'
 
 const NOT_RUN = 'did not run: the file is missing, or its process has crashed'
 
@@ -20,7 +29,8 @@ export type Collector = ReturnType<typeof createCollector>
  */
 export function createCollector(root: string, order: ReadonlyMap<string, { lab: Lab; step: Step }>) {
   const ended = new Map<string, { tests: TestOutcome[]; problem?: TestFailure | undefined }>()
-  const output = new Map<string, string[]>()
+  /** By test file: the last output that its worker has sent. A file that fails as a whole has no other. */
+  const lastPrinted = new Map<string, Printed>()
   let tests = 0
   let changed: (lab: Lab, step: Step, testsDone: number) => void = () => {}
   const sign = (moduleId: string) => {
@@ -36,17 +46,20 @@ export function createCollector(root: string, order: ReadonlyMap<string, { lab: 
       tests++
       sign(test.module.moduleId)
     },
-    onUserConsoleLog({ taskId = '', content }: { taskId?: string; content: string }) {
-      output.set(taskId, [...(output.get(taskId) ?? []), ...stripAnsi(content).replace(/\n$/, '').split('\n')])
-    },
     onTestModuleEnd(module: TestModule) {
       const lab = order.get(module.moduleId)?.lab
       // A test that was stopped stays stopped: the end of its worker is not the end of its tests.
       if (!lab || ended.has(module.moduleId)) return
       const error = module.errors()[0]
+      const problem = error ? describeError(root, lab, error) : failedPreparation(root, lab, module)
+      const placeOf = findPlaces(root, module.moduleId)
       ended.set(module.moduleId, {
-        tests: [...module.children.allTests()].map((test) => describeTest(root, lab, test, output.get(test.id) ?? [])),
-        problem: error ? describeError(root, lab, error) : failedPreparation(root, lab, module),
+        tests: [...module.children.allTests()].map((test) => ({
+          ...describeTest(root, lab, test),
+          place: placeOf(titleOf(test)),
+          isLeftOut: isLeftOut(test),
+        })),
+        problem: problem && { ...problem, printed: lastPrinted.get(module.moduleId) },
       })
       sign(module.moduleId)
     },
@@ -56,7 +69,7 @@ export function createCollector(root: string, order: ReadonlyMap<string, { lab: 
     reporter,
     begin(onChange: typeof changed) {
       ended.clear()
-      output.clear()
+      lastPrinted.clear()
       tests = 0
       changed = onChange
     },
@@ -85,10 +98,17 @@ export function createCollector(root: string, order: ReadonlyMap<string, { lab: 
       }
       return [...changedSteps]
     },
+    /** False if code may still be running, because a test was given up or an error has escaped. */
+    isAllOver: () =>
+      [...ended.values()].every(
+        ({ tests, problem }) => !problem && tests.every(({ failure }) => !timeLimitOf(failure)),
+      ),
     hasEnded: (path: string) => ended.has(path),
+    notePrinted: (file: string, printed: Printed) => void lastPrinted.set(file, printed),
     /** Gives up a file whose code does not come back. */
     giveUp(file: string, problem: TestFailure) {
-      ended.set(file, { tests: [], problem })
+      const test = problem.during === undefined ? undefined : findPlaces(root, file)(problem.during)
+      ended.set(file, { tests: [], problem: { ...problem, test, printed: lastPrinted.get(file) } })
     },
     /** A file that Vitest never ended (it does not exist, or its process died) is a problem, not a pass. */
     endMissingModules() {
@@ -118,12 +138,25 @@ function failedPreparation(root: string, lab: Lab, module: TestModule): TestFail
   return failures.find((failure) => !readNotImplemented(failure))
 }
 
-function describeTest(root: string, lab: Lab, test: TestCase, output: readonly string[]): TestOutcome {
+function describeTest(root: string, lab: Lab, test: TestCase): TestOutcome {
   const { state, errors } = test.result()
   const meta = test.meta()
   // The checker's reports show only the title.
   const title = meta.texts ? `${titleOf(test)} (${meta.texts.source})` : titleOf(test)
-  return outcomeOf({ title, state, errors, meta, output }, root, lab)
+  return outcomeOf({ title, state, errors, meta }, root, lab)
+}
+
+/** The kit itself skips a test for lack of a tool, and Vitest does so if a hook before the test has failed. */
+function isLeftOut(test: TestCase): boolean {
+  const followsError = ({ parent }: TestCase | TestSuite): boolean =>
+    parent.errors().length > 0 || (parent.type === 'suite' && followsError(parent))
+  return test.result().state === 'skipped' && test.options.mode !== 'todo' && !test.meta().lacks && !followsError(test)
+}
+
+/** Returns a function that tells where a test of this file begins. The checker's hidden tests are not on the disk. */
+function findPlaces(root: string, path: string): (title: string) => SourceLine {
+  const text = existsSync(path) ? readFileSync(path, 'utf8') : ''
+  return (title) => ({ file: path.slice(root.length + 1), line: lineOfTest(text, title), column: 1 })
 }
 
 /** A test is often only half a sentence, and what it is about stands above it. */

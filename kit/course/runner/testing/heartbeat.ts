@@ -1,17 +1,21 @@
 /**
  * Vitest loads this in the worker before every test file of a lab. It posts which test begins, and every second that
- * the worker's event loop still turns: code in an endless loop cannot say that it is in one, but falls silent.
+ * the worker's event loop still turns: code in an endless loop cannot say that it is in one, but falls silent. It also
+ * keeps what the code prints.
  */
 import { setMaxListeners } from 'node:events'
 import { BroadcastChannel } from 'node:worker_threads'
 import { afterEach, beforeEach, expect, inject, type RunnerTask } from 'vitest'
 import { limitLoops } from '../../slips/loop-limit.ts'
 import { HEARTBEAT_MS, SIGNS_CHANNEL, type SignOfLife } from './signs-of-life.ts'
+import { recordOutput } from './test-output.ts'
 
 declare module 'vitest' {
   interface ProvidedContext {
     /** By the absolute path of a test file. */
     readonly stepOf?: Readonly<Record<string, string>>
+    /** The tests after one that fails are skipped. */
+    readonly stopsAtFailure?: boolean
   }
 }
 
@@ -29,18 +33,25 @@ const channel = new BroadcastChannel(SIGNS_CHANNEL)
 channel.unref()
 const file = expect.getState().testPath ?? ''
 let test: string | undefined
+let hasFailed = false
 // Its own parts must be the learner's; see kit/loading/stand-ins.ts.
 globalThis.judgedStep = inject('stepOf')?.[file]
-const post = () => channel.postMessage({ file, test } satisfies SignOfLife)
-const startLoop = limitLoops((loop) => channel.postMessage({ file, test, loop } satisfies SignOfLife))
-Object.assign(globalThis, { startLoop })
+const post = (more?: Pick<SignOfLife, 'loop' | 'printed'>) => channel.postMessage({ file, test, ...more })
+// Plain Vitest prints the output itself.
+const output = inject('ownCode') ? undefined : recordOutput((printed) => post({ printed }))
+const startLoop = limitLoops((loop) => post({ loop, printed: output?.read() }))
+Object.assign(globalThis, { startLoop, forgetOutput: output?.beginTest })
 
-beforeEach(({ task }) => {
+beforeEach(({ task, skip }) => {
+  if (hasFailed && inject('stopsAtFailure')) skip()
   test = titleOf(task)
-  post()
+  output?.beginTest()
+  post({ printed: output?.read() })
 })
-afterEach(() => {
+afterEach(({ task }) => {
   test = undefined
+  hasFailed ||= task.result?.state === 'fail' && !task.meta.finished
+  task.meta.printed = output?.read()
 })
 post()
 const timer = setInterval(post, HEARTBEAT_MS).unref()

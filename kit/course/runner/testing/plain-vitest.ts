@@ -7,6 +7,8 @@
 import { readFileSync } from 'node:fs'
 import { beforeEach, expect, inject } from 'vitest'
 import type { Step } from '../../catalog.ts'
+import { captureConsole } from '../../slips/capture-console.ts'
+import { formatValues } from '../../slips/format-values.ts'
 
 interface OwnCode {
   readonly root: string
@@ -24,6 +26,10 @@ declare module 'vitest' {
 const ownCode = inject('ownCode')!
 const testFile = expect.getState().testPath!.slice(ownCode.root.length + 1)
 if (testFile.startsWith(`labs/${ownCode.lab}/src/`)) globalThis.importedSteps = await findImportedSteps(ownCode)
+
+// Node's own format would hide the containers of a pod.
+const { log } = console
+captureConsole((values) => log(formatValues(values)))
 
 beforeEach(({ onTestFailed }) => {
   onTestFailed(({ task }) => {

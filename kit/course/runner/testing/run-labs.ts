@@ -17,6 +17,7 @@ import { type Collector, createCollector } from './collect-outcomes.ts'
 import { type LabSteps, labProjects, type ProjectOptions } from './lab-projects.ts'
 import {
   DEAF_AFTER_MS,
+  IS_DEBUGGED,
   listenForSigns,
   SILENT_AFTER_MS,
   SignsOfLife,
@@ -58,7 +59,7 @@ export interface RunnerOptions extends Pick<ProjectOptions, 'plugins' | 'watches
   readonly stuckAfterMs?: number
   /** Test files that run at the same time. */
   readonly maxWorkers?: number
-  /** More runs will follow, and somebody waits for each of them. */
+  /** A run will follow each save, and somebody waits for each of them. */
   readonly keepsSpareThread?: boolean
 }
 
@@ -88,7 +89,9 @@ export async function createLabRunner(
 
   const collector = createCollector(root, order)
   const replaced = new Map<string, string>()
-  const pool = keepsSpareThread ? new (await import('./spare-thread.ts')).PoolWithSpareThread() : undefined
+  // Where loops are watched, a learner waits. A debugger must attach to each thread as it starts.
+  const isAwaited = projectOptions.watchesLoops && !IS_DEBUGGED
+  const pool = isAwaited ? new (await import('./thread-pool.ts')).ThreadPool(keepsSpareThread) : undefined
   const vitest = await createVitest('test', {
     config: false,
     root,
@@ -102,10 +105,15 @@ export async function createLabRunner(
   const replaceTexts = (texts: ReadonlyMap<string, string>) => {
     for (const path of [...replaced.keys(), ...texts.keys()]) vitest.invalidateFile(`${root}/${path}`)
     replaced.clear()
-    for (const [path, text] of texts) replaced.set(path, text)
+    for (const [path, text] of texts) {
+      replaced.set(path, text)
+      pool?.replacedFiles.add(`${root}/${path}`)
+    }
   }
 
   let stop = () => {}
+  /** Whether the threads of the last run have the files as they are, and no code that is still running. */
+  let areThreadsClean = false
   return {
     async run(events, chosen, trial) {
       let ended: 'ended' | 'stopped' = 'ended'
@@ -116,6 +124,8 @@ export async function createLabRunner(
         selection.map(({ lab, steps }) => ({ lab, steps: chosenOf(steps) })),
       )
       replaceTexts(trial?.texts ?? new Map())
+      pool?.beginRun(areThreadsClean && (replaced.size > 0 || trial?.titles !== undefined))
+      vitest.provide('stopsAtFailure', trial?.stopsAtFailure ?? false)
       const run = startRun(vitest, collector, tests, events, stuckAfterMs, trial?.titles)
       stop = () => {
         ended = 'stopped'
@@ -123,10 +133,12 @@ export async function createLabRunner(
       }
       await run.finished
       stop = () => {}
+      areThreadsClean = ended === 'ended' && collector.isAllOver()
       return ended
     },
     stop: () => stop(),
     filesChanged(changed) {
+      areThreadsClean = false
       for (const path of changed) vitest.invalidateFile(withSlashes(path))
     },
     async close() {
@@ -202,7 +214,7 @@ function startRun(
     }
     const stuck = signs.silent(stuckAfterMs, now)
     for (const { file, test, silentMs } of stuck) {
-      collector.giveUp(file, { name: 'Error', message: stuckMessage(test, silentMs) })
+      collector.giveUp(file, { name: 'Error', message: stuckMessage(test, silentMs), during: test })
     }
     if (stuck.length > 0) reportEnded()
     const nothingLeft = [...order.keys()].every(collector.hasEnded)
@@ -219,6 +231,7 @@ function startRun(
     if (!order.has(sign.file)) return
     lastSignMs = clock.now()
     signs.sign(sign, lastSignMs)
+    if (sign.printed) collector.notePrinted(sign.file, sign.printed)
     if (!sign.loop) return
     hasLooped = true
     collector.giveUp(sign.file, loopFailure(sign.loop, sign.test))

@@ -9,6 +9,7 @@
 import { url as inspectorUrl } from 'node:inspector'
 import { BroadcastChannel } from 'node:worker_threads'
 import type { LoopPlace } from '../../slips/loop-limit.ts'
+import type { Printed } from '../outcomes/outcome.ts'
 
 /** It joins the threads of this process, and no other process. */
 export const SIGNS_CHANNEL = 'brain-and-muscle.signs-of-life'
@@ -57,6 +58,8 @@ export interface SignOfLife {
   readonly test: string | undefined
   /** A loop that the worker has given up. */
   readonly loop?: LoopPlace
+  /** What the code has printed so far, if that is news. */
+  readonly printed?: Printed
 }
 
 export interface SilentFile extends SignOfLife {

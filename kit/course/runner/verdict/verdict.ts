@@ -107,7 +107,8 @@ async function quickThenSlow(
       if (latest.has(step) && !foundNoMistake(latest.get(step)!)) return
       const tests = [...(before?.get(step)?.tests ?? []), ...ended.tests]
       const slowTestsWait = !before && laterTests(step).length > 0
-      const outcome = judgeStep({ ...ended, step, tests, slowTestsWait }, () => partsOf(ended.lab, step))
+      const leftOutBy = before?.get(step)?.leftOutBy ?? ended.leftOutBy
+      const outcome = judgeStep({ ...ended, step, tests, slowTestsWait, leftOutBy }, () => partsOf(ended.lab, step))
       latest.set(step, outcome)
       if (!isWaiting(outcome)) judged(outcome)
     })
@@ -119,7 +120,7 @@ async function quickThenSlow(
 }
 
 function foundNoMistake(outcome: StepOutcome): boolean {
-  return ['passed', 'skipped'].includes(statusOf(outcome))
+  return ['passed', 'skipped', 'partly tested'].includes(statusOf(outcome))
 }
 
 function statusOf(outcome: StepOutcome): string {

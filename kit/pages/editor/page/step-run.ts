@@ -11,7 +11,7 @@ import { mayPause } from '../../workers/may-pause.ts'
 import { loadChunk, loadJson, type RunningProgram, startProgram } from '../../workers/page/start-worker.ts'
 import type { DemoToRun } from '../run-demo.ts'
 import type { ExaminedStep, JudgedStep, StepToExamine, StepToRun, VerdictSoFar } from '../run-step.ts'
-import type { EndlessLoop, TestBegins } from '../run-tests.ts'
+import type { EndlessLoop, PrintedSoFar, TestBegins } from '../run-tests.ts'
 import { startWatchdog } from './watchdog.ts'
 
 /** A test that only computes takes milliseconds, and one that waits is given up earlier by Vitest. */
@@ -79,19 +79,24 @@ export async function runInWorker(
   let hasVerdict = false
   /** The result of the first run. It counts if the second run hangs. */
   let soFar: JudgedStep | undefined
+  let printed: string[] = []
   const isDebugged = Object.values(files).some(mayPause)
   const limitMs = step.whole ? WHOLE_STUCK_AFTER_MS : STUCK_AFTER_MS
   const watchdog = startWatchdog(isDebugged ? Number.POSITIVE_INFINITY : limitMs)
   const stuck = watchdog.problem.then(
-    (problem): StepRun => (soFar && !hasVerdict ? soFar : { ...stuckStep(problem, tasks), stuck: problem }),
+    (problem): StepRun => (soFar && !hasVerdict ? soFar : { ...stuckStep(problem, printed, tasks), stuck: problem }),
   )
-  const program = startProgram<JudgedStep, TestBegins | EndlessLoop | VerdictSoFar>({
+  const program = startProgram<JudgedStep, TestBegins | EndlessLoop | PrintedSoFar | VerdictSoFar>({
     chunks: chunksOf(lab, step),
     moved: { [`solutions/${lab.name}`]: `labs/${lab.name}/src` },
     program: 'kit/pages/editor/run-step.ts',
     input: { lab, tasks, files, stubs, only, step, ...forSecondRun } satisfies StepToRun,
     onSign(sign) {
       if ('endless' in sign) return watchdog.giveUp(sign.endless)
+      if ('printed' in sign) {
+        printed = sign.printed
+        return
+      }
       if ('soFar' in sign) {
         soFar = sign.soFar
         return
@@ -108,7 +113,7 @@ export async function runInWorker(
     watchdog.stop()
     const solutions = await Promise.race([loadSolutions(lab), stopped])
     watchdog.restart()
-    const endless = stuck.then(({ report, fault }) => ({ report, fault, passedParts, found: report.at(-1)! }))
+    const endless = stuck.then(({ report, fault }) => ({ report, fault, passedParts, found: report[1]! }))
     return Promise.race([program.ask<ExaminedStep>({ solutions, shown } satisfies StepToExamine), endless, stopped])
   }
 
@@ -167,12 +172,12 @@ export function chunksOf({ number }: Lab, { whole }: Step): string[] {
   return ['run-step', `lab-${number}-tests`, ...(whole ? ['cluster', `lab-${number}-whole-tests`] : [])]
 }
 
-function stuckStep({ message, loop }: TestFailure, tasks: LabData['tasks']): JudgedStep {
+function stuckStep({ message, loop }: TestFailure, printed: string[], tasks: LabData['tasks']): JudgedStep {
   const rows: Row[] = [
     ['Problem', message],
     ['Where', loop ? `${loop.file}:${loop.line}` : ''],
   ]
-  const report = [{ heading: 'The tests were stopped' }, { rows }]
+  const report = [{ heading: 'The tests were stopped' }, { rows }, ...(printed.length > 0 ? [{ lines: printed }] : [])]
   const fault = tasks.find(({ symbol }) => symbol === loop?.symbol)?.symbol ?? null
   return { status: 'broken', summary: 'does not end', report, tests: [], passedParts: [], fault }
 }

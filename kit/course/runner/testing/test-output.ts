@@ -1,0 +1,62 @@
+/**
+ * What a learner's code prints while a test file runs, in the terminal's threads and in a page's Worker.
+ *
+ * Guarantee: the last calls of each test are kept, whole and in order, within a fixed amount of memory.
+ */
+import { counted } from '#kit/counted.ts'
+import { captureConsole } from '../../slips/capture-console.ts'
+import { formatValues, MAX_CALL_LENGTH } from '../../slips/format-values.ts'
+import type { Printed } from '../outcomes/outcome.ts'
+
+const MAX_CALLS = 100
+/** So that the longest call has room beside others. */
+const MAX_LENGTH = 2 * MAX_CALL_LENGTH
+/** `onPrint` hears of each of a test's first calls, and after these at most once in each interval. */
+const FIRST_CALLS = 10
+const INTERVAL_MS = 200
+
+export interface TestOutput {
+  beginTest(): void
+  /** The lines of the test that is running or has run last, and those from before the first test. */
+  read(): Printed
+}
+
+/** @param onPrint lets the output leave the thread early. Code that blocks the thread would keep it there for ever */
+export function recordOutput(onPrint: (printed: Printed) => void): TestOutput {
+  const early = new LastCalls()
+  let current = early
+  let toldMs = 0
+  const read = () => ({ earlyOutput: early.lines(), output: current === early ? [] : current.lines() })
+  captureConsole((values) => {
+    current.add(formatValues(values))
+    if (current.count > FIRST_CALLS && performance.now() - toldMs < INTERVAL_MS) return
+    toldMs = performance.now()
+    onPrint(read())
+  })
+  return {
+    beginTest() {
+      current = new LastCalls()
+    },
+    read,
+  }
+}
+
+class LastCalls {
+  /** Of all calls, also those that are no longer kept. */
+  count = 0
+  readonly #texts: string[] = []
+  #length = 0
+
+  add(text: string): void {
+    this.count++
+    this.#texts.push(text)
+    this.#length += text.length
+    while (this.#texts.length > MAX_CALLS || this.#length > MAX_LENGTH) this.#length -= this.#texts.shift()!.length
+  }
+
+  lines(): string[] {
+    const leftOut = this.count - this.#texts.length
+    const note = leftOut > 0 ? [`… (${counted(leftOut, 'earlier call')} left out)`] : []
+    return [...note, ...this.#texts.flatMap((text) => text.split('\n'))]
+  }
+}
