@@ -20,7 +20,6 @@ export type Health = 'healthy' | 'unhealthy' | 'unknown'
 export interface ComponentView extends OverviewComponent {
   readonly program: Program
   readonly health: Health
-  readonly isLeader: boolean
   readonly restarts: number
   /** Whether it is a process of this machine. */
   readonly canBeKilled: boolean

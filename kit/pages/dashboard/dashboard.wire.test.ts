@@ -75,5 +75,6 @@ describe.runIf(process.platform === 'linux')('the dashboard of a cluster', { tim
     await until(({ components }) =>
       components.some(({ name, restarts, canBeKilled }) => name === 'kube-scheduler' && restarts === 1 && canBeKilled),
     )
+    await until(({ outages }) => outages.some(({ component, untilMs }) => component === 'kube-scheduler' && untilMs))
   })
 })

@@ -56,6 +56,12 @@ it('a component is healthy if it does its work, not only if its process runs', (
   expect(describeComponents(seen).filter(({ isLeader }) => isLeader)).toHaveLength(2)
 })
 
+it('a small member of etcd is not asked who leads, so it does not seem to wait for an election', () => {
+  const [member] = describeComponents({ ...seen, small: ['etcd'], members: new Map() })
+  expect(member).toMatchObject({ name: 'etcd-1', health: 'healthy' })
+  expect(member).not.toHaveProperty('isLeader')
+})
+
 it('of a cluster on another machine, it shows what the API server knows', () => {
   const remote = { ...seen, processes: undefined, problem: 'connection refused' }
   expect(summary(remote)).toEqual([

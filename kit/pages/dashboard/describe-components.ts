@@ -60,7 +60,7 @@ function describeRemote(seen: Observations): ComponentView[] {
 function viewOf(name: string, report: Report): Omit<ComponentView, 'restarts' | 'canBeKilled'> {
   const state = ({ healthy: 'running', unhealthy: 'down', unknown: undefined } as const)[report.health]
   const node = /^(?:kubelet|kube-proxy)-(.+)$/.exec(name)?.[1]
-  return { name, program: programOf(name), node, state, isLeader: false, ...report }
+  return { name, program: programOf(name), node, state, ...report }
 }
 
 /** "etcd-1" is a process of the program `etcd`. */
@@ -81,7 +81,7 @@ function reportOf(name: string, seen: Observations): Report {
 
 function reportOfMember(member: MemberReport | undefined): Report {
   if (!member) return { health: 'unhealthy', says: 'does not answer' }
-  if (!member.hasLeader) return { health: 'unhealthy', says: 'has no leader' }
+  if (!member.hasLeader) return { health: 'unhealthy', says: 'has no leader', isLeader: false }
   const { isLeader, term } = member
   return { health: 'healthy', says: `${isLeader ? 'leader' : 'follower'}, term ${term}`, isLeader }
 }

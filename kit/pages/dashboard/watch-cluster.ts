@@ -28,6 +28,7 @@ export function watchCluster(client: ApiClient, name: string, processes?: Proces
   let collecting: NodeJS.Timeout | undefined
   let current = ''
   let outages: readonly Outage[] = []
+  const knownRestarts = new Map<string, number>()
   let hasAsked = false
   const follow = <T>(resource: Resource, namespace?: string) =>
     startListWatch<T>({
@@ -82,6 +83,11 @@ export function watchCluster(client: ApiClient, name: string, processes?: Proces
     // Before the first answers, a component only seems to be out.
     for (const { name, state } of hasAsked ? components : [])
       outages = withOutage(outages, name, state === 'down', nowMs)
+    for (const { name, restarts } of components) {
+      // A killed component can be back before the next look at it. That was an outage, too.
+      if (restarts > (knownRestarts.get(name) ?? restarts)) outages = withOutage(outages, name, true, nowMs)
+      knownRestarts.set(name, restarts)
+    }
     return { name, problem, components, ...describeObjects(list), marks: marksOf(events.list()), outages }
   }
 

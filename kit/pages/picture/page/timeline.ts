@@ -125,7 +125,8 @@ export class Timeline {
     this.#drawnLeft = this.#isFollowing ? Math.max(0, end - this.#width) : this.#scroller.scrollLeft
     const isNearView = (fromX: number, toX = fromX) =>
       toX >= this.#drawnLeft - OVERSCAN && fromX <= this.#drawnLeft + this.#width + OVERSCAN
-    const xAt = (ms: number) => xs[marks.findIndex(({ atMs }) => atMs >= ms)] ?? end
+    // A time after the last mark lies in the margin, so that a new outage can be seen.
+    const xAt = (ms: number) => xs[marks.findIndex(({ atMs }) => atMs >= ms)] ?? end - MARGIN
     const byNumber = new Map(marks.map((mark, at) => [mark.number, { x: xs[at]!, y: y(mark.by) }]))
     const lit = (number: number) => (this.#chain.has(number) ? ' lit' : '')
 
