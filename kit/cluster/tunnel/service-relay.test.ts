@@ -42,6 +42,12 @@ it('listens on loopback, and gives each request a connection of its own', async 
   expect(counted.connections).toBe(2)
 })
 
+it('tells a browser to load the page again while the Service does not answer', async () => {
+  const { url } = await relayToService({ isDown: true })
+  expect((await fetch(url)).headers.get('Refresh')).toBe('1')
+  expect((await fetch(url, { method: 'POST' })).headers.has('Refresh')).toBe(false)
+})
+
 it('passes a failure on without asking again', async () => {
   const { counted, ask } = await relayToService({ isDown: true })
   expect(await ask({})).toMatchObject({ status: 502, body: expect.stringContaining('connection refused') })

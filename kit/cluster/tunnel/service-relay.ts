@@ -62,6 +62,8 @@ export async function startRelay(connect: () => Promise<Duplex>, port = 0): Prom
       response.writeHead(answer.statusCode!, { ...answer.headers, connection: 'close' })
       pipeline(answer, response, () => {})
     } catch (error) {
+      // An app that has just been applied does not answer yet. So a browser loads the page again each second.
+      if (request.method === 'GET' && !response.headersSent) response.setHeader('Refresh', '1')
       fail(502, `The Service has not answered: ${describeError(error)}`)
     }
   })
