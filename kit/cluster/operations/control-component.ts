@@ -46,7 +46,7 @@ export async function startComponent(directory: ClusterDirectory, component: str
   if (!found.stopped) return `${component} is not stopped, so nothing has changed.`
   if (state.mine) await bundlePrograms(directory, state.mine, state.small, state.ownFiles)
   await askSupervisor(directory, state, 'start', component)
-  return `Started ${component}${state.mine ? ', with your newest code' : ''}.`
+  return `Started ${component}${state.mine ? ', with your newest code' : ''}. It needs a moment to get ready.`
 }
 
 async function findComponent(

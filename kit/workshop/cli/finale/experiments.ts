@@ -50,7 +50,10 @@ export const EXPERIMENTS: ReadonlyMap<string, Experiment> = new Map(
     },
     r: {
       title: 'Roll out a new version',
-      effect: ['The Deployment replaces one pod after the other. Watch the versions, and the count of failures.'],
+      effect: [
+        'The Deployment replaces one pod after the other. Watch the versions, and the count of failures.',
+        `While ${VICTIM} is off, the other node may be full. Then the new pods stay Pending until you type n again.`,
+      ],
       run: rollOut,
     },
   }),
