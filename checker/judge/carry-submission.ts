@@ -27,11 +27,18 @@ export function carrySubmission(root: string, lab: string): Carried {
   const stubs = readFiles(join(root, 'labs', lab, 'src'), true)
   // A folder with the name of one of our files could not be written beside that file.
   const isBelowStub = (path: string) => [...stubs.keys()].some((stub) => path.startsWith(`${stub}/`))
-  const mine = new Map([...readFiles(submitted, true)].filter(([path]) => !isBelowStub(path)))
+  const mine = new Map([...readCode(submitted)].filter(([path]) => !isBelowStub(path)))
   const exports: Exports = new Map(JSON.parse(readFileSync(join(root, EXPORTS), 'utf8')) as [string, Export[]][])
   const carried = carryLab({ lab, mine, released: findBeginning(lab, mine, stubs), stubs, exports })
   writeFiles(join(root, 'labs', lab, 'src'), carried.files)
   rmSync(submitted, { recursive: true, force: true })
   const untouched = [...stubs].flatMap(([path, text]) => ((carried.files.get(path) ?? text) === text ? [path] : []))
   return { submitted: mine, untouched: new Set(untouched) }
+}
+
+/** A learner's own tests are no part of their code, unless that code imports one. */
+function readCode(folder: string): Map<string, string> {
+  const code = readFiles(folder)
+  const importsTest = [...code.values()].some((text) => /\.test(\.[jt]s)?['"`]/.test(text))
+  return importsTest ? readFiles(folder, true) : code
 }

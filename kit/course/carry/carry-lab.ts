@@ -133,7 +133,9 @@ export function carryLab({ lab, mine, released, stubs, exports }: LabToCarry): C
   for (const [path, { text, from }] of drafts) {
     if (!isCode(path)) continue
     const placed = placeImports(text, { component, path, files, ourPaths, exports }, from)
-    for (const each of placed.missing) note(path, `imports ${each}, which this version does not have.`)
+    // A learner's own test may import the lab's fixtures, which `exports` does not list.
+    const missing = path.endsWith('.test.ts') ? [] : placed.missing
+    for (const each of missing) note(path, `imports ${each}, which this version does not have.`)
     texts.set(path, mine.get(path)!.includes('\r\n') ? placed.text.replaceAll('\n', '\r\n') : placed.text)
   }
   return { files: texts, changedGiven, notes }

@@ -1,8 +1,8 @@
 /** The first quarter of an hour in a lab, with the real commands, in a fresh copy of the kit. */
 import { spawnSync } from 'node:child_process'
-import { copyFileSync, readFileSync, writeFileSync } from 'node:fs'
+import { copyFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { readCatalog } from '#course/catalog.ts'
 import { generateStub } from '#course/stubs/generate-stub.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
@@ -51,6 +51,23 @@ describe('a bare Vitest', { timeout: 0 }, () => {
     const files = vitest({}, 'list', '--filesOnly').stdout.trim().split('\n')
     expect(files.filter((file) => !/ labs\/[^/]+\/tests\//.test(file))).toEqual([])
     expect(files).toHaveLength(readCatalog().flatMap(({ steps }) => steps.flatMap(({ tests }) => tests)).length)
+  })
+
+  it("shows Input and Rule, and runs the learner's own test on their half-written class", () => {
+    const stub = readFileSync(join(tree.root, QUEUE))
+    const ownTest = join(tree.root, QUEUE.replace('.ts', '.test.ts'))
+    onTestFinished(() => {
+      writeFileSync(join(tree.root, QUEUE), stub)
+      rmSync(ownTest)
+    })
+    // Only a check with a noted input meets this mistake.
+    writeQueue(SOLUTION.replace('(attempts - 1)', '((attempts - 1) % 32)'), 'backoffMs')
+    const test = "it('pops', () => void new SchedulingQueue().pop(0))"
+    writeFileSync(ownTest, `import { it } from 'vitest'\nimport { SchedulingQueue } from './queue.ts'\n${test}`)
+
+    const { stderr } = vitest({}, 'run', QUEUE_TEST, ownTest, '-t', 'doubles|^pops$')
+    expect(stderr).toMatch(/^Input: .+\nRule: The back-off/m)
+    expect(stderr).toMatch(/queue\.test\.ts > pops\nNotImplemented: .*SchedulingQueue\.pop/)
   })
 })
 
