@@ -9,6 +9,7 @@ export const alone = [
   'kit/workshop/gate/windows.test.ts',
   'kit/verification/*/interrupted-*.test.ts',
   'kit/cluster/programs/small-program.test.ts',
+  'kit/workshop/cli/checker/classes/*.test.ts',
 ]
 /** Minutes of CPU time, for checks that rarely change: `npm run soak -- tests` runs them, and `npm test -- <word>` one of them. */
 export const slow = [

@@ -1,0 +1,132 @@
+/**
+ * What has happened in a class: who wrote what, how it was handed in, and what the teacher decided. The true grade
+ * follows from this story and from docs/grading-reference.md, so this file imports nothing from the checker.
+ */
+import fc from 'fast-check'
+
+export const STEPS = {
+  '3.1': { points: 10, files: ['queue.ts'] },
+  '3.3': { points: 10, files: ['filters/ports.ts', 'filters/resources.ts', 'filters/node-name.ts'] },
+  '3.4': { points: 5, files: ['tolerations.ts', 'filters/taints.ts', 'filters/unschedulable.ts'] },
+} as const
+export type StepId = keyof typeof STEPS
+
+export const PEOPLE = [
+  { id: '101', first: 'Ann', last: 'Lee' },
+  { id: '102', first: 'Bob', last: 'Ray' },
+  { id: '103', first: 'Ida', last: 'Krug' },
+  { id: '104', first: 'Max', last: 'Roth' },
+] as const
+export type Person = (typeof PEOPLE)[number]
+
+export const PERCENT_PER_DAY = 10
+
+/** The manual allows these, so they must not lead to a question. */
+const PLAIN_EVENTS = [
+  'one upload',
+  'second attempt',
+  'second attempt after a damaged one',
+  'correction by mail',
+  'forgotten helper by mail',
+  'one archive for each step',
+] as const
+const MISHAPS = [
+  'damaged second attempt',
+  'one of two archives is damaged',
+  'correction beside the archive',
+  'correction in an odd place of the archive',
+  'correction by mail, under an unknown name',
+  'a classmate sends code in this name',
+] as const
+
+const archiveName = fc.constantFrom('labs', 'lab3', 'lab3-fixed', 'final', 'Abgabe 2')
+const code = fc.constantFrom('right', 'right with a helper', 'wrong', 'stub')
+
+/** The code is what the student means to be graded. Earlier versions have a mistake in the week's first step. */
+const work = fc.record({
+  code: fc.tuple(fc.constantFrom('right', 'right with a helper', 'wrong'), code),
+  event: fc.constantFrom(...PLAIN_EVENTS, ...MISHAPS),
+  folder: fc.constantFrom('labs/03-scheduler/src/', 'k8s-main/labs/03-scheduler/src/', 'src/', 'lab3/'),
+  clutter: fc.constantFrom('none', 'own test', 'backup', 'identical copy', 'our solutions'),
+  names: fc.tuple(archiveName, archiveName),
+  oddPlace: fc.constantFrom('ports-fixed.ts', 'final/', 'fixed.zip'),
+  damage: fc.constantFrom('7z', 'truncated'),
+  daysLate: fc.constantFrom(0, 0, 0, 2),
+})
+
+const week = fc.record({
+  works: fc.tuple(work, work, work, work),
+  /** What Bob does, if he is Ann's partner. */
+  partner: fc.constantFrom('no pair', 'uploads nothing', 'uploads the same, late', 'uploads the second step'),
+  /** The teacher's decision about step 3.4. */
+  decision: fc.constantFrom('none', 'double weight', 'bonus', 'Ida is excused'),
+  hasHiddenTests: fc.boolean(),
+})
+
+export const story = fc.record({
+  platform: fc.constantFrom('Moodle', 'Canvas', 'Blackboard', 'Gradescope', 'none'),
+  weeks: fc.array(week, { minLength: 1, maxLength: 2 }),
+  keepsOldDecisions: fc.boolean(),
+})
+
+type ValueOf<Generator> = Generator extends fc.Arbitrary<infer Value> ? Value : never
+export type Story = ValueOf<typeof story>
+export type Week = ValueOf<typeof week>
+export type Work = ValueOf<typeof work>
+export type Platform = Story['platform']
+
+/** The two assignments share a step. */
+export function stepsOf(week: number): readonly [StepId, StepId] {
+  return week === 0 ? ['3.3', '3.4'] : ['3.1', '3.4']
+}
+
+export function isInPair({ partner }: Week, student: number): boolean {
+  return partner !== 'no pair' && student < 2
+}
+
+/** A pair is graded on Ann's story. If the two share the steps, each uploads once. */
+export function workOf(week: Week, student: number): Work {
+  if (!isInPair(week, student)) return week.works[student]!
+  const [ann] = week.works
+  return week.partner === 'uploads nothing' ? ann : { ...ann, event: 'one upload' }
+}
+
+export function passes(week: Week, student: number, position: number): boolean {
+  return workOf(week, student).code[position]!.startsWith('right')
+}
+
+export function daysLate(platform: Platform, week: Week, student: number): number {
+  return platform === 'none' ? 0 : workOf(week, student).daysLate
+}
+
+export function truePercent({ platform, weeks }: Story, number: number, student: number): number {
+  const week = weeks[number]!
+  let points = 0
+  let maximum = 0
+  for (const [position, step] of stepsOf(number).entries()) {
+    const decision = step === '3.4' ? week.decision : 'none'
+    if (decision === 'Ida is excused' && PEOPLE[student]!.first === 'Ida') continue
+    const rows = step === '3.4' && week.hasHiddenTests ? 2 : 1
+    const worth = STEPS[step].points * rows * (decision === 'double weight' ? 2 : 1)
+    if (passes(week, student, position)) points += worth
+    if (decision !== 'bonus') maximum += worth
+  }
+  const percent = (points / maximum) * (100 - PERCENT_PER_DAY * daysLate(platform, week, student))
+  return platform === 'Moodle' ? Math.min(100, percent) : percent
+}
+
+/** True if the manual names no reason to ask about this student. */
+export function needsNoQuestion({ platform, weeks, keepsOldDecisions }: Story, number: number, student: number) {
+  const week = weeks[number]!
+  const { event } = workOf(week, student)
+  if (number > 0 && keepsOldDecisions) return false
+  // Canvas does not say how late a submission is.
+  if (platform === 'Canvas' && daysLate(platform, week, student) > 0) return false
+  // Partners may each write a helper of the same name.
+  if (isInPair(week, student) && week.partner === 'uploads the second step') return false
+  // Only Blackboard tells when a file that cannot be read was uploaded.
+  if (event === 'second attempt after a damaged one') {
+    return platform === 'Blackboard' && workOf(week, student).code[1] !== 'stub'
+  }
+  return PLAIN_EVENTS.some((plain) => plain === event)
+}
