@@ -3,6 +3,7 @@
  * until the decisions answer it. Each question comes with answers that can be pasted there.
  */
 
+import { visibleIdOf } from '../judge/hidden-tests.ts'
 import { hasRenamedFile, missingImportOf } from '../judge/missing-files.ts'
 import type { Decisions, ReusedDecision } from '../shared/decisions.ts'
 import type { KeptStep, PartDoubt, StepGrade, SubmissionGrade } from '../shared/results.ts'
@@ -120,7 +121,7 @@ function doubtsAbout(grade: SubmissionGrade, step: StepGrade, decisions: Decisio
     const difference = missing ? `${missing}. ${ASK_FOR_FILE}` : describeDifference(step)
     doubts.push(`${id} ${PASSED_AT_HOME}, according to the student's note, but ${difference}`)
   } else if (missing) doubts.push(`${id}: ${missing}. ${ASK_FOR_FILE}`)
-  for (const { path } of grade.ambiguous?.filter(({ steps }) => steps.includes(id)) ?? []) {
+  for (const { path } of grade.ambiguous?.filter(({ steps }) => steps.includes(visibleIdOf(id))) ?? []) {
     doubts.push(`${id}: ${path} was handed in more than once, and the version that was judged does not pass`)
   }
   if (hasRenamedFile(step)) doubts.push(`${id}: a file seems to have been renamed`)
@@ -167,6 +168,6 @@ function doubtsAboutParts({ step, status, parts = [] }: StepGrade): string[] {
 /** Those that the judge has, and those that the files raise. */
 function doubtsAboutStep({ doubts = [] }: SubmissionGrade, { step, status, doubt }: StepGrade): string[] {
   const result = status === 'passed' ? 'passed' : 'failed'
-  const own = doubts.filter((each) => each.step === step && (each.onlyIf ?? result) === result)
+  const own = doubts.filter((each) => each.step === visibleIdOf(step) && (each.onlyIf ?? result) === result)
   return [...(doubt ? [doubt] : []), ...own.map(({ text }) => text)]
 }

@@ -51,7 +51,12 @@ export function chooseHandIns(deliveries: readonly Delivery[], options: ChoiceOp
     const doubts = lab.steps.flatMap((step) => doubtsAbout(step, team, others, options))
     const remarks = [...team.unread, ...lab.steps.flatMap((step) => remarksOnSeed(step, team, others, options.roster))]
     for (const member of team.members) {
-      narrowed.set(member, { ...member, work: member.work && new Map([[lab.name, files]]), doubts, remarks })
+      narrowed.set(member, {
+        ...member,
+        work: member.work && new Map([[lab.name, files]]),
+        doubts: [...(member.doubts ?? []), ...doubts],
+        remarks: [...(member.remarks ?? []), ...remarks],
+      })
     }
   }
   return deliveries.map((delivery) => narrowed.get(delivery)!)

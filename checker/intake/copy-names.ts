@@ -16,7 +16,18 @@ const TEXT_ENDING = new RegExp(String.raw`(?<=\.ts)${MARK}?\.txt$`, 'i')
 
 export const CODE = new RegExp(String.raw`\.ts(${MARK}?\.txt)?$`)
 export const JSON_FILE = new RegExp(String.raw`\.json(${MARK}?\.txt)?$`, 'i')
-export const ARCHIVE = new RegExp(String.raw`\.(zip|tar|tgz|tar${MARK}?\.gz|rar|7z)$`, 'i')
+export const ARCHIVE = new RegExp(String.raw`\.(zipx?|tar|t[gx]z|tar${MARK}?\.(gz|xz|bz2|zst)|rar|7z)$`, 'i')
+const BACKUP = /(?<!\p{L})(old|older|bak|backups?|orig|original|previous)(?!\p{L})/iu
+
+/** `ann` for `ann.zip` and `ann.json` */
+export function withoutExtension(name: string): string {
+  return name.normalize('NFC').replace(ARCHIVE, '').replace(JSON_FILE, '')
+}
+
+/** True for the parts of `src_old/queue.ts` and `src/queue.bak.ts`. */
+export function isBackup(path: readonly string[]): boolean {
+  return path.some((part) => BACKUP.test(part))
+}
 
 /** `queue.ts` for `queue.ts (1).txt` */
 export function withoutTextEnding(path: string): string {

@@ -2,21 +2,21 @@
  * Makes one submission for each student from all delivered files.
  *
  * A student may upload labs or steps separately: these uploads are merged, file by file. Each member of a group gets
- * the group's files.
+ * the group's files. A name from inside an upload merges nothing, because anybody can write any name there.
  */
 import { basename } from 'node:path'
 import type { Lab } from '#course/catalog.ts'
 import type { AmbiguousFile, Doubt, LessonHistory, NotedPasses, Student } from '../shared/submission.ts'
 import { copyNumber } from './copy-names.ts'
-import { asOriginal, findNamesakes, nameOf } from './download-names.ts'
-import { labNamed } from './find-code.ts'
+import { asOriginal, findNamesakes, withOwnIds } from './download-names.ts'
 import { findSubmissions, type Search } from './find-submissions.ts'
-import type { FoundSubmission } from './found-submission.ts'
+import type { FoundSubmission, Upload } from './found-submission.ts'
 import { findNotedPasses } from './passed-at-home.ts'
-import { readTime } from './platform-time.ts'
-import { type Course, identify, withLikeliestName } from './students.ts'
+import { type Course, identify, isKnown, mayBelongTo } from './students.ts'
 import { type MergedRecords, mergeSubmittedRecords } from './submitted-record.ts'
-import { chooseFiles } from './versions.ts'
+import { readNote } from './take-in.ts'
+import { findUnjudged } from './unjudged.ts'
+import { type ChosenFiles, chooseFiles, compare, submittedMsOf } from './versions.ts'
 
 export interface Delivery
   extends Pick<FoundSubmission, 'source' | 'work' | 'problem'>,
@@ -24,7 +24,7 @@ export interface Delivery
     NotedPasses {
   readonly student: Student
   readonly lessonHistory?: LessonHistory
-  /** Earlier submissions of the same student, which do not count. */
+  /** Other submissions of the same student, which do not count. */
   readonly replaced: readonly string[]
   readonly ambiguous?: readonly AmbiguousFile[]
   readonly doubts?: readonly Doubt[]
@@ -32,20 +32,66 @@ export interface Delivery
   readonly remarks?: readonly string[]
 }
 
-type Upload = FoundSubmission & { readonly student: Student }
-
 export async function receive(paths: readonly string[], options: Search & Course): Promise<Delivery[]> {
+  const { labs, roster = [], stored = [], isOneStudent } = options
+  const evidence = { labs, stored, hasRoster: roster.length > 0, isKnown: (name: string) => isKnown(name, options) }
+  const found = await findSubmissions(paths, options, evidence)
+  const all = isOneStudent ? found.map(asOriginal) : found
+  const namesakes = isOneStudent ? new Map<FoundSubmission, string>() : findNamesakes(all)
+  const rivals = isOneStudent ? [] : findRivals(all, options, namesakes)
+  const uploads = uploadsByStudent(all, options, new Map([...namesakes, ...rivals]))
+
+  const waiting = [...uploads.values()].flat().filter(({ student }) => student.question)
+  const guesses = waiting.map((upload) => ({ upload, fits: mayBelongTo(upload, options) }))
+  return [...uploads.values()].map((own) => {
+    const team = own.flatMap((upload) => upload.team).filter(({ question }) => !question)
+    const unassigned = guesses.flatMap(({ upload, fits }) => (team.some(fits) ? upload : []))
+    const delivery = putTogether(own, unassigned, labs)
+    const others = stored.filter(({ id, path, question }) => path === delivery.source && !question && !uploads.has(id))
+    const remarks = [
+      ...new Set(own.flatMap(({ remark }) => remark ?? [])),
+      ...others.map(({ id }) => `The results also have ${basename(delivery.source)} under the id "${id}"`),
+    ]
+    return remarks.length > 0 ? { ...delivery, remarks } : delivery
+  })
+}
+
+/** @param ownIds of the submissions whose name does not tell whose they are */
+function uploadsByStudent(
+  all: readonly FoundSubmission[],
+  course: Course,
+  ownIds: ReadonlyMap<FoundSubmission, string>,
+): Map<string, Upload[]> {
   const uploads = new Map<string, Upload[]>()
-  const all = await findSubmissions(paths, options)
-  const namesakes = options.isOneStudent ? undefined : findNamesakes(all)
-  for (const found of options.isOneStudent
-    ? all.map(asOriginal)
-    : all.map((each) => withLikeliestName(each, options))) {
-    for (const student of identify(found, options, namesakes?.get(found))) {
-      uploads.set(student.id, [...(uploads.get(student.id) ?? []), { ...found, student }])
+  for (const found of all) {
+    const students = identify(found, course, ownIds.get(found))
+    for (const student of students) {
+      if (!uploads.has(student.id)) uploads.set(student.id, [])
+      uploads.get(student.id)!.push({ ...found, student, sender: students[0]!.id, team: students })
     }
   }
-  return [...uploads.values()].map((own) => putTogether(own, options.labs))
+  return uploads
+}
+
+/** Finds submissions that claim the same student, for whom there is no other. Returns an id for each. */
+function findRivals(
+  all: readonly FoundSubmission[],
+  course: Course,
+  namesakes: ReadonlyMap<FoundSubmission, string>,
+): Map<FoundSubmission, string> {
+  const contested = [...uploadsByStudent(all, course, namesakes)].flatMap(([id, uploads]) => {
+    const own = uploads.filter(({ work, sender }) => work && sender === id)
+    const areRivals = own.every(({ student }) => student.claimed) && new Set(own.map(originOf)).size > 1
+    return areRivals ? own.map(({ owner }) => owner) : []
+  })
+  const owners = new Set(contested)
+  return withOwnIds(all.filter(({ owner }) => owners.has(owner)))
+}
+
+/** Uploads with the same origin may be merged. It is undefined if the platform or the instructor vouches for them. */
+function originOf({ student, claimed, path, owner }: Upload): unknown {
+  if (!student.claimed) return undefined
+  return claimed ? path : owner
 }
 
 /** The deliveries with the same files, such as those of a group's members. */
@@ -59,35 +105,37 @@ export function groupByWork(deliveries: readonly Delivery[]): [Delivery, ...Deli
   return [...groups.values()]
 }
 
-function putTogether(uploads: readonly Upload[], labs: readonly Lab[]): Delivery {
+/** @param unassigned uploads that still wait for their owner, who may be this student */
+function putTogether(uploads: readonly Upload[], unassigned: readonly Upload[], labs: readonly Lab[]): Delivery {
   const rank = (upload: Upload) => [
-    upload.work ? 1 : 0,
-    upload.student.claimed ? 0 : 1,
-    ...timesOf(upload),
+    Number(upload.work !== undefined),
+    Number(!upload.student.claimed),
+    Number(!upload.isAttachment),
+    submittedMsOf(upload),
+    upload.modifiedMs,
     copyNumber(upload.source),
   ]
-  const sorted = [...uploads].reverse().sort((a, b) => compare(rank(b), rank(a)))
+  const sorted = uploads.toSorted((a, b) => compare(rank(b), rank(a)) || (a.source < b.source ? 1 : -1))
   const [first] = sorted as [Upload, ...Upload[]]
-  const theirs = sorted.filter(({ student }) => student.claimed === first.student.claimed)
-  const work = new Map<string, Map<string, string>>()
-  const ambiguous: AmbiguousFile[] = []
-  const used = new Set([first])
-  for (const lab of labs) {
-    // A student may submit the whole kit twice, as `lab3.zip` and `lab6.zip`.
-    const priority = ({ source }: Upload) => (labOf(source, labs) === lab ? 1 : 0)
-    const having = theirs.filter(({ work }) => work?.has(lab.name)).sort((a, b) => priority(b) - priority(a))
-    if (having.length === 0) continue
-    const files = new Map(having.map((upload) => [upload, upload.work!.get(lab.name)!]))
-    const chosen = chooseFiles(lab, files, (a, b) => priority(a) > priority(b) || isLater(a, b))
-    work.set(lab.name, new Map([...chosen.files].map(([path, { file }]) => [path, file])))
-    for (const { upload } of chosen.files.values()) used.add(upload)
-    ambiguous.push(...chosen.ambiguous)
-  }
+  const combined = sorted.filter((upload) => originOf(upload) === originOf(first))
+  const uncertain = [...sorted.filter((upload) => !combined.includes(upload)), ...unassigned]
+  const chosen = new Map(labs.map((lab) => [lab, chooseFiles(lab, combined)]))
+  const work = new Map(
+    [...chosen]
+      .filter(([lab]) => combined.some((upload) => upload.work?.has(lab.name)))
+      .map(([lab, files]) => [lab.name, new Map([...files].map(([path, { file }]) => [path, file]))]),
+  )
+  const { ambiguous, doubts } = findUnjudged({ combined, uncertain }, chosen)
+  const used = new Set([first, ...[...chosen.values()].flatMap((files) => [...files.values()].map((v) => v.upload))])
   const replaced = sorted.filter((upload) => !used.has(upload) && !upload.isAttachment).map(({ source }) => source)
   // The latest upload tells the time. It may be a partner's, which has no entry for this student's report.
-  const student: Student = Object.assign({}, ...theirs.map((upload) => upload.student).reverse())
+  const students = combined.map((upload) => {
+    const { submitted: _time, late: _late, due: _due, ...untimed } = upload.student
+    return repeatsPartner(upload, combined, chosen) ? untimed : upload.student
+  })
+  const student: Student = Object.assign({}, ...students.reverse())
   const { source, problem } = first
-  const uploaded = theirs.flatMap((upload) => upload.work ?? [])
+  const uploaded = combined.flatMap((upload) => upload.work ?? [])
   return {
     student,
     source,
@@ -95,34 +143,22 @@ function putTogether(uploads: readonly Upload[], labs: readonly Lab[]): Delivery
     replaced: replaced.reverse(),
     ...(problem !== undefined && { problem }),
     ...(ambiguous.length > 0 && { ambiguous }),
+    ...(doubts.length > 0 && { doubts }),
     ...findNotedPasses(work, uploaded, labs),
-    ...mergeSubmittedRecords(theirs.flatMap(({ record }) => record ?? [])),
+    ...mergeSubmittedRecords(combined.flatMap(({ record }) => record ?? [])),
   }
 }
 
-/** The platform's time of the upload, and that of its newest file. */
-function timesOf({ student, modifiedMs }: Upload): number[] {
-  return [readTime(student.submitted ?? '') ?? 0, modifiedMs]
-}
-
-/** The times of two partners or two repositories do not tell which one is meant. */
-function isLater(a: Upload, b: Upload): boolean {
-  const sender = ({ owner }: Upload) => owner.id ?? nameOf(owner)
-  return sender(a) === sender(b) && compare(timesOf(a), timesOf(b)) > 0
-}
-
-function labOf(source: string, labs: readonly Lab[]): Lab | undefined {
-  // Platforms add names and numbers before the file name.
-  return labNamed(
-    basename(source)
-      .replace(/\.[a-z.]+$/i, '')
-      .split('_')
-      .at(-1)!,
-    labs,
-  )
-}
-
-function compare(a: readonly number[], b: readonly number[]): number {
-  const at = a.findIndex((value, index) => value !== b[index])
-  return at < 0 ? 0 : a[at]! - b[at]!
+/** True for an upload that adds nothing to what a partner has handed in earlier. It does not make the work late. */
+function repeatsPartner(upload: Upload, all: readonly Upload[], chosen: ReadonlyMap<Lab, ChosenFiles>): boolean {
+  const timeOf = (each: Upload) => [submittedMsOf(each), Number(each.student.late ?? false)]
+  const earlier = all.filter((other) => other.sender !== upload.sender && compare(timeOf(other), timeOf(upload)) < 0)
+  const arrivedEarlier = (lab: Lab, path: string, file: string) =>
+    earlier.some(({ work }) => {
+      const other = work?.get(lab.name)?.get(path)
+      return other !== undefined && readNote(other) === readNote(file)
+    })
+  const addsNothingTo = ([lab, files]: [Lab, ChosenFiles]) =>
+    [...files].every(([path, version]) => version.upload !== upload || arrivedEarlier(lab, path, version.file))
+  return earlier.some(({ work }) => work) && [...chosen].every(addsNothingTo)
 }

@@ -17,7 +17,18 @@ const COMMON_NAME =
 const DOWNLOAD = /^my-labs(?:-(?<name>.+))?$/i
 /** What students and their file managers call an archive, if they do not name it after themselves. */
 const NAME_OF_WORK =
-  /^(my-labs|archive|assignment|code|download|files|hand-in|homework|hw|incident|solution|submission|week|work)s?[\d ._-]*$/i
+  /^(my-labs|archive|assignment|code|download|files|final|hand-in|homework|hw|incident|solution|submission|week|work)s?[\d ._-]*$/i
+
+/** What instructors and platforms call a folder or archive with the work of a class. */
+const GENERIC_FOLDER = new RegExp(
+  '^(all|assignment|blackboard|canvas|class|course|desktop|dl|download|export|gradescope|hand-?in|in|inbox|late|mail|' +
+    String.raw`moodle|student|submission|temp|tmp|upload|w|week)s?[\d ._-]*$|^gradebook_|^\d{4}-\d\d-\d\d$`,
+  'i',
+)
+
+export function isGenericFolder(name: string): boolean {
+  return GENERIC_FOLDER.test(originalFolder(name))
+}
 
 export function mayNameStudent(name: string): boolean {
   return !NAME_OF_WORK.test(originalFolder(name)) && !isCommonName(originalFolder(name))
@@ -60,15 +71,17 @@ export function findNamesakes(all: readonly FoundSubmission[]): Map<FoundSubmiss
     if (byName.has(key)) byName.get(key)!.push(found)
     else byName.set(key, [found])
   }
-  const namesakes = [...byName.values()].filter(mayBeSeveralPeople).flat()
+  return withOwnIds([...byName.values()].filter(mayBeSeveralPeople).flat())
+}
+
+/** The id is the name of the file, or its path if another has the same name. */
+export function withOwnIds(namesakes: readonly FoundSubmission[]): Map<FoundSubmission, string> {
   // All that was found in one folder or archive has the same object as its owner.
-  const ids = new Map<Owner, string>()
-  const taken = new Set<string>()
-  for (const { owner, source } of namesakes) {
-    if (!ids.has(owner)) ids.set(owner, taken.has(owner.name) ? source : owner.name)
-    taken.add(owner.name)
-  }
-  return new Map(namesakes.map((found) => [found, ids.get(found.owner)!]))
+  const sources = new Map(namesakes.toReversed().map(({ owner, source }) => [owner, source]))
+  const counts = new Map<string, number>()
+  for (const { name } of sources.keys()) counts.set(name, (counts.get(name) ?? 0) + 1)
+  const idOf = (owner: Owner) => (counts.get(owner.name)! > 1 ? sources.get(owner)! : owner.name)
+  return new Map(namesakes.map((found) => [found, idOf(found.owner)]))
 }
 
 /** True if the name of its file or folder may be anybody's. */

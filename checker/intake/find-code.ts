@@ -11,7 +11,7 @@ import type { Lab } from '#course/catalog.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { isLitter, listFolder } from '#kit/system/litter.ts'
 import { exportsOf } from '../shared/exports-of.ts'
-import { CODE, copyNumber, originalFile, originalFolder, withoutTextEnding } from './copy-names.ts'
+import { ARCHIVE, CODE, copyNumber, isBackup, originalFile, originalFolder, withoutTextEnding } from './copy-names.ts'
 import { readNote, type Work } from './take-in.ts'
 
 /** `lab3`, `Lab 03`, `lab_3 (1)`. Not `lab-3-ann`, which is somebody's repository. */
@@ -72,6 +72,14 @@ export function findCode(folder: string, labs: readonly Lab[], within?: Lab): Wo
   )
 }
 
+/** All code and archives below a folder, wherever they lie, except in the kit's own folders. */
+export function listArrived(folder: string): SubmittedFile[] {
+  const isTheirs = (name: string, parts: readonly string[]) =>
+    parts.includes('src') || !(name.startsWith('.') || NOT_THEIRS.has(name) || name === 'lessons')
+  const isWanted = (name: string) => CODE.test(name) || ARCHIVE.test(name)
+  return filesBelow(folder, isTheirs).filter(({ from, isLink }) => !isLink && isWanted(from.at(-1)!))
+}
+
 export interface SubmittedFile {
   /** The parts of its path, possibly with unknown outer folders. */
   readonly from: readonly string[]
@@ -104,7 +112,9 @@ export function arrange(files: readonly SubmittedFile[], labs: readonly Lab[], w
   const code = files
     .filter(({ from }) => CODE.test(from.at(-1)!))
     .map((each) => ({ ...each, modifiedMs: lstatSync(each.file).mtimeMs, copy: copyNumber(each.from.join('/')) }))
-    .sort((a, b) => b.copy - a.copy || b.modifiedMs - a.modifiedMs)
+    .sort(
+      (a, b) => Number(isBackup(a.from)) - Number(isBackup(b.from)) || b.copy - a.copy || b.modifiedMs - a.modifiedMs,
+    )
   const homes = code.flatMap((file) => homeOf(file, labs, within) ?? [])
   // A file that the learner has added belongs to the lab of the others in its folder.
   const strangers = code.flatMap(({ from, file }) => {

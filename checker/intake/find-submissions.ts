@@ -10,12 +10,12 @@ import type { Lab } from '#course/catalog.ts'
 import { isLitter, listFolder } from '#kit/system/litter.ts'
 import type { Owner } from '../shared/submission.ts'
 import { Allowance } from './allowance.ts'
-import { ARCHIVE, CODE, JSON_FILE } from './copy-names.ts'
-import { isCommonName } from './download-names.ts'
-import { arrange, findCode, findLabsFolder, holdsWork, labNamed, type SubmittedFile } from './find-code.ts'
+import { ARCHIVE, CODE, isBackup, JSON_FILE, withoutExtension } from './copy-names.ts'
+import { arrange, findCode, findLabsFolder, holdsWork, labNamed, listArrived, type SubmittedFile } from './find-code.ts'
 import { arrangeHandIns, handInsBelow, hasOriginalName, holdsHandIns, NO_HAND_IN } from './find-hand-ins.ts'
 import type { FoundSubmission } from './found-submission.ts'
 import { assignmentOf, hasOwners, ownerOf } from './owners.ts'
+import { attribute, type Evidence, namePaths, type SearchedPath } from './path-names.ts'
 import { findRecordFile, readSubmittedRecord } from './submitted-record.ts'
 import { NO_CODE, RejectedSubmission, readNote, type Work } from './take-in.ts'
 import { archiveKind, unpack } from './unpack.ts'
@@ -37,39 +37,40 @@ const ENTERED = [
   [/_link\.html$/, 'submitted as a link, without a file'],
 ] as const
 
-export async function findSubmissions(paths: readonly string[], search: Search): Promise<FoundSubmission[]> {
-  const found: FoundSubmission[] = []
+export async function findSubmissions(
+  paths: readonly string[],
+  search: Search,
+  evidence: Evidence,
+): Promise<FoundSubmission[]> {
+  const searched: SearchedPath[] = []
   const run = Allowance.ofRun()
-  // `/home/*/k8s-labs`: the common part is not a student's name.
-  const allAlike = paths.length > 2 && new Set(paths.map((path) => basename(path))).size === 1
-  for (const path of paths) {
-    const own = withoutExtension(basename(path))
+  for (const [index, name] of namePaths(paths, evidence).entries()) {
+    const path = paths[index]!
     const above = basename(dirname(path))
     const isUnnamed = search.wantsHandIns === true && hasOriginalName(basename(path))
-    const saysNothing = isUnnamed || allAlike || isCommonName(own) || labNamed(own, search.labs) !== undefined
-    const name = saysNothing && above !== '' ? above : own
     const download =
       ownerOf(dirname(path), basename(path)) ?? (isUnnamed ? ownerOf(dirname(dirname(path)), above) : undefined)
     const place: Place = {
       owners: download?.owners ?? [{ name }],
+      path,
       source: path,
+      inner: [],
       known: download !== undefined || (search.wantsHandIns === true && paths.length > 1 && isPlainFolder(path)),
       assignment: assignmentOf(above) ?? search.assignment,
     }
     const inside = await new Finder(search).search(path, place, 0, run)
-    const only = paths.length === 1 && inside.length === 1 ? inside[0] : undefined
-    if (only && hasContent(only) && !place.known && only.owner === place.owners[0]) {
-      const [, innerName] = only.source.slice(path.length).split('/')
-      if (innerName && !labNamed(withoutExtension(innerName), search.labs)) return [{ ...only, innerName }]
-    }
     // A single folder or archive without labs is one refused submission.
-    const any = inside.some((each) => each.work || each.record || each.owner.id !== undefined)
-    const several = inside.map((each) =>
-      paths.length > 1 && each.owner.name !== name ? { ...each, claimed: true } : each,
-    )
-    found.push(...(any ? several : [{ ...inside[0]!, owner: place.owners[0]!, source: path }]))
+    const any = inside.some((each) => hasContent(each) || each.owner.id !== undefined)
+    const found = any ? inside : [{ ...inside[0]!, ...arrivedIn(inside), owner: place.owners[0]!, source: path }]
+    const withOrigin = (each: FoundSubmission): FoundSubmission => {
+      if (!place.owners.includes(each.owner)) return each
+      const [, innerName] = each.source.slice(path.length).split('/')
+      const mayBeStudent = !place.known && innerName && !labNamed(withoutExtension(innerName), search.labs)
+      return { ...each, isNamedByPath: true, ...(mayBeStudent && { innerName }) }
+    }
+    searched.push({ name, found: found.map(withOrigin) })
   }
-  return found
+  return attribute(searched, evidence)
 }
 
 /** Not the download of a platform. */
@@ -79,7 +80,13 @@ function isPlainFolder(path: string): boolean {
 
 interface Place {
   readonly owners: readonly Owner[]
+  /** On the command line. */
+  readonly path: string
   readonly source: string
+  /** The folders and archives between the name of the owners and this place. */
+  readonly inner: readonly string[]
+  /** The innermost archive, if the owners have packed it. */
+  readonly archive?: string | undefined
   /** True if the owners are students. Then all inner folders belong to them. */
   readonly known: boolean
   readonly assignment?: string | undefined
@@ -109,7 +116,7 @@ class Finder {
       const reword = (each: FoundSubmission) => (each.problem === NO_CODE ? { ...each, problem: NO_HAND_IN } : each)
       return this.#wantsHandIns ? inside.map(reword) : inside
     } catch (error) {
-      return nothing(place, `it cannot be read: ${(error as Error).message}`)
+      return unreadable(place, `it cannot be read: ${(error as Error).message}`)
     }
   }
 
@@ -128,7 +135,7 @@ class Finder {
       const isAttachment = !ARCHIVE.test(path) && !inFile.some(({ work }) => work)
       return isAttachment ? inFile.map((each) => ({ ...each, isAttachment })) : inFile
     }
-    if (findLabsFolder(path, this.#labs)) return this.#found(path, place)
+    if (findLabsFolder(path, this.#labs)) return this.#found(path, place, depth, allowance)
 
     const entries = readdirSync(path, { withFileTypes: true })
       .filter(({ name }) => !name.startsWith('.') && name !== 'node_modules' && !isLitter(name))
@@ -145,22 +152,32 @@ class Finder {
       (place.known || !this.#holdsPeople(path))
     ) {
       const others: FoundSubmission[] = []
-      for (const name of archives) others.push(...(await this.search(join(path, name), place, depth + 1, allowance)))
-      return [...this.#found(path, place), ...others.filter(hasContent)]
+      for (const name of archives) {
+        others.push(...(await this.search(join(path, name), enter(place, name), depth + 1, allowance)))
+      }
+      return [...(await this.#found(path, place, depth, allowance, archives)), ...others.filter(mayHoldCode)]
     }
 
     const folders = entries.flatMap((entry) => (entry.isDirectory() ? [entry.name] : []))
     const owned = place.known ? [] : entries.map(({ name }) => name).filter((name) => ownerOf(path, name) !== undefined)
     const names = [...new Set([...folders, ...archives, ...owned])].sort()
-    if (names.length === 0) return nothing(place)
+    // Code that no lab knows, such as a helper, or that lies beside the folder with the labs.
+    const files = entries
+      .filter((entry) => entry.isFile() && CODE.test(entry.name) && !owned.includes(entry.name))
+      .map(({ name }) => ({ from: [name], file: join(path, name) }))
+    if (names.length === 0) return nothing(place, undefined, files)
     const inside: FoundSubmission[] = []
     for (const { from, ...next } of this.#placesIn(path, names, place)) {
       if (typeof from === 'string') inside.push(...(await this.search(from, next, depth + 1, allowance)))
-      else inside.push(...found(arrange(from, this.#labs, undefined), next))
+      else inside.push(...found(arrange(from, this.#labs, undefined), next, from))
+    }
+    const isOfOneOwner = inside.some((each) => hasContent(each) && place.owners.includes(each.owner))
+    if (files.length > 0 && (place.known || isOfOneOwner)) {
+      inside.push(...nothing(place, undefined, files).map((each) => ({ ...each, isAttachment: true })))
     }
     if (!place.known) return inside
     // Other files of a student, such as a report or a picture, get no row of their own.
-    const withLabs = inside.filter(hasContent)
+    const withLabs = inside.filter(mayHoldCode)
     return withLabs.length > 0 ? withLabs : [inside[0]!]
   }
 
@@ -182,12 +199,13 @@ class Finder {
     const single = new Map<string, SubmittedFile[]>()
     return names.flatMap((name): PlaceToSearch[] => {
       const file = join(path, name)
-      const source = `${place.source}/${name}`
-      if (place.known) return [{ ...place, source, from: file }]
+      if (place.known) return [{ ...enter(place, name), from: file }]
+      const ofStudent = { ...enter(place, name), inner: [], archive: undefined, known: true }
       const owned = ownerOf(path, name)
       if (owned) {
-        const next = { ...place, owners: owned.owners, source, known: true }
-        if (!owned.file || !CODE.test(owned.file)) return [{ ...next, from: file }]
+        const next = { ...ofStudent, owners: owned.owners }
+        if (!owned.file) return [{ ...next, from: file }]
+        if (!CODE.test(owned.file)) return [{ ...next, inner: [owned.file], from: file }]
         const id = owned.owners[0]!.id!
         const files = single.get(id) ?? []
         single.set(id, files)
@@ -198,8 +216,9 @@ class Finder {
       const assignment = assignmentOf(basename(path)) ?? place.assignment
       const isRepository = assignment !== undefined && name.startsWith(`${assignment}-`)
       const isNobodys = !isRepository && (lab !== undefined || (names.length === 1 && place.lab === undefined))
-      const next = { ...place, source, assignment, lab: lab ?? place.lab, from: file }
-      return [isNobodys ? next : { ...next, owners: [{ name: withoutExtension(name) }], known: true }]
+      const next = { assignment, lab: lab ?? place.lab, from: file }
+      if (isNobodys) return [{ ...enter(place, name), ...next }]
+      return [{ ...ofStudent, ...next, owners: [{ name: withoutExtension(name) }] }]
     })
   }
 
@@ -210,48 +229,87 @@ class Finder {
     if (this.#wantsHandIns && !kind && !ARCHIVE.test(name) && (depth === 0 || JSON_FILE.test(name))) {
       return found(arrangeHandIns([path]), place)
     }
-    if (lstatSync(path).size === 0) return nothing(place, `${name} is empty`)
-    if (!kind) return nothing(place, `${name} is neither a folder nor a zip, tar.gz or tar archive`)
+    // A report or a picture holds no code.
+    const refuse = kind || ARCHIVE.test(name) ? unreadable : nothing
+    if (lstatSync(path).size === 0) return refuse(place, `${name} is empty`)
+    if (!kind) return refuse(place, `${name} is neither a folder nor a zip, tar.gz or tar archive`)
     const folder = join(mkdtempSync(join(this.#scratch, 'archive-')), withoutExtension(name))
     mkdirSync(folder)
     const allowance = outer.forArchive(lstatSync(path).size)
     try {
       await unpack(path, kind, folder, allowance, this.#wantsHandIns ? JSON_FILE : CODE)
     } catch (error) {
-      if (error instanceof RejectedSubmission) return nothing(place, error.message)
+      if (error instanceof RejectedSubmission) return unreadable(place, error.message)
       throw error
     }
-    return this.search(folder, place, depth + 1, allowance)
+    return this.search(folder, { ...place, archive: path }, depth + 1, allowance)
   }
 
-  #found(path: string, place: Place): FoundSubmission[] {
-    if (this.#wantsHandIns) return found(arrangeHandIns(handInsBelow(path)), place, readOwnId(path))
+  /** @param searched the archives in the folder that count as uploads of their own */
+  async #found(
+    path: string,
+    place: Place,
+    depth: number,
+    allowance: Allowance,
+    searched: readonly string[] = [],
+  ): Promise<FoundSubmission[]> {
+    const ownId = readOwnId(path)
+    if (this.#wantsHandIns) return found(arrangeHandIns(handInsBelow(path)), place).map((each) => ({ ...each, ownId }))
     const within = labNamed(basename(path), this.#labs) ?? place.lab
     const recordFile = findRecordFile(path)
     const record = recordFile === undefined ? undefined : readSubmittedRecord(recordFile)
-    return found(findCode(path, this.#labs, within), place, readOwnId(path)).map((each) => ({ ...each, record }))
+    const arrived = listArrived(path).filter(({ from }) => !searched.includes(from.join('/')))
+    const code = arrived.filter(({ from }) => CODE.test(from.at(-1)!))
+    // An archive inside the work is not judged, but the code in it has arrived.
+    const packed: FoundSubmission[] = []
+    for (const { from, file } of arrived.filter(({ from }) => ARCHIVE.test(from.at(-1)!))) {
+      const inside = { ...enter(place, ...from), owners: place.owners.slice(0, 1), known: true }
+      packed.push(...(await this.search(file, inside, depth + 1, allowance)))
+    }
+    return found(findCode(path, this.#labs, within), place, code).map((each) => ({
+      ...each,
+      ...arrivedIn([each, ...packed]),
+      ...(each.work && { ownId }),
+      record,
+    }))
   }
+}
+
+function enter(place: Place, ...names: string[]): Place {
+  return { ...place, source: [place.source, ...names].join('/'), inner: [...place.inner, ...names] }
 }
 
 function hasContent({ work, record }: FoundSubmission): boolean {
   return work !== undefined || record !== undefined
 }
 
-function found(work: Work, place: Place, ownId?: string): FoundSubmission[] {
-  if (work.size === 0) return nothing(place)
-  const { owners, source, assignment } = place
+function mayHoldCode(found: FoundSubmission): boolean {
+  return hasContent(found) || found.files.length > 0 || found.unread.length > 0
+}
+
+function arrivedIn(all: readonly FoundSubmission[]): Pick<FoundSubmission, 'files' | 'unread'> {
+  return { files: all.flatMap(({ files }) => files), unread: all.flatMap(({ unread }) => unread) }
+}
+
+function found(work: Work, place: Place, code: readonly SubmittedFile[] = []): FoundSubmission[] {
+  const empty = nothing(place, undefined, code)
+  if (work.size === 0) return empty
   const files = [...work.values()].flatMap((own) => [...own.values()])
   const modifiedMs = files.reduce((latest, file) => Math.max(latest, lstatSync(file).mtimeMs), 0)
-  return owners.map((owner) => ({ owner, source, assignment, work, ownId, modifiedMs }))
+  return empty.map(({ problem: _, ...each }) => ({ ...each, work, modifiedMs }))
 }
 
-function nothing({ owners, source, assignment }: Place, problem?: string): FoundSubmission[] {
+function nothing(place: Place, problem?: string, code: readonly SubmittedFile[] = []): FoundSubmission[] {
+  const { owners, path, source, assignment, inner, archive } = place
   problem ??= ENTERED.find(([pattern]) => pattern.test(source))?.[1] ?? NO_CODE
-  return owners.map((owner) => ({ owner, source, assignment, work: undefined, problem, modifiedMs: 0 }))
+  const files = code.map(({ from, file }) => ({ from: [...inner, ...from], file }))
+  const common = { path, source, assignment, archive, work: undefined, files, unread: [], problem, modifiedMs: 0 }
+  return owners.map((owner) => ({ owner, ...common }))
 }
 
-function withoutExtension(name: string): string {
-  return name.normalize('NFC').replace(ARCHIVE, '').replace(JSON_FILE, '')
+function unreadable(place: Place, problem: string): FoundSubmission[] {
+  const unread = isBackup(place.inner) ? [] : [`${basename(place.source)} was refused (${problem})`]
+  return nothing(place, problem).map((each) => ({ ...each, unread }))
 }
 
 /** For a question about an entry that may be unreadable. The search of that entry reports the error. */

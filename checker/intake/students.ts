@@ -7,12 +7,14 @@
  * its own name, and the instructor is asked. The answer, `owners` in the decisions, comes before all rules here.
  */
 
+import { basename } from 'node:path'
 import type { Decisions } from '../shared/decisions.ts'
 import type { Owner, Student } from '../shared/submission.ts'
-import { ARCHIVE } from './copy-names.ts'
-import { claimedName, isUnnamed, mayNameStudent, nameOf } from './download-names.ts'
+import { claimedName, isUnnamed, nameOf } from './download-names.ts'
 import type { FoundSubmission } from './found-submission.ts'
 import { canvasReadings, isFromMoodle } from './owners.ts'
+import type { StoredId } from './path-names.ts'
+import { readTime } from './platform-time.ts'
 import { keyOf, mentions, type Person, type Roster, slugOf } from './roster.ts'
 
 export interface Course extends Pick<Decisions, 'owners' | 'groups' | 'students'> {
@@ -21,46 +23,73 @@ export interface Course extends Pick<Decisions, 'owners' | 'groups' | 'students'
   readonly assignment?: string | undefined
   /** True in an autograder, where `my-labs (1).zip` is a second upload of the same student. */
   readonly isOneStudent?: boolean
+  /** From the results of earlier runs. */
+  readonly stored?: readonly StoredId[] | undefined
 }
+
+/** A shorter word, such as the 3 of `lab-3`, says nothing about a person. */
+const MIN_WORD_LENGTH = 3
 
 /** The reason for a missing match. */
 type Doubt = { readonly doubt: string }
 
-/** @param namesakeId its own id, if other submissions have the same name and may be those of other people */
+/**
+ * The students who have handed it in come first, and then their partners.
+ *
+ * @param namesakeId its own id, if other submissions have the same name and may be those of other people
+ */
 export function identify(found: FoundSubmission, course: Course, namesakeId?: string): Student[] {
   const { roster = [], groups = [] } = course
   const owner = likeliestReading(found.owner, roster)
   const keys = namesakeId ? [namesakeId] : [`${owner.name}_${owner.id}`, owner.id, nameOf(owner)]
+  // A name inside an archive can be forged, but its path cannot.
+  const byPath = byDecision(owner, [found.source], course)
   const matched =
+    byPath ??
     byDecision(owner, keys, course) ??
     (namesakeId ? [namesake(found, namesakeId)] : byRules({ ...found, owner }, course))
-  const students = matched.map((student): Student => (found.claimed ? { ...student, claimed: true } : student))
-  const partners = students.flatMap(({ id, question, submitted, late, claimed }) => {
+  const isClaimed = found.claimed && !byPath && !namesakeId
+  const students = matched.map((student): Student => (isClaimed ? { ...student, claimed: true } : student))
+  const partners = students.flatMap(({ id, question, submitted, late, claimed, due: sendersDue }) => {
     const group = question ? [] : (groups.find((members) => members.includes(id)) ?? [])
     const shared = { ...(submitted && { submitted }), ...(late && { late }), ...(claimed && { claimed }) }
     return group.map((partner): Student => {
-      const { name, due } = withId(roster, partner)
+      const { name, due: ownDue } = withId(roster, partner)
+      // Work that is on time for the member who has handed it in is on time for all.
+      const due = (readTime(sendersDue ?? '') ?? 0) > (readTime(ownDue ?? '') ?? 0) ? sendersDue : ownDue
       return { id: partner, name, ...(due && { due }), ...shared }
     })
   })
   return [...students, ...partners].filter(({ id }, at, all) => all.findIndex((each) => each.id === id) === at)
 }
 
-/**
- * `downloads/wanda.zip` is Wanda's, and `ann/homework.zip` is Ann's. A name that the roster or the decisions know comes
- * first.
- */
-export function withLikeliestName(found: FoundSubmission, course: Course): FoundSubmission {
-  const { owner, innerName } = found
-  if (innerName === undefined) return found
-  const { roster = [], owners, students, groups = [] } = course
-  const decided = [...Object.keys({ ...owners, ...students }), ...groups.flat()]
-  const isKnown = (each: FoundSubmission) =>
-    decided.includes(nameOf(each.owner)) || (roster.length > 0 && !byRules(each, course)[0]?.question)
-  const name = innerName.normalize('NFC').replace(ARCHIVE, '')
-  const renamed = { ...found, owner: { ...owner, name } }
-  if (isKnown(found)) return found
-  return isKnown(renamed) || (ARCHIVE.test(innerName) && mayNameStudent(name)) ? renamed : found
+/** True if the roster or the decisions have a student or a group of this name. */
+export function isKnown(name: string, { roster = [], owners, students, groups = [] }: Course): boolean {
+  const plain = nameOf({ name })
+  const isDecided = [owners, students].some((each) => each && Object.hasOwn(each, plain))
+  return isDecided || groups.flat().includes(plain) || Array.isArray(byFolder(roster, plain))
+}
+
+/** Returns a function that tells if an upload without an owner, such as `ann-fixed.zip`, may be a student's. */
+export function mayBelongTo(found: FoundSubmission, { roster = [] }: Course): (student: Student) => boolean {
+  const { owner, path } = found
+  const names = [owner.name, claimedName(found) ?? '', owner.id === undefined ? basename(path) : '']
+  const words = new Set(names.flatMap(wordsOf))
+  return ({ id, name }) => {
+    const own = wordsOf(name)
+    // The platform may have another student with the same first or last name.
+    if (owner.id !== undefined) return own.length > 0 && own.every((word) => slugOf(owner.name).includes(word))
+    const login = roster.find((person) => person.id === id)?.login ?? ''
+    const known = [...own, own.join(''), own.toReversed().join(''), slugOf(id), slugOf(login)]
+    return known.some((word) => word.length >= MIN_WORD_LENGTH && words.has(word))
+  }
+}
+
+function wordsOf(name: string): string[] {
+  return name
+    .split(/[^\p{L}\p{M}\p{N}]+/u)
+    .map(slugOf)
+    .filter(Boolean)
 }
 
 /** A name from Canvas may have several numbers that could be the id. The roster tells which one is. */
@@ -76,7 +105,7 @@ function likeliestReading(owner: Owner, roster: Roster): Owner {
 }
 
 function namesake(found: FoundSubmission, id: string): Student {
-  const name = claimedName(found)
+  const name = claimedName(found) ?? (isUnnamed(found) ? undefined : found.owner.name)
   const doubt = name ? `several submissions have the name "${name}"` : 'the file does not name its student'
   return { id, name: name ?? id, question: doubt }
 }
@@ -95,6 +124,7 @@ function byRules(found: FoundSubmission, { roster = [], assignment = found.assig
   const ownId = claimedName(found)
   if (owner.id !== undefined) return byPlatformId({ ...owner, id: owner.id }, roster)
   const name = nameOf(owner)
+  if (found.doubt) return [{ id: name, name, question: found.doubt }]
   const isRepository = assignment !== undefined && name.startsWith(`${assignment}-`)
   const known = isRepository ? byRepository(roster, name.slice(assignment.length + 1)) : byFolder(roster, name)
   if (Array.isArray(known)) return known

@@ -70,7 +70,7 @@ export function readRegularFile(path: string, shown: string, maxBytes: number): 
   const handle = openSync(path, constants.O_RDONLY | (constants.O_NOFOLLOW ?? 0) | (constants.O_NONBLOCK ?? 0))
   try {
     if (!fstatSync(handle).isFile()) throw notRegular
-    const buffer = Buffer.alloc(maxBytes + 1)
+    const buffer = Buffer.allocUnsafe(maxBytes + 1)
     let length = 0
     for (let read = -1; read !== 0 && length < buffer.length; length += read) {
       read = readSync(handle, buffer, length, buffer.length - length, null)

@@ -6,7 +6,6 @@ export interface ZipEntry {
   readonly content?: string | Buffer
   /** Unix type and permissions. */
   readonly mode?: number
-  readonly modified?: Date
 }
 
 const REGULAR_FILE = 0o100644
@@ -16,8 +15,8 @@ const MODIFIED = new Date(2026, 0, 2, 3, 4)
 
 export function zipOf(entries: readonly ZipEntry[]): Buffer {
   const files: Zippable = {}
-  for (const { path, content = '', mode = REGULAR_FILE, modified = MODIFIED } of entries) {
-    files[path] = [Buffer.from(content), { os: UNIX, attrs: mode << 16, mtime: modified }]
+  for (const { path, content = '', mode = REGULAR_FILE } of entries) {
+    files[path] = [Buffer.from(content), { os: UNIX, attrs: mode << 16, mtime: MODIFIED }]
   }
   return Buffer.from(zipSync(files))
 }

@@ -48,8 +48,8 @@ function remarks(grade: SubmissionGrade, final: FinalGrade): string[] {
     ...(group ? [`Handed in by ${plainLine(group)}`] : []),
     ...(status === 'graded' ? [] : [`${status}: ${plainLine(reason ?? '')}`]),
     ...[...final.notes, ...describeLostPoints(grade, final, true)].map(plainLine),
-    ...(replaced.length === 1 ? ['1 earlier submission does not count'] : []),
-    ...(replaced.length > 1 ? [`${replaced.length} earlier submissions do not count`] : []),
+    ...(replaced.length === 1 ? ['1 other submission does not count'] : []),
+    ...(replaced.length > 1 ? [`${replaced.length} other submissions do not count`] : []),
     ...sandboxNote(labs),
   ]
 }

@@ -71,8 +71,7 @@ export function tableOf(
     }
     for (const each of progressOf(grade)) lines.push(`    ${each.step.step} ${describeProgress(each)}`)
     lines.push(...remarks)
-    for (const source of grade.replaced ?? [])
-      lines.push(`    does not count, replaced by a later submission: ${plainLine(source)}`)
+    for (const source of grade.replaced ?? []) lines.push(`    does not count: ${plainLine(source)}`)
     lines.push('')
   }
   if (rows.some(({ final }) => final.questions.length > 0)) lines.push(`  ${howToAnswer(answering)}`, '')

@@ -82,6 +82,11 @@ export function compareStubs(root: string, tree: StubTree): StubState {
   return { outdated, edited, leftover }
 }
 
+/** True if the text is that of the stub, as this version generates it. */
+export function isGeneratedStub(root: string, lab: string, path: string, text: string): boolean {
+  return readManifest(root, lab).stubs[path] === hash(text)
+}
+
 /** Writes stubs and manifest. Files in `keep` stay as they are. */
 export function writeStubs(root: string, tree: StubTree, keep: readonly string[]): void {
   const previous = readManifest(root, tree.lab)

@@ -118,7 +118,8 @@ export async function main(
     const { owners, groups, students } = decisions
     const search = { labs: catalog, wantsHandIns: incidents !== undefined, scratch, assignment: values.assignment }
     const isOneStudent = values.format in FORMATS_OF_ONE
-    const received = await receive(paths, { ...search, isOneStudent, roster, owners, groups, students })
+    const stored = isOneStudent ? [] : store?.readAll()
+    const received = await receive(paths, { ...search, isOneStudent, stored, roster, owners, groups, students })
     const all = incidents
       ? incidents.choose(received, roster)
       : withLessonHistory(root, setAsideDeepFiles(received, labs), labs)

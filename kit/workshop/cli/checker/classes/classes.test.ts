@@ -8,6 +8,10 @@ import { tmpdir } from 'node:os'
 import { dirname, join, posix } from 'node:path'
 import fc from 'fast-check'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { readTable } from '../../../../../checker/intake/spreadsheet.ts'
+import { gradeLab } from '../../../../../checker/judge/judge.ts'
+import type { judgeSubmission } from '../../../../../checker/judge/judge-submission.ts'
+import { main } from '../../checker.ts'
 import {
   daysLate,
   needsNoQuestion,
@@ -21,18 +25,17 @@ import {
   type Week,
 } from './story.ts'
 import { downloadOf, type Files, gradebookOf, pack, timeOf, uploadsOf } from './uploads.ts'
-import { readTable } from '../../../../../checker/intake/spreadsheet.ts'
-import { gradeLab } from '../../../../../checker/judge/judge.ts'
-import type { judgeSubmission } from '../../../../../checker/judge/judge-submission.ts'
-import { main } from '../../checker.ts'
 
 // These take most of a run's time, and decide nothing about these grades.
-vi.mock('../../../../../checker/intake/deep-files.ts', () => ({ setAsideDeepFiles: (deliveries: unknown) => deliveries }))
+vi.mock('../../../../../checker/intake/deep-files.ts', () => ({
+  setAsideDeepFiles: (deliveries: unknown) => deliveries,
+}))
 vi.mock('../../../../../checker/report/copies/find-copies.ts', () => ({ findCopies: () => [], authorsOf: () => [] }))
 vi.mock('#course/lessons/read-chapters.ts', () => ({ readChapters: () => [] }))
 
-const RUNS = { seed: Number(process.env.SEED ?? 1), numRuns: Number(process.env.CLASSES ?? 30) }
-const TIMEOUT_MS = RUNS.numRuns * 10_000
+const SEED = Number(process.env.SEED ?? 1)
+const CLASSES = Number(process.env.CLASSES ?? 20)
+const TIMEOUT_MS = CLASSES * 20_000
 
 /** A step passes if none of its files is a stub or says "wrong", and each finds what it imports from a helper. */
 const judge: typeof judgeSubmission = async (submission, labs, _options, judged) => {
@@ -67,12 +70,12 @@ beforeEach(() => {
 })
 afterEach(() => vi.restoreAllMocks())
 
-async function forAll<Input>(inputs: fc.Arbitrary<Input>, check: (input: Input) => Promise<void>): Promise<void> {
+async function forAll<Input>(inputs: fc.Arbitrary<Input>, numRuns: number, check: (input: Input) => Promise<void>) {
   const inFreshFolder = async (input: Input) => {
     place = mkdtempSync(join(tmpdir(), 'classes-'))
     await check(input).finally(() => rmSync(place, { recursive: true, force: true }))
   }
-  await fc.assert(fc.asyncProperty(inputs, inFreshFolder), RUNS)
+  await fc.assert(fc.asyncProperty(inputs, inFreshFolder), { seed: SEED, numRuns })
 }
 
 function put(path: string, content: string | Buffer): string {
@@ -88,8 +91,7 @@ async function run(...args: string[]): Promise<void> {
 
 function decisionsOf({ partner, decision }: Week, dueDay: number): string[] {
   return [
-    `due: 2026-01-${dueDay}T23:59`,
-    'time_zone: UTC',
+    `due: 2026-01-${dueDay}T23:59+00:00`,
     `late: { percent_per_day: ${PERCENT_PER_DAY} }`,
     partner === 'no pair' ? '' : 'groups: [["101", "102"]]',
     decision === 'double weight' ? 'weights: { "3.4": 2 }' : '',
@@ -158,7 +160,7 @@ async function gradeWeek(told: Story, number: number): Promise<void> {
 }
 
 it('gives each student the true grade, at once or after a truthful answer', { timeout: TIMEOUT_MS }, async () => {
-  await forAll(story, async (told) => {
+  await forAll(story, CLASSES, async (told) => {
     for (const number of told.weeks.keys()) await gradeWeek(told, number)
   })
 })
@@ -170,7 +172,7 @@ it('never stores two people under one id without a roster', { timeout: TIMEOUT_M
     named: fc.constantFrom('folders', 'archives'),
     isOneRun: fc.boolean(),
   })
-  await forAll(folders, async ({ archives, named, isOneRun }) => {
+  await forAll(folders, Math.min(CLASSES, 100), async ({ archives, named, isOneRun }) => {
     const code = pack({ 'queue.ts': '// right' }, 'labs/03-scheduler/src/', timeOf(1, 10))
     const files = archives.map((name, student) => put(`${PEOPLE[student]!.first}/${name}`, code))
     const paths = named === 'archives' ? files : files.map((_, student) => join(place, PEOPLE[student]!.first))

@@ -1,6 +1,16 @@
 /** Turns one week of a story into the files that the teacher gets: the platform's download, and mail. */
-import { zipOf } from '../../../../../checker/intake/zip-of.ts'
-import { isInPair, PEOPLE, type Person, type Platform, STEPS, type StepId, type Week, type Work, workOf } from './story.ts'
+import { zipSync } from 'fflate'
+import {
+  isInPair,
+  PEOPLE,
+  type Person,
+  type Platform,
+  STEPS,
+  type StepId,
+  type Week,
+  type Work,
+  workOf,
+} from './story.ts'
 
 export type Files = Readonly<Record<string, string | Buffer>>
 
@@ -166,7 +176,8 @@ export function gradebookOf(platform: Platform, uploads: readonly Upload[]): str
 }
 
 export function pack(files: Files, folder: string, modified: Date): Buffer {
-  return zipOf(Object.entries(inFolder(folder, files)).map(([path, content]) => ({ path, content, modified })))
+  const entries = Object.entries(inFolder(folder, files)).map(([path, content]) => [path, Buffer.from(content)])
+  return Buffer.from(zipSync(Object.fromEntries(entries), { level: 0, mtime: modified }))
 }
 
 function inFolder(folder: string, files: Files): Files {
