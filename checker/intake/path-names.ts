@@ -50,18 +50,29 @@ export function namePaths(paths: readonly string[], { labs, isKnown }: Evidence)
 
 /** Decides whose each upload may be, before the roster is asked. */
 export function attribute(searched: readonly SearchedPath[], evidence: Evidence): FoundSubmission[] {
-  const most = Math.max(...searched.map(({ found }) => countPeople(found)))
-  return searched.flatMap(({ name, found }) => {
-    const isAlone = searched.length === 1
-    // A student's archive can hold folders with any names. So these names count only in the instructor's download.
-    const isLargest = most > 1 && countPeople(found) === most
-    const isListed = evidence.hasRoster || found.some(({ owner }) => owner.id !== undefined)
-    const isDownload = isAlone || (!evidence.isKnown(name) && (isGenericFolder(name) || (isLargest && isListed)))
-    return found.map((each) => {
+  const isAlone = searched.length === 1
+  const downloads = isAlone ? searched : findDownloads(searched, evidence)
+  return searched.flatMap((path) =>
+    path.found.map((each) => {
+      const isDownload = downloads.includes(path)
       if (!each.isNamedByPath) return isDownload ? each : { ...each, claimed: true }
-      const named = isAlone || isGenericFolder(name) ? withLikeliestName(each, evidence, isAlone) : each
+      const named = isDownload ? withLikeliestName(each, evidence, isAlone) : each
       return isAlone || !mayNameStudent(named.owner.name) ? apartFromStored(named, evidence) : named
-    })
+    }),
+  )
+}
+
+/** A student's archive can hold folders with any names. So names count only inside the instructor's own downloads. */
+function findDownloads(searched: readonly SearchedPath[], { isKnown, hasRoster }: Evidence): SearchedPath[] {
+  const candidates = searched.filter(({ name }) => !isKnown(name))
+  const ofPlatform = candidates.filter(({ found }) => found.some(({ owner }) => owner.id !== undefined))
+  const lists = ofPlatform.length > 0 ? ofPlatform : candidates
+  const most = Math.max(...lists.map(({ found }) => countPeople(found)))
+  return candidates.filter((each) => {
+    const people = countPeople(each.found)
+    const isLargest = lists.includes(each) && people === most
+    if (!isGenericFolder(each.name)) return isLargest && people > 1 && (hasRoster || ofPlatform.includes(each))
+    return isLargest || !ARCHIVE.test(each.found[0]!.path) || (people > 1 && lists.includes(each))
   })
 }
 

@@ -65,7 +65,7 @@ const week = fc.record({
 
 export const story = fc.record({
   platform: fc.constantFrom('Moodle', 'Canvas', 'Blackboard', 'Gradescope', 'none'),
-  weeks: fc.array(week, { minLength: 1, maxLength: 2 }),
+  weeks: fc.oneof({ arbitrary: fc.tuple(week), weight: 2 }, { arbitrary: fc.tuple(week, week), weight: 1 }),
   keepsOldDecisions: fc.boolean(),
 })
 
