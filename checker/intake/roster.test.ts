@@ -33,7 +33,15 @@ function readOnePerson(cells: Readonly<Record<string, string>>) {
 
 it('takes two rows with the same ID for one student, and asks if the IDs differ', () => {
   const person = readOnePerson({ Status: STATUS })
-  const found = { owner: { name: person.name }, source: '', work: undefined, modifiedMs: 0 }
+  const found = {
+    owner: { name: person.name },
+    path: '',
+    source: '',
+    work: undefined,
+    files: [],
+    unread: [],
+    modifiedMs: 0,
+  }
   const questionWith = (id: string) => identify(found, { roster: [person, { ...person, id }] })[0]!.question
   expect(questionWith(person.id)).toBeUndefined()
   expect(questionWith('another')).toContain('2 people')

@@ -23,8 +23,8 @@ import {
   story,
   truePercent,
   type Week,
-} from './story.ts'
-import { downloadOf, type Files, gradebookOf, pack, timeOf, uploadsOf } from './uploads.ts'
+} from './story.fixture.ts'
+import { downloadOf, type Files, gradebookOf, pack, timeOf, uploadsOf } from './uploads.fixture.ts'
 
 // These take most of a run's time, and decide nothing about these grades.
 vi.mock('../../../../../checker/intake/deep-files.ts', () => ({

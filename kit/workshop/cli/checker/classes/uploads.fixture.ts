@@ -10,7 +10,7 @@ import {
   type Week,
   type Work,
   workOf,
-} from './story.ts'
+} from './story.fixture.ts'
 
 export type Files = Readonly<Record<string, string | Buffer>>
 
