@@ -214,7 +214,7 @@ describe('answers', () => {
       message: 'Internal error occurred: boom',
     })
     expect(text).not.toContain('http-server')
-    expect(lines).toEqual([expect.stringMatching(/error test GET .*: boom$/)])
+    expect(lines).toEqual([expect.stringMatching(/error test GET .*: boom \(at labs\/\S+\)$/)])
 
     const stub = await start(() => {
       throw new NotImplemented('2.1', 'parseRequestInfo', 'Read the path', 'labs/02-apiserver/src/request-info.ts')
