@@ -130,7 +130,7 @@ export function columnToFill(file: string, column: string | undefined): FilledCo
   const table = readTable(file)
   const { index, title, isNew } = explainedBy(file, () => targetIn(table, column))
   return {
-    name: title.replace(/ \(\d+\)$| \[.*\]/, ''),
+    name: title.replace(/ \(\d+\)$| \[.*/, ''),
     isNew,
     // Moodle's worksheet belongs to one assignment.
     isDefault: column === undefined && columnsOf(table).platform !== 'Moodle',
