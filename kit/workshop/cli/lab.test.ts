@@ -146,7 +146,7 @@ describe('a learner’s way through a lab', { timeout: 0 }, () => {
 
   it('shows the solution of a named function, and refuses a name that the step does not have', async () => {
     expect((await inSmall('solution', '3.1', 'add')).stdout).toContain('return a + b')
-    const { exitCode, stderr } = await inSmall('solution', '3.1', 'plus')
+    const { exitCode, stderr } = await runCommand(['solution', '3.1', 'plus'], small.root)
     expect(stderr).toContain('Step 3.1 has no part "plus". Its parts are: add')
     expect(exitCode).not.toBe(0)
   })
