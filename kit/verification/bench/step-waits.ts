@@ -1,6 +1,9 @@
 /**
  * How long a learner waits for the verdict of one step: with the solution, with a mistake at the start of `--watch`, and
- * after a save there. The mistake is the mutant that changes the step's demo, because that one is about the step's idea.
+ * after a save there. With the mistake, it also measures the time until the report ends, which needs the trials and
+ * TypeScript.
+ *
+ * The mistake is the mutant that changes the step's demo, because that one is about the step's idea.
  */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
@@ -12,7 +15,12 @@ import { type Mutant, readMutants } from '#course/mutants.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import type { BenchContext } from './benchmark.ts'
 
-const CASES = ['a step that passes', 'a step that fails', 'a step that fails, after a save under --watch'] as const
+const CASES = [
+  'a step that passes',
+  'a step that fails',
+  'a step that fails, until its report ends',
+  'a step that fails, after a save under --watch',
+] as const
 /** `--watch` prints its keys when a run has ended. */
 const KEYS = 'run again'
 
@@ -43,9 +51,9 @@ async function waitsOf(root: string, { step, file, source }: Mutant): Promise<nu
   const passing = await withLab(root, [step.id], (secondsUntil) => secondsUntil(`✔ ${step.id} `))
   writeFileSync(path, source)
   const failing = await withLab(root, [step.id, '--watch'], async (secondsUntil) => {
-    const [first] = await Promise.all([secondsUntil(`✖ ${step.id} `), secondsUntil(KEYS)])
+    const firstRun = await Promise.all([secondsUntil(`✖ ${step.id} `), secondsUntil(KEYS)])
     writeFileSync(path, `${source}\n`)
-    return [first, await secondsUntil(`✖ ${step.id} `)]
+    return [...firstRun, await secondsUntil(`✖ ${step.id} `)]
   })
   writeFileSync(path, right)
   return [passing, ...failing]

@@ -67,6 +67,11 @@ describe('printing', { timeout: 0 }, () => {
     )
   })
 
+  it('works in a part that the tests reach only after one that is not written', async () => {
+    write(stub.replace(/throw new NotImplemented\('3\.1', 'halve'[^)]*\)/, "console.log('halve', a)\n  return a / 2"))
+    expect((await session.run('lab', '3.1')).stdout).toMatch(/Printed in the test "sums: the mean.*"\s+halve 6\n/)
+  })
+
   it('shows the call before an endless loop, and the place of the test', async () => {
     write(finished(`${LOG}\n  while (b > 0) a++\n  return a`))
     const { stdout } = await session.run('lab', '3.1')

@@ -129,6 +129,8 @@ export interface Findings {
   readonly candidates?: readonly Part[]
   /** A much simpler test than the one that was examined, which fails through the same parts. */
   readonly shown?: TestOutcome | undefined
+  /** In a half-written step: a test that prints something once the solution stands in for the missing parts. */
+  readonly printing?: TestOutcome | undefined
   /** Why a trial was given up: some code did not end in it. */
   readonly endlessTrial?: TestFailure | undefined
 }
@@ -238,9 +240,11 @@ export function faultOf(outcome: StepOutcome): string | null | undefined {
  * fails, or else the first one in which the code has printed something.
  */
 export function reportedTest(outcome: StepOutcome): TestOutcome | undefined {
-  const { tests } = outcome
-  const printing = tests.find(({ output }) => output.length > 0) ?? tests.find(({ earlyOutput }) => earlyOutput?.length)
-  return failingTest(outcome) ?? printing
+  return failingTest(outcome) ?? printingTest(outcome) ?? outcome.tests.find(({ earlyOutput }) => earlyOutput?.length)
+}
+
+export function printingTest({ tests, printing }: Pick<StepOutcome, 'tests' | 'printing'>): TestOutcome | undefined {
+  return tests.find(({ output }) => output.length > 0) ?? printing
 }
 
 /** The test that shows a mistake: in this step, in a trial of a half-written step, or in another step. */
@@ -257,7 +261,7 @@ export function reportedProblem(outcome: StepOutcome): TestFailure | undefined {
 
 /** The title of the test that a report is about, also if that test has never ended. */
 export function reportedTitle(outcome: StepOutcome): string | undefined {
-  const test = failingTest(outcome) ?? outcome.tests.find(({ output }) => output.length > 0)
+  const test = failingTest(outcome) ?? printingTest(outcome)
   return reportedProblem(outcome)?.during ?? (test && titleWithoutSource(test))
 }
 

@@ -8,6 +8,7 @@ import {
   isEndless,
   mistakesOf,
   type Part,
+  printingTest,
   type StepOutcome,
   type StepRun,
   type TestFailure,
@@ -126,17 +127,20 @@ async function findFault(outcome: StepOutcome, place: TrialPlace): Promise<Findi
     ...labParts.filter((part) => part.written && part.step !== outcome.step.id),
   ]
   const unwritten = outcome.parts.filter((part) => !part.written)
+  let printing: TestOutcome | undefined
   const runTrial: RunTrial = async (replaced, tests) => {
     if (tests.length === 0) return []
     const texts = withOurParts(place, [...unwritten, ...replaced])
     if (!texts) throw new TrialFailed()
     const run = await place.run({ texts, titles: tests.map(titleWithoutSource) })
     if (!run || run.problem) throw new TrialFailed(run?.problem)
+    if (outcome.status === 'begun') printing ??= printingTest(run)
     return notPassed(tests, run.tests, outcome)
   }
 
   try {
-    const findings = await examineParts(outcome, otherParts, runTrial)
+    const examined = await examineParts(outcome, otherParts, runTrial)
+    const findings = examined && { ...examined, printing }
     const sharesState = (part: Part) => part.written && isDeclared(place, part) && usesOwnState(place, part)
     if (!findings?.suspect) {
       if (!findings?.isUnclear || findings.candidates) return findings
