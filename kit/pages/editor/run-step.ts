@@ -178,8 +178,14 @@ function describeStep(outcome: StepOutcome): JudgedStep {
 
 function withOtherFault(judged: JudgedStep, first: StepOutcome, otherFault: string): JudgedStep {
   const failure = passingBlocks({ ...first, firstFailure: first }, createPaint(true), WIDTH)
-  const report: Block[] = [{ heading: 'Another step has a mistake' }, { rows: [['Note', otherFault]] }, ...failure]
-  return { ...judged, shown: undefined, report }
+  const note: Block = { rows: [['Note', otherFault]] }
+  // The list must not call the test green that the report shows failing.
+  const tests = judged.tests.map((test, index) => {
+    if (!first.shown || first.tests[index] !== first.shown) return test
+    const failed = judgeTest(first, first.shown as NamedTest, WIDTH)
+    return { ...failed, report: failed.report.toSpliced(1, 0, note) }
+  })
+  return { ...judged, tests, shown: undefined, report: [{ heading: 'Another step has a mistake' }, note, ...failure] }
 }
 
 function codeOf({ lab, tasks, files, stubs }: StepToRun, solutions: Texts, host: Host): LabCode {

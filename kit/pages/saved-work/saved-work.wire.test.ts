@@ -312,6 +312,8 @@ describeWith(['chromium'], 'work in a page', () => {
     await site.open('lab-3.7.html')
     expect(await editor.run()).toMatch(/^Step 3.7 passes/)
     expect(await editor.text('.report')).toContain('Another step has a mistake')
+    const shownFailure = fault.startsWith('throw') ? /the filters divide the nodes/ : /The tests were stopped/
+    expect(await editor.text('.report')).toMatch(shownFailure)
   })
 
   it('can be stopped in an endless loop', async () => {

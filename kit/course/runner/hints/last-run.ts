@@ -28,8 +28,10 @@ export function writeLastRun(root: string, shown: StepOutcome, all: readonly Ste
     // Beside a failure, there was no room for a demo.
     else if (shown.status === 'passed' || shown.status === 'not begun') green.add(step.id)
   }
-  const faults = { ...before?.faults, ...(!shown.leftOutBy && { [id]: faultOf(shown) }) }
-  // Under a debugger, no trials run. So a half-written step does not find its failing test again.
+  // Under a debugger, no trials run. So such a run finds neither the faulty part, nor the failing test of a half-written
+  // step again.
+  const keepsFault = shown.leftOutBy || (IS_DEBUGGED && shown.status !== 'passed' && before?.faults[id] !== undefined)
+  const faults = { ...before?.faults, ...(!keepsFault && { [id]: faultOf(shown) }) }
   const keepsTest = IS_DEBUGGED && shown.status === 'begun' && before?.step === id
   const test = (keepsTest && before.test) || reportedTitle(shown)
   const lastRun: LastRun = { step: id, test, faults, green: [...green] }

@@ -145,6 +145,8 @@ export interface StepOutcome extends StepRun, Findings {
   readonly otherFault?: string
   /** How such a step has failed with all of the learner's code. */
   readonly firstFailure?: FirstFailure
+  /** The step that has caused that failure, and its function if that is known. */
+  readonly faultyStep?: { readonly step: string; readonly symbol?: string } | undefined
   /** Known when the step did not pass. */
   readonly parts: readonly Part[]
 }

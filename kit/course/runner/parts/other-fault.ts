@@ -7,6 +7,15 @@ import { type FirstFailure, timeLimitOf, titleWithoutSource } from '../outcomes/
 import { isDeclared, type LabCode, tasksOfOtherSteps, withOurParts } from './judged-code.ts'
 import type { Trial } from './trials.ts'
 
+/** What has made the step fail. */
+export interface Cause {
+  /** As a report names it. */
+  readonly words: string
+  readonly step: string
+  /** Undefined if only the file is known. */
+  readonly symbol?: string
+}
+
 /** Returns the sentences for the report. */
 export async function explainOtherFault(
   code: LabCode,
@@ -14,7 +23,7 @@ export async function explainOtherFault(
   failure: FirstFailure,
   passes: (trial: Trial) => Promise<boolean>,
 ): Promise<string> {
-  return describeOtherFault(stepId, await findCause(code, stepId, failure, passes))
+  return describeOtherFault(stepId, (await findCause(code, stepId, failure, passes))?.words)
 }
 
 export function describeOtherFault(stepId: string, cause = 'your code for the other steps'): string {
@@ -24,12 +33,12 @@ export function describeOtherFault(stepId: string, cause = 'your code for the ot
   )
 }
 
-async function findCause(
+export async function findCause(
   code: LabCode,
   stepId: string,
   { shown, problem }: FirstFailure,
   passes: (trial: Trial) => Promise<boolean>,
-): Promise<string | undefined> {
+): Promise<Cause | undefined> {
   const others = tasksOfOtherSteps(code, stepId)
   if (!shown) {
     const looping = others.find(({ symbol }) => symbol === problem?.loop?.symbol)
@@ -58,10 +67,10 @@ async function findCause(
   return wasCalled && withOurParts(code, [found]) ? nameFunction(found) : nameFile(found)
 }
 
-function nameFunction({ symbol, step, file }: Task): string {
-  return `your ${symbol} (step ${step}, ${file})`
+function nameFunction({ symbol, step, file }: Task): Cause {
+  return { words: `your ${symbol} (step ${step}, ${file})`, step, symbol }
 }
 
-function nameFile({ step, file }: Task): string {
-  return `your ${file} (step ${step})`
+function nameFile({ step, file }: Task): Cause {
+  return { words: `your ${file} (step ${step})`, step }
 }

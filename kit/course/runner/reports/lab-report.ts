@@ -147,8 +147,8 @@ export function containerReport(outcome: StepOutcome, paint: Paint, width: numbe
 export function otherOutputReport(others: readonly StepOutcome[], paint: Paint, width: number): string[] {
   const ids = others.filter((outcome) => printedLines(outcome, paint, width).length > 0).map(({ step }) => step.id)
   const command = paint.link(`npm run lab ${ids[0]}`)
-  const text = `Your code has printed something in the tests of ${ids.join(', ')}. To see it: ${command}`
-  return ids.length > 0 ? [...indent(wrap(text, width - 4), 2), ''] : []
+  const text = `Your code has printed something in the tests of ${ids.join(', ')}.`
+  return ids.length > 0 ? [...indent([...wrap(text, width - 4), `To see it: ${command}`], 2), ''] : []
 }
 
 /** Why tests were skipped, and what that means. */

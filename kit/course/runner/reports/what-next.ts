@@ -84,3 +84,17 @@ export function afterEarlyDemo({ step, parts }: StepOutcome, paint: Paint, watch
   const standIns = ['The solution stood in for your unwritten functions and unfinished classes.']
   return [...(parts.every(({ written }) => written) ? [] : standIns), `The step does not pass yet. ${tests}`]
 }
+
+/** The last lines below a step that passes only with our code for the other steps. Its first lines may have scrolled away. */
+export function afterOtherFault({ lab, step, faultyStep }: StepOutcome, paint: Paint): string[] {
+  const passes = paint.good(`Step ${step.id} passes.`)
+  if (!faultyStep) {
+    return [`${passes} The failure above comes from another step.`, `Next: ${paint.link(`npm run lab ${lab.number}`)}`]
+  }
+  const { step: id, symbol } = faultyStep
+  const hint = `npm run hint ${id}${symbol ? ` ${symbol}` : ''}`
+  return [
+    `${passes} The failure above comes from ${symbol ? `your ${symbol} in ` : ''}step ${id}.`,
+    `Next: ${paint.link(`npm run lab ${id}`)}, or ${paint.link(hint)}`,
+  ]
+}

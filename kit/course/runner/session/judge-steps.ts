@@ -8,7 +8,7 @@ import { join } from 'node:path'
 import { type Step, withoutContainerTests } from '../../catalog.ts'
 import { explainSyntax } from '../outcomes/explain-syntax.ts'
 import { hasPassed, type StepOutcome, type StepRun } from '../outcomes/outcome.ts'
-import { explainOtherFault } from '../parts/other-fault.ts'
+import { describeOtherFault, findCause } from '../parts/other-fault.ts'
 import { keepingTrace, readLabCode, runTrial } from '../parts/part-trials.ts'
 import { readParts } from '../parts/parts.ts'
 import { isSettled } from '../reports/lab-report.ts'
@@ -17,6 +17,7 @@ import { IS_DEBUGGED } from '../testing/signs-of-life.ts'
 import { type RunTests, reachVerdicts } from '../verdict/verdict.ts'
 
 type Runner = Pick<LabRunner, 'run'>
+type OtherFault = Pick<StepOutcome, 'otherFault' | 'firstFailure' | 'faultyStep'>
 
 export interface JudgeOptions extends Pick<RunEvents, 'progress' | 'silent'> {
   /** Scripts get the counts of all tests. */
@@ -66,25 +67,24 @@ export async function judgeSteps(
       outcomes.push(outcome)
       continue
     }
-    const otherFault = isStopped
-      ? undefined
-      : await keepingTrace(root, first, () => findOtherFault(root, runner, first))
-    if (!otherFault) break
-    outcomes.push({ ...outcome, otherFault, firstFailure: { shown: first.shown, problem: first.problem } })
+    const fault = isStopped ? undefined : await keepingTrace(root, first, () => findOtherFault(root, runner, first))
+    if (!fault) break
+    outcomes.push({ ...outcome, ...fault })
   }
   return outcomes
 }
 
 /** Why a step has passed only its second run. Undefined if the search is stopped. */
-async function findOtherFault(root: string, runner: Runner, first: StepOutcome): Promise<string | undefined> {
-  const { lab, step } = first
+async function findOtherFault(root: string, runner: Runner, first: StepOutcome): Promise<OtherFault | undefined> {
+  const { lab, step, shown, problem } = first
   let isStopped = false
-  const otherFault = await explainOtherFault(readLabCode(root, lab), step.id, first, async (trial) => {
+  const cause = await findCause(readLabCode(root, lab), step.id, first, async (trial) => {
     const run = isStopped ? undefined : await runTrial(runner, withoutContainerTests(step), trial, {})
     isStopped = !run
     return hasPassed(run)
   })
-  return isStopped ? undefined : otherFault
+  if (isStopped) return undefined
+  return { otherFault: describeOtherFault(step.id, cause?.words), firstFailure: { shown, problem }, faultyStep: cause }
 }
 
 function readIfThere(path: string): string | undefined {

@@ -34,7 +34,15 @@ import {
   verdictReport,
 } from '../reports/lab-report.ts'
 import { unwrittenSteps } from '../reports/stand-in-report.ts'
-import { afterEarlyDemo, endOfCore, endOfLab, endOfStep, explanationOffer, startOfLab } from '../reports/what-next.ts'
+import {
+  afterEarlyDemo,
+  afterOtherFault,
+  endOfCore,
+  endOfLab,
+  endOfStep,
+  explanationOffer,
+  startOfLab,
+} from '../reports/what-next.ts'
 import type { LabRunner } from '../testing/run-labs.ts'
 import { IS_DEBUGGED } from '../testing/signs-of-life.ts'
 import { runChosenTests } from './chosen-tests.ts'
@@ -214,7 +222,12 @@ async function tellVerdict(
   say([...stepReport(shown, paint, width, { showOutput: true, watching }), ''])
   if (shown.status !== 'passed') return outcomes
 
-  const playsDemo = wantsDemo || (newlyGreen.includes(shown) && !shown.otherFault)
+  if (shown.otherFault && !wantsDemo) {
+    say([...indent(afterOtherFault(shown, paint), 2), ''])
+    return outcomes
+  }
+
+  const playsDemo = wantsDemo || newlyGreen.includes(shown)
   const demo = playsDemo ? await playDemo() : []
   const isWholeLab = steps.length > 1 && outcomes.every(isSettled)
   if (!isWholeLab && !openInCore && isInCore(lab, shown.step)) {

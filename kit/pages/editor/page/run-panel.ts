@@ -6,6 +6,7 @@ import { type SourcePlace, sourceAddress } from '../../course-data/source-addres
 import { button, html } from '../../elements.ts'
 import { noteResult } from '../../saved-work/page/saved-passes.ts'
 import { saveResult } from '../../saved-work/page/saved-results.ts'
+import { stepStatus } from '../../saved-work/page/saved-work.ts'
 import type { ExaminedStep, JudgedStep } from '../run-step.ts'
 import { runStep } from './step-run.ts'
 import { createTestList } from './test-list.ts'
@@ -66,14 +67,19 @@ export function createRunPanel(data: LabData, step: Step, context: RunContext) {
       })
       const alone = only === undefined ? undefined : judged.tests[only]
       if (only !== undefined && alone) {
-        say(`One test ran alone: ${alone.state}.`)
+        const mayBeOtherFault = alone.state === 'failed' && stepStatus(step.id) === 'passed'
+        say(`One test ran alone: ${alone.state}.${mayBeOtherFault ? ' The fault may be in another step.' : ''}`)
         tests.replace(only, alone)
+      } else if (only !== undefined) {
+        say(`One test ran alone: the code ${judged.summary}.`)
+        tests.showStopped(judged.report)
       } else {
         saveResult(step.id, judged, stepTexts)
         noteResult(data.lab, step, judged.status, texts)
         say(`Step ${step.id}: your code has changed during the run. Run the tests again.`)
         verdict.showResult(context.stepTexts())
-        tests.show(judged.tests, judged.shown ?? judged.report)
+        if (judged.stuck) tests.showStopped(judged.report)
+        else tests.show(judged.tests, judged.shown ?? judged.report)
         if (judged.status === 'wrong' || judged.status === 'broken') void typeErrors.show(context.stepTexts())
         context.onJudged(judged)
         lastRun = controller

@@ -67,6 +67,13 @@ export function createTestList(actions: TestActions) {
     element: html('div', { class: 'test-results' }, list, report),
     report,
     show,
+    /** After code that did not load or end. The tests stay in the list, so that one of them can run alone. */
+    showStopped(blocks: readonly Block[]): void {
+      const notRun = tests.map(({ file, names }): JudgedTest => {
+        return { file, names, state: 'skipped', report: [{ heading: names.at(-1)! }], hasPrinted: false }
+      })
+      show(notRun, blocks)
+    },
     /** Leaves the report as it is. */
     list: fill,
     /** Leaves the report about a test as it is. */
@@ -74,7 +81,7 @@ export function createTestList(actions: TestActions) {
       if (chosenIndex === undefined) report.replaceChildren(...reportElements(blocks))
     },
     /**
-     * Adds what the trials have found: above the figure of a report, or else at its end.
+     * Adds what the trials have found: above the figure of a report, or else below its rows, and above the output.
      *
      * @param simplest the test to show below the figure
      */
@@ -87,8 +94,13 @@ export function createTestList(actions: TestActions) {
         else show(tests, simplest)
         return
       }
-      tests = tests.with(index, { ...test, report: [...test.report, block] })
-      if (chosenIndex === index) report.append(...reportElements([block]))
+      const outputAt = test.report.findIndex((each) => 'lines' in each)
+      const blocks = test.report.toSpliced(outputAt === -1 ? test.report.length : outputAt, 0, block)
+      tests = tests.with(index, { ...test, report: blocks })
+      if (chosenIndex !== index) return
+      const output = report.querySelector(':scope > pre')
+      if (output) output.before(...reportElements([block]))
+      else report.append(...reportElements([block]))
     },
     /** Takes the result of a test that ran alone. */
     replace: (index: number, test: JudgedTest) => show(index < tests.length ? tests.with(index, test) : tests, index),
