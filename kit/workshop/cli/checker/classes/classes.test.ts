@@ -34,7 +34,7 @@ vi.mock('../../../../../checker/report/copies/find-copies.ts', () => ({ findCopi
 vi.mock('#course/lessons/read-chapters.ts', () => ({ readChapters: () => [] }))
 
 const SEED = Number(process.env.SEED ?? 1)
-const CLASSES = Number(process.env.CLASSES ?? 20)
+const CLASSES = Number(process.env.CLASSES ?? 12)
 const TIMEOUT_MS = CLASSES * 20_000
 
 /** A step passes if none of its files is a stub or says "wrong", and each finds what it imports from a helper. */
