@@ -1,6 +1,7 @@
 /** Everyday slips behind a failure, from the learner's files on the disk. */
-import { execFile } from 'node:child_process'
+import { type ChildProcess, execFile } from 'node:child_process'
 import { existsSync } from 'node:fs'
+import { constants, setPriority } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
@@ -65,10 +66,20 @@ async function findSlips(root: string, files: readonly string[], signal: AbortSi
   try {
     const compiled = await compileCommand(root, source)
     const args = [...SHORT_RUN_FLAGS, ...(compiled ? [compiled] : ['--import', loader, source]), ...present]
-    const { stdout } = await promisify(execFile)(process.execPath, args, { signal })
-    return JSON.parse(stdout) as Slip[]
+    const running = promisify(execFile)(process.execPath, args, { signal })
+    lowerPriority(running.child)
+    return JSON.parse((await running).stdout) as Slip[]
   } catch {
     return undefined
+  }
+}
+
+/** The verdict must not wait for TypeScript. */
+function lowerPriority({ pid }: ChildProcess): void {
+  try {
+    if (pid) setPriority(pid, constants.priority.PRIORITY_BELOW_NORMAL)
+  } catch {
+    // The process has already ended, or its priority is lower.
   }
 }
 
