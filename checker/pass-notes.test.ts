@@ -87,7 +87,7 @@ describe('a pass note', () => {
   })
 
   it.each(['queue.ts', 'util.ts'])('does not count once %s has changed', async (path) => {
-    expect((await handIn({ ...runAtHome(), [path]: '// changed' })).passedAtHome).toBeUndefined()
+    expect((await handIn({ ...runAtHome(), [path]: 'let changed' })).passedAtHome).toBeUndefined()
   })
 
   it('is not written for a failure, or for a file that was saved during the run', () => {
@@ -214,8 +214,16 @@ describe('a step that fails in the checker', () => {
   const grade = async (...args: Parameters<typeof report>) => (await report(...args)).final
   const giving = (points: number): Decisions => ({ students: { ann: { points: { '3.1': points } } } })
 
-  it('needs a look, and keeps its grade, if its files have changed since the pass', async () => {
-    const files = { ...runAtHome(), 'queue.ts': `// Ann Lee\n${CODE['queue.ts']}` }
+  it.each([`// Ann Lee\n${CODE['queue.ts']}`, '/** Mine. */\r\n\timport "./util";\r\n'])(
+    'raises a question if only comments or formatting have changed since the pass: %j',
+    async (text) => {
+      const { questions } = await grade({ ...runAtHome(), 'queue.ts': text }, FAILED)
+      expect(questions).toHaveLength(1)
+    },
+  )
+
+  it('needs a look, and keeps its grade, if its code has changed since the pass', async () => {
+    const files = { ...runAtHome(), 'queue.ts': `${CODE['queue.ts']}let later = 1` }
     const { final, toTeacher } = await report(files, FAILED)
     expect(final.questions).toEqual([])
     expect(toTeacher).toMatch(/Who needs a look.*3\.1 fails here\. It passed at home/)

@@ -3,8 +3,7 @@ import type { SubmissionGrade } from '../shared/results.ts'
 import { type FinalGrade, finalSteps } from './final-grade.ts'
 
 const CHANGED =
-  'fails here. It passed at home, but its files have changed since. If only formatting or comments have changed, ' +
-  'the checker may be wrong'
+  'fails here. It passed at home, but its files have changed since. If that change is harmless, the checker may be wrong'
 
 export function stepsThatNeedALook(grade: SubmissionGrade, final: FinalGrade): string[] {
   return grade.labs

@@ -5,7 +5,14 @@
 
 import { basename, dirname, join } from 'node:path'
 import type { Lab } from '#course/catalog.ts'
-import { hashOfCode, MAX_NOTE_BYTES, NOTE_FILE, type PassNote, parseNotes } from '#course/passes/pass-note.ts'
+import {
+  hashOfCode,
+  hashOfUnformatted,
+  MAX_NOTE_BYTES,
+  NOTE_FILE,
+  type PassNote,
+  parseNotes,
+} from '#course/passes/pass-note.ts'
 import { memoize } from '#kit/memoize.ts'
 import { listFolder } from '#kit/system/litter.ts'
 import type { NotedPasses } from '../shared/submission.ts'
@@ -28,14 +35,17 @@ export function findNotedPasses(work: Work, uploads: readonly Work[], labs: read
     if (!files) continue
     const noteFiles = new Set(uploads.flatMap((upload) => noteFilesOf(upload, lab)))
     const notes = [...noteFiles].slice(0, MAX_NOTE_FILES).flatMap(readNotes)
-    const hashOf = memoize((path: string) => hashOfCode(readNote(files.get(path)!) ?? ''), Number.POSITIVE_INFINITY)
+    const hashesOf = memoize((path: string) => {
+      const text = readNote(files.get(path)!) ?? ''
+      return { exact: hashOfCode(text), unformatted: hashOfUnformatted(text) }
+    }, Number.POSITIVE_INFINITY)
+    const hasSameCode = (note: PassNote, path: string) =>
+      note.files[path] === hashesOf(path).exact || note.unformatted?.[path] === hashesOf(path).unformatted
     for (const step of lab.steps) {
       const ofStep = notes.filter((note) => note.step === step.id)
       // A file that got lost on the way is worth a question, too.
       const matches = (note: PassNote) =>
-        [...step.files, ...Object.keys(note.files)].every(
-          (path) => !files.has(path) || note.files[path] === hashOf(path),
-        )
+        [...step.files, ...Object.keys(note.files)].every((path) => !files.has(path) || hasSameCode(note, path))
       if (ofStep.some(matches)) {
         passedAtHome.push(step.id)
         const missing = step.files.filter((path) => !files.has(path))

@@ -5,7 +5,7 @@
 import { join } from 'pathe'
 import { specifiersIn, withEnding } from '#loading/import-endings.ts'
 import type { Step } from '../catalog.ts'
-import { hashOfCode, type PassNote } from './pass-note.ts'
+import { hashOfCode, hashOfUnformatted, type PassNote } from './pass-note.ts'
 
 export type NotedStep = Pick<Step, 'id' | 'files'>
 
@@ -29,6 +29,7 @@ export function makeNote(
       if (isHelper(target)) paths.add(target)
     }
   }
-  const hashes = [...paths].map((path) => [path, hashOfCode(texts.get(path) ?? '')])
-  return { step: step.id, files: Object.fromEntries(hashes) }
+  const hashesBy = (hash: (text: string) => string) =>
+    Object.fromEntries([...paths].map((path) => [path, hash(texts.get(path) ?? '')]))
+  return { step: step.id, files: hashesBy(hashOfCode), unformatted: hashesBy(hashOfUnformatted) }
 }

@@ -5,12 +5,11 @@
 import { randomBytes } from 'node:crypto'
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { isDeepStrictEqual } from 'node:util'
 import { decodeText } from '#kit/decode-text.ts'
 import type { Lab, Step } from '../catalog.ts'
 import { listFiles, writeFiles } from '../stubs/stub-tree.ts'
 import { makeNote } from './make-note.ts'
-import { isCurrent, NOTE_FILE, type PassNote, parseNotes, printNotes } from './pass-note.ts'
+import { isCurrent, isSameNote, NOTE_FILE, type PassNote, parseNotes, printNotes } from './pass-note.ts'
 
 /** Git ignores it. */
 const ID_FILE = '.lab/note-id'
@@ -80,7 +79,7 @@ export function readCode(root: string, lab: string): Map<string, string> {
 }
 
 function includes(notes: readonly PassNote[], note: PassNote): boolean {
-  return notes.some((each) => isDeepStrictEqual(each, note))
+  return notes.some((each) => isSameNote(each, note))
 }
 
 function idOf(root: string): string {

@@ -13,11 +13,13 @@ export interface PassNote {
   readonly step: string
   /** The hashes of the step's files and of the learner's helper files that they import, by path under `src`. */
   readonly files: Readonly<Record<string, string>>
+  /** For the same paths, the hashes that comments and a formatter do not change. Notes of older versions lack them. */
+  readonly unformatted?: Readonly<Record<string, string>> | undefined
 }
 
 /** Also with the prefix of a course platform, or with the mark of a copy. */
 export const NOTE_FILE = /(^|[/_])passed-[\w ()-]{1,40}\.txt$/
-/** The notes of a finished lab have about 2,000 bytes. */
+/** The notes of a finished lab have about 4,000 bytes. */
 export const MAX_NOTE_BYTES = 64 * 1024
 
 const HEADING = [
@@ -34,6 +36,20 @@ export function hashOfCode(text: string): string {
   return bytesToHex(sha256(utf8ToBytes(text.replace(/\r\n?/g, '\n').trim()))).slice(0, 16)
 }
 
+/**
+ * Ignores comments, and the characters that formatters add and remove. Code that differs only in its parentheses gets
+ * the same hash, which at worst raises a needless question.
+ */
+export function hashOfUnformatted(text: string): string {
+  return hashOfCode(text.replace(/\/\/.*|\/\*[\s\S]*?(?:\*\/|$)/g, '').replace(/[\s;,()'"]/g, ''))
+}
+
+/** Whether both notes are about the same step and the same code. */
+export function isSameNote(a: PassNote, b: PassNote): boolean {
+  const keyOf = ({ step, files }: PassNote) => JSON.stringify([step, Object.entries(files).sort()])
+  return keyOf(a) === keyOf(b)
+}
+
 /** @param read by path under `src` */
 export function isCurrent({ files }: PassNote, read: (path: string) => string | undefined): boolean {
   return Object.entries(files).every(([path, hash]) => hashOfCode(read(path) ?? '') === hash)
@@ -41,7 +57,9 @@ export function isCurrent({ files }: PassNote, read: (path: string) => string | 
 
 /** Of several notes about one step, the last one stays. */
 export function printNotes(notes: readonly PassNote[]): string {
-  const lines = new Map(notes.map(({ step, files }) => [step, JSON.stringify({ step, files })]))
+  const lines = new Map(
+    notes.map(({ step, files, unformatted }) => [step, JSON.stringify({ step, files, unformatted })]),
+  )
   return `${[...HEADING, ...[...lines.values()].sort()].join('\n')}\n`
 }
 
@@ -52,10 +70,10 @@ export function parseNotes(text: string): PassNote[] {
 
 function parseLine(line: string): PassNote | undefined {
   try {
-    const { step, files } = JSON.parse(line) as PassNote
+    const { step, files, unformatted } = JSON.parse(line) as PassNote
     const hashes = Object.values(files)
     const hasFiles = hashes.length > 0 && hashes.every((hash) => typeof hash === 'string')
-    return hasFiles && typeof step === 'string' && /^\d\.\d\d?$/.test(step) ? { step, files } : undefined
+    return hasFiles && typeof step === 'string' && /^\d\.\d\d?$/.test(step) ? { step, files, unformatted } : undefined
   } catch {
     return undefined
   }

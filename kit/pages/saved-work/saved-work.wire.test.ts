@@ -249,7 +249,7 @@ describeWith(['chromium'], 'work in a page', () => {
     await expect.poll(() => existsSync(zip)).toBe(true)
     const entries = unzipSync(readFileSync(zip))
     const hashOf = (path: string) => hashOfCode(strFromU8(entries[`${src}/${path}`]!))
-    expect(parseNotes(strFromU8(entries[`${src}/passed-in-browser.txt`]!))).toEqual([
+    expect(parseNotes(strFromU8(entries[`${src}/passed-in-browser.txt`]!))).toMatchObject([
       { step: '5.4', files: { 'backoff.ts': hashOf('backoff.ts'), 'utils/index.ts': hashOf('utils/index.ts') } },
     ])
   })

@@ -1,6 +1,6 @@
 /** The pass notes of the steps that have passed in this browser. They go into each download. */
 import { makeNote, type NotedStep } from '#course/passes/make-note.ts'
-import { isCurrent, type PassNote, parseNotes, printNotes } from '#course/passes/pass-note.ts'
+import { isCurrent, isSameNote, type PassNote, parseNotes, printNotes } from '#course/passes/pass-note.ts'
 import { type Texts, textsOfLab } from '../../course-data/lab-data.ts'
 import { workTexts } from './saved-work.ts'
 import { keysWith, read, write } from './storage.ts'
@@ -20,7 +20,7 @@ export function noteResult(
   texts: Texts,
 ): void {
   const note = makeNote(step, lab.steps, textsOfLab(texts, lab.name))
-  const others = readNotes(lab.name).filter((each) => JSON.stringify(each) !== JSON.stringify(note))
+  const others = readNotes(lab.name).filter((each) => !isSameNote(each, note))
   if (status === 'passed') writeNotes(lab.name, [...others, note])
   if (status === 'wrong') writeNotes(lab.name, others)
 }
