@@ -75,6 +75,8 @@ export function labProjects(selection: readonly LabSteps[], options: ProjectOpti
         ],
         // One after the other.
         sequence: { setupFiles: 'list' },
+        // If CI is set, Vitest would fail a test with `.only`. A learner's report explains that mark in its own words.
+        ...(options.watchesLoops && { allowOnly: true }),
         testTimeout: timeoutMs,
         hookTimeout: timeoutMs,
         expect: { poll: { timeout: timeoutMs / 2 } },
