@@ -7,13 +7,19 @@ export interface ManifestLine {
   readonly control?: Switch | undefined
 }
 
+/** The whole manifest with its comments, as a reader copies it. */
 export function manifestWith(outline: Outline, setting: Setting): string {
   return linesOf(outline)
-    .flatMap((line) => filled(line, setting))
+    .flatMap((line) => filledWithComments(line, setting))
     .join('\n')
 }
 
-export function filled({ text, control }: ManifestLine, setting: Setting): string[] {
+/** A figure leaves out the comments, because it draws its switches as comments, and has little room. */
+export function filled(line: ManifestLine, setting: Setting): string[] {
+  return filledWithComments(line, setting).filter((text) => !text.trimStart().startsWith('#'))
+}
+
+function filledWithComments({ text, control }: ManifestLine, setting: Setting): string[] {
   if (!control) return [text]
   const value = setting[control.name]!
   const lines = control.lines ? (control.lines[value]?.split('\n') ?? []) : [value]

@@ -36,6 +36,8 @@ export interface Situation {
   readonly title: string
   /** A multiple of `COLUMNS`. */
   readonly seconds: number
+  /** The chapter shows it in a figure, but the goal does not include it. */
+  readonly isException?: boolean | undefined
 }
 
 export interface Run extends Verdict {
@@ -101,6 +103,10 @@ export const COLUMNS = 60
 
 export function runKey({ switches }: Outline, situation: Situation, setting: Setting): string {
   return [situation.name, ...switches.map(({ name }) => setting[name])].join(' ')
+}
+
+export function situationsOfGoal<Each extends Situation>(situations: readonly Each[]): Each[] {
+  return situations.filter(({ isException }) => !isException)
 }
 
 /** Every combination of the values. */

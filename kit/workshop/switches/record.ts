@@ -18,7 +18,7 @@ export async function playRun(story: Story, situation: PlayedSituation, setting:
 }
 
 export function outlineOf({ manifest, switches, situations, goal, counted }: Outline): Outline {
-  const described = situations.map(({ name, title, seconds }) => ({ name, title, seconds }))
+  const described = situations.map(({ name, title, seconds, isException }) => ({ name, title, seconds, isException }))
   return { manifest, switches, situations: described, goal, counted }
 }
 

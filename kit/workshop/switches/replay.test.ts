@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { fileInLastPart } from '#course/guides/reading-path.ts'
 import { readRecording } from '#course/switches/blocks.ts'
-import { runKey, type Setting, type Situation, settingsOf } from '#course/switches/recording.ts'
+import { runKey, type Setting, type Situation, settingsOf, situationsOfGoal } from '#course/switches/recording.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { sample } from '#testing/sampling.ts'
 import { playRun, STORIES } from './record.ts'
@@ -12,7 +12,8 @@ const OTHER_SEEDS = [2, 3]
 describe.each(Object.entries(STORIES))('the chapter on %s', { timeout: 600_000 }, (id, story) => {
   const { runs } = readRecording(repositoryRoot, fileInLastPart(id))
   const stored = (situation: Situation, setting: Setting) => runs[runKey(story, situation, setting)]!
-  const firstFailure = (setting: Setting) => story.situations.find((each) => !stored(each, setting).meetsGoal)
+  const judged = situationsOfGoal(story.situations)
+  const firstFailure = (setting: Setting) => judged.find((each) => !stored(each, setting).meetsGoal)
   const all = settingsOf(story.switches)
   const goodOneFirst = new Set([all.find((setting) => !firstFailure(setting))!, ...all])
   const settings = sample('switches/replay', [...goodOneFirst], (setting) => Object.values(setting).join(' '))
@@ -26,7 +27,7 @@ describe.each(Object.entries(STORIES))('the chapter on %s', { timeout: 600_000 }
   it.each(settings)('judges %j in the same way with other seeds', async (setting) => {
     // One bad situation is enough to miss the goal.
     const failure = firstFailure(setting)
-    for (const situation of failure ? [failure] : story.situations) {
+    for (const situation of failure ? [failure] : judged) {
       for (const seed of OTHER_SEEDS) {
         const { meetsGoal, outcome } = await playRun(story, situation, setting, seed)
         expect(meetsGoal, `${situation.name}, seed ${seed}: ${outcome}`).toBe(!failure)

@@ -6,7 +6,12 @@ import { shopImage } from '../../examples/shop/releases.ts'
 import type { Stage, Totals } from './stage.ts'
 
 export const REQUESTS: Outline['counted'] = { label: 'requests', good: 'answered', bad: 'lost' }
-export const PRE_STOP = 'lifecycle:\n  preStop:\n    sleep: { seconds: 5 }'
+export const EXAMPLE_IMAGE = '# This image is only an example. Use your own.'
+export const PRE_STOP = `lifecycle:
+  # Pause until your load balancer has stopped sending. The pause
+  # and the shutdown must fit into the grace period (default: 30 s).
+  preStop:
+    sleep: { seconds: 5 }`
 
 /** The YAML that a story adds at three levels of the Deployment. */
 interface Additions {
@@ -31,6 +36,7 @@ spec:${lines(deployment, 2)}
     spec:${lines(pod, 6)}
       containers:
       - name: shop
+        ${EXAMPLE_IMAGE}
         image: ${shopImage(1)}${lines(container, 8)}
 ---
 apiVersion: v1

@@ -18,3 +18,16 @@ export interface PlayedSituation extends Situation {
 }
 
 export type Timeline = Omit<Run, keyof Verdict>
+
+/** A sentence of a verdict. Without `isGood`, it has no influence on the goal. */
+export interface Fact {
+  readonly text: string
+  readonly isGood?: boolean
+}
+
+/** A verdict begins with the facts that miss the goal. The others keep their order, so pass a deciding one first. */
+export function verdictOf(...facts: readonly Fact[]): Verdict {
+  const bad = facts.filter(({ isGood }) => isGood === false)
+  const ordered = [...bad, ...facts.filter((fact) => !bad.includes(fact))]
+  return { meetsGoal: bad.length === 0, outcome: ordered.map(({ text }) => text).join(' ') }
+}
