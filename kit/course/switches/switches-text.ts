@@ -1,23 +1,14 @@
-/** A figure with switches as Markdown, for GitHub and the terminal: its YAML, and the runs that the text discusses. */
+/** A figure with switches as Markdown, for GitHub and the terminal: each run that the text discusses, with its YAML. */
 import { wrap } from '../terminal/layout.ts'
 import { COLUMNS, inColumns, POD_STATES, type Setting } from './recording.ts'
-import {
-  clockTime,
-  describeSetting,
-  discussedYaml,
-  runsOf,
-  type ShownRun,
-  statesIn,
-  ticksOf,
-  type View,
-} from './view.ts'
+import { clockTime, describeSetting, runsOf, type ShownRun, statesIn, ticksOf, type View, yamlOf } from './view.ts'
 
 const LABEL_WIDTH = 11
 const WIDTH = LABEL_WIDTH + COLUMNS
 const HEIGHTS = ' ▁▂▃▄▅▆▇'
 
 export function switchesText(view: View, words: string): string {
-  const parts = [view.hasGoal ? goalOf(view) : yamlOf(view), ...view.discussed.map((each) => runsText(view, each))]
+  const parts = [...(view.hasGoal ? [goalOf(view)] : []), ...view.discussed.flatMap((each) => settingParts(view, each))]
   return `<!-- switches: ${words} -->\n${parts.join('\n\n')}\n<!-- /switches -->`
 }
 
@@ -26,16 +17,34 @@ function goalOf({ recording }: View): string {
   return [`**The goal:** ${recording.goal}`, '', '| switch | values |', '|---|---|', ...rows].join('\n')
 }
 
-function yamlOf(view: View): string {
-  return ['```yaml', discussedYaml(view), '```'].join('\n')
+function settingParts(view: View, setting: Setting): string[] {
+  const yaml = view.hasGoal ? '' : yamlOf(view, setting)
+  const runs = runsOf(view, setting)
+  return [
+    `*${describeSetting(view, setting).join(' · ')}*`,
+    ...(yaml ? [fenced('yaml', [yaml])] : []),
+    // The goal and its answer repeat situations whose time lines the chapter has already shown.
+    fenced('text', runs.length > 1 ? verdictLines(runs) : [...runLines(view, runs[0]!), '', ...legendLines(runs)]),
+  ]
 }
 
-function runsText(view: View, setting: Setting): string {
-  const runs = runsOf(view, setting)
+function fenced(language: string, lines: readonly string[]): string {
+  return [`\`\`\`${language}`, ...lines, '```'].join('\n')
+}
+
+function verdictLines(runs: readonly ShownRun[]): string[] {
+  return runs.flatMap((run) => ['', run.title, ...outcomeLines(run)]).slice(1)
+}
+
+function outcomeLines({ meetsGoal, outcome }: ShownRun): string[] {
+  return hanging(meetsGoal ? '✔ ' : '✖ ', outcome)
+}
+
+function legendLines(runs: readonly ShownRun[]): string[] {
   const legend = statesIn(runs).map((state) => `${POD_STATES[state].symbol.repeat(3)} ${POD_STATES[state].meaning}`)
-  const lines = runs.flatMap((run) => [...runLines(view, run), ''])
+  const lines: string[] = []
   while (legend.length > 0) lines.push(legend.splice(0, 2).join('    '))
-  return [`*${describeSetting(view, setting).join(' · ')}*`, '', '```text', ...lines, '```'].join('\n')
+  return lines
 }
 
 function runLines({ recording: { counted } }: View, run: ShownRun): string[] {
@@ -72,7 +81,7 @@ function runLines({ recording: { counted } }: View, run: ShownRun): string[] {
     line(counted.good, [[0, chart(good).join('')]]),
     line(counted.bad, [[0, chart(bad).join('')]]),
     ...events.toSorted((a, b) => a.at - b.at).flatMap(({ at, text }) => hanging(`  ${clockTime(at)} `, text)),
-    ...hanging(run.meetsGoal ? '✔ ' : '✖ ', run.outcome),
+    ...outcomeLines(run),
   ]
 }
 

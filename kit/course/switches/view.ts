@@ -22,6 +22,7 @@ import {
   type Situation,
   type Switch,
   settingsOf,
+  situationsOfGoal,
 } from './recording.ts'
 
 export interface View {
@@ -55,7 +56,7 @@ export function viewOf(recording: Recording, words: string): View {
   const situation = recording.situations.find(({ name }) => name === subject)
   return {
     recording,
-    situations: situation ? [situation] : recording.situations,
+    situations: situation ? [situation] : situationsOfGoal(recording.situations),
     shown: recording.switches.filter(({ name }) => !situation || name in given),
     offered: subject === 'goal' ? recording.switches : chosen.filter(({ values }) => values.length > 1),
     discussed: settingsOf(chosen),
@@ -76,12 +77,13 @@ export function describeSetting(view: View, setting: Setting): string[] {
   return view.shown.map(({ name, label }) => `${label}: ${setting[name]}`)
 }
 
-/** Where nobody can switch, a figure shows the YAML of its last setting that sets all of these fields. */
-export function discussedYaml({ recording, shown, offered, discussed }: View): string {
-  const excerpt = excerptOf(recording, offered.length > 0 ? offered : shown)
-  const setsAll = (setting: Setting) => excerpt.every((line) => filled(line, setting).length > 0)
-  const setting = discussed.findLast(setsAll) ?? discussed.at(-1)!
-  return excerpt.flatMap((line) => filled(line, setting)).join('\n')
+/** Where nobody can switch, each run has its own YAML. It is empty if the setting leaves out the fields in question. */
+export function yamlOf({ recording, shown, offered }: View, setting: Setting): string {
+  const discussed = offered.length > 0 ? offered : shown
+  const present = discussed.filter(({ name, lines }) => !lines || lines[setting[name]!])
+  return excerptOf(recording, present)
+    .flatMap((line) => filled(line, setting))
+    .join('\n')
 }
 
 /** The states that a legend must explain. */

@@ -3,7 +3,8 @@ import { existsSync } from 'node:fs'
 import { join, posix } from 'node:path'
 import { LAST_PART_FILES } from '#course/guides/reading-path.ts'
 import { readRecording, recordingFile, replaceSwitches } from '#course/switches/blocks.ts'
-import { describeSetting, discussedYaml, type View } from '#course/switches/view.ts'
+import type { Setting } from '#course/switches/recording.ts'
+import { describeSetting, type View, yamlOf } from '#course/switches/view.ts'
 import { bundlePage } from '#loading/bundle-page.ts'
 import { escapeHtml } from '../escape-html.ts'
 import { manifestHtml } from './manifest-html.ts'
@@ -36,10 +37,6 @@ function idOf(chapter: string): string {
 
 function contentOf(view: View): string {
   const first = view.discussed[0]!
-  const forPaper = view.discussed.map((setting) => {
-    const caption = escapeHtml(describeSetting(view, setting).join(' · '))
-    return `<div><div class="sw-setting">${caption}</div>${timelinesHtml(view, setting)}</div>`
-  })
   return [
     view.hasGoal ? `<figcaption><b>The goal:</b> ${escapeHtml(view.recording.goal)}</figcaption>` : '',
     '<div class="sw-panes">',
@@ -52,6 +49,16 @@ function contentOf(view: View): string {
     '<div class="sw-actions"><button type="button" name="copy">Copy the manifest</button>',
     '<button type="button" name="show" aria-expanded="false">Show all of it</button>',
     '<span class="sw-spoken" role="status"></span></div><pre tabindex="0" hidden></pre>',
-    `<div class="sw-paper"><div class="sw-listing">${escapeHtml(discussedYaml(view)).replaceAll('\n', '<br>')}</div>${forPaper.join('')}</div>`,
+    `<div class="sw-paper">${view.discussed.map((setting) => paperHtml(view, setting)).join('')}</div>`,
   ].join('')
+}
+
+/** On paper, a goal lists the values to choose from, and every other setting has its YAML below its caption. */
+function paperHtml(view: View, setting: Setting): string {
+  const block = (name: string, text: string) =>
+    text && `<div class="sw-${name}" translate="no">${escapeHtml(text).replaceAll('\n', '<br>')}</div>`
+  const caption = block('setting', describeSetting(view, setting).join(' · '))
+  const choices = view.offered.map(({ label, values }) => `${label}: ${values.join(' or ')}`).join('\n')
+  const head = view.hasGoal ? block('listing', choices) + caption : caption + block('listing', yamlOf(view, setting))
+  return head + timelinesHtml(view, setting)
 }

@@ -65,10 +65,10 @@ describeWith(['chromium'], 'a figure with switches', () => {
     expect(await top()).toBeCloseTo(before, -1)
   })
 
-  it('prints both runs that the text discusses', async () => {
+  it('prints both runs that the text discusses, with the YAML under the caption of its run', async () => {
     onTestFinished(() => page.emulateMediaType())
     await page.emulateMediaType('print')
-    expect(await visibleText('.switches')).toMatch(/readinessProbe.*readiness: none.*✖.*readiness: \/alive.*✔/s)
+    expect(await visibleText('.switches')).toMatch(/^readiness: none.*✖.*readiness: \/alive.*readinessProbe.*✔/s)
   })
 
   it.each(LAST_PART_CHAPTERS)('keeps the switches of $id in view beside its last run on a phone', async ({ id }) => {
