@@ -178,11 +178,14 @@ describe.each(INCIDENTS.filter(({ kind }) => kind === 'workload' || kind === 'cl
   },
 )
 
-describe('a save of release df213787 that deletes a pod by its name', () => {
-  const text = readFileSync(new URL('saves-df213787.fixture.json', import.meta.url), 'utf8')
+describe.each([
+  ['df213787', 'deletes a pod by its name'],
+  ['2ad227ea', 'needs the legacy kubelet, for a deleted ConfigMap or for failing probes'],
+])('a save of release %s that %s', (release) => {
+  const text = readFileSync(new URL(`saves-${release}.fixture.json`, import.meta.url), 'utf8')
   const saves: (HandIn & { readonly pods: readonly string[] })[] = JSON.parse(text)
 
-  it.each(saves)('has the same pods on the same nodes in $incident', async ({ incident, seed, moves, pods }) => {
+  it.each(saves)('has the same pods and nodes in $incident $seed', async ({ incident, seed, moves, pods }) => {
     const { cluster } = await replay(INCIDENTS.find(({ id }) => id === incident)!, seed, moves)
     const describePod = ({ metadata, spec, status }: Pod) => `${metadata?.name} ${spec?.nodeName} ${status?.phase}`
     expect(cluster.list<Pod>(resources.pods).map(describePod).sort()).toEqual(pods)

@@ -13,7 +13,9 @@ interface ReleasedLink {
   readonly pods: readonly string[]
 }
 
-const LINKS: ReleasedLink[] = JSON.parse(readFileSync(new URL('links-df213787.fixture.json', import.meta.url), 'utf8'))
+const LINKS: ReleasedLink[] = ['df213787', '2ad227ea'].flatMap((release) =>
+  JSON.parse(readFileSync(new URL(`links-${release}.fixture.json`, import.meta.url), 'utf8')),
+)
 
 function describePod({ metadata, spec, status }: Pod): string {
   return `${metadata?.name} ${spec?.nodeName} ${status?.phase}${metadata?.deletionTimestamp ? ' leaving' : ''}`
