@@ -60,8 +60,8 @@ export interface KubeletOptions {
   /** How the kubelet learns that a ConfigMap or a Secret has changed. Default: `Watch`. */
   readonly changeDetection?: ChangeDetection
   /**
-   * Keeps two differences from upstream, on which saved incidents depend: readiness does not change while containers
-   * are being stopped, and a container restarts only if its volumes can be refreshed. Default: false.
+   * Keeps the differences from upstream on which saved incidents depend. They concern probes and restarts, and the
+   * section "Pods" of `docs/compatibility.md` lists them. Default: false.
    */
   readonly isLegacy?: boolean | undefined
   /** When to evict pods: "memory.available" → "100Mi". Absent: never. */

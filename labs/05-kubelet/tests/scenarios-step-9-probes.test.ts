@@ -9,7 +9,7 @@ describe('A pod', () => {
     'with a failed liveness probe waits for its restart, too',
     {
       scenario: 'The liveness probe of a container always fails.',
-      rule: 'The first restart is immediate, and the second one waits. The restart delay applies after a failed probe, too.',
+      rule: 'The restart delay applies after a failed probe, too. The first two restarts are immediate, and the third one waits.',
       source: 'kubernetes kuberuntime_manager.go, doBackOff',
     },
     () =>
@@ -18,7 +18,7 @@ describe('A pod', () => {
         const command = ['sh', '-c', 'trap "exit 0" TERM; sleep 1000']
         await rig.create('web', '', { containers: [container('main', { command, livenessProbe })] })
         const looping = await rig.until('web', (pod) => mainState(pod)?.waiting?.reason === 'CrashLoopBackOff')
-        expect(looping.status?.containerStatuses?.[0]?.restartCount).toBe(1)
+        expect(looping.status?.containerStatuses?.[0]?.restartCount).toBe(2)
       }),
   )
 })

@@ -20,6 +20,8 @@ export interface ProberParts {
   readonly runtime: RuntimeService
   readonly clock: Clock
   readonly log: Log
+  /** See `KubeletOptions`. */
+  readonly isLegacy?: boolean | undefined
   /** Records an event of the type Warning. */
   warn(pod: Stored<Pod>, container: Container, reason: 'Unhealthy' | 'ProbeWarning', message: string): void
 }
@@ -36,7 +38,7 @@ interface Worker {
   onChange?: (() => void) | undefined
 }
 
-export function createProber({ runtime, clock, log, warn }: ProberParts) {
+export function createProber({ runtime, clock, log, isLegacy, warn }: ProberParts) {
   const workers = new Map<string, Worker>()
   let changed: (podUid: string) => void = () => {}
   const stopAsking = (worker: Worker) => {
@@ -86,11 +88,15 @@ export function createProber({ runtime, clock, log, warn }: ProberParts) {
       if (!(error instanceof ProbeError)) log.error(`${kind} probe of ${pod.metadata.name}/${container.name}`, error)
       else if (!worker.isStopped) warn(pod, container, 'Unhealthy', `${titles[kind]} probe errored: ${error.message}`)
     }
+    const periodMs = (probe.periodSeconds ?? 10) * 1000
     const again = () => {
+      const askedMs = clock.now()
       ask()
         .catch(reportError)
         .finally(() => {
-          if (!worker.isStopped) worker.timer = clock.setTimer((probe.periodSeconds ?? 10) * 1000, again)
+          // The wait for the answer is part of the period, so a container that hangs is asked as often as any other.
+          const waitedMs = isLegacy ? 0 : Math.max(0, clock.now() - askedMs)
+          if (!worker.isStopped) worker.timer = clock.setTimer(Math.max(0, periodMs - waitedMs), again)
         })
     }
     const firstMs = status.startedAtMs + (probe.initialDelaySeconds ?? 0) * 1000 - clock.now()

@@ -57,7 +57,7 @@ export async function syncPod(parts: SyncParts, pod: Stored<Pod>, memory: PodMem
 
   let retryAfterMs: number | undefined
   if (actions.containersToStart.length > 0) {
-    // The containers that were just killed have ended now, and their restarts have to wait like all others.
+    // The containers that were just killed have ended now, which `before` does not show.
     const current = actions.containersToKill.length > 0 ? await readPod(parts, pod) : before
     retryAfterMs = await startContainers(parts, pod, memory, current, actions)
   }

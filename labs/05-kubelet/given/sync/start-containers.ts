@@ -10,7 +10,7 @@ import { join } from 'node:path'
 import type { Container, Pod, Stored } from '#kit/api/objects.ts'
 import type { Mount, PodSandboxConfig, ContainerStatus as RuntimeContainer } from '#kit/contracts/cri.ts'
 import { describeError, logIfBug } from '#kit/contracts/log.ts'
-import { decideStart } from '#kubelet/backoff.ts'
+import { decideStart, FORGIVEN_AFTER_MS } from '#kubelet/backoff.ts'
 import type { PodActions } from '#kubelet/pod-actions.ts'
 import { containerHash, definitionChanged } from '#kubelet/restart-policy.ts'
 import type { WaitingReason } from '#kubelet/status/container-statuses.ts'
@@ -21,7 +21,7 @@ import { containerEnvironment } from '../containers/environment.ts'
 import { processesSeenBy } from '../containers/ephemeral-containers.ts'
 import { runPostStart } from '../containers/lifecycle-hooks.ts'
 import { pullCredentials } from '../containers/pull-secrets.ts'
-import { latestContainer, type RuntimePodStatus } from '../runtime/runtime-pod-status.ts'
+import { attemptsOf, latestContainer, type RuntimePodStatus } from '../runtime/runtime-pod-status.ts'
 import { restartsOfLost } from '../status/lost-containers.ts'
 import { memoryVolumesOf } from '../volumes/empty-dir.ts'
 import { withNetworkFiles } from '../volumes/network-files.ts'
@@ -77,7 +77,9 @@ export async function startContainers(
     const container = findContainer(pod, name)
     if (!container) continue
     const place = { sandboxId, config, volumes, networkFiles, environmentSources: sources }
-    const retryAfterMs = await startContainer(parts, pod, container, memory, before, place)
+    const isJustKilled = !parts.isLegacy && actions.containersToKill.some((killed) => killed.name === name)
+    const finishedMs = backoffStartMs(container, before, isJustKilled)
+    const retryAfterMs = await startContainer(parts, pod, container, memory, before, place, finishedMs)
     if (retryAfterMs !== undefined) delays.push(retryAfterMs)
   }
   return delays.length > 0 ? Math.min(...delays) : undefined
@@ -125,6 +127,23 @@ function secondAddresses({ allAddresses, hostIp }: SyncParts, podIp: string | un
   return ip && nodeIp ? { ip, nodeIp } : undefined
 }
 
+/**
+ * The time from which the container's restart delay counts, or undefined if no delay applies.
+ *
+ * Upstream decides with the status from before the sync, in which a container that it has just killed still runs. So
+ * it counts from the end of the previous attempt, and the first two restarts after failed probes are immediate.
+ */
+function backoffStartMs(container: Container, status: RuntimePodStatus, isJustKilled: boolean): number | undefined {
+  const [latest, previous] = attemptsOf(status, container.name)
+  // A container that was killed because its spec has changed did not fail, so the new one need not wait.
+  if (latest?.state !== 'CONTAINER_EXITED' || definitionChanged(container, latest.annotations)) return undefined
+  if (!isJustKilled) return latest.finishedAtMs
+  if (previous?.state !== 'CONTAINER_EXITED') return undefined
+  // A long run resets the delay, and `decideStart` can tell that only from the end of that run.
+  const hasRunLong = latest.finishedAtMs - latest.startedAtMs > FORGIVEN_AFTER_MS
+  return hasRunLong ? latest.finishedAtMs : previous.finishedAtMs
+}
+
 interface ContainerPlace {
   readonly sandboxId: string
   readonly config: PodSandboxConfig
@@ -143,6 +162,7 @@ async function startContainer(
   memory: PodMemory,
   before: RuntimePodStatus,
   place: ContainerPlace,
+  finishedMs: number | undefined,
 ): Promise<number | undefined> {
   const { runtime, recorder, clock } = parts
   const { uid, name: podName, namespace: podNamespace = 'default' } = pod.metadata
@@ -156,9 +176,6 @@ async function startContainer(
   const latest = latestContainer(before, name)
   const hash = containerHash(container)
   const identity = { podName, podNamespace, podUid: uid, containerName: name, containerHash: hash }
-  // A container that was killed because its spec has changed did not fail, so the new one need not wait.
-  const hasFailed = latest?.state === 'CONTAINER_EXITED' && !definitionChanged(container, latest.annotations)
-  const finishedMs = hasFailed ? latest.finishedAtMs : undefined
   const decision = decideStart(parts.backoff, identity, finishedMs, clock.now())
   if (!decision.start) {
     const message = `Back-off restarting failed container ${name} in pod ${podName}_${podNamespace}(${uid})`

@@ -3,7 +3,7 @@
  *
  * Source: kubernetes `pkg/kubelet/kuberuntime/kuberuntime_container.go` (killContainer).
  */
-import type { Pod, Stored } from '#kit/api/objects.ts'
+import type { Pod, Probe, Stored } from '#kit/api/objects.ts'
 import { stopOrder } from '#kubelet/sidecars.ts'
 import { graceAfterHook, gracePeriodSeconds, planTermination } from '#kubelet/termination.ts'
 import { runPreStop } from '../containers/lifecycle-hooks.ts'
@@ -36,7 +36,15 @@ export async function killContainer(
   pod: Stored<Pod>,
   { id, name, message }: { id: string; name: string; message: string },
 ): Promise<void> {
-  await stopContainer(parts, pod, id, name, gracePeriodSeconds(pod), message)
+  const probe = parts.isLegacy ? undefined : failedProbeOf(parts, pod, id, name)
+  await stopContainer(parts, pod, id, name, probe?.terminationGracePeriodSeconds ?? gracePeriodSeconds(pod), message)
+}
+
+function failedProbeOf({ prober }: SyncParts, pod: Stored<Pod>, id: string, name: string): Probe | undefined {
+  const { liveness, startup } = prober.failed(pod.metadata.uid)
+  const container = findContainer(pod, name)
+  if (liveness.includes(id)) return container?.livenessProbe
+  return startup.includes(id) ? container?.startupProbe : undefined
 }
 
 async function stopContainer(

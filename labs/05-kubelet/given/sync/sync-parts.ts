@@ -73,6 +73,7 @@ export function createSyncParts({ images, machine, services, ...given }: Surroun
       runtime,
       clock,
       log,
+      isLegacy: given.isLegacy,
       warn: (pod, container, reason, message) =>
         recorder.record(eventSubject(pod, container), 'Warning', reason, message),
     }),

@@ -1,0 +1,86 @@
+/**
+ * When a failed probe ends a container, and when the next one starts. Source: kubernetes `prober/worker.go` (run),
+ * `kuberuntime` (setTerminationGracePeriod, doBackOff), and the recording `probe-liveness-exec-failing` of kubelet 1.32.
+ */
+import { expect, it } from 'vitest'
+import type { Container, Pod } from '#kit/api/objects.ts'
+import { resources } from '#kit/api/resources.ts'
+import { createFakeRuntime } from '#kubelet/given/fake-runtime/fake-runtime.ts'
+import { startKubelet } from '#kubelet/given/kubelet.ts'
+import { MemoryApiServer } from '#simulation/judge/memory-api-server.ts'
+import { inSimulatedTime } from '#simulation/judge/test-world.ts'
+import { hostWithoutDisk } from '#simulation/machine.ts'
+
+const NODE = { nodeName: 'node-1', nodeIp: '10.244.0.11', podCidr: '10.244.1.0/24', rootDir: '/kubelet' }
+const IGNORES_SIGTERM = { name: 'main', image: 'web:1', command: ['sh', '-c', 'trap "" TERM; sleep 100000'] }
+const FAILS = { exec: { command: ['false'] }, failureThreshold: 1 }
+const HANGS = { exec: { command: ['sleep', '100'] }, timeoutSeconds: 2, failureThreshold: 3 }
+
+/** The seconds from each start of the container to the next. The pod's grace period is 9 seconds. */
+async function secondsBetweenStarts(probes: Partial<Container>, count: number, isLegacy: boolean): Promise<number[]> {
+  const startsMs: number[] = []
+  await inSimulatedTime(async (world) => {
+    const { clock, entropy, log } = world
+    const api = new MemoryApiServer(world)
+    const client = api.client()
+    const runtime = createFakeRuntime({ clock, entropy, images: [IGNORES_SIGTERM.image] })
+    const host = hostWithoutDisk({ cpus: 4, memoryBytes: 2 ** 33 })
+    await startKubelet({ ...NODE, client, runtime, clock, log, host, isLegacy })
+    await client.create<Pod>(resources.pods, {
+      metadata: { namespace: 'default', name: 'web' },
+      spec: {
+        nodeName: NODE.nodeName,
+        terminationGracePeriodSeconds: 9,
+        containers: [{ ...IGNORES_SIGTERM, ...probes }],
+      },
+    })
+    while (startsMs.length <= count) {
+      await api.until<Pod>(resources.pods, 'default/web', ({ status }) =>
+        (status?.containerStatuses ?? []).some(
+          ({ state, restartCount }) => state?.running && restartCount === startsMs.length,
+        ),
+      )
+      startsMs.push(clock.now())
+    }
+  })
+  return startsMs.slice(1).map((startMs, index) => Math.round((startMs - startsMs[index]!) / 1000))
+}
+
+it.each([
+  {
+    what: 'a liveness probe has its own grace period',
+    probes: { livenessProbe: { ...FAILS, terminationGracePeriodSeconds: 2 } },
+    upstream: [2],
+    legacy: [9],
+  },
+  {
+    what: 'the grace period is that of the probe that has failed',
+    probes: {
+      startupProbe: { ...FAILS, terminationGracePeriodSeconds: 4 },
+      livenessProbe: { ...FAILS, terminationGracePeriodSeconds: 2 },
+    },
+    upstream: [4],
+    legacy: [9],
+  },
+  {
+    what: 'the first two restarts are immediate',
+    probes: { livenessProbe: FAILS },
+    upstream: [9, 9, 9 + 10],
+    legacy: [9, 9 + 10, 9 + 20],
+  },
+  {
+    what: 'a restart waits only if the last end was less than its delay ago',
+    probes: { livenessProbe: { ...FAILS, initialDelaySeconds: 6 } },
+    upstream: [15, 15, 15, 15 + 20],
+    legacy: [15, 15 + 10],
+  },
+  {
+    what: 'a timeout is part of the period',
+    probes: { livenessProbe: { ...HANGS, periodSeconds: 2 } },
+    upstream: [6 + 9],
+    legacy: [10 + 9],
+  },
+])('$what', async ({ probes, upstream, legacy }) => {
+  expect(await secondsBetweenStarts(probes, upstream.length, false)).toEqual(upstream)
+  expect(await secondsBetweenStarts(probes, legacy.length, true), 'in incidents').toEqual(legacy)
+})
