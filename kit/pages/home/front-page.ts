@@ -1,11 +1,12 @@
 /**
- * The front page: one sentence, a button to build and one to read, a living cluster, a puzzle from the book, and the
+ * The front page: what it is about, a button to build and one to read, a living cluster, a puzzle from the book, and the
  * way: lessons, cores, and doors to all else.
  */
 import type { Lab } from '#course/catalog.ts'
+import { LAST_PART } from '#course/guides/reading-path.ts'
 import type { Chapter } from '#course/lessons/lesson.ts'
 import { timeOfChapters } from '#course/lessons/stops.ts'
-import { type Book, readingTime } from '../book/book.ts'
+import { type Book, readingPage, readingTime } from '../book/book.ts'
 import { lessonPage, openingPage } from '../course-data/chapter-data.ts'
 import { escapeHtml } from '../escape-html.ts'
 import { labCard } from '../guides/lab-parts.ts'
@@ -17,6 +18,8 @@ const DOORS = [
   ['playground.html', 'Playground', 'Just look. Break a running cluster, wind it back, and ask why.'],
   ['workshop.html', 'Teachers', 'Teach it: a workshop of 90 minutes to two days, or a term with grades.'],
 ] as const
+const SHORTCUT = `<p class="shortcut">Already using Kubernetes? <a href="${readingPage(LAST_PART.id)}">${LAST_PART.title}</a>
+lets you try probes, releases, autoscaling, drains and Jobs.</p>`
 
 /** @param hasPage an edition for the classroom lacks some pages */
 export function frontPage(
@@ -34,15 +37,15 @@ export function frontPage(
 <div class="hero">
 <div>
 <h1>Build Kubernetes yourself</h1>
-<p class="lead">Begin with one line of code, and run a shop on it a quarter of an hour later. Or simply read how
-Kubernetes works inside.</p>
+<p class="lead">Kubernetes keeps your programs running on a group of machines. Begin to build it with one line of code, and
+run a shop on it a quarter of an hour later. Or simply read how it works inside.</p>
 <div class="ways-in">
 <p><a class="begin" id="start" href="${first ? lessonPage(first) : 'map.html#labs'}">Start building</a>
 <span class="notes">In your browser, in TypeScript. No installation, no account.</span></p>
 <p><a class="begin" data-continue-reading href="${book.path[0]!.file}">Read the book</a>
-<span class="notes">About ${readingTime(book.path)}, with no code to write. <a href="read.html">Contents</a></span></p>
+<span class="notes">About ${readingTime(book.path)}, with no code to write.</span></p>
 </div>
-${puzzleHtml && '<p class="notes">Only five minutes? <a href="puzzles.html">Solve a puzzle</a>.</p>'}
+${hasPage(readingPage(LAST_PART.id)) ? SHORTCUT : ''}
 </div>
 ${livingClusterMarkup(chapters)}
 </div>
