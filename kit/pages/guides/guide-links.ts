@@ -35,7 +35,7 @@ export function linkPages(
   for (const link of tokens.flatMap(({ children }) => children ?? []).filter(({ type }) => type === 'link_open')) {
     const screen = ON_THE_SITE.exec(String(link.attrGet('title')))?.[1]
     if (screen && (hasPuzzles || !screen.startsWith('puzzle'))) {
-      link.attrs = [['href', screen]]
+      pointTo(link, screen, page)
       continue
     }
     const [path = '', hash] = String(link.attrGet('href')).split('#')
@@ -49,8 +49,14 @@ export function linkPages(
     const paragraph = target && anchor && quote ? addressOfQuote(target, anchor, String(quote)) : undefined
     const onMap = anchor ? undefined : placeOnMap(source, page)
     const address = paragraph ?? onMap ?? (target ? target.file + (anchor ? `#${anchor}` : '') : solutionPage(source))
-    if (address) link.attrs = [['href', address]]
+    if (address) pointTo(link, address, page)
   }
+}
+
+/** A room returns to the workshop's plan after each exercise, so the plan opens other pages in a new tab. */
+function pointTo(link: Token, address: string, { source, file }: GuidePage): void {
+  link.attrs = [['href', address]]
+  if (source === 'docs/workshop.md' && !address.startsWith(file)) link.attrSet('target', '_blank')
 }
 
 /** These two manuals list commands for a terminal. On the site, an invitation leads to where one can begin at once. */
