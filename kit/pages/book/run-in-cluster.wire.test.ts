@@ -44,7 +44,7 @@ describeWith(['chromium'], 'Run in the cluster', () => {
     return runs
   }
 
-  /** Each promise is about the next command that begins with its words. */
+  /** @param promises maps the beginning of a command to the pattern for its output, or to one pattern for each run */
   async function brokenPromises(promises: Outputs[string]): Promise<string[]> {
     const runs = await readTerminal()
     return Object.entries(promises).flatMap(([start, patterns]) =>
