@@ -86,6 +86,29 @@ export function yamlOf({ recording, shown, offered }: View, setting: Setting): s
     .join('\n')
 }
 
+/**
+ * The number of each decision of a run. A decision keeps its number when the reader switches. To keep the numbers
+ * small, decisions that never occur in the same run may share one.
+ */
+export function decisionNumbers(view: View, run: ShownRun): number[] {
+  const sentencesOf = ({ decisions }: Run) => decisions.map(({ component, text }) => `${component} ${text}`)
+  const sentencesWith = (setting: Setting) =>
+    sentencesOf(runsOf(view, { ...view.discussed[0], ...setting }).find(({ name }) => name === run.name)!)
+  const longestFirst = settingsOf(view.offered)
+    .map(sentencesWith)
+    .toSorted((a, b) => b.length - a.length)
+  // The run that the reader sees first is numbered in the order of time.
+  const alternatives = [sentencesWith({}), ...longestFirst]
+  const numbers = new Map<string, number>()
+  for (const sentence of new Set(alternatives.flat())) {
+    const neighbours = alternatives.filter((sentences) => sentences.includes(sentence)).flat()
+    let number = 1
+    while (neighbours.some((neighbour) => numbers.get(neighbour) === number)) number++
+    numbers.set(sentence, number)
+  }
+  return sentencesOf(run).map((sentence) => numbers.get(sentence)!)
+}
+
 /** The states that a legend must explain. */
 export function statesIn(runs: readonly Run[]): PodState[] {
   const used = new Set(runs.flatMap(({ rows }) => rows.flatMap(({ bars }) => bars.map(({ state }) => state))))

@@ -44,6 +44,14 @@ it('each puzzle has its button in its chapter, and only one is also on the front
   expect(pages.sort()).toEqual(['index.html', ...PAGES].sort())
 })
 
+it("the workshop's plan calls each puzzle by its title, and opens it in a new tab", () => {
+  const links = String(files.get('workshop.html'))
+    .split('<main')[1]!
+    .match(/<a href="puzzle-.*?<\/a>/g)!
+  const expected = TRAIL.map(({ id, title }) => `<a href="puzzle-${id}.html" target="_blank">${title}</a>`)
+  for (const link of links) expect(expected).toContain(link)
+})
+
 for (const [name, tools, open] of sample('puzzle/browsers', BROWSERS, ([name]) => name)) {
   describeWith(tools, `a puzzle in ${name}`, () => {
     let tab: Tab
@@ -188,6 +196,20 @@ describeWith(['chromium'], 'the trail on a projector', () => {
     expect(await textsOf('.trail .passed b')).toEqual(['Why does a health check take the shop down?'])
   })
 
+  it('keeps a situation open when a switch repairs it, and remembers the setting', async () => {
+    await open('releases', '?readiness=/alive')
+    await opened.page.click('[name="preStop"][value="sleep"]')
+    expect(await textsOf('.puzzle-changed[aria-expanded="true"] [role="img"]')).toEqual(['✔'])
+    await open('releases')
+    expect(await textsOf('label:has(:checked)')).toContain('sleep')
+  })
+
+  it('opens a released link to a situation that is not part of the goal', async () => {
+    await open('releases', '?situation=full&minReadySeconds=0&strategy=remove-first&readiness=%2Falive&preStop=sleep')
+    expect(await textsOf('label:has(:checked)')).toEqual(['0', 'remove-first', '/alive', 'sleep'])
+    await expectHarmBesideTask()
+  })
+
   it('adds a key in an older tab to the lines of the newer one', async () => {
     const { page, browser } = opened
     await open('3.3')
@@ -215,6 +237,18 @@ describeWith(['chromium'], 'puzzles on a phone', () => {
     opened = await openBrowser(join(folder, 'phone'), { defaultViewport })
   })
   afterAll(() => opened?.browser.close())
+
+  it.each(TRAIL.filter(({ switches }) => switches))('$id shows its switches with their effect', async ({ id }) => {
+    const { page } = opened
+    await page.goto(addressOf(`puzzle-${id}.html`))
+    await page.waitForSelector('.puzzle-open')
+    await page.evaluate('document.fonts.ready.then(() => {})')
+    await page.tap('#puzzle input:not(:checked)')
+    for (const part of await page.$$('#puzzle label, .sw-chart, .puzzle-changed')) {
+      const { top, right, bottom } = await part.evaluate((each) => each.getBoundingClientRect().toJSON())
+      expect(Math.min(top, 390 - right, 844 - bottom)).toBeGreaterThan(-1)
+    }
+  })
 
   it.each(sample('puzzle/browsers.wire', ['index.html', ...PAGES], (name) => name))(
     '%s has a light puzzle that fits, and its repair runs',

@@ -34,12 +34,10 @@ function dialog(trail: Trail, stop: TrailStop): string {
 ${puzzleMarkup(trail, stop, { heading })}</dialog>`
 }
 
-/** Each figure opens on the puzzle's screen, with its own situation and setting. */
+/** A figure opens on the puzzle's screen. The figure's script adds the situation and the setting to the link. */
 function withLinksToScreen(html: string, stop: TrailStop, { recording }: SwitchPuzzle): string {
   return html.replace(/data-view="([^"]+)".*?class="sw-actions">/g, (start, words: string) => {
-    const { situations, discussed, hasGoal } = viewOf(recording, words)
-    const query = new URLSearchParams({ situation: situations[0]!.name, ...discussed[0] })
-    const address = puzzlePage(stop) + (hasGoal ? '' : `?${query}`)
-    return `${start}<a href="${escapeHtml(address)}">Open as a puzzle</a>`
+    const isInPuzzle = !viewOf(recording, words).situations[0]!.isException
+    return isInPuzzle ? `${start}<a href="${puzzlePage(stop)}">Open as a puzzle</a>` : start
   })
 }

@@ -103,14 +103,20 @@ function switchParts({ switches = {} }: TrailStop, { recording, goal }: SwitchPu
     const variants = values.map((value) => {
       const yaml = filled({ ...line, text: line.text.trimStart() }, { [name]: value }).join('\n')
       const shown = escapeHtml(yaml.replace(/^---\napiVersion.*\n/, '') || '# not set')
-      return `<pre data-switch="${name}" data-value="${value}"${value === setting[name] ? '' : ' hidden'}>${shown}</pre>`
+      return `<pre translate="no" data-switch="${name}" data-value="${value}"${value === setting[name] ? '' : ' hidden'}>${shown}</pre>`
     })
     return `<div class="puzzle-switch"><div>${buttonsHtml(control, label, setting[name]!)}
 <p>${inline(switches[name] ?? '')}</p></div>${variants.join('')}</div>`
   }
 
+  // On a phone, these replace the sentences below the switches.
+  const meanings = recording.switches.map(
+    ({ name, label }) =>
+      `<div><dt><code>${escapeHtml(label)}</code></dt> <dd>${inline(switches[name] ?? '')}</dd></div>`,
+  )
   return {
-    briefing: `<p><b>${escapeHtml(recording.goal)}</b></p>`,
+    briefing: `<p><b>${escapeHtml(recording.goal)}</b></p>
+<details><summary>What the switches mean</summary><dl>${meanings.join('')}</dl></details>`,
     code: `<form autocomplete="off">${recording.switches.map(switchHtml).join('')}</form>`,
     runButton: '',
     figure: `<div class="switches">${timelinesHtml(view, setting)}</div>`,

@@ -36,11 +36,13 @@ export function buttonsHtml({ name, label, values }: Switch, head: string, chose
       `<label><input type="radio" name="${name}" value="${escapeHtml(value)}"${value === chosen ? ' checked' : ''}>${escapeHtml(value)}</label>`,
   )
   const key = `<span aria-hidden="true">${escapeHtml(head.trim())}</span>`
-  return `<div role="radiogroup" aria-label="${escapeHtml(label)}" ${indentOf(head)}>${key}<span class="sw-values">${buttons.join('')}</span></div>`
+  return `<div role="radiogroup" translate="no" aria-label="${escapeHtml(label)}" ${indentOf(head)}>${key}<span class="sw-values">${buttons.join('')}</span></div>`
 }
 
 function yamlHtml(lines: readonly string[]): string {
-  return lines.map((line) => `<div class="sw-yaml" ${indentOf(line)}>${escapeHtml(line.trim())}</div>`).join('')
+  return lines
+    .map((line) => `<div class="sw-yaml" translate="no" ${indentOf(line)}>${escapeHtml(line.trim())}</div>`)
+    .join('')
 }
 
 function indentOf(line: string): string {

@@ -48,7 +48,7 @@ function contentOf(view: View): string {
     '</div>',
     '<div class="sw-actions"><button type="button" name="copy">Copy the manifest</button>',
     '<button type="button" name="show" aria-expanded="false">Show all of it</button>',
-    '<span class="sw-spoken" role="status"></span></div><pre tabindex="0" hidden></pre>',
+    '<span class="sw-spoken" role="status"></span></div><pre tabindex="0" translate="no" hidden></pre>',
     `<div class="sw-paper">${view.discussed.map((setting) => paperHtml(view, setting)).join('')}</div>`,
   ].join('')
 }

@@ -38,6 +38,24 @@ describeWith(['chromium'], 'a figure with switches', () => {
     expect(await visibleText('.switches'), 'another figure').toContain('✖')
   })
 
+  it('solves the puzzle at its goal, and opens it with the same setting', async () => {
+    await page.evaluate('localStorage.clear()')
+    for (const name of ['readiness', 'liveness', 'startup'])
+      await page.click(`${GOAL} [name="${name}"][value="/alive"]`)
+    await Promise.all([page.waitForNavigation(), page.click(`${GOAL} .sw-actions a`)])
+    await page.waitForSelector('.puzzle-open')
+    expect(await visibleText('#puzzle')).toContain('You have solved it.')
+  })
+
+  it('keeps the number of a decision when a switch changes', async () => {
+    await site.open('read-drains.html')
+    const figure = '[data-view*="budget=minAvailable:2,maxUnavailable:1"]'
+    const numberOfRefusal = async () => /(\d)\s+At \S+\s+The API server refuses/.exec(await visibleText(figure))![1]
+    const before = await numberOfRefusal()
+    await page.click(`${figure} [value="maxUnavailable:1"]`)
+    expect(await numberOfRefusal()).toBe(before)
+  })
+
   it('shows and copies the chosen manifest, without the lines of a probe that is off', async () => {
     await page.evaluate('navigator.clipboard.writeText = async (text) => { window.copied = text }')
     await page.click(`${GOAL} [name="liveness"][value="none"]`)

@@ -12,7 +12,15 @@ import {
   type Row,
   type Setting,
 } from '#course/switches/recording.ts'
-import { clockTime, runsOf, type ShownRun, statesIn, ticksOf, type View } from '#course/switches/view.ts'
+import {
+  clockTime,
+  decisionNumbers,
+  runsOf,
+  type ShownRun,
+  statesIn,
+  ticksOf,
+  type View,
+} from '#course/switches/view.ts'
 import { escapeHtml } from '../escape-html.ts'
 
 type NumberedMark = Mark & { readonly number: number }
@@ -56,20 +64,24 @@ export function verdictHtml(run: ShownRun): string {
   return `<div class="sw-title">${escapeHtml(run.title)}</div><div class="sw-outcome">${signOf(run)}<span>${escapeHtml(run.outcome)}</span></div>`
 }
 
-export function chartHtml({ recording }: View, run: ShownRun): string {
+export function chartHtml(view: View, run: ShownRun): string {
+  const { recording } = view
+  const numbers = decisionNumbers(view, run)
   const line = (name: string, label: string, content: string) =>
     `<div class="sw-${name}"><span>${escapeHtml(label)}</span><div>${content}</div></div>`
   const pods = run.rows.map(({ label, bars }, index) => {
-    const marks = marksIn(run, index)
+    const marks = marksIn(run, numbers, index)
     const drawn = bars.map((bar) => barHtml(run, bar, marks))
     return line('pod', label === run.rows[index - 1]?.label ? '' : label, drawn.join('') + marksHtml(run, marks))
   })
-  const periods = run.periods.map((period) => labelHtml(run, period, period.to > period.from ? 'period' : 'moment'))
+  const periods = run.periods.map((period, index) =>
+    labelHtml(period, 'period', `${placeOf(run, period)};--line:${index}`),
+  )
   const ticks = ticksOf(run).map((tick) => `<span style="left:${share(run, tick)}">${clockTime(tick)}</span>`)
-  const otherMarks = marksHtml(run, marksIn(run, undefined))
+  const otherMarks = marksHtml(run, marksIn(run, numbers, undefined))
   const decisions = run.decisions.map(
     ({ component, text, marks }, index) =>
-      `<li><i class="sw-mark" aria-hidden="true">${index + 1}</i><span><span class="sw-spoken">At ${clockTime(marks[0]!.at)}: </span>The <b>${escapeHtml(component)}</b> ${escapeHtml(text)}.</span></li>`,
+      `<li><i class="sw-mark" aria-hidden="true">${numbers[index]}</i><span><span class="sw-spoken">At ${clockTime(marks[0]!.at)}: </span>The <b>${escapeHtml(component)}</b> ${escapeHtml(text)}.</span></li>`,
   )
   const description = [
     ...run.periods.map(describe),
@@ -77,7 +89,7 @@ export function chartHtml({ recording }: View, run: ShownRun): string {
     ...describeHarm(recording, run),
   ].join('. ')
   return [
-    `<div class="sw-chart${run.rows.length > MAX_FULL_ROWS ? ' sw-thin' : ''}" role="img" aria-label="Time line. ${escapeHtml(description)}.">`,
+    `<div class="sw-chart${run.rows.length > MAX_FULL_ROWS ? ' sw-thin' : ''}" style="--periods:${periods.length}" role="img" aria-label="Time line. ${escapeHtml(description)}.">`,
     line('periods', '', periods.join('')),
     otherMarks && line('decided', '', otherMarks),
     ...pods,
@@ -92,17 +104,17 @@ function barHtml(run: ShownRun, bar: Bar, marks: readonly NumberedMark[]): strin
   const cuts = [bar.from, ...marks.map(({ at }) => at).filter((at) => at > bar.from && at < bar.to), bar.to]
   const stretches = cuts.slice(1).map((to, index) => ({ from: cuts[index]!, to, text: bar.text }))
   const longest = stretches.reduce((best, each) => (each.to - each.from > best.to - best.from ? each : best))
-  const shape = `<span class="sw-bar is-${bar.state}" ${placeOf(run, bar)} title="${escapeHtml(describe(bar))}"></span>`
-  return shape + labelHtml(run, longest, 'word')
+  const shape = `<span class="sw-bar is-${bar.state}" style="${placeOf(run, bar)}" title="${escapeHtml(describe(bar))}"></span>`
+  return shape + labelHtml(longest, 'word', placeOf(run, longest))
 }
 
-function labelHtml(run: ShownRun, period: Period, name: string): string {
-  return `<span class="sw-${name}" ${placeOf(run, period)}><span>${escapeHtml(period.text)}</span></span>`
+function labelHtml({ text }: Period, name: string, style: string): string {
+  return `<span class="sw-${name}" style="${style}"><span>${escapeHtml(text)}</span></span>`
 }
 
-function marksIn({ decisions }: ShownRun, row: number | undefined): NumberedMark[] {
+function marksIn({ decisions }: ShownRun, numbers: readonly number[], row: number | undefined): NumberedMark[] {
   return decisions
-    .flatMap(({ marks }, index) => marks.map((mark) => ({ ...mark, number: index + 1 })))
+    .flatMap(({ marks }, index) => marks.map((mark) => ({ ...mark, number: numbers[index]! })))
     .filter((mark) => mark.row === row)
     .toSorted((a, b) => a.at - b.at)
 }
@@ -128,7 +140,7 @@ function countsSvg(run: ShownRun): string {
 }
 
 function placeOf(run: ShownRun, { from, to }: Period): string {
-  return `style="left:${share(run, from)};width:${share(run, to - from)}"`
+  return `left:${share(run, from)};width:${share(run, to - from)}`
 }
 
 function share({ seconds }: ShownRun, part: number): string {

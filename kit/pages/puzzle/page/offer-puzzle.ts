@@ -46,6 +46,6 @@ async function open(place: HTMLElement, status: Element, note: readonly Node[] =
 function noteGoalOfChapter(): void {
   document.addEventListener('change', ({ target }) => {
     const figure = (target as Element).closest<HTMLElement>('.sw-with-goal')
-    if (figure && !figure.querySelector('.sw-missed')) markPuzzleSolved(figure.dataset.chapter!)
+    if (figure && !figure.querySelector('.sw-score .sw-missed')) markPuzzleSolved(figure.dataset.chapter!)
   })
 }

@@ -14,7 +14,7 @@ export function offerHint(): void {
   part('#show-hint').addEventListener('click', () => {
     showHint(Boolean(part('#puzzle-hint').hidden))
     part('#show-repair').hidden = false
-    part('#puzzle-status').scrollIntoView({ block: 'nearest' })
+    for (const line of ['#puzzle-status', '#puzzle-hint']) part(line).scrollIntoView({ block: 'nearest' })
   })
 }
 

@@ -1,6 +1,7 @@
 /** What the browser keeps of the puzzles. Nothing that concerns labs, lessons or points reads these keys. */
 import { read, write } from '../../saved-work/page/storage.ts'
 
+/** For a puzzle with switches, this is its setting, in the form of a query string. */
 export function savedLines(step: string): string | undefined {
   return read(`kit.puzzle.${step}`)
 }

@@ -1,34 +1,44 @@
 /**
  * An open puzzle with switches. It shows the verdicts of all situations, and the time line of one. The page's address
  * holds the setting, as in `?situation=hang&readiness=/alive`, so a reload keeps it, and a link can choose it.
+ * Without such an address, the puzzle opens as the reader left it.
  */
 import type { Setting } from '#course/switches/recording.ts'
 import { runsOf, viewOf } from '#course/switches/view.ts'
 import { chartHtml, legendHtml, verdictHtml } from '../../switches/timeline-html.ts'
 import type { SwitchPuzzle } from '../puzzle.ts'
 import { hideEnding, offerHint, part, place, showEnding, tell } from './puzzle-frame.ts'
+import { isPuzzleSolved, savedLines, saveLines } from './saved-puzzles.ts'
 
 /** The build writes it in front of this code. */
 declare const PUZZLE: SwitchPuzzle
 
+const id = place.dataset.puzzle!
 const view = viewOf(PUZZLE.recording, PUZZLE.goal)
 const firstSetting = view.discussed[0]!
 const repair = viewOf(PUZZLE.recording, PUZZLE.answer).discussed[0]!
-const query = new URLSearchParams(location.search)
+const query = new URLSearchParams(location.search || savedLines(id))
 const buttons = [...place.querySelectorAll('input')]
 
 let ownSetting = { ...firstSetting, ...settingOf(buttons.filter(({ name, value }) => query.get(name) === value)) }
-/** Until the reader chooses a situation, the first one that goes wrong is open. */
+/** At first, a situation that goes wrong is open. It stays open when a switch changes, so that the effect can be seen. */
 let chosen = view.situations.find(({ name }) => name === query.get('situation'))?.name
 let showsRepair = false
 /** A link to the right setting does not solve the puzzle. */
 let hasSwitched = false
+let drawnRuns = runsOf(view, ownSetting)
 
 offerHint()
 place.addEventListener('open-puzzle', draw)
 // Enter on a radio button would otherwise reload the page.
 place.addEventListener('submit', (event) => event.preventDefault())
-place.addEventListener('change', () => choose(settingOf(buttons.filter(({ checked }) => checked))))
+place.addEventListener('change', () => {
+  choose(settingOf(buttons.filter(({ checked }) => checked)))
+  // In a small window, the effect may be out of view. The time line comes last, because it matters most.
+  for (const effect of [...place.querySelectorAll('.puzzle-changed'), part('.sw-chart')]) {
+    effect.scrollIntoView({ block: 'nearest' })
+  }
+})
 part('#restart-puzzle').addEventListener('click', () => {
   chosen = undefined
   choose(firstSetting)
@@ -54,6 +64,7 @@ function choose(setting: Setting): void {
   ownSetting = setting
   showsRepair = false
   hasSwitched = true
+  saveLines(id, String(new URLSearchParams(setting)))
   keepInAddress()
   draw()
 }
@@ -73,17 +84,24 @@ function draw(): void {
   const runs = runsOf(view, setting)
   const failed = runs.filter(({ meetsGoal }) => !meetsGoal)
   const open = runs.find(({ name }) => name === chosen) ?? failed[0] ?? runs[0]!
-  const drawn = runs.map((run) => {
-    const head = `<button type="button" value="${run.name}" aria-expanded="${run === open}">${verdictHtml(run)}</button>`
+  chosen = open.name
+  const drawn = runs.map((run, index) => {
+    const mark = run.outcome === drawnRuns[index]!.outcome ? '' : ' class="puzzle-changed"'
+    const head = `<button type="button"${mark} value="${run.name}" aria-expanded="${run === open}">${verdictHtml(run)}</button>`
     return `<div class="sw-run">${head}${run === open ? chartHtml(view, run) + legendHtml(view, [run]) : ''}</div>`
   })
   part('.switches').innerHTML = drawn.join('')
+  drawnRuns = runs
 
   if (failed.length > 0) {
     hideEnding()
-    tell(`✖ This setting works in ${runs.length - failed.length} of ${runs.length} situations.`, 'run-bad')
+    const passed = runs.length - failed.length
+    const signs = runs.map(({ meetsGoal }) => (meetsGoal ? '✔' : '✖')).join('')
+    const earlier = isPuzzleSolved(id) ? ' You have solved this puzzle before.' : ''
+    const colour = passed > 0 ? 'puzzle-onward' : 'run-bad'
+    tell(`${signs} This setting works in ${passed} of ${runs.length} situations.${earlier}`, colour)
   } else {
-    showEnding(hasSwitched && !showsRepair)
+    showEnding((hasSwitched || isPuzzleSolved(id)) && !showsRepair)
     tell('✔ This setting solves the puzzle.', 'run-good')
   }
 }

@@ -16,6 +16,8 @@ function connect(figure: HTMLElement): void {
   const manifest = part('pre')
   const copy = part('[name="copy"]')
   const copyLabel = copy.textContent
+  const puzzleLink = figure.querySelector<HTMLAnchorElement>('.sw-actions a')
+  const situation: Record<string, string> = view.hasGoal ? {} : { situation: view.situations[0]!.name }
 
   function draw(): void {
     for (const { name, value } of figure.querySelectorAll<HTMLInputElement>(':checked')) setting[name] = value
@@ -26,6 +28,7 @@ function connect(figure: HTMLElement): void {
     if (view.hasGoal) part('.sw-score').innerHTML = scoreHtml(view, setting)
     manifest.textContent = `${manifestWith(view.recording, setting)}\n`
     copy.textContent = copyLabel
+    if (puzzleLink) puzzleLink.search = String(new URLSearchParams({ ...situation, ...setting }))
   }
 
   function announce(): void {
