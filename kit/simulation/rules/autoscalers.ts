@@ -3,6 +3,7 @@ import type { Deployment, HorizontalPodAutoscaler } from '#kit/api/objects.ts'
 import { cpuMillicores } from '#kit/api/quantity.ts'
 import { resources } from '#kit/api/resources.ts'
 import { CONTAINER_USAGE } from '#kubelet/given/fake-runtime/fake-runtime.ts'
+import { isSidecar } from './pod-state.ts'
 import { type EndRule, problem } from './rule.ts'
 
 /** The default of --horizontal-pod-autoscaler-tolerance. */
@@ -33,22 +34,29 @@ export const replicasFollowLoad: EndRule = {
       const isRestricted = [behavior?.scaleUp, behavior?.scaleDown].some((rules) => rules?.selectPolicy === 'Disabled')
       const isAlone = autoscalers.filter((each) => each.metadata.namespace === metadata.namespace).length === 1
       const isAmbiguous = !isAlone && status?.conditions?.some(({ reason }) => reason === 'AmbiguousSelector')
-      const ratio = isMeasured && !isRestricted && !isAmbiguous ? loadRatio(deployment, metrics[0]?.resource) : 1
-      const wanted = Math.abs(ratio - 1) > TOLERANCE ? Math.ceil(replicas * ratio) : replicas
-      const allowed = Math.min(maxReplicas, Math.max(minReplicas, wanted))
-      if (allowed === replicas) continue
-      yield problem(deployment, `has ${replicas} replicas, and should be scaled to ${allowed}`)
+      const ratios = isMeasured && !isRestricted && !isAmbiguous ? loadRatios(deployment, metrics[0]?.resource) : [1]
+      const allowed = ratios.map((ratio) => {
+        const wanted = Math.abs(ratio - 1) > TOLERANCE ? Math.ceil(replicas * ratio) : replicas
+        return Math.min(maxReplicas, Math.max(minReplicas, wanted))
+      })
+      if (allowed.includes(replicas)) continue
+      yield problem(deployment, `has ${replicas} replicas, and should be scaled to ${allowed[0]}`)
     }
   },
 }
 
 type Metric = { readonly name: string; readonly target: { readonly averageUtilization?: number | undefined } }
 
-/** The load of a pod divided by its target. The result is 1 for a metric that this rule does not know. */
-function loadRatio({ spec }: Deployment, metric: Metric | undefined): number {
+/**
+ * The load of a pod divided by its target: with a whole percent as in Kubernetes, and with the exact usage. Both are
+ * right. The ratio is 1 for a metric or a pod that this rule does not know.
+ */
+function loadRatios({ spec }: Deployment, metric: Metric | undefined): number[] {
+  const hasSidecar = spec?.template.spec?.initContainers?.some(isSidecar)
   const [container, another] = spec?.template.spec?.containers ?? []
   const request = container?.resources?.requests?.cpu
   const percent = metric?.target.averageUtilization
-  if (metric?.name !== 'cpu' || !percent || !request || another) return 1
-  return (100 * CONTAINER_USAGE.cpuMillicores) / (cpuMillicores(request) * percent)
+  if (metric?.name !== 'cpu' || !percent || !request || another || hasSidecar) return [1]
+  const utilization = (100 * CONTAINER_USAGE.cpuMillicores) / cpuMillicores(request)
+  return [Math.floor(utilization) / percent, utilization / percent]
 }

@@ -7,6 +7,7 @@ import { criLabels } from '#kit/contracts/cri.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import type { Move, NetworkFaults } from '../moves.ts'
 import { END_RULES, WRITE_RULES } from './all-rules.ts'
+import { replicasFollowLoad } from './autoscalers.ts'
 import { servicesLeadToPods } from './routes.ts'
 import { ScriptedCluster, type Writer } from './scripted-cluster.ts'
 import { watchRules } from './watch-rules.ts'
@@ -439,6 +440,22 @@ it('a part of the cluster is checked before the end, once it has settled and unl
   expect(await brokenAfter(0)).toEqual([])
   expect(await brokenAfter(5_000)).toEqual(['services-lead-to-pods'])
   expect(await brokenAfter(5_000, { type: 'crash', component: 'kube-proxy-node-1' })).toEqual([])
+})
+
+it('an autoscaler may calculate with a whole percent, or with the exact usage', async () => {
+  // Each pod uses 12.5% of its request.
+  const aimingAt = (averageUtilization: number) => (cluster: Script) => {
+    const replicas = 2
+    const template = { spec: { containers: [{ name: 'main', resources: { requests: { cpu: '200m' } } }] } }
+    const metrics = [{ resource: { name: 'cpu', target: { averageUtilization } } }]
+    cluster.create('Deployment', 'web', { spec: { replicas, template }, status: { replicas, readyReplicas: replicas } })
+    cluster.create('HorizontalPodAutoscaler', 'web', {
+      spec: { scaleTargetRef: { kind: 'Deployment', name: 'web' }, maxReplicas: 9, metrics },
+    })
+  }
+  expect(await rulesBrokenBy(aimingAt(11), [replicasFollowLoad])).toEqual([])
+  expect(await rulesBrokenBy(aimingAt(24), [replicasFollowLoad])).toEqual([])
+  expect(await rulesBrokenBy(aimingAt(10), [replicasFollowLoad])).toEqual(['replicas-follow-load'])
 })
 
 it('a TypeError in a component breaks a rule', async () => {

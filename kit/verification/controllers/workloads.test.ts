@@ -3,6 +3,7 @@ import { beforeEach, describe, expect, it } from 'vitest'
 import { revisionAnnotations } from '#controllers/deployment/revisions.ts'
 import { type AutoscalerWorld, reconcileAutoscaler } from '#controllers/given/autoscaler/reconcile.ts'
 import { startCronJobController } from '#controllers/given/cron-job/controller.ts'
+import { reconcileCronJob } from '#controllers/given/cron-job/reconcile.ts'
 import { startDaemonSetController } from '#controllers/given/daemon-set/controller.ts'
 import { startJobController } from '#controllers/given/job/controller.ts'
 import { startJobOrphanController } from '#controllers/given/job/orphans.ts'
@@ -10,6 +11,7 @@ import { startStatefulSetController } from '#controllers/given/stateful-set/cont
 import { reconcileStatefulSet } from '#controllers/given/stateful-set/reconcile.ts'
 import type {
   ApiObject,
+  CronJob,
   DaemonSet,
   HorizontalPodAutoscaler,
   Job,
@@ -234,6 +236,30 @@ it('a CronJob with @every runs at that interval, and keeps three Jobs', async ()
   expect(list('jobs')).toHaveLength(3)
 })
 
+describe('a time of @every that lies within a minute', () => {
+  function creationsAt(time: string, spec: object, jobs: Stored<Job>[] = []): Stored<Job>[] {
+    const status = { lastScheduleTime: '2026-12-31T11:09:06Z' }
+    const cronJob = { metadata: { name: 'c' }, spec, status } as Stored<CronJob>
+    const { actions } = reconcileCronJob({ cronJob, jobs, nowMs: Date.parse(`2026-12-31T${time}Z`) })
+    return actions.flatMap((action) => (action.do === 'create' ? [action.object as Stored<Job>] : []))
+  }
+
+  it('gives its Job the name of the full minute', () => {
+    expect(creationsAt('12:39:09', { schedule: '@every 1h' })).toMatchObject([{ metadata: { name: 'c-29978649' } }])
+  })
+
+  it('is skipped after its deadline', () => {
+    const spec = { schedule: '@every 1h', startingDeadlineSeconds: 20 }
+    expect(['12:09:16', '12:39:09'].map((time) => creationsAt(time, spec).length)).toEqual([1, 0])
+  })
+
+  it('gets no Job if that minute already has one', () => {
+    const spec = { schedule: '@every 30s' }
+    const jobs = creationsAt('11:10:07', spec)
+    expect(['11:10:37', '11:11:07'].map((time) => creationsAt(time, spec, jobs).length)).toEqual([0, 1])
+  })
+})
+
 describe('a StatefulSet', () => {
   const set = (spec: object) => ({ metadata: { name: 's' }, spec: { selector, template: template(), ...spec } })
 
@@ -442,15 +468,15 @@ describe('an autoscaler', () => {
 
   it('scales its target by the usage of the pods', () => {
     expect(look('200m')).toEqual({ replicas: 4 })
-    expect(look('1')).toEqual({ replicas: 5 })
+    expect(look('1', 3)).toEqual({ replicas: 5 })
     expect(look('50m')).toBeUndefined()
   })
 
   it('does not shrink its target before it has watched it for five minutes', () => {
-    const { proposal } = decide('1m', 4)
+    const { proposals = [] } = decide('1m', 4)
     expect(look('1m', 4)).toBeUndefined()
-    expect(look('1m', 4, { proposals: [proposal!], nowMs: 299_000 })).toBeUndefined()
-    expect(look('1m', 4, { proposals: [proposal!], nowMs: 301_000 })).toEqual({ replicas: 1 })
+    expect(look('1m', 4, { proposals, nowMs: 299_000 })).toBeUndefined()
+    expect(look('1m', 4, { proposals, nowMs: 301_000 })).toEqual({ replicas: 1 })
   })
 
   it('does nothing without metrics, except within its limits', () => {

@@ -137,7 +137,8 @@ describe('the proposed number', () => {
       const two = ['a', 'b'].map((name) => pod(name, { readyFor: 60, spec: { containers } }))
       const proposed = (usage: string) => {
         const used = new Map(two.map(({ metadata }) => [`${metadata.name}/main/cpu`, usage]))
-        return measure({ type: 'Resource', resource: { name: 'cpu', target } }, two, used, 10).proposed
+        const load = { pods: two, usage: used, nowMs: NOW_MS }
+        return measure({ type: 'Resource', resource: { name: 'cpu', target } }, load, 10).proposed
       }
       expect({ 'at 100 %': proposed('100m'), 'at 50 %': proposed('50m') }).toEqual({ 'at 100 %': 4, 'at 50 %': 10 })
     },

@@ -10,9 +10,10 @@ import { StatusError } from '#kit/api/status-error.ts'
 import type { ApiClient } from '#kit/contracts/api-client.ts'
 import type { ResourceName } from '#kit/contracts/controllers.ts'
 import { describeError } from '#kit/contracts/log.ts'
+import { parseDuration } from '#kit/go-duration.ts'
 import { type Controller, type ControllerContext, createController } from '../framework/controller.ts'
 import { isActive } from '../pods.ts'
-import type { Usage } from './measure.ts'
+import type { Load } from './measure.ts'
 import type { ScaleEvent } from './policies.ts'
 import { type AutoscalerWorld, reconcileAutoscaler } from './reconcile.ts'
 
@@ -45,7 +46,7 @@ export function startAutoscalerController(context: ControllerContext): Controlle
     await executor.perform(decision.actions)
     const isRecent = ({ atMs }: { atMs: number }) => atMs > nowMs - REMEMBERED_MS
     memory.set(key, {
-      proposals: [...known.proposals.filter(isRecent), ...(decision.proposal ? [decision.proposal] : [])],
+      proposals: [...known.proposals.filter(isRecent), ...(decision.proposals ?? [])],
       events: [...known.events.filter(isRecent), ...(decision.event ? [decision.event] : [])],
     })
     return { actions: [], requeueAfterMs: PERIOD_MS }
@@ -61,7 +62,7 @@ export function startAutoscalerController(context: ControllerContext): Controlle
 async function measureTarget(
   client: ApiClient,
   { metadata: { namespace }, spec }: Stored<HorizontalPodAutoscaler>,
-): Promise<Pick<AutoscalerWorld, 'scale' | 'pods' | 'usage'>> {
+): Promise<Pick<AutoscalerWorld, 'scale' | 'pods' | 'usage' | 'windowStartsMs'>> {
   const { kind, name = '', apiVersion } = spec?.scaleTargetRef ?? {}
   const entry = Object.entries(resources).find(([, one]) => one.kind === kind && apiVersionOf(one) === apiVersion)
   if (!entry)
@@ -71,8 +72,10 @@ async function measureTarget(
     const object = await client.get<ApiObject>(row, { namespace, name, subresource: 'scale' })
     const labelSelector = (object.status as { selector?: string } | undefined)?.selector
     const { items } = await client.list<Pod>(resources.pods, { namespace, labelSelector })
-    const usage = await readUsage(client, namespace ?? '').catch((error) => ({ problem: describeError(error) }))
-    return { scale: { resource, object }, pods: items.filter(isActive), usage }
+    const measured = await readUsage(client, namespace ?? '').catch((error) => ({
+      usage: { problem: describeError(error) },
+    }))
+    return { scale: { resource, object }, pods: items.filter(isActive), ...measured }
   } catch (error) {
     return { scale: { problem: describeError(error) }, pods: [], usage: new Map() }
   }
@@ -80,19 +83,28 @@ async function measureTarget(
 
 interface PodMetrics {
   readonly metadata: { readonly name: string }
+  /** The end of the measurement, and its duration, such as "15s". */
+  readonly timestamp: string
+  readonly window?: string
   readonly containers: readonly { readonly name: string; readonly usage: Readonly<Record<string, string>> }[]
 }
 
-async function readUsage(client: ApiClient, namespace: string): Promise<Usage> {
+async function readUsage(client: ApiClient, namespace: string): Promise<Pick<Load, 'usage' | 'windowStartsMs'>> {
   const path = `/apis/metrics.k8s.io/v1beta1/namespaces/${namespace}/pods`
   const { items } = (await client.raw('GET', path).catch(withoutMetricsServer)) as { items: readonly PodMetrics[] }
-  return new Map(
+  const usage = new Map(
     items.flatMap(({ metadata, containers }) =>
       containers.flatMap(({ name, usage }) =>
         Object.entries(usage).map(([resource, amount]) => [`${metadata.name}/${name}/${resource}`, amount] as const),
       ),
     ),
   )
+  return { usage, windowStartsMs: new Map(items.map((item) => [item.metadata.name, windowStartMs(item)])) }
+}
+
+function windowStartMs({ timestamp, window = '0s' }: PodMetrics): number {
+  const duration = parseDuration(window)
+  return Date.parse(timestamp) - ('ms' in duration ? duration.ms : 0)
 }
 
 /** A cluster that has no metrics server knows no such path. */

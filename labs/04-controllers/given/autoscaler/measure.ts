@@ -1,8 +1,14 @@
 /** Computes the replica count for one metric of an autoscaler. Given. Source: kubernetes `pkg/controller/podautoscaler/replica_calculator.go`. */
 import { type PodUsage, proposedReplicas } from '#controllers/workloads/autoscaler.ts'
-import type { MetricSpec, MetricStatus, Pod, Stored } from '#kit/api/objects.ts'
+import type { Container, MetricSpec, MetricStatus, Pod, Stored } from '#kit/api/objects.ts'
 import { cpuMillicores, memoryBytes } from '#kit/api/quantity.ts'
-import { isReady } from '../pods.ts'
+import { isReady, podCondition } from '../pods.ts'
+
+/** Upstream: `--horizontal-pod-autoscaler-cpu-initialization-period`. */
+const INITIALIZATION_MS = 300_000
+/** Upstream: `--horizontal-pod-autoscaler-initial-readiness-delay`. */
+const READINESS_DELAY_MS = 30_000
+const USUAL_WINDOW_MS = 15_000
 
 export interface Measurement {
   /** As upstream calls it: "cpu resource utilization (percentage of request)". */
@@ -18,7 +24,22 @@ export interface Measurement {
 /** Usage by pod, container and resource: "web-1/main/cpu" → "12m". Or why it cannot be read. */
 export type Usage = ReadonlyMap<string, string> | { readonly problem: string }
 
-export function measure(metric: MetricSpec, pods: readonly Stored<Pod>[], usage: Usage, current: number): Measurement {
+export interface Load {
+  /** Pods of the target that are neither finished nor being deleted. */
+  readonly pods: readonly Stored<Pod>[]
+  readonly usage: Usage
+  /** CPU usage is an average over a window of time. This is its start, by the pod's name. Default: 15 seconds ago. */
+  readonly windowStartsMs?: ReadonlyMap<string, number>
+  readonly nowMs: number
+}
+
+interface PodValues extends PodUsage {
+  /** Such a pod has no `usage`, because its start says nothing about the load. */
+  readonly isStarting?: true
+}
+
+export function measure(metric: MetricSpec, load: Load, current: number): Measurement {
+  const { pods, usage } = load
   const { type, resource } = metric
   if (type !== 'Resource' || !resource) {
     return { name: type, problem: `metrics of the type ${type} are not available in this cluster` }
@@ -33,34 +54,81 @@ export function measure(metric: MetricSpec, pods: readonly Stored<Pod>[], usage:
       problem: `failed to get ${name} utilization: unable to get metrics for resource ${name}: ${reason}`,
     }
   }
-  const values = pods.map((pod) => valuesOf(pod, name, usage))
-  const withoutRequest = pods.find((_, at) => values[at]?.request === 0)
-  if (percent !== undefined && withoutRequest) {
-    const place = `in container ${withoutRequest.spec?.containers[0]?.name} of Pod ${withoutRequest.metadata.name}`
+  const place = percent === undefined ? undefined : placeWithoutRequest(pods, name)
+  if (place) {
     const problem = `failed to get ${name} utilization: missing request for ${name} ${place}`
     return { name: label, problem, missingRequest: name }
   }
-  // An average value is a request that is the same for all pods, and shall be used to 100 %.
-  const asked = percent === undefined ? amountOf(name, target.averageValue ?? '0') : undefined
-  const compared = values.map(({ request, ...used }) => ({ ...used, request: asked ?? request }))
-  // The target may want more pods than there are yet. The ratio refers to the existing ones.
-  const proposed = proposedReplicas(pods.length, compared, percent ?? 100)
+  const values = pods.map((pod) => valuesOf(pod, name, usage, load))
+  // An average value can be written as a percentage, if every pod requests one unit.
+  const compared = percent === undefined ? values.map((pod) => ({ ...pod, request: 1 })) : values
+  const proposed = propose(compared, percent ?? 100 * amountOf(name, target.averageValue ?? '0'), current)
   if (proposed === undefined) {
     const reason = `unable to get metrics for resource ${name}: no metrics returned from resource metrics API`
     return { name: label, problem: `failed to get ${name} utilization: ${reason}` }
   }
   const status = { type, resource: { name, current: averages(name, values, percent) } }
-  return { name: label, proposed: proposed === pods.length ? current : proposed, status }
+  return { name: label, proposed, status }
 }
 
-/** A pod that is not ready yet counts as not measured: its start says nothing about the load. */
-function valuesOf(pod: Stored<Pod>, resource: string, usage: ReadonlyMap<string, string>): PodUsage {
-  const containers = pod.spec?.containers ?? []
-  const request = containers.map(({ resources }) => amountOf(resource, resources?.requests?.[resource] ?? '0'))
+/** `proposedReplicas` calculates with the pods that it gets, which can be more or fewer than the `current` replicas. */
+function propose(pods: readonly PodValues[], targetPercent: number, current: number): number | undefined {
+  const isGrowing = utilizationOf(pods.filter(isMeasured)) > targetPercent
+  // Pods that are starting will soon take a share of a high load, but they are no reason to keep idle pods.
+  const counted = pods.filter(({ isStarting }) => isGrowing || !isStarting)
+  const proposed = proposedReplicas(counted.length, counted, targetPercent)
+  if (proposed === undefined) return undefined
+  if (proposed === counted.length && wantsNoChange(counted, targetPercent)) return current
+  if (counted.every(isMeasured)) return proposed
+  return isGrowing ? Math.max(current, proposed) : Math.min(current, proposed)
+}
+
+/** Four pods with a ratio of 0.88 give four, but only through rounding. Ten times as many pods show the difference. */
+function wantsNoChange(pods: readonly PodUsage[], targetPercent: number): boolean {
+  const many = pods.flatMap((pod) => Array<PodUsage>(10).fill(pod))
+  return proposedReplicas(many.length, many, targetPercent) === many.length
+}
+
+function placeWithoutRequest(pods: readonly Stored<Pod>[], resource: string): string | undefined {
+  for (const pod of pods) {
+    const requestsNothing = requestOf(pod, resource) === 0
+    const container = containersOf(pod).find(({ resources }) => requestsNothing || !resources?.requests?.[resource])
+    if (container) return `in container ${container.name} of Pod ${pod.metadata.name}`
+  }
+  return undefined
+}
+
+function valuesOf(pod: Stored<Pod>, resource: string, usage: ReadonlyMap<string, string>, load: Load): PodValues {
+  const request = requestOf(pod, resource)
+  if (pod.status?.phase === 'Pending') return { request, isStarting: true }
+  const containers = containersOf(pod)
   const used = containers.flatMap(({ name }) => usage.get(`${pod.metadata.name}/${name}/${resource}`) ?? [])
-  const isMeasured = isReady(pod) && used.length === containers.length
-  const sum = (amounts: readonly number[]) => amounts.reduce((a, b) => a + b, 0)
-  return { request: sum(request), ...(isMeasured && { usage: sum(used.map((text) => amountOf(resource, text))) }) }
+  if (used.length < containers.length) return { request }
+  if (resource === 'cpu' && isWarmingUp(pod, load)) return { request, isStarting: true }
+  return { request, usage: sum(used.map((text) => amountOf(resource, text))) }
+}
+
+/**
+ * A young pod's CPU usage counts only if the pod was ready for the whole measurement. An older pod's usage counts unless
+ * it has never been ready, because it may be the load that has made it unready.
+ */
+function isWarmingUp(pod: Stored<Pod>, { windowStartsMs, nowMs }: Load): boolean {
+  const startTime = pod.status?.startTime ?? pod.metadata.creationTimestamp
+  const startMs = Date.parse(startTime)
+  const changeMs = Date.parse(podCondition(pod, 'Ready')?.lastTransitionTime ?? startTime)
+  const windowStartMs = windowStartsMs?.get(pod.metadata.name) ?? nowMs - USUAL_WINDOW_MS
+  if (nowMs < startMs + INITIALIZATION_MS) return !isReady(pod) || windowStartMs < changeMs
+  return !isReady(pod) && changeMs < startMs + READINESS_DELAY_MS
+}
+
+/** The containers that keep running: the ordinary ones, and the sidecars. */
+function containersOf({ spec }: Pod): Container[] {
+  const sidecars = spec?.initContainers?.filter(({ restartPolicy }) => restartPolicy === 'Always') ?? []
+  return [...(spec?.containers ?? []), ...sidecars]
+}
+
+function requestOf(pod: Pod, resource: string): number {
+  return sum(containersOf(pod).map(({ resources }) => amountOf(resource, resources?.requests?.[resource] ?? '0')))
 }
 
 /** Millicores or bytes. */
@@ -69,12 +137,19 @@ function amountOf(resource: string, text: string): number {
 }
 
 function averages(resource: string, values: readonly PodUsage[], percent: number | undefined) {
-  const measured = values.filter(({ usage }) => usage !== undefined)
-  const total = measured.reduce((sum, { usage = 0 }) => sum + usage, 0)
-  const requests = measured.reduce((sum, { request }) => sum + request, 0)
-  const average = Math.round(total / measured.length)
+  const measured = values.filter(isMeasured)
+  const average = Math.round(totalUsage(measured) / measured.length)
   return {
     averageValue: resource === 'cpu' ? `${average}m` : String(average),
-    ...(percent !== undefined && { averageUtilization: Math.floor((total * 100) / requests) }),
+    ...(percent !== undefined && { averageUtilization: utilizationOf(measured) }),
   }
 }
+
+/** In whole percent of the requests. */
+function utilizationOf(pods: readonly PodUsage[]): number {
+  return Math.floor((totalUsage(pods) * 100) / sum(pods.map(({ request }) => request)))
+}
+
+const isMeasured = ({ usage }: PodUsage): boolean => usage !== undefined
+const totalUsage = (pods: readonly PodUsage[]): number => sum(pods.map(({ usage = 0 }) => usage))
+const sum = (amounts: readonly number[]): number => amounts.reduce((a, b) => a + b, 0)

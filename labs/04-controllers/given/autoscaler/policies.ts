@@ -12,7 +12,7 @@ interface Rules {
   readonly stabilizationWindowSeconds?: number
 }
 
-/** Upstream's defaults: grow by 4 pods or to the double within 15 s, shrink as far as wanted after 5 minutes. */
+/** The defaults within a `behavior`: add 4 pods or double them in 15 s, and shrink as far as wanted after 5 minutes. */
 const GROW: Rules = {
   policies: [
     { type: 'Pods', value: 4, periodSeconds: 15 },
@@ -26,6 +26,11 @@ const SHRINK: Rules = {
 
 export function behaviorOf({ spec }: HorizontalPodAutoscaler): { grow: Rules; shrink: Rules } {
   return { grow: { ...GROW, ...spec?.behavior?.scaleUp }, shrink: { ...SHRINK, ...spec?.behavior?.scaleDown } }
+}
+
+/** An autoscaler without any `behavior` follows an older rule: one step may double the pods, or go to four. */
+export function limitWithoutBehavior(current: number): number {
+  return Math.max(2 * current, 4)
 }
 
 /** The number of pods to which a policy allows to go now. @param sign 1: grow, -1: shrink */

@@ -5,12 +5,12 @@
  */
 
 import { type Proposal, stabilized, withinLimits } from '#controllers/workloads/autoscaler.ts'
-import type { ApiObject, HorizontalPodAutoscaler, MetricStatus, Pod, Stored } from '#kit/api/objects.ts'
+import type { ApiObject, HorizontalPodAutoscaler, MetricStatus, Stored } from '#kit/api/objects.ts'
 import type { Decision, ResourceName, UpdateAction } from '#kit/contracts/controllers.ts'
 import { toTime } from '../times.ts'
 import { event, note, writeStatus } from '../writes.ts'
-import { type Measurement, measure, type Usage } from './measure.ts'
-import { behaviorOf, policyLimit, type ScaleEvent } from './policies.ts'
+import { type Load, type Measurement, measure } from './measure.ts'
+import { behaviorOf, limitWithoutBehavior, policyLimit, type ScaleEvent } from './policies.ts'
 
 /** The subresource `scale` of the target. */
 export interface TargetScale {
@@ -18,23 +18,19 @@ export interface TargetScale {
   readonly object: ApiObject
 }
 
-export interface AutoscalerWorld {
+export interface AutoscalerWorld extends Load {
   readonly autoscaler: Stored<HorizontalPodAutoscaler>
   /** Or why it cannot be read. */
   readonly scale: TargetScale | { readonly problem: string }
-  /** Pods of the target that are neither finished nor being deleted. */
-  readonly pods: readonly Stored<Pod>[]
   /** The keys of all autoscalers that select one of these pods. Default: only this autoscaler does. */
   readonly selectedBy?: readonly string[]
-  readonly usage: Usage
   readonly proposals: readonly Proposal[]
   readonly events: readonly ScaleEvent[]
-  readonly nowMs: number
 }
 
 export interface AutoscalerDecision extends Decision {
   /** These two are to be remembered. */
-  readonly proposal?: Proposal
+  readonly proposals?: readonly Proposal[]
   readonly event?: ScaleEvent
 }
 
@@ -53,7 +49,7 @@ export function reconcileAutoscaler(world: AutoscalerWorld): AutoscalerDecision 
     const status = updateStatus(autoscaler, { current: 0, desired: 0, conditions }, nowMs)
     return { actions: [note(autoscaler, 'Warning', 'FailedGetScale', scale.problem), ...status] }
   }
-  const { minReplicas: min = 1, maxReplicas: max = 1, metrics = [] } = autoscaler.spec ?? {}
+  const { minReplicas: min = 1, maxReplicas: max = 1, metrics = [], behavior } = autoscaler.spec ?? {}
   const current = Number((scale.object.spec as { replicas?: number } | undefined)?.replicas ?? 0)
   if (current === 0 && min !== 0) {
     const message = 'scaling is disabled since the replica count of the target is zero'
@@ -63,7 +59,7 @@ export function reconcileAutoscaler(world: AutoscalerWorld): AutoscalerDecision 
   const isOutside = current < min || current > max
   const isAmbiguous = selectedBy.length > 1
   if (isAmbiguous && !isOutside) return withAmbiguousSelector(world, scale, current)
-  const found = isAmbiguous ? [] : metrics.map((metric) => measure(metric, world.pods, world.usage, current))
+  const found = isAmbiguous ? [] : metrics.map((metric) => measure(metric, world, current))
   const highest = highestOf(found, current)
   if (!highest && !isOutside) return withoutMetrics(world, current, found)
 
@@ -71,13 +67,16 @@ export function reconcileAutoscaler(world: AutoscalerWorld): AutoscalerDecision 
   const { grow, shrink } = behaviorOf(autoscaler)
   const windowMs = (shrink.stabilizationWindowSeconds ?? 0) * 1000
   // Earlier recommendations are lost in a restart. So the current number of replicas counts as one.
-  const isFirst = world.proposals.length === 0
-  const proposals = isFirst ? [{ atMs: nowMs, replicas: current }] : world.proposals
-  const calm = stabilized(current, proposals, proposed, nowMs, windowMs)
+  const initial = world.proposals.length === 0 ? [{ atMs: nowMs, replicas: current }] : []
+  const history = [...initial, ...world.proposals]
+  // If growth has a window, too, a pod is added only if every proposal in that window has needed it.
+  const recent = history.filter(({ atMs }) => atMs > nowMs - (grow.stabilizationWindowSeconds ?? 0) * 1000)
+  const ceilings = recent.map(({ replicas }) => Math.max(current, replicas))
+  const calm = Math.min(stabilized(current, history, proposed, nowMs, windowMs), ...ceilings)
   const wanted = withinLimits(calm, {
     min,
     max,
-    up: policyLimit(grow, 1, current, world.events, nowMs),
+    up: behavior ? policyLimit(grow, 1, current, world.events, nowMs) : limitWithoutBehavior(current),
     down: policyLimit(shrink, -1, current, world.events, nowMs),
   })
   const isRescaled = wanted !== current
@@ -86,7 +85,7 @@ export function reconcileAutoscaler(world: AutoscalerWorld): AutoscalerDecision 
     desired: wanted,
     isRescaled,
     metrics: found.flatMap(({ status }) => status ?? []),
-    conditions: [ability(current, wanted, calm > proposed), ...activity(highest), limitation(calm, min, max)],
+    conditions: [ability(current, wanted, calm, proposed), ...activity(highest), limitation(calm, min, max)],
   }
   const reason = isOutside
     ? `Current number of replicas ${current < min ? 'below Spec.MinReplicas' : 'above Spec.MaxReplicas'}`
@@ -98,7 +97,7 @@ export function reconcileAutoscaler(world: AutoscalerWorld): AutoscalerDecision 
       ...(isRescaled ? [rescale(autoscaler, scale, wanted, reason)] : []),
       ...updateStatus(autoscaler, progress, nowMs),
     ],
-    ...(highest && { proposal: { atMs: nowMs, replicas: isFirst ? Math.max(current, proposed) : proposed } }),
+    ...(highest && { proposals: [...initial, { atMs: nowMs, replicas: proposed }] }),
     ...(isRescaled && { event: { atMs: nowMs, change: wanted - current } }),
   }
 }
@@ -152,13 +151,17 @@ function withoutMetrics(
   }
 }
 
-function ability(current: number, wanted: number, isStabilized: boolean): ConditionWords {
+function ability(current: number, wanted: number, calm: number, proposed: number): ConditionWords {
   const type = 'AbleToScale'
   if (wanted !== current) {
     const message = `the HPA controller was able to update the target scale to ${wanted}`
     return [type, 'True', 'SucceededRescale', message]
   }
-  if (!isStabilized) return [type, 'True', 'ReadyForNewScale', 'recommended size matches current size']
+  if (calm === proposed) return [type, 'True', 'ReadyForNewScale', 'recommended size matches current size']
+  if (calm < proposed) {
+    const message = 'recent recommendations were lower than current one, applying the lowest recent recommendation'
+    return [type, 'True', 'ScaleUpStabilized', message]
+  }
   const message = 'recent recommendations were higher than current one, applying the highest recent recommendation'
   return [type, 'True', 'ScaleDownStabilized', message]
 }

@@ -18,6 +18,7 @@ import { deletion, event, note, writeStatus } from '../writes.ts'
 export const SCHEDULED = 'batch.kubernetes.io/cronjob-scheduled-timestamp'
 /** Look a little after the time, so that a clock that is slightly slow does not miss it. Upstream: nextScheduleDelta. */
 const LATE_MS = 100
+const MINUTE_MS = 60_000
 
 export interface CronJobWorld {
   readonly cronJob: Stored<CronJob>
@@ -43,7 +44,7 @@ export function reconcileCronJob({ cronJob, jobs, nowMs }: CronJobWorld): Decisi
     Date.parse(cronJob.status?.lastScheduleTime ?? metadata.creationTimestamp),
   )
   const dueMs = latestOf(schedule, lastMs, nowMs, spec.startingDeadlineSeconds)
-  const step = cronStep(cronJob, active, dueMs)
+  const step = cronStep(cronJob, active, dueMs === undefined ? undefined : freeMinute(dueMs, own))
   const nextMs = nextOf(schedule, lastMs, nowMs)
   return {
     actions: [
@@ -66,12 +67,20 @@ const ALREADY_ACTIVE = 'Not starting job because prior execution is running and 
 
 const scheduledMs = ({ metadata }: Stored<Job>) => Date.parse(metadata.annotations?.[SCHEDULED] ?? '')
 
+/** A time of "@every" can lie within a minute. But a Job is named after the full minute, so each minute gets only one. */
+function freeMinute(dueMs: number, jobs: readonly Stored<Job>[]): number | undefined {
+  const minuteMs = Math.floor(dueMs / MINUTE_MS) * MINUTE_MS
+  return jobs.some((job) => scheduledMs(job) >= minuteMs) ? undefined : minuteMs
+}
+
 type ValidSchedule = Exclude<Schedule, { problem: string }>
 
 function latestOf(schedule: ValidSchedule, sinceMs: number, nowMs: number, deadlineSeconds?: number) {
   if ('fields' in schedule) return latestDue(schedule.fields, sinceMs, nowMs, deadlineSeconds)
   const times = Math.floor((nowMs - sinceMs) / schedule.everyMs)
-  return times > 0 ? sinceMs + times * schedule.everyMs : undefined
+  const dueMs = sinceMs + times * schedule.everyMs
+  const isTooLate = deadlineSeconds !== undefined && nowMs > dueMs + deadlineSeconds * 1000
+  return times > 0 && !isTooLate ? dueMs : undefined
 }
 
 function nextOf(schedule: ValidSchedule, sinceMs: number, nowMs: number): number | undefined {

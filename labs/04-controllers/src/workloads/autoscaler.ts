@@ -22,7 +22,8 @@ export interface PodUsage {
  * How many pods there should be so that they use `targetPercent` of their requests; undefined if no pod was measured.
  * The *ratio* of some pods is their total usage, divided by the usage that the target allows for their total requests.
  * The answer is `current` times the ratio, rounded up. But the number stays if the ratio is within `TOLERANCE` of 1.
- * Exactly at these limits, either answer is accepted, because of rounding errors.
+ * Exactly at these limits, either answer is accepted, because of rounding errors. Kubernetes first rounds the usage
+ * down to a whole percent of the requests. You may do that, or calculate with the exact usage.
  *
  * The measured pods say whether to grow or to shrink, if at all. Of the others, you know only that each uses between
  * nothing and its whole request (or the target, if that is more than 100 %). Change the number only as far as is
