@@ -24,7 +24,8 @@ import { startTestApiServer, type TestApiServer } from './testing/test-api-serve
 const KUBELETS: readonly Speaks[] = ['all', 'upstream', 'spdy', 'websocket']
 const SPDY_CLIENT = { KUBECTL_REMOTE_COMMAND_WEBSOCKETS: 'false', KUBECTL_PORT_FORWARD_WEBSOCKETS: 'false' }
 const CLIENTS = { 'with WebSockets': {}, 'with SPDY': SPDY_CLIENT }
-/** Processes take their time on a busy machine. */
+/** kubectl 1.32 prints this if output arrives on a WebSocket before kubectl has created the stream for it. */
+const DISCARDED_OUTPUT = /Unknown stream id [123],/
 
 let server: TestApiServer
 let kubelets: Record<Speaks, ProcessKubelet>
@@ -77,7 +78,15 @@ interface Run {
   readonly stderr: string
 }
 
-function kubectl(args: readonly string[], environment: object = {}, stdin?: Buffer): Promise<Run> {
+/** Repeats the command once if kubectl's own race has lost some output. */
+async function kubectl(args: readonly string[], environment: object = {}, stdin?: Buffer): Promise<Run> {
+  const run = await runOnce(args, environment, stdin)
+  if (!DISCARDED_OUTPUT.test(run.stderr)) return run
+  console.warn(`RETRY of kubectl ${args[0]}: ${run.stderr}`)
+  return runOnce(args, environment, stdin)
+}
+
+function runOnce(args: readonly string[], environment: object, stdin?: Buffer): Promise<Run> {
   const { child, said } = startKubectl(args, environment)
   child.stdin.on('error', () => {})
   child.stdin.end(stdin)
@@ -224,7 +233,10 @@ describeWith(['kubectl'], 'kubectl', () => {
     async ({ speaks, client, environment }) => {
       const name = `gone-${speaks}-${client.split(' ')[1]!.toLowerCase()}`
       const kubelet = await addNode(speaks, name)
-      const { child, said } = startKubectl(['exec', name, '--', 'sh', '-c', 'echo started; sleep 60'], environment)
+      // kubectl sends input only after it has created all streams, so it cannot discard the answer.
+      const script = 'read line; echo started; sleep 60'
+      const { child, said } = startKubectl(['exec', '-i', name, '--', 'sh', '-c', script], environment)
+      child.stdin.write('\n')
       await expect.poll(() => said().stdout.toString()).toBe('started\n')
       const closed = once(child, 'close')
       await kubelet.stop()

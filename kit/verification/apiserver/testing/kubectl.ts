@@ -51,7 +51,10 @@ export function createKubectl(target: KubectlTarget, program = 'kubectl'): Kubec
   writeFileSync(kubeconfig, kubeconfigText(target), { mode: 0o600 })
   // Most commands are short, and garbage collection would take a quarter of their time.
   const frugal = { GOGC: 'off', GOMEMLIMIT: '256MiB' }
-  const environment = { PATH: process.env.PATH, HOME: home, KUBECONFIG: kubeconfig, ...frugal }
+  // kubectl 1.32 reads a WebSocket before it has created its streams, and discards output that arrives in between
+  // (kubernetes/kubernetes#131203). SPDY has no such race. `streams.wire.test.ts` tests both protocols.
+  const spdy = { KUBECTL_REMOTE_COMMAND_WEBSOCKETS: 'false' }
+  const environment = { PATH: process.env.PATH, HOME: home, KUBECONFIG: kubeconfig, ...frugal, ...spdy }
 
   const kubectl = (command: string, { stdin, enough, limitMs, environment: more }: KubectlOptions = {}) =>
     new Promise<KubectlResult>((resolve, reject) => {
