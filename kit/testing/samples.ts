@@ -11,6 +11,7 @@ export type Sample = { readonly cases: string } & (
 )
 
 const ONE_STEP_OF_EACH_LAB = ['1.2', '2.4', '3.4', '4.3', '5.2', '6.2']
+const NEWEST_AND_OLDEST_RELEASE = ['2ad227ea', '7e68a58']
 
 export const SAMPLES = {
   'soak/simulation.test': { cases: 'seeds', first: 12 },
@@ -19,6 +20,8 @@ export const SAMPLES = {
   'gate/green-run': { cases: 'steps', only: ONE_STEP_OF_EACH_LAB },
   'gate/part-marks': { cases: 'steps', only: ['2.1', '3.1', '4.2', '5.1', '6.1', '3.3'] },
   'gate/demos': { cases: 'steps', only: [...ONE_STEP_OF_EACH_LAB, '3.13', '4.19'] },
+  'gate/released-steps': { cases: 'releases', only: NEWEST_AND_OLDEST_RELEASE },
+  'gate/released-work': { cases: 'releases', only: NEWEST_AND_OLDEST_RELEASE },
   'cli/green-parts': { cases: 'steps', only: ONE_STEP_OF_EACH_LAB },
   'same-verdict': { cases: 'students', first: 3 },
   'same-verdict.test': { cases: 'steps', only: ['1.7'] },
@@ -48,6 +51,7 @@ export const SAMPLES = {
   'incidents/causes': { cases: 'causes and attempts', first: 1 },
   'incidents/components/components': { cases: 'causes', first: 1 },
   'cli/incident.wire': { cases: 'further incidents', only: ['endless-drain'] },
+  'edition/package': { cases: 'ways to install', only: ['a tarball'] },
   'cli/node-versions': { cases: 'versions of Node.js', only: ['24'] },
 } as const satisfies Record<string, Sample>
 

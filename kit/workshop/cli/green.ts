@@ -9,9 +9,11 @@
  *
  * With --released, the solutions of earlier releases run with the tests of this version. Solved steps must stay green.
  * A step does not run if its tests would load the same code as with today's solution, or with a newer release.
+ * To check only some releases, name their commits as in `kit/course/carry/releases.ts`.
  */
 
 import { parseArgs } from 'node:util'
+import { RELEASES } from '#course/carry/releases.ts'
 import { readCatalog } from '#course/catalog.ts'
 import { stepFilter } from '#course/runner/session/selection.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
@@ -30,7 +32,9 @@ export async function main(args: string[]): Promise<number> {
     },
   })
   const catalog = readCatalog()
-  const chosen = stepFilter(catalog, positionals)
+  const named = values.released ? RELEASES.filter((release) => positionals.includes(release)) : []
+  const stepWords = positionals.filter((word) => !named.some((release) => release === word))
+  const chosen = stepFilter(catalog, stepWords)
   const labs = catalog.filter(({ steps }) => steps.some(chosen))
   let isRight = true
   let checked = 0
@@ -47,7 +51,8 @@ export async function main(args: string[]): Promise<number> {
     await runHalves(repositoryRoot, labs, chosen, (result) => report(result))
   } else {
     const withChosenSteps = labs.map((lab) => ({ ...lab, steps: lab.steps.filter(chosen) }))
-    for (const { release, tree, steps } of carryReleases(repositoryRoot, withChosenSteps)) {
+    const releases = named.length > 0 ? named : RELEASES
+    for (const { release, tree, steps } of carryReleases(repositoryRoot, withChosenSteps, releases)) {
       if (!tree) {
         console.error(`Release ${release} is not in this clone. To get it: git fetch --unshallow`)
         isRight = false

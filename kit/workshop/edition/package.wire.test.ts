@@ -13,6 +13,7 @@ import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { repositoryRoot as root } from '#kit/repository-root.ts'
+import { sample } from '#testing/sampling.ts'
 import { packedFiles } from '../gate/packed-files.ts'
 
 const run = promisify(execFile)
@@ -49,13 +50,15 @@ it('npm packs the files whose imports `npm test` looks at', () => {
   expect(tarball.files.map(({ path }) => path).sort()).toEqual(packedFiles(root))
 })
 
-describe.each([
+const FORMS = [
   { form: 'a tarball', install: (...args: string[]) => npm(...args, join(folder, tarball.filename)) },
   {
     form: 'a git URL',
     install: (...args: string[]) => npm12(...args, '--allow-git=all', `git+${pathToFileURL(root)}`),
   },
-])('the package from $form', ({ form, install }) => {
+]
+
+describe.each(sample('edition/package', FORMS, ({ form }) => form))('the package from $form', ({ form, install }) => {
   let clean: string
   let workshop: string
   let command: (args: string, cwd?: string) => Promise<string>

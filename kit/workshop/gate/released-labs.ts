@@ -9,7 +9,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseSync } from 'oxc-parser'
 import { partsToWrite, readReleasedStubs } from '#course/carry/released-stubs.ts'
-import { RELEASES, type Release } from '#course/carry/releases.ts'
+import type { Release } from '#course/carry/releases.ts'
 import type { Lab, Step } from '#course/catalog.ts'
 import { readFiles } from '#course/stubs/stub-tree.ts'
 import {
@@ -56,14 +56,18 @@ const NOT_DEMANDED: readonly { readonly release: Release; readonly file: string;
 ]
 
 /** Yields one release after the other, the newest first. All use one tree, because copying the kit is slow. */
-export function* carryReleases(root: string, labs: readonly Lab[]): Generator<ReleasedLabs> {
+export function* carryReleases(
+  root: string,
+  labs: readonly Lab[],
+  releases: readonly Release[],
+): Generator<ReleasedLabs> {
   const kit = readKitParts(root)
   /** The first version with each code, by step and code. */
   const versions = new Map<string, string>()
   for (const { id } of labs.flatMap(({ steps }) => steps)) versions.set(`${id}\n`, 'this version')
   const tree = createPristineTree(kit, { labs: new Map() })
   try {
-    for (const release of RELEASES) {
+    for (const release of releases) {
       const solutions = readReleasedSolutions(root, release, labs)
       if (!solutions) {
         yield { release, tree: undefined, steps: [] }

@@ -4,6 +4,7 @@ import { RELEASES } from '#course/carry/releases.ts'
 import { readCatalog } from '#course/catalog.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { isStepChosen, labsToCheck } from '#testing/chosen-step.ts'
+import { sample } from '#testing/sampling.ts'
 import { runForResults } from './command-line.ts'
 import { hasRelease, stepsOf } from './released-labs.ts'
 import type { SolvedStep } from './solved-steps.ts'
@@ -15,8 +16,14 @@ it('steps that were solved on a release pass in this version', { timeout: 0 }, a
   skip(maySkip && !hasHistory, 'this copy lacks the Git history of the releases')
   const labs = labsToCheck(readCatalog())
   const ids = labs.flatMap(({ steps }) => steps.map(({ id }) => id))
-  const { results, stderr } = await runForResults<SolvedStep & { release: string }>('green', '--released', ...ids)
-  const steps = labs.flatMap((lab) => RELEASES.flatMap((release) => stepsOf(release, lab)))
+  const releases = sample('gate/released-steps', RELEASES)
+  const { results, stderr } = await runForResults<SolvedStep & { release: string }>(
+    'green',
+    '--released',
+    ...releases,
+    ...ids,
+  )
+  const steps = labs.flatMap((lab) => releases.flatMap((release) => stepsOf(release, lab)))
   expect(results.length, stderr).toBe(steps.length)
   expect(
     results.flatMap(({ step, release, problems }) => problems.map((each) => `${step} on ${release}: ${each}`)),
