@@ -361,6 +361,15 @@ describe('reports go back to the platform', () => {
     ])
   })
 
+  it("a group's report has only the points that were decided alike for all members", async () => {
+    const steps = [step('3.1', 'wrong'), step('3.2', 'wrong')]
+    const pair = ['1', '2'].map((id) => ({ ...from(gradeOf(id, id, steps), 'pair_1_900_queue.ts'), group: 'Pair' }))
+    const students = { 1: { points: { '3.1': 3, '3.2': 10 } }, 2: { points: { '3.1': 3, '3.2': 4 } } }
+    await writeFeedback(place, pair, { students })
+    const [report] = await filesIn(readFileSync(join(place, 'feedback-canvas.zip')))
+    expect(report![1]).toMatch(/\b3 of 20 points/)
+  })
+
   it('Canvas: the name of the submitted file, and what this name promises', async () => {
     const said = await feedback([
       from(ann, 'leeann_LATE_101_900_labs.zip'),

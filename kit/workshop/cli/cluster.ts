@@ -34,7 +34,7 @@
  * Service. It needs "npm start -- --trace".
  *
  * `run COMPONENT`: runs one component in this terminal, and connects it to the cluster that you name with --kubeconfig.
- * Add --help for its flags.
+ * With --mine 3, it runs your code of that lab. Add --help for its flags.
  */
 import { parseArgs } from 'node:util'
 import { explained } from '#cluster/readiness/diagnosis.ts'

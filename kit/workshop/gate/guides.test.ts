@@ -18,6 +18,7 @@ import { readBook } from '#pages/book/book.ts'
 import { escapeHtml } from '#pages/escape-html.ts'
 import { MAX_COLUMNS, renderDiagram } from '#pages/markdown/diagram.ts'
 import { readGuidePages } from '#pages/markdown/guide-pages.ts'
+import { helpOf } from '../cli/help.mjs'
 import { isSupported, SUPPORTED } from '../cli/node-version.mjs'
 import { checkGuide, type GuideWorld } from './guide-claims.ts'
 import { checkGlossary, checkPage, codeSpans, type PageWorld } from './page-claims.ts'
@@ -25,11 +26,19 @@ import { fillReadme } from './readme.ts'
 
 const labs = readCatalog()
 const packageJson = readFileSync(join(root, 'package.json'), 'utf8')
+const { scripts } = JSON.parse(packageJson) as { scripts: Record<string, string> }
 const world: PageWorld = {
   root,
   labs,
-  scripts: Object.keys((JSON.parse(packageJson) as { scripts: Record<string, string> }).scripts),
-  options: new Set(readSources('kit', 'checker').match(/(?<=['"` ])--[a-z][a-z-]*/g)),
+  scripts: new Map(Object.entries(scripts).map(([name, script]) => [name, optionsOf(script)])),
+}
+
+/** The options that a script's help names. */
+function optionsOf(script: string): string[] {
+  const [, command] = /start\.mjs (\w+)/.exec(script) ?? []
+  const file = ['ts', 'mjs'].map((ending) => join(root, `kit/workshop/cli/${command}.${ending}`)).find(existsSync)
+  const help = file ? helpOf(file) : ''
+  return help.match(/--[a-z][a-z-]*/g) ?? []
 }
 
 /** The text of all source files below these folders, without tests. */
@@ -209,8 +218,7 @@ describe('the check of guides', () => {
     root,
     lab,
     labs: [lab],
-    scripts: ['lab', 'lesson', 'start'],
-    options: new Set(['--mine']),
+    scripts: new Map(Object.entries({ lab: ['--watch'], lesson: [], start: ['--mine'] })),
     givenCode: '',
     stubs: {
       lab: lab.name,
@@ -292,7 +300,7 @@ Read the real thing: [\`queue.go\`](https://example.org/queue.go), function \`Po
       'npm run laboratory',
       'there is no script for `npm run laboratory`',
     ],
-    ['an option that does not exist', '--mine', '--yours', 'no command takes --yours'],
+    ['an option of another command', '--mine', '--watch', 'start does not take --watch'],
     [
       'a script that imports what does not exist',
       '### The idea\n',

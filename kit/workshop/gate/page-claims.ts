@@ -12,10 +12,8 @@ import { SHOP_MANIFEST } from '../../examples/shop/releases.ts'
 export interface PageWorld {
   readonly root: string
   readonly labs: readonly Pick<Lab, 'number' | 'steps'>[]
-  /** The names of package.json's scripts. */
-  readonly scripts: readonly string[]
-  /** All options of the commands, such as `--runtime`. */
-  readonly options: ReadonlySet<string>
+  /** The scripts of package.json, each with the options that it takes, such as `--runtime`. */
+  readonly scripts: ReadonlyMap<string, readonly string[]>
 }
 
 /** Returns all problems of a page, as sentences. Its path is relative to the root, and its links are relative to the page. */
@@ -75,16 +73,20 @@ function checkCommands(page: string, { labs, scripts }: PageWorld): string[] {
   const commands = [...page.matchAll(/\bnpm (?:run ([a-z][\w-]*)|(start|test))(?: (?:-- )?(\d+(?:\.\d+)?)\b)?/g)]
   return commands.flatMap(([text, run, short, argument]) => {
     const script = run ?? short!
-    if (!scripts.includes(script)) return [`there is no script for \`${text}\``]
+    if (!scripts.has(script)) return [`there is no script for \`${text}\``]
     const takesStep = ['lab', 'hint', 'solution', 'reset', 'guide'].includes(script)
     return takesStep && argument && !ids.includes(argument) ? [`\`${text}\` names what does not exist`] : []
   })
 }
 
-function checkOptions(page: string, { options }: PageWorld): string[] {
-  const commands = page.match(/\bnpm (run|start|test)\b[^`\n]*/g) ?? []
-  const named = commands.flatMap((command) => command.match(/(?<=\s)--[a-z][a-z-]*/g) ?? [])
-  return named.filter((option) => !options.has(option)).map((option) => `no command takes ${option}`)
+function checkOptions(page: string, { scripts }: PageWorld): string[] {
+  const commands = [...page.matchAll(/\bnpm (?:run (?:-s |--silent )?([a-z][\w-]*)|(start|test)\b)([^`\n;&]*)/g)]
+  return commands.flatMap(([, run, short, rest]) => {
+    const script = run ?? short!
+    const taken = ['--help', '--silent', ...(scripts.get(script) ?? [])]
+    const named = rest!.match(/(?<=\s)--[a-z][a-z-]*/g) ?? []
+    return named.filter((option) => !taken.includes(option)).map((option) => `${script} does not take ${option}`)
+  })
 }
 
 /**

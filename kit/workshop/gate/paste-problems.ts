@@ -24,8 +24,15 @@ const OUTSIDE_SINGLE_QUOTES: readonly Rule[] = [
   [/\$\w+(\[|:[aAcehlPqQrstu])/, 'zsh reads a subscript or a modifier after this variable: put its name in braces'],
 ]
 /** Ctrl-C also discards the rest of what was pasted. */
-const RUNS_UNTIL_CTRL_C =
-  /^(npm start(?!.* --detach)|npm run etcd|etcdctl watch|kubectl (port-forward|logs -f|get .*(--watch|-w)))( |$)/
+const ENDLESS_COMMANDS = [
+  '(npm start|npm run cluster -- up)(?!.* --detach)',
+  'npm run (etcd|finale|dashboard)',
+  'npm run cluster -- (open|run)',
+  'npm run .* --(serve|watch|follow)',
+  'etcdctl watch',
+  'kubectl (port-forward|proxy|logs -f|get .*(--watch|-w))',
+]
+const RUNS_UNTIL_CTRL_C = new RegExp(`^(${ENDLESS_COMMANDS.join('|')})( |$)`)
 
 /** Each problem names its line. */
 export function pasteProblems(commands: string): string[] {

@@ -54,6 +54,8 @@ it.each(INCIDENTS)('shows no such command in the hints and the debrief of $id', 
 
 it('ends a block after a command that runs until Ctrl-C', () => {
   expect(blockingCommands('npm start\nkubectl get pods -w &\nkubectl get pods -w')).toEqual(['npm start'])
+  const servers = ['npm run guide -- --serve', 'npm run finale', 'npm run dashboard', 'npm run cluster -- open hello']
+  expect(blockingCommands([...servers, 'kubectl get pods'].join('\n'))).toEqual(servers)
   expect(inAllPages((page) => blocksIn(page, SHELL).flatMap(blockingCommands))).toEqual([])
 })
 
