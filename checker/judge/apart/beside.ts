@@ -11,7 +11,7 @@ const BESIDE: Readonly<Record<string, readonly string[]>> = {
   '01-etcd-raft': ['raft/create-state.ts', 'raft/raft.ts', 'mvcc/store.ts'],
 }
 
-/** Paths as in the judge's requests: `given/raft/raft.ts`. */
+/** The lab's given files that run in the sandbox. The judge's requests use these paths, such as `given/raft/raft.ts`. */
 export function givenBeside(lab: string): string[] {
   return (BESIDE[lab] ?? []).map((path) => `given/${path}`)
 }

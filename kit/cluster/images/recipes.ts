@@ -69,7 +69,7 @@ export async function demoRecipe(): Promise<ImageRecipe> {
   files.set('/usr/local/bin/wget', await script('wget.mjs'))
   await addHostShell(files)
   const config = [PATH, 'ENV PORT=8080', 'EXPOSE 8080', 'WORKDIR /demo', 'CMD ["node", "/demo/server.mjs"]']
-  // `Headers` is in a part of Node that is loaded when it is needed.
+  // The check uses `Headers` because Node loads that class only on demand. So it fails if the image lacks such files.
   return { reference: DEMO_IMAGE, files, config, check: 'node --eval "new Headers()"' }
 }
 

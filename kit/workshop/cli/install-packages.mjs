@@ -32,7 +32,8 @@ export function installPackages(root, { needsTools = false } = {}) {
   if (isComplete) return
   if (lacksOnlyTools) console.error('Installing the development tools (once) …')
   else console.error(installed ? 'Updating dependencies …' : 'Installing dependencies (once) …')
-  // In a folder of its own: npm removes the old packages first, and cannot fetch the new ones without a network.
+  // We install into a separate folder because npm removes the old packages first. If the download then failed, the
+  // learner would have no packages at all.
   const draft = createDraft(root)
   prepareDraft(root, draft, wanted)
   const failure = runNpm(draft, wanted, needsTools || hasTools)

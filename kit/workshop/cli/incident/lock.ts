@@ -37,7 +37,10 @@ function tryToLock(): boolean {
   }
 }
 
-/** Unlike a file that is opened and then written, a link is never seen empty. */
+/**
+ * Takes the lock by making it a hard link to the finished draft, and returns false if the lock exists. If we created
+ * the file and then wrote to it, another process could read it while it is still empty.
+ */
 function link(draft: string): boolean {
   try {
     linkSync(draft, LOCK)
