@@ -22,10 +22,10 @@
 
 import { relative, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
-import chalk from 'chalk'
 import { type CertificateFiles, type EtcdAlone, startEtcdAlone } from '#cluster/processes/etcd-alone.ts'
 import { standIns } from '#course/runner/reports/stand-in-report.ts'
 import { offerReport } from '#course/terminal/offer-report.ts'
+import { paint } from '#course/terminal/stdout-paint.ts'
 import { isUsageError, UsageError, wholeNumber } from '#course/terminal/usage-error.ts'
 import { describeError } from '#kit/contracts/log.ts'
 import { counted } from '#kit/counted.ts'
@@ -40,7 +40,7 @@ const READY_WITHIN_MS = 30_000
 try {
   process.exitCode = await run(readFlags(process.argv.slice(2)))
 } catch (error) {
-  console.error(`${chalk.red('etcd could not be started:')} ${describeError(error)}`)
+  console.error(`${paint.bad('etcd could not be started:')} ${describeError(error)}`)
   if (!isUsageError(error)) offerReport(repositoryRoot)
   process.exitCode = isUsageError(error) ? 2 : 1
 }
@@ -84,7 +84,7 @@ async function run(flags: Flags): Promise<number> {
     const isReady = await etcd.waitUntilReady(READY_WITHIN_MS, stopping.signal)
     if (!isReady && !stopping.signal.aborted) return sayWhyNot(etcd)
     if (isReady) say(etcd, flags)
-    for (const line of isReady ? standIns(labsOf(flags.mine)) : []) console.error(chalk.yellow(line))
+    for (const line of isReady ? standIns(labsOf(flags.mine)) : []) console.error(paint.open(line))
     return await stopped
   } finally {
     await etcd.stop()
@@ -113,12 +113,12 @@ function say(etcd: EtcdAlone, flags: Flags): void {
   const tls = flags['cert-file'] ? ` --cacert ${flags['trusted-ca-file'] ?? flags['cert-file']}` : ''
   const identity = flags['trusted-ca-file'] ? ' --cert CLIENT.crt --key CLIENT.key' : ''
   const lines = [
-    `${chalk.green('Ready')}: ${counted(etcd.members.length, 'member')}.`,
+    `${paint.good('Ready')}: ${counted(etcd.members.length, 'member')}.`,
     ...etcd.members.map(({ name, clientUrl, logFile }) => `    ${name}  ${clientUrl}   log: ${relative('.', logFile)}`),
     '',
     'Try it:',
     `    ${setVariable('ETCDCTL_API', '3')}; ${setVariable('ETCDCTL_ENDPOINTS', endpoints)}`,
-    chalk.bold(`    etcdctl${tls}${identity} put hello world; etcdctl${tls}${identity} get hello`),
+    paint.strong(`    etcdctl${tls}${identity} put hello world; etcdctl${tls}${identity} get hello`),
     `    etcdctl${tls}${identity} endpoint status -w table`,
     '',
     'Stop: Ctrl-C',
@@ -127,7 +127,7 @@ function say(etcd: EtcdAlone, flags: Flags): void {
 }
 
 function sayWhyNot(etcd: EtcdAlone): number {
-  console.error(chalk.red('The members did not become ready. Their logs say why:'))
+  console.error(paint.bad('The members did not become ready. Their logs say why:'))
   for (const { logFile } of etcd.members) console.error(`    ${relative('.', logFile)}`)
   return 1
 }

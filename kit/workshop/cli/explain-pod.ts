@@ -2,8 +2,9 @@
  * `npm run cluster -- explain pod/web-1`: which node the scheduler chooses for the pod, and why. The decision is not asked of
  * the running scheduler: its code runs here once more, on the nodes and pods that the API server has now.
  */
-import chalk from 'chalk'
+
 import { alignColumns } from '#course/terminal/layout.ts'
+import { paint } from '#course/terminal/stdout-paint.ts'
 import { type Node, objectKey, type Pod } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { ApiClient } from '#kit/contracts/api-client.ts'
@@ -14,7 +15,7 @@ import { withPlugins } from '#scheduler/given/registry.ts'
 import { schedulerNameOf } from '#scheduler/given/relevance.ts'
 import { describeDecision } from '#simulation/terminal/explain-decision.ts'
 
-const STYLE = { rejected: chalk.red, chosen: chalk.bold, align: alignColumns }
+const STYLE = { rejected: paint.bad, chosen: paint.strong, align: alignColumns }
 
 /** @param configFile of the scheduler, if it has one */
 export async function explainPod(

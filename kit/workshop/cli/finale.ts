@@ -12,7 +12,6 @@ import { existsSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { parseArgs } from 'node:util'
-import chalk from 'chalk'
 import type Dockerode from 'dockerode'
 import { type Cluster, createCluster } from '#cluster/boot/boot.ts'
 import { type ClusterDirectory, clusterDirectory, nameFlag, readJsonFile } from '#cluster/data/cluster-directory.ts'
@@ -23,6 +22,7 @@ import { tearDown } from '#cluster/operations/teardown.ts'
 import { runningState } from '#cluster/processes/running-state.ts'
 import { claimDirectory } from '#cluster/small/small-cluster.ts'
 import { enterNode, startRelay } from '#cluster/tunnel/service-relay.ts'
+import { paint } from '#course/terminal/stdout-paint.ts'
 import { isUsageError, UsageError } from '#course/terminal/usage-error.ts'
 import type { Service } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
@@ -108,7 +108,7 @@ async function present(cluster: Cluster, flags: UpFlags, manifest: ShopManifest)
   const docker = createDockerClient()
   const result = await bootWithProgress(cluster, flags)
   if (!result.ready) return failureOf(directory, result.diagnosis)
-  for (const limit of result.limits) console.log(chalk.yellow(limit))
+  for (const limit of result.limits) console.log(paint.open(limit))
   const layout = readJsonFile<ClusterLayout>(directory.layoutFile)!
   const client = createApiClient(loadKubeconfig(directory.kubeconfig), 'finale')
   await createShop(client, manifest)

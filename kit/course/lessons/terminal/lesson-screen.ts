@@ -2,7 +2,7 @@
 import { lastLines } from '#simulation/judge/timeline.ts'
 import { renderMarkdown } from '../../guides/render-markdown.ts'
 import { indent, pageWidth, printable, spread, wrap } from '../../terminal/layout.ts'
-import { createPaint, wantsColours } from '../../terminal/paint.ts'
+import { paint } from '../../terminal/stdout-paint.ts'
 import { changedPassages } from '../changed-lines.ts'
 import { type Chapter, type Lesson, placeOf, type Question } from '../lesson.ts'
 import { pictureLines } from '../picture.ts'
@@ -11,7 +11,6 @@ import { describeRecord, type LessonRecords, lessonRecordOf } from '../record.ts
 import { type ChapterStop, stopsOf } from '../stops.ts'
 import { type Paragraph, verdictOf } from '../verdict.ts'
 
-const paint = createPaint(wantsColours(process.stdout))
 const width = () => pageWidth(process.stdout) - 2
 const wrapped = (lines: readonly string[]) => lines.flatMap((line) => wrap(line, width()))
 

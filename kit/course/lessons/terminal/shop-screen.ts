@@ -4,11 +4,10 @@ import type { Sample } from '#incidents/traffic.ts'
 import { BEGIN, type Goal } from '#shop/exercise.ts'
 import type { ShopView } from '#shop/view.ts'
 import { indent, pageWidth, printable, wrap } from '../../terminal/layout.ts'
-import { createPaint, wantsColours } from '../../terminal/paint.ts'
+import { paint } from '../../terminal/stdout-paint.ts'
 import { describeAct, type Obstacle, sharesServed } from '../shop/shop-words.ts'
 import { printText } from './lesson-screen.ts'
 
-const paint = createPaint(wantsColours(process.stdout))
 const SHOWN_ACTS = 6
 const CHART_COLUMNS = 40
 /** From nobody served to all. */

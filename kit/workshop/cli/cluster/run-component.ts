@@ -1,15 +1,15 @@
 /** `npm run cluster -- run`: one component in the foreground. */
 import { spawn } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
-import chalk from 'chalk'
 import { PROGRAMS } from '#cluster/components/components.ts'
+import { paint } from '#course/terminal/stdout-paint.ts'
 
 export async function runComponent([component = '', ...flags]: readonly string[]): Promise<void> {
   if (!(PROGRAMS as readonly string[]).includes(component))
     throw new Error(`There is no component "${component}". Components are ${PROGRAMS.join(', ')}.`)
   if (process.env.LAB_MINE && !flags.includes('--help')) {
     const { standIns } = await import('#course/runner/reports/stand-in-report.ts')
-    for (const line of standIns(process.env.LAB_MINE)) console.error(chalk.yellow(line))
+    for (const line of standIns(process.env.LAB_MINE)) console.error(paint.open(line))
   }
   await runProgram(new URL(`../../../cluster/programs/${component}.ts`, import.meta.url), withoutMine(flags))
 }

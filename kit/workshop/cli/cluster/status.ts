@@ -1,7 +1,6 @@
 /** `npm run cluster -- status` and `kubeconfig`: whether a cluster runs, and how to reach it. */
 import { existsSync } from 'node:fs'
 import { join, relative, sep } from 'node:path'
-import chalk from 'chalk'
 import { type ClusterDirectory, clusterDirectory, nameFlag } from '#cluster/data/cluster-directory.ts'
 import type { ClusterState } from '#cluster/data/cluster-state.ts'
 import { lastStartOf } from '#cluster/data/last-start.ts'
@@ -10,6 +9,7 @@ import { problemAtEngine } from '#cluster/operations/engine-problems.ts'
 import { orphanedComponents, readState, runningState, stoppedNote } from '#cluster/processes/running-state.ts'
 import { hasSmallData, startCommand } from '#cluster/small/small-cluster.ts'
 import { alignColumns } from '#course/terminal/layout.ts'
+import { paint } from '#course/terminal/stdout-paint.ts'
 import type { Node } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import { createApiClient } from '#kit/client/api-client.ts'
@@ -37,7 +37,7 @@ export async function status({ name, json }: { name: string; json?: boolean }): 
   const deadline = setTimeout(() => process.exit(), ANSWER_TIMEOUT_MS)
   const problem = await problemAtEngine(createDockerClient(), directory).catch(() => undefined)
   clearTimeout(deadline)
-  if (problem) console.log(`\n${chalk.yellow(problem)}`)
+  if (problem) console.log(`\n${paint.open(problem)}`)
 }
 
 function notRunning(directory: ClusterDirectory): string {
@@ -86,9 +86,9 @@ async function nodesOf({ kubeconfig }: ClusterDirectory): Promise<NodeState[] | 
 }
 
 function nodeTable(nodes: readonly NodeState[] | undefined): string {
-  if (!nodes) return chalk.yellow('The API server does not answer, so the state of the nodes is unknown.')
+  if (!nodes) return paint.open('The API server does not answer, so the state of the nodes is unknown.')
   const rows = nodes.map(({ name, status, address = '' }) => {
-    return [name, status === 'Ready' ? status : chalk.yellow(status), address]
+    return [name, status === 'Ready' ? status : paint.open(status), address]
   })
   return alignColumns([['NODE', 'STATUS', 'ADDRESS'], ...rows])
 }
@@ -96,7 +96,7 @@ function nodeTable(nodes: readonly NodeState[] | undefined): string {
 function statusTable(name: string, state: ClusterState): string {
   const rows = Object.entries(state.components).map(([component, { pid, restarts, stopped }]) => {
     const whyNone = stopped ? 'stopped' : 'starting again'
-    return [component, pid === undefined ? chalk.yellow(whyNone) : String(pid), String(restarts)]
+    return [component, pid === undefined ? paint.open(whyNone) : String(pid), String(restarts)]
   })
   const table = alignColumns([['COMPONENT', 'PROCESS', 'RESTARTS'], ...rows])
   const source = state.mine ? `labs ${state.mine} from labs/, the others from solutions/` : 'all labs from solutions/'
@@ -114,7 +114,7 @@ function restartNote(name: string, { components }: ClusterState): string {
     const times = restarts === 1 ? 'once' : `${restarts} times`
     return [`${component} has ended ${times}. Its log says why: npm run cluster -- logs ${component}${nameFlag(name)}`]
   })
-  return lines.length === 0 ? '' : `\n\n${chalk.yellow(lines.join('\n'))}`
+  return lines.length === 0 ? '' : `\n\n${paint.open(lines.join('\n'))}`
 }
 
 /** The ports are on this machine even if the members run in a container. The small etcd has another protocol. */

@@ -1,7 +1,7 @@
 /** What `npm run finale` says. */
 import { relative } from 'node:path'
-import chalk from 'chalk'
 import type { ClusterDirectory } from '#cluster/data/cluster-directory.ts'
+import { paint } from '#course/terminal/stdout-paint.ts'
 import { SHOP, SHOP_MANIFEST } from '../../../examples/shop/releases.ts'
 import { useKubeconfig } from '../user-shell.mjs'
 import { EXPERIMENTS } from './experiments.ts'
@@ -12,7 +12,7 @@ import type { ShopManifest } from './shop-manifest.ts'
 export function inviteOwnApp(mine: string): string {
   return [
     '',
-    `${chalk.bold('Now run your own app.')} Any image that you build runs on this Kubernetes:`,
+    `${paint.strong('Now run your own app.')} Any image that you build runs on this Kubernetes:`,
     `    npm start -- --small${mine ? ` --mine ${mine}` : ''} --detach`,
     '    docker build --tag my-app:1 path/to/your/app',
     '    kubectl apply -f my-app.yaml',
@@ -24,10 +24,10 @@ export function inviteOwnApp(mine: string): string {
 export function whoseComponents(components: readonly OwnComponent[], { file }: ShopManifest): string {
   const lines = components.map(({ step, state }) => {
     const why = state === 'not begun' ? 'you have not begun it' : `yours does not pass "npm run lab ${step.id}" yet`
-    const whose = state === 'finished' ? chalk.green('yours') : `ours stands in: ${why}`
+    const whose = state === 'finished' ? paint.good('yours') : `ours stands in: ${why}`
     return `    ${step.files[0]!.padEnd(22)} ${whose}`
   })
-  const whose = file === SHOP_MANIFEST ? chalk.green('yours') : `ours stands in: you have none in ${SHOP_MANIFEST}`
+  const whose = file === SHOP_MANIFEST ? paint.good('yours') : `ours stands in: you have none in ${SHOP_MANIFEST}`
   return [
     '',
     'The components of this cluster:',
@@ -41,12 +41,12 @@ export function whoseComponents(components: readonly OwnComponent[], { file }: S
 
 export function howToPlay(url: string, { kubeconfig }: ClusterDirectory, { file }: ShopManifest): string {
   const experiments = [...EXPERIMENTS].flatMap(([key, { title, effect }]) => [
-    `    ${chalk.bold(key)}  ${title}`,
-    ...effect.map((line) => chalk.dim(`       ${line}`)),
+    `    ${paint.strong(key)}  ${title}`,
+    ...effect.map((line) => paint.quiet(`       ${line}`)),
   ])
   return [
     '',
-    `Open the shop in your browser: ${chalk.bold(url)}`,
+    `Open the shop in your browser: ${paint.strong(url)}`,
     '',
     'Keep it in sight, and break something. Type a letter here, and press Enter:',
     ...experiments,

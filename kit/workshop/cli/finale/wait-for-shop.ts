@@ -1,6 +1,6 @@
 /** Waits until the pods of the shop answer, and says what is wrong if they do not. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import chalk from 'chalk'
+import { paint } from '#course/terminal/stdout-paint.ts'
 import type { Deployment, Pod } from '#kit/api/objects.ts'
 import { resources } from '#kit/api/resources.ts'
 import type { ApiClient } from '#kit/contracts/api-client.ts'
@@ -16,8 +16,7 @@ const LOOK_EVERY_MS = 250
 export async function waitForShop(client: ApiClient, url: string): Promise<string> {
   const { spec } = await client.get<Deployment>(resources.deployments, SHOP)
   const replicas = spec?.replicas ?? 1
-  if (replicas === 0)
-    return chalk.yellow('The Deployment asks for 0 replicas, so the shop has no pod that could answer.')
+  if (replicas === 0) return paint.open('The Deployment asks for 0 replicas, so the shop has no pod that could answer.')
   const answers = new Set<string>()
   let pods: readonly Pod[] = []
   let deadlineMs = performance.now() + TIMEOUT_MS
@@ -25,7 +24,7 @@ export async function waitForShop(client: ApiClient, url: string): Promise<strin
     const pod = await whoAnswers(url)
     if (pod) answers.add(pod)
     if (answers.size >= replicas) {
-      return `${chalk.green('✔')} ${replicas === 1 ? '1 pod answers' : `${replicas} pods answer`} at the address of the Service`
+      return `${paint.good('✔')} ${replicas === 1 ? '1 pod answers' : `${replicas} pods answer`} at the address of the Service`
     }
     pods = (await client.list<Pod>(resources.pods, { namespace: SHOP.namespace })).items
     if (pods.some(hasNews)) deadlineMs = Math.min(deadlineMs, performance.now() + TIMEOUT_AFTER_NEWS_MS)
@@ -36,7 +35,7 @@ export async function waitForShop(client: ApiClient, url: string): Promise<strin
     `Only ${answers.size} of ${replicas} pods have answered. "kubectl describe pod NAME" and "kubectl logs" say more.`,
     ...silent.map((pod) => `    ${pod.metadata?.name}: ${troubleOf(pod)}`),
   ]
-  return chalk.yellow(lines.join('\n'))
+  return paint.open(lines.join('\n'))
 }
 
 async function whoAnswers(url: string): Promise<string | undefined> {

@@ -1,12 +1,12 @@
 /** What `npm start` says at its end: how to use the cluster, or why there is none. */
 import { join, relative, sep } from 'node:path'
-import chalk from 'chalk'
 import { type ClusterDirectory, nameFlag, readJsonFile } from '#cluster/data/cluster-directory.ts'
 import type { ClusterState } from '#cluster/data/cluster-state.ts'
 import { otherClusterWarning } from '#cluster/operations/other-cluster.ts'
 import { type Diagnosis, explained } from '#cluster/readiness/diagnosis.ts'
 import { isAllSmall } from '#cluster/small/small-cluster.ts'
 import { standIns } from '#course/runner/reports/stand-in-report.ts'
+import { paint } from '#course/terminal/stdout-paint.ts'
 import { counted } from '#kit/counted.ts'
 import { repositoryRoot } from '#kit/repository-root.ts'
 import { parseMine, withSlashes } from '#loading/component-sources.ts'
@@ -44,11 +44,11 @@ export function sayHowToUse(directory: ClusterDirectory, flags: UpFlags, outcome
   const otherCluster = otherClusterWarning()
   const lines = [
     '',
-    `${chalk.green('Ready')} in ${(tookMs / 1000).toFixed(1)} s: ${counted(flags.nodes, 'node')}. To use it with kubectl:`,
+    `${paint.good('Ready')} in ${(tookMs / 1000).toFixed(1)} s: ${counted(flags.nodes, 'node')}. To use it with kubectl:`,
     '',
-    chalk.bold(`    ${useKubeconfig(relative(process.cwd(), directory.kubeconfig))}`),
+    paint.strong(`    ${useKubeconfig(relative(process.cwd(), directory.kubeconfig))}`),
     '',
-    ...(otherCluster ? [chalk.yellow(otherCluster), ''] : []),
+    ...(otherCluster ? [paint.open(otherCluster), ''] : []),
     'Things to try:',
     '    kubectl get nodes -o wide',
     `    kubectl apply -f ${shellWord(example)}`,
@@ -67,21 +67,21 @@ export function sayHowToUse(directory: ClusterDirectory, flags: UpFlags, outcome
   const container = readJsonFile<ClusterState>(directory.stateFile)?.container
   if (container)
     lines.push('', `This Docker engine has its own network, so the components run in the container ${container}.`)
-  if (flags.runtime === 'fake') lines.push('', chalk.yellow('Runtime "fake": containers are only simulated.'))
-  for (const limit of limits) lines.push('', chalk.yellow(limit))
+  if (flags.runtime === 'fake') lines.push('', paint.open('Runtime "fake": containers are only simulated.'))
+  for (const limit of limits) lines.push('', paint.open(limit))
   for (const line of standIns(flags.mine, (lab) => flags.small?.includes(lab) ?? false))
-    lines.push('', chalk.yellow(line))
+    lines.push('', paint.open(line))
   console.log(lines.join('\n'))
 }
 
 /** Why there is no cluster: the cause and the way out. */
 export function failureOf(directory: ClusterDirectory, { cause, remedy }: Diagnosis): string {
   const logs = `All logs: ${relative(process.cwd(), directory.logs)}${sep}`
-  return [chalk.red('The nodes did not become ready.'), cause, remedy, logs].join('\n')
+  return [paint.bad('The nodes did not become ready.'), cause, remedy, logs].join('\n')
 }
 
 /** Why a step before the start of the components failed. */
 export function explainThrown(error: unknown): string {
   const [message = '', ...more] = explained(error, 'The start').split('\n')
-  return [chalk.red(`The cluster could not be started: ${message}`), ...more].join('\n')
+  return [paint.bad(`The cluster could not be started: ${message}`), ...more].join('\n')
 }

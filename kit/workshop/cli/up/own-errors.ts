@@ -1,9 +1,9 @@
 /** With `--mine`, an unexpected error in a component's log also appears in the terminal, once for each line of code. */
 import { closeSync, existsSync, openSync, readdirSync, readSync, statSync } from 'node:fs'
 import { basename, join } from 'node:path'
-import chalk from 'chalk'
 import { type ClusterDirectory, nameFlag } from '#cluster/data/cluster-directory.ts'
 import { printable } from '#course/terminal/layout.ts'
+import { paint } from '#course/terminal/stdout-paint.ts'
 import { PLACE_OF_BUG } from '#kit/contracts/log.ts'
 
 /** If a component writes more than this between two looks, the rest is read by the next ones. */
@@ -39,7 +39,7 @@ export function followOwnErrors(
       ? `Your code has thrown an error at ${place}`
       : `The given code has failed at ${place}, perhaps on a result of your code`
     const more = `This is shown only once. The log has the rest: npm run cluster -- logs ${component}${nameFlag(name)}`
-    show(['', chalk.red(printable(title)), `    ${printable(what)}`, more].join('\n'))
+    show(['', paint.bad(printable(title)), `    ${printable(what)}`, more].join('\n'))
   }
 
   return () => {

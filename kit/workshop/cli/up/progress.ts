@@ -1,8 +1,9 @@
 /** The phases of a boot on the screen: a line for each one that is over, and the moving line for the current one. */
-import chalk from 'chalk'
+
 import type { BootResult, Cluster } from '#cluster/boot/boot.ts'
 import type { BootPhase } from '#cluster/boot/boot-context.ts'
 import { createProgressLine } from '#course/terminal/progress-line.ts'
+import { paint } from '#course/terminal/stdout-paint.ts'
 import type { UpFlags } from '../cluster-options.ts'
 
 /** Resolves or rejects as the boot does, after the list has shown its end. */
@@ -22,7 +23,7 @@ export async function bootWithProgress(cluster: Cluster, flags: UpFlags): Promis
   let shown = ''
   const endPhase = (isDone: boolean) => {
     progress.clear()
-    console.log(`${isDone ? chalk.green('✔') : chalk.red('✖')} ${titles[current]}`)
+    console.log(`${isDone ? paint.good('✔') : paint.bad('✖')} ${titles[current]}`)
   }
   const show = (phase: BootPhase, detail?: string) => {
     if (phase !== current) endPhase(true)
