@@ -5,6 +5,9 @@ rules:
   - apiGroups: [apps]
     resources: [deployments]
     verbs: [get, list, watch, create, patch]
+  - apiGroups: [apps]
+    resources: [replicasets] # for kubectl rollout undo
+    verbs: [get, list, watch]
   - apiGroups: ['']
     resources: [pods, pods/log, events]
     verbs: [get, list, watch]
