@@ -80,7 +80,7 @@ export function describeSetting(view: View, setting: Setting): string[] {
 /** Where nobody can switch, each run has its own YAML. It is empty if the setting leaves out the fields in question. */
 export function yamlOf({ recording, shown, offered }: View, setting: Setting): string {
   const discussed = offered.length > 0 ? offered : shown
-  const present = discussed.filter(({ name, lines }) => !lines || lines[setting[name]!])
+  const present = discussed.filter((control) => filled({ text: '', control }, setting).length > 0)
   return excerptOf(recording, present)
     .flatMap((line) => filled(line, setting))
     .join('\n')
