@@ -94,7 +94,7 @@ describe('a requirement', () => {
         expectRefusal(text, parseLabelSelector, { code: 400, message })
       }
       const withoutKey = ['=x', '!', '!=x', '!,a', ',a', 'a,', 'a=b,', 'a,,b']
-      const withWrongValue = ['a>five', 'a<5.5', 'a>', 'a in', 'a in x', 'a in ()', 'a in (x', 'a(x)', '!a=x']
+      const withWrongValue = ['a>five', 'a<5.5', 'a>', 'a in', 'a in x', 'a in (x', 'a(x)', '!a=x']
       for (const text of [...withoutKey, ...withWrongValue]) expectRefusal(text, parseLabelSelector, { code: 400 })
     },
   )

@@ -1,7 +1,11 @@
 /**
  * JSON patch: a list of operations. Either all of them are applied, in order, or none. A library does the work.
  *
- * Source: RFC 6902; apiserver `pkg/endpoints/handlers/patch.go` (jsonPatcher) for the answers to bad patches.
+ * Kubernetes allows more than the RFC does, and so do we. `replace` also sets a field that is missing, `test` takes a
+ * missing field for null, and a negative index counts from the end of its list.
+ *
+ * Source: RFC 6902; evanphx/json-patch 4.12; apiserver `pkg/endpoints/handlers/patch.go` (jsonPatcher) for the answers
+ * to bad patches.
  */
 import { applyPatch, type Operation, Pointer } from 'rfc6902'
 import { isMap, type Json } from '#apiserver/patch/merge-patch.ts'
@@ -14,7 +18,7 @@ const MAX_COPIED_CHARACTERS = 3 * 1024 * 1024
 
 /**
  * The target after all operations; the target itself is not changed. A patch that is no list is a 400, an operation that
- * cannot be done (a path that is not there, a `test` that fails) a 422 "the server rejected our request due to an error
+ * cannot be done (a parent that is missing, a `test` that fails) a 422 "the server rejected our request due to an error
  * in our request".
  */
 export function applyJsonPatch(target: Json, patch: Json): Json {
@@ -32,7 +36,8 @@ export function applyJsonPatch(target: Json, patch: Json): Json {
   let copied = 0
   for (const { path, from, ...operation } of patch as unknown as Sent[]) {
     if (!isPointer(path) || (from !== undefined && !isPointer(from))) throw rejected()
-    const within = { ...operation, path: `/target${path}`, ...(from !== undefined && { from: `/target${from}` }) }
+    const source = from === undefined ? undefined : withPlainIndexes(root, `/target${from}`)
+    const within = { ...operation, from: source, path: destinationOf(root, `/target${path}`, operation.op, source) }
     if (within.op === 'copy') copied += sizeAt(root, within.from)
     if (copied > MAX_COPIED_CHARACTERS) throw copiesTooMuch(copied)
     if (!namesItems(root, within.path) || !namesItems(root, within.from) || !isDone(root, within)) throw rejected()
@@ -45,6 +50,7 @@ interface Sent {
   readonly op?: unknown
   readonly path?: unknown
   readonly from?: unknown
+  readonly value?: unknown
 }
 
 /** Before something is put in front of it. */
@@ -52,9 +58,34 @@ function isPointer(text: unknown): text is string {
   return typeof text === 'string' && /^($|\/)/.test(text)
 }
 
-function isDone(root: object, operation: object): boolean {
+/** The path with plain indexes. An item that is inserted at -1 becomes the last one of the longer list. */
+function destinationOf(root: object, path: string, op: unknown, source: string | undefined): string {
+  const plain = withPlainIndexes(root, path)
+  const changesParent = op === 'move' && lookUp(root, source).parent !== lookUp(root, plain).parent
+  return op === 'add' || op === 'copy' || changesParent ? withPlainIndexes(root, path, 1) : plain
+}
+
+/** Replaces each negative index. `newItems` is the number of items by which the list at the pointer's end will grow. */
+function withPlainIndexes(root: object, pointer: string, newItems = 0): string {
+  const tokens = pointer.split('/')
+  let parent: unknown = root
+  for (let at = 1; at < tokens.length && parent; at++) {
+    if (Array.isArray(parent) && /^-[1-9][0-9]*$/.test(tokens[at]!)) {
+      const length = parent.length + (at === tokens.length - 1 ? newItems : 0)
+      tokens[at] = String(length + Number(tokens[at]))
+    }
+    parent = lookUp(parent, `/${tokens[at]}`).value
+  }
+  return tokens.join('/')
+}
+
+function isDone(root: object, operation: Sent & { readonly path: string }): boolean {
+  const { parent, value } = lookUp(root, operation.path)
+  const isMissingField = isMap(parent) && value === undefined
+  if (isMissingField && operation.op === 'test') return operation.value === null
+  const op = isMissingField && operation.op === 'replace' ? 'add' : operation.op
   try {
-    return applyPatch(root, [operation as Operation])[0] === null
+    return applyPatch(root, [{ ...operation, op } as Operation])[0] === null
   } catch {
     // A pointer that is none.
     return false

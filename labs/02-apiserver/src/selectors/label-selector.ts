@@ -98,15 +98,16 @@ export function isInteger(text: string): boolean {
   return /^[+-]?\d+$/.test(text)
 }
 
-/** The values of `(x,y)`, and the tokens after the closing parenthesis. Throws if there is no value. */
+/** The values of `(x,y)`, and the tokens after the closing parenthesis. An omitted value, as in `()`, is "". */
 export function parseValueSet(tokens: readonly string[]): { values: string[]; rest: readonly string[] } {
   if (tokens[0] !== '(') throw unexpected(tokens[0], "'('")
   const values: string[] = []
-  for (let at = 1; ; at += 2) {
-    const [value, separator] = [tokens[at], tokens[at + 1]]
-    if (!isWord(value)) throw unexpected(value, 'identifier')
-    values.push(value)
-    if (separator === ')') return { values, rest: tokens.slice(at + 2) }
+  for (let at = 1; ; at++) {
+    const value = tokens[at]
+    values.push(isWord(value) ? value : '')
+    if (isWord(value)) at++
+    const separator = tokens[at]
+    if (separator === ')') return { values, rest: tokens.slice(at + 1) }
     if (separator !== ',') throw unexpected(separator, "',' or ')'")
   }
 }
